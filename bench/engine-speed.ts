@@ -110,7 +110,7 @@ export function warmPlayer(
 ): Player {
   const player = newPlayer(benchScenario(plan.timing), options);
   playOn(player, plan.warmUpSeconds);
-  if (player.refusals.length > 0) throw new Error('the cluster refused a command of the benchmark');
+  if (player.rejections.length > 0) throw new Error('the cluster refused a command of the benchmark');
   return player;
 }
 

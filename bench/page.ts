@@ -185,7 +185,7 @@ async function measureColdLoads(executablePath: string, url: string): Promise<Pi
 
 function loadMeasurements(rounds: readonly Round[]): Measurement[] {
   const [first, linked] = [rounds.flatMap((round) => round.first), rounds.flatMap((round) => round.linked)];
-  const [pictures, lives, moments] = [
+  const [pictures, lives, checkpoints] = [
     first.map((seen) => seen.picture),
     first.map((seen) => seen.live),
     linked.map((seen) => seen.picture),
@@ -205,7 +205,7 @@ function loadMeasurements(rounds: readonly Round[]): Measurement[] {
     },
     {
       name: 'page: from opening a link of 200 commands to its moment at 10 virtual minutes',
-      value: median(moments),
+      value: median(checkpoints),
       unit: 'ms',
     },
     {

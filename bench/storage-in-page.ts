@@ -64,7 +64,7 @@ function transactionsOf(): Transaction[] {
   const transactions: { atUs: number; changes: DeviceChange[] }[] = [];
   runUntil(world, SECONDS * 1_000_000, {
     deviceChanged: (rank, change) => {
-      if (world.surroundings.hosts[rank] !== 'b1') return;
+      if (world.topology.hosts[rank] !== 'b1') return;
       const last = transactions[transactions.length - 1];
       if (last !== undefined && last.atUs === world.nowUs) last.changes.push(change);
       else transactions.push({ atUs: world.nowUs, changes: [change] });

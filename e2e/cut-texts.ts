@@ -6,7 +6,7 @@ export function cutTexts(page: Page): Promise<string[]> {
 }
 
 /** The same, to be run in the page by whatever drives the browser. */
-export function findCutTexts(): string[] {
+function findCutTexts(): string[] {
   const isCutBy = (
     box: HTMLElement | null,
     lines: readonly DOMRect[],

@@ -9,7 +9,7 @@ import { shareFlow } from '../projection/flow/share-flow.ts';
 import { applyZnodes } from '../projection/znodes/znodes-state.ts';
 import { EMPTY_VIEW } from '../projection/view.ts';
 import type { WhyQuestion } from '../projection/why/why-view.ts';
-import { requestPendingExplanation, askWhy } from './request-explanation.ts';
+import { requestPendingExplanation, requestExplanation } from './request-explanation.ts';
 import type { Session, ScenarioChoice } from '../runtime/api/session.ts';
 import { applySharedUiState } from './sharing/shared-ui-state.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
@@ -49,7 +49,7 @@ export interface Playground {
   /** Publishes the values of these expressions to the store. Null unsubscribes. */
   watchReadings(watch: ReadingsWatch | null): void;
   /** Requests an explanation. Null closes it. */
-  askWhy(question: WhyQuestion | null): void;
+  requestExplanation(question: WhyQuestion | null): void;
   /** Starts another run. */
   openScenario(choice: ScenarioChoice): void;
   /** Starts an imported run. */
@@ -163,7 +163,7 @@ function withCommandTracking(store: PlaygroundStore, session: Session): Session 
 /** Subscribes to files only while the Files panel is open. Returns an unsubscribe function. */
 function syncFilesSubscription(store: PlaygroundStore, session: Session): () => void {
   return store.subscribe((state, before) => {
-    const [now, then] = [state.look.files, before.look.files];
+    const [now, then] = [state.uiState.files, before.uiState.files];
     if (
       now?.host === then?.host &&
       now?.path === then?.path &&
@@ -184,7 +184,13 @@ function panelsOf(
   session: Session,
 ): Pick<
   Playground,
-  'watchZnodes' | 'watchControllers' | 'watchClients' | 'watchMetrics' | 'watchFlow' | 'watchReadings' | 'askWhy'
+  | 'watchZnodes'
+  | 'watchControllers'
+  | 'watchClients'
+  | 'watchMetrics'
+  | 'watchFlow'
+  | 'watchReadings'
+  | 'requestExplanation'
 > {
   return {
     watchZnodes: (host) => {
@@ -218,6 +224,6 @@ function panelsOf(
       store.setState({ readings: null });
       session.watchReadings(watch);
     },
-    askWhy: (question) => askWhy(store, session, question),
+    requestExplanation: (question) => requestExplanation(store, session, question),
   };
 }

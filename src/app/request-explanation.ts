@@ -4,12 +4,20 @@ import { dockOf } from './store/panels.ts';
 import { setUiState, type PlaygroundStore } from './store/playground-store.ts';
 
 /** Requests an explanation and shows it beside the stage. Null closes it. */
-export function askWhy(store: PlaygroundStore, session: Pick<Session, 'askWhy'>, question: WhyQuestion | null): void {
+export function requestExplanation(
+  store: PlaygroundStore,
+  session: Pick<Session, 'requestExplanation'>,
+  question: WhyQuestion | null,
+): void {
   store.setState({ why: question === null ? null : { question, isAnswered: false, answer: null } });
   if (question === null) return;
-  const { look } = store.getState();
-  setUiState(store, { menu: null, panelOpen: true, files: dockOf(look, 'files') === 'right' ? null : look.files });
-  void session.askWhy(question).then((answer) => {
+  const { uiState } = store.getState();
+  setUiState(store, {
+    menu: null,
+    panelOpen: true,
+    files: dockOf(uiState, 'files') === 'right' ? null : uiState.files,
+  });
+  void session.requestExplanation(question).then((answer) => {
     // The user may have asked another question in the meantime.
     store.setState((state) =>
       state.why?.question === question ? { why: { question, isAnswered: true, answer } } : state,
@@ -18,7 +26,7 @@ export function askWhy(store: PlaygroundStore, session: Pick<Session, 'askWhy'>,
 }
 
 /** Sends a question that came from a link or was asked before the run was open. */
-export function requestPendingExplanation(store: PlaygroundStore, session: Pick<Session, 'askWhy'>): void {
+export function requestPendingExplanation(store: PlaygroundStore, session: Pick<Session, 'requestExplanation'>): void {
   const { why } = store.getState();
-  if (why !== null && why.answer === null) askWhy(store, session, why.question);
+  if (why !== null && why.answer === null) requestExplanation(store, session, why.question);
 }

@@ -19,10 +19,10 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Runs the CLI in-process and returns its output and exit status. */
-function run(...words: readonly string[]): { status: number; out: string[]; err: string[] } {
+function run(...args: readonly string[]): { status: number; out: string[]; err: string[] } {
   const out: string[] = [];
   const err: string[] = [];
-  const status = runCli(words, { out: (line) => out.push(line), err: (line) => err.push(line) });
+  const status = runCli(args, { out: (line) => out.push(line), err: (line) => err.push(line) });
   return { status, out, err };
 }
 
@@ -151,8 +151,8 @@ describe('invalid usage', () => {
     [['seed', 'x'], /whole number/],
     [['seed', '1..x'], /'1..x' is invalid/],
     [['seed', '3..2'], /ends before it begins/],
-  ])('exits with 2 and an empty stdout for %j', (words, sentence) => {
-    const { status, out, err } = run(...words);
+  ])('exits with 2 and an empty stdout for %j', (args, sentence) => {
+    const { status, out, err } = run(...args);
     expect({ status, out }).toEqual({ status: 2, out: [] });
     expect(err).toEqual([expect.stringMatching(sentence)]);
   });

@@ -21,7 +21,7 @@ import {
 } from '../conformance/checks/vectors.ts';
 
 /** All checkers. The first one that recognizes a file checks it. Register new checkers here. */
-export const CHECKERS: readonly Checker[] = [
+const CHECKERS: readonly Checker[] = [
   messagesChecker,
   partitionerChecker,
   varintsChecker,
@@ -61,8 +61,8 @@ export function runConformance(
 ): ConformanceResult {
   const total = { passed: 0, failed: 0 };
   const listed = listFiles(folder);
-  for (const problem of listed.problems) {
-    print(`FAIL ${problem}`);
+  for (const error of listed.problems) {
+    print(`FAIL ${error}`);
     total.failed += 1;
   }
   const unknown: string[] = [];
@@ -97,9 +97,9 @@ function checkFile(
     pass: (): void => {
       found.passed += 1;
     },
-    fail: (place: string, problem: string): void => {
+    fail: (place: string, error: string): void => {
       found.failed += 1;
-      print(`FAIL ${path} ${place}: ${problem}`);
+      print(`FAIL ${path} ${place}: ${error}`);
     },
     note: (text: string): void => {
       notes.push(text);

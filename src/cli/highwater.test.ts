@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest';
 const PROGRAM = fileURLToPath(new URL('highwater.ts', import.meta.url));
 
 /** Runs the CLI in a child process, as `npm run -s highwater --` does. */
-function highwater(...words: readonly string[]): { status: number | null; out: string; err: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['--import', 'tsx', PROGRAM, ...words], {
+function highwater(...args: readonly string[]): { status: number | null; out: string; err: string } {
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['--import', 'tsx', PROGRAM, ...args], {
     encoding: 'utf8',
     timeout: 60_000,
   });

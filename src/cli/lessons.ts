@@ -25,8 +25,8 @@ export function runLessons(args: LessonsArguments, io: Io): ExitStatus {
 
 function printClaims(lesson: Lesson, language: Language, io: Io): void {
   io.out(printable(`${lesson.id}: ${lesson.title[language]}`));
-  for (const { place, words, holds } of claimsOfLesson(lesson)) {
-    io.out(printable(`  ${place}: ${words[language]}`));
+  for (const { place, words: args, holds } of claimsOfLesson(lesson)) {
+    io.out(printable(`  ${place}: ${args[language]}`));
     for (const one of holds) io.out(printable(`    ${one}`));
   }
 }

@@ -95,7 +95,7 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
     .argument('[file...]')
     .allowUnknownOption()
     .addHelpText('after', DUMP_LOG_HELP)
-    .action((words: string[]) => finish(runDumpLog(parseDumpOptions(words), io, codecs)));
+    .action((args: string[]) => finish(runDumpLog(parseDumpOptions(args), io, codecs)));
 
   program
     .command('conformance')

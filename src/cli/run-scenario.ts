@@ -56,26 +56,26 @@ function printHeader(
 }
 
 function printClaims(claims: readonly EvaluatedClaim[], language: Language, io: Io): void {
-  const words = RUN_STRINGS[language];
-  io.out(claims.length === 0 ? words.noClaims : words.claims);
+  const args = RUN_STRINGS[language];
+  io.out(claims.length === 0 ? args.noClaims : args.claims);
   for (const { claim, verdict: judgement } of claims) {
-    const verdict = judgement === null ? words.later : judgement.holds ? words.holds : words.fails;
+    const verdict = judgement === null ? args.later : judgement.holds ? args.holds : args.fails;
     io.out(`  ${verdict}  ${printable(describeClaim(claim)[language])}`);
-    if (judgement?.holds === false) io.out(`         ${printable(words.found(judgement.found[language]))}`);
+    if (judgement?.holds === false) io.out(`         ${printable(args.found(judgement.found[language]))}`);
   }
 }
 
 function printVerdict(run: ScenarioRun, language: Language, io: Io): void {
-  const words = RUN_STRINGS[language];
+  const args = RUN_STRINGS[language];
   for (const { atUs, command, reason } of run.unexpected)
-    io.out(`${formatTime(atUs)}  ${printable(words.refused(command, reason))}`);
-  for (const loss of run.losses) io.out(`${formatTime(loss.at.atUs)}  ${printable(words.lost(loss))}`);
-  for (const breach of run.violations)
-    io.out(`${formatTime(breach.at.atUs)}  ${printable(words.broken(breach.invariant, breach.detail))}`);
-  if (run.violations.length === 0) io.out(words.invariantsHold);
-  io.out(words.hash({ hash: run.traceHash, engineVersion: ENGINE_VERSION, stepCount: run.stepCount }));
+    io.out(`${formatTime(atUs)}  ${printable(args.refused(command, reason))}`);
+  for (const loss of run.losses) io.out(`${formatTime(loss.at.atUs)}  ${printable(args.lost(loss))}`);
+  for (const violation of run.violations)
+    io.out(`${formatTime(violation.at.atUs)}  ${printable(args.broken(violation.invariant, violation.detail))}`);
+  if (run.violations.length === 0) io.out(args.invariantsHold);
+  io.out(args.hash({ hash: run.traceHash, engineVersion: ENGINE_VERSION, stepCount: run.stepCount }));
   const count = (holds: boolean | undefined): number =>
     run.claims.filter(({ verdict }) => verdict?.holds === holds).length;
-  const total = words.total({ holding: count(true), failing: count(false), later: count(undefined) });
-  io.out(run.unexpected.length === 0 ? total : `${total}; ${words.unexpected(run.unexpected.length)}`);
+  const total = args.total({ holding: count(true), failing: count(false), later: count(undefined) });
+  io.out(run.unexpected.length === 0 ? total : `${total}; ${args.unexpected(run.unexpected.length)}`);
 }

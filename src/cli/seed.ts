@@ -9,7 +9,7 @@ function runSeeds(first: number, last: number, io: Io): ExitStatus {
   for (let seed = first; seed <= last; seed++) {
     const { problems, hash } = playSeed(seed);
     io.out(`seed ${seed}: ${problems.length === 0 ? 'healed' : 'NOT HEALED'}, trace hash ${hash}`);
-    for (const problem of problems) io.out(`  PROBLEM ${printable(problem)}`);
+    for (const error of problems) io.out(`  PROBLEM ${printable(error)}`);
     if (problems.length > 0) failed += 1;
   }
   io.out(`${last - first + 1 - failed} passed, ${failed} failed`);
@@ -25,7 +25,7 @@ export function runSeed(args: SeedArguments, io: Io): ExitStatus {
     onTrace: newNarrator({ language: args.language, trace: false, scenario: null }, io),
   });
   io.out('');
-  for (const problem of report.problems) io.out(`PROBLEM ${printable(problem)}`);
+  for (const error of report.problems) io.out(`PROBLEM ${printable(error)}`);
   for (const loss of report.losses) io.out(`Lost, as faults voided the promise: ${loss}`);
   if (report.problems.length > 0) {
     io.out('The last events:');

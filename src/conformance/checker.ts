@@ -13,7 +13,7 @@ export interface GoldenFile {
 export interface Report {
   readonly pass: () => void;
   /** Reports a failure. `place` is its location in the file, such as `[3].crc`. */
-  readonly fail: (place: string, problem: string) => void;
+  readonly fail: (place: string, error: string) => void;
   /** Reports a skipped check, which counts as neither a pass nor a failure. */
   readonly note: (text: string) => void;
 }

@@ -25,13 +25,13 @@ export function formatTime(atUs: number): string {
 }
 
 export function splitArguments(
-  words: readonly string[],
+  args: readonly string[],
   known: { readonly withValue: readonly string[]; readonly without: readonly string[] },
 ): SplitArguments {
   const plain: string[] = [];
   const options = new Map<string, string>();
-  for (let i = 0; i < words.length; i++) {
-    const word = words[i] ?? '';
+  for (let i = 0; i < args.length; i++) {
+    const word = args[i] ?? '';
     if (!word.startsWith('-') || word === '-') {
       plain.push(word);
       continue;
@@ -43,7 +43,7 @@ export function splitArguments(
       if (equals >= 0) throw new UsageError(`${name} takes no value`);
       options.set(name, '');
     } else if (known.withValue.includes(name)) {
-      const value = equals < 0 ? words[++i] : word.slice(equals + 1);
+      const value = equals < 0 ? args[++i] : word.slice(equals + 1);
       if (value === undefined || value === '') throw new UsageError(`${name} needs a value after it`);
       options.set(name, value);
     } else {

@@ -124,7 +124,7 @@ function checkOutages(lesson: Lesson, opened: LessonPlayer, expected: readonly n
   });
 }
 
-function rejectionErrors({ refusals: given }: LessonPlayer, place: string): LessonError[] {
+function rejectionErrors({ rejections: given }: LessonPlayer, place: string): LessonError[] {
   return given
     .splice(0)
     .map(({ command, reason }) => ({ place, reason: `${JSON.stringify(command)} is refused: ${reason}` }));

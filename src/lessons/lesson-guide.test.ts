@@ -72,14 +72,14 @@ test('closes the lesson and stops evaluating it when another run is opened', () 
   expect(watched.at(-1)).toBeNull();
   reachAll();
   expect(finished).toEqual([]);
-  expect(playground.store.getState().look.marks).toEqual([]);
+  expect(playground.store.getState().uiState.marks).toEqual([]);
 });
 
 test('opens one lesson directly after another', () => {
   const { playground, guide, watched } = opened();
   guide.open({ ...highWatermark, id: 'next-one' });
   expect(guide.store.getState().open?.lesson.id).toBe('next-one');
-  expect(playground.store.getState().look.lesson).toBe('next-one');
+  expect(playground.store.getState().uiState.lesson).toBe('next-one');
   expect(watched.at(-1)).not.toBeNull();
 });
 

@@ -6,6 +6,6 @@ import { commandParser } from '../scenario/format/parse-command.ts';
 
 /** Returns the lesson format as JSON Schema, for a teacher's editor. Only the parser checks expressions. */
 export function lessonSchema(): JsonSchema {
-  const lesson = object({ $schema: optional(text({ most: 1000 })), ...LESSON_FIELDS });
+  const lesson = object({ $schema: optional(text({ max: 1000 })), ...LESSON_FIELDS });
   return { title: 'A Highwater lesson', ...jsonSchemaOf(lesson, { command: commandParser }) };
 }

@@ -1,5 +1,5 @@
 import { SPEEDS, type Speed } from '../runtime/api/session.ts';
-import { jsonProblem } from '../scenario/format/json-problem.ts';
+import { findJsonSyntaxError } from '../scenario/format/json-syntax-error.ts';
 import { commandParser, instantMs } from '../scenario/format/parse-command.ts';
 import { clusterParser, MAX_COMMANDS, MAX_SCENARIO_CHARS, timedCommand } from '../scenario/format/parse-scenario.ts';
 import {
@@ -41,18 +41,18 @@ import { RECORDED_NAMES } from './recorded/recorded.ts';
 const MAX_CHARS = 1000;
 
 /** A text that may contain expressions. */
-const templateText: Parser<string> = refine(text({ least: 1, most: MAX_CHARS }), (source) =>
+const templateText: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) =>
   rootError(validateTemplate(source)),
 );
 /** A text without expressions. */
-const plain: Parser<string> = refine(text({ least: 1, most: MAX_CHARS }), (source) =>
+const plain: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) =>
   /[{}]/.test(source) ? { path: '', reason: 'may have no expressions: it is read before there is a run' } : null,
 );
-const expression: Parser<string> = refine(text({ least: 1, most: MAX_CHARS }), (source) => {
+const expression: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) => {
   const parsed = parseExpression(source);
   return parsed.ok ? null : { path: '', reason: parsed.reason };
 });
-const event: Parser<string> = refine(text({ least: 1, most: MAX_CHARS }), (source) => {
+const event: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) => {
   const pattern = parseEventPattern(source);
   return rootError(typeof pattern === 'string' ? pattern : null);
 });
@@ -70,11 +70,11 @@ const goal: Parser<Goal> = object({ ...inBoth, when: expression });
 const move: Parser<Move> = object({ when: optional(expression), afterMs: optional(instantMs), command: commandParser });
 
 const run: Parser<LessonRun> = object({
-  seed: integer({ least: 0, most: 4_294_967_295 }),
+  seed: integer({ min: 0, max: 4_294_967_295 }),
   cluster: clusterParser,
   commands: list(timedCommand, MAX_COMMANDS),
   // The opening time must fit in a link.
-  openMs: real({ least: 0, most: LINK_LIMITS.momentUs / 1000 }),
+  openMs: real({ min: 0, max: LINK_LIMITS.momentUs / 1000 }),
   speed: optional<Speed>(oneOf(...SPEEDS)),
 });
 const prediction: Parser<Prediction> = object({ question: words, answers: list(answer, 5, 2) });
@@ -88,7 +88,7 @@ const task: Parser<Task> = object({
   hints: twoHints,
 });
 const anchor: Parser<Anchor> = object({
-  real: text({ least: 1, most: 60 }),
+  real: text({ min: 1, max: 60 }),
   here: list(event, 5, 1),
   sinceMs: optional(instantMs),
 });
@@ -97,7 +97,7 @@ export const LESSON_FIELDS: {
   readonly [Name in keyof Lesson]-?: Parser<NonNullable<Lesson[Name]>> | Optional<NonNullable<Lesson[Name]>>;
 } = {
   format: oneOf(1),
-  id: refine(text({ least: 1, most: 60 }), (id) =>
+  id: refine(text({ min: 1, max: 60 }), (id) =>
     /^[a-z0-9]+(-[a-z0-9]+)*$/.test(id)
       ? null
       : { path: '', reason: 'has small letters, digits and single hyphens between them' },
@@ -113,7 +113,7 @@ export const LESSON_FIELDS: {
   explanation: list(statement, 8, 1),
   remember: plainLocalized,
   simplified: optional(plainLocalized),
-  documentation: list(text({ least: 1, most: 200 }), 20),
+  documentation: list(text({ min: 1, max: 200 }), 20),
   recorded: optional(oneOf(...RECORDED_NAMES)),
   anchor: optional(anchor),
   alsoRecorded: optional(object({ title: plainLocalized, recorded: oneOf(...RECORDED_NAMES), anchor })),
@@ -151,13 +151,11 @@ export function parseLessonText(source: string): ParsedLesson {
       ok: false,
       problems: [{ place: '', reason: `has ${source.length} characters, at most ${MAX_SCENARIO_CHARS} are allowed` }],
     };
-  const problem = jsonProblem(source);
-  if (problem !== null)
+  const error = findJsonSyntaxError(source);
+  if (error !== null)
     return {
       ok: false,
-      problems: [
-        { place: `line ${problem.line}, column ${problem.column}`, reason: `this is no JSON: ${problem.reason}` },
-      ],
+      problems: [{ place: `line ${error.line}, column ${error.column}`, reason: `this is no JSON: ${error.reason}` }],
     };
   return parseLesson(JSON.parse(source));
 }

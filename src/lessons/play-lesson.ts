@@ -16,7 +16,7 @@ import type { Value } from '../runtime/expressions/value.ts';
 
 /** Runs a lesson's cluster in this thread, recording and evaluating it as the page does. */
 export class LessonPlayer {
-  readonly refusals: { readonly command: Command; readonly reason: string }[] = [];
+  readonly rejections: { readonly command: Command; readonly reason: string }[] = [];
   private readonly shown: BranchView;
   private readonly reader: RunEvaluator;
   /** The lesson's scripted commands that have not run yet. */
@@ -54,7 +54,7 @@ export class LessonPlayer {
   }
 
   get hosts(): readonly string[] {
-    return this.shown.line.world.surroundings.hosts;
+    return this.shown.line.world.topology.hosts;
   }
 
   view(): View {
@@ -67,7 +67,7 @@ export class LessonPlayer {
 
   give(command: Command): void {
     const outcome = issueCommand(this.shown.line.world, command);
-    if (!outcome.ok) this.refusals.push({ command, reason: outcome.reason });
+    if (!outcome.ok) this.rejections.push({ command, reason: outcome.reason });
   }
 
   runTo(untilUs: InstantUs): void {

@@ -48,7 +48,7 @@ function isReady({ when }: Move, values: Readonly<Record<string, Value>>): boole
 }
 
 /** Replaces the expressions in all strings of a value, at any depth. */
-export function resolveTemplates<T>(part: T, values: Readonly<Record<string, Value>>): T {
+function resolveTemplates<T>(part: T, values: Readonly<Record<string, Value>>): T {
   if (typeof part === 'string') return renderTemplate(part, 'en', (source) => values[source] ?? null) as T;
   if (Array.isArray(part)) return part.map((item: unknown) => resolveTemplates(item, values)) as T;
   if (typeof part !== 'object' || part === null) return part;

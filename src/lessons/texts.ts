@@ -52,7 +52,7 @@ function statement(place: string, { holds, at, en, ko }: Statement, refersTo: Te
 }
 
 /** Wraps an expression in `opening()` if its text refers to the opening, so that the value does not change later. */
-export function expressionAt(source: string, refersTo: TextTime): string {
+function expressionAt(source: string, refersTo: TextTime): string {
   return refersTo === 'opening' ? `opening(${source})` : source;
 }
 

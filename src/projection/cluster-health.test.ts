@@ -17,7 +17,7 @@ const VIEW = fixtureView('failover', 0);
 const ORDERS = VIEW.partitions[0] as PartitionView;
 
 /** Builds a three-broker cluster with `orders-0` on every broker, some of which may be down. */
-function cluster(given: {
+function cluster(provided: {
   readonly down?: Readonly<Record<number, ProcessView>>;
   readonly partition?: Partial<PartitionView>;
   readonly servers?: number;
@@ -30,13 +30,13 @@ function cluster(given: {
     replicas: [1, 2, 3],
     adding: [],
     removing: [],
-    ...given.partition,
+    ...provided.partition,
   };
   return {
     partitions: [partition, { ...partition, key: 'orders-1', partition: 1 }],
-    brokers: VIEW.brokers.map((broker) => ({ ...broker, process: given.down?.[broker.brokerId] ?? 'running' })),
-    topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': given.minIsr ?? '2' } })),
-    quorum: { ...VIEW.quorum, inQuorumCount: given.servers ?? 3 },
+    brokers: VIEW.brokers.map((broker) => ({ ...broker, process: provided.down?.[broker.brokerId] ?? 'running' })),
+    topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': provided.minIsr ?? '2' } })),
+    quorum: { ...VIEW.quorum, inQuorumCount: provided.servers ?? 3 },
     configs: VIEW.configs,
     run: VIEW.run,
     links: [],
@@ -151,13 +151,13 @@ describe('cluster health', () => {
   });
 
   test('ranks stalled commits above under-replication and below too few in-sync replicas', () => {
-    const given = { down: { 2: 'killed' }, partition: { isr: [1, 2] } } as const;
-    expect(clusterHealthOf(cluster(given), 'orders-1')).toEqual({
+    const provided = { down: { 2: 'killed' }, partition: { isr: [1, 2] } } as const;
+    expect(clusterHealthOf(cluster(provided), 'orders-1')).toEqual({
       kind: 'waiting',
       keys: ['orders-1', 'orders-0'],
       brokerIds: [2],
     });
-    expect(clusterHealthOf(cluster({ ...given, minIsr: '3' }), null)).toMatchObject({ kind: 'belowMinIsr' });
+    expect(clusterHealthOf(cluster({ ...provided, minIsr: '3' }), null)).toMatchObject({ kind: 'belowMinIsr' });
   });
 
   test('reports replica counts per partition if they are equal, and as totals otherwise', () => {

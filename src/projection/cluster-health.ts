@@ -4,7 +4,7 @@ import type { BrokerOutline, PartitionView, ProcessView, View } from './view.ts'
 /**
  * The most severe current condition of the cluster. `keys` lists the affected partitions, with the focused one first.
  */
-export type Standing =
+export type HealthStatus =
   /**
    * The partitions have no working leader. `hasQuorum` is true if ZooKeeper has a quorum, so that one can be elected.
    */
@@ -45,7 +45,7 @@ interface Cluster extends Pick<
   readonly brokers: readonly BrokerOutline[];
 }
 
-export function clusterHealthOf(cluster: Cluster, focus: string | null): Standing {
+export function clusterHealthOf(cluster: Cluster, focus: string | null): HealthStatus {
   const { partitions, brokers, run, quorum: ensemble, lostRecordCount } = cluster;
   const known = partitions.filter(({ leader }) => leader !== null);
   if (known.length === 0) return { kind: 'empty' };

@@ -62,7 +62,7 @@ function diffRows<Name extends string, Row>(
  */
 function diffEvents({ events: previous }: View, { events: next }: View): Pick<ViewDelta, 'events'> {
   if (Object.is(previous, next)) return {};
-  const parting = next.findIndex((told, i) => told !== previous[i]);
+  const parting = next.findIndex((entry, i) => entry !== previous[i]);
   const keep = parting < 0 ? next.length : parting;
   return keep === next.length && keep === previous.length ? {} : { events: { keep, added: next.slice(keep) } };
 }

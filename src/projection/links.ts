@@ -57,7 +57,7 @@ function linkBetween(a: Runner | undefined, b: Runner | undefined): LinkView[] {
 }
 
 function isSlow({ environment }: Runner, { settings }: LinkState): boolean {
-  const { zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker } = environment.surroundings.links;
+  const { zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker } = environment.topology.links;
   return (
     settings.latencyUs >
     Math.max(

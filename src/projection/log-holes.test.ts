@@ -129,10 +129,10 @@ test('shows compacted offsets as holes, also after the broker is killed', () => 
   };
   expect(holes(30_000).map(({ count }) => count)).toEqual([0, 0, 0]);
   const before = holes(94_900);
-  for (const { count, kept } of before) {
+  for (const { count, kept: retained } of before) {
     expect(count).toBeGreaterThan(20);
     // The scenario has five keys, plus the records written since the last compaction.
-    expect(kept).toBeGreaterThan(5);
+    expect(retained).toBeGreaterThan(5);
   }
   expect(holes(95_300)[0]).toEqual(before[0]);
 });

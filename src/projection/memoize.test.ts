@@ -12,8 +12,8 @@ const viewOf = ({ world, checker }: Player): View =>
   projectView({ world, checkerState: checker.checkerState, events: [] });
 
 test('returns the cached result while all arguments are identical', () => {
-  let asked = 0;
-  const sum = memoize((key: { readonly n: number }, more: number) => ({ value: key.n + more, nth: ++asked }));
+  let requested = 0;
+  const sum = memoize((key: { readonly n: number }, more: number) => ({ value: key.n + more, nth: ++requested }));
   const key = { n: 1 };
   expect(sum(key, 1)).toBe(sum(key, 1));
   expect(sum(key, 2)).toEqual({ value: 3, nth: 2 });
@@ -22,13 +22,13 @@ test('returns the cached result while all arguments are identical', () => {
 
 test('builds the same view from per-frame deltas as from a single projection', () => {
   const watched = newPlayer(killTheLeader);
-  let [told, shown] = [EMPTY_VIEW, EMPTY_VIEW];
+  let [entry, shown] = [EMPTY_VIEW, EMPTY_VIEW];
   for (const untilMs of [20_000, 45_000]) {
     for (let ms = untilMs - 2000; ms <= untilMs; ms += 100) {
       playUntil(watched, ms);
       const view = viewOf(watched);
-      shown = applyDelta(shown, structuredClone(diffViews(told, view)));
-      told = view;
+      shown = applyDelta(shown, structuredClone(diffViews(entry, view)));
+      entry = view;
     }
     const fresh = newPlayer(killTheLeader);
     playUntil(fresh, untilMs);

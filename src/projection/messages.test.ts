@@ -41,7 +41,7 @@ function worldWith(...packets: readonly Packet[]): World {
     state: { links: emptyArray() },
     environment: { spec: { process: { kind } } },
   }));
-  return { runners, surroundings: { hosts: HOSTS } } as unknown as World;
+  return { runners, topology: { hosts: HOSTS } } as unknown as World;
 }
 
 function fetched(errorCode: number, highWatermark: number): Packet {

@@ -66,7 +66,7 @@ export function messageId({ from, sequence }: Packet): number {
 
 /** Returns the view of one message. */
 export function messageOf(world: World, packet: Packet, message: WireMessage, held: boolean): MessageView {
-  const { hosts } = world.surroundings;
+  const { hosts } = world.topology;
   return messageBetween(
     packet,
     message,
@@ -87,16 +87,16 @@ const messageBetween = memoize(
     control: MessageKind,
     held: boolean,
   ): MessageView => {
-    const told = describe(message);
+    const entry = describe(message);
     return {
       id: messageId(packet),
-      kind: told.kind === 'control' ? control : told.kind,
+      kind: entry.kind === 'control' ? control : entry.kind,
       from,
       to,
       sentUs: packet.sentUs,
       arrivesUs: packet.arrivesUs,
-      label: told.label,
-      api: told.api,
+      label: entry.label,
+      api: entry.api,
       answer: message.kind === 'response' || message.kind === 'zkReply',
       held,
       sizeBytes: message.sizeBytes,
@@ -131,32 +131,29 @@ function describe(message: WireMessage): MessageDescription {
 }
 
 function describeRequest(frame: RequestFrame): MessageDescription {
-  const told = (kind: MessageKind, label: string): MessageDescription => ({ kind, label, api: frame.api });
+  const entry = (kind: MessageKind, label: string): MessageDescription => ({ kind, label, api: frame.api });
   switch (frame.api) {
     case 'Produce':
-      return told(
+      return entry(
         'produce',
         `Produce ×${frame.body.topicData.reduce((count, topic) => count + topic.partitionData.length, 0)}`,
       );
     case 'Fetch':
-      return told('fetch', `Fetch ${frame.body.topics[0]?.partitions[0]?.fetchOffset ?? ''}`.trim());
+      return entry('fetch', `Fetch ${frame.body.topics[0]?.partitions[0]?.fetchOffset ?? ''}`.trim());
     case 'LeaderAndIsr': {
       const parts = frame.body.topicStates.flatMap((topic) => topic.partitionStates);
-      return told(
-        'control',
-        `LeaderAndIsr epoch ${parts.reduce((greatest, part) => Math.max(greatest, part.leaderEpoch), 0)}`,
-      );
+      return entry('control', `LeaderAndIsr epoch ${parts.reduce((max, part) => Math.max(max, part.leaderEpoch), 0)}`);
     }
     default:
-      return told(kindOfOther(frame), frame.api);
+      return entry(kindOfOther(frame), frame.api);
   }
 }
 
 function describeResponse(frame: ResponseFrame): MessageDescription {
-  const told = (kind: MessageKind, label: string): MessageDescription => ({ kind, label, api: frame.api });
+  const entry = (kind: MessageKind, label: string): MessageDescription => ({ kind, label, api: frame.api });
   switch (frame.api) {
     case 'Produce':
-      return told(
+      return entry(
         'produce',
         frame.body.responses.some((topic) => topic.partitionResponses.some((part) => part.errorCode !== 0))
           ? 'refused'
@@ -172,7 +169,7 @@ function describeResponse(frame: ResponseFrame): MessageDescription {
       const last = batches[batches.length - 1];
       if (first === undefined || last === undefined) {
         const answered = parts.find((part) => part.errorCode === 0);
-        return told(
+        return entry(
           'fetch',
           errorOf(frame) !== 0 || (answered === undefined && parts.length > 0)
             ? 'refused'
@@ -183,10 +180,10 @@ function describeResponse(frame: ResponseFrame): MessageDescription {
       const to = lastOffset(last);
       // Offsets from several partitions do not form a range, so show a count.
       const count = batches.reduce((sum, batch) => sum + recordCount(batch), 0);
-      return told('data', sources.length > 1 ? `×${count}` : from === to ? String(from) : `${from}–${to}`);
+      return entry('data', sources.length > 1 ? `×${count}` : from === to ? String(from) : `${from}–${to}`);
     }
     default:
-      return told(kindOfOther(frame), `${frame.api} ${errorOf(frame) === 0 ? '✓' : 'refused'}`);
+      return entry(kindOfOther(frame), `${frame.api} ${errorOf(frame) === 0 ? '✓' : 'refused'}`);
   }
 }
 

@@ -21,14 +21,14 @@ test("shows a starting broker's logs from disk before it receives LeaderAndIsr",
     const broker = view.brokers.find((row) => row.brokerId === 1);
     return { broker, replica: broker?.replicas.find((row) => row.key === 'orders-0') };
   };
-  const kept = replicaOf().replica?.logEndOffset ?? 0;
-  expect(kept).toBeGreaterThan(0);
+  const retained = replicaOf().replica?.logEndOffset ?? 0;
+  expect(retained).toBeGreaterThan(0);
   const seen = new Set<string | undefined>();
   for (let ms = KILLED_MS + 500; ms < KILLED_MS + 20_000; ms += 250) {
     playUntil(player, ms);
     const { broker, replica } = replicaOf();
     seen.add(broker?.process);
-    expect(replica?.logEndOffset).toBeGreaterThanOrEqual(kept);
+    expect(replica?.logEndOffset).toBeGreaterThanOrEqual(retained);
   }
   // The broker may exit and restart while ZooKeeper still holds its previous session.
   expect([...seen].slice(0, 2)).toEqual(['killed', 'starting']);

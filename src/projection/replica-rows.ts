@@ -52,9 +52,9 @@ export function replicasOfRunning(
       continue;
     }
     const failed = isOffline(broker, committed.key);
-    const kept = readFiles(committed);
-    if (kept === null && !failed && !committed.replicas.includes(broker.identity.brokerId)) continue;
-    const shown = kept ?? emptyReplica(committed.key);
+    const retained = readFiles(committed);
+    if (retained === null && !failed && !committed.replicas.includes(broker.identity.brokerId)) continue;
+    const shown = retained ?? emptyReplica(committed.key);
     rows.push(failed ? { ...shown, role: 'failed' } : shown);
   }
   return rows;

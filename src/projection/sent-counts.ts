@@ -17,10 +17,10 @@ export class SentCounts {
     const { counts } = this;
     for (const packet of packets) {
       if (shownMessageOf(packet) === null) continue;
-      const stretch = Math.floor(packet.sentUs / SENT_BUCKET_US);
-      while (counts.length <= stretch) counts.push(0);
-      counts[stretch] = (counts[stretch] ?? 0) + 1;
-      if (stretch < this.publishedUntil) this.publishedUntil = stretch;
+      const range = Math.floor(packet.sentUs / SENT_BUCKET_US);
+      while (counts.length <= range) counts.push(0);
+      counts[range] = (counts[range] ?? 0) + 1;
+      if (range < this.publishedUntil) this.publishedUntil = range;
     }
   }
 
@@ -37,7 +37,7 @@ export class SentCounts {
   }
 
   /** Makes the next delta include all buckets. */
-  tellAnew(): void {
+  resend(): void {
     this.publishedUntil = 0;
   }
 }

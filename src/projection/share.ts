@@ -18,9 +18,9 @@ function shareLists(previous: readonly unknown[], next: readonly unknown[]): rea
     if (Object.is(previous[i], next[i])) continue;
     // An item that only moved to another index keeps its identity.
     known ??= new Set(previous);
-    const kept = known.has(next[i]) ? next[i] : share(previous[i], next[i]);
-    if (!Object.is(kept, previous[i])) same = false;
-    if (!Object.is(kept, next[i])) (shared ??= next.slice())[i] = kept;
+    const retained = known.has(next[i]) ? next[i] : share(previous[i], next[i]);
+    if (!Object.is(retained, previous[i])) same = false;
+    if (!Object.is(retained, next[i])) (shared ??= next.slice())[i] = retained;
   }
   return same ? previous : (shared ?? next);
 }
@@ -35,9 +35,9 @@ function shareRecords(previous: PlainRecord, next: PlainRecord): PlainRecord {
     const value = next[key];
     const before = previous[key];
     if (Object.is(before, value)) continue;
-    const kept = share(before, value);
-    if (!Object.is(kept, before)) same = false;
-    if (!Object.is(kept, value)) (shared ??= { ...next })[key] = kept;
+    const retained = share(before, value);
+    if (!Object.is(retained, before)) same = false;
+    if (!Object.is(retained, value)) (shared ??= { ...next })[key] = retained;
   }
   return same && keys.length === Object.keys(previous).length ? previous : (shared ?? next);
 }

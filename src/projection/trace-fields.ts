@@ -38,7 +38,7 @@ const byMember = { client: 'text', group: 'text', memberId: 'text', generation: 
  * The schema of every trace event, used to validate event names in external input. Without it, a claim about a
  * misspelled event could hold forever. The compiler checks it against the `TraceEvent` union.
  */
-export const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<TraceEvent, { type: Type }>> } = {
+const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<TraceEvent, { type: Type }>> } = {
   ProcessStarting: { incarnation: 'number' },
   ProcessStarted: { incarnation: 'number' },
   ProcessKilled: {},

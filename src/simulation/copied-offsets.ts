@@ -1,5 +1,5 @@
 import type { TraceRecord } from '../engine/machine/contract.ts';
-import { give, playUntil, type Player } from '../runtime/in-process/player.ts';
+import { issueCommandNow, playUntil, type Player } from '../runtime/in-process/player.ts';
 import { isTransactional } from './fault-generator.ts';
 import { STABLE_TOPIC } from './operator.ts';
 import { TRANSACTIONAL_PRODUCER, transactionStateOf } from './producers.ts';
@@ -26,10 +26,11 @@ export function createSeedPlayer(player: Player, seed: number): (untilMs: number
     for (let atMs = firstMs; copiesOffsets(seed) && atMs < untilMs; atMs += EVERY_MS) {
       playUntil(player, atMs);
       const state = transactionStateOf(player.world, TRANSACTIONAL_PRODUCER);
-      if (state === 'FATAL_ERROR') give(player, { type: 'killProcess', machine: TRANSACTIONAL_PRODUCER });
-      else if (stateBefore === 'FATAL_ERROR') give(player, { type: 'start', machine: TRANSACTIONAL_PRODUCER });
+      if (state === 'FATAL_ERROR') issueCommandNow(player, { type: 'killProcess', machine: TRANSACTIONAL_PRODUCER });
+      else if (stateBefore === 'FATAL_ERROR')
+        issueCommandNow(player, { type: 'start', machine: TRANSACTIONAL_PRODUCER });
       else if (state === 'IN_TRANSACTION' && stateBefore !== state)
-        give(player, {
+        issueCommandNow(player, {
           type: 'sendOffsetsToTransaction',
           client: TRANSACTIONAL_PRODUCER,
           group: GROUP,

@@ -16,12 +16,12 @@ const BROKERS = ['b1', 'b2', 'b3'];
 /** Returns all servers, including added ones. Client faults are in `members.ts` and `producers.ts`. */
 function machinesOf(world: World): readonly string[] {
   return world.runners
-    .filter((_, rank) => !rolesOf(world.surroundings, rank).includes('client'))
+    .filter((_, rank) => !rolesOf(world.topology, rank).includes('client'))
     .map((runner) => runner.environment.spec.host);
 }
 
 function brokersOf(world: World): readonly string[] {
-  return world.surroundings.hosts.filter((_, rank) => rolesOf(world.surroundings, rank).includes('broker'));
+  return world.topology.hosts.filter((_, rank) => rolesOf(world.topology, rank).includes('broker'));
 }
 
 export function faultScenario(seed: number, features: FeatureSwitches = {}): Scenario {

@@ -52,7 +52,7 @@ export function groupOf(
   }));
 }
 
-export function membersOf(world: World): readonly string[] {
+function membersOf(world: World): readonly string[] {
   return world.runners.map((runner) => runner.environment.spec.host).filter((host) => host.startsWith('member-'));
 }
 

@@ -12,7 +12,14 @@ import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import { baseOffset, lastOffset, partitionLeaderEpoch, storedCrc } from '../engine/protocol/record-batch.ts';
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
-import { give, hashOf, newPlayer, playUntil, type Player, type PlayerOptions } from '../runtime/in-process/player.ts';
+import {
+  issueCommandNow,
+  hashOf,
+  newPlayer,
+  playUntil,
+  type Player,
+  type PlayerOptions,
+} from '../runtime/in-process/player.ts';
 import { recordsOfReplica } from '../projection/world-queries.ts';
 import type { PartitionView } from '../projection/view.ts';
 import { createSeedPlayer, trackCopiedOffsets, abortedButCommitted, type CopiedOffsets } from './copied-offsets.ts';
@@ -79,7 +86,7 @@ export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
   const player = newPlayer(faultScenario(seed, features), { ...playing, onTrace });
   const commands = injectFaultsAndHeal(player, seed);
   const problems = [
-    ...violationsOf(player.checker).map((breach) => `${breach.invariant}: ${breach.detail}`),
+    ...violationsOf(player.checker).map((violation) => `${violation.invariant}: ${violation.detail}`),
     ...abortedButCommitted(copied),
     ...livenessFailures(player, last),
   ];
@@ -106,7 +113,7 @@ function injectFaultsAndHeal(player: Player, seed: number): Command[] {
   const producers = createPrng(seed, 'producers');
   const commands: Command[] = [];
   const take = (command: Command | null): void => {
-    if (command !== null && give(player, command) === null) commands.push(command);
+    if (command !== null && issueCommandNow(player, command) === null) commands.push(command);
   };
   const resumePlayback = createSeedPlayer(player, seed);
   let atMs = FAULTS_START_MS;
@@ -128,7 +135,7 @@ function injectFaultsAndHeal(player: Player, seed: number): Command[] {
   for (let pass = 0, stops = true; pass < 2 || (stops && pass < MAX_PASSES); pass++) {
     if (pass > 0) playUntil(player, (atMs += SHUTDOWN_MS));
     const repairs = [...healAll(player.world), ...healMembers(player.world), ...healProducers(player.world)];
-    for (const command of repairs) give(player, command);
+    for (const command of repairs) issueCommandNow(player, command);
     stops =
       repairs.some((command) => command.type === 'stopProcess' || command.type === 'killProcess') ||
       isProducerClosing(player.world);
@@ -140,17 +147,17 @@ function injectFaultsAndHeal(player: Player, seed: number): Command[] {
   resumePlayback((atMs += HEAL_MS + (hasLostMembers ? SESSION_MS : 0)));
   // The producer may only now discover that its transaction timed out during the faults.
   if (transactionStateOf(player.world, TRANSACTIONAL_PRODUCER) === 'FATAL_ERROR') {
-    give(player, { type: 'killProcess', machine: TRANSACTIONAL_PRODUCER });
+    issueCommandNow(player, { type: 'killProcess', machine: TRANSACTIONAL_PRODUCER });
     playUntil(player, (atMs += RESTART_MS));
-    give(player, { type: 'start', machine: TRANSACTIONAL_PRODUCER });
+    issueCommandNow(player, { type: 'start', machine: TRANSACTIONAL_PRODUCER });
     playUntil(player, (atMs += SHUTDOWN_MS));
   }
   const leader = staleStaticLeader(player.world);
   const stuck = stuckDeletion(player.world) ?? formerCoordinator(player.world) ?? leader;
   if (stuck === null) return commands;
-  give(player, { type: 'stopProcess', machine: stuck });
+  issueCommandNow(player, { type: 'stopProcess', machine: stuck });
   playUntil(player, (atMs += stuck === leader ? SESSION_MS : SHUTDOWN_MS));
-  give(player, { type: 'start', machine: stuck });
+  issueCommandNow(player, { type: 'start', machine: stuck });
   playUntil(player, atMs + SHUTDOWN_MS);
   return commands;
 }

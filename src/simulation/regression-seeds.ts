@@ -1,19 +1,19 @@
 /** The seeds that once failed, with the reason. They stay in the suite as regression tests. */
 export const REGRESSION_SEEDS: { readonly [seed: number]: string } = {
-  6: 'a broker was still stopping when everything healed, and nobody started it afterwards',
-  33: 'a leader lost its tail and went on in the same epoch; a longer follower failed for good',
-  50: 'the same, but the followers fitted on: replicas differ in silence below the high watermark',
-  77: 'the same with min.insync.replicas out of reach afterwards',
-  64: 'a leader started with the marker of a transaction above its high watermark; Kafka then gives the records below it. Also, a coordinator that had just started knew no topic, and completed a commit without its markers',
-  139: 'a producer whose batches expired in a commit aborted, and the commit went out before the abort',
-  85: 'the same after ZooKeeper had no majority',
-  490: 'a topic grew while the static leader of its group was away, and nobody read the new partition',
-  234: 'a commit was tried again after a new leader had made the position doubtful, and was taken for one of nothing',
-  215: 'a leader asked for the ISR of a deleted topic, did not find the answer, and asked again at once, for ever',
-  40: 'a producer was still closing when everything healed, and nobody started it afterwards',
-  232: 'a partition whose followers had failed for good took no marker, and the transactional producer could not begin again',
-  241: 'one cleaner had removed the records of an aborted transaction, which were taken for the newest of their keys',
-  265: 'a producer heard that it was fenced only after everything had healed, and nobody started it anew',
+  6: 'a broker was still stopping when the faults were healed, and was never restarted',
+  33: 'a leader lost its log tail and continued in the same epoch, so a follower with a longer log failed permanently',
+  50: 'a leader lost its log tail and continued in the same epoch, so replicas silently diverged below the high watermark',
+  77: 'a leader lost its log tail and continued in the same epoch, and min.insync.replicas could no longer be met',
+  64: 'a new leader had a transaction marker above its high watermark, and a coordinator without metadata completed a commit without markers',
+  139: 'a producer whose batches expired during a commit sent the commit before its abort',
+  85: 'a leader lost its log tail and continued in the same epoch after ZooKeeper had lost its quorum',
+  490: 'partitions were added while the static group leader was down, and the new partition was never consumed',
+  234: 'a commit that was retried while the position awaited validation was treated as empty',
+  215: 'a leader retried AlterPartition for a deleted topic in an endless loop',
+  40: 'a producer was still closing when the faults were healed, and was never restarted',
+  232: 'a partition whose followers had failed permanently accepted no marker, which blocked the transactional producer',
+  241: 'the check counted aborted records, which one cleaner had already removed, as the latest for their keys',
+  265: 'a producer learned that it was fenced only after the faults were healed, and was never restarted',
 };
 
 /** These seeds were found before producer faults existed, and would be different runs with them. */

@@ -18,6 +18,6 @@ const EXPECTED_FAILURES = /differ after healing|lacks the acknowledged record|ho
 test.each(sampleOfTier(RULES, 2))(
   'recovers from faults and explains all losses under the rules of %s',
   (_, features) => {
-    expect(playSeed(8, { features }).problems.filter((problem) => !EXPECTED_FAILURES.test(problem))).toEqual([]);
+    expect(playSeed(8, { features }).problems.filter((error) => !EXPECTED_FAILURES.test(error))).toEqual([]);
   },
 );

@@ -51,7 +51,7 @@ export function failureMessage(report: SeedReport): string {
   const history = REGRESSION_SEEDS[report.seed];
   return [
     `seed ${report.seed}${history === undefined ? '' : ` (once: ${history})`}:`,
-    ...report.problems.map((problem) => `  ${problem}`),
+    ...report.problems.map((error) => `  ${error}`),
     `play it again: npm run -s highwater -- seed ${report.seed}`,
     ...report.lastLines,
   ].join('\n');

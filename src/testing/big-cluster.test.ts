@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { give } from '../runtime/in-process/player.ts';
+import { issueCommandNow } from '../runtime/in-process/player.ts';
 import { newBigCluster, playFor, REPLICATION_FACTOR, SMALL_SIZE, STARTUP_MS, FULL_SIZE } from './big-cluster.ts';
 
 /** `npm run test:scale` uses the full size. */
@@ -30,8 +30,8 @@ test(
     const controller = first.metadata.controller ?? 0;
     const victim = others([controller])[0] ?? 0;
     const led = first.partitions.filter((part) => part.leader === victim);
-    give(player, { type: 'killProcess', machine: `b${victim}` });
-    give(player, {
+    issueCommandNow(player, { type: 'killProcess', machine: `b${victim}` });
+    issueCommandNow(player, {
       type: 'createTopic',
       topic: 'late',
       partitionCount: SIZE.brokers,
@@ -46,7 +46,7 @@ test(
     ).toEqual([]);
 
     const before = counts.acknowledged;
-    give(player, { type: 'killProcess', machine: `b${controller}` });
+    issueCommandNow(player, { type: 'killProcess', machine: `b${controller}` });
     const third = playFor(cluster, MISSED_MS);
     expect(third.metadata).toMatchObject({ controllerEpoch: 2, liveBrokers: others([victim, controller]) });
     expect(

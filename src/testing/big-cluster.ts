@@ -25,7 +25,7 @@ export const STARTUP_MS = 16_000;
  * Returns the scale scenario. It uses Kafka's default timing, except for a shorter session timeout so that failures are
  * detected sooner.
  */
-export function bigScenario(size: ClusterSize): Scenario {
+function bigScenario(size: ClusterSize): Scenario {
   return {
     format: 1,
     name: 'big-cluster',

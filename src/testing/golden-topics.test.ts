@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Command } from '../engine/world/command.ts';
-import { give, newPlayer, playUntil } from '../runtime/in-process/player.ts';
+import { issueCommandNow, newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import { idleScenario } from '../conformance/idle-scenario.ts';
 
 /** The output of Kafka's own tools, keyed by command line (`$ kafka-topics.sh ...`). */
@@ -60,7 +60,7 @@ test('matches the recorded tool output when topics are created, expanded, reassi
   for (const [recorded, command] of STEPS) {
     playUntil(player, atMs);
     output.length = 0;
-    expect(give(player, command)).toBeNull();
+    expect(issueCommandNow(player, command)).toBeNull();
     playUntil(player, (atMs += 5000));
     const text = output.join('\n').replace(/TopicId: \S+/, 'TopicId: <id>');
     expect(text, JSON.stringify(command)).not.toBe('');

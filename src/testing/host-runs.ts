@@ -70,21 +70,21 @@ function lengthOf(scenario: Scenario): {
 export function hostRunOf(seed: number): HostRun {
   const scenario = faultScenario(seed);
   const { faultsFromUs, untilUs, pauseUs } = lengthOf(scenario);
-  const dice = createPrng(seed);
+  const prng = createPrng(seed);
   const operator = createPrng(seed, 'operator');
   const world = newWorld(scenario, scenario.seed, { codecs });
   const commands: { atUs: InstantUs; command: Command }[] = [];
   const issue = (command: Command): void => {
     if (issueCommand(world, command).ok) commands.push({ atUs: world.nowUs, command });
   };
-  let atUs = faultsFromUs + dice.below(pauseUs);
+  let atUs = faultsFromUs + prng.below(pauseUs);
   for (let round = 0; atUs < untilUs - pauseUs; round++) {
     runUntil(world, atUs);
     for (const command of round % 4 === 1
-      ? powerCycleCommands(world, dice)
-      : [nextFault(world, dice), nextOperation(world, operator)])
+      ? powerCycleCommands(world, prng)
+      : [nextFault(world, prng), nextOperation(world, operator)])
       if (command !== null) issue(command);
-    atUs += 1 + dice.below(2 * pauseUs);
+    atUs += 1 + prng.below(2 * pauseUs);
   }
   const marksUs: InstantUs[] = [];
   for (let markUs = SYNC_INTERVAL_US; markUs < untilUs; markUs += SYNC_INTERVAL_US) marksUs.push(markUs);
@@ -115,12 +115,12 @@ export function wideRun(): HostRun {
 }
 
 /** Starts all powered-off machines, or else powers one off, usually a broker. */
-function powerCycleCommands(world: World, dice: Prng): Command[] {
+function powerCycleCommands(world: World, prng: Prng): Command[] {
   const poweredOff = ['b1', 'b2', 'b3', 'zk1', 'zk2', 'zk3'].filter(
     (host) => runnerOf(world, host)?.state.power === 'off',
   );
   if (poweredOff.length > 0) return poweredOff.map((machine) => ({ type: 'start', machine }));
-  return [{ type: 'powerOff', machine: dice.below(3) === 0 ? `zk${1 + dice.below(3)}` : `b${1 + dice.below(3)}` }];
+  return [{ type: 'powerOff', machine: prng.below(3) === 0 ? `zk${1 + prng.below(3)}` : `b${1 + prng.below(3)}` }];
 }
 
 export interface PlayHostRunOptions {
@@ -198,5 +198,5 @@ function digestDifference(expected: string, actual: string, hosts: readonly stri
 }
 
 function hostsOf(run: HostRun): readonly string[] {
-  return newWorld(run.scenario, run.scenario.seed, { codecs }).surroundings.hosts;
+  return newWorld(run.scenario, run.scenario.seed, { codecs }).topology.hosts;
 }

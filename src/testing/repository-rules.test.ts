@@ -114,8 +114,8 @@ describe('the engine', () => {
     ['export default 1;', 'a default export'],
     ["export * from './x.ts';", 'a barrel: export * from'],
     ['export const later = (f: () => void) => setTimeout(f, 1);', 'setTimeout'],
-  ])('flags a source that contains %j', (source, problem) => {
-    expect(engineFindings(source).map((finding) => finding.problem)).toEqual([problem]);
+  ])('flags a source that contains %j', (source, error) => {
+    expect(engineFindings(source).map((finding) => finding.problem)).toEqual([error]);
   });
 
   test('does not flag harmless look-alikes', () => {

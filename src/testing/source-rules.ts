@@ -71,9 +71,9 @@ function parse(source: string): ts.SourceFile {
 function walk(file: ts.SourceFile, violationOf: (node: ts.Node) => string | null): Finding[] {
   const findings: Finding[] = [];
   const visit = (node: ts.Node): void => {
-    const problem = violationOf(node);
-    if (problem !== null)
-      findings.push({ line: file.getLineAndCharacterOfPosition(node.getStart()).line + 1, problem });
+    const error = violationOf(node);
+    if (error !== null)
+      findings.push({ line: file.getLineAndCharacterOfPosition(node.getStart()).line + 1, problem: error });
     ts.forEachChild(node, visit);
   };
   visit(file);

@@ -5,13 +5,7 @@
 const TIER = process.env['HIGHWATER_TIER'];
 
 /** Returns the cases that belong to the selected tier. */
-export function casesOfTier<T>({
-  quick,
-  long,
-}: {
-  readonly quick: readonly T[];
-  readonly long: readonly T[];
-}): readonly T[] {
+function casesOfTier<T>({ quick, long }: { readonly quick: readonly T[]; readonly long: readonly T[] }): readonly T[] {
   if (TIER === 'quick') return quick;
   return TIER === 'long' ? long : [...quick, ...long];
 }

@@ -54,18 +54,18 @@ export function createWhyRun(scenario: Scenario): WhyRun {
   const ask = (question: WhyQuestion): WhyAnswer => {
     const told = log.filter(isNotable);
     const lost = [...player.checker.checkerState.losses, ...player.checker.checkerState.permittedLosses];
-    const answer = explain(
+    const explanation = explain(
       newExplanationContext({
         world: player.world,
         view: view(),
         told,
         lost,
-        replay: (...stretch) => line.replay(...stretch),
+        replay: (...range) => line.replay(...range),
       }),
       question,
     );
-    if (answer === null) throw new Error(`No answer to ${JSON.stringify(question)}`);
-    return answer;
+    if (explanation === null) throw new Error(`No answer to ${JSON.stringify(question)}`);
+    return explanation;
   };
   return {
     world: player.world,
@@ -77,7 +77,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
         atMs += CHECKPOINT_INTERVAL_MS
       ) {
         playUntil(player, atMs);
-        checkpointIfDue(line.moments, player.world);
+        checkpointIfDue(line.checkpoints, player.world);
       }
       playUntil(player, ms);
     },

@@ -35,7 +35,7 @@ const MAX_RUNS = 50;
 const MIN_SAMPLE_MS = 4;
 const MAX_REPEATS = 4096;
 /** Text beyond this length is ignored. */
-export const MAX_COMPARED_CHARACTERS = 1_000_000;
+const MAX_COMPARED_CHARACTERS = 1_000_000;
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 

@@ -11,11 +11,11 @@ const MAX_US = 86_400_000_000;
 export const embedCommandParser = tagged('a message', {
   play: object({ highwater, type: oneOf('play') }),
   pause: object({ highwater, type: oneOf('pause') }),
-  seek: object({ highwater, type: oneOf('seek'), atUs: integer({ least: 0, most: MAX_US }) }),
+  seek: object({ highwater, type: oneOf('seek'), atUs: integer({ min: 0, max: MAX_US }) }),
   command: object({
     highwater,
     type: oneOf('command'),
-    id: integer({ least: 0, most: Number.MAX_SAFE_INTEGER }),
+    id: integer({ min: 0, max: Number.MAX_SAFE_INTEGER }),
     command: commandParser,
   }),
 });

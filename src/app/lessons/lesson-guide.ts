@@ -53,8 +53,8 @@ export interface ProgressStorage {
   readonly write: (finished: readonly string[]) => void;
 }
 
-export function lessonGuide(playground: Playground, kept: ProgressStorage): LessonGuide {
-  const store = createStore<LessonsState>(() => ({ open: null, finished: kept.read() }));
+export function lessonGuide(playground: Playground, retained: ProgressStorage): LessonGuide {
+  const store = createStore<LessonsState>(() => ({ open: null, finished: retained.read() }));
   const { session } = playground;
   const change = (to: OpenLesson): void => {
     store.setState({ open: to });
@@ -72,7 +72,7 @@ export function lessonGuide(playground: Playground, kept: ProgressStorage): Less
     session.setSpeed(open.lesson.run.speed ?? 1);
     session.play();
   };
-  followRun(playground, kept, { store, change, next, again });
+  followRun(playground, retained, { store, change, next, again });
   const begin = (open: OpenLesson): void => {
     setUiState(playground.store, { lesson: open.lesson.id });
     change(open);
@@ -120,14 +120,18 @@ interface GuideActions extends Pick<LessonGuide, 'store' | 'next' | 'again'> {
 }
 
 /** Updates the open lesson as its run progresses. */
-function followRun(playground: Playground, kept: ProgressStorage, { store, change, next, again }: GuideActions): void {
+function followRun(
+  playground: Playground,
+  retained: ProgressStorage,
+  { store, change, next, again }: GuideActions,
+): void {
   const { session } = playground;
   const finish = ({ lesson }: OpenLesson): void => {
     session.pause();
     const { finished } = store.getState();
     if (finished.includes(lesson.id)) return;
     store.setState({ finished: [...finished, lesson.id] });
-    kept.write(store.getState().finished);
+    retained.write(store.getState().finished);
   };
   /** Play acts as "Run it" once a prediction is chosen. Before that it jumps to the question. */
   const playedEarly = (open: OpenLesson): void => {
@@ -135,9 +139,9 @@ function followRun(playground: Playground, kept: ProgressStorage, { store, chang
     if (open.chosen === null) session.pause();
     else next();
   };
-  playground.store.subscribe(({ readings, view, look, phase }, before) => {
+  playground.store.subscribe(({ readings, view, uiState, phase }, before) => {
     // Opening another run closes the lesson, because its goals do not apply there.
-    if (look.lesson === null && before.look.lesson !== null) {
+    if (uiState.lesson === null && before.uiState.lesson !== null) {
       playground.watchReadings(null);
       store.setState({ open: null });
       return;
@@ -215,12 +219,12 @@ function appliesToRun(open: OpenLesson, text: LessonText): boolean {
 
 /** Marks the subject of each text on the stage with the text's number, and focuses its partition. */
 function updateStageMarks(playground: Playground, open: OpenLesson): void {
-  const { view, look } = playground.store.getState();
+  const { view, uiState } = playground.store.getState();
   const values = valuesAt(open);
   const marks = textsAt(open).flatMap((text, i): readonly StageMark[] => {
     const pointed = renderTarget(text, values);
     const target = pointed === null ? null : resolveTarget(pointed, view);
     return target === null ? [] : expandTarget(target, view).map((one) => ({ number: i + 1, target: one }));
   });
-  if (JSON.stringify(marks) !== JSON.stringify(look.marks)) setUiState(playground.store, { marks });
+  if (JSON.stringify(marks) !== JSON.stringify(uiState.marks)) setUiState(playground.store, { marks });
 }

@@ -51,7 +51,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
   const worker = runChannel({ told: (message) => onMessage(message), died: (message) => failed('worker', message) });
   const { post } = worker;
   const frames = createFrameScheduler(environment.frames, (wallMs) => {
-    const moves = isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
+    const moves = isOpen && (lastStatus?.needsFrames === true || time.timeTravel.status.standing === 'replaying');
     time.frame(wallMs, lastStatus?.speed ?? 1);
     post({ type: 'frame', wallMs });
     view.want();
@@ -60,17 +60,17 @@ export function liveSession(environment: BrowserEnvironment): Session {
   const time = liveTime({
     post,
     wake: frames.wake,
-    look: (at) => view.look(at),
+    showTime: (at) => view.showTime(at),
     presentUs: () => view.asking.presentUs(),
     listener: () => listener,
   });
   const view = viewChannel({
     listener: () => listener,
     heard: frames.wake,
-    looked: (answer) => time.keeper.looked(answer),
+    looked: (answer) => time.timeTravel.looked(answer),
   });
 
-  const requestRun = (): Promise<SharedRun> => worker.share(() => time.keeper.past);
+  const requestRun = (): Promise<SharedRun> => worker.share(() => time.timeTravel.past);
   const whole = (status: RunStatus): SessionStatus => {
     lastStatus = status;
     return { ...status, scenarios: catalog.titles() };
@@ -91,9 +91,9 @@ export function liveSession(environment: BrowserEnvironment): Session {
       case 'branches':
         return time.branches(message.status);
       case 'travelled':
-        return time.keeper.travelled(message.arrived);
+        return time.timeTravel.travelled(message.arrived);
       case 'ranPast':
-        return time.keeper.ranPast(message.atUs);
+        return time.timeTravel.ranPast(message.atUs);
       case 'failed':
         return listener?.failed(withCause(message.failure, isOpen ? null : linked));
     }
@@ -108,7 +108,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
     if (workers === null) return worker.refuse();
     view.open(workers.view);
     worker.open(workers.run, { type: 'open', choice: run, historyPort: workers.conductor, inMemory });
-    time.keeper.forget();
+    time.timeTravel.forget();
     frames.wake();
   };
 
@@ -118,9 +118,9 @@ export function liveSession(environment: BrowserEnvironment): Session {
     can: { seek: true, changeTiming: true },
     open: (to) => {
       listener = to;
-      const { choice: opening, refusal, says } = choiceOf(environment);
+      const { choice: opening, refusal: rejection, says } = choiceOf(environment);
       start(opening, says);
-      reportLink(to, refusal, says);
+      reportLink(to, rejection, says);
     },
     ...view.asking,
     throttleViews: frames.setMinInterval,
@@ -145,8 +145,8 @@ export function liveSession(environment: BrowserEnvironment): Session {
   };
 }
 
-function reportLink(listener: SessionListener, refusal: LinkError | null, says: LinkMetadata | null): void {
-  if (refusal !== null) listener.linkRefused(refusal);
+function reportLink(listener: SessionListener, rejection: LinkError | null, says: LinkMetadata | null): void {
+  if (rejection !== null) listener.linkRefused(rejection);
   if (says !== null) listener.linkLooksAt(says.look);
 }
 

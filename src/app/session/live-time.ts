@@ -6,7 +6,7 @@ import { TimeTravelController } from './time-travel-controller.ts';
 
 interface LiveTimeOptions {
   readonly post: (message: ToRunWorker) => void;
-  readonly look: (at: SeekTarget) => void;
+  readonly showTime: (at: SeekTarget) => void;
   /** Restarts the frame loop, because time may advance. */
   readonly wake: () => void;
   /** The displayed time. */
@@ -15,7 +15,7 @@ interface LiveTimeOptions {
 }
 
 export interface LiveTime {
-  readonly keeper: TimeTravelController;
+  readonly timeTravel: TimeTravelController;
   /** In each frame, with the speed that the reader chose. */
   readonly frame: (wallMs: number, speed: Speed) => void;
   /** Returns the time at which a new command forks a branch, or null at the head. */
@@ -29,10 +29,10 @@ export interface LiveTime {
 const MAX_FRAME_MS = 200;
 
 /** Creates the time controls. At the head they drive the run Worker, and in the past only the history Worker. */
-export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOptions): LiveTime {
+export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTimeOptions): LiveTime {
   let lastFrameMs: number | null = null;
-  const keeper = new TimeTravelController({
-    look,
+  const timeTravel = new TimeTravelController({
+    showTime,
     hold: () => post({ type: 'hold' }),
     release: (resumePlayback) => post({ type: 'release', resumePlayback }),
     runTo: (atUs) => post({ type: 'runTo', atUs }),
@@ -41,48 +41,48 @@ export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOpti
       listener()?.time(status);
     },
   });
-  const isLive = (): boolean => keeper.status.standing === 'live';
+  const isLive = (): boolean => timeTravel.status.standing === 'live';
   const travel = (message: ToRunWorker): void => {
-    if (keeper.status.standing === 'branching') return;
-    keeper.travel();
+    if (timeTravel.status.standing === 'branching') return;
+    timeTravel.travel();
     post(message);
   };
   return {
-    keeper,
+    timeTravel,
     frame: (wallMs, speed) => {
-      keeper.passed(Math.min(MAX_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000 * speed);
+      timeTravel.passed(Math.min(MAX_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000 * speed);
       lastFrameMs = wallMs;
     },
     forkTimeForCommand: () => {
-      if (isLive() || keeper.status.standing === 'branching') return null;
-      keeper.travel();
+      if (isLive() || timeTravel.status.standing === 'branching') return null;
+      timeTravel.travel();
       return presentUs();
     },
     branches: (status) => {
-      const { comparedWith } = keeper.status;
-      keeper.branches(status);
+      const { comparedWith } = timeTravel.status;
+      timeTravel.branches(status);
       // Otherwise the history Worker would keep computing a branch that is not shown.
-      if (comparedWith !== null && keeper.status.comparedWith === null) post({ type: 'compare', id: null });
+      if (comparedWith !== null && timeTravel.status.comparedWith === null) post({ type: 'compare', id: null });
     },
     calls: {
       play: () => (isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: presentUs() })),
-      pause: () => (isLive() ? post({ type: 'pause' }) : keeper.stay()),
-      seekTo: (atUs) => keeper.seekTo(atUs),
-      reach: (atUs) => keeper.reach(atUs),
-      stepToPreviousEvent: (of) => keeper.step('previousEvent', of),
-      stepToNextEvent: (of) => (isLive() ? post({ type: 'stepToNextEvent', of }) : keeper.step('nextEvent', of)),
-      returnToLive: () => keeper.returnToLive(true),
-      replayHistory: () => keeper.replayHistory(presentUs()),
+      pause: () => (isLive() ? post({ type: 'pause' }) : timeTravel.stay()),
+      seekTo: (atUs) => timeTravel.seekTo(atUs),
+      reach: (atUs) => timeTravel.reach(atUs),
+      stepToPreviousEvent: (of) => timeTravel.step('previousEvent', of),
+      stepToNextEvent: (of) => (isLive() ? post({ type: 'stepToNextEvent', of }) : timeTravel.step('nextEvent', of)),
+      returnToLive: () => timeTravel.returnToLive(true),
+      replayHistory: () => timeTravel.replayHistory(presentUs()),
       openBranch: (id) => travel({ type: 'openBranch', id }),
       renameBranch: (id, name) => post({ type: 'renameBranch', id, name }),
       deleteBranch: (id) => post({ type: 'deleteBranch', id }),
-      undo: () => (keeper.status.canUndo ? travel({ type: 'undo' }) : undefined),
-      redo: () => (keeper.status.canRedo ? travel({ type: 'redo' }) : undefined),
+      undo: () => (timeTravel.status.canUndo ? travel({ type: 'undo' }) : undefined),
+      redo: () => (timeTravel.status.canRedo ? travel({ type: 'redo' }) : undefined),
       compareWith: (id) => {
-        keeper.compares(id);
+        timeTravel.compares(id);
         post({ type: 'compare', id });
         // Computing the other branch may have moved the view back to the head.
-        if (keeper.past !== null) keeper.seekTo(keeper.past.atUs);
+        if (timeTravel.past !== null) timeTravel.seekTo(timeTravel.past.atUs);
       },
     },
   };

@@ -4,7 +4,7 @@ import type { SeekTarget } from '../../runtime/api/messages.ts';
 import type { TimeStatus } from '../../runtime/api/time.ts';
 import { TimeTravelController } from './time-travel-controller.ts';
 
-const EDGE_US = 60_000_000;
+const HEAD_US = 60_000_000;
 const KEPT = { checkpointCount: 6, bytes: 1000, longestGapUs: 10_000_000 };
 
 interface Scene {
@@ -18,7 +18,7 @@ interface Scene {
 function scene(): Scene {
   const [looks, machines, told]: [SeekTarget[], string[], TimeStatus[]] = [[], [], []];
   const time = new TimeTravelController({
-    look: (at) => looks.push(at),
+    showTime: (at) => looks.push(at),
     hold: () => machines.push('hold'),
     release: (resumePlayback) => machines.push(resumePlayback ? 'play on' : 'stand'),
     runTo: (atUs) => machines.push(`run to ${atUs}`),
@@ -30,7 +30,7 @@ function scene(): Scene {
     machines,
     told,
     answer: (atHead = false) =>
-      time.looked({ type: 'looked', atUs: 5, atHead, headUs: EDGE_US, hash: '00ff', kept: KEPT }),
+      time.looked({ type: 'looked', atUs: 5, atHead, headUs: HEAD_US, hash: '00ff', kept: KEPT }),
   };
 }
 
@@ -50,7 +50,7 @@ describe('time travel controller', () => {
     const { time, looks, answer } = scene();
     for (let i = 0; i < 3; i++) time.step('previousEvent', ANY_EVENT);
     for (let i = 0; i < 3; i++) answer();
-    expect(looks.map((look) => look.kind)).toEqual(['previousEvent', 'previousEvent', 'previousEvent']);
+    expect(looks.map((showTime) => showTime.kind)).toEqual(['previousEvent', 'previousEvent', 'previousEvent']);
   });
 
   test('holds the machines while history is shown and then resumes them', () => {
@@ -60,7 +60,7 @@ describe('time travel controller', () => {
     answer();
     answer();
     expect(machines).toEqual(['hold']);
-    expect(told[told.length - 1]).toMatchObject({ standing: 'history', headUs: EDGE_US, kept: KEPT });
+    expect(told[told.length - 1]).toMatchObject({ standing: 'history', headUs: HEAD_US, kept: KEPT });
     time.returnToLive(true);
     answer(true);
     expect(machines).toEqual(['hold', 'play on']);
@@ -69,15 +69,15 @@ describe('time travel controller', () => {
 
   test('seeks to a past target, fast-forwards to a future one, and lets a later seek cancel it', () => {
     const { time, looks, machines, answer } = scene();
-    time.reach(EDGE_US + 9);
+    time.reach(HEAD_US + 9);
     answer(true);
-    expect(machines.splice(0)).toEqual(['hold', 'stand', `run to ${EDGE_US + 9}`]);
-    time.ranPast(EDGE_US + 9);
+    expect(machines.splice(0)).toEqual(['hold', 'stand', `run to ${HEAD_US + 9}`]);
+    time.ranPast(HEAD_US + 9);
     answer();
     expect([looks.length, time.status.standing]).toEqual([2, 'history']);
     time.returnToLive(true);
     answer(true);
-    time.ranPast(EDGE_US + 9);
+    time.ranPast(HEAD_US + 9);
     expect(machines).toEqual(['hold', 'play on']);
   });
 
@@ -92,17 +92,17 @@ describe('time travel controller', () => {
 
   test('replays history frame by frame up to the head', () => {
     const { time, looks, machines, answer } = scene();
-    time.seekTo(EDGE_US - 30_000);
+    time.seekTo(HEAD_US - 30_000);
     answer();
-    time.replayHistory(EDGE_US - 30_000);
+    time.replayHistory(HEAD_US - 30_000);
     expect(time.status.standing).toBe('replaying');
     time.passed(16_000);
     time.passed(16_000);
     answer();
     answer(true);
     expect(looks.slice(1)).toEqual([
-      { kind: 'moment', atUs: EDGE_US - 14_000 },
-      { kind: 'moment', atUs: EDGE_US + 2_000 },
+      { kind: 'moment', atUs: HEAD_US - 14_000 },
+      { kind: 'moment', atUs: HEAD_US + 2_000 },
     ]);
     expect(machines).toEqual(['hold', 'play on']);
     time.passed(16_000);
@@ -126,9 +126,9 @@ describe('time travel controller', () => {
 
   test('ends a replay at the head even if a seek takes longer than a frame', () => {
     const { time, machines, answer } = scene();
-    time.seekTo(EDGE_US - 10_000);
+    time.seekTo(HEAD_US - 10_000);
     answer();
-    time.replayHistory(EDGE_US - 10_000);
+    time.replayHistory(HEAD_US - 10_000);
     time.passed(16_000);
     time.passed(16_000);
     answer(true);

@@ -5,7 +5,7 @@ import { INITIAL_TIME_STATUS, type BranchId, type TimeStatus } from '../../runti
 
 export interface TimeTravelControllerOptions {
   /** Requests a time from the history Worker, which responds with `looked`. */
-  readonly look: (at: SeekTarget) => void;
+  readonly showTime: (at: SeekTarget) => void;
   /** Suspends the machines at the head. */
   readonly hold: () => void;
   /** Releases the machines, optionally restoring the previous playback state. */
@@ -32,7 +32,7 @@ export class TimeTravelController {
   /** The displayed past time, or null at the head. */
   past: PastPosition | null = null;
   private readonly options: TimeTravelControllerOptions;
-  private wishes: SeekTarget[] = [];
+  private seekTargets: SeekTarget[] = [];
   private asked = false;
   private resumePlayback = true;
   private replayUs = 0;
@@ -63,7 +63,7 @@ export class TimeTravelController {
   step(kind: 'previousEvent' | 'nextEvent', of: EventFilter): void {
     if (!this.leaveLiveMode()) return;
     this.resumePlayback = false;
-    this.wishes.push({ kind, of });
+    this.seekTargets.push({ kind, of });
     this.sendNextSeek();
   }
 
@@ -73,7 +73,7 @@ export class TimeTravelController {
     this.stay();
     this.resumePlayback = resumePlayback;
     this.reachTargetUs = null;
-    this.wishes = [{ kind: 'edge' }];
+    this.seekTargets = [{ kind: 'edge' }];
     this.sendNextSeek();
   }
 
@@ -97,26 +97,26 @@ export class TimeTravelController {
     this.queueSeek(this.replayUs);
   }
 
-  looked({ atUs, atHead, headUs, hash, kept }: SeekResult): void {
+  looked({ atUs, atHead, headUs, hash, kept: retained }: SeekResult): void {
     this.asked = false;
     this.past = atHead ? null : { atUs, hash };
     if (!this.isInPast()) return;
     // A replay queues a new seek on every frame.
-    if (atHead && this.status.standing === 'replaying') this.wishes = [];
-    if (atHead && this.wishes.length === 0) {
+    if (atHead && this.status.standing === 'replaying') this.seekTargets = [];
+    if (atHead && this.seekTargets.length === 0) {
       this.options.release(this.resumePlayback);
       if (this.reachTargetUs !== null) this.options.runTo(this.reachTargetUs);
-      return this.tell({ standing: 'live', headUs, kept });
+      return this.tell({ standing: 'live', headUs, kept: retained });
     }
-    if (headUs !== this.status.headUs || kept.checkpointCount !== this.status.kept.checkpointCount)
-      this.tell({ headUs, kept });
+    if (headUs !== this.status.headUs || retained.checkpointCount !== this.status.kept.checkpointCount)
+      this.tell({ headUs, kept: retained });
     this.sendNextSeek();
   }
 
   /** Starts a branch switch, which `travelled` completes. */
   travel(): void {
     if (this.status.standing !== 'branching') this.leftFrom = this.status.standing === 'live' ? 'live' : 'history';
-    this.wishes = [];
+    this.seekTargets = [];
     this.tell({ standing: 'branching' });
   }
 
@@ -138,7 +138,7 @@ export class TimeTravelController {
   /** Resets the state for another run. */
   forget(): void {
     this.past = null;
-    this.wishes = [];
+    this.seekTargets = [];
     this.asked = false;
     if (this.status === INITIAL_TIME_STATUS) return;
     this.status = INITIAL_TIME_STATUS;
@@ -168,14 +168,14 @@ export class TimeTravelController {
   }
 
   private queueSeek(atUs: InstantUs): void {
-    this.wishes = [{ kind: 'moment', atUs }];
+    this.seekTargets = [{ kind: 'moment', atUs }];
     this.sendNextSeek();
   }
 
   private sendNextSeek(): void {
-    const target = this.asked ? undefined : this.wishes.shift();
+    const target = this.asked ? undefined : this.seekTargets.shift();
     if (target === undefined) return;
     this.asked = true;
-    this.options.look(target);
+    this.options.showTime(target);
   }
 }

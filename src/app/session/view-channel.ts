@@ -19,7 +19,7 @@ export interface ViewChannel {
   readonly leave: () => void;
   /** Polls for a view, which arrives once something has changed. */
   readonly want: () => void;
-  readonly look: (at: SeekTarget) => void;
+  readonly showTime: (at: SeekTarget) => void;
   readonly asking: ViewRequests;
 }
 
@@ -36,7 +36,7 @@ interface ViewRequests {
   readonly watchReadings: (watch: ReadingsWatch | null) => void;
   readonly openMessage: (id: number) => Promise<OpenedMessage | null>;
   readonly readFiles: (host: string, prefix: string) => Promise<readonly FileContent[]>;
-  readonly askWhy: (question: WhyQuestion) => Promise<WhyAnswer | null>;
+  readonly requestExplanation: (question: WhyQuestion) => Promise<WhyAnswer | null>;
 }
 
 interface ViewChannelOptions {
@@ -95,7 +95,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
       for (const message of watches.values()) ask(message);
     },
     want: () => ask({ type: 'want' }),
-    look: (at) => ask({ type: 'look', at }),
+    showTime: (at) => ask({ type: 'look', at }),
     asking: {
       presentUs: () => nowUs,
       watchMessages: (which) => watch({ type: 'watchMessages', which }),
@@ -108,7 +108,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
       watchReadings: (readingsWatch) => watch({ type: 'watchReadings', watch: readingsWatch }),
       openMessage: (id) => messages.ask((request) => ask({ type: 'openMessage', request, id })),
       readFiles: (host, prefix) => readings.ask((request) => ask({ type: 'readFiles', request, host, prefix })),
-      askWhy: (question) => whys.ask((request) => ask({ type: 'askWhy', request, question })),
+      requestExplanation: (question) => whys.ask((request) => ask({ type: 'askWhy', request, question })),
     },
   };
 }

@@ -11,10 +11,10 @@ import { LINK_LIMITS, type SharedBranch, type SharedUiState } from '../../scenar
 
 /** Returns the UI state that a link carries. Dropped files are excluded. */
 export function toSharedUiState(state: PlaygroundState): SharedUiState {
-  const { look, preferences, why } = state;
-  const { chosenPartition, selected, view, files, znodes, clients } = look;
+  const { uiState, preferences, why } = state;
+  const { chosenPartition, selected, view, files, znodes, clients } = uiState;
   // A link holds one panel. The lower one is preferred, because the side panel is always open.
-  const panel = look.lower ?? look.tab;
+  const panel = uiState.lower ?? uiState.tab;
   return {
     language: preferences.language,
     ...(chosenPartition === null ? {} : { partition: chosenPartition }),
@@ -22,11 +22,11 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
     // The Partition panel is the default.
     ...(panel === 'lens' ? {} : { panel }),
     // A phone shows the panel unless the link names a view.
-    ...(view === 'stage' && (panel === 'lens' || look.phonePart !== 'stage') ? {} : { view }),
+    ...(view === 'stage' && (panel === 'lens' || uiState.phonePart !== 'stage') ? {} : { view }),
     ...(panel === 'clients' && clients.shown !== null ? { client: clients.shown } : {}),
     ...(panel === 'znodes' && (znodes.host !== null || znodes.path !== null) ? { znode: znodes } : {}),
     // The Files panel may be covering the explanation.
-    ...(why === null || openPanels(look).beside === 'files' ? {} : { why: why.question }),
+    ...(why === null || openPanels(uiState).beside === 'files' ? {} : { why: why.question }),
     ...(files === null || files.dropped !== null
       ? {}
       : { file: { host: files.host, path: files.path, from: files.from } }),
@@ -38,9 +38,9 @@ export function applySharedUiState(store: PlaygroundStore, shared: SharedUiState
   const { language, partition, selected, panel, view, client, znode, why, file } = shared;
   if (language !== undefined) changePreferences(store, { language });
   if (why !== undefined) store.setState({ why: { question: why, isAnswered: false, answer: null } });
-  const { look } = store.getState();
+  const { uiState } = store.getState();
   const change: Partial<UiState> = {
-    ...(panel === undefined ? {} : { ...withPanel(look, panel), phonePart: panel }),
+    ...(panel === undefined ? {} : { ...withPanel(uiState, panel), phonePart: panel }),
     ...(partition === undefined ? {} : { chosenPartition: partition }),
     ...(selected === undefined ? {} : { selected }),
     ...(view === undefined ? {} : { view, phonePart: view }),

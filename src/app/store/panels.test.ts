@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { enterShortViewport, closeLower, dockPanel, openPanels, showFiles, showPanel, showView } from './panels.ts';
 import { setUiState, createPlaygroundStore, type PlaygroundStore } from './playground-store.ts';
 
-const open = (store: PlaygroundStore): ReturnType<typeof openPanels> => openPanels(store.getState().look);
+const open = (store: PlaygroundStore): ReturnType<typeof openPanels> => openPanels(store.getState().uiState);
 
 describe('panels', () => {
   test('in a short viewport, shows the flow in the centre and Files at the side unless docked elsewhere', () => {
@@ -24,7 +24,7 @@ describe('panels', () => {
       setUiState(store, { panelOpen: false });
       if (hasFiles) showFiles(store, 'b1');
       enterShortViewport(store);
-      expect([open(store).beside, store.getState().look.panelOpen]).toEqual(
+      expect([open(store).beside, store.getState().uiState.panelOpen]).toEqual(
         hasFiles ? ['files', true] : ['lens', false],
       );
     }
@@ -61,9 +61,9 @@ describe('panels', () => {
     const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
     showPanel(store, 'flow');
     dockPanel(store, 'flow', 'full');
-    expect(store.getState().look.view).toBe('flow');
+    expect(store.getState().uiState.view).toBe('flow');
     dockPanel(store, 'flow', 'below');
-    expect(store.getState().look.view).toBe('stage');
+    expect(store.getState().uiState.view).toBe('stage');
     expect(open(store)).toEqual({ beside: 'lens', lower: 'flow', isFull: false });
     showView(store, 'flow');
     expect(open(store)).toEqual({ beside: 'lens', lower: 'flow', isFull: true });

@@ -27,9 +27,9 @@ export interface OpenPanels {
   readonly isFull: boolean;
 }
 
-export function openPanels(look: UiState): OpenPanels {
-  const { files, tab, lower, view } = look;
-  const filesDock = files === null ? null : dockOf(look, 'files');
+export function openPanels(uiState: UiState): OpenPanels {
+  const { files, tab, lower, view } = uiState;
+  const filesDock = files === null ? null : dockOf(uiState, 'files');
   if (filesDock === 'below' || filesDock === 'full')
     return { beside: tab, lower: 'files', isFull: filesDock === 'full' };
   const beside = filesDock === 'right' ? 'files' : tab;
@@ -37,19 +37,19 @@ export function openPanels(look: UiState): OpenPanels {
   return {
     beside,
     lower,
-    isFull: lower !== null && (lower !== 'flow' || look.isShortViewport) && dockOf(look, lower) === 'full',
+    isFull: lower !== null && (lower !== 'flow' || uiState.isShortViewport) && dockOf(uiState, lower) === 'full',
   };
 }
 
 /** Opens a panel in its dock, replacing only the panel in that dock. */
 export function showPanel(store: PlaygroundStore, panel: PanelTab): void {
-  setUiState(store, { menu: null, phonePart: panel, ...withPanel(store.getState().look, panel) });
+  setUiState(store, { menu: null, phonePart: panel, ...withPanel(store.getState().uiState, panel) });
 }
 
 /** Returns the UI state change that opens a panel in its dock. */
-export function withPanel(look: UiState, panel: PanelTab): Partial<UiState> {
-  const dock = dockOf(look, panel);
-  const files = (dockOf(look, 'files') === 'right') === (dock === 'right') ? null : look.files;
+export function withPanel(uiState: UiState, panel: PanelTab): Partial<UiState> {
+  const dock = dockOf(uiState, panel);
+  const files = (dockOf(uiState, 'files') === 'right') === (dock === 'right') ? null : uiState.files;
   if (dock === 'right') return { tab: panel, panelOpen: true, files };
   if (panel === 'flow' && dock === 'full') return { view: 'flow', lower: null, files };
   return { view: 'stage', lower: panel, files };
@@ -57,8 +57,8 @@ export function withPanel(look: UiState, panel: PanelTab): Partial<UiState> {
 
 /** Opens the Files panel at the root of a machine's disk, or at a dropped file. */
 export function showFiles(store: PlaygroundStore, host: string, dropped: FilesUiState['dropped'] = null): void {
-  const { look } = store.getState();
-  const isBeside = dockOf(look, 'files') === 'right';
+  const { uiState } = store.getState();
+  const isBeside = dockOf(uiState, 'files') === 'right';
   setUiState(store, {
     menu: null,
     phonePart: 'files',
@@ -69,63 +69,63 @@ export function showFiles(store: PlaygroundStore, host: string, dropped: FilesUi
 
 /** Switches to the short viewport layout. An open Files panel moves beside the stage and stays visible. */
 export function enterShortViewport(store: PlaygroundStore): void {
-  const { look } = store.getState();
-  const isMoved = openPanels(look).beside !== openPanels({ ...look, isShortViewport: true }).beside;
-  setUiState(store, { isShortViewport: true, panelOpen: isMoved ? true : look.panelOpen });
+  const { uiState } = store.getState();
+  const isMoved = openPanels(uiState).beside !== openPanels({ ...uiState, isShortViewport: true }).beside;
+  setUiState(store, { isShortViewport: true, panelOpen: isMoved ? true : uiState.panelOpen });
 }
 
 /** Closes the panel below the stage or replacing it. */
 export function closeLower(store: PlaygroundStore): void {
-  const { look } = store.getState();
-  const { lower } = openPanels(look);
+  const { uiState } = store.getState();
+  const { lower } = openPanels(uiState);
   setUiState(store, lower === 'files' ? { files: null } : { lower: null, view: 'stage' });
 }
 
 /** Moves a panel to another dock and remembers the choice. */
 export function dockPanel(store: PlaygroundStore, panel: PanelName, dock: Dock): void {
-  const { look } = store.getState();
-  const docking = { ...look.docking, places: { ...look.docking.places, [panel]: dock } };
+  const { uiState } = store.getState();
+  const docking = { ...uiState.docking, places: { ...uiState.docking.places, [panel]: dock } };
   const left: UiState = {
-    ...look,
+    ...uiState,
     docking,
-    view: panel === 'flow' ? 'stage' : look.view,
-    lower: look.lower === panel ? null : look.lower,
+    view: panel === 'flow' ? 'stage' : uiState.view,
+    lower: uiState.lower === panel ? null : uiState.lower,
   };
   const tab =
-    dockOf(left, look.tab) === 'right'
-      ? look.tab
+    dockOf(left, uiState.tab) === 'right'
+      ? uiState.tab
       : (PANEL_TABS.find((name) => dockOf(left, name) === 'right') ?? 'lens');
   const opened =
-    panel === 'files' ? { panelOpen: dock === 'right' ? true : look.panelOpen } : withPanel({ ...left, tab }, panel);
+    panel === 'files' ? { panelOpen: dock === 'right' ? true : uiState.panelOpen } : withPanel({ ...left, tab }, panel);
   setUiState(store, { ...left, tab, ...opened });
 }
 
 /** Shows the cluster or the message flow as the main view. */
 export function showView(store: PlaygroundStore, view: MainView): void {
-  const { look } = store.getState();
-  const { lower, isFull } = openPanels(look);
+  const { uiState } = store.getState();
+  const { lower, isFull } = openPanels(uiState);
   const leaves = isFull || (view === 'flow' && lower !== null);
   setUiState(store, {
     view,
     phonePart: view,
-    ...(leaves ? { lower: null, files: lower === 'files' ? null : look.files } : {}),
+    ...(leaves ? { lower: null, files: lower === 'files' ? null : uiState.files } : {}),
   });
 }
 
 /** Opens the Znodes panel at a path. */
 export function showZnode(store: PlaygroundStore, path: string): void {
-  const { host } = store.getState().look.znodes;
+  const { host } = store.getState().uiState.znodes;
   showPanel(store, 'znodes');
   setUiState(store, { znodes: { host, path } });
 }
 
 /** Opens the Clients panel at a producer, a consumer's group or a standalone consumer. */
 export function showClient(store: PlaygroundStore, host: string): void {
-  const { view, look } = store.getState();
+  const { view, uiState } = store.getState();
   const group = view.consumers.find((row) => row.host === host)?.group ?? null;
   const isProducer = view.producers.some((row) => row.host === host);
   const shown: ShownClient =
     group === null ? { kind: isProducer ? 'producer' : 'consumer', host } : { kind: 'group', group };
   showPanel(store, 'clients');
-  setUiState(store, { clients: { shown, record: look.clients.record } });
+  setUiState(store, { clients: { shown, record: uiState.clients.record } });
 }

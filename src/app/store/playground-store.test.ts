@@ -47,6 +47,6 @@ describe('playground store', () => {
     setUiState(store, { tab: 'events', chosenPartition: 'orders-0' });
     resetView(store);
     expect(store.getState().view.partitions).toEqual([]);
-    expect(store.getState().look).toMatchObject({ tab: 'events', chosenPartition: null });
+    expect(store.getState().uiState).toMatchObject({ tab: 'events', chosenPartition: null });
   });
 });

@@ -57,7 +57,7 @@ export interface PlaygroundState {
   /** The link's parse error, until the user dismisses it. */
   readonly linkError: LinkError | null;
   readonly preferences: Preferences;
-  readonly look: UiState;
+  readonly uiState: UiState;
 }
 
 export interface WhyState {
@@ -282,7 +282,7 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     isOpeningLink: false,
     linkError: null,
     preferences,
-    look: INITIAL_UI_STATE,
+    uiState: INITIAL_UI_STATE,
   }));
 }
 
@@ -310,7 +310,7 @@ export function resetView(store: PlaygroundStore): void {
     failure: null,
     linkVerification: null,
     isOpeningLink: false,
-    look: { ...INITIAL_UI_STATE, ...uiStateAcrossRuns(state.look) },
+    uiState: { ...INITIAL_UI_STATE, ...uiStateAcrossRuns(state.uiState) },
   }));
 }
 
@@ -330,7 +330,7 @@ function uiStateAcrossRuns({
 }
 
 export function setUiState(store: PlaygroundStore, change: Partial<UiState>): void {
-  store.setState((state) => ({ look: { ...state.look, ...change } }));
+  store.setState((state) => ({ uiState: { ...state.uiState, ...change } }));
 }
 
 export function changePreferences(store: PlaygroundStore, change: Partial<Preferences>): void {

@@ -17,7 +17,7 @@ import type { PlaygroundState } from './playground-store.ts';
 
 export function focusKey(state: PlaygroundState): string | null {
   const { partitions } = state.view;
-  const chosen = state.look.chosenPartition;
+  const chosen = state.uiState.chosenPartition;
   if (chosen !== null && partitions.some((partition) => partition.key === chosen)) return chosen;
   return partitions.find((partition) => !partition.topic.startsWith('__'))?.key ?? partitions[0]?.key ?? null;
 }
@@ -46,8 +46,8 @@ export function isTimeAdvancing({ phase }: Pick<PlaygroundState, 'phase'>): bool
  * Returns whether the clock and the Partition panel update only once per second, as they do in the dense layout at 1×
  * or faster.
  */
-export function updatesOncePerSecond(state: Pick<PlaygroundState, 'phase' | 'look' | 'status'>): boolean {
-  return state.look.isDense && isTimeAdvancing(state) && (state.status?.speed ?? 1) >= 1;
+export function updatesOncePerSecond(state: Pick<PlaygroundState, 'phase' | 'uiState' | 'status'>): boolean {
+  return state.uiState.isDense && isTimeAdvancing(state) && (state.status?.speed ?? 1) >= 1;
 }
 
 export function brokerByHost(view: View, host: string): BrokerView | null {

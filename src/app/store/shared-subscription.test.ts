@@ -3,12 +3,12 @@ import { sharedSubscription } from './shared-subscription.ts';
 
 test('merges two subscriptions and keeps one when the other ends', async () => {
   const asked: (readonly string[] | null)[] = [];
-  const look = sharedSubscription<readonly string[]>(
+  const uiState = sharedSubscription<readonly string[]>(
     (series) => asked.push(series),
     (all) => [...new Set(all.flat())],
   );
-  const endFirst = look(['lag', 'rate']);
-  const endSecond = look(['rate', 'size']);
+  const endFirst = uiState(['lag', 'rate']);
+  const endSecond = uiState(['rate', 'size']);
   await Promise.resolve();
   endFirst();
   await Promise.resolve();

@@ -13,10 +13,11 @@ export function thinCrowds(
   session: Pick<Session, 'throttleViews' | 'watchMessages'>,
 ): () => () => void {
   let listCount = 0;
-  const ask = (): void => session.watchMessages(store.getState().look.isDense && listCount === 0 ? 'ofAdmins' : 'all');
-  store.subscribe(({ look }, before) => {
-    if (look.isDense === before.look.isDense) return;
-    session.throttleViews(look.isDense ? CROWD_PAUSE_MS : 0);
+  const ask = (): void =>
+    session.watchMessages(store.getState().uiState.isDense && listCount === 0 ? 'ofAdmins' : 'all');
+  store.subscribe(({ uiState }, before) => {
+    if (uiState.isDense === before.uiState.isDense) return;
+    session.throttleViews(uiState.isDense ? CROWD_PAUSE_MS : 0);
     ask();
   });
   const list = (by: 1 | -1): void => {

@@ -91,8 +91,8 @@ class ConfiguredBroker {
     const nulls = Object.keys(configs).filter((name) => configs[name] === null);
     if (nulls.length > 0)
       return errorResult('INVALID_CONFIG', `Null value not supported for topic configs: ${nulls.join(',')}`);
-    const problem = validateTopicConfigs(configs as ConfigTexts, effectiveBrokerConfigs(this.sources));
-    if (problem !== null) return errorResult(problem.error, problem.message);
+    const error = validateTopicConfigs(configs as ConfigTexts, effectiveBrokerConfigs(this.sources));
+    if (error !== null) return errorResult(error.error, error.message);
     this.topics.set(topic, configs as ConfigTexts);
     return {};
   }

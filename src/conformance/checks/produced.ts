@@ -24,12 +24,12 @@ export const producedChecker: Checker = {
             ['records', sent.map(({ timestamp, key, value }) => [timestamp, key, value]), found],
           ]);
         });
-      for (const given of all.filter(isReading))
-        runCheck(report, `${topic}, ${given.isolation}`, () => {
-          const { records, endOffset } = readIsolated(segmentsOf(file, topic), given.isolation);
+      for (const provided of all.filter(isReading))
+        runCheck(report, `${topic}, ${provided.isolation}`, () => {
+          const { records, endOffset } = readIsolated(segmentsOf(file, topic), provided.isolation);
           return firstDifference([
-            ['records', given.read, records],
-            ['end', given.endOffset, endOffset],
+            ['records', provided.read, records],
+            ['end', provided.endOffset, endOffset],
           ]);
         });
     }

@@ -60,13 +60,13 @@ export class RecordedTerminal {
   }
 
   private give(command: Command): ToolResponse {
-    const given = this.cluster.command(command);
-    if (!given.ok) return { ok: false, error: 'IllegalArgumentException', message: given.reason };
-    const done = () => this.cluster.traced('CommandDone').find((event) => event.commandId === given.id);
-    const refused = () => this.cluster.traced('CommandRefused').find((event) => event.commandId === given.id);
+    const provided = this.cluster.command(command);
+    if (!provided.ok) return { ok: false, error: 'IllegalArgumentException', message: provided.reason };
+    const done = () => this.cluster.traced('CommandDone').find((event) => event.commandId === provided.id);
+    const refused = () => this.cluster.traced('CommandRefused').find((event) => event.commandId === provided.id);
     this.cluster.runUntil(RESPONSE_TIMEOUT_MS, () => done() !== undefined || refused() !== undefined);
-    const refusal = refused();
-    if (refusal !== undefined) return { ok: false, error: refusal.error, message: refusal.message };
+    const rejection = refused();
+    if (rejection !== undefined) return { ok: false, error: rejection.error, message: rejection.message };
     if (command.type === 'createTopic') this.topics.add(command.topic);
     return { ok: true, text: done()?.text ?? '' };
   }

@@ -156,8 +156,8 @@ class TimelinePlayer {
   /** Issues a command and reports a failure if it is rejected. */
   private give(line: TimelineLine, command: Command): void {
     this.caused(line);
-    const given = this.cluster.command(command);
-    if (!given.ok) this.report.fail(this.place(line), given.reason);
+    const provided = this.cluster.command(command);
+    if (!provided.ok) this.report.fail(this.place(line), provided.reason);
   }
 
   private signal(line: TimelineLine): void {
@@ -174,12 +174,12 @@ class TimelinePlayer {
   /** Creates a topic with the recorded assignment, because Kafka's placement is random. */
   private createTopic(line: TimelineLine): void {
     const topic = stringField(line, 'topic');
-    const given =
+    const provided =
       line.fields['assignment'] ??
       (firstData(this.timeline, `/brokers/topics/${topic}`) as { partitions?: unknown } | null | undefined)?.partitions;
     const configs = (line.fields['config'] ?? {}) as Record<string, string>;
     const command: Command =
-      given === undefined
+      provided === undefined
         ? {
             type: 'createTopic',
             topic,
@@ -187,7 +187,7 @@ class TimelinePlayer {
             replicationFactor: Number(line.fields['rf'] ?? 1),
             configs,
           }
-        : { type: 'createTopic', topic, assignment: given as Record<string, readonly number[]>, configs };
+        : { type: 'createTopic', topic, assignment: provided as Record<string, readonly number[]>, configs };
     this.caused(line);
     this.admin(line, command, null);
   }
@@ -231,12 +231,12 @@ class TimelinePlayer {
     command: Command,
     expected: { readonly error: string; readonly message: string | null } | null,
   ): void {
-    const given = this.cluster.command(command);
-    if (!given.ok) return this.check(line, given.reason);
-    const refusal = () => this.cluster.traced('CommandRefused').find((event) => event.commandId === given.id);
-    const done = () => this.cluster.traced('CommandDone').some((event) => event.commandId === given.id);
-    this.cluster.runUntil(ADMIN_LIMIT_MS, () => done() || refusal() !== undefined);
-    const found = refusal();
+    const provided = this.cluster.command(command);
+    if (!provided.ok) return this.check(line, provided.reason);
+    const rejection = () => this.cluster.traced('CommandRefused').find((event) => event.commandId === provided.id);
+    const done = () => this.cluster.traced('CommandDone').some((event) => event.commandId === provided.id);
+    this.cluster.runUntil(ADMIN_LIMIT_MS, () => done() || rejection() !== undefined);
+    const found = rejection();
     if (expected === null)
       return this.check(
         line,
@@ -271,10 +271,10 @@ class TimelinePlayer {
         message: typeof line.fields['message'] === 'string' ? line.fields['message'] : null,
       });
     }
-    const given = this.cluster.command(command);
+    const provided = this.cluster.command(command);
     this.cluster.run(gapMs);
-    const done = given.ok && this.cluster.traced('CommandDone').some((event) => event.commandId === given.id);
-    this.check(line, given.ok ? (done ? 'expected no answer in that time, got done' : null) : given.reason);
+    const done = provided.ok && this.cluster.traced('CommandDone').some((event) => event.commandId === provided.id);
+    this.check(line, provided.ok ? (done ? 'expected no answer in that time, got done' : null) : provided.reason);
   }
 
   private commandOfFailedCall(line: TimelineLine): Command | null {
@@ -306,8 +306,8 @@ class TimelinePlayer {
     const value = stringField(line, 'value');
     this.startProducer(line, client, topic);
     this.cluster.run(Math.max(0, gapMs - leadMs(line, this.producers.get(client))));
-    const given = this.cluster.command({ type: 'produce', client, topic, partition, key: null, value });
-    if (!given.ok) return this.check(line, given.reason);
+    const provided = this.cluster.command({ type: 'produce', client, topic, partition, key: null, value });
+    if (!provided.ok) return this.check(line, provided.reason);
     const isIt = (event: {
       readonly client: string;
       readonly partition: number;
@@ -351,8 +351,9 @@ class TimelinePlayer {
   private describe(line: TimelineLine): void {
     for (const [topic, description] of Object.entries(line.fields)) {
       if (typeof description !== 'string') throw new BadInput(`line ${line.line}: "${topic}" must be a text`);
-      const given = this.cluster.command({ type: 'describeTopics', topics: [topic] });
-      const answer = () => this.cluster.traced('CommandDone').find((event) => given.ok && event.commandId === given.id);
+      const provided = this.cluster.command({ type: 'describeTopics', topics: [topic] });
+      const answer = () =>
+        this.cluster.traced('CommandDone').find((event) => provided.ok && event.commandId === provided.id);
       this.cluster.runUntil(ADMIN_LIMIT_MS, () => answer() !== undefined);
       this.check(line, compareDescriptions(description, answer()?.text ?? ''));
     }

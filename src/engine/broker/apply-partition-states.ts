@@ -45,9 +45,9 @@ export function applyPartitionStates(
 ): { readonly state: BrokerState; readonly errors: readonly ErrorName[] } {
   const work: RoleChanges = { leaders: [], followers: [] };
   let next = state;
-  const errors = changes.map((told) => {
-    let error = validatePartitionState(next, told);
-    if (error === null) ({ state: next, error } = hostReplica(next, told, work, scope));
+  const errors = changes.map((change) => {
+    let error = validatePartitionState(next, change);
+    if (error === null) ({ state: next, error } = hostReplica(next, change, work, scope));
     return error ?? 'NONE';
   });
   next = changeRoles(next, work, scope);
@@ -55,22 +55,22 @@ export function applyPartitionStates(
 }
 
 interface RoleChanges {
-  readonly leaders: { readonly key: string; readonly told: PartitionStateChange }[];
-  readonly followers: { readonly key: string; readonly told: PartitionStateChange }[];
+  readonly leaders: { readonly key: string; readonly change: PartitionStateChange }[];
+  readonly followers: { readonly key: string; readonly change: PartitionStateChange }[];
 }
 
 /** Returns the error for one partition's state, or null if it is a valid update for a replica on this broker. */
-function validatePartitionState(state: BrokerState, told: PartitionStateChange): ErrorName | null {
-  const { topic, topicId } = told;
-  const key = partitionKey(topic, told.partition);
+function validatePartitionState(state: BrokerState, change: PartitionStateChange): ErrorName | null {
+  const { topic, topicId } = change;
+  const key = partitionKey(topic, change.partition);
   if (isOffline(state, key)) return 'KAFKA_STORAGE_ERROR';
   const partition = getPartition(state, key);
   // A log left over from a deleted topic does not belong to the recreated one (Partition.topicId also checks
   // LogManager).
   const knownId = (partition?.log ?? mapGet(state.idleLogs, key))?.topicId ?? null;
   if (knownId !== null && topicId !== ZERO_UUID && knownId !== topicId) return 'INCONSISTENT_TOPIC_ID';
-  if (partition !== null && told.leaderEpoch <= partition.leaderEpoch) return 'STALE_CONTROLLER_EPOCH';
-  return told.replicas.includes(state.identity.brokerId) ? null : 'UNKNOWN_TOPIC_OR_PARTITION';
+  if (partition !== null && change.leaderEpoch <= partition.leaderEpoch) return 'STALE_CONTROLLER_EPOCH';
+  return change.replicas.includes(state.identity.brokerId) ? null : 'UNKNOWN_TOPIC_OR_PARTITION';
 }
 
 /**
@@ -78,23 +78,23 @@ function validatePartitionState(state: BrokerState, told: PartitionStateChange):
  */
 function hostReplica(
   state: BrokerState,
-  told: PartitionStateChange,
+  change: PartitionStateChange,
   work: RoleChanges,
   scope: BrokerScope,
 ): { readonly state: BrokerState; readonly error: ErrorName | null } {
-  const { topic, topicId } = told;
-  const key = partitionKey(topic, told.partition);
+  const { topic, topicId } = change;
+  const key = partitionKey(topic, change.partition);
   const hosted = getPartition(state, key);
   const opened =
     hosted === null
-      ? openLog(state, { topic, partition: told.partition, isNew: told.isNew }, scope)
+      ? openLog(state, { topic, partition: change.partition, isNew: change.isNew }, scope)
       : { state, log: hosted.log };
   if (opened === null) return { state: markOffline(state, key), error: 'KAFKA_STORAGE_ERROR' };
   const partition: Partition = {
     ...(hosted ?? newPartition(opened.log)),
     log: withTopicId(opened.log, topicId, scope),
   };
-  (told.leader === state.identity.brokerId ? work.leaders : work.followers).push({ key, told });
+  (change.leader === state.identity.brokerId ? work.leaders : work.followers).push({ key, change });
   return { state: putPartition(opened.state, partition), error: null };
 }
 
@@ -104,13 +104,13 @@ function withTopicId(log: LogState, topicId: string, scope: BrokerScope): LogSta
 
 function changeRoles(state: BrokerState, work: RoleChanges, scope: BrokerScope): BrokerState {
   let next = state;
-  for (const { key, told } of work.leaders) {
+  for (const { key, change } of work.leaders) {
     const partition = getPartition(next, key);
-    if (partition !== null) next = notifyRoleChange(becomeLeader(next, partition, told, scope), partition);
+    if (partition !== null) next = notifyRoleChange(becomeLeader(next, partition, change, scope), partition);
   }
-  for (const { key, told } of work.followers) {
+  for (const { key, change } of work.followers) {
     const partition = getPartition(next, key);
-    if (partition !== null) next = notifyRoleChange(becomeFollower(next, partition, told, scope), partition);
+    if (partition !== null) next = notifyRoleChange(becomeFollower(next, partition, change, scope), partition);
   }
   return next;
 }

@@ -35,7 +35,7 @@ export interface TestCluster {
   readonly down: Set<number>;
   readonly queue: (() => void)[];
   readonly links: Map<string, Link>;
-  readonly asked: Map<number, InFlightRequest>;
+  readonly requested: Map<number, InFlightRequest>;
   /** The connections that a broker lost while it was down. It is notified when it comes back. */
   readonly lost: Link[];
   nextRequestId: number;
@@ -70,7 +70,7 @@ export function newTestCluster(
     down: new Set(),
     queue: [],
     links: new Map(),
-    asked: new Map(),
+    requested: new Map(),
     lost: [],
     nextRequestId: 1000,
     topicConfigs,
@@ -138,8 +138,8 @@ export function takeDown(cluster: TestCluster, id: number): void {
     const ids = [link.from, link.to].map((broker) => broker.state.identity.brokerId);
     if (!ids.includes(id)) continue;
     cluster.links.delete(key);
-    for (const [requestId, asked] of Array.from(cluster.asked))
-      if (asked.link === link) cluster.asked.delete(requestId);
+    for (const [requestId, requested] of Array.from(cluster.requested))
+      if (requested.link === link) cluster.requested.delete(requestId);
     if (link.from.state.identity.brokerId === id) {
       cluster.lost.push(link);
       continue;
@@ -217,7 +217,7 @@ function deliver(cluster: TestCluster, from: TestBroker, connection: number, mes
   if (message.api === 'ApiVersions') return reply(cluster, { link, frame: message }, apiVersionsResponse());
   if (message.api === 'AlterPartition') return reply(cluster, { link, frame: message }, grant(cluster, message));
   const requestId = cluster.nextRequestId++;
-  cluster.asked.set(requestId, { link, frame: message });
+  cluster.requested.set(requestId, { link, frame: message });
   route(
     cluster,
     link.to,
@@ -229,9 +229,9 @@ function grant(
   cluster: TestCluster,
   frame: Extract<RequestFrame, { api: 'AlterPartition' }>,
 ): ResponseBodies['AlterPartition'] {
-  const asked = frame.body.topics[0]?.partitions[0];
-  if (asked === undefined) return alterPartitionResponse();
-  const isr = asked.newIsrWithEpochs.map((each) => each.brokerId);
+  const requested = frame.body.topics[0]?.partitions[0];
+  if (requested === undefined) return alterPartitionResponse();
+  const isr = requested.newIsrWithEpochs.map((each) => each.brokerId);
   cluster.znode = { ...cluster.znode, isr, version: cluster.znode.version + 1 };
   const { leader, leaderEpoch, version } = cluster.znode;
   const partition = alterPartitionResponsePartitionData({
@@ -246,10 +246,10 @@ function grant(
 }
 
 function respond(cluster: TestCluster, requestId: number, body: ResponseBodies[ApiName]): void {
-  const asked = cluster.asked.get(requestId);
-  if (asked === undefined) return;
-  cluster.asked.delete(requestId);
-  reply(cluster, asked, body);
+  const requested = cluster.requested.get(requestId);
+  if (requested === undefined) return;
+  cluster.requested.delete(requestId);
+  reply(cluster, requested, body);
 }
 
 function reply(cluster: TestCluster, { link, frame }: InFlightRequest, body: ResponseBodies[ApiName]): void {

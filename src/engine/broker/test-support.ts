@@ -259,8 +259,8 @@ export function sendLeaderAndIsr(
     }),
     'controller',
   );
-  const asked = broker.effects.find((effect) => effect.type === 'zk');
-  if (asked !== undefined && asked.type === 'zk') {
+  const requested = broker.effects.find((effect) => effect.type === 'zk');
+  if (requested !== undefined && requested.type === 'zk') {
     const data = JSON.stringify({ version: 1, config: topicConfigs });
     const stat = {
       czxid: 1,
@@ -276,8 +276,8 @@ export function sendLeaderAndIsr(
     };
     step(broker, {
       type: 'zkAnswer',
-      tag: asked.tag,
-      results: asked.operations.map(() => ({ ok: true, op: 'getData', data, stat })),
+      tag: requested.tag,
+      results: requested.operations.map(() => ({ ok: true, op: 'getData', data, stat })),
     });
   }
   const body = responseTo(broker.effects, id, 'LeaderAndIsr');

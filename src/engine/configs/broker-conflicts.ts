@@ -136,7 +136,7 @@ function validateLocalRetention(texts: ConfigTexts): string | null {
   const retentionMs = Number(
     topicConfigDefault(required(findConfig('topic', 'retention.ms'), 'retention.ms'), texts).text,
   );
-  const problem = (local: string, all: { readonly name: string; readonly value: number }): string | null => {
+  const error = (local: string, all: { readonly name: string; readonly value: number }): string | null => {
     const value = numberConfig('broker', local, texts);
     if (all.value < 0 || value === -2) return null;
     if (value === -1)
@@ -146,8 +146,8 @@ function validateLocalRetention(texts: ConfigTexts): string | null {
       : null;
   };
   return (
-    problem('log.local.retention.ms', { name: 'log.retention.ms', value: retentionMs }) ??
-    problem('log.local.retention.bytes', {
+    error('log.local.retention.ms', { name: 'log.retention.ms', value: retentionMs }) ??
+    error('log.local.retention.bytes', {
       name: 'log.retention.bytes',
       value: numberConfig('broker', 'log.retention.bytes', texts),
     })

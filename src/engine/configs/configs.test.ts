@@ -8,7 +8,7 @@ import { configValue, numberConfig } from './effective-configs.ts';
 import { validateConfigValue } from './validate-config-value.ts';
 import { isSupportedConfig, supportedConfigs, topicConfigOf } from './supported-configs.ts';
 
-const judged = (owner: ConfigOwner, name: string, text: string): string | null => {
+const validated = (owner: ConfigOwner, name: string, text: string): string | null => {
   const def = findConfig(owner, name);
   return def === undefined ? 'unknown' : validateConfigValue(def, text);
 };
@@ -44,7 +44,7 @@ describe('config validation', () => {
     ['topic', 'leader.replication.throttled.replicas', '0:1,1:2', null],
     ['topic', 'min.cleanable.dirty.ratio', ' 0.25 ', null],
   ])('%s %s=%s', (owner, name, text, message) => {
-    expect(judged(owner, name, text)).toBe(message);
+    expect(validated(owner, name, text)).toBe(message);
   });
 
   test('accepts every default, individually and together', () => {

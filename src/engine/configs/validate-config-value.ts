@@ -7,7 +7,7 @@ export function validateConfigValue(def: ConfigDef, text: string): string | null
   const { valid, type } = def;
   if (valid === null) return null;
   const range = RANGE.exec(valid);
-  if (range !== null) return outOfRange(def, parsed.value, { least: range[1] ?? '', most: range[2] });
+  if (range !== null) return outOfRange(def, parsed.value, { min: range[1] ?? '', max: range[2] });
   // ValidList checks each element with ValidString, so the error names the element.
   const words = CHOICES.exec(valid);
   if (words !== null)
@@ -26,13 +26,13 @@ const FIRST_VERSION = '0.8.0, ';
 function outOfRange(
   def: ConfigDef,
   value: ConfigValue,
-  range: { readonly least: string; readonly most: string | undefined },
+  range: { readonly min: string; readonly max: string | undefined },
 ): string | null {
-  const { least, most } = range;
+  const { min, max } = range;
   const printed = printConfigValue(value, def.type);
-  if (Number(value) < Number(least)) return invalidValue(def.name, printed, `Value must be at least ${least}`);
-  return most !== undefined && Number(value) > Number(most)
-    ? invalidValue(def.name, printed, `Value must be no more than ${most}`)
+  if (Number(value) < Number(min)) return invalidValue(def.name, printed, `Value must be at least ${min}`);
+  return max !== undefined && Number(value) > Number(max)
+    ? invalidValue(def.name, printed, `Value must be no more than ${max}`)
     : null;
 }
 

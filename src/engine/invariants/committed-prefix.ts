@@ -36,7 +36,7 @@ export function committedPrefix(): Invariant {
 }
 
 /** Returns whether a leader epoch is older than the controller's latest. */
-export function isStale(checkerState: CheckerState, key: string, leaderEpoch: number): boolean {
+function isStale(checkerState: CheckerState, key: string, leaderEpoch: number): boolean {
   return leaderEpoch < (checkerState.isr.get(key)?.leaderEpoch ?? 0);
 }
 

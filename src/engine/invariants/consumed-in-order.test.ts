@@ -67,7 +67,7 @@ function isViolation(...events: readonly Event[]): boolean {
   [...FOUR_RECORDS, ...events].forEach((event, i) =>
     observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }),
   );
-  return violationsOf(checker).some((breach) => breach.invariant === 'consumed-in-order');
+  return violationsOf(checker).some((violation) => violation.invariant === 'consumed-in-order');
 }
 
 test('reports auto.offset.reset moving a consumer with a valid position', () => {

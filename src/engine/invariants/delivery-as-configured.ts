@@ -40,24 +40,24 @@ export function deliveryAsConfigured(): Invariant {
     const { client, offsets, when } = event;
     for (const committed of offsets) {
       const key = clientPartitionName(committed);
-      const given = progressOf(client, key);
-      if (given === undefined) continue;
-      if (committed.offset > given.position)
+      const provided = progressOf(client, key);
+      if (provided === undefined) continue;
+      if (committed.offset > provided.position)
         reportViolation(
           checkerState,
           at,
-          `${client} committed ${key} at ${committed.offset}, and was given it up to ${given.position}`,
+          `${client} committed ${key} at ${committed.offset}, and was given it up to ${provided.position}`,
         );
       else if (
         when !== 'beforeProcessing' &&
         members.get(client)?.works === true &&
-        given.waiting > 0 &&
-        committed.offset > given.from
+        provided.waiting > 0 &&
+        committed.offset > provided.from
       )
         reportViolation(
           checkerState,
           at,
-          `${client} committed ${key} at ${committed.offset} with ${given.waiting} records still to process`,
+          `${client} committed ${key} at ${committed.offset} with ${provided.waiting} records still to process`,
         );
     }
   };
@@ -87,26 +87,30 @@ export function deliveryAsConfigured(): Invariant {
         // The member rewinds to its first unprocessed record and commits that offset.
         case 'ProcessStopping':
         case 'ProcessingFailed':
-          for (const given of members.get(host)?.given.values() ?? []) given.waiting = 0;
+          for (const provided of members.get(host)?.given.values() ?? []) provided.waiting = 0;
           return;
         case 'PositionReset': {
-          const given = progressOf(event.client, clientPartitionName(event));
-          if (given !== undefined) given.position = Math.max(given.position, event.offset);
+          const provided = progressOf(event.client, clientPartitionName(event));
+          if (provided !== undefined) provided.position = Math.max(provided.position, event.offset);
           if (event.reason.startsWith('seek')) processed.clear();
           return;
         }
         case 'RecordsConsumed': {
-          const given = progressOf(event.client, clientPartitionName(event));
-          if (given !== undefined)
-            Object.assign(given, { position: event.nextOffset, from: event.baseOffset, waiting: event.values.length });
+          const provided = progressOf(event.client, clientPartitionName(event));
+          if (provided !== undefined)
+            Object.assign(provided, {
+              position: event.nextOffset,
+              from: event.baseOffset,
+              waiting: event.values.length,
+            });
           return;
         }
         case 'RecordProcessed': {
           const member = members.get(event.client);
-          const given = progressOf(event.client, clientPartitionName(event));
+          const provided = progressOf(event.client, clientPartitionName(event));
           if (member === undefined) return;
           member.works = true;
-          if (given !== undefined) given.waiting -= 1;
+          if (provided !== undefined) provided.waiting -= 1;
           if (event.commit !== 'beforeProcessing') return;
           const key = `${member.group} ${clientPartitionName(event)}`;
           if (event.offset < (processed.get(key) ?? 0) && !mayBeRewritten(checkerState, event))

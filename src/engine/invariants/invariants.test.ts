@@ -505,17 +505,26 @@ describe('consumers and ZooKeeper', () => {
 type Applied = Extract<Event, { type: 'ZooKeeperTransactionApplied' }>;
 type Established = Extract<Event, { type: 'ZooKeeperLeaderEstablished' }>;
 
-function applied(server: number, zxid: number, facts: Partial<Applied> = {}): HostEvent {
+function applied(server: number, zxid: number, params: Partial<Applied> = {}): HostEvent {
   return [
     `zk${server}`,
-    { type: 'ZooKeeperTransactionApplied', server, zxid, kind: 'create', path: '/a', digest: 7, changes: [], ...facts },
+    {
+      type: 'ZooKeeperTransactionApplied',
+      server,
+      zxid,
+      kind: 'create',
+      path: '/a',
+      digest: 7,
+      changes: [],
+      ...params,
+    },
   ];
 }
 
-function established(server: number, facts: Partial<Established> = {}): HostEvent {
+function established(server: number, params: Partial<Established> = {}): HostEvent {
   return [
     `zk${server}`,
-    { type: 'ZooKeeperLeaderEstablished', server, epoch: 2, followers: [], zxid: 0, digest: 0, ...facts },
+    { type: 'ZooKeeperLeaderEstablished', server, epoch: 2, followers: [], zxid: 0, digest: 0, ...params },
   ];
 }
 
@@ -584,7 +593,7 @@ describe('groups', () => {
     client,
     { type: 'PartitionsAssigned', ...by(client, generation), partitions, added: partitions, works: true },
   ];
-  const given = (client: string, baseOffset: number, nextOffset: number): HostEvent => [
+  const provided = (client: string, baseOffset: number, nextOffset: number): HostEvent => [
     client,
     {
       type: 'RecordsConsumed',
@@ -625,7 +634,7 @@ describe('groups', () => {
   });
 
   test('reports commits beyond the received or processed records', () => {
-    const start = [assigned('c', 1, ['orders-0']), given('c', 0, 2)];
+    const start = [assigned('c', 1, ['orders-0']), provided('c', 0, 2)];
     expect(groupViolations([...start, commits('c', 2)])).toEqual([]);
     expect(groupViolations([...start, commits('c', 3)])).toHaveLength(1);
     expect(groupViolations([...start, processes('c', 0), commits('c', 2)])).toHaveLength(1);
@@ -636,10 +645,10 @@ describe('groups', () => {
   test('reports duplicate processing only for a group that commits before processing', () => {
     const again = (when: 'beforeProcessing' | 'afterProcessing'): readonly HostEvent[] => [
       assigned('c', 1, ['orders-0']),
-      given('c', 0, 1),
+      provided('c', 0, 1),
       processes('c', 0, when),
       assigned('d', 2, ['orders-0']),
-      given('d', 0, 1),
+      provided('d', 0, 1),
       processes('d', 0, when),
     ];
     expect(groupViolations(again('afterProcessing'))).toEqual([]);
@@ -654,18 +663,23 @@ describe('groups', () => {
       'c',
       { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' },
     ];
-    expect(isOutOfOrder(given('c', 0, 2), given('c', 2, 3))).toBe(false);
-    expect(isOutOfOrder(given('c', 0, 2), given('c', 50, 51))).toBe(true);
-    expect(isOutOfOrder(given('c', 0, 2), given('c', 1, 3))).toBe(true);
-    expect(isOutOfOrder(given('c', 0, 2), seek, given('c', 50, 51))).toBe(false);
-    expect(isOutOfOrder(given('c', 0, 2), seek, given('c', 51, 52))).toBe(true);
+    expect(isOutOfOrder(provided('c', 0, 2), provided('c', 2, 3))).toBe(false);
+    expect(isOutOfOrder(provided('c', 0, 2), provided('c', 50, 51))).toBe(true);
+    expect(isOutOfOrder(provided('c', 0, 2), provided('c', 1, 3))).toBe(true);
+    expect(isOutOfOrder(provided('c', 0, 2), seek, provided('c', 50, 51))).toBe(false);
+    expect(isOutOfOrder(provided('c', 0, 2), seek, provided('c', 51, 52))).toBe(true);
   });
 
   test('requires in-order processing and redelivery of unprocessed records', () => {
-    const start = [assigned('c', 1, ['orders-0']), given('c', 0, 3), processes('c', 0)];
+    const start = [assigned('c', 1, ['orders-0']), provided('c', 0, 3), processes('c', 0)];
     expect(isOutOfOrder(...start, processes('c', 1))).toBe(false);
     expect(isOutOfOrder(...start, processes('c', 2))).toBe(true);
-    expect([0, 1, 2, 3].map((from) => isOutOfOrder(...start, given('c', from, 4)))).toEqual([true, false, true, true]);
+    expect([0, 1, 2, 3].map((from) => isOutOfOrder(...start, provided('c', from, 4)))).toEqual([
+      true,
+      false,
+      true,
+      true,
+    ]);
   });
 
   test('lets a processing application rewind to its current records after any number of seeks', () => {
@@ -673,9 +687,16 @@ describe('groups', () => {
       'c',
       { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' },
     ];
-    const twice = [assigned('c', 1, ['orders-0']), given('c', 0, 3), processes('c', 0), seek, seek, given('c', 1, 3)];
+    const twice = [
+      assigned('c', 1, ['orders-0']),
+      provided('c', 0, 3),
+      processes('c', 0),
+      seek,
+      seek,
+      provided('c', 1, 3),
+    ];
     expect(isOutOfOrder(...twice)).toBe(false);
-    expect(isOutOfOrder(...twice, given('c', 9, 10))).toBe(true);
-    expect(isOutOfOrder(given('c', 0, 3), seek, processes('c', 0), given('c', 1, 3))).toBe(false);
+    expect(isOutOfOrder(...twice, provided('c', 9, 10))).toBe(true);
+    expect(isOutOfOrder(provided('c', 0, 3), seek, processes('c', 0), provided('c', 1, 3))).toBe(false);
   });
 });

@@ -142,8 +142,8 @@ function removeTopic({ leaderAcks }: CheckerState, topic: string): void {
 }
 
 /** Returns whether this broker may still acknowledge a batch. */
-function isOpen({ leaderships, kept }: LeaderAckState, batch: ShadowBatch, brokerId: number): boolean {
-  return leaderships.get(batch.leaderEpoch)?.leader === brokerId && !kept.has(batch);
+function isOpen({ leaderships, kept: retained }: LeaderAckState, batch: ShadowBatch, brokerId: number): boolean {
+  return leaderships.get(batch.leaderEpoch)?.leader === brokerId && !retained.has(batch);
 }
 
 function sizeOf({ baseOffset, endOffset }: ShadowBatch): number {

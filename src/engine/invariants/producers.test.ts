@@ -7,12 +7,12 @@ type Event = TraceRecord['event'];
 const ORDERS = { topic: 'orders', partition: 0 } as const;
 
 /** Returns the violations for these events, which are one microsecond apart unless `timeOf` is given. */
-function breaches(events: readonly Event[], timeOf = (i: number): number => i): readonly string[] {
+function violations(events: readonly Event[], timeOf = (i: number): number => i): readonly string[] {
   const checker = newChecker();
   events.forEach((event, i) =>
     observe(checker, { id: { atUs: timeOf(i), rank: 0, step: i }, host: 'b1', event } as unknown as TraceRecord),
   );
-  return violationsOf(checker).map((breach) => breach.invariant);
+  return violationsOf(checker).map((violation) => violation.invariant);
 }
 
 function appended(baseOffset: number, producer: Partial<BatchProducer> | null, count = 1): Event {
@@ -51,7 +51,7 @@ function acknowledged(baseOffset: number, ...values: readonly string[]): Event {
 const ID: Event = { type: 'ProducerIdAssigned', client: 'p', transactionalId: null, producerId: 7, producerEpoch: 0 };
 
 describe('sequences-without-gaps', () => {
-  const found = (...events: readonly Event[]): boolean => breaches(events).includes('sequences-without-gaps');
+  const found = (...events: readonly Event[]): boolean => violations(events).includes('sequences-without-gaps');
 
   test('requires contiguous sequences that restart at 0 in a new epoch', () => {
     expect(
@@ -80,7 +80,7 @@ describe('sequences-without-gaps', () => {
 });
 
 describe('produced-in-order', () => {
-  const found = (...events: readonly Event[]): boolean => breaches(events).includes('produced-in-order');
+  const found = (...events: readonly Event[]): boolean => violations(events).includes('produced-in-order');
 
   test('requires offsets in send order even if acknowledgements are reordered', () => {
     expect(found(ID, acknowledged(0, 'v-0', 'v-1'), acknowledged(3, 'v-3'), acknowledged(2, 'v-2'))).toBe(false);
@@ -141,7 +141,7 @@ describe('read-committed', () => {
     appended(2, { isTransactional: true, baseSequence: -1, marker }),
     committedUpTo(3),
   ];
-  const found = (...events: readonly Event[]): boolean => breaches(events).includes('read-committed');
+  const found = (...events: readonly Event[]): boolean => violations(events).includes('read-committed');
 
   test('requires committed records to be delivered and aborted ones to be skipped', () => {
     expect(found(...transaction('COMMIT'), read(['a', 'b'], 3))).toBe(false);
@@ -224,8 +224,8 @@ describe('read-committed', () => {
       partitions: [{ ...ORDERS, leader: 1, leaderEpoch: 0 }],
     };
     const overtaken = [begun, metadata, failed('IllegalStateException'), committed];
-    expect(breaches(overtaken, () => 0)).toEqual(['read-committed']);
-    expect(breaches(overtaken)).toEqual([]);
+    expect(violations(overtaken, () => 0)).toEqual(['read-committed']);
+    expect(violations(overtaken)).toEqual([]);
   });
 
   describe('transactional offsets', () => {

@@ -60,7 +60,7 @@ export function applyToShadowLogs(logs: ShadowLogs, event: BrokerTrace): void {
 }
 
 /** Removes the batches at or beyond `endOffset`. */
-export function truncateShadowLog(logs: ShadowLogs, key: string, endOffset: number): void {
+function truncateShadowLog(logs: ShadowLogs, key: string, endOffset: number): void {
   const log = logs.replicas.get(key);
   if (log === undefined) return;
   while (log.length > 0 && (log[log.length - 1]?.endOffset ?? 0) > endOffset) log.pop();

@@ -166,18 +166,18 @@ export function resizeFile(tree: FileTree, path: string, sizeBytes: number): Fil
 
 /** Returns the file truncated to `sizeBytes`. */
 export function truncatedFile(file: FileImage, sizeBytes: number): FileImage {
-  const kept: Uint8Array[] = [];
+  const retained: Uint8Array[] = [];
   let left = sizeBytes;
   for (const extent of arrayToList(file.extents)) {
     if (left <= 0) break;
-    kept.push(extent.length <= left ? extent : extent.subarray(0, left));
+    retained.push(extent.length <= left ? extent : extent.subarray(0, left));
     left -= extent.length;
   }
   const { generation, origin, modifiedMs } = file;
   return {
     sizeBytes,
     dataEnd: Math.min(sizeBytes, file.dataEnd),
-    extents: arrayFrom(kept),
+    extents: arrayFrom(retained),
     generation: generation + 1,
     origin,
     modifiedMs,

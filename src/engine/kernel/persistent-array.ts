@@ -81,9 +81,9 @@ export function arrayTruncate<T>(array: PersistentArray<T>, length: number): Per
 /** Returns the node without the items after index `last`. */
 function truncateNode<T>(node: TreeNode<T>, shift: number, last: number): TreeNode<T> {
   const slot = (last >> shift) & MASK;
-  const kept = node.slice(0, slot + 1);
-  if (shift > 0) kept[slot] = truncateNode(kept[slot] as TreeNode<T>, shift - BITS, last);
-  return kept;
+  const retained = node.slice(0, slot + 1);
+  if (shift > 0) retained[slot] = truncateNode(retained[slot] as TreeNode<T>, shift - BITS, last);
+  return retained;
 }
 
 /** Calls `visit` for each item in index order. */

@@ -164,19 +164,18 @@ export function mapForEach<V>(map: PersistentMap<V>, visit: (value: V, key: stri
 /** Returns the minimum of `measure` over all entries without sorting them, or Infinity for an empty map. */
 export function mapMin<V>(map: PersistentMap<V>, measure: (value: V, key: string) => number): number {
   if (map.root !== null) return minInNode(map.root, measure);
-  let least = Infinity;
-  for (let i = 0; i < map.values.length; i++)
-    least = Math.min(least, measure(map.values[i] as V, map.keys[i] as string));
-  return least;
+  let min = Infinity;
+  for (let i = 0; i < map.values.length; i++) min = Math.min(min, measure(map.values[i] as V, map.keys[i] as string));
+  return min;
 }
 
 function minInNode<V>(node: Node<V>, measure: (value: V, key: string) => number): number {
-  let least = Infinity;
+  let min = Infinity;
   if (node.kind === 'leaf')
     for (let leaf: Leaf<V> | null = node; leaf !== null; leaf = leaf.others)
-      least = Math.min(least, measure(leaf.value, leaf.key));
-  else for (const slot of node.slots) if (slot !== null) least = Math.min(least, minInNode(slot, measure));
-  return least;
+      min = Math.min(min, measure(leaf.value, leaf.key));
+  else for (const slot of node.slots) if (slot !== null) min = Math.min(min, minInNode(slot, measure));
+  return min;
 }
 
 export function mapFrom<V>(entries: readonly (readonly [string, V])[]): PersistentMap<V> {

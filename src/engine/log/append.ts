@@ -73,8 +73,8 @@ export function appendAsLeader(
   const origin = options.origin ?? 'client';
   const { context } = scope;
   const rules = { partition: logName(log), config: log.config, nowMs: context.nowMs, origin, codecs: context.codecs };
-  const refusal = validateClientBatches(batches, rules);
-  if (refusal !== null) return { log, ...refusal };
+  const rejection = validateClientBatches(batches, rules);
+  if (rejection !== null) return { log, ...rejection };
   const only = batches[0];
   if (only === undefined) return nothingAppended(log);
   const logAppendTimeMs = log.config.messageTimestampType === 'LogAppendTime' ? scope.context.nowMs : NO_TIMESTAMP;
@@ -203,8 +203,8 @@ function analyzeProducerState(
   if (headers.length === 0)
     return { outcome: 'new', noted: { store: updateMapEndOffset(before, endOffset), aborted: NONE_ABORTED } };
   for (const header of headers) {
-    const answer = checkDuplicateOrError(before, header, params);
-    if (answer !== null) return answer;
+    const response = checkDuplicateOrError(before, header, params);
+    if (response !== null) return response;
   }
   return { outcome: 'new', noted: applyBatches(before, headers, endOffset) };
 }
@@ -218,13 +218,13 @@ function checkDuplicateOrError(
   const duplicate = params.origin === 'client' ? findDuplicate(producers, header) : null;
   if (duplicate !== null) return { outcome: 'duplicate', batch: duplicate };
   if (params.origin === 'replication') return null;
-  const refusal: ProducerRejection | null =
+  const rejection: ProducerRejection | null =
     checkProducerEpoch(producers, header, params.partition) ??
     (params.origin === 'client'
       ? checkProducer(producers, header, params.partition)
       : checkCoordinatorEpoch(producers, header, params.partition)) ??
     checkTransaction(producers, header, params.partition);
-  return refusal === null ? null : { outcome: 'refused', ...refusal };
+  return rejection === null ? null : { outcome: 'refused', ...rejection };
 }
 
 /** Builds a batch set, with positions relative to its start. */

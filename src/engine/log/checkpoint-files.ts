@@ -79,7 +79,7 @@ export function writeOffsetCheckpoint(
 }
 
 /** Compares by topic in code-unit order, then by partition. */
-export function comparePartitions(
+function comparePartitions(
   a: { readonly topic: string; readonly partition: PartitionId },
   b: { readonly topic: string; readonly partition: PartitionId },
 ): number {

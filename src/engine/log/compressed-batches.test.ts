@@ -14,13 +14,13 @@ const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 function countingDisk(): { readonly disk: TestDisk; readonly calls: { compress: number; decompress: number } } {
   const calls = { compress: 0, decompress: 0 };
   const counting: Codecs = {
-    compress: (...asked) => {
+    compress: (...requested) => {
       calls.compress += 1;
-      return codecs.compress(...asked);
+      return codecs.compress(...requested);
     },
-    decompress: (...asked) => {
+    decompress: (...requested) => {
       calls.decompress += 1;
-      return codecs.decompress(...asked);
+      return codecs.decompress(...requested);
     },
   };
   const disk = newTestDisk();

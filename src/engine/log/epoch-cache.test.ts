@@ -41,16 +41,16 @@ describe('the epoch cache', () => {
 
   test('returns the end offsets for OffsetsForLeaderEpoch', () => {
     const cache = cacheOf([2, 10], [4, 20], [7, 30]);
-    const answer = (epoch: number): readonly number[] => {
+    const response = (epoch: number): readonly number[] => {
       const end = endOffsetFor(cache, epoch, 42);
       return [end.leaderEpoch, end.endOffset];
     };
-    expect(answer(7)).toEqual([7, 42]);
-    expect(answer(4)).toEqual([4, 30]);
-    expect(answer(5)).toEqual([4, 30]);
-    expect(answer(1)).toEqual([1, 10]);
-    expect(answer(8)).toEqual([-1, -1]);
-    expect(answer(-1)).toEqual([-1, -1]);
+    expect(response(7)).toEqual([7, 42]);
+    expect(response(4)).toEqual([4, 30]);
+    expect(response(5)).toEqual([4, 30]);
+    expect(response(1)).toEqual([1, 10]);
+    expect(response(8)).toEqual([-1, -1]);
+    expect(response(-1)).toEqual([-1, -1]);
     expect(endOffsetFor([], 0, 42)).toEqual({ leaderEpoch: -1, endOffset: -1 });
   });
 

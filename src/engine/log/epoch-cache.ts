@@ -13,7 +13,7 @@ export interface EpochEntry {
  */
 export type EpochCache = readonly EpochEntry[];
 
-export const UNDEFINED_OFFSET = -1;
+const UNDEFINED_OFFSET = -1;
 
 /** An epoch and its end offset. Both are -1 if unknown. */
 export interface EpochEnd {
@@ -32,20 +32,20 @@ export function latestEpoch(cache: EpochCache): LeaderEpoch {
 export function assignEpochStart(cache: EpochCache, entry: EpochEntry): EpochCache {
   const last = cache[cache.length - 1];
   if (last !== undefined && last.epoch === entry.epoch && last.startOffset <= entry.startOffset) return cache;
-  let kept = cache.length;
-  while (kept > 0) {
-    const tail = cache[kept - 1];
+  let retained = cache.length;
+  while (retained > 0) {
+    const tail = cache[retained - 1];
     if (tail === undefined || (tail.epoch < entry.epoch && tail.startOffset < entry.startOffset)) break;
-    kept -= 1;
+    retained -= 1;
   }
-  return [...cache.slice(0, kept), entry];
+  return [...cache.slice(0, retained), entry];
 }
 
 /** Removes the entries that start at or after `endOffset`. */
 export function truncateEpochsFromEnd(cache: EpochCache, endOffset: Offset): EpochCache {
-  let kept = cache.length;
-  while (kept > 0 && (cache[kept - 1]?.startOffset ?? 0) >= endOffset) kept -= 1;
-  return kept === cache.length ? cache : cache.slice(0, kept);
+  let retained = cache.length;
+  while (retained > 0 && (cache[retained - 1]?.startOffset ?? 0) >= endOffset) retained -= 1;
+  return retained === cache.length ? cache : cache.slice(0, retained);
 }
 
 /** Removes the epochs that end at or below `startOffset`, and moves the epoch that contains it to start there. */

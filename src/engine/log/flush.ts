@@ -43,7 +43,7 @@ export function flushUpTo(log: LogState, offset: Offset, scope: LogScope, by: Pe
 }
 
 /** Returns the recovery point that results once all pending flushes complete. */
-export function requestedRecoveryPoint(log: LogState): Offset {
+function requestedRecoveryPoint(log: LogState): Offset {
   let offset = log.recoveryPoint;
   for (const pending of log.pendingFlushes) offset = Math.max(offset, pending.recoveryPoint);
   return offset;

@@ -31,7 +31,7 @@ export function validateIndexes(segment: Segment, sizes: IndexSizes): string | n
 }
 
 /** OffsetIndex.sanityCheck: the message of its CorruptIndexException, or null. */
-export function offsetIndexSanity(
+function offsetIndexSanity(
   segment: Pick<Segment, 'offsetIndex' | 'baseOffset' | 'paths'>,
   sizeBytes: number,
 ): string | null {
@@ -46,7 +46,7 @@ export function offsetIndexSanity(
 }
 
 /** TimeIndex.sanityCheck: the message of its CorruptIndexException, or null. */
-export function timeIndexSanity(
+function timeIndexSanity(
   segment: Pick<Segment, 'timeIndex' | 'baseOffset' | 'paths'>,
   sizeBytes: number,
 ): string | null {

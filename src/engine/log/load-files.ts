@@ -32,7 +32,7 @@ export function cleanUpTemporaryFiles(folder: Folder, scope: Pick<LogScope, 'eff
   const { dir, names } = folder;
   if (!names.some(isTemporary)) return folder;
   const cleaned = names.filter((name) => name.endsWith(CLEANED_SUFFIX));
-  const leastCleaned = cleaned.reduce((least, name) => Math.min(least, offsetOfFileName(name) ?? MAX_LONG), MAX_LONG);
+  const leastCleaned = cleaned.reduce((min, name) => Math.min(min, offsetOfFileName(name) ?? MAX_LONG), MAX_LONG);
   const isUnfinishedSplit = (name: string): boolean => (offsetOfFileName(name) ?? 0) >= leastCleaned;
   const useful = removeFiles(
     folder,

@@ -212,11 +212,11 @@ function segmentBases({ names }: Folder): readonly Offset[] {
   return bases;
 }
 
-function withIndexError(loading: LoadState, problem: string | null): LoadState {
-  if (problem === null) return loading;
+function withIndexError(loading: LoadState, error: string | null): LoadState {
+  if (error === null) return loading;
   return {
     ...loading,
-    recovered: { ...loading.recovered, indexProblems: [...loading.recovered.indexProblems, problem] },
+    recovered: { ...loading.recovered, indexProblems: [...loading.recovered.indexProblems, error] },
   };
 }
 
@@ -284,11 +284,11 @@ function openSegment(
     rollingTimestampMs: batches.length === 0 ? null : batchAt(batches, 0).maxTimestampMs,
   });
   if (start.recoveredLater) return { how: 'asItIs', segment: opened };
-  const problem = validateIndexes(opened, {
+  const error = validateIndexes(opened, {
     index: fileSizeBytes(files, paths.index),
     timeIndex: fileSizeBytes(files, paths.timeIndex),
   });
-  if (problem !== null) return { how: 'toRecover', segment, problem };
+  if (error !== null) return { how: 'toRecover', segment, problem: error };
   // Unlike in Kafka, trailing garbage triggers recovery, so that the next append does not land after it.
   if (sizeBytes < file.length) return { how: 'toRecover', segment, problem: null };
   return { how: 'asItIs', segment: opened };

@@ -103,7 +103,7 @@ function conflictOf(valueOf: (name: string) => ConfigValue): TopicConfigError | 
  * Returns a topic config's effective value and source: the topic override, else a broker synonym such as
  * `log.segment.bytes`, else Kafka's default.
  */
-export function effectiveTopicConfig(
+function effectiveTopicConfig(
   def: ConfigDef,
   brokerConfigs: ConfigTexts,
   overrides: ConfigTexts,

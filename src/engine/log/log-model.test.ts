@@ -403,13 +403,13 @@ describe('any sequence of operations', () => {
             log: newTestLog(disk, CONFIGS),
             model: { batches: [], start: 0, end: 0, watermark: 0, epoch: 0 },
           };
-          const kept: { readonly log: LogState; readonly batches: readonly Uint8Array[] }[] = [];
+          const retained: { readonly log: LogState; readonly batches: readonly Uint8Array[] }[] = [];
           for (const act of actions) {
-            if (kept.length < 5) kept.push({ log: world.log, batches: batchesBetween(world.log, 0, Infinity) });
+            if (retained.length < 5) retained.push({ log: world.log, batches: batchesBetween(world.log, 0, Infinity) });
             perform1(world, act);
             checkAgainstModel(world);
           }
-          for (const old of kept) expect(batchesBetween(old.log, 0, Infinity)).toEqual(old.batches);
+          for (const old of retained) expect(batchesBetween(old.log, 0, Infinity)).toEqual(old.batches);
         }),
         FUZZ ? { numRuns: 10_000 } : { numRuns: 150, seed: 20231114 },
       );

@@ -6,7 +6,6 @@ import { encodeEpochCheckpoint, writeTextAtomically } from './checkpoint-files.t
 import {
   assignEpochStart,
   endOffsetFor,
-  epochForOffset,
   latestEpoch,
   truncateEpochsFromEnd,
   type EpochCache,
@@ -233,9 +232,4 @@ export function latestLeaderEpoch(log: LogState): LeaderEpoch {
  */
 export function endOffsetForEpoch(log: LogState, epoch: LeaderEpoch): EpochEnd {
   return endOffsetFor(log.leaderEpochs, epoch, log.logEndOffset);
-}
-
-/** The leader epoch of the record at `offset` by the epoch cache, -1 if unknown. */
-export function epochAt(log: LogState, offset: Offset): LeaderEpoch {
-  return epochForOffset(log.leaderEpochs, offset);
 }

@@ -156,7 +156,7 @@ export interface TopicCompression {
 }
 
 /** Returns the codec that a batch is stored with (LogValidator's target). `producer` keeps the batch's own. */
-export function targetCompression(config: LogConfig, batch: Uint8Array): TopicCompression {
+function targetCompression(config: LogConfig, batch: Uint8Array): TopicCompression {
   switch (config.compressionType) {
     case 'producer':
       return { codec: codecOf(batch) ?? 'none', level: null };

@@ -52,7 +52,6 @@ export interface ProducerRejection {
   readonly message: string;
 }
 
-export const NO_PRODUCER_ID = -1;
 const NO_PRODUCER_EPOCH = -1;
 const NO_SEQUENCE = -1;
 const NO_COORDINATOR_EPOCH = -1;
@@ -199,10 +198,10 @@ export function putProducer(producers: Producers, entry: ProducerEntry): Produce
 
 /** Removes the producers that have been idle for `producer.id.expiration.ms` and have no open transaction. */
 export function withoutExpired(producers: Producers, nowMs: EpochMs, expirationMs: number): Producers {
-  const kept = producers.filter(
+  const retained = producers.filter(
     (entry) => entry.currentTxnFirstOffset >= 0 || nowMs - entry.lastTimestampMs < expirationMs,
   );
-  return kept.length === producers.length ? producers : kept;
+  return retained.length === producers.length ? producers : retained;
 }
 
 export function lastSequence(entry: ProducerEntry): number {

@@ -92,7 +92,7 @@ export function applyBatches(
 }
 
 /** Applies one batch. A batch without a producer id only advances `mapEndOffset`. */
-export function applyBatch(store: ProducerStore, batch: ProducerBatchHeader): AppliedBatches {
+function applyBatch(store: ProducerStore, batch: ProducerBatchHeader): AppliedBatches {
   const endOffset = batch.lastOffset + 1;
   if (batch.producerId >= 0) return applyBatches(store, [batch], endOffset);
   return { store: updateMapEndOffset(store, endOffset), aborted: NONE_ABORTED };
@@ -148,18 +148,18 @@ export function takeSnapshot(
 }
 
 /** Immediately deletes the snapshots whose offset matches the predicate. */
-export function deleteSnapshots(
+function deleteSnapshots(
   store: ProducerStore,
   dir: string,
   shouldDelete: (offset: Offset) => boolean,
   scope: LogScope,
 ): ProducerStore {
-  const kept = store.snapshots.filter((snapshot) => !shouldDelete(snapshot.offset));
-  if (kept.length === store.snapshots.length) return store;
+  const retained = store.snapshots.filter((snapshot) => !shouldDelete(snapshot.offset));
+  if (retained.length === store.snapshots.length) return store;
   for (const snapshot of store.snapshots) {
     if (shouldDelete(snapshot.offset)) scope.effects.push({ type: 'delete', path: snapshotPath(dir, snapshot.offset) });
   }
-  return { ...store, snapshots: kept };
+  return { ...store, snapshots: retained };
 }
 
 /** Renames the snapshots of deleted segments to `.deleted`; returns the new paths, for the deletion that follows later. */

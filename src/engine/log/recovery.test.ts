@@ -301,8 +301,8 @@ describe('indexes after a clean shutdown', () => {
       (bytes: Uint8Array) => withByte(bytes, bytes.length - 4, 255),
       `Corrupt time index found, time index file (${TIME_INDEX}) has non-zero size but the last offset is -16777205 which is less than the first offset 0`,
     ],
-  ])('rebuilds a corrupt %s and reports the reason', (path, change, problem) => {
-    expect(reopened(path, change)).toEqual({ problems: [problem], rebuilt: true });
+  ])('rebuilds a corrupt %s and reports the reason', (path, change, error) => {
+    expect(reopened(path, change)).toEqual({ problems: [error], rebuilt: true });
   });
 
   test('keeps valid indexes', () => {

@@ -33,13 +33,13 @@ describe('retention', () => {
     const disk = newTestDisk();
     const log = logOf(disk, 4, { 'retention.ms': '5000' });
     disk.scope.context.nowMs = TEST_NOW_MS + 6001;
-    const { log: kept, deleted } = deleteOldSegments(log, disk.scope);
-    expect([bases(kept), kept.logStartOffset, deleted]).toEqual([
+    const { log: retained, deleted } = deleteOldSegments(log, disk.scope);
+    expect([bases(retained), retained.logStartOffset, deleted]).toEqual([
       [2, 3],
       2,
       [{ reason: 'retention.ms', baseOffsets: [0, 1] }],
     ]);
-    expect(kept.leaderEpochs).toEqual([{ epoch: 0, startOffset: 2 }]);
+    expect(retained.leaderEpochs).toEqual([{ epoch: 0, startOffset: 2 }]);
     perform(disk);
     expect(listPaths(disk.files, 'orders-0/').filter((path) => path.includes('.log'))).toEqual([
       'orders-0/00000000000000000000.log.deleted',
@@ -96,10 +96,10 @@ describe('retention', () => {
     perform(disk);
     expect([bases(emptied), emptied.logStartOffset, emptied.logEndOffset]).toEqual([[2], 2, 2]);
     disk.scope.context.nowMs += 100_000;
-    const { log: kept, deleted } = deleteOldSegments(emptied, disk.scope);
-    expect([bases(kept), deleted]).toEqual([[2], []]);
+    const { log: retained, deleted } = deleteOldSegments(emptied, disk.scope);
+    expect([bases(retained), deleted]).toEqual([[2], []]);
     // Only the retention check has touched the segment, so it has just a time index, even after closing.
-    closeLog(kept, disk.scope);
+    closeLog(retained, disk.scope);
     perform(disk);
     expect(fileExists(disk.files, 'orders-0/00000000000000000002.index')).toBe(false);
     expect(fileSize(disk, 'orders-0/00000000000000000002.timeindex')).toBe(0);

@@ -60,12 +60,12 @@ export function deleteOldSegments(
     const active = openTimeIndex(left.active, scope);
     return active === left.active ? left : assignFields(copyLog(left), { active });
   };
-  let kept = run(log, 'logStartOffset');
-  if (kept.config.delete) {
-    kept = run(kept, 'retention.bytes');
-    kept = run(kept, 'retention.ms');
+  let retained = run(log, 'logStartOffset');
+  if (retained.config.delete) {
+    retained = run(retained, 'retention.bytes');
+    retained = run(retained, 'retention.ms');
   }
-  return { log: kept, deleted };
+  return { log: retained, deleted };
 }
 
 type RetentionRule = (segment: Segment, next: Segment | undefined) => boolean;

@@ -65,9 +65,9 @@ export function truncateIndex<Entry extends { readonly offset: Offset }>(
   index: PersistentArray<Entry>,
   offset: Offset,
 ): PersistentArray<Entry> {
-  let kept = index.length;
-  while (kept > 0 && (arrayGet(index, kept - 1)?.offset ?? 0) >= offset) kept -= 1;
-  return arrayTruncate(index, kept);
+  let retained = index.length;
+  while (retained > 0 && (arrayGet(index, retained - 1)?.offset ?? 0) >= offset) retained -= 1;
+  return arrayTruncate(index, retained);
 }
 
 /**

@@ -330,11 +330,11 @@ export function sealIndexes(before: Segment, scope: LogScope): Segment {
  * (LogSegment.truncateTo).
  */
 export function truncateSegment(segment: Segment, offset: Offset, scope: LogScope): Segment {
-  const kept = indexOfOffset(segment.batches, offset);
+  const retained = indexOfOffset(segment.batches, offset);
   const lost = corruptRangeAt(segment.damaged, offset);
   const cutAt =
-    lost?.position ?? (kept === segment.batches.length ? segment.sizeBytes : positionAt(segment.batches, kept));
-  const batches = truncateBatches(segment.batches, kept);
+    lost?.position ?? (retained === segment.batches.length ? segment.sizeBytes : positionAt(segment.batches, retained));
+  const batches = truncateBatches(segment.batches, retained);
   const offsetIndex = truncateIndex(segment.offsetIndex, offset);
   const timeIndex = truncateIndex(segment.timeIndex, offset);
   const txnIndex = truncateTxnIndex(segment.txnIndex, offset);

@@ -233,7 +233,7 @@ describe('the transaction index', () => {
 });
 
 describe('transaction validation', () => {
-  const refusal = (written: Written, batch: Uint8Array, origin: 'client' | 'coordinator') => {
+  const rejection = (written: Written, batch: Uint8Array, origin: 'client' | 'coordinator') => {
     const result = appendAsLeader(written.log, [batch], { leaderEpoch: 0, origin }, written.disk.scope);
     return result.error === null ? null : [result.error, result.message];
   };
@@ -250,26 +250,26 @@ describe('transaction validation', () => {
     );
     written.log = marked.log;
     expect(
-      refusal(written, markerBatch({ producerId: 7, producerEpoch: 3, coordinatorEpoch: 4 }), 'coordinator'),
+      rejection(written, markerBatch({ producerId: 7, producerEpoch: 3, coordinatorEpoch: 4 }), 'coordinator'),
     ).toEqual([
       'TRANSACTION_COORDINATOR_FENCED',
       'Invalid coordinator epoch for producerId 7 at offset 3 in partition orders-0: 4 (zombie), 5 (current)',
     ]);
     expect(
-      refusal(written, markerBatch({ producerId: 7, producerEpoch: 2, coordinatorEpoch: 6 }), 'coordinator')?.[0],
+      rejection(written, markerBatch({ producerId: 7, producerEpoch: 2, coordinatorEpoch: 6 }), 'coordinator')?.[0],
     ).toBe('INVALID_PRODUCER_EPOCH');
-    expect(refusal(written, testBatch({ producerId: 7, producerEpoch: 2, baseSequence: 1 }), 'client')?.[0]).toBe(
+    expect(rejection(written, testBatch({ producerId: 7, producerEpoch: 2, baseSequence: 1 }), 'client')?.[0]).toBe(
       'INVALID_PRODUCER_EPOCH',
     );
     expect(
-      refusal(
+      rejection(
         written,
         testBatch({ producerId: 7, producerEpoch: 3, baseSequence: 1, isTransactional: true }),
         'client',
       )?.[0],
     ).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
     data(written, 8);
-    expect(refusal(written, testBatch({ producerId: 8, producerEpoch: 0, baseSequence: 1 }), 'client')).toEqual([
+    expect(rejection(written, testBatch({ producerId: 8, producerEpoch: 0, baseSequence: 1 }), 'client')).toEqual([
       'INVALID_TXN_STATE',
       'Expected transactional write from producer 8 at offset (offset=4, segment=[-1:-1]) in partition orders-0',
     ]);

@@ -70,16 +70,16 @@ export function rotAfter(rot: DiskFaults['rot'], effect: DiskEffect): DiskFaults
 }
 
 function withBits(rot: DiskFaults['rot'], path: string, keeps: (bit: FlippedBit) => boolean): DiskFaults['rot'] {
-  const kept = (mapGet(rot, path) ?? []).filter(keeps);
-  return kept.length === 0 ? mapDelete(rot, path) : mapSet(rot, path, kept);
+  const retained = (mapGet(rot, path) ?? []).filter(keeps);
+  return retained.length === 0 ? mapDelete(rot, path) : mapSet(rot, path, retained);
 }
 
 /** Removes the flipped bits in bytes that did not survive the power loss. */
 export function rotAfterPowerLoss(rot: DiskFaults['rot'], after: DiskState): DiskFaults['rot'] {
-  let kept = rot;
+  let retained = rot;
   for (const [path, bits] of mapEntries(rot)) {
     const left = bits.filter((bit) => bit.position < (mapGet(after.device, path)?.dataEnd ?? 0));
-    kept = left.length === 0 ? mapDelete(kept, path) : mapSet(kept, path, left);
+    retained = left.length === 0 ? mapDelete(retained, path) : mapSet(retained, path, left);
   }
-  return kept;
+  return retained;
 }

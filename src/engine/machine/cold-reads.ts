@@ -62,8 +62,8 @@ function fetchRange(draft: Draft, cold: readonly PageRange[], effect: ReadEffect
   let sequentialCount = 0;
   for (const { from, to } of missing) {
     const sequential = reader.nextPage === from;
-    const most = Math.max(1, Math.floor((profile.readAheadKb * 1024) / PAGE_BYTES));
-    const windowPages = Math.min(most, sequential ? reader.windowPages * 2 : FIRST_WINDOW_PAGES);
+    const max = Math.max(1, Math.floor((profile.readAheadKb * 1024) / PAGE_BYTES));
+    const windowPages = Math.min(max, sequential ? reader.windowPages * 2 : FIRST_WINDOW_PAGES);
     const ahead: PageRange = { from, to: to + windowPages };
     const pages = pageCount(overlap(left, ahead));
     left = without(left, ahead);
@@ -104,8 +104,8 @@ export function trimCold(draft: Draft, path: string, dataEnd: number): void {
   if (coldPages.ranges.size === 0) return;
   const ranges = mapGet(coldPages.ranges, path);
   if (ranges === undefined) return;
-  const kept = overlap(ranges, { from: 0, to: Math.ceil(dataEnd / PAGE_BYTES) });
-  setRanges(draft, path, kept);
+  const retained = overlap(ranges, { from: 0, to: Math.ceil(dataEnd / PAGE_BYTES) });
+  setRanges(draft, path, retained);
 }
 
 export function renameCold(draft: Draft, from: string, to: string): void {
@@ -118,9 +118,9 @@ export function renameCold(draft: Draft, from: string, to: string): void {
   setRanges(draft, to, moved);
 }
 
-function setRanges(draft: Draft, path: string, kept: readonly PageRange[]): void {
+function setRanges(draft: Draft, path: string, retained: readonly PageRange[]): void {
   const { ranges, readers } = draft.state.disk.coldPages;
   changeDisk(draft, {
-    coldPages: { ranges: kept.length === 0 ? mapDelete(ranges, path) : mapSet(ranges, path, kept), readers },
+    coldPages: { ranges: retained.length === 0 ? mapDelete(ranges, path) : mapSet(ranges, path, retained), readers },
   });
 }

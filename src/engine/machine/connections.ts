@@ -16,7 +16,7 @@ export function openConnection(
   draft: Draft,
   effect: { owner: string; connection: ConnectionId; host: HostName; port: number },
 ): void {
-  const peer = mapGet(draft.environment.surroundings.ranks, effect.host);
+  const peer = mapGet(draft.environment.topology.ranks, effect.host);
   if (peer === undefined) return refuseUnknownHost(draft, effect);
   const socket = newSocket(draft, {
     connection: effect.connection,

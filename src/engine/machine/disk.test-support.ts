@@ -44,7 +44,7 @@ export class TestMachineDisk {
 
   constructor(seed = 1, profile: MachineProfile = TEST_DISK_PROFILE) {
     const links = { zookeeperToZookeeper: LINK, brokerToZookeeper: LINK, brokerToBroker: LINK, clientToBroker: LINK };
-    const surroundings = { ranks: emptyMap<number>(), hosts: ['a'], roles: [['broker'] as const], links };
+    const topology = { ranks: emptyMap<number>(), hosts: ['a'], roles: [['broker'] as const], links };
     const process = {
       kind: 'zooKeeper',
       config: {
@@ -63,7 +63,7 @@ export class TestMachineDisk {
       programs: ZOOKEEPER_PROGRAMS,
       seed,
       epochMs: 0,
-      surroundings,
+      topology,
     });
     this.runner.state = { ...this.runner.state, power: 'on' };
   }

@@ -28,7 +28,7 @@ export interface MachineEnvironment {
   readonly epochMs: number;
   readonly context: ReusedContext;
   /** Replaced by the world when a machine is added. */
-  surroundings: Topology;
+  topology: Topology;
   /** Memoizes the keys of the random streams. */
   readonly streamKeys: Record<string, number>;
   /** Memoizes the random stream keys of this machine's links, by peer rank. */

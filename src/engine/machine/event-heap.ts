@@ -55,13 +55,13 @@ function siftDown(items: MachineEvent[], event: MachineEvent): void {
     if (child >= length) break;
     const left = items[child] as MachineEvent;
     const right = items[child + 1];
-    let least = left;
+    let min = left;
     if (right !== undefined && before(right, left)) {
-      least = right;
+      min = right;
       child += 1;
     }
-    if (!before(least, event)) break;
-    items[at] = least;
+    if (!before(min, event)) break;
+    items[at] = min;
     at = child;
   }
   items[at] = event;

@@ -69,7 +69,7 @@ function foldPacket(draft: Draft, packet: Packet): void {
   foldMessage(draft, packet.message);
 }
 
-export function foldMessage(draft: Draft, message: WireMessage | null): void {
+function foldMessage(draft: Draft, message: WireMessage | null): void {
   if (message === null) return;
   fold(draft, message.sizeBytes);
   if (message.kind === 'request' || message.kind === 'response')

@@ -65,14 +65,14 @@ export interface Net {
 }
 
 export function newNet(link: LinkSettings = LINK): Net {
-  const surroundings = topologyOf(HOSTS, () => 'broker', link);
+  const topology = topologyOf(HOSTS, () => 'broker', link);
   const runners = HOSTS.map((host, rank) =>
     newRunner({
       spec: { rank, host, process: { kind: 'zooKeeper' } as never, profile: PROFILE },
       programs: TEST_PROGRAMS,
       seed: 5,
       epochMs: 0,
-      surroundings,
+      topology,
     }),
   );
   const net = { runners, traces: [] };

@@ -229,8 +229,8 @@ describe('timers and order', () => {
     helloPrograms();
     const net = newNet();
     run(net, 6500);
-    const { programs: ofMachines, surroundings } = (net.runners[0] as Runner).environment;
-    const options = { programs: ofMachines, seed: 5, epochMs: 0, surroundings };
+    const { programs: ofMachines, topology } = (net.runners[0] as Runner).environment;
+    const options = { programs: ofMachines, seed: 5, epochMs: 0, topology };
     const copy: Net = {
       runners: net.runners.map((runner) => restoreRunner(options, structuredClone(checkpointRunner(runner)))),
       traces: [],

@@ -172,17 +172,17 @@ function linkStream(draft: Draft, to: MachineRank): number {
   return key;
 }
 
-export function linkTo(draft: Draft, to: MachineRank): LinkState {
+function linkTo(draft: Draft, to: MachineRank): LinkState {
   const known = arrayGet(draft.state.links, to);
   if (known !== undefined && known !== null) return known;
-  const settings = defaultLink(draft.environment.surroundings, draft.environment.spec.rank, to);
+  const settings = defaultLink(draft.environment.topology, draft.environment.spec.rank, to);
   return { settings, cut: false, nextFreeUs: 0, draws: 0, held: [] };
 }
 
 /** Returns the default settings of the directed link between two machines. */
-export function defaultLink(surroundings: Topology, from: MachineRank, to: MachineRank): LinkSettings {
-  const ends = [surroundings.roles[from], surroundings.roles[to]];
-  const { links } = surroundings;
+export function defaultLink(topology: Topology, from: MachineRank, to: MachineRank): LinkSettings {
+  const ends = [topology.roles[from], topology.roles[to]];
+  const { links } = topology;
   if (ends.some((roles) => roles?.includes('client') === true)) return links.clientToBroker;
   const servers = ends.filter((roles) => roles?.includes('broker') === false).length;
   if (servers === 2) return links.zookeeperToZookeeper;
@@ -277,5 +277,5 @@ export function traceClosed(draft: Draft, peer: MachineRank, reason: CloseReason
 }
 
 export function hostOf(draft: Draft, rank: MachineRank): string {
-  return draft.environment.surroundings.hosts[rank] ?? `machine-${rank}`;
+  return draft.environment.topology.hosts[rank] ?? `machine-${rank}`;
 }

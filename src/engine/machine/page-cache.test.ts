@@ -346,13 +346,13 @@ class DiskModel {
   }
 
   private keepPromise(operationNumber: number): void {
-    const asked = this.asked.get(operationNumber);
-    if (asked !== undefined) this.promised.set(asked.path, asked.bytes);
+    const requested = this.asked.get(operationNumber);
+    if (requested !== undefined) this.promised.set(requested.path, requested.bytes);
   }
 
   private forget(path: string): void {
     this.promised.delete(path);
-    for (const [number, asked] of this.asked) if (asked.path === path) this.asked.delete(number);
+    for (const [number, requested] of this.asked) if (requested.path === path) this.asked.delete(number);
   }
 }
 

@@ -54,7 +54,7 @@ export interface RunnerOptions {
   readonly programs: Programs;
   readonly seed: number;
   readonly epochMs: number;
-  readonly surroundings: Topology;
+  readonly topology: Topology;
   /** The compression codecs. Without them, nothing can be compressed. */
   readonly codecs?: Codecs;
 }
@@ -64,13 +64,13 @@ export function newRunner(options: RunnerOptions, files?: FileTree): Runner {
 }
 
 function newEnvironment(options: RunnerOptions): MachineEnvironment {
-  const { spec, programs, seed, epochMs, surroundings, codecs = NO_CODECS } = options;
+  const { spec, programs, seed, epochMs, topology, codecs = NO_CODECS } = options;
   return {
     spec,
     programs,
     seed,
     epochMs,
-    surroundings,
+    topology,
     context: newContext(newArena(), codecs),
     streamKeys: {},
     linkKeys: [],

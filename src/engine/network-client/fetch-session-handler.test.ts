@@ -35,13 +35,13 @@ function named(built: ReturnType<typeof buildFetch>): {
 } {
   if (built === null) throw new Error('a request expected');
   const { topics, forgottenTopicsData, sessionEpoch } = built.fields;
-  const asked = topics.flatMap((topic) =>
+  const requested = topics.flatMap((topic) =>
     topic.partitions.map((each) => `${topic.topic}-${each.partition}@${each.fetchOffset}`),
   );
   const forgotten = forgottenTopicsData.flatMap((topic) =>
     topic.partitions.map((partition) => `-${topic.topic}-${partition}`),
   );
-  return { handler: built.handler, names: [...asked, ...forgotten], epoch: sessionEpoch };
+  return { handler: built.handler, names: [...requested, ...forgotten], epoch: sessionEpoch };
 }
 
 function answerTo(

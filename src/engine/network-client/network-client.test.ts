@@ -22,7 +22,7 @@ import {
 } from './network-client.ts';
 
 const NODE = { nodeId: 1, host: 'b1', port: 9092 };
-const GREATEST_DRAW = 4294967295;
+const MAX_DRAW = 4294967295;
 
 function newHarness(config: Partial<NetworkClientConfig> = {}) {
   let nowUs = 0;
@@ -45,7 +45,7 @@ function newHarness(config: Partial<NetworkClientConfig> = {}) {
     context: {
       nowUs,
       nowMs: Math.floor(nowUs / 1000),
-      draw: () => GREATEST_DRAW,
+      draw: () => MAX_DRAW,
       allocate: (size) => new Uint8Array(size),
       codecs: NO_CODECS,
       nextConnection: () => ++connections,
@@ -220,7 +220,7 @@ describe('failures', () => {
   });
 
   test('adds no jitter when the backoff cannot grow', () => {
-    expect(exponentialBackoffMs({ initialMs: 50, maxMs: 50 }, 3, GREATEST_DRAW)).toBe(50);
+    expect(exponentialBackoffMs({ initialMs: 50, maxMs: 50 }, 3, MAX_DRAW)).toBe(50);
     expect(exponentialBackoffMs({ initialMs: 100, maxMs: 1000 }, 0, 0)).toBe(80);
   });
 

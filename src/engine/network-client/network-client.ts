@@ -105,7 +105,7 @@ export function queueRequest(client: NetworkClientState, request: QueuedRequest,
   return flushNode(putNode(client, node), nodeId, scope);
 }
 
-export function copyNode(node: NodeState): Mutable<NodeState> {
+function copyNode(node: NodeState): Mutable<NodeState> {
   const { address, status, connection, deadlineUs, failures, waiting, inFlight } = node;
   return { address, status, connection, deadlineUs, failures, waiting, inFlight };
 }
@@ -372,10 +372,7 @@ function deadlineOf(client: NetworkClientState, node: NodeState): InstantUs {
   if (oldest === undefined) return Infinity;
   // A request with a custom timeout must not delay the timeouts of later requests.
   if (oldest.timeoutMs !== client.config.requestTimeoutMs)
-    return node.inFlight.reduce(
-      (least, request) => Math.min(least, request.sentUs + msToUs(request.timeoutMs)),
-      Infinity,
-    );
+    return node.inFlight.reduce((min, request) => Math.min(min, request.sentUs + msToUs(request.timeoutMs)), Infinity);
   return oldest.sentUs + msToUs(oldest.timeoutMs);
 }
 

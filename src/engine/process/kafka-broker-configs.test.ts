@@ -6,7 +6,7 @@ import { alterConfigsRequest } from '../protocol/generated/alter-configs-request
 import { describeConfigsRequest } from '../protocol/generated/describe-configs-request.ts';
 import { incrementalAlterConfigsRequest } from '../protocol/generated/incremental-alter-configs-request.ts';
 import {
-  answerTo,
+  responseTo,
   sendRequest,
   brokerStateOf,
   command,
@@ -46,7 +46,7 @@ function alter(
     incrementalAlterConfigsRequest({ resources }),
   );
   run(kafka, 1);
-  return answerTo(kafka, tag, 'IncrementalAlterConfigs')?.responses[0]?.errorMessage ?? null;
+  return responseTo(kafka, tag, 'IncrementalAlterConfigs')?.responses[0]?.errorMessage ?? null;
 }
 
 function described(
@@ -63,7 +63,7 @@ function described(
     describeConfigsRequest({ resources, includeSynonyms: false }),
   );
   run(kafka, 1);
-  const [entry] = answerTo(kafka, tag, 'DescribeConfigs')?.results[0]?.configs ?? [];
+  const [entry] = responseTo(kafka, tag, 'DescribeConfigs')?.results[0]?.configs ?? [];
   return `${entry?.value} ${CONFIG_SOURCES[entry?.configSource ?? 0]}`;
 }
 
@@ -175,7 +175,7 @@ describe('dynamic broker configs', () => {
     ];
     const tag = sendRequest(kafka, 1, 'AlterConfigs', alterConfigsRequest({ resources }));
     run(kafka, 1);
-    expect(errorName(answerTo(kafka, tag, 'AlterConfigs')?.responses[0]?.errorCode ?? -1)).toBe('NONE');
+    expect(errorName(responseTo(kafka, tag, 'AlterConfigs')?.responses[0]?.errorCode ?? -1)).toBe('NONE');
     expect(znode(kafka, '/config/brokers/<default>')).toBe('{"version":1,"config":{"log.segment.bytes":"5000"}}');
     expect(retentionOf(kafka, 2)).toBe(604_800_000);
   });
@@ -190,5 +190,5 @@ function alterTopic(kafka: TestKafka): string | null {
     incrementalAlterConfigsRequest({ resources: [{ resourceType: TOPIC, resourceName: 'orders', configs }] }),
   );
   run(kafka, 1);
-  return answerTo(kafka, tag, 'IncrementalAlterConfigs')?.responses[0]?.errorMessage ?? null;
+  return responseTo(kafka, tag, 'IncrementalAlterConfigs')?.responses[0]?.errorMessage ?? null;
 }

@@ -182,7 +182,7 @@ export function newTestKafka(
     ...brokerIds.map((id) => `b${id}`),
     'client',
   ];
-  const surroundings = topologyOf(hosts, kindOf, LINK);
+  const topology = topologyOf(hosts, kindOf, LINK);
   const servers = hosts.slice(0, zookeepers);
   const runners = hosts.map((host, rank) =>
     newRunner({
@@ -195,7 +195,7 @@ export function newTestKafka(
       programs: TEST_PROGRAMS,
       seed,
       epochMs: 1_700_000_000_000,
-      surroundings,
+      topology,
     }),
   );
   const kafka: TestKafka = { runners, traces: [], nowUs: 0, commands: 0, tags: 0 };
@@ -355,7 +355,7 @@ export function sendRequest<Api extends ApiName>(
   return tag;
 }
 
-export function answerTo<Api extends ApiName>(kafka: TestKafka, tag: string, api: Api): ResponseBodies[Api] | null {
+export function responseTo<Api extends ApiName>(kafka: TestKafka, tag: string, api: Api): ResponseBodies[Api] | null {
   const events = processState<ClientState>(kafka, 'client')?.events ?? [];
   for (const event of events)
     if (event.type === 'response' && event.tag === tag && event.frame.api === api)

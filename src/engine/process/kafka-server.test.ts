@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
-  answerTo,
+  responseTo,
   sendRequest,
   brokerStateOf,
   command,
@@ -62,7 +62,7 @@ function send(kafka: TestKafka, broker: number, value: string, acks = -1): strin
 }
 
 function errorOf(kafka: TestKafka, tag: string): number | null {
-  return answerTo(kafka, tag, 'Produce')?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
+  return responseTo(kafka, tag, 'Produce')?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
 }
 
 describe('startup', () => {
@@ -148,12 +148,12 @@ describe('request handling', () => {
     const behind = sendRequest(kafka, 1, 'Metadata', metadataRequest({ topics: null }));
     run(kafka, 2);
     expect(errorOf(kafka, parked)).toBeNull();
-    expect(answerTo(kafka, behind, 'Metadata')).toBeNull();
+    expect(responseTo(kafka, behind, 'Metadata')).toBeNull();
     command(kafka, 'b2', { type: 'resume' });
     command(kafka, 'b3', { type: 'resume' });
     run(kafka, 3);
     expect(errorOf(kafka, parked)).toBe(0);
-    expect(answerTo(kafka, behind, 'Metadata')?.topics.map((topic) => topic.name)).toEqual(['orders']);
+    expect(responseTo(kafka, behind, 'Metadata')?.topics.map((topic) => topic.name)).toEqual(['orders']);
   });
 
   test('replaces a killed leader after its session expires and lets it rejoin the ISR', () => {
@@ -193,9 +193,9 @@ describe('connections', () => {
     setLinkCut(kafka, 'b1', 'zk3', true);
     const early = sendRequest(kafka, 1, 'Metadata', metadataRequest({ topics: null }));
     run(kafka, 1);
-    expect(answerTo(kafka, early, 'Metadata')).toBeNull();
+    expect(responseTo(kafka, early, 'Metadata')).toBeNull();
     for (const host of ['zk1', 'zk2', 'zk3']) setLinkCut(kafka, 'b1', host, false);
-    expect(runUntil(kafka, 20, () => answerTo(kafka, early, 'Metadata') !== null)).toBe(true);
+    expect(runUntil(kafka, 20, () => responseTo(kafka, early, 'Metadata') !== null)).toBe(true);
     expect(serverOf(kafka, 1)?.phase.name).toBe('running');
   });
 
@@ -209,7 +209,7 @@ describe('connections', () => {
     });
     const behind = sendRequest(kafka, 2, 'Metadata', metadataRequest({ topics: null }));
     run(kafka, 1);
-    expect(answerTo(kafka, behind, 'Metadata')).toBeNull();
+    expect(responseTo(kafka, behind, 'Metadata')).toBeNull();
     expect(tracesOf(kafka, 'ConnectionClosed').some((record) => record.host === 'client')).toBe(true);
   });
 
@@ -218,10 +218,10 @@ describe('connections', () => {
     const topics = [{ name: 'made', numPartitions: 2, replicationFactor: 3, assignments: [], configs: [] }];
     const elsewhere = sendRequest(kafka, 2, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
     run(kafka, 1);
-    expect(answerTo(kafka, elsewhere, 'CreateTopics')?.topics[0]?.errorCode).toBe(errorCode('NOT_CONTROLLER'));
+    expect(responseTo(kafka, elsewhere, 'CreateTopics')?.topics[0]?.errorCode).toBe(errorCode('NOT_CONTROLLER'));
     const tag = sendRequest(kafka, 1, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
     run(kafka, 3);
-    expect(answerTo(kafka, tag, 'CreateTopics')?.topics[0]).toMatchObject({
+    expect(responseTo(kafka, tag, 'CreateTopics')?.topics[0]).toMatchObject({
       name: 'made',
       errorCode: 0,
       numPartitions: 2,
@@ -240,7 +240,7 @@ describe('connections', () => {
     const topics = [{ name: 'made', numPartitions: 1, replicationFactor: 2, assignments: [], configs: [] }];
     const tag = sendRequest(kafka, controller, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
     run(kafka, 3);
-    expect(answerTo(kafka, tag, 'CreateTopics')?.topics[0]).toMatchObject({ errorCode: 0, errorMessage: null });
+    expect(responseTo(kafka, tag, 'CreateTopics')?.topics[0]).toMatchObject({ errorCode: 0, errorMessage: null });
   });
 
   test('rejects a locally invalid CreateTopics request without ZooKeeper', () => {
@@ -255,7 +255,7 @@ describe('connections', () => {
       });
     const tags = [create('two words'), create('orders'), create('wide', { replicationFactor: 4 }), create('later')];
     run(kafka, 1);
-    expect(tags.map((tag) => answerTo(kafka, tag, 'CreateTopics')?.topics[0]?.errorMessage)).toEqual([
+    expect(tags.map((tag) => responseTo(kafka, tag, 'CreateTopics')?.topics[0]?.errorMessage)).toEqual([
       "Topic name is invalid: 'two words' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'",
       "Topic 'orders' already exists.",
       'Replication factor: 4 larger than available brokers: 3.',
@@ -339,7 +339,7 @@ test('ApiVersions lists exactly the APIs that the broker serves', () => {
   const kafka = startedKafka([1]);
   const tag = sendRequest(kafka, 1, 'ApiVersions', apiVersionsRequest());
   run(kafka, 1);
-  const named = answerTo(kafka, tag, 'ApiVersions')?.apiKeys.map((api) => api.apiKey);
+  const named = responseTo(kafka, tag, 'ApiVersions')?.apiKeys.map((api) => api.apiKey);
   const unserved: number[] = [API_KEYS.DescribeProducers, API_KEYS.DescribeTransactions, API_KEYS.ListTransactions];
   const served = Object.values(API_KEYS).filter((key) => !unserved.includes(key));
   expect(named).toEqual(served.toSorted((a, b) => a - b));

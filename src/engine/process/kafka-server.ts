@@ -86,10 +86,10 @@ const CONTROLLER = 'controller';
  */
 export const kafkaServer: Machine<ProcessStart<KafkaServerConfig>, KafkaServerState, Input, KafkaServerEffect> = {
   init(start, context) {
-    const { state, failures, problem } = initialState(start, context);
+    const { state, failures, problem: error } = initialState(start, context);
     const work: Work = { state, scope: { context, effects: [] }, inbox: [] };
-    if (problem !== null) {
-      fail(work, problem);
+    if (error !== null) {
+      fail(work, error);
       maybeExit(work, true);
     } else {
       for (const failure of failures) traceFailure(work, { ...failure, reason: failure.path });

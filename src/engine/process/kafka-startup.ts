@@ -57,7 +57,7 @@ const MICROSECONDS_PER_SECOND = 1_000_000;
 const RECOVERY_BYTES_PER_SECOND = 150_000_000;
 
 /** Sends the ZooKeeper request for the current step of KafkaServer.startup, up to the registration. */
-export function runStartupStep(work: Work, phase: StartingPhase): void {
+function runStartupStep(work: Work, phase: StartingPhase): void {
   updateState(work, { phase });
   switch (phase.step) {
     case 'connecting':
@@ -131,8 +131,8 @@ function onClusterId(work: Work, phase: StartingPhase, results: readonly ZkResul
   const expected = { brokerId: work.state.config.brokerId, clusterId };
   const stored = phase.stored.filter(({ dir }) => phase.logDirs.online.includes(dir));
   for (const { dir, properties } of stored) {
-    const problem = properties === null ? null : verifyMetaProperties(properties, expected, dir.prefix);
-    if (problem !== null) return fail(work, problem);
+    const error = properties === null ? null : verifyMetaProperties(properties, expected, dir.prefix);
+    if (error !== null) return fail(work, error);
   }
   for (const { dir, properties } of stored)
     if (properties?.clusterId !== clusterId) writeMetaProperties(expected, dir.prefix, work.scope);

@@ -17,7 +17,7 @@ import {
 } from '../protocol/generated/delete-topics-request.ts';
 import { metadataRequest, metadataRequestMetadataRequestTopic } from '../protocol/generated/metadata-request.ts';
 import {
-  answerTo,
+  responseTo,
   sendRequest,
   sendToZooKeeper,
   brokerStateOf,
@@ -67,7 +67,7 @@ function create(
   });
   const tag = sendRequest(kafka, 1, 'CreateTopics', createTopicsRequest({ topics, timeoutMs: 1000 }));
   run(kafka, 2);
-  return answerTo(kafka, tag, 'CreateTopics')?.topics.map(({ errorCode, errorMessage }): TopicOutcome => [
+  return responseTo(kafka, tag, 'CreateTopics')?.topics.map(({ errorCode, errorMessage }): TopicOutcome => [
     errorName(errorCode),
     errorMessage,
   ]);
@@ -84,7 +84,7 @@ function createPartitions(
   });
   const tag = sendRequest(kafka, 1, 'CreatePartitions', createPartitionsRequest({ topics, timeoutMs: 1000 }));
   run(kafka, 2);
-  return answerTo(kafka, tag, 'CreatePartitions')?.results.map(({ errorCode, errorMessage }): TopicOutcome => [
+  return responseTo(kafka, tag, 'CreatePartitions')?.results.map(({ errorCode, errorMessage }): TopicOutcome => [
     errorName(errorCode),
     errorMessage,
   ]);
@@ -240,7 +240,7 @@ describe('automatic topic creation', () => {
     const tags = [2, 3].map((broker) => requestTopic(kafka, broker, 'clicks'));
     run(kafka, 1);
     const errors = tags.map((tag) =>
-      answerTo(kafka, tag, 'Metadata')?.topics.map((topic) => errorName(topic.errorCode)),
+      responseTo(kafka, tag, 'Metadata')?.topics.map((topic) => errorName(topic.errorCode)),
     );
     expect(errors).toEqual([['LEADER_NOT_AVAILABLE'], ['LEADER_NOT_AVAILABLE']]);
     const partitions = Object.values(replicasOf(kafka, 'clicks') as Record<string, readonly number[]>);
@@ -250,7 +250,7 @@ describe('automatic topic creation', () => {
     ]);
     const again = requestTopic(kafka, 2, 'clicks');
     run(kafka, 1);
-    expect(answerTo(kafka, again, 'Metadata')?.topics[0]).toMatchObject({
+    expect(responseTo(kafka, again, 'Metadata')?.topics[0]).toMatchObject({
       errorCode: 0,
       partitions: [{ errorCode: 0 }, { errorCode: 0 }],
     });
@@ -260,7 +260,7 @@ describe('automatic topic creation', () => {
     const kafka = startedKafka({}, { 'default.replication.factor': '4' });
     const rejected = requestTopic(kafka, 2, 'clicks');
     run(kafka, 1);
-    expect(errorName(answerTo(kafka, rejected, 'Metadata')?.topics[0]?.errorCode ?? 0)).toBe(
+    expect(errorName(responseTo(kafka, rejected, 'Metadata')?.topics[0]?.errorCode ?? 0)).toBe(
       'INVALID_REPLICATION_FACTOR',
     );
     expect(znode(kafka, '/brokers/topics/clicks')).toBeNull();
@@ -271,9 +271,9 @@ describe('automatic topic creation', () => {
     setLinkCut(kafka, 'b2', 'zk1', true);
     const tag = requestTopic(kafka, 2, 'clicks');
     run(kafka, 5);
-    expect(answerTo(kafka, tag, 'Metadata')).toBeNull();
+    expect(responseTo(kafka, tag, 'Metadata')).toBeNull();
     setLinkCut(kafka, 'b2', 'zk1', false);
-    expect(runUntil(kafka, 20, () => answerTo(kafka, tag, 'Metadata') !== null)).toBe(true);
-    expect(errorName(answerTo(kafka, tag, 'Metadata')?.topics[0]?.errorCode ?? 0)).toBe('LEADER_NOT_AVAILABLE');
+    expect(runUntil(kafka, 20, () => responseTo(kafka, tag, 'Metadata') !== null)).toBe(true);
+    expect(errorName(responseTo(kafka, tag, 'Metadata')?.topics[0]?.errorCode ?? 0)).toBe('LEADER_NOT_AVAILABLE');
   });
 });

@@ -3,7 +3,7 @@ import { mapGet } from '../kernel/persistent-map.ts';
 import { errorName } from '../protocol/errors.ts';
 import { incrementalAlterConfigsRequest } from '../protocol/generated/incremental-alter-configs-request.ts';
 import {
-  answerTo,
+  responseTo,
   sendRequest,
   brokerStateOf,
   command,
@@ -34,8 +34,8 @@ function alter(
   ];
   const tag = sendRequest(kafka, broker, 'IncrementalAlterConfigs', incrementalAlterConfigsRequest({ resources }));
   run(kafka, 1);
-  const answer = answerTo(kafka, tag, 'IncrementalAlterConfigs')?.responses[0];
-  return { error: errorName(answer?.errorCode ?? -1), message: answer?.errorMessage ?? null };
+  const response = responseTo(kafka, tag, 'IncrementalAlterConfigs')?.responses[0];
+  return { error: errorName(response?.errorCode ?? -1), message: response?.errorMessage ?? null };
 }
 
 const retentionOf = (kafka: TestKafka, broker: number): number | undefined =>

@@ -7,7 +7,7 @@ import { mapGet } from '../kernel/persistent-map.ts';
 import { errorCode } from '../protocol/errors.ts';
 import type { FeatureSwitches } from '../protocol/features.ts';
 import {
-  answerTo,
+  responseTo,
   sendRequest,
   brokerStateOf,
   command,
@@ -54,7 +54,7 @@ function send(kafka: TestKafka, broker: number, acks: number, value = 'm'): stri
 }
 
 function errorOf(kafka: TestKafka, tag: string): number | null {
-  return answerTo(kafka, tag, 'Produce')?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
+  return responseTo(kafka, tag, 'Produce')?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
 }
 
 function storedIsr(kafka: TestKafka): readonly number[] {
@@ -71,7 +71,7 @@ function checkInvariants(
   for (const record of kafka.traces) observe(checker, record);
   return {
     losses: lossesOf(checker).map((loss) => loss.kind),
-    violations: violationsOf(checker).map((breach) => breach.detail),
+    violations: violationsOf(checker).map((violation) => violation.detail),
   };
 }
 

@@ -267,7 +267,7 @@ export function readArrayLength(reader: Reader, flexible: boolean): number {
     throw new DecodeError(`an array of ${length} items with ${reader.bytes.length - reader.at} bytes left`);
   return length;
 }
-export function notNull<T>(value: T | null, field: string): T {
+function notNull<T>(value: T | null, field: string): T {
   if (value === null) throw new DecodeError(`${field} may not be null`);
   return value;
 }

@@ -98,24 +98,24 @@ function valueOf(field: FieldSchema, structs: Structs, version: number): fc.Arbi
 }
 
 /** Asserts that `decoded` contains every input field, at any depth. */
-function expectFields(decoded: unknown, given: unknown): void {
-  if (Array.isArray(given)) {
-    expect(Array.isArray(decoded) && decoded.length).toBe(given.length);
-    given.forEach((item, i) => expectFields((decoded as unknown[])[i], item));
-  } else if (given instanceof Uint8Array)
+function expectFields(decoded: unknown, provided: unknown): void {
+  if (Array.isArray(provided)) {
+    expect(Array.isArray(decoded) && decoded.length).toBe(provided.length);
+    provided.forEach((item, i) => expectFields((decoded as unknown[])[i], item));
+  } else if (provided instanceof Uint8Array)
     expect(decoded instanceof Uint8Array && Buffer.from(decoded).toString('hex')).toBe(
-      Buffer.from(given).toString('hex'),
+      Buffer.from(provided).toString('hex'),
     );
-  else if (typeof given === 'object' && given !== null)
-    for (const [key, value] of Object.entries(given)) expectFields((decoded as Record<string, unknown>)[key], value);
-  else expect(decoded).toStrictEqual(given);
+  else if (typeof provided === 'object' && provided !== null)
+    for (const [key, value] of Object.entries(provided)) expectFields((decoded as Record<string, unknown>)[key], value);
+  else expect(decoded).toStrictEqual(provided);
 }
 
 /** Fills the missing fields with the schema's defaults, recursively. */
-function complete(fields: readonly FieldSchema[], given: object, structs: Structs, defaults: object): object {
+function complete(fields: readonly FieldSchema[], provided: object, structs: Structs, defaults: object): object {
   const whole: Record<string, unknown> = { ...defaults };
   for (const field of fields) {
-    const value = (given as Record<string, unknown>)[property(field)];
+    const value = (provided as Record<string, unknown>)[property(field)];
     if (value === undefined) continue;
     const inner = structs.get(field.type.replace('[]', ''));
     if (inner === undefined || value === null) whole[property(field)] = value;
@@ -166,12 +166,12 @@ describe('generated codecs', () => {
       const [low, high] = codec.validVersions;
       for (let version = low; version <= high; version++) {
         fc.assert(
-          fc.property(fieldsOf(schema.fields, structs, version), (given) => {
-            const message = complete(schema.fields, given, structs, defaultsOf(schema.fields, structs));
+          fc.property(fieldsOf(schema.fields, structs, version), (provided) => {
+            const message = complete(schema.fields, provided, structs, defaultsOf(schema.fields, structs));
             const bytes = codec.encode(message, version);
             expect(codec.size(message, version)).toBe(bytes.length);
             const decoded = codec.decode(bytes, version);
-            expectFields(decoded, given);
+            expectFields(decoded, provided);
             expect(Buffer.from(codec.encode(decoded, version)).equals(bytes)).toBe(true);
           }),
           { numRuns: 8 },
@@ -191,9 +191,9 @@ describe('generated codecs', () => {
           fieldsOf(schema.fields, structs, version),
           fc.nat(),
           fc.integer({ min: 1, max: 255 }),
-          (given, at, flip) => {
+          (provided, at, flip) => {
             const bytes = codec.encode(
-              complete(schema.fields, given, structs, defaultsOf(schema.fields, structs)),
+              complete(schema.fields, provided, structs, defaultsOf(schema.fields, structs)),
               version,
             );
             if (bytes.length === 0) return;

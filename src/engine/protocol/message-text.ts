@@ -26,7 +26,7 @@ export function messageText<Kind extends keyof Bodies, Api extends ApiName>(
 }
 
 /** Formats any value of a message. */
-export function valueText(value: unknown): string {
+function valueText(value: unknown): string {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'string') return quoted(value);
   if (value instanceof Uint8Array) return bytesText(value);

@@ -134,10 +134,10 @@ export function buildBatch(
   const sizeBytes = sizeOfBatch(records);
   const batch = allocate(sizeBytes);
   const first = records[0]?.timestamp ?? 0;
-  let greatest = -1;
+  let max = -1;
   let at: number = BATCH_OVERHEAD_BYTES;
   records.forEach((record, i) => {
-    greatest = Math.max(greatest, record.timestamp);
+    max = Math.max(max, record.timestamp);
     at = writeRecord(batch, at, record, { timestampDelta: record.timestamp - first, offsetDelta: i });
   });
   assert(at === sizeBytes, 'to write as many bytes as were counted');
@@ -145,7 +145,7 @@ export function buildBatch(
     count: records.length,
     lastOffsetDelta: records.length - 1,
     baseTimestamp: first,
-    maxTimestamp: fields.logAppendTimeMs ?? greatest,
+    maxTimestamp: fields.logAppendTimeMs ?? max,
   });
   return batch;
 }
@@ -275,15 +275,15 @@ export function rebuildBatch(
   });
   const plain = new Uint8Array(sizeBytes);
   let at: number = BATCH_OVERHEAD_BYTES;
-  let greatest = -1;
+  let max = -1;
   records.forEach((record, i) => {
     at = writeRecord(plain, at, record, deltas[i] ?? NO_DELTAS);
-    greatest = Math.max(greatest, record.timestamp);
+    max = Math.max(max, record.timestamp);
   });
   copyIdentity(plain, batch);
   putInt16(plain, AT.attributes, (attributes(batch) & ~(0x07 | 0x40)) | (deleteHorizonMs === null ? 0 : 0x40));
   putInt64(plain, AT.baseTimestamp, base);
-  putInt64(plain, AT.maxTimestamp, isLogAppendTime(batch) ? maxTimestamp(batch) : greatest);
+  putInt64(plain, AT.maxTimestamp, isLogAppendTime(batch) ? maxTimestamp(batch) : max);
   putInt32(plain, AT.count, records.length);
   putInt32(plain, AT.crc, crc32c(plain, AT.attributes));
   const codec = codecOf(batch) ?? 'none';

@@ -10,7 +10,7 @@ const MIN_TABLE_SIZE = 16;
 /**
  * Returns keys in the iteration order of a Java or Scala hash map, whose table doubles when it is three quarters full.
  */
-export function hashOrder(names: readonly string[]): readonly string[] {
+function hashOrder(names: readonly string[]): readonly string[] {
   return hashOrderBy(names, javaHashCode);
 }
 

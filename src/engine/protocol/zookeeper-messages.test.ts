@@ -213,8 +213,8 @@ describe('ZooKeeper’s messages', () => {
         bytes[at % bytes.length] = byte;
         try {
           decodeZooKeeperMessage(bytes);
-        } catch (refusal) {
-          expect(refusal).toBeInstanceOf(DecodeError);
+        } catch (rejection) {
+          expect(rejection).toBeInstanceOf(DecodeError);
         }
       }),
       { numRuns: 500 },

@@ -90,7 +90,7 @@ interface MultiHeader {
   readonly err: number;
 }
 const MULTI_HEADER = record<MultiHeader>({ type: INT, done: BOOLEAN, err: INT });
-export const MULTI_HEADER_BYTES = 9;
+const MULTI_HEADER_BYTES = 9;
 const MULTI_END: MultiHeader = { type: -1, done: true, err: -1 };
 
 /** An op code and its operation, as they follow the xid in a request. */
@@ -222,8 +222,8 @@ export const OWNER: Jute<string | null> = {
 };
 
 /** `Simplified:` the ACL version is always 0. */
-export const NO_ACL_VERSION = fixedBytes(new Uint8Array(4));
-export const STAT_BYTES = 68;
+const NO_ACL_VERSION = fixedBytes(new Uint8Array(4));
+const STAT_BYTES = 68;
 
 const STAT: Jute<WireStat> = {
   size: () => STAT_BYTES,

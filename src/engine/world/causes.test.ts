@@ -120,11 +120,11 @@ describe('causes', () => {
     for (const record of changes) {
       const { event } = record;
       const key = event.type === 'IsrChanged' ? `${event.topic}-${event.partition}` : '';
-      const asked = causalChain(causesOfReturn, record, key).flatMap(({ traces }) =>
+      const requested = causalChain(causesOfReturn, record, key).flatMap(({ traces }) =>
         traces.filter((one) => one.event.type === 'IsrChangeRequested'),
       );
       expect(
-        asked.some(
+        requested.some(
           (one) => one.event.type === 'IsrChangeRequested' && `${one.event.topic}-${one.event.partition}` === key,
         ),
       ).toBe(true);

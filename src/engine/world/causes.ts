@@ -121,11 +121,11 @@ export function causesOf(replay: Replay, endUs: InstantUs): Causes {
    * Returns the earlier step in which a ZooKeeper server received the request that `step` responds to, or null if there
    * is none.
    */
-  const requestStepOf = (step: CausedStep, { input: answer }: CausedStep): CausedStep | null => {
-    if (answer.type !== 'packet' || answer.packet.from !== step.id.machine || !isZooKeeperResponse(answer.packet))
+  const requestStepOf = (step: CausedStep, { input: response }: CausedStep): CausedStep | null => {
+    if (response.type !== 'packet' || response.packet.from !== step.id.machine || !isZooKeeperResponse(response.packet))
       return null;
     const matches = ({ input }: CausedStep): boolean =>
-      input.type === 'packet' && isRequestFor(input.packet, answer.packet);
+      input.type === 'packet' && isRequestFor(input.packet, response.packet);
     return matches(step) ? null : lastStep(matches, { atUs: step.id.atUs, withinUs: MAX_ZK_RESPONSE_US });
   };
   return {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { give, hashOf, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
+import { issueCommandNow, hashOf, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { consumerOf, producerOf } from '../../projection/clients/project-machines.ts';
 import { groupsOf } from '../../projection/groups/project-groups.ts';
@@ -32,8 +32,8 @@ describe('removing a client', () => {
   test('closes it gracefully so that its group rebalances immediately', () => {
     const { player, events } = started();
     expect(groupsOf(player.world)).toMatchObject([{ groupId: 'readers', members: [{ clientId: 'consumer-2' }] }]);
-    expect(give(player, { type: 'removeClient', client: 'consumer-2' })).toBeNull();
-    expect(give(player, { type: 'removeClient', client: 'producer-1' })).toBeNull();
+    expect(issueCommandNow(player, { type: 'removeClient', client: 'consumer-2' })).toBeNull();
+    expect(issueCommandNow(player, { type: 'removeClient', client: 'producer-1' })).toBeNull();
     playUntil(player, 45_000);
     expect(groupsOf(player.world)).toMatchObject([{ groupId: 'readers', state: 'Empty', members: [] }]);
     expect(clientsOf(player)).toEqual(['consumer-1']);
@@ -46,26 +46,26 @@ describe('removing a client', () => {
       { type: 'start', machine: 'producer-1' },
       { type: 'cutLink', from: 'b1', to: 'producer-1' },
     ] as const)
-      expect(give(player, command)?.reason).toBe('There is no machine named producer-1.');
-    expect(give(player, { type: 'removeClient', client: 'producer-1' })?.reason).toBe(
+      expect(issueCommandNow(player, command)?.reason).toBe('There is no machine named producer-1.');
+    expect(issueCommandNow(player, { type: 'removeClient', client: 'producer-1' })?.reason).toBe(
       'There is no producer or consumer named producer-1.',
     );
-    expect(give(player, { type: 'beginTransaction', client: 'producer-1' })?.reason).toBe(
+    expect(issueCommandNow(player, { type: 'beginTransaction', client: 'producer-1' })?.reason).toBe(
       'There is no producer named producer-1.',
     );
-    expect(give(player, { type: 'removeClient', client: 'b1' })?.reason).toBe(
+    expect(issueCommandNow(player, { type: 'removeClient', client: 'b1' })?.reason).toBe(
       'There is no producer or consumer named b1.',
     );
   });
 
   test('kills a paused client and does not restore it on a page reload', () => {
     const { player } = started();
-    give(player, { type: 'pauseProcess', machine: 'consumer-2' });
-    give(player, { type: 'removeClient', client: 'consumer-2' });
+    issueCommandNow(player, { type: 'pauseProcess', machine: 'consumer-2' });
+    issueCommandNow(player, { type: 'removeClient', client: 'consumer-2' });
     playUntil(player, 40_001);
     const runner = runnerOf(player.world, 'consumer-2');
     expect(runner !== undefined && isRemoved(runner)).toBe(true);
-    give(player, { type: 'siteReload', flushSequences: {} });
+    issueCommandNow(player, { type: 'siteReload', flushSequences: {} });
     playUntil(player, 70_000);
     expect(clientsOf(player)).toEqual(['producer-1', 'consumer-1']);
     expect(runner?.state.process.incarnation).toBe(1);
@@ -73,15 +73,15 @@ describe('removing a client', () => {
 
   test('frees its name for a new client of any kind with healthy links', () => {
     const { player } = started();
-    give(player, { type: 'cutLink', from: 'consumer-2', to: 'b1' });
-    give(player, { type: 'removeClient', client: 'consumer-2' });
+    issueCommandNow(player, { type: 'cutLink', from: 'consumer-2', to: 'b1' });
+    issueCommandNow(player, { type: 'removeClient', client: 'consumer-2' });
     // It cannot reach b1 to leave the group, so close() has to time out.
     playUntil(player, 50_000);
-    expect(give(player, READER)?.reason).toBe('consumer-2 is still closing.');
+    expect(issueCommandNow(player, READER)?.reason).toBe('consumer-2 is still closing.');
     playUntil(player, 75_000);
     const machines = player.world.runners.length;
     const config = { configs: {}, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 10 };
-    expect(give(player, { type: 'addProducer', name: 'consumer-2', config })).toBeNull();
+    expect(issueCommandNow(player, { type: 'addProducer', name: 'consumer-2', config })).toBeNull();
     playUntil(player, 85_000);
     expect(player.world.runners.length).toBe(machines);
     const producers = player.world.runners.flatMap((runner) => producerOf(runner, 'running'));

@@ -17,9 +17,9 @@ export function clusterImage(world: World): ClusterImage {
 }
 
 /** Returns the identities of the machines that are not clients. The list is the same object until a machine is added. */
-export function serversOf({ runners, surroundings }: World): Servers {
+export function serversOf({ runners, topology }: World): Servers {
   const servers =
-    serverLists.get(surroundings.hosts) ??
+    serverLists.get(topology.hosts) ??
     runners.flatMap(
       ({
         environment: {
@@ -30,7 +30,7 @@ export function serversOf({ runners, surroundings }: World): Servers {
         return process.kind === 'zooKeeper' ? [{ host, brokerId: null, quorumId: process.config.myid }] : [];
       },
     );
-  serverLists.set(surroundings.hosts, servers);
+  serverLists.set(topology.hosts, servers);
   return servers;
 }
 

@@ -12,7 +12,7 @@ import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 
 /** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
-export const BROKER_PORT = 9092;
+const BROKER_PORT = 9092;
 
 export interface BuiltMachine {
   readonly roles: MachineRoles;

@@ -228,7 +228,7 @@ function powerOffForReload(
 }
 
 function rankOf(world: World, host: string): MachineRank {
-  return mapGet(world.surroundings.ranks, host) ?? 0;
+  return mapGet(world.topology.ranks, host) ?? 0;
 }
 
 function directions(world: World, command: LinkCommand): [MachineRank, MachineRank][] {
@@ -248,7 +248,7 @@ function linkSettings(
   command: Extract<LinkCommand, { type: 'slowLink' }>,
   ends: { from: MachineRank; to: MachineRank },
 ): LinkSettings {
-  const known = defaultLink(world.surroundings, ends.from, ends.to);
+  const known = defaultLink(world.topology, ends.from, ends.to);
   return {
     latencyUs: Math.max(1, Math.floor(command.latencyMs * 1000)),
     jitterUs: command.jitterMs === undefined ? known.jitterUs : Math.floor(command.jitterMs * 1000),

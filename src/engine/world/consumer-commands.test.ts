@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { give, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { groupsOf } from '../../projection/groups/project-groups.ts';
 import type { TraceRecord } from '../machine/contract.ts';
@@ -26,7 +26,7 @@ describe('altering a consumer', () => {
       commit: 'afterProcessing',
       configs: { 'partition.assignment.strategy': strategy },
     };
-    expect(give(player, command)).toBeNull();
+    expect(issueCommandNow(player, command)).toBeNull();
     playUntil(player, 75_000);
     expect(group()).toMatchObject({ state: 'Stable', protocolName: 'roundrobin' });
     const runner = runnerOf(player.world, 'consumer-2');
@@ -34,10 +34,13 @@ describe('altering a consumer', () => {
     expect(runner.state.process.incarnation).toBe(2);
     expect(programOf(runner).config).toMatchObject({ commit: 'afterProcessing', group: 'readers' });
     expect(
-      give(player, { type: 'alterConsumer', client: 'consumer-2', configs: { 'heartbeat.interval.ms': '900000' } })
-        ?.reason,
+      issueCommandNow(player, {
+        type: 'alterConsumer',
+        client: 'consumer-2',
+        configs: { 'heartbeat.interval.ms': '900000' },
+      })?.reason,
     ).toMatch(/session timeout/);
-    expect(give(player, { type: 'alterConsumer', client: 'nobody' })?.reason).toBe(
+    expect(issueCommandNow(player, { type: 'alterConsumer', client: 'nobody' })?.reason).toBe(
       'There is no consumer named nobody.',
     );
   });
@@ -48,7 +51,7 @@ describe('altering a consumer', () => {
     const committed = () =>
       groupsOf(player.world).flatMap(({ offsets }) => offsets.map(({ committedOffset }) => committedOffset ?? 0));
     playUntil(player, 40_000);
-    expect(give(player, { type: 'alterConsumer', client: 'consumer-2', commit: 'auto' })).toBeNull();
+    expect(issueCommandNow(player, { type: 'alterConsumer', client: 'consumer-2', commit: 'auto' })).toBeNull();
     playUntil(player, 55_000);
     const before = Math.max(...committed());
     playUntil(player, 70_000);
@@ -81,9 +84,9 @@ describe('altering a consumer', () => {
   test('stays down when it is stopped during the restart', () => {
     const player = newPlayer({ ...firstLook, commands: [{ atMs: 22_000, command: READER }] });
     playUntil(player, 40_000);
-    expect(give(player, { type: 'alterConsumer', client: 'consumer-2', processingMs: 20 })).toBeNull();
+    expect(issueCommandNow(player, { type: 'alterConsumer', client: 'consumer-2', processingMs: 20 })).toBeNull();
     playUntil(player, 40_100);
-    expect(give(player, { type: 'stopProcess', machine: 'consumer-2' })).toBeNull();
+    expect(issueCommandNow(player, { type: 'stopProcess', machine: 'consumer-2' })).toBeNull();
     playUntil(player, 60_000);
     expect(runnerOf(player.world, 'consumer-2')?.state.process).toMatchObject({ status: 'exited', incarnation: 1 });
   });

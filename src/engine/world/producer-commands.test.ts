@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { give, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectProducer } from '../../projection/producer/project-producer.ts';
 import { programAt } from './client-machines.ts';
@@ -11,13 +11,13 @@ test('a running producer sends the same lines again each time they are set, and 
   const before = generated();
   expect(before).toBeGreaterThan(3);
   const replay = { type: 'alterProducer', client: 'producer-1', workload: { lines: ['one', 'two', 'three'] } } as const;
-  expect(give(player, replay)).toBeNull();
+  expect(issueCommandNow(player, replay)).toBeNull();
   playUntil(player, 35_000);
   expect(generated()).toBe(before + 3);
-  expect(give(player, replay)).toBeNull();
+  expect(issueCommandNow(player, replay)).toBeNull();
   playUntil(player, 40_000);
   expect(generated()).toBe(before + 6);
-  expect(give(player, { type: 'alterProducer', client: 'producer-1', workload: { lines: [] } })).toBeNull();
+  expect(issueCommandNow(player, { type: 'alterProducer', client: 'producer-1', workload: { lines: [] } })).toBeNull();
   playUntil(player, 45_000);
   expect(generated()).toBeGreaterThan(before + 10);
 });
@@ -26,9 +26,9 @@ test('applies all changes to a client that are issued at the same time', () => {
   const player = newPlayer(firstLook);
   playUntil(player, 30_000);
   for (const configs of [{ 'max.poll.records': '1' }, { 'fetch.min.bytes': '200' }, { 'fetch.max.wait.ms': '100' }])
-    expect(give(player, { type: 'alterConsumer', client: 'consumer-1', configs })).toBeNull();
+    expect(issueCommandNow(player, { type: 'alterConsumer', client: 'consumer-1', configs })).toBeNull();
   for (const configs of [{ 'linger.ms': '7' }, { 'batch.size': '500' }])
-    expect(give(player, { type: 'alterProducer', client: 'producer-1', configs })).toBeNull();
+    expect(issueCommandNow(player, { type: 'alterProducer', client: 'producer-1', configs })).toBeNull();
   playUntil(player, 35_000);
   expect(programAt(player.world, 'consumer-1')).toMatchObject({
     config: { configs: { 'max.poll.records': '1', 'fetch.min.bytes': '200', 'fetch.max.wait.ms': '100' } },

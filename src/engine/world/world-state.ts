@@ -17,7 +17,7 @@ export interface World {
   readonly profile: TimingProfile;
   readonly runners: Runner[];
   readonly codecs: Codecs;
-  surroundings: Topology;
+  topology: Topology;
   nowUs: InstantUs;
   /** The minimum latency of any link, before which one machine cannot affect another. */
   lookaheadUs: number;

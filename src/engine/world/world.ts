@@ -31,7 +31,7 @@ import { commandSequence, type IssuedCommand, type World } from './world-state.t
 
 export interface WorldCheckpoint {
   readonly atUs: InstantUs;
-  readonly surroundings: Topology;
+  readonly topology: Topology;
   readonly runners: readonly RunnerCheckpoint[];
   readonly commands: readonly IssuedCommand[];
   readonly lookaheadUs: number;
@@ -78,17 +78,17 @@ function emptyWorld(scenario: Scenario, cluster: BuiltCluster, options: { seed: 
     commands: [],
     stepCount: 0,
     lookaheadUs: minLatencyUs(cluster.profile),
-    surroundings: { ranks: emptyMap(), hosts: [], roles: [], links: cluster.profile.links },
+    topology: { ranks: emptyMap(), hosts: [], roles: [], links: cluster.profile.links },
   };
 }
 
 function minLatencyUs(profile: TimingProfile): number {
-  let least = Infinity;
+  let min = Infinity;
   const { zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker } = profile.links;
   for (const settings of [zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker])
-    least = Math.min(least, settings.latencyUs);
-  assert(least > 0 && least < Infinity, 'every link to have a latency above zero');
-  return least;
+    min = Math.min(min, settings.latencyUs);
+  assert(min > 0 && min < Infinity, 'every link to have a latency above zero');
+  return min;
 }
 
 function startEvent(rank: MachineRank): MachineEventFor['event'] {
@@ -96,24 +96,24 @@ function startEvent(rank: MachineRank): MachineEventFor['event'] {
 }
 
 function addMachine(world: World, roles: MachineRoles, spec: MachineSpec): Runner {
-  const { surroundings } = world;
+  const { topology } = world;
   assert(spec.rank === world.runners.length, `rank ${world.runners.length} for the next machine, got ${spec.rank}`);
-  world.surroundings = {
-    ...surroundings,
-    ranks: mapSet(surroundings.ranks, spec.host, spec.rank),
-    hosts: [...surroundings.hosts, spec.host],
-    roles: [...surroundings.roles, roles],
+  world.topology = {
+    ...topology,
+    ranks: mapSet(topology.ranks, spec.host, spec.rank),
+    hosts: [...topology.hosts, spec.host],
+    roles: [...topology.roles, roles],
   };
   const runner = newRunner({
     spec,
     programs: PROGRAMS[roles[0]],
     seed: world.seed,
     epochMs: world.scenario.cluster.epochMs,
-    surroundings: world.surroundings,
+    topology: world.topology,
     codecs: world.codecs,
   });
   world.runners.push(runner);
-  for (const other of world.runners) other.environment.surroundings = world.surroundings;
+  for (const other of world.runners) other.environment.topology = world.topology;
   return runner;
 }
 
@@ -155,7 +155,7 @@ export function applyIssued(world: World, issued: IssuedCommand): void {
 }
 
 /** Returns the end of the next window, within which no machine can affect another. */
-export function windowEnd(world: World, limitUs: InstantUs): InstantUs {
+function windowEnd(world: World, limitUs: InstantUs): InstantUs {
   let first = Infinity;
   for (const runner of world.runners) first = Math.min(first, nextEventUs(runner));
   return Math.min(limitUs, first + world.lookaheadUs);
@@ -175,7 +175,7 @@ export function runUntil(
   }
 }
 
-export function runOneWindow(world: World, endUs: InstantUs, sink: WorldSink): void {
+function runOneWindow(world: World, endUs: InstantUs, sink: WorldSink): void {
   if (sink.afterStep !== undefined) return runEventByEvent(world, endUs, sink);
   const outputs: Output[] = [];
   for (const runner of world.runners) {
@@ -210,7 +210,7 @@ function runEventByEvent(world: World, endUs: InstantUs, sink: WorldSink): void 
 }
 
 /** Returns the machine with the earliest event. Ties go to the lowest rank. */
-export function earliestRunner(world: World): Runner | null {
+function earliestRunner(world: World): Runner | null {
   let earliest: Runner | null = null;
   for (const runner of world.runners)
     if (earliest === null || nextEventUs(runner) < nextEventUs(earliest)) earliest = runner;
@@ -228,7 +228,7 @@ function deliverPackets(world: World, packets: readonly Packet[], window: { endU
 }
 
 /** Merges the traces of several machines by time, rank and step. */
-export function mergeTraces(outputs: readonly Output[]): TraceRecord[] {
+function mergeTraces(outputs: readonly Output[]): TraceRecord[] {
   const withTraces = outputs.filter((output) => output.traces.length > 0);
   const only = withTraces[0];
   if (only === undefined) return [];
@@ -246,7 +246,7 @@ export function traceHash(world: World): string {
 export function checkpointWorld(world: World): WorldCheckpoint {
   return {
     atUs: world.nowUs,
-    surroundings: world.surroundings,
+    topology: world.topology,
     runners: world.runners.map(checkpointRunner),
     commands: world.commands.slice(),
     lookaheadUs: world.lookaheadUs,
@@ -256,11 +256,11 @@ export function checkpointWorld(world: World): WorldCheckpoint {
 
 /** Restores a world from a checkpoint of the same scenario and seed. */
 export function restoreWorld(world: World, checkpoint: WorldCheckpoint): World {
-  const { surroundings } = checkpoint;
+  const { topology } = checkpoint;
   const options = {
     seed: world.seed,
     epochMs: world.scenario.cluster.epochMs,
-    surroundings,
+    topology,
     codecs: world.codecs,
   };
   return {
@@ -269,9 +269,9 @@ export function restoreWorld(world: World, checkpoint: WorldCheckpoint): World {
     codecs: world.codecs,
     profile: world.profile,
     runners: checkpoint.runners.map((runner) =>
-      restoreRunner({ ...options, programs: PROGRAMS[rolesOf(surroundings, runner.spec.rank)[0]] }, runner),
+      restoreRunner({ ...options, programs: PROGRAMS[rolesOf(topology, runner.spec.rank)[0]] }, runner),
     ),
-    surroundings,
+    topology,
     nowUs: checkpoint.atUs,
     lookaheadUs: checkpoint.lookaheadUs,
     commands: checkpoint.commands.slice(),

@@ -22,8 +22,8 @@ describe('command line completion', () => {
     ],
     ['kafka-topics --partitions ', []],
     ['no-such-tool --', []],
-  ])('%s', (line, words) => {
-    expect(completeLine(line, VIEW)).toEqual(words);
+  ])('%s', (line, args) => {
+    expect(completeLine(line, VIEW)).toEqual(args);
   });
 
   test('does not offer an option twice unless it is repeatable', () => {

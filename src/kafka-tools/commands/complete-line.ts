@@ -19,8 +19,8 @@ export function isCommandLine(text: string): boolean {
 /** Returns completions for the last word of a line: tools, unused options, topics, groups, brokers or configs. */
 export function completeLine(line: string, view: CompletionContext): readonly string[] {
   const [, before = '', part = ''] = /^(.*[\s|])?(\S*)$/s.exec(line) ?? [];
-  const words = candidatesFor(before.slice(before.lastIndexOf('|') + 1), part, view);
-  return words.filter((word) => word.startsWith(part) && word !== part);
+  const args = candidatesFor(before.slice(before.lastIndexOf('|') + 1), part, view);
+  return args.filter((word) => word.startsWith(part) && word !== part);
 }
 
 /** Returns the line with its last word completed, ready for the next word. */
@@ -33,29 +33,28 @@ function candidatesFor(before: string, part: string, view: CompletionContext): r
     const folder = /^.*\//.exec(part)?.[0] ?? '';
     return LINE_TOOLS.map((tool) => folder + tool);
   }
-  const { tool, words } = parseCommandLine(before);
-  if (tool === SHELL) return shellCandidates(words, view);
+  const { tool, words: args } = parseCommandLine(before);
+  if (tool === SHELL) return shellCandidates(args, view);
   const known = TOOL_NAMES.find((name) => name === tool);
   if (known === undefined) return [];
   const last = /--([\w-]+)\s+$/.exec(before)?.[1] ?? '';
   const options = optionsOf(known);
   const value = Object.hasOwn(options, last) ? options[last] : undefined;
-  if (value !== undefined && value !== 'nothing' && value !== 'optionalText')
-    return valueCandidates(value, words, view);
-  return unusedOptions(known, words);
+  if (value !== undefined && value !== 'nothing' && value !== 'optionalText') return valueCandidates(value, args, view);
+  return unusedOptions(known, args);
 }
 
-function unusedOptions(tool: ToolName, words: readonly string[]): readonly string[] {
+function unusedOptions(tool: ToolName, args: readonly string[]): readonly string[] {
   return Object.keys(optionsOf(tool))
-    .filter((name) => REPEATABLE_OPTIONS.has(name) || !words.includes(`--${name}`))
+    .filter((name) => REPEATABLE_OPTIONS.has(name) || !args.includes(`--${name}`))
     .map((name) => `--${name}`);
 }
 
-function valueCandidates(value: OptionValue, words: readonly string[], view: CompletionContext): readonly string[] {
+function valueCandidates(value: OptionValue, args: readonly string[], view: CompletionContext): readonly string[] {
   const brokers = view.brokers.map((broker) => String(broker.brokerId));
   switch (value) {
     case 'topic':
-      return words.includes('brokers') ? brokers : view.topics.map((row) => row.topic);
+      return args.includes('brokers') ? brokers : view.topics.map((row) => row.topic);
     case 'group':
       return view.groups.map((group) => group.groupId);
     case 'broker':
@@ -69,7 +68,7 @@ function valueCandidates(value: OptionValue, words: readonly string[], view: Com
     case 'server':
       return view.brokers.map((broker) => `${broker.host}:9092`);
     case 'topicConfig':
-      return CONFIG_TABLES.topic.map((config) => (words.includes('--delete-config') ? config.name : `${config.name}=`));
+      return CONFIG_TABLES.topic.map((config) => (args.includes('--delete-config') ? config.name : `${config.name}=`));
     case 'plan':
       return view.partitions
         .filter((row) => !row.topic.startsWith('__'))
@@ -87,9 +86,9 @@ function valueCandidates(value: OptionValue, words: readonly string[], view: Com
   }
 }
 
-function shellCandidates(words: readonly string[], { quorum: ensemble, topics }: CompletionContext): readonly string[] {
-  if (words.length === 0) return ensemble.servers.map((server) => `${server.host}:2181`);
-  if (words.length === 1) return ['get', 'ls', 'stat'];
+function shellCandidates(args: readonly string[], { quorum: ensemble, topics }: CompletionContext): readonly string[] {
+  if (args.length === 0) return ensemble.servers.map((server) => `${server.host}:2181`);
+  if (args.length === 1) return ['get', 'ls', 'stat'];
   return [
     '/controller',
     '/controller_epoch',

@@ -8,7 +8,7 @@ import {
   type PlacementBroker,
 } from '../../engine/protocol/replica-placement.ts';
 import { hashOrderBy } from '../../engine/protocol/znode-json.ts';
-import { jsonProblem } from '../../scenario/format/json-problem.ts';
+import { findJsonSyntaxError } from '../../scenario/format/json-syntax-error.ts';
 import { integer, list, object, optional, text, parseWith } from '../../scenario/format/schema.ts';
 import {
   requireCurrentAssignment,
@@ -24,8 +24,8 @@ const MISSING_RACKS_MESSAGE =
   'Not all brokers have rack information. Add --disable-rack-aware in command line to make replica assignment without rack information.';
 
 const topicsParser = object({
-  version: optional(integer({ least: 0, most: 1_000_000_000 })),
-  topics: optional(list(object({ topic: text({ least: 1, most: 249 }) }), 5000)),
+  version: optional(integer({ min: 0, max: 1_000_000_000 })),
+  topics: optional(list(object({ topic: text({ min: 1, max: 249 }) }), 5000)),
 });
 
 /**
@@ -80,7 +80,7 @@ function parseBrokerList(listed: string): readonly number[] {
 }
 
 function parseTopicsJson(source: string): readonly string[] {
-  if (jsonProblem(source) !== null)
+  if (findJsonSyntaxError(source) !== null)
     throw new ToolError('AdminOperationException', 'The input string is not a valid JSON');
   const parsed = parseWith(topicsParser, pickKnownFields(source, 'topics', ['topic']));
   if (!parsed.ok) throw new UsageError(`Failed to parse the topics JSON: ${parsed.path} ${parsed.reason}`);
@@ -109,8 +109,8 @@ function proposePlacement(
   }: { readonly topic: string; readonly brokers: readonly PlacementBroker[]; readonly chance: number },
 ): ReassignmentPlan {
   const wanted = { brokers, partitionCount: present.length, replicationFactor: present[0]?.replicas.length ?? 0 };
-  const problem = validatePlacement(wanted);
-  if (problem !== null) throw new ToolError('InvalidReplicationFactorException', problem.message ?? '');
+  const error = validatePlacement(wanted);
+  if (error !== null) throw new ToolError('InvalidReplicationFactorException', error.message ?? '');
   const draw = (n: number): number => scaleDraw(drawAt(chance, n), brokers.length);
   const placed = placeReplicas({ ...wanted, startIndex: draw(0), startShift: draw(1), startPartitionId: 0 });
   return [...placed].map(([partition, replicas]) => ({ topic, partition, replicas }));

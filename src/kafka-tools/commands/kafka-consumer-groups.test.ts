@@ -9,12 +9,12 @@ import { runTool } from './run-tool.ts';
 const DESCRIBE = '--describe --group readers';
 
 /** Returns the tool's output right after a fault on these brokers. Broker 1 is the group coordinator. */
-function printed(words: string, type: 'killProcess' | 'pauseProcess', machines: readonly string[]): string {
+function printed(args: string, type: 'killProcess' | 'pauseProcess', machines: readonly string[]): string {
   const consumers = [{ name: 'consumer-1', config: { ...consumerOf('orders'), group: 'readers' } }];
   const commands = machines.map((machine) => ({ atMs: 50_000, command: { type, machine } }));
   const run = createWhyRun({ ...firstLook, cluster: { ...firstLook.cluster, consumers }, commands, untilMs: 200_000 });
   run.playTo(50_100);
-  const tool = runTool(`kafka-consumer-groups ${words}`, {
+  const tool = runTool(`kafka-consumer-groups ${args}`, {
     bootstrapServer: 'b1:9092',
     brokerIds: [],
     time: '',
@@ -45,8 +45,8 @@ describe('kafka-consumer-groups with failed brokers', () => {
     ],
     [DESCRIBE, 'killProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
     [DESCRIBE, 'pauseProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
-  ] as const)('%s times out after %s on every broker', (words, type, expected) => {
-    expect(printed(words, type, ['b1', 'b2', 'b3'])).toMatch(expected);
+  ] as const)('%s times out after %s on every broker', (args, type, expected) => {
+    expect(printed(args, type, ['b1', 'b2', 'b3'])).toMatch(expected);
   });
 
   test('fails if the coordinator is paused, but not if another broker is', () => {

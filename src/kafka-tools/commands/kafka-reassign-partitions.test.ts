@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { give, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { projectView } from '../../projection/cluster/project.ts';
 import { threeBrokers } from '../../scenario/format/building-blocks.ts';
 import { readMoves } from '../import/read-plan.ts';
@@ -56,7 +56,7 @@ function terminal(): { type(line: string): readonly string[]; wait(ms: number): 
   const wait = (ms: number): void => playUntil(player, player.world.nowUs / 1000 + ms);
   const answer = (command: Command): ToolResponse => {
     const from = log.length;
-    expect(give(player, command)).toBeNull();
+    expect(issueCommandNow(player, command)).toBeNull();
     for (let tries = 0; tries < 100; tries++) {
       wait(50);
       for (const event of log.slice(from)) {
@@ -87,8 +87,8 @@ function terminal(): { type(line: string): readonly string[]; wait(ms: number): 
 
 describe('kafka-reassign-partitions on a running cluster', () => {
   const shell = terminal();
-  const proposed = (words: string): readonly (readonly number[])[] =>
-    readMoves(shell.type(`${TOOL} --generate ${ORDERS} ${words}`)[4] ?? '', 1).map(({ replicas }) => replicas);
+  const proposed = (args: string): readonly (readonly number[])[] =>
+    readMoves(shell.type(`${TOOL} --generate ${ORDERS} ${args}`)[4] ?? '', 1).map(({ replicas }) => replicas);
 
   test('--generate prints the current and the proposed assignment', () => {
     expect(shell.type(`${TOOL} --generate ${ORDERS} --broker-list 2,3`)).toEqual([
@@ -133,13 +133,13 @@ describe('kafka-reassign-partitions on a running cluster', () => {
     ],
     [`--broker-list 1,2 --topics-to-move-json-file '{"version":2}'`, 'Not supported version field value 2'],
     [`--broker-list 1,2 --topics-to-move-json-file '{"topics":'`, 'The input string is not a valid JSON'],
-  ])('--generate rejects %s', (words, message) => {
-    expect(shell.type(`${TOOL} --generate ${words}`)[0]).toBe(`Error: ${message}`);
+  ])('--generate rejects %s', (args, message) => {
+    expect(shell.type(`${TOOL} --generate ${args}`)[0]).toBe(`Error: ${message}`);
   });
 
   test('--throttle slows a reassignment, can be raised while it runs, and is cleared by --verify', () => {
     const plan = `--reassignment-json-file '{"partitions":[{"topic":"orders","partition":0,"replicas":[1,3]},{"topic":"orders","partition":1,"replicas":[2,1]}]}'`;
-    const configs = (words: string): string => shell.type(`kafka-configs --describe ${words}`).join('\n');
+    const configs = (args: string): string => shell.type(`kafka-configs --describe ${args}`).join('\n');
     const expectThrottled = (rate: number): void => {
       expect(configs('--topic orders')).toContain(' leader.replication.throttled.replicas=0:1,0:2,1:1,1:2 ');
       expect(configs('--topic orders')).toContain(' follower.replication.throttled.replicas=0:3 ');

@@ -2,7 +2,7 @@ import { hashOrderBy } from '../../engine/protocol/znode-json.ts';
 import { javaHashCode } from '../../engine/protocol/murmur2.ts';
 import { DescriptionError } from '../import/described-cluster.ts';
 import { readMoves } from '../import/read-plan.ts';
-import { jsonProblem } from '../../scenario/format/json-problem.ts';
+import { findJsonSyntaxError } from '../../scenario/format/json-syntax-error.ts';
 import { generatePlan } from './generate-plan.ts';
 import {
   requireCurrentAssignment,
@@ -86,7 +86,7 @@ function parsePlan(text: string): ReassignmentPlan {
   requireInlineJson(text);
   try {
     const known =
-      jsonProblem(text) === null
+      findJsonSyntaxError(text) === null
         ? JSON.stringify(pickKnownFields(text, 'partitions', ['topic', 'partition', 'replicas', 'log_dirs']))
         : text;
     return sortPlan(readMoves(known, 1));
@@ -99,8 +99,8 @@ function parsePlan(text: string): ReassignmentPlan {
 
 /** Implements `--execute`. Nothing moves unless the entire plan is valid. The rollback plan is printed first. */
 function* execute({ plan, options, site, lines }: ReassignContext): ToolStep<void> {
-  const problem = validatePlan(plan);
-  if (problem !== null) throw new ToolError('AdminCommandFailedException', problem);
+  const error = validatePlan(plan);
+  if (error !== null) throw new ToolError('AdminCommandFailedException', error);
   const underWay = yield* activeReassignments();
   if (underWay.size > 0 && !options.has('additional')) throw new UsageError(EXISTING_REASSIGNMENT_MESSAGE);
   const unknown = plan.flatMap(({ replicas }) => replicas).filter((id) => !site.brokerIds.includes(id));

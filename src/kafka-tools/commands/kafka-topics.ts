@@ -122,8 +122,8 @@ function configsToAdd(options: ToolOptions): Readonly<Record<string, string>> {
       'requirement failed: Invalid topic config: all configs to be added must be in the format "key=val".',
     );
   const configs = Object.fromEntries(pairs.map(([name = '', value = '']) => [name.trim(), value.trim()]));
-  const problem = validateTopicConfigs(configs);
-  if (problem !== null) throw new ToolError(problem.exception, problem.message);
+  const error = validateTopicConfigs(configs);
+  if (error !== null) throw new ToolError(error.exception, error.message);
   return configs;
 }
 

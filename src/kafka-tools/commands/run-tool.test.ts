@@ -311,11 +311,11 @@ describe("Kafka's tools", () => {
   });
 
   test('kafka-topics validates an assignment locally and merges several reports', () => {
-    const refusal = (assignment: string): string | undefined =>
+    const rejection = (assignment: string): string | undefined =>
       runLine(`kafka-topics --create --topic t --replica-assignment ${assignment}`, {}).printed[0];
-    expect(refusal('1:1')).toMatch(/: Partition replica lists may not contain duplicate entries: 1$/);
-    expect(refusal('1,1:2')).toMatch(/: Partition 1 has different replication factor: \[1, 2\]$/);
-    expect(refusal('1:x')).toMatch(/: For input string: "x"$/);
+    expect(rejection('1:1')).toMatch(/: Partition replica lists may not contain duplicate entries: 1$/);
+    expect(rejection('1,1:2')).toMatch(/: Partition 1 has different replication factor: \[1, 2\]$/);
+    expect(rejection('1:x')).toMatch(/: For input string: "x"$/);
     const responses = { listTopics: { ok: true, text: 'a' }, describeTopics: described('a', '1', '2') } as const;
     const { asked, printed } = runLine(
       'kafka-topics --describe --under-replicated-partitions --unavailable-partitions',
@@ -368,12 +368,12 @@ describe("Kafka's tools", () => {
     ['--list --state=empty', ['readers']],
     ['--list --state Empty,Stable', ['readers', 'busy']],
     ['--state --list', ['readers', 'busy']],
-  ])('kafka-consumer-groups %s lists the groups in those states', (words, ids) => {
+  ])('kafka-consumer-groups %s lists the groups in those states', (args, ids) => {
     const view: ToolContext['view'] = {
       ...EMPTY_VIEW,
       groups: [READERS, { ...READERS, groupId: 'busy', state: 'Stable' }],
     };
-    expect(runLine(`kafka-consumer-groups ${words}`, {}, view).printed.map((line) => line.split(' ')[0])).toEqual([
+    expect(runLine(`kafka-consumer-groups ${args}`, {}, view).printed.map((line) => line.split(' ')[0])).toEqual([
       'GROUP',
       ...ids,
     ]);
@@ -421,8 +421,8 @@ describe("Kafka's tools", () => {
   test.each([
     ['--entity-name 1 --entity-default', 1],
     ['--entity-default --entity-name 1', 'default'],
-  ])('kafka-configs --describe %s describes the entity specified first', (words, broker) => {
-    expect(runLine(`kafka-configs --describe --entity-type brokers ${words}`, {}).asked).toEqual([
+  ])('kafka-configs --describe %s describes the entity specified first', (args, broker) => {
+    expect(runLine(`kafka-configs --describe --entity-type brokers ${args}`, {}).asked).toEqual([
       { type: 'describeConfigs', broker },
     ]);
   });
@@ -470,7 +470,7 @@ describe('kafka-reassign-partitions', () => {
   const CLEARED = ['Clearing broker-level throttles on brokers 1,2', 'Clearing topic-level throttles on topic a'];
   /** Runs the tool for topic `a`, which has two partitions on brokers 1 and 2. `moving` is the output of `--list`. */
   function reassign(
-    words: string,
+    args: string,
     plan: Readonly<Record<number, readonly number[]>>,
     moving = '',
     more = {},
@@ -481,7 +481,7 @@ describe('kafka-reassign-partitions', () => {
       replicas,
     }));
     return runLine(
-      `kafka-reassign-partitions ${words} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: partitions.toReversed() })}'`,
+      `kafka-reassign-partitions ${args} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: partitions.toReversed() })}'`,
       {
         listTopics: { ok: true, text: 'a' },
         describeTopics: described('a', '1,2', '1,2'),

@@ -26,10 +26,10 @@ export function runTool(line: string, site: ToolContext, typed: string | null = 
 }
 
 /** Runs a tool, and turns usage errors and uncaught tool errors into its output. */
-function* run(tool: ToolName, { words, input }: CommandLine, site: ToolContext): ToolRun {
-  if (words.length === 0 || words.includes('--help')) return usage(tool);
+function* run(tool: ToolName, { words: args, input }: CommandLine, site: ToolContext): ToolRun {
+  if (args.length === 0 || args.includes('--help')) return usage(tool);
   try {
-    return yield* start(new ToolOptions(tool, words), site, words, input);
+    return yield* start(new ToolOptions(tool, args), site, args, input);
   } catch (error) {
     if (error instanceof UsageError) return [error.message];
     if (error instanceof ToolError) return [error.text];
@@ -37,14 +37,14 @@ function* run(tool: ToolName, { words, input }: CommandLine, site: ToolContext):
   }
 }
 
-function start(options: ToolOptions, site: ToolContext, words: readonly string[], input: string | null): ToolRun {
+function start(options: ToolOptions, site: ToolContext, args: readonly string[], input: string | null): ToolRun {
   switch (options.tool) {
     case 'kafka-topics':
       return kafkaTopics(options, site);
     case 'kafka-consumer-groups':
       return kafkaConsumerGroups(options, site);
     case 'kafka-configs':
-      return kafkaConfigs(options, site, words.join(' '));
+      return kafkaConfigs(options, site, args.join(' '));
     case 'kafka-reassign-partitions':
       return kafkaReassignPartitions(options, site);
     case 'kafka-leader-election':

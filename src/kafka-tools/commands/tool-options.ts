@@ -176,11 +176,11 @@ export class ToolOptions {
   private readonly values = new Map<string, string[]>();
 
   /** Throws `UsageError` for an unknown option. Positional arguments are ignored, as in Kafka's tools. */
-  constructor(tool: ToolName, words: readonly string[]) {
+  constructor(tool: ToolName, args: readonly string[]) {
     this.tool = tool;
     const known = optionsOf(tool);
-    for (let i = 0; i < words.length; i++) {
-      const [, name = '', inlineValue] = /^--([^=]*)(?:=(.*))?$/s.exec(words[i] ?? '') ?? [];
+    for (let i = 0; i < args.length; i++) {
+      const [, name = '', inlineValue] = /^--([^=]*)(?:=(.*))?$/s.exec(args[i] ?? '') ?? [];
       if (name === '') continue;
       const value = Object.hasOwn(known, name) ? known[name] : undefined;
       if ([...UNSUPPORTED_OPTIONS[tool], ...UNSUPPORTED_COMMON_OPTIONS].includes(name))
@@ -189,8 +189,8 @@ export class ToolOptions {
       const list = this.values.get(name) ?? [];
       this.values.set(name, list);
       if (value === 'nothing') continue;
-      if (value === 'optionalText' && inlineValue === undefined && (words[i + 1] ?? '-').startsWith('-')) continue;
-      const text = inlineValue ?? words[++i];
+      if (value === 'optionalText' && inlineValue === undefined && (args[i + 1] ?? '-').startsWith('-')) continue;
+      const text = inlineValue ?? args[++i];
       if (text === undefined || (inlineValue === undefined && text.startsWith('--')))
         throw new UsageError(`Option ${name} requires an argument`);
       if (value === 'number' && !isNumberFor(name, text))
@@ -260,10 +260,10 @@ export interface CommandLine {
 /** Parses a line such as `bin/kafka-topics.sh --list` or `echo hello | kafka-console-producer --topic orders`. */
 export function parseCommandLine(line: string): CommandLine {
   const [, echoed, rest] = /^\s*echo\s+((?:'[^']*'|"[^"]*"|[^|'"])*)\|(.*)$/s.exec(line) ?? [];
-  const [typed = '', ...words] = splitWords(rest ?? line);
+  const [typed = '', ...args] = splitWords(rest ?? line);
   return {
     tool: typed.replace(/^.*\//, '').replace(/\.sh$/, ''),
-    words,
+    words: args,
     input: echoed === undefined ? null : splitWords(echoed).join(' '),
   };
 }

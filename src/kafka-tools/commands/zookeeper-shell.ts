@@ -37,8 +37,8 @@ const UNSUPPORTED_COMMANDS: readonly string[] = [
  * Implements zookeeper-shell.sh (ZooKeeperMain) for one command, such as `zk1:2181 get /controller`. `znodes` is the
  * tree of the named server.
  */
-export function zookeeperShell(words: readonly string[], znodes: ZnodesView): readonly string[] {
-  const [server = '', typed = '', ...rest] = words;
+export function zookeeperShell(args: readonly string[], znodes: ZnodesView): readonly string[] {
+  const [server = '', typed = '', ...rest] = args;
   const head = [`Connecting to ${server}`, ''];
   if (UNSUPPORTED_COMMANDS.includes(typed))
     return [...head, `ZooKeeper's shell has ${typed}, but Highwater's has not; it has ${COMMANDS.join(', ')}.`];

@@ -59,10 +59,9 @@ export function dumpTimeIndex(
     if (batch === null) report.offsetNotFound(timeIndex.path, entry.offset, -1n);
     else if (batch.lastOffset !== entry.offset) report.offsetNotFound(timeIndex.path, entry.offset, batch.lastOffset);
     else {
-      let greatest = NO_TIMESTAMP;
-      for (const { timestamp } of readRecords(files.log, batch, to.codecs))
-        if (timestamp > greatest) greatest = timestamp;
-      if (greatest !== entry.timestamp) report.timestampMismatch(timeIndex.path, entry.timestamp, greatest);
+      let max = NO_TIMESTAMP;
+      for (const { timestamp } of readRecords(files.log, batch, to.codecs)) if (timestamp > max) max = timestamp;
+      if (max !== entry.timestamp) report.timestampMismatch(timeIndex.path, entry.timestamp, max);
       if (previous >= entry.timestamp) report.outOfOrderTimestamp(timeIndex.path, entry.timestamp, previous);
     }
     if (!options.verifyIndexOnly) report.out(`timestamp: ${entry.timestamp} offset: ${entry.offset}`);

@@ -30,10 +30,10 @@ interface Printed {
   readonly err: readonly string[];
 }
 
-function dump(...words: readonly string[]): Printed {
+function dump(...args: readonly string[]): Printed {
   const out: string[] = [];
   const err: string[] = [];
-  const status = runCli(['dump-log', ...words], { out: (line) => out.push(line), err: (line) => err.push(line) });
+  const status = runCli(['dump-log', ...args], { out: (line) => out.push(line), err: (line) => err.push(line) });
   return { status, out, err };
 }
 
@@ -193,8 +193,8 @@ describe('bad input', () => {
     [['a.log', '--offsets-decoder'], /--offsets-decoder is not offered here/],
     [['a.log', '--max-bytes', 'many'], /--max-bytes is a number of bytes/],
     [['a.log', '--quick'], /no option "--quick" here/],
-  ])('rejects %j with a one-line error and exits with 2', (words, sentence) => {
-    const { status, out, err } = dump(...words);
+  ])('rejects %j with a one-line error and exits with 2', (args, sentence) => {
+    const { status, out, err } = dump(...args);
     expect({ status, out }).toEqual({ status: 2, out: [] });
     expect(err).toEqual([expect.stringMatching(sentence)]);
   });

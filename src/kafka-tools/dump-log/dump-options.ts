@@ -28,8 +28,8 @@ const STRING_DECODER = 'org.apache.kafka.tools.api.StringDecoder';
  * Parses the arguments of `dump-log`: files (positional, or comma-separated after `--files`) and the options of Kafka's
  * tool.
  */
-export function parseDumpOptions(words: readonly string[]): DumpOptions {
-  const { plain, options } = splitArguments(words, {
+export function parseDumpOptions(args: readonly string[]): DumpOptions {
+  const { plain, options } = splitArguments(args, {
     withValue: ['--files', '--max-bytes', '--max-message-size', ...DECODER_CLASSES],
     without: [
       '--print-data-log',

@@ -31,9 +31,9 @@ export function dumpTxnIndex(path: string, bytes: Uint8Array, report: DumpReport
 
 /** Prints a producer snapshot, or returns false if it is corrupt (DumpLogSegments.dumpProducerIdSnapshot). */
 export function dumpProducerSnapshot(bytes: Uint8Array, report: DumpReport): boolean {
-  const problem = snapshotError(bytes);
-  if (problem !== null) {
-    report.err(problem);
+  const error = snapshotError(bytes);
+  if (error !== null) {
+    report.err(error);
     return false;
   }
   const view = viewOf(bytes);

@@ -126,12 +126,12 @@ function readField(cursor: Cursor): Uint8Array | null {
 }
 
 /** Reads a zig-zag varint (up to 5 bytes, 32 bits) or varlong (up to 10 bytes, 64 bits) at full precision. */
-function readVarint(cursor: Cursor, maxBytes: 5 | 10, problem: string): bigint {
+function readVarint(cursor: Cursor, maxBytes: 5 | 10, error: string): bigint {
   const start = cursor.at;
   let raw = 0n;
   for (let shift = 0n; ; shift += 7n) {
     const byte = cursor.at < cursor.end ? cursor.bytes[cursor.at] : undefined;
-    if (byte === undefined || cursor.at - start >= maxBytes) throw invalidRecord(problem);
+    if (byte === undefined || cursor.at - start >= maxBytes) throw invalidRecord(error);
     raw |= BigInt(byte & 127) << shift;
     cursor.at += 1;
     if (byte < 128) break;

@@ -197,8 +197,8 @@ function script(lines: readonly string[], notes: readonly string[]): readonly un
 }
 
 /** Formats a tool command as a shell line, with the tool's full path. */
-export function shellLine({ before, tool, words }: ToolCommand): string {
-  return `${before}${BIN}/${tool} ${words.map(shellQuote).join(' ')}`;
+function shellLine({ before, tool, words: args }: ToolCommand): string {
+  return `${before}${BIN}/${tool} ${args.map(shellQuote).join(' ')}`;
 }
 
 function shellQuote(word: string): string {

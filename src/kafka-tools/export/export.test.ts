@@ -118,7 +118,7 @@ describe('exporting a cluster for Docker Compose', () => {
       projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] }),
     );
     const calls = (text: string): string[] =>
-      [...text.matchAll(/\/kafka-(?:configs|topics)\.sh \S+ \S+ (.*)/g)].map(([, words = '']) => words);
+      [...text.matchAll(/\/kafka-(?:configs|topics)\.sh \S+ \S+ (.*)/g)].map(([, args = '']) => args);
     const altered = [
       "--alter --entity-type brokers --entity-default --add-config 'log.cleanup.policy=[compact,delete],min.insync.replicas=2'",
       '--alter --entity-type brokers --entity-name 2 --add-config log.retention.ms=60000',

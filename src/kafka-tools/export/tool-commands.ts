@@ -15,7 +15,7 @@ export interface ToolCommand {
 export function topicCommand({ topic, configs, assignment }: RealTopic, bootstrap: string): ToolCommand {
   const replicas = assignment.map((brokers) => brokers.join(':')).join(',');
   const settings = Object.entries(configs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
-  const words = [
+  const args = [
     '--bootstrap-server',
     bootstrap,
     '--create',
@@ -26,7 +26,7 @@ export function topicCommand({ topic, configs, assignment }: RealTopic, bootstra
     replicas,
     ...settings,
   ];
-  return { before: '', tool: 'kafka-topics.sh', words, notes: [] };
+  return { before: '', tool: 'kafka-topics.sh', words: args, notes: [] };
 }
 
 /** Builds the kafka-configs.sh command. Values that contain commas are enclosed in brackets. */
@@ -35,7 +35,7 @@ export function configsCommand({ broker, configs }: DynamicConfigs, bootstrap: s
   const settings = Object.entries(configs).map(([name, value]) =>
     value.includes(',') ? `${name}=[${value}]` : `${name}=${value}`,
   );
-  const words = [
+  const args = [
     '--bootstrap-server',
     bootstrap,
     '--alter',
@@ -45,7 +45,7 @@ export function configsCommand({ broker, configs }: DynamicConfigs, bootstrap: s
     '--add-config',
     settings.sort().join(','),
   ];
-  return { before: '', tool: 'kafka-configs.sh', words, notes: [] };
+  return { before: '', tool: 'kafka-configs.sh', words: args, notes: [] };
 }
 
 /** The highest rate, in records per second, that a shell loop can produce. */

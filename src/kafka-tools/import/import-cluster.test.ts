@@ -37,7 +37,7 @@ function played({
 ])[] {
   const player = newPlayer(scenario);
   playUntil(player, openAtMs);
-  expect(player.refusals).toEqual([]);
+  expect(player.rejections).toEqual([]);
   const { partitions } = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
   return partitions
     .filter(({ topic }) => !topic.startsWith('__'))

@@ -70,9 +70,9 @@ function buildScenario(parts: {
   readonly openAtMs: number;
 }): ImportResult {
   const { spec, commands, notes, openAtMs } = parts;
-  const words = notes.map(noteStrings);
+  const args = notes.map(noteStrings);
   const inLanguage = (language: 'en' | 'ko'): string =>
-    words
+    args
       .map((one) => one[language])
       .join('\n')
       .slice(0, 20_000);
@@ -83,7 +83,7 @@ function buildScenario(parts: {
     seed: 1,
     cluster: spec,
     commands,
-    ...(words.length === 0 ? {} : { text: { en: inLanguage('en'), ko: inLanguage('ko') } }),
+    ...(args.length === 0 ? {} : { text: { en: inLanguage('en'), ko: inLanguage('ko') } }),
     claims: [],
     untilMs: openAtMs + 60_000,
   });

@@ -46,7 +46,7 @@ function toTopicSpec({ topic, configs, partitions }: DescribedTopic, note: (one:
     if (row !== undefined) assignment[partition] = leaderFirst(row).slice(0, fewest);
   }
   if (added.length > 0) note({ type: 'partitionsAdded', topic, partitions: added });
-  const kept = Object.entries(configs).filter(([name, value]) => {
+  const retained = Object.entries(configs).filter(([name, value]) => {
     const definition = findConfig('topic', name);
     const reason = definition === undefined ? null : validateConfigValue(definition, value);
     const isTaken = definition !== undefined && reason === null;
@@ -58,7 +58,7 @@ function toTopicSpec({ topic, configs, partitions }: DescribedTopic, note: (one:
     partitionCount,
     replicationFactor: fewest,
     assignment,
-    ...(kept.length === 0 ? {} : { configs: Object.fromEntries(kept) }),
+    ...(retained.length === 0 ? {} : { configs: Object.fromEntries(retained) }),
   };
 }
 

@@ -1,4 +1,4 @@
-import { jsonProblem } from '../../scenario/format/json-problem.ts';
+import { findJsonSyntaxError } from '../../scenario/format/json-syntax-error.ts';
 import { integer, list, object, oneOf, optional, text, parseWith } from '../../scenario/format/schema.ts';
 import { DescriptionError, type Move } from './described-cluster.ts';
 
@@ -6,10 +6,10 @@ const planParser = object({
   version: optional(oneOf(1)),
   partitions: list(
     object({
-      topic: text({ least: 1, most: 249 }),
-      partition: integer({ least: 0, most: 5000 }),
-      replicas: list(integer({ least: 0, most: 1_000_000_000 }), 50),
-      log_dirs: optional(list(text({ most: 500 }), 50)),
+      topic: text({ min: 1, max: 249 }),
+      partition: integer({ min: 0, max: 5000 }),
+      replicas: list(integer({ min: 0, max: 1_000_000_000 }), 50),
+      log_dirs: optional(list(text({ max: 500 }), 50)),
     }),
     5000,
   ),
@@ -34,9 +34,9 @@ export function readPlan(source: string, line: number): readonly Move[] {
 
 /** Parses a plan's moves without checking for duplicates or empty replica lists. */
 export function readMoves(source: string, line: number): readonly Move[] {
-  const problem = jsonProblem(source);
-  if (problem !== null)
-    throw new DescriptionError(line + problem.line - 1, `column ${problem.column}: this is no JSON: ${problem.reason}`);
+  const error = findJsonSyntaxError(source);
+  if (error !== null)
+    throw new DescriptionError(line + error.line - 1, `column ${error.column}: this is no JSON: ${error.reason}`);
   const parsed = parseWith(planParser, JSON.parse(source));
   if (!parsed.ok) throw new DescriptionError(line, `${parsed.path === '' ? 'the plan' : parsed.path} ${parsed.reason}`);
   return parsed.value.partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));

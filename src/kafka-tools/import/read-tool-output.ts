@@ -9,7 +9,7 @@ import { createGroupOutputParser } from './read-groups.ts';
 import { readPlan } from './read-plan.ts';
 import { createTopicOutputParser } from './read-topics.ts';
 
-export const MAX_DESCRIPTION_CHARS = 2_000_000;
+const MAX_DESCRIPTION_CHARS = 2_000_000;
 
 export type DescriptionResult =
   | { readonly ok: true; readonly cluster: DescribedCluster }

@@ -121,6 +121,6 @@ export function parseNonNegativeInt(text: string): number | null {
   return /^\d{1,9}$/.test(text) ? Number(text) : null;
 }
 
-export function truncate(text: string): string {
+function truncate(text: string): string {
   return text.length <= 40 ? text : `${text.slice(0, 37)}...`;
 }

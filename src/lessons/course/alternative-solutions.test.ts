@@ -25,7 +25,7 @@ import { servers } from '../../testing/servers.ts';
 function playWith(lesson: Lesson, solution: readonly Move[], lateS = 0) {
   const player = LessonPlayer.open(lesson, lesson.run.seed);
   const isSolved = isAllReached(solve({ ...lesson, solution }, player, lateS));
-  assert(player.refusals.length === 0, 'moves that the cluster takes');
+  assert(player.rejections.length === 0, 'moves that the cluster takes');
   const values = player.read(expressionsOf(lesson));
   const texts = textsOf(lesson).filter(({ refersTo }) => refersTo === 'end');
   return {

@@ -78,11 +78,11 @@ export function recordSentBatch({ batches }: ClientsHistory, batch: SentBatch): 
 }
 
 /** Returns the batches in the Produce requests among these packets. */
-export function sentBatches({ surroundings }: World, packets: readonly Packet[]): SentBatch[] {
+export function sentBatches({ topology }: World, packets: readonly Packet[]): SentBatch[] {
   const sent: SentBatch[] = [];
   for (const { message, from, to, sentUs, arrivesUs } of packets) {
     if (message?.kind !== 'request' || message.api !== 'Produce') continue;
-    const [client = '', broker = ''] = [surroundings.hosts[from], surroundings.hosts[to]];
+    const [client = '', broker = ''] = [topology.hosts[from], topology.hosts[to]];
     for (const topic of message.body.topicData) {
       for (const part of topic.partitionData) {
         for (const batch of part.records ?? []) {

@@ -37,7 +37,7 @@ function afterHandover(
   byB: readonly TraceRecord['event'][],
 ): DeliveryView | null {
   const deliveries = newDeliveries();
-  const given = (client: string): TraceRecord['event'] => ({
+  const provided = (client: string): TraceRecord['event'] => ({
     type: 'PartitionsAssigned',
     client,
     group: 'g',
@@ -47,7 +47,7 @@ function afterHandover(
     added: ['orders-0'],
     works,
   });
-  for (const event of [given('a'), ...byA, given('b'), ...byB])
+  for (const event of [provided('a'), ...byA, provided('b'), ...byB])
     trackDelivery(deliveries, { id: { atUs: 0, machine: 0, step: 0 }, host: 'c', event });
   return deliveryOf(deliveries, 'g');
 }

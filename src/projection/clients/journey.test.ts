@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { give, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
+import { issueCommandNow, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { transactions } from '../../scenario/built-in/transactions.ts';
@@ -35,7 +35,14 @@ describe('the journey of a record', () => {
     const { player, journey } = watched();
     playUntil(player, 25_000);
     const atUs = player.world.nowUs;
-    give(player, { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: 'k', value: 'by hand' });
+    issueCommandNow(player, {
+      type: 'produce',
+      client: 'producer-1',
+      topic: 'orders',
+      partition: 0,
+      key: 'k',
+      value: 'by hand',
+    });
     const record: RecordWatch = { kind: 'sent', client: 'producer-1', value: 'by hand', atUs };
     const seen: string[] = [];
     for (let ms = 25_000; ms < 32_000; ms += 20) {

@@ -73,7 +73,7 @@ function journeyOfSent(memory: ClientsHistory, world: World, watch: SentWatch): 
   const sent = memory.batches.items.filter(
     (one) => one.client === client && one.key === key && one.sentUs >= atUs && one.recordCount === batch.records.length,
   );
-  const crc = held.isUnderWay ? sent.at(-1)?.crc : undefined;
+  const crc = held.isInFlight ? sent.at(-1)?.crc : undefined;
   const appended = memory.steps.items.find(
     ({ event }) => event.type === 'RecordsAppended' && event.role === 'leader' && event.batchCrc === crc,
   );
@@ -94,7 +94,7 @@ function journeyOfSent(memory: ClientsHistory, world: World, watch: SentWatch): 
   return {
     key,
     offset: null,
-    steps: [begun, waits, ...(held.isUnderWay ? sent.map(sentStep) : [])],
+    steps: [begun, waits, ...(held.isInFlight ? sent.map(sentStep) : [])],
     isForgotten: false,
     transaction: null,
   };
@@ -115,17 +115,17 @@ function acknowledgedOffset({ steps }: ClientsHistory, { client, value, atUs }: 
 function queuedBatch(
   world: World,
   { client, value, atUs }: SentWatch,
-): { readonly batch: ProducerBatch; readonly index: number; readonly isUnderWay: boolean } | null {
+): { readonly batch: ProducerBatch; readonly index: number; readonly isInFlight: boolean } | null {
   const process = runnerOf(world, client)?.state.process.state;
   if (process?.kind !== 'producer') return null;
   const state: ProducerState = process.state;
-  const find = (batches: readonly ProducerBatch[], isUnderWay: boolean): ReturnType<typeof queuedBatch> => {
+  const find = (batches: readonly ProducerBatch[], isInFlight: boolean): ReturnType<typeof queuedBatch> => {
     for (const batch of batches) {
       const index = arrayToList(batch.records).findIndex(
         (one) =>
           one.value === value && one.record.timestamp >= world.scenario.cluster.epochMs + Math.floor(atUs / US_PER_MS),
       );
-      if (index >= 0) return { batch, index, isUnderWay };
+      if (index >= 0) return { batch, index, isInFlight };
     }
     return null;
   };

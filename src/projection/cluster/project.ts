@@ -232,7 +232,12 @@ function adminOf(runner: Runner): AdminView[] {
 
 function invariantsOf(checkerState: Pick<CheckerState, 'violations'>): InvariantView[] {
   return INVARIANT_IDS.map((id) => {
-    const breach = checkerState.violations.find((one) => one.invariant === id);
-    return { id, holds: breach === undefined, detail: breach?.detail ?? '', brokenAtUs: breach?.at.atUs ?? null };
+    const violation = checkerState.violations.find((one) => one.invariant === id);
+    return {
+      id,
+      holds: violation === undefined,
+      detail: violation?.detail ?? '',
+      brokenAtUs: violation?.at.atUs ?? null,
+    };
   });
 }

@@ -108,10 +108,7 @@ function highWatermarkOf(view: View, { key, leader }: PartitionView): Offset {
     broker.replicas.filter((one) => one.key === key).map((replica) => ({ id: broker.brokerId, replica })),
   );
   const leading = replicas.find((one) => one.id === leader);
-  return (
-    leading?.replica.highWatermark ??
-    replicas.reduce((greatest, one) => Math.max(greatest, one.replica.highWatermark), 0)
-  );
+  return leading?.replica.highWatermark ?? replicas.reduce((max, one) => Math.max(max, one.replica.highWatermark), 0);
 }
 
 function ascending(a: number, b: number): number {

@@ -78,13 +78,13 @@ export function configRows(view: Configured, subject: ConfigSubject): readonly C
 
 /** Returns a broker's config rows, including throttles, which Kafka describes only after they are set. */
 function brokerRows(sources: BrokerConfigSources, timing: ConfigTexts): readonly ConfigRow[] {
-  const told = describeBrokerConfigs(sources);
-  const rows = told.map((config) => rowOf(config, 'broker', timing));
+  const entry = describeBrokerConfigs(sources);
+  const rows = entry.map((config) => rowOf(config, 'broker', timing));
   const untold = CONFIG_TABLES.broker.filter(
     (def) =>
       def.update === 'dynamic-only' &&
       isSupportedConfig('broker', def.name) &&
-      !told.some((config) => config.name === def.name),
+      !entry.some((config) => config.name === def.name),
   );
   const throttles = untold.map((def): ConfigRow => ({
     ...definitionOf('broker', def.name, def),
@@ -129,15 +129,18 @@ const SOURCES: Readonly<Record<ConfigSource, ConfigRow['source']>> = {
 
 function rowOf(config: DescribedConfig, owner: 'broker' | 'topic', timing: ConfigTexts): ConfigRow {
   const def = findConfig(owner, config.name);
-  const given = config.synonyms[0];
+  const provided = config.synonyms[0];
   const source = SOURCES[config.source];
   const isTiming =
-    source === 'scenario' && given !== undefined && given.value !== null && timing[given.name] === given.value;
+    source === 'scenario' &&
+    provided !== undefined &&
+    provided.value !== null &&
+    timing[provided.name] === provided.value;
   return {
     ...definitionOf(owner, config.name, def),
     value: config.value,
     source: isTiming ? 'timing' : source,
-    from: given === undefined || given.name === config.name ? null : given.name,
+    from: provided === undefined || provided.name === config.name ? null : provided.name,
     changeable: !config.readOnly || def?.update === 'dynamic-only',
   };
 }
@@ -170,9 +173,9 @@ function clientRows({ clients, timing }: ConfigsView, name: string): readonly Co
     .sort((a, b) => (a < b ? -1 : 1))
     .map((one): ConfigRow => {
       const definition = definitionOf(kind, one, findConfig(kind, one));
-      const given = configs[one];
-      const source = given === undefined ? 'kafka' : timing[kind][one] === given ? 'timing' : 'scenario';
-      return { ...definition, value: given ?? definition.kafkaDefault, source, from: null, changeable: false };
+      const provided = configs[one];
+      const source = provided === undefined ? 'kafka' : timing[kind][one] === provided ? 'timing' : 'scenario';
+      return { ...definition, value: provided ?? definition.kafkaDefault, source, from: null, changeable: false };
     });
 }
 

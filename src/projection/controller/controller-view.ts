@@ -56,7 +56,7 @@ export interface AwaitedResponses {
   /** The next operation without a response, such as `getData /brokers/topics/orders`. */
   readonly operation: string;
   readonly responseCount: number;
-  readonly askedCount: number;
+  readonly requestCount: number;
   /** If false, the call is resent when the session reconnects. */
   readonly isConnected: boolean;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { give, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectControllers, type ControllersSnapshot } from './project-controllers.ts';
 import { PARTITION_TRANSITIONS, REPLICA_TRANSITIONS } from './controller-view.ts';
@@ -57,7 +57,7 @@ describe('the controller view', () => {
     playUntil(player, 22_000);
     const first = projectControllers(player.world, null, null).view[0]?.brokerId ?? 0;
     for (const to of ['zk1', 'zk2', 'zk3', 'b1', 'b2', 'b3'])
-      if (to !== `b${first}`) give(player, { type: 'cutLink', from: `b${first}`, to });
+      if (to !== `b${first}`) issueCommandNow(player, { type: 'cutLink', from: `b${first}`, to });
     playUntil(player, 45_000);
     const { view } = projectControllers(player.world, null, null);
     expect(view.toSorted((a, b) => a.epoch - b.epoch).map((one) => [one.brokerId, one.epoch, one.isElected])).toEqual([

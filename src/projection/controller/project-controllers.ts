@@ -145,7 +145,7 @@ function awaitedOf(
   return {
     operation: `${next?.op ?? ''} ${path}`,
     responseCount,
-    askedCount: operations.length,
+    requestCount: operations.length,
     isConnected: session.status === 'connected',
   };
 }

@@ -97,8 +97,8 @@ test('decode an active index as its entries followed by preallocated zeros', () 
     const entries = GOLDENS.find(({ path }) => path === `g-none-0/${name}`)?.bytes ?? new Uint8Array();
     const bytes = new Uint8Array(name.endsWith('.index') ? 10_485_760 : 10_485_756);
     bytes.set(entries);
-    const { spans, problem } = decodeFile(name, bytes, NO_CODECS);
-    expect({ problem, fields: spans.map((one) => one.field).slice(3) }).toEqual({
+    const { spans, problem: error } = decodeFile(name, bytes, NO_CODECS);
+    expect({ problem: error, fields: spans.map((one) => one.field).slice(3) }).toEqual({
       problem: null,
       fields: ['preallocated'],
     });
@@ -110,8 +110,8 @@ test('report stale entries in a truncated active index as leftovers, not as corr
   const bytes = new Uint8Array(80);
   const offsets = new DataView(bytes.buffer);
   for (const [i, offset] of [5, 9, 7, 11].entries()) offsets.setInt32(i * 8, offset);
-  const { spans, problem } = decodeFile('orders-0/00000000000000000000.index', bytes, NO_CODECS);
-  expect({ problem, fields: spans.map((one) => one.field) }).toEqual({
+  const { spans, problem: error } = decodeFile('orders-0/00000000000000000000.index', bytes, NO_CODECS);
+  expect({ problem: error, fields: spans.map((one) => one.field) }).toEqual({
     problem: null,
     fields: ['indexEntry', 'indexEntry', 'leftover', 'preallocated'],
   });

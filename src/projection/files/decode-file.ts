@@ -33,7 +33,7 @@ function nameOf(path: string): string {
 }
 
 /** Returns the base offset in a segment file's name, or 0 for other names. */
-export function baseOffsetOf(path: string): bigint {
+function baseOffsetOf(path: string): bigint {
   const digits = /(\d{1,20})\.[a-z.]+$/.exec(path)?.[1];
   return digits === undefined ? 0n : BigInt(digits);
 }

@@ -68,7 +68,7 @@ export function txnIndexSpans(bytes: Uint8Array, origin: number): Decoded {
 
 function tableSpans({ bytes, origin, entryBytes, isPreallocated, readRow }: Table): Decoded {
   const spans: FileSpan[] = [];
-  let problem: FileDecodeError | null = null;
+  let error: FileDecodeError | null = null;
   let before: bigint | null = null;
   let at = 0;
   const wholeBytes = bytes.length - (bytes.length % entryBytes);
@@ -84,7 +84,7 @@ function tableSpans({ bytes, origin, entryBytes, isPreallocated, readRow }: Tabl
       at = end;
       break;
     }
-    if (isBack) problem ??= corrupt({ reason: 'entryNotAscending', values: { entry: at / entryBytes } }, from);
+    if (isBack) error ??= corrupt({ reason: 'entryNotAscending', values: { entry: at / entryBytes } }, from);
     spans.push(isBack ? { ...row.span, kind: 'broken' } : row.span);
     before = row.order;
   }
@@ -95,10 +95,10 @@ function tableSpans({ bytes, origin, entryBytes, isPreallocated, readRow }: Tabl
   if (at < bytes.length) {
     const reason = { reason: 'partOfEntry', values: { entryBytes, leftBytes: bytes.length - at } } as const;
     const kafkaMessage = `found ${bytes.length} bytes which is neither positive nor a multiple of ${entryBytes}`;
-    problem ??= corrupt(reason, origin + at, kafkaMessage);
+    error ??= corrupt(reason, origin + at, kafkaMessage);
     spans.push(brokenSpan({ from: origin + at, to: origin + bytes.length }, reason));
   }
-  return { spans, problem };
+  return { spans, problem: error };
 }
 
 function corrupt(reason: FileDecodeError['reason'], at: number, kafkaMessage: string | null = null): FileDecodeError {

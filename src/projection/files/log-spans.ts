@@ -23,21 +23,21 @@ const CRC_FROM = 21;
 /** Decodes a `.log` file, or a part that starts at a batch boundary. `origin` is the part's position in the file. */
 export function logSpans(bytes: Uint8Array, origin: number, codecs: Codecs): Decoded {
   const spans: FileSpan[] = [];
-  let problem: FileDecodeError | null = null;
+  let error: FileDecodeError | null = null;
   let at = 0;
   while (at < bytes.length) {
     const whole = readBatchSize(bytes, at);
     if (!whole.ok) {
-      problem ??= corrupt(whole.reason, origin + at);
+      error ??= corrupt(whole.reason, origin + at);
       spans.push(brokenSpan({ from: origin + at, to: origin + bytes.length }, whole.reason));
       break;
     }
     const batch = batchSpan(bytes.subarray(at, at + whole.sizeBytes), origin + at, codecs);
     spans.push(batch.span);
-    problem ??= batch.problem;
+    error ??= batch.problem;
     at += whole.sizeBytes;
   }
-  return { spans, problem };
+  return { spans, problem: error };
 }
 
 function corrupt(reason: Reason, at: number): FileDecodeError {
@@ -71,7 +71,7 @@ function batchSpan(
   const crc = { stored: storedCrc(batch), computed: crc32c(batch, CRC_FROM) >>> 0 };
   const isSound = crc.stored === crc.computed;
   const header = headerFields(batch, origin, crc);
-  const problem = isSound ? null : corrupt({ reason: 'wrongCrc', values: crc }, origin);
+  const error = isSound ? null : corrupt({ reason: 'wrongCrc', values: crc }, origin);
   const records = isSound
     ? contentSpans(batch, origin, codecs)
     : { spans: brokenRecords(batch, origin, { reason: 'behindWrongCrc', values: null }), problem: null };
@@ -82,7 +82,7 @@ function batchSpan(
     isControl: isControlBatch(batch),
   };
   const whole = span({ from: origin, to: origin + batch.length }, 'batch', value, [...header.spans, ...records.spans]);
-  return { span: isSound ? whole : { ...whole, kind: 'broken' }, problem: problem ?? records.problem };
+  return { span: isSound ? whole : { ...whole, kind: 'broken' }, problem: error ?? records.problem };
 }
 
 interface HeaderFields {

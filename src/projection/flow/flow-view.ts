@@ -62,8 +62,8 @@ export interface FlowMessage {
   readonly sentUs: InstantUs;
   /** The expected arrival time. For a held message it equals `sentUs`. */
   readonly arrivesUs: InstantUs;
-  readonly fate: DeliveryStatus;
-  readonly said: MessageSummary;
+  readonly deliveryStatus: DeliveryStatus;
+  readonly summary: MessageSummary;
   /** The label priority. When two labels overlap, the higher weight wins. */
   readonly weight: number;
 }
@@ -127,7 +127,7 @@ export interface FlowMarker {
 
 export interface FlowView {
   readonly focus: PartitionKey | null;
-  readonly stretches: readonly TimeRange[];
+  readonly ranges: readonly TimeRange[];
   /** The messages in expanded ranges, ordered by send time. */
   readonly messages: readonly FlowMessage[];
   /** The number of messages in expanded ranges that were omitted because of the limit. */

@@ -29,18 +29,22 @@ function recorded(scenario: Scenario, fromS: number, toS: number): FlowRecording
   return recording;
 }
 
-function wayOf({ from, to, fate, said }: FlowMessage): string {
+function wayOf({ from, to, deliveryStatus, summary }: FlowMessage): string {
   const about =
-    'recordCount' in said
+    'recordCount' in summary
       ? 'Produce'
-      : 'leader' in said
-        ? `leader ${said.leader}${said.isStale ? ', stale' : ''}`
-        : 'path' in said
-          ? said.path
+      : 'leader' in summary
+        ? `leader ${summary.leader}${summary.isStale ? ', stale' : ''}`
+        : 'path' in summary
+          ? summary.path
           : '';
   const what =
-    said.type === 'request' ? `${said.api} ${said.leaderEpoch ?? ''}`.trim() : about === '' ? said.type : about;
-  return `${from} > ${to}: ${what}${fate === 'lost' ? ' (lost)' : ''}`;
+    summary.type === 'request'
+      ? `${summary.api} ${summary.leaderEpoch ?? ''}`.trim()
+      : about === ''
+        ? summary.type
+        : about;
+  return `${from} > ${to}: ${what}${deliveryStatus === 'lost' ? ' (lost)' : ''}`;
 }
 
 /** Asserts that lines ending in each of `expected` occur in that order. Other lines may come between them. */
@@ -54,8 +58,8 @@ function expectInOrder(lines: readonly string[], expected: readonly string[]): v
   expect(found).toEqual(expected);
 }
 
-function isOpenAt({ stretches }: FlowView, atUs: number): boolean {
-  return stretches.some((one) => one.folded === null && one.fromUs <= atUs && atUs <= one.toUs);
+function isOpenAt({ ranges }: FlowView, atUs: number): boolean {
+  return ranges.some((one) => one.folded === null && one.fromUs <= atUs && atUs <= one.toUs);
 }
 
 describe('the message flow of a leader failover', () => {
@@ -87,11 +91,11 @@ describe('the message flow of a leader failover', () => {
       ['BecameLeader', 'b2'],
     ]);
     for (const mark of view.marks) expect(isOpenAt(view, mark.atUs)).toBe(true);
-    const folded = view.stretches.filter((one) => one.folded !== null);
+    const folded = view.ranges.filter((one) => one.folded !== null);
     expect(folded.length).toBeGreaterThan(0);
     expect(folded.some((one) => one.folded?.some(({ what, count }) => what === 'pulse' && count > 0))).toBe(true);
-    view.stretches.slice(1).forEach((one, i) => expect(one.fromUs).toBe(view.stretches[i]?.toUs));
-    expect(view.stretches.at(-1)?.toUs).toBe(40 * SECOND_US);
+    view.ranges.slice(1).forEach((one, i) => expect(one.fromUs).toBe(view.ranges[i]?.toUs));
+    expect(view.ranges.at(-1)?.toUs).toBe(40 * SECOND_US);
     const fold = folded[0];
     const opened = projector.project({ ...WATCH, screens: 4, unfolded: [fold?.fromUs ?? 0] }, 40 * SECOND_US);
     expect(isOpenAt(opened, ((fold?.fromUs ?? 0) + (fold?.toUs ?? 0)) / 2)).toBe(true);
@@ -106,12 +110,12 @@ describe('the message flow of a leader failover', () => {
   test('shows an earlier time without revealing later outcomes', () => {
     const then = projector.project(WATCH, 26 * SECOND_US);
     expect(then.messages.every(({ sentUs }) => sentUs < 26 * SECOND_US)).toBe(true);
-    expect(then.messages.filter(({ fate }) => fate === 'lost')).toEqual([]);
+    expect(then.messages.filter(({ deliveryStatus }) => deliveryStatus === 'lost')).toEqual([]);
     const onItsWay = then.messages.find(
-      (one) => one.from === 'producer-1' && one.said.type === 'produce' && one.fate === 'underWay',
+      (one) => one.from === 'producer-1' && one.summary.type === 'produce' && one.deliveryStatus === 'underWay',
     );
     expect(onItsWay).toBeDefined();
-    expect(view.messages.find(({ id }) => id === onItsWay?.id)?.fate).toBe('lost');
+    expect(view.messages.find(({ id }) => id === onItsWay?.id)?.deliveryStatus).toBe('lost');
   });
 
   test("shows a request in the purgatory until its response or its broker's failure", () => {
@@ -137,8 +141,10 @@ test('shows a message on a cut link as held, and as delivered after the link hea
     { atMs: 26_500, command: { type: 'healLink', from: 'b1', to: 'b2' } },
   ];
   const projector = new FlowProjector(recorded({ ...firstLook, commands }, 23, 32), 'orders-0');
-  const during = projector.project(WATCH, 26 * SECOND_US).messages.filter(({ fate }) => fate === 'held');
+  const during = projector
+    .project(WATCH, 26 * SECOND_US)
+    .messages.filter(({ deliveryStatus }) => deliveryStatus === 'held');
   expect(during.length).toBeGreaterThan(0);
   const after = projector.project({ ...WATCH, screens: 4 }, 31 * SECOND_US).messages;
-  for (const { id } of during) expect(after.find((one) => one.id === id)).toMatchObject({ fate: 'taken' });
+  for (const { id } of during) expect(after.find((one) => one.id === id)).toMatchObject({ deliveryStatus: 'taken' });
 });

@@ -13,7 +13,7 @@ import type { FlowRecording, SentMessage } from './recording.ts';
 
 /** A message's summary, category and label priority. Messages that concern only other partitions have none. */
 export interface ClassifiedMessage {
-  readonly said: MessageSummary;
+  readonly summary: MessageSummary;
   readonly group: FlowGroup;
   readonly weight: number;
 }
@@ -35,11 +35,12 @@ export function summarizeMessage(
   const { message } = sent;
   if (message.kind === 'request') {
     if (HEARTBEATS.has(message.api))
-      return { said: { type: 'request', api: message.api, leaderEpoch: null }, group: 'pulse', weight: 0 };
+      return { summary: { type: 'request', api: message.api, leaderEpoch: null }, group: 'pulse', weight: 0 };
     return summarizeRequest(recording, sent, message, focus);
   }
   if (message.kind === 'response') {
-    if (HEARTBEATS.has(message.api)) return { said: { type: 'answer', api: message.api }, group: 'pulse', weight: 0 };
+    if (HEARTBEATS.has(message.api))
+      return { summary: { type: 'answer', api: message.api }, group: 'pulse', weight: 0 };
     return summarizeResponse(recording, sent, message, focus);
   }
   return summarizeZooKeeperMessage(message);
@@ -60,7 +61,7 @@ function summarizeRequest(
       );
       return counts.length === 0
         ? null
-        : { said: { type: 'produce', recordCount: counts.reduce((a, b) => a + b, 0) }, group: 'produce', weight: 6 };
+        : { summary: { type: 'produce', recordCount: counts.reduce((a, b) => a + b, 0) }, group: 'produce', weight: 6 };
     }
     case 'Fetch':
       return summarizeFetchRequest(recording, sent, frame, focus);
@@ -70,7 +71,7 @@ function summarizeRequest(
       );
       const leaderEpoch = parts.length === 0 ? null : Math.max(...parts.map((part) => part.leaderEpoch));
       return {
-        said: { type: 'request', api: frame.api, leaderEpoch },
+        summary: { type: 'request', api: frame.api, leaderEpoch },
         group: 'control',
         weight: leaderEpoch === null ? 5 : 9,
       };
@@ -79,13 +80,13 @@ function summarizeRequest(
     case 'FindCoordinator':
     case 'InitProducerId':
       return {
-        said: { type: 'request', api: frame.api, leaderEpoch: null },
+        summary: { type: 'request', api: frame.api, leaderEpoch: null },
         group: groupOf(recording, sent),
         weight: 4,
       };
     default:
       return {
-        said: { type: 'request', api: frame.api, leaderEpoch: null },
+        summary: { type: 'request', api: frame.api, leaderEpoch: null },
         group: groupOf(recording, sent),
         weight: frame.api === 'ApiVersions' ? 2 : 5,
       };
@@ -108,12 +109,12 @@ function summarizeFetchRequest(
     })),
   );
   const known = (session ?? []).map(({ key, fetch }) => ({ key, offset: fetch.fetchOffset }));
-  const asked =
+  const requested =
     focus === null
       ? (named[0] ?? (known.length === 1 ? known[0] : undefined))
       : [...named, ...known].find(({ key }) => key === focus);
-  if (focus !== null && asked === undefined) return null;
-  return { said: { type: 'fetch', offset: asked?.offset ?? null }, group: 'fetch', weight: 3 };
+  if (focus !== null && requested === undefined) return null;
+  return { summary: { type: 'fetch', offset: requested?.offset ?? null }, group: 'fetch', weight: 3 };
 }
 
 function summarizeResponse(
@@ -132,7 +133,7 @@ function summarizeResponse(
       const first = parts[0];
       return first === undefined
         ? null
-        : { said: { type: 'acknowledged', offset: first.baseOffset }, group: 'produce', weight: 5 };
+        : { summary: { type: 'acknowledged', offset: first.baseOffset }, group: 'produce', weight: 5 };
     }
     case 'Fetch':
       return summarizeFetchResponse(recording, sent, frame, focus);
@@ -142,14 +143,14 @@ function summarizeResponse(
       const error = errorOf(frame);
       const group = groupOf(recording, sent);
       return error === 0
-        ? { said: { type: 'answer', api: frame.api }, group, weight: 1 }
+        ? { summary: { type: 'answer', api: frame.api }, group, weight: 1 }
         : summarizeError(error, group);
     }
   }
 }
 
 function summarizeError(code: number, group: FlowGroup): ClassifiedMessage {
-  return { said: { type: 'refused', error: errorName(code) }, group, weight: 8 };
+  return { summary: { type: 'refused', error: errorName(code) }, group, weight: 8 };
 }
 
 function summarizeFetchResponse(
@@ -168,12 +169,16 @@ function summarizeFetchResponse(
   const batches = parts.flatMap((part) => part.records ?? []).filter((batch) => batch.length >= BATCH_HEADER_BYTES);
   const [first, last] = [batches[0], batches.at(-1)];
   if (first !== undefined && last !== undefined && (parts.length === 1 || batches.length === 1))
-    return { said: { type: 'records', first: baseOffset(first), last: lastOffset(last) }, group: 'fetch', weight: 6 };
+    return {
+      summary: { type: 'records', first: baseOffset(first), last: lastOffset(last) },
+      group: 'fetch',
+      weight: 6,
+    };
   // An empty response names no partition, so show it only if its request concerned the focused partition.
-  const asked = sent.request === null ? null : summarizeMessage(recording, sent.request, focus);
-  if (parts.length === 0 && focus !== null && asked === null) return null;
+  const requested = sent.request === null ? null : summarizeMessage(recording, sent.request, focus);
+  if (parts.length === 0 && focus !== null && requested === null) return null;
   return {
-    said: { type: 'noRecords', highWatermark: parts.length === 1 ? (parts[0]?.highWatermark ?? null) : null },
+    summary: { type: 'noRecords', highWatermark: parts.length === 1 ? (parts[0]?.highWatermark ?? null) : null },
     group: 'fetch',
     weight: 2,
   };
@@ -193,10 +198,10 @@ function summarizeMetadataResponse(
       const key = `${topic.name ?? ''}-${part.partitionIndex}`;
       if (key !== focus || part.leaderId < 0) continue;
       const isStale = !recording.leaderships.wasLeader(key, part.leaderId, sent.sentUs);
-      return { said: { type: 'leaderIs', leader: part.leaderId, isStale }, group, weight: isStale ? 8 : 6 };
+      return { summary: { type: 'leaderIs', leader: part.leaderId, isStale }, group, weight: isStale ? 8 : 6 };
     }
   }
-  return { said: { type: 'answer', api: frame.api }, group, weight: 1 };
+  return { summary: { type: 'answer', api: frame.api }, group, weight: 1 };
 }
 
 function isAbout(focus: PartitionKey | null, key: PartitionKey): boolean {
@@ -225,7 +230,7 @@ function groupOf({ world }: FlowRecording, { from, to }: Pick<SentMessage, 'from
 
 function summarizeZooKeeperMessage(message: ZooKeeperMessage): ClassifiedMessage {
   const plain = (text: string, weight = 1): ClassifiedMessage => ({
-    said: { type: 'zooKeeper', text },
+    summary: { type: 'zooKeeper', text },
     group: 'zk',
     weight,
   });
@@ -237,7 +242,7 @@ function summarizeZooKeeperMessage(message: ZooKeeperMessage): ClassifiedMessage
     case 'zkReply':
       return message.result.error === null ? plain('OK') : plain(message.result.error, 4);
     case 'zkWatchEvent':
-      return { said: { type: 'watch', path: message.path }, group: 'zk', weight: 7 };
+      return { summary: { type: 'watch', path: message.path }, group: 'zk', weight: 7 };
     case 'zkConnect':
     case 'zkConnected':
       return plain(message.kind === 'zkConnect' ? 'ConnectRequest' : 'ConnectResponse', 3);
@@ -262,7 +267,7 @@ function summarizeZnodeOperation(operation: WireOperation): ClassifiedMessage {
   if (change?.op === 'multi') return summarizeZnodeOperation(change);
   const { op } = change ?? operation;
   return {
-    said: { type: 'znode', op, path: change !== undefined && 'path' in change ? change.path : '' },
+    summary: { type: 'znode', op, path: change !== undefined && 'path' in change ? change.path : '' },
     group: 'zk',
     weight: WRITE_OPERATIONS.has(op) ? 6 : 2,
   };

@@ -15,13 +15,13 @@ import { zooKeeperBytes, type AnnotatedBytes } from './bytes/zookeeper-bytes.ts'
 /** The details shown in the message inspector. */
 export interface OpenedMessage extends AnnotatedBytes {
   readonly message: MessageView;
-  readonly fate: DeliveryStatus;
+  readonly deliveryStatus: DeliveryStatus;
   /** The API version, or null for ZooKeeper messages, which are not versioned. */
   readonly version: number | null;
   /** Kafka's correlation id or ZooKeeper's xid. A response has the same one as its request. */
   readonly number: number | null;
   readonly requestId: number | null;
-  readonly answerId: number | null;
+  readonly responseId: number | null;
   /** The causes of the message, most recent first. Empty if they are too old to find. */
   readonly because: readonly WhyStep[];
 }
@@ -49,16 +49,16 @@ export function openMessage(
     toSocket: 0,
     port: 0,
   } as const;
-  const fate = deliveryStatusOf(sent, nowUs);
+  const deliveryStatus = deliveryStatusOf(sent, nowUs);
   const isKafka = message.kind === 'request' || message.kind === 'response';
   return {
     ...encodeWithSpans(message, world.codecs),
-    message: { ...messageOf(world, packet, message, fate === 'held'), id: sent.id },
-    fate,
+    message: { ...messageOf(world, packet, message, deliveryStatus === 'held'), id: sent.id },
+    deliveryStatus,
     version: isKafka ? message.version : null,
     number: isKafka ? message.correlationId : 'xid' in message ? message.xid : null,
     requestId: request?.id ?? null,
-    answerId: answer !== null && answer.sentUs < nowUs ? answer.id : null,
+    responseId: answer !== null && answer.sentUs < nowUs ? answer.id : null,
     because,
   };
 }

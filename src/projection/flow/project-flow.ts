@@ -82,7 +82,7 @@ export class FlowProjector {
     const messages = mostImportant(inSight).map((shown) => this.message(shown, nowUs));
     return {
       focus: this.focus,
-      stretches: spans.map((span): TimeRange => ({
+      ranges: spans.map((span): TimeRange => ({
         fromUs: span.fromUs,
         toUs: span.toUs,
         folded: span.isOpen ? null : countsOf(all, span),
@@ -126,27 +126,27 @@ export class FlowProjector {
   }
 
   private columnOf(rank: MachineRank, watch: FlowWatch): string | null {
-    const host = this.recording.world.surroundings.hosts[rank] ?? '';
-    return columnOfHost(host, rolesOf(this.recording.world.surroundings, rank).includes('zookeeper'), watch);
+    const host = this.recording.world.topology.hosts[rank] ?? '';
+    return columnOfHost(host, rolesOf(this.recording.world.topology, rank).includes('zookeeper'), watch);
   }
 
   private message({ sent, classified, from, to }: ShownMessage, nowUs: InstantUs): FlowMessage {
-    const fate = deliveryStatusOf(sent, nowUs);
+    const deliveryStatus = deliveryStatusOf(sent, nowUs);
     return {
       id: sent.id,
       kind: this.kindOf(sent, classified),
       from,
       to,
       sentUs: sent.sentUs,
-      arrivesUs: fate === 'held' ? sent.sentUs : arrivalOf(sent),
-      fate,
-      said: classified.said,
-      weight: fate === 'lost' || fate === 'held' ? classified.weight + 2 : classified.weight,
+      arrivesUs: deliveryStatus === 'held' ? sent.sentUs : arrivalOf(sent),
+      deliveryStatus,
+      summary: classified.summary,
+      weight: deliveryStatus === 'lost' || deliveryStatus === 'held' ? classified.weight + 2 : classified.weight,
     };
   }
 
-  private kindOf(sent: SentMessage, { said, group }: ClassifiedMessage): MessageKind {
-    if (said.type === 'records') return 'data';
+  private kindOf(sent: SentMessage, { summary, group }: ClassifiedMessage): MessageKind {
+    if (summary.type === 'records') return 'data';
     if (group !== 'pulse') return group;
     if (sent.message.kind !== 'request' && sent.message.kind !== 'response') return 'zk';
     return kindBetween(this.recording.world, sent);
@@ -164,11 +164,11 @@ export class FlowProjector {
   }
 
   private marks(watch: FlowWatch, fromUs: InstantUs, nowUs: InstantUs): readonly FlowMarker[] {
-    const { surroundings } = this.recording.world;
+    const { topology } = this.recording.world;
     return this.recording.marks.flatMap((record): FlowMarker[] => {
       const { id, host, event } = record;
       if (id.atUs < fromUs || id.atUs >= nowUs || !isAboutFocus(record, this.focus)) return [];
-      const column = columnOfHost(host, rolesOf(surroundings, id.machine).includes('zookeeper'), watch);
+      const column = columnOfHost(host, rolesOf(topology, id.machine).includes('zookeeper'), watch);
       return column === null
         ? []
         : [{ key: `${id.atUs} ${id.machine} ${id.step} ${event.type}`, column, atUs: id.atUs, event, host }];
@@ -233,7 +233,7 @@ function waitOf(
     if (answer.sentStep === takenStep) return null;
     return { fromUs: arrivesUs, toUs: answer.sentUs < nowUs ? answer.sentUs : null };
   }
-  const host = recording.world.surroundings.hosts[to];
+  const host = recording.world.topology.hosts[to];
   const end = recording.downtimes.find((one) => one.host === host && one.fromUs >= arrivesUs && one.fromUs < nowUs);
   return { fromUs: arrivesUs, toUs: end?.fromUs ?? null };
 }

@@ -7,12 +7,12 @@ import type { FlowView } from './flow-view.ts';
  */
 export function shareFlow(before: FlowView | null, next: FlowView): FlowView {
   if (before === null) return next;
-  const { messages, marks, stretches, waits } = next;
+  const { messages, marks, ranges, waits } = next;
   return {
-    ...share(before, { ...next, messages: [], marks: [], stretches: [], waits: [] }),
+    ...share(before, { ...next, messages: [], marks: [], ranges: [], waits: [] }),
     messages: shareItems(before.messages, messages, ({ id }) => id),
     marks: shareItems(before.marks, marks, ({ key }) => key),
-    stretches: shareItems(before.stretches, stretches, ({ fromUs }) => fromUs),
+    ranges: shareItems(before.ranges, ranges, ({ fromUs }) => fromUs),
     waits: shareItems(before.waits, waits, ({ id }) => id),
   };
 }

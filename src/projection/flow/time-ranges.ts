@@ -42,22 +42,22 @@ export function splitTimeRanges(time: TimeRangeInput): readonly (Span & { readon
     { fromUs: nowUs - LATEST * screenUs, toUs: nowUs },
   ];
   const open = union(wanted.map(edge), MIN_COLLAPSED * screenUs);
-  const stretches: (Span & { isOpen: boolean })[] = [];
+  const ranges: (Span & { isOpen: boolean })[] = [];
   let at = fromUs;
   const put = (toUs: InstantUs, isOpen: boolean): void => {
     if (toUs <= at) return;
-    const last = stretches.at(-1);
+    const last = ranges.at(-1);
     const isWanted =
       isOpen || toUs - at < MIN_COLLAPSED * screenUs || unfolded.some((moment) => moment >= at && moment < toUs);
-    if (last !== undefined && last.isOpen === isWanted) stretches[stretches.length - 1] = { ...last, toUs };
-    else stretches.push({ fromUs: at, toUs, isOpen: isWanted });
+    if (last !== undefined && last.isOpen === isWanted) ranges[ranges.length - 1] = { ...last, toUs };
+    else ranges.push({ fromUs: at, toUs, isOpen: isWanted });
     at = toUs;
   };
   for (const span of open) {
     put(span.fromUs, false);
     put(span.toUs, true);
   }
-  return stretches;
+  return ranges;
 }
 
 /** Returns as much of the most recent traffic as fits on `screens` screens. */
@@ -76,7 +76,7 @@ function latestTraffic({ traffic, screenUs, screens }: TimeRangeInput): readonly
 }
 
 /** Sorts spans and merges those that overlap or are at most `gapUs` apart. */
-export function union(spans: readonly Span[], gapUs: number): readonly Span[] {
+function union(spans: readonly Span[], gapUs: number): readonly Span[] {
   const sorted = spans.filter((span) => span.toUs > span.fromUs).sort((a, b) => a.fromUs - b.fromUs);
   const merged: Span[] = [];
   for (const span of sorted) {

@@ -19,11 +19,11 @@ export function describeGroup(
   coordinator: string,
 ): readonly string[] {
   if (group === null || group.state === 'Dead') return ['', `Error: Consumer group '${groupId}' does not exist.`];
-  const told = group.state === 'Stable' || group.protocol === 'consumer' ? group : withoutAssignment(group);
+  const entry = group.state === 'Stable' || group.protocol === 'consumer' ? group : withoutAssignment(group);
   const warning = stateLine(group);
   const head = warning === null ? [] : ['', warning];
   if (report === 'state') return [...head, ...stateLines(group, coordinator)];
-  const rows = report === 'offsets' ? offsetLines(told) : memberLines(told);
+  const rows = report === 'offsets' ? offsetLines(entry) : memberLines(entry);
   return [...head, ...rows];
 }
 

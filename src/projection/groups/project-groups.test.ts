@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { give, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
+import { issueCommandNow, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { GroupView } from '../groups-view.ts';
 import { groupsOf } from './project-groups.ts';
@@ -26,7 +26,7 @@ describe('group views', () => {
     const player = played(45_000);
     const before = readers(player);
     expect(before).toMatchObject({ state: 'Stable', members: [{ clientId: 'consumer-2' }] });
-    expect(give(player, { type: 'killProcess', machine: `b${before.coordinator}` })).toBeNull();
+    expect(issueCommandNow(player, { type: 'killProcess', machine: `b${before.coordinator}` })).toBeNull();
     playUntil(player, 45_500);
     const orphaned = readers(player);
     expect(orphaned.coordinator).toBeNull();
@@ -40,7 +40,7 @@ describe('group views', () => {
   test('uses the most recently elected coordinator when two brokers claim the role', () => {
     const player = played(45_000);
     const { coordinator } = readers(player);
-    expect(give(player, { type: 'pauseProcess', machine: `b${coordinator}` })).toBeNull();
+    expect(issueCommandNow(player, { type: 'pauseProcess', machine: `b${coordinator}` })).toBeNull();
     playUntil(player, 80_000);
     // The paused broker still considers itself the coordinator.
     expect(readers(player).coordinator).not.toBe(coordinator);
@@ -51,7 +51,7 @@ describe('group views', () => {
     const player = played(45_000);
     const rate = firstLook.cluster.producers[0]?.config.recordsPerSecond ?? 0;
     const before = readers(player).lag;
-    expect(give(player, { type: 'pauseConsumer', client: 'consumer-2' })).toBeNull();
+    expect(issueCommandNow(player, { type: 'pauseConsumer', client: 'consumer-2' })).toBeNull();
     playUntil(player, 65_000);
     const { lag, offsets } = readers(player);
     expect(lag - before).toBeGreaterThan(10 * rate);

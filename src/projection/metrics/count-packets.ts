@@ -31,7 +31,7 @@ function countRequest(
   world: World,
   { packet, frame }: { readonly packet: Packet; readonly frame: RequestFrame },
 ): void {
-  const { hosts, roles } = world.surroundings;
+  const { hosts, roles } = world.topology;
   const sender = countsOf(tally, hosts[packet.from] ?? '');
   if (open.size >= MAX_PENDING_REQUESTS) open.clear();
   open.set(`${packet.from} ${packet.fromSocket} ${frame.correlationId}`, {
@@ -66,20 +66,20 @@ function countResponse(
   world: World,
   { packet, frame }: { readonly packet: Packet; readonly frame: ResponseFrame },
 ): void {
-  const { hosts, roles } = world.surroundings;
+  const { hosts, roles } = world.topology;
   const key = `${packet.to} ${packet.toSocket} ${frame.correlationId}`;
-  const asked = open.get(key);
+  const requested = open.get(key);
   open.delete(key);
   const broker = countsOf(tally, hosts[packet.from] ?? '');
   const client = countsOf(tally, hosts[packet.to] ?? '');
   const toBroker = roles[packet.to]?.includes('broker') === true;
   const name = requestName(frame.api, toBroker);
-  if (asked !== undefined) {
+  if (requested !== undefined) {
     count(broker, apiCounterName('answers', name));
-    count(broker, apiCounterName('totalMs', name), (packet.sentUs - asked.arrivesUs) / US_PER_MS);
+    count(broker, apiCounterName('totalMs', name), (packet.sentUs - requested.arrivesUs) / US_PER_MS);
     if (!toBroker) {
       count(client, apiCounterName('answers', frame.api));
-      count(client, apiCounterName('latencyMs', frame.api), (packet.arrivesUs - asked.sentUs) / US_PER_MS);
+      count(client, apiCounterName('latencyMs', frame.api), (packet.arrivesUs - requested.sentUs) / US_PER_MS);
     }
   }
   if (frame.api !== 'Fetch') return;

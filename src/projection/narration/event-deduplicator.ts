@@ -6,13 +6,13 @@ export interface EventDeduplicator {
 }
 
 export function newEventDeduplicator(): EventDeduplicator {
-  const told = new Set<string>();
+  const entry = new Set<string>();
   return {
     isFirstReport(event) {
       // Every ZooKeeper server emits this event when it applies the transaction.
       if (event.type !== 'ZooKeeperSessionClosed') return true;
-      if (told.has(event.sessionId)) return false;
-      told.add(event.sessionId);
+      if (entry.has(event.sessionId)) return false;
+      entry.add(event.sessionId);
       return true;
     },
   };

@@ -54,15 +54,15 @@ describe('isolating a machine in one action', () => {
   });
 
   test('does not merge a single link cut', () => {
-    expect(tell(ends.slice(0, 1), commands.slice(0, 1)).map((told) => told.event.type)).toEqual(['LinkCut']);
+    expect(tell(ends.slice(0, 1), commands.slice(0, 1)).map((entry) => entry.event.type)).toEqual(['LinkCut']);
   });
 });
 
 describe('a tab reload', () => {
   test('produces one event with the total bytes lost on all machines', () => {
     const events = tell([...CUTS, record(5001, 'b1', { type: 'ProcessStarting', incarnation: 3 })], [RELOAD]);
-    expect(events.map((told) => told.event.type)).toEqual(['SiteReloaded', 'ProcessStarting']);
-    expect(events.map((told) => told.id)).toEqual([0, 1]);
+    expect(events.map((entry) => entry.event.type)).toEqual(['SiteReloaded', 'ProcessStarting']);
+    expect(events.map((entry) => entry.id)).toEqual([0, 1]);
     expect(plainText(narrate(servers, 'en', events[0] as EventView))).toBe(
       'The tab was reloaded: a power cut of the whole site. 300 B that were only in page caches are gone; every machine starts again from what IndexedDB held.',
     );
@@ -70,7 +70,7 @@ describe('a tab reload', () => {
   });
 
   test("is not inferred from a single machine's power loss", () => {
-    expect(tell(CUTS.slice(0, 3), []).map((told) => told.event.type)).toEqual([
+    expect(tell(CUTS.slice(0, 3), []).map((entry) => entry.event.type)).toEqual([
       'PoweredOff',
       'PoweredOn',
       'ProcessStarting',
@@ -100,7 +100,7 @@ describe('the narration of an election', () => {
       commands: ['b1', 'b2'].map((machine) => ({ atMs: 25_000, command: { type: 'killProcess', machine } })),
     });
     run.playTo(42_000);
-    expect(run.view().events.map((told) => plainText(narrate(servers, 'en', told)))).toContain(
+    expect(run.view().events.map((entry) => plainText(narrate(servers, 'en', entry)))).toContain(
       'The controller chose broker 3 to lead orders-0 in epoch 3, from the ISR. The old leader was removed in epoch 1.',
     );
   });

@@ -15,7 +15,7 @@ export function appendToEventLog(
   const cables = mergedLinkEvent(record, commands);
   if (cables !== null)
     return events.some(
-      (told) => told.event.type === cables.event.type && told.atUs === atUs && told.host === cables.host,
+      (entry) => entry.event.type === cables.event.type && entry.atUs === atUs && entry.host === cables.host,
     )
       ? events
       : [...events, { id: events.length, atUs, ...cables }];
@@ -27,14 +27,14 @@ export function appendToEventLog(
   if (!isReloadEvent(record, commands))
     return [...events, { id: events.length, atUs, host: record.host, event: record.event }];
   const lostBytes = record.event.type === 'PoweredOff' ? record.event.lostBytes : 0;
-  const at = events.findLastIndex((told) => told.event.type === 'SiteReloaded' && told.atUs === atUs);
+  const at = events.findLastIndex((entry) => entry.event.type === 'SiteReloaded' && entry.atUs === atUs);
   const before = events[at]?.event;
   if (before?.type !== 'SiteReloaded')
     return [...events, { id: events.length, atUs, host: record.host, event: { type: 'SiteReloaded', lostBytes } }];
   return lostBytes === 0
     ? events
-    : events.map((told, i) =>
-        i === at ? { ...told, event: { ...before, lostBytes: before.lostBytes + lostBytes } } : told,
+    : events.map((entry, i) =>
+        i === at ? { ...entry, event: { ...before, lostBytes: before.lostBytes + lostBytes } } : entry,
       );
 }
 

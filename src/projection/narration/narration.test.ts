@@ -243,10 +243,10 @@ describe('events that involve several machines', () => {
       expired: true,
       ephemerals: ['/brokers/ids/1'],
     });
-    const told = newEventDeduplicator();
+    const entry = newEventDeduplicator();
     expect(
       [closed(3, 'a'), closed(1, 'a'), closed(2, 'b'), closed(2, 'a'), TRUNCATED, TRUNCATED].map((event) =>
-        told.isFirstReport(event),
+        entry.isFirstReport(event),
       ),
     ).toEqual([true, false, true, false, true, true]);
   });

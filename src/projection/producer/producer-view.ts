@@ -1,12 +1,8 @@
-import {
-  TRANSACTION_MANAGER_TRANSITIONS,
-  type TransactionManagerState,
-} from '../../engine/client/producer/transaction-manager.ts';
+import type { TransactionManagerState } from '../../engine/client/producer/transaction-manager.ts';
 import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { PartitionKey } from '../view.ts';
 
 /** The engine's transaction manager statechart, re-exported for the component that draws it. */
-export { TRANSACTION_MANAGER_TRANSITIONS };
 export type { TransactionManagerState };
 
 /**

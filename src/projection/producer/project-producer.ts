@@ -109,7 +109,7 @@ function transactionOf(manager: TransactionManager): TransactionView | null {
     coordinator: manager.coordinator?.nodeId ?? null,
     partitions: manager.addedPartitions,
     pendingPartitions: [...manager.pendingPartitions, ...manager.newPartitions],
-    request: (manager.underWay ?? manager.pending[0])?.kind ?? null,
+    request: (manager.inFlight ?? manager.pending[0])?.kind ?? null,
     lastError: manager.lastError?.error ?? null,
   };
 }

@@ -59,18 +59,18 @@ export function latestReassignment(
   events: readonly EventView[],
   { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
 ): ReassignmentProgress | null {
-  const own = (told: EventView): boolean =>
-    'partition' in told.event && told.event.topic === topic && told.event.partition === partition;
-  const at = events.findLastIndex((told) => told.event.type === 'ReassignmentStarted' && own(told));
+  const own = (entry: EventView): boolean =>
+    'partition' in entry.event && entry.event.topic === topic && entry.event.partition === partition;
+  const at = events.findLastIndex((entry) => entry.event.type === 'ReassignmentStarted' && own(entry));
   const start = events[at]?.event;
   if (start?.type !== 'ReassignmentStarted') return null;
   const epochs: ReassignmentEpoch[] = [];
   let endedUs: number | null = null;
-  for (const told of events.slice(at + 1)) {
-    if (!own(told)) continue;
-    const { event } = told;
+  for (const entry of events.slice(at + 1)) {
+    if (!own(entry)) continue;
+    const { event } = entry;
     if (event.type === 'ReassignmentCompleted') {
-      endedUs = told.atUs;
+      endedUs = entry.atUs;
       break;
     }
     const step = stepOf(event);

@@ -17,12 +17,12 @@ const elect = (electionType: 'PREFERRED' | 'UNCLEAN'): Command => ({ type: 'elec
 
 /** Returns the sentences that explain why the command issued at second `atS` was rejected. */
 function why(run: WhyRun, atS: number, language: Language = 'en'): readonly string[] {
-  const answer = run.askEvent('CommandRefused', {
+  const explanation = run.askEvent('CommandRefused', {
     commandId: run.world.commands.find(({ atUs }) => atUs === atS * 1_000_000)?.id,
   });
-  for (const { event, message } of answer.steps)
+  for (const { event, message } of explanation.steps)
     expect(event !== null && run.hasStep(event) && (message === null || run.hasMessage(message.id))).toBe(true);
-  return sentencesOf(answer, language);
+  return sentencesOf(explanation, language);
 }
 
 describe('admin commands that a broker rejects, explained after the cluster has changed', () => {
@@ -126,7 +126,7 @@ test.each<[string, Command, string]>([
     '브로커 3과 admin 사이의 선이 끊겼습니다.',
   ],
 ])('explains a createTopic timeout: %s', (_, fault, cause) => {
-  const answer = why(
+  const explanation = why(
     playWhyRun(
       87,
       [
@@ -138,7 +138,7 @@ test.each<[string, Command, string]>([
     26,
     'ko',
   );
-  expect([answer.length, answer[0], answer.at(-1)]).toEqual([
+  expect([explanation.length, explanation[0], explanation.at(-1)]).toEqual([
     3,
     '어드민 클라이언트가 60초 만에 포기했습니다(default.api.timeout.ms).',
     cause,

@@ -50,16 +50,16 @@ export function explainAdminRejection(
   const message = step === null ? null : handledMessage(context, step);
   const answered = step === null || message === null ? null : causes.causeOf(step, null);
   const first = outcomeFact(event.error, message, (id.atUs - issued.atUs) / US_PER_MS);
-  const answer =
+  const explanation =
     first === null
       ? []
       : [factStep(context, first, { host: 'host' in first ? first.host : host, key: null, by: step ?? refused })];
   const reasons = reasonsOf({ then: contextAt(context, answered?.id.atUs ?? id.atUs), command, refused });
-  if (reasons.length > 0) return [...answer, ...reasons];
+  if (reasons.length > 0) return [...explanation, ...reasons];
   const isGiven = ({ origin }: CausedStep): boolean => origin.type === 'command' && origin.commandId === issued.id;
   const by = causes.lastStep(isGiven, { atUs: id.atUs + 1, withinUs: id.atUs + 1 - issued.atUs }) ?? refused;
   return [
-    ...answer,
+    ...explanation,
     factStep(context, { type: 'commandGiven', name: command.type, atUs: issued.atUs }, { host, key: null, by }),
   ];
 }
@@ -86,10 +86,10 @@ function isAdminCommand(command: Command): command is AdminCommand {
 }
 
 /** Builds the explanation context for an earlier time by replaying the run. */
-function contextAt({ replay, told }: ExplanationContext, atUs: InstantUs): ExplanationContext {
+function contextAt({ replay, told: entry }: ExplanationContext, atUs: InstantUs): ExplanationContext {
   const world = replay(atUs, atUs + 1, {});
   const view = projectView({ world, checkerState: { violations: [], losses: [], permittedLosses: [] }, events: [] });
-  return newExplanationContext({ world, view, told: told.filter(({ id }) => id.atUs <= atUs), lost: [], replay });
+  return newExplanationContext({ world, view, told: entry.filter(({ id }) => id.atUs <= atUs), lost: [], replay });
 }
 
 /**
@@ -149,19 +149,22 @@ function absenceSteps(then: ExplanationContext, brokerIds: readonly number[]): r
 }
 
 /** Returns the deletion event of the topic, unless the topic has been recreated since. */
-function deletionOf({ told }: ExplanationContext, topic: string | undefined): TraceRecord | null {
-  const last = told.findLast(
+function deletionOf({ told: entry }: ExplanationContext, topic: string | undefined): TraceRecord | null {
+  const last = entry.findLast(
     ({ event }) => (event.type === 'TopicCreated' || event.type === 'TopicDeletionQueued') && event.topic === topic,
   );
   return last?.event.type === 'TopicDeletionQueued' ? last : null;
 }
 
 /** Returns the start event of a reassignment of the topic that is still in progress. */
-function reassignmentOf({ told }: ExplanationContext, topic: string | undefined): TraceRecord | null {
+function reassignmentOf({ told: entry }: ExplanationContext, topic: string | undefined): TraceRecord | null {
   const isOver = (move: object, { id }: TraceRecord): boolean =>
-    findLastEvent(told, 'ReassignmentCompleted', (one, end) => keyOf(one) === keyOf(move) && end.id.atUs >= id.atUs) !==
-    null;
-  return findLastEvent(told, 'ReassignmentStarted', (one, record) => one.topic === topic && !isOver(one, record));
+    findLastEvent(
+      entry,
+      'ReassignmentCompleted',
+      (one, end) => keyOf(one) === keyOf(move) && end.id.atUs >= id.atUs,
+    ) !== null;
+  return findLastEvent(entry, 'ReassignmentStarted', (one, record) => one.topic === topic && !isOver(one, record));
 }
 
 function unknownTopic(rejection: AdminRejection, topics: readonly string[]): readonly WhyStep[] {
@@ -241,7 +244,7 @@ const ANY_BROKER_COMMANDS: ReadonlySet<AdminCommand['type']> = new Set(['listTop
 /** Explains a timeout by finding the required broker that was unreachable when it expired. */
 function timeoutSteps(rejection: AdminRejection, partition: PartitionView | null): readonly WhyStep[] {
   const { then, command, refused } = rejection;
-  const { view, world, told } = then;
+  const { view, world, told: entry } = then;
   const silence = (brokerId: number | null): readonly WhyStep[] =>
     unreachabilityChain(then, hostOfBroker(then, brokerId ?? -1) ?? '', world.nowUs, [refused.host]);
   const ofLeader = (row: PartitionView): readonly WhyStep[] =>
@@ -249,8 +252,8 @@ function timeoutSteps(rejection: AdminRejection, partition: PartitionView | null
   if (command.type === 'deleteRecords' || command.type === 'listOffsets' || command.type === 'resetOffsets') {
     // The group coordinator is contacted first. It is the leader of the group's __consumer_offsets partition.
     const group = view.groups.find(({ groupId }) => 'group' in command && groupId === command.group);
-    const kept = group === undefined ? null : partitionOf(then, `__consumer_offsets-${group.partition}`);
-    const ofCoordinator = kept === null ? [] : ofLeader(kept);
+    const retained = group === undefined ? null : partitionOf(then, `__consumer_offsets-${group.partition}`);
+    const ofCoordinator = retained === null ? [] : ofLeader(retained);
     if (ofCoordinator.length > 0) return ofCoordinator;
     return partition === null ? unknownTopic(rejection, [command.topic]) : ofLeader(partition);
   }
@@ -262,7 +265,7 @@ function timeoutSteps(rejection: AdminRejection, partition: PartitionView | null
   // describeTopics asks the controller for ongoing reassignments, which does not require ZooKeeper.
   const undecided = command.type === 'describeTopics' ? null : quorumSteps(then);
   if (undecided !== null || command.type === 'alterConfig') return undecided ?? [];
-  const controller = findLastEvent(told, 'ControllerElected', () => true)?.event.brokerId ?? null;
+  const controller = findLastEvent(entry, 'ControllerElected', () => true)?.event.brokerId ?? null;
   const silent = silence(controller);
   return controller === null || silent.length === 0
     ? []

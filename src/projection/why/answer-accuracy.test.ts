@@ -69,12 +69,17 @@ describe('an unclean election', () => {
 
   test('reports that the new leader was outside the ISR and that all truncated records are lost', () => {
     run.playTo(76_000);
-    const answer = run.askEvent('LogTruncated');
-    expect(answer.subject).toEqual({ type: 'recordLost', key: KEY, offset: 9, end: 9 + run.view().lostRecordCount });
-    expect(told(answer)).toContain(
+    const explanation = run.askEvent('LogTruncated');
+    expect(explanation.subject).toEqual({
+      type: 'recordLost',
+      key: KEY,
+      offset: 9,
+      end: 9 + run.view().lostRecordCount,
+    });
+    expect(told(explanation)).toContain(
       'by an unclean election. Broker 2 had no copy of offsets 9–17, and was not in the ISR.',
     );
-    expect(told(answer, 'ko')).toContain(
+    expect(told(explanation, 'ko')).toContain(
       '언클린 선출했습니다(에포크 3). 브로커 2에는 오프셋 9–17의 사본이 없었고, ISR에도 들어 있지 않았습니다.',
     );
   });
@@ -97,9 +102,9 @@ test('explains acknowledged records that the last ISR member lost in a power fai
 test('explains legacy truncation to the high watermark when the leader still has the record', () => {
   const run = createWhyRun(beforeLeaderEpochs);
   run.playTo(43_000);
-  const answer = told(run.askEvent('LogTruncated', { brokerId: 2 }));
-  expect(answer).toContain('a follower cuts all above its own high watermark');
-  expect(answer).not.toContain('no copy');
+  const explanation = told(run.askEvent('LogTruncated', { brokerId: 2 }));
+  expect(explanation).toContain('a follower cuts all above its own high watermark');
+  expect(explanation).not.toContain('no copy');
   run.playTo(67_000);
   expect(told(run.askEvent('LogTruncated', { brokerId: 1 }))).toContain(
     'Broker 2 was in the ISR, but had lost its copy of offset 1.',
@@ -142,10 +147,10 @@ describe('min.insync.replicas without a topic override', () => {
     ['the leader', 1],
     ['all brokers', 'default'],
   ] as const)('uses the value set for %s', (_, broker) => {
-    const given: readonly (readonly [number, Command])[] =
+    const provided: readonly (readonly [number, Command])[] =
       broker === null ? [] : [[22, { type: 'alterConfig', broker, set }]];
     const lifted: Command = { type: 'alterConfig', topic: 'orders', set: { 'min.insync.replicas': '1' } };
-    const run = runOf([...given, [25, { type: 'stopProcess', machine: 'b2' }], [40, lifted]], {
+    const run = runOf([...provided, [25, { type: 'stopProcess', machine: 'b2' }], [40, lifted]], {
       brokerConfigs: broker === null ? set : {},
     });
     const tooFew = 'Only 1 replica is in sync, and min.insync.replicas asks for 2.';

@@ -45,17 +45,17 @@ export function causalChainOf(context: ExplanationContext, record: TraceRecord):
  * machine before its partition state machine (KafkaController.onControllerFailover), so it writes leader -1 before it
  * elects and the epoch rises by two.
  */
-function withRemovalStep(context: ExplanationContext, story: WhyStep[]): WhyStep[] {
-  const at = story.findIndex(({ fact }) => fact.type === 'event' && fact.event.type === 'ControllerElected');
-  const step = story[at - 1];
-  if (step?.fact.type !== 'event' || step.fact.event.type !== 'LeaderElected' || step.event === null) return story;
+function withRemovalStep(context: ExplanationContext, chain: WhyStep[]): WhyStep[] {
+  const at = chain.findIndex(({ fact }) => fact.type === 'event' && fact.event.type === 'ControllerElected');
+  const step = chain[at - 1];
+  if (step?.fact.type !== 'event' || step.fact.event.type !== 'LeaderElected' || step.event === null) return chain;
   const { controllerEpoch } = step.fact.event;
   const isIt = (one: RecordOf<'LeaderElected'>['event']): boolean =>
     keyOf(one) === step.key && one.leader < 0 && one.controllerEpoch === controllerEpoch;
   const removed = findLastEvent(context.told, 'LeaderElected', isIt, step.event.atUs + 1);
-  if (removed === null) return story;
+  if (removed === null) return chain;
   const fact = { type: 'removedFirst', leaderEpoch: removed.event.leaderEpoch } as const;
-  return story.toSpliced(at, 0, factStep(context, fact, { host: removed.host, key: step.key, by: removed }));
+  return chain.toSpliced(at, 0, factStep(context, fact, { host: removed.host, key: step.key, by: removed }));
 }
 
 interface ChainWalk {
@@ -75,7 +75,7 @@ export function walkChain(
   let concern = first;
   /** The time of the last relevant event, and the kinds of message seen since then. */
   let since = { atUs: start?.id.atUs ?? 0, said: new Set<string>() };
-  const told: WhyStep[] = [];
+  const entry: WhyStep[] = [];
   let carried: MessageView | null = null;
   let step = start;
   let effect: CausedStep | null = null;
@@ -87,47 +87,47 @@ export function walkChain(
       effect === null
         ? record
         : isOwn && !isStart
-          ? matchingExpiry(context, causes, told, mostRelevant(step.traces, concern))
+          ? matchingExpiry(context, causes, entry, mostRelevant(step.traces, concern))
           : null;
-    if (news !== null && isAnotherTopic(news, told)) return [...told, ...initialSetupSteps(context, step, told)];
+    if (news !== null && isAnotherTopic(news, entry)) return [...entry, ...initialSetupSteps(context, step, entry)];
     if (news !== null) {
-      attachMessage(told, carried);
+      attachMessage(entry, carried);
       carried = null;
       since = { atUs: news.id.atUs, said: new Set() };
-      told.push(stepFor(context, news));
+      entry.push(stepFor(context, news));
       // Once the chain of a command result reaches a partition, it is restricted to that partition.
       if (concern.isAnswer && keyOf(news.event) !== null) concern = chainSubjectOf(news);
-      if (news.event.type === 'LogDirFailed') return [...told, ...faultOf(context, news)];
+      if (news.event.type === 'LogDirFailed') return [...entry, ...faultOf(context, news)];
       const silent = isTimeOut(news.event) ? unresponsiveHosts(context, news) : null;
-      if (silent !== null) return [...told, ...silent.flatMap((host) => missedTimeoutChain(context, host, news))];
+      if (silent !== null) return [...entry, ...silent.flatMap((host) => missedTimeoutChain(context, host, news))];
     }
     carried = preferredMessage(carried, isOwn ? handledMessage(context, step) : null);
-    const ofBrokers = carried?.api === 'zkWatchEvent' ? brokerChains(context, causes, told) : [];
+    const ofBrokers = carried?.api === 'zkWatchEvent' ? brokerChains(context, causes, entry) : [];
     if (ofBrokers.length > 0) {
-      attachMessage(told, carried);
-      return [...told, ...ofBrokers];
+      attachMessage(entry, carried);
+      return [...entry, ...ofBrokers];
     }
     if (step.origin.type === 'command' && isOwn) {
-      attachMessage(told, carried);
+      attachMessage(entry, carried);
       const { commandId } = step.origin;
       const command = context.world.commands[commandId]?.command;
       // Skip the command if its event (a kill, stop or link cut) already describes it.
       if (
         command !== undefined &&
-        !createsOtherTopic(command, told) &&
+        !createsOtherTopic(command, entry) &&
         (news === null || !SELF_DESCRIBING_EVENTS.has(news.event.type))
       )
-        told.push({
+        entry.push({
           fact: { type: 'command', command },
           event: step.id,
           host: hostOf(context, step),
           key: null,
           message: null,
         });
-      return told;
+      return entry;
     }
     if (isStart)
-      told.push({
+      entry.push({
         fact: { type: 'scenarioBegan' },
         event: step.id,
         host: hostOf(context, step),
@@ -136,14 +136,14 @@ export function walkChain(
       });
     if (cause === null || isOver(cause)) break;
     if (isLoop(step, cause, since)) {
-      told.push(...initialSetupSteps(context, step, told));
+      entry.push(...initialSetupSteps(context, step, entry));
       break;
     }
     effect = step;
     step = cause;
   }
-  attachMessage(told, carried);
-  return told;
+  attachMessage(entry, carried);
+  return entry;
 }
 
 /**
@@ -153,10 +153,10 @@ export function walkChain(
 function matchingExpiry(
   context: ExplanationContext,
   causes: Causes,
-  told: readonly WhyStep[],
+  entry: readonly WhyStep[],
   news: TraceRecord | null,
 ): TraceRecord | null {
-  const seen = told.at(-1)?.fact;
+  const seen = entry.at(-1)?.fact;
   if (news?.event.type !== 'ZooKeeperSessionExpiring' || seen?.type !== 'event') return news;
   const { event } = seen;
   const isMeant = (closed: RecordOf<'ZooKeeperSessionClosed'>['event']): boolean => {
@@ -183,12 +183,12 @@ function matchingExpiry(
  * broker. This follows the registration, stop or session expiry of the relevant broker, or of each broker if none is
  * singled out.
  */
-function brokerChains(context: ExplanationContext, causes: Causes, told: readonly WhyStep[]): readonly WhyStep[] {
-  const seen = told.at(-1);
+function brokerChains(context: ExplanationContext, causes: Causes, entry: readonly WhyStep[]): readonly WhyStep[] {
+  const seen = entry.at(-1);
   if (seen?.fact.type !== 'event' || seen.event === null) return [];
   const { event } = seen.fact;
   if (event.type !== 'BrokerStartupHandled' && event.type !== 'BrokerFailureHandled') return [];
-  const meant = told
+  const meant = entry
     .flatMap(({ fact }) => (fact.type === 'event' ? brokersIn(fact.event) : []))
     .find((brokerId) => event.brokerIds.includes(brokerId));
   const before = { atUs: seen.event.atUs, withinUs: NOTICED_US };
@@ -231,8 +231,8 @@ function isRegistration({ input }: CausedStep, brokerId: number): boolean {
  * Returns whether the command created a different topic. The controller reads all new topics when the watch fires for
  * the first one.
  */
-function createsOtherTopic(command: Command, told: readonly WhyStep[]): boolean {
-  const last = told.at(-1)?.fact;
+function createsOtherTopic(command: Command, entry: readonly WhyStep[]): boolean {
+  const last = entry.at(-1)?.fact;
   return (
     command.type === 'createTopic' &&
     last?.type === 'event' &&
@@ -245,8 +245,8 @@ function createsOtherTopic(command: Command, told: readonly WhyStep[]): boolean 
  * Returns whether the event is the creation of a different topic. That is no cause: the controller only re-read the
  * topic list after handling it.
  */
-function isAnotherTopic({ event }: TraceRecord, told: readonly WhyStep[]): boolean {
-  const last = told.at(-1)?.fact;
+function isAnotherTopic({ event }: TraceRecord, entry: readonly WhyStep[]): boolean {
+  const last = entry.at(-1)?.fact;
   return (
     event.type === 'TopicCreated' &&
     last?.type === 'event' &&
@@ -256,12 +256,12 @@ function isAnotherTopic({ event }: TraceRecord, told: readonly WhyStep[]): boole
 }
 
 function hostOf({ world }: ExplanationContext, { id }: CausedStep): string | null {
-  return world.surroundings.hosts[id.machine] ?? null;
+  return world.topology.hosts[id.machine] ?? null;
 }
 
 /** Returns the disk fault that made a log directory fail. */
-function faultOf({ told }: ExplanationContext, { host, id }: TraceRecord): readonly WhyStep[] {
-  const fault = told.findLast(
+function faultOf({ told: entry }: ExplanationContext, { host, id }: TraceRecord): readonly WhyStep[] {
+  const fault = entry.findLast(
     (record) => record.host === host && record.id.atUs <= id.atUs && DISK_FAULTS.has(record.event.type),
   );
   return fault === undefined ? [] : [eventStep(fault)];
@@ -311,9 +311,9 @@ function missedTimeoutChain(context: ExplanationContext, host: string, timeOut: 
 
 /** Explains why a broker is unavailable: it is unreachable, or it is still starting after an earlier stop. */
 export function absenceChain(context: ExplanationContext, brokerId: number): WhyStep[] {
-  const { told, view, world } = context;
+  const { told: entry, view, world } = context;
   const host = hostOfBroker(context, brokerId) ?? '';
-  const started = findLastEvent(told, 'ProcessStarting', (_, record) => record.host === host);
+  const started = findLastEvent(entry, 'ProcessStarting', (_, record) => record.host === host);
   const isStarting = view.brokers.some((broker) => broker.brokerId === brokerId && broker.process === 'starting');
   if (!isStarting || started === null) return unreachabilityChain(context, host, world.nowUs);
   return [
@@ -368,9 +368,9 @@ const SETUP_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
 function initialSetupSteps(
   context: ExplanationContext,
   step: CausedStep,
-  told: readonly WhyStep[],
+  entry: readonly WhyStep[],
 ): readonly WhyStep[] {
-  const last = told.at(-1)?.fact;
+  const last = entry.at(-1)?.fact;
   const isOfIt =
     last?.type === 'event' &&
     SETUP_EVENTS.has(last.event.type) &&
@@ -398,8 +398,8 @@ function stepFor(context: ExplanationContext, record: TraceRecord): WhyStep {
   return plain;
 }
 
-export function brokerOfSession({ told }: ExplanationContext, sessionId: string): number | null {
-  const closed = findLastEvent(told, 'ZooKeeperSessionClosed', (event) => event.sessionId === sessionId);
+function brokerOfSession({ told: entry }: ExplanationContext, sessionId: string): number | null {
+  const closed = findLastEvent(entry, 'ZooKeeperSessionClosed', (event) => event.sessionId === sessionId);
   return closed === null ? null : registeredBroker(closed.event);
 }
 
@@ -469,9 +469,9 @@ function unresponsiveHosts(context: ExplanationContext, { event, id }: TraceReco
   }
 }
 
-function attachMessage(told: WhyStep[], message: MessageView | null): void {
-  const last = told.at(-1);
-  if (last !== undefined && last.message === null && message !== null) told[told.length - 1] = { ...last, message };
+function attachMessage(entry: WhyStep[], message: MessageView | null): void {
+  const last = entry.at(-1);
+  if (last !== undefined && last.message === null && message !== null) entry[entry.length - 1] = { ...last, message };
 }
 
 /**
@@ -482,8 +482,8 @@ function preferredMessage(before: MessageView | null, next: MessageView | null):
   return before === null || displayPriority(next) > displayPriority(before) ? next : before;
 }
 
-function displayPriority({ api, answer }: MessageView): number {
+function displayPriority({ api, answer: explanation }: MessageView): number {
   if (api.startsWith('zab')) return 0;
   if (api === 'zkWatchEvent') return 3;
-  return (api.startsWith('zk') ? 1 : 4) + (answer ? 0 : 1);
+  return (api.startsWith('zk') ? 1 : 4) + (explanation ? 0 : 1);
 }

@@ -55,10 +55,12 @@ export function explainProducer(context: ExplanationContext, { host }: ProducerV
     { type: 'allAcknowledged', client: host, count: state?.acknowledged ?? 0 },
     { host, key: null, by: acknowledged },
   );
-  const told = acknowledged?.traces.find(({ event }) => event.type === 'RecordsAcknowledged')?.event;
-  const partition = told?.type === 'RecordsAcknowledged' ? partitionOf(context, keyOf(told) ?? '') : null;
+  const entry = acknowledged?.traces.find(({ event }) => event.type === 'RecordsAcknowledged')?.event;
+  const partition = entry?.type === 'RecordsAcknowledged' ? partitionOf(context, keyOf(entry) ?? '') : null;
   const written =
-    partition === null || told?.type !== 'RecordsAcknowledged' ? [] : appendChain(context, partition, told.baseOffset);
+    partition === null || entry?.type !== 'RecordsAcknowledged'
+      ? []
+      : appendChain(context, partition, entry.baseOffset);
   return { subject: { type: 'produceDone', host }, steps: [done, ...written] };
 }
 

@@ -23,7 +23,7 @@ export function explainConsumer(context: ExplanationContext, consumer: ConsumerV
   const positions = consumer.positions.map((row) => withLeaderLag(context, host, row));
   const group = context.view.groups.find((row) => row.groupId === consumer.group) ?? null;
   const lagging = positions.reduce<PositionView | null>(
-    (most, row) => ((row.lag ?? 0) > (most?.lag ?? 0) ? row : most),
+    (max, row) => ((row.lag ?? 0) > (max?.lag ?? 0) ? row : max),
     null,
   );
   if (application.isPaused) {
@@ -170,9 +170,9 @@ function caughtUpSteps(context: ExplanationContext, { host, positions }: Consume
     count: uncommittedCount(context, row),
     held: openTransaction(context, host, row.key),
   }));
-  const most =
+  const max =
     rows.find(({ held }) => held !== null) ?? rows.reduce((best, one) => (one.count > best.count ? one : best));
-  const { key, position } = most.row;
+  const { key, position } = max.row;
   // Every fetch response carries the high watermark, even an empty one.
   const read = lastStepOf(context, host, ({ input }) => {
     const message = input.type === 'packet' ? input.packet.message : null;
@@ -183,18 +183,18 @@ function caughtUpSteps(context: ExplanationContext, { host, positions }: Consume
     { type: 'readAll', client: host, key, position: position ?? 0 },
     { host, key, by: read },
   );
-  if (most.held !== null) return [all, ...most.held];
+  if (max.held !== null) return [all, ...max.held];
   const partition = partitionOf(context, key);
   if (partition === null) return [all];
   const leaderHost = context.view.brokers.find((broker) => broker.brokerId === partition.leader)?.host;
   if (leaderHost === undefined || downtimeCause(context.told, leaderHost, context.world.nowUs) !== null)
     return [all, ...leaderlessSteps(context, partition)];
-  if (most.count === 0) return [all, ...highWatermarkSteps(context, partition)];
+  if (max.count === 0) return [all, ...highWatermarkSteps(context, partition)];
   return [
     all,
     factStep(
       context,
-      { type: 'dryRecords', key, count: most.count },
+      { type: 'dryRecords', key, count: max.count },
       { host: leaderHost, key, by: lastWrite(context, leaderHost, key) },
     ),
     ...highWatermarkSteps(context, partition),

@@ -25,13 +25,13 @@ export function replicaOn(
 
 /** Returns the controller's latest LeaderElected or IsrChanged event for a partition. */
 export function lastLeaderOrIsrEvent(
-  { told }: Pick<ExplanationContext, 'told'>,
+  { told: entry }: Pick<ExplanationContext, 'told'>,
   { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
 ): TraceRecord | null {
   const matches = (event: { readonly topic: string; readonly partition: number }): boolean =>
     event.topic === topic && event.partition === partition;
-  const changed = findLastEvent(told, 'IsrChanged', matches);
-  const elected = findLastEvent(told, 'LeaderElected', matches);
+  const changed = findLastEvent(entry, 'IsrChanged', matches);
+  const elected = findLastEvent(entry, 'LeaderElected', matches);
   return changed !== null && (elected === null || changed.id.atUs > elected.id.atUs) ? changed : elected;
 }
 

@@ -36,8 +36,8 @@ export function explain(context: ExplanationContext, question: WhyQuestion): Why
 function explainQuestion(context: ExplanationContext, question: WhyQuestion): Explanation | null {
   switch (question.kind) {
     case 'event': {
-      const told = context.view.events.find(({ id }) => id === question.id);
-      return told === undefined ? null : explainEvent(context, told);
+      const entry = context.view.events.find(({ id }) => id === question.id);
+      return entry === undefined ? null : explainEvent(context, entry);
     }
     case 'highWatermark':
     case 'leader':
@@ -61,11 +61,11 @@ function explainQuestion(context: ExplanationContext, question: WhyQuestion): Ex
 }
 
 /** Explains an event in `View.events`. The heading shows the event itself, so the steps list only its causes. */
-function explainEvent(context: ExplanationContext, told: EventView): Explanation | null {
-  const isIt = (record: TraceRecord): boolean => record.id.atUs === told.atUs && record.host === told.host;
-  const record = context.told.find((one) => isIt(one) && one.event === told.event) ?? context.told.find(isIt);
+function explainEvent(context: ExplanationContext, entry: EventView): Explanation | null {
+  const isIt = (record: TraceRecord): boolean => record.id.atUs === entry.atUs && record.host === entry.host;
+  const record = context.told.find((one) => isIt(one) && one.event === entry.event) ?? context.told.find(isIt);
   if (record === undefined) return null;
-  const subject = { type: 'event', host: told.host, event: told.event } as const;
+  const subject = { type: 'event', host: entry.host, event: entry.event } as const;
   const { event } = record;
   switch (event.type) {
     case 'RecordsFailed':
@@ -117,13 +117,13 @@ function explainEvent(context: ExplanationContext, told: EventView): Explanation
 
 /** Returns the causes of an event, or the command that directly triggered it. */
 function causesOnly(context: ExplanationContext, record: TraceRecord): readonly WhyStep[] {
-  const story = causalChainOf(context, record).slice(1);
-  const origin = story.length > 0 ? undefined : causesOfEvent(context, record.id.atUs).stepOf(record.id)?.origin;
+  const chain = causalChainOf(context, record).slice(1);
+  const origin = chain.length > 0 ? undefined : causesOfEvent(context, record.id.atUs).stepOf(record.id)?.origin;
   const issued = origin?.type === 'command' ? context.world.commands[origin.commandId] : undefined;
   return withFallback(
     context,
     record,
-    issued === undefined ? story : [{ ...eventStep(record), fact: { type: 'command', command: issued.command } }],
+    issued === undefined ? chain : [{ ...eventStep(record), fact: { type: 'command', command: issued.command } }],
   );
 }
 
@@ -151,8 +151,8 @@ function withFallback(context: ExplanationContext, record: TraceRecord, steps: r
 function explainController(context: ExplanationContext): Explanation {
   const { controller } = context.view.metadata;
   const elected = findLastEvent(context.told, 'ControllerElected', () => true);
-  const story = elected === null ? [] : causalChainOf(context, elected);
-  if (controller !== null) return { subject: { type: 'controller', brokerId: controller }, steps: story };
+  const chain = elected === null ? [] : causalChainOf(context, elected);
+  if (controller !== null) return { subject: { type: 'controller', brokerId: controller }, steps: chain };
   return {
     subject: { type: 'noController' },
     steps: quorumSteps(context) ?? (elected === null ? [] : absenceChain(context, elected.event.brokerId)),
@@ -168,9 +168,9 @@ function explainQuorum(context: ExplanationContext): Explanation {
 
 /** Explains any machine: why it is down, or what it is waiting for. */
 function explainMachine(context: ExplanationContext, host: string): Explanation | null {
-  const { view, told, world } = context;
-  if (!world.surroundings.hosts.includes(host)) return null;
-  const silence = downtimeCause(told, host, world.nowUs);
+  const { view, told: entry, world } = context;
+  if (!world.topology.hosts.includes(host)) return null;
+  const silence = downtimeCause(entry, host, world.nowUs);
   if (silence !== null)
     return { subject: { type: 'machineDown', host }, steps: unreachabilityChain(context, host, world.nowUs) };
   const producer = view.producers.find((row) => row.host === host);
@@ -185,7 +185,7 @@ function explainMachine(context: ExplanationContext, host: string): Explanation 
   if (broker !== undefined && isOut !== undefined) return explainReplica(context, isOut, broker.brokerId);
   if (view.quorum.servers.some((server) => server.host === host)) return explainQuorum(context);
   const started =
-    findLastEvent(told, 'BrokerRegistered', (_, record) => record.host === host) ??
-    findLastEvent(told, 'ProcessStarting', (_, record) => record.host === host);
+    findLastEvent(entry, 'BrokerRegistered', (_, record) => record.host === host) ??
+    findLastEvent(entry, 'ProcessStarting', (_, record) => record.host === host);
   return { subject: { type: 'machineUp', host }, steps: started === null ? [] : causalChainOf(context, started) };
 }

@@ -21,7 +21,7 @@ export interface ExplanationContext {
   /** The causal graph that ends at the current time. */
   readonly recent: Causes;
   /** Replays a time range and returns the world at its end. */
-  readonly replay: (...stretch: Parameters<Replay>) => World;
+  readonly replay: (...range: Parameters<Replay>) => World;
 }
 
 export function newExplanationContext(
@@ -42,13 +42,13 @@ export type RecordOf<Type extends TraceRecord['event']['type']> = TraceRecord & 
 
 /** Returns the latest matching event of a type before `beforeUs`. */
 export function findLastEvent<Type extends TraceRecord['event']['type']>(
-  told: readonly TraceRecord[],
+  entry: readonly TraceRecord[],
   type: Type,
   matches: (event: EventOf<Type>, record: TraceRecord) => boolean,
   beforeUs: InstantUs = Infinity,
 ): RecordOf<Type> | null {
-  for (let i = told.length - 1; i >= 0; i--) {
-    const record = told[i] as TraceRecord;
+  for (let i = entry.length - 1; i >= 0; i--) {
+    const record = entry[i] as TraceRecord;
     if (record.id.atUs < beforeUs && record.event.type === type && matches(record.event as EventOf<Type>, record))
       return record as RecordOf<Type>;
   }
@@ -95,7 +95,7 @@ export function handledMessage({ world }: ExplanationContext, { input }: CausedS
 }
 
 export function rankOf({ world }: ExplanationContext, host: string): MachineRank {
-  return world.surroundings.hosts.indexOf(host);
+  return world.topology.hosts.indexOf(host);
 }
 
 export function hostOfBroker({ view }: Pick<ExplanationContext, 'view'>, brokerId: number): string | null {

@@ -11,24 +11,24 @@ import { servers } from '../../testing/servers.ts';
 test("explains STALE_CONTROLLER_EPOCH by the event that ended the old controller's term", () => {
   const run = createWhyRun(zombieController);
   run.playTo(46_000);
-  const answer = run.askEvent('ControlRequestRefused', {
+  const explanation = run.askEvent('ControlRequestRefused', {
     error: 'STALE_CONTROLLER_EPOCH',
     brokerId: 2,
     api: 'UpdateMetadata',
   });
-  expect(sentencesOf(answer)).toEqual([
+  expect(sentencesOf(explanation)).toEqual([
     'Broker 1 had sent it as the controller of epoch 1.',
     'Broker 2 had heard from the controller of epoch 2, and obeys no older one.',
     'Broker 3 was the first to create /controller.',
     'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
     'Broker 1 was stopped where it stood (SIGSTOP).',
   ]);
-  expect(sentencesOf(answer, 'ko').slice(0, 2)).toEqual([
+  expect(sentencesOf(explanation, 'ko').slice(0, 2)).toEqual([
     '브로커 1이 에포크 1의 컨트롤러로서 보낸 요청입니다.',
     '브로커 2는 이미 에포크 2의 컨트롤러에게 지시를 받아, 이전 컨트롤러는 따르지 않습니다.',
   ]);
-  expect(linkedApis(run, answer)[0]).toBe('UpdateMetadata');
-  expect(answer.steps.slice(0, 2).map(({ message }) => message?.from)).toEqual(['b1', 'b3']);
+  expect(linkedApis(run, explanation)[0]).toBe('UpdateMetadata');
+  expect(explanation.steps.slice(0, 2).map(({ message }) => message?.from)).toEqual(['b1', 'b3']);
 });
 
 test('explains STALE_BROKER_EPOCH by the event that ended the earlier registration', () => {
@@ -45,18 +45,18 @@ test('explains STALE_BROKER_EPOCH by the event that ended the earlier registrati
   const [before, after] = run.log.flatMap(({ event }) =>
     event.type === 'BrokerRegistered' && event.brokerId === 1 ? [event.brokerEpoch] : [],
   );
-  const answer = run.askEvent('ControlRequestRefused', { error: 'STALE_BROKER_EPOCH' });
-  expect(sentencesOf(answer)).toEqual([
+  const explanation = run.askEvent('ControlRequestRefused', { error: 'STALE_BROKER_EPOCH' });
+  expect(sentencesOf(explanation)).toEqual([
     `Broker 3 had addressed it to broker 1 in its broker epoch ${before}.`,
     `Broker 1 had registered in ZooKeeper again, which gave it broker epoch ${after}.`,
     'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
     'Broker 1 was killed (SIGKILL).',
   ]);
-  expect(sentencesOf(answer, 'ko')[1]).toMatch(
+  expect(sentencesOf(explanation, 'ko')[1]).toMatch(
     new RegExp(`^브로커 1은 그사이 ZooKeeper에 다시 등록해 브로커 에포크 ${after}[을를] 받았습니다.$`),
   );
-  expect(answer.steps[0]?.message?.from).toBe('b3');
-  expect(linkedApis(run, answer)).not.toEqual([]);
+  expect(explanation.steps[0]?.message?.from).toBe('b3');
+  expect(linkedApis(run, explanation)).not.toEqual([]);
 });
 
 test.each([{}, { isrWriter: 'leader' }] as const)(
@@ -72,16 +72,16 @@ test.each([{}, { isrWriter: 'leader' }] as const)(
       ],
       { features, producers: producerWith(ACKS_1) },
     );
-    const answer = run.askEvent('IsrChangeRefused');
-    expect([sentencesOf(answer)[0], sentencesOf(answer)[1], sentencesOf(answer).at(-1)]).toEqual([
+    const explanation = run.askEvent('IsrChangeRefused');
+    expect([sentencesOf(explanation)[0], sentencesOf(explanation)[1], sentencesOf(explanation).at(-1)]).toEqual([
       'Broker 1 had asked in a leader epoch of orders-0 that was over.',
       'The controller made broker 2 the leader of orders-0, in epoch 1.',
       'Broker 1 was stopped where it stood (SIGSTOP).',
     ]);
-    expect(plainText(formatSubject(servers, 'en', answer.subject))).toMatch(
+    expect(plainText(formatSubject(servers, 'en', explanation.subject))).toMatch(
       /^The ISR that broker 1 asked for on orders-0 is refused/,
     );
-    expect(sentencesOf(answer, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더에포크로 요청했습니다.');
+    expect(sentencesOf(explanation, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더에포크로 요청했습니다.');
   },
 );
 
@@ -116,9 +116,9 @@ describe('a fenced producer', () => {
       [45, begin],
       [46, send],
     ]);
-    const answer = run.askEvent('ProducerFailed', { error: 'PRODUCER_FENCED' });
-    expect([sentencesOf(answer), linkedApis(run, answer)]).toEqual([TAKEN, ['EndTxn', 'InitProducerId']]);
-    expect(sentencesOf(answer, 'ko').slice(0, 2)).toEqual([
+    const explanation = run.askEvent('ProducerFailed', { error: 'PRODUCER_FENCED' });
+    expect([sentencesOf(explanation), linkedApis(run, explanation)]).toEqual([TAKEN, ['EndTxn', 'InitProducerId']]);
+    expect(sentencesOf(explanation, 'ko').slice(0, 2)).toEqual([
       'first는 아직 payments의 에포크 0을 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.',
       'second도 payments를 요청해(InitProducerId), 코디네이터가 에포크를 올렸습니다.',
     ]);
@@ -160,14 +160,14 @@ describe('leader election after the leader is killed', () => {
 
   test('explains the two leader epochs used when the killed leader was also the controller', () => {
     const run = after(1, 2, 3);
-    const answer = run.ask({ kind: 'leader', key: 'orders-0' });
-    expect(sentencesOf(answer).slice(0, 3)).toEqual([
+    const explanation = run.ask({ kind: 'leader', key: 'orders-0' });
+    expect(sentencesOf(explanation).slice(0, 3)).toEqual([
       'The controller made broker 2 the leader of orders-0, in epoch 2.',
       'The controller left orders-0 without a leader, with the ISR {2, 3}.',
       'A new controller first removes a leader that is gone, and elects only then: the removal took epoch 1.',
     ]);
-    expect(sentencesOf(answer).at(-1)).toBe('Broker 1 was killed (SIGKILL).');
-    expect(sentencesOf(answer, 'ko')[2]).toBe(
+    expect(sentencesOf(explanation).at(-1)).toBe('Broker 1 was killed (SIGKILL).');
+    expect(sentencesOf(explanation, 'ko')[2]).toBe(
       '새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 1을 썼습니다.',
     );
     const { subject } = run.askEvent('LeaderElected', { leader: -1 });
@@ -180,8 +180,8 @@ describe('leader election after the leader is killed', () => {
   });
 
   test('mentions no removal epoch when the controller survives', () => {
-    const answer = sentencesOf(after(3, 1, 2).ask({ kind: 'leader', key: 'orders-0' }));
-    expect(answer[0]).toBe('The controller made broker 2 the leader of orders-0, in epoch 1.');
-    expect(answer.join()).not.toContain('removal');
+    const explanation = sentencesOf(after(3, 1, 2).ask({ kind: 'leader', key: 'orders-0' }));
+    expect(explanation[0]).toBe('The controller made broker 2 the leader of orders-0, in epoch 1.');
+    expect(explanation.join()).not.toContain('removal');
   });
 });

@@ -224,5 +224,5 @@ function requesterOf(
     message.body.transactionalId !== transactionalId
   )
     return null;
-  return traces.some(({ event }) => event.type === 'RecordsAppended') ? (world.surroundings.hosts[from] ?? null) : null;
+  return traces.some(({ event }) => event.type === 'RecordsAppended') ? (world.topology.hosts[from] ?? null) : null;
 }

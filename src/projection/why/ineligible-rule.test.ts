@@ -27,37 +27,37 @@ function refused(...meanwhile: readonly (readonly [number, Command])[]): {
 const ASKED = 'Broker 2 had caught up, and broker 1 asked to take it in.';
 
 test('reports that the follower was shutting down when the controller responded, although it has exited since', () => {
-  const { run, answer } = refused([43, stop('b2')]);
+  const { run, answer: explanation } = refused([43, stop('b2')]);
   expect(run.view().metadata.liveBrokers).not.toContain(2);
-  expect(sentencesOf(answer)).toEqual([
+  expect(sentencesOf(explanation)).toEqual([
     ASKED,
     'To the controller broker 2 was shutting down, and it accepts no ISR with such a broker.',
     'Broker 2 was told to stop (SIGTERM).',
   ]);
-  expect(sentencesOf(answer, 'ko')[1]).toBe(
+  expect(sentencesOf(explanation, 'ko')[1]).toBe(
     '컨트롤러가 보기에 브로커 2는 종료하는 중이었고, 그런 브로커가 든 ISR은 받아 주지 않습니다.',
   );
-  expect(linkedApis(run, answer)).toEqual(['AlterPartition', 'ControlledShutdown']);
+  expect(linkedApis(run, explanation)).toEqual(['AlterPartition', 'ControlledShutdown']);
 });
 
 test('explains a follower that keeps fetching after its ZooKeeper session expired', () => {
-  const { run, answer } = refused([37, cut('b2', 'zk1')]);
-  expect(sentencesOf(answer)).toEqual([
+  const { run, answer: explanation } = refused([37, cut('b2', 'zk1')]);
+  expect(sentencesOf(explanation)).toEqual([
     ASKED,
     'To the controller broker 2 was not registered, and it accepts no ISR with such a broker.',
     'The controller, broker 3, saw that broker 2 was gone.',
     'ZooKeeper had no word from broker 2 for 6 s and ended its session.',
     expect.stringMatching(/^The cable between (broker 2 and zk1|zk1 and broker 2) was cut/),
   ]);
-  expect(sentencesOf(answer, 'ko')[1]).toBe(
+  expect(sentencesOf(explanation, 'ko')[1]).toBe(
     '컨트롤러가 보기에 브로커 2는 등록되어 있지 않았고, 그런 브로커가 든 ISR은 받아 주지 않습니다.',
   );
-  expect(linkedApis(run, answer)[0]).toBe('AlterPartition');
+  expect(linkedApis(run, explanation)[0]).toBe('AlterPartition');
 });
 
 test("blames the follower's graceful shutdown, not a broker that was killed later", () => {
-  const { answer } = refused([41, stop('b2')], [47, kill('b3')]);
-  expect(sentencesOf(answer).slice(2)).toEqual([
+  const { answer: explanation } = refused([41, stop('b2')], [47, kill('b3')]);
+  expect(sentencesOf(explanation).slice(2)).toEqual([
     'The controller, broker 3, saw that broker 2 was gone.',
     'Broker 2 closed its ZooKeeper session.',
     'Broker 2 was told to stop (SIGTERM).',

@@ -37,15 +37,15 @@ export function ineligibleReplica(
   if (heard === null || answered === null) return [];
   const asks = (one: TraceRecord): one is RecordOf<'IsrChangeRequested'> =>
     one.event.type === 'IsrChangeRequested' && one.host === host && keyOf(one.event) === key;
-  const asked = causes
+  const requested = causes
     .lastStep(({ traces }) => traces.some(asks), { atUs: answered.id.atUs, withinUs: SEARCHED_US })
     ?.traces.find(asks);
-  if (asked === undefined) return [];
+  if (requested === undefined) return [];
   // The controller may process another event in the step that responds, so check its state before that step first, then
   // after it.
   for (const atUs of [answered.id.atUs, answered.id.atUs + 1]) {
     const active = controllerAt(context, answered, atUs);
-    const brokerId = active === null ? undefined : asked.event.isr.find((member) => !isLive(active, member));
+    const brokerId = active === null ? undefined : requested.event.isr.find((member) => !isLive(active, member));
     if (active === null || brokerId === undefined) continue;
     const isStopping = isRegistered(active, brokerId);
     const judged = factStep(
@@ -54,7 +54,7 @@ export function ineligibleReplica(
       { host: hostOfBroker(context, brokerId), key, by: answered },
     );
     return [
-      eventStep(asked),
+      eventStep(requested),
       { ...judged, message: handledMessage(context, heard) },
       ...(isStopping
         ? shutdownSteps(context, causes, { brokerId, atUs })

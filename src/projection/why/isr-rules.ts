@@ -66,11 +66,11 @@ function inSyncSteps(context: ExplanationContext, partition: PartitionView, brok
     partition,
     (before, after) => !before.includes(brokerId) && after.includes(brokerId),
   );
-  const story = silence.length > 0 || joined === null ? undecided : causalChainOf(context, joined);
-  if (behind !== undefined && 'brokerId' in behind) return [...followerBehind(context, partition, behind), ...story];
+  const chain = silence.length > 0 || joined === null ? undecided : causalChainOf(context, joined);
+  if (behind !== undefined && 'brokerId' in behind) return [...followerBehind(context, partition, behind), ...chain];
   const by = lastFetch(context, partition, brokerId);
   const caughtUp = factStep(context, { type: 'caughtUp', brokerId, offset: known ?? 0 }, { host, key, by });
-  return [caughtUp, ...allowedLagSteps(context, partition, brokerId), ...silence, ...story];
+  return [caughtUp, ...allowedLagSteps(context, partition, brokerId), ...silence, ...chain];
 }
 
 function outOfSyncSteps(context: ExplanationContext, partition: PartitionView, brokerId: BrokerId): readonly WhyStep[] {
@@ -140,14 +140,14 @@ function allowedLagSteps(
   brokerId: BrokerId,
 ): readonly WhyStep[] {
   const { key, leader } = partition;
-  const { world, told } = context;
+  const { world, told: entry } = context;
   const caughtUpMs = caughtUpAt(context, partition, brokerId);
   const maxLagMs = leader === null ? undefined : brokerConfig(context, leader)?.replicaLagTimeMaxMs;
   const host = hostOfBroker(context, brokerId);
   if (caughtUpMs === null || maxLagMs === undefined || host === null) return [];
   if (replicaOn(context, leader, key)?.isr.includes(brokerId) !== true) return [];
   const untilUs = (Math.max(0, caughtUpMs - world.scenario.cluster.epochMs) + maxLagMs) * US_PER_MS;
-  const isSilent = unreachabilityCause(told, host, world.nowUs, [hostOfBroker(context, leader ?? -1)]) !== null;
+  const isSilent = unreachabilityCause(entry, host, world.nowUs, [hostOfBroker(context, leader ?? -1)]) !== null;
   const fact: WhyFact = isSilent
     ? { type: 'mayLag', brokerId, maxLagMs, untilUs, isOver: untilUs <= world.nowUs }
     : { type: 'staysWhile', maxLagMs };
@@ -196,13 +196,13 @@ function rejoinSteps(context: ExplanationContext, partition: PartitionView, brok
 
 /** Returns the latest ISR change, with or without an election, that matches the predicate. */
 function isrChange(
-  { told }: ExplanationContext,
+  { told: entry }: ExplanationContext,
   { topic, partition }: PartitionView,
   did: (before: readonly BrokerId[], after: readonly BrokerId[]) => boolean,
 ): TraceRecord | null {
   let after: { readonly isr: readonly BrokerId[]; readonly record: TraceRecord } | null = null;
-  for (let i = told.length - 1; i >= 0; i--) {
-    const record = told[i] as TraceRecord;
+  for (let i = entry.length - 1; i >= 0; i--) {
+    const record = entry[i] as TraceRecord;
     const { event } = record;
     if (
       (event.type !== 'IsrChanged' && event.type !== 'LeaderElected') ||

@@ -79,8 +79,8 @@ export function leaderlessSteps(context: ExplanationContext, partition: Partitio
   const by = lastLeaderOrIsrEvent(context, partition);
   if (leader === null) {
     const created = lastCommitOn(context, partition);
-    const story = created === null ? [] : causalChainOf(context, created).slice(1);
-    return [factStep(context, { type: 'justCreated' }, { host: null, key, by: created }), ...story];
+    const chain = created === null ? [] : causalChainOf(context, created).slice(1);
+    return [factStep(context, { type: 'justCreated' }, { host: null, key, by: created }), ...chain];
   }
   if (leader < 0) {
     const fact = withoutLeader(view, partition);
@@ -111,14 +111,14 @@ export function quorumSteps(context: ExplanationContext): readonly WhyStep[] | n
   const { servers, inQuorumCount } = context.view.quorum;
   const needed = Math.floor(servers.length / 2) + 1;
   if (inQuorumCount >= needed) return null;
-  const { told, world } = context;
+  const { told: entry, world } = context;
   const hosts = servers.map(({ host }) => host);
-  const up = hosts.filter((host) => downtimeCause(told, host, world.nowUs) === null);
+  const up = hosts.filter((host) => downtimeCause(entry, host, world.nowUs) === null);
   const running = Math.max(
     0,
-    ...up.map((host) => up.filter((other) => unreachabilityCause(told, other, world.nowUs, [host]) === null).length),
+    ...up.map((host) => up.filter((other) => unreachabilityCause(entry, other, world.nowUs, [host]) === null).length),
   );
-  const by = findLastEvent(told, 'ZooKeeperQuorumLost', () => true);
+  const by = findLastEvent(entry, 'ZooKeeperQuorumLost', () => true);
   const fact: WhyFact = { type: 'quorum', running, servers: servers.length, needed };
   return [
     factStep(context, fact, { host: by?.host ?? null, key: null, by }),

@@ -26,11 +26,11 @@ export function lostRanges(context: ExplanationContext, key: PartitionKey): read
     ({ partition }) => plainName(partition) === key,
   );
   const beginnings = leadershipStarts(context, key);
-  const stretches = new Map<TraceRecord | undefined, LostRange>();
+  const ranges = new Map<TraceRecord | undefined, LostRange>();
   for (const { at, fromOffset: offset, recordCount } of lost.toSorted((a, b) => a.at.atUs - b.at.atUs)) {
     const began = beginnings.findLast(({ id }) => id.atUs <= at.atUs);
     const isAfterStart = began?.event.type === 'ProcessStarting';
-    const before = stretches.get(began) ?? {
+    const before = ranges.get(began) ?? {
       atUs: at.atUs,
       recordCount: 0,
       offset,
@@ -38,14 +38,14 @@ export function lostRanges(context: ExplanationContext, key: PartitionKey): read
       foundUs: at.atUs,
       isAfterStart,
     };
-    stretches.set(began, {
+    ranges.set(began, {
       ...before,
       ...(offset < before.offset ? { offset, foundUs: at.atUs } : {}),
       end: Math.max(before.end, offset + recordCount),
       recordCount: before.recordCount + recordCount,
     });
   }
-  return [...stretches.values()];
+  return [...ranges.values()];
 }
 
 /** Returns the partition's elections and the process starts of the broker that was leader at the time. */

@@ -25,17 +25,17 @@ test('explains a lost record before any replica has truncated it', () => {
   const run = createWhyRun(acks1LosesData);
   run.playTo(47_000);
   expect(run.log.some(({ event }) => event.type === 'LogTruncated' && event.from > event.to)).toBe(false);
-  const answer = run.ask({ kind: 'lost', key: 'payments-0' });
-  expect(answer.subject).toEqual({ type: 'recordLost', key: 'payments-0', offset: 4, end: 5 });
-  expect(sentencesOf(answer)).toEqual([
+  const explanation = run.ask({ kind: 'lost', key: 'payments-0' });
+  expect(explanation.subject).toEqual({ type: 'recordLost', key: 'payments-0', offset: 4, end: 5 });
+  expect(sentencesOf(explanation)).toEqual([
     'The controller made broker 2 the leader of payments-0, in epoch 1.',
     'Broker 2 had no copy of offset 4, and was in the ISR all the same.',
     'Broker 1 was killed (SIGKILL).',
     'producer-1 asked for acks=1, so broker 1 alone said that offset 4 was kept.',
     'Broker 2 was stopped where it stood (SIGSTOP).',
   ]);
-  expect(sentencesOf(answer, 'ko')[1]).toContain('브로커 2에는 오프셋 4의 사본이 없었');
-  expect(answer.steps.every(({ event }) => event !== null && run.hasStep(event))).toBe(true);
+  expect(sentencesOf(explanation, 'ko')[1]).toContain('브로커 2에는 오프셋 4의 사본이 없었');
+  expect(explanation.steps.every(({ event }) => event !== null && run.hasStep(event))).toBe(true);
 });
 
 test('blames the power loss, not a later failed start, when the only replica loses its page cache', () => {
@@ -134,17 +134,17 @@ test('reports two power losses of the only replica as two separate losses', () =
     ({ steps }) => steps.find(({ fact }) => fact.type === 'event' && fact.event.type === 'PoweredOff')?.event?.atUs,
   );
   expect(powerCuts).toEqual([35_500_000, 62_000_000]);
-  expect(answers.map((answer) => sentencesOf(answer).at(-1)?.[0])).toEqual(['p', 'q']);
+  expect(answers.map((explanation) => sentencesOf(explanation).at(-1)?.[0])).toEqual(['p', 'q']);
 });
 
 test('reports all records acknowledged by a deposed leader as one loss', () => {
   const others = ['zk1', 'b2', 'b3'].map((host) => [25, cut('b1', host)] as const);
   const run = playWhyRun(45, others, { producers: producerWith(ACKS_1) });
   const [{ fromOffset, recordCount } = { fromOffset: 0, recordCount: 0 }] = run.view().losses;
-  const answer = run.ask(LOST);
-  expect(answer.losses).toMatchObject([{ recordCount }]);
-  expect(answer.subject).toMatchObject({ offset: fromOffset, end: fromOffset + recordCount });
-  expect(sentencesOf(answer)).toContain(
+  const explanation = run.ask(LOST);
+  expect(explanation.losses).toMatchObject([{ recordCount }]);
+  expect(explanation.subject).toMatchObject({ offset: fromOffset, end: fromOffset + recordCount });
+  expect(sentencesOf(explanation)).toContain(
     `p asked for acks=1, so broker 1 alone said that offsets ${fromOffset}–${fromOffset + recordCount - 1} were kept.`,
   );
 });
@@ -230,7 +230,9 @@ test.each([
     { ...SINGLE_REPLICA, brokerConfigs: { 'log.flush.interval.messages': '1' }, producers: producerWith({}) },
   );
   expect(run.view().invariants.filter(({ holds }) => !holds)).toEqual([]);
-  const answer = run.ask(LOST);
-  expect(sentencesOf(answer).slice(0, 4)).toContain('A bit of orders-0/00000000000000000000.log flipped on broker 1.');
-  linkedApis(run, answer);
+  const explanation = run.ask(LOST);
+  expect(sentencesOf(explanation).slice(0, 4)).toContain(
+    'A bit of orders-0/00000000000000000000.log flipped on broker 1.',
+  );
+  linkedApis(run, explanation);
 });

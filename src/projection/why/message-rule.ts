@@ -22,7 +22,7 @@ export function explainMessage(context: ExplanationContext, id: number): Explana
   const sender = recent.causeOf(arrival, null);
   // Many messages are periodic, so stop at the previous message of the same kind.
   const isOver = ({ input }: CausedStep): boolean => input.type === 'packet' && isSame(input.packet, packet);
-  const story = walkChain(context, recent, {
+  const chain = walkChain(context, recent, {
     start: arrival,
     record: null,
     concern: { key: null, isAnswer: true },
@@ -38,7 +38,7 @@ export function explainMessage(context: ExplanationContext, id: number): Explana
   };
   return {
     subject: { type: 'message', from, to, api: labelOf(message), answer: message.answer },
-    steps: story.length > 0 ? story : [ordinary],
+    steps: chain.length > 0 ? chain : [ordinary],
   };
 }
 

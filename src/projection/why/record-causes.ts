@@ -24,18 +24,18 @@ export function highWatermarkAdvanceChain(
 ): readonly WhyStep[] {
   const servers = context.view.run.servers;
   const { key } = partition;
-  const told = rise.traces.find(({ event }) => event.type === 'HighWatermarkAdvanced' && keyOf(event) === key);
-  if (told?.event.type !== 'HighWatermarkAdvanced') return [];
-  const { highWatermark } = told.event;
+  const entry = rise.traces.find(({ event }) => event.type === 'HighWatermarkAdvanced' && keyOf(event) === key);
+  if (entry?.event.type !== 'HighWatermarkAdvanced') return [];
+  const { highWatermark } = entry.event;
   const fetch = handledMessage(context, rise);
-  if (fetch?.api !== 'Fetch') return causalChainOf(context, told);
+  if (fetch?.api !== 'Fetch') return causalChainOf(context, entry);
   const brokerId = brokerIdOf(servers, fetch.from) ?? -1;
   const copied = factStep(
     context,
     { type: 'lastToCopy', brokerId, offset: highWatermark - 1 },
     { host: fetch.from, key, by: rise },
   );
-  return [eventStep(told), copied, ...appendChain(context, partition, highWatermark - 1)];
+  return [eventStep(entry), copied, ...appendChain(context, partition, highWatermark - 1)];
 }
 
 /** Explains the leader's append of the record at an offset, back to its producer. */

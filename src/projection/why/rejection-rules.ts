@@ -78,8 +78,8 @@ function rejectingBroker(context: ExplanationContext, refused: RejectedRequest):
   return brokersAt(context, refused).find(({ identity }) => identity.brokerId === refused.event.brokerId);
 }
 
-function eventsUpTo({ told }: ExplanationContext, { id }: RejectedRequest): Pick<ExplanationContext, 'told'> {
-  return { told: told.filter((record) => record.id.atUs <= id.atUs) };
+function eventsUpTo({ told: entry }: ExplanationContext, { id }: RejectedRequest): Pick<ExplanationContext, 'told'> {
+  return { told: entry.filter((record) => record.id.atUs <= id.atUs) };
 }
 
 function outOfDate(context: ExplanationContext, refused: RejectedRequest): readonly WhyStep[] {
@@ -230,16 +230,16 @@ function outOfOrder(context: ExplanationContext, refused: RejectedRequest): read
       (one) => keyOf(one) === key && one.leader === brokerId,
       id.atUs,
     );
-    const story = elected === null || (off !== null && written.host === host) ? [] : causalChainOf(context, elected);
-    return [gap, lacks, ...story, ...(off === null ? [] : [eventStep(off)])];
+    const chain = elected === null || (off !== null && written.host === host) ? [] : causalChainOf(context, elected);
+    return [gap, lacks, ...chain, ...(off === null ? [] : [eventStep(off)])];
   }
-  const story = causalChainOf(context, refused).slice(1);
+  const chain = causalChainOf(context, refused).slice(1);
   const sinceUs = written?.id.atUs ?? id.atUs - RETRIED_US;
   // If several batches were rejected together, the first may have been written since. The causal chain then shows that
   // the others are still being retried.
   const isOpen = (record: TraceRecord): boolean =>
     record.id.atUs >= sinceUs ||
-    story.some((step) => step.event?.machine === record.id.machine && step.event.step === record.id.step);
+    chain.some((step) => step.event?.machine === record.id.machine && step.event.step === record.id.step);
   const isIt = (one: RejectedRequest['event'], record: TraceRecord): boolean =>
     one.api === 'Produce' &&
     one.from === from &&
@@ -258,7 +258,7 @@ function outOfOrder(context: ExplanationContext, refused: RejectedRequest): read
     .slice(0, context.told.indexOf(refused))
     .filter((record): record is RejectedRequest => record.event.type === 'RequestRefused' && isIt(record.event, record))
     .findLast(isEarlier);
-  if (earlier === undefined) return [gap, ...story];
+  if (earlier === undefined) return [gap, ...chain];
   const fact = { type: 'batchRefused', brokerId: earlier.event.brokerId, error: earlier.event.error } as const;
   return [gap, factStep(context, fact, { host: earlier.host, key, by: earlier }), ...explainRequest(context, earlier)];
 }

@@ -56,8 +56,8 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
   test('is explained by a previous batch sent to a former leader', () => {
     const run = createWhyRun(addABroker);
     run.playTo(65_000);
-    const answer = why(run, OUT_OF_ORDER);
-    expect([answer[1], answer.at(-1)]).toEqual([
+    const explanation = why(run, OUT_OF_ORDER);
+    expect([explanation[1], explanation.at(-1)]).toEqual([
       'Broker 2 had refused an earlier batch: NOT_LEADER_OR_FOLLOWER.',
       'Somebody moved the replicas of orders-1.',
     ]);
@@ -119,8 +119,8 @@ describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
   test('is explained by the deletion of the topic', () => {
     const run = lessonRun('page-cache', [[24, { type: 'deleteTopic', topic: 'orders' }]]);
     run.playTo(30_000);
-    const answer = why(run, 'UNKNOWN_TOPIC_OR_PARTITION');
-    expect([answer[0], answer.at(-1)]).toEqual([
+    const explanation = why(run, 'UNKNOWN_TOPIC_OR_PARTITION');
+    expect([explanation[0], explanation.at(-1)]).toEqual([
       'Broker 1 knew no partition orders-0.',
       'Somebody deleted topic orders.',
     ]);
@@ -132,9 +132,9 @@ describe('a paused controller', () => {
 
   test("causes UNKNOWN_TOPIC_ID on a new topic's leader that never received UpdateMetadata", () => {
     run.playTo(32_000);
-    const answer = why(run, 'UNKNOWN_TOPIC_ID');
-    expect(answer[0]).toBe('Broker 2 had not yet heard of payments-0 from the controller (UpdateMetadata).');
-    expect(answer.slice(-2)).toEqual([
+    const explanation = why(run, 'UNKNOWN_TOPIC_ID');
+    expect(explanation[0]).toBe('Broker 2 had not yet heard of payments-0 from the controller (UpdateMetadata).');
+    expect(explanation.slice(-2)).toEqual([
       'Somebody created topic payments.',
       'Broker 1 was stopped where it stood (SIGSTOP).',
     ]);
@@ -142,8 +142,8 @@ describe('a paused controller', () => {
 
   test('causes REQUEST_TIMED_OUT when it resumes as a deposed leader without followers', () => {
     run.playTo(53_000);
-    const answer = why(run, 'REQUEST_TIMED_OUT');
-    expect([answer[1], answer.at(-1)]).toEqual([
+    const explanation = why(run, 'REQUEST_TIMED_OUT');
+    expect([explanation[1], explanation.at(-1)]).toEqual([
       'Broker 1 had not heard that broker 2 had taken its place as the leader.',
       'Broker 1 was stopped where it stood (SIGSTOP).',
     ]);
@@ -153,8 +153,8 @@ describe('a paused controller', () => {
 test('explains OFFSET_OUT_OF_RANGE for an offset that only the previous leader had', () => {
   const run = createWhyRun(beforeLeaderEpochs);
   run.playTo(53_000);
-  const answer = why(run, 'OFFSET_OUT_OF_RANGE');
-  expect(answer.slice(0, 2)).toEqual([
+  const explanation = why(run, 'OFFSET_OUT_OF_RANGE');
+  expect(explanation.slice(0, 2)).toEqual([
     'consumer-1 asked for offset 2, and the log of broker 2 ended at 1.',
     'The controller made broker 2 the leader of payments-0, in epoch 2.',
   ]);
@@ -175,8 +175,8 @@ describe('two brokers that fail and restart at the same time', () => {
     [atS, { type, machine: 'b2' }],
     [atS, { type, machine: 'b3' }],
   ];
-  const last = (run: WhyRun, ...asked: Parameters<WhyRun['askEvent']>): string => {
-    const fact = run.askEvent(...asked).steps.at(-1)?.fact;
+  const last = (run: WhyRun, ...requested: Parameters<WhyRun['askEvent']>): string => {
+    const fact = run.askEvent(...requested).steps.at(-1)?.fact;
     return fact === undefined ? '' : plainText(formatFact(servers, 'en', fact));
   };
   const lastOfReplica = (run: WhyRun, brokerId: number): string => {

@@ -15,9 +15,9 @@ export function shorten(steps: readonly WhyStep[]): readonly WhyStep[] {
   });
   const weights = distinct.map((step, i) => (i === 0 || i === distinct.length - 1 ? Infinity : weightOf(step)));
   while (distinct.length > MAX_STEPS) {
-    const least = weights.lastIndexOf(Math.min(...weights));
-    distinct.splice(least, 1);
-    weights.splice(least, 1);
+    const min = weights.lastIndexOf(Math.min(...weights));
+    distinct.splice(min, 1);
+    weights.splice(min, 1);
   }
   return distinct;
 }

@@ -38,8 +38,8 @@ const SCENARIO: Scenario = {
   untilMs: 60_000,
 };
 
-function last(answer: WhyAnswer, language: 'en' | 'ko'): string {
-  return sentencesOf(answer, language).at(-1) ?? '';
+function last(explanation: WhyAnswer, language: 'en' | 'ko'): string {
+  return sentencesOf(explanation, language).at(-1) ?? '';
 }
 
 describe('a run with a cut link, a slow consumer and a paused consumer', () => {
@@ -47,11 +47,13 @@ describe('a run with a cut link, a slow consumer and a paused consumer', () => {
 
   test("explains consumer lag by the application's processing time", () => {
     run.playTo(27_000);
-    const answer = run.ask({ kind: 'machine', host: 'slow' });
-    expect(answer.subject.type).toBe('consumerLags');
-    expect(stepTypes(answer).at(-1)).toBe('processing');
-    expect(last(answer, 'en')).toMatch(/^Its application takes 1000 ms for each record; \d+ wait in it\.$/);
-    expect(last(answer, 'ko')).toMatch(/^애플리케이션이 레코드 하나에 1000 ms를 쓰고, \d+개가 그 안에서 기다립니다\.$/);
+    const explanation = run.ask({ kind: 'machine', host: 'slow' });
+    expect(explanation.subject.type).toBe('consumerLags');
+    expect(stepTypes(explanation).at(-1)).toBe('processing');
+    expect(last(explanation, 'en')).toMatch(/^Its application takes 1000 ms for each record; \d+ wait in it\.$/);
+    expect(last(explanation, 'ko')).toMatch(
+      /^애플리케이션이 레코드 하나에 1000 ms를 쓰고, \d+개가 그 안에서 기다립니다\.$/,
+    );
     expect(stepTypes(run.ask({ kind: 'machine', host: 'idle' }))).toEqual(['paused']);
   });
 
@@ -71,12 +73,12 @@ describe('a run with a cut link, a slow consumer and a paused consumer', () => {
 test('explains that a transactional producer without a producer id is waiting for its coordinator', () => {
   const run = createWhyRun(transactions);
   run.playTo(14_000);
-  const answer = run.ask({ kind: 'machine', host: 'transfer' });
-  expect([answer.subject.type, ...stepTypes(answer)]).toEqual(['produceWaits', 'awaitsCoordinator']);
-  expect(last(answer, 'en')).toBe(
+  const explanation = run.ask({ kind: 'machine', host: 'transfer' });
+  expect([explanation.subject.type, ...stepTypes(explanation)]).toEqual(['produceWaits', 'awaitsCoordinator']);
+  expect(last(explanation, 'en')).toBe(
     'It waits for the coordinator of payments-app to answer InitProducerId; no record leaves before that.',
   );
-  expect(last(answer, 'ko')).toBe(
+  expect(last(explanation, 'ko')).toBe(
     'payments-app의 코디네이터가 InitProducerId에 답하기를 기다립니다. 그 전에는 레코드를 보내지 않습니다.',
   );
 });
@@ -84,9 +86,9 @@ test('explains that a transactional producer without a producer id is waiting fo
 test('names the open transaction that blocks a read_committed consumer', () => {
   const run = createWhyRun(transactions);
   run.playTo(45_000);
-  const answer = run.ask({ kind: 'machine', host: 'committed' });
-  expect(stepTypes(answer)).toEqual(['readAll', 'openTransaction', 'TransactionBegun']);
-  expect(last(answer, 'en')).toBe('transfer began a transaction.');
+  const explanation = run.ask({ kind: 'machine', host: 'committed' });
+  expect(stepTypes(explanation)).toEqual(['readAll', 'openTransaction', 'TransactionBegun']);
+  expect(last(explanation, 'en')).toBe('transfer began a transaction.');
 });
 
 test('reports that members keep consuming in a cooperative rebalance but not in an eager one', () => {
@@ -128,8 +130,8 @@ test('traces an expired session to a static member whose member id does not cont
     commands: [{ atMs: 30_000, command: { type: 'killProcess', machine: 'second' } }],
   });
   run.playTo(45_000);
-  const answer = run.askEvent('GroupRebalanceStarted', { reason: 'sessionExpired' });
-  expect(answer.steps.map(({ fact }) => plainText(formatFact(servers, 'en', fact)))).toContain(
+  const explanation = run.askEvent('GroupRebalanceStarted', { reason: 'sessionExpired' });
+  expect(explanation.steps.map(({ fact }) => plainText(formatFact(servers, 'en', fact)))).toContain(
     'second was killed (SIGKILL).',
   );
 });

@@ -61,8 +61,8 @@ export function explainTruncation(context: ExplanationContext, cut: RecordOf<'Lo
   const rule =
     event.reason === 'highWatermark' ? [factStep(context, { type: 'cutsToWater' }, { host, key, by: cut })] : [];
   if (elected === null || to >= event.from) {
-    const story = causalChainOf(context, cut);
-    return { subject: plain, steps: rule.length + story.length > 1 ? [...rule, ...story.slice(1)] : story };
+    const chain = causalChainOf(context, cut);
+    return { subject: plain, steps: rule.length + chain.length > 1 ? [...rule, ...chain.slice(1)] : chain };
   }
   const { leader } = elected.event;
   const leaderHost = hostOfBroker(context, leader);
@@ -95,13 +95,13 @@ export function explainLoss(
   context: ExplanationContext,
   { key, nth = 1 }: Extract<WhyQuestion, { readonly kind: 'lost' }>,
 ): Explanation | null {
-  const stretches = lostRanges(context, key);
-  const stretch = stretches[nth - 1];
-  return stretch === undefined
+  const ranges = lostRanges(context, key);
+  const range = ranges[nth - 1];
+  return range === undefined
     ? null
     : {
-        ...explainLostRange(context, key, stretch),
-        losses: stretches.map(({ atUs, recordCount }) => ({ atUs, recordCount })),
+        ...explainLostRange(context, key, range),
+        losses: ranges.map(({ atUs, recordCount }) => ({ atUs, recordCount })),
       };
 }
 
@@ -184,14 +184,14 @@ function lossSteps(
  * if there was none.
  */
 function corruptionSteps(
-  { told }: ExplanationContext,
+  { told: entry }: ExplanationContext,
   elected: RecordOf<'LeaderElected'>,
   { end, sinceUs, untilUs }: { readonly end: Offset; readonly sinceUs: InstantUs; readonly untilUs: InstantUs },
 ): readonly WhyStep[] {
   const isOfLog = (event: RecordOf<'LogRecovered'>['event']): boolean =>
     event.brokerId === elected.event.leader && keyOf(event) === keyOf(elected.event);
   const recovered = findLastEvent(
-    told,
+    entry,
     'LogRecovered',
     (event, { id }) => isOfLog(event) && event.cutReason !== 'none' && event.logEndOffset < end && id.atUs > sinceUs,
     untilUs + 1,
@@ -199,7 +199,7 @@ function corruptionSteps(
   if (recovered === null) return [];
   const { host, id, event: recovery } = recovered;
   const flipped = findLastEvent(
-    told,
+    entry,
     'PageCorrupted',
     ({ path }, record) => record.host === host && stoppedIn(recovery, path),
     id.atUs,
@@ -207,7 +207,7 @@ function corruptionSteps(
   if (flipped === null) return [];
   // Ignore corruption that an earlier recovery already truncated away.
   const earlier = findLastEvent(
-    told,
+    entry,
     'LogRecovered',
     (event, record) => isOfLog(event) && record.id.atUs > flipped.id.atUs && stoppedIn(event, flipped.event.path),
     id.atUs,
@@ -256,11 +256,11 @@ function acknowledgedBefore(
 }
 
 function electionsOf(
-  { told }: ExplanationContext,
+  { told: entry }: ExplanationContext,
   key: PartitionKey,
   beforeUs: InstantUs,
 ): readonly RecordOf<'LeaderElected'>[] {
-  return told.filter(
+  return entry.filter(
     (record): record is RecordOf<'LeaderElected'> =>
       record.event.type === 'LeaderElected' &&
       record.event.leader >= 0 &&
@@ -292,7 +292,7 @@ function acknowledgedIn(
   const found: RecordOf<'RecordsAcknowledged'>[] = [];
   causesOf(replay, atUs).lastStep(
     ({ traces, input }) => {
-      if (input.type === 'packet' && world.surroundings.hosts[input.packet.from] === host)
+      if (input.type === 'packet' && world.topology.hosts[input.packet.from] === host)
         found.push(...traces.filter(isIt));
       return found.some(({ event }) => event.baseOffset <= offset);
     },
@@ -318,20 +318,20 @@ function endOf(
   election: RecordOf<'LeaderElected'>,
   gone: MissingRange,
 ): { readonly ended: TraceRecord | null; readonly atUs: InstantUs } {
-  const { told } = context;
+  const { told: entry } = context;
   const host = hostOfBroker(context, election.event.leader) ?? '';
-  const next = told.find(
+  const next = entry.find(
     ({ id, event }) => id.atUs > election.id.atUs && event.type === 'LeaderElected' && keyOf(event) === gone.key,
   );
   const nextUs = Math.min(next?.id.atUs ?? Infinity, gone.atUs);
   const started = findLastEvent(
-    told,
+    entry,
     'ProcessStarting',
     (_, record) => record.host === host && record.id.atUs > election.id.atUs,
     nextUs,
   );
   const ended =
-    downtimeCause(told, host, nextUs) ?? (started === null ? null : downtimeCause(told, host, started.id.atUs - 1));
+    downtimeCause(entry, host, nextUs) ?? (started === null ? null : downtimeCause(entry, host, started.id.atUs - 1));
   if (ended === null) return { ended, atUs: gone.atUs };
   // During a graceful shutdown, the broker keeps serving until leadership has moved.
   const lastUs = ended.event.type === 'ProcessStopping' ? nextUs : ended.id.atUs;

@@ -6,7 +6,7 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
  * still in effect), or null if it was reachable. If `peers` is given, only links to those hosts count.
  */
 export function unreachabilityCause(
-  told: readonly TraceRecord[],
+  entry: readonly TraceRecord[],
   host: HostName,
   atUs: InstantUs,
   peers?: readonly (HostName | null)[],
@@ -14,7 +14,7 @@ export function unreachabilityCause(
   let gone: TraceRecord | null = null;
   const cuts = new Map<string, TraceRecord>();
   const counts = (peer: HostName): boolean => peers?.includes(peer) ?? true;
-  for (const record of told) {
+  for (const record of entry) {
     const { event } = record;
     if (record.id.atUs > atUs) break;
     if (
@@ -46,6 +46,6 @@ export function unreachabilityCause(
 }
 
 /** Returns the event that stopped or paused a machine, ignoring its network links. */
-export function downtimeCause(told: readonly TraceRecord[], host: HostName, atUs: InstantUs): TraceRecord | null {
-  return unreachabilityCause(told, host, atUs, []);
+export function downtimeCause(entry: readonly TraceRecord[], host: HostName, atUs: InstantUs): TraceRecord | null {
+  return unreachabilityCause(entry, host, atUs, []);
 }

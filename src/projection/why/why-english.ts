@@ -66,8 +66,8 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
     noController: () => say`Why is there no controller?`,
     quorum: () => say`Why can ZooKeeper decide?`,
     noQuorum: () => say`Why does ZooKeeper answer nobody?`,
-    message: ({ from, to, api, answer }) =>
-      say`Why does ${machine(servers, from)} ${answer ? 'answer' : 'send'} ${api} to ${machine(servers, to)}?`,
+    message: ({ from, to, api, answer: explanation }) =>
+      say`Why does ${machine(servers, from)} ${explanation ? 'answer' : 'send'} ${api} to ${machine(servers, to)}?`,
     recordLost: (lost) =>
       say`Why ${lost.end - lost.offset === 1 ? 'is the record' : 'are the records'} at ${lostOffsets(lost)} of ${lost.key} ${span('out', 'lost')}?`,
     event: () => [],
@@ -169,10 +169,10 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
         ? say`Broker ${fact.brokerId} was in the ISR, but had lost its copy of ${lostOffsets(fact)}.`
         : say`Broker ${fact.brokerId} had no copy of ${lostOffsets(fact)}, and ${fact.as === 'member' ? 'was in the ISR all the same' : 'was not in the ISR'}.`,
     acknowledged: (fact) => {
-      const kept = `${lostOffsets(fact)} ${fact.end - fact.offset === 1 ? 'was' : 'were'} kept`;
+      const retained = `${lostOffsets(fact)} ${fact.end - fact.offset === 1 ? 'was' : 'were'} kept`;
       return fact.acks === -1
-        ? say`${fact.client} had been told that ${kept} (acks=all).`
-        : say`${fact.client} asked for acks=${fact.acks}, so broker ${fact.brokerId} alone said that ${kept}.`;
+        ? say`${fact.client} had been told that ${retained} (acks=all).`
+        : say`${fact.client} asked for acks=${fact.acks}, so broker ${fact.brokerId} alone said that ${retained}.`;
     },
     requestAt: (fact) => say`Its request for ${fact.key} is with ${leader(fact.brokerId)}, or on the way.`,
     acksAll: (fact) =>

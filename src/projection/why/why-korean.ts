@@ -58,8 +58,8 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     noController: () => koreanSentence`왜 컨트롤러가 없나요?`,
     quorum: () => koreanSentence`ZooKeeper는 어떻게 결정을 내릴 수 있나요?`,
     noQuorum: () => koreanSentence`ZooKeeper는 왜 아무에게도 응답하지 않나요?`,
-    message: ({ from, to, api, answer }) =>
-      koreanSentence`${machine(servers, from)}(은)는 왜 ${machine(servers, to)}에게 ${api} ${answer ? '응답을' : '요청을'} 보내나요?`,
+    message: ({ from, to, api, answer: explanation }) =>
+      koreanSentence`${machine(servers, from)}(은)는 왜 ${machine(servers, to)}에게 ${api} ${explanation ? '응답을' : '요청을'} 보내나요?`,
     recordLost: ({ key, offset, end }) =>
       koreanSentence`${key}의 오프셋 ${offsetRange(offset, end)} 레코드는 왜 ${span('out', '사라졌')}나요?`,
     event: () => [],

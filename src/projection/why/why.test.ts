@@ -13,13 +13,13 @@ import { formatFact, formatSubject } from './format-why.ts';
 import { MAX_STEPS, type WhyAnswer, type WhyFact } from './why-view.ts';
 import { servers } from '../../testing/servers.ts';
 
-const GREATEST_LENGTH = { en: 125, ko: 90 };
+const MAX_LENGTH = { en: 125, ko: 90 };
 
 /** Asserts the properties that every explanation must have, and returns it. */
-function sound(run: WhyRun, answer: WhyAnswer): WhyAnswer {
-  expect(answer.steps.length).toBeGreaterThan(0);
-  expect(answer.steps.length).toBeLessThanOrEqual(MAX_STEPS);
-  for (const { fact, event, message, key } of answer.steps) {
+function sound(run: WhyRun, explanation: WhyAnswer): WhyAnswer {
+  expect(explanation.steps.length).toBeGreaterThan(0);
+  expect(explanation.steps.length).toBeLessThanOrEqual(MAX_STEPS);
+  for (const { fact, event, message, key } of explanation.steps) {
     expectTrue(run, fact, key ?? '');
     if (event === null) throw new Error(`no event behind ${JSON.stringify(fact)}`);
     expect(run.hasStep(event), JSON.stringify(event)).toBe(true);
@@ -36,14 +36,14 @@ function sound(run: WhyRun, answer: WhyAnswer): WhyAnswer {
       const text = plainText(formatFact(servers, language, fact));
       expect(text).toMatch(/^[^.].*\.$/);
       expect(/[가-힣]/.test(text), text).toBe(language === 'ko');
-      expect(text.length, text).toBeLessThanOrEqual(GREATEST_LENGTH[language]);
+      expect(text.length, text).toBeLessThanOrEqual(MAX_LENGTH[language]);
       expect(text).not.toMatch(/\((이|은|을|과|으)\)[가는를와로]|undefined|NaN|\?/);
       expect(text.split(/\. /).length, text).toBeLessThanOrEqual(2);
     }
   }
   for (const language of ['en', 'ko'] as const)
-    expect(plainText(formatSubject(servers, language, answer.subject))).toMatch(/[.?]$/);
-  return answer;
+    expect(plainText(formatSubject(servers, language, explanation.subject))).toMatch(/[.?]$/);
+  return explanation;
 }
 
 /** Asserts that a fact matches the engine's state, independently of the projection. */
@@ -148,21 +148,21 @@ describe('after the leader is killed', () => {
 
   test('traces the new leader epoch to the session expiry, not to earlier controller work', () => {
     run.playTo(45_000);
-    const answer = sound(run, run.ask({ kind: 'leader', key: 'orders-0' }));
-    expect(answer.subject).toEqual({ type: 'leads', key: 'orders-0', leader: 2, leaderEpoch: 1 });
-    expect(sentencesOf(answer)).toEqual([
+    const explanation = sound(run, run.ask({ kind: 'leader', key: 'orders-0' }));
+    expect(explanation.subject).toEqual({ type: 'leads', key: 'orders-0', leader: 2, leaderEpoch: 1 });
+    expect(sentencesOf(explanation)).toEqual([
       'The controller made broker 2 the leader of orders-0, in epoch 1.',
       'The controller, broker 3, saw that broker 1 was gone.',
       'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
       'Broker 1 was killed (SIGKILL).',
     ]);
-    expect(sentencesOf(answer, 'ko')).toEqual([
+    expect(sentencesOf(explanation, 'ko')).toEqual([
       '컨트롤러가 브로커 2를 orders-0의 리더로 선출했습니다(에포크 1).',
       '컨트롤러인 브로커 3이 브로커 1의 이탈을 감지했습니다.',
       'ZooKeeper가 6초 동안 브로커 1의 소식을 듣지 못해 세션을 끝냈습니다.',
       '브로커 1이 강제 종료되었습니다(SIGKILL).',
     ]);
-    expect(answer.steps.at(-1)?.event?.atUs).toBe(26_000_000);
+    expect(explanation.steps.at(-1)?.event?.atUs).toBe(26_000_000);
     expect(stepTypes(sound(run, run.ask({ kind: 'replica', key: 'orders-1', brokerId: 1 })))).toEqual([
       'IsrChanged',
       'lagged',
@@ -185,33 +185,33 @@ describe('after the leader is killed', () => {
 
 test("explains a high watermark advance by the last replica to fetch and the leader's append", () => {
   const run = playWhyRun(34, [[28, kill('p')]]);
-  const answer = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' }));
+  const explanation = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' }));
   const { highWatermark } = leaderOf(run, 'orders-0').log;
   const offset = highWatermark - 1;
   const copies = run.log.flatMap(({ event }) =>
     event.type === 'RecordsAppended' && event.logEndOffset === highWatermark ? [event.brokerId] : [],
   );
   expect(copies).toHaveLength(3);
-  expect(sentencesOf(answer).slice(1)).toEqual([
+  expect(sentencesOf(explanation).slice(1)).toEqual([
     `The high watermark rose from ${offset} to ${highWatermark}.`,
     `Broker ${copies.at(-1)} was the last in the ISR to copy offset ${offset}.`,
     `Broker 1 wrote offset ${offset}.`,
   ]);
-  expect(sentencesOf(answer, 'ko')[2]).toMatch(
+  expect(sentencesOf(explanation, 'ko')[2]).toMatch(
     new RegExp(`^ISR에서 브로커 ${copies.at(-1)}[이가] 마지막으로 오프셋 ${offset}[을를] 복제했습니다.$`),
   );
-  expect(answer.steps[2]?.message).toMatchObject({ api: 'Fetch', from: `b${copies.at(-1)}` });
+  expect(explanation.steps[2]?.message).toMatchObject({ api: 'Fetch', from: `b${copies.at(-1)}` });
 });
 
 test('explains a lost acks=1 record by the leader that acknowledged it and the replica that never fetched it', () => {
   const run = createWhyRun(acks1LosesData);
   run.playTo(70_000);
-  const answer = sound(run, run.askEvent('LogTruncated'));
-  expect(answer.subject).toEqual({ type: 'recordLost', key: 'payments-0', offset: 4, end: 5 });
-  expect(factOf(answer, 'acknowledged')).toMatchObject({ client: 'producer-1', brokerId: 1, offset: 4, acks: 1 });
-  expect(factOf(answer, 'epochEnded')).toMatchObject({ leader: 2, offset: 4 });
-  expect(factOf(answer, 'notCopied')).toMatchObject({ brokerId: 2, offset: 4 });
-  expect(stepTypes(answer)).toEqual(expect.arrayContaining(['ProcessPaused', 'ProcessKilled', 'LeaderElected']));
+  const explanation = sound(run, run.askEvent('LogTruncated'));
+  expect(explanation.subject).toEqual({ type: 'recordLost', key: 'payments-0', offset: 4, end: 5 });
+  expect(factOf(explanation, 'acknowledged')).toMatchObject({ client: 'producer-1', brokerId: 1, offset: 4, acks: 1 });
+  expect(factOf(explanation, 'epochEnded')).toMatchObject({ leader: 2, offset: 4 });
+  expect(factOf(explanation, 'notCopied')).toMatchObject({ brokerId: 2, offset: 4 });
+  expect(stepTypes(explanation)).toEqual(expect.arrayContaining(['ProcessPaused', 'ProcessKilled', 'LeaderElected']));
 });
 
 test('traces rejected records and a stalled high watermark to two stopped brokers', () => {
@@ -243,10 +243,10 @@ test('traces rejected records and a stalled high watermark to two stopped broker
 test('explains a lost ZooKeeper quorum with a cause for each missing server', () => {
   const run = createWhyRun(zookeeperMajority);
   run.playTo(50_000);
-  const answer = sound(run, run.ask({ kind: 'quorum' }));
-  expect(answer.subject.type).toBe('noQuorum');
-  expect(factOf(answer, 'quorum')).toEqual({ type: 'quorum', running: 1, servers: 3, needed: 2 });
-  expect(answer.steps.slice(1).map(({ host }) => host)).toEqual(['zk1', 'zk2']);
+  const explanation = sound(run, run.ask({ kind: 'quorum' }));
+  expect(explanation.subject.type).toBe('noQuorum');
+  expect(factOf(explanation, 'quorum')).toEqual({ type: 'quorum', running: 1, servers: 3, needed: 2 });
+  expect(explanation.steps.slice(1).map(({ host }) => host)).toEqual(['zk1', 'zk2']);
   expect(stepTypes(sound(run, run.ask({ kind: 'leader', key: 'orders-0' })))).toEqual([
     'leaderDown',
     'ProcessKilled',
@@ -260,15 +260,15 @@ test('explains a lost ZooKeeper quorum with a cause for each missing server', ()
 test('explains an idle consumer in a group with more members than partitions, and a lagging consumer', () => {
   const run = createWhyRun(oneConsumerTooMany);
   run.playTo(50_000);
-  const answer = sound(run, run.ask({ kind: 'machine', host: 'consumer-4' }));
-  expect(answer.subject).toEqual({ type: 'consumerIdle', host: 'consumer-4' });
-  expect(factOf(answer, 'membersAndPartitions')).toEqual({
+  const explanation = sound(run, run.ask({ kind: 'machine', host: 'consumer-4' }));
+  expect(explanation.subject).toEqual({ type: 'consumerIdle', host: 'consumer-4' });
+  expect(factOf(explanation, 'membersAndPartitions')).toEqual({
     type: 'membersAndPartitions',
     group: 'billing',
     members: 4,
     partitions: 3,
   });
-  expect(stepTypes(answer)).toContain('GroupRebalanceStarted');
+  expect(stepTypes(explanation)).toContain('GroupRebalanceStarted');
   run.playTo(75_000);
   expect(stepTypes(sound(run, run.askEvent('GroupMemberRemoved')))).toEqual(['ProcessKilled']);
 });
@@ -276,19 +276,19 @@ test('explains an idle consumer in a group with more members than partitions, an
 test('traces a controller change to the pause of the previous controller', () => {
   const run = createWhyRun(zombieController);
   run.playTo(40_000);
-  const answer = sound(run, run.ask({ kind: 'controller' }));
-  expect(stepTypes(answer)).toEqual(['ControllerElected', 'sessionExpired', 'ProcessPaused']);
+  const explanation = sound(run, run.ask({ kind: 'controller' }));
+  expect(stepTypes(explanation)).toEqual(['ControllerElected', 'sessionExpired', 'ProcessPaused']);
   sound(run, run.askEvent('ControllerElected'));
 });
 
 test('traces a ZooKeeper commit that the controller has not seen yet to the kill', () => {
   const run = createWhyRun(zookeeperMajority);
   const why = (key: string, brokerId: number) => stepTypes(sound(run, run.ask({ kind: 'replica', key, brokerId })));
-  const story = ['BrokerFailureHandled', 'sessionExpired', 'ProcessKilled'];
+  const chain = ['BrokerFailureHandled', 'sessionExpired', 'ProcessKilled'];
   run.playTo(75_000);
-  expect(why('orders-0', 1)).toEqual(story);
-  expect(why('orders-0', 2)).toEqual(['hearsLater', ...story]);
+  expect(why('orders-0', 1)).toEqual(chain);
+  expect(why('orders-0', 2)).toEqual(['hearsLater', ...chain]);
   run.playTo(76_000);
-  expect(why('orders-0', 1)).toEqual(['LeaderElected', ...story]);
-  expect(why('orders-1', 1)).toEqual(story);
+  expect(why('orders-0', 1)).toEqual(['LeaderElected', ...chain]);
+  expect(why('orders-1', 1)).toEqual(chain);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { mapEntries, mapKeys } from '../../engine/kernel/persistent-map.ts';
-import { give, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
+import { issueCommandNow, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectZnodes, type ZnodesSnapshot } from './project-znodes.ts';
 import { applyZnodes, rowAt, treeLines, type ZnodesView } from './znodes-state.ts';
@@ -50,10 +50,10 @@ describe('the znode tree of a server', () => {
       for (const { panel } of panels) panel.look();
       if (ms % 2000 > 0) continue;
       for (const { host, panel } of panels) {
-        const kept = panel.view();
+        const retained = panel.view();
         const anew = wholeOf(player, host);
-        expect(mapEntries(kept.rows).filter(([, row]) => row.presence !== 'gone')).toEqual(mapEntries(anew.rows));
-        expect(kept.head).toEqual(anew.head);
+        expect(mapEntries(retained.rows).filter(([, row]) => row.presence !== 'gone')).toEqual(mapEntries(anew.rows));
+        expect(retained.head).toEqual(anew.head);
       }
     }
     expect(mapKeys(wholeOf(player, 'zk2').rows)).toContain('/brokers/topics/payments/partitions/11/state');
@@ -65,13 +65,13 @@ describe('the znode tree of a server', () => {
     const panel = panelOf(player, 'zk1');
     expect(panel.look()?.rows.length).toBeGreaterThan(30);
     expect(panel.look()).toBeNull();
-    give(player, { type: 'alterConfig', topic: 'orders', set: { 'retention.ms': '1000' } });
-    const told = new Set<string>();
+    issueCommandNow(player, { type: 'alterConfig', topic: 'orders', set: { 'retention.ms': '1000' } });
+    const entry = new Set<string>();
     for (let ms = 24_000; ms < 27_000; ms += 50) {
       playUntil(player, ms);
-      for (const row of panel.look()?.rows ?? []) told.add(row.path);
+      for (const row of panel.look()?.rows ?? []) entry.add(row.path);
     }
-    expect([...told].toSorted()).toEqual([
+    expect([...entry].toSorted()).toEqual([
       '/config/changes',
       '/config/changes/config_change_0000000000',
       '/config/topics/orders',
@@ -83,9 +83,9 @@ describe('the znode tree of a server', () => {
     playUntil(player, 22_000);
     const leader = wholeOf(player, 'zk1').head.leader?.host;
     const behind = leader === 'zk1' ? 'zk2' : 'zk1';
-    give(player, { type: 'pauseProcess', machine: behind });
-    give(player, { type: 'alterConfig', topic: 'orders', set: { 'retention.ms': '1000' } });
-    give(player, { type: 'createTopic', topic: 'payments', partitionCount: 1, replicationFactor: 1 });
+    issueCommandNow(player, { type: 'pauseProcess', machine: behind });
+    issueCommandNow(player, { type: 'alterConfig', topic: 'orders', set: { 'retention.ms': '1000' } });
+    issueCommandNow(player, { type: 'createTopic', topic: 'payments', partitionCount: 1, replicationFactor: 1 });
     playUntil(player, 27_000);
     const view = wholeOf(player, behind);
     expect(rowAt(view, '/config/topics/orders')).toMatchObject({
@@ -116,7 +116,7 @@ describe('the znode tree of a server', () => {
       presence: 'awaited',
       watchers: [{ client: controller }],
     });
-    give(player, { type: 'killProcess', machine: 'b1' });
+    issueCommandNow(player, { type: 'killProcess', machine: 'b1' });
     const seen: string[] = [];
     for (let ms = 22_000; ms < 45_000; ms += 100) {
       playUntil(player, ms);

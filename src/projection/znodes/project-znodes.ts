@@ -74,7 +74,7 @@ export function projectZnodes(
 
 /** Returns the zxid up to which the logs of all running servers have been scanned. */
 function seenZxid({ servers }: ZnodesSnapshot): Zxid {
-  return servers.reduce((least, { state }) => (state === null ? least : Math.min(least, state.log.lastZxid)), Infinity);
+  return servers.reduce((min, { state }) => (state === null ? min : Math.min(min, state.log.lastZxid)), Infinity);
 }
 
 function serversOf(world: World): Server[] {

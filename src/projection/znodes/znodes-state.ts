@@ -48,7 +48,7 @@ export function parentPath(path: string): string {
   return slash <= 0 ? '/' : path.slice(0, slash);
 }
 
-export function nameOfPath(path: string): string {
+function nameOfPath(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 

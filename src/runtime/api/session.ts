@@ -55,7 +55,7 @@ export interface Session extends TimeTravel {
   /** Returns the contents of a machine's file at this path, or of all files in this folder. */
   readFiles(host: string, prefix: string): Promise<readonly FileContent[]>;
   /** Explains something at the displayed time. Returns null if the subject no longer exists. */
-  askWhy(question: WhyQuestion): Promise<WhyAnswer | null>;
+  requestExplanation(question: WhyQuestion): Promise<WhyAnswer | null>;
   /** Starts a new run of a built-in scenario. The other fields of the choice override the scenario's settings. */
   openScenario(choice: ScenarioChoice): void;
   /** Starts a run that was loaded from a file or imported from the output of Kafka's tools. */
@@ -131,7 +131,7 @@ export interface SessionListener extends TimeListener {
   /**
    * Reports that the link in the URL is invalid. The session opens the run that it would have opened without a link.
    */
-  linkRefused(refusal: LinkError): void;
+  linkRefused(rejection: LinkError): void;
 }
 
 /** Describes why a link could not be parsed. */

@@ -52,7 +52,7 @@ export function decompressGzip(bytes: Uint8Array, maxBytes: number): Uint8Array 
 }
 
 /** Returns null if the decompression library throws on invalid input. */
-export function tryDecompress(open: () => Uint8Array): Uint8Array | null {
+function tryDecompress(open: () => Uint8Array): Uint8Array | null {
   try {
     return open();
   } catch {

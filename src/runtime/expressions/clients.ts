@@ -16,21 +16,21 @@ export const CLIENT_FUNCTIONS = {
   waiting: producerFunction((one) => one.waitingRecordCount),
   inFlight: producerFunction((one) => one.inFlightCount),
   producerError: producerFunction((one) => one.lastError),
-  missing: { least: 1, most: 1, read: (evidence, [client]) => countMissingRecords(evidence, client) },
+  missing: { min: 1, max: 1, read: (evidence, [client]) => countMissingRecords(evidence, client) },
   shrunkTo: compressionFunction((one) => one.compressedBytes / one.recordBytes),
   codecMicros: compressionFunction((one) => one.cpuUs / (one.recordBytes / 1024)),
   processed: consumerFunction((one) => one.application?.processedCount ?? null),
   work: consumerFunction((one) => one.application.processingMs),
   assigned: consumerFunction((one) => one.positions.map(({ key }) => key)),
   position: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     read: ({ view }, [name, key]) =>
       view.consumers.find((one) => one.name === name)?.positions.find((one) => one.key === key)?.position ?? null,
   },
   setting: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     read: ({ view }, [name, config]) => {
       if (!view.configs.clients.some((one) => one.name === name)) return null;
       const value =
@@ -43,27 +43,27 @@ export const CLIENT_FUNCTIONS = {
   generation: groupFunction((one) => one.generationId),
   groupState: groupFunction((one) => one.state),
   lag: {
-    least: 1,
-    most: 2,
+    min: 1,
+    max: 2,
     read: ({ view }, [group, key]) => {
       const found = view.groups.find((one) => one.groupId === group);
       return (key === undefined ? found?.lag : found?.offsets.find((one) => one.key === key)?.lag) ?? null;
     },
   },
   peakLag: {
-    least: 1,
-    most: 1,
+    min: 1,
+    max: 1,
     read: (evidence, given) => groupFunction((group) => peakLagOf(evidence, group)).read(evidence, given),
   },
   committed: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     read: ({ view }, [group, key]) =>
       view.groups.find((one) => one.groupId === group)?.offsets.find((one) => one.key === key)?.committedOffset ?? null,
   },
   metric: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     read: ({ metrics: recorded, view }, [host, id]) => {
       const metrics = recorded();
       const sample = metrics.timesUs.findLastIndex((atUs) => atUs <= view.nowUs);
@@ -99,8 +99,8 @@ function peakLagOf(
 
 function producerFunction(read: (producer: ProducerView) => Value): ExpressionFunction {
   return {
-    least: 1,
-    most: 1,
+    min: 1,
+    max: 1,
     read: ({ view }, [name]) =>
       orNull(
         view.producers.find((one) => one.name === name),
@@ -118,8 +118,8 @@ function compressionFunction(read: (compression: CompressionView) => number): Ex
 
 function consumerFunction(read: (consumer: ConsumerView) => Value): ExpressionFunction {
   return {
-    least: 1,
-    most: 1,
+    min: 1,
+    max: 1,
     read: ({ view }, [name]) =>
       orNull(
         view.consumers.find((one) => one.name === name),
@@ -130,8 +130,8 @@ function consumerFunction(read: (consumer: ConsumerView) => Value): ExpressionFu
 
 function groupFunction(read: (group: GroupView) => Value): ExpressionFunction {
   return {
-    least: 1,
-    most: 1,
+    min: 1,
+    max: 1,
     read: ({ view }, [id]) =>
       orNull(
         view.groups.find((one) => one.groupId === id),

@@ -5,62 +5,62 @@ import type { ExpressionFunction } from './functions.ts';
 /** Expression functions for machines and the cluster. */
 export const CLUSTER_FUNCTIONS = {
   controller: {
-    least: 0,
-    most: 0,
+    min: 0,
+    max: 0,
     read: ({ view }) => (view.metadata.known ? (view.metadata.controller ?? -1) : null),
   },
   controllerEpoch: {
-    least: 0,
-    most: 0,
+    min: 0,
+    max: 0,
     read: ({ view }) => (view.metadata.known ? view.metadata.controllerEpoch : null),
   },
-  brokers: { least: 0, most: 0, read: ({ view }) => (view.metadata.known ? view.metadata.liveBrokers : null) },
-  quorum: { least: 0, most: 0, read: ({ view }) => view.quorum.inQuorumCount * 2 > view.quorum.servers.length },
-  inQuorum: { least: 0, most: 0, read: ({ view }) => view.quorum.inQuorumCount },
-  process: { least: 1, most: 1, read: ({ view }, [host]) => processOf(view, host) },
+  brokers: { min: 0, max: 0, read: ({ view }) => (view.metadata.known ? view.metadata.liveBrokers : null) },
+  quorum: { min: 0, max: 0, read: ({ view }) => view.quorum.inQuorumCount * 2 > view.quorum.servers.length },
+  inQuorum: { min: 0, max: 0, read: ({ view }) => view.quorum.inQuorumCount },
+  process: { min: 1, max: 1, read: ({ view }, [host]) => processOf(view, host) },
   isCut: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     read: ({ view }, [a, b]) =>
       view.links.some(
         (link) => link.cut !== 'no' && ((link.a === a && link.b === b) || (link.a === b && link.b === a)),
       ),
   },
   partitions: {
-    least: 0,
-    most: 1,
+    min: 0,
+    max: 1,
     read: ({ view }, [topic]) =>
       topic === undefined
         ? view.partitions.length
         : (view.topics.find((one) => one.topic === topic)?.partitionCount ?? null),
   },
   unavailable: {
-    least: 0,
-    most: 0,
+    min: 0,
+    max: 0,
     read: ({ view }) =>
       view.partitions.filter(({ leader }) => leader === null || !view.metadata.liveBrokers.includes(leader)).length,
   },
   config: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     read: ({ view }, [topic, name]) => {
       const configs = view.topics.find((one) => one.topic === topic)?.configs ?? {};
       return typeof name === 'string' && Object.hasOwn(configs, name) ? (configs[name] ?? null) : null;
     },
   },
   dirtyBytes: {
-    least: 1,
-    most: 1,
+    min: 1,
+    max: 1,
     read: ({ view }, [host]) => view.brokers.find((one) => one.host === host)?.disk.dirtyBytes ?? null,
   },
   flushedBytes: {
-    least: 1,
-    most: 1,
+    min: 1,
+    max: 1,
     read: ({ view }, [host]) => view.brokers.find((one) => one.host === host)?.disk.flushedBytes ?? null,
   },
-  isDiskFull: { least: 1, most: 1, read: ({ view }, [host]) => isFull(view.brokers.find((one) => one.host === host)) },
-  truncation: { least: 0, most: 0, read: ({ view }) => view.run.features.truncation ?? FEATURES.truncation },
-  lost: { least: 0, most: 0, read: ({ lostCount }) => lostCount },
+  isDiskFull: { min: 1, max: 1, read: ({ view }, [host]) => isFull(view.brokers.find((one) => one.host === host)) },
+  truncation: { min: 0, max: 0, read: ({ view }) => view.run.features.truncation ?? FEATURES.truncation },
+  lost: { min: 0, max: 0, read: ({ lostCount }) => lostCount },
 } satisfies Readonly<Record<string, ExpressionFunction>>;
 
 /** A disk with less free space than this counts as full. */

@@ -34,11 +34,6 @@ export function evaluate(expression: Expression, evidence: EvaluationContext): V
   }
 }
 
-/** Returns true only if the expression evaluates to true; an unknown value counts as false. */
-export function holds(expression: Expression, evidence: EvaluationContext): boolean {
-  return evaluate(expression, evidence) === true;
-}
-
 function evaluateBinary(operator: Operator, left: Value, rightOf: () => Value): Value {
   if (operator === '&&') return left === true && rightOf() === true;
   if (operator === '||') return left === true || rightOf() === true;

@@ -7,30 +7,30 @@ import { isList, type Scalar, type Value } from './value.ts';
 
 /** Expression functions for the events since the lesson opened. */
 export const EVENT_FUNCTIONS = {
-  now: { least: 0, most: 0, read: ({ view, openedUs }) => secondsBetween(openedUs, view.nowUs) },
-  count: { least: 1, most: 1, pattern: 1, read: (evidence, [event]) => eventsOf(evidence, event).length },
+  now: { min: 0, max: 0, read: ({ view, openedUs }) => secondsBetween(openedUs, view.nowUs) },
+  count: { min: 1, max: 1, pattern: 1, read: (evidence, [event]) => eventsOf(evidence, event).length },
   first: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     pattern: 1,
     read: (evidence, [event, field]) => fieldOf(eventsOf(evidence, event).at(0), field),
   },
   latest: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     pattern: 1,
     read: (evidence, [event, field]) => fieldOf(eventsOf(evidence, event).at(-1), field),
   },
   sum: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     pattern: 1,
     read: (evidence, [event, field]) =>
       eventsOf(evidence, event).reduce((sum, record) => sum + Number(fieldOf(record, field) ?? 0), 0),
   },
   since: {
-    least: 1,
-    most: 1,
+    min: 1,
+    max: 1,
     pattern: 1,
     read: (evidence, [event]) => {
       const last = eventsOf(evidence, event).at(-1);
@@ -38,15 +38,15 @@ export const EVENT_FUNCTIONS = {
     },
   },
   quiet: {
-    least: 1,
-    most: 1,
+    min: 1,
+    max: 1,
     pattern: 1,
     read: (evidence, [event]) =>
       secondsBetween(eventsOf(evidence, event).at(-1)?.id.atUs ?? evidence.openedUs, evidence.view.nowUs),
   },
   seconds: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     pattern: 2,
     read: (evidence, [event, next]) => {
       const from = eventsOf(evidence, event).at(0)?.id.atUs;
@@ -56,8 +56,8 @@ export const EVENT_FUNCTIONS = {
     },
   },
   milliseconds: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     pattern: 2,
     read: (evidence, [event, next]) => {
       const from = eventsOf(evidence, event).at(-1)?.id.atUs;

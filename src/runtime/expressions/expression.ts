@@ -100,16 +100,16 @@ function call(node: jsep.CallExpression): Expression {
     throw new InvalidExpressionError(
       `there is no function ${name}; known are ${Object.keys(FUNCTIONS).join(', ')}, opening`,
     );
-  const { least, most, pattern } = functionOf(name);
-  if (given.length < least || given.length > most)
+  const { min: min, max: max, pattern } = functionOf(name);
+  if (given.length < min || given.length > max)
     throw new InvalidExpressionError(
-      `${name}() is given ${given.length} things; it takes ${least === most ? least : `${least} to ${most}`}`,
+      `${name}() is given ${given.length} things; it takes ${min === max ? min : `${min} to ${max}`}`,
     );
   for (const one of given.slice(0, pattern ?? 0)) {
     if (one.kind !== 'value' || typeof one.value !== 'string')
       throw new InvalidExpressionError(`${name}() is given an event as text in quotes`);
-    const problem = parseEventPattern(one.value);
-    if (typeof problem === 'string') throw new InvalidExpressionError(problem);
+    const error = parseEventPattern(one.value);
+    if (typeof error === 'string') throw new InvalidExpressionError(error);
   }
   return { kind: 'call', name, given };
 }

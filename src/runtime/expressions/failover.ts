@@ -27,14 +27,13 @@ const SETTLED_US = 1_000_000;
 
 function failoverFunction(field: keyof Failover): ExpressionFunction {
   return {
-    least: 1,
-    most: 2,
-    read: (evidence, [least, below = Infinity]) =>
+    min: 1,
+    max: 2,
+    read: (evidence, [min, below = Infinity]) =>
       evidence
         .happened('ControllerElected')
         .flatMap((elected) => failoverFrom(evidence, elected) ?? [])
-        .find(({ partitionCount }) => partitionCount >= Number(least) && partitionCount < Number(below))?.[field] ??
-      null,
+        .find(({ partitionCount }) => partitionCount >= Number(min) && partitionCount < Number(below))?.[field] ?? null,
   };
 }
 

@@ -8,8 +8,8 @@ import { isList, type Scalar, type Value } from './value.ts';
 
 /** A function that expressions can call. */
 export interface ExpressionFunction {
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   /** The number of leading arguments that are event patterns (see `pattern.ts`). */
   readonly pattern?: number;
   /** The arguments are never null, because a call with a null argument evaluates to null. */
@@ -17,18 +17,18 @@ export interface ExpressionFunction {
 }
 
 const VALUE_FUNCTIONS = {
-  size: { least: 1, most: 1, read: (_, [list]) => (list !== undefined && isList(list) ? list.length : null) },
+  size: { min: 1, max: 1, read: (_, [list]) => (list !== undefined && isList(list) ? list.length : null) },
   has: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     read: (_, [list, item]) =>
       list !== undefined && isList(list) && !isList(item ?? null) ? list.includes(item as Scalar) : null,
   },
-  min: { least: 2, most: 2, read: (_, [a, b]) => numbers(a, b, Math.min) },
-  max: { least: 2, most: 2, read: (_, [a, b]) => numbers(a, b, Math.max) },
+  min: { min: 2, max: 2, read: (_, [a, b]) => numbers(a, b, Math.min) },
+  max: { min: 2, max: 2, read: (_, [a, b]) => numbers(a, b, Math.max) },
   round: {
-    least: 1,
-    most: 2,
+    min: 1,
+    max: 2,
     read: (_, [x, digits = 0]) =>
       numbers(x, digits, (value, places) => Math.round(value * 10 ** places) / 10 ** places),
   },

@@ -19,32 +19,32 @@ export const PARTITION_FUNCTIONS = {
   lastStableOffset: replicaFunction((one) => one.lastStableOffset),
   flushedOffset: replicaFunction((one) => one.flushedOffset),
   believedLeader: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     read: (evidence, [key, broker]) => replicaOf(evidence, key, broker)?.leader ?? null,
   },
   value: {
-    least: 2,
-    most: 3,
+    min: 2,
+    max: 3,
     read: (evidence, [key, offset, broker]) =>
       recordsOf(evidence, key, broker).find((one) => one.offset === offset)?.value ?? null,
   },
   key: {
-    least: 2,
-    most: 3,
+    min: 2,
+    max: 3,
     read: (evidence, [key, offset, broker]) =>
       recordsOf(evidence, key, broker).find((one) => one.offset === offset)?.key ?? null,
   },
   offsetOf: {
-    least: 2,
-    most: 3,
+    min: 2,
+    max: 3,
     read: (evidence, [key, value, broker]) =>
       recordsOf(evidence, key, broker).find((one) => one.value === value)?.offset ?? null,
   },
-  segments: { least: 2, most: 2, read: (evidence, [key, broker]) => segmentsOf(evidence, key, broker)?.length ?? null },
+  segments: { min: 2, max: 2, read: (evidence, [key, broker]) => segmentsOf(evidence, key, broker)?.length ?? null },
   checkpoint: {
-    least: 3,
-    most: 3,
+    min: 3,
+    max: 3,
     read: ({ view, world }, [key, broker, file]) => {
       const host = view.brokers.find((one) => one.brokerId === broker)?.host;
       const cache = world.runners.find((one) => one.environment.spec.host === host)?.state.disk.cache;
@@ -56,8 +56,8 @@ export const PARTITION_FUNCTIONS = {
     },
   },
   bytes: {
-    least: 2,
-    most: 2,
+    min: 2,
+    max: 2,
     read: (evidence, [key, broker]) =>
       segmentsOf(evidence, key, broker)?.reduce((sum, file) => sum + file.sizeBytes, 0) ?? null,
   },
@@ -67,8 +67,8 @@ type Argument = Value | undefined;
 
 function partitionFunction(read: (partition: PartitionView) => Value): ExpressionFunction {
   return {
-    least: 1,
-    most: 1,
+    min: 1,
+    max: 1,
     read: ({ view }, [key]) => {
       const partition = view.partitions.find((one) => one.key === key);
       return partition === undefined ? null : read(partition);
@@ -79,8 +79,8 @@ function partitionFunction(read: (partition: PartitionView) => Value): Expressio
 /** Defines a function of the replica on the broker in the second argument, which defaults to the leader. */
 function replicaFunction(read: (replica: ReplicaView) => Value): ExpressionFunction {
   return {
-    least: 1,
-    most: 2,
+    min: 1,
+    max: 2,
     read: (evidence, [key, broker]) => {
       const replica = replicaOf(evidence, key, broker);
       return replica === undefined ? null : read(replica);

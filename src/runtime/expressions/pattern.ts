@@ -20,8 +20,8 @@ export function parseEventPattern(source: string): EventPattern | string {
     where[name] = kind === 'number' || kind === 'numbers' ? Number(text) : kind === 'flag' ? text === 'true' : text;
   }
   const pattern = { event, where };
-  const problem = validatePattern(pattern);
-  if (problem !== null) return `${JSON.stringify(source)}: ${problem.path}: ${problem.reason}`;
+  const error = validatePattern(pattern);
+  if (error !== null) return `${JSON.stringify(source)}: ${error.path}: ${error.reason}`;
   CACHE.set(source, pattern);
   return pattern;
 }

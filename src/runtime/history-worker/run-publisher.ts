@@ -30,7 +30,7 @@ export class RunPublisher implements HistoryObserver {
   private left: BranchView | null = null;
   private readonly told = new ViewDiffer();
   private course: readonly EventView[] | null = null;
-  private companion: ComparedBranchRunner | null = null;
+  private comparedBranch: ComparedBranchRunner | null = null;
   private readings: WatchedReadings | null = null;
   private messages: MessagesWatch = 'all';
   private wanted = false;
@@ -51,7 +51,7 @@ export class RunPublisher implements HistoryObserver {
     const shared = from === null ? null : (this.recordings.get(from) ?? null);
     const recorded = this.recordings.get(line) ?? new RecordedRun(line, shared, shownUs);
     this.recordings.set(line, recorded);
-    recorded.sentCounts.tellAnew();
+    recorded.sentCounts.resend();
     const back = this.left?.line === line ? this.left : null;
     this.left = this.shown;
     this.shown = back ?? new BranchView(line, recorded);
@@ -80,7 +80,7 @@ export class RunPublisher implements HistoryObserver {
 
   compared(line: BranchHistory | null, upcoming: ComparedBranchRunner['upcoming']): void {
     const recorded = line === null ? undefined : this.recordings.get(line);
-    this.companion =
+    this.comparedBranch =
       line === null || recorded === undefined ? null : new ComparedBranchRunner(line, recorded, upcoming);
     // Clear the previous comparison, because the first delta of the new one does not remove stale entries.
     this.port.post({ type: 'compared', compared: null });
@@ -164,8 +164,8 @@ export class RunPublisher implements HistoryObserver {
   }
 
   private publishComparedBranch(): void {
-    if (this.companion === null || this.shown === null) return;
-    const delta = this.companion.showAt(this.shown.world().nowUs);
+    if (this.comparedBranch === null || this.shown === null) return;
+    const delta = this.comparedBranch.showAt(this.shown.world().nowUs);
     this.port.post({ type: 'compared', compared: { delta } });
   }
 
@@ -181,11 +181,11 @@ export class RunPublisher implements HistoryObserver {
     else this.publishEventHistory(shown);
     this.panels.resetSamples();
     this.show(shown);
-    const { moments } = line;
-    const kept = {
-      checkpointCount: moments.kept.length,
-      bytes: estimateCheckpointBytes(moments),
-      longestGapUs: longestGapUs(moments),
+    const { checkpoints } = line;
+    const retained = {
+      checkpointCount: checkpoints.kept.length,
+      bytes: estimateCheckpointBytes(checkpoints),
+      longestGapUs: longestGapUs(checkpoints),
     };
     const world = shown.world();
     this.port.post({
@@ -194,7 +194,7 @@ export class RunPublisher implements HistoryObserver {
       atHead: shown.seekUs === null,
       headUs: line.world.nowUs,
       hash: traceHash(world),
-      kept,
+      kept: retained,
     });
   }
 }

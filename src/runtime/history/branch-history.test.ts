@@ -48,8 +48,8 @@ describe('branch history', () => {
       issueCommand(thinned.world, command);
     }
     thinned.run(40 * SECOND_US, {});
-    expect(thinned.moments.kept.length).toBeLessThan(8);
-    expect(thinned.moments.kept.filter(({ atUs }) => atUs >= 23 * SECOND_US && atUs <= 25 * SECOND_US)).toEqual([]);
+    expect(thinned.checkpoints.kept.length).toBeLessThan(8);
+    expect(thinned.checkpoints.kept.filter(({ atUs }) => atUs >= 23 * SECOND_US && atUs <= 25 * SECOND_US)).toEqual([]);
     for (const s of [39, 26, 25, 24, 23, 12, 33]) {
       thinned.clearSeekCache();
       expect([s, traceHash(thinned.worldAt(s * SECOND_US))]).toEqual([s, hashes.get(s)]);
@@ -62,7 +62,7 @@ describe('branch history', () => {
       denseFromUs: 0,
       limits: { ...CHECKPOINT_LIMITS, everySteps: 100, everyUs: 1_000_000, bytes: Infinity },
     });
-    corrupted.moments.kept.push(checkpointWorld(corrupted.world));
+    corrupted.checkpoints.kept.push(checkpointWorld(corrupted.world));
     corrupted.run(12 * SECOND_US, {});
     corrupted.worldAt(5 * SECOND_US);
     for (const s of [6, 7, 8]) corrupted.worldAt(s * SECOND_US + 1);
@@ -80,7 +80,7 @@ describe('branch history', () => {
       denseFromUs: 0,
       limits: { ...CHECKPOINT_LIMITS, everySteps: Infinity, everyUs: Infinity, bytes: Infinity },
     });
-    far.moments.kept.push(checkpointWorld(far.world));
+    far.checkpoints.kept.push(checkpointWorld(far.world));
     far.run(40 * SECOND_US, {});
     expect(far.stepsTo(38 * SECOND_US)).toBeGreaterThan(1200);
     far.worldAt(39 * SECOND_US);

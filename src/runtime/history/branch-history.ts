@@ -17,22 +17,22 @@ import { checkpointIfDue, checkpointBefore, newCheckpoints, type Checkpoints } f
  */
 export class BranchHistory {
   readonly world: World;
-  readonly moments: Checkpoints;
+  readonly checkpoints: Checkpoints;
   /** Extra checkpoints around recent seeks, which make stepping back cheap. */
   private near: WorldCheckpoint[] = [];
   private looked: World | null = null;
 
-  constructor(world: World, moments: Checkpoints = newCheckpoints(world)) {
+  constructor(world: World, checkpoints: Checkpoints = newCheckpoints(world)) {
     this.world = world;
-    this.moments = moments;
+    this.checkpoints = checkpoints;
   }
 
   /** Advances the head to `untilUs`. */
   run(untilUs: InstantUs, sink: WorldSink): void {
-    const { world, moments } = this;
+    const { world, checkpoints } = this;
     while (world.nowUs < untilUs) {
       runUntil(world, Math.min(untilUs, world.nowUs + CHECK_INTERVAL_US), sink);
-      checkpointIfDue(moments, world);
+      checkpointIfDue(checkpoints, world);
     }
   }
 
@@ -74,9 +74,9 @@ export class BranchHistory {
 
   /** Returns a new branch that shares this one's history and commands before `atUs`. */
   fork(atUs: InstantUs): BranchHistory {
-    const { kept, limits } = this.moments;
+    const { kept: retained, limits } = this.checkpoints;
     const world = restoreWorld(this.world, checkpointWorld(this.worldAt(atUs)));
-    return new BranchHistory(world, { kept: kept.filter((one) => one.atUs <= atUs), limits, denseFromUs: 0 });
+    return new BranchHistory(world, { kept: retained.filter((one) => one.atUs <= atUs), limits, denseFromUs: 0 });
   }
 
   /** Returns the time up to which this branch is identical to one with the given commands. */
@@ -102,7 +102,7 @@ export class BranchHistory {
   }
 
   private nearest(atUs: InstantUs): WorldCheckpoint {
-    let nearest = checkpointBefore(this.moments, atUs) ?? checkpointWorld(this.world);
+    let nearest = checkpointBefore(this.checkpoints, atUs) ?? checkpointWorld(this.world);
     for (const one of this.near) if (one.atUs <= atUs && one.atUs > nearest.atUs) nearest = one;
     return nearest;
   }
@@ -115,13 +115,13 @@ const CHECKED_STEPS = 300;
 const MAX_SEEK_CHECKPOINTS = 60;
 
 /** Asserts that a replayed world matches the checkpoint. A mismatch is a determinism bug in the engine. */
-function assertSame(world: World, kept: WorldCheckpoint): void {
+function assertSame(world: World, retained: WorldCheckpoint): void {
   const differing = world.runners.filter(({ state: { lanes } }, rank) => {
-    const before = kept.runners[rank]?.state.lanes;
+    const before = retained.runners[rank]?.state.lanes;
     return lanes.a !== before?.a || lanes.b !== before.b;
   });
   const hosts = differing.map((runner) => runner.environment.spec.host).join(', ');
-  assert(differing.length === 0, `the past to come out as it was at ${kept.atUs} µs; it differs in ${hosts}`);
+  assert(differing.length === 0, `the past to come out as it was at ${retained.atUs} µs; it differs in ${hosts}`);
 }
 
 function isSame(a: IssuedCommand | undefined, b: IssuedCommand | undefined): boolean {

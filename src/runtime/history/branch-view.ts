@@ -58,12 +58,12 @@ export class BranchView {
   }
 
   explain(question: WhyQuestion): WhyAnswer | null {
-    return explain(this.inquiry(), question);
+    return explain(this.explanationContext(), question);
   }
 
   /** Returns the causal chain that led to a message. */
   because({ id }: SentMessage): readonly WhyStep[] {
-    return explainMessage(this.inquiry(), id)?.steps ?? [];
+    return explainMessage(this.explanationContext(), id)?.steps ?? [];
   }
 
   private permittedLosses(): PermittedLoss[] {
@@ -71,7 +71,7 @@ export class BranchView {
     return this.recorded.permittedLosses().filter(({ at }) => at.atUs < nowUs);
   }
 
-  private inquiry(): ExplanationContext {
+  private explanationContext(): ExplanationContext {
     const world = this.world();
     const told = this.recorded.visibleRecordsBefore(world.nowUs);
     const lost = [...this.losses(), ...this.permittedLosses()];
@@ -80,7 +80,7 @@ export class BranchView {
       view: this.project(),
       told,
       lost,
-      replay: (...stretch) => this.line.replay(...stretch),
+      replay: (...range) => this.line.replay(...range),
     });
   }
 }

@@ -14,7 +14,7 @@ describe('checkpoints', () => {
   test('stays within the memory limit by thinning old checkpoints, keeping the first and last', () => {
     const made = newWorld(firstLook);
     const world: World = { ...made, runners: made.runners.slice(0, 1) };
-    const moments = newCheckpoints(world, {
+    const checkpoints = newCheckpoints(world, {
       ...CHECKPOINT_LIMITS,
       count: Infinity,
       everySteps: 200,
@@ -23,47 +23,49 @@ describe('checkpoints', () => {
     });
     for (let s = 1; s <= 3600; s++) {
       Object.assign(world, { nowUs: s * 1_000_000, stepCount: s * 100 });
-      checkpointIfDue(moments, world);
-      expect(estimateCheckpointBytes(moments)).toBeLessThanOrEqual(600_000);
+      checkpointIfDue(checkpoints, world);
+      expect(estimateCheckpointBytes(checkpoints)).toBeLessThanOrEqual(600_000);
     }
-    const { kept } = moments;
-    expect(kept[0]?.atUs).toBe(0);
-    expect(kept[kept.length - 1]?.atUs).toBe(3_600_000_000);
-    const gaps = kept.slice(1).map((one, i) => one.atUs - (kept[i]?.atUs ?? 0));
+    const { kept: retained } = checkpoints;
+    expect(retained[0]?.atUs).toBe(0);
+    expect(retained[retained.length - 1]?.atUs).toBe(3_600_000_000);
+    const gaps = retained.slice(1).map((one, i) => one.atUs - (retained[i]?.atUs ?? 0));
     expect(gaps[gaps.length - 1]).toBe(2_000_000);
     expect(Math.max(...gaps)).toBeLessThan(900_000_000);
-    expect(kept.filter((one) => one.atUs > 1_800_000_000).length).toBeGreaterThan(kept.length / 2);
-    expect(checkpointBefore(moments, 1_234_567_890)).toBe(kept.findLast((one) => one.atUs <= 1_234_567_890));
+    expect(retained.filter((one) => one.atUs > 1_800_000_000).length).toBeGreaterThan(retained.length / 2);
+    expect(checkpointBefore(checkpoints, 1_234_567_890)).toBe(retained.findLast((one) => one.atUs <= 1_234_567_890));
   });
 
   test('holds the count constant in a quiet run until the gap limit requires more', () => {
     const world = newWorld(firstLook);
-    const moments = newCheckpoints(world);
+    const checkpoints = newCheckpoints(world);
     const counts: number[] = [];
     for (let s = 1; s <= 7200; s++) {
       Object.assign(world, { nowUs: s * 1_000_000, stepCount: s * 64 });
-      checkpointIfDue(moments, world);
-      if (s === 600 || s === 1800) counts.push(moments.kept.length);
+      checkpointIfDue(checkpoints, world);
+      if (s === 600 || s === 1800) counts.push(checkpoints.kept.length);
     }
     expect(counts).toEqual([CHECKPOINT_LIMITS.count, CHECKPOINT_LIMITS.count]);
-    const gaps = moments.kept.slice(1).map((one, i) => one.stepCount - (moments.kept[i]?.stepCount ?? 0));
+    const gaps = checkpoints.kept.slice(1).map((one, i) => one.stepCount - (checkpoints.kept[i]?.stepCount ?? 0));
     expect(Math.max(...gaps)).toBeLessThanOrEqual(CHECKPOINT_LIMITS.gapSteps);
-    expect(moments.kept.slice(-7).map(({ atUs }) => atUs / 1_000_000)).toEqual([
+    expect(checkpoints.kept.slice(-7).map(({ atUs }) => atUs / 1_000_000)).toEqual([
       7140, 7150, 7160, 7170, 7180, 7190, 7200,
     ]);
   });
 
   test('spaces checkpoints by step count when fast-forwarding, and densely in the last minute', () => {
     const world = newWorld(firstLook);
-    const moments = newCheckpoints(
+    const checkpoints = newCheckpoints(
       world,
       { ...CHECKPOINT_LIMITS, everySteps: 2000, everyUs: 10_000_000, bytes: Infinity },
       600_000_000,
     );
     for (let s = 1; s <= 600; s++) {
       Object.assign(world, { nowUs: s * 1_000_000, stepCount: s * 10 });
-      checkpointIfDue(moments, world);
+      checkpointIfDue(checkpoints, world);
     }
-    expect(moments.kept.map(({ atUs }) => atUs / 1_000_000)).toEqual([0, 200, 400, 540, 550, 560, 570, 580, 590, 600]);
+    expect(checkpoints.kept.map(({ atUs }) => atUs / 1_000_000)).toEqual([
+      0, 200, 400, 540, 550, 560, 570, 580, 590, 600,
+    ]);
   });
 });

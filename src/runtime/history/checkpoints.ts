@@ -64,51 +64,53 @@ export function newCheckpoints(
 }
 
 /** Takes a checkpoint if one is due. */
-export function checkpointIfDue(moments: Checkpoints, world: World): void {
-  const { kept, limits, denseFromUs } = moments;
-  const last = kept[kept.length - 1];
+export function checkpointIfDue(checkpoints: Checkpoints, world: World): void {
+  const { kept: retained, limits, denseFromUs } = checkpoints;
+  const last = retained[retained.length - 1];
   const everyUs = world.nowUs < denseFromUs ? Infinity : limits.everyUs;
   if (last !== undefined && world.stepCount - last.stepCount < limits.everySteps && world.nowUs - last.atUs < everyUs)
     return;
-  kept.push(checkpointWorld(world));
-  const spare = kept.length > limits.count ? evictionCandidate(kept, limits.gapSteps, RECENT_CHECKPOINTS) : null;
-  if (spare !== null) kept.splice(spare, 1);
-  evictToFit(moments, limits.bytes);
+  retained.push(checkpointWorld(world));
+  const spare =
+    retained.length > limits.count ? evictionCandidate(retained, limits.gapSteps, RECENT_CHECKPOINTS) : null;
+  if (spare !== null) retained.splice(spare, 1);
+  evictToFit(checkpoints, limits.bytes);
 }
 
 /** Evicts checkpoints until the rest fit in `bytes`. */
-export function evictToFit(moments: Checkpoints, bytes: number): void {
-  const { kept } = moments;
-  while (kept.length > 2 && estimateCheckpointBytes(moments) > bytes)
-    kept.splice(evictionCandidate(kept, Infinity, 1) ?? 1, 1);
+export function evictToFit(checkpoints: Checkpoints, bytes: number): void {
+  const { kept: retained } = checkpoints;
+  while (retained.length > 2 && estimateCheckpointBytes(checkpoints) > bytes)
+    retained.splice(evictionCandidate(retained, Infinity, 1) ?? 1, 1);
 }
 
 /** Returns the latest checkpoint at or before `atUs`. */
-export function checkpointBefore({ kept }: Checkpoints, atUs: InstantUs): WorldCheckpoint | null {
+export function checkpointBefore({ kept: retained }: Checkpoints, atUs: InstantUs): WorldCheckpoint | null {
   let low = 0;
-  let high = kept.length;
+  let high = retained.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((kept[middle]?.atUs ?? Infinity) <= atUs) low = middle + 1;
+    if ((retained[middle]?.atUs ?? Infinity) <= atUs) low = middle + 1;
     else high = middle;
   }
-  return kept[low - 1] ?? null;
+  return retained[low - 1] ?? null;
 }
 
 /** Estimates the memory use of the checkpoints. */
-export function estimateCheckpointBytes({ kept }: Checkpoints): number {
-  const latest = kept[kept.length - 1];
+export function estimateCheckpointBytes({ kept: retained }: Checkpoints): number {
+  const latest = retained[retained.length - 1];
   if (latest === undefined) return 0;
   let replicas = 0;
   for (const { state } of latest.runners)
     if (state.process.state?.kind === 'kafka') replicas += state.process.state.state.broker?.partitions.size ?? 0;
-  return kept.length * (latest.runners.length * BYTES_PER_MACHINE + replicas * BYTES_PER_REPLICA);
+  return retained.length * (latest.runners.length * BYTES_PER_MACHINE + replicas * BYTES_PER_REPLICA);
 }
 
 /** Returns the longest interval between two checkpoints. */
-export function longestGapUs({ kept }: Checkpoints): number {
+export function longestGapUs({ kept: retained }: Checkpoints): number {
   let longest = 0;
-  for (let i = 1; i < kept.length; i++) longest = Math.max(longest, (kept[i]?.atUs ?? 0) - (kept[i - 1]?.atUs ?? 0));
+  for (let i = 1; i < retained.length; i++)
+    longest = Math.max(longest, (retained[i]?.atUs ?? 0) - (retained[i - 1]?.atUs ?? 0));
   return longest;
 }
 
@@ -116,16 +118,16 @@ export function longestGapUs({ kept }: Checkpoints): number {
  * Returns the index of the checkpoint whose removal leaves the smallest gap relative to its age. The last `spared` are
  * exempt. Returns null if every candidate would leave a gap longer than `gapSteps`.
  */
-function evictionCandidate(kept: readonly WorldCheckpoint[], gapSteps: number, spared: number): number | null {
-  const edge = kept[kept.length - 1]?.stepCount ?? 0;
-  let least: number | null = null;
+function evictionCandidate(retained: readonly WorldCheckpoint[], gapSteps: number, spared: number): number | null {
+  const head = retained[retained.length - 1]?.stepCount ?? 0;
+  let min: number | null = null;
   let leastCost = Infinity;
-  for (let i = 1; i < kept.length - spared; i++) {
-    const gap = (kept[i + 1]?.stepCount ?? 0) - (kept[i - 1]?.stepCount ?? 0);
-    const cost = gap / (edge - (kept[i]?.stepCount ?? 0) + 1);
+  for (let i = 1; i < retained.length - spared; i++) {
+    const gap = (retained[i + 1]?.stepCount ?? 0) - (retained[i - 1]?.stepCount ?? 0);
+    const cost = gap / (head - (retained[i]?.stepCount ?? 0) + 1);
     if (gap > gapSteps || cost >= leastCost) continue;
-    least = i;
+    min = i;
     leastCost = cost;
   }
-  return least;
+  return min;
 }

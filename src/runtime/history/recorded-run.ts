@@ -42,7 +42,7 @@ export class RecordedRun {
   private readonly told = newEventDeduplicator();
   private readonly metrics: BackfillRecorder;
   /** The client history, computed as far as it has been requested or packed. */
-  private edge = emptyClientsSnapshot();
+  private head = emptyClientsSnapshot();
   private readonly records = new PackedList<TraceRecord>(BLOCK_ITEMS);
   private readonly maxRecords: number;
   /** The time from which `records` is complete. */
@@ -119,9 +119,9 @@ export class RecordedRun {
   /** Packs one chunk of older data. Call it often while idle. */
   pack(): void {
     // Update the client history before its records are packed.
-    const next = this.records.at(this.edge.record + BLOCK_ITEMS);
+    const next = this.records.at(this.head.record + BLOCK_ITEMS);
     if (next !== undefined || this.records.looseCount >= BLOCK_ITEMS)
-      this.edge = this.rememberUntil(this.edge, next === undefined ? Infinity : next.id.atUs + 1);
+      this.head = this.rememberUntil(this.head, next === undefined ? Infinity : next.id.atUs + 1);
     if (!this.records.pack() && !this.batches.pack()) this.metrics.pack();
   }
 
@@ -138,7 +138,7 @@ export class RecordedRun {
       violations: this.checker.violations(),
       metrics: this.metrics,
       untilUs: Infinity,
-      clients: () => (this.edge = this.rememberUntil(this.edge, Infinity)).memory,
+      clients: () => (this.head = this.rememberUntil(this.head, Infinity)).memory,
     };
   }
 
@@ -149,7 +149,7 @@ export class RecordedRun {
         0,
         countBelow(this.events, (event) => event.atUs, atUs),
       ),
-      violations: this.checker.violations().filter((breach) => breach.at.atUs < atUs),
+      violations: this.checker.violations().filter((violation) => violation.at.atUs < atUs),
       metrics: this.metrics,
       untilUs: atUs,
       clients: () => this.clientsBefore(atUs),
@@ -157,11 +157,11 @@ export class RecordedRun {
   }
 
   /** Drops the oldest items in bulk once the limit is exceeded by a quarter. */
-  private dropOldest(items: PackedList<unknown>, most: number): boolean {
-    if (items.length < most * 1.25) return false;
-    const { memory } = this.rememberUntil(this.edge, Infinity);
-    items.drop(items.length - most);
-    this.edge = { atUs: Infinity, memory, record: this.records.length, batch: this.batches.length };
+  private dropOldest(items: PackedList<unknown>, max: number): boolean {
+    if (items.length < max * 1.25) return false;
+    const { memory } = this.rememberUntil(this.head, Infinity);
+    items.drop(items.length - max);
+    this.head = { atUs: Infinity, memory, record: this.records.length, batch: this.batches.length };
     this.past = null;
     return true;
   }

@@ -57,9 +57,9 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
   const untilMs = options.untilMs ?? scenario.untilMs;
   const { claims } = scenario;
   const trace: TraceRecord[] = [];
-  const kept = new Set(['CommandRefused', ...claims.flatMap(eventsOf)]);
+  const retained = new Set(['CommandRefused', ...claims.flatMap(eventsOf)]);
   const onTrace = (record: TraceRecord, world: World): void => {
-    if (kept.has(record.event.type)) trace.push(record);
+    if (retained.has(record.event.type)) trace.push(record);
     options.onTrace?.(record, world);
   };
   const player = newPlayer(scenario, { ...(options.seed === undefined ? {} : { seed: options.seed }), onTrace });
@@ -75,7 +75,7 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
   return {
     untilMs,
     claims: claims.map((claim) => ({ claim, verdict: judgements.get(claim) ?? null })),
-    unexpected: rejectedCommands({ refusals: player.refusals, trace, world: player.world }).filter(
+    unexpected: rejectedCommands({ rejections: player.rejections, trace, world: player.world }).filter(
       (one) => !isExpected(one, claims),
     ),
     violations: player.checker.checkerState.violations,
@@ -90,12 +90,12 @@ function claimContextOf(
   player: Player,
   run: { readonly trace: readonly TraceRecord[]; readonly views: ReadonlyMap<number, View> },
 ): ClaimContext {
-  const { world, checker, refusals } = player;
+  const { world, checker, rejections } = player;
   const view = projectView({ world, checkerState: checker.checkerState, events: [] });
   return {
     world,
     view,
-    refusals,
+    rejections,
     trace: run.trace,
     checkerState: checker.checkerState,
     viewAt: (ms) => {

@@ -15,7 +15,7 @@ export interface Player {
   /** The scenario's commands that have not been issued yet, in time order. */
   readonly pending: TimedCommand[];
   /** The commands that the world rejected, with time and reason. */
-  readonly refusals: CommandRejection[];
+  readonly rejections: CommandRejection[];
   readonly options: PlayerOptions;
 }
 
@@ -35,7 +35,7 @@ export function newPlayer(scenario: Scenario, options: PlayerOptions = {}): Play
     world: newWorld(scenario, options.seed, { codecs }),
     checker: newChecker(scenario.cluster.features),
     pending,
-    refusals: [],
+    rejections: [],
     options,
   };
 }
@@ -49,17 +49,17 @@ export function playUntil(player: Player, untilMs: number): void {
     runTo(player, Math.min(untilUs, nextUs));
     if (next === undefined || nextUs > untilUs) return;
     player.pending.shift();
-    give(player, next.command);
+    issueCommandNow(player, next.command);
   }
 }
 
 /** Issues a command now. A rejection is recorded and returned. */
-export function give(player: Player, command: Command): CommandRejection | null {
+export function issueCommandNow(player: Player, command: Command): CommandRejection | null {
   const outcome = issueCommand(player.world, command);
   if (outcome.ok) return null;
-  const refusal: CommandRejection = { atUs: player.world.nowUs, command, reason: outcome.reason };
-  player.refusals.push(refusal);
-  return refusal;
+  const rejection: CommandRejection = { atUs: player.world.nowUs, command, reason: outcome.reason };
+  player.rejections.push(rejection);
+  return rejection;
 }
 
 function runTo(player: Player, untilUs: InstantUs): void {

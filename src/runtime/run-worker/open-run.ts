@@ -45,11 +45,11 @@ export async function openRun(
   history: Port<ToHistory, FromHistory>,
   events: OpenEvents,
 ): Promise<Opened> {
-  const kept = await prepareRun(message);
-  const { plan } = kept;
+  const retained = await prepareRun(message);
+  const { plan } = retained;
   /** The pending fallback to memory, if any. */
   let moving: Promise<void> | null = null;
-  const persistence = new RunPersistence(kept, () => {
+  const persistence = new RunPersistence(retained, () => {
     moving = conductor.restartWorkers().then(() => events.movedToMemory(live));
     // The conductor reports any failure.
     moving.catch(() => undefined);

@@ -32,12 +32,12 @@ export class RunPersistence {
   /** Continues the run in memory from its current time. */
   private readonly moveToMemory: () => void;
 
-  constructor(kept: PersistedRun, moveToMemory: () => void) {
-    this.kept = kept;
+  constructor(retained: PersistedRun, moveToMemory: () => void) {
+    this.kept = retained;
     this.moveToMemory = moveToMemory;
-    this.storage = kept.store === null ? 'memory' : 'indexeddb';
-    this.reason = kept.problem !== null ? reasonOf(kept.problem) : storageNoticeOf(kept.plan);
-    ({ branch: this.branch, disks: this.disks } = kept.plan.open);
+    this.storage = retained.store === null ? 'memory' : 'indexeddb';
+    this.reason = retained.problem !== null ? reasonOf(retained.problem) : storageNoticeOf(retained.plan);
+    ({ branch: this.branch, disks: this.disks } = retained.plan.open);
     this.journal = {
       appendCommands: (issued) =>
         this.write((store, run) => store.appendCommands({ run, branch: this.branch }, issued)),
@@ -124,8 +124,8 @@ function storageNoticeOf({ afterOtherEngine, evicted }: Plan): RunStatus['storag
   return evicted.length > 0 ? 'evicted' : null;
 }
 
-function reasonOf(problem: StorageFailure['kind']): RunStatus['storageReason'] {
-  switch (problem) {
+function reasonOf(error: StorageFailure['kind']): RunStatus['storageReason'] {
+  switch (error) {
     case 'otherTab':
       return 'second-tab';
     case 'quota':

@@ -78,10 +78,10 @@ export type StorageFailure =
 export class StorageError extends Error {
   readonly problem: StorageFailure;
 
-  constructor(problem: StorageFailure) {
-    super(problem.message);
+  constructor(error: StorageFailure) {
+    super(error.message);
     this.name = 'StorageError';
-    this.problem = problem;
+    this.problem = error;
   }
 }
 

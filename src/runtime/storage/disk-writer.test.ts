@@ -165,13 +165,13 @@ describe("persisting a machine's device", () => {
     const device = new ModelDevice();
     device.write('meta.properties', replaceFile(device.files, 'meta.properties', Uint8Array.of(1, 2)));
     device.takeChanges();
-    const kept = await openDiskWriter(
+    const retained = await openDiskWriter(
       { kind: 'indexeddb', database: 'b1', fresh: true },
       { files: device.files, flushSequence: 1, atUs: 10 },
     );
     device.write('log', resizeFile(appendToFile(device.files, 'log', Uint8Array.of(7)), 'log', 4096));
-    await kept.commit(device.takeChanges(), 20);
-    await kept.close();
+    await retained.commit(device.takeChanges(), 20);
+    await retained.close();
     const again = await openDiskWriter(
       { kind: 'indexeddb', database: 'b1', fresh: false },
       { files: device.files, flushSequence: device.flushSequence, atUs: 20 },
@@ -189,11 +189,11 @@ describe("persisting a machine's device", () => {
   test('rejects a database that differs from the model and names the difference', async () => {
     const device = new ModelDevice();
     device.write('log', appendToFile(device.files, 'log', Uint8Array.of(1)));
-    const kept = await openDiskWriter(
+    const retained = await openDiskWriter(
       { kind: 'indexeddb', database: 'b2', fresh: true },
       { files: device.files, flushSequence: 1, atUs: 0 },
     );
-    await kept.close();
+    await retained.close();
     const other = appendToFile(emptyTree(), 'log', Uint8Array.of(2));
     await expect(
       openDiskWriter({ kind: 'indexeddb', database: 'b2', fresh: false }, { files: other, flushSequence: 1, atUs: 0 }),
@@ -221,11 +221,11 @@ describe("persisting a machine's device", () => {
       durability: 'relaxed',
     });
     await opened.store.close();
-    const kept = await openDiskWriter(
+    const retained = await openDiskWriter(
       { kind: 'indexeddb', database: 'b3', fresh: true },
       { files: emptyTree(), flushSequence: 0, atUs: 0 },
     );
-    await kept.close();
+    await retained.close();
     const again = await openIndexedDbDisk('b3');
     expect(again.ok && (await again.store.load()).files).toEqual([]);
   });
@@ -234,11 +234,11 @@ describe("persisting a machine's device", () => {
 describe('resuming a persisted disk', () => {
   test('treats a disk that is behind the journal as evicted', async () => {
     const tree = appendToFile(emptyTree(), 'log', Uint8Array.of(1, 2));
-    const kept = await openDiskWriter(
+    const retained = await openDiskWriter(
       { kind: 'indexeddb', database: 'left', fresh: true },
       { files: tree, flushSequence: 7, atUs: 900 },
     );
-    await kept.close();
+    await retained.close();
     expect(await readPersistedPosition('left', 5)).toEqual({ flushSequence: 7, atUs: 900, evicted: false });
     await destroyDatabase('left');
     expect(await readPersistedPosition('left', 5)).toEqual({ flushSequence: 5, atUs: 0, evicted: true });
@@ -253,20 +253,20 @@ describe('resuming a persisted disk', () => {
       if (mode === 'readwrite') asked.push(options?.durability ?? 'default');
       return transaction.call(this, stores, mode, options);
     };
-    const kept = await openDiskWriter(
+    const retained = await openDiskWriter(
       { kind: 'indexeddb', database: 'durability', fresh: true },
       { files: emptyTree(), flushSequence: 0, atUs: 0 },
     );
     const device = new ModelDevice();
     device.write('log', appendToFile(device.files, 'log', Uint8Array.of(1)));
-    await kept.commit(device.takeChanges(), 1);
+    await retained.commit(device.takeChanges(), 1);
     device.write('log', appendToFile(device.files, 'log', Uint8Array.of(2)));
-    await kept.commit(
+    await retained.commit(
       device.takeChanges().map((change) => ({ ...change, flushed: true })),
       2,
     );
     IDBDatabase.prototype.transaction = transaction;
-    await kept.close();
+    await retained.close();
     expect(asked.slice(-2)).toEqual(['relaxed', 'strict']);
   });
 });
@@ -278,15 +278,15 @@ describe("a machine's disk", () => {
       fc.asyncProperty(fc.array(step, { maxLength: 40 }), fc.nat(), async (steps, seed) => {
         const disk = new TestMachineDisk(seed);
         const database = `model ${seed} ${steps.length}`;
-        const kept = await openDiskWriter(
+        const retained = await openDiskWriter(
           { kind: 'indexeddb', database, fresh: true },
           { files: emptyTree(), flushSequence: 0, atUs: 0 },
         );
         for (const one of steps) {
           actOn(disk, one);
-          await kept.commit(disk.changes.splice(0), disk.nowUs);
+          await retained.commit(disk.changes.splice(0), disk.nowUs);
         }
-        await kept.close();
+        await retained.close();
         const again = await openIndexedDbDisk(database);
         if (!again.ok) throw new Error(again.problem.message);
         const { device, flushSequence } = disk.disk;

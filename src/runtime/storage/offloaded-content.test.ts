@@ -20,9 +20,9 @@ describe('the disk of a powered-off machine', () => {
     ).close();
     const { disk, hashes } = withoutContent(left);
     expect(readFile(disk.device, 'log')).toHaveLength(0);
-    const { kept, image } = await reopenDevice('dark');
+    const { kept: retained, image } = await reopenDevice('dark');
     const booted = withContent(disk, hashes, image);
-    await kept.close();
+    await retained.close();
     expect(mapKeys(booted.cache)).toEqual(['index', 'log']);
     expect(readFile(booted.cache, 'log')).toEqual(Uint8Array.of(1, 2, 3));
     expect(mapGet(booted.device, 'index')).toMatchObject({ sizeBytes: 10_485_760, dataEnd: 0 });

@@ -8,7 +8,7 @@ export const EXTENT_BYTES = 65536;
 export interface Inode {
   readonly ino: number;
   /** The file size is the greater of this and `dataEnd`. */
-  readonly leastSizeBytes: number;
+  readonly minSizeBytes: number;
   readonly dataEnd: number;
 }
 
@@ -96,7 +96,7 @@ export function acceptPlan(table: InodeTable, plan: BatchPlan): void {
 
 function isSameEntry(before: Inode | undefined, after: Inode | null): boolean {
   return (
-    after !== null && before !== undefined && before.ino === after.ino && before.leastSizeBytes === after.leastSizeBytes
+    after !== null && before !== undefined && before.ino === after.ino && before.minSizeBytes === after.minSizeBytes
   );
 }
 
@@ -130,10 +130,10 @@ function inodeAt(draft: Draft, path: string): Inode | null {
   return touched === undefined ? (draft.table.inodes.get(path) ?? null) : touched;
 }
 
-function newInode(draft: Draft, leastSizeBytes: number): Inode {
+function newInode(draft: Draft, minSizeBytes: number): Inode {
   const ino = draft.nextIno++;
   draft.contents.set(ino, { existed: false, storedEnd: 0, cutTo: null, pending: [] });
-  return { ino, leastSizeBytes, dataEnd: 0 };
+  return { ino, minSizeBytes, dataEnd: 0 };
 }
 
 function contentOf(draft: Draft, inode: Inode): Content {
@@ -163,14 +163,14 @@ function append(draft: Draft, path: string, inode: Inode, bytes: Uint8Array): vo
   draft.dataBytes += bytes.length;
   draft.paths.set(path, {
     ino: inode.ino,
-    leastSizeBytes: inode.leastSizeBytes,
+    minSizeBytes: inode.minSizeBytes,
     dataEnd: inode.dataEnd + bytes.length,
   });
 }
 
 function resize(draft: Draft, path: string, inode: Inode, sizeBytes: number): void {
   const dataEnd = Math.min(inode.dataEnd, sizeBytes);
-  draft.paths.set(path, { ino: inode.ino, leastSizeBytes: sizeBytes, dataEnd });
+  draft.paths.set(path, { ino: inode.ino, minSizeBytes: sizeBytes, dataEnd });
   if (dataEnd === inode.dataEnd) return;
   draft.dataBytes -= inode.dataEnd - dataEnd;
   const content = contentOf(draft, inode);
@@ -180,8 +180,8 @@ function resize(draft: Draft, path: string, inode: Inode, sizeBytes: number): vo
   }
   content.pending = content.pending.flatMap(({ start, parts }) => {
     const left = Math.max(0, dataEnd - start);
-    const kept = freshBytes(parts).subarray(0, left);
-    return kept.length === 0 ? [] : [{ start, parts: [kept], lengthBytes: kept.length }];
+    const retained = freshBytes(parts).subarray(0, left);
+    return retained.length === 0 ? [] : [{ start, parts: [retained], lengthBytes: retained.length }];
   });
 }
 

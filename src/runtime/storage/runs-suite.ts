@@ -45,7 +45,7 @@ const RUN: Omit<RunRecord, 'id'> = {
   script: [{ atUs: 900_000, command: { type: 'start', machine: 'b1' } }],
 };
 
-export function issuedCommand(id: number, atUs = id * 10): IssuedCommand {
+function issuedCommand(id: number, atUs = id * 10): IssuedCommand {
   const command: Command = id % 2 === 0 ? { type: 'killProcess', machine: 'b1' } : { type: 'start', machine: 'b1' };
   return { id, atUs, command };
 }

@@ -79,13 +79,13 @@ export class Conductor {
   /** The virtual time that the machines have reached and the history has been sent to. */
   nowUs: InstantUs = 0;
   private readonly options: ConductorOptions;
-  private seats: MachineWorkerHandle[] = [];
+  private handles: MachineWorkerHandle[] = [];
   private readonly questions = new Map<number, { resolve(message: FromHistory): void; reject(error: Error): void }>();
   private nextRequest = 1;
   private lookaheadUs = 1;
   private seed = 0;
   private epochMs = 0;
-  private surroundings: Topology | null = null;
+  private topology: Topology | null = null;
   private lastSyncPointUs: InstantUs = 0;
   private usesZstd = false;
   private busy: Promise<unknown> = Promise.resolve();
@@ -162,14 +162,14 @@ export class Conductor {
       this.nowUs = target.atUs;
       this.lastSyncPointUs = target.atUs;
       await prepare();
-      await this.bootAllMachines(answer, this.seats);
+      await this.bootAllMachines(answer, this.handles);
       return { ok: true };
     });
   }
 
   /** Returns the host names of all machines. */
   hosts(): readonly string[] {
-    return this.seats.map((handle) => handle.host);
+    return this.handles.map((handle) => handle.host);
   }
 
   /** Shows another branch beside the open one. */
@@ -224,7 +224,7 @@ export class Conductor {
   hashes(): Promise<{ readonly atUs: InstantUs; readonly lanes: readonly TraceHashState[]; readonly hash: string }> {
     return this.exclusively(async () => {
       if (this.broken) throw new Error('The run has stopped.');
-      const lanes = await Promise.all(this.seats.map((handle) => handle.lanes()));
+      const lanes = await Promise.all(this.handles.map((handle) => handle.lanes()));
       return { atUs: this.nowUs, lanes, hash: combinedHash(lanes) };
     });
   }
@@ -233,7 +233,7 @@ export class Conductor {
   async close(): Promise<void> {
     this.broken = true;
     await this.busy.catch(() => undefined);
-    for (const handle of this.seats) handle.retire();
+    for (const handle of this.handles) handle.retire();
   }
 
   private exclusively<T>(work: () => Promise<T>): Promise<T> {
@@ -244,7 +244,7 @@ export class Conductor {
 
   private async rebootMachines(): Promise<void> {
     this.mustRestartWorkers = false;
-    this.seats.forEach((handle) => handle.terminate());
+    this.handles.forEach((handle) => handle.terminate());
     this.broken = false;
     const world = await this.ask({ type: 'checkpoint', request: this.nextRequest++ });
     assert(world.type === 'opened', 'an answer to checkpoint');
@@ -303,11 +303,11 @@ export class Conductor {
   }
 
   private facts(): BootParams {
-    assert(this.surroundings !== null, 'a run that is open');
+    assert(this.topology !== null, 'a run that is open');
     return {
       seed: this.seed,
       epochMs: this.epochMs,
-      surroundings: this.surroundings,
+      topology: this.topology,
       atUs: this.nowUs,
       usesZstd: this.usesZstd,
     };
@@ -318,44 +318,46 @@ export class Conductor {
     world: Extract<FromHistory, { type: 'opened' }>,
     before: readonly MachineWorkerHandle[] = [],
   ): Promise<void> {
-    this.seats = [];
-    this.surroundings = world.surroundings;
+    this.handles = [];
+    this.topology = world.topology;
     this.lookaheadUs = world.lookaheadUs;
-    const kept = before.filter((handle) => handle.isAwake() && world.machines[handle.rank]?.spec.host === handle.host);
-    for (const handle of before) if (!kept.includes(handle)) handle.retire();
-    for (const handle of kept) this.seats[handle.rank] = handle;
+    const retained = before.filter(
+      (handle) => handle.isAwake() && world.machines[handle.rank]?.spec.host === handle.host,
+    );
+    for (const handle of before) if (!retained.includes(handle)) handle.retire();
+    for (const handle of retained) this.handles[handle.rank] = handle;
     await Promise.all(
       world.machines.map(
-        (machine) => this.seats[machine.spec.rank]?.bootAgain(machine, this.facts()) ?? this.seat(machine),
+        (machine) => this.handles[machine.spec.rank]?.bootAgain(machine, this.facts()) ?? this.startWorker(machine),
       ),
     );
   }
 
-  private seat(machine: RunnerCheckpoint): Promise<void> {
+  private startWorker(machine: RunnerCheckpoint): Promise<void> {
     const handle = new MachineWorkerHandle(machine, this.options);
-    this.seats[handle.rank] = handle;
+    this.handles[handle.rank] = handle;
     return handle.boot(machine, this.facts());
   }
 
   /** Delivers an accepted command to the affected machines. */
   private async deliverCommand(accepted: Extract<CommandChecked, { ok: true }>): Promise<void> {
     this.lookaheadUs = accepted.lookaheadUs;
-    this.surroundings = accepted.surroundings;
-    for (const handle of this.seats) handle.setTopology(accepted.surroundings);
-    if (accepted.added !== null) await this.seat(accepted.added);
+    this.topology = accepted.topology;
+    for (const handle of this.handles) handle.setTopology(accepted.topology);
+    if (accepted.added !== null) await this.startWorker(accepted.added);
     for (const { rank, event } of accepted.events) await this.handleOf(rank).takeEvent(event, this.facts());
   }
 
   private handleOf(rank: MachineRank): MachineWorkerHandle {
-    const handle = this.seats[rank];
+    const handle = this.handles[rank];
     assert(handle !== undefined, `a seat for machine ${rank}`);
     return handle;
   }
 
   private async window(untilUs: InstantUs): Promise<void> {
-    const first = this.seats.reduce((least, handle) => Math.min(least, handle.nextUs), Infinity);
+    const first = this.handles.reduce((min, handle) => Math.min(min, handle.nextUs), Infinity);
     const endUs = Math.min(untilUs, Math.max(this.nowUs + 1, first + this.lookaheadUs));
-    const due = this.seats.filter((handle) => handle.nextUs < endUs);
+    const due = this.handles.filter((handle) => handle.nextUs < endUs);
     const facts = this.facts();
     const answers = await Promise.all(due.map((handle) => handle.runWindow(endUs, facts)));
     for (const answer of answers) this.route(answer, endUs);
@@ -372,9 +374,9 @@ export class Conductor {
   private async writeSyncPointIfDue(): Promise<void> {
     if (this.nowUs - this.lastSyncPointUs < this.options.syncPointIntervalUs) return;
     this.lastSyncPointUs = this.nowUs;
-    this.options.history.post({ type: 'mark', lanes: await Promise.all(this.seats.map((handle) => handle.lanes())) });
+    this.options.history.post({ type: 'mark', lanes: await Promise.all(this.handles.map((handle) => handle.lanes())) });
     const flushSequences: Record<string, number> = {};
-    for (const handle of this.seats) flushSequences[handle.host] = handle.flushSequence;
+    for (const handle of this.handles) flushSequences[handle.host] = handle.flushSequence;
     await this.options.journal.mark({ atUs: this.nowUs, flushSequences });
   }
 }

@@ -187,8 +187,8 @@ function nearestBranch(lines: readonly BranchHistory[], commands: readonly Issue
 
 /** Reduces the checkpoints of the branches that are not open. */
 function trimInactiveBranches(lines: readonly BranchHistory[], open: BranchHistory): void {
-  for (const { moments } of lines)
-    if (moments !== open.moments) evictToFit(moments, moments.limits.bytes / 2 / lines.length);
+  for (const { checkpoints } of lines)
+    if (checkpoints !== open.checkpoints) evictToFit(checkpoints, checkpoints.limits.bytes / 2 / lines.length);
 }
 
 function openedResponse(world: World, request: number): FromHistory {
@@ -196,7 +196,7 @@ function openedResponse(world: World, request: number): FromHistory {
     type: 'opened',
     request,
     machines: world.runners.map(checkpointRunner),
-    surroundings: world.surroundings,
+    topology: world.topology,
     lookaheadUs: world.lookaheadUs,
     epochMs: world.scenario.cluster.epochMs,
     hash: traceHash(world),
@@ -215,7 +215,7 @@ function checkAndApply(world: World, command: Extract<ToHistory, { type: 'comman
     issued: outcome.issued,
     events: machineEventsOf(world, outcome.issued),
     added,
-    surroundings: world.surroundings,
+    topology: world.topology,
     lookaheadUs: world.lookaheadUs,
   };
 }

@@ -30,7 +30,7 @@ export interface DeviceWriter {
 
 /** An open device writer and the disk to boot from, including its content. */
 export interface OpenedDevice {
-  readonly keeper: DeviceWriter;
+  readonly diskWriter: DeviceWriter;
   readonly disk: DiskState;
 }
 
@@ -58,32 +58,32 @@ export function serveMachine(
   let runner: Runner | null = null;
   let device: DeviceWriter | null = null;
   let isPersisted = false;
-  const powerDown = async (dark: Runner): Promise<PoweredOffMachine> => {
+  const powerDown = async (poweredOff: Runner): Promise<PoweredOffMachine> => {
     await device?.close();
-    return toPoweredOffMachine(dark, isPersisted);
+    return toPoweredOffMachine(poweredOff, isPersisted);
   };
   let queue: Promise<void> = Promise.resolve();
   const handle = async (message: ToMachine): Promise<void> => {
     switch (message.type) {
       case 'boot': {
-        const { seed, epochMs, surroundings } = message;
+        const { seed, epochMs, topology } = message;
         const { spec, state, events } = message.checkpoint;
         await device?.close();
         const [opened, programs] = await Promise.all([
           openDevice(message),
-          programsOf(rolesOf(surroundings, spec.rank)[0]),
+          programsOf(rolesOf(topology, spec.rank)[0]),
         ]);
         runner = restoreRunner(
-          { programs, seed, epochMs, surroundings, codecs: await codecsFor(message) },
+          { programs, seed, epochMs, topology, codecs: await codecsFor(message) },
           { spec, state: { ...state, disk: opened.disk }, events },
         );
         runner.lastUs = message.atUs;
-        device = opened.keeper;
+        device = opened.diskWriter;
         isPersisted = message.storage.kind !== 'memory';
         return port.post({
           type: 'booted',
           nextUs: nextEventUs(runner),
-          dark: isPoweredOff(runner) ? await powerDown(runner) : null,
+          poweredOff: isPoweredOff(runner) ? await powerDown(runner) : null,
         });
       }
       case 'window':
@@ -155,7 +155,7 @@ async function runMachineWindow(
 ): Promise<void> {
   const { runner, device } = booted;
   const wasPoweredOff = isPoweredOff(runner);
-  if (window.surroundings !== null) runner.environment.surroundings = window.surroundings;
+  if (window.topology !== null) runner.environment.topology = window.topology;
   for (const buffer of window.packets) for (const packet of decodePackets(buffer)) acceptPacket(runner, packet);
   for (const event of window.events) acceptEvent(runner, event);
   const output = newOutput();
@@ -163,7 +163,7 @@ async function runMachineWindow(
   const last = output.deviceChanges[output.deviceChanges.length - 1];
   if (last !== undefined) await device.commit(output.deviceChanges, window.endUs);
   const packets = outbound(output.packets);
-  const dark = !wasPoweredOff && isPoweredOff(runner) ? await booted.powerDown(runner) : null;
+  const poweredOff = !wasPoweredOff && isPoweredOff(runner) ? await booted.powerDown(runner) : null;
   port.post(
     {
       type: 'windowDone',
@@ -171,7 +171,7 @@ async function runMachineWindow(
       packets,
       stepCount: output.stepCount,
       flushSequence: last?.flushSequence ?? null,
-      dark,
+      poweredOff,
     },
     packets.map((one) => one.buffer),
   );
@@ -187,7 +187,7 @@ function outbound(packets: readonly Packet[]): OutboundPackets[] {
   }
   const all: OutboundPackets[] = [];
   for (const [to, list] of byReceiver) {
-    const firstArrivalUs = list.reduce((least, packet) => Math.min(least, packet.arrivesUs), Infinity);
+    const firstArrivalUs = list.reduce((min, packet) => Math.min(min, packet.arrivesUs), Infinity);
     all.push({ to, firstArrivalUs, buffer: encodePackets(list) });
   }
   return all;

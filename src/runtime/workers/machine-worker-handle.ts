@@ -11,7 +11,7 @@ import { needsDevice } from './needs-device.ts';
 export interface BootParams {
   readonly seed: number;
   readonly epochMs: number;
-  readonly surroundings: Topology;
+  readonly topology: Topology;
   readonly usesZstd: boolean;
   readonly atUs: InstantUs;
 }
@@ -50,9 +50,9 @@ export class MachineWorkerHandle {
   private readonly options: MachineWorkerHandleOptions;
   private packets: ArrayBuffer[] = [];
   private events: MachineEvent[] = [];
-  private surroundings: Topology | null = null;
+  private topology: Topology | null = null;
   private port: Port<ToMachine, FromMachine>;
-  private dark: PoweredOffMachine | null = null;
+  private poweredOff: PoweredOffMachine | null = null;
   /** The single request in flight. */
   private asked: { answer(message: FromMachine): void } | null = null;
   /** Set once the Worker has failed, even if no request was pending. */
@@ -74,19 +74,19 @@ export class MachineWorkerHandle {
     const booted = await this.ask({ type: 'boot', ...params, checkpoint, storage });
     assert(booted.type === 'booted', 'a boot to be answered');
     this.nextUs = booted.nextUs;
-    if (booted.dark !== null) await this.releaseWorker(booted.dark, params);
+    if (booted.poweredOff !== null) await this.releaseWorker(booted.poweredOff, params);
   }
 
   /** Returns whether the Worker is running and can be reused. */
   isAwake(): boolean {
-    return this.dark === null && this.failed === null;
+    return this.poweredOff === null && this.failed === null;
   }
 
   /** Reboots the machine from another checkpoint in the existing Worker. */
   bootAgain(checkpoint: RunnerCheckpoint, params: BootParams): Promise<void> {
     this.packets = [];
     this.events = [];
-    this.surroundings = null;
+    this.topology = null;
     this.flushSequence = checkpoint.state.disk.flushSequence;
     return this.boot(checkpoint, params);
   }
@@ -102,28 +102,28 @@ export class MachineWorkerHandle {
    * disk.
    */
   async takeEvent(event: MachineEvent, params: BootParams): Promise<void> {
-    if (this.dark !== null && needsDevice(event.input)) return this.wake(event, params, this.dark);
+    if (this.poweredOff !== null && needsDevice(event.input)) return this.wake(event, params, this.poweredOff);
     this.events.push(event);
     this.nextUs = Math.min(this.nextUs, event.atUs);
   }
 
-  setTopology(surroundings: Topology): void {
-    this.surroundings = surroundings;
+  setTopology(topology: Topology): void {
+    this.topology = topology;
   }
 
   async runWindow(endUs: InstantUs, params: BootParams): Promise<WindowDone> {
-    const { packets, events, surroundings } = this;
+    const { packets, events, topology } = this;
     this.packets = [];
     this.events = [];
-    this.surroundings = null;
+    this.topology = null;
     const answer = await this.ask(
-      { type: 'window', endUs, packets, events, surroundings, usesZstd: params.usesZstd },
+      { type: 'window', endUs, packets, events, topology, usesZstd: params.usesZstd },
       packets,
     );
     assert(answer.type === 'windowDone', 'a window to be answered');
     this.nextUs = answer.nextUs;
     if (answer.flushSequence !== null) this.flushSequence = answer.flushSequence;
-    if (answer.dark !== null) await this.releaseWorker(answer.dark, params);
+    if (answer.poweredOff !== null) await this.releaseWorker(answer.poweredOff, params);
     return answer;
   }
 
@@ -144,7 +144,7 @@ export class MachineWorkerHandle {
     this.port.close();
   }
 
-  private async releaseWorker(dark: PoweredOffMachine, params: BootParams): Promise<void> {
+  private async releaseWorker(poweredOff: PoweredOffMachine, params: BootParams): Promise<void> {
     this.port.close();
     // Imported lazily, because nothing else in this Worker needs the engine.
     const { servePoweredOff: serveDark } = await import('./serve-powered-off.ts');
@@ -152,11 +152,11 @@ export class MachineWorkerHandle {
     const booted = await this.ask({
       type: 'boot',
       ...params,
-      checkpoint: dark.checkpoint,
+      checkpoint: poweredOff.checkpoint,
       storage: { kind: 'memory' },
     });
     assert(booted.type === 'booted', 'a boot to be answered');
-    this.dark = dark;
+    this.poweredOff = poweredOff;
   }
 
   private async wake(event: MachineEvent, params: BootParams, { hashes }: PoweredOffMachine): Promise<void> {
@@ -164,13 +164,13 @@ export class MachineWorkerHandle {
     const answer = await this.ask({ type: 'checkpoint', event });
     assert(answer.type === 'checkpoint', 'a checkpoint to be answered');
     this.port.close();
-    this.dark = null;
+    this.poweredOff = null;
     this.port = this.connect(this.options.spawn(this.host, this.rank));
-    const kept = this.options.storageOf(this.host);
+    const retained = this.options.storageOf(this.host);
     const storage: MachineStorage =
-      hashes === null || kept.kind === 'memory'
+      hashes === null || retained.kind === 'memory'
         ? { kind: 'memory' }
-        : { kind: 'left', database: kept.database, hashes };
+        : { kind: 'left', database: retained.database, hashes };
     await this.boot(answer.checkpoint, params, storage);
     this.nextUs = Math.min(this.nextUs, arrivalUs);
   }

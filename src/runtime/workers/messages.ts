@@ -15,7 +15,7 @@ export type ToMachine =
       readonly type: 'boot';
       readonly seed: number;
       readonly epochMs: number;
-      readonly surroundings: Topology;
+      readonly topology: Topology;
       readonly checkpoint: RunnerCheckpoint;
       readonly atUs: InstantUs;
       readonly storage: MachineStorage;
@@ -28,7 +28,7 @@ export type ToMachine =
       readonly endUs: InstantUs;
       readonly packets: readonly ArrayBuffer[];
       readonly events: readonly MachineEvent[];
-      readonly surroundings: Topology | null;
+      readonly topology: Topology | null;
       readonly usesZstd: boolean;
     }
   | { readonly type: 'lanes' }
@@ -46,14 +46,14 @@ export type MachineStorage =
   | { readonly kind: 'left'; readonly database: string; readonly hashes: ContentHashes };
 
 export type FromMachine =
-  | { readonly type: 'booted'; readonly nextUs: InstantUs; readonly dark: PoweredOffMachine | null }
+  | { readonly type: 'booted'; readonly nextUs: InstantUs; readonly poweredOff: PoweredOffMachine | null }
   | {
       readonly type: 'windowDone';
       readonly nextUs: InstantUs;
       readonly packets: readonly OutboundPackets[];
       readonly stepCount: number;
       readonly flushSequence: number | null;
-      readonly dark: PoweredOffMachine | null;
+      readonly poweredOff: PoweredOffMachine | null;
     }
   | { readonly type: 'checkpoint'; readonly checkpoint: RunnerCheckpoint }
   | { readonly type: 'lanes'; readonly lanes: TraceHashState; readonly stepCount: number }
@@ -132,7 +132,7 @@ export type FromHistory =
       readonly type: 'opened';
       readonly request: number;
       readonly machines: readonly RunnerCheckpoint[];
-      readonly surroundings: Topology;
+      readonly topology: Topology;
       readonly lookaheadUs: number;
       readonly epochMs: number;
       readonly hash: string;
@@ -156,7 +156,7 @@ export type CommandChecked =
       readonly events: readonly { readonly rank: MachineRank; readonly event: MachineEvent }[];
       /** Set when the command added a machine. */
       readonly added: RunnerCheckpoint | null;
-      readonly surroundings: Topology;
+      readonly topology: Topology;
       readonly lookaheadUs: number;
     };
 

@@ -7,11 +7,11 @@ import type { OpenDevice } from './machine-host.ts';
 export const openDevice: OpenDevice = async ({ checkpoint, storage, atUs }) => {
   const { disk } = checkpoint.state;
   if (storage.kind === 'left') {
-    const { kept, image } = await reopenDevice(storage.database);
+    const { kept: retained, image } = await reopenDevice(storage.database);
     try {
-      return { keeper: kept, disk: withContent(disk, storage.hashes, image) };
+      return { diskWriter: retained, disk: withContent(disk, storage.hashes, image) };
     } catch (error) {
-      await kept.close();
+      await retained.close();
       throw error instanceof StorageError
         ? new StorageError({ ...error.problem, message: `${storage.database}: ${error.message}` })
         : error;
@@ -20,7 +20,7 @@ export const openDevice: OpenDevice = async ({ checkpoint, storage, atUs }) => {
   const wanted = storage.kind === 'indexeddb' && !storage.fresh ? storage.flushSequence : disk.flushSequence;
   const version = disk.recentDevices.find((recent) => recent.flushSequence === wanted);
   return {
-    keeper: await openDiskWriter(storage, { files: version?.device ?? disk.device, flushSequence: wanted, atUs }),
+    diskWriter: await openDiskWriter(storage, { files: version?.device ?? disk.device, flushSequence: wanted, atUs }),
     disk,
   };
 };

@@ -8,7 +8,7 @@ import type { FromMachine, Port, ToMachine } from './messages.ts';
 export function servePoweredOff(): Port<ToMachine, FromMachine> {
   const [port, end] = localPorts<ToMachine, FromMachine>();
   serveMachine(end, {
-    openDevice: async ({ checkpoint }) => ({ keeper: NO_DISK_WRITER, disk: checkpoint.state.disk }),
+    openDevice: async ({ checkpoint }) => ({ diskWriter: NO_DISK_WRITER, disk: checkpoint.state.disk }),
     codecsFor,
     programsOf: async () => NO_PROGRAMS,
   });

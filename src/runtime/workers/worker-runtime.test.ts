@@ -7,7 +7,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import { builtInScenario } from '../../scenario/built-in/built-in-scenarios.ts';
-import { give, hashOf, newPlayer, playUntil } from '../in-process/player.ts';
+import { issueCommandNow, hashOf, newPlayer, playUntil } from '../in-process/player.ts';
 import { StorageError } from '../storage/contract.ts';
 import { Conductor, type RunFailure } from './conductor.ts';
 import { serveHistory } from './history.ts';
@@ -134,7 +134,7 @@ async function expectAsInOneThread(
     await run.conductor.advanceTo(atUs);
     expect(await run.conductor.command(command)).toMatchObject({ ok: true });
     playUntil(player, atUs / 1000);
-    give(player, command);
+    issueCommandNow(player, command);
   }
   await run.conductor.advanceTo(END_US);
   playUntil(player, END_US / 1000);
@@ -161,7 +161,7 @@ describe('Worker runtime', () => {
       const player = newPlayer(scenario, { seed });
       for (const [atUs, command] of COMMANDS) {
         playUntil(player, atUs / 1000);
-        expect(give(player, command)).toBeNull();
+        expect(issueCommandNow(player, command)).toBeNull();
       }
       playUntil(player, END_US / 1000);
       expect(run.hash()).toBe(player.world.runners.map((runner) => hashStateToHex(runner.state.lanes)).join());
@@ -213,7 +213,7 @@ describe('Worker runtime', () => {
     await run.conductor.advanceTo(26_000_000);
     const player = newPlayer(scenario, { seed: 6 });
     playUntil(player, 22_000);
-    give(player, { type: 'killProcess', machine: 'b3' });
+    issueCommandNow(player, { type: 'killProcess', machine: 'b3' });
     playUntil(player, 26_000);
     expect((await run.conductor.hashes()).hash).toBe(hashOf(player));
 
@@ -295,7 +295,7 @@ describe('Worker runtime', () => {
     await run.conductor.advanceTo(END_US);
     const player = newPlayer(scenario, { seed: 6 });
     playUntil(player, 23_000);
-    give(player, { type: 'killProcess', machine: 'b1' });
+    issueCommandNow(player, { type: 'killProcess', machine: 'b1' });
     playUntil(player, END_US / 1000);
     expect((await run.conductor.hashes()).hash).toBe(hashOf(player));
     expect(run.failures).toHaveLength(1);
@@ -322,7 +322,7 @@ describe('while machines are booting', () => {
 test('a freshly booted machine rejects an event from the past', async () => {
   const player = newPlayer(scenario);
   playUntil(player, 1000);
-  const { runners, surroundings, nowUs: atUs } = player.world;
+  const { runners, topology, nowUs: atUs } = player.world;
   const checkpoint = checkpointRunner(runners[0] as Runner);
   const [port, end] = portPair<ToMachine, FromMachine>();
   serveMachine(end, { openDevice, codecsFor, programsOf: loadPrograms });
@@ -333,13 +333,13 @@ test('a freshly booted machine rejects an event from the past', async () => {
     type: 'boot',
     seed: scenario.seed,
     epochMs: scenario.cluster.epochMs,
-    surroundings,
+    topology,
     usesZstd: false,
     atUs,
     checkpoint,
     storage: { kind: 'memory' },
   });
   const events = checkpoint.events.slice(0, 1).map((event) => ({ ...event, atUs: 1 }));
-  port.post({ type: 'window', endUs: atUs + 1, packets: [], events, surroundings: null, usesZstd: false });
+  port.post({ type: 'window', endUs: atUs + 1, packets: [], events, topology: null, usesZstd: false });
   expect(await answer).toMatchObject({ type: 'failed', message: 'expected time to go forward' });
 });

@@ -15,7 +15,7 @@ export interface ClaimContext {
   /** All earlier events of the types that the claims use. */
   readonly trace: readonly TraceRecord[];
   readonly checkerState: Pick<CheckerState, 'violations' | 'losses' | 'cleanedBelow'>;
-  readonly refusals: readonly CommandRejection[];
+  readonly rejections: readonly CommandRejection[];
 }
 
 /** Returns the times at which a claim inspects state. */

@@ -126,7 +126,7 @@ describe('safety claims', () => {
     const player = newPlayer(acks1LosesData);
     playUntil(player, 1000);
     const view = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
-    return { world: player.world, view, viewAt: () => view, trace: [], checkerState, refusals: [] };
+    return { world: player.world, view, viewAt: () => view, trace: [], checkerState, rejections: [] };
   }
   const at = { atUs: 1, machine: 0, step: 1 };
 
@@ -168,7 +168,7 @@ describe('safety claims', () => {
 });
 
 describe('rejected commands', () => {
-  const refusals: Scenario = {
+  const rejections: Scenario = {
     ...minIsrRefusal,
     commands: [
       { atMs: 1000, command: { type: 'resumeProcess', machine: 'b1' } },
@@ -178,7 +178,7 @@ describe('rejected commands', () => {
   };
 
   test('fails the run on an unexpected rejection by the world or by Kafka', () => {
-    const run = playScenario(withClaims(refusals, []));
+    const run = playScenario(withClaims(rejections, []));
     expect(run.unexpected.map((one) => [one.command, one.reason])).toEqual([
       ['resumeProcess', expect.stringContaining('only a paused process can be resumed')],
       ['createTopic', expect.stringContaining('TopicExistsException')],
@@ -188,7 +188,7 @@ describe('rejected commands', () => {
 
   test('passes if a claim expects the rejection', () => {
     const run = playScenario(
-      withClaims(refusals, [
+      withClaims(rejections, [
         { type: 'commandRefused', atMs: 2000, command: 'resumeProcess', because: 'paused' },
         { type: 'refused', atMs: 40_000, error: 'TopicExistsException', client: 'admin' },
       ]),
@@ -198,11 +198,11 @@ describe('rejected commands', () => {
     expect(
       evaluateClaims(
         [{ type: 'commandRefused', atMs: 2000, command: 'resumeProcess', because: 'of the weather' }],
-        refusals,
+        rejections,
       ),
     ).toEqual([false]);
     expect(
-      evaluateClaims([{ type: 'commandRefused', atMs: 40_000, sinceMs: 2000, command: 'resumeProcess' }], refusals),
+      evaluateClaims([{ type: 'commandRefused', atMs: 40_000, sinceMs: 2000, command: 'resumeProcess' }], rejections),
     ).toEqual([false]);
   });
 });

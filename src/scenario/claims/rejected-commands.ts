@@ -15,11 +15,11 @@ export interface RejectedCommand {
 
 /** Returns all rejected commands so far, in time order. */
 export function rejectedCommands({
-  refusals,
+  rejections,
   trace,
   world,
-}: Pick<ClaimContext, 'refusals' | 'trace' | 'world'>): readonly RejectedCommand[] {
-  const plain = refusals.map(({ atUs, command, reason }): RejectedCommand => ({
+}: Pick<ClaimContext, 'rejections' | 'trace' | 'world'>): readonly RejectedCommand[] {
+  const plain = rejections.map(({ atUs, command, reason }): RejectedCommand => ({
     atUs,
     command: command.type,
     reason,

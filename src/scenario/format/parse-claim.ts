@@ -11,18 +11,18 @@ const MAX_EVENTS = 100;
 const MAX_FIELDS = 20;
 
 const atMs = instantMs;
-const topic = text({ least: 1, most: LIMITS.nameChars });
-const partition = integer({ least: 0, most: LIMITS.partitions });
+const topic = text({ min: 1, max: LIMITS.nameChars });
+const partition = integer({ min: 0, max: LIMITS.partitions });
 const onPartition = { atMs, topic, partition } as const;
-const count = integer({ least: 0, most: Number.MAX_SAFE_INTEGER });
-const brokerId = integer({ least: 0, most: LIMITS.brokerId });
-const brokerIdOrNone = integer({ least: -1, most: LIMITS.brokerId });
+const count = integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
+const brokerId = integer({ min: 0, max: LIMITS.brokerId });
+const brokerIdOrNone = integer({ min: -1, max: LIMITS.brokerId });
 const brokerIds = list(brokerId, LIMITS.replicas);
-const recordValue = text({ most: LIMITS.textChars });
+const recordValue = text({ max: LIMITS.textChars });
 const bounds = { atLeast: optional(count), atMost: optional(count) } as const;
 const span = { atMs, sinceMs: optional(instantMs) } as const;
-const errorName = text({ least: 1, most: LIMITS.nameChars });
-const event = text({ least: 1, most: 100 });
+const errorName = text({ min: 1, max: LIMITS.nameChars });
+const event = text({ min: 1, max: 100 });
 
 const always: Parser<true> = v.literal(true, 'expected true, or nothing');
 
@@ -51,7 +51,7 @@ const CLAIM_PARSERS = {
       brokerId,
       role: optional(oneOf('leader', 'follower', 'offline', 'none')),
       leader: optional(brokerIdOrNone),
-      leaderEpoch: optional(integer({ least: -1, most: Number.MAX_SAFE_INTEGER })),
+      leaderEpoch: optional(integer({ min: -1, max: Number.MAX_SAFE_INTEGER })),
       highWatermark: optional(count),
       logEndOffset: optional(count),
     }),
@@ -108,7 +108,7 @@ const CLAIM_PARSERS = {
     type: oneOf('zooKeeperQuorum'),
     atMs,
     holds: flag,
-    leader: optional(integer({ least: 1, most: 255 })),
+    leader: optional(integer({ min: 1, max: 255 })),
   }),
   process: object({
     type: oneOf('process'),
@@ -125,7 +125,7 @@ const CLAIM_PARSERS = {
     object({
       type: oneOf('commandRefused'),
       ...span,
-      command: text({ least: 1, most: 100 }),
+      command: text({ min: 1, max: 100 }),
       because: optional(recordValue),
     }),
     (claim) =>

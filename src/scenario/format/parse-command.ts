@@ -29,11 +29,11 @@ export function parserOf<T>(field: Field<T>): Parser<T> {
 function parserOfSpec(spec: FieldSpec): Parser<unknown> {
   switch (spec.kind) {
     case 'text':
-      return text({ least: spec.min, most: spec.max });
+      return text({ min: spec.min, max: spec.max });
     case 'integer':
-      return integer({ least: spec.min, most: spec.max });
+      return integer({ min: spec.min, max: spec.max });
     case 'number':
-      return real({ least: spec.min, most: spec.max });
+      return real({ min: spec.min, max: spec.max });
     case 'boolean':
       return flag;
     case 'choice':
@@ -74,7 +74,7 @@ function variantParser(
   return tagged(what, Object.fromEntries(parsers));
 }
 
-export const instantMs = real({ least: 0, most: LIMITS.timeMs });
+export const instantMs = real({ min: 0, max: LIMITS.timeMs });
 export const machineName = parserOf(MACHINE);
 export const commandParser = variantParser('a command', Object.entries(COMMANDS)) as Parser<Command>;
 

@@ -13,7 +13,7 @@ export const featuresParser: Parser<FeatureSwitches> = refine(
     consumerGroupProtocol: optional(flag),
   }),
   (switches) => {
-    const problem = validateFeatures(switches);
-    return problem === null ? null : { path: problem.name, reason: problem.reason };
+    const error = validateFeatures(switches);
+    return error === null ? null : { path: error.name, reason: error.reason };
   },
 );

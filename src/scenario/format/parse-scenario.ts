@@ -3,7 +3,7 @@ import { validateProgramConfigs } from '../../engine/world/validate-config.ts';
 import type { ClusterSpec, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { timingProfile } from '../../engine/world/timing-profile.ts';
 import { validateClaims } from './validate-claims.ts';
-import { jsonProblem } from './json-problem.ts';
+import { findJsonSyntaxError } from './json-syntax-error.ts';
 import { featuresParser } from './parse-features.ts';
 import { claimParser } from './parse-claim.ts';
 import { commandParser, instantMs, machineName, parserOf } from './parse-command.ts';
@@ -36,12 +36,12 @@ export const MAX_COMMANDS = 10_000;
 /** The maximum length of a scenario file. */
 export const MAX_SCENARIO_CHARS = 2_000_000;
 
-const inBothLanguages = (most: number): Parser<{ readonly en: string; readonly ko: string }> =>
-  object({ en: text({ most }), ko: text({ most }) });
+const inBothLanguages = (max: number): Parser<{ readonly en: string; readonly ko: string }> =>
+  object({ en: text({ max }), ko: text({ max }) });
 export const timedCommand: Parser<TimedCommand> = object({ atMs: instantMs, command: commandParser });
 
 const topicSpec = object({
-  topic: text({ least: 1, most: LIMITS.nameChars }),
+  topic: text({ min: 1, max: LIMITS.nameChars }),
   partitionCount: parserOf(PARTITION_COUNT),
   replicationFactor: parserOf(REPLICATION_FACTOR),
   configs: optional(parserOf(CONFIGS)),
@@ -54,8 +54,8 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     zookeeperServers: oneOf(1, 3, 5),
     brokers: list(
       object({
-        brokerId: integer({ least: 0, most: LIMITS.brokerId }),
-        rack: optional(text({ least: 1, most: 60 })),
+        brokerId: integer({ min: 0, max: LIMITS.brokerId }),
+        rack: optional(text({ min: 1, max: 60 })),
         startMs: optional(instantMs),
       }),
       MAX_MACHINES,
@@ -63,7 +63,7 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     brokerConfigs: parserOf(CONFIGS),
     features: optional(featuresParser),
     timing: oneOf('classroom', 'kafka'),
-    epochMs: integer({ least: 0, most: 8_640_000_000_000_000 }),
+    epochMs: integer({ min: 0, max: 8_640_000_000_000_000 }),
     topics: list(topicSpec, 200),
     producers: list(object({ name: machineName, config: parserOf(PRODUCER_SPEC) }), MAX_MACHINES),
     consumers: list(object({ name: machineName, config: parserOf(CONSUMER_SPEC) }), MAX_MACHINES),
@@ -104,8 +104,8 @@ function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: s
         kind === 'producers'
           ? (['producer', profile.producerConfigs] as const)
           : (['consumer', profile.consumerConfigs] as const);
-      const problem = validateProgramConfigs(program, client.config.configs, base);
-      if (problem !== null) return { path: `${kind}[${i}].config.configs.${problem.name}`, reason: problem.reason };
+      const error = validateProgramConfigs(program, client.config.configs, base);
+      if (error !== null) return { path: `${kind}[${i}].config.configs.${error.name}`, reason: error.reason };
     }
   }
   return null;
@@ -121,13 +121,13 @@ const format: Parser<1> = v.literal(1, ({ input, received }) =>
 export const scenarioParser: Parser<Scenario> = refine(
   object({
     format,
-    name: refine(text({ least: 1, most: 60 }), (name) =>
+    name: refine(text({ min: 1, max: 60 }), (name) =>
       /^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)
         ? null
         : { path: '', reason: 'a name has small letters, digits and single hyphens between them' },
     ),
     title: inBothLanguages(200),
-    seed: integer({ least: 0, most: 4_294_967_295 }),
+    seed: integer({ min: 0, max: 4_294_967_295 }),
     cluster: clusterParser,
     commands: list(timedCommand, MAX_COMMANDS),
     text: optional(inBothLanguages(LIMITS.textChars)),
@@ -146,7 +146,7 @@ export function parseScenario(value: unknown): Parsed<Scenario> {
 export function parseScenarioText(source: string): Parsed<Scenario> {
   if (source.length > MAX_SCENARIO_CHARS)
     return parseFailure('', `the file has ${source.length} characters, at most ${MAX_SCENARIO_CHARS} are allowed`);
-  const problem = jsonProblem(source);
+  const problem = findJsonSyntaxError(source);
   if (problem !== null)
     return parseFailure('', `line ${problem.line}, column ${problem.column}: this is no JSON: ${problem.reason}`);
   let value: unknown;

@@ -39,32 +39,27 @@ function expected(what: string): (issue: { readonly input: unknown }) => string 
   return ({ input }) => `expected ${what}, got ${kindOf(input)}`;
 }
 
-export function text({ least = 0, most }: { readonly least?: number; readonly most: number }): Parser<string> {
+export function text({ min = 0, max }: { readonly min?: number; readonly max: number }): Parser<string> {
   return v.pipe(
     v.string(expected('text')),
-    v.minLength(least, 'is empty'),
-    v.maxLength(most, ({ input }) => `is ${input.length} characters long, at most ${most} are allowed`),
+    v.minLength(min, 'is empty'),
+    v.maxLength(max, ({ input }) => `is ${input.length} characters long, at most ${max} are allowed`),
   );
 }
 
 interface NumberLimits {
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
 }
 
-export function integer({ least, most }: NumberLimits): Parser<number> {
-  const [notInteger, outOfRange] = [expected('a whole number'), expected(`${least} to ${most}`)];
-  return v.pipe(
-    v.number(notInteger),
-    v.integer(notInteger),
-    v.minValue(least, outOfRange),
-    v.maxValue(most, outOfRange),
-  );
+export function integer({ min, max }: NumberLimits): Parser<number> {
+  const [notInteger, outOfRange] = [expected('a whole number'), expected(`${min} to ${max}`)];
+  return v.pipe(v.number(notInteger), v.integer(notInteger), v.minValue(min, outOfRange), v.maxValue(max, outOfRange));
 }
 
-export function real({ least, most }: NumberLimits): Parser<number> {
-  const outOfRange = expected(`${least} to ${most}`);
-  return v.pipe(v.number(expected('a number')), v.minValue(least, outOfRange), v.maxValue(most, outOfRange));
+export function real({ min, max }: NumberLimits): Parser<number> {
+  const outOfRange = expected(`${min} to ${max}`);
+  return v.pipe(v.number(expected('a number')), v.minValue(min, outOfRange), v.maxValue(max, outOfRange));
 }
 
 export const flag: Parser<boolean> = v.boolean(expected('true or false'));

@@ -20,8 +20,8 @@ interface KnownNames {
 export function validateClaims(scenario: Scenario): ValidationResult {
   const known = knownOf(scenario);
   for (const [i, claim] of scenario.claims.entries()) {
-    const problem = validateTime(known, claim) ?? validateClaimNames(known, claim);
-    if (problem !== null) return { path: `claims[${i}].${problem.path}`, reason: problem.reason };
+    const error = validateTime(known, claim) ?? validateClaimNames(known, claim);
+    if (error !== null) return { path: `claims[${i}].${error.path}`, reason: error.reason };
   }
   return null;
 }
@@ -67,7 +67,7 @@ function validateClaimNames(known: KnownNames, claim: Claim): ValidationResult {
     validateNames(known, fields, '') ??
     patternsOf(claim)
       .map(({ path, where }) => validateNames(known, where, path))
-      .find((problem) => problem !== null) ??
+      .find((error) => error !== null) ??
     null
   );
 }

@@ -178,7 +178,7 @@ describe('arbitrary links', () => {
         const json = unpackJson(writePacked(run, isWhole ? { ...run.scenario, claims: [] } : run.scenario.name), 0);
         return damages.map((damage) => `#/1/~${packJson(edited(json, damage))}`);
       });
-    expect(links.map(problemOf).filter((problem) => problem !== null)).toEqual([]);
+    expect(links.map(problemOf).filter((error) => error !== null)).toEqual([]);
     const read = links.filter((link) => decodeLink(link).ok);
     expect(read.length).toBeGreaterThanOrEqual(16);
     for (const link of someOf(read, 16)) {

@@ -33,7 +33,7 @@ const CHECKSUM_BYTES = 4;
 /** Deflate expands by at most about 1,000 times, so one slice cannot exhaust memory before the size check. */
 const INFLATE_SLICE_BYTES = 1024;
 
-const instantUs = integer({ least: 0, most: LINK_LIMITS.instantUs });
+const instantUs = integer({ min: 0, max: LINK_LIMITS.instantUs });
 
 /** The name of a built-in scenario, or a complete scenario. */
 const scenarioOrName: Parser<Scenario> = textOr(
@@ -49,20 +49,20 @@ const scenarioOrName: Parser<Scenario> = textOr(
   scenarioParser,
 );
 
-const hash = refine(text({ most: 16 }), (value) =>
+const hash = refine(text({ max: 16 }), (value) =>
   /^[0-9a-f]{16}$/.test(value) ? null : { path: '', reason: 'expected 16 hexadecimal digits' },
 );
 
 const packedRun = refine(
   object({
     scenario: scenarioOrName,
-    seed: integer({ least: 0, most: 4_294_967_295 }),
+    seed: integer({ min: 0, max: 4_294_967_295 }),
     script: oneOf('played', 'replaced'),
     commands: list(object({ atUs: instantUs, command: commandParser }), MAX_COMMANDS),
     momentUs: instantUs,
-    engineVersion: nullable(integer({ least: 0, most: 1_000_000 })),
+    engineVersion: nullable(integer({ min: 0, max: 1_000_000 })),
     traceHash: nullable(hash),
-    branch: optional(object({ name: text({ least: 1, most: LINK_LIMITS.branchNameChars }), forkUs: instantUs })),
+    branch: optional(object({ name: text({ min: 1, max: LINK_LIMITS.branchNameChars }), forkUs: instantUs })),
     look: optional(uiStateParser),
   }),
   (run) => {
@@ -70,8 +70,8 @@ const packedRun = refine(
     if (late >= 0) return { path: `commands[${late}].atUs`, reason: 'is earlier than the command before it' };
     const far = validateLinkTime(run.momentUs);
     if (far !== null) return { path: 'momentUs', reason: far };
-    const problem = validateFork(run.branch ?? null, run.momentUs);
-    return problem === null ? null : { path: 'branch.forkUs', reason: problem };
+    const error = validateFork(run.branch ?? null, run.momentUs);
+    return error === null ? null : { path: 'branch.forkUs', reason: error };
   },
 );
 

@@ -89,8 +89,8 @@ export function readReadable(source: string, start: number): SharedRun {
   if (late >= 0) throw new LinkParseError(positions[late] ?? start, 'this command is earlier than the one before it');
   const momentUs = readOptional(single.get('t'), readLinkTime) ?? 0;
   const branch = readOptional(single.get('branch'), readBranch);
-  const problem = validateFork(branch, momentUs);
-  if (problem !== null) throw new LinkParseError(single.get('branch')?.position ?? start, problem);
+  const error = validateFork(branch, momentUs);
+  if (error !== null) throw new LinkParseError(single.get('branch')?.position ?? start, error);
   return {
     scenario,
     seed: readOptional(single.get('seed'), readSeed) ?? scenario.seed,
@@ -126,8 +126,8 @@ function readOptional<T>(field: Field | undefined, read: (value: string, positio
 
 function readLinkTime(value: string, position: number): InstantUs {
   const momentUs = readTime(value, position);
-  const problem = validateLinkTime(momentUs);
-  if (problem !== null) throw new LinkParseError(position, problem);
+  const error = validateLinkTime(momentUs);
+  if (error !== null) throw new LinkParseError(position, error);
   return momentUs;
 }
 
@@ -160,17 +160,17 @@ function readScript(value: string, position: number): SharedRun['script'] {
 }
 
 function readSeed(value: string, position: number): number {
-  return readInteger({ value, position, most: 4_294_967_295 });
+  return readInteger({ value, position, max: 4_294_967_295 });
 }
 
 function readVersion(value: string, position: number): number {
-  return readInteger({ value, position, most: 1_000_000 });
+  return readInteger({ value, position, max: 1_000_000 });
 }
 
-function readInteger(source: { readonly value: string; readonly position: number; readonly most: number }): number {
-  const { value, position, most } = source;
-  if (!/^(0|[1-9]\d{0,9})$/.test(value) || Number(value) > most)
-    throw new LinkParseError(position, `expected a whole number up to ${most}, got ${quoted(value)}`);
+function readInteger(source: { readonly value: string; readonly position: number; readonly max: number }): number {
+  const { value, position, max } = source;
+  if (!/^(0|[1-9]\d{0,9})$/.test(value) || Number(value) > max)
+    throw new LinkParseError(position, `expected a whole number up to ${max}, got ${quoted(value)}`);
   return Number(value);
 }
 

@@ -23,8 +23,8 @@ test("restores the sender's UI state and language", () => {
   });
   const recipient = createPlaygroundStore({ language: 'en', theme: 'light' });
   applySharedUiState(recipient, toSharedUiState(sender.getState()));
-  const { look, preferences } = recipient.getState();
-  expect(look).toEqual({ ...sender.getState().look, phonePart: 'files', panelOpen: true });
+  const { uiState: look, preferences } = recipient.getState();
+  expect(look).toEqual({ ...sender.getState().uiState, phonePart: 'files', panelOpen: true });
   // The theme is the recipient's own preference.
   expect(preferences).toEqual({ language: 'ko', theme: 'light' });
 });
@@ -36,10 +36,10 @@ test("opens the link's panel on a phone, or the stage if the sender returned to 
   ];
   showPanel(sender, 'events');
   applySharedUiState(recipient, toSharedUiState(sender.getState()));
-  expect(recipient.getState().look).toMatchObject({ tab: 'events', phonePart: 'events' });
+  expect(recipient.getState().uiState).toMatchObject({ tab: 'events', phonePart: 'events' });
   showView(sender, 'stage');
   applySharedUiState(recipient, toSharedUiState(sender.getState()));
-  expect(recipient.getState().look).toMatchObject({ tab: 'events', phonePart: 'stage' });
+  expect(recipient.getState().uiState).toMatchObject({ tab: 'events', phonePart: 'stage' });
 });
 
 test('omits dropped files and default settings, leaving only the language', () => {
@@ -57,7 +57,7 @@ test('carries a question and asks it again once the run is open', async () => {
   const recipient = createPlaygroundStore({ language: 'en', theme: 'dark' });
   applySharedUiState(recipient, toSharedUiState(sender.getState()));
   const asked: unknown[] = [];
-  requestPendingExplanation(recipient, { askWhy: (one) => (asked.push(one), Promise.resolve(null)) });
+  requestPendingExplanation(recipient, { requestExplanation: (one) => (asked.push(one), Promise.resolve(null)) });
   await Promise.resolve();
   expect(asked).toEqual([question]);
   expect(recipient.getState().why).toEqual({ question, isAnswered: true, answer: null });

@@ -3,8 +3,8 @@ import type { SharedUiState } from './shared-run.ts';
 import { MAIN_VIEWS, PANEL_TABS } from './view-state.ts';
 
 /** Host names have at most 60 characters and topic names 300. A path contains several names. */
-const name = text({ least: 1, most: 320 });
-const path = text({ least: 1, most: 2000 });
+const name = text({ min: 1, max: 320 });
+const path = text({ min: 1, max: 2000 });
 
 const machine = object({ kind: oneOf('machine'), host: name });
 const selected = tagged(
@@ -12,7 +12,7 @@ const selected = tagged(
   {
     machine,
     link: object({ kind: oneOf('link'), a: name, b: name }),
-    message: object({ kind: oneOf('message'), id: integer({ least: 0, most: Number.MAX_SAFE_INTEGER }) }),
+    message: object({ kind: oneOf('message'), id: integer({ min: 0, max: Number.MAX_SAFE_INTEGER }) }),
   },
   'kind',
 );
@@ -26,7 +26,7 @@ const client = tagged(
   'kind',
 );
 
-const id = integer({ least: 0, most: Number.MAX_SAFE_INTEGER });
+const id = integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
 const why = tagged(
   'a question',
   {
@@ -37,9 +37,9 @@ const why = tagged(
     lost: object({
       kind: oneOf('lost'),
       key: name,
-      nth: optional(integer({ least: 1, most: Number.MAX_SAFE_INTEGER })),
+      nth: optional(integer({ min: 1, max: Number.MAX_SAFE_INTEGER })),
     }),
-    replica: object({ kind: oneOf('replica'), key: name, brokerId: integer({ least: 0, most: 1000 }) }),
+    replica: object({ kind: oneOf('replica'), key: name, brokerId: integer({ min: 0, max: 1000 }) }),
     machine,
     controller: object({ kind: oneOf('controller') }),
     quorum: object({ kind: oneOf('quorum') }),
@@ -57,7 +57,5 @@ export const uiStateParser: Parser<SharedUiState> = object({
   client: optional(client),
   znode: optional(object({ host: nullable(name), path: nullable(path) })),
   why: optional(why),
-  file: optional(
-    object({ host: name, path: nullable(path), from: integer({ least: 0, most: Number.MAX_SAFE_INTEGER }) }),
-  ),
+  file: optional(object({ host: name, path: nullable(path), from: integer({ min: 0, max: Number.MAX_SAFE_INTEGER }) })),
 });

@@ -62,7 +62,7 @@ export async function checkBroker(
   );
   let broker: Server | null = null;
   try {
-    await zooKeeper.said(/Snapshot loaded/, START_MS);
+    await zooKeeper.summary(/Snapshot loaded/, START_MS);
     checks.check(
       'the real ZooKeeper comes to the digests that our transactions name',
       linesWith(zooKeeper.log, /Digests? (are|is) not matching|mismatch/i),
@@ -72,7 +72,7 @@ export async function checkBroker(
       { program: 'java', words: brokerArgs(site, zooKeeperPort, brokerPort) },
       join(folder, 'kafka.txt'),
     );
-    await broker.said(/\[KafkaServer id=1\] started/, START_MS);
+    await broker.summary(/\[KafkaServer id=1\] started/, START_MS);
     checkStart(broker, checks);
     checkGroup(site, checks);
     checkConsumed(site, checks, 'what we wrote');
@@ -81,7 +81,7 @@ export async function checkBroker(
       'the real broker stops in order',
       (await broker.stop(STOP_MS)) ? null : `it did not end in ${STOP_MS} ms`,
     );
-    for (const dir of logDirs) for (const { title, problem } of loadRealLogs(dir)) checks.check(title, problem);
+    for (const dir of logDirs) for (const { title, problem: error } of loadRealLogs(dir)) checks.check(title, error);
   } finally {
     broker?.kill();
     zooKeeper.kill();

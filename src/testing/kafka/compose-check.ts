@@ -23,7 +23,7 @@ export function checkComposeCommands(classPath: string, checks: Checks): void {
   );
   const calls = [
     ...builtInScenarios.flatMap(({ cluster }) => callsOf(cluster)),
-    ...altered.map(({ tool, words }) => [tool, ...words]),
+    ...altered.map(({ tool, words: args }) => [tool, ...args]),
   ];
   const program = [
     '-Dorg.slf4j.simpleLogger.defaultLogLevel=off',
@@ -55,7 +55,7 @@ function callsOf(cluster: (typeof builtInScenarios)[number]['cluster']): string[
     ...cluster.consumers.map(({ config }) => consumerCommand(config, BOOTSTRAP)),
   ];
   return [
-    ...tools.map(({ tool, words }) => [tool, ...words]),
+    ...tools.map(({ tool, words: args }) => [tool, ...args]),
     ...brokers.map((broker) => {
       const properties = brokerProperties({ ...broker, servers, configs: cluster.brokerConfigs, hasTopics: true });
       return ['server.properties', ...Object.entries(properties).map(([name, value]) => `${name}=${value}`)];

@@ -71,8 +71,8 @@ export async function checkConfigs(classPath: string, folder: string, checks: Ch
   await checkCalls(classPath, folder, checks);
 }
 
-function java(classPath: string, words: readonly string[], input = ''): ReturnType<typeof runProgram> {
-  return runProgram('java', ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-cp', classPath, ...words], {
+function java(classPath: string, args: readonly string[], input = ''): ReturnType<typeof runProgram> {
+  return runProgram('java', ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-cp', classPath, ...args], {
     timeoutMs: CALLS_MS,
     input,
   });
@@ -134,18 +134,18 @@ async function checkCalls(classPath: string, folder: string, checks: Checks): Pr
       .map(([name, value]) => `${name}=${value}\n`)
       .join(''),
   );
-  const start = (name: string, words: readonly string[]): Server =>
+  const start = (name: string, args: readonly string[]): Server =>
     Server.start(
       name,
-      { program: 'java', words: ['-Xmx400m', '-cp', classPath, ...words] },
+      { program: 'java', words: ['-Xmx400m', '-cp', classPath, ...args] },
       join(folder, `${name}.txt`),
     );
   const zooKeeper = start('ZooKeeper', ['org.apache.zookeeper.server.quorum.QuorumPeerMain', join(folder, 'zoo.cfg')]);
   let broker: Server | null = null;
   try {
-    await zooKeeper.said(/binding to port|Snapshot loaded/, START_MS);
+    await zooKeeper.summary(/binding to port|Snapshot loaded/, START_MS);
     broker = start('Kafka', ['kafka.Kafka', join(folder, 'server.properties')]);
-    await broker.said(/\[KafkaServer id=1\] started/, START_MS);
+    await broker.summary(/\[KafkaServer id=1\] started/, START_MS);
     const calls = lines
       .map((line) => JSON.stringify({ ...(JSON.parse(line) as object), answer: undefined }))
       .join('\n');

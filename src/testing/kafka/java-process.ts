@@ -11,11 +11,11 @@ export interface ProgramResult {
 /** Runs a program until it exits or times out. The status is null after a timeout. */
 export function runProgram(
   program: string,
-  words: readonly string[],
+  args: readonly string[],
   options: { readonly timeoutMs: number; readonly input?: string },
 ): ProgramResult {
   const { timeoutMs, input = '' } = options;
-  const ended = spawnSync(program, words, {
+  const ended = spawnSync(program, args, {
     encoding: 'utf8',
     timeout: timeoutMs,
     killSignal: 'SIGKILL',
@@ -61,7 +61,7 @@ export class Server {
   }
 
   /** Waits until the log matches the pattern. Throws if the process exits or the timeout expires first. */
-  async said(pattern: RegExp, timeoutMs: number): Promise<void> {
+  async summary(pattern: RegExp, timeoutMs: number): Promise<void> {
     const untilMs = performance.now() + timeoutMs;
     while (!pattern.test(this.log)) {
       if (this.hasEnded)

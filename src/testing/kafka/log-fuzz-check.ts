@@ -206,8 +206,8 @@ class LogFuzzer {
   }
 
   /** Applies an operation to our log and returns the result in the Java side's format. */
-  perform(words: readonly string[]): string {
-    const answer = this.answer(words);
+  perform(args: readonly string[]): string {
+    const answer = this.answer(args);
     perform(this.disk).forEach((effect) => {
       if (effect.type === 'flush') this.log = onFlushDone(this.log, effect.operation, null, this.disk.scope);
     });
@@ -216,23 +216,23 @@ class LogFuzzer {
     return `${answer} ${offsets} |${this.listing()}`;
   }
 
-  private answer([what, ...words]: readonly string[]): string {
+  private answer([what, ...args]: readonly string[]): string {
     const { log, disk } = this;
     const { scope } = disk;
-    const number = Number(words[0]);
+    const number = Number(args[0]);
     switch (what) {
       case 'leader':
       case 'marker':
         return this.appended(
           appendAsLeader(
             log,
-            batchesOf(words[1]),
+            batchesOf(args[1]),
             { leaderEpoch: number, origin: what === 'leader' ? 'client' : 'coordinator' },
             scope,
           ),
         );
       case 'follower':
-        return this.appended(appendAsFollower(log, batchesOf(words[1]), scope, number));
+        return this.appended(appendAsFollower(log, batchesOf(args[1]), scope, number));
       case 'hw':
         this.log = updateHighWatermark(log, number);
         return `hw ${this.log.highWatermark}`;
@@ -252,8 +252,8 @@ class LogFuzzer {
         return started.error ?? `started ${started.changed}`;
       }
       case 'retain': {
-        const { log: kept, deleted } = deleteOldSegments(log, scope);
-        this.log = kept;
+        const { log: retained, deleted } = deleteOldSegments(log, scope);
+        this.log = retained;
         return `deleted ${deleted.reduce((sum, { baseOffsets }) => sum + baseOffsets.length, 0)}`;
       }
       case 'clean': {

@@ -23,8 +23,8 @@ export async function checkMetrics(
   site: { readonly classPath: string; readonly folder: string; readonly records: boolean },
   checks: Checks,
 ): Promise<void> {
-  const words = [mkdtempSync(join(site.folder, 'metrics-')), String(await freePort()), String(await freePort())];
-  const { status, out, err } = runProgram('java', ['-Xmx512m', '-cp', site.classPath, PROGRAM, ...words], {
+  const args = [mkdtempSync(join(site.folder, 'metrics-')), String(await freePort()), String(await freePort())];
+  const { status, out, err } = runProgram('java', ['-Xmx512m', '-cp', site.classPath, PROGRAM, ...args], {
     timeoutMs: RUN_MS,
   });
   if (status !== 0) throw new Error(`KafkaMetricNames: ${err.split('\n').slice(0, 8).join('\n')}`);

@@ -4,13 +4,11 @@ export class Checks {
   failed = 0;
 
   /** Records one result. A null error means that the check passed. */
-  check(title: string, problem: string | null): void {
-    if (problem === null) this.passed += 1;
+  check(title: string, error: string | null): void {
+    if (error === null) this.passed += 1;
     else this.failed += 1;
     printLine(
-      problem === null
-        ? `  ok      ${title}`
-        : `  FAILED  ${title}\n          ${problem.split('\n').join('\n          ')}`,
+      error === null ? `  ok      ${title}` : `  FAILED  ${title}\n          ${error.split('\n').join('\n          ')}`,
     );
   }
 }

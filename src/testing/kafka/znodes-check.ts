@@ -58,7 +58,7 @@ async function treesOf({
   ]);
   let broker: Server | null = null;
   try {
-    await zooKeeper.said(/binding to port|Snapshot loaded/, START_MS);
+    await zooKeeper.summary(/binding to port|Snapshot loaded/, START_MS);
     broker = start('broker', 'kafka.Kafka', [
       'broker.id=1',
       'broker.rack=r1',
@@ -66,7 +66,7 @@ async function treesOf({
       `listeners=PLAINTEXT://${brokerAddress}`,
       `log.dirs=${join(folder, 'logs')}`,
     ]);
-    await broker.said(/\[KafkaServer id=1\] started/, START_MS);
+    await broker.summary(/\[KafkaServer id=1\] started/, START_MS);
     return java(classPath, 'ZnodeTrees.java', [zooKeeperAddress, brokerAddress]);
   } finally {
     broker?.kill();
@@ -74,11 +74,11 @@ async function treesOf({
   }
 }
 
-function java(classPath: string, program: string, words: readonly string[]): string {
+function java(classPath: string, program: string, args: readonly string[]): string {
   const path = fileURLToPath(new URL(program, import.meta.url));
   const { status, out, err } = runProgram(
     'java',
-    ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-cp', classPath, path, ...words],
+    ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-cp', classPath, path, ...args],
     {
       timeoutMs: STEPS_MS,
     },

@@ -28,7 +28,7 @@ const ShortcutsDialog = lazy(async () => ({
 }));
 
 export function Dialogs() {
-  const dialog = usePlayground((state) => state.look.dialog);
+  const dialog = usePlayground((state) => state.uiState.dialog);
   switch (dialog) {
     case null:
       return null;

@@ -23,7 +23,7 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
   const isLoading = usePlayground((state) => state.phase === 'loading');
   const failure = usePlayground((state) => state.failure);
   const linkError = usePlayground((state) => state.linkError);
-  const view = usePlayground((state) => state.look.view);
+  const view = usePlayground((state) => state.uiState.view);
   return (
     <>
       <StageDefs />
@@ -56,10 +56,10 @@ function useAutoplay(isWanted: boolean): void {
 
 function PlayButton() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const phase = usePlayground((state) => state.phase);
   const isPlaying = usePlayground(isTimeAdvancing);
-  const label = isPlaying ? words.timeline.pause : words.timeline.play;
+  const label = isPlaying ? strings.timeline.pause : strings.timeline.play;
   const press = (): void => (isPlaying ? playground.session.pause() : playground.session.play());
   return (
     <button
@@ -78,7 +78,7 @@ function PlayButton() {
 /** Shows the time and a button that opens the same state in a new tab. */
 function OpenFullPage() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const clock = usePlayground((state) => clockText(state.view.nowUs, 'seconds'));
   const open = async (): Promise<void> => {
     const [{ encodeLink }, { requestCurrentRun: runNow }] = await Promise.all([
@@ -92,8 +92,8 @@ function OpenFullPage() {
     <button
       type="button"
       className="btn whole-page"
-      title={words.sharing.openWhole}
-      aria-label={`${clock}: ${words.sharing.openWhole}`}
+      title={strings.sharing.openWhole}
+      aria-label={`${clock}: ${strings.sharing.openWhole}`}
       onClick={() => void open()}
     >
       <span className="mono">{clock}</span>

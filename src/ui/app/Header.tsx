@@ -12,13 +12,13 @@ import { timingChoice } from '../context/timing-choice.ts';
 
 /** Shows the run's title, its invariant status and the global actions. */
 export function Header() {
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <header className="top">
       <div className="logo">
         <Logo />
-        <span className="logo-word" title={words.header.source}>
-          {words.appName}
+        <span className="logo-word" title={strings.header.source}>
+          {strings.appName}
         </span>
       </div>
       <RunTitle />
@@ -58,7 +58,7 @@ function RunTitle() {
 
 export function InvariantsPill() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const invariants = usePlayground((state) => state.view.invariants);
   const hasLoss = usePlayground((state) => state.view.lostRecordCount > 0);
   const isOldBug = usePlayground((state) => state.view.hasLostToOldBug);
@@ -68,11 +68,11 @@ export function InvariantsPill() {
   // No invariants are checked before the cluster runs.
   if (all === 0) return null;
   const ok = holding === all;
-  const text = words.header.invariantsHold(holding, all);
+  const text = strings.header.invariantsHold(holding, all);
   // "All checks pass" would seem to contradict lost records.
   const showsLoss = ok && hasLoss;
-  const loss = isOldBug ? words.header.lossByOldBug : words.header.lossAllowed;
-  const short = showsLoss ? loss : words.header.invariantsShort(holding, all);
+  const loss = isOldBug ? strings.header.lossByOldBug : strings.header.lossAllowed;
+  const short = showsLoss ? loss : strings.header.invariantsShort(holding, all);
   // Voice control users say the visible label, which may be either text.
   const name = `${text}, ${short}`;
   return (
@@ -83,7 +83,7 @@ export function InvariantsPill() {
       className={showsLoss ? 'pill with-loss' : ok ? 'pill' : 'pill bad'}
       onClick={() => showPanel(playground.store, 'configs')}
       aria-label={name}
-      title={`${text}\n${words.header.invariantsHint}`}
+      title={`${text}\n${strings.header.invariantsHint}`}
     >
       <Icon name={ok ? (hasLoss ? 'warning' : 'shield') : 'shieldBroken'} size={14} />
       <span className="pill-long">{text}</span>
@@ -94,24 +94,24 @@ export function InvariantsPill() {
 
 function AddButtons() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <div className="seg add-buttons">
       <button
         type="button"
         onClick={() => setUiState(playground.store, { dialog: 'createTopic' })}
-        aria-label={words.stage.add(words.stage.topic)}
+        aria-label={strings.stage.add(strings.stage.topic)}
       >
         <Icon name="plus" size={12} />
-        {words.stage.topic}
+        {strings.stage.topic}
       </button>
       <button
         type="button"
         onClick={() => setUiState(playground.store, { dialog: 'addBroker' })}
-        aria-label={words.stage.add(words.stage.brokerWord)}
+        aria-label={strings.stage.add(strings.stage.brokerWord)}
       >
         <Icon name="plus" size={12} />
-        {words.stage.brokerWord}
+        {strings.stage.brokerWord}
       </button>
     </div>
   );
@@ -119,10 +119,10 @@ function AddButtons() {
 
 function TimingSegment() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const timing = usePlayground((state) => state.view.run.timing);
   return (
-    <div className="seg timing" role="radiogroup" aria-label={words.header.timing}>
+    <div className="seg timing" role="radiogroup" aria-label={strings.header.timing}>
       {(['classroom', 'kafka'] as const).map((name) => (
         <button
           key={name}
@@ -130,12 +130,12 @@ function TimingSegment() {
           role="radio"
           aria-checked={timing === name}
           disabled={timing !== name && !playground.session.can.changeTiming}
-          title={words.header.timingHint(words.timing[name])}
+          title={strings.header.timingHint(strings.timing[name])}
           onClick={() =>
             timing === name ? undefined : playground.openScenario(timingChoice(playground.store.getState(), name))
           }
         >
-          {words.timing[name]}
+          {strings.timing[name]}
         </button>
       ))}
     </div>
@@ -144,26 +144,26 @@ function TimingSegment() {
 
 function LanguageButton() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   return (
     <button
       type="button"
       className="btn ghost language"
       lang={language === 'en' ? 'ko' : 'en'}
-      aria-label={words.language.switch}
+      aria-label={strings.language.switch}
       onClick={() => changePreferences(playground.store, { language: language === 'en' ? 'ko' : 'en' })}
     >
-      {words.language.other}
+      {strings.language.other}
     </button>
   );
 }
 
 function ThemeButton() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const theme = usePlayground((state) => state.preferences.theme);
-  const label = theme === 'dark' ? words.theme.toLight : words.theme.toDark;
+  const label = theme === 'dark' ? strings.theme.toLight : strings.theme.toDark;
   return (
     <button
       type="button"
@@ -179,32 +179,32 @@ function ThemeButton() {
 
 function LessonsButton() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <button
       type="button"
       className="btn lessons"
       onClick={() => setUiState(playground.store, { dialog: 'lessons' })}
-      aria-label={words.lessons.title}
+      aria-label={strings.lessons.title}
     >
       <Icon name="cap" size={15} />
-      <span className="btn-word">{words.lessons.title}</span>
+      <span className="btn-word">{strings.lessons.title}</span>
     </button>
   );
 }
 
 function ScenariosButton() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <button
       type="button"
       className="btn scenarios"
       onClick={() => setUiState(playground.store, { dialog: 'scenarios' })}
-      aria-label={words.header.scenarios}
+      aria-label={strings.header.scenarios}
     >
       <Icon name="book" size={15} />
-      <span className="btn-word">{words.header.scenarios}</span>
+      <span className="btn-word">{strings.header.scenarios}</span>
     </button>
   );
 }
@@ -212,7 +212,7 @@ function ScenariosButton() {
 /** Toggles the side panel. */
 function PanelButton() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const isOpen = useIsPanelOpen();
   const turn = (): void => setUiState(playground.store, { panelOpen: !isOpen });
   usePaletteHandle('panel', { isOn: isOpen, turn });
@@ -220,7 +220,7 @@ function PanelButton() {
     <button
       type="button"
       className="btn icon panel-toggle"
-      aria-label={words.panel.label}
+      aria-label={strings.panel.label}
       aria-expanded={isOpen}
       onClick={turn}
     >
@@ -232,16 +232,16 @@ function PanelButton() {
 /** Opens the share dialog. */
 export function ShareButton() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <button
       type="button"
       className="btn pri share"
       onClick={() => setUiState(playground.store, { dialog: 'share' })}
-      aria-label={words.header.share}
+      aria-label={strings.header.share}
     >
       <Icon name="share" size={15} />
-      <span className="btn-word">{words.header.share}</span>
+      <span className="btn-word">{strings.header.share}</span>
     </button>
   );
 }

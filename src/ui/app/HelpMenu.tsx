@@ -7,7 +7,7 @@ import { timingChoice } from '../context/timing-choice.ts';
 /** The menu for help and presentation options. */
 export function HelpMenu() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const projector = usePlayground((state) => state.preferences.projector === true);
   const otherTiming = usePlayground((state) => (state.view.run.timing === 'kafka' ? 'classroom' : 'kafka'));
   const choose = (id: 'projector' | 'timing' | DialogName): void => {
@@ -18,18 +18,18 @@ export function HelpMenu() {
   return (
     <MenuButton
       className="btn icon help-menu"
-      label={words.header.more}
+      label={strings.header.more}
       choices={[
-        { id: 'palette', icon: 'search', text: words.palette.title },
-        { id: 'glossary', icon: 'book', text: words.glossary.title },
-        { id: 'shortcuts', icon: 'info', text: words.shortcuts.title },
+        { id: 'palette', icon: 'search', text: strings.palette.title },
+        { id: 'glossary', icon: 'book', text: strings.glossary.title },
+        { id: 'shortcuts', icon: 'info', text: strings.shortcuts.title },
         {
           id: 'projector',
           icon: projector ? 'check' : 'eye',
-          text: projector ? words.theme.withoutProjector : words.theme.toProjector,
+          text: projector ? strings.theme.withoutProjector : strings.theme.toProjector,
         },
         ...(playground.session.can.changeTiming
-          ? [{ id: 'timing', icon: 'clock', text: words.palette.timing(words.timing[otherTiming]) } as const]
+          ? [{ id: 'timing', icon: 'clock', text: strings.palette.timing(strings.timing[otherTiming]) } as const]
           : []),
       ]}
       onChoose={choose}

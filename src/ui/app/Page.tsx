@@ -35,8 +35,8 @@ export function Page() {
   const isLoading = usePlayground((state) => state.phase === 'loading');
   const failure = usePlayground((state) => state.failure);
   const linkError = usePlayground((state) => state.linkError);
-  const hasDialog = usePlayground((state) => state.look.dialog !== null);
-  const hasMenu = usePlayground((state) => state.look.menu !== null);
+  const hasDialog = usePlayground((state) => state.uiState.dialog !== null);
+  const hasMenu = usePlayground((state) => state.uiState.menu !== null);
   const [ports] = useState<PaletteHandles>({});
   return (
     <PaletteHandlesContext value={ports}>
@@ -54,10 +54,10 @@ export function Page() {
 
 function WidePage() {
   useShortViewport();
-  const hasStage = usePlayground((state) => !openPanels(state.look).isFull);
-  const hasFlow = usePlayground((state) => openPanels(state.look).lower === 'flow');
-  const hasLesson = usePlayground((state) => state.look.lesson !== null);
-  const hasLeft = usePlayground((state) => state.look.hasLeft);
+  const hasStage = usePlayground((state) => !openPanels(state.uiState).isFull);
+  const hasFlow = usePlayground((state) => openPanels(state.uiState).lower === 'flow');
+  const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
+  const hasLeft = usePlayground((state) => state.uiState.hasLeft);
   return (
     <div className={hasLeft ? 'app with-left' : 'app'}>
       <Header />

@@ -28,13 +28,13 @@ import { usePaletteHandle } from '../context/palette-handles.ts';
 import { MemoryBanner, LinkVerificationBanner } from './RunStates.tsx';
 import { WhyPanel } from '../panels/frame/parts.ts';
 
-type PhonePart = PlaygroundState['look']['phonePart'];
+type PhonePart = PlaygroundState['uiState']['phonePart'];
 
 /** The phone layout, which shows one view at a time with large touch targets. */
 export function PhonePage() {
   const part = usePlayground(visiblePhoneView);
-  const hasLesson = usePlayground((state) => state.look.lesson !== null);
-  const hasLeft = usePlayground((state) => state.look.hasLeft);
+  const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
+  const hasLeft = usePlayground((state) => state.uiState.hasLeft);
   const isAsked = usePlayground((state) => state.why !== null);
   const [legendPlace, setLegendPlace] = useState<HTMLElement | null>(null);
   return (
@@ -79,8 +79,8 @@ function PhoneStage({ legendPlace }: { readonly legendPlace: HTMLElement | null 
 }
 
 /** Returns the visible view, falling back to the stage once Files is closed. */
-function visiblePhoneView({ look }: PlaygroundState): PhonePart {
-  return look.phonePart === 'files' && look.files === null ? 'stage' : look.phonePart;
+function visiblePhoneView({ uiState }: PlaygroundState): PhonePart {
+  return uiState.phonePart === 'files' && uiState.files === null ? 'stage' : uiState.phonePart;
 }
 
 interface HeaderProps {
@@ -90,7 +90,7 @@ interface HeaderProps {
 function PhoneHeader({ onLegendPlace }: HeaderProps) {
   // A lesson shows its own title below the header.
   const title = usePlayground((state) =>
-    state.look.lesson === null ? state.view.run.title[state.preferences.language] : 'highwater',
+    state.uiState.lesson === null ? state.view.run.title[state.preferences.language] : 'highwater',
   );
   const hasOtherRules = usePlayground((state) => Object.keys(state.view.run.features).length > 0);
   return (
@@ -118,7 +118,7 @@ interface MoreItem {
 /** The menu of actions that have their own buttons in the wide layout. */
 function MoreMenu({ onLegendPlace }: HeaderProps) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const preferences = usePlayground((state) => state.preferences);
   const canUndo = usePlayground((state) => state.time.canUndo);
   const canRedo = usePlayground((state) => state.time.canRedo);
@@ -134,50 +134,66 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
   usePaletteHandle('phone', { legend: hasStage ? { isOn: hasLegend, turn } : null });
   const { session } = playground;
   const ofTime: readonly MoreItem[] = [
-    { icon: 'undo', text: words.time.undo, isOff: isBusy || !canUndo, press: () => session.undo() },
-    { icon: 'redo', text: words.time.redo, isOff: isBusy || !canRedo, press: () => session.redo() },
+    { icon: 'undo', text: strings.time.undo, isOff: isBusy || !canUndo, press: () => session.undo() },
+    { icon: 'redo', text: strings.time.redo, isOff: isBusy || !canRedo, press: () => session.redo() },
     {
       icon: 'branch',
-      text: words.time.branchCount(branchCount),
+      text: strings.time.branchCount(branchCount),
       isOff: isBusy,
       press: () => setUiState(playground.store, { dialog: 'branches' }),
     },
   ];
   const items: readonly MoreItem[] = [
     ...(session.can.seek ? ofTime : []),
-    { icon: 'cap', text: words.lessons.title, press: () => setUiState(playground.store, { dialog: 'lessons' }) },
-    { icon: 'book', text: words.header.scenarios, press: () => setUiState(playground.store, { dialog: 'scenarios' }) },
+    { icon: 'cap', text: strings.lessons.title, press: () => setUiState(playground.store, { dialog: 'lessons' }) },
+    {
+      icon: 'book',
+      text: strings.header.scenarios,
+      press: () => setUiState(playground.store, { dialog: 'scenarios' }),
+    },
     {
       icon: 'open',
-      text: words.sharing.openOwn,
+      text: strings.sharing.openOwn,
       press: () => setUiState(playground.store, { dialog: 'open', given: '' }),
     },
-    { icon: 'save', text: words.sharing.saveInstead, press: () => setUiState(playground.store, { dialog: 'save' }) },
-    { icon: 'plus', text: words.stage.topic, press: () => setUiState(playground.store, { dialog: 'createTopic' }) },
-    { icon: 'plus', text: words.stage.producer, press: () => setUiState(playground.store, { dialog: 'addProducer' }) },
-    { icon: 'plus', text: words.stage.consumer, press: () => setUiState(playground.store, { dialog: 'addConsumer' }) },
-    { icon: 'plus', text: words.stage.brokerWord, press: () => setUiState(playground.store, { dialog: 'addBroker' }) },
-    { icon: 'search', text: words.palette.title, press: () => setUiState(playground.store, { dialog: 'palette' }) },
-    { icon: 'book', text: words.glossary.title, press: () => setUiState(playground.store, { dialog: 'glossary' }) },
+    { icon: 'save', text: strings.sharing.saveInstead, press: () => setUiState(playground.store, { dialog: 'save' }) },
+    { icon: 'plus', text: strings.stage.topic, press: () => setUiState(playground.store, { dialog: 'createTopic' }) },
+    {
+      icon: 'plus',
+      text: strings.stage.producer,
+      press: () => setUiState(playground.store, { dialog: 'addProducer' }),
+    },
+    {
+      icon: 'plus',
+      text: strings.stage.consumer,
+      press: () => setUiState(playground.store, { dialog: 'addConsumer' }),
+    },
+    {
+      icon: 'plus',
+      text: strings.stage.brokerWord,
+      press: () => setUiState(playground.store, { dialog: 'addBroker' }),
+    },
+    { icon: 'search', text: strings.palette.title, press: () => setUiState(playground.store, { dialog: 'palette' }) },
+    { icon: 'book', text: strings.glossary.title, press: () => setUiState(playground.store, { dialog: 'glossary' }) },
     {
       icon: 'layers',
-      text: words.codecs.title,
+      text: strings.codecs.title,
       press: () => setUiState(playground.store, { dialog: 'compareCodecs' }),
     },
-    { icon: 'antenna', text: words.menu.send, press: () => setUiState(playground.store, { dialog: 'produce' }) },
+    { icon: 'antenna', text: strings.menu.send, press: () => setUiState(playground.store, { dialog: 'produce' }) },
     {
       icon: preferences.theme === 'dark' ? 'sun' : 'moon',
-      text: preferences.theme === 'dark' ? words.theme.toLight : words.theme.toDark,
+      text: preferences.theme === 'dark' ? strings.theme.toLight : strings.theme.toDark,
       press: () => changePreferences(playground.store, { theme: preferences.theme === 'dark' ? 'light' : 'dark' }),
     },
     {
       icon: 'eye',
-      text: preferences.projector === true ? words.theme.withoutProjector : words.theme.toProjector,
+      text: preferences.projector === true ? strings.theme.withoutProjector : strings.theme.toProjector,
       press: () => changePreferences(playground.store, { projector: preferences.projector !== true }),
     },
     {
       icon: 'info',
-      text: words.language.other,
+      text: strings.language.other,
       press: () => changePreferences(playground.store, { language: preferences.language === 'en' ? 'ko' : 'en' }),
     },
   ];
@@ -187,7 +203,7 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
       className="more"
       onToggle={({ currentTarget }) => setHasLegend(hasLegend && currentTarget.open)}
     >
-      <summary className="btn icon" aria-label={words.header.more}>
+      <summary className="btn icon" aria-label={strings.header.more}>
         <Icon name="dots" size={17} />
       </summary>
       <div className="more-items">
@@ -199,7 +215,7 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
             onClick={() => setHasLegend(!hasLegend)}
           >
             <Icon name="info" size={15} />
-            <span>{words.stage.legend.label}</span>
+            <span>{strings.stage.legend.label}</span>
           </button>
         ) : null}
         {hasLegend ? <div ref={onLegendPlace} /> : null}
@@ -225,7 +241,7 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
 
 function PartitionPicks() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const partitions = usePlayground((state) => state.view.partitions);
   const focus = usePlayground(focusKey);
   // Internal topics come last.
@@ -234,7 +250,7 @@ function PartitionPicks() {
     [partitions],
   );
   return (
-    <div className="picks" role="radiogroup" aria-label={words.phone.partitions}>
+    <div className="picks" role="radiogroup" aria-label={strings.phone.partitions}>
       {inOrder.map((row) => (
         <button
           key={row.key}
@@ -271,12 +287,12 @@ const ICONS: Readonly<Record<'stage' | PanelName, IconName>> = {
 
 function PhoneNav() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const current = usePlayground(visiblePhoneView);
   const openPanel = useOpenPanel();
   const isInRest = OVERFLOW_PANELS.some((panel) => panel === current);
   return (
-    <nav className="nav" aria-label={words.phone.nav}>
+    <nav className="nav" aria-label={strings.phone.nav}>
       {PARTS.map((part) => (
         <button
           key={part}
@@ -285,7 +301,7 @@ function PhoneNav() {
           onClick={() => (part === 'stage' ? showView(playground.store, part) : openPanel(part))}
         >
           <Icon name={ICONS[part]} size={20} />
-          {part === 'stage' ? words.phone.stage : panelText(words, part)}
+          {part === 'stage' ? strings.phone.stage : panelText(strings, part)}
         </button>
       ))}
       <MenuButton
@@ -294,13 +310,13 @@ function PhoneNav() {
         choices={OVERFLOW_PANELS.map((id) => ({
           id,
           icon: ICONS[id],
-          text: panelText(words, id),
+          text: panelText(strings, id),
           isChosen: id === current,
         }))}
         onChoose={openPanel}
       >
         <Icon name="dots" size={20} />
-        {words.panels.more}
+        {strings.panels.more}
       </MenuButton>
     </nav>
   );

@@ -10,20 +10,20 @@ import { clockText } from '../layout/timeline-layout.ts';
 import { sameChoice } from '../context/timing-choice.ts';
 
 export function Loading() {
-  const words = useStrings();
+  const strings = useStrings();
   const isEmpty = usePlayground(isAwaitingFirstView);
   if (!isEmpty)
     return (
       <p className="notice starting" role="status">
-        {words.states.loading}
+        {strings.states.loading}
       </p>
     );
   return (
     <div className="overlay loading" role="status">
       <div className="overlay-card">
         <Logo />
-        <h2>{words.states.loading}</h2>
-        <p>{words.states.loadingHint}</p>
+        <h2>{strings.states.loading}</h2>
+        <p>{strings.states.loadingHint}</p>
       </div>
     </div>
   );
@@ -32,7 +32,7 @@ export function Loading() {
 /** Shows a failure with a link that reproduces it. */
 export function Failed({ failure }: { readonly failure: SessionFailure }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const scenario = usePlayground((state) => state.view.run.scenario);
   const first = usePlayground((state) => state.status?.scenarios[0]?.name ?? '');
   const [copied, setCopied] = useState(false);
@@ -47,16 +47,16 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
       <div className="overlay-card failed">
         <h2>
           <Icon name="warning" size={20} />
-          {words.states.failedTitle}
+          {strings.states.failedTitle}
         </h2>
-        <p>{words.states.failedKinds[failure.kind]}</p>
+        <p>{strings.states.failedKinds[failure.kind]}</p>
         <dl className="pairs">
           <div>
-            <dt>{words.states.failedWhere}</dt>
+            <dt>{strings.states.failedWhere}</dt>
             <dd className="mono">{failure.where}</dd>
           </div>
           <div>
-            <dt>{words.states.failedWhen}</dt>
+            <dt>{strings.states.failedWhen}</dt>
             <dd className="mono">{clockText(failure.atUs, 'millis')}</dd>
           </div>
         </dl>
@@ -66,22 +66,22 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
             <>
               <a className="btn pri" href={failure.replayLink}>
                 <Icon name="play" size={13} />
-                {words.states.replay}
+                {strings.states.replay}
               </a>
               <button type="button" className="btn" onClick={() => copy(failure.replayLink ?? '')}>
                 <Icon name={copied ? 'check' : 'share'} size={13} />
-                {copied ? words.header.shared : words.states.copyLink}
+                {copied ? strings.header.shared : strings.states.copyLink}
               </button>
             </>
           )}
           {failure.kind === 'worker' && failure.replayLink === null ? (
             <button type="button" className="btn pri" onClick={() => window.location.reload()}>
-              {words.states.reload}
+              {strings.states.reload}
             </button>
           ) : null}
           {failure.kind === 'storage' ? (
             <button type="button" className="btn" onClick={() => playground.continueInMemory()}>
-              {words.states.inMemory}
+              {strings.states.inMemory}
             </button>
           ) : null}
           <button
@@ -91,7 +91,7 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
               playground.openScenario(scenario === '' ? { name: first } : sameChoice(playground.store.getState()))
             }
           >
-            {words.states.newRun}
+            {strings.states.newRun}
           </button>
         </div>
       </div>
@@ -100,25 +100,25 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
 }
 
 /** Shows why the URL's link is invalid, on top of the fallback run. */
-export function InvalidLink({ refusal }: { readonly refusal: LinkError }) {
+export function InvalidLink({ refusal: rejection }: { readonly refusal: LinkError }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const first = usePlayground((state) => state.status?.scenarios[0]?.name ?? '');
   return (
     <div className="overlay" role="alert">
       <div className="overlay-card failed">
         <h2>
           <Icon name="warning" size={20} />
-          {words.states.linkRefused}
+          {strings.states.linkRefused}
         </h2>
-        <p>{words.states.linkRefusedAt(refusal.position + 1)}</p>
-        <pre lang="en">{refusal.reason}</pre>
+        <p>{strings.states.linkRefusedAt(rejection.position + 1)}</p>
+        <pre lang="en">{rejection.reason}</pre>
         <div className="actions">
           <button type="button" className="btn pri" onClick={() => playground.dismissLink()}>
-            {words.states.runBehind}
+            {strings.states.runBehind}
           </button>
           <button type="button" className="btn" onClick={() => playground.openScenario({ name: first })}>
-            {words.states.newRun}
+            {strings.states.newRun}
           </button>
         </div>
       </div>
@@ -128,7 +128,7 @@ export function InvalidLink({ refusal }: { readonly refusal: LinkError }) {
 
 /** Shows whether the run matches the link's trace hash. A match is dismissed when playback starts. */
 export function LinkVerificationBanner() {
-  const words = useStrings();
+  const strings = useStrings();
   const moment = usePlayground((state) => state.linkVerification);
   const isPlaying = usePlayground((state) => state.phase === 'playing');
   const [dismissed, setDismissed] = useState<LinkVerification | null>(null);
@@ -136,7 +136,7 @@ export function LinkVerificationBanner() {
   useEffect(() => (isSeen ? setDismissed(moment) : undefined), [isSeen, moment]);
   if (moment === null || moment === dismissed || isSeen) return null;
   const isEqual = moment.said === moment.came;
-  const texts = verificationTexts(moment, words);
+  const texts = verificationTexts(moment, strings);
   if (texts.length === 0) return null;
   return (
     <div className="banner" role="status">
@@ -146,7 +146,7 @@ export function LinkVerificationBanner() {
         type="button"
         className="btn icon ghost small"
         onClick={() => setDismissed(moment)}
-        aria-label={words.states.dismiss}
+        aria-label={strings.states.dismiss}
       >
         <Icon name="cross" size={12} />
       </button>
@@ -172,23 +172,23 @@ function verificationTexts(
 /** Explains why the run is not persisted, and after a reload, what was lost. */
 export function MemoryBanner() {
   const { memoryOnlySinceUs } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const reason = usePlayground((state) => state.status?.storageReason ?? null);
   const lost = usePlayground((state) =>
     memoryOnlySinceUs !== null && wasReloaded(state.view.events) ? clockText(memoryOnlySinceUs, 'millis') : null,
   );
   return (
     <>
-      {lost === null ? null : <Banner>{words.states.memoryLost(lost)}</Banner>}
+      {lost === null ? null : <Banner>{strings.states.memoryLost(lost)}</Banner>}
       {reason === null ? null : (
         <Banner key={reason}>
           {reason === 'evicted' ? (
-            words.states.evicted
+            strings.states.evicted
           ) : reason === 'other-engine' ? (
-            words.states.otherEngineLeft
+            strings.states.otherEngineLeft
           ) : (
             <>
-              <b>{words.states.memory}</b>: {words.states.memoryReasons[reason]}
+              <b>{strings.states.memory}</b>: {strings.states.memoryReasons[reason]}
             </>
           )}
         </Banner>
@@ -198,11 +198,11 @@ export function MemoryBanner() {
 }
 
 function wasReloaded(events: readonly EventView[]): boolean {
-  return events.some((told) => told.event.type === 'SiteReloaded');
+  return events.some((entry) => entry.event.type === 'SiteReloaded');
 }
 
 function Banner({ children }: { readonly children: ReactNode }) {
-  const words = useStrings();
+  const strings = useStrings();
   const [dismissed, setDismissed] = useState(false);
   if (dismissed) return null;
   return (
@@ -213,7 +213,7 @@ function Banner({ children }: { readonly children: ReactNode }) {
         type="button"
         className="btn icon ghost small"
         onClick={() => setDismissed(true)}
-        aria-label={words.states.dismiss}
+        aria-label={strings.states.dismiss}
       >
         <Icon name="cross" size={12} />
       </button>

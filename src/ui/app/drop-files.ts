@@ -4,9 +4,9 @@ import { usePage, useStrings } from '../context/playground-context.tsx';
 /** Opens files that are dropped anywhere on the page. */
 export function useDropFiles(): void {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const open = async (file: File): Promise<void> =>
-    (await import('../panels/files/open-dropped-file.ts')).openDroppedFile(file, playground, words);
+    (await import('../panels/files/open-dropped-file.ts')).openDroppedFile(file, playground, strings);
   const latest = useRef(open);
   useEffect(() => {
     latest.current = open;

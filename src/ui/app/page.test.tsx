@@ -103,8 +103,8 @@ test.each([
       })),
     );
   await tell(6);
-  const told = document.querySelector('.reached');
-  expect([told?.textContent, told?.getAttribute('title')]).toEqual([text, hint]);
+  const entry = document.querySelector('.reached');
+  expect([entry?.textContent, entry?.getAttribute('title')]).toEqual([text, hint]);
   await tell(null);
   expect(document.querySelector('.reached')).toBeNull();
 });
@@ -131,7 +131,7 @@ test.each([
   const count = document.querySelector('.passed-over');
   expect(count?.textContent).toMatch(text);
   await press(count ?? document.body);
-  expect(store.getState().look.tab).toBe('events');
+  expect(store.getState().uiState.tab).toBe('events');
 });
 
 function labelled(label: RegExp): HTMLElement {
@@ -224,11 +224,11 @@ describe('the page', () => {
 
   test("updates the stage's screen reader text", async () => {
     const { playground } = await show('failover');
-    const told = (): string => labelled(/^The partition in words$/).textContent;
-    expect(told()).toContain('Down: 1.');
+    const entry = (): string => labelled(/^The partition in words$/).textContent;
+    expect(entry()).toContain('Down: 1.');
     await act(() => playground.session.send({ type: 'killProcess', machine: 'b3' }));
     await act(() => new Promise((resolve) => setTimeout(resolve)));
-    expect(told()).toContain('Down: 1, 3.');
+    expect(entry()).toContain('Down: 1, 3.');
   });
 
   test("explains a broker's terms in its menu for keyboard users", async () => {
@@ -266,7 +266,7 @@ describe('the page', () => {
   test('focuses a partition on click', async () => {
     const { playground } = await show('failover');
     await press(labelled(/^orders-2: leader/));
-    expect(playground.store.getState().look.chosenPartition).toBe('orders-2');
+    expect(playground.store.getState().uiState.chosenPartition).toBe('orders-2');
     expect(document.querySelector('.side h3')?.textContent).toBe('orders-2');
   });
 
@@ -275,10 +275,10 @@ describe('the page', () => {
     const files = (): Element =>
       Array.from(document.querySelectorAll('.tabs button')).find((one) => one.textContent === 'Files') ?? document.body;
     await press(files());
-    expect(playground.store.getState().look.files?.host).toBe('b2');
+    expect(playground.store.getState().uiState.files?.host).toBe('b2');
     await act(async () => setUiState(playground.store, { files: null, selected: { kind: 'machine', host: 'b3' } }));
     await press(files());
-    expect(playground.store.getState().look.files?.host).toBe('b3');
+    expect(playground.store.getState().uiState.files?.host).toBe('b3');
   });
 
   test('reassigns the focused partition with the keyboard', async () => {
@@ -495,12 +495,12 @@ test("handles a shortcut right after Escape, before the dialog's close event", a
     act(() => void document.querySelector(selector)?.dispatchEvent(new Event('cancel', { bubbles: true })));
   // A file chooser inside the dialog fires this event.
   cancel('dialog form');
-  expect(store.getState().look.dialog).toBe('scenarios');
+  expect(store.getState().uiState.dialog).toBe('scenarios');
   const dialog = document.querySelector('dialog');
   // The test DOM would fire the close event synchronously.
   if (dialog !== null) dialog.close = () => dialog.removeAttribute('open');
   cancel('dialog');
   await press(document.body, '2');
-  expect(store.getState().look).toMatchObject({ dialog: null, tab: 'clients' });
+  expect(store.getState().uiState).toMatchObject({ dialog: null, tab: 'clients' });
   expect(dialog?.open).toBe(false);
 });

@@ -178,7 +178,7 @@ test('truncates a name again when a similar name appears', async () => {
   const { change } = await show(
     <svg>
       <text>
-        <TruncatedName name={name} room={130} size={12} bold={false} />
+        <TruncatedName name={name} maxWidth={130} size={12} bold={false} />
       </text>
     </svg>,
   );

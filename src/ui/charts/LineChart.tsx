@@ -43,14 +43,14 @@ export function LineChart({
   format = shortNumber,
   right = 62,
 }: LineChartProps) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const [readAtUs, setReadAtUs] = useState<number | null>(null);
   const { fromUs, toUs } = useTimeWindow();
   const width = size?.width ?? 0;
   const chart = useMemo(
-    () => layoutLineChart({ timesUs, lines, window: { fromUs, toUs }, room: { width, height, right }, fromZero }),
+    () => layoutLineChart({ timesUs, lines, window: { fromUs, toUs }, bounds: { width, height, right }, fromZero }),
     [timesUs, lines, fromUs, toUs, width, height, right, fromZero],
   );
   const at = readAtUs === null ? -1 : timesUs.indexOf(readAtUs);
@@ -60,7 +60,7 @@ export function LineChart({
     return value === undefined || Number.isNaN(value) ? null : value;
   };
   const text = lines
-    .map((one, i) => `${one.name} ${valueOf(i) === null ? words.metrics.noValue : format(valueOf(i) ?? 0)}`)
+    .map((one, i) => `${one.name} ${valueOf(i) === null ? strings.metrics.noValue : format(valueOf(i) ?? 0)}`)
     .join(', ');
   const onPointerMove = (event: PointerEvent): void => {
     const sample = sampleAt(chart, timesUs, pointerWithin(event.currentTarget, event).x);
@@ -116,7 +116,7 @@ export function LineChart({
                     text={`${name} ${format(value)}`}
                     size={11}
                     color={look.color}
-                    room={right - 6}
+                    maxWidth={right - 6}
                   />
                 )}
               </g>

@@ -10,7 +10,7 @@ describe('chart layout', () => {
     const chart = layoutLineChart({
       timesUs,
       window,
-      room: BOUNDS,
+      bounds: BOUNDS,
       fromZero: true,
       lines: [{ id: 'a', values: timesUs.map((_, i) => i) }],
     });
@@ -25,7 +25,7 @@ describe('chart layout', () => {
   test('leaves gaps for missing values and separates overlapping labels', () => {
     const gap = [0, 1, 2, Number.NaN, Number.NaN, 5, 5, 5, 5, 5];
     const lines = ['a', 'b', 'c'].map((id) => ({ id, values: gap }));
-    const chart = layoutLineChart({ timesUs, window, room: BOUNDS, fromZero: true, lines });
+    const chart = layoutLineChart({ timesUs, window, bounds: BOUNDS, fromZero: true, lines });
     expect(chart.lines[0]?.path.match(/M/g)?.length).toBe(2);
     const labels = chart.lines.map((one) => one.end?.labelY ?? 0).toSorted((a, b) => a - b);
     expect(Math.min((labels[1] ?? 0) - (labels[0] ?? 0), (labels[2] ?? 0) - (labels[1] ?? 0))).toBeGreaterThanOrEqual(

@@ -23,7 +23,7 @@ export interface ChartInput {
   readonly timesUs: readonly number[];
   readonly lines: readonly ChartLine[];
   readonly window: TimeWindow;
-  readonly room: ChartBounds;
+  readonly bounds: ChartBounds;
   /** Starts the y axis at zero. */
   readonly fromZero: boolean;
 }
@@ -52,14 +52,14 @@ const LABEL_HEIGHT = 12;
 const HEIGHT_FOR_TICKS = 70;
 
 /** Computes a chart's scales and paths with D3. The caller renders them. */
-export function layoutLineChart({ timesUs, lines, window, room, fromZero }: ChartInput): PlacedChart {
+export function layoutLineChart({ timesUs, lines, window, bounds, fromZero }: ChartInput): PlacedChart {
   const from = bisectLeft(timesUs, window.fromUs);
   const to = bisectLeft(timesUs, window.toUs);
   const shown = lines.map(({ values }) => values.slice(from, to));
-  const [least = 0, most = 0] = extent(shown.flat().filter((value) => !Number.isNaN(value)));
-  const low = fromZero ? Math.min(0, least) : least;
-  const xOf = scaleLinear([window.fromUs, window.toUs], [0, room.width - room.right]);
-  const yOf = scaleLinear([low, Math.max(most, low + 1)], [room.height - BOTTOM, TOP]).nice(3);
+  const [min = 0, max = 0] = extent(shown.flat().filter((value) => !Number.isNaN(value)));
+  const low = fromZero ? Math.min(0, min) : min;
+  const xOf = scaleLinear([window.fromUs, window.toUs], [0, bounds.width - bounds.right]);
+  const yOf = scaleLinear([low, Math.max(max, low + 1)], [bounds.height - BOTTOM, TOP]).nice(3);
   const placed = lines.map((one, i) => {
     const values = shown[i] ?? [];
     const path = line<number>()
@@ -75,7 +75,7 @@ export function layoutLineChart({ timesUs, lines, window, room, fromZero }: Char
     .toSorted((a, b) => a.y - b.y);
   const spread = spreadAlong(
     ends.map(({ y }) => ({ centre: y, width: LABEL_HEIGHT })),
-    { from: 0, to: room.height, gap: 0 },
+    { from: 0, to: bounds.height, gap: 0 },
   );
   const labelYs = new Map(ends.map(({ id }, i) => [id, spread[i]?.centre ?? 0]));
   return {
@@ -84,7 +84,7 @@ export function layoutLineChart({ timesUs, lines, window, room, fromZero }: Char
       path,
       end: end === null ? null : { ...end, labelY: labelYs.get(id) ?? end.y },
     })),
-    ticks: yOf.ticks(room.height < HEIGHT_FOR_TICKS ? 1 : 2).map((value) => ({ value, y: yOf(value) })),
+    ticks: yOf.ticks(bounds.height < HEIGHT_FOR_TICKS ? 1 : 2).map((value) => ({ value, y: yOf(value) })),
     from,
     to,
     xOf: (atUs) => xOf(atUs),

@@ -7,14 +7,14 @@ import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** Shows what a command is waiting for, or its error as Kafka's tools print it. */
 export function Progress({ progress }: { readonly progress: CommandProgress }) {
-  const words = useStrings();
+  const strings = useStrings();
   if (progress.step === 'none') return null;
   if (progress.step === 'waiting') return <Waiting />;
   return (
     <div className="refusal" role="alert">
       <Icon name="warning" size={15} />
       <div>
-        <b>{progress.error === '' || progress.error === 'Error' ? words.dialog.refused : progress.error}</b>
+        <b>{progress.error === '' || progress.error === 'Error' ? strings.dialog.refused : progress.error}</b>
         <p>{progress.message}</p>
       </div>
     </div>
@@ -23,11 +23,11 @@ export function Progress({ progress }: { readonly progress: CommandProgress }) {
 
 export function Waiting() {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = useStrings();
+  const strings = useStrings();
   const message = usePlayground((state) => awaitedMessage(state.view));
   return (
     <div className="progress" role="status">
-      <p>{message === null ? words.dialog.sending : inFlightText(servers, words, message)}</p>
+      <p>{message === null ? strings.dialog.sending : inFlightText(servers, strings, message)}</p>
       <PausedNote />
     </div>
   );
@@ -36,14 +36,14 @@ export function Waiting() {
 /** Offers a Play button for a paused run, because the dialog covers the playback controls. */
 export function PausedNote() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const isPaused = usePlayground((state) => state.phase === 'paused');
   return isPaused ? (
     <p ref={scrollIntoView} className="progress-paused">
-      <span>{words.dialog.clusterStopped}</span>
+      <span>{strings.dialog.clusterStopped}</span>
       <button type="button" className="btn" onClick={() => playground.session.play()}>
         <Icon name="play" size={13} />
-        {words.timeline.play}
+        {strings.timeline.play}
       </button>
     </p>
   ) : null;

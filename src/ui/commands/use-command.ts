@@ -44,11 +44,11 @@ export function useCommand(answered: 'byKafka' | 'byWorld', onDone?: () => strin
     }
   }, [answer]);
   const give = (command: Command): void => {
-    const { dialog } = playground.store.getState().look;
+    const { dialog } = playground.store.getState().uiState;
     void playground.session.send(command).then((outcome) => {
       if (!outcome.ok) setProgress({ step: 'refused', error: '', message: outcome.reason });
       else if (answered === 'byKafka') setProgress({ step: 'waiting', commandId: outcome.commandId });
-      else if (playground.store.getState().look.dialog === dialog) setUiState(playground.store, { dialog: null });
+      else if (playground.store.getState().uiState.dialog === dialog) setUiState(playground.store, { dialog: null });
     });
   };
   return { progress, give };

@@ -18,7 +18,7 @@ interface ModalProps {
 /** A native modal dialog, which traps focus and closes on Escape. */
 export function Modal({ title, children, submit, dismiss, disabled = false, onSubmit }: ModalProps) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const dialog = useOpenDialog();
   const close = (): void => setUiState(playground.store, { dialog: null });
   const onFormSubmit = (event: FormEvent): void => {
@@ -30,7 +30,7 @@ export function Modal({ title, children, submit, dismiss, disabled = false, onSu
       <form onSubmit={onFormSubmit}>
         <header>
           <h2>{title}</h2>
-          <button type="button" className="btn icon ghost" onClick={close} aria-label={words.dialog.close}>
+          <button type="button" className="btn icon ghost" onClick={close} aria-label={strings.dialog.close}>
             <Icon name="cross" size={15} />
           </button>
         </header>
@@ -38,7 +38,7 @@ export function Modal({ title, children, submit, dismiss, disabled = false, onSu
         {submit === undefined ? null : (
           <footer>
             <button type="button" className="btn" onClick={close}>
-              {dismiss ?? words.dialog.cancel}
+              {dismiss ?? strings.dialog.cancel}
             </button>
             <button type="submit" className="btn pri" disabled={disabled}>
               {submit}

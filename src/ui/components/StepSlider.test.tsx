@@ -9,10 +9,10 @@ const STEPS = [0, 10, 20, 30];
 
 /** Renders a slider at 0 and returns its committed values and helpers to move it. */
 function slider(run: 'takes' | 'refuses' = 'takes', { isMixed = false } = {}) {
-  const told: number[] = [];
+  const entry: number[] = [];
   const container = document.createElement('div');
   const onChange = (value: number): SentCommands => {
-    told.push(value);
+    entry.push(value);
     return { isTaken: Promise.resolve(run === 'takes') };
   };
   act(() =>
@@ -27,7 +27,7 @@ function slider(run: 'takes' | 'refuses' = 'takes', { isMixed = false } = {}) {
     Reflect.set(HTMLInputElement.prototype, 'value', String(step), input);
     fire('input');
   };
-  return { told, fire, moveTo, shown: () => container.querySelector('output')?.textContent };
+  return { told: entry, fire, moveTo, shown: () => container.querySelector('output')?.textContent };
 }
 
 const rest = (): void => act(() => void vi.advanceTimersByTime(DEBOUNCE_MS));
@@ -39,56 +39,56 @@ beforeEach(() => {
 afterEach(() => void vi.useRealTimers());
 
 test('commits only the value at which the slider stops', () => {
-  const { told, moveTo } = slider();
+  const { told: entry, moveTo } = slider();
   for (const step of [1, 2, 3]) moveTo(step);
-  expect(told).toEqual([]);
+  expect(entry).toEqual([]);
   rest();
-  expect(told).toEqual([30]);
+  expect(entry).toEqual([30]);
 });
 
 test.each(['focusout', 'pointerup'])('commits a pending value once on %s', (leaving) => {
-  const { told, fire, moveTo } = slider();
+  const { told: entry, fire, moveTo } = slider();
   moveTo(2);
   fire(leaving);
-  expect(told).toEqual([20]);
+  expect(entry).toEqual([20]);
   fire(leaving);
   rest();
-  expect(told).toEqual([20]);
+  expect(entry).toEqual([20]);
 });
 
 test('commits nothing when the slider returns to its last committed value', () => {
-  const { told, moveTo, shown } = slider();
+  const { told: entry, moveTo, shown } = slider();
   const sweep = (...steps: readonly number[]): void => {
     steps.forEach((step) => moveTo(step));
     rest();
   };
   sweep(1, 0);
-  expect(told).toEqual([]);
+  expect(entry).toEqual([]);
   sweep(2);
   sweep(3, 2);
-  expect([told, shown()]).toEqual([[20], '20']);
+  expect([entry, shown()]).toEqual([[20], '20']);
   sweep(0);
-  expect(told).toEqual([20, 0]);
+  expect(entry).toEqual([20, 0]);
 });
 
 test('commits an unchanged value if it represents mixed values', () => {
-  const { told, moveTo } = slider('takes', { isMixed: true });
+  const { told: entry, moveTo } = slider('takes', { isMixed: true });
   moveTo(1);
   moveTo(0);
   rest();
-  expect(told).toEqual([0]);
+  expect(entry).toEqual([0]);
 });
 
 test.each([
   ['refuses', '0', [20, 20]],
   ['takes', '20', [20]],
 ] as const)('when the run %s a value, the slider shows %s', async (run, text, all) => {
-  const { told, moveTo, shown } = slider(run);
+  const { told: entry, moveTo, shown } = slider(run);
   moveTo(2);
   await act(() => vi.advanceTimersByTimeAsync(DEBOUNCE_MS));
   expect(shown()).toBe(text);
   moveTo(1);
   moveTo(2);
   await act(() => vi.advanceTimersByTimeAsync(DEBOUNCE_MS));
-  expect(told).toEqual(all);
+  expect(entry).toEqual(all);
 });

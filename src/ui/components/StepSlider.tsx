@@ -35,8 +35,8 @@ export function StepSlider({ label, value, steps, format = String, hint, isMixed
   /** The run's value, and any value committed since. */
   const committed = useRef<{ readonly value: number; readonly told: number | null }>({ value, told: null });
   const tell = (next: number): void => {
-    const { value: runValue, told } = committed.current;
-    if (next === (told ?? (isMixed ? null : runValue))) return setMoved(told);
+    const { value: runValue, told: entry } = committed.current;
+    if (next === (entry ?? (isMixed ? null : runValue))) return setMoved(entry);
     committed.current = { value: runValue, told: next };
     void onChange(next).isTaken.then((isTaken) => {
       if (isTaken || committed.current.told !== next) return;

@@ -5,11 +5,11 @@ import { showNotice } from './notices.ts';
 
 /** Loads a file's text into a dialog, or shows a notice if it is not text. */
 export function TextFileButton({ onText }: { readonly onText: (text: string) => void }) {
-  const words = useStrings().sharing;
+  const strings = useStrings().sharing;
   const choose = async (file: File): Promise<void> => {
     const text = await readImportText(file);
-    if (text === null) showNotice({ kind: 'refused', text: words.openNoText(file.name) });
+    if (text === null) showNotice({ kind: 'refused', text: strings.openNoText(file.name) });
     else onText(text);
   };
-  return <FileButton icon="open" text={words.openFile} onFile={(file) => void choose(file)} />;
+  return <FileButton icon="open" text={strings.openFile} onFile={(file) => void choose(file)} />;
 }

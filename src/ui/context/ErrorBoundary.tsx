@@ -2,7 +2,7 @@ import { Component, type ReactNode } from 'react';
 import type { Dictionary } from '../i18n/en.ts';
 
 interface BoundaryProps {
-  readonly words: Dictionary;
+  readonly strings: Dictionary;
   readonly children: ReactNode;
 }
 
@@ -16,15 +16,15 @@ export class ErrorBoundary extends Component<BoundaryProps, { readonly error: Er
 
   override render(): ReactNode {
     const { error } = this.state;
-    const { words } = this.props;
+    const { strings } = this.props;
     if (error === null) return this.props.children;
     return (
       <main className="full-page" role="alert">
-        <h1>{words.states.crashed}</h1>
-        <p>{words.states.crashedHint}</p>
+        <h1>{strings.states.crashed}</h1>
+        <p>{strings.states.crashedHint}</p>
         <pre>{error.message}</pre>
         <button type="button" className="btn pri" onClick={() => window.location.reload()}>
-          {words.states.reload}
+          {strings.states.reload}
         </button>
       </main>
     );

@@ -23,9 +23,9 @@ export interface PageTools {
  */
 export interface StagePainter {
   /** Paints the replica grids of the dense layout. */
-  paintFields(pen: DrawingContext, element: Element): void;
+  paintFields(drawing: DrawingContext, element: Element): void;
   /** Paints the messages of the last frame. */
-  paint(pen: DrawingContext, element: Element): void;
+  paint(drawing: DrawingContext, element: Element): void;
 }
 
 /** Returns an empty painter. Each stage has its own, so that an export shows the open branch during a comparison. */
@@ -59,19 +59,19 @@ export function StringsProvider({ children }: { readonly children: ReactNode }) 
       () => undefined,
     );
   }, [language]);
-  const words = stringsOf(language);
-  if (words === null) return null;
+  const strings = stringsOf(language);
+  if (strings === null) return null;
   return (
-    <StringsContext value={words}>
-      <ErrorBoundary words={words}>{children}</ErrorBoundary>
+    <StringsContext value={strings}>
+      <ErrorBoundary strings={strings}>{children}</ErrorBoundary>
     </StringsContext>
   );
 }
 
 export function useStrings(): Dictionary {
-  const words = useContext(StringsContext);
-  if (words === null) throw new Error('expected to be rendered inside the page');
-  return words;
+  const strings = useContext(StringsContext);
+  if (strings === null) throw new Error('expected to be rendered inside the page');
+  return strings;
 }
 
 /** Returns the virtual time rounded down to a step, so that texts such as "4 s ago" render once per step. */

@@ -12,11 +12,11 @@ const PANEL_STRINGS = { en: panelStringsEn, ko: panelStringsKo };
  * waits for them. Use it only in lazy chunks.
  */
 export function usePanelStrings(): PanelDictionary {
-  const words = useStrings();
-  return useMemo(() => withPanelStrings(words), [words]);
+  const strings = useStrings();
+  return useMemo(() => withPanelStrings(strings), [strings]);
 }
 
 /** Adds the panel strings to a dictionary, for use outside components. */
-export function withPanelStrings(words: Dictionary): PanelDictionary {
-  return { ...words, ...PANEL_STRINGS[languageOf(words)] };
+export function withPanelStrings(strings: Dictionary): PanelDictionary {
+  return { ...strings, ...PANEL_STRINGS[languageOf(strings)] };
 }

@@ -12,7 +12,7 @@ export function useSampled<T>(
   pace: Pace = 'sampled',
   causes: readonly unknown[] = [],
 ): T {
-  const kept = useRef<{
+  const retained = useRef<{
     readonly sample: number | null;
     readonly causes: readonly unknown[];
     readonly value: T;
@@ -21,11 +21,11 @@ export function useSampled<T>(
     const sample = pace === 'exact' ? null : secondOf(state);
     if (
       sample === null ||
-      kept.current?.sample !== sample ||
-      kept.current.causes.some((cause, i) => cause !== causes[i])
+      retained.current?.sample !== sample ||
+      retained.current.causes.some((cause, i) => cause !== causes[i])
     )
-      kept.current = { sample, causes, value: selector(state) };
-    return kept.current.value;
+      retained.current = { sample, causes, value: selector(state) };
+    return retained.current.value;
   });
 }
 

@@ -16,24 +16,24 @@ const MAX_NAME_CHARS = 60;
  */
 export function BranchesDialog() {
   const { playground } = usePage();
-  const words = useStrings();
-  const { branches, kept } = usePlayground((state) => state.time);
+  const strings = useStrings();
+  const { branches, kept: retained } = usePlayground((state) => state.time);
   const close = (): void => setUiState(playground.store, { dialog: null });
   const ordered = flattenTree(branches, null, 0);
   return (
-    <Modal title={words.time.branches}>
-      <p className="note">{words.time.branchesHint}</p>
+    <Modal title={strings.time.branches}>
+      <p className="note">{strings.time.branchesHint}</p>
       <ul className="branch-list">
         {ordered.map(({ branch, depth }) => (
           <BranchRow key={branch.id} branch={branch} depth={depth} close={close} />
         ))}
       </ul>
-      {kept.checkpointCount === 0 ? null : (
+      {retained.checkpointCount === 0 ? null : (
         <p className="note">
-          {words.time.kept({
-            moments: kept.checkpointCount,
-            megabytes: (kept.bytes / 1e6).toFixed(1),
-            gap: words.ago.seconds((kept.longestGapUs / 1e6).toFixed(0)),
+          {strings.time.kept({
+            moments: retained.checkpointCount,
+            megabytes: (retained.bytes / 1e6).toFixed(1),
+            gap: strings.ago.seconds((retained.longestGapUs / 1e6).toFixed(0)),
           })}
         </p>
       )}
@@ -47,9 +47,9 @@ export function BranchesDialog() {
           }}
         >
           <Icon name="previous" size={13} />
-          {words.time.startOver}
+          {strings.time.startOver}
         </button>
-        <small>{words.time.startOverHint}</small>
+        <small>{strings.time.startOverHint}</small>
       </div>
     </Modal>
   );
@@ -69,14 +69,14 @@ function flattenTree(branches: readonly Branch[], parent: BranchId | null, depth
 function BranchRow({ branch, depth, close }: BranchNode & { readonly close: () => void }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const { openBranch, comparedWith, branches } = usePlayground((state) => state.time);
   const [draft, setDraft] = useState<string | null>(null);
   const { session } = playground;
   const isOpen = branch.id === openBranch;
   const isComparing = branch.id === comparedWith;
   const canDelete = !isOpen && !isAncestor(branches, branch.id, openBranch) && branch.parent !== null;
-  const name = branchName(servers, words, branch);
+  const name = branchName(servers, strings, branch);
   const rename = (): void => {
     if (draft !== null) session.renameBranch(branch.id, draft.trim().slice(0, MAX_NAME_CHARS));
     setDraft(null);
@@ -87,8 +87,8 @@ function BranchRow({ branch, depth, close }: BranchNode & { readonly close: () =
         {draft === null ? <b>{name}</b> : <NameField draft={draft} setDraft={setDraft} done={rename} />}
         <small>
           {[
-            branch.parent === null ? null : words.time.from(clockText(branch.forkUs, 'tenths')),
-            isOpen ? words.time.isOpen : words.time.upTo(clockText(branch.headUs, 'tenths')),
+            branch.parent === null ? null : strings.time.from(clockText(branch.forkUs, 'tenths')),
+            isOpen ? strings.time.isOpen : strings.time.upTo(clockText(branch.headUs, 'tenths')),
           ]
             .filter((part) => part !== null)
             .join(' · ')}
@@ -104,7 +104,7 @@ function BranchRow({ branch, depth, close }: BranchNode & { readonly close: () =
               session.openBranch(branch.id);
             }}
           >
-            {words.time.goOn}
+            {strings.time.goOn}
           </button>
           <button
             type="button"
@@ -115,7 +115,7 @@ function BranchRow({ branch, depth, close }: BranchNode & { readonly close: () =
               session.compareWith(isComparing ? null : branch.id);
             }}
           >
-            {isComparing ? words.time.stopComparing : words.time.compare}
+            {isComparing ? strings.time.stopComparing : strings.time.compare}
           </button>
         </>
       )}
@@ -123,8 +123,8 @@ function BranchRow({ branch, depth, close }: BranchNode & { readonly close: () =
         type="button"
         className="btn icon ghost"
         onClick={() => setDraft(branch.name)}
-        aria-label={`${words.time.rename}: ${name}`}
-        title={words.time.rename}
+        aria-label={`${strings.time.rename}: ${name}`}
+        title={strings.time.rename}
       >
         <Icon name="pencil" size={13} />
       </button>
@@ -133,8 +133,8 @@ function BranchRow({ branch, depth, close }: BranchNode & { readonly close: () =
           type="button"
           className="btn icon ghost"
           onClick={() => session.deleteBranch(branch.id)}
-          aria-label={`${words.time.remove}: ${name}`}
-          title={`${words.time.remove}. ${words.time.removeHint}`}
+          aria-label={`${strings.time.remove}: ${name}`}
+          title={`${strings.time.remove}. ${strings.time.removeHint}`}
         >
           <Icon name="cross" size={13} />
         </button>
@@ -150,11 +150,11 @@ interface NameFieldProps {
 }
 
 function NameField({ draft, setDraft, done }: NameFieldProps) {
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <input
       autoFocus
-      aria-label={words.time.name}
+      aria-label={strings.time.name}
       value={draft}
       maxLength={MAX_NAME_CHARS}
       onChange={(event) => setDraft(event.currentTarget.value)}

@@ -12,7 +12,7 @@ const VALUE_BYTES = 24;
 
 export function AddProducerDialog() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const topics = usePlayground((state) => state.view.topics);
   const producers = usePlayground((state) => state.view.producers);
   const { progress, give } = useCommand('byWorld');
@@ -52,21 +52,21 @@ export function AddProducerDialog() {
     });
   return (
     <Modal
-      title={words.dialog.addProducer}
-      submit={words.dialog.add}
+      title={strings.dialog.addProducer}
+      submit={strings.dialog.add}
       disabled={topic === '' || name === ''}
       onSubmit={submit}
     >
       <NameField value={name} onChange={setName} />
       <TopicField value={topic} onChange={setTopic} />
-      <Field label={words.dialog.acks}>
+      <Field label={strings.dialog.acks}>
         <select value={acks} onChange={(event) => chooseAcks(event.currentTarget.value)}>
           <option value="all">all</option>
           <option value="1">1</option>
           <option value="0">0</option>
         </select>
       </Field>
-      <Field label="compression.type" hint={words.dialog.codecHint}>
+      <Field label="compression.type" hint={strings.dialog.codecHint}>
         <select value={codec} onChange={(event) => setCodec(event.currentTarget.value)}>
           {['none', 'gzip', 'snappy', 'lz4', 'zstd'].map((each) => (
             <option key={each} value={each}>
@@ -76,10 +76,10 @@ export function AddProducerDialog() {
         </select>
       </Field>
       <button type="button" className="link" onClick={() => setUiState(playground.store, { dialog: 'compareCodecs' })}>
-        {words.codecs.open}
+        {strings.codecs.open}
       </button>
       <div className="field-row">
-        <Field label={words.dialog.rate} hint={words.dialog.rateHint}>
+        <Field label={strings.dialog.rate} hint={strings.dialog.rateHint}>
           <input
             type="number"
             min={0}
@@ -89,7 +89,7 @@ export function AddProducerDialog() {
             onChange={(event) => setRate(event.currentTarget.value)}
           />
         </Field>
-        <Field label={words.dialog.keys}>
+        <Field label={strings.dialog.keys}>
           <input
             type="number"
             min={0}
@@ -99,11 +99,11 @@ export function AddProducerDialog() {
           />
         </Field>
       </div>
-      <Field label="transactional.id" hint={words.dialog.transactionalHint}>
+      <Field label="transactional.id" hint={strings.dialog.transactionalHint}>
         <input
           value={transactionalId}
           disabled={acks !== 'all'}
-          placeholder={words.dialog.optional}
+          placeholder={strings.dialog.optional}
           spellCheck={false}
           autoComplete="off"
           onChange={(event) => setTransactionalId(event.currentTarget.value.trim())}
@@ -119,15 +119,15 @@ type Commit = 'auto' | 'beforeProcessing' | 'afterProcessing';
 /**
  * Returns the default group: the one in the Clients panel, else that of the latest grouped consumer, else a new one.
  */
-function defaultGroup({ look, view }: PlaygroundState): string {
-  const { shown } = look.clients;
+function defaultGroup({ uiState, view }: PlaygroundState): string {
+  const { shown } = uiState.clients;
   return shown?.kind === 'group'
     ? shown.group
     : (view.consumers.findLast((row) => row.group !== null)?.group ?? 'readers');
 }
 
 export function AddConsumerDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const topics = usePlayground((state) => state.view.topics);
   const consumers = usePlayground((state) => state.view.consumers);
   const { progress, give } = useCommand('byWorld');
@@ -167,14 +167,14 @@ export function AddConsumerDialog() {
   };
   return (
     <Modal
-      title={words.dialog.addConsumer}
-      submit={words.dialog.add}
+      title={strings.dialog.addConsumer}
+      submit={strings.dialog.add}
       disabled={topic === '' || name === ''}
       onSubmit={() => give({ type: 'addConsumer', name, config })}
     >
       <NameField value={name} onChange={setName} />
       <TopicField value={topic} onChange={setTopic} />
-      <Field label={words.dialog.group} hint={words.dialog.groupHint}>
+      <Field label={strings.dialog.group} hint={strings.dialog.groupHint}>
         <input
           value={group}
           spellCheck={false}
@@ -183,7 +183,7 @@ export function AddConsumerDialog() {
         />
       </Field>
       <div className="field-row">
-        <Field label={words.dialog.processing}>
+        <Field label={strings.dialog.processing}>
           <input
             type="number"
             min={0}
@@ -192,7 +192,7 @@ export function AddConsumerDialog() {
             onChange={(event) => setProcessingMs(event.currentTarget.value)}
           />
         </Field>
-        <Field label={words.dialog.commits}>
+        <Field label={strings.dialog.commits}>
           <select
             value={commit}
             disabled={group === ''}
@@ -200,14 +200,14 @@ export function AddConsumerDialog() {
           >
             {(['auto', 'beforeProcessing', 'afterProcessing'] as const).map((each) => (
               <option key={each} value={each}>
-                {words.dialog.commitKinds[each]}
+                {strings.dialog.commitKinds[each]}
               </option>
             ))}
           </select>
         </Field>
       </div>
       <div className="field-row">
-        <Field label={words.dialog.offsetReset}>
+        <Field label={strings.dialog.offsetReset}>
           <select value={reset} onChange={(event) => setReset(event.currentTarget.value)}>
             <option value="earliest">earliest</option>
             <option value="latest">latest</option>
@@ -226,38 +226,38 @@ export function AddConsumerDialog() {
 }
 
 export function AddBrokerDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const brokers = usePlayground((state) => state.view.brokers);
   const { progress, give } = useCommand('byWorld');
   // Until the user types, both defaults follow the cluster, which may load after the dialog opens.
   const [typedId, setTypedId] = useState<string | null>(null);
   const [typedRack, setTypedRack] = useState<string | null>(null);
-  const brokerId = typedId ?? String(brokers.reduce((most, row) => Math.max(most, row.brokerId), 0) + 1);
+  const brokerId = typedId ?? String(brokers.reduce((max, row) => Math.max(max, row.brokerId), 0) + 1);
   const rack = typedRack ?? rackForNewBroker(brokers);
   return (
     <Modal
-      title={words.dialog.addBroker}
-      submit={words.dialog.add}
+      title={strings.dialog.addBroker}
+      submit={strings.dialog.add}
       disabled={brokerId === ''}
       onSubmit={() => give({ type: 'addBroker', brokerId: Number(brokerId), ...(rack === '' ? {} : { rack }) })}
     >
-      <Field label={words.dialog.brokerId}>
+      <Field label={strings.dialog.brokerId}>
         <input type="number" min={0} value={brokerId} onChange={(event) => setTypedId(event.currentTarget.value)} />
       </Field>
-      <Field label={words.dialog.rack} hint={words.dialog.optional}>
+      <Field label={strings.dialog.rack} hint={strings.dialog.optional}>
         <input value={rack} onChange={(event) => setTypedRack(event.currentTarget.value)} />
       </Field>
-      {leavesSomeWithoutRack(brokers, rack) ? <p className="outlook bad">{words.operator.someWithoutRack}</p> : null}
+      {leavesSomeWithoutRack(brokers, rack) ? <p className="outlook bad">{strings.operator.someWithoutRack}</p> : null}
       <Progress progress={progress} />
     </Modal>
   );
 }
 
 export function ProduceDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const producers = usePlayground((state) => state.view.producers);
   const partitions = usePlayground((state) => state.view.partitions);
-  const selected = usePlayground((state) => state.look.selected);
+  const selected = usePlayground((state) => state.uiState.selected);
   const { progress, give } = useCommand('byWorld');
   const chosen = selected?.kind === 'machine' ? producers.find((row) => row.host === selected.host) : undefined;
   const [client, setClient] = useState(chosen?.host ?? producers[0]?.host ?? '');
@@ -268,8 +268,8 @@ export function ProduceDialog() {
   const [tombstone, setTombstone] = useState(false);
   return (
     <Modal
-      title={words.dialog.produce}
-      submit={words.dialog.send}
+      title={strings.dialog.produce}
+      submit={strings.dialog.send}
       disabled={client === ''}
       onSubmit={() =>
         give({
@@ -282,8 +282,8 @@ export function ProduceDialog() {
         })
       }
     >
-      {producers.length === 0 ? <p className="progress">{words.dialog.noProducers}</p> : null}
-      <Field label={words.dialog.producer}>
+      {producers.length === 0 ? <p className="progress">{strings.dialog.noProducers}</p> : null}
+      <Field label={strings.dialog.producer}>
         <select value={client} onChange={(event) => setClient(event.currentTarget.value)}>
           {producers.map((row) => (
             <option key={row.host} value={row.host}>
@@ -292,9 +292,9 @@ export function ProduceDialog() {
           ))}
         </select>
       </Field>
-      <Field label={`${words.dialog.partition} (${topic})`}>
+      <Field label={`${strings.dialog.partition} (${topic})`}>
         <select value={partition} onChange={(event) => setPartition(event.currentTarget.value)}>
-          <option value="">{words.dialog.anyPartition}</option>
+          <option value="">{strings.dialog.anyPartition}</option>
           {partitions
             .filter((row) => row.topic === topic)
             .map((row) => (
@@ -304,10 +304,10 @@ export function ProduceDialog() {
             ))}
         </select>
       </Field>
-      <Field label={words.dialog.key} hint={words.dialog.optional}>
+      <Field label={strings.dialog.key} hint={strings.dialog.optional}>
         <input value={key} onChange={(event) => setKey(event.currentTarget.value)} />
       </Field>
-      <Field label={words.dialog.value}>
+      <Field label={strings.dialog.value}>
         <input
           autoFocus
           disabled={tombstone}
@@ -317,7 +317,7 @@ export function ProduceDialog() {
       </Field>
       <label className="field check">
         <input type="checkbox" checked={tombstone} onChange={(event) => setTombstone(event.currentTarget.checked)} />
-        <span>{words.dialog.tombstone}</span>
+        <span>{strings.dialog.tombstone}</span>
       </label>
       <Progress progress={progress} />
     </Modal>
@@ -325,9 +325,9 @@ export function ProduceDialog() {
 }
 
 function NameField({ value, onChange }: { readonly value: string; readonly onChange: (value: string) => void }) {
-  const words = useStrings();
+  const strings = useStrings();
   return (
-    <Field label={words.dialog.name}>
+    <Field label={strings.dialog.name}>
       <input
         value={value}
         spellCheck={false}
@@ -339,12 +339,12 @@ function NameField({ value, onChange }: { readonly value: string; readonly onCha
 }
 
 function TopicField({ value, onChange }: { readonly value: string; readonly onChange: (value: string) => void }) {
-  const words = useStrings();
+  const strings = useStrings();
   const topics = usePlayground((state) => state.view.topics);
   const open = topics.filter((row) => !row.internal);
-  if (open.length === 0) return <p className="progress">{words.dialog.noTopics}</p>;
+  if (open.length === 0) return <p className="progress">{strings.dialog.noTopics}</p>;
   return (
-    <Field label={words.dialog.topic}>
+    <Field label={strings.dialog.topic}>
       <select value={value} onChange={(event) => onChange(event.currentTarget.value)}>
         {open.map((row) => (
           <option key={row.topic} value={row.topic}>

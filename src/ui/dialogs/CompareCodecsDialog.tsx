@@ -18,7 +18,7 @@ function sampleText(): string {
 
 /** Compares the size and speed of Kafka's codecs on the user's text. */
 export function CompareCodecsDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const [text, setText] = useState(sampleText);
   const [perBatch, setPerBatch] = useState('20');
   const [compared, setCompared] = useState<Comparison | null>(null);
@@ -33,13 +33,13 @@ export function CompareCodecsDialog() {
   };
   return (
     <Modal
-      title={words.codecs.title}
-      submit={words.codecs.compare}
-      dismiss={words.dialog.close}
+      title={strings.codecs.title}
+      submit={strings.codecs.compare}
+      dismiss={strings.dialog.close}
       disabled={text.trim() === ''}
       onSubmit={compare}
     >
-      <Field label={words.codecs.text} hint={words.codecs.textHint}>
+      <Field label={strings.codecs.text} hint={strings.codecs.textHint}>
         <textarea
           className="text-lines"
           wrap="off"
@@ -49,7 +49,7 @@ export function CompareCodecsDialog() {
           onChange={(event) => setText(event.currentTarget.value)}
         />
       </Field>
-      <Field label={words.codecs.perBatch} hint={words.codecs.perBatchHint}>
+      <Field label={strings.codecs.perBatch} hint={strings.codecs.perBatchHint}>
         <input
           type="number"
           min={1}
@@ -64,7 +64,7 @@ export function CompareCodecsDialog() {
 }
 
 function Results({ compared }: { readonly compared: Comparison }) {
-  const words = useStrings();
+  const strings = useStrings();
   const [none] = compared.results;
   const plain = none?.bytes ?? 0;
   return (
@@ -72,11 +72,11 @@ function Results({ compared }: { readonly compared: Comparison }) {
       <table className="grid codecs">
         <thead>
           <tr>
-            <th scope="col">{words.codecs.codec}</th>
-            <th scope="col">{words.codecs.size}</th>
-            <th scope="col">{words.codecs.ratio}</th>
-            <th scope="col">{words.codecs.compressing}</th>
-            <th scope="col">{words.codecs.opening}</th>
+            <th scope="col">{strings.codecs.codec}</th>
+            <th scope="col">{strings.codecs.size}</th>
+            <th scope="col">{strings.codecs.ratio}</th>
+            <th scope="col">{strings.codecs.compressing}</th>
+            <th scope="col">{strings.codecs.opening}</th>
           </tr>
         </thead>
         <tbody>
@@ -96,7 +96,7 @@ function Results({ compared }: { readonly compared: Comparison }) {
           ))}
         </tbody>
       </table>
-      <p className="note">{words.codecs.note(compared.recordCount, none?.batchCount ?? 0)}</p>
+      <p className="note">{strings.codecs.note(compared.recordCount, none?.batchCount ?? 0)}</p>
     </>
   );
 }

@@ -15,14 +15,14 @@ const FIRST_RECORD_AT = 61;
  */
 export function CorruptPageDialog() {
   const { store } = usePage().playground;
-  const words = useStrings();
+  const strings = useStrings();
   const send = useSend();
-  const look = usePlayground((state) => state.look.files);
+  const look = usePlayground((state) => state.uiState.files);
   const files = usePlayground((state) => (state.files?.host === look?.host ? state.files?.files : undefined));
   const broker = usePlayground((state) => brokerByHost(state.view, look?.host ?? ''));
   const [cutsPower, setCutsPower] = useState(false);
   const [isAsked, setAsked] = useState(false);
-  const { corrupt } = words.files;
+  const { corrupt } = strings.files;
   const segments = files?.filter(({ path }) => path.endsWith('.log')) ?? [];
   const segment = segments.find(({ path }) => path === look?.path) ?? segments[0];
   const isWritten = segment !== undefined && segment.onDeviceUpTo > FIRST_RECORD_AT;
@@ -44,7 +44,7 @@ export function CorruptPageDialog() {
   };
   return (
     <Modal
-      title={corrupt.title(words.stage.broker(broker.brokerId))}
+      title={corrupt.title(strings.stage.broker(broker.brokerId))}
       submit={corrupt.submit}
       disabled={isAsked || !(cutsPower ? isWritten : isClean)}
       onSubmit={onSubmit}
@@ -84,7 +84,7 @@ export function CorruptPageDialog() {
         </div>
       ) : (
         <p className="outlook" role="status">
-          {files === undefined ? words.files.reading : segment === undefined ? corrupt.noSegment : corrupt.unwritten}
+          {files === undefined ? strings.files.reading : segment === undefined ? corrupt.noSegment : corrupt.unwritten}
         </p>
       )}
     </Modal>

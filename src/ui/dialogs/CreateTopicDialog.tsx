@@ -14,7 +14,7 @@ interface TopicForm {
 }
 
 export function CreateTopicDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const brokerCount = usePlayground((state) => state.view.brokers.length);
   const { progress, give } = useCommand('byKafka');
   const [form, setForm] = useState<TopicForm>({
@@ -26,12 +26,12 @@ export function CreateTopicDialog() {
   const set = (change: Partial<TopicForm>): void => setForm((before) => ({ ...before, ...change }));
   return (
     <Modal
-      title={words.dialog.createTopic}
-      submit={words.dialog.create}
+      title={strings.dialog.createTopic}
+      submit={strings.dialog.create}
       disabled={progress.step === 'waiting' || form.topic === ''}
       onSubmit={() => give(commandOf(form))}
     >
-      <Field label={words.dialog.topicName}>
+      <Field label={strings.dialog.topicName}>
         <input
           autoFocus
           value={form.topic}
@@ -41,14 +41,14 @@ export function CreateTopicDialog() {
         />
       </Field>
       <div className="field-row">
-        <Field label={words.dialog.partitions}>
+        <Field label={strings.dialog.partitions}>
           <input
             type="number"
             value={form.partitions}
             onChange={(event) => set({ partitions: event.currentTarget.value })}
           />
         </Field>
-        <Field label={words.dialog.replicationFactor}>
+        <Field label={strings.dialog.replicationFactor}>
           <input
             type="number"
             value={form.replication}
@@ -56,7 +56,7 @@ export function CreateTopicDialog() {
           />
         </Field>
       </div>
-      <Field label={words.dialog.minInsync} hint={words.dialog.optional}>
+      <Field label={strings.dialog.minInsync} hint={strings.dialog.optional}>
         <input
           type="number"
           value={form.minInsync}

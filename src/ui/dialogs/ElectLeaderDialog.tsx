@@ -11,7 +11,7 @@ type ElectionType = 'PREFERRED' | 'UNCLEAN';
 
 /** Offers both election types with a preview, so that the user sees the cost of an unclean election beforehand. */
 export function ElectLeaderDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const partition = usePlayground(focusPartition);
   const view = usePlayground((state) => state.view);
   const [type, setType] = useState<ElectionType>('PREFERRED');
@@ -24,24 +24,29 @@ export function ElectLeaderDialog() {
     readonly text: string;
     readonly isBad: boolean;
   }[] = [
-    { type: 'PREFERRED', title: words.operator.preferred, text: preferredText(words, outlook.preferred), isBad: false },
+    {
+      type: 'PREFERRED',
+      title: strings.operator.preferred,
+      text: preferredText(strings, outlook.preferred),
+      isBad: false,
+    },
     {
       type: 'UNCLEAN',
-      title: words.operator.unclean,
-      text: uncleanText(words, outlook.unclean),
+      title: strings.operator.unclean,
+      text: uncleanText(strings, outlook.unclean),
       isBad: outlook.unclean.outcome === 'unclean',
     },
   ];
   return (
     <Modal
-      title={words.operator.electOf(partition.key)}
-      submit={words.operator.electNow}
+      title={strings.operator.electOf(partition.key)}
+      submit={strings.operator.electNow}
       disabled={progress.step === 'waiting'}
       onSubmit={() =>
         give({ type: 'electLeaders', electionType: type, topic: partition.topic, partition: partition.partition })
       }
     >
-      <div className="options" role="radiogroup" aria-label={words.operator.electOf(partition.key)}>
+      <div className="options" role="radiogroup" aria-label={strings.operator.electOf(partition.key)}>
         {options.map((option) => (
           <button
             key={option.type}
@@ -56,7 +61,7 @@ export function ElectLeaderDialog() {
           </button>
         ))}
       </div>
-      {view.quorum.inQuorumCount === 0 ? <p className="outlook bad">{words.operator.electWithoutQuorum}</p> : null}
+      {view.quorum.inQuorumCount === 0 ? <p className="outlook bad">{strings.operator.electWithoutQuorum}</p> : null}
       <Progress progress={progress} />
     </Modal>
   );

@@ -3,17 +3,17 @@ import { useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 
 /** Shows why a link or file could not be created. */
-export function ExportError({ problem }: { readonly problem: unknown }) {
+export function ExportError({ problem: error }: { readonly problem: unknown }) {
   const { gone } = useStrings().sharing;
   return (
     <div className="refusal" role="alert">
       <Icon name="warning" size={16} />
       <p>
-        {problem instanceof RunUnavailableError
-          ? gone[problem.reason]
-          : problem instanceof Error
-            ? problem.message
-            : String(problem)}
+        {error instanceof RunUnavailableError
+          ? gone[error.reason]
+          : error instanceof Error
+            ? error.message
+            : String(error)}
       </p>
     </div>
   );

@@ -10,8 +10,8 @@ import { TextFileButton } from '../components/TextFileButton.tsx';
 /** Imports a scenario, a link or the output of Kafka's tools, with a preview. */
 export function OpenDialog() {
   const { playground } = usePage();
-  const words = useStrings().sharing;
-  const [text, setText] = useState(() => playground.store.getState().look.given);
+  const strings = useStrings().sharing;
+  const [text, setText] = useState(() => playground.store.getState().uiState.given);
   const [withProducers, setWithProducers] = useState(true);
   const read = useDeferredValue(text);
   const given = useMemo(
@@ -24,11 +24,11 @@ export function OpenDialog() {
     playground.openRun(given.run);
   };
   return (
-    <Modal title={words.open} submit={words.openIt} disabled={given?.ok !== true} onSubmit={open}>
-      <p className="note">{words.openHint}</p>
+    <Modal title={strings.open} submit={strings.openIt} disabled={given?.ok !== true} onSubmit={open}>
+      <p className="note">{strings.openHint}</p>
       <textarea
         className="shared-text mono"
-        aria-label={words.openText}
+        aria-label={strings.openText}
         rows={8}
         wrap="off"
         spellCheck={false}
@@ -46,7 +46,7 @@ export function OpenDialog() {
             checked={withProducers}
             onChange={(event) => setWithProducers(event.currentTarget.checked)}
           />
-          <span>{words.openProducers}</span>
+          <span>{strings.openProducers}</span>
         </label>
       ) : null}
       {given === null ? null : given.ok ? <ImportPreview given={given} /> : <ImportError given={given} />}
@@ -56,7 +56,7 @@ export function OpenDialog() {
 
 /** Previews the imported cluster and lists what could not be imported exactly. */
 function ImportPreview({ given }: { readonly given: Extract<ImportResult, { ok: true }> }) {
-  const words = useStrings().sharing;
+  const strings = useStrings().sharing;
   const language = usePlayground((state) => state.preferences.language);
   const { scenario, commands, script } = given.run;
   const { brokers, topics, producers, consumers } = scenario.cluster;
@@ -70,7 +70,7 @@ function ImportPreview({ given }: { readonly given: Extract<ImportResult, { ok: 
   return (
     <section className="carried" role="status">
       <h3>{scenario.title[language]}</h3>
-      <p>{words.openCounts(counts)}</p>
+      <p>{strings.openCounts(counts)}</p>
       {given.notes.length === 0 ? null : (
         <ul className="plan">
           {given.notes.map((note) => {
@@ -84,15 +84,15 @@ function ImportPreview({ given }: { readonly given: Extract<ImportResult, { ok: 
 }
 
 function ImportError({ given }: { readonly given: Extract<ImportResult, { ok: false }> }) {
-  const words = useStrings().sharing;
+  const strings = useStrings().sharing;
   const { place, reason } = given;
   const where =
     place === null
       ? null
       : place.kind === 'line'
-        ? words.atLine(place.line)
+        ? strings.atLine(place.line)
         : place.kind === 'character'
-          ? words.atCharacter(place.character)
+          ? strings.atCharacter(place.character)
           : place.path;
   return (
     <div className="refusal" role="alert">

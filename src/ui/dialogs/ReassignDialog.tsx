@@ -11,7 +11,7 @@ import { useCommand } from '../commands/use-command.ts';
 
 /** Selects the brokers for the focused partition and previews the reassignment. */
 export function ReassignDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const partition = usePlayground(focusPartition);
   const brokers = usePlayground((state) => state.view.brokers);
   const metadata = usePlayground((state) => state.view.metadata);
@@ -26,8 +26,8 @@ export function ReassignDialog() {
     setTarget(target.includes(id) ? target.filter((one) => one !== id) : [...target, id]);
   return (
     <Modal
-      title={words.operator.reassignOf(partition.key)}
-      submit={words.operator.move}
+      title={strings.operator.reassignOf(partition.key)}
+      submit={strings.operator.move}
       disabled={progress.step === 'waiting'}
       onSubmit={() =>
         give({
@@ -38,14 +38,14 @@ export function ReassignDialog() {
         })
       }
     >
-      <div className="field" role="group" aria-label={words.operator.pickBrokers}>
-        <span>{words.operator.pickBrokers}</span>
+      <div className="field" role="group" aria-label={strings.operator.pickBrokers}>
+        <span>{strings.operator.pickBrokers}</span>
         <div className="broker-picks">
           {brokers.map(({ brokerId, rack }) => {
             const place = target.indexOf(brokerId);
             const notes = [
-              rack === null ? '' : words.operator.onRack(rack),
-              liveBrokers.includes(brokerId) ? '' : words.operator.dead,
+              rack === null ? '' : strings.operator.onRack(rack),
+              liveBrokers.includes(brokerId) ? '' : strings.operator.dead,
             ];
             return (
               <button
@@ -59,16 +59,16 @@ export function ReassignDialog() {
                 <span className="place">
                   {place === 0 ? <Icon name="crown" size={13} /> : place > 0 ? place + 1 : ''}
                 </span>
-                <span>{words.stage.broker(brokerId)}</span>
+                <span>{strings.stage.broker(brokerId)}</span>
                 <small>{notes.filter((note) => note !== '').join(', ')}</small>
               </button>
             );
           })}
         </div>
-        <small>{words.operator.pickHint}</small>
+        <small>{strings.operator.pickHint}</small>
       </div>
       <ul className="plan">
-        {planTexts(words, plan, {
+        {planTexts(strings, plan, {
           before: partition.replicas.length - partition.adding.length,
           after: target.length,
         }).map((text) => (

@@ -17,10 +17,10 @@ type Target = 'earliest' | 'latest' | 'offset';
  */
 export function ResetOffsetsDialog() {
   const { playground } = usePage();
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const send = useSend();
-  const group = usePlayground(({ look, view }) => {
-    const { shown } = look.clients;
+  const group = usePlayground(({ uiState, view }) => {
+    const { shown } = uiState.clients;
     return view.groups.find((row) => shown?.kind === 'group' && row.groupId === shown.group) ?? view.groups[0] ?? null;
   });
   const [target, setTarget] = useState<Target>('earliest');
@@ -36,7 +36,7 @@ export function ResetOffsetsDialog() {
   const [first, ...others] = commands;
   const last = others.at(-1);
   const [isFirstDone, setFirstDone] = useState(false);
-  const { clients } = words;
+  const { clients } = strings;
   const [stopped, setStopped] = useState<readonly string[]>([]);
   const { progress, give } = useCommand('byKafka', () => {
     // If Kafka accepts the first reset, it accepts all. Consumers restart only after the last, which a joining member

@@ -13,15 +13,15 @@ import { ExportError } from './ExportError.tsx';
 import { writeTrace, type TraceExportJob } from './write-trace.ts';
 
 /** Lets a button report an error to the dialog. Null clears it. */
-const ReportErrorContext = createContext<(problem: unknown) => void>(() => undefined);
+const ReportErrorContext = createContext<(error: unknown) => void>(() => undefined);
 
 /** Exports the run as a scenario, a trace, an image or a Compose file. */
 export function SaveDialog() {
   const { playground } = usePage();
-  const words = useStrings().sharing;
+  const strings = useStrings().sharing;
   const scenario = usePlayground((state) => state.view.run.scenario);
   const name = scenario === '' ? 'highwater' : scenario;
-  const [problem, setProblem] = useState<unknown>(null);
+  const [error, setProblem] = useState<unknown>(null);
   const saveScenario = async (): Promise<void> => {
     const saved = scenarioOfRun(await requestCurrentRun(playground));
     saveFile(`${saved.name}.json`, new Blob([scenarioText(saved)], { type: 'application/json' }));
@@ -31,16 +31,16 @@ export function SaveDialog() {
     saveFile('docker-compose.yml', new Blob([composeFile(cluster)], { type: 'application/yaml' }));
   };
   return (
-    <Modal title={words.saveAs}>
-      {problem === null ? null : <ExportError problem={problem} />}
+    <Modal title={strings.saveAs}>
+      {error === null ? null : <ExportError problem={error} />}
       <ReportErrorContext value={setProblem}>
         <ul className="ways">
-          <ExportOption title={words.scenarioFile} hint={words.scenarioFileHint}>
+          <ExportOption title={strings.scenarioFile} hint={strings.scenarioFileHint}>
             <SaveButton onPress={saveScenario}>JSON</SaveButton>
           </ExportOption>
           <TraceExport name={name} />
           <ImageExport name={name} />
-          <ExportOption title={words.compose} hint={words.composeHint}>
+          <ExportOption title={strings.compose} hint={strings.composeHint}>
             <SaveButton onPress={saveCompose}>YAML</SaveButton>
           </ExportOption>
         </ul>
@@ -79,14 +79,14 @@ function SaveButton({
   readonly disabled?: boolean;
   readonly children: string;
 }) {
-  const words = useStrings().sharing;
+  const strings = useStrings().sharing;
   const onError = useContext(ReportErrorContext);
   const press = (): void => {
     onError(null);
     onPress().catch(onError);
   };
   return (
-    <button type="button" className="btn" disabled={disabled} aria-label={words.saveAsKind(children)} onClick={press}>
+    <button type="button" className="btn" disabled={disabled} aria-label={strings.saveAsKind(children)} onClick={press}>
       <Icon name="save" size={13} />
       {children}
     </button>
@@ -96,14 +96,14 @@ function SaveButton({
 /** Exports the trace by replaying the run. Closing the dialog cancels it. */
 function TraceExport({ name }: { readonly name: string }) {
   const { playground } = usePage();
-  const words = useStrings().sharing;
+  const strings = useStrings().sharing;
   const [reached, setReached] = useState<string | null>(null);
   const writing = useRef<TraceExportJob | null>(null);
   useEffect(() => () => writing.current?.stop(), []);
   const save = async (): Promise<void> => {
     const run = await requestCurrentRun(playground);
     const end = clockText(run.momentUs, 'seconds');
-    writing.current = writeTrace(run, (atUs) => setReached(words.traceReached(clockText(atUs, 'seconds'), end)));
+    writing.current = writeTrace(run, (atUs) => setReached(strings.traceReached(clockText(atUs, 'seconds'), end)));
     try {
       saveFile(`${name}-trace.jsonl`, await writing.current.whole);
     } finally {
@@ -111,7 +111,7 @@ function TraceExport({ name }: { readonly name: string }) {
     }
   };
   return (
-    <ExportOption title={words.trace} hint={reached ?? words.traceHint}>
+    <ExportOption title={strings.trace} hint={reached ?? strings.traceHint}>
       <SaveButton onPress={save} disabled={reached !== null}>
         JSON Lines
       </SaveButton>
@@ -121,20 +121,20 @@ function TraceExport({ name }: { readonly name: string }) {
 
 function ImageExport({ name }: { readonly name: string }) {
   const { playground, packets } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const shown = usePlayground((state) => state.preferences.theme);
   const [theme, setTheme] = useState(shown);
   const draw = (): ExportedImage => {
     const picture = exportStageImage({ theme, caption: captionOf(playground.store.getState()), packets });
-    if (picture === null) throw new Error(words.sharing.noStage);
+    if (picture === null) throw new Error(strings.sharing.noStage);
     return picture;
   };
   return (
-    <ExportOption title={words.sharing.picture} hint={words.sharing.pictureHint}>
-      <div className="seg" role="radiogroup" aria-label={words.sharing.pictureTheme}>
+    <ExportOption title={strings.sharing.picture} hint={strings.sharing.pictureHint}>
+      <div className="seg" role="radiogroup" aria-label={strings.sharing.pictureTheme}>
         {(['dark', 'light'] as const).map((one) => (
           <button key={one} type="button" role="radio" aria-checked={one === theme} onClick={() => setTheme(one)}>
-            {words.sharing.themes[one]}
+            {strings.sharing.themes[one]}
           </button>
         ))}
       </div>

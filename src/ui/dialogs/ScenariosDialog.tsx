@@ -8,7 +8,7 @@ import { Modal } from '../components/Modal.tsx';
 /** Lists the scenarios. Choosing one starts a new run. */
 export function ScenariosDialog() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const scenarios = usePlayground((state) => state.status?.scenarios ?? null);
   const current = usePlayground((state) => state.view.run.scenario);
@@ -18,14 +18,14 @@ export function ScenariosDialog() {
     playground.openScenario({ name, ...(servers === null ? {} : { zookeeperServers: servers }) });
   };
   return (
-    <Modal title={words.dialog.scenarios}>
-      <p className="note">{words.dialog.scenariosHint}</p>
+    <Modal title={strings.dialog.scenarios}>
+      <p className="note">{strings.dialog.scenariosHint}</p>
       <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'open', given: '' })}>
         <Icon name="open" size={14} />
-        {words.sharing.openOwn}
+        {strings.sharing.openOwn}
       </button>
       <div className="field">
-        <span id="ensemble-size">{words.dialog.ensemble}</span>
+        <span id="ensemble-size">{strings.dialog.ensemble}</span>
         <div className="seg" role="radiogroup" aria-labelledby="ensemble-size">
           {[null, ...ENSEMBLE_SIZES].map((size) => (
             <button
@@ -35,14 +35,14 @@ export function ScenariosDialog() {
               aria-checked={size === servers}
               onClick={() => setServers(size)}
             >
-              {size ?? words.dialog.ensembleAsIs}
+              {size ?? strings.dialog.ensembleAsIs}
             </button>
           ))}
         </div>
         <small>
           {servers === null
-            ? words.dialog.ensembleHint
-            : words.dialog.ensembleMayLose(servers, Math.floor(servers / 2))}
+            ? strings.dialog.ensembleHint
+            : strings.dialog.ensembleMayLose(servers, Math.floor(servers / 2))}
         </small>
       </div>
       <ul className="scenario-list">
@@ -59,7 +59,7 @@ export function ScenariosDialog() {
                 <b>{scenario.title[language]}</b>
                 <span className="dim">{scenario.opening[language]}</span>
               </span>
-              {scenario.name === current ? <small>{words.dialog.current}</small> : null}
+              {scenario.name === current ? <small>{strings.dialog.current}</small> : null}
             </button>
           </li>
         ))}

@@ -18,7 +18,7 @@ type Form = 'link' | 'embed';
 /** Shows the link to the displayed time and its content, and copies it as a URL or as embed HTML. */
 export function ShareDialog() {
   const { playground } = usePage();
-  const words = useStrings().sharing;
+  const strings = useStrings().sharing;
   const { run, error } = useSharedRun();
   const [form, setForm] = useState<Form>('link');
   const [copyState, setCopyState] = useState<'nothing' | 'copied' | 'notCopied'>('nothing');
@@ -26,12 +26,12 @@ export function ShareDialog() {
   const text =
     encoded === null || !encoded.ok ? '' : form === 'link' ? pageAddress() + encoded.link : embedding(encoded.link);
   const isTooLate = run !== null && validateLinkTime(run.momentUs) !== null;
-  const problem = isTooLate ? words.tooLate : encoded?.ok === false ? encoded.reason : error;
+  const problem = isTooLate ? strings.tooLate : encoded?.ok === false ? encoded.reason : error;
   const copy = async (): Promise<void> => setCopyState((await copyText(text)) ? 'copied' : 'notCopied');
   return (
     <Modal
-      title={words.title}
-      submit={copyState === 'copied' ? words.copied : form === 'link' ? words.copyLink : words.copyEmbed}
+      title={strings.title}
+      submit={copyState === 'copied' ? strings.copied : form === 'link' ? strings.copyLink : strings.copyEmbed}
       disabled={text === ''}
       onSubmit={() => void copy()}
     >
@@ -39,7 +39,7 @@ export function ShareDialog() {
         <ExportError problem={problem} />
       ) : (
         <>
-          <div className="seg" role="radiogroup" aria-label={words.what}>
+          <div className="seg" role="radiogroup" aria-label={strings.what}>
             {(['link', 'embed'] as const).map((name) => (
               <button
                 key={name}
@@ -51,25 +51,25 @@ export function ShareDialog() {
                   setCopyState('nothing');
                 }}
               >
-                {words[name]}
+                {strings[name]}
               </button>
             ))}
           </div>
           <textarea
             className="shared-text mono"
-            aria-label={words[form]}
+            aria-label={strings[form]}
             rows={5}
             readOnly
-            value={text === '' ? words.preparing : text}
+            value={text === '' ? strings.preparing : text}
             onFocus={(event) => event.currentTarget.select()}
           />
         </>
       )}
-      {copyState === 'notCopied' ? <p role="status">{words.notCopied}</p> : null}
+      {copyState === 'notCopied' ? <p role="status">{strings.notCopied}</p> : null}
       {run === null ? null : <LinkSummary run={run} length={encoded?.ok === true ? encoded.link : null} />}
       <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'save' })}>
         <Icon name="save" size={14} />
-        {words.saveInstead}
+        {strings.saveInstead}
       </button>
     </Modal>
   );
@@ -96,19 +96,19 @@ function embedding(link: string): string {
 
 /** Lists what the link contains. */
 function LinkSummary({ run, length }: { readonly run: SharedRun; readonly length: string | null }) {
-  const words = useStrings();
-  const { sharing } = words;
+  const strings = useStrings();
+  const { sharing } = strings;
   const language = usePlayground((state) => state.preferences.language);
   const contents = contentsOf(run);
   const rows: readonly (readonly [string, string | null])[] = [
     [sharing.scenario, sharing.scenarioSeed(run.scenario.title[language], run.seed)],
-    [sharing.commands, commandsText(run, words)],
+    [sharing.commands, commandsText(run, strings)],
     [sharing.moment, clockText(run.momentUs, 'millis')],
     [
       sharing.branch,
       run.branch === null ? null : sharing.branchFrom(run.branch.name, clockText(run.branch.forkUs, 'millis')),
     ],
-    [sharing.looksAt, uiStateText(run.look, words)],
+    [sharing.looksAt, uiStateText(run.look, strings)],
     [sharing.language, sharing.languageName],
     [
       sharing.engine,

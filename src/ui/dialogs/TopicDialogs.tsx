@@ -8,19 +8,19 @@ import { useCommand } from '../commands/use-command.ts';
 
 /** Adds partitions to the focused topic. Kafka validates the count. */
 export function AddPartitionsDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
   const count = usePlayground((state) => state.view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0);
   const [total, setTotal] = useState(() => String(count + 1));
   const { progress, give } = useCommand('byKafka');
   return (
     <Modal
-      title={words.operator.addPartitionsOf(topic)}
-      submit={words.operator.grow}
+      title={strings.operator.addPartitionsOf(topic)}
+      submit={strings.operator.grow}
       disabled={progress.step === 'waiting' || topic === '' || total === ''}
       onSubmit={() => give({ type: 'createPartitions', topic, totalCount: Number(total) })}
     >
-      <Field label={words.operator.partitionsTotal} hint={words.operator.partitionsNote}>
+      <Field label={strings.operator.partitionsTotal} hint={strings.operator.partitionsNote}>
         <input autoFocus type="number" value={total} onChange={(event) => setTotal(event.currentTarget.value)} />
       </Field>
       <Progress progress={progress} />
@@ -30,7 +30,7 @@ export function AddPartitionsDialog() {
 
 /** Previews what deleting the topic removes and which brokers it will wait for. */
 export function DeleteTopicDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
   const partitions = usePlayground((state) => state.view.partitions);
   const metadata = usePlayground((state) => state.view.metadata);
@@ -43,13 +43,13 @@ export function DeleteTopicDialog() {
     .toSorted((a, b) => a - b);
   return (
     <Modal
-      title={words.operator.deleteTopicOf(topic)}
-      submit={words.operator.deleteNow}
+      title={strings.operator.deleteTopicOf(topic)}
+      submit={strings.operator.deleteNow}
       disabled={progress.step === 'waiting' || topic === ''}
       onSubmit={() => give({ type: 'deleteTopic', topic })}
     >
-      <p>{words.operator.deleteNote(own.length)}</p>
-      {dead.length === 0 ? null : <p className="outlook bad">{words.operator.deleteWaits(dead.join(', '))}</p>}
+      <p>{strings.operator.deleteNote(own.length)}</p>
+      {dead.length === 0 ? null : <p className="outlook bad">{strings.operator.deleteWaits(dead.join(', '))}</p>}
       <Progress progress={progress} />
     </Modal>
   );

@@ -19,7 +19,7 @@ import { useCommand } from '../commands/use-command.ts';
 /** Edits the config overrides of the focused topic. */
 export function TopicSettingsDialog() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
   const [before] = useState<TopicSettings>(
     () => playground.store.getState().view.topics.find((row) => row.topic === topic)?.configs ?? {},
@@ -36,15 +36,15 @@ export function TopicSettingsDialog() {
   };
   return (
     <Modal
-      title={words.dialog.settingsOf(topic)}
-      submit={words.dialog.apply}
+      title={strings.dialog.settingsOf(topic)}
+      submit={strings.dialog.apply}
       disabled={progress.step === 'waiting' || topic === ''}
       onSubmit={submit}
     >
-      <p className="note">{words.dialog.settingsNote}</p>
+      <p className="note">{strings.dialog.settingsNote}</p>
       <div className="field-row">
         {SHOWN_CONFIGS.map((name) => (
-          <Field key={name} label={name} hint={words.dialog.settingHints[name]}>
+          <Field key={name} label={name} hint={strings.dialog.settingHints[name]}>
             <Value
               name={name}
               value={form[name] ?? ''}
@@ -53,7 +53,7 @@ export function TopicSettingsDialog() {
           </Field>
         ))}
       </div>
-      <Field label={words.dialog.otherSettings} hint={words.dialog.otherSettingsHint}>
+      <Field label={strings.dialog.otherSettings} hint={strings.dialog.otherSettingsHint}>
         <textarea
           className="mono"
           rows={2}
@@ -101,7 +101,7 @@ function Value({ name, value, onChange }: ValueProps) {
 
 /** Deletes the focused partition's records below an offset. */
 export function DeleteRecordsDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const partition = usePlayground(focusPartition);
   const [beforeOffset, setBeforeOffset] = useState('-1');
   const { progress, give } = useCommand('byKafka');
@@ -116,12 +116,12 @@ export function DeleteRecordsDialog() {
   };
   return (
     <Modal
-      title={words.dialog.deleteRecordsOf(partition?.key ?? '')}
-      submit={words.dialog.deleteRecords}
+      title={strings.dialog.deleteRecordsOf(partition?.key ?? '')}
+      submit={strings.dialog.deleteRecords}
       disabled={progress.step === 'waiting' || partition === null || beforeOffset === ''}
       onSubmit={submit}
     >
-      <Field label={words.dialog.beforeOffset} hint={words.dialog.beforeOffsetHint}>
+      <Field label={strings.dialog.beforeOffset} hint={strings.dialog.beforeOffsetHint}>
         <input
           autoFocus
           type="number"

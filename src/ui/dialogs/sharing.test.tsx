@@ -91,7 +91,7 @@ test('shows link errors and hash mismatches as plain text', async () => {
     storageReason: null,
     scenarios: [],
   } as const;
-  const told = await show(() =>
+  const entry = await show(() =>
     listener.opened(status, {
       said: null,
       came: '1',
@@ -100,8 +100,8 @@ test('shows link errors and hash mismatches as plain text', async () => {
       passedOver,
     }),
   );
-  expect(told).toContain(`Branch “${EVIL}”`);
-  expect(told).toMatch(
+  expect(entry).toContain(`Branch “${EVIL}”`);
+  expect(entry).toMatch(
     /Another version of the engine made this link.*A command of the link made no sense here and was passed over: killProcess\(%3Cimg/,
   );
 });

@@ -31,11 +31,11 @@ export function Flow() {
 }
 
 function FramedFlow() {
-  const words = useStrings();
+  const strings = useStrings();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   return (
-    <section className="flow" aria-label={words.flow.label}>
+    <section className="flow" aria-label={strings.flow.label}>
       <FlowBar />
       <div ref={frame} className="flow-frame">
         {size === null || size.height < 120 ? null : <SizedFlow size={size} />}
@@ -48,7 +48,7 @@ function FramedFlow() {
 /** The time scale for each timing, chosen so that a typical message has a visible slope. */
 const PIXELS_PER_US = { classroom: 0.00028, kafka: 0.11 } as const;
 /** Narrow columns crowd the lines, so time is stretched if the view is tall enough. */
-const UPRIGHT = { maxWidth: 600, leastHeight: 380, stretch: 1.4 } as const;
+const UPRIGHT = { maxWidth: 600, leastHeight: 380, range: 1.4 } as const;
 const MIN_COLUMN_PIXELS = 46;
 /** Below this column width, nodes without messages are hidden. */
 const PREFERRED_COLUMN_PIXELS = 64;
@@ -60,18 +60,20 @@ const MAX_SCREENS = 32;
 function SizedFlow({ size }: { readonly size: Size }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
-  const look = usePlayground((state) => state.look.flow);
-  const stretch = size.width < UPRIGHT.maxWidth && size.height >= UPRIGHT.leastHeight ? UPRIGHT.stretch : 1;
-  const pixelsPerUs = usePlayground((state) => PIXELS_PER_US[state.view.run.timing]) * look.zoom * stretch;
+  const look = usePlayground((state) => state.uiState.flow);
+  const range = size.width < UPRIGHT.maxWidth && size.height >= UPRIGHT.leastHeight ? UPRIGHT.range : 1;
+  const pixelsPerUs = usePlayground((state) => PIXELS_PER_US[state.view.run.timing]) * look.zoom * range;
   const view = usePlayground((state) => state.flow);
   const all = useColumns(look.separatesServers);
   const allColumns = useMemo(() => all.filter(({ id }) => !look.hidden.includes(id)), [all, look.hidden]);
   const height = size.height - HEAD_PIXELS;
   const [heldUs, setHeldUs] = useState<number | null>(null);
   const [screens, setScreens] = useState(2);
-  const selected = usePlayground((state) => (state.look.selected?.kind === 'message' ? state.look.selected.id : null));
+  const selected = usePlayground((state) =>
+    state.uiState.selected?.kind === 'message' ? state.uiState.selected.id : null,
+  );
   // All messages count once the user scrolls back or selects one.
   const inReach =
     view === null
@@ -86,7 +88,7 @@ function SizedFlow({ size }: { readonly size: Size }) {
   const aheadPixels = Math.max(MIN_AHEAD_PIXELS, Math.round(height * AHEAD_FRACTION));
   const scroller = useScroller({ layout, height, aheadPixels, heldUs });
   // While following, the current time is ahead of the last update.
-  const lastUs = layout.scale.stretches.at(-1)?.stretch.toUs ?? 0;
+  const lastUs = layout.scale.ranges.at(-1)?.range.toUs ?? 0;
   const whole = Math.max(
     height,
     Math.ceil(layout.scale.yOf(lastUs) + aheadPixels + (heldUs === null ? height / 4 : 0)),
@@ -100,14 +102,14 @@ function SizedFlow({ size }: { readonly size: Size }) {
   useRevealed(selected, layout.lines.length > 0, reveal);
   const unfold = useCallback(
     (atUs: number) => {
-      const { flow } = playground.store.getState().look;
+      const { flow } = playground.store.getState().uiState;
       setUiState(playground.store, { flow: { ...flow, unfolded: [...flow.unfolded, atUs] } });
     },
     [playground],
   );
   const lookOf = useCallback(
-    (mark: FlowMarker) => markStyle(servers, words, language, mark),
-    [servers, words, language],
+    (mark: FlowMarker) => markStyle(servers, strings, language, mark),
+    [servers, strings, language],
   );
   const reachBack = (): void => {
     if (view?.hasEarlier === true) setScreens(Math.min(MAX_SCREENS, screens * 2));
@@ -133,7 +135,7 @@ function SizedFlow({ size }: { readonly size: Size }) {
           width={width}
           height={whole}
           role="group"
-          aria-label={words.flow.label}
+          aria-label={strings.flow.label}
         >
           <FlowBackground
             layout={layout}
@@ -143,8 +145,8 @@ function SizedFlow({ size }: { readonly size: Size }) {
             height={whole}
           />
           <FlowLines lines={layout.lines} selected={selected} cursor={cursor} onPress={open} />
-          {layout.scale.stretches.map((placed) => (
-            <CollapsedInterval key={placed.stretch.fromUs} placed={placed} width={width} onOpen={unfold} />
+          {layout.scale.ranges.map((placed) => (
+            <CollapsedInterval key={placed.range.fromUs} placed={placed} width={width} onOpen={unfold} />
           ))}
           <FlowNow layout={layout} heldUs={heldUs} height={whole} />
           {/* Drawn last, so that the time line and its packets do not cover the labels. */}
@@ -163,13 +165,13 @@ function SizedFlow({ size }: { readonly size: Size }) {
       />
       {heldUs === null ? null : (
         <p className="flow-held">
-          {words.flow.asOf(clockText(heldUs, 'millis'))}
+          {strings.flow.asOf(clockText(heldUs, 'millis'))}
           <button type="button" className="btn slim" onClick={() => setHeldUs(null)}>
-            {words.flow.toNow}
+            {strings.flow.toNow}
           </button>
         </p>
       )}
-      {view !== null && view.messages.length === 0 ? <p className="flow-empty">{words.flow.empty}</p> : null}
+      {view !== null && view.messages.length === 0 ? <p className="flow-empty">{strings.flow.empty}</p> : null}
     </>
   );
 }
@@ -177,18 +179,18 @@ function SizedFlow({ size }: { readonly size: Size }) {
 const NONE: readonly never[] = [];
 
 function lastScreen(
-  { stretches, messages }: FlowView,
+  { ranges, messages }: FlowView,
   { height, pixelsPerUs }: { readonly height: number; readonly pixelsPerUs: number },
 ): FlowView['messages'] {
-  const scale = flowScale(stretches, pixelsPerUs);
-  const fromUs = scale.timeAt(scale.yOf(stretches.at(-1)?.toUs ?? 0) - height);
+  const scale = flowScale(ranges, pixelsPerUs);
+  const fromUs = scale.timeAt(scale.yOf(ranges.at(-1)?.toUs ?? 0) - height);
   return messages.filter(({ arrivesUs }) => arrivesUs >= fromUs);
 }
 
 /** Subscribes to the flow with the user's filters while the component is mounted. */
 function useWatch({ untilUs, screens, screenUs }: Pick<FlowWatch, 'untilUs' | 'screens' | 'screenUs'>): void {
   const { playground } = usePage();
-  const { hidden, without, separatesServers, allPartitions, unfolded } = usePlayground((state) => state.look.flow);
+  const { hidden, without, separatesServers, allPartitions, unfolded } = usePlayground((state) => state.uiState.flow);
   const focus = usePlayground(focusKey);
   useEffect(() => {
     const groups = FLOW_GROUPS.filter((group) => !without.includes(group));

@@ -61,8 +61,13 @@ export const FlowBackground = memo(function FlowBackground({
         />
       ))}
       <g clipPath="url(#flow-passed)">
-        {leaderships.map((reign) => (
-          <LeadershipBar key={`${reign.host} ${reign.leaderEpoch}`} reign={reign} layout={layout} height={height} />
+        {leaderships.map((leadership) => (
+          <LeadershipBar
+            key={`${leadership.host} ${leadership.leaderEpoch}`}
+            leadership={leadership}
+            layout={layout}
+            height={height}
+          />
         ))}
         {layout.waits.map((placed) => (
           <Wait key={placed.wait.id} placed={placed} height={height} />
@@ -99,19 +104,19 @@ function Lifeline({ x, color, height, gaps }: LifelineProps) {
 
 /** Draws a leadership interval in gold, and striped once the leader is stale. */
 function LeadershipBar({
-  reign,
+  leadership,
   layout,
   height,
 }: {
-  readonly reign: FlowLeadership;
+  readonly leadership: FlowLeadership;
   readonly layout: FlowLayout;
   readonly height: number;
 }) {
-  const x = layout.columns.get(reign.host);
+  const x = layout.columns.get(leadership.host);
   if (x === undefined) return null;
-  const top = layout.scale.yOf(Math.max(0, reign.fromUs));
-  const end = reign.toUs === null ? height : layout.scale.yOf(reign.toUs);
-  const stale = reign.staleFromUs === null ? end : layout.scale.yOf(reign.staleFromUs);
+  const top = layout.scale.yOf(Math.max(0, leadership.fromUs));
+  const end = leadership.toUs === null ? height : layout.scale.yOf(leadership.toUs);
+  const stale = leadership.staleFromUs === null ? end : layout.scale.yOf(leadership.staleFromUs);
   return (
     <g>
       <rect x={x - 3.5} y={top} width={7} height={Math.max(0, stale - top)} fill="var(--leader-rim)" />
@@ -166,16 +171,16 @@ export const CollapsedInterval = memo(function CollapsedInterval({
   readonly width: number;
   readonly onOpen: (atUs: number) => void;
 }) {
-  const words = useStrings();
-  const { stretch, top, bottom } = placed;
-  if (stretch.folded === null) return null;
-  const text = collapsedText(words, stretch.toUs - stretch.fromUs, stretch.folded);
+  const strings = useStrings();
+  const { range, top, bottom } = placed;
+  if (range.folded === null) return null;
+  const text = collapsedText(strings, range.toUs - range.fromUs, range.folded);
   const y = (top + bottom) / 2;
   return (
     <g
       className="flow-fold"
-      aria-description={words.flow.unfold}
-      {...pressable(() => onOpen((stretch.fromUs + stretch.toUs) / 2))}
+      aria-description={strings.flow.unfold}
+      {...pressable(() => onOpen((range.fromUs + range.toUs) / 2))}
     >
       <rect
         className="hit"
@@ -202,12 +207,12 @@ const MAX_COUNTS = 3;
 const SECOND_US = 1_000_000;
 
 /** Summarises a collapsed interval, such as `3.1 s folded: 41 pings, 12 about fetching, no event`. */
-export function collapsedText(
+function collapsedText(
   { flow, ago }: Pick<Dictionary, 'flow' | 'ago'>,
   spanUs: number,
   counts: readonly CollapsedCount[],
 ): string {
   const lasted = ago.seconds(secondsText(spanUs, spanUs >= SECOND_US ? SECOND_US / 10 : SECOND_US / 1000));
-  const said = counts.slice(0, MAX_COUNTS).map(({ what, count }) => flow.counts[what](count));
-  return flow.folded(lasted, [...(said.length === 0 ? [flow.foldedNothing] : said), flow.noEvent].join(', '));
+  const summary = counts.slice(0, MAX_COUNTS).map(({ what, count }) => flow.counts[what](count));
+  return flow.folded(lasted, [...(summary.length === 0 ? [flow.foldedNothing] : summary), flow.noEvent].join(', '));
 }

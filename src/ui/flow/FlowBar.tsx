@@ -10,21 +10,21 @@ import { useColumns } from './use-columns.ts';
 /** The flow's toolbar, with filters for message kinds, partition and columns, and the zoom. */
 export function FlowBar() {
   const { playground } = usePage();
-  const words = useStrings();
-  const look = usePlayground((state) => state.look.flow);
+  const strings = useStrings();
+  const look = usePlayground((state) => state.uiState.flow);
   const change = (part: Partial<FlowUiState>): void => setUiState(playground.store, { flow: { ...look, ...part } });
   const toggled = <T,>(list: readonly T[], item: T): readonly T[] =>
     list.includes(item) ? list.filter((one) => one !== item) : [...list, item];
   const zoomAt = FLOW_ZOOMS.findIndex((zoom) => zoom === look.zoom);
   const zoomBy = (by: number): void => change({ zoom: FLOW_ZOOMS[zoomAt + by] ?? look.zoom });
   return (
-    <div className="flow-bar" role="group" aria-label={words.flow.filters}>
-      <div className="flow-kinds" role="group" aria-label={words.flow.kinds}>
+    <div className="flow-bar" role="group" aria-label={strings.flow.filters}>
+      <div className="flow-kinds" role="group" aria-label={strings.flow.kinds}>
         {FLOW_GROUPS.map((group: FlowGroup) => (
           <Toggle
             key={group}
-            text={words.flow.groups[group]}
-            hint={group === 'pulse' ? words.flow.pulseHint : undefined}
+            text={strings.flow.groups[group]}
+            hint={group === 'pulse' ? strings.flow.pulseHint : undefined}
             isOn={!look.without.includes(group)}
             onPress={() => change({ without: toggled(look.without, group) })}
           />
@@ -33,20 +33,20 @@ export function FlowBar() {
       <PartitionPick look={look} change={change} />
       <ColumnPicks look={look} change={change} />
       {look.unfolded.length === 0 ? null : (
-        <Toggle text={words.flow.foldAgain} isOn={false} onPress={() => change({ unfolded: [] })} />
+        <Toggle text={strings.flow.foldAgain} isOn={false} onPress={() => change({ unfolded: [] })} />
       )}
       <span className="spacer" />
       <div className="flow-zoom">
         <IconButton
           icon="minus"
-          label={words.flow.zoomOut}
+          label={strings.flow.zoomOut}
           isOff={zoomAt <= 0}
           onPress={() => zoomBy(-1)}
           size="small"
         />
         <IconButton
           icon="plus"
-          label={words.flow.zoomIn}
+          label={strings.flow.zoomIn}
           isOff={zoomAt >= FLOW_ZOOMS.length - 1}
           onPress={() => zoomBy(1)}
           size="small"
@@ -75,25 +75,25 @@ function Toggle({ text, hint, isOn, onPress }: ToggleProps) {
 /** Selects the partition whose messages and leadership are drawn. */
 function PartitionPick({ look, change }: BarPart) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const focus = usePlayground(focusKey);
   const keys = usePlayground((state) => state.view.partitions.map(({ key }) => key).join(' '));
   if (focus === null) return null;
   return (
     <select
       className="pill flow-partition"
-      aria-label={words.flow.partition}
-      data-control={words.flow.partition}
+      aria-label={strings.flow.partition}
+      data-control={strings.flow.partition}
       value={look.allPartitions ? '' : focus}
       onChange={({ target: { value } }) => {
         change({ allPartitions: value === '' });
         if (value !== '') setUiState(playground.store, { chosenPartition: value });
       }}
     >
-      <option value="">{words.flow.allPartitions}</option>
+      <option value="">{strings.flow.allPartitions}</option>
       {keys.split(' ').map((key) => (
         <option key={key} value={key}>
-          {words.flow.onlyFocus(key)}
+          {strings.flow.onlyFocus(key)}
         </option>
       ))}
     </select>
@@ -106,13 +106,13 @@ interface BarPart {
 }
 
 function ColumnPicks({ look, change }: BarPart) {
-  const words = useStrings();
+  const strings = useStrings();
   const columns = useColumns(look.separatesServers);
   const shown = columns.filter(({ id }) => !look.hidden.includes(id));
   return (
     <details className="flow-columns">
-      <summary className="pill" data-control={words.flow.nodes}>
-        {words.flow.nodes} {shown.length === columns.length ? '' : `${shown.length}/${columns.length}`}
+      <summary className="pill" data-control={strings.flow.nodes}>
+        {strings.flow.nodes} {shown.length === columns.length ? '' : `${shown.length}/${columns.length}`}
         <Icon name="chevronDown" size={10} />
       </summary>
       <div className="flow-column-picks">
@@ -138,7 +138,7 @@ function ColumnPicks({ look, change }: BarPart) {
             checked={look.separatesServers}
             onChange={() => change({ separatesServers: !look.separatesServers })}
           />
-          {words.flow.separatesServers}
+          {strings.flow.separatesServers}
         </label>
       </div>
     </details>

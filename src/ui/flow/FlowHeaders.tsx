@@ -72,11 +72,11 @@ function ColumnHeader({
         size={size}
         bold
         anchor="middle"
-        room={width - 6}
+        maxWidth={width - 6}
         isName
       />
       {state === '' ? null : (
-        <SvgText x={x} y={40} text={state} size={11} color={color} anchor="middle" room={width - 4} />
+        <SvgText x={x} y={40} text={state} size={11} color={color} anchor="middle" maxWidth={width - 4} />
       )}
     </g>
   );

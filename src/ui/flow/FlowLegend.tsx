@@ -9,17 +9,17 @@ const KINDS: readonly MessageKind[] = ['produce', 'fetch', 'data', 'control', 'z
 
 /** The legend of the message flow. */
 export function FlowLegend() {
-  const words = useStrings();
+  const strings = useStrings();
   const focus = usePlayground(focusKey);
   const unseen = usePlayground((state) => state.flow?.unseenCount ?? 0);
   const isStale = usePlayground(
-    (state) => state.flow?.leaderships.some((reign) => reign.staleFromUs !== null) ?? false,
+    (state) => state.flow?.leaderships.some((leadership) => leadership.staleFromUs !== null) ?? false,
   );
-  const { legend } = words.flow;
+  const { legend } = strings.flow;
   return (
     <ul className="flow-legend" aria-label={legend.label} data-control={legend.label} tabIndex={0}>
       {KINDS.map((kind) => (
-        <Entry key={kind} text={words.stage.legend[kind]}>
+        <Entry key={kind} text={strings.stage.legend[kind]}>
           <PacketShape kind={kind} x={8} y={8} />
         </Entry>
       ))}
@@ -57,7 +57,7 @@ export function FlowLegend() {
       <Entry text={legend.lost}>
         <Glyph name="cross" x={2} y={2} size={12} color="var(--out)" weight={2.4} />
       </Entry>
-      {unseen === 0 ? null : <li>{words.flow.unseen(unseen)}</li>}
+      {unseen === 0 ? null : <li>{strings.flow.unseen(unseen)}</li>}
     </ul>
   );
 }

@@ -12,8 +12,8 @@ export const KIND_COLORS: Readonly<Record<MessageKind, string>> = {
   zk: 'var(--control)',
 };
 
-export function colorOf({ fate, kind }: FlowMessage): string {
-  return fate === 'lost' || fate === 'held' ? 'var(--out)' : KIND_COLORS[kind];
+function colorOf({ deliveryStatus, kind }: FlowMessage): string {
+  return deliveryStatus === 'lost' || deliveryStatus === 'held' ? 'var(--out)' : KIND_COLORS[kind];
 }
 
 interface LinesProps {
@@ -25,7 +25,7 @@ interface LinesProps {
 
 /** Draws each message as a line from send to arrival. The part after the current time is dotted. */
 export const FlowLines = memo(function FlowLines({ lines, selected, cursor, onPress }: LinesProps) {
-  const ahead = lines.filter(({ message }) => message.fate === 'underWay');
+  const ahead = lines.filter(({ message }) => message.deliveryStatus === 'underWay');
   return (
     <g aria-hidden="true">
       <g clipPath="url(#flow-ahead)">
@@ -72,9 +72,9 @@ interface LineProps {
 const FlowLine = memo(function FlowLine({ line, isSelected, isCursor = false, onPress }: LineProps) {
   const { message, from, to } = line;
   const color = colorOf(message);
-  const isGone = message.fate === 'lost' || message.fate === 'held';
+  const isGone = message.deliveryStatus === 'lost' || message.deliveryStatus === 'held';
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-  const isBold = isSelected || message.said.type === 'records' || message.said.type === 'produce';
+  const isBold = isSelected || message.summary.type === 'records' || message.summary.type === 'produce';
   return (
     <g className="flow-line" data-message={message.id} onClick={() => onPress(message.id)}>
       <path d={pathOf(line)} className="flow-hit" />
@@ -91,7 +91,7 @@ const FlowLine = memo(function FlowLine({ line, isSelected, isCursor = false, on
         strokeDasharray={isGone ? '5 3' : undefined}
       />
       <circle cx={from.x} cy={from.y} r={3.2} fill="var(--bg)" stroke={color} strokeWidth={1.5} />
-      {message.fate === 'taken' ? (
+      {message.deliveryStatus === 'taken' ? (
         <path d="M-2 0l-8 -4v8z" fill={color} transform={`translate(${to.x} ${to.y}) rotate(${degrees})`} />
       ) : null}
       {isGone ? (

@@ -14,7 +14,7 @@ interface ListProps {
 
 /** Lists the messages for screen readers and keyboard users. Arrow keys move and Enter opens. */
 export function FlowList({ lines, columns, cursor, onWalk, onOpen }: ListProps) {
-  const words = useStrings();
+  const strings = useStrings();
   const id = useId();
   const nameOf = (column: string): string => columns.find((one) => one.id === column)?.name ?? column;
   const at = lines.findIndex(({ message }) => message.id === cursor);
@@ -41,13 +41,13 @@ export function FlowList({ lines, columns, cursor, onWalk, onOpen }: ListProps) 
       className="sr-only flow-list"
       role="listbox"
       tabIndex={0}
-      aria-label={words.flow.listLabel(lines.length)}
+      aria-label={strings.flow.listLabel(lines.length)}
       aria-activedescendant={at < 0 ? undefined : `${id}-${cursor}`}
       onKeyDown={onKeyDown}
     >
       {lines.map(({ message }) => (
         <div key={message.id} id={`${id}-${message.id}`} role="option" aria-selected={message.id === cursor}>
-          {messageLine(words, message, nameOf)}
+          {messageLine(strings, message, nameOf)}
         </div>
       ))}
     </div>

@@ -15,13 +15,13 @@ const MILLISECOND_US = 1000;
 
 /** Draws the current time line and the packets on it, updated every frame. */
 export function FlowNow({ layout, heldUs, height }: NowProps) {
-  const words = useStrings();
+  const strings = useStrings();
   const passed = useRef<SVGRectElement>(null);
   const ahead = useRef<SVGGElement>(null);
   const rest = useRef<SVGRectElement>(null);
   const clock = useRef<SVGTextElement>(null);
   const packets = useRef(new Map<number, SVGGElement>());
-  const underWay = layout.lines.filter(({ message }) => message.fate === 'underWay');
+  const underWay = layout.lines.filter(({ message }) => message.deliveryStatus === 'underWay');
   useFrame((nowUs) => {
     const atUs = heldUs ?? nowUs;
     const y = layout.scale.yOf(atUs);
@@ -46,7 +46,7 @@ export function FlowNow({ layout, heldUs, height }: NowProps) {
         <rect x={2} y={-10} width={AXIS_PIXELS - 2} height={20} rx={5} fill="var(--ink)" />
         <text ref={clock} className="flow-clock" x={AXIS_PIXELS / 2 + 1} y={4} textAnchor="middle" />
         <text className="flow-ahead" x={width - 12} y={18} textAnchor="end">
-          {words.flow.ahead}
+          {strings.flow.ahead}
         </text>
       </g>
       {underWay.map(({ message }) => (

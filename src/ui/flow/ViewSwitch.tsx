@@ -5,10 +5,10 @@ import { usePage, usePlayground, useStrings } from '../context/playground-contex
 /** Switches between the cluster and the message flow. */
 export function ViewSwitch() {
   const { playground } = usePage();
-  const words = useStrings();
-  const view = usePlayground((state) => state.look.view);
+  const strings = useStrings();
+  const view = usePlayground((state) => state.uiState.view);
   return (
-    <div className="seg view-switch" role="radiogroup" aria-label={words.flow.view}>
+    <div className="seg view-switch" role="radiogroup" aria-label={strings.flow.view}>
       {MAIN_VIEWS.map((name) => (
         <button
           key={name}
@@ -17,7 +17,7 @@ export function ViewSwitch() {
           aria-checked={view === name}
           onClick={() => showView(playground.store, name)}
         >
-          {words.flow[name]}
+          {strings.flow[name]}
         </button>
       ))}
     </div>

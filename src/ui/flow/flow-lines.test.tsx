@@ -6,7 +6,7 @@ import { uprightBox } from '../layout/rotated-box.ts';
 import { FlowLines } from './FlowLines.tsx';
 
 test('draws labels on backgrounds of their own size, above all lines', () => {
-  const message = { id: 1, fate: 'taken', kind: 'produce', said: { type: 'produce' } } as FlowMessage;
+  const message = { id: 1, deliveryStatus: 'taken', kind: 'produce', summary: { type: 'produce' } } as FlowMessage;
   const label = { text: 'record 3', at: { x: 50, y: 4 }, degrees: 0, box: uprightBox(20, -7, 60, 14) };
   const lines = [1, 2].map((id) => ({
     message: { ...message, id },

@@ -6,37 +6,39 @@ import type { Dictionary } from '../i18n/en.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 
 /** Returns a short label for a message's content. */
-export function summaryText({ flow }: Pick<Dictionary, 'flow'>, said: MessageSummary): string {
-  switch (said.type) {
+export function summaryText({ flow }: Pick<Dictionary, 'flow'>, summary: MessageSummary): string {
+  switch (summary.type) {
     case 'produce':
-      return flow.produce(said.recordCount);
+      return flow.produce(summary.recordCount);
     case 'acknowledged':
-      return flow.acknowledged(said.offset < 0 ? '' : String(said.offset)).trim();
+      return flow.acknowledged(summary.offset < 0 ? '' : String(summary.offset)).trim();
     case 'refused':
-      return said.error;
+      return summary.error;
     case 'fetch':
-      return flow.fetch(said.offset === null ? '' : String(said.offset)).trim();
+      return flow.fetch(summary.offset === null ? '' : String(summary.offset)).trim();
     case 'records':
-      return flow.records(offsetRange(said.first, said.last + 1), said.last - said.first + 1);
+      return flow.records(offsetRange(summary.first, summary.last + 1), summary.last - summary.first + 1);
     case 'noRecords':
-      return said.highWatermark === null || said.highWatermark < 0 ? flow.nothingNew : `HW ${said.highWatermark}`;
+      return summary.highWatermark === null || summary.highWatermark < 0
+        ? flow.nothingNew
+        : `HW ${summary.highWatermark}`;
     case 'leaderIs':
-      return said.isStale ? flow.staleLeaderIs(said.leader) : flow.leaderIs(said.leader);
+      return summary.isStale ? flow.staleLeaderIs(summary.leader) : flow.leaderIs(summary.leader);
     case 'request':
-      return said.leaderEpoch === null ? said.api : flow.inEpoch(said.api, said.leaderEpoch);
+      return summary.leaderEpoch === null ? summary.api : flow.inEpoch(summary.api, summary.leaderEpoch);
     case 'answer':
-      return `${said.api} ✓`;
+      return `${summary.api} ✓`;
     case 'znode':
-      return `${said.op} ${shortPath(said.path)}`.trim();
+      return `${summary.op} ${shortPath(summary.path)}`.trim();
     case 'watch':
-      return flow.changed(shortPath(said.path));
+      return flow.changed(shortPath(summary.path));
     case 'zooKeeper':
-      return said.text;
+      return summary.text;
   }
 }
 
 /** Shortens `/brokers/topics/orders/partitions/0/state` to `orders-0 state`. */
-export function shortPath(path: string): string {
+function shortPath(path: string): string {
   const [, topic, partition] = /^\/brokers\/topics\/([^/]+)\/partitions\/(\d+)\/state$/.exec(path) ?? [];
   return topic === undefined ? path : `${topic}-${partition ?? ''} state`;
 }
@@ -51,7 +53,7 @@ export function markStyle(
   { event, host }: FlowMarker,
 ): MarkStyle | null {
   const marker = markerOf(servers, language, { event, host });
-  const said = (text: string): MarkStyle | null =>
+  const summary = (text: string): MarkStyle | null =>
     marker === null ? null : { shape: marker.shape, tone: marker.tone, text };
   switch (event.type) {
     case 'BecameLeader':
@@ -61,27 +63,27 @@ export function markStyle(
         text: flow.marks.leads(`${event.topic}-${event.partition}`, event.leaderEpoch),
       };
     case 'ProcessKilled':
-      return said(flow.marks.killed);
+      return summary(flow.marks.killed);
     case 'ProcessPaused':
-      return said(flow.marks.paused);
+      return summary(flow.marks.paused);
     case 'ProcessResumed':
-      return said(flow.marks.resumed);
+      return summary(flow.marks.resumed);
     case 'ProcessStarting':
-      return said(flow.marks.starts);
+      return summary(flow.marks.starts);
     case 'ZooKeeperSessionClosed':
-      return said(flow.marks.sessionExpired(String(registeredBroker(event) ?? '')));
+      return summary(flow.marks.sessionExpired(String(registeredBroker(event) ?? '')));
     default:
-      return said(marker?.label ?? '');
+      return summary(marker?.label ?? '');
   }
 }
 
 /** Describes a message in one line for the accessible list. */
 export function messageLine(
-  words: Pick<Dictionary, 'flow'>,
+  strings: Pick<Dictionary, 'flow'>,
   message: FlowMessage,
   nameOf: (column: string) => string,
 ): string {
-  const { flow } = words;
-  const fate = message.fate === 'taken' ? '' : `, ${flow.fates[message.fate]}`;
-  return `${summaryText(words, message.said)}, ${flow.route(nameOf(message.from), nameOf(message.to))}${fate}`;
+  const { flow } = strings;
+  const deliveryStatus = message.deliveryStatus === 'taken' ? '' : `, ${flow.fates[message.deliveryStatus]}`;
+  return `${summaryText(strings, message.summary)}, ${flow.route(nameOf(message.from), nameOf(message.to))}${deliveryStatus}`;
 }

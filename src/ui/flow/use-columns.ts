@@ -20,8 +20,8 @@ export interface FlowColumn {
 
 /** Returns the columns in a stable order: producers, brokers, ZooKeeper, consumers and the rest. */
 export function useColumns(separatesServers: boolean): readonly FlowColumn[] {
-  const words = useStrings();
-  const text = usePlayground((state) => JSON.stringify(columnsOf(state, words, separatesServers)));
+  const strings = useStrings();
+  const text = usePlayground((state) => JSON.stringify(columnsOf(state, strings, separatesServers)));
   return useMemo(() => JSON.parse(text) as readonly FlowColumn[], [text]);
 }
 
@@ -46,8 +46,8 @@ export function useActiveColumns(
   );
 }
 
-function columnsOf({ view }: PlaygroundState, words: Dictionary, separatesServers: boolean): readonly FlowColumn[] {
-  const { stage, flow } = words;
+function columnsOf({ view }: PlaygroundState, strings: Dictionary, separatesServers: boolean): readonly FlowColumn[] {
+  const { stage, flow } = strings;
   const column = (
     id: string,
     name: string,

@@ -8,7 +8,7 @@ import type { FlowColumn } from './use-columns.ts';
 
 const EMPTY: FlowView = {
   focus: null,
-  stretches: [],
+  ranges: [],
   messages: [],
   unseenCount: 0,
   leaderships: [],
@@ -40,7 +40,7 @@ interface FlowBounds {
 /** Computes the layout of a flow view. */
 export function useFlowLayout(view: FlowView | null, { width, columns, pixelsPerUs }: FlowBounds): FlowLayout {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const [named] = useState(() => new LabelledMessages());
   const layout = useMemo(
@@ -51,11 +51,11 @@ export function useFlowLayout(view: FlowView | null, { width, columns, pixelsPer
         columns: columns.map(({ id }) => id),
         pixelsPerUs,
         measure,
-        textOf: (message) => summaryText(words, message.said),
-        markText: (mark) => markStyle(servers, words, language, mark)?.text ?? null,
+        textOf: (message) => summaryText(strings, message.summary),
+        markText: (mark) => markStyle(servers, strings, language, mark)?.text ?? null,
         named: named.get(),
       }),
-    [servers, view, width, columns, pixelsPerUs, words, language, named],
+    [servers, view, width, columns, pixelsPerUs, strings, language, named],
   );
   useEffect(() => named.take(layout), [named, layout]);
   return layout;

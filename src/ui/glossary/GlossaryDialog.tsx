@@ -6,17 +6,17 @@ import { explanationsIn, Definition } from './TermCard.tsx';
 
 /** Lists the terms alphabetically, searchable by name, definition or Kafka's term. */
 export function GlossaryDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const [wanted, setWanted] = useState('');
   const explanations = explanationsIn(language);
   const found = useMemo(() => findTerms(explanations, language, wanted), [explanations, language, wanted]);
   return (
-    <Modal title={words.glossary.title}>
-      <Field label={words.glossary.find}>
+    <Modal title={strings.glossary.title}>
+      <Field label={strings.glossary.find}>
         <input type="search" value={wanted} onChange={(event) => setWanted(event.currentTarget.value)} />
       </Field>
-      {found.length === 0 ? <p className="empty">{words.glossary.nothingFound}</p> : null}
+      {found.length === 0 ? <p className="empty">{strings.glossary.nothingFound}</p> : null}
       <dl className="glossary-list">
         {found.map((term) => (
           <div key={term}>

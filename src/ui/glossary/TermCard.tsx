@@ -70,7 +70,7 @@ export function TermCard({ id, term, word, onStay, onLeave, onClose }: TermCardP
   );
 }
 
-export function useExplanation(term: TermId): Explanation {
+function useExplanation(term: TermId): Explanation {
   return usePlayground((state) => explanationsIn(state.preferences.language)[term]);
 }
 
@@ -89,7 +89,7 @@ export function Definition({
   readonly onLeave: () => void;
 }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const { kafka, tab } = TERM_INFO[term];
   const show = (opened: PanelTab): void => {
     onLeave();
@@ -100,11 +100,11 @@ export function Definition({
     <>
       <p>{text}</p>
       <p className="term-kafka">
-        {words.glossary.inKafka} <code>{kafka}</code>
+        {strings.glossary.inKafka} <code>{kafka}</code>
       </p>
       {tab === null ? null : (
         <button type="button" className="link" onClick={() => show(tab)}>
-          {words.glossary.openPanel(words.panel.tabs[tab])}
+          {strings.glossary.openPanel(strings.panel.tabs[tab])}
         </button>
       )}
     </>

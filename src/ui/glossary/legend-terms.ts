@@ -22,6 +22,6 @@ const EXPLAINED: readonly (readonly [keyof LegendStrings, TermId])[] = [
 ];
 
 /** Returns the glossary term that explains a legend entry. */
-export function legendTerm(words: LegendStrings, text: string): TermId | undefined {
-  return EXPLAINED.find(([entry]) => words[entry] === text)?.[1];
+export function legendTerm(strings: LegendStrings, text: string): TermId | undefined {
+  return EXPLAINED.find(([entry]) => strings[entry] === text)?.[1];
 }

@@ -51,8 +51,8 @@ describe('marking terms', () => {
   });
 
   test.each(['en', 'ko'] as const)("matches every term's own name in %s", (language) => {
-    const words = language === 'en' ? glossaryEn : glossaryKo;
-    const lost = TERM_IDS.filter((id) => !markTerms(language, words[id].name).some((part) => part.term === id));
+    const strings = language === 'en' ? glossaryEn : glossaryKo;
+    const lost = TERM_IDS.filter((id) => !markTerms(language, strings[id].name).some((part) => part.term === id));
     // Texts use these terms in a different form than their heading.
     const otherForms: Readonly<Record<'en' | 'ko', readonly TermId[]>> = {
       en: ['watch'],

@@ -23,9 +23,12 @@ export interface BandsOptions {
 }
 
 /** Fits `count` bands into the space, using D3's band scale with a gap in pixels. */
-export function bandsOf(count: number, { from, length, gap, greatest = Infinity, align = 0.5 }: BandsOptions): Bands {
+export function bandsOf(
+  count: number,
+  { from, length, gap, greatest: max = Infinity, align = 0.5 }: BandsOptions,
+): Bands {
   const indexes = range(Math.max(1, count));
-  const step = Math.max(gap + 1, Math.min(greatest + gap, Math.floor((length + gap) / indexes.length)));
+  const step = Math.max(gap + 1, Math.min(max + gap, Math.floor((length + gap) / indexes.length)));
   const span = indexes.length * step - gap;
   const start = from + Math.round((length - span) * align);
   // The trailing gap acts as outer padding. Without it, D3 would make a single band narrower.

@@ -125,18 +125,18 @@ function fitsDetail({ width, height, partitions, loads }: CardInput, inOneRow: b
 /** Lays out a dense card with a two-line header above all replicas. */
 export function denseCard(input: CardInput): CardLayout {
   const { top, pad } = input.width < MIN_WIDTH_FOR_PADDING ? DENSE.tight : DENSE.roomy;
-  const room = { x: pad, y: top, width: input.width - 2 * pad, height: Math.max(8, input.height - top - pad + 1) };
+  const space = { x: pad, y: top, width: input.width - 2 * pad, height: Math.max(8, input.height - top - pad + 1) };
   return {
     width: input.width,
     height: input.height,
     density: 'dense',
-    tankTop: room.y,
-    tankHeight: room.height,
+    tankTop: space.y,
+    tankHeight: space.height,
     rows: MAX_ROWS,
     slots: [],
     groups: [],
     groupGap: 0,
-    field: layoutReplicaGrid(room, input.loads),
+    field: layoutReplicaGrid(space, input.loads),
     roleTop: input.height,
     roleHeight: 0,
     diskTop: null,
@@ -166,13 +166,13 @@ interface RowSpace {
 }
 
 function rowSpace(input: CardInput): RowSpace {
-  const room = input.width - 2 * CARD_PAD;
+  const space = input.width - 2 * CARD_PAD;
   const topics = distinctTopics(input.partitions);
   const hasFocus = input.partitions.some((partition) => partition.key === input.focus);
   const others = input.partitions.length - (hasFocus ? 1 : 0);
   const gaps = GROUP_GAP * Math.max(0, topics.length - 1);
-  const focusWidth = hasFocus ? focusSlotWidth(room, { others, gaps }) : 0;
-  return { topics, others, focusWidth, left: room - focusWidth - gaps };
+  const focusWidth = hasFocus ? focusSlotWidth(space, { others, gaps }) : 0;
+  return { topics, others, focusWidth, left: space - focusWidth - gaps };
 }
 
 /** Returns whether all partitions fit as tanks in one row. */
@@ -228,11 +228,11 @@ function layoutTankAndGrid(input: CardInput, band: Band): Slots {
  * Returns the width for the wide tank and its labels. On a narrow card, the other partitions take priority over the
  * labels.
  */
-function focusSlotWidth(room: number, beside: { readonly others: number; readonly gaps: number }): number {
-  if (room < 110) return beside.others === 0 ? room : Math.min(room, TAGLESS_SLOT);
-  const slotWith = (width: number): number => (room - width - beside.gaps) / Math.max(1, beside.others);
+function focusSlotWidth(space: number, beside: { readonly others: number; readonly gaps: number }): number {
+  if (space < 110) return beside.others === 0 ? space : Math.min(space, TAGLESS_SLOT);
+  const slotWith = (width: number): number => (space - width - beside.gaps) / Math.max(1, beside.others);
   // Narrow the labels if that leaves space for the other tanks' numbers.
-  return room < 170 || (slotWith(WIDE_SLOT) < MIN_NUMBERED_SLOT && slotWith(TAGGED_SLOT) >= MIN_NUMBERED_SLOT)
+  return space < 170 || (slotWith(WIDE_SLOT) < MIN_NUMBERED_SLOT && slotWith(TAGGED_SLOT) >= MIN_NUMBERED_SLOT)
     ? TAGGED_SLOT
     : WIDE_SLOT;
 }

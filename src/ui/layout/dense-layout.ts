@@ -17,29 +17,29 @@ const MIN_CLIENT_WIDTH = 118;
 
 /** Lays out a large cluster without message lanes, with the clients in a row below the brokers. */
 export function layoutDense(input: StageInput): StageLayout {
-  const room = { x: MARGIN, width: input.width - 2 * MARGIN };
-  const strip = layoutStrip({ ...room, servers: input.servers, greatest: room.width, top: TOP });
+  const space = { x: MARGIN, width: input.width - 2 * MARGIN };
+  const strip = layoutStrip({ ...space, servers: input.servers, greatest: space.width, top: TOP });
   const top = TOP + STRIP_HEIGHT + GAP;
   const lineY = input.height - LEGEND - CLIENT_LINE - 2;
   const line = { y: lineY, height: CLIENT_LINE };
-  const free = room.width - 3 * GAP;
+  const free = space.width - 3 * GAP;
   // Each side's width is proportional to its client count, including the add button.
   const left = Math.round(
     free * clamp((input.producers.length + 1) / (input.producers.length + input.consumers.length + 2), 0.25, 0.75),
   );
   return {
-    ...grid(input, { ...room, y: top, height: lineY - GAP - top }, { width: 170, height: 250, cardOf: layoutCard }),
+    ...grid(input, { ...space, y: top, height: lineY - GAP - top }, { width: 170, height: 250, cardOf: layoutCard }),
     ...strip,
     serverHosts: input.servers,
     form: 'wide',
     matrix: null,
-    left: layoutLine(input.producers, { ...line, x: room.x, width: left }, { from: 'left', least: MIN_CLIENT_WIDTH }),
+    left: layoutLine(input.producers, { ...line, x: space.x, width: left }, { from: 'left', least: MIN_CLIENT_WIDTH }),
     right: layoutLine(
       input.consumers,
-      { ...line, x: room.x + room.width - free + left, width: free - left },
+      { ...line, x: space.x + space.width - free + left, width: free - left },
       { from: 'right', least: MIN_CLIENT_WIDTH },
     ),
-    legend: { x: room.x + 2, y: input.height - LEGEND, width: room.width - ZOOM_BUTTONS - 2, height: LEGEND },
+    legend: { x: space.x + 2, y: input.height - LEGEND, width: space.width - ZOOM_BUTTONS - 2, height: LEGEND },
   };
 }
 
@@ -106,7 +106,7 @@ const MATRIX_CAPTION = 18;
 export const MATRIX_HEAD = 15;
 
 /** Returns the side length of the square table. */
-export function matrixSize(brokerCount: number): number {
+function matrixSize(brokerCount: number): number {
   return MATRIX_HEAD + brokerCount * clamp(Math.floor(112 / brokerCount), 9, 18);
 }
 
@@ -118,14 +118,14 @@ type Cards = Omit<
 /** Chooses the column count that brings the cards closest to the preferred size. */
 function grid(
   input: StageInput,
-  room: Rect,
+  space: Rect,
   good: { readonly width: number; readonly height: number; readonly cardOf: typeof layoutCard },
 ): Cards {
   const count = input.brokers.length;
   const gridOf = (columnCount: number): Grid => ({
     columnCount,
-    columns: bandsOf(columnCount, { from: room.x, length: room.width, gap: GAP, align: 0 }),
-    rows: bandsOf(Math.ceil(count / columnCount), { from: room.y, length: room.height, gap: GAP, align: 0 }),
+    columns: bandsOf(columnCount, { from: space.x, length: space.width, gap: GAP, align: 0 }),
+    rows: bandsOf(Math.ceil(count / columnCount), { from: space.y, length: space.height, gap: GAP, align: 0 }),
   });
   const best =
     greatest(range(1, count + 1).map(gridOf), ({ columns, rows }) =>

@@ -8,26 +8,27 @@ export function fitDistinctName(
   name: string,
   names: readonly string[],
   style: TextStyle,
-  room: { readonly width: number; readonly measure: Measure },
+  space: { readonly width: number; readonly measure: Measure },
 ): string {
   const ambiguousWith = (shown: string): readonly string[] =>
     names.filter((other) => other !== name && canBeReadAs(shown, other));
-  const plain = fitName(name, style, room);
+  const plain = fitName(name, style, space);
   const ambiguous = plain === name ? [] : ambiguousWith(plain);
   if (ambiguous.length === 0) return plain;
   const headAnd = (from: number, tail: string): string =>
-    fitText(name.slice(0, from) + ELLIPSIS, style, { ...room, width: room.width - room.measure(tail, style) }) + tail;
+    fitText(name.slice(0, from) + ELLIPSIS, style, { ...space, width: space.width - space.measure(tail, style) }) +
+    tail;
   const end = /-[^-]{1,6}$/.exec(name)?.[0] ?? '';
   const tries = [...new Set(ambiguous.map((other) => firstDifference(name, other)))].flatMap((at) => {
     const start = name.slice(0, at).search(/[^-._]*$/);
     const word = /^.[^-._]*/.exec(name.slice(start))?.[0] ?? '';
-    const kept = [
+    const retained = [
       name.slice(start),
       ...[word, name.slice(at, at + 1)].flatMap((part) => [part + ELLIPSIS + end, part + ELLIPSIS]),
     ];
-    return kept.map((tail) => (start === 0 && tail.startsWith(word) ? tail : headAnd(start, tail)));
+    return retained.map((tail) => (start === 0 && tail.startsWith(word) ? tail : headAnd(start, tail)));
   });
-  const fits = (shown: string): boolean => room.measure(shown, style) <= room.width;
+  const fits = (shown: string): boolean => space.measure(shown, style) <= space.width;
   const number = `#${names.indexOf(name) + 1}`;
   return (
     tries.find((shown) => fits(shown) && canBeReadAs(shown, name) && ambiguousWith(shown).length === 0) ??

@@ -48,7 +48,7 @@ function laidOut(view: FlowView, width: number): FlowLayout {
     columns: [...columns].sort(),
     pixelsPerUs: 0.0003,
     measure: roughMeasure,
-    textOf: ({ said }) => summaryText(en, said),
+    textOf: ({ summary }) => summaryText(en, summary),
     markText: (mark) => markStyle(servers, en, 'en', mark)?.text ?? null,
     named: new Set(),
   });
@@ -102,8 +102,8 @@ describe('message flow layout', () => {
         const boxes = [
           ...lines.flatMap(({ label }) => (label === null ? [] : [label.box])),
           ...marks.flatMap(({ pill }) => (pill === null ? [] : [uprightBox(pill.x, pill.y, pill.width, pill.height)])),
-          ...scale.stretches.flatMap(({ stretch, top, bottom }) =>
-            stretch.folded === null ? [] : [uprightBox(0, top, width, bottom - top)],
+          ...scale.ranges.flatMap(({ range, top, bottom }) =>
+            range.folded === null ? [] : [uprightBox(0, top, width, bottom - top)],
           ),
         ];
         if (width > 1000) expect(lines.filter(({ label }) => label !== null).length).toBeGreaterThan(5);
@@ -121,7 +121,7 @@ describe('message flow layout', () => {
   test('keeps labels off the current time line', () => {
     for (const view of runs.flatMap(({ of }) => of)) {
       const { lines, scale } = laidOut(view, 390);
-      const present = uprightBox(0, scale.yOf(view.stretches.at(-1)?.toUs ?? 0) + 3, 390, 1);
+      const present = uprightBox(0, scale.yOf(view.ranges.at(-1)?.toUs ?? 0) + 3, 390, 1);
       expect(
         lines
           .filter(({ label }) => label !== null && boxesIntersect(label.box, present))
@@ -139,9 +139,9 @@ describe('message flow layout', () => {
 
   test('maps time to height monotonically and reversibly', () => {
     for (const { of } of runs) {
-      for (const { stretches } of of) {
-        const scale = flowScale(stretches, 0.0003);
-        const [from, to] = [stretches[0]?.fromUs ?? 0, stretches.at(-1)?.toUs ?? 0];
+      for (const { ranges } of of) {
+        const scale = flowScale(ranges, 0.0003);
+        const [from, to] = [ranges[0]?.fromUs ?? 0, ranges.at(-1)?.toUs ?? 0];
         let before = -Infinity;
         for (let atUs = from; atUs < to + SECOND_US; atUs += 50_000) {
           const y = scale.yOf(atUs);

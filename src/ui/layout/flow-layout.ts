@@ -4,8 +4,8 @@ import { flowScale, type FlowScale } from './flow-scale.ts';
 import { boxesIntersect, uprightBox, type RotatedBox } from './rotated-box.ts';
 import type { Measure, TextStyle } from './text-measure.ts';
 
-export const MESSAGE_TEXT: TextStyle = { size: 12 };
-export const MARK_TEXT: TextStyle = { size: 12, bold: true };
+const MESSAGE_TEXT: TextStyle = { size: 12 };
+const MARK_TEXT: TextStyle = { size: 12, bold: true };
 
 /** The layout of the message flow in pixels. */
 export interface FlowLayout {
@@ -74,10 +74,10 @@ const BELOW = 15;
 
 export function layoutFlow(input: FlowInput): FlowLayout {
   const { view, width } = input;
-  const scale = flowScale(view.stretches, input.pixelsPerUs);
+  const scale = flowScale(view.ranges, input.pixelsPerUs);
   const columns = placeColumns(input.columns, width);
-  const taken: RotatedBox[] = scale.stretches
-    .filter(({ stretch }) => stretch.folded !== null)
+  const taken: RotatedBox[] = scale.ranges
+    .filter(({ range }) => range.folded !== null)
     .map(({ top, bottom }) => uprightBox(0, top, width, bottom - top));
   const marks = placeMarks(input, { scale, columns, taken });
   const waits = placeWaits(view.waits, scale, columns);
@@ -91,7 +91,7 @@ interface LayoutContext {
   readonly taken: RotatedBox[];
 }
 
-export function placeColumns(names: readonly string[], width: number): ReadonlyMap<string, number> {
+function placeColumns(names: readonly string[], width: number): ReadonlyMap<string, number> {
   const gap = (width - AXIS_PIXELS - RIGHT_PIXELS) / Math.max(1, names.length);
   return new Map(names.map((name, i) => [name, Math.round(AXIS_PIXELS + gap * (i + 0.5))]));
 }
@@ -156,7 +156,9 @@ function placeLines(input: FlowInput, ground: LayoutContext, waits: readonly Pla
     const from = { x: fromX, y: scale.yOf(message.sentUs) };
     // A message held by a cut link is drawn half-way.
     const to =
-      message.fate === 'held' ? { x: (fromX + toX) / 2, y: from.y + 18 } : { x: toX, y: scale.yOf(message.arrivesUs) };
+      message.deliveryStatus === 'held'
+        ? { x: (fromX + toX) / 2, y: from.y + 18 }
+        : { x: toX, y: scale.yOf(message.arrivesUs) };
     return [{ message, from, to }];
   });
   const rank = ({ message }: { readonly message: FlowMessage }): number =>
@@ -164,7 +166,7 @@ function placeLines(input: FlowInput, ground: LayoutContext, waits: readonly Pla
   const order = paths
     .slice()
     .sort((a, b) => rank(b) - rank(a) || b.message.weight - a.message.weight || a.message.sentUs - b.message.sentUs);
-  const nowUs = view.stretches.at(-1)?.toUs ?? 0;
+  const nowUs = view.ranges.at(-1)?.toUs ?? 0;
   // Reserve the current time line for in-flight packets.
   const present = uprightBox(0, scale.yOf(nowUs) - PRESENT_REACH, input.width, 2 * PRESENT_REACH);
   const strokes =
@@ -180,11 +182,11 @@ function placeLines(input: FlowInput, ground: LayoutContext, waits: readonly Pla
       path.message.weight >= IMPORTANT_WEIGHT ? [] : [...strokes.filter(isNear).map(({ box }) => box), ...bars];
     const place = (text: string): PlacedLabel | null =>
       placeLabel(text, elapsedPart(path, nowUs), input.measure, { ...ground, lines: [present, ...lines] });
-    const { said } = path.message;
+    const { summary } = path.message;
     // Omit the epoch instead of abbreviating it.
     return (
       place(input.textOf(path.message)) ??
-      (said.type === 'request' && said.leaderEpoch !== null ? place(said.api) : null)
+      (summary.type === 'request' && summary.leaderEpoch !== null ? place(summary.api) : null)
     );
   };
   const labels = new Map(order.map((path) => [path.message, labelOf(path)]));
@@ -205,7 +207,7 @@ function strokeOf({ from, to }: Pick<MessagePath, 'from' | 'to'>): RotatedBox {
 
 /** Returns the part of a line before the current time, since the rest has no labels. */
 function elapsedPart({ message, from, to }: MessagePath, nowUs: number): Pick<MessagePath, 'from' | 'to'> {
-  if (message.fate !== 'underWay' || message.arrivesUs <= message.sentUs) return { from, to };
+  if (message.deliveryStatus !== 'underWay' || message.arrivesUs <= message.sentUs) return { from, to };
   const part = Math.max(0, Math.min(1, (nowUs - message.sentUs) / (message.arrivesUs - message.sentUs)));
   return { from, to: { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part } };
 }

@@ -5,12 +5,12 @@ export interface FlowScale {
   yOf(atUs: number): number;
   /** Returns the time at a vertical position. */
   timeAt(y: number): number;
-  readonly stretches: readonly PlacedRange[];
+  readonly ranges: readonly PlacedRange[];
   readonly pixelsPerUs: number;
 }
 
 export interface PlacedRange {
-  readonly stretch: TimeRange;
+  readonly range: TimeRange;
   readonly top: number;
   readonly bottom: number;
 }
@@ -18,34 +18,34 @@ export interface PlacedRange {
 /** The zoom levels of the time axis. */
 export const FLOW_ZOOMS = [0.25, 0.5, 1, 2, 4, 8] as const;
 
-export const COLLAPSED_PIXELS = 38;
+const COLLAPSED_PIXELS = 38;
 const TOP = 14;
 
 /** Builds the scale, which continues linearly after the last interval. */
-export function flowScale(stretches: readonly TimeRange[], pixelsPerUs: number): FlowScale {
+export function flowScale(ranges: readonly TimeRange[], pixelsPerUs: number): FlowScale {
   const placed: PlacedRange[] = [];
   let top = TOP;
-  for (const stretch of stretches) {
-    const height = stretch.folded === null ? (stretch.toUs - stretch.fromUs) * pixelsPerUs : COLLAPSED_PIXELS;
-    placed.push({ stretch, top, bottom: top + height });
+  for (const range of ranges) {
+    const height = range.folded === null ? (range.toUs - range.fromUs) * pixelsPerUs : COLLAPSED_PIXELS;
+    placed.push({ range, top, bottom: top + height });
     top += height;
   }
   const last = placed.at(-1);
   const within = (value: number, from: number, to: number): number => (to > from ? (value - from) / (to - from) : 0);
   return {
-    stretches: placed,
+    ranges: placed,
     pixelsPerUs,
     yOf: (atUs) => {
       if (last === undefined) return TOP;
-      if (atUs >= last.stretch.toUs) return last.bottom + (atUs - last.stretch.toUs) * pixelsPerUs;
-      const at = placed.find(({ stretch }) => atUs < stretch.toUs) ?? last;
-      return at.top + Math.max(0, within(atUs, at.stretch.fromUs, at.stretch.toUs)) * (at.bottom - at.top);
+      if (atUs >= last.range.toUs) return last.bottom + (atUs - last.range.toUs) * pixelsPerUs;
+      const at = placed.find(({ range }) => atUs < range.toUs) ?? last;
+      return at.top + Math.max(0, within(atUs, at.range.fromUs, at.range.toUs)) * (at.bottom - at.top);
     },
     timeAt: (y) => {
       if (last === undefined) return 0;
-      if (y >= last.bottom) return last.stretch.toUs + (y - last.bottom) / pixelsPerUs;
+      if (y >= last.bottom) return last.range.toUs + (y - last.bottom) / pixelsPerUs;
       const at = placed.find(({ bottom }) => y < bottom) ?? last;
-      return at.stretch.fromUs + Math.max(0, within(y, at.top, at.bottom)) * (at.stretch.toUs - at.stretch.fromUs);
+      return at.range.fromUs + Math.max(0, within(y, at.top, at.bottom)) * (at.range.toUs - at.range.fromUs);
     },
   };
 }
@@ -72,12 +72,12 @@ const SECOND_US = 1_000_000;
 export function flowTicks(scale: FlowScale, untilUs: number): readonly FlowTick[] {
   const stepUs = TICK_STEPS.find((step) => step * scale.pixelsPerUs >= TICK_PIXELS) ?? 60 * SECOND_US;
   const ticks: FlowTick[] = [];
-  for (const [i, { stretch, top }] of scale.stretches.entries()) {
-    if (stretch.folded !== null) continue;
-    const isLast = i === scale.stretches.length - 1;
-    const toUs = isLast ? untilUs : stretch.toUs;
+  for (const [i, { range, top }] of scale.ranges.entries()) {
+    if (range.folded !== null) continue;
+    const isLast = i === scale.ranges.length - 1;
+    const toUs = isLast ? untilUs : range.toUs;
     const bottom = scale.yOf(toUs);
-    for (let n = Math.ceil(stretch.fromUs / stepUs); n * stepUs <= toUs; n++) {
+    for (let n = Math.ceil(range.fromUs / stepUs); n * stepUs <= toUs; n++) {
       const y = scale.yOf(n * stepUs);
       if (y - top >= 8 && (isLast || bottom - y >= 8))
         ticks.push({ atUs: n * stepUs, y, label: secondsText(n * stepUs, stepUs) });

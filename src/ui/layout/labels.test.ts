@@ -7,30 +7,32 @@ import { fitName, fitText, roughMeasure } from './text-measure.ts';
 import { clockText, separatorsOf, placeMarkLabels, ticksOf, timeWindow } from './timeline-layout.ts';
 
 describe('packet tags', () => {
-  const room = { x: 0, y: 91, width: 400, height: 18 };
-  const wish = (id: number, x: number, change: Partial<TagRequest> = {}): TagRequest => ({
+  const space = { x: 0, y: 91, width: 400, height: 18 };
+  const preferred = (id: number, x: number, change: Partial<TagRequest> = {}): TagRequest => ({
     id,
     at: { x, y: 100 },
     width: 60,
     tag: 'beside',
-    room,
+    bounds: space,
     weight: 1,
     before: undefined,
     ...change,
   });
 
   test('prefers the right side, then the left, and otherwise omits the tag', () => {
-    const placed = placeTags([wish(1, 100), wish(2, 150)]);
+    const placed = placeTags([preferred(1, 100), preferred(2, 150)]);
     expect(placed.map((tag) => [tag.id, tag.place])).toEqual([
       [1, 'left'],
       [2, 'right'],
     ]);
-    expect(placeTags([wish(1, 395), wish(2, 360), wish(3, 375)]).length).toBeLessThan(3);
+    expect(placeTags([preferred(1, 395), preferred(2, 360), preferred(3, 375)]).length).toBeLessThan(3);
   });
 
   test('never covers another tag or packet', () => {
     for (let seed = 1; seed < 40; seed++) {
-      const wishes = Array.from({ length: 9 }, (_, i) => wish(i, (i * 53 * seed + seed * 17) % 400, { weight: i % 4 }));
+      const wishes = Array.from({ length: 9 }, (_, i) =>
+        preferred(i, (i * 53 * seed + seed * 17) % 400, { weight: i % 4 }),
+      );
       const placed = placeTags(wishes);
       placed.forEach((tag, i) => {
         for (const other of placed.slice(i + 1)) expect(overlaps(tag.rect, other.rect)).toBe(false);
@@ -42,21 +44,21 @@ describe('packet tags', () => {
   });
 
   test('keeps a tag on its previous side while that is free', () => {
-    expect(placeTags([wish(1, 200, { before: 'left' })])[0]?.place).toBe('left');
-    expect(placeTags([wish(1, 30, { before: 'left' })])[0]?.place).toBe('right');
+    expect(placeTags([preferred(1, 200, { before: 'left' })])[0]?.place).toBe('left');
+    expect(placeTags([preferred(1, 30, { before: 'left' })])[0]?.place).toBe('right');
   });
 
   test('places a gutter tag above and clear of the cards, centres a wider one and omits one that is too wide', () => {
     const gutter = { x: 100, y: 70, width: 64, height: 18 };
     const leftOf = (x: number, width: number): number | undefined =>
-      placeTags([wish(1, x, { tag: 'above', room: gutter, width })])[0]?.rect.x;
+      placeTags([preferred(1, x, { tag: 'above', bounds: gutter, width })])[0]?.rect.x;
     expect([leftOf(108, 30), leftOf(132, 30), leftOf(156, 30)]).toEqual([107, 117, 127]);
     expect([leftOf(108, 60), leftOf(156, 60)]).toEqual([102, 102]);
-    expect(placeTags([wish(1, 120, { tag: 'above', room: gutter, width: 80 })])).toEqual([]);
+    expect(placeTags([preferred(1, 120, { tag: 'above', bounds: gutter, width: 80 })])).toEqual([]);
   });
 
   test('omits the tag once its packet leaves the lane', () => {
-    expect(placeTags([wish(1, 100, { at: { x: 100, y: 140 } })])).toEqual([]);
+    expect(placeTags([preferred(1, 100, { at: { x: 100, y: 140 } })])).toEqual([]);
   });
 });
 
@@ -167,7 +169,7 @@ describe('tank layout', () => {
 });
 
 describe('text fitting', () => {
-  const room = { width: 60, measure: roughMeasure };
+  const space = { width: 60, measure: roughMeasure };
 
   test('keeps the distinguishing suffix of a truncated name', () => {
     const narrow = { width: 70, measure: roughMeasure };
@@ -179,11 +181,11 @@ describe('text fitting', () => {
   });
 
   test('truncates with an ellipsis at a character boundary', () => {
-    expect(fitText('short', { size: 12 }, room)).toBe('short');
-    const cut = fitText('a rather long sentence', { size: 12 }, room);
+    expect(fitText('short', { size: 12 }, space)).toBe('short');
+    const cut = fitText('a rather long sentence', { size: 12 }, space);
     expect(cut.endsWith('…')).toBe(true);
     expect(roughMeasure(cut, { size: 12 })).toBeLessThanOrEqual(60);
-    expect(fitText('브로커가 리더라고 믿음', { size: 12 }, room)).toMatch(/^브로커/);
+    expect(fitText('브로커가 리더라고 믿음', { size: 12 }, space)).toMatch(/^브로커/);
     expect(fitText('wide', { size: 12 }, { width: 2, measure: roughMeasure })).toBe('…');
   });
 });
@@ -270,6 +272,6 @@ test('shifts a movable label aside as long as it still covers its marker', () =>
 });
 
 test('adds a separator only between labels that are too close', () => {
-  const wishes = [100, 162, 300].map((x) => ({ x, width: 50, weight: 1 }));
-  expect(separatorsOf(wishes, placeMarkLabels(wishes, 0, 600))).toEqual([131]);
+  const preferred = [100, 162, 300].map((x) => ({ x, width: 50, weight: 1 }));
+  expect(separatorsOf(preferred, placeMarkLabels(preferred, 0, 600))).toEqual([131]);
 });

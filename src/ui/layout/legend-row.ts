@@ -21,16 +21,16 @@ const MIN_GAP = 9;
  */
 export function placeLegendItems(
   marks: readonly LegendItem[],
-  room: { readonly width: number; readonly measure: (text: string) => number },
+  space: { readonly width: number; readonly measure: (text: string) => number },
 ): readonly PlacedLegendItem[] {
-  const widthOf = (mark: LegendItem, text: string): number => mark.markWidth + MARK_TO_TEXT + room.measure(text);
+  const widthOf = (mark: LegendItem, text: string): number => mark.markWidth + MARK_TO_TEXT + space.measure(text);
   const place = (textOf: (mark: LegendItem) => string, gap: number): PlacedLegendItem[] => {
     const placed: PlacedLegendItem[] = [];
     let x = 0;
     for (const mark of marks) {
       const text = textOf(mark);
       const width = widthOf(mark, text);
-      if (x + width > room.width) break;
+      if (x + width > space.width) break;
       placed.push({ x, text });
       x += width + gap;
     }

@@ -121,13 +121,13 @@ function expectApart(rects: readonly Rect[], slack = 0): void {
   });
 }
 
-function expectWithin(rect: Rect, room: Rect): void {
+function expectWithin(rect: Rect, space: Rect): void {
   const isWithin =
-    rect.x >= room.x - 0.01 &&
-    rect.y >= room.y - 0.01 &&
-    rightOf(rect) <= rightOf(room) + 0.01 &&
-    bottomOf(rect) <= bottomOf(room) + 0.01;
-  if (!isWithin) throw new Error(`${JSON.stringify(rect)} is not within ${JSON.stringify(room)}`);
+    rect.x >= space.x - 0.01 &&
+    rect.y >= space.y - 0.01 &&
+    rightOf(rect) <= rightOf(space) + 0.01 &&
+    bottomOf(rect) <= bottomOf(space) + 0.01;
+  if (!isWithin) throw new Error(`${JSON.stringify(rect)} is not within ${JSON.stringify(space)}`);
 }
 
 /** Returns the bounds of a label on a baseline, including descenders. */
@@ -152,7 +152,7 @@ function packetsOn(layout: StageLayout, seed: number): TagRequest[] {
   );
   return routes.map(({ track, tag, tagBounds }, id) => {
     const at = pointAlong(track, scattered(id, seed) * track.length);
-    return { id, at, tag, room: tagBounds, width: 24 + ((id * 13) % 90), weight: id % 5, before: undefined };
+    return { id, at, tag, bounds: tagBounds, width: 24 + ((id * 13) % 90), weight: id % 5, before: undefined };
   });
 }
 
@@ -279,11 +279,11 @@ describe('100 random clusters at six sizes', () => {
         canShift: i % 2 === 1,
       }));
       const labels = placeMarkLabels(wishes, 0, width).flatMap((spot, i) => {
-        const wish = wishes[i];
-        if (spot === null || wish === undefined) return [];
-        if (wish.x < spot.x - 7 || wish.x > spot.x + wish.width + 7)
-          throw new Error(`the label of ${wish.x} stands at ${spot.x}`);
-        return [textRect({ x: spot.x, width: wish.width }, 10)];
+        const preferred = wishes[i];
+        if (spot === null || preferred === undefined) return [];
+        if (preferred.x < spot.x - 7 || preferred.x > spot.x + preferred.width + 7)
+          throw new Error(`the label of ${preferred.x} stands at ${spot.x}`);
+        return [textRect({ x: spot.x, width: preferred.width }, 10)];
       });
       for (const label of labels) expectWithin(label, { x: 0, y: 0, width, height: 20 });
       expectApart(labels, -4);

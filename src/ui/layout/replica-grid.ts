@@ -43,7 +43,7 @@ export const GRID_CAP = 7;
 /** The space between a name and its cells, for the focus ring. */
 const ABOVE_CELLS = 2;
 /** The space below a tank for its partition number. */
-export const GRID_NUMBER = 13;
+const GRID_NUMBER = 13;
 const MIN_NAMED_BLOCK = 34;
 const MAX_NAMED_BLOCK = 84;
 const MAX_BAR = 190;
@@ -58,45 +58,45 @@ const MIN_BAR = 15;
 const MIN_BAR_ASPECT = 3.2;
 
 /** Lays out the replicas as large as possible: as tanks, else bars, else cells. Names are dropped last. */
-export function layoutReplicaGrid(room: Rect, topics: readonly TopicLoad[]): ReplicaGrid {
+export function layoutReplicaGrid(space: Rect, topics: readonly TopicLoad[]): ReplicaGrid {
   for (const pitch of PITCHES) {
     const isNumbered = pitch >= MIN_NUMBERED_PITCH;
     const extra = GRID_CAP + (isNumbered ? GRID_NUMBER : 2);
-    const lines = flow(topics, { width: room.width, pitch });
-    const height = Math.min(MAX_BAR, Math.floor(lineHeight(lines, room.height)) - extra);
+    const lines = flow(topics, { width: space.width, pitch });
+    const height = Math.min(MAX_BAR, Math.floor(lineHeight(lines, space.height)) - extra);
     if (height < Math.max(MIN_BAR, pitch * MIN_BAR_ASPECT)) continue;
     const mark = { width: pitch - (pitch >= 8 ? 3 : pitch >= 4 ? 1.4 : 0.9), height };
     return {
-      ...room,
+      ...space,
       form: isNumbered ? 'tanks' : 'bars',
       mark,
       pitch: { x: pitch, y: height + extra },
-      blocks: placeBlocks(lines, room, height + extra, GRID_CAP),
+      blocks: placeBlocks(lines, space, height + extra, GRID_CAP),
     };
   }
   for (const pitch of CELLS) {
-    if (room.width < MIN_WIDE_GRID && pitch < MIN_NAMED_PITCH) break;
-    const lines = flow(topics, { width: room.width, pitch });
-    if (lineHeight(lines, room.height - ABOVE_CELLS) < pitch) continue;
-    return cells(room, pitch, placeBlocks(lines, room, pitch, ABOVE_CELLS));
+    if (space.width < MIN_WIDE_GRID && pitch < MIN_NAMED_PITCH) break;
+    const lines = flow(topics, { width: space.width, pitch });
+    if (lineHeight(lines, space.height - ABOVE_CELLS) < pitch) continue;
+    return cells(space, pitch, placeBlocks(lines, space, pitch, ABOVE_CELLS));
   }
-  return namelessCells(room, topics);
+  return namelessCells(space, topics);
 }
 
-function cells(room: Rect, pitch: number, blocks: readonly GridBlock[]): ReplicaGrid {
+function cells(space: Rect, pitch: number, blocks: readonly GridBlock[]): ReplicaGrid {
   const size = pitch - (pitch > 6 ? 1.5 : 0.8);
-  return { ...room, form: 'cells', mark: { width: size, height: size }, pitch: { x: pitch, y: pitch }, blocks };
+  return { ...space, form: 'cells', mark: { width: size, height: size }, pitch: { x: pitch, y: pitch }, blocks };
 }
 
 /** Puts all topics in one block, for when there are too many for names. */
-function namelessCells(room: Rect, topics: readonly TopicLoad[]): ReplicaGrid {
+function namelessCells(space: Rect, topics: readonly TopicLoad[]): ReplicaGrid {
   const capacity = topics.reduce((sum, topic) => sum + topic.count, 0);
   let pitch = 12;
-  while (pitch > 1 && Math.ceil(capacity / Math.max(1, Math.floor(room.width / pitch))) * pitch > room.height)
+  while (pitch > 1 && Math.ceil(capacity / Math.max(1, Math.floor(space.width / pitch))) * pitch > space.height)
     pitch -= 0.25;
-  const perLine = Math.max(1, Math.floor(room.width / pitch));
-  return cells(room, pitch, [
-    { ...room, topics: topics.map((topic) => topic.topic), nameY: null, markY: room.y, perLine, capacity },
+  const perLine = Math.max(1, Math.floor(space.width / pitch));
+  return cells(space, pitch, [
+    { ...space, topics: topics.map((topic) => topic.topic), nameY: null, markY: space.y, perLine, capacity },
   ]);
 }
 
@@ -140,15 +140,15 @@ function lineHeight(lines: readonly FlowLine[], height: number): number {
   return (height - lines.length * NAME_HEIGHT - (lines.length - 1) * BLOCK_GAP_Y) / Math.max(1, count);
 }
 
-function placeBlocks(lines: readonly FlowLine[], room: Rect, pitchY: number, cap: number): GridBlock[] {
+function placeBlocks(lines: readonly FlowLine[], space: Rect, pitchY: number, cap: number): GridBlock[] {
   const blocks: GridBlock[] = [];
-  let y = room.y;
+  let y = space.y;
   for (const line of lines) {
     const height = NAME_HEIGHT + line.lineCount * pitchY;
     for (const block of line.blocks)
       blocks.push({
         topics: [block.topic.topic],
-        x: room.x + block.x,
+        x: space.x + block.x,
         y,
         width: block.width,
         height,
@@ -163,7 +163,7 @@ function placeBlocks(lines: readonly FlowLine[], room: Rect, pitchY: number, cap
 }
 
 /** Returns the bounds of the replica at an index in its block. */
-export function markAt(field: ReplicaGrid, block: GridBlock, index: number): Rect {
+function markAt(field: ReplicaGrid, block: GridBlock, index: number): Rect {
   const line = Math.floor(index / block.perLine);
   const x = block.x + (index - line * block.perLine) * field.pitch.x;
   return { x, y: block.markY + line * field.pitch.y, ...field.mark };
@@ -227,13 +227,13 @@ export function pointIn(
 export function gridCellAt(field: ReplicaGrid, places: readonly GridCell[], at: Point): GridCell | null {
   const reach = Math.max(HIT_DISTANCE, field.pitch.x);
   let nearest: GridCell | null = null;
-  let least = reach;
+  let min = reach;
   for (const place of places) {
     const x = Math.max(place.x - at.x, 0, at.x - rightOf(place));
     const y = Math.max(place.y - GRID_CAP - at.y, 0, at.y - bottomOf(place));
     const distance = Math.hypot(x, y);
-    if (distance >= least) continue;
-    least = distance;
+    if (distance >= min) continue;
+    min = distance;
     nearest = place;
   }
   return nearest;

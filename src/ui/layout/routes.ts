@@ -38,16 +38,21 @@ export function routeOf(layout: StageLayout, from: string, to: string, kind: Mes
 export function zoomedRoute(route: Route, { k, x, y }: Zoom): Route {
   const track = transformTrack(route.track, (point) => ({ x: point.x * k + x, y: point.y * k + y }));
   if (route.tagBounds === null) return { ...route, track };
-  const { tagBounds: room } = route;
-  const lineY = route.tag === 'above' ? (route.track.points[0]?.y ?? 0) : room.y + room.height / 2;
+  const { tagBounds: space } = route;
+  const lineY = route.tag === 'above' ? (route.track.points[0]?.y ?? 0) : space.y + space.height / 2;
   return {
     ...route,
     track,
-    tagBounds: { x: room.x * k + x, y: lineY * k + y - (lineY - room.y), width: room.width * k, height: room.height },
+    tagBounds: {
+      x: space.x * k + x,
+      y: lineY * k + y - (lineY - space.y),
+      width: space.width * k,
+      height: space.height,
+    },
   };
 }
 
-export function cardOf(layout: StageLayout, host: string): PlacedCard | null {
+function cardOf(layout: StageLayout, host: string): PlacedCard | null {
   return layout.cards.find((card) => card.host === host) ?? null;
 }
 
@@ -109,11 +114,11 @@ function gutterRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard): Rou
   const start = { x: rightwards ? rightOf(from) : from.x, y };
   const end = { x: rightwards ? to.x : rightOf(to), y };
   const left = Math.min(start.x, end.x);
-  const room = { x: left - CARD_EDGE, y: y - TAG_HEIGHT - 9, width: layout.gap + 2 * CARD_EDGE, height: TAG_HEIGHT };
+  const space = { x: left - CARD_EDGE, y: y - TAG_HEIGHT - 9, width: layout.gap + 2 * CARD_EDGE, height: TAG_HEIGHT };
   return {
     track: trackThrough([start, end]),
     tag: layout.gap >= MIN_GUTTER_FOR_TAGS ? 'above' : 'none',
-    tagBounds: room,
+    tagBounds: space,
   };
 }
 

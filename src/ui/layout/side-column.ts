@@ -47,14 +47,14 @@ const LINE_ADD = { plain: 96, counting: 160 } as const;
  */
 export function layoutLine(
   boxes: readonly { readonly host: string }[],
-  room: Rect,
+  space: Rect,
   end: { readonly from: 'left' | 'right'; readonly least: number },
 ): ColumnLayout {
-  const { least } = end;
-  const fitting = (width: number): number => Math.max(1, Math.floor((width + LINE_GAP) / (least + LINE_GAP)));
-  const isAllShown = fitting(room.width - LINE_ADD.plain - LINE_GAP) >= boxes.length;
+  const { least: min } = end;
+  const fitting = (width: number): number => Math.max(1, Math.floor((width + LINE_GAP) / (min + LINE_GAP)));
+  const isAllShown = fitting(space.width - LINE_ADD.plain - LINE_GAP) >= boxes.length;
   const addWidth = isAllShown ? LINE_ADD.plain : LINE_ADD.counting;
-  const left = room.width - addWidth - LINE_GAP;
+  const left = space.width - addWidth - LINE_GAP;
   const shown = boxes.slice(0, fitting(left));
   const { size: width, at } = bandsOf(shown.length, {
     from: 0,
@@ -64,18 +64,18 @@ export function layoutLine(
     align: 0,
   });
   const placeAt = (offset: number, itsWidth: number): number =>
-    end.from === 'left' ? room.x + offset : room.x + room.width - itsWidth - offset;
+    end.from === 'left' ? space.x + offset : space.x + space.width - itsWidth - offset;
   const placed = shown.map(({ host }, i): ColumnBox => ({
     host,
     form: 'line',
     x: placeAt(at(i), width),
-    y: room.y,
+    y: space.y,
     width,
-    height: room.height,
+    height: space.height,
   }));
   const add = {
     x: placeAt(shown.length * (width + LINE_GAP), addWidth),
-    y: room.y + (room.height - ADD_HEIGHT) / 2,
+    y: space.y + (space.height - ADD_HEIGHT) / 2,
     width: addWidth,
     height: ADD_HEIGHT,
   };
@@ -92,20 +92,20 @@ const CELL = { least: 68, gap: 4 } as const;
  */
 export function layoutCells(
   { left, right }: Readonly<Record<'left' | 'right', Hosts>>,
-  room: Rect,
+  space: Rect,
 ): Record<'left' | 'right', ColumnLayout> {
-  const count = Math.max(2, Math.floor((room.width + CELL.gap) / (CELL.least + CELL.gap)));
+  const count = Math.max(2, Math.floor((space.width + CELL.gap) / (CELL.least + CELL.gap)));
   const leftCount = Math.min(left.length, Math.max(Math.floor(count / 2), count - right.length));
   const rightCount = Math.min(right.length, count - leftCount);
   const cellsAt = (align: 0 | 1): Rect[] => {
     const { size, at } = bandsOf(leftCount + rightCount, {
-      from: room.x,
-      length: room.width,
+      from: space.x,
+      length: space.width,
       gap: CELL.gap,
       greatest: MAX_LINE_WIDTH,
       align,
     });
-    return Array.from({ length: leftCount + rightCount }, (_, i) => ({ ...room, x: at(i), width: size }));
+    return Array.from({ length: leftCount + rightCount }, (_, i) => ({ ...space, x: at(i), width: size }));
   };
   return {
     left: fillCells(left, cellsAt(0).slice(0, leftCount)),
@@ -122,13 +122,13 @@ const CELL_ADDS = [
 /** Like `layoutCells`, with an add consumer button at the end if it displaces no client. */
 export function layoutCellsWithAdd(
   hosts: Readonly<Record<'left' | 'right', Hosts>>,
-  room: Rect,
+  space: Rect,
 ): Record<'left' | 'right', ColumnLayout> {
   const count = hosts.left.length + hosts.right.length;
-  const width = CELL_ADDS.find((one) => count * (one.minCell + CELL.gap) + one.width <= room.width)?.width;
-  if (width === undefined) return layoutCells(hosts, room);
-  const { left, right } = layoutCells(hosts, { ...room, width: room.width - width - CELL.gap });
-  return { left, right: { ...right, add: { ...room, x: room.x + room.width - width, width } } };
+  const width = CELL_ADDS.find((one) => count * (one.minCell + CELL.gap) + one.width <= space.width)?.width;
+  if (width === undefined) return layoutCells(hosts, space);
+  const { left, right } = layoutCells(hosts, { ...space, width: space.width - width - CELL.gap });
+  return { left, right: { ...right, add: { ...space, x: space.x + space.width - width, width } } };
 }
 
 /** Fills the cells. If there are too few, the last shows the number of hidden clients. */
@@ -157,23 +157,23 @@ type Column = ColumnLayout & { readonly add: Rect };
  * Stacks boxes from the top, framing each group. If they do not fit, it uses one-line boxes, then tighter spacing
  * starting up to `above` pixels higher, and finally hides the last ones.
  */
-export function layoutColumn(clients: readonly ColumnClient[], room: Rect, above = 0): Column {
+export function layoutColumn(clients: readonly ColumnClient[], space: Rect, above = 0): Column {
   const roomy = [SPACINGS.full, SPACINGS.line]
-    .map((spacing) => stack(clients, room, spacing))
+    .map((spacing) => stack(clients, space, spacing))
     .find((column) => column.hiddenCount === 0);
-  return roomy ?? stack(clients, { ...room, y: room.y - above, height: room.height + above }, SPACINGS.close);
+  return roomy ?? stack(clients, { ...space, y: space.y - above, height: space.height + above }, SPACINGS.close);
 }
 
 function stack(
   clients: readonly ColumnClient[],
-  room: Rect,
+  space: Rect,
   { form, gap, within, line }: (typeof SPACINGS)[keyof typeof SPACINGS],
 ): Column {
-  const { x, width } = room;
-  const lowest = room.y + room.height - ADD_HEIGHT - gap;
+  const { x, width } = space;
+  const lowest = space.y + space.height - ADD_HEIGHT - gap;
   const boxes: ColumnBox[] = [];
   const frames: GroupFrame[] = [];
-  let y = room.y;
+  let y = space.y;
   for (const { group, members } of byGroup(clients)) {
     const [head, pad] = group === null ? [0, 0] : [GROUP_HEAD, FRAME_PAD];
     const before = boxes.length;

@@ -15,9 +15,9 @@ interface Line {
  * narrowed proportionally and the caller truncates them.
  */
 export function spreadAlong(preferred: readonly LabelSpan[], line: Line): LabelSpan[] {
-  const room = line.to - line.from - line.gap * Math.max(0, preferred.length - 1);
+  const space = line.to - line.from - line.gap * Math.max(0, preferred.length - 1);
   const wanted = preferred.reduce((sum, span) => sum + span.width, 0);
-  const scale = wanted > room ? Math.max(0, room) / wanted : 1;
+  const scale = wanted > space ? Math.max(0, space) / wanted : 1;
   const placed = preferred.map((span) => ({ centre: span.centre, width: span.width * scale }));
   let edge = line.from;
   for (const item of placed) {
@@ -60,15 +60,15 @@ export function spreadOver(things: readonly Named[], line: Line): LabelSpan[] {
 function placesOver(things: readonly Named[], line: Line): LabelSpan[] | null {
   let edge = line.from;
   const leftmost = things.map((thing) => {
-    const least = Math.max(thing.x, edge + thing.textWidth / 2);
-    edge = least + thing.textWidth / 2 + line.gap;
-    return { ...thing, least };
+    const min = Math.max(thing.x, edge + thing.textWidth / 2);
+    edge = min + thing.textWidth / 2 + line.gap;
+    return { ...thing, least: min };
   });
   const places: LabelSpan[] = [];
   edge = line.to;
-  for (const { x, width, textWidth, least } of leftmost.toReversed()) {
-    if (least > Math.min(x + width, line.to - textWidth / 2)) return null;
-    const centre = Math.max(least, Math.min(x + width / 2, edge - textWidth / 2));
+  for (const { x, width, textWidth, least: min } of leftmost.toReversed()) {
+    if (min > Math.min(x + width, line.to - textWidth / 2)) return null;
+    const centre = Math.max(min, Math.min(x + width / 2, edge - textWidth / 2));
     places.unshift({ centre, width: textWidth });
     edge = centre - textWidth / 2 - line.gap;
   }

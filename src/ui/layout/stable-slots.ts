@@ -8,10 +8,10 @@ export function assignStableSlots(
   placeCount: number,
 ): readonly (number | null)[] {
   const here = new Set(present);
-  const kept = Array.from({ length: placeCount }, (_, i) => {
+  const retained = Array.from({ length: placeCount }, (_, i) => {
     const id = places[i] ?? null;
     return id !== null && here.delete(id) ? id : null;
   });
   const coming = [...here];
-  return kept.map((id) => id ?? coming.shift() ?? null);
+  return retained.map((id) => id ?? coming.shift() ?? null);
 }

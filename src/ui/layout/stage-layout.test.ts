@@ -262,14 +262,11 @@ test.each([
 test.each([
   [390, 503, 3.9],
   [375, 394, 2.4],
-])(
-  'on a phone stage of %i by %i, 12 brokers with 200 replicas have cells of at least %d px',
-  (width, height, least) => {
-    expect(
-      layoutStage(inputOf({ width, height, brokers: 12, partitions: 200 })).card.field?.mark.width,
-    ).toBeGreaterThanOrEqual(least);
-  },
-);
+])('on a phone stage of %i by %i, 12 brokers with 200 replicas have cells of at least %d px', (width, height, min) => {
+  expect(
+    layoutStage(inputOf({ width, height, brokers: 12, partitions: 200 })).card.field?.mark.width,
+  ).toBeGreaterThanOrEqual(min);
+});
 
 test.each([
   [960, 280, 1, 1],

@@ -8,7 +8,7 @@ import { layoutColumn } from './side-column.ts';
 import { LEGEND, topicLoads, ZOOM_BUTTONS, type RowLanes, type StageInput, type StageLayout } from './stage-types.ts';
 import { layoutStrip, SIDE_GUTTER, STRIP_HEIGHT, STRIP_TOP } from './strip-layout.ts';
 
-export const PHONE_WIDTH = 860;
+const PHONE_WIDTH = 860;
 const MARGIN = 14;
 const TOP_LANES = 50;
 const LANE = 17;
@@ -136,18 +136,18 @@ function layoutWide(input: StageInput): StageLayout {
 /** Lays out the producers, and the admin clients below them unless they would displace a producer. */
 function layoutLeft(
   { producers, admins }: StageInput,
-  room: Rect,
+  space: Rect,
   above: number,
 ): Pick<StageLayout, 'left' | 'admins'> {
-  const alone = layoutColumn(producers, room, above);
-  const left = layoutColumn(producers, { ...room, height: room.height - admins.length * (ADMIN_HEIGHT + 10) }, above);
+  const alone = layoutColumn(producers, space, above);
+  const left = layoutColumn(producers, { ...space, height: space.height - admins.length * (ADMIN_HEIGHT + 10) }, above);
   if (alone.hiddenCount < left.hiddenCount) return { left: alone, admins: [] };
   const { at, size } = bandsFrom(admins.length, {
     from: left.add.y + left.add.height + 16,
     size: ADMIN_HEIGHT,
     gap: 10,
   });
-  return { left, admins: admins.map((host, i) => ({ ...room, host, y: at(i), height: size })) };
+  return { left, admins: admins.map((host, i) => ({ ...space, host, y: at(i), height: size })) };
 }
 
 type Middle = Pick<Rect, 'x' | 'width'>;

@@ -12,13 +12,13 @@ test.each(Object.entries(charts))(
       expect(ends).not.toContainEqual(points[0]);
       points.forEach((a, i) => {
         const b = points[i + 1] ?? a;
-        const stretch = {
+        const range = {
           x: Math.min(a.x, b.x),
           y: Math.min(a.y, b.y),
           width: Math.abs(a.x - b.x),
           height: Math.abs(a.y - b.y),
         };
-        expect(states.filter((state) => overlaps(state, stretch))).toEqual([]);
+        expect(states.filter((state) => overlaps(state, range))).toEqual([]);
         expect(Math.abs(a.x - width / 2)).toBeLessThanOrEqual(width / 2);
       });
     }

@@ -18,8 +18,8 @@ export function layoutStrip(input: {
   top?: number;
 }): Pick<StageLayout, 'strip' | 'servers' | 'truth'> {
   const serverWidth = input.servers.length > 3 ? 54 : SERVER_WIDTH;
-  const least = STRIP_LABEL + input.servers.length * (serverWidth + 6) + MIN_METADATA_WIDTH;
-  const width = Math.max(input.width, Math.min(least, input.greatest));
+  const min = STRIP_LABEL + input.servers.length * (serverWidth + 6) + MIN_METADATA_WIDTH;
+  const width = Math.max(input.width, Math.min(min, input.greatest));
   const x = Math.round(input.x - (width - input.width) / 2);
   const top = input.top ?? STRIP_TOP;
   const strip = { x, y: top, width, height: STRIP_HEIGHT };

@@ -6,7 +6,7 @@ export interface TagRequest {
   readonly at: Point;
   readonly width: number;
   readonly tag: 'above' | 'beside' | 'none';
-  readonly room: Rect | null;
+  readonly bounds: Rect | null;
   /** Tags with a higher weight are placed first. */
   readonly weight: number;
   /** The previous frame's position, which is kept while it is free. */
@@ -69,20 +69,20 @@ function placesFor(request: TagRequest): TagPlace[] {
 
 /** Returns the tag's bounds, or null if it would leave its allowed area. */
 function rectOf(request: TagRequest, place: TagPlace): Rect | null {
-  const { room, at, width } = request;
-  if (room === null || width > room.width) return null;
+  const { bounds, at, width } = request;
+  if (bounds === null || width > bounds.width) return null;
   if (place === 'above') {
-    const spared = Math.min(CARD_EDGE, (room.width - width) / 2);
+    const spared = Math.min(CARD_EDGE, (bounds.width - width) / 2);
     return {
-      x: clamp(at.x - width / 2, room.x + spared, room.x + room.width - spared - width),
-      y: room.y,
+      x: clamp(at.x - width / 2, bounds.x + spared, bounds.x + bounds.width - spared - width),
+      y: bounds.y,
       width,
       height: TAG_HEIGHT,
     };
   }
-  if (Math.abs(at.y - (room.y + room.height / 2)) > 2) return null;
+  if (Math.abs(at.y - (bounds.y + bounds.height / 2)) > 2) return null;
   const x = place === 'right' ? at.x + BESIDE : at.x - BESIDE - width;
-  return x < room.x || x + width > room.x + room.width
+  return x < bounds.x || x + width > bounds.x + bounds.width
     ? null
     : { x, y: at.y - TAG_HEIGHT / 2, width, height: TAG_HEIGHT };
 }

@@ -71,28 +71,28 @@ export function canvasMeasure(fontOf: (style: TextStyle) => string, newRuler: ()
 export function fitName(
   name: string,
   style: TextStyle,
-  room: { readonly width: number; readonly measure: Measure },
+  space: { readonly width: number; readonly measure: Measure },
 ): string {
   const end = /-[^-]{1,6}$/.exec(name)?.[0] ?? '';
-  if (end === '' || room.measure(name, style) <= room.width) return fitText(name, style, room);
-  const left = room.width - room.measure(end, style);
-  if (left < room.measure(ELLIPSIS, style)) return fitText(end.slice(1), style, room);
-  return fitText(name.slice(0, -end.length), style, { ...room, width: left }) + end;
+  if (end === '' || space.measure(name, style) <= space.width) return fitText(name, style, space);
+  const left = space.width - space.measure(end, style);
+  if (left < space.measure(ELLIPSIS, style)) return fitText(end.slice(1), style, space);
+  return fitText(name.slice(0, -end.length), style, { ...space, width: left }) + end;
 }
 
 /** Truncates a text with an ellipsis to fit the width. */
 export function fitText(
   text: string,
   style: TextStyle,
-  room: { readonly width: number; readonly measure: Measure },
+  space: { readonly width: number; readonly measure: Measure },
 ): string {
-  if (room.measure(text, style) <= room.width) return text;
+  if (space.measure(text, style) <= space.width) return text;
   const letters = [...text];
   let low = 0;
   let high = letters.length - 1;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
-    if (room.measure(letters.slice(0, middle).join('') + ELLIPSIS, style) <= room.width) low = middle;
+    if (space.measure(letters.slice(0, middle).join('') + ELLIPSIS, style) <= space.width) low = middle;
     else high = middle - 1;
   }
   return low === 0 ? ELLIPSIS : letters.slice(0, low).join('').trimEnd() + ELLIPSIS;

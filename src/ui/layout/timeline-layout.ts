@@ -128,22 +128,22 @@ export function placeMarkLabels(
   const taken: { from: number; to: number }[] = [];
   const order = labels.map((_, i) => i).sort((a, b) => (labels[b]?.weight ?? 0) - (labels[a]?.weight ?? 0) || b - a);
   for (const i of order) {
-    const wish = labels[i];
-    if (wish === undefined || wish.x < x0 - 1 || wish.x > x1 + 1) continue;
-    const centred = Math.max(x0, Math.min(x1 - wish.width, wish.x - wish.width / 2));
-    const aside = (wish.canShift === true ? taken : [])
-      .flatMap(({ from, to }) => [from - LABEL_GAP - wish.width, to + LABEL_GAP])
+    const preferred = labels[i];
+    if (preferred === undefined || preferred.x < x0 - 1 || preferred.x > x1 + 1) continue;
+    const centred = Math.max(x0, Math.min(x1 - preferred.width, preferred.x - preferred.width / 2));
+    const aside = (preferred.canShift === true ? taken : [])
+      .flatMap(({ from, to }) => [from - LABEL_GAP - preferred.width, to + LABEL_GAP])
       .filter(
         (left) =>
-          left >= Math.max(x0, wish.x - wish.width - MARK_REACH) &&
-          left <= Math.min(x1 - wish.width, wish.x + MARK_REACH),
+          left >= Math.max(x0, preferred.x - preferred.width - MARK_REACH) &&
+          left <= Math.min(x1 - preferred.width, preferred.x + MARK_REACH),
       );
     const x = [centred, ...aside].find((left) =>
-      taken.every(({ from, to }) => left <= from - LABEL_GAP - wish.width || left >= to + LABEL_GAP),
+      taken.every(({ from, to }) => left <= from - LABEL_GAP - preferred.width || left >= to + LABEL_GAP),
     );
     if (x === undefined) continue;
     spots[i] = { x };
-    taken.push({ from: x, to: x + wish.width });
+    taken.push({ from: x, to: x + preferred.width });
   }
   return spots;
 }

@@ -41,12 +41,12 @@ const zooms = fc
   })
   .map((zoom) => clampZoom(zoom, STAGE));
 
-function isWithin(part: Rect, room: Rect): boolean {
+function isWithin(part: Rect, space: Rect): boolean {
   return (
-    part.x >= room.x - 0.01 &&
-    part.y >= room.y - 0.01 &&
-    rightOf(part) <= rightOf(room) + 0.01 &&
-    bottomOf(part) <= bottomOf(room) + 0.01
+    part.x >= space.x - 0.01 &&
+    part.y >= space.y - 0.01 &&
+    rightOf(part) <= rightOf(space) + 0.01 &&
+    bottomOf(part) <= bottomOf(space) + 0.01
   );
 }
 

@@ -36,18 +36,18 @@ export function zoomedCard(layout: StageLayout, input: StageInput, k: number): Z
       ? { width: Math.max(FULL_DETAIL_SIZE.width, oneRow), height: FULL_DETAIL_SIZE.height }
       : FULL_DETAIL_SIZE_LARGE;
   const scale = clamp(Math.min(size.width / enough.width, size.height / enough.height), 1, k);
-  const room = { width: size.width / scale, height: size.height / scale };
+  const space = { width: size.width / scale, height: size.height / scale };
   if (cardFormAt(layout, k) === 'wide')
     return {
       card: layoutCard({
-        ...room,
+        ...space,
         partitions: input.partitions,
         loads: topicLoads(input.partitions),
         focus: input.focus,
       }),
       scale,
     };
-  return { card: phoneCard({ ...input, ...room }), scale };
+  return { card: phoneCard({ ...input, ...space }), scale };
 }
 
 export function cardFormAt(layout: StageLayout, k: number): StageLayout['cardForm'] {
@@ -71,8 +71,8 @@ export function toStage(zoom: Zoom, at: Point): Point {
 
 /** Pans by the minimum needed to make `part` visible. */
 export function panToReveal(zoom: Zoom, part: Rect, stage: { readonly width: number; readonly height: number }): Zoom {
-  const shift = (from: number, size: number, room: number): number =>
-    from < 0 || size > room ? -from : Math.min(0, room - from - size);
+  const shift = (from: number, size: number, space: number): number =>
+    from < 0 || size > space ? -from : Math.min(0, space - from - size);
   return clampZoom(
     {
       k: zoom.k,

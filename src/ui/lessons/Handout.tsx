@@ -10,12 +10,12 @@ import { SeedChoice } from './SeedChoice.tsx';
 
 interface HandoutProps {
   readonly language: 'en' | 'ko';
-  readonly words: Dictionary['lessons'];
+  readonly strings: Dictionary['lessons'];
 }
 
 /** The printable course, with a 50-minute class plan and each lesson's question, takeaway and link. */
-export function Handout({ language, words }: HandoutProps) {
-  const { paper } = words;
+export function Handout({ language, strings }: HandoutProps) {
+  const { paper } = strings;
   const [seed, setSeed] = useState<number | null>(null);
   const starts = CLASS_PLAN.map((_, i) => CLASS_PLAN.slice(0, i).reduce((sum, one) => sum + one.minutes, 0));
   return (
@@ -28,7 +28,7 @@ export function Handout({ language, words }: HandoutProps) {
       </header>
       <p>{paper.hint}</p>
       <p>{paper.keys}</p>
-      <SeedChoice words={words} unchanged={paper.ownSeeds} seed={seed} onChange={setSeed} />
+      <SeedChoice strings={strings} unchanged={paper.ownSeeds} seed={seed} onChange={setSeed} />
       <h2>{paper.plan}</h2>
       <table>
         <tbody>

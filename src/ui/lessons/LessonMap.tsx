@@ -11,24 +11,24 @@ import { useGuide, useLocalize, useLessons } from './use-lesson.ts';
 /** Lists all lessons in course order or by question. */
 export function LessonMap() {
   const { playground } = usePage();
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const language = usePlayground((state) => state.preferences.language);
   const inLanguage = useLocalize();
   const finished = useLessons((state) => state.finished);
   const [order, setOrder] = useState<'byOrder' | 'byQuestion'>('byOrder');
   const lessons = COURSE.flatMap((chapter) => chapter.lessons);
   return (
-    <Modal title={words.title}>
-      <p className="note">{words.hint}</p>
+    <Modal title={strings.title}>
+      <p className="note">{strings.hint}</p>
       <div className="lesson-map-bar">
-        <div className="seg" role="radiogroup" aria-label={words.title}>
+        <div className="seg" role="radiogroup" aria-label={strings.title}>
           {(['byOrder', 'byQuestion'] as const).map((name) => (
             <button key={name} type="button" role="radio" aria-checked={name === order} onClick={() => setOrder(name)}>
-              {words[name]}
+              {strings[name]}
             </button>
           ))}
         </div>
-        <span>{words.done(lessons.filter(({ id }) => finished.includes(id)).length, lessons.length)}</span>
+        <span>{strings.done(lessons.filter(({ id }) => finished.includes(id)).length, lessons.length)}</span>
       </div>
       <div className="lesson-map">
         {[...COURSE, INCIDENTS].map((chapter) => (
@@ -52,11 +52,11 @@ export function LessonMap() {
       <div className="lesson-map-foot">
         <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'writeLesson' })}>
           <Icon name="pencil" size={14} />
-          {words.own}
+          {strings.own}
         </button>
         <a className="btn" href={`?handout&lang=${language}`} target="_blank" rel="noreferrer">
           <Icon name="book" size={14} />
-          {words.forTeachers}
+          {strings.forTeachers}
         </a>
       </div>
     </Modal>
@@ -73,7 +73,7 @@ interface MapEntryProps {
 
 function MapEntry({ lesson, number, order, isFinished }: MapEntryProps) {
   const { playground } = usePage();
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const guide = useGuide();
   const inLanguage = useLocalize();
   const open = (): void => {
@@ -89,7 +89,7 @@ function MapEntry({ lesson, number, order, isFinished }: MapEntryProps) {
       <span>
         <b>{inLanguage(first)}</b>
         <span className="dim">{inLanguage(second)}</span>
-        {isFinished ? <span className="sr-only">{words.isDone}</span> : null}
+        {isFinished ? <span className="sr-only">{strings.isDone}</span> : null}
       </span>
     </button>
   );

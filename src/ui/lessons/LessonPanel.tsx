@@ -14,11 +14,11 @@ import { useGuide, useLocalize, useLessons, useLessonText } from './use-lesson.t
 
 /** Shows the open lesson to the left of the cluster. */
 export function LessonPanel() {
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const open = useLessons((state) => state.open);
   useArrowKeys();
   return open === null ? null : (
-    <LeftDock label={words.title}>
+    <LeftDock label={strings.title}>
       <LessonHead open={open} />
       <LessonBody open={open} />
       <LessonFoot open={open} />
@@ -27,20 +27,20 @@ export function LessonPanel() {
 }
 
 function LessonHead({ open }: { readonly open: OpenLesson }) {
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const guide = useGuide();
   const inLanguage = useLocalize();
   const place = positionInCourse(open.lesson);
   return (
     <header className="lesson-head">
       <div className="lesson-place">
-        <span>{place === null ? words.title : words.number(place.number, place.all)}</span>
+        <span>{place === null ? strings.title : strings.number(place.number, place.all)}</span>
         <button
           type="button"
           className="btn icon ghost"
           onClick={guide.leave}
-          aria-label={words.close}
-          title={words.close}
+          aria-label={strings.close}
+          title={strings.close}
         >
           <Icon name="cross" size={14} />
         </button>
@@ -90,7 +90,7 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
 /** Numbered as they are marked on the stage. */
 function Statements({ open }: { readonly open: OpenLesson }) {
   const say = useLessonText(open);
-  const marks = usePlayground((state) => state.look.marks);
+  const marks = usePlayground((state) => state.uiState.marks);
   const texts = textsAt(open);
   return (
     <ol className="lesson-texts">
@@ -116,7 +116,7 @@ function Statements({ open }: { readonly open: OpenLesson }) {
 }
 
 function LessonFoot({ open }: { readonly open: OpenLesson }) {
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const guide = useGuide();
   const isPrediction = open.steps[open.at]?.kind === 'prediction';
   const isLast = open.at === open.steps.length - 1;
@@ -126,11 +126,11 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
   return (
     <footer className="lesson-foot">
       <button type="button" className="btn" onClick={guide.previous} disabled={open.at === 0}>
-        {words.back}
+        {strings.back}
       </button>
       {following === null ? null : (
         <button type="button" className="btn pri" onClick={() => guide.open(following)}>
-          <span className="lesson-next">{words.nextLesson(inLanguage(following.title))}</span>
+          <span className="lesson-next">{strings.nextLesson(inLanguage(following.title))}</span>
           <Icon name="next" size={13} />
         </button>
       )}
@@ -140,10 +140,10 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
           className="btn pri"
           onClick={guide.next}
           disabled={!may}
-          title={isPrediction && !may ? words.chooseFirst : undefined}
+          title={isPrediction && !may ? strings.chooseFirst : undefined}
         >
           {isPrediction ? <Icon name="play" size={13} /> : null}
-          {isPrediction ? words.begin : words.next}
+          {isPrediction ? strings.begin : strings.next}
         </button>
       )}
     </footer>

@@ -15,12 +15,12 @@ import { useGuide, useLocalize, useLessonText } from './use-lesson.ts';
 
 /** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
 export function Outcome({ open, children }: { readonly open: OpenLesson; readonly children: ReactNode }) {
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const isLast = open.at === open.steps.length - 1;
   return (
     <section className="lesson-outcome">
       <Verdict open={open} />
-      <h3>{words.why}</h3>
+      <h3>{strings.why}</h3>
       {children}
       {isLast ? <Takeaway open={open} /> : null}
     </section>
@@ -28,7 +28,7 @@ export function Outcome({ open, children }: { readonly open: OpenLesson; readonl
 }
 
 function Verdict({ open }: { readonly open: OpenLesson }) {
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const say = useLessonText(open);
   const correct = correctAnswerIndex(open);
   const answer = (index: number | null): string => {
@@ -42,18 +42,18 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
     <div className={`lesson-verdict ${isRight ? 'right' : 'wrong'}`}>
       <Icon name={isRight ? 'check' : 'info'} size={15} />
       <div>
-        <b>{isRight ? words.right : words.wrong}</b>
+        <b>{isRight ? strings.right : strings.wrong}</b>
         {isRight ? (
           <p>
             <NoWrapNames text={answer(correct)} />
           </p>
         ) : (
           <dl>
-            <dt>{words.predicted}</dt>
+            <dt>{strings.predicted}</dt>
             <dd>
               <NoWrapNames text={answer(open.chosen)} />
             </dd>
-            <dt>{words.happened}</dt>
+            <dt>{strings.happened}</dt>
             <dd>
               <NoWrapNames text={answer(correct)} />
             </dd>
@@ -65,19 +65,19 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
 }
 
 function Takeaway({ open }: { readonly open: OpenLesson }) {
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const guide = useGuide();
   const inLanguage = useLocalize();
   const { lesson, seed } = open;
   const [classSeed, setClassSeed] = useState<number | null>(null);
   const copy = async (): Promise<void> => {
     if (await copyText(pageAddress() + encodeLessonLink(lesson, classSeed ?? seed)))
-      showNotice({ kind: 'done', text: words.copied });
+      showNotice({ kind: 'done', text: strings.copied });
   };
   return (
     <>
       <div className="lesson-remember" data-newest="">
-        <h3>{words.remember}</h3>
+        <h3>{strings.remember}</h3>
         <p>
           <Prose text={inLanguage(lesson.remember)} />
         </p>
@@ -85,14 +85,14 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
       <RecordedComparison lesson={lesson} />
       {lesson.simplified === undefined ? null : (
         <details className="lesson-more">
-          <summary>{words.simplified}</summary>
+          <summary>{strings.simplified}</summary>
           <p>
             <NoWrapNames text={inLanguage(lesson.simplified)} />
           </p>
         </details>
       )}
       <details className="lesson-more">
-        <summary>{words.documentation}</summary>
+        <summary>{strings.documentation}</summary>
         <ul>
           {lesson.documentation.map((name) => (
             <li key={name}>{name}</li>
@@ -101,14 +101,14 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
       </details>
       <div className="lesson-ways">
         <button type="button" className="btn" onClick={guide.leave}>
-          {words.freePlay}
+          {strings.freePlay}
         </button>
       </div>
       <div className="lesson-ways">
-        <SeedChoice words={words} unchanged={words.sameSeed(seed)} seed={classSeed} onChange={setClassSeed} />
+        <SeedChoice strings={strings} unchanged={strings.sameSeed(seed)} seed={classSeed} onChange={setClassSeed} />
         <button type="button" className="btn ghost" onClick={() => void copy()}>
           <Icon name="share" size={14} />
-          {words.copyLink}
+          {strings.copyLink}
         </button>
       </div>
     </>

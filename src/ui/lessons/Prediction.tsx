@@ -6,7 +6,7 @@ import { useGuide, useLessonText } from './use-lesson.ts';
 
 /** Asks for the learner's prediction before the cluster runs. */
 export function Prediction({ open }: { readonly open: OpenLesson }) {
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const guide = useGuide();
   const say = useLessonText(open);
   const texts = textsOf(open.lesson);
@@ -14,7 +14,7 @@ export function Prediction({ open }: { readonly open: OpenLesson }) {
   return (
     <fieldset className="lesson-answers" data-newest="">
       <legend>
-        <small>{words.predict}</small>
+        <small>{strings.predict}</small>
         {question === undefined ? null : <Prose text={say(question) ?? ''} within="control" />}
       </legend>
       {open.lesson.prediction.answers.map((_, i) => {

@@ -21,20 +21,20 @@ export function RecordedComparison({ lesson }: { readonly lesson: Lesson }) {
 
 function Timeline({ lesson, title }: { readonly lesson: Lesson; readonly title?: string }) {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const language = usePlayground((state) => state.preferences.language);
   const events = usePlayground((state) => state.view.events);
   const rows = useMemo(() => alignTimelines(servers, lesson, events, language), [servers, lesson, events, language]);
   return (
     <details className="lesson-more recorded" open={title === undefined}>
-      <summary>{title ?? words.recorded}</summary>
-      <p className="note">{words.recordedHint}</p>
-      {rows.every(({ isReal }) => isReal) ? <p className="note">{words.recordedAlone}</p> : null}
+      <summary>{title ?? strings.recorded}</summary>
+      <p className="note">{strings.recordedHint}</p>
+      {rows.every(({ isReal }) => isReal) ? <p className="note">{strings.recordedAlone}</p> : null}
       <ol>
         {rows.map((row, i) => (
           <li key={i} className={`${row.isReal ? 'real' : 'ours'}${row.isAction ? ' deed' : ''}`}>
             <span className="mono">{`${row.seconds < 0 ? '−' : '+'}${Math.abs(row.seconds).toFixed(1)} s`}</span>
-            <small>{row.isReal ? words.real : words.here}</small>
+            <small>{row.isReal ? strings.real : strings.here}</small>
             <span>{row.text}</span>
           </li>
         ))}

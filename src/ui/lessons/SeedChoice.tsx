@@ -2,7 +2,7 @@ import { CLASS_SEEDS } from '../../lessons/lesson-link.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
 interface SeedChoiceProps {
-  readonly words: Dictionary['lessons'];
+  readonly strings: Dictionary['lessons'];
   /** The label of the option that keeps the default seed. */
   readonly unchanged: string;
   readonly seed: number | null;
@@ -10,10 +10,10 @@ interface SeedChoiceProps {
 }
 
 /** Selects the seed for class links, which gives the same lesson a different run. */
-export function SeedChoice({ words, unchanged, seed, onChange }: SeedChoiceProps) {
+export function SeedChoice({ strings, unchanged, seed, onChange }: SeedChoiceProps) {
   return (
     <label className="field lesson-seed">
-      {words.classSeed}
+      {strings.classSeed}
       <select
         value={seed ?? ''}
         onChange={({ currentTarget: { value } }) => onChange(value === '' ? null : Number(value))}
@@ -21,7 +21,7 @@ export function SeedChoice({ words, unchanged, seed, onChange }: SeedChoiceProps
         <option value="">{unchanged}</option>
         {CLASS_SEEDS.map((one) => (
           <option key={one} value={one}>
-            {words.seed(one)}
+            {strings.seed(one)}
           </option>
         ))}
       </select>

@@ -9,7 +9,7 @@ import { useGuide, useLessonText } from './use-lesson.ts';
 
 /** Shows the task, its goals and three levels of hints. */
 export function Task({ open }: { readonly open: OpenLesson }) {
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const say = useLessonText(open);
   const texts = textsOf(open.lesson);
   const at = (place: string): LessonText | undefined => texts.find((text) => text.place === place);
@@ -29,10 +29,10 @@ export function Task({ open }: { readonly open: OpenLesson }) {
       <div className="lesson-turn">
         <Icon name="hexagon" size={16} />
         <p>
-          <b>{words.doing}</b> <Prose text={sayAt('task')} />
+          <b>{strings.doing}</b> <Prose text={sayAt('task')} />
         </p>
       </div>
-      <h3>{words.goals}</h3>
+      <h3>{strings.goals}</h3>
       <ul className="lesson-goals">
         {open.reached.map((reached, i) => (
           <li key={i} className={reached === null ? '' : 'goal-reached'}>
@@ -40,7 +40,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
             <span>
               <NoWrapNames text={sayAt(`task.goals[${i}]`)} />
             </span>
-            <span className="sr-only">{reached === null ? words.notReached : words.reached}</span>
+            <span className="sr-only">{reached === null ? strings.notReached : strings.reached}</span>
           </li>
         ))}
       </ul>
@@ -55,7 +55,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
 }
 
 function Help({ open }: { readonly open: OpenLesson }) {
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const guide = useGuide();
   const hasMove = open.progress.given < open.lesson.solution.length;
   return (
@@ -63,19 +63,19 @@ function Help({ open }: { readonly open: OpenLesson }) {
       {open.hints < open.lesson.task.hints.length ? (
         <button type="button" className="btn" onClick={guide.hint}>
           <Icon name="info" size={14} />
-          {open.hints === 0 ? words.hint1 : words.hint2}
+          {open.hints === 0 ? strings.hint1 : strings.hint2}
         </button>
       ) : hasMove ? (
         <button type="button" className="btn" onClick={guide.showMove} disabled={open.isShowing}>
           <Icon name="eye" size={14} />
-          {words.show}
+          {strings.show}
         </button>
       ) : null}
       <button type="button" className="btn ghost" onClick={guide.again}>
         <Icon name="undo" size={14} />
-        {words.again}
+        {strings.again}
       </button>
-      {open.isShowing ? <small role="status">{words.showing}</small> : null}
+      {open.isShowing ? <small role="status">{strings.showing}</small> : null}
     </div>
   );
 }

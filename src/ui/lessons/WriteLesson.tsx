@@ -14,9 +14,9 @@ import { useGuide, useLocalize } from './use-lesson.ts';
 /** The lesson editor, which shows parse errors while typing, verifies the lesson by playing it, and opens it. */
 export function WriteLesson() {
   const { playground } = usePage();
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const guide = useGuide();
-  const [text, setText] = useState(() => playground.store.getState().look.given);
+  const [text, setText] = useState(() => playground.store.getState().uiState.given);
   const read = useDeferredValue(text);
   const parsed = useMemo(() => (read.trim() === '' ? null : parseLessonText(read)), [read]);
   const [check, send] = useMachine(lessonCheck);
@@ -28,18 +28,18 @@ export function WriteLesson() {
     guide.open(parsed.lesson);
   };
   return (
-    <Modal title={words.write} submit={words.play} disabled={parsed?.ok !== true} onSubmit={play}>
+    <Modal title={strings.write} submit={strings.play} disabled={parsed?.ok !== true} onSubmit={play}>
       <p className="note">
         <span>
-          {words.writeHint}{' '}
+          {strings.writeHint}{' '}
           <a href="lesson.schema.json" download>
-            {words.schema}
+            {strings.schema}
           </a>
         </span>
       </p>
       <textarea
         className="shared-text mono"
-        aria-label={words.writeText}
+        aria-label={strings.writeText}
         rows={14}
         wrap="off"
         spellCheck={false}
@@ -49,7 +49,7 @@ export function WriteLesson() {
       <div className="lesson-map-foot">
         <TextFileButton onText={setText} />
         <button type="button" className="btn" onClick={() => setText(JSON.stringify(ALL_LESSONS[0], null, 2))}>
-          {words.template}
+          {strings.template}
         </button>
         <button
           type="button"
@@ -58,7 +58,7 @@ export function WriteLesson() {
           onClick={() => send({ type: 'begin', text: read })}
         >
           <Icon name="play" size={13} />
-          {words.check}
+          {strings.check}
         </button>
         <button
           type="button"
@@ -67,18 +67,18 @@ export function WriteLesson() {
           onClick={() => saveFile('lesson.json', new Blob([text], { type: 'application/json' }))}
         >
           <Icon name="save" size={14} />
-          {words.save}
+          {strings.save}
         </button>
       </div>
       {parsed === null ? null : !parsed.ok ? (
-        <LessonErrors problems={parsed.problems.map((problem) => ({ ...problem, seed: null }))} />
+        <LessonErrors problems={parsed.problems.map((error) => ({ ...error, seed: null }))} />
       ) : isPlaying ? (
-        <p role="status">{words.checking(check.context.seed ?? parsed.lesson.run.seed)}</p>
+        <p role="status">{strings.checking(check.context.seed ?? parsed.lesson.run.seed)}</p>
       ) : check.context.problems.length > 0 ? (
         <LessonErrors problems={check.context.problems} />
       ) : (
         <p role="status">
-          {check.context.solvedS === null ? words.wellFormed : words.isTrue(check.context.solvedS.toFixed(1))}
+          {check.context.solvedS === null ? strings.wellFormed : strings.isTrue(check.context.solvedS.toFixed(1))}
         </p>
       )}
     </Modal>
@@ -86,13 +86,13 @@ export function WriteLesson() {
 }
 
 function LessonErrors({ problems }: { readonly problems: readonly SeedError[] }) {
-  const words = useStrings().lessons;
+  const strings = useStrings().lessons;
   const inLanguage = useLocalize();
   return (
     <div className="refusal" role="alert">
       <Icon name="warning" size={16} />
       <div>
-        <b>{words.problems(problems.length)}</b>
+        <b>{strings.problems(problems.length)}</b>
         <ul className="lesson-problems">
           {problems.map(({ place, reason, seed }) => (
             <li key={`${seed} ${place} ${reason}`}>

@@ -19,9 +19,9 @@ export function guideOf(playground: Playground): LessonGuide {
 const PROGRESS_STORAGE: ProgressStorage = {
   read: () => {
     try {
-      const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
-      return Array.isArray(kept)
-        ? kept.filter((id): id is string => ALL_LESSONS.some((lesson) => lesson.id === id))
+      const retained: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
+      return Array.isArray(retained)
+        ? retained.filter((id): id is string => ALL_LESSONS.some((lesson) => lesson.id === id))
         : [];
     } catch {
       return [];

@@ -71,7 +71,7 @@ function applyMessage({ seed, problems, solvedS }: CheckResults, message: FromLe
       return { seed: message.seed };
     case 'played':
       return {
-        problems: [...problems, ...message.problems.map((problem) => ({ ...problem, seed: message.seed }))],
+        problems: [...problems, ...message.problems.map((error) => ({ ...error, seed: message.seed }))],
         solvedS: message.solvedS === null ? solvedS : Math.max(solvedS ?? 0, message.solvedS),
       };
     case 'failed':

@@ -8,5 +8,5 @@ export async function mountHandout(container: HTMLElement, language: 'en' | 'ko'
   document.documentElement.lang = language;
   document.documentElement.dataset['theme'] = 'light';
   document.title = lessons.paper.title;
-  createRoot(container).render(<Handout language={language} words={lessons} />);
+  createRoot(container).render(<Handout language={language} strings={lessons} />);
 }

@@ -22,7 +22,7 @@ export function useArrowKeys(): void {
         event.ctrlKey ||
         event.metaKey ||
         event.altKey ||
-        playground.store.getState().look.dialog !== null
+        playground.store.getState().uiState.dialog !== null
       )
         return;
       const action = actionOf(event, guide);

@@ -22,7 +22,7 @@ export function useLessonText(open: OpenLesson): (text: LessonText) => string | 
   return (text) => renderLessonText(text, language, values);
 }
 
-export function useLocalize(): (words: LocalizedText) => string {
+export function useLocalize(): (strings: LocalizedText) => string {
   const language = usePlayground((state) => state.preferences.language);
-  return (words) => words[language];
+  return (strings) => strings[language];
 }

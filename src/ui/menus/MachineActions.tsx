@@ -35,7 +35,7 @@ export function hintOf({ menu }: Dictionary, action: MachineActionId, isClient: 
 /** Shows a machine's menu actions as buttons. */
 export function MachineActions({ host }: { readonly host: string }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const send = useSend();
   const keptFocus = usePreservedFocus();
   const isClient = usePlayground((state) => !storesFiles(state.view, host));
@@ -49,7 +49,7 @@ export function MachineActions({ host }: { readonly host: string }) {
       {isClient ? null : (
         <button type="button" className="btn" onClick={() => showFiles(playground.store, host)}>
           <Icon name="list" size={13} />
-          {words.files.open}
+          {strings.files.open}
         </button>
       )}
       {actions.map((action) => (
@@ -57,11 +57,11 @@ export function MachineActions({ host }: { readonly host: string }) {
           key={action.id + (action.dir ?? '')}
           type="button"
           className="btn"
-          title={hintOf(words, action.id, isClient)}
+          title={hintOf(strings, action.id, isClient)}
           onClick={() => send(action.commands)}
         >
           <Icon name={ACTION_ICONS[action.id]} size={13} />
-          {actionText(words, action)}
+          {actionText(strings, action)}
         </button>
       ))}
     </div>

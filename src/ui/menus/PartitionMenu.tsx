@@ -7,18 +7,18 @@ import { Item, Popover } from './Popover.tsx';
 /** The menu of the focused partition and its topic. */
 export function PartitionMenu({ at }: { readonly at: ViewportPoint }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const partition = usePlayground(focusPartition);
   if (partition === null) return null;
   return (
     <Popover at={at} title={partition.key}>
-      {partitionItems(playground, words, partition).map((item) => (
+      {partitionItems(playground, strings, partition).map((item) => (
         <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
       ))}
       <p className="menu-head" role="presentation">
-        {words.operator.topicHead(partition.topic)}
+        {strings.operator.topicHead(partition.topic)}
       </p>
-      {topicItems(playground, words, partition).map((item) => (
+      {topicItems(playground, strings, partition).map((item) => (
         <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
       ))}
     </Popover>

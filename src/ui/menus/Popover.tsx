@@ -45,7 +45,7 @@ interface PopoverProps {
 /** Stands where it was opened, within the window; arrow keys move, also into and out of a submenu; Escape closes and gives the focus back. */
 export function Popover({ at: origin, title, submenu, children }: PopoverProps) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const opened = submenu?.name;
   const lastOpened = useRef<string | undefined>(undefined);
   const [popup, setPopup] = useState<HTMLElement | null>(null);
@@ -110,7 +110,7 @@ export function Popover({ at: origin, title, submenu, children }: PopoverProps) 
               <Menu.Item
                 closeOnClick={false}
                 className="menu-item menu-back"
-                title={words.menu.back(title)}
+                title={strings.menu.back(title)}
                 onClick={submenu.onBack}
               >
                 <Icon name="chevronLeft" size={15} />

@@ -15,7 +15,7 @@ import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 
 /** Shows the menu of the item that was clicked on the stage. */
 export function StageMenu() {
-  const menu = usePlayground((state) => state.look.menu);
+  const menu = usePlayground((state) => state.uiState.menu);
   if (menu === null) return null;
   if (menu.kind === 'partition') return <PartitionMenu at={menu.at} />;
   if (menu.kind === 'ensemble') return <EnsembleMenu at={menu.at} />;
@@ -36,12 +36,12 @@ const READ_ONLY_ITEMS: ReadonlySet<string> = new Set(['files', 'details']);
 function MachineMenu({ menu }: { readonly menu: MachineMenuTarget }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const view = usePlayground((state) => state.view);
   const [opened, setOpened] = useState<Submenu | undefined>(undefined);
   const { host } = menu;
   const brokerId = brokerIdOf(servers, host);
-  const all = machineItems(playground, words, view, host);
+  const all = machineItems(playground, strings, view, host);
   const items = all.filter((item) => item.under === opened);
   const submenus =
     opened === undefined
@@ -53,11 +53,11 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuTarget }) {
   return (
     <Popover
       at={menu.at}
-      title={brokerId === null ? host : words.stage.broker(brokerId)}
+      title={brokerId === null ? host : strings.stage.broker(brokerId)}
       submenu={
         opened === undefined
           ? undefined
-          : { name: opened, title: words.menu[opened], onBack: () => setOpened(undefined) }
+          : { name: opened, title: strings.menu[opened], onBack: () => setOpened(undefined) }
       }
     >
       {opened === 'cables' ? <LinkChips host={host} /> : null}
@@ -68,8 +68,8 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuTarget }) {
         <Item
           key={name}
           icon={icon}
-          text={words.menu[name]}
-          hint={words.menu[`${name}Hint`]}
+          text={strings.menu[name]}
+          hint={strings.menu[`${name}Hint`]}
           opens={name}
           onPress={() => setOpened(name)}
         />
@@ -78,8 +78,8 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuTarget }) {
       {opened === undefined ? (
         <Item
           icon="book"
-          text={words.menu.terms}
-          hint={words.menu.termsHint}
+          text={strings.menu.terms}
+          hint={strings.menu.termsHint}
           opens="terms"
           onPress={() => setOpened('terms')}
         />
@@ -90,7 +90,7 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuTarget }) {
 
 /** Shows a chip per peer that cuts or restores the network link to it. */
 function LinkChips({ host }: { readonly host: string }) {
-  const words = useStrings();
+  const strings = useStrings();
   const send = useSend();
   const view = usePlayground((state) => state.view);
   return (
@@ -102,7 +102,7 @@ function LinkChips({ host }: { readonly host: string }) {
             key={peer}
             checked={!cut}
             className={cut ? 'cable-chip cut' : 'cable-chip'}
-            aria-label={words.stage.linkAria(host, peer, cut ? words.stage.linkCut : words.stage.linkWhole)}
+            aria-label={strings.stage.linkAria(host, peer, cut ? strings.stage.linkCut : strings.stage.linkWhole)}
             onClick={() => send([{ type: cut ? 'healLink' : 'cutLink', from: host, to: peer }])}
           >
             <Icon name={cut ? 'cross' : 'cable'} size={12} />
@@ -117,7 +117,7 @@ function LinkChips({ host }: { readonly host: string }) {
 /** Lists the ZooKeeper servers, because a phone draws them as one box. */
 function EnsembleMenu({ at }: { readonly at: ViewportPoint }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const servers = usePlayground((state) => state.view.quorum.servers);
   return (
     <Popover at={at} title="ZooKeeper">
@@ -126,24 +126,31 @@ function EnsembleMenu({ at }: { readonly at: ViewportPoint }) {
           key={server.host}
           icon={server.role === 'leading' ? 'hexagon' : 'disk'}
           text={server.host}
-          hint={server.process === 'running' ? words.stage.roles[server.role] : words.stage.processes[server.process]}
+          hint={
+            server.process === 'running' ? strings.stage.roles[server.role] : strings.stage.processes[server.process]
+          }
           onPress={() => setUiState(playground.store, { menu: { kind: 'machine', host: server.host, peer: null, at } })}
         />
       ))}
-      <Item icon="search" text={words.why.quorum} hint="" onPress={() => playground.askWhy({ kind: 'quorum' })} />
-      <Item icon="tree" text={words.panel.tabs.znodes} hint="" onPress={() => showZnode(playground.store, '/')} />
+      <Item
+        icon="search"
+        text={strings.why.quorum}
+        hint=""
+        onPress={() => playground.requestExplanation({ kind: 'quorum' })}
+      />
+      <Item icon="tree" text={strings.panel.tabs.znodes} hint="" onPress={() => showZnode(playground.store, '/')} />
     </Popover>
   );
 }
 
 function LinkMenu({ menu }: { readonly menu: MachineMenuTarget }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const view = usePlayground((state) => state.view);
   const peer = menu.peer ?? '';
   return (
     <Popover at={menu.at} title={`${menu.host} – ${peer}`}>
-      {linkItems(playground, words, view, { from: menu.host, to: peer }).map((item) => (
+      {linkItems(playground, strings, view, { from: menu.host, to: peer }).map((item) => (
         <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
       ))}
     </Popover>

@@ -84,17 +84,17 @@ function failures({ host, logDirs, disk }: BrokerView): MachineAction[] {
 
 /** Returns an action's label, including its log dir if it has one. */
 export function actionText(
-  words: { readonly menu: Readonly<Record<MachineActionId, string>> },
+  strings: { readonly menu: Readonly<Record<MachineActionId, string>> },
   action: MachineAction,
 ): string {
-  return action.dir === undefined ? words.menu[action.id] : `${words.menu[action.id]} ${action.dir}`;
+  return action.dir === undefined ? strings.menu[action.id] : `${strings.menu[action.id]} ${action.dir}`;
 }
 
 function isDown(process: ProcessView): boolean {
   return process === 'killed' || process === 'stopped' || process === 'off';
 }
 
-export function processOf(view: View, host: string): ProcessView | null {
+function processOf(view: View, host: string): ProcessView | null {
   const all = [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers, ...view.admins];
   return all.find((row) => row.host === host)?.process ?? null;
 }

@@ -25,13 +25,18 @@ export interface MenuItem {
 export type Submenu = 'disk' | 'cables' | 'terms';
 
 /** Returns the menu items for a machine, excluding its individual network links. */
-export function machineItems(playground: Playground, words: Dictionary, view: View, host: string): readonly MenuItem[] {
+export function machineItems(
+  playground: Playground,
+  strings: Dictionary,
+  view: View,
+  host: string,
+): readonly MenuItem[] {
   const { store } = playground;
   const isProducer = view.producers.some((row) => row.host === host);
   const isClient = isProducer || view.consumers.some((row) => row.host === host);
   const hasFiles = storesFiles(view, host);
   const whose = isProducer ? 'producer' : 'consumer';
-  const look = (): void => {
+  const uiState = (): void => {
     setUiState(store, { selected: { kind: 'machine', host } });
     showPanel(store, 'details');
   };
@@ -45,61 +50,66 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
     {
       id: 'why',
       icon: 'search',
-      text: words.why.ask,
-      hint: words.why.machineHint,
-      press: () => playground.askWhy({ kind: 'machine', host }),
+      text: strings.why.ask,
+      hint: strings.why.machineHint,
+      press: () => playground.requestExplanation({ kind: 'machine', host }),
     },
     ...only(isProducer, {
       id: 'send',
       icon: 'antenna',
-      text: words.menu.send,
+      text: strings.menu.send,
       hint: '',
       press: () => produceBy(playground, host),
     }),
     ...only(isClient, {
       id: 'inside',
       icon: 'eye',
-      text: words.menu.inside,
-      hint: words.menu.insideHint[whose],
+      text: strings.menu.inside,
+      hint: strings.menu.insideHint[whose],
       press: () => showClient(store, host),
     }),
     ...machineActions(view, host).map((action) => ({
       id: action.id + (action.dir ?? ''),
       icon: ACTION_ICONS[action.id],
-      text: actionText(words, action),
-      hint: hintOf(words, action.id, !hasFiles),
+      text: actionText(strings, action),
+      hint: hintOf(strings, action.id, !hasFiles),
       press: () => sendCommands(playground, action.commands),
       ...(isDiskFault(action) ? ({ under: 'disk' } as const) : {}),
     })),
     ...only(isBroker, {
       id: 'corrupt',
       icon: 'warning',
-      text: words.menu.corrupt,
-      hint: words.menu.corruptHint,
+      text: strings.menu.corrupt,
+      hint: strings.menu.corruptHint,
       press: corrupt,
       under: 'disk',
     }),
-    ...speedItems(playground, words, view, cables).map((item): MenuItem =>
+    ...speedItems(playground, strings, view, cables).map((item): MenuItem =>
       item.id === 'slow' ? { ...item, under: 'cables' } : item,
     ),
     ...only(hasFiles, {
       id: 'files',
       icon: 'list',
-      text: words.files.open,
-      hint: words.files.openHint,
+      text: strings.files.open,
+      hint: strings.files.openHint,
       press: () => showFiles(store, host),
     }),
-    { id: 'details', icon: 'info', text: words.menu.details, hint: '', press: look },
+    { id: 'details', icon: 'info', text: strings.menu.details, hint: '', press: uiState },
   ];
 }
 
 /** Returns the menu items for one network link. */
-export function linkItems(playground: Playground, words: Dictionary, view: View, cable: LinkEnds): readonly MenuItem[] {
+export function linkItems(
+  playground: Playground,
+  strings: Dictionary,
+  view: View,
+  cable: LinkEnds,
+): readonly MenuItem[] {
   const cut = isCut(view.links, cable.from, cable.to);
   const press = (): void => sendCommands(playground, [{ type: cut ? 'healLink' : 'cutLink', ...cable }]);
   return [
-    { id: 'cable', icon: cut ? 'cable' : 'cut', text: cut ? words.menu.heal : words.menu.cut, hint: '', press },
-    ...speedItems(playground, words, view, [cable]),
+    { id: 'cable', icon: cut ? 'cable' : 'cut', text: cut ? strings.menu.heal : strings.menu.cut, hint: '', press },
+    ...speedItems(playground, strings, view, [cable]),
   ];
 }
 
@@ -141,8 +151,8 @@ function produceBy({ store }: Playground, host: string): void {
 }
 
 /** Returns the menu items for a partition. Those that open a dialog focus the partition first. */
-export function partitionItems(playground: Playground, words: Dictionary, row: PartitionView): readonly MenuItem[] {
-  const { operator, why, panel } = words;
+export function partitionItems(playground: Playground, strings: Dictionary, row: PartitionView): readonly MenuItem[] {
+  const { operator, why, panel } = strings;
   const { topic, partition, key } = row;
   const isMoving = row.adding.length + row.removing.length > 0;
   const hasLost = playground.store.getState().view.losses.some((loss) => loss.key === key);
@@ -155,21 +165,21 @@ export function partitionItems(playground: Playground, words: Dictionary, row: P
       icon: 'search',
       text: why.water,
       hint: '',
-      press: () => playground.askWhy({ kind: 'highWatermark', key }),
+      press: () => playground.requestExplanation({ kind: 'highWatermark', key }),
     },
     {
       id: 'leader',
       icon: 'crown',
       text: why.leader,
       hint: '',
-      press: () => playground.askWhy({ kind: 'leader', key }),
+      press: () => playground.requestExplanation({ kind: 'leader', key }),
     },
     ...only(hasLost, {
       id: 'lost',
       icon: 'search',
       text: why.lost,
       hint: '',
-      press: () => playground.askWhy({ kind: 'lost', key }),
+      press: () => playground.requestExplanation({ kind: 'lost', key }),
     }),
     {
       id: 'reassign',

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { clusterHealthOf, type Standing } from '../../projection/cluster-health.ts';
+import { clusterHealthOf, type HealthStatus } from '../../projection/cluster-health.ts';
 import { brokerOutlines, focusKey, isChecked } from '../../app/store/selectors.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
@@ -17,7 +17,7 @@ const STYLES = {
 
 /** Shows the cluster's current health, since the narrated event may be old. */
 export function ClusterHealthStatus() {
-  const words = useStrings().narrator.standing;
+  const strings = useStrings().narrator.standing;
   const partitions = usePlayground((state) => state.view.partitions);
   const brokers = usePlayground(brokerOutlines);
   const topics = usePlayground((state) => state.view.topics);
@@ -35,7 +35,7 @@ export function ClusterHealthStatus() {
   if (standing.kind === 'empty' || !isKnown) return <span className="standing" />;
   // Data loss is permanent, so it comes first but does not replace the current status.
   const isLost = lostRecordCount > 0;
-  const text = (isLost ? `${words.lost(lostRecordCount)}\n` : '') + healthText(standing, words);
+  const text = (isLost ? `${strings.lost(lostRecordCount)}\n` : '') + healthText(standing, strings);
   const { icon, level } = STYLES[isLost ? 'lost' : standing.kind];
   return (
     <span className={`standing ${level}`} title={text}>
@@ -45,17 +45,20 @@ export function ClusterHealthStatus() {
   );
 }
 
-function healthText(standing: Exclude<Standing, { kind: 'empty' }>, words: Dictionary['narrator']['standing']): string {
-  if (standing.kind === 'undecidable' || standing.kind === 'whole') return words[standing.kind];
-  if (standing.kind === 'lost') return words.whole;
+function healthText(
+  standing: Exclude<HealthStatus, { kind: 'empty' }>,
+  strings: Dictionary['narrator']['standing'],
+): string {
+  if (standing.kind === 'undecidable' || standing.kind === 'whole') return strings[standing.kind];
+  if (standing.kind === 'lost') return strings.whole;
   const [first = ''] = standing.keys;
   const { length } = standing.keys;
   if (standing.kind === 'leaderless')
     return length === 1
-      ? words.leaderless(first, standing.isDecidable)
-      : words.manyLeaderless(length, standing.isDecidable);
-  const what = length === 1 ? first : words.partitions(length);
+      ? strings.leaderless(first, standing.isDecidable)
+      : strings.manyLeaderless(length, standing.isDecidable);
+  const what = length === 1 ? first : strings.partitions(length);
   return standing.kind === 'waiting'
-    ? words.waiting(what, standing.brokerIds)
-    : words[standing.kind](what, standing.inSync, standing.wanted);
+    ? strings.waiting(what, standing.brokerIds)
+    : strings[standing.kind](what, standing.inSync, standing.wanted);
 }

@@ -41,7 +41,7 @@ export function useGreeting(): Greeting | null {
   const hasActed = usePlayground(({ time }) => time.canUndo || time.canRedo);
   const isHeldBack = usePlayground(
     (state) =>
-      state.look.lesson !== null ||
+      state.uiState.lesson !== null ||
       state.isOpeningLink ||
       state.linkVerification !== null ||
       isAwaitingFirstView(state),

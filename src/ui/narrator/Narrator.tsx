@@ -61,15 +61,15 @@ export function NarratedSentence({ sentence }: { readonly sentence: Sentence }) 
 /** Shows the number of events skipped while the previous sentence was displayed, and opens the event log. */
 function SkippedEvents({ count }: { readonly count: number }) {
   const { store } = usePage().playground;
-  const words = useStrings().narrator;
+  const strings = useStrings().narrator;
   const keptFocus = usePreservedFocus();
   // On unmount, move focus to the Why? button.
   useLayoutEffect(
     () => () => document.querySelector<HTMLElement>('.passed-over:focus ~ .why-button')?.focus({ preventScroll: true }),
     [],
   );
-  const text = words.passedOver(count);
-  const name = `${text.replace('\n', ' ')} ${words.passedOverHint}`;
+  const text = strings.passedOver(count);
+  const name = `${text.replace('\n', ' ')} ${strings.passedOverHint}`;
   return (
     <button
       key={text.length}
@@ -97,25 +97,25 @@ export function Narrator() {
 export function NarratorLine({ greeting }: { readonly greeting: Greeting | null }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const reading = useNarration();
-  const { told, alike, passedOver } = reading;
-  const sentence = told === null ? null : sentenceOf(servers, language, reading);
+  const { entry, alike, passedOver } = reading;
+  const sentence = entry === null ? null : sentenceOf(servers, language, reading);
   const focus = usePlayground(focusKey);
   const question: WhyQuestion | null =
-    told !== null ? { kind: 'event', id: told.id } : focus === null ? null : { kind: 'highWatermark', key: focus };
-  const more = alike === 0 ? '' : ` ${words.narrator.alike(alike)}`;
+    entry !== null ? { kind: 'event', id: entry.id } : focus === null ? null : { kind: 'highWatermark', key: focus };
+  const more = alike === 0 ? '' : ` ${strings.narrator.alike(alike)}`;
   const silence = usePlayground((state) =>
-    state.phase === 'loading' ? null : state.look.lesson === null ? 'quiet' : 'nothingNew',
+    state.phase === 'loading' ? null : state.uiState.lesson === null ? 'quiet' : 'nothingNew',
   );
-  const whole = sentence !== null ? plainText(sentence) + more : silence === null ? '' : words.narrator[silence];
-  const { steps } = words.greeting;
+  const whole = sentence !== null ? plainText(sentence) + more : silence === null ? '' : strings.narrator[silence];
+  const { steps } = strings.greeting;
   const greets = greeting === null ? undefined : steps[greeting.step];
   return (
     <div className={greeting === null ? 'narrator' : 'narrator greeting'}>
       {greeting === null ? (
-        <span className="mono narrator-clock">{told === null ? '' : clockText(told.atUs, 'millis')}</span>
+        <span className="mono narrator-clock">{entry === null ? '' : clockText(entry.atUs, 'millis')}</span>
       ) : (
         <span className="mono greeting-step">{`${greeting.step + 1}/${steps.length}`}</span>
       )}
@@ -123,11 +123,11 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
         className="narrator-line"
         role="status"
         aria-live="polite"
-        aria-label={words.narrator.label}
+        aria-label={strings.narrator.label}
         title={greets ?? whole}
       >
         {/* Remount for each event to avoid layout shift. */}
-        <Fragment key={`${told?.id} ${whole}`}>
+        <Fragment key={`${entry?.id} ${whole}`}>
           {greets ?? (sentence === null ? whole : <NarratedSentence sentence={sentence} />)}
           {greeting === null ? more : null}
         </Fragment>
@@ -138,10 +138,10 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
         type="button"
         className="btn why-button"
         disabled={question === null}
-        onClick={() => playground.askWhy(question)}
+        onClick={() => playground.requestExplanation(question)}
       >
         <Icon name="search" size={13} />
-        {words.narrator.why}
+        {strings.narrator.why}
       </button>
     </div>
   );

@@ -120,9 +120,9 @@ describe('failover narration', () => {
 
   test.each([{ process: 'killed' }, { offlineLogDirs: ['/tmp/kafka-logs'] }] as const)(
     'reports during playback that no replica can lead (%o)',
-    (trouble) => {
+    (fault) => {
       const now = hearing(FIRST_LOOK[(37_000 - FROM_MS) / FRAME_MS], 'orders-0');
-      const brokers = now.cluster.brokers.map((row) => ({ ...row, ...trouble }));
+      const brokers = now.cluster.brokers.map((row) => ({ ...row, ...fault }));
       expect(
         textOf(nextNarration(NO_NARRATION, { ...now, cluster: { ...now.cluster, brokers }, isPlaying: true })),
       ).toMatch(/^orders-0 has no leader/);
@@ -136,7 +136,7 @@ describe('failover narration', () => {
       { ...NO_FILTER, text: 'refuses Produce' },
       'en',
     );
-    expect(refusals.map((told) => plainText(narrate(servers, 'en', told))).at(-1)).toContain(
+    expect(refusals.map((entry) => plainText(narrate(servers, 'en', entry))).at(-1)).toContain(
       'REQUEST_TIMED_OUT (acks=all waited in vain for a replica in the ISR)',
     );
   });

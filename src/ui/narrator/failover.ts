@@ -7,9 +7,9 @@ import type { NarratorInput } from './select-event.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 
 /** Returns the lost leader if the event takes down the focused partition's registered leader, otherwise null. */
-export function lostLeaderOf(told: EventView, { events, cluster, focus }: NarratorInput): LostLeader | null {
-  if (!isCrash(told)) return null;
-  const { id, host } = told;
+export function lostLeaderOf(entry: EventView, { events, cluster, focus }: NarratorInput): LostLeader | null {
+  if (!isCrash(entry)) return null;
+  const { id, host } = entry;
   const brokerId = brokerIdOf(cluster.run.servers, host);
   const row = cluster.partitions.find(({ key }) => key === focus);
   if (brokerId === null || row?.leader !== brokerId) return null;
@@ -26,15 +26,15 @@ export function lostLeaderOf(told: EventView, { events, cluster, focus }: Narrat
 /** Among brokers that fail together, prefers the focused partition's leader. */
 export function leaderFirst(news: EventView | null, now: NarratorInput): EventView | null {
   if (news === null || !isCrash(news)) return news;
-  return now.events.findLast((told) => isAlike(told, news) && lostLeaderOf(told, now) !== null) ?? news;
+  return now.events.findLast((entry) => isAlike(entry, news) && lostLeaderOf(entry, now) !== null) ?? news;
 }
 
 function isCrash({ event }: EventView): boolean {
   return event.type === 'ProcessKilled' || event.type === 'PoweredOff';
 }
 
-function hasEnded(told: EventView): boolean {
-  return isCrash(told) || told.event.type === 'ProcessExited';
+function hasEnded(entry: EventView): boolean {
+  return isCrash(entry) || entry.event.type === 'ProcessExited';
 }
 
 /**
@@ -58,14 +58,14 @@ export function isTransient({ event }: EventView, { cluster }: NarratorInput): b
  */
 export function nextKeyEvent(unread: readonly EventView[], now: NarratorInput): EventView | undefined {
   const replicas = now.cluster.partitions.find(({ key }) => key === now.focus)?.replicas ?? [];
-  const own = unread.filter((told) => partitionOf(told) === now.focus && !isTransient(told, now));
+  const own = unread.filter((entry) => partitionOf(entry) === now.focus && !isTransient(entry, now));
   const turns = [
-    unread.findLast((told) => lostLeaderOf(told, now) !== null),
+    unread.findLast((entry) => lostLeaderOf(entry, now) !== null),
     unread.findLast(
       ({ event }) => event.type === 'ZooKeeperSessionClosed' && replicas.some((id) => id === registeredBroker(event)),
     ),
     own.findLast(({ event }) => event.type === 'LeaderElected') ??
       own.findLast(({ event }) => event.type === 'IsrChanged'),
   ];
-  return unread.find((told) => turns.includes(told));
+  return unread.find((entry) => turns.includes(entry));
 }

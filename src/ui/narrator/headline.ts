@@ -21,13 +21,13 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
   let latest: EventView | null = null;
   const oldest = Math.max(0, events.length - SEARCHED_EVENTS);
   for (let i = events.length - 1; i >= 0; i--) {
-    const told = events[i];
-    if (told === undefined) break;
-    if (latest !== null && (i < oldest || latest.atUs - told.atUs > SAME_CHANGE_US)) break;
-    if (importanceOf(told.event) !== 'headline' || isAftermath(events, i) || followsFailure(events, i)) continue;
-    if (latest === null) latest = reconnectAfter(events, i) ?? told;
-    if (partitionOf(latest) === null || (latest.atUs - told.atUs > SIMULTANEOUS_US && !isAlike(told, latest))) break;
-    if (focus !== null && partitionOf(told) === focus) return told;
+    const entry = events[i];
+    if (entry === undefined) break;
+    if (latest !== null && (i < oldest || latest.atUs - entry.atUs > SAME_CHANGE_US)) break;
+    if (importanceOf(entry.event) !== 'headline' || isAftermath(events, i) || followsFailure(events, i)) continue;
+    if (latest === null) latest = reconnectAfter(events, i) ?? entry;
+    if (partitionOf(latest) === null || (latest.atUs - entry.atUs > SIMULTANEOUS_US && !isAlike(entry, latest))) break;
+    if (focus !== null && partitionOf(entry) === focus) return entry;
   }
   return latest;
 }
@@ -45,11 +45,11 @@ export function isAlike(a: EventView, b: EventView): boolean {
 
 /** Returns whether a disconnect was caused by a quorum loss, which is narrated instead. */
 function isAftermath(events: readonly EventView[], index: number): boolean {
-  const told = events[index];
-  if (told?.event.type !== 'ZooKeeperSessionLost' || told.event.state !== 'disconnected') return false;
+  const entry = events[index];
+  if (entry?.event.type !== 'ZooKeeperSessionLost' || entry.event.state !== 'disconnected') return false;
   for (let i = index - 1; i >= 0; i--) {
     const before = events[i];
-    if (before === undefined || told.atUs - before.atUs > AFTERMATH_US) return false;
+    if (before === undefined || entry.atUs - before.atUs > AFTERMATH_US) return false;
     if (before.event.type === 'ZooKeeperQuorumLost') return true;
     if (before.event.type === 'ZooKeeperLeaderEstablished') return false;
   }
@@ -61,13 +61,13 @@ function isAftermath(events: readonly EventView[], index: number): boolean {
  * consumer's exit.
  */
 function followsFailure(events: readonly EventView[], index: number): boolean {
-  const told = events[index];
-  if (told?.event.type !== 'ProcessStarting' && told?.event.type !== 'ProcessExited') return false;
+  const entry = events[index];
+  if (entry?.event.type !== 'ProcessStarting' && entry?.event.type !== 'ProcessExited') return false;
   for (let i = index - 1; i >= 0; i--) {
     const before = events[i];
-    if (before === undefined || told.atUs - before.atUs > RESTART_US) return false;
-    if (before.host !== told.host || importanceOf(before.event) !== 'headline') continue;
-    return told.event.type === 'ProcessExited'
+    if (before === undefined || entry.atUs - before.atUs > RESTART_US) return false;
+    if (before.host !== entry.host || importanceOf(before.event) !== 'headline') continue;
+    return entry.event.type === 'ProcessExited'
       ? before.event.type === 'ConsumerFailed'
       : before.event.type === 'ProcessExited' && !followsFailure(events, i);
   }
@@ -76,7 +76,7 @@ function followsFailure(events: readonly EventView[], index: number): boolean {
 
 /** Returns the reconnect that follows a lost ZooKeeper session. It is narrated only to replace that message. */
 function reconnectAfter(events: readonly EventView[], index: number): EventView | undefined {
-  const told = events[index];
-  if (told?.event.type !== 'ZooKeeperSessionLost') return undefined;
-  return events.slice(index).find(({ host, event }) => host === told.host && event.type === 'ZooKeeperSessionBack');
+  const entry = events[index];
+  if (entry?.event.type !== 'ZooKeeperSessionLost') return undefined;
+  return events.slice(index).find(({ host, event }) => host === entry.host && event.type === 'ZooKeeperSessionBack');
 }

@@ -24,13 +24,13 @@ export function filterLog(
   const wanted = text.trim().toLowerCase();
   return events
     .filter(
-      (told) =>
-        importanceOf(told.event) !== 'quiet' &&
-        (subject === null || subjectOf(told) === subject) &&
-        (host === null || told.host === host) &&
-        (partition === null || partitionOf(told) === partition) &&
+      (entry) =>
+        importanceOf(entry.event) !== 'quiet' &&
+        (subject === null || subjectOf(entry) === subject) &&
+        (host === null || entry.host === host) &&
+        (partition === null || partitionOf(entry) === partition) &&
         (wanted === '' ||
-          plainText(narrate(servers, language, told))
+          plainText(narrate(servers, language, entry))
             .toLowerCase()
             .includes(wanted)),
     )

@@ -16,7 +16,7 @@ test('at four times speed, shows each sentence for its reading time and counts s
   const read: { readonly reading: NarrationState; readonly fromMs: number }[] = [];
   let reading = NO_NARRATION;
   for (let nowMs = 0; nowMs < 15_000; nowMs += FRAME_MS) {
-    const events = all.filter((told) => told.atUs <= nowMs * 4 * 1000);
+    const events = all.filter((entry) => entry.atUs <= nowMs * 4 * 1000);
     const next = nextNarration(reading, {
       ...UNTOUCHED,
       events,
@@ -44,11 +44,11 @@ test('updates immediately when stepping forward or back', () => {
   const last = nextNarration(NO_NARRATION, { ...at, events, isPlaying: true });
   const earlier = nextNarration(last, {
     ...at,
-    events: events.filter((told) => told.id < (last.told?.id ?? 0)),
+    events: events.filter((entry) => entry.id < (last.entry?.id ?? 0)),
     isPlaying: true,
   });
-  expect(earlier.told?.id).toBeLessThan(last.told?.id ?? 0);
-  expect(nextNarration(earlier, { ...at, events, isPlaying: false }).told).toBe(last.told);
+  expect(earlier.entry?.id).toBeLessThan(last.entry?.id ?? 0);
+  expect(nextNarration(earlier, { ...at, events, isPlaying: false }).entry).toBe(last.entry);
 });
 
 test("narrates another branch's event even if it has the same id", () => {
@@ -56,7 +56,7 @@ test("narrates another branch's event even if it has the same id", () => {
   const now = { ...UNTOUCHED, focus: null, language: 'en', nowMs: 0, isPlaying: false } as const;
   const here = nextNarration(NO_NARRATION, { ...now, events: [killed('b1')] });
   expect(nextNarration(here, { ...now, events: [killed('b1')] })).toBe(here);
-  expect(nextNarration(here, { ...now, events: [killed('b3')] }).told?.host).toBe('b3');
+  expect(nextNarration(here, { ...now, events: [killed('b3')] }).entry?.host).toBe('b3');
 });
 
 const OLD: EventView = { id: 0, atUs: 0, host: 'zk1', event: { type: 'ZooKeeperQuorumLost', server: 1 } };
@@ -73,7 +73,7 @@ const OPENING = nextNarration(NO_NARRATION, { ...PLAYING, events: [OLD], nowMs: 
 test('narrates a user command immediately but queues a scripted one', () => {
   expect(nextNarration(OPENING, { ...PLAYING, events: [OLD, KILLED] })).toBe(OPENING);
   const killed = nextNarration(OPENING, { ...PLAYING, events: [OLD, KILLED], lastEventBeforeCommand: 0 });
-  expect(killed.told).toBe(KILLED);
+  expect(killed.entry).toBe(KILLED);
   expect(
     nextNarration(OPENING, {
       ...PLAYING,
@@ -93,15 +93,15 @@ test('narrates a user command immediately but queues a scripted one', () => {
 
 test('narrates a command without a headline until a newer event or a seek back', () => {
   const answered = nextNarration(OPENING, { ...PLAYING, events: [OLD, DONE], lastEventBeforeCommand: 0 });
-  expect(answered.told).toBe(DONE);
+  expect(answered.entry).toBe(DONE);
   expect(nextNarration(answered, { ...PLAYING, events: [OLD, DONE], lastEventBeforeCommand: 1 })).toBe(answered);
-  expect(nextNarration(answered, { ...PLAYING, events: [OLD], lastEventBeforeCommand: 0 }).told).toBe(OLD);
+  expect(nextNarration(answered, { ...PLAYING, events: [OLD], lastEventBeforeCommand: 0 }).entry).toBe(OLD);
 });
 
 test('drops an old event after its reading time and narrates a recent minor one', () => {
   const late = { ...PLAYING, oldestUs: 50_000 };
-  expect(nextNarration(NO_NARRATION, { ...late, events: [OLD] }).told).toBeNull();
+  expect(nextNarration(NO_NARRATION, { ...late, events: [OLD] }).entry).toBeNull();
   expect(nextNarration(OPENING, { ...late, events: [OLD] })).toBe(OPENING);
-  expect(nextNarration(OPENING, { ...late, events: [OLD], nowMs: OPENING.untilMs }).told).toBeNull();
-  expect(nextNarration(NO_NARRATION, { ...late, events: [OLD, DONE] }).told).toBe(DONE);
+  expect(nextNarration(OPENING, { ...late, events: [OLD], nowMs: OPENING.untilMs }).entry).toBeNull();
+  expect(nextNarration(NO_NARRATION, { ...late, events: [OLD, DONE] }).entry).toBe(DONE);
 });

@@ -10,7 +10,7 @@ import type { Servers } from '../../engine/metadata/hosts.ts';
 
 /** An event and the related events narrated with it. */
 interface NarratedEvent {
-  readonly told: EventView | null;
+  readonly entry: EventView | null;
   /** The number of other simultaneous events of the same type. */
   readonly alike: number;
   /** The other partitions with the same ISR change, which are named instead of counted. */
@@ -29,7 +29,7 @@ export interface NarrationState extends NarratedEvent {
 }
 
 export const NO_NARRATION: NarrationState = {
-  told: null,
+  entry: null,
   alike: 0,
   others: [],
   lost: null,
@@ -43,11 +43,11 @@ const MS_PER_LETTER = 50;
 const SYLLABLES = /[가-힣]/g;
 const MIN_READING_MS = 1500;
 
-export function sentenceOf(servers: Servers, language: Language, { told, lost, others }: NarratedEvent): Sentence {
-  if (told === null) return [];
+export function sentenceOf(servers: Servers, language: Language, { entry, lost, others }: NarratedEvent): Sentence {
+  if (entry === null) return [];
   return lost === null
-    ? [...narrate(servers, language, told), ...narrateSimilarIsrChanges(language, told, others)]
-    : narrateLeaderLoss(servers, language, told, lost);
+    ? [...narrate(servers, language, entry), ...narrateSimilarIsrChanges(language, entry, others)]
+    : narrateLeaderLoss(servers, language, entry, lost);
 }
 
 export function readingMs(servers: Servers, language: Language, telling: NarratedEvent): number {
@@ -70,11 +70,11 @@ export function nextNarration(before: NarrationState, now: NarrationContext): Na
   const { events, lastEventBeforeCommand, language, nowMs, isPlaying } = now;
   const latest = leaderFirst(selectNarratedEvent(now), now);
   const isReading = isPlaying && nowMs < before.untilMs;
-  if (isSame(latest, before.told))
+  if (isSame(latest, before.entry))
     return latest === null || isReading ? before : refreshNarration(before, narratedEventOf(latest, now), now);
   if (isPlaying && latest !== null && isTransient(latest, now))
     return nextNarration(before, { ...now, events: events.filter(({ id }) => id < latest.id) });
-  const read = events.findLast((told) => isSame(told, before.told));
+  const read = events.findLast((entry) => isSame(entry, before.entry));
   const stackDirection = read !== undefined && (latest === null || latest.id > read.id);
   // A new command must not bring back the headline from before the previous command's result.
   if (read !== undefined && !stackDirection && isCommandResult(read)) return before;
@@ -94,8 +94,8 @@ export function nextNarration(before: NarrationState, now: NarrationContext): Na
   const next = nextKeyEvent(waiting, now) ?? latest;
   const throughId = next === latest ? (events.at(-1)?.id ?? -1) : next.id;
   const passed = unread.filter(
-    (told) =>
-      told.id > before.throughId && told.id <= throughId && !isAlike(told, next) && !isAlike(told, read ?? next),
+    (entry) =>
+      entry.id > before.throughId && entry.id <= throughId && !isAlike(entry, next) && !isAlike(entry, read ?? next),
   );
   const telling = narratedEventOf(next, now);
   return {
@@ -106,11 +106,12 @@ export function nextNarration(before: NarrationState, now: NarrationContext): Na
   };
 }
 
-function narratedEventOf(told: EventView, now: NarratorInput): NarratedEvent {
-  const alike = now.events.filter((other) => other !== told && isAlike(other, told));
-  if (told.event.type !== 'IsrChanged') return { told, alike: alike.length, others: [], lost: lostLeaderOf(told, now) };
+function narratedEventOf(entry: EventView, now: NarratorInput): NarratedEvent {
+  const alike = now.events.filter((other) => other !== entry && isAlike(other, entry));
+  if (entry.event.type !== 'IsrChanged')
+    return { entry, alike: alike.length, others: [], lost: lostLeaderOf(entry, now) };
   const keys = new Set(alike.flatMap((other) => partitionOf(other) ?? []));
-  return { told, alike: 0, others: [...keys].filter((key) => key !== partitionOf(told)).toSorted(), lost: null };
+  return { entry, alike: 0, others: [...keys].filter((key) => key !== partitionOf(entry)).toSorted(), lost: null };
 }
 
 /**

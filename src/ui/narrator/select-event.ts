@@ -34,13 +34,13 @@ const MINOR_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
 ]);
 
 export function narratorInputOf(state: PlaygroundState): NarratorInput {
-  const { view, look, lastEventBeforeCommand } = state;
+  const { view, uiState, lastEventBeforeCommand } = state;
   return {
     events: view.events,
     cluster: view,
     focus: focusKey(state),
     lastEventBeforeCommand,
-    oldestUs: look.lesson === null ? 0 : view.nowUs - FRESH_IN_LESSON_US,
+    oldestUs: uiState.lesson === null ? 0 : view.nowUs - FRESH_IN_LESSON_US,
   };
 }
 
@@ -60,13 +60,13 @@ export function selectNarratedEvent({
   if (afterId === null || (fresh !== null && fresh.id > afterId)) return fresh;
   const wanted = fresh === null ? MINOR_EVENTS : COMMAND_RESULTS;
   for (let i = events.length - 1; i >= 0; i--) {
-    const told = events[i];
-    if (told === undefined || told.id <= afterId || told.atUs < oldestUs) break;
-    if (wanted.has(told.event.type)) return told;
+    const entry = events[i];
+    if (entry === undefined || entry.id <= afterId || entry.atUs < oldestUs) break;
+    if (wanted.has(entry.event.type)) return entry;
   }
   return fresh;
 }
 
-export function isCommandResult(told: EventView): boolean {
-  return COMMAND_RESULTS.has(told.event.type);
+export function isCommandResult(entry: EventView): boolean {
+  return COMMAND_RESULTS.has(entry.event.type);
 }

@@ -21,14 +21,14 @@ export function optionId(id: string, at: number): string {
  * columns that the wheel scrolls.
  */
 export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
-  const words = useStrings();
+  const strings = useStrings();
   const onMac = isMac();
   const list = useRef<HTMLDivElement>(null);
   const beyond = useCountBeyond(list, actions.length);
   useEffect(() => {
     document.getElementById(optionId(id, chosen))?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [id, chosen]);
-  if (actions.length === 0) return <p className="empty">{words.palette.nothingFound}</p>;
+  if (actions.length === 0) return <p className="empty">{strings.palette.nothingFound}</p>;
   return (
     <>
       <div
@@ -36,7 +36,7 @@ export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
         id={id}
         className="palette-list"
         role="listbox"
-        aria-label={words.palette.title}
+        aria-label={strings.palette.title}
         onWheel={(event) => event.currentTarget.scrollBy(event.deltaY, 0)}
       >
         {actions.map((action, i) => (
@@ -59,7 +59,7 @@ export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
         ))}
       </div>
       <p className="palette-more">
-        {beyond === 0 ? null : words.palette.more(actions.length < MAX_RESULTS ? String(beyond) : `${beyond}+`)}
+        {beyond === 0 ? null : strings.palette.more(actions.length < MAX_RESULTS ? String(beyond) : `${beyond}+`)}
       </p>
     </>
   );

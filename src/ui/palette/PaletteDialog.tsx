@@ -15,7 +15,7 @@ import '../theme/palette.css';
  * so that effects stay visible.
  */
 export function PaletteDialog() {
-  const words = useStrings();
+  const strings = useStrings();
   const id = useId();
   const dialog = useOpenDialog();
   const isPast = usePlayground((state) => state.time.standing === 'history');
@@ -29,18 +29,18 @@ export function PaletteDialog() {
     <dialog
       ref={dialog}
       className={hasRun ? 'palette console' : 'palette'}
-      aria-label={words.palette.title}
+      aria-label={strings.palette.title}
       {...dismissHandlers(close)}
     >
       <div className="palette-box">
         <Field id={id} palette={palette} />
         {isPast ? (
-          <p className="palette-past">{words.palette.inPast}</p>
+          <p className="palette-past">{strings.palette.inPast}</p>
         ) : (
-          <p className="palette-hint">{isLine ? words.palette.lineHint : words.palette.actionHint}</p>
+          <p className="palette-hint">{isLine ? strings.palette.lineHint : strings.palette.actionHint}</p>
         )}
         {completions.length === 0 || (hasRun && text === '') ? null : (
-          <div className="completions" role="group" aria-label={words.palette.completions}>
+          <div className="completions" role="group" aria-label={strings.palette.completions}>
             {completions.slice(0, 12).map((word) => (
               <button key={word} type="button" onClick={() => complete(word)}>
                 {word}
@@ -53,7 +53,12 @@ export function PaletteDialog() {
         ) : (
           <ActionList id={id} actions={palette.found} chosen={palette.chosen} onPress={palette.press} />
         )}
-        <button type="button" className="btn icon ghost palette-close" onClick={close} aria-label={words.dialog.close}>
+        <button
+          type="button"
+          className="btn icon ghost palette-close"
+          onClick={close}
+          aria-label={strings.dialog.close}
+        >
           <Icon name="cross" size={15} />
         </button>
       </div>
@@ -63,10 +68,10 @@ export function PaletteDialog() {
 
 /** The palette's input. It keeps focus and refers to the active option by id. */
 function Field({ id, palette }: { readonly id: string; readonly palette: PaletteState }) {
-  const words = useStrings();
+  const strings = useStrings();
   const isReading = useStore(terminal, (state) => state.reading !== null);
   const { text, isLine, found, chosen, write, onKeyDown } = palette;
-  const asks = isReading ? words.palette.record : words.palette.find;
+  const asks = isReading ? strings.palette.record : strings.palette.find;
   return (
     <div className="palette-field">
       {isLine ? <span className="mono">{isReading ? '>' : '$'}</span> : <Icon name="search" size={16} />}

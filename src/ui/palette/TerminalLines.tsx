@@ -6,10 +6,10 @@ import { terminal } from './terminal.ts';
 
 /** Shows the command lines and their output, newest first. */
 export function TerminalLines({ id }: { readonly id: string }) {
-  const words = useStrings();
+  const strings = useStrings();
   const ran = useStore(terminal, (state) => state.ran);
   return (
-    <div id={id} className="terminal" role="log" aria-label={words.palette.printed}>
+    <div id={id} className="terminal" role="log" aria-label={strings.palette.printed}>
       {ran.map(({ id: key, line, printed }) => (
         <section key={key}>
           <pre className="terminal-line">$ {line}</pre>
@@ -18,7 +18,7 @@ export function TerminalLines({ id }: { readonly id: string }) {
           ) : printed.length === 0 ? (
             <p className="terminal-done">
               <Icon name="check" size={13} />
-              {words.palette.done}
+              {strings.palette.done}
             </p>
           ) : (
             <pre>{printed.join('\n').replace(/^\n/, '')}</pre>

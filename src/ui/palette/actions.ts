@@ -27,41 +27,41 @@ export function paletteActions(
   pageWords: Dictionary,
   ports: PaletteHandles = {},
 ): readonly PaletteAction[] {
-  const words = withPanelStrings(pageWords);
+  const strings = withPanelStrings(pageWords);
   const { view } = playground.store.getState();
   return [
-    ...withSubject(words.palette.time, timeActions(playground, words)),
-    ...withSubject(words.palette.cluster, clusterActions(playground, words)),
+    ...withSubject(strings.palette.time, timeActions(playground, strings)),
+    ...withSubject(strings.palette.cluster, clusterActions(playground, strings)),
     ...withSubject(
-      words.palette.commandLine,
+      strings.palette.commandLine,
       LINE_TOOLS.map((tool) => ({ id: tool, icon: 'list', text: tool, line: `${tool} `, press: () => undefined })),
     ),
-    ...withSubject(words.palette.page, pageActions(playground, words)),
-    ...withSubject(words.palette.panels, panelActions(playground, words)),
-    ...machineActionsOf(playground, words, view),
-    ...withSubject(words.palette.time, speedActions(playground, words)),
+    ...withSubject(strings.palette.page, pageActions(playground, strings)),
+    ...withSubject(strings.palette.panels, panelActions(playground, strings)),
+    ...machineActionsOf(playground, strings, view),
+    ...withSubject(strings.palette.time, speedActions(playground, strings)),
     ...view.partitions.flatMap((row) => [
       ...withSubject(row.key, [
         {
           id: 'focus',
           icon: 'eye',
-          text: words.palette.focus,
+          text: strings.palette.focus,
           press: () => setUiState(playground.store, { chosenPartition: row.key }),
         },
-        ...partitionItems(playground, words, row),
+        ...partitionItems(playground, strings, row),
       ]),
       ...(row.partition === 0
-        ? withSubject(words.operator.topicHead(row.topic), topicItems(playground, words, row))
+        ? withSubject(strings.operator.topicHead(row.topic), topicItems(playground, strings, row))
         : []),
     ]),
     ...view.groups.flatMap(({ groupId }) =>
-      withSubject(words.palette.group(groupId), [groupAction(playground, words, groupId)]),
+      withSubject(strings.palette.group(groupId), [groupAction(playground, strings, groupId)]),
     ),
-    ...withSubject(words.header.scenarios, scenarioActions(playground, words)),
-    ...linkActions(playground, words, view),
-    ...clientActions(playground, words),
-    ...actionsInPanels(playground, words),
-    ...viewActions(playground, words, ports),
+    ...withSubject(strings.header.scenarios, scenarioActions(playground, strings)),
+    ...linkActions(playground, strings, view),
+    ...clientActions(playground, strings),
+    ...actionsInPanels(playground, strings),
+    ...viewActions(playground, strings, ports),
   ];
 }
 
@@ -81,7 +81,7 @@ function dialogAction(
   };
 }
 
-function timeActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
+function timeActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
   const { store, session } = playground;
   const { time, phase } = store.getState();
   const isPlaying = isTimeAdvancing(store.getState());
@@ -99,104 +99,109 @@ function timeActions(playground: Playground, words: PanelDictionary): readonly A
   const startOver: ActionDraft = {
     id: 'startOver',
     icon: 'previous',
-    text: words.time.startOver,
+    text: strings.time.startOver,
     press: () => playground.openScenario(sameChoice(store.getState())),
   };
   return [
     keyed(
       'play',
       isPlaying ? 'pause' : 'play',
-      isPlaying ? words.timeline.pause : words.timeline.play,
+      isPlaying ? strings.timeline.pause : strings.timeline.play,
       shortcut('play'),
     ),
-    keyed('next', 'next', words.timeline.next, shortcut('next')),
-    ...(session.can.seek ? [keyed('previous', 'previous', words.timeline.previous, shortcut('previous'))] : []),
-    ...(time.canUndo ? [keyed('undo', 'undo', words.time.undo, shortcut('undo'))] : []),
-    ...(time.canRedo ? [keyed('redo', 'redo', words.time.redo, shortcut('redo'))] : []),
+    keyed('next', 'next', strings.timeline.next, shortcut('next')),
+    ...(session.can.seek ? [keyed('previous', 'previous', strings.timeline.previous, shortcut('previous'))] : []),
+    ...(time.canUndo ? [keyed('undo', 'undo', strings.time.undo, shortcut('undo'))] : []),
+    ...(time.canRedo ? [keyed('redo', 'redo', strings.time.redo, shortcut('redo'))] : []),
     ...(time.standing === 'live'
       ? []
-      : [{ id: 'live', icon: 'next', text: words.timeline.now, press: () => session.returnToLive() } as const]),
+      : [{ id: 'live', icon: 'next', text: strings.timeline.now, press: () => session.returnToLive() } as const]),
     ...(phase === 'history'
-      ? [{ id: 'again', icon: 'play', text: words.time.replayHistory, press: () => session.replayHistory() } as const]
+      ? [{ id: 'again', icon: 'play', text: strings.time.replayHistory, press: () => session.replayHistory() } as const]
       : []),
     ...(phase === 'loading' ? [] : [startOver]),
   ];
 }
 
-function speedActions({ session }: Playground, words: PanelDictionary): readonly ActionDraft[] {
+function speedActions({ session }: Playground, strings: PanelDictionary): readonly ActionDraft[] {
   return SPEEDS.map((speed) => ({
     id: `speed${speed}`,
     icon: 'clock',
-    text: words.palette.speed(String(speed)),
+    text: strings.palette.speed(String(speed)),
     press: () => session.setSpeed(speed),
   }));
 }
 
-function clusterActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
-  const { stage } = words;
+function clusterActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
+  const { stage } = strings;
   return [
     dialogAction(playground, 'createTopic', 'plus', stage.add(stage.topic)),
     dialogAction(playground, 'addProducer', 'plus', stage.add(stage.producer)),
     dialogAction(playground, 'addConsumer', 'plus', stage.add(stage.consumer)),
     dialogAction(playground, 'addBroker', 'plus', stage.add(stage.brokerWord)),
-    dialogAction(playground, 'produce', 'antenna', words.menu.send),
-    { id: 'quorum', icon: 'search', text: words.why.quorum, press: () => playground.askWhy({ kind: 'quorum' }) },
+    dialogAction(playground, 'produce', 'antenna', strings.menu.send),
+    {
+      id: 'quorum',
+      icon: 'search',
+      text: strings.why.quorum,
+      press: () => playground.requestExplanation({ kind: 'quorum' }),
+    },
   ];
 }
 
-function pageActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
+function pageActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
   const { store } = playground;
   const { theme, language, projector } = store.getState().preferences;
   const toLight = theme === 'dark';
   return [
-    dialogAction(playground, 'lessons', 'cap', words.lessons.title),
-    dialogAction(playground, 'scenarios', 'book', words.header.scenarios),
-    dialogAction(playground, 'glossary', 'book', words.glossary.title, 'glossary'),
-    dialogAction(playground, 'shortcuts', 'info', words.shortcuts.title, 'sheet'),
+    dialogAction(playground, 'lessons', 'cap', strings.lessons.title),
+    dialogAction(playground, 'scenarios', 'book', strings.header.scenarios),
+    dialogAction(playground, 'glossary', 'book', strings.glossary.title, 'glossary'),
+    dialogAction(playground, 'shortcuts', 'info', strings.shortcuts.title, 'sheet'),
     {
       id: 'theme',
       icon: toLight ? 'sun' : 'moon',
-      text: toLight ? words.theme.toLight : words.theme.toDark,
+      text: toLight ? strings.theme.toLight : strings.theme.toDark,
       press: () => changePreferences(store, { theme: toLight ? 'light' : 'dark' }),
     },
     {
       id: 'projector',
       icon: 'eye',
-      text: projector === true ? words.theme.withoutProjector : words.theme.toProjector,
+      text: projector === true ? strings.theme.withoutProjector : strings.theme.toProjector,
       press: () => changePreferences(store, { projector: projector !== true }),
     },
     {
       id: 'language',
       icon: 'info',
-      text: words.language.switch,
+      text: strings.language.switch,
       press: () => changePreferences(store, { language: language === 'en' ? 'ko' : 'en' }),
     },
-    dialogAction(playground, 'share', 'share', words.header.share),
-    dialogAction(playground, 'save', 'save', words.sharing.saveInstead),
-    dialogAction(playground, 'open', 'open', words.sharing.openOwn),
-    dialogAction(playground, 'branches', 'branch', words.time.branches),
-    dialogAction(playground, 'compareCodecs', 'layers', words.codecs.title),
-    dialogAction(playground, 'writeLesson', 'pencil', words.lessons.own),
+    dialogAction(playground, 'share', 'share', strings.header.share),
+    dialogAction(playground, 'save', 'save', strings.sharing.saveInstead),
+    dialogAction(playground, 'open', 'open', strings.sharing.openOwn),
+    dialogAction(playground, 'branches', 'branch', strings.time.branches),
+    dialogAction(playground, 'compareCodecs', 'layers', strings.codecs.title),
+    dialogAction(playground, 'writeLesson', 'pencil', strings.lessons.own),
   ];
 }
 
-function panelActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
+function panelActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
   const { store } = playground;
   const show = (tab: PanelTab): void => {
-    playground.askWhy(null);
+    playground.requestExplanation(null);
     showPanel(store, tab);
   };
-  const isFlow = openPanels(store.getState().look).lower === 'flow';
+  const isFlow = openPanels(store.getState().uiState).lower === 'flow';
   return [
     ...PANEL_TABS.map(
-      (tab) => ({ id: tab, icon: 'panel', text: panelText(words, tab), press: () => show(tab) }) as const,
+      (tab) => ({ id: tab, icon: 'panel', text: panelText(strings, tab), press: () => show(tab) }) as const,
     ),
     ...(isFlow
       ? [
           {
             id: 'stage',
             icon: 'layers',
-            text: words.phone.stage,
+            text: strings.phone.stage,
             press: () => showView(store, 'stage'),
             shortcut: 'flow',
           } as const,
@@ -205,27 +210,27 @@ function panelActions(playground: Playground, words: PanelDictionary): readonly 
   ];
 }
 
-function machineActionsOf(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {
+function machineActionsOf(playground: Playground, strings: PanelDictionary, view: View): readonly PaletteAction[] {
   const servers = view.run.servers;
   const hosts = [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers].map((row) => row.host);
   return hosts.flatMap((host) => {
     const brokerId = brokerIdOf(servers, host);
     return withSubject(
-      brokerId === null ? host : words.stage.broker(brokerId),
-      machineItems(playground, words, view, host),
+      brokerId === null ? host : strings.stage.broker(brokerId),
+      machineItems(playground, strings, view, host),
     );
   });
 }
 
-function groupAction({ store }: Playground, words: PanelDictionary, group: string): ActionDraft {
+function groupAction({ store }: Playground, strings: PanelDictionary, group: string): ActionDraft {
   return {
     id: 'reset',
     icon: 'undo',
-    text: words.palette.resetOffsets,
+    text: strings.palette.resetOffsets,
     press: () =>
       setUiState(store, {
         dialog: 'resetOffsets',
-        clients: { ...store.getState().look.clients, shown: { kind: 'group', group } },
+        clients: { ...store.getState().uiState.clients, shown: { kind: 'group', group } },
       }),
   };
 }
@@ -234,13 +239,13 @@ function groupAction({ store }: Playground, words: PanelDictionary, group: strin
  * Returns actions that open each scenario, optionally with another ensemble size, or restart this one with the other
  * timing.
  */
-function scenarioActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
+function scenarioActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
   const { status, preferences, view } = playground.store.getState();
   const other = view.run.timing === 'kafka' ? 'classroom' : 'kafka';
   const restart: ActionDraft = {
     id: other,
     icon: 'clock',
-    text: words.palette.timing(words.timing[other]),
+    text: strings.palette.timing(strings.timing[other]),
     press: () => playground.openScenario(timingChoice(playground.store.getState(), other)),
   };
   return [
@@ -258,7 +263,7 @@ function scenarioActions(playground: Playground, words: PanelDictionary): readon
             id: `${name} ${size}`,
             icon: 'play',
             text: title[preferences.language],
-            hint: `${words.dialog.ensemble}: ${size}`,
+            hint: `${strings.dialog.ensemble}: ${size}`,
             press: () => playground.openScenario({ name, zookeeperServers: size }),
           }) as const,
       ),
@@ -267,13 +272,13 @@ function scenarioActions(playground: Playground, words: PanelDictionary): readon
 }
 
 /** Returns the actions for each network link. */
-function linkActions(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {
+function linkActions(playground: Playground, strings: PanelDictionary, view: View): readonly PaletteAction[] {
   const servers = view.run.servers;
   return view.brokers.flatMap(({ host }) =>
     peersOf(view, host)
       .filter((peer) => brokerIdOf(servers, peer) === null || host < peer)
       .flatMap((peer) =>
-        withSubject(words.palette.cable(host, peer), linkItems(playground, words, view, { from: host, to: peer })),
+        withSubject(strings.palette.cable(host, peer), linkItems(playground, strings, view, { from: host, to: peer })),
       ),
   );
 }

@@ -27,21 +27,21 @@ const CONSUMER_CONFIGS = [
 ];
 
 /** Returns the Clients panel's actions. Those that need a value open the panel and focus the control. */
-export function clientActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
+export function clientActions(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {
   const { producers, consumers } = playground.store.getState().view;
   const groups = new Map(consumers.flatMap(({ group, host }) => (group === null ? [] : [[group, host] as const])));
   return [
     ...producers.flatMap((row) =>
       withSubject(row.host, [
-        ...producerActions(playground, words, row.host),
-        ...transactionActions(playground, words, row),
+        ...producerActions(playground, strings, row.host),
+        ...transactionActions(playground, strings, row),
       ]),
     ),
-    ...consumers.flatMap((row) => withSubject(row.host, pauseActions(playground, words, row))),
+    ...consumers.flatMap((row) => withSubject(row.host, pauseActions(playground, strings, row))),
     ...[...groups].flatMap(([group, member]) =>
-      withSubject(words.palette.group(group), groupActions(playground, words, { group, member })),
+      withSubject(strings.palette.group(group), groupActions(playground, strings, { group, member })),
     ),
-    ...withSubject(words.panel.tabs.clients, followActions(playground, words)),
+    ...withSubject(strings.panel.tabs.clients, followActions(playground, strings)),
   ];
 }
 
@@ -87,7 +87,7 @@ function transactionActions(
   if (state === null) return [];
   const calls = TRANSACTION_CALLS.filter((call) => mayCall(state, call)).map((call): ActionDraft => {
     const press = (): void => {
-      playground.askWhy(null);
+      playground.requestExplanation(null);
       showClient(playground.store, host);
       sendCommands(playground, [{ type: `${call}Transaction`, client: host }]);
     };
@@ -134,9 +134,9 @@ function groupActions(
 function followActions(playground: Playground, { clients }: PanelDictionary): readonly ActionDraft[] {
   const { store } = playground;
   const key = focusKey(store.getState());
-  const { shown, record } = store.getState().look.clients;
+  const { shown, record } = store.getState().uiState.clients;
   const follow = (): void => {
-    playground.askWhy(null);
+    playground.requestExplanation(null);
     showPanel(store, 'clients');
     focusControl([clients.follow]);
   };

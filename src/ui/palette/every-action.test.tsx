@@ -89,14 +89,14 @@ test('every command that the page can issue is reachable from the palette', () =
   ).toEqual([]);
 });
 
-test.each(Object.entries(COMMANDS_WITH_INPUT))('the palette opens the form for %s', (_, [wanted, look]) => {
+test.each(Object.entries(COMMANDS_WITH_INPUT))('the palette opens the form for %s', (_, [wanted, uiState]) => {
   const playground = openFixture();
   playground.store.setState(({ view }) => ({
     view: { ...view, groups: [{ groupId: 'billing', protocol: 'classic' } as View['groups'][number]] },
   }));
   findActions(paletteActions(playground, en), [], wanted)[0]?.press();
   pressAKey();
-  expect(playground.store.getState().look).toMatchObject(look);
+  expect(playground.store.getState().uiState).toMatchObject(uiState);
 });
 
 test.each([
@@ -197,7 +197,7 @@ describe('view actions', () => {
       ['fit', 1],
     ] as const) {
       await byPalette(wanted);
-      expect(store.getState().look.flow.zoom).toBe(zoom);
+      expect(store.getState().uiState.flow.zoom).toBe(zoom);
     }
   });
 
@@ -215,19 +215,19 @@ describe('view actions', () => {
 
   test('scrolls the flow back, returns to now and expands collapsed time', async () => {
     const { store, settle, offered, byPalette } = await renderPage();
-    const stretches = [
+    const ranges = [
       { fromUs: 0, toUs: 4e6, folded: [] },
       { fromUs: 4e6, toUs: 9e6, folded: null },
     ];
     await settle(() => showView(store, 'flow'));
-    await settle(() => store.setState({ flow: { ...PREPARED_FLOW, stretches } }));
+    await settle(() => store.setState({ flow: { ...PREPARED_FLOW, ranges } }));
     expect(await offered(`flow ${en.flow.toNow}`)).toEqual([]);
     await byPalette('flow earlier');
     expect(document.querySelector('.flow-held')).not.toBeNull();
     await byPalette(`flow ${en.flow.toNow}`);
     expect(document.querySelector('.flow-held')).toBeNull();
     await byPalette('flow unfold all');
-    expect(store.getState().look.flow.unfolded).toEqual([2e6]);
+    expect(store.getState().uiState.flow.unfolded).toEqual([2e6]);
   });
 
   test.each([
@@ -311,12 +311,12 @@ describe('view actions', () => {
     ['draw time larger', { lower: 'flow', flow: { zoom: 2 } }],
     ['znodes zk3', { tab: 'znodes', znodes: { host: 'zk3' } }],
     ['close the files', { files: null }],
-  ])('“%s” takes effect immediately', (wanted, look) => {
+  ])('“%s” takes effect immediately', (wanted, uiState) => {
     const playground = openFixture();
     setUiState(playground.store, { docking: { places: { files: 'right' }, width: null, height: null } });
     showFiles(playground.store, 'b2');
     findActions(paletteActions(playground, en), [], wanted)[0]?.press();
-    expect(playground.store.getState().look).toMatchObject(look);
+    expect(playground.store.getState().uiState).toMatchObject(uiState);
   });
 });
 
@@ -365,7 +365,7 @@ describe('conditional actions', () => {
 
   test('closes an explanation only while one is open', async () => {
     const { playground, store, settle, offered, byPalette } = await renderPage();
-    await settle(() => playground.askWhy({ kind: 'controller' }));
+    await settle(() => playground.requestExplanation({ kind: 'controller' }));
     await byPalette(en.why.close);
     expect(store.getState().why).toBeNull();
     expect(await offered(en.why.close)).toEqual([]);
@@ -428,9 +428,9 @@ describe('conditional actions', () => {
     const ways = paletteActions(playground, en).filter(({ text }) =>
       [en.files.earlier, en.files.later, en.files.newest].includes(text),
     );
-    expect(Object.fromEntries(ways.map((way) => (way.press(), [way.text, store.getState().look.files?.from])))).toEqual(
-      expected,
-    );
+    expect(
+      Object.fromEntries(ways.map((way) => (way.press(), [way.text, store.getState().uiState.files?.from]))),
+    ).toEqual(expected);
   });
 
   test('on a phone, focuses the hex and decoded switch only for a non-empty file', async () => {

@@ -14,11 +14,11 @@ export function findActions(
   others: readonly PaletteAction[],
   query: string,
 ): readonly PaletteAction[] {
-  const words = query
+  const strings = query
     .toLowerCase()
     .split(/[\s…]+/)
     .filter((word) => word !== '');
-  if (words.length === 0) return actions.slice(0, MAX_RESULTS);
+  if (strings.length === 0) return actions.slice(0, MAX_RESULTS);
   const ranked = actions.flatMap((action, i) => {
     const textBy = (of: (one: PaletteAction) => string): string =>
       [action, others[i]]
@@ -28,7 +28,7 @@ export function findActions(
         .toLowerCase();
     const text = textBy((one) => `${one.about} ${one.text} ${one.hint}`);
     const also = textBy((one) => one.also ?? '');
-    const ranks = words.map((word) => rankOf(text, word) ?? (rankOf(also, word) === null ? null : KEYWORD_RANK));
+    const ranks = strings.map((word) => rankOf(text, word) ?? (rankOf(also, word) === null ? null : KEYWORD_RANK));
     return ranks.includes(null) ? [] : [{ action, rank: ranks.reduce<number>((sum, rank) => sum + (rank ?? 0), 0) }];
   });
   return ranked

@@ -17,7 +17,7 @@ export function controlAction(
     label,
     instead,
     open,
-    ...look
+    ...uiState
   }: Pick<ActionDraft, 'icon'> & {
     readonly hint: string;
     readonly label: string;
@@ -26,11 +26,11 @@ export function controlAction(
   },
 ): ActionDraft {
   const press = (): void => {
-    playground.askWhy(null);
+    playground.requestExplanation(null);
     open();
     focusControl([label, ...instead]);
   };
-  return { ...look, id: `control ${label}`, text: `${label}…`, press };
+  return { ...uiState, id: `control ${label}`, text: `${label}…`, press };
 }
 
 /** Focuses the first control whose `data-control` is in `names`, as soon as it appears. Any user input cancels it. */
@@ -38,7 +38,7 @@ export function focusControl(names: readonly string[]): void {
   const over = new AbortController();
   let timer = setTimeout(() => over.abort(), TIMEOUT_MS);
   let reached: HTMLElement | null = null;
-  const look = (): void => {
+  const uiState = (): void => {
     if (document.querySelector('dialog[open]') !== null) return;
     const control = controlNamed(names);
     if (control === null) return;
@@ -50,7 +50,7 @@ export function focusControl(names: readonly string[]): void {
     reached = control;
     control.scrollIntoView({ block: 'center', behavior: 'instant' });
   };
-  const observer = new MutationObserver(look);
+  const observer = new MutationObserver(uiState);
   observer.observe(document.body, { childList: true, subtree: true });
   over.signal.addEventListener('abort', () => {
     observer.disconnect();

@@ -16,47 +16,47 @@ import { zoomSteps } from './view-actions.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** Returns the actions of all panels except Clients. */
-export function actionsInPanels(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
+export function actionsInPanels(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {
   const servers = playground.store.getState().view.run.servers;
   return [
-    ...configActions(playground, words),
-    ...withSubject(words.files.title, openFileActions(playground, words)),
-    ...diskActions(playground, words),
-    ...questionActions(playground, words),
-    ...stepActions(servers, playground, words),
-    ...withSubject(words.flow.label, flowActions(playground, words)),
-    ...dockActions(playground, words),
-    ...withSubject(words.palette.time, runActions(playground, words)),
+    ...configActions(playground, strings),
+    ...withSubject(strings.files.title, openFileActions(playground, strings)),
+    ...diskActions(playground, strings),
+    ...questionActions(playground, strings),
+    ...stepActions(servers, playground, strings),
+    ...withSubject(strings.flow.label, flowActions(playground, strings)),
+    ...dockActions(playground, strings),
+    ...withSubject(strings.palette.time, runActions(playground, strings)),
   ];
 }
 
-function machineName(servers: Servers, words: PanelDictionary, host: string): string {
+function machineName(servers: Servers, strings: PanelDictionary, host: string): string {
   const brokerId = brokerIdOf(servers, host);
-  return brokerId === null ? host : words.stage.broker(brokerId);
+  return brokerId === null ? host : strings.stage.broker(brokerId);
 }
 
-function configActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
+function configActions(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {
   const { store } = playground;
   return configSubjects(store.getState().view).flatMap((subject) => {
     const press = (): void => {
-      playground.askWhy(null);
+      playground.requestExplanation(null);
       showPanel(store, 'configs');
       setUiState(store, { configsOf: keyOf(subject) });
-      focusControl([words.configs.search]);
+      focusControl([strings.configs.search]);
     };
-    return withSubject(nameOf(subject, words.configs), [
-      { id: 'config', icon: 'gear', text: words.palette.changeConfig, press },
+    return withSubject(nameOf(subject, strings.configs), [
+      { id: 'config', icon: 'gear', text: strings.palette.changeConfig, press },
     ]);
   });
 }
 
 /** Returns the download actions for the open file and its folder. */
-function openFileActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
-  const { host = '', path = null } = playground.store.getState().look.files ?? {};
+function openFileActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
+  const { host = '', path = null } = playground.store.getState().uiState.files ?? {};
   if (path === null) return [];
-  const save = downloads(playground, words);
+  const save = downloads(playground, strings);
   const folder = path.slice(0, Math.max(0, path.lastIndexOf('/')));
-  const { download, downloadFolder } = words.files;
+  const { download, downloadFolder } = strings.files;
   return [
     { id: 'file', icon: 'disk', text: download, hint: path, press: () => save.file(host, path) },
     ...(folder === ''
@@ -73,25 +73,25 @@ function openFileActions(playground: Playground, words: PanelDictionary): readon
   ];
 }
 
-function diskActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
+function diskActions(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {
   const servers = playground.store.getState().view.run.servers;
   const { brokers, quorum } = playground.store.getState().view;
-  const { download: text, downloadAll: hint } = words.files;
+  const { download: text, downloadAll: hint } = strings.files;
   return [...brokers, ...quorum.servers].flatMap(({ host }) =>
-    withSubject(machineName(servers, words, host), [
-      { id: 'download', icon: 'disk', text, hint, press: () => downloads(playground, words).folder(host, '') },
+    withSubject(machineName(servers, strings, host), [
+      { id: 'download', icon: 'disk', text, hint, press: () => downloads(playground, strings).folder(host, '') },
     ]),
   );
 }
 
-function questionActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
+function questionActions(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {
   return [
-    ...withSubject(words.palette.cluster, [
+    ...withSubject(strings.palette.cluster, [
       {
         id: 'controller',
         icon: 'search',
-        text: words.why.controller,
-        press: () => playground.askWhy({ kind: 'controller' }),
+        text: strings.why.controller,
+        press: () => playground.requestExplanation({ kind: 'controller' }),
       },
     ]),
     ...playground.store.getState().view.partitions.flatMap(({ key, replicas }) =>
@@ -100,9 +100,9 @@ function questionActions(playground: Playground, words: PanelDictionary): readon
         replicas.map((brokerId) => ({
           id: `why ${brokerId}`,
           icon: 'search',
-          text: `${words.why.ask} ${words.stage.broker(brokerId)}`,
+          text: `${strings.why.ask} ${strings.stage.broker(brokerId)}`,
           hint: 'ISR',
-          press: () => playground.askWhy({ kind: 'replica', key, brokerId }),
+          press: () => playground.requestExplanation({ kind: 'replica', key, brokerId }),
         })),
       ),
     ),
@@ -113,7 +113,7 @@ function questionActions(playground: Playground, words: PanelDictionary): readon
 function stepActions(
   servers: Servers,
   { store, session }: Playground,
-  words: PanelDictionary,
+  strings: PanelDictionary,
 ): readonly PaletteAction[] {
   if (!session.can.seek) return [];
   const { brokers, quorum, producers, consumers, partitions } = store.getState().view;
@@ -121,43 +121,52 @@ function stepActions(
     {
       id: `before ${name}`,
       icon: 'previous',
-      text: words.time.previousOf(name),
+      text: strings.time.previousOf(name),
       press: () => session.stepToPreviousEvent(of),
     },
-    { id: `after ${name}`, icon: 'next', text: words.time.nextOf(name), press: () => session.stepToNextEvent(of) },
+    { id: `after ${name}`, icon: 'next', text: strings.time.nextOf(name), press: () => session.stepToNextEvent(of) },
   ];
-  return withSubject(words.palette.time, [
+  return withSubject(strings.palette.time, [
     ...[...brokers, ...quorum.servers, ...producers, ...consumers].flatMap(({ host }) =>
-      steps({ kind: 'machine', host }, machineName(servers, words, host)),
+      steps({ kind: 'machine', host }, machineName(servers, strings, host)),
     ),
     ...partitions.flatMap(({ key }) => steps({ kind: 'partition', key }, key)),
   ]);
 }
 
-function flowActions({ store }: Playground, { flow: words, palette, stage }: PanelDictionary): readonly ActionDraft[] {
-  const { look } = store.getState();
-  const { without, separatesServers, unfolded } = look.flow;
+function flowActions(
+  { store }: Playground,
+  { flow: strings, palette, stage }: PanelDictionary,
+): readonly ActionDraft[] {
+  const { uiState } = store.getState();
+  const { without, separatesServers, unfolded } = uiState.flow;
   const changing = (change: Partial<FlowUiState>) => (): void => {
-    if (look.view !== 'flow') showPanel(store, 'flow');
-    setUiState(store, { flow: { ...look.flow, ...change } });
+    if (uiState.view !== 'flow') showPanel(store, 'flow');
+    setUiState(store, { flow: { ...uiState.flow, ...change } });
   };
   return [
     ...FLOW_GROUPS.map((group): ActionDraft => {
       const isHidden = without.includes(group);
       const press = changing({ without: isHidden ? without.filter((one) => one !== group) : [...without, group] });
-      return { id: group, icon: 'eye', text: words.groups[group], hint: isHidden ? palette.show : palette.hide, press };
+      return {
+        id: group,
+        icon: 'eye',
+        text: strings.groups[group],
+        hint: isHidden ? palette.show : palette.hide,
+        press,
+      };
     }),
     {
       id: 'apart',
       icon: 'eye',
-      text: words.separatesServers,
+      text: strings.separatesServers,
       hint: separatesServers ? palette.hide : palette.show,
       press: changing({ separatesServers: !separatesServers }),
     },
     ...zoomSteps(
       FLOW_ZOOMS,
-      look.flow.zoom,
-      { texts: { in: words.zoomIn, out: words.zoomOut }, also: stage.zoom },
+      uiState.flow.zoom,
+      { texts: { in: strings.zoomIn, out: strings.zoomOut }, also: stage.zoom },
       (zoom) => changing({ zoom })(),
     ),
     ...(unfolded.length === 0
@@ -166,7 +175,7 @@ function flowActions({ store }: Playground, { flow: words, palette, stage }: Pan
           {
             id: 'fold',
             icon: 'minus',
-            text: words.foldAgain,
+            text: strings.foldAgain,
             also: palette.also.fold,
             press: changing({ unfolded: [] }),
           } as const,
@@ -175,42 +184,42 @@ function flowActions({ store }: Playground, { flow: words, palette, stage }: Pan
 }
 
 /** Returns actions that move or close the open panels. */
-function dockActions({ store }: Playground, words: PanelDictionary): readonly PaletteAction[] {
-  const { look } = store.getState();
-  const { beside, lower } = openPanels(look);
+function dockActions({ store }: Playground, strings: PanelDictionary): readonly PaletteAction[] {
+  const { uiState } = store.getState();
+  const { beside, lower } = openPanels(uiState);
   const close = (name: string): ActionDraft => ({
     id: 'close',
     icon: 'cross',
-    text: words.panels.close(name),
+    text: strings.panels.close(name),
     press: () => closeLower(store),
   });
   return [...new Set([beside, lower ?? beside])].flatMap((panel) => {
-    const name = panelText(words, panel);
-    const moves = DOCKS.filter((dock) => dock !== dockOf(look, panel)).map((dock): ActionDraft => ({
+    const name = panelText(strings, panel);
+    const moves = DOCKS.filter((dock) => dock !== dockOf(uiState, panel)).map((dock): ActionDraft => ({
       id: dock,
       icon: 'panel',
-      text: words.panels.docks[dock],
+      text: strings.panels.docks[dock],
       press: () => dockPanel(store, panel, dock),
     }));
-    return withSubject(words.panels.dock(name), panel === lower ? [...moves, close(name)] : moves);
+    return withSubject(strings.panels.dock(name), panel === lower ? [...moves, close(name)] : moves);
   });
 }
 
-function runActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
+function runActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
   const { compared, view, status } = playground.store.getState();
   const isOld =
-    rulesOf(words.oldRules, view.run.features).length > 0 &&
+    rulesOf(strings.oldRules, view.run.features).length > 0 &&
     status?.scenarios.some((one) => one.name === view.run.scenario) === true;
   const stop: ActionDraft = {
     id: 'uncompare',
     icon: 'cross',
-    text: words.time.stopComparing,
+    text: strings.time.stopComparing,
     press: () => playground.session.compareWith(null),
   };
   const today: ActionDraft = {
     id: 'today',
     icon: 'play',
-    text: words.oldRules.playToday,
+    text: strings.oldRules.playToday,
     press: () => restartWithoutLegacy(playground),
   };
   return [...(compared === null ? [] : [stop]), ...(isOld ? [today] : [])];

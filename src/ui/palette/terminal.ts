@@ -31,9 +31,9 @@ export async function enterLine(playground: Playground, typed: string): Promise<
   const { reading, history } = terminal.getState();
   const line = reading ?? typed.trim();
   if (reading === null) {
-    const kept = [...history.filter((one) => one !== line), line].slice(-MAX_HISTORY);
-    terminal.setState({ history: kept, reading: readsStdin(line) ? line : null });
-    saveHistory(kept);
+    const retained = [...history.filter((one) => one !== line), line].slice(-MAX_HISTORY);
+    terminal.setState({ history: retained, reading: readsStdin(line) ? line : null });
+    saveHistory(retained);
     if (readsStdin(line)) return;
   } else terminal.setState({ reading: null });
   lastId++;
@@ -58,8 +58,8 @@ function saveHistory(lines: readonly string[]): void {
 
 function loadHistory(): readonly string[] {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
-    return Array.isArray(kept) ? kept.filter((line) => typeof line === 'string') : [];
+    const retained: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
+    return Array.isArray(retained) ? retained.filter((line) => typeof line === 'string') : [];
   } catch {
     return [];
   }

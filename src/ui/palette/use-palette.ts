@@ -30,7 +30,7 @@ export interface PaletteState {
 /** Manages the palette's input and keyboard handling. */
 export function usePalette(): PaletteState {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const ports = use(PaletteHandlesContext) ?? {};
   const [text, setText] = useState('');
   const [chosen, setChosen] = useState(0);
@@ -40,8 +40,8 @@ export function usePalette(): PaletteState {
   const [hasRun, setHasRun] = useState(false);
   const { reading, history } = useStore(terminal);
   // Compute the actions once on opening, so that the list does not change while it is read.
-  const [actions] = useState(() => paletteActions(playground, words, ports));
-  const [inEnglish] = useState(() => paletteActions(playground, stringsOf('en') ?? words, ports));
+  const [actions] = useState(() => paletteActions(playground, strings, ports));
+  const [inEnglish] = useState(() => paletteActions(playground, stringsOf('en') ?? strings, ports));
   const isLine = reading !== null || (text === '' ? hasRun : isCommandLine(text));
   const found = useMemo(
     () => (isLine ? [] : findActions(actions, inEnglish, text)),

@@ -12,18 +12,21 @@ import { controlAction, controlNamed, focusControl } from './focus-control.ts';
 /** Returns the actions that change the view but not the run. */
 export function viewActions(
   playground: Playground,
-  words: PanelDictionary,
+  strings: PanelDictionary,
   ports: PaletteHandles,
 ): readonly PaletteAction[] {
   return [
-    ...withSubject(words.palette.page, switchActions(playground, words, ports)),
-    ...withSubject(words.stage.zoom.label, zoomActions(words, ports)),
-    ...withSubject(words.flow.label, shownFlowActions(playground, words, ports)),
-    ...withSubject(words.timeline.label, timelineActions(playground, words)),
-    ...filterActions(playground, words),
-    ...rowActions(words, ports),
-    ...withSubject(panelText(words, 'znodes'), [...dataActions(words, ports), ...serverActions(playground, words)]),
-    ...withSubject(words.files.title, fileActions(playground, words, ports)),
+    ...withSubject(strings.palette.page, switchActions(playground, strings, ports)),
+    ...withSubject(strings.stage.zoom.label, zoomActions(strings, ports)),
+    ...withSubject(strings.flow.label, shownFlowActions(playground, strings, ports)),
+    ...withSubject(strings.timeline.label, timelineActions(playground, strings)),
+    ...filterActions(playground, strings),
+    ...rowActions(strings, ports),
+    ...withSubject(panelText(strings, 'znodes'), [
+      ...dataActions(strings, ports),
+      ...serverActions(playground, strings),
+    ]),
+    ...withSubject(strings.files.title, fileActions(playground, strings, ports)),
   ];
 }
 
@@ -42,26 +45,33 @@ export function zoomSteps(
 
 function switchActions(
   playground: Playground,
-  words: PanelDictionary,
+  strings: PanelDictionary,
   { legend, panel, phone, otherFuture }: PaletteHandles,
 ): readonly ActionDraft[] {
-  const { label } = words.stage.legend;
+  const { label } = strings.stage.legend;
   const turning = (icon: ActionDraft['icon'], text: string, it: Switch | null = null): readonly ActionDraft[] =>
     it === null
       ? []
-      : [{ id: text, icon, text, hint: it.isOn ? words.palette.hide : words.palette.show, press: () => it.turn() }];
-  const other = otherFuture?.isOn === true ? words.time.seeThis : words.time.seeOther;
+      : [{ id: text, icon, text, hint: it.isOn ? strings.palette.hide : strings.palette.show, press: () => it.turn() }];
+  const other = otherFuture?.isOn === true ? strings.time.seeThis : strings.time.seeOther;
   const isAsked = playground.store.getState().why !== null;
   const legendSwitch = legend ?? phone?.legend ?? null;
   const toLegend: ActionDraft = { id: 'legend', icon: 'info', text: `${label}…`, press: () => focusControl([label]) };
   return [
     ...(legendSwitch === null && controlNamed([label]) !== null ? [toLegend] : turning('info', label, legendSwitch)),
-    ...turning('panel', words.palette.besideStage, panel),
+    ...turning('panel', strings.palette.besideStage, panel),
     ...(phone === undefined || otherFuture === undefined
       ? []
       : [{ id: 'other', icon: 'branch', text: other, press: () => otherFuture.turn() } as const]),
     ...(isAsked
-      ? [{ id: 'unask', icon: 'cross', text: words.why.close, press: () => playground.askWhy(null) } as const]
+      ? [
+          {
+            id: 'unask',
+            icon: 'cross',
+            text: strings.why.close,
+            press: () => playground.requestExplanation(null),
+          } as const,
+        ]
       : []),
   ];
 }
@@ -85,21 +95,21 @@ function zoomActions(
 /** Returns the flow's actions while it is shown. */
 function shownFlowActions(
   { store }: Playground,
-  { flow: words, palette }: PanelDictionary,
+  { flow: strings, palette }: PanelDictionary,
   ports: PaletteHandles,
 ): readonly ActionDraft[] {
   if (ports.flow === undefined) return [];
   const change = (part: Partial<FlowUiState>): void =>
-    setUiState(store, { flow: { ...store.getState().look.flow, ...part } });
+    setUiState(store, { flow: { ...store.getState().uiState.flow, ...part } });
   const folds = (): readonly number[] =>
     store
       .getState()
-      .flow?.stretches.flatMap(({ fromUs, toUs, folded }) => (folded === null ? [] : [(fromUs + toUs) / 2])) ?? [];
-  const unfold = (): void => change({ unfolded: [...store.getState().look.flow.unfolded, ...folds()] });
+      .flow?.ranges.flatMap(({ fromUs, toUs, folded }) => (folded === null ? [] : [(fromUs + toUs) / 2])) ?? [];
+  const unfold = (): void => change({ unfolded: [...store.getState().uiState.flow.unfolded, ...folds()] });
   return [
-    { id: 'earlier', icon: 'previous', text: words.earlier, press: () => ports.flow?.earlier() },
+    { id: 'earlier', icon: 'previous', text: strings.earlier, press: () => ports.flow?.earlier() },
     ...(ports.flow.isHeld
-      ? [{ id: 'now', icon: 'next', text: words.toNow, press: () => ports.flow?.toNow() } as const]
+      ? [{ id: 'now', icon: 'next', text: strings.toNow, press: () => ports.flow?.toNow() } as const]
       : []),
     { id: 'usual', icon: 'whole', text: palette.usualTime, also: palette.also.whole, press: () => change({ zoom: 1 }) },
     ...(folds().length === 0
@@ -109,8 +119,8 @@ function shownFlowActions(
 }
 
 /** Returns actions that collapse or expand the rows of the open panels. */
-function rowActions(words: PanelDictionary, ports: PaletteHandles): readonly PaletteAction[] {
-  const { palette, files } = words;
+function rowActions(strings: PanelDictionary, ports: PaletteHandles): readonly PaletteAction[] {
+  const { palette, files } = strings;
   const folding = (
     subject: string,
     port: Extract<keyof PaletteHandles, `${string}Rows`>,
@@ -130,16 +140,16 @@ function rowActions(words: PanelDictionary, ports: PaletteHandles): readonly Pal
   const earlier: ActionDraft = {
     id: 'earlier',
     icon: 'previous',
-    text: words.narrator.earlier(count),
+    text: strings.narrator.earlier(count),
     press: () => ports.earlierEvents?.show(),
   };
   return [
-    ...withSubject(panelText(words, 'events'), count === 0 ? [] : [earlier]),
-    ...folding(panelText(words, 'znodes'), 'znodeRows'),
-    ...folding(panelText(words, 'metrics'), 'metricRows'),
+    ...withSubject(panelText(strings, 'events'), count === 0 ? [] : [earlier]),
+    ...folding(panelText(strings, 'znodes'), 'znodeRows'),
+    ...folding(panelText(strings, 'metrics'), 'metricRows'),
     ...folding(files.title, 'fileRows', files.treeLabel),
     ...folding(files.title, 'meaningRows', files.meaningLabel),
-    ...folding(panelText(words, 'details'), 'messageRows'),
+    ...folding(panelText(strings, 'details'), 'messageRows'),
   ];
 }
 
@@ -147,15 +157,15 @@ function timelineActions({ store }: Playground, { timeline, stage }: PanelDictio
   const texts = { in: timeline.zoomIn, out: timeline.zoomOut };
   return zoomSteps(
     TIMELINE_ZOOMS.toReversed(),
-    store.getState().look.timelineZoom,
+    store.getState().uiState.timelineZoom,
     { texts, also: stage.zoom },
     (timelineZoom) => setUiState(store, { timelineZoom }),
   );
 }
 
 /** Returns actions for filters that are local to a panel, which open the panel and focus the control. */
-function filterActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
-  const { narrator, palette } = words;
+function filterActions(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {
+  const { narrator, palette } = strings;
   const hasZombie = playground.store.getState().view.brokers.filter((row) => row.isController).length > 1;
   const controls = (
     panel: PanelTab,
@@ -164,7 +174,7 @@ function filterActions(playground: Playground, words: PanelDictionary): readonly
     instead: readonly string[] = [],
   ): readonly PaletteAction[] =>
     withSubject(
-      panelText(words, panel),
+      panelText(strings, panel),
       labels.map((label) =>
         controlAction(playground, {
           icon: 'eye',
@@ -181,40 +191,40 @@ function filterActions(playground: Playground, words: PanelDictionary): readonly
       [narrator.logSubject, narrator.logMachine, narrator.logPartition, narrator.logSearch],
       palette.filter,
     ),
-    ...controls('flow', [words.flow.partition, words.flow.nodes], palette.filter),
-    ...controls('metrics', [words.metrics.whose], palette.filter),
-    ...controls('clients', [words.clients.pick]),
-    ...controls('configs', [words.panel.invariants]),
+    ...controls('flow', [strings.flow.partition, strings.flow.nodes], palette.filter),
+    ...controls('metrics', [strings.metrics.whose], palette.filter),
+    ...controls('clients', [strings.clients.pick]),
+    ...controls('configs', [strings.panel.invariants]),
     // A search includes the unsupported configs and hides their button.
-    ...controls('configs', [words.configs.idleOnes], '', [words.configs.search]),
-    ...controls('controller', hasZombie ? [words.controller.pick] : []),
+    ...controls('configs', [strings.configs.idleOnes], '', [strings.configs.search]),
+    ...controls('controller', hasZombie ? [strings.controller.pick] : []),
   ];
 }
 
-function dataActions({ znodes: words }: PanelDictionary, { rawData = null }: PaletteHandles): readonly ActionDraft[] {
+function dataActions({ znodes: strings }: PanelDictionary, { rawData = null }: PaletteHandles): readonly ActionDraft[] {
   if (rawData === null) return [];
   return [
     {
       id: 'raw',
       icon: 'eye',
-      text: words.rawOrFormatted,
-      hint: rawData.isOn ? words.formatted : words.raw,
+      text: strings.rawOrFormatted,
+      hint: rawData.isOn ? strings.formatted : strings.raw,
       press: () => rawData.turn(),
     },
   ];
 }
 
-function serverActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
+function serverActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
   const { store } = playground;
   return store.getState().view.quorum.servers.map(({ host }) => ({
     id: host,
     icon: 'tree',
     text: host,
-    hint: words.znodes.servers,
+    hint: strings.znodes.servers,
     press: () => {
-      playground.askWhy(null);
+      playground.requestExplanation(null);
       showPanel(store, 'znodes');
-      setUiState(store, { znodes: { ...store.getState().look.znodes, host } });
+      setUiState(store, { znodes: { ...store.getState().uiState.znodes, host } });
     },
   }));
 }
@@ -222,11 +232,11 @@ function serverActions(playground: Playground, words: PanelDictionary): readonly
 /** Returns the Files panel's actions while it is open. */
 function fileActions(
   { store }: Playground,
-  { files: words }: PanelDictionary,
+  { files: strings }: PanelDictionary,
   { phone }: PaletteHandles,
 ): readonly ActionDraft[] {
-  const { look, files } = store.getState();
-  const open = look.files;
+  const { uiState, files } = store.getState();
+  const open = uiState.files;
   if (open === null) return [];
   const control = (label: string): ActionDraft => ({
     id: label,
@@ -245,15 +255,15 @@ function fileActions(
   const close: ActionDraft = {
     id: 'close',
     icon: 'cross',
-    text: words.close,
+    text: strings.close,
     press: () => setUiState(store, { files: null }),
   };
   return [
-    ...part('previous', words.earlier, previous),
-    ...part('next', words.later, next),
-    ...part('next', words.newest, next === null ? null : Number.MAX_SAFE_INTEGER),
-    ...(phone === undefined || !hasBytes ? [] : [control(words.sides)]),
-    control(words.openFile),
-    ...(openPanels(look).lower === 'files' ? [] : [close]),
+    ...part('previous', strings.earlier, previous),
+    ...part('next', strings.later, next),
+    ...part('next', strings.newest, next === null ? null : Number.MAX_SAFE_INTEGER),
+    ...(phone === undefined || !hasBytes ? [] : [control(strings.sides)]),
+    control(strings.openFile),
+    ...(openPanels(uiState).lower === 'files' ? [] : [close]),
   ];
 }

@@ -13,12 +13,12 @@ import { LegacyBehaviours } from './LegacyBehaviours.tsx';
 
 /** Shows the invariants, then each config's effective value, source, Kafka default and description. */
 export function ConfigsPanel() {
-  const words = usePanelStrings().configs;
+  const strings = usePanelStrings().configs;
   const configs = usePlayground((state) => state.view.configs);
   const topics = usePlayground((state) => state.view.topics);
   const language = usePlayground((state) => state.preferences.language);
   const { store } = usePage().playground;
-  const chosen = usePlayground((state) => state.look.configsOf);
+  const chosen = usePlayground((state) => state.uiState.configsOf);
   const [search, setSearch] = useState('');
   const [showsIdle, setShowsIdle] = useState(false);
   const id = useId();
@@ -28,7 +28,7 @@ export function ConfigsPanel() {
     () => (subject === undefined ? [] : configRows({ configs, topics }, subject)),
     [configs, topics, subject],
   );
-  const found = rows.filter((row) => matches(row, search, (one) => describeConfig(one, words, language)));
+  const found = rows.filter((row) => matches(row, search, (one) => describeConfig(one, strings, language)));
   const idle = found.filter((row) => !row.obeyed && row.source === 'kafka');
   const shown = showsIdle || search !== '' ? found : found.filter((row) => !idle.includes(row));
   const hasInvariants = usePlayground(isChecked);
@@ -38,9 +38,9 @@ export function ConfigsPanel() {
     <>
       <LegacyBehaviours />
       <Invariants />
-      <section className="sec configs" aria-label={words.whose}>
+      <section className="sec configs" aria-label={strings.whose}>
         <div className="config-tools">
-          <label htmlFor={`${id}-whose`}>{words.whose}</label>
+          <label htmlFor={`${id}-whose`}>{strings.whose}</label>
           <select
             id={`${id}-whose`}
             value={subject === undefined ? '' : keyOf(subject)}
@@ -48,20 +48,20 @@ export function ConfigsPanel() {
           >
             {subjects.map((one) => (
               <option key={keyOf(one)} value={keyOf(one)}>
-                {nameOf(one, words)}
+                {nameOf(one, strings)}
               </option>
             ))}
           </select>
-          <div data-control={words.search}>
+          <div data-control={strings.search}>
             <input
               type="search"
-              aria-label={words.search}
-              placeholder={words.searchHint}
+              aria-label={strings.search}
+              placeholder={strings.searchHint}
               value={search}
               spellCheck={false}
               onChange={(event) => setSearch(event.currentTarget.value)}
             />
-            <small role="status">{words.shown(shown.length, rows.length)}</small>
+            <small role="status">{strings.shown(shown.length, rows.length)}</small>
           </div>
         </div>
         <ul className="config-list">
@@ -69,16 +69,16 @@ export function ConfigsPanel() {
             <ConfigItem key={`${chosen} ${row.name}`} row={row} subject={subject ?? { kind: 'cluster' }} />
           ))}
         </ul>
-        {rows.length > 0 && found.length === 0 ? <p className="note">{words.nothingFound}</p> : null}
+        {rows.length > 0 && found.length === 0 ? <p className="note">{strings.nothingFound}</p> : null}
         {search !== '' || idle.length === 0 ? null : (
           <button
             type="button"
             className="btn low"
-            data-control={words.idleOnes}
+            data-control={strings.idleOnes}
             aria-expanded={showsIdle}
             onClick={() => setShowsIdle(!showsIdle)}
           >
-            {showsIdle ? words.hideIdle : words.showIdle(idle.length)}
+            {showsIdle ? strings.hideIdle : strings.showIdle(idle.length)}
           </button>
         )}
       </section>
@@ -102,7 +102,7 @@ const ALLOWED_LOSS = { en: allowedLossEn, ko: allowedLossKo };
 const OLD_BUG_LOSS = { en: oldBugLossEn, ko: oldBugLossKo };
 
 function Invariants() {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const invariants = usePlayground((state) => state.view.invariants);
   const claims = usePlayground((state) => CLAIMS[state.preferences.language]);
   const holding = invariants.filter((row) => row.holds).length;
@@ -116,18 +116,18 @@ function Invariants() {
   const [cameWithLoss] = useState(lossNote !== null);
   return (
     <details className="sec invariants" open={!isSound || cameWithLoss}>
-      <summary data-control={words.panel.invariants}>
+      <summary data-control={strings.panel.invariants}>
         <h3>
-          {words.panel.invariants}
-          <small>{words.header.invariantsShort(holding, invariants.length)}</small>
+          {strings.panel.invariants}
+          <small>{strings.header.invariantsShort(holding, invariants.length)}</small>
         </h3>
       </summary>
-      <p className="note">{lossNote ?? words.header.invariantsHint}</p>
+      <p className="note">{lossNote ?? strings.header.invariantsHint}</p>
       <ul className="plain-list lights">
         {invariants.map((row) => (
           <li key={row.id} className={row.holds ? 'holds' : 'broken'}>
             <span title={row.id}>{claims[row.id]}</span>
-            <b>{row.holds ? words.panel.holds : words.panel.broken}</b>
+            <b>{row.holds ? strings.panel.holds : strings.panel.broken}</b>
             {row.detail === '' ? null : <p>{row.detail}</p>}
           </li>
         ))}

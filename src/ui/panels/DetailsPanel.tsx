@@ -18,8 +18,8 @@ import { EventSteps } from '../timeline/EventSteps.tsx';
 
 /** Shows the details of the selected item. */
 export function DetailsPanel() {
-  const words = useStrings();
-  const selected = usePlayground((state) => state.look.selected);
+  const strings = useStrings();
+  const selected = usePlayground((state) => state.uiState.selected);
   if (selected === null) return <NothingSelected />;
   switch (selected.kind) {
     case 'machine':
@@ -27,14 +27,14 @@ export function DetailsPanel() {
     case 'link':
       return <LinkDetails a={selected.a} b={selected.b} />;
     default:
-      return <MessageDetails id={selected.id} words={words} />;
+      return <MessageDetails id={selected.id} strings={strings} />;
   }
 }
 
 /** Lists the in-flight messages when nothing is selected, as an accessible form of the stage's packets. */
 function NothingSelected() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   useAllMessages();
   const messages = usePlayground((state) => state.view.messages);
   const count = usePlayground((state) => messageCountOf(state.view));
@@ -47,8 +47,8 @@ function NothingSelected() {
   if (next.some((id, i) => id !== (places[i] ?? null))) setPlaces(next);
   return (
     <section className="sec">
-      <p className="empty inline">{words.panel.nothingSelected}</p>
-      <h3>{words.stage.packetsAria(count)}</h3>
+      <p className="empty inline">{strings.panel.nothingSelected}</p>
+      <h3>{strings.stage.packetsAria(count)}</h3>
       <ul className="plain-list under-way">
         {next.map((id, i) => {
           const message = id === null ? undefined : messages.find((row) => row.id === id);
@@ -61,7 +61,7 @@ function NothingSelected() {
                 className="link"
                 onClick={() => setUiState(playground.store, { selected: { kind: 'message', id: message.id } })}
               >
-                {tagText(message, words.stage.tag)}
+                {tagText(message, strings.stage.tag)}
               </button>
               <span className="dim">{`${message.from} → ${message.to}`}</span>
             </li>
@@ -83,38 +83,38 @@ function useAllMessages(): void {
 }
 
 function MachineDetails({ host }: { readonly host: string }) {
-  const words = useStrings();
+  const strings = useStrings();
   const broker = usePlayground((state) => brokerByHost(state.view, host));
   const server = usePlayground((state) => state.view.quorum.servers.find((row) => row.host === host) ?? null);
   const producer = usePlayground((state) => state.view.producers.find((row) => row.host === host) ?? null);
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host) ?? null);
   return (
     <div className="stack">
-      {broker === null ? null : <BrokerDetails broker={broker} words={words} />}
-      {server === null ? null : <ServerDetails server={server} words={words} />}
-      {producer === null ? null : <ProducerDetails producer={producer} words={words} />}
-      {consumer === null ? null : <ConsumerDetails consumer={consumer} words={words} />}
+      {broker === null ? null : <BrokerDetails broker={broker} strings={strings} />}
+      {server === null ? null : <ServerDetails server={server} strings={strings} />}
+      {producer === null ? null : <ProducerDetails producer={producer} strings={strings} />}
+      {consumer === null ? null : <ConsumerDetails consumer={consumer} strings={strings} />}
       <section className="stack sec">
         <MachineActions host={host} />
         <EventSteps
           of={{ kind: 'machine', host }}
-          name={broker === null ? host : words.stage.broker(broker.brokerId)}
+          name={broker === null ? host : strings.stage.broker(broker.brokerId)}
         />
       </section>
     </div>
   );
 }
 
-function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonly words: Dictionary }) {
-  const { details } = words;
+function BrokerDetails({ broker, strings }: { readonly broker: BrokerView; readonly strings: Dictionary }) {
+  const { details } = strings;
   const { counters } = broker.disk;
   return (
     <>
       <section className="sec">
-        <h3 className="f15">{words.stage.broker(broker.brokerId)}</h3>
+        <h3 className="f15">{strings.stage.broker(broker.brokerId)}</h3>
         <Pairs
           rows={[
-            [details.process, words.stage.processes[broker.process]],
+            [details.process, strings.stage.processes[broker.process]],
             [details.since, clockText(broker.processSinceUs, 'millis'), 'mono'],
             [details.session, details.sessions[broker.session]],
             [details.controller, broker.isController ? details.yes : details.no],
@@ -144,7 +144,7 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
               <th scope="col">{details.replica}</th>
               <th scope="col">{details.role}</th>
               <th scope="col" className="num">
-                {words.panel.epoch}
+                {strings.panel.epoch}
               </th>
               <th scope="col" className="num">
                 HW
@@ -158,7 +158,7 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
             {broker.replicas.map((replica) => (
               <tr key={replica.key}>
                 <th scope="row">{replica.key}</th>
-                <td>{words.stage.replicaRoles[replica.role]}</td>
+                <td>{strings.stage.replicaRoles[replica.role]}</td>
                 {[
                   replica.leaderEpoch < 0 ? UNKNOWN : replica.leaderEpoch,
                   replica.highWatermark,
@@ -180,16 +180,16 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
 /** The placeholder for in-memory state when the process is not running. */
 const UNKNOWN = '–';
 
-function ServerDetails({ server, words }: { readonly server: ZooKeeperServerView; readonly words: Dictionary }) {
-  const { details } = words;
+function ServerDetails({ server, strings }: { readonly server: ZooKeeperServerView; readonly strings: Dictionary }) {
+  const { details } = strings;
   const isUp = server.role !== 'none';
   return (
     <section className="sec">
       <h3 className="f15">{server.host}</h3>
       <Pairs
         rows={[
-          [details.process, words.stage.processes[server.process]],
-          [details.role, words.stage.roles[server.role]],
+          [details.process, strings.stage.processes[server.process]],
+          [details.role, strings.stage.roles[server.role]],
           [details.zabEpoch, isUp ? server.epoch : UNKNOWN],
           [details.zxid, isUp ? `0x${server.lastZxid.toString(16)}` : UNKNOWN, 'mono'],
         ]}
@@ -198,20 +198,20 @@ function ServerDetails({ server, words }: { readonly server: ZooKeeperServerView
   );
 }
 
-function ProducerDetails({ producer, words }: { readonly producer: ProducerView; readonly words: Dictionary }) {
+function ProducerDetails({ producer, strings }: { readonly producer: ProducerView; readonly strings: Dictionary }) {
   const { playground } = usePage();
-  const { details } = words;
+  const { details } = strings;
   return (
     <section className="stack sec">
       <h3 className="f15">{producer.name}</h3>
       <Pairs
         rows={[
-          [details.process, words.stage.processes[producer.process]],
-          [details.acks, producer.acks === -1 ? words.stage.acksAll : producer.acks],
+          [details.process, strings.stage.processes[producer.process]],
+          [details.acks, producer.acks === -1 ? strings.stage.acksAll : producer.acks],
           [details.idempotent, producer.idempotent ? details.yes : details.no],
           [details.topic, producer.topic],
           [details.inFlight, producer.inFlightCount],
-          ...compressionRows(producer, words),
+          ...compressionRows(producer, strings),
           [details.waiting, producer.waitingRecordCount],
           [details.acknowledged, producer.acknowledgedCount],
           [details.failed, producer.failedCount],
@@ -219,13 +219,13 @@ function ProducerDetails({ producer, words }: { readonly producer: ProducerView;
         ]}
       />
       <button type="button" className="link" onClick={() => setUiState(playground.store, { dialog: 'compareCodecs' })}>
-        {words.codecs.open}
+        {strings.codecs.open}
       </button>
       <h3>{details.leaders}</h3>
       <Pairs
         rows={producer.leaders.map((row) => [
           row.key,
-          `${row.leader < 0 ? '–' : words.stage.broker(row.leader)}, ${words.stage.epoch(row.leaderEpoch)}`,
+          `${row.leader < 0 ? '–' : strings.stage.broker(row.leader)}, ${strings.stage.epoch(row.leaderEpoch)}`,
         ])}
       />
     </section>
@@ -246,14 +246,14 @@ function compressionRows({ compression }: ProducerView, { details }: Dictionary)
   ];
 }
 
-function ConsumerDetails({ consumer, words }: { readonly consumer: ConsumerView; readonly words: Dictionary }) {
-  const { details } = words;
+function ConsumerDetails({ consumer, strings }: { readonly consumer: ConsumerView; readonly strings: Dictionary }) {
+  const { details } = strings;
   return (
     <section className="sec">
       <h3 className="f15">{consumer.name}</h3>
       <Pairs
         rows={[
-          [details.process, words.stage.processes[consumer.process]],
+          [details.process, strings.stage.processes[consumer.process]],
           [details.consumed, consumer.consumedCount],
         ]}
       />
@@ -266,38 +266,38 @@ function ConsumerDetails({ consumer, words }: { readonly consumer: ConsumerView;
 }
 
 function LinkDetails({ a, b }: { readonly a: string; readonly b: string }) {
-  const words = useStrings();
+  const strings = useStrings();
   const link = usePlayground((state) => linkBetween(state.view, a, b));
   const cut = link !== null && link.cut !== 'no';
   return (
     <section className="sec">
       <h3 className="f15">{`${a} – ${b}`}</h3>
-      <Pairs rows={[[words.details.state, cut ? words.stage.linkCut : words.stage.linkWhole]]} />
+      <Pairs rows={[[strings.details.state, cut ? strings.stage.linkCut : strings.stage.linkWhole]]} />
     </section>
   );
 }
 
 /** Shows the full message if the session can open it, and otherwise the summary from the view. */
-function MessageDetails({ id, words }: { readonly id: number; readonly words: Dictionary }) {
+function MessageDetails({ id, strings }: { readonly id: number; readonly strings: Dictionary }) {
   const opened = useOpenedMessage(id);
   const message = usePlayground((state) => state.view.messages.find((row) => row.id === id) ?? null);
   useAllMessages();
   if (opened !== null && opened !== undefined) return <MessagePanel key={id} opened={opened} />;
   if (message === null)
-    return <p className="empty">{opened === undefined ? words.flow.message.looking : words.details.messageGone}</p>;
+    return <p className="empty">{opened === undefined ? strings.flow.message.looking : strings.details.messageGone}</p>;
   return (
     <section className="sec">
       <h3 className="f15">
-        {tagText(message, words.stage.tag)}
+        {tagText(message, strings.stage.tag)}
         <WhyButton question={{ kind: 'message', id }} about={message.api} />
       </h3>
-      <Pairs rows={messageRows(message, words)} />
+      <Pairs rows={messageRows(message, strings)} />
     </section>
   );
 }
 
-function messageRows(message: MessageView, words: Dictionary): Pair[] {
-  const { details } = words;
+function messageRows(message: MessageView, strings: Dictionary): Pair[] {
+  const { details } = strings;
   return [
     [details.api, `${message.api} (${message.answer ? details.answer : details.request})`],
     [details.from, message.from],

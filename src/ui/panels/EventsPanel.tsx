@@ -16,61 +16,61 @@ const SHOWN = 60;
 /** Lists the notable events, newest first. Clicking one seeks to it. */
 export function EventsPanel() {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const events = usePlayground((state) => state.view.events);
   const [filter, setFilter] = useState(NO_FILTER);
-  const [most, setMost] = useState(SHOWN);
+  const [max, setMost] = useState(SHOWN);
   const log = useMemo(() => filterLog(servers, events, filter, language), [servers, events, filter, language]);
   const earlier =
-    log.length > most ? { count: Math.min(SHOWN, log.length - most), show: () => setMost(most + SHOWN) } : null;
+    log.length > max ? { count: Math.min(SHOWN, log.length - max), show: () => setMost(max + SHOWN) } : null;
   usePaletteHandle('earlierEvents', earlier);
-  if (events.length === 0) return <p className="empty">{words.panel.noEvents}</p>;
+  if (events.length === 0) return <p className="empty">{strings.panel.noEvents}</p>;
   return (
     <>
       <LogFilters events={events} filter={filter} onChange={(change) => setFilter({ ...filter, ...change })} />
       {log.length === 0 ? (
         <p className="empty">
-          {words.narrator.noneFound}{' '}
+          {strings.narrator.noneFound}{' '}
           <button type="button" className="link" onClick={() => setFilter(NO_FILTER)}>
-            {words.narrator.showAll}
+            {strings.narrator.showAll}
           </button>
         </p>
       ) : null}
-      <ol className="stack events" aria-label={words.panel.eventsLabel}>
-        {log.slice(0, most).map((told) => (
-          <LogLine key={told.id} told={told} />
+      <ol className="stack events" aria-label={strings.panel.eventsLabel}>
+        {log.slice(0, max).map((entry) => (
+          <LogLine key={entry.id} entry={entry} />
         ))}
       </ol>
       {earlier === null ? null : (
         <button type="button" className="btn events-more" onClick={earlier.show}>
-          {words.narrator.earlier(earlier.count)}
+          {strings.narrator.earlier(earlier.count)}
         </button>
       )}
     </>
   );
 }
 
-function LogLine({ told }: { readonly told: EventView }) {
+function LogLine({ entry }: { readonly entry: EventView }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
-  const sentence = narrate(servers, language, told);
+  const sentence = narrate(servers, language, entry);
   return (
-    <li className={importanceOf(told.event) === 'headline' ? 'headline' : undefined}>
+    <li className={importanceOf(entry.event) === 'headline' ? 'headline' : undefined}>
       <button
         type="button"
         className="event-moment"
-        title={words.narrator.toMoment}
-        onClick={() => showEvent(playground, { event: told, host: told.host, key: partitionOf(told) })}
+        title={strings.narrator.toMoment}
+        onClick={() => showEvent(playground, { event: entry, host: entry.host, key: partitionOf(entry) })}
       >
-        <span className="mono">{clockText(told.atUs, 'millis')}</span>
+        <span className="mono">{clockText(entry.atUs, 'millis')}</span>
         <span className="event-told">
           <NarratedSentence sentence={sentence} />
         </span>
       </button>
-      <WhyButton question={{ kind: 'event', id: told.id }} about={plainText(sentence)} />
+      <WhyButton question={{ kind: 'event', id: entry.id }} about={plainText(sentence)} />
     </li>
   );
 }
@@ -82,12 +82,12 @@ interface LogFiltersProps {
 }
 
 function LogFilters({ events, filter, onChange }: LogFiltersProps) {
-  const words = useStrings();
+  const strings = useStrings();
   const present = useMemo(
     () => ({
       subjects: new Set(events.map(subjectOf)),
-      hosts: [...new Set(events.map((told) => told.host))].toSorted(),
-      partitions: [...new Set(events.flatMap((told) => partitionOf(told) ?? []))].toSorted(),
+      hosts: [...new Set(events.map((entry) => entry.host))].toSorted(),
+      partitions: [...new Set(events.flatMap((entry) => partitionOf(entry) ?? []))].toSorted(),
     }),
     [events],
   );
@@ -96,36 +96,36 @@ function LogFilters({ events, filter, onChange }: LogFiltersProps) {
       <input
         type="search"
         value={filter.text}
-        placeholder={words.narrator.logSearch}
-        aria-label={words.narrator.logSearch}
-        data-control={words.narrator.logSearch}
+        placeholder={strings.narrator.logSearch}
+        aria-label={strings.narrator.logSearch}
+        data-control={strings.narrator.logSearch}
         onChange={(event) => onChange({ text: event.currentTarget.value })}
       />
       <select
-        aria-label={words.narrator.logSubject}
-        data-control={words.narrator.logSubject}
+        aria-label={strings.narrator.logSubject}
+        data-control={strings.narrator.logSubject}
         value={filter.subject ?? ''}
         onChange={(event) =>
           onChange({ subject: EVENT_SUBJECTS.find((one) => one === event.currentTarget.value) ?? null })
         }
       >
-        <option value="">{words.narrator.anySubject}</option>
+        <option value="">{strings.narrator.anySubject}</option>
         {EVENT_SUBJECTS.filter((one) => present.subjects.has(one) || one === filter.subject).map((one) => (
           <option key={one} value={one}>
-            {words.narrator.subjects[one]}
+            {strings.narrator.subjects[one]}
           </option>
         ))}
       </select>
       <Names
-        label={words.narrator.logMachine}
-        any={words.narrator.anyMachine}
+        label={strings.narrator.logMachine}
+        any={strings.narrator.anyMachine}
         names={present.hosts}
         chosen={filter.host}
         onChoose={(host) => onChange({ host })}
       />
       <Names
-        label={words.narrator.logPartition}
-        any={words.narrator.anyPartition}
+        label={strings.narrator.logPartition}
+        any={strings.narrator.anyPartition}
         names={present.partitions}
         chosen={filter.partition}
         onChoose={(partition) => onChange({ partition })}

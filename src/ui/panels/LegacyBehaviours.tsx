@@ -9,17 +9,17 @@ import type { LegacyStrings, Rule } from '../i18n/legacy-en.ts';
 /** Lists the run's behaviours from before Kafka 3.9, if it has any. */
 export function LegacyBehaviours() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const isOurs = usePlayground(
     (state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true,
   );
   const features = usePlayground((state) => state.view.run.features);
-  const rules = rulesOf(words.oldRules, features);
+  const rules = rulesOf(strings.oldRules, features);
   if (rules.length === 0) return null;
   return (
     <section className="sec">
-      <h3>{words.oldRules.title}</h3>
-      <p className="note">{words.oldRules.note}</p>
+      <h3>{strings.oldRules.title}</h3>
+      <p className="note">{strings.oldRules.note}</p>
       <ul className="plain-list old-rules">
         {rules.map(([text, versions]) => (
           <li key={text}>
@@ -30,7 +30,7 @@ export function LegacyBehaviours() {
       {isOurs ? (
         <button type="button" className="btn" onClick={() => restartWithoutLegacy(playground)}>
           <Icon name="play" size={13} />
-          {words.oldRules.playToday}
+          {strings.oldRules.playToday}
         </button>
       ) : null}
     </section>
@@ -40,7 +40,7 @@ export function LegacyBehaviours() {
 /** A header badge that opens the list of legacy behaviours. */
 export function LegacyPill() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const count = usePlayground((state) => Object.keys(state.view.run.features).length);
   if (count === 0) return null;
   return (
@@ -48,19 +48,19 @@ export function LegacyPill() {
       type="button"
       className="pill old"
       onClick={() => showPanel(playground.store, 'configs')}
-      aria-label={`${words.oldRules.title}: ${words.oldRules.pill(count)}`}
+      aria-label={`${strings.oldRules.title}: ${strings.oldRules.pill(count)}`}
     >
       <Icon name="clock" size={14} />
-      <span className="pill-long">{words.oldRules.pill(count)}</span>
-      <span className="pill-short">{words.oldRules.pillShort(count)}</span>
+      <span className="pill-long">{strings.oldRules.pill(count)}</span>
+      <span className="pill-short">{strings.oldRules.pillShort(count)}</span>
     </button>
   );
 }
 
-export function rulesOf(words: LegacyStrings, features: FeatureSwitches): readonly Rule[] {
+export function rulesOf(strings: LegacyStrings, features: FeatureSwitches): readonly Rule[] {
   const { truncation, ...others } = features;
-  const cut = truncation === undefined || truncation === 'fetch' ? [] : [words.truncation[truncation]];
-  return [...cut, ...(Object.keys(others) as (keyof typeof others)[]).map((name) => words[name])];
+  const cut = truncation === undefined || truncation === 'fetch' ? [] : [strings.truncation[truncation]];
+  return [...cut, ...(Object.keys(others) as (keyof typeof others)[]).map((name) => strings[name])];
 }
 
 /** Restarts the run with Kafka 3.9 behaviour. */

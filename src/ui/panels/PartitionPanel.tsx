@@ -38,10 +38,10 @@ import { WhyButton } from './why/WhyButton.tsx';
 
 /** Shows a partition's replicas side by side by offset, and explains its high watermark. */
 export function PartitionPanel() {
-  const words = useStrings();
+  const strings = useStrings();
   const partition = usePlayground(focusPartition);
   const isLoading = usePlayground((state) => state.phase === 'loading');
-  if (partition === null) return isLoading ? null : <p className="empty">{words.panel.noPartition}</p>;
+  if (partition === null) return isLoading ? null : <p className="empty">{strings.panel.noPartition}</p>;
   return <PartitionLens partition={partition} />;
 }
 
@@ -92,17 +92,17 @@ function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
 
 function PartitionSummary({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const standIn = usePlayground((state) => offsetFallbackOf(rowsIn(state, partition), partition));
   return (
     <section className="sec">
       <h3 className="f15">
         {partition.key}
-        {standIn === null ? null : <small className="stand-in">{words.panel.standIn[standIn]}</small>}
+        {standIn === null ? null : <small className="stand-in">{strings.panel.standIn[standIn]}</small>}
         <button
           type="button"
           className="btn icon small menu-button"
-          aria-label={words.operator.menuOf(partition.key)}
+          aria-label={strings.operator.menuOf(partition.key)}
           aria-haspopup="menu"
           onClick={(event) =>
             setUiState(playground.store, { menu: { kind: 'partition', at: placeBelow(event.currentTarget) } })
@@ -114,7 +114,7 @@ function PartitionSummary({ partition }: { readonly partition: PartitionView }) 
       <dl className="facts">
         <div>
           <dt>
-            <Term id="leader" text={words.panel.leader} isStop={false} />
+            <Term id="leader" text={strings.panel.leader} isStop={false} />
           </dt>
           <dd className={standIn === null ? 'gold' : 'down'}>
             <Icon name={standIn === null ? 'crown' : 'cross'} size={16} />
@@ -123,13 +123,13 @@ function PartitionSummary({ partition }: { readonly partition: PartitionView }) 
         </div>
         <div>
           <dt>
-            <Term id="leaderEpoch" text={words.panel.epoch} isStop={false} />
+            <Term id="leaderEpoch" text={strings.panel.epoch} isStop={false} />
           </dt>
           <dd>{partition.leaderEpoch}</dd>
         </div>
         <div>
           <dt>
-            <Term id="isr" text={words.panel.isr} isStop={false} />
+            <Term id="isr" text={strings.panel.isr} isStop={false} />
           </dt>
           <dd className="rings">
             <IsrRings partition={partition} />
@@ -137,7 +137,7 @@ function PartitionSummary({ partition }: { readonly partition: PartitionView }) 
         </div>
         <div>
           <dt>
-            <Term id="highWatermark" text={words.panel.highWatermarkAndEnd} isStop={false} />
+            <Term id="highWatermark" text={strings.panel.highWatermarkAndEnd} isStop={false} />
           </dt>
           <Levels partition={partition} />
         </div>
@@ -145,11 +145,11 @@ function PartitionSummary({ partition }: { readonly partition: PartitionView }) 
       <div className="actions">
         <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'topicSettings' })}>
           <Icon name="gear" size={13} />
-          {words.panel.topicSettings}
+          {strings.panel.topicSettings}
         </button>
         <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'deleteRecords' })}>
           <Icon name="cut" size={13} />
-          {words.panel.deleteRecords}
+          {strings.panel.deleteRecords}
         </button>
       </div>
     </section>
@@ -180,7 +180,7 @@ const windowOf = memoize((_partition: PartitionView, maxEndOffset: number, water
 );
 
 function Lens({ partition }: { readonly partition: PartitionView }) {
-  const words = useStrings();
+  const strings = useStrings();
   const rows = useReplicas(partition);
   const maxEndOffset = rows.reduce((end, row) => Math.max(end, row.replica.logEndOffset), 0);
   const window = windowOf(partition, maxEndOffset, Math.max(0, ...rows.map((row) => row.replica.highWatermark)));
@@ -203,7 +203,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
         width={LENS_WIDTH}
         height={LENS_TOP + LENS_HEIGHT + 30}
         role="img"
-        aria-label={`${partition.key}: ${rows.map((row) => `${words.panel.lensBroker(row.broker.brokerId)} HW ${row.replica.highWatermark} LEO ${row.replica.logEndOffset}`).join(', ')}`}
+        aria-label={`${partition.key}: ${rows.map((row) => `${strings.panel.lensBroker(row.broker.brokerId)} HW ${row.replica.highWatermark} LEO ${row.replica.logEndOffset}`).join(', ')}`}
       >
         {axis.map((offset) => (
           <SvgText
@@ -219,21 +219,21 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
         ))}
         {rows.map(({ broker, replica }, i) => {
           const isDead = isDown(broker) || replica.role === 'failed';
-          const look = replicaAppearance(replica, partition, broker, isDead);
+          const appearance = replicaAppearance(replica, partition, broker, isDead);
           return (
             <g key={broker.host}>
               <SvgText
                 x={LENS_LEFT + i * step + tankWidth / 2}
                 y={14}
-                text={step < 60 ? String(broker.brokerId) : words.panel.lensBroker(broker.brokerId)}
+                text={step < 60 ? String(broker.brokerId) : strings.panel.lensBroker(broker.brokerId)}
                 size={12}
-                bold={look === 'leader'}
+                bold={appearance === 'leader'}
                 anchor="middle"
                 color={isDead ? 'var(--ink-2)' : 'var(--ink)'}
               />
               <Tank
                 replica={replica}
-                look={look}
+                appearance={appearance}
                 isDead={isDead}
                 window={window}
                 x={LENS_LEFT + i * step}
@@ -264,17 +264,17 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
             <SvgText
               x={45 + i * 62}
               y={LENS_TOP + LENS_HEIGHT + 24}
-              text={words.stage.epoch(epoch)}
+              text={strings.stage.epoch(epoch)}
               size={11}
               color="var(--ink-2)"
             />
           </g>
         ))}
       </svg>
-      {offsetFallbackOf(rows, partition) === null ? null : <p className="note">{words.panel.standInHint}</p>}
+      {offsetFallbackOf(rows, partition) === null ? null : <p className="note">{strings.panel.standInHint}</p>}
       {loss === undefined ? null : <LossNote loss={loss} />}
       {leading === undefined || leading.lastStableOffset >= leading.highWatermark ? null : (
-        <p className="note">{words.panel.openTransaction(leading.lastStableOffset)}</p>
+        <p className="note">{strings.panel.openTransaction(leading.lastStableOffset)}</p>
       )}
       {leading === undefined || leading.holes.count === 0 ? null : <HolesNote replica={leading} />}
     </section>
@@ -283,27 +283,27 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
 
 /** Shows lost records explicitly, because other records may have reused their offsets. */
 function LossNote({ loss: { key, recordCount, fromOffset } }: { readonly loss: LossView }) {
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <p className="note">
       <svg width={16} height={17} aria-hidden="true">
         <LostMark x={1} y={8.5} />
       </svg>
-      {`${words.narrator.standing.lost(recordCount)} ${words.panel.lostFrom(fromOffset)}`}
-      <WhyButton question={{ kind: 'lost', key }} about={`${key}, ${words.stage.lost(recordCount)}`} />
+      {`${strings.narrator.standing.lost(recordCount)} ${strings.panel.lostFrom(fromOffset)}`}
+      <WhyButton question={{ kind: 'lost', key }} about={`${key}, ${strings.stage.lost(recordCount)}`} />
     </p>
   );
 }
 
 /** Explains the dots in the tanks, with counts from the leader's log. */
 function HolesNote({ replica }: { readonly replica: ReplicaView }) {
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <p className="note">
       <svg width={16} height={10} aria-hidden="true">
         <HoleMark x={8} y={5} color="var(--ink-2)" dots={3} />
       </svg>
-      {words.panel.holes(replica.holes.count, replica.logEndOffset - replica.logStartOffset - replica.holes.count)}
+      {strings.panel.holes(replica.holes.count, replica.logEndOffset - replica.logStartOffset - replica.holes.count)}
     </p>
   );
 }
@@ -329,10 +329,13 @@ interface LensLabel {
 
 /** Draws the leader's high watermark across all tanks, its log end offset and any point of divergence. */
 function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
-  const words = useStrings();
+  const strings = useStrings();
   const { playground } = usePage();
   // This is pointer-only, because it is inside an image. The note below has a button.
-  const asksWhy = { className: 'pressable', onClick: () => playground.askWhy({ kind: 'lost', key: leading.key }) };
+  const asksWhy = {
+    className: 'pressable',
+    onClick: () => playground.requestExplanation({ kind: 'lost', key: leading.key }),
+  };
   const apart = rows.find((row) => row.divergedFrom !== null);
   const top = LENS_TOP + 6;
   const bottom = LENS_TOP + LENS_HEIGHT;
@@ -340,7 +343,7 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
   labels.push({
     kind: 'end',
     y: heightOf(leading.logEndOffset),
-    text: words.stage.logEnd(leading.logEndOffset),
+    text: strings.stage.logEnd(leading.logEndOffset),
     color: 'var(--ink-2)',
     x0: x0 + 60,
     dash: '2 3',
@@ -351,7 +354,7 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
     labels.push({
       kind: 'differs',
       y: heightOf(apart.divergedFrom) - 10,
-      text: words.panel.differs(apart.divergedFrom),
+      text: strings.panel.differs(apart.divergedFrom),
       color: 'var(--out)',
       x0: null,
       dash: '',
@@ -359,7 +362,7 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
     labels.push({
       kind: 'epochs',
       y: heightOf(apart.divergedFrom) + 3,
-      text: words.panel.epochs(mine, theirs),
+      text: strings.panel.epochs(mine, theirs),
       color: 'var(--ink-2)',
       x0: null,
       dash: '',
@@ -368,7 +371,7 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
   labels.push({
     kind: 'water',
     y: heightOf(leading.highWatermark),
-    text: words.stage.highWatermark(leading.highWatermark),
+    text: strings.stage.highWatermark(leading.highWatermark),
     color: 'var(--surf)',
     x0,
     dash: '5 3',
@@ -378,7 +381,7 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
     labels.push({
       kind: 'stable',
       y: heightOf(lastStableOffset),
-      text: words.stage.lastStable(lastStableOffset),
+      text: strings.stage.lastStable(lastStableOffset),
       color: 'var(--ink)',
       x0,
       dash: '4 2',
@@ -387,7 +390,7 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
     labels.push({
       kind: 'lost',
       y: heightOf(loss.fromOffset),
-      text: words.stage.lost(loss.recordCount),
+      text: strings.stage.lost(loss.recordCount),
       color: 'var(--out)',
       x0,
       dash: '1 2',
@@ -414,7 +417,15 @@ function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
                 strokeDasharray={label.dash}
               />
             )}
-            <SvgText x={x1 + 7} y={y + 4} text={label.text} size={11} bold color={label.color} room={LABELS_WIDTH} />
+            <SvgText
+              x={x1 + 7}
+              y={y + 4}
+              text={label.text}
+              size={11}
+              bold
+              color={label.color}
+              maxWidth={LABELS_WIDTH}
+            />
           </g>
         );
       })}
@@ -436,7 +447,7 @@ const hostsOf = memoize((_partition: PartitionView, rows: readonly ReplicaRow[])
 /** Shows how many bytes are flushed and how many a power cut could lose. */
 function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const hosts = usePlayground((state) => hostsOf(partition, rowsIn(state, partition)));
   const brokers = useSampled((state) => state.view.brokers).filter(({ host }) => hosts.includes(host));
   const storage = usePlayground((state) => state.status?.storage ?? 'memory');
@@ -444,8 +455,8 @@ function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
   return (
     <section key={brokers.length} className="sec">
       <h3>
-        {words.panel.disks}
-        <small>{words.panel.storage[storage]}</small>
+        {strings.panel.disks}
+        <small>{strings.panel.storage[storage]}</small>
       </h3>
       <div className="files">
         {brokers.map((broker) => {
@@ -453,7 +464,7 @@ function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
           return (
             <div key={broker.host} className="file-row">
               <button type="button" className="link" onClick={() => showFiles(playground.store, broker.host)}>
-                {words.panel.lensBroker(broker.brokerId)}
+                {strings.panel.lensBroker(broker.brokerId)}
               </button>
               <CacheBar bytes={all} unwrittenBytes={broker.disk.dirtyBytes} />
               <span key={byteSize(all)} className="n">
@@ -467,14 +478,14 @@ function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
         <span className="bar swatch" aria-hidden="true">
           <i />
         </span>
-        {words.panel.powerCutNote}
+        {strings.panel.powerCutNote}
       </p>
     </section>
   );
 }
 
 function Lesson() {
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const text = usePlayground((state) => state.view.run.text[state.preferences.language]);
   const paragraphs = useMemo(() => text.split('\n\n').filter((paragraph) => paragraph !== ''), [text]);
@@ -483,7 +494,7 @@ function Lesson() {
     <section className="sec lesson" lang={language}>
       <h3>
         <Icon name="book" size={14} />
-        {words.panel.lesson}
+        {strings.panel.lesson}
       </h3>
       {paragraphs.map((paragraph, i) => (
         <p key={i}>

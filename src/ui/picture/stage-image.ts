@@ -44,10 +44,10 @@ export function exportStageImage({ theme, caption, packets }: ImageOptions): Exp
     const font = escapeXml(style.fontFamily);
     const width = Math.max(...parts.map((part) => part.width));
     const height = parts.reduce((sum, part) => sum + part.height, 0);
-    const moving = svgTextOf((pen) => {
+    const moving = svgTextOf((drawing) => {
       if (!first.drawing.matches('.stage')) return;
-      packets.paintFields(pen, holder.inner);
-      packets.paint(pen, holder.inner);
+      packets.paintFields(drawing, holder.inner);
+      packets.paint(drawing, holder.inner);
     });
     let y = 0;
     const content = parts.map((part) => {

@@ -3,19 +3,19 @@ import { plainPaint } from './plain-style.ts';
 import { svgTextOf } from './svg-text.ts';
 
 test('converts canvas drawing to SVG paths, two-arc circles and escaped text', () => {
-  const text = svgTextOf((pen) => {
-    pen.beginPath();
-    pen.arc(10, 10, 5, 0, Math.PI * 2);
-    pen.fillStyle = '#123456';
-    pen.fill();
-    pen.beginPath();
-    pen.moveTo(0, 0);
-    pen.lineTo(1.234, 5);
-    pen.strokeStyle = '#ffffff';
-    pen.globalAlpha = 0.5;
-    pen.stroke();
-    pen.font = '600 11px Inter, "Noto Sans"';
-    pen.fillText('<script>&', 1, 2);
+  const text = svgTextOf((drawing) => {
+    drawing.beginPath();
+    drawing.arc(10, 10, 5, 0, Math.PI * 2);
+    drawing.fillStyle = '#123456';
+    drawing.fill();
+    drawing.beginPath();
+    drawing.moveTo(0, 0);
+    drawing.lineTo(1.234, 5);
+    drawing.strokeStyle = '#ffffff';
+    drawing.globalAlpha = 0.5;
+    drawing.stroke();
+    drawing.font = '600 11px Inter, "Noto Sans"';
+    drawing.fillText('<script>&', 1, 2);
   });
   expect(text).toBe(
     '<path d="M15 10A5 5 0 0 1 5 10A5 5 0 0 1 15 10" fill="#123456"/>' +

@@ -2,7 +2,7 @@ import { svgMarksOf } from '../stage/svg-marks.ts';
 import type { DrawingContext } from '../layout/pen.ts';
 
 /** Returns the SVG markup for what `paint` draws. */
-export function svgTextOf(paint: (pen: DrawingContext) => void): string {
+export function svgTextOf(paint: (drawing: DrawingContext) => void): string {
   const elements = svgMarksOf(paint).map(({ tag, attributes, text }) => {
     const start = [
       tag,

@@ -4,10 +4,10 @@ import { isMac, keyText, SHORTCUTS } from './shortcuts.ts';
 
 /** Lists the keyboard shortcuts. */
 export function ShortcutsDialog() {
-  const words = useStrings().shortcuts;
+  const strings = useStrings().shortcuts;
   const onMac = isMac();
   return (
-    <Modal title={words.title}>
+    <Modal title={strings.title}>
       <dl className="shortcuts" tabIndex={0}>
         {SHORTCUTS.map(({ id, keys }) => (
           <div key={id}>
@@ -16,7 +16,7 @@ export function ShortcutsDialog() {
                 key === '…' ? '–' : <kbd key={key}>{keyText(key, onMac)}</kbd>,
               )}
             </dt>
-            <dd>{words.does[id]}</dd>
+            <dd>{strings.does[id]}</dd>
           </div>
         ))}
       </dl>

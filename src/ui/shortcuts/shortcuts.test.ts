@@ -36,7 +36,7 @@ async function press(
   const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...held });
   target.dispatchEvent(event);
   handleKey(playground, event, whole);
-  return store.getState().look.dialog;
+  return store.getState().uiState.dialog;
 }
 
 describe('shortcuts', () => {

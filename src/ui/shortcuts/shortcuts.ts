@@ -71,7 +71,7 @@ function changeSpeed({ store, session }: Playground, by: 1 | -1): void {
 }
 
 function otherView({ store }: Playground): void {
-  showView(store, openPanels(store.getState().look).lower === 'flow' ? 'stage' : 'flow');
+  showView(store, openPanels(store.getState().uiState).lower === 'flow' ? 'stage' : 'flow');
 }
 
 function openPanel({ store }: Playground, key: string): void {
@@ -84,7 +84,7 @@ const CONTROLS = `${FIELDS}, button, a, summary, [role="button"], [role="menu"]`
 
 /** Runs a key's shortcut, unless the focused element or an open dialog takes the key. */
 export function handleKey(playground: Playground, event: KeyboardEvent, isFullPage: boolean): void {
-  const { look, phase } = playground.store.getState();
+  const { uiState, phase } = playground.store.getState();
   const shortcut = SHORTCUTS.find(({ keys }) => keys.some((key) => isPressed(key, event)));
   const press = shortcut?.press ?? null;
   if (
@@ -94,7 +94,7 @@ export function handleKey(playground: Playground, event: KeyboardEvent, isFullPa
     (shortcut.needsFullPage === true && !isFullPage)
   )
     return;
-  if (look.dialog !== null && shortcut.id !== 'palette') return;
+  if (uiState.dialog !== null && shortcut.id !== 'palette') return;
   if ((phase === 'loading' || phase === 'failed') && shortcut.needsFullPage !== true) return;
   const others = { never: null, typing: FIELDS, control: CONTROLS }[shortcut.yieldsTo];
   if (others !== null && event.target instanceof Element && event.target.closest(others) !== null) return;

@@ -21,9 +21,9 @@ export const AddButton = memo(function AddButton({
   readonly more: number;
 }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   // The button already has a plus icon.
-  const counted = words.stage.more(more).replace('+ ', '');
+  const counted = strings.stage.more(more).replace('+ ', '');
   // Prefer the count to the label, since the column identifies the button.
   const label =
     more === 0
@@ -37,7 +37,7 @@ export const AddButton = memo(function AddButton({
     <Pressable
       data-button
       press={() => setUiState(playground.store, { dialog })}
-      label={more > 0 ? `${words.stage.add(text)}, ${words.stage.more(more)}` : words.stage.add(text)}
+      label={more > 0 ? `${strings.stage.add(text)}, ${strings.stage.more(more)}` : strings.stage.add(text)}
       hit={
         <rect
           className="hit"
@@ -51,7 +51,7 @@ export const AddButton = memo(function AddButton({
     >
       <Glyph name="plus" x={x} y={middle - 6} size={12} color="var(--ink-2)" weight={1.8} />
       {hasWord ? (
-        <SvgText x={x + 18} y={middle + 4} text={label} size={12} color="var(--ink-2)" room={box.width - 26} />
+        <SvgText x={x + 18} y={middle + 4} text={label} size={12} color="var(--ink-2)" maxWidth={box.width - 26} />
       ) : null}
     </Pressable>
   );

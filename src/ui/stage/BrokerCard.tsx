@@ -60,32 +60,40 @@ export const BrokerCard = memo(function BrokerCard(props: BrokerCardProps) {
 /** Draws a card with tanks from the broker's own state, and marks any difference from the committed metadata. */
 function TankCard({ placed, card, focus, form }: BrokerCardProps) {
   const broker = usePlayground((state) => brokerByHost(state.view, placed.host));
-  const look = usePlayground((state) => appearanceOfHost(state.view, placed.host));
+  const appearance = usePlayground((state) => appearanceOfHost(state.view, placed.host));
   const metadata = usePlayground((state) => state.view.metadata);
   const partitions = usePlayground((state) => state.view.partitions);
   const isSelected = usePlayground(
-    (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === placed.host,
+    (state) => state.uiState.selected?.kind === 'machine' && state.uiState.selected.host === placed.host,
   );
   const silent = usePlayground((state) => unresponsiveLeader(state.view, focus));
   const differs = usePlayground((state) => state.compared?.hosts.has(placed.host) === true);
-  const words = useStrings();
-  if (broker === null || look === null) return null;
+  const strings = useStrings();
+  if (broker === null || appearance === null) return null;
   const partition = partitions.find((row) => row.key === focus) ?? null;
   const replica = broker.replicas.find((row) => row.key === focus) ?? null;
   const isLeaderSilent = silent !== null && silent !== broker.brokerId;
   const belief =
-    partition === null ? null : summarizeRole(words, { broker, replica, partition, metadata, look, isLeaderSilent });
+    partition === null
+      ? null
+      : summarizeRole(strings, { broker, replica, partition, metadata, appearance, isLeaderSilent });
   return (
     <>
-      <CardFrame look={look} width={card.width} height={card.height} isSelected={isSelected} />
+      <CardFrame appearance={appearance} width={card.width} height={card.height} isSelected={isSelected} />
       {differs ? <DiffersMark width={card.width} height={card.height} /> : null}
-      <CardHeader broker={broker} look={look} card={card} form={form} belief={belief} />
-      <Replicas broker={broker} look={look} card={card} focus={focus} form={form} />
+      <CardHeader broker={broker} appearance={appearance} card={card} form={form} belief={belief} />
+      <Replicas broker={broker} appearance={appearance} card={card} focus={focus} form={form} />
       {belief === null || card.roleHeight === 0 ? null : (
-        <RoleBox belief={belief} card={card} form={form} look={look} words={words} />
+        <RoleBox belief={belief} card={card} form={form} appearance={appearance} strings={strings} />
       )}
       {card.diskTop === null ? null : (
-        <DiskBar broker={broker} isDead={look === 'dead'} top={card.diskTop} width={card.width} words={words} />
+        <DiskBar
+          broker={broker}
+          isDead={appearance === 'dead'}
+          top={card.diskTop}
+          width={card.width}
+          strings={strings}
+        />
       )}
     </>
   );
@@ -93,28 +101,28 @@ function TankCard({ placed, card, focus, form }: BrokerCardProps) {
 
 interface HeaderProps {
   readonly broker: BrokerView;
-  readonly look: BrokerAppearance;
+  readonly appearance: BrokerAppearance;
   readonly card: CardLayout;
   readonly form: 'wide' | 'phone';
   readonly belief: RoleSummary | null;
 }
 
 /** Draws the state, name and button. Chips go below, or after the name on a compact card. */
-function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
+function CardHeader({ broker, appearance, card, form, belief }: HeaderProps) {
   const { playground } = usePage();
-  const words = useStrings();
-  const chips = useChips(broker, look);
-  const name = words.stage.broker(broker.brokerId);
+  const strings = useStrings();
+  const chips = useChips(broker, appearance);
+  const name = strings.stage.broker(broker.brokerId);
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     setUiState(playground.store, {
       menu: { kind: 'machine', host: broker.host, peer: null, at },
       selected: { kind: 'machine', host: broker.host },
     });
-  const isDead = look === 'dead';
+  const isDead = appearance === 'dead';
   const compact = card.density === 'compact';
-  const label = words.stage.brokerAria({
+  const label = strings.stage.brokerAria({
     id: broker.brokerId,
-    process: words.stage.processes[broker.process],
+    process: strings.stage.processes[broker.process],
     belief: belief === null ? '' : `${belief.title}. ${belief.detail}`,
   });
   // A narrow card has a button only if it does something other than the header does.
@@ -123,19 +131,19 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   const isTight = form === 'phone' && card.width < ROOMY_PHONE_CARD;
   const fontSize = isTight ? MIN_TITLE_SIZE : compact ? 14 : 15;
   const marksRoom = compact && !isTight ? (broker.isController ? 20 : 0) + (diskFaultOf(broker) === null ? 0 : 19) : 0;
-  const nameRoom = card.width - 34 - marksRoom - (hasButton ? 33 : isTight ? 0 : 4);
-  const title = fittingTitle({ text: name, id: broker.brokerId, size: fontSize }, nameRoom);
+  const nameWidth = card.width - 34 - marksRoom - (hasButton ? 33 : isTight ? 0 : 4);
+  const title = fittingTitle({ text: name, id: broker.brokerId, size: fontSize }, nameWidth);
   // Without a chip row, the state takes priority over the rack.
   const rack = !compact
     ? null
-    : look !== 'live'
-      ? stateLabel(words, look, broker.process)
+    : appearance !== 'live'
+      ? stateLabel(strings, appearance, broker.process)
       : broker.rack === null
         ? null
-        : words.stage.rack(broker.rack);
+        : strings.stage.rack(broker.rack);
   const rackBeside =
     rack !== null &&
-    measure(title.text, { size: title.size, bold: true }) + measure(rack, { size: 11 }) + 10 <= nameRoom;
+    measure(title.text, { size: title.size, bold: true }) + measure(rack, { size: 11 }) + 10 <= nameWidth;
   return (
     <g>
       <Pressable
@@ -154,7 +162,7 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
           />
         }
       >
-        <StateGlyph look={look} />
+        <StateGlyph appearance={appearance} />
         <SvgText
           x={30}
           y={rack === null || rackBeside ? 25 : 21}
@@ -169,16 +177,16 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
             y={rackBeside ? 25 : 34}
             text={rack}
             size={11}
-            color={STATE_COLORS[look]}
-            room={nameRoom}
+            color={STATE_COLORS[appearance]}
+            maxWidth={nameWidth}
           />
         )}
         {compact ? (
           <CompactMarks broker={broker} x={card.width - (hasButton ? 54 : 25)} y={isTight ? card.tankTop - 23 : 12} />
         ) : (
-          <Chips chips={chips} x={CARD_PAD} y={36} room={card.width - 2 * CARD_PAD} />
+          <Chips chips={chips} x={CARD_PAD} y={36} maxWidth={card.width - 2 * CARD_PAD} />
         )}
-        {form === 'phone' && look === 'zombie' && broker.process === 'paused' ? <PausedNote card={card} /> : null}
+        {form === 'phone' && appearance === 'zombie' && broker.process === 'paused' ? <PausedNote card={card} /> : null}
       </Pressable>
       {hasButton ? (
         <CardButton broker={broker} isDead={isDead} x={card.width - 33.5} y={9.5} openMenu={openMenu} />
@@ -192,32 +200,32 @@ function PausedNote({ card }: { readonly card: CardLayout }) {
   const { paused } = useStrings().stage.chips;
   const y = card.tankTop - 21;
   if (card.width < ROOMY_PHONE_CARD) return <Glyph name="pause" x={46} y={y} size={12} color="var(--ink-2)" />;
-  return <SvgText x={60} y={y + 10} text={paused} size={11} bold color="var(--ink-2)" room={card.width - 62} />;
+  return <SvgText x={60} y={y + 10} text={paused} size={11} bold color="var(--ink-2)" maxWidth={card.width - 62} />;
 }
 
 const MIN_TITLE_SIZE = 12;
 
 /** Fits the title without truncating the id: it shrinks the font first, then shows the id alone. */
 function fittingTitle(
-  wish: { readonly text: string; readonly id: number; readonly size: number },
-  room: number,
+  preferred: { readonly text: string; readonly id: number; readonly size: number },
+  space: number,
 ): { readonly text: string; readonly size: number } {
-  for (let size = wish.size; size >= MIN_TITLE_SIZE; size--)
-    if (measure(wish.text, { size, bold: true }) <= room) return { text: wish.text, size };
-  return { text: String(wish.id), size: wish.size };
+  for (let size = preferred.size; size >= MIN_TITLE_SIZE; size--)
+    if (measure(preferred.text, { size, bold: true }) <= space) return { text: preferred.text, size };
+  return { text: String(preferred.id), size: preferred.size };
 }
 
 /** Shows the controller and disk fault icons on a card without a chip row. */
 function CompactMarks({ broker, x, y }: { readonly broker: BrokerView; readonly x: number; readonly y: number }) {
-  const words = useStrings();
-  const trouble = diskFaultOf(broker);
+  const strings = useStrings();
+  const fault = diskFaultOf(broker);
   return (
     <>
       {broker.isController ? <ControllerMark brokerId={broker.brokerId} x={x} y={y} size={16} /> : null}
-      {trouble === null ? null : (
+      {fault === null ? null : (
         <g>
-          <title>{`${words.stage.diskTrouble.word(trouble)}: ${words.stage.diskTrouble.meaning(trouble)}`}</title>
-          <Glyph name="warning" x={x - (broker.isController ? 19 : 0)} y={y} size={16} color={faultColor(trouble)} />
+          <title>{`${strings.stage.diskTrouble.word(fault)}: ${strings.stage.diskTrouble.meaning(fault)}`}</title>
+          <Glyph name="warning" x={x - (broker.isController ? 19 : 0)} y={y} size={16} color={faultColor(fault)} />
         </g>
       )}
     </>

@@ -35,14 +35,14 @@ export const STATE_COLORS: Readonly<Record<BrokerAppearance, string>> = {
 };
 
 interface CardFrameProps {
-  readonly look: BrokerAppearance;
+  readonly appearance: BrokerAppearance;
   readonly width: number;
   readonly height: number;
   readonly isSelected: boolean;
 }
 
-export function CardFrame({ look, width, height, isSelected }: CardFrameProps) {
-  const { fill, stroke, weight, dash } = FRAMES[look];
+export function CardFrame({ appearance, width, height, isSelected }: CardFrameProps) {
+  const { fill, stroke, weight, dash } = FRAMES[appearance];
   return (
     <g>
       {isSelected ? (
@@ -68,7 +68,7 @@ export function CardFrame({ look, width, height, isSelected }: CardFrameProps) {
         strokeWidth={weight}
         strokeDasharray={dash}
       />
-      <FrameShape look={look} width={width} height={height} />
+      <FrameShape appearance={appearance} width={width} height={height} />
     </g>
   );
 }
@@ -79,17 +79,17 @@ const GAP = 26;
  * Draws the state's frame: a hatched edge for zombie and recovering, an inner line for paused, and gaps at both sides
  * for isolated.
  */
-export function FrameShape({ look, width, height }: Omit<CardFrameProps, 'isSelected'>) {
+export function FrameShape({ appearance, width, height }: Omit<CardFrameProps, 'isSelected'>) {
   const gap = Math.min(GAP, height * 0.4);
   const inset = height < 60 ? 3 : 4;
-  switch (look) {
+  switch (appearance) {
     case 'zombie':
     case 'recovering':
       return (
         <path
           d={`M14 1H${width - 14}Q${width - 1} 1 ${width - 1} 14V8H1V14Q1 1 14 1z`}
-          fill={look === 'zombie' ? 'url(#hatch-stale)' : 'url(#hatch-dirty)'}
-          opacity={look === 'zombie' ? 1 : 0.55}
+          fill={appearance === 'zombie' ? 'url(#hatch-stale)' : 'url(#hatch-dirty)'}
+          opacity={appearance === 'zombie' ? 1 : 0.55}
         />
       );
     case 'paused':
@@ -127,10 +127,10 @@ export function FrameShape({ look, width, height }: Omit<CardFrameProps, 'isSele
 }
 
 /** Draws a dot for a healthy machine and an icon for any other state. */
-export function StateGlyph({ look }: { readonly look: BrokerAppearance }) {
-  const { icon } = FRAMES[look];
+export function StateGlyph({ appearance }: { readonly appearance: BrokerAppearance }) {
+  const { icon } = FRAMES[appearance];
   if (icon === null) return <circle cx={18} cy={20} r={5} fill="var(--isr)" />;
-  return <Glyph name={icon} x={10} y={12} size={16} color={STATE_COLORS[look]} weight={2} />;
+  return <Glyph name={icon} x={10} y={12} size={16} color={STATE_COLORS[appearance]} weight={2} />;
 }
 
 /** Draws the controller icon, pink and struck through if ZooKeeper names another controller or none. */
@@ -160,10 +160,10 @@ export function ControllerMark({
 
 /** Marks a broker that differs in the compared branch. */
 export function DiffersMark({ width, height }: { readonly width: number; readonly height: number }) {
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <g>
-      <title>{words.time.differs}</title>
+      <title>{strings.time.differs}</title>
       <rect
         x={-5}
         y={-5}

@@ -23,16 +23,16 @@ export const Chips = memo(function Chips({
   chips,
   x,
   y,
-  room,
+  maxWidth: space,
 }: {
   readonly chips: readonly Chip[];
   readonly x: number;
   readonly y: number;
-  readonly room: number;
+  readonly maxWidth: number;
 }) {
   return (
     <g>
-      {layoutChips(chips, room).map((chip) => (
+      {layoutChips(chips, space).map((chip) => (
         <ChipShape key={chip.text + chip.x} chip={chip} x={x + chip.x} y={y} />
       ))}
     </g>
@@ -45,14 +45,14 @@ interface PlacedChip extends Chip {
   readonly width: number;
 }
 
-function layoutChips(chips: readonly Chip[], room: number): PlacedChip[] {
+function layoutChips(chips: readonly Chip[], space: number): PlacedChip[] {
   const placed: PlacedChip[] = [];
   let x = 0;
   for (const chip of chips) {
     const rest = PAD + (chip.icon === undefined ? 0 : ICON_WIDTH);
     const style = { size: 11, bold: chip.bold === true };
-    if (room - x < MIN_WIDTH) break;
-    const fitted = fitText(chip.text, style, { width: room - x - rest, measure });
+    if (space - x < MIN_WIDTH) break;
+    const fitted = fitText(chip.text, style, { width: space - x - rest, measure });
     const text = fitted === chip.text || chip.icon === undefined ? fitted : '';
     const width = text === '' ? PAD + 12 : measure(text, style) + rest;
     placed.push({ ...chip, whole: chip.text, text, x, width });

@@ -40,7 +40,7 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
   const pace = layout.traffic === 'packets' ? 'exact' : 'sampled';
   const producers = useSampled((state) => state.view.producers, pace);
   const consumers = useSampled((state) => state.view.consumers, pace);
-  const words = useStrings();
+  const strings = useStrings();
   const { left, right } = layout;
   // Ports face the brokers. There are none without routes, and a phone draws them with its bus.
   const port = layout.traffic === 'matrix' || layout.form === 'phone' ? null : 'side';
@@ -69,21 +69,21 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
         );
       })}
       {left.add === null ? null : (
-        <AddButton box={left.add} dialog="addProducer" text={words.stage.producer} more={left.hiddenCount} />
+        <AddButton box={left.add} dialog="addProducer" text={strings.stage.producer} more={left.hiddenCount} />
       )}
       {right.add === null ? null : (
-        <AddButton box={right.add} dialog="addConsumer" text={words.stage.consumer} more={right.hiddenCount} />
+        <AddButton box={right.add} dialog="addConsumer" text={strings.stage.consumer} more={right.hiddenCount} />
       )}
       <MoreButton
         line={left}
         next={producers[left.boxes.length]?.host}
-        text={words.stage.producer}
+        text={strings.stage.producer}
         color="var(--produce)"
       />
       <MoreButton
         line={right}
         next={consumers[right.boxes.length]?.host}
-        text={words.stage.consumer}
+        text={strings.stage.consumer}
         color="var(--fetch)"
       />
       {layout.admins.map((box) => (
@@ -115,7 +115,7 @@ function useSelect(host: string): {
 } {
   const { playground } = usePage();
   const isSelected = usePlayground(
-    (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === host,
+    (state) => state.uiState.selected?.kind === 'machine' && state.uiState.selected.host === host,
   );
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     setUiState(playground.store, {
@@ -128,11 +128,11 @@ function useSelect(host: string): {
 interface BoxFrameProps {
   readonly box: Rect;
   readonly isSelected: boolean;
-  readonly look: MachineAppearance;
+  readonly appearance: MachineAppearance;
 }
 
-function BoxFrame({ box, isSelected, look }: BoxFrameProps) {
-  const isDown = look === 'dead';
+function BoxFrame({ box, isSelected, appearance }: BoxFrameProps) {
+  const isDown = appearance === 'dead';
   return (
     <>
       <rect
@@ -144,13 +144,19 @@ function BoxFrame({ box, isSelected, look }: BoxFrameProps) {
         rx={12}
         fill={isDown ? 'var(--bg-2)' : 'var(--card)'}
         stroke={
-          isSelected ? 'var(--focus)' : isDown ? 'var(--dead)' : look === 'isolated' ? 'var(--out)' : 'var(--line)'
+          isSelected
+            ? 'var(--focus)'
+            : isDown
+              ? 'var(--dead)'
+              : appearance === 'isolated'
+                ? 'var(--out)'
+                : 'var(--line)'
         }
         strokeWidth={isSelected ? 2 : 1.2}
         strokeDasharray={isDown ? '6 5' : undefined}
       />
       <g transform={`translate(${box.x} ${box.y})`}>
-        <FrameShape look={look} width={box.width} height={box.height} />
+        <FrameShape appearance={appearance} width={box.width} height={box.height} />
       </g>
     </>
   );
@@ -162,15 +168,22 @@ interface ClientFrameProps extends Omit<BoxFrameProps, 'isSelected'> {
   readonly stripe: 'left' | 'right';
   /** The offset of the name from the left edge. */
   readonly nameX: number;
-  readonly room: number;
+  readonly maxWidth: number;
 }
 
 /** Draws the coloured edge and name shared by producer and consumer boxes. */
-const ClientFrame = memo(function ClientFrame({ box, look, name, stripe, nameX, room }: ClientFrameProps) {
-  const isDown = look === 'dead';
+const ClientFrame = memo(function ClientFrame({
+  box,
+  appearance,
+  name,
+  stripe,
+  nameX,
+  maxWidth: space,
+}: ClientFrameProps) {
+  const isDown = appearance === 'dead';
   const isLeft = stripe === 'left';
   const inset = isLeft ? 14 : 12;
-  const { size = 12, bold = true } = nameStyle(name, room) ?? {};
+  const { size = 12, bold = true } = nameStyle(name, space) ?? {};
   return (
     <>
       <path
@@ -186,7 +199,7 @@ const ClientFrame = memo(function ClientFrame({ box, look, name, stripe, nameX, 
         isName
         size={size}
         bold={bold}
-        room={room}
+        maxWidth={space}
         color={isDown ? 'var(--ink-2)' : 'var(--ink)'}
       />
     </>
@@ -202,28 +215,29 @@ const ProducerBox = memo(function ProducerBox({
   readonly box: ColumnBox;
   readonly port: PortSide;
 }) {
-  const words = useStrings();
+  const strings = useStrings();
   const focus = usePlayground(focusKey);
   const partitions = usePlayground((state) => state.view.partitions);
   const { isSelected, openMenu } = useSelect(producer.host);
-  const look = usePlayground((state) => machineAppearance(producer, state.view.brokers, state.view.links));
-  const rows = producerRows(producer, { focus, partitions, words });
+  const appearance = usePlayground((state) => machineAppearance(producer, state.view.brokers, state.view.links));
+  const rows = producerRows(producer, { focus, partitions, strings });
   // An unhealthy producer shows its state instead of its request count.
-  const word = stateLabel(words, look, producer.process);
-  if (word !== '') rows[rows.length - 2] = { name: word, value: '', color: STATE_COLORS[look] };
-  const refusal = usePlayground((state) => recentProduceError(state.view, producer.name));
-  const failed = producer.failedCount === 0 ? '' : `${words.stage.failed} ${producer.failedCount}`;
-  const trouble = refusal === null ? failed : failed === '' ? words.stage.refused : `${words.stage.refused}, ${failed}`;
+  const word = stateLabel(strings, appearance, producer.process);
+  if (word !== '') rows[rows.length - 2] = { name: word, value: '', color: STATE_COLORS[appearance] };
+  const rejection = usePlayground((state) => recentProduceError(state.view, producer.name));
+  const failed = producer.failedCount === 0 ? '' : `${strings.stage.failed} ${producer.failedCount}`;
+  const fault =
+    rejection === null ? failed : failed === '' ? strings.stage.refused : `${strings.stage.refused}, ${failed}`;
   const { compression } = producer;
   const percent =
     compression === null || compression.recordBytes === 0
       ? ''
       : `${Math.round((100 * compression.compressedBytes) / compression.recordBytes)}%`;
-  const size = percent === '' ? '' : words.stage.size(percent);
+  const size = percent === '' ? '' : strings.stage.size(percent);
   const besideName = fitting([size, percent], box.width - 30 - measure(producer.name, { size: 12, bold: true }));
   // If the size does not fit beside the name, it replaces acks.
   const belowName =
-    besideName === '' && word === '' && refusal === null ? fitting([size, percent], box.width - 16) : '';
+    besideName === '' && word === '' && rejection === null ? fitting([size, percent], box.width - 16) : '';
   const acks = `acks=${acksText(producer)}`;
   const inset = producerInset(box);
   const lastY = box.y + 41 + rows.length * ROW - 5;
@@ -232,17 +246,17 @@ const ProducerBox = memo(function ProducerBox({
       <Pressable
         press={openMenu}
         data-host={producer.host}
-        label={accessibleName(`${words.stage.producer} ${producer.name}`, [trouble, compression?.codec ?? '', size])}
+        label={accessibleName(`${strings.stage.producer} ${producer.name}`, [fault, compression?.codec ?? '', size])}
         hasMenu
-        hit={<BoxFrame box={box} isSelected={isSelected} look={look} />}
+        hit={<BoxFrame box={box} isSelected={isSelected} appearance={appearance} />}
       >
         <ClientFrame
           box={box}
-          look={look}
+          appearance={appearance}
           name={producer.name}
           stripe="left"
           nameX={inset}
-          room={box.width - inset - 4}
+          maxWidth={box.width - inset - 4}
         />
         {besideName === '' ? null : (
           <SvgText
@@ -254,7 +268,7 @@ const ProducerBox = memo(function ProducerBox({
             anchor="end"
           />
         )}
-        {refusal === null ? null : (
+        {rejection === null ? null : (
           <rect
             x={box.x + 0.5}
             y={box.y + 0.5}
@@ -265,7 +279,7 @@ const ProducerBox = memo(function ProducerBox({
             stroke="var(--out)"
             strokeWidth={1.5}
           >
-            <title>{refusal}</title>
+            <title>{rejection}</title>
           </rect>
         )}
         {box.form !== 'line' ? (
@@ -279,26 +293,26 @@ const ProducerBox = memo(function ProducerBox({
             text={
               word !== ''
                 ? word
-                : refusal === null
+                : rejection === null
                   ? acks
-                  : fitting([`${acks}, ${words.stage.refused}`], box.width - 18) || words.stage.refused
+                  : fitting([`${acks}, ${strings.stage.refused}`], box.width - 18) || strings.stage.refused
             }
-            room={box.width - 18}
+            maxWidth={box.width - 18}
             size={11}
-            color={word === '' && refusal !== null ? 'var(--out)' : 'var(--ink-2)'}
+            color={word === '' && rejection !== null ? 'var(--out)' : 'var(--ink-2)'}
           />
         )}
-        {box.form === 'line' ? null : trouble === '' ? (
+        {box.form === 'line' ? null : fault === '' ? (
           <WaitingMeter count={producer.waitingRecordCount} x={box.x + 14} y={lastY} width={box.width - 25} />
         ) : (
           <SvgText
             x={box.x + 14}
             y={lastY + 6}
-            text={trouble}
+            text={fault}
             size={11}
             bold
             color="var(--out)"
-            room={box.width - 20}
+            maxWidth={box.width - 20}
           />
         )}
       </Pressable>
@@ -313,8 +327,8 @@ function accessibleName(name: string, facts: readonly string[]): string {
 }
 
 /** Returns the first text that fits, or an empty string. */
-function fitting(texts: readonly string[], room: number): string {
-  return texts.find((text) => measure(text, { size: 11 }) <= room) ?? '';
+function fitting(texts: readonly string[], space: number): string {
+  return texts.find((text) => measure(text, { size: 11 }) <= space) ?? '';
 }
 
 interface FactRow {
@@ -334,10 +348,10 @@ function producerRows(
   input: {
     readonly focus: string | null;
     readonly partitions: readonly PartitionView[];
-    readonly words: ReturnType<typeof useStrings>;
+    readonly strings: ReturnType<typeof useStrings>;
   },
 ): FactRow[] {
-  const { stage } = input.words;
+  const { stage } = input.strings;
   const rows: FactRow[] = [{ name: stage.acks, value: acksText(producer), color: 'var(--ink-2)' }];
   const shown = producer.leaders.find((row) => row.key === input.focus) ?? producer.leaders[0];
   if (shown !== undefined) {
@@ -370,17 +384,17 @@ function FactRows({
   return (
     <g>
       {rows.map((row, i) => {
-        const room = box.width - inset - 16 - measure(row.value, { size: 11 });
+        const space = box.width - inset - 16 - measure(row.value, { size: 11 });
         return (
           <g key={i}>
             <SvgText
               x={box.x + inset}
               y={box.y + top + i * ROW}
-              text={measure(row.name, { size: 11 }) > room ? (row.short ?? row.name) : row.name}
+              text={measure(row.name, { size: 11 }) > space ? (row.short ?? row.name) : row.name}
               size={11}
               color={row.value === '' ? row.color : 'var(--ink-3)'}
               isName
-              room={room}
+              maxWidth={space}
             />
             <SvgText
               x={box.x + box.width - 11}
@@ -452,10 +466,10 @@ function positionRow({ positions }: ConsumerView, key: string): FactRow {
 }
 
 const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, port: side, form }: ConsumerBoxProps) {
-  const words = useStrings();
+  const strings = useStrings();
   const focus = usePlayground(focusKey);
   const { isSelected, openMenu } = useSelect(consumer.host);
-  const look = usePlayground((state) => machineAppearance(consumer, state.view.brokers, state.view.links));
+  const appearance = usePlayground((state) => machineAppearance(consumer, state.view.brokers, state.view.links));
   const unread = useSampled(
     ({ view }) => consumerLagOf(view, view.consumers.find(({ host }) => host === consumer.host) ?? consumer),
     pace,
@@ -464,17 +478,19 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   const shown = useMemo(() => shownPositions(assignment, focus), [assignment, focus]);
   const partitions = useMemo(() => partitionTexts(assignment), [assignment]);
   const rows = shown.map(({ key }) => positionRow(consumer, key));
-  const word = stateLabel(words, look, consumer.process);
+  const word = stateLabel(strings, appearance, consumer.process);
   const differ = usePlayground(({ view }) => view.consumers.some(({ isolation }) => isolation !== consumer.isolation));
   const isNarrow = box.form === 'line' && box.width < (differ ? MIN_WIDTH_FOR_LONG_NAME : MIN_WIDTH_FOR_NAME);
-  const { idle, joining } = isNarrow ? words.stage.memberShort : words.stage;
+  const { idle, joining } = isNarrow ? strings.stage.memberShort : strings.stage;
   const head = consumerHead({ name: consumer.name, number, width: box.width, isNarrow });
   const isNameless = head.name === '';
   const nothing =
-    consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
+    consumer.member === null ? strings.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
   // The assignment goes beside the short name or the lag. Two digits are reserved for the lag, so that the layout stays
   // stable.
-  const taken = isNameless ? head.shortEnd - 4 : measure(`${words.stage.unread} ${Math.max(10, unread)}`, { size: 11 });
+  const taken = isNameless
+    ? head.shortEnd - 4
+    : measure(`${strings.stage.unread} ${Math.max(10, unread)}`, { size: 11 });
   // A phone has no group frame to show the state, and a narrow box has no distinguishing name.
   const isRebalancing =
     usePlayground(({ view }) => form === 'phone' && rebalances(view, consumer.group)) && word === '' && rows.length > 0;
@@ -483,16 +499,16 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   // If only one item fits, a group member shows its assignment.
   const share =
     isNarrow && !isNameless && assigned === '' && consumer.member !== null ? fitting(partitions, box.width - 14) : '';
-  const reads = words.stage.reads[consumer.isolation];
-  const reading = isNarrow && differ && reads !== head.name ? reads : share || `${words.stage.unread} ${unread}`;
-  const rebalancing = isNarrow ? words.stage.memberShort.rebalancing : words.stage.groupStates.rebalancing;
+  const reads = strings.stage.reads[consumer.isolation];
+  const reading = isNarrow && differ && reads !== head.name ? reads : share || `${strings.stage.unread} ${unread}`;
+  const rebalancing = isNarrow ? strings.stage.memberShort.rebalancing : strings.stage.groupStates.rebalancing;
   const line = isRebalancing ? rebalancing : rows.length === 0 && consumer.member !== null ? nothing : reading;
   const inset = isNarrow ? 8 : 12;
   if (rows.length === 0) rows.push({ name: nothing, value: '', color: 'var(--ink-3)' });
   rows.push(
     word === ''
-      ? { name: words.stage.unread, value: String(unread), color: unread > 0 ? 'var(--dirty)' : 'var(--ink-2)' }
-      : { name: word, value: '', color: STATE_COLORS[look] },
+      ? { name: strings.stage.unread, value: String(unread), color: unread > 0 ? 'var(--dirty)' : 'var(--ink-2)' }
+      : { name: word, value: '', color: STATE_COLORS[appearance] },
   );
   return (
     <g>
@@ -500,13 +516,20 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
         press={openMenu}
         data-host={consumer.host}
         label={accessibleName(
-          `${words.stage.consumer} ${consumer.name}`,
-          partitions.slice(0, 1).map(words.stage.assigned),
+          `${strings.stage.consumer} ${consumer.name}`,
+          partitions.slice(0, 1).map(strings.stage.assigned),
         )}
         hasMenu
-        hit={<BoxFrame box={box} isSelected={isSelected} look={look} />}
+        hit={<BoxFrame box={box} isSelected={isSelected} appearance={appearance} />}
       >
-        <ClientFrame box={box} look={look} name={head.name} stripe="right" nameX={inset} room={head.nameRoom} />
+        <ClientFrame
+          box={box}
+          appearance={appearance}
+          name={head.name}
+          stripe="right"
+          nameX={inset}
+          maxWidth={head.nameWidth}
+        />
         {head.dropX === null ? null : (
           <Glyph name="drop" x={box.x + head.dropX} y={nameY(box) - 9} size={10} color="var(--fetch)" />
         )}
@@ -534,7 +557,7 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
             x={box.x + inset}
             y={lineY(box)}
             text={word === '' ? line : word}
-            room={box.width - inset - 4}
+            maxWidth={box.width - inset - 4}
             size={11}
             color={isRebalancing ? 'var(--control)' : 'var(--ink-2)'}
           />
@@ -548,24 +571,24 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
 });
 
 function AdminBox({ host, box }: { readonly host: string; readonly box: Rect }) {
-  const words = useStrings();
+  const strings = useStrings();
   const { isSelected, openMenu } = useSelect(host);
-  const hasSign = measure(words.stage.admin, { size: 12 }) <= box.width - 40;
+  const hasSign = measure(strings.stage.admin, { size: 12 }) <= box.width - 40;
   const inset = hasSign ? 32 : 11;
   return (
     <Pressable
       press={openMenu}
-      label={words.stage.admin}
-      hit={<BoxFrame box={box} isSelected={isSelected} look="live" />}
+      label={strings.stage.admin}
+      hit={<BoxFrame box={box} isSelected={isSelected} appearance="live" />}
     >
       {hasSign ? <Glyph name="gear" x={box.x + 11} y={box.y + 13} size={14} color="var(--ink-2)" /> : null}
       <SvgText
         x={box.x + inset}
         y={box.y + 25}
-        text={words.stage.admin}
+        text={strings.stage.admin}
         size={12}
         color="var(--ink-2)"
-        room={box.width - inset - 8}
+        maxWidth={box.width - inset - 8}
       />
     </Pressable>
   );
@@ -582,14 +605,14 @@ interface MoreButtonProps {
 /** Shows the number of clients hidden on a phone and opens the Clients panel. */
 const MoreButton = memo(function MoreButton({ line: { more: box, hiddenCount }, next, text, color }: MoreButtonProps) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   if (box === undefined || next === undefined) return null;
-  const more = words.stage.more(hiddenCount);
+  const more = strings.stage.more(hiddenCount);
   return (
     <Pressable
       press={() => showClient(playground.store, next)}
       label={`${text} ${more}`}
-      hit={<BoxFrame box={box} isSelected={false} look="live" />}
+      hit={<BoxFrame box={box} isSelected={false} appearance="live" />}
     >
       <SvgText
         x={box.x + box.width / 2}
@@ -599,7 +622,7 @@ const MoreButton = memo(function MoreButton({ line: { more: box, hiddenCount }, 
         bold
         color={color}
         anchor="middle"
-        room={box.width - 8}
+        maxWidth={box.width - 8}
       />
     </Pressable>
   );

@@ -30,45 +30,45 @@ interface DenseCardProps {
 /** Draws a broker in the dense layout with its state and replica counts. A separate layer paints the replica grid. */
 export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButton }: DenseCardProps) {
   const { host, brokerId } = placed;
-  const look = usePlayground((state) => appearanceOfHost(state.view, host));
+  const appearance = usePlayground((state) => appearanceOfHost(state.view, host));
   const process = usePlayground((state) => brokerByHost(state.view, host)?.process ?? 'off');
   const rack = usePlayground((state) => brokerByHost(state.view, host)?.rack ?? null);
   const isController = usePlayground((state) => brokerByHost(state.view, host)?.isController === true);
   const isSelected = usePlayground(
-    (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === host,
+    (state) => state.uiState.selected?.kind === 'machine' && state.uiState.selected.host === host,
   );
   const differs = usePlayground((state) => state.compared?.hosts.has(host) === true);
   const partitions = usePlayground((state) => state.view.partitions);
   const counts = useMemo(() => countReplicas(brokerId, partitions), [brokerId, partitions]);
   const losses = usePlayground((state) => state.view.losses);
   const { playground } = usePage();
-  const words = useStrings();
-  if (look === null) return null;
+  const strings = useStrings();
+  if (appearance === null) return null;
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     setUiState(playground.store, {
       menu: { kind: 'machine', host, peer: null, at },
       selected: { kind: 'machine', host },
     });
-  const isDead = look === 'dead';
-  const isCatchingUp = look === 'live' && counts.out > 0;
-  const calm = rack === null || card.width < MIN_WIDTH_FOR_RACK_PX ? '' : words.stage.rack(rack);
-  const behind = card.width < MIN_WIDTH_FOR_PHRASE_PX ? words.stage.crowd.lags : words.stage.crowd.catchingUp;
-  const word = isCatchingUp ? behind : look === 'live' ? calm : stateLabel(words, look, process);
+  const isDead = appearance === 'dead';
+  const isCatchingUp = appearance === 'live' && counts.out > 0;
+  const calm = rack === null || card.width < MIN_WIDTH_FOR_RACK_PX ? '' : strings.stage.rack(rack);
+  const behind = card.width < MIN_WIDTH_FOR_PHRASE_PX ? strings.stage.crowd.lags : strings.stage.crowd.catchingUp;
+  const word = isCatchingUp ? behind : appearance === 'live' ? calm : stateLabel(strings, appearance, process);
   const head = placeCardHeader(
-    { name: words.stage.broker(brokerId), brokerId, word, hasMark: isController, width: card.width },
+    { name: strings.stage.broker(brokerId), brokerId, word, hasMark: isController, width: card.width },
     measure,
   );
   // The width of the second line, which shows an unhealthy state if the first has no space for it.
   const lineWidth = card.width - (hasButton ? 26 : 0);
   const own = losses.filter(({ key }) => partitionsByKey(partitions).get(key)?.leader === brokerId);
   const belief = [
-    words.stage.crowd.counts(counts),
-    ...own.map(({ key, recordCount }) => `${key}: ${words.stage.lost(recordCount)}`),
+    strings.stage.crowd.counts(counts),
+    ...own.map(({ key, recordCount }) => `${key}: ${strings.stage.lost(recordCount)}`),
   ].join(' ');
-  const spoken = words.stage.brokerAria({ id: brokerId, process: words.stage.processes[process], belief });
+  const spoken = strings.stage.brokerAria({ id: brokerId, process: strings.stage.processes[process], belief });
   return (
     <>
-      <CardFrame look={look} width={card.width} height={card.height} isSelected={isSelected} />
+      <CardFrame appearance={appearance} width={card.width} height={card.height} isSelected={isSelected} />
       {differs ? <DiffersMark width={card.width} height={card.height} /> : null}
       <Pressable
         press={openMenu}
@@ -87,7 +87,7 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
         }
       >
         <g transform="translate(-3 -4)">
-          <StateGlyph look={look} />
+          <StateGlyph appearance={appearance} />
         </g>
         <SvgText
           x={head.title.x}
@@ -104,11 +104,18 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
             y={21}
             text={head.word.text}
             size={NOTE.size}
-            color={isCatchingUp ? 'var(--dirty)' : STATE_COLORS[look]}
+            color={isCatchingUp ? 'var(--dirty)' : STATE_COLORS[appearance]}
           />
         )}
-        {look !== 'live' && head.word === null ? (
-          <SvgText x={9} y={38} text={word} size={NOTE.size} color={STATE_COLORS[look]} room={lineWidth - 12} />
+        {appearance !== 'live' && head.word === null ? (
+          <SvgText
+            x={9}
+            y={38}
+            text={word}
+            size={NOTE.size}
+            color={STATE_COLORS[appearance]}
+            maxWidth={lineWidth - 12}
+          />
         ) : (
           <Counts
             counts={counts}

@@ -12,7 +12,7 @@ interface DiskBarProps {
   readonly isDead: boolean;
   readonly top: number;
   readonly width: number;
-  readonly words: Dictionary;
+  readonly strings: Dictionary;
 }
 
 /** The initial scale is twice what a small run writes, and it doubles as the logs grow. */
@@ -26,37 +26,37 @@ export function faultColor({ kind }: DiskFault): string {
  * Draws the disk usage with flushed bytes in blue and dirty bytes hatched. A faulty disk shows the effect on its
  * replicas instead.
  */
-export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
+export function DiskBar({ broker, isDead, top, width, strings }: DiskBarProps) {
   const { flushedBytes, dirtyBytes } = broker.disk;
-  const trouble = diskFaultOf(broker);
+  const fault = diskFaultOf(broker);
   const all = flushedBytes + dirtyBytes;
   let scale = DISK_SCALE_BYTES;
   while (scale < all * 1.15) scale *= 2;
-  const room = width - 2 * CARD_PAD;
-  const flushed = (flushedBytes / scale) * (room - 4);
-  const dirty = dirtyBytes === 0 ? 0 : Math.max(3, (dirtyBytes / scale) * (room - 4));
+  const space = width - 2 * CARD_PAD;
+  const flushed = (flushedBytes / scale) * (space - 4);
+  const dirty = dirtyBytes === 0 ? 0 : Math.max(3, (dirtyBytes / scale) * (space - 4));
   return (
     <g>
-      {trouble === null ? (
-        <Amounts broker={broker} isDead={isDead} top={top} width={width} words={words} />
+      {fault === null ? (
+        <Amounts broker={broker} isDead={isDead} top={top} width={width} strings={strings} />
       ) : (
         <g>
-          <Glyph name="warning" x={CARD_PAD} y={top - 10} size={12} color={faultColor(trouble)} />
+          <Glyph name="warning" x={CARD_PAD} y={top - 10} size={12} color={faultColor(fault)} />
           <SvgText
             x={CARD_PAD + 16}
             y={top}
-            text={words.stage.diskTrouble.meaning(trouble)}
+            text={strings.stage.diskTrouble.meaning(fault)}
             size={11}
             bold
-            color={faultColor(trouble)}
-            room={room - 16}
+            color={faultColor(fault)}
+            maxWidth={space - 16}
           />
         </g>
       )}
       <rect
         x={CARD_PAD + 0.5}
         y={top + 6.5}
-        width={room - 1}
+        width={space - 1}
         height={8}
         rx={4}
         fill="var(--well)"
@@ -82,8 +82,8 @@ export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
           strokeWidth={0.8}
         />
       ) : null}
-      {trouble === null ? null : (
-        <FaultShape trouble={trouble} x={CARD_PAD} y={top + 6.5} width={room} used={flushed + dirty + 3} />
+      {fault === null ? null : (
+        <FaultShape fault={fault} x={CARD_PAD} y={top + 6.5} width={space} used={flushed + dirty + 3} />
       )}
     </g>
   );
@@ -93,10 +93,10 @@ export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
 const MIN_GAP = 6;
 
 /** Shows the flushed and unflushed bytes. Narrower cards drop the first label and then the first amount. */
-function Amounts({ broker, isDead, top, width, words }: DiskBarProps) {
+function Amounts({ broker, isDead, top, width, strings }: DiskBarProps) {
   const { flushedBytes, dirtyBytes } = broker.disk;
-  const { stage } = words;
-  const room = width - 2 * CARD_PAD;
+  const { stage } = strings;
+  const space = width - 2 * CARD_PAD;
   const right =
     dirtyBytes === 0
       ? stage.allFlushed
@@ -105,7 +105,7 @@ function Amounts({ broker, isDead, top, width, words }: DiskBarProps) {
         : stage.notFlushed(byteSize(dirtyBytes));
   const full = isDead ? stage.diskKeeps(byteSize(flushedBytes)) : stage.disk(byteSize(flushedBytes));
   const widthOf = (text: string): number => measure(text, { size: 11 });
-  const left = [full, byteSize(flushedBytes)].find((text) => widthOf(text) + widthOf(right) + MIN_GAP <= room) ?? '';
+  const left = [full, byteSize(flushedBytes)].find((text) => widthOf(text) + widthOf(right) + MIN_GAP <= space) ?? '';
   return (
     <>
       <SvgText x={CARD_PAD} y={top} text={left} size={11} color="var(--ink-2)" />
@@ -116,14 +116,14 @@ function Amounts({ broker, isDead, top, width, words }: DiskBarProps) {
         size={11}
         color={isDead ? 'var(--ink-3)' : 'var(--ink-2)'}
         anchor="end"
-        room={room - widthOf(left) - MIN_GAP}
+        maxWidth={space - widthOf(left) - MIN_GAP}
       />
     </>
   );
 }
 
 interface FaultShapeProps {
-  readonly trouble: DiskFault;
+  readonly fault: DiskFault;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -132,9 +132,9 @@ interface FaultShapeProps {
 }
 
 /** Draws a disk fault: a filled bar if full, a crossed bar if failed or offline, and a dashed outline if slow. */
-function FaultShape({ trouble, x, y, width, used }: FaultShapeProps) {
-  const color = faultColor(trouble);
-  switch (trouble.kind) {
+function FaultShape({ fault, x, y, width, used }: FaultShapeProps) {
+  const color = faultColor(fault);
+  switch (fault.kind) {
     case 'full':
       return (
         <rect

@@ -18,7 +18,7 @@ const HINT_WIDTH = 250;
 
 /** Shows a drag's source, its valid targets and what dropping would do. */
 export function DragHint({ layout, zoom, dragging }: DragHintProps) {
-  const words = useStrings();
+  const strings = useStrings();
   const view = usePlayground((state) => state.view);
   const { load, over, at: hand } = dragging;
   const boxes = machineBoxes(layout);
@@ -60,7 +60,7 @@ export function DragHint({ layout, zoom, dragging }: DragHintProps) {
         }}
       >
         <Icon name={drop === null ? (load.kind === 'cable' ? 'cable' : 'move') : ICONS[drop.id]} size={15} />
-        {hintText(words, { load, over, drop, by: dragging.by })}
+        {hintText(strings, { load, over, drop, by: dragging.by })}
       </p>
     </div>
   );
@@ -78,7 +78,7 @@ const ICONS: Readonly<Record<DropResult['id'], IconName>> = {
 };
 
 function hintText(
-  words: Dictionary,
+  strings: Dictionary,
   held: {
     readonly load: DragItem;
     readonly over: string | null;
@@ -86,7 +86,7 @@ function hintText(
     readonly by: DragState['by'];
   },
 ): string {
-  const { carry, broker } = words.stage;
+  const { carry, broker } = strings.stage;
   const nameOf = (host: string): string => (/^b\d+$/.test(host) ? broker(Number(host.slice(1))) : host);
   const { load, over, drop } = held;
   if (over === null || drop === null) {

@@ -49,5 +49,5 @@ export function Eased({ x, y, scale, children }: EasedProps) {
 }
 
 function shouldAnimate({ playground }: PageTools): boolean {
-  return !playground.store.getState().look.isDense && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+  return !playground.store.getState().uiState.isDense && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -18,13 +18,13 @@ import { SvgText } from './SvgText.tsx';
 /** Draws the ZooKeeper ensemble and the committed cluster metadata, which appears nowhere else on the stage. */
 export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly layout: StageLayout }) {
   const ensemble = usePlayground((state) => state.view.quorum);
-  const words = useStrings();
+  const strings = useStrings();
   const { strip } = layout;
   const spare = Math.max(0, ensemble.inQuorumCount - Math.floor(ensemble.servers.length / 2) - 1);
   const quorum =
     ensemble.inQuorumCount > 0
-      ? words.stage.quorum(ensemble.inQuorumCount, ensemble.servers.length, spare)
-      : words.stage.noQuorum;
+      ? strings.stage.quorum(ensemble.inQuorumCount, ensemble.servers.length, spare)
+      : strings.stage.noQuorum;
   const isOnEdge = spare === 0 && ensemble.servers.length > 1;
   const color =
     ensemble.inQuorumCount <= ensemble.servers.length / 2 ? 'var(--out)' : isOnEdge ? 'var(--dirty)' : 'var(--isr)';
@@ -36,14 +36,14 @@ export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly 
       <rect {...outlineOf(strip)} rx={12} fill="var(--card)" stroke="var(--line)" strokeWidth={1.2} />
       <SvgText x={strip.x + 14} y={strip.y + 23} text="ZooKeeper" size={13} bold />
       <g>
-        <title>{ensemble.inQuorumCount === 0 ? quorum : words.stage.spare(spare)}</title>
+        <title>{ensemble.inQuorumCount === 0 ? quorum : strings.stage.spare(spare)}</title>
         <SvgText
           x={strip.x + 14}
           y={strip.y + 40}
           text={quorum}
           size={11}
           color={color}
-          room={layout.servers[0] === undefined ? 92 : layout.servers[0].x - strip.x - 18}
+          maxWidth={layout.servers[0] === undefined ? 92 : layout.servers[0].x - strip.x - 18}
         />
       </g>
       {layout.servers.map((placed) => {
@@ -51,28 +51,28 @@ export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly 
         return server === undefined ? null : <Server key={placed.host} server={server} box={placed} />;
       })}
       <path d={`M${layout.truth.x - 8} ${strip.y + 10}v${strip.height - 20}`} stroke="var(--line)" />
-      <MetadataSummary room={layout.truth} />
+      <MetadataSummary bounds={layout.truth} />
     </g>
   );
 });
 
 function Server({ server, box }: { readonly server: ZooKeeperServerView; readonly box: Rect }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const isSelected = usePlayground(
-    (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === server.host,
+    (state) => state.uiState.selected?.kind === 'machine' && state.uiState.selected.host === server.host,
   );
-  const look = usePlayground((state) => machineAppearance(server, state.view.quorum.servers, state.view.links));
-  const alive = look === 'live' || look === 'isolated';
+  const appearance = usePlayground((state) => machineAppearance(server, state.view.quorum.servers, state.view.links));
+  const alive = appearance === 'live' || appearance === 'isolated';
   const leads = alive && server.role === 'leading';
   const word =
-    look === 'isolated'
-      ? words.stage.chips.cut
+    appearance === 'isolated'
+      ? strings.stage.chips.cut
       : alive
-        ? words.stage.roles[server.role]
-        : words.stage.processes[server.process];
+        ? strings.stage.roles[server.role]
+        : strings.stage.processes[server.process];
   const ink =
-    look === 'isolated'
+    appearance === 'isolated'
       ? 'var(--out)'
       : leads
         ? 'var(--control)'
@@ -100,12 +100,12 @@ function Server({ server, box }: { readonly server: ZooKeeperServerView; readonl
           fill={leads ? 'var(--control-soft)' : alive ? 'var(--raised)' : 'var(--bg-2)'}
           stroke={isSelected ? 'var(--focus)' : leads ? 'var(--control)' : alive ? 'var(--line)' : 'var(--dead)'}
           strokeWidth={isSelected ? 2 : 1}
-          strokeDasharray={look === 'dead' ? '4 3' : undefined}
+          strokeDasharray={appearance === 'dead' ? '4 3' : undefined}
         />
       }
     >
       <g transform={`translate(${box.x} ${box.y})`}>
-        <FrameShape look={look} width={box.width} height={box.height} />
+        <FrameShape appearance={appearance} width={box.width} height={box.height} />
       </g>
       <SvgText
         x={box.x + box.width / 2}
@@ -123,7 +123,7 @@ function Server({ server, box }: { readonly server: ZooKeeperServerView; readonl
         size={11}
         anchor="middle"
         color={ink}
-        room={box.width - 6}
+        maxWidth={box.width - 6}
       />
     </Pressable>
   );
@@ -149,12 +149,12 @@ function useUndetectedFailure(): string | null {
 }
 
 /** Shows three znodes, each as wide as it needs. Paths are truncated before values. */
-function MetadataSummary({ room }: { readonly room: Rect }) {
+function MetadataSummary({ bounds }: { readonly bounds: Rect }) {
   const { playground } = usePage();
   const metadata = usePlayground((state) => state.view.metadata);
   const partition = usePlayground(focusPartition);
-  const words = useStrings();
-  const facts = factsOf(words, metadata, partition);
+  const strings = useStrings();
+  const facts = factsOf(strings, metadata, partition);
   const unnoticed = useUndetectedFailure();
   const widthsWith = (longestPath: number): number[] =>
     facts.map(
@@ -165,14 +165,14 @@ function MetadataSummary({ room }: { readonly room: Rect }) {
         ) + 16,
     );
   const whole = widthsWith(Infinity);
-  const wished = sum(whole) <= room.width ? whole : widthsWith(120);
+  const wished = sum(whole) <= bounds.width ? whole : widthsWith(120);
   const total = sum(wished);
-  const spare = Math.max(0, (room.width - total) / facts.length);
-  let x = room.x;
+  const spare = Math.max(0, (bounds.width - total) / facts.length);
+  let x = bounds.x;
   return (
     <g>
       {facts.map((fact, i) => {
-        const width = ((wished[i] ?? 0) * Math.min(total, room.width)) / total + spare;
+        const width = ((wished[i] ?? 0) * Math.min(total, bounds.width)) / total + spare;
         const at = x;
         x += width;
         return (
@@ -184,9 +184,9 @@ function MetadataSummary({ room }: { readonly room: Rect }) {
               <rect
                 className="hit"
                 x={at - 6}
-                y={room.y + 7}
+                y={bounds.y + 7}
                 width={width - 2}
-                height={room.height - 14}
+                height={bounds.height - 14}
                 rx={7}
                 fill="transparent"
               />
@@ -194,14 +194,14 @@ function MetadataSummary({ room }: { readonly room: Rect }) {
           >
             <SvgText
               x={at}
-              y={room.y + 22}
+              y={bounds.y + 22}
               size={11}
-              room={width - 10}
+              maxWidth={width - 10}
               {...(unnoticed !== null && fact === facts.at(-1)
                 ? { text: unnoticed, color: 'var(--out)' }
                 : { text: fact.path, mono: true, color: 'var(--ink-3)' })}
             />
-            <SvgText x={at} y={room.y + 40} text={fact.text} size={13} bold color={fact.color} room={width - 8} />
+            <SvgText x={at} y={bounds.y + 40} text={fact.text} size={13} bold color={fact.color} maxWidth={width - 8} />
           </Pressable>
         );
       })}
@@ -209,8 +209,8 @@ function MetadataSummary({ room }: { readonly room: Rect }) {
   );
 }
 
-function factsOf(words: Dictionary, metadata: MetadataView, partition: ReturnType<typeof focusPartition>): Fact[] {
-  const { stage } = words;
+function factsOf(strings: Dictionary, metadata: MetadataView, partition: ReturnType<typeof focusPartition>): Fact[] {
+  const { stage } = strings;
   if (!metadata.known) return [{ znode: '/', path: '/', text: stage.unknown, color: 'var(--out)' }];
   const facts: Fact[] = [
     {
@@ -238,19 +238,19 @@ function factsOf(words: Dictionary, metadata: MetadataView, partition: ReturnTyp
     facts.push({
       znode: `/brokers/topics/${partition.topic}/partitions/${partition.partition}/state`,
       path: `${partition.topic}/partitions/${partition.partition}/state`,
-      text: partitionFact(words, partition),
+      text: partitionFact(strings, partition),
       color: partition.leader < 0 ? 'var(--out)' : 'var(--leader)',
     });
   }
   return facts;
 }
 
-function partitionFact(words: Dictionary, partition: NonNullable<ReturnType<typeof focusPartition>>): string {
+function partitionFact(strings: Dictionary, partition: NonNullable<ReturnType<typeof focusPartition>>): string {
   // Use commas as Kafka's tools do, since "1 2" could be read as twelve.
   const isr = partition.isr.join(',');
   return partition.leader === null || partition.leader < 0
-    ? words.stage.partitionOffline(partition.leaderEpoch, isr)
-    : words.stage.partitionFact(partition.leader, partition.leaderEpoch, isr);
+    ? strings.stage.partitionOffline(partition.leaderEpoch, isr)
+    : strings.stage.partitionFact(partition.leader, partition.leaderEpoch, isr);
 }
 
 interface PhoneStripProps {
@@ -264,14 +264,14 @@ interface PhoneStripProps {
 /** Shows one partition's committed state in one line on a phone. */
 function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const metadata = usePlayground((state) => state.view.metadata);
   const partition = usePlayground(focusPartition);
   const text = !metadata.known
-    ? words.stage.unknown
+    ? strings.stage.unknown
     : partition === null || partition.leader === null
       ? ''
-      : partitionFact(words, partition);
+      : partitionFact(strings, partition);
   const unnoticed = useUndetectedFailure();
   const gold = metadata.known && partition !== null && partition.leader !== null && partition.leader >= 0;
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
@@ -297,7 +297,7 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
         bold
         anchor="end"
         color={gold ? 'var(--leader)' : 'var(--out)'}
-        room={strip.width - used - 24}
+        maxWidth={strip.width - used - 24}
       />
       {unnoticed === null ? null : (
         <SvgText

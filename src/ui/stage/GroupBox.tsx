@@ -15,13 +15,14 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
   const { group, x, y, width, height } = frame;
   const state = usePlayground(({ view }) => view.groups.find((row) => row.groupId === group)?.state);
   const generationId = usePlayground(({ view }) => view.groups.find((row) => row.groupId === group)?.generationId);
-  const look =
+  const appearance =
     state === undefined || state === 'Empty' || state === 'Dead'
       ? 'empty'
       : state === 'Stable'
         ? 'stable'
         : 'rebalancing';
-  const said = generationId === undefined ? groupStates[look] : `${groupStates[look]}, ${generation(generationId)}`;
+  const said =
+    generationId === undefined ? groupStates[appearance] : `${groupStates[appearance]}, ${generation(generationId)}`;
   const open = (): void => {
     const member = store.getState().view.consumers.find((row) => row.group === group);
     if (member !== undefined) showClient(store, member.host);
@@ -35,7 +36,7 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
         height={height - 1}
         rx={15}
         fill="none"
-        stroke={look === 'rebalancing' ? COLORS[look] : 'var(--line-2)'}
+        stroke={appearance === 'rebalancing' ? COLORS[appearance] : 'var(--line-2)'}
         strokeDasharray="2 3"
       />
       <Pressable
@@ -53,15 +54,15 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
           />
         }
       >
-        <SvgText x={x + 12} y={y + 16} text={group} isName bold room={width - 20} />
+        <SvgText x={x + 12} y={y + 16} text={group} isName bold maxWidth={width - 20} />
         <SvgText
           x={x + 12}
           y={y + 30}
           text={said}
           size={11}
-          color={COLORS[look]}
-          room={width - 16}
-          term={look === 'rebalancing' ? 'rebalance' : 'generation'}
+          color={COLORS[appearance]}
+          maxWidth={width - 16}
+          term={appearance === 'rebalancing' ? 'rebalance' : 'generation'}
         />
       </Pressable>
     </g>

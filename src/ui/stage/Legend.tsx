@@ -27,14 +27,18 @@ interface Entry {
 
 /** The stage's legend, in one row. */
 export const Legend = memo(function Legend({
-  room,
+  bounds,
   field,
 }: {
-  readonly room: Rect;
+  readonly bounds: Rect;
   readonly field: ReplicaGrid['form'] | null;
 }) {
-  const words = useStrings();
-  return field === null ? <TankLegend room={room} /> : <Entries room={room} entries={gridEntries(words, field)} />;
+  const strings = useStrings();
+  return field === null ? (
+    <TankLegend bounds={bounds} />
+  ) : (
+    <Entries bounds={bounds} entries={gridEntries(strings, field)} />
+  );
 });
 
 /**
@@ -45,11 +49,11 @@ export const LegendPortalContext = createContext<HTMLElement | null>(null);
 
 /** The complete legend as a vertical list. */
 export function LegendList({ field }: { readonly field: ReplicaGrid['form'] | null }) {
-  const words = useStrings();
+  const strings = useStrings();
   const ofTanks = useTankEntries();
   return (
-    <ul className="legend-list" aria-label={words.stage.legend.label}>
-      {(field === null ? ofTanks : gridEntries(words, field)).map(({ text, mark, markWidth }) => (
+    <ul className="legend-list" aria-label={strings.stage.legend.label}>
+      {(field === null ? ofTanks : gridEntries(strings, field)).map(({ text, mark, markWidth }) => (
         <li key={text}>
           <svg width={20} height={20} viewBox={`${markWidth / 2 - 10} 0 20 20`} aria-hidden="true">
             {mark(10)}
@@ -61,24 +65,24 @@ export function LegendList({ field }: { readonly field: ReplicaGrid['form'] | nu
   );
 }
 
-function TankLegend({ room }: { readonly room: Rect }) {
-  return <Entries room={room} entries={useTankEntries()} />;
+function TankLegend({ bounds }: { readonly bounds: Rect }) {
+  return <Entries bounds={bounds} entries={useTankEntries()} />;
 }
 
-function Entries({ room, entries }: { readonly room: Rect; readonly entries: readonly Entry[] }) {
-  const words = useStrings();
-  const { legend } = words.stage;
-  const y = room.y + room.height / 2;
+function Entries({ bounds, entries }: { readonly bounds: Rect; readonly entries: readonly Entry[] }) {
+  const strings = useStrings();
+  const { legend } = strings.stage;
+  const y = bounds.y + bounds.height / 2;
   const placed = placeLegendItems(
     entries.map(({ markWidth, text, short }) => ({ markWidth, text, short: short ?? text })),
-    { width: room.width, measure: (text) => measure(text, { size: 11 }) },
+    { width: bounds.width, measure: (text) => measure(text, { size: 11 }) },
   );
   return (
     <g role="group" aria-label={legend.label} data-control={legend.label} tabIndex={-1}>
       {placed.map((place, i) => {
         const entry = entries[i];
         return entry === undefined ? null : (
-          <g key={entry.text} transform={`translate(${room.x + place.x} 0)`}>
+          <g key={entry.text} transform={`translate(${bounds.x + place.x} 0)`}>
             {entry.mark(y)}
             <SvgText
               x={entry.markWidth + MARK_TO_TEXT}
@@ -161,7 +165,7 @@ function hasStaleLeader({ brokers, partitions }: Pick<View, 'brokers' | 'partiti
 }
 
 function useTankEntries(): Entry[] {
-  const words = useStrings();
+  const strings = useStrings();
   const showsStaleLeader = usePlayground(({ view }) => hasStaleLeader(view));
   const hasHoles = usePlayground(({ view }) =>
     view.brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0)),
@@ -176,7 +180,7 @@ function useTankEntries(): Entry[] {
   const isMoving = usePlayground(({ view }) =>
     view.partitions.some(({ adding, removing }) => adding.length + removing.length > 0),
   );
-  const { legend } = words.stage;
+  const { legend } = strings.stage;
   const caps: readonly ReplicaAppearance[] = [
     'leader',
     ...(showsStaleLeader ? (['ghost'] as const) : []),
@@ -228,10 +232,10 @@ function useTankEntries(): Entry[] {
           },
         ]
       : []),
-    ...caps.map((look) => ({
-      text: legend[look],
+    ...caps.map((appearance) => ({
+      text: legend[appearance],
       markWidth: CAP_WIDTH,
-      mark: (y: number) => <ReplicaCap look={look} x={0} y={y - 9} width={CAP_WIDTH} />,
+      mark: (y: number) => <ReplicaCap appearance={appearance} x={0} y={y - 9} width={CAP_WIDTH} />,
     })),
     { text: legend.produce, markWidth: 12, mark: (y) => <PacketShape kind="produce" x={6} y={y} /> },
     { text: legend.fetch, markWidth: 12, mark: (y) => <PacketShape kind="fetch" x={6} y={y} /> },

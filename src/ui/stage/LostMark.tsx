@@ -32,12 +32,12 @@ interface LostButtonProps {
  */
 export function LostButton({ loss: { key, recordCount }, x, y, width = 14, children }: LostButtonProps) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <>
       <g
-        {...pressable(() => playground.askWhy({ kind: 'lost', key }))}
-        aria-label={`${words.why.lost} ${key}, ${words.stage.lost(recordCount)}`}
+        {...pressable(() => playground.requestExplanation({ kind: 'lost', key }))}
+        aria-label={`${strings.why.lost} ${key}, ${strings.stage.lost(recordCount)}`}
         className="pressable"
       >
         <rect className="hit" x={x - 2} y={y - 10} width={width + 4} height={20} rx={5} fill="transparent" />

@@ -73,20 +73,22 @@ const SessionLine = memo(function SessionLine({
   const quorum = usePlayground((state) => state.view.quorum);
   const metadata = usePlayground((state) => state.view.metadata);
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   if (broker === null) return null;
-  const look = sessionAppearance(broker, { links, quorum, metadata });
+  const appearance = sessionAppearance(broker, { links, quorum, metadata });
   const { track } = sessionRoute(layout, card, 'down');
-  const isConnecting = look.word === 'connecting';
-  const color = look.whole ? 'var(--isr)' : isConnecting ? 'var(--dirty)' : 'var(--out)';
+  const isConnecting = appearance.word === 'connecting';
+  const color = appearance.whole ? 'var(--isr)' : isConnecting ? 'var(--dirty)' : 'var(--out)';
   const start = pointAlong(track, 0);
   const end = pointAlong(track, track.length);
   const middle = pointAlong(track, track.length / 2);
   const straight = card.row === 0;
-  const room = card.width - (layout.form === 'phone' ? 50 : 40);
+  const space = card.width - (layout.form === 'phone' ? 50 : 40);
   const [long, short] =
-    look.word === null ? ['', ''] : [words.stage.session[look.word], words.stage.sessionShort[look.word]];
-  const word = layout.form !== 'phone' && measure(long, { size: 11 }) <= room ? long : short;
+    appearance.word === null
+      ? ['', '']
+      : [strings.stage.session[appearance.word], strings.stage.sessionShort[appearance.word]];
+  const word = layout.form !== 'phone' && measure(long, { size: 11 }) <= space ? long : short;
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     setUiState(playground.store, {
       menu: { kind: 'machine', host: card.host, peer: null, at },
@@ -97,10 +99,10 @@ const SessionLine = memo(function SessionLine({
       <g
         {...pressable(openMenu)}
         tabIndex={-1}
-        aria-label={words.stage.linkAria(
-          words.stage.broker(card.brokerId),
+        aria-label={strings.stage.linkAria(
+          strings.stage.broker(card.brokerId),
           'ZooKeeper',
-          look.whole ? words.details.sessions.connected : word,
+          appearance.whole ? strings.details.sessions.connected : word,
         )}
         className="pressable cable"
       >
@@ -110,15 +112,15 @@ const SessionLine = memo(function SessionLine({
           fill="none"
           stroke={color}
           strokeWidth={1.5}
-          strokeDasharray={look.whole ? undefined : '3 3'}
-          strokeOpacity={look.whole ? 0.8 : 1}
+          strokeDasharray={appearance.whole ? undefined : '3 3'}
+          strokeOpacity={appearance.whole ? 0.8 : 1}
         />
       </g>
-      {look.whole || isConnecting ? null : (
+      {appearance.whole || isConnecting ? null : (
         <BrokenMark x={middle.x} y={straight ? layout.sessionTextY - 4 : middle.y} />
       )}
-      {look.whole || !straight ? null : (
-        <SvgText x={middle.x + 14} y={layout.sessionTextY} text={word} size={11} color={color} room={room} />
+      {appearance.whole || !straight ? null : (
+        <SvgText x={middle.x + 14} y={layout.sessionTextY} text={word} size={11} color={color} maxWidth={space} />
       )}
       <Port x={start.x} y={start.y} color={color} />
       <Port x={end.x} y={end.y} color={color} />
@@ -167,17 +169,17 @@ const BrokerLink = memo(function BrokerLink({
   const cut = usePlayground((state) => isCut(state.view.links, a.host, b.host));
   const fetches = usePlayground((state) => fetchesBetween(state.view, a.brokerId, b.brokerId));
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const isDead = useDownHosts().some((host) => host === a.host || host === b.host);
   const neighbours = haveGutter(layout, a, b);
   if (!neighbours && !cut && !fetches) return null;
   const forth = routeOf(layout, a.host, b.host, 'fetch');
   const back = routeOf(layout, b.host, a.host, 'fetch');
   if (forth === null || back === null) return null;
-  const label = words.stage.linkAria(
-    words.stage.broker(a.brokerId),
-    words.stage.broker(b.brokerId),
-    cut ? words.stage.linkCut : words.stage.linkWhole,
+  const label = strings.stage.linkAria(
+    strings.stage.broker(a.brokerId),
+    strings.stage.broker(b.brokerId),
+    cut ? strings.stage.linkCut : strings.stage.linkWhole,
   );
   const color = cut ? 'var(--out)' : isDead ? 'var(--dead)' : 'var(--fetch)';
   const middle = pointAlong(forth.track, forth.track.length / 2);

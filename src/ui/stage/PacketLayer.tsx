@@ -43,7 +43,7 @@ interface PacketLayerProps {
  */
 export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
   const { playground, packets: drawn } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const theme = usePlayground((state) => state.preferences.theme);
   const count = usePlayground((state) => state.view.messages.length);
   const packetsRef = useRef<HTMLDivElement>(null);
@@ -76,7 +76,7 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
       nowUs,
       routes,
       still,
-      words: words.stage.tag,
+      strings: strings.stage.tag,
     });
     const tags = tagsFor(packets, places.current, measure, {
       leaders,
@@ -84,7 +84,7 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
     });
     surface.current.show({ packets, tags, colors: colors.current, still }, layout);
     places.current = new Map(tags.map((tag) => [tag.id, tag.place]));
-    drawn.paint = (pen, element) => paintFrame(pen, { packets, tags, colors: readColors(element), still });
+    drawn.paint = (drawing, element) => paintFrame(drawing, { packets, tags, colors: readColors(element), still });
     hitTest.current = (at) => packetUnder(packets, tags, at);
   });
   // A large cluster shows the traffic matrix instead of packets, so reset hit testing and painting on unmount.
@@ -97,7 +97,7 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
   );
 
   return (
-    <div className="sprites" role="img" aria-label={words.stage.packetsAria(count)}>
+    <div className="sprites" role="img" aria-label={strings.stage.packetsAria(count)}>
       <div ref={packetsRef} />
       <div ref={tagsRef} />
     </div>

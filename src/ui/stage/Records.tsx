@@ -139,14 +139,14 @@ const Blocks = memo(function Blocks({
   rowHeight,
   numbered,
 }: BlocksProps) {
-  const look = BLOCKS[state];
+  const appearance = BLOCKS[state];
   const offsets = range(first, end);
   const middleOf = (offset: number): number => -(offset + 0.5) * rowHeight;
   if (isGone)
     return width < MIN_WIDTH_FOR_DOTS
       ? null
       : offsets.map((offset) => (
-          <HoleMark key={offset} x={width / 2} y={middleOf(offset)} color={look.ink} dots={width > 30 ? 3 : 1} />
+          <HoleMark key={offset} x={width / 2} y={middleOf(offset)} color={appearance.ink} dots={width > 30 ? 3 : 1} />
         ));
   const inset = width > 14 ? 3 : width > 7 ? 1.5 : 0.5;
   const isDead = state === 'dead' || state === 'deadDry';
@@ -156,7 +156,7 @@ const Blocks = memo(function Blocks({
     width: Math.max(1, width - 2 * inset),
     height: Math.max(1, rowHeight - 2.5),
   }));
-  const dash = isDead && isAtRisk ? '1.5 2' : look.dash;
+  const dash = isDead && isAtRisk ? '1.5 2' : appearance.dash;
   const outlineOf = (box: Rect): string =>
     numbered && dash !== undefined && rowHeight < MIN_FRAMED_ROW_HEIGHT
       ? `M${box.x} ${(box.y + box.height).toFixed(2)}V${(box.y - 1.25).toFixed(2)}h${box.width}V${(box.y + box.height).toFixed(2)}`
@@ -171,8 +171,8 @@ const Blocks = memo(function Blocks({
     <>
       <path
         d={boxes.map(outlineOf).join('')}
-        fill={isDead && isAtRisk ? 'var(--dead-fill)' : look.fill}
-        stroke={look.stroke}
+        fill={isDead && isAtRisk ? 'var(--dead-fill)' : appearance.fill}
+        stroke={appearance.stroke}
         strokeOpacity={isDead && !isAtRisk ? 0.55 : 1}
         strokeWidth={state === 'diverged' ? 1.3 : 1}
         strokeDasharray={dash}
@@ -186,7 +186,7 @@ const Blocks = memo(function Blocks({
               y={middleOf(offset) + 3.6}
               textAnchor="middle"
               className="numeral"
-              style={{ fill: look.ink }}
+              style={{ fill: appearance.ink }}
             >
               {offset}
             </text>

@@ -5,7 +5,7 @@ import type { ReplicaAppearance } from './appearance.ts';
 const CAP_HEIGHT = 18;
 
 interface CapProps {
-  readonly look: ReplicaAppearance;
+  readonly appearance: ReplicaAppearance;
   /** A dead leader's crown is grey. */
   readonly isDead?: boolean;
   readonly x: number;
@@ -14,7 +14,7 @@ interface CapProps {
 }
 
 /** The cap above a tank, which shows the replica's role by shape as well as colour. */
-export function ReplicaCap({ look, isDead = false, x, y, width }: CapProps) {
+export function ReplicaCap({ appearance, isDead = false, x, y, width }: CapProps) {
   const size = Math.min(13, width - 2);
   const iconX = x + width / 2 - size / 2;
   const iconY = y + (CAP_HEIGHT - size) / 2;
@@ -22,7 +22,7 @@ export function ReplicaCap({ look, isDead = false, x, y, width }: CapProps) {
   const centreY = y + CAP_HEIGHT / 2;
   const radius = Math.min(7.5, (width + 1) / 2);
   const markSize = radius * (10 / 7.5);
-  switch (look) {
+  switch (appearance) {
     case 'leader':
       return (
         <g>
@@ -72,10 +72,10 @@ export function ReplicaCap({ look, isDead = false, x, y, width }: CapProps) {
             fill="none"
             stroke="var(--accent)"
             strokeWidth={1.4}
-            strokeDasharray={look === 'coming' ? '2.5 2' : undefined}
+            strokeDasharray={appearance === 'coming' ? '2.5 2' : undefined}
           />
           <Glyph
-            name={look === 'coming' ? 'plus' : 'minus'}
+            name={appearance === 'coming' ? 'plus' : 'minus'}
             x={centreX - markSize / 2}
             y={centreY - markSize / 2}
             size={markSize}
@@ -113,17 +113,17 @@ export function ReplicaCap({ look, isDead = false, x, y, width }: CapProps) {
  * The cap for a narrow bar: a thick line for the leader, two thin lines for a stale leader, one for out of sync, and a
  * dot for reassignment.
  */
-export function BarCap({ look, isDead = false, x, y, width }: CapProps) {
-  if (look === 'isr') return null;
-  const isLeader = look === 'leader' || look === 'ghost';
-  const isMoving = look === 'coming' || look === 'going';
+export function BarCap({ appearance, isDead = false, x, y, width }: CapProps) {
+  if (appearance === 'isr') return null;
+  const isLeader = appearance === 'leader' || appearance === 'ghost';
+  const isMoving = appearance === 'coming' || appearance === 'going';
   const line = (above: number, height: number, inset = -0.2): ReactNode => (
     <rect x={x + inset} y={y + CAP_HEIGHT - above} width={width - 2 * inset} height={height} rx={1} />
   );
   return (
     <g fill={isLeader ? (isDead ? 'var(--dead)' : 'var(--leader-rim)') : isMoving ? 'var(--accent)' : 'var(--out)'}>
-      {look === 'leader' ? line(5, 4) : isMoving ? line(4, 3, width / 4) : line(3, 2)}
-      {look === 'ghost' ? line(6, 2) : null}
+      {appearance === 'leader' ? line(5, 4) : isMoving ? line(4, 3, width / 4) : line(3, 2)}
+      {appearance === 'ghost' ? line(6, 2) : null}
     </g>
   );
 }

@@ -104,15 +104,15 @@ export function ReplicaGridLayer({ layout, focus, card, zoom }: ReplicaGridLayer
     const whole = fieldPicture(painted.current);
     painting.current = null;
     if (isSvg) canvas.remove();
-    else canvas.paint(layout, (pen) => (painting.current = new IncrementalGridPainter(pen, whole)));
-    drawn.paintFields = (pen, element) => {
+    else canvas.paint(layout, (drawing) => (painting.current = new IncrementalGridPainter(drawing, whole)));
+    drawn.paintFields = (drawing, element) => {
       const now = {
         view: playground.store.getState().view,
         shown,
         zoom: zoom.live.current,
         colors: readTokens(element, GRID_TOKENS),
       };
-      for (const { picture } of picturesOf(now).values()) paintCard(pen, picture, now.colors);
+      for (const { picture } of picturesOf(now).values()) paintCard(drawing, picture, now.colors);
     };
   });
   useEffect(
@@ -130,9 +130,9 @@ export function ReplicaGridLayer({ layout, focus, card, zoom }: ReplicaGridLayer
 /** Returns the painted state of the visible cards. */
 function picturesOf(scene: Scene): Painted['pictures'] {
   const { layout } = scene.shown;
-  const sight = visibleArea(scene.zoom, layout);
+  const viewport = visibleArea(scene.zoom, layout);
   return new Map(
-    layout.cards.filter((placed) => overlaps(placed, sight)).map((placed) => [placed, cardIn(scene, placed)]),
+    layout.cards.filter((placed) => overlaps(placed, viewport)).map((placed) => [placed, cardIn(scene, placed)]),
   );
 }
 
@@ -145,7 +145,12 @@ function hasChanged(before: View, view: View): boolean {
 }
 
 function spriteOf(picture: CardPaintData, colors: GridColors): Sprite {
-  return { id: picture.brokerId, box: picture.box, look: null, paint: (pen) => paintCard(pen, picture, colors) };
+  return {
+    id: picture.brokerId,
+    box: picture.box,
+    appearance: null,
+    paint: (drawing) => paintCard(drawing, picture, colors),
+  };
 }
 
 /** Repaints the marks that have changed since each card was last painted. */

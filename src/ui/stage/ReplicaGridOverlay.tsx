@@ -32,7 +32,7 @@ export const ReplicaGridOverlay = memo(function ReplicaGridOverlay({
   focus,
 }: ReplicaGridOverlayProps) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const partitions = usePlayground((state) => state.view.partitions);
   const places = useMemo(
     () => gridCells(field, { brokerId, partitions: shownPartitions(partitions, focus) }),
@@ -63,7 +63,7 @@ export const ReplicaGridOverlay = memo(function ReplicaGridOverlay({
     event.preventDefault();
     event.stopPropagation();
   };
-  const label = words.stage.crowd.replicas(words.stage.broker(brokerId), places.length, chosen?.key ?? null);
+  const label = strings.stage.crowd.replicas(strings.stage.broker(brokerId), places.length, chosen?.key ?? null);
   return (
     <Pressable
       data-field
@@ -101,8 +101,8 @@ interface NumbersProps {
 
 /** Draws the partition numbers, or every other one if they would overlap. */
 function Numbers({ field, places, chosen }: NumbersProps) {
-  const greatest = places.reduce((most, place) => Math.max(most, place.partition), 0);
-  const step = measure(String(greatest), { size: 10, bold: true }) + 2 > field.pitch.x ? 2 : 1;
+  const max = places.reduce((most, place) => Math.max(most, place.partition), 0);
+  const step = measure(String(max), { size: 10, bold: true }) + 2 > field.pitch.x ? 2 : 1;
   return (
     <>
       {places.map((place) =>
@@ -155,7 +155,7 @@ function BlockName({ name, count, x, y, width, chosen }: BlockNameProps) {
   );
   return (
     <>
-      <SvgText x={x} y={y} text={name} isName size={NOTE.size} color="var(--ink-2)" room={width} />
+      <SvgText x={x} y={y} text={name} isName size={NOTE.size} color="var(--ink-2)" maxWidth={width} />
       {head.count === null ? null : (
         <SvgText x={head.count.x} y={y} text={head.count.text} size={NOTE.size} color="var(--ink-3)" />
       )}

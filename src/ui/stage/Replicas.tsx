@@ -20,14 +20,14 @@ import { TankTags, type TankTag } from './TankTags.tsx';
 
 interface ReplicasProps {
   readonly broker: BrokerView;
-  readonly look: BrokerAppearance;
+  readonly appearance: BrokerAppearance;
   readonly card: CardLayout;
   readonly focus: string | null;
   readonly form: 'wide' | 'phone';
 }
 
 /** A broker's tanks. The focused partition's tank is wide and numbered; the others are narrow. */
-export const Replicas = memo(function Replicas({ broker, look, card, focus, form }: ReplicasProps) {
+export const Replicas = memo(function Replicas({ broker, appearance, card, focus, form }: ReplicasProps) {
   const topicY = card.density === 'full' ? 71 : card.tankTop - 12;
   return (
     <g>
@@ -38,7 +38,7 @@ export const Replicas = memo(function Replicas({ broker, look, card, focus, form
           slot={slot}
           replica={broker.replicas.find((row) => row.key === slot.key) ?? null}
           brokerId={broker.brokerId}
-          isDead={look === 'dead'}
+          isDead={appearance === 'dead'}
           card={card}
           form={form}
         />
@@ -79,7 +79,7 @@ const TopicBrackets = memo(function TopicBrackets({ card, y }: { readonly card: 
                 isName
                 color="var(--ink-2)"
                 anchor="middle"
-                room={place.width + 0.5}
+                maxWidth={place.width + 0.5}
               />
             )}
             <path d={`M${group.x} ${y + 9}v-4h${group.width}v4`} fill="none" stroke="var(--line-2)" />
@@ -111,7 +111,7 @@ export function maxReplicaOffset(
 const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const { slot, replica, brokerId, card, form } = props;
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const partition = usePlayground((state) => state.view.partitions.find((row) => row.key === slot.key) ?? null);
   const end = usePlayground((state) => maxReplicaOffset(state.view.brokers, slot.key, 'logEndOffset'));
   // Select only the base offset, so that a high watermark that rises within the visible range causes no re-render.
@@ -125,12 +125,12 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const bottom = card.tankTop + card.tankHeight;
   if (partition === null) return null;
   if (replica === null) return <EmptySlot slot={slot} />;
-  const look = replicaAppearance(replica, partition, { brokerId }, props.isDead);
+  const appearance = replicaAppearance(replica, partition, { brokerId }, props.isDead);
   const isDead = props.isDead || replica.role === 'failed';
   const isFocus = slot.form === 'focus';
-  const label = words.stage.partitionAria({
+  const label = strings.stage.partitionAria({
     key: slot.key,
-    role: words.stage.roleNames[props.isDead ? 'dead' : isDead ? 'failed' : look],
+    role: strings.stage.roleNames[props.isDead ? 'dead' : isDead ? 'failed' : appearance],
     highWatermark: replica.highWatermark,
     logEnd: replica.logEndOffset,
     isFocus,
@@ -183,15 +183,15 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
     <Pressable
       press={press}
       data-partition={slot.key}
-      label={loss === undefined ? label : `${label} ${words.narrator.standing.lost(loss.recordCount)}`}
+      label={loss === undefined ? label : `${label} ${strings.narrator.standing.lost(loss.recordCount)}`}
       hasMenu={isFocus}
       hit={hit}
     >
       {slot.form === 'bar' ? (
-        <BarCap look={look} isDead={isDead} x={slot.x} y={slot.top - 20} width={slot.width} />
+        <BarCap appearance={appearance} isDead={isDead} x={slot.x} y={slot.top - 20} width={slot.width} />
       ) : (
         <ReplicaCap
-          look={look}
+          appearance={appearance}
           isDead={isDead}
           x={isFocus ? slot.x : slot.x - 1}
           y={card.tankTop - 24}
@@ -200,7 +200,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
       )}
       <Tank
         replica={replica}
-        look={look}
+        appearance={appearance}
         isDead={isDead}
         window={window}
         x={slot.x}
@@ -221,11 +221,11 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
         <NarrowNotes
           slot={slot}
           replica={replica}
-          look={look}
+          appearance={appearance}
           isDead={isDead}
           bottom={bottom}
           partition={partition}
-          nameRoom={topicNameWidth(card, slot)}
+          nameWidth={topicNameWidth(card, slot)}
         />
       ) : null}
     </Pressable>
@@ -254,7 +254,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
  * does.
  */
 function EmptySlot({ slot }: { readonly slot: TankSlot }) {
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <rect
       x={slot.x + 0.5}
@@ -265,7 +265,7 @@ function EmptySlot({ slot }: { readonly slot: TankSlot }) {
       fill="url(#void-slot)"
       opacity={0.5}
     >
-      <title>{words.stage.notHere(slot.key)}</title>
+      <title>{strings.stage.notHere(slot.key)}</title>
     </rect>
   );
 }
@@ -277,11 +277,11 @@ const MIN_NAME_WIDTH = 30;
  * topic row, so a topic's only tank shows the name.
  */
 function topicNameWidth({ density, groups, groupGap }: CardLayout, { hit }: TankSlot): number | null {
-  const room = hit.width + groupGap - TOPIC_GAP;
+  const space = hit.width + groupGap - TOPIC_GAP;
   return density === 'compact' &&
-    room >= MIN_NAME_WIDTH &&
+    space >= MIN_NAME_WIDTH &&
     groups.some(({ x, width }) => x === hit.x && width === hit.width)
-    ? room
+    ? space
     : null;
 }
 
@@ -290,19 +290,19 @@ const WATERMARK_FONT = { size: 10, mono: true } as const;
 function NarrowNotes({
   slot,
   replica,
-  look,
+  appearance,
   isDead,
   bottom,
   partition,
-  nameRoom,
+  nameWidth,
 }: {
   readonly slot: TankSlot;
   readonly replica: ReplicaView;
-  readonly look: ReplicaAppearance;
+  readonly appearance: ReplicaAppearance;
   readonly isDead: boolean;
   readonly bottom: number;
   readonly partition: PartitionView;
-  readonly nameRoom: number | null;
+  readonly nameWidth: number | null;
 }) {
   const x = slot.x + slot.width / 2;
   // Omit a high watermark that would touch the next tank's; the partition panel shows it. Omit it for a dead broker,
@@ -314,9 +314,9 @@ function NarrowNotes({
       <SvgText
         x={x}
         y={bottom + 17}
-        {...(nameRoom === null
-          ? { text: String(partition.partition), bold: look === 'leader' }
-          : { text: partition.topic, room: nameRoom, size: 11, isName: true })}
+        {...(nameWidth === null
+          ? { text: String(partition.partition), bold: appearance === 'leader' }
+          : { text: partition.topic, maxWidth: nameWidth, size: 11, isName: true })}
         anchor="middle"
         color={isDead ? 'var(--ink-3)' : 'var(--ink-2)'}
       />
@@ -345,10 +345,10 @@ function tagWidthOf({ slot, card, form }: Pick<ReplicaTankProps, 'slot' | 'card'
 /** The partition name and leader epoch below the wide tank, and the offset tags at its right. */
 function FocusNotes(props: FocusNotesProps) {
   const { slot, partition, replica, isDead, card, form } = props;
-  const words = useStrings();
+  const strings = useStrings();
   const bottom = card.tankTop + card.tankHeight;
   const stale = partition.leaderEpoch !== replica.leaderEpoch;
-  const epoch = words.stage.epoch(replica.leaderEpoch);
+  const epoch = strings.stage.epoch(replica.leaderEpoch);
   return (
     <g>
       {form === 'phone' ? null : (
@@ -360,7 +360,7 @@ function FocusNotes(props: FocusNotesProps) {
           bold
           anchor="middle"
           color={isDead ? 'var(--ink-2)' : 'var(--ink)'}
-          room={slot.hit.width - 8}
+          maxWidth={slot.hit.width - 8}
         />
       )}
       {form === 'phone' ? (
@@ -381,7 +381,7 @@ function FocusNotes(props: FocusNotesProps) {
           size={11}
           anchor="middle"
           color={isDead ? 'var(--ink-3)' : stale ? 'var(--stale)' : 'var(--ink-2)'}
-          room={slot.hit.width - 8}
+          maxWidth={slot.hit.width - 8}
         />
       ) : null}
       {tagWidthOf(props) < MIN_TAG_WIDTH ? null : <FocusTags {...props} drawn="levels" />}
@@ -400,10 +400,10 @@ function FocusTags({
   loss,
   drawn,
 }: FocusNotesProps & { readonly drawn: 'levels' | 'loss' }) {
-  const words = useStrings();
+  const strings = useStrings();
   const consumers = usePlayground((state) => state.view.consumers);
   const tagBounds = tagWidthOf({ slot, card, form });
-  const tags = focusTags(words, { replica, brokerId, isDead, consumers }).filter(
+  const tags = focusTags(strings, { replica, brokerId, isDead, consumers }).filter(
     (tag) => tag.icon === undefined || tagBounds >= MIN_CONSUMER_TAG_WIDTH,
   );
   if (loss !== undefined) {
@@ -412,17 +412,19 @@ function FocusTags({
     tags.splice(isDead ? 3 : 2, 0, {
       id: 'lost',
       at: loss.fromOffset,
-      text: words.stage.lost(loss.recordCount),
+      text: strings.stage.lost(loss.recordCount),
       short,
       color: 'var(--out)',
       loss,
     });
   }
-  return <TankTags tags={tags} x={slot.x + slot.width} room={tagBounds} window={window} tank={slot} drawn={drawn} />;
+  return (
+    <TankTags tags={tags} x={slot.x + slot.width} maxWidth={tagBounds} window={window} tank={slot} drawn={drawn} />
+  );
 }
 
 function focusTags(
-  words: Dictionary,
+  strings: Dictionary,
   input: { replica: ReplicaView; brokerId: number; isDead: boolean; consumers: readonly ConsumerView[] },
 ): TankTag[] {
   const { replica, brokerId, isDead } = input;
@@ -431,7 +433,7 @@ function focusTags(
       id: 'logEnd',
       term: 'logEndOffset',
       at: replica.logEndOffset,
-      text: words.stage.logEnd(replica.logEndOffset),
+      text: strings.stage.logEnd(replica.logEndOffset),
       short: String(replica.logEndOffset),
       color: isDead ? 'var(--dead)' : 'var(--ink-2)',
     },
@@ -439,7 +441,7 @@ function focusTags(
       id: 'highWatermark',
       term: 'highWatermark',
       at: replica.highWatermark,
-      text: words.stage.highWatermark(replica.highWatermark),
+      text: strings.stage.highWatermark(replica.highWatermark),
       short: String(replica.highWatermark),
       color: isDead ? 'var(--dead)' : 'var(--surf)',
     },
@@ -450,7 +452,7 @@ function focusTags(
       id: 'lastStable',
       term: 'lastStableOffset',
       at,
-      text: words.stage.lastStable(at),
+      text: strings.stage.lastStable(at),
       short: String(at),
       color: 'var(--ink)',
     });
@@ -460,7 +462,7 @@ function focusTags(
     tags.push({
       id: 'saved',
       at: replica.highWatermark,
-      text: words.stage.saved,
+      text: strings.stage.saved,
       short: '',
       color: 'var(--dead)',
       isSecondLine: true,
@@ -469,7 +471,7 @@ function focusTags(
       tags.push({
         id: 'flushed',
         at: replica.flushedOffset,
-        text: words.stage.disk(String(replica.flushedOffset)),
+        text: strings.stage.disk(String(replica.flushedOffset)),
         short: String(replica.flushedOffset),
         color: 'var(--ink-2)',
         icon: 'disk',

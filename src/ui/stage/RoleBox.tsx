@@ -22,8 +22,8 @@ const NARROW_CARD = 150;
 const LAST_EPOCH = /, (?:epoch|에포크) (\d+)$/;
 
 /** Returns the first text that fits, or else the last with its epoch abbreviated as `e4`. */
-function fitting(texts: readonly string[], style: TextStyle, room: number): string {
-  return texts.find((text) => measure(text, style) <= room) ?? (texts.at(-1) ?? '').replace(LAST_EPOCH, ', e$1');
+function fitting(texts: readonly string[], style: TextStyle, space: number): string {
+  return texts.find((text) => measure(text, style) <= space) ?? (texts.at(-1) ?? '').replace(LAST_EPOCH, ', e$1');
 }
 
 /** Returns the glossary term for a text that mentions the leader epoch, including as `e4`. */
@@ -35,17 +35,17 @@ interface RoleBoxProps {
   readonly belief: RoleSummary;
   readonly card: CardLayout;
   readonly form: 'wide' | 'phone';
-  readonly look: BrokerAppearance;
-  readonly words: Dictionary;
+  readonly appearance: BrokerAppearance;
+  readonly strings: Dictionary;
 }
 
 /** Shows the broker's own view of its role for the focused partition. */
-export function RoleBox({ belief, card, form, look, words }: RoleBoxProps) {
+export function RoleBox({ belief, card, form, appearance, strings }: RoleBoxProps) {
   const style = ROLE_STYLES[belief.kind];
   const pad = form === 'wide' ? CARD_PAD : card.width < ROOMY_PHONE_CARD ? 4 : 7;
   const width = card.width - 2 * pad;
   const top = card.roleTop;
-  const ink = belief.kind === 'stale' ? 'var(--stale)' : look === 'dead' ? 'var(--ink-2)' : 'var(--ink)';
+  const ink = belief.kind === 'stale' ? 'var(--stale)' : appearance === 'dead' ? 'var(--ink-2)' : 'var(--ink)';
   const frame = (
     <rect
       x={pad + 0.5}
@@ -60,7 +60,7 @@ export function RoleBox({ belief, card, form, look, words }: RoleBoxProps) {
     />
   );
   if (form === 'phone') {
-    const captions = words.stage.belief.least;
+    const captions = strings.stage.belief.least;
     const isHollow = belief.kind === 'hollow';
     // Move both lines up to fit a third.
     const y = top + (isHollow ? 15 : 20);
@@ -72,7 +72,7 @@ export function RoleBox({ belief, card, form, look, words }: RoleBoxProps) {
       <g>
         {frame}
         <Glyph name={style.icon} x={pad + 7} y={y - 10} size={12} color={style.color} weight={2} />
-        <SvgText x={pad + 24} y={y} text={caption} size={11} color="var(--ink-2)" room={width - 30} />
+        <SvgText x={pad + 24} y={y} text={caption} size={11} color="var(--ink-2)" maxWidth={width - 30} />
         <SvgText
           x={pad + 7}
           y={top + (isHollow ? 30 : 39)}
@@ -80,7 +80,7 @@ export function RoleBox({ belief, card, form, look, words }: RoleBoxProps) {
           size={11.5}
           bold
           color={ink}
-          room={width - 12}
+          maxWidth={width - 12}
         />
         {isHollow ? (
           <SvgText
@@ -89,7 +89,7 @@ export function RoleBox({ belief, card, form, look, words }: RoleBoxProps) {
             text={belief.shortDetail ?? ''}
             size={11}
             color={style.color}
-            room={width - 12}
+            maxWidth={width - 12}
           />
         ) : null}
       </g>
@@ -97,10 +97,10 @@ export function RoleBox({ belief, card, form, look, words }: RoleBoxProps) {
   }
   const single = card.roleHeight < 30;
   const indent = card.width < NARROW_CARD ? 23 : 29;
-  const room = width - indent - 5;
-  const detail = fitting([belief.detail, belief.shortDetail ?? belief.detail], { size: 11 }, room);
+  const space = width - indent - 5;
+  const detail = fitting([belief.detail, belief.shortDetail ?? belief.detail], { size: 11 }, space);
   const withoutEpoch = card.density === 'full' ? [belief.short.replace(LAST_EPOCH, '')] : [];
-  const title = fitting([belief.title, belief.short, ...withoutEpoch, belief.least], { size: 12, bold: true }, room);
+  const title = fitting([belief.title, belief.short, ...withoutEpoch, belief.least], { size: 12, bold: true }, space);
   return (
     <g>
       {frame}
@@ -120,7 +120,7 @@ export function RoleBox({ belief, card, form, look, words }: RoleBoxProps) {
         size={12}
         bold
         color={ink}
-        room={room}
+        maxWidth={space}
       />
       {single ? null : (
         <SvgText
@@ -129,8 +129,8 @@ export function RoleBox({ belief, card, form, look, words }: RoleBoxProps) {
           text={detail}
           term={termIn(detail)}
           size={11}
-          color={look === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)'}
-          room={room}
+          color={appearance === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)'}
+          maxWidth={space}
         />
       )}
     </g>

@@ -60,7 +60,7 @@ export function Stage() {
 
 const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const cast = usePlayground(useMemo(() => createNodesSelector(), []));
   const focus = usePlayground(focusKey);
   const [isLegendRequested, setIsLegendAsked] = useState(false);
@@ -129,7 +129,7 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
             width={layout.width}
             height={layout.height}
             role="group"
-            aria-label={words.stage.label}
+            aria-label={strings.stage.label}
             {...FOCUSABLE}
             data-form={layout.form}
           >
@@ -231,9 +231,9 @@ const StageParts = memo(function StageParts({ layout, focus, shown, k }: StagePa
         />
       ))}
       <Clients layout={layout} />
-      {layout.matrix === null ? null : <CaptionedMatrix room={layout.matrix} stageWidth={layout.width} />}
+      {layout.matrix === null ? null : <CaptionedMatrix bounds={layout.matrix} stageWidth={layout.width} />}
       {layout.legend === null ? null : (
-        <Legend room={layout.legend} field={density === 'dense' ? (field?.form ?? null) : null} />
+        <Legend bounds={layout.legend} field={density === 'dense' ? (field?.form ?? null) : null} />
       )}
     </>
   );

@@ -14,19 +14,19 @@ const WATERMARK_INTERVAL_MS = 20_000;
 
 /** A polite live region that describes the focused partition to screen readers: its leader, ISR and high watermark. */
 export function StageAnnouncer() {
-  const words = useStrings();
+  const strings = useStrings();
   const partition = usePlayground(focusPartition);
   const brokers = useSampled((state) => state.view.brokers);
   const who = useThrottledText(
-    partition === null ? '' : describeLeadership(partition, brokers, words),
+    partition === null ? '' : describeLeadership(partition, brokers, strings),
     LEADERSHIP_INTERVAL_MS,
   );
   const water = useThrottledText(
-    partition === null ? '' : describeHighWatermark(partition, brokers, words),
+    partition === null ? '' : describeHighWatermark(partition, brokers, strings),
     WATERMARK_INTERVAL_MS,
   );
   return (
-    <div className="sr-only" role="status" aria-label={words.narrator.stageLabel}>
+    <div className="sr-only" role="status" aria-label={strings.narrator.stageLabel}>
       <p>{who}</p>
       <p>{water}</p>
     </div>

@@ -5,7 +5,7 @@ import type { StageLayout } from '../layout/stage-types.ts';
 
 /** Numbered markers on the parts of the stage that a lesson refers to. */
 export function StageMarks({ layout }: { readonly layout: StageLayout }) {
-  const marks = usePlayground((state) => state.look.marks);
+  const marks = usePlayground((state) => state.uiState.marks);
   const placed = useMemo(() => placeLessonMarks(layout, marks), [layout, marks]);
   return (
     <g aria-hidden="true">

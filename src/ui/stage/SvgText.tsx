@@ -14,7 +14,7 @@ interface SvgTextProps {
   readonly color?: string;
   readonly anchor?: 'start' | 'middle' | 'end';
   /** Longer text is truncated with an ellipsis and shown in full in a tooltip. */
-  readonly room?: number;
+  readonly maxWidth?: number;
   /** Truncation keeps the distinguishing part of a name. */
   readonly isName?: boolean;
   /** The glossary term that is shown on hover. */
@@ -31,11 +31,11 @@ export const SvgText = memo(function SvgText({
   mono = false,
   color = 'var(--ink)',
   anchor = 'start',
-  room,
+  maxWidth: space,
   isName = false,
   term,
 }: SvgTextProps) {
-  const shown = room === undefined ? text : fitText(text, { size, bold, mono }, { width: room, measure });
+  const shown = space === undefined ? text : fitText(text, { size, bold, mono }, { width: space, measure });
   const style: CSSProperties = {
     fontSize: size,
     fill: color,
@@ -44,10 +44,10 @@ export const SvgText = memo(function SvgText({
   };
   return (
     <text x={x} y={y} textAnchor={anchor} style={style} data-term={term}>
-      {shown === text || room === undefined ? (
+      {shown === text || space === undefined ? (
         text
       ) : isName ? (
-        <TruncatedName name={text} room={room} size={size} bold={bold} />
+        <TruncatedName name={text} maxWidth={space} size={size} bold={bold} />
       ) : (
         <>
           {shown}

@@ -9,7 +9,7 @@ import { Records } from './Records.tsx';
 
 interface TankProps {
   readonly replica: ReplicaView;
-  readonly look: ReplicaAppearance;
+  readonly appearance: ReplicaAppearance;
   readonly isDead: boolean;
   readonly window: TankWindow;
   readonly x: number;
@@ -50,7 +50,7 @@ const BAR_RIMS = {
  */
 export const Tank = memo(function Tank({
   replica,
-  look,
+  appearance,
   isDead,
   window: shared,
   x,
@@ -63,7 +63,7 @@ export const Tank = memo(function Tank({
   const clip = useId();
   const rowHeight = height / window.rows;
   const wide = width > 30;
-  const rim = width < MIN_WIDTH_FOR_RIM ? BAR_RIMS[isDead ? 'dead' : look] : RIMS[isDead ? 'dead' : look];
+  const rim = width < MIN_WIDTH_FOR_RIM ? BAR_RIMS[isDead ? 'dead' : appearance] : RIMS[isDead ? 'dead' : appearance];
   const vessel = tankPath({ x, y, width, height }, wide ? 5 : Math.min(4, width / 3));
   const below = window.base > replica.logStartOffset;
   return (

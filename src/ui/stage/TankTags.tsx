@@ -28,7 +28,7 @@ interface TankTagsProps {
   /** The tank's right wall. */
   readonly x: number;
   /** The available width to the right of the wall. */
-  readonly room: number;
+  readonly maxWidth: number;
   readonly window: TankWindow;
   readonly tank: { readonly top: number; readonly height: number };
   /** Which tags to draw; all are laid out. The loss tag is drawn separately because it is a button. */
@@ -44,12 +44,12 @@ const LOSS_PAD = 3;
  * Offset tags at the right of a tank, each connected to its level. They move with the records when the visible range
  * advances.
  */
-export function TankTags({ tags, x, room, window, tank, drawn }: TankTagsProps) {
+export function TankTags({ tags, x, maxWidth: space, window, tank, drawn }: TankTagsProps) {
   const rowHeight = tank.height / window.rows;
   const zeroY = tank.top + tank.height + window.base * rowHeight;
   const scale = `${x} ${rowHeight}`;
-  const tie = room < MIN_WIDTH_FOR_LONG_CONNECTOR ? 7 : 10;
-  const size = room < MIN_WIDTH_FOR_LARGE_FONT ? 10 : 11;
+  const tie = space < MIN_WIDTH_FOR_LONG_CONNECTOR ? 7 : 10;
+  const size = space < MIN_WIDTH_FOR_LARGE_FONT ? 10 : 11;
   return (
     <Eased x={x} y={zeroY} scale={scale}>
       {placeTankTags(tags, window, tank).map(({ tag, level, y }) => {
@@ -57,7 +57,7 @@ export function TankTags({ tags, x, room, window, tank, drawn }: TankTagsProps) 
         if (drawn !== (loss === undefined ? 'levels' : 'loss')) return null;
         const textX = tie + 2 + (tag.icon === undefined && loss === undefined ? 0 : 11);
         const fitsIn = (one: number): boolean =>
-          measure(tag.text, { size: one, bold: true }) <= room - textX - (loss === undefined ? 0 : LOSS_PAD);
+          measure(tag.text, { size: one, bold: true }) <= space - textX - (loss === undefined ? 0 : LOSS_PAD);
         // The loss tag tries a smaller font before it falls back to its short text.
         const font = { size: loss !== undefined && !fitsIn(size) && fitsIn(10) ? 10 : size, bold: true };
         const text = fitsIn(font.size) ? tag.text : tag.short;

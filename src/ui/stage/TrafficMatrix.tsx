@@ -12,18 +12,18 @@ import { SvgText } from './SvgText.tsx';
  * Shows replication traffic as a matrix when there are too many brokers for lines. Rows are followers and columns are
  * leaders; a larger square means more partitions.
  */
-export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly room: Rect }) {
+export const TrafficMatrix = memo(function TrafficMatrix({ bounds }: { readonly bounds: Rect }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const partitions = usePlayground((state) => state.view.partitions);
   const brokers = usePlayground((state) => state.view.brokers.map((broker) => broker.brokerId).join(' '));
   const live = usePlayground((state) => state.view.metadata.liveBrokers);
   const links = usePlayground((state) => state.view.links);
   const ids = useMemo(() => brokers.split(' ').map(Number), [brokers]);
   const table = useMemo(() => replicationTable(partitions), [partitions]);
-  const pitch = (room.width - MATRIX_HEAD) / Math.max(1, ids.length);
+  const pitch = (bounds.width - MATRIX_HEAD) / Math.max(1, ids.length);
   const cut = ids.flatMap((a) => ids.filter((b) => b > a && isCut(links, `b${a}`, `b${b}`))).length;
-  const { crowd } = words.stage;
+  const { crowd } = strings.stage;
   const size = Math.min(10, pitch);
   // Label every other column if the numbers would touch.
   const step = measure(String(Math.max(...ids)), { size }) + 2 > pitch ? 2 : 1;
@@ -36,8 +36,8 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
         <g key={id}>
           {i % step === 0 ? (
             <SvgText
-              x={room.x + MATRIX_HEAD + (i + 0.5) * pitch}
-              y={room.y + MATRIX_HEAD - 4}
+              x={bounds.x + MATRIX_HEAD + (i + 0.5) * pitch}
+              y={bounds.y + MATRIX_HEAD - 4}
               text={String(id)}
               size={size}
               anchor="middle"
@@ -45,8 +45,8 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
             />
           ) : null}
           <SvgText
-            x={room.x + MATRIX_HEAD - 4}
-            y={room.y + MATRIX_HEAD + (i + 0.5) * pitch + size * 0.36}
+            x={bounds.x + MATRIX_HEAD - 4}
+            y={bounds.y + MATRIX_HEAD + (i + 0.5) * pitch + size * 0.36}
             text={String(id)}
             size={size}
             anchor="end"
@@ -57,7 +57,7 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
       {ids.flatMap((follower, row) =>
         ids.map((leader, column) => {
           if (leader === follower) return null;
-          const [x, y] = [room.x + MATRIX_HEAD + column * pitch, room.y + MATRIX_HEAD + row * pitch];
+          const [x, y] = [bounds.x + MATRIX_HEAD + column * pitch, bounds.y + MATRIX_HEAD + row * pitch];
           const pair = table.of(follower, leader);
           const isBroken = isCut(links, `b${follower}`, `b${leader}`);
           const side = pair === null ? 0 : (pitch - 3) * (0.4 + 0.6 * Math.sqrt(pair.count / table.greatest));
@@ -133,19 +133,19 @@ function Square({
 }
 
 /** The matrix with a caption, for the stage, where it has no heading. */
-export function CaptionedMatrix({ room, stageWidth }: { readonly room: Rect; readonly stageWidth: number }) {
+export function CaptionedMatrix({ bounds, stageWidth }: { readonly bounds: Rect; readonly stageWidth: number }) {
   const { matrixCaption } = useStrings().stage.crowd;
   return (
     <>
       <SvgText
-        x={room.x}
-        y={room.y - 7}
+        x={bounds.x}
+        y={bounds.y - 7}
         text={matrixCaption}
         size={11}
         color="var(--ink-2)"
-        room={stageWidth - 2 * room.x}
+        maxWidth={stageWidth - 2 * bounds.x}
       />
-      <TrafficMatrix room={room} />
+      <TrafficMatrix bounds={bounds} />
     </>
   );
 }

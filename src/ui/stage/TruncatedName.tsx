@@ -9,27 +9,27 @@ import type { TextStyle } from '../layout/text-measure.ts';
 /** Renders a truncated but distinct name inside an SVG `text`. The full name appears on hover or keyboard focus. */
 export function TruncatedName({
   name,
-  room,
+  maxWidth: space,
   size,
   bold,
-}: Required<Omit<TextStyle, 'mono'>> & { readonly name: string; readonly room: number }) {
+}: Required<Omit<TextStyle, 'mono'>> & { readonly name: string; readonly maxWidth: number }) {
   const kinds = usePlayground(({ view }) => namesByKind(view));
   const shown = useMemo(
-    () => fitDistinctName(name, namesLike(name, kinds), { size, bold }, { width: room, measure }),
-    [name, room, size, bold, kinds],
+    () => fitDistinctName(name, namesLike(name, kinds), { size, bold }, { width: space, measure }),
+    [name, space, size, bold, kinds],
   );
   const title = useRef<HTMLTitleElement>(null);
   const [place, setPlace] = useState<DOMRect | null>(null);
   useEffect(() => {
     const text = title.current?.parentElement;
     const owner = text?.closest('.pressable');
-    const look = (): void =>
+    const appearance = (): void =>
       setPlace(
         owner?.firstElementChild?.matches(':focus-visible') === true ? (text?.getBoundingClientRect() ?? null) : null,
       );
-    for (const type of FOCUS_EVENTS) owner?.addEventListener(type, look);
+    for (const type of FOCUS_EVENTS) owner?.addEventListener(type, appearance);
     return () => {
-      for (const type of FOCUS_EVENTS) owner?.removeEventListener(type, look);
+      for (const type of FOCUS_EVENTS) owner?.removeEventListener(type, appearance);
     };
   }, []);
   return (

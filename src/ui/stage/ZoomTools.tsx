@@ -23,7 +23,7 @@ interface ZoomToolsProps {
 
 /** Zoom buttons, and a minimap while the stage is zoomed in. */
 export function ZoomTools({ layout, zoom, step, legend }: ZoomToolsProps) {
-  const words = useStrings();
+  const strings = useStrings();
   usePaletteHandle('zoom', (way) => (way === 'whole' ? zoom.to(NO_ZOOM) : step(way)));
   const isZoomedOut = zoom.settled.k === 1;
   const place = use(LegendPortalContext);
@@ -37,21 +37,21 @@ export function ZoomTools({ layout, zoom, step, legend }: ZoomToolsProps) {
           {isZoomedOut ? null : <MiniMap layout={layout} zoom={zoom} />}
           <div className="stage-buttons">
             {layout.form === 'wide' && layout.legend === null ? <LegendButton layout={layout} legend={legend} /> : null}
-            <div className="stage-zoom" role="group" aria-label={words.stage.zoom.label}>
+            <div className="stage-zoom" role="group" aria-label={strings.stage.zoom.label}>
               <IconButton
                 icon="minus"
                 size="small"
                 keys="-"
-                label={words.stage.zoom.out}
+                label={strings.stage.zoom.out}
                 onPress={() => step('out')}
                 isOff={isZoomedOut}
               />
-              <IconButton icon="plus" size="small" keys="+" label={words.stage.zoom.in} onPress={() => step('in')} />
+              <IconButton icon="plus" size="small" keys="+" label={strings.stage.zoom.in} onPress={() => step('in')} />
               <IconButton
                 icon="whole"
                 size="small"
                 keys="0"
-                label={words.stage.zoom.whole}
+                label={strings.stage.zoom.whole}
                 onPress={() => zoom.to(NO_ZOOM)}
                 isOff={isZoomedOut}
               />
@@ -79,7 +79,7 @@ function LegendButton({ layout, legend }: Pick<ZoomToolsProps, 'layout' | 'legen
     <>
       {legend.isOn ? (
         <svg className="stage-legend" width={width} height={24}>
-          <Legend room={{ x: 8, y: 0, width: width - 16, height: 24 }} field={gridForm(layout)} />
+          <Legend bounds={{ x: 8, y: 0, width: width - 16, height: 24 }} field={gridForm(layout)} />
         </svg>
       ) : null}
       <button
@@ -99,15 +99,15 @@ function LegendButton({ layout, legend }: Pick<ZoomToolsProps, 'layout' | 'legen
 /** The minimap is smaller on a phone, where it would cover the zoomed area. */
 const MAP_WIDTHS = { wide: 168, phone: 84 } as const;
 function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom: StageZoom }) {
-  const words = useStrings();
-  const sight = useRef<SVGRectElement>(null);
+  const strings = useStrings();
+  const viewport = useRef<SVGRectElement>(null);
   const width = MAP_WIDTHS[layout.form];
   const scale = width / layout.width;
   useFrame(() => {
     const seen = visibleArea(zoom.live.current, layout);
-    for (const side of ['x', 'y', 'width', 'height'] as const) sight.current?.setAttribute(side, String(seen[side]));
+    for (const side of ['x', 'y', 'width', 'height'] as const) viewport.current?.setAttribute(side, String(seen[side]));
   });
-  const look = (event: PointerEvent<SVGSVGElement>): void => {
+  const appearance = (event: PointerEvent<SVGSVGElement>): void => {
     if (event.buttons === 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     const { x, y } = pointerWithin(event.currentTarget, event);
@@ -120,9 +120,9 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
       height={layout.height * scale}
       viewBox={`0 0 ${layout.width} ${layout.height}`}
       role="img"
-      aria-label={words.stage.zoom.map}
-      onPointerDown={look}
-      onPointerMove={look}
+      aria-label={strings.stage.zoom.map}
+      onPointerDown={appearance}
+      onPointerMove={appearance}
     >
       <rect
         x={layout.strip.x}
@@ -140,7 +140,7 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
         <rect key={box.host} x={box.x} y={box.y} width={box.width} height={box.height} rx={12} fill="var(--line)" />
       ))}
       <rect
-        ref={sight}
+        ref={viewport}
         className="stage-sight"
         fill="var(--focus)"
         fillOpacity={0.16}
@@ -164,8 +164,8 @@ const MAP_COLORS: Readonly<Record<BrokerAppearance, string>> = {
 
 /** A broker in the minimap: filled if healthy, otherwise outlined. */
 function MapCard({ card }: { readonly card: StageLayout['cards'][number] }) {
-  const look = usePlayground((state) => appearanceOfHost(state.view, card.host)) ?? 'live';
-  const isHealthy = look === 'live';
+  const appearance = usePlayground((state) => appearanceOfHost(state.view, card.host)) ?? 'live';
+  const isHealthy = appearance === 'live';
   return (
     <g>
       <rect
@@ -176,7 +176,7 @@ function MapCard({ card }: { readonly card: StageLayout['cards'][number] }) {
         rx={14}
         fill={isHealthy ? 'var(--isr)' : 'none'}
         fillOpacity={0.35}
-        stroke={MAP_COLORS[look]}
+        stroke={MAP_COLORS[appearance]}
         strokeWidth={8}
       />
       <text

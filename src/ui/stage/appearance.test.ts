@@ -75,7 +75,7 @@ describe("a broker's role summary", () => {
       replica,
       partition,
       metadata: view.metadata,
-      look: brokerAppearance(broker, view.metadata),
+      appearance: brokerAppearance(broker, view.metadata),
       isLeaderSilent: false,
     });
   };
@@ -100,7 +100,7 @@ describe("a broker's role summary", () => {
     const picked = pick(FAILOVER, 1);
     const replica = { ...picked.replica, divergedFrom: null, logStartOffset: 0, flushedOffset, logEndOffset: 8 };
     expect(
-      summarizeRole(en, { ...picked, replica, metadata: FAILOVER.metadata, look: 'dead', isLeaderSilent: false }),
+      summarizeRole(en, { ...picked, replica, metadata: FAILOVER.metadata, appearance: 'dead', isLeaderSilent: false }),
     ).toMatchObject({ detail });
   });
 
@@ -112,7 +112,7 @@ describe("a broker's role summary", () => {
       replica: empty,
       partition,
       metadata: FAILOVER.metadata,
-      look: 'dead',
+      appearance: 'dead',
       isLeaderSilent: false,
     });
     expect(belief).toEqual({
@@ -127,11 +127,11 @@ describe("a broker's role summary", () => {
   test('warns without reporting stale metadata when a broker agrees with ZooKeeper but is a zombie or its leader is unresponsive', () => {
     const { partition, ...two } = pick(FAILOVER, 2);
     const input = { ...two, partition, metadata: FAILOVER.metadata };
-    expect(summarizeRole(en, { ...input, look: 'live', isLeaderSilent: true })).toMatchObject({
+    expect(summarizeRole(en, { ...input, appearance: 'live', isLeaderSilent: true })).toMatchObject({
       kind: 'hollow',
       detail: 'but that broker is silent',
     });
-    expect(summarizeRole(en, { ...input, look: 'zombie', isLeaderSilent: false })).toMatchObject({
+    expect(summarizeRole(en, { ...input, appearance: 'zombie', isLeaderSilent: false })).toMatchObject({
       kind: 'hollow',
       detail: 'true, but it has no session',
     });

@@ -17,8 +17,8 @@ export function brokerAppearanceInCluster(
   broker: BrokerView,
   view: Pick<View, 'metadata' | 'links' | 'brokers' | 'quorum'>,
 ): BrokerAppearance {
-  const look = brokerAppearance(broker, view.metadata);
-  return look === 'live' && isCutOff(broker.host, view) ? 'isolated' : look;
+  const appearance = brokerAppearance(broker, view.metadata);
+  return appearance === 'live' && isCutOff(broker.host, view) ? 'isolated' : appearance;
 }
 
 /** Returns the displayed state of a machine that is not a broker. `peers` are the machines that it needs to reach. */
@@ -117,18 +117,18 @@ export interface RoleSummary {
 
 /** Summarises a broker's metadata for a partition and compares it with the committed metadata. */
 export function summarizeRole(
-  words: Dictionary,
+  strings: Dictionary,
   input: {
     broker: BrokerView;
     replica: ReplicaView | null;
     partition: PartitionView;
     metadata: MetadataView;
-    look: BrokerAppearance;
+    appearance: BrokerAppearance;
     isLeaderSilent: boolean;
   },
 ): RoleSummary {
   const { replica, partition, metadata } = input;
-  const belief = words.stage.belief;
+  const belief = strings.stage.belief;
   if (replica === null)
     return {
       kind: 'untold',
@@ -137,10 +137,10 @@ export function summarizeRole(
       short: belief.nothing,
       least: belief.least.nothing,
     };
-  if (input.look === 'dead') return summarizeDisk(words, replica);
+  if (input.appearance === 'dead') return summarizeDisk(strings, replica);
   if (replica.role === 'failed')
     return {
-      ...summarizeDisk(words, replica),
+      ...summarizeDisk(strings, replica),
       title: belief.dirOffline,
       short: belief.short.dirOffline,
       least: belief.short.dirOffline,
@@ -149,7 +149,7 @@ export function summarizeRole(
     return {
       kind: 'untold',
       title: belief.untold,
-      ...committedDetail(words, partition, metadata),
+      ...committedDetail(strings, partition, metadata),
       short: belief.untold,
       least: belief.least.untold,
     };
@@ -157,10 +157,10 @@ export function summarizeRole(
   const agrees = metadata.known && partition.leader === replica.leader && partition.leaderEpoch === replica.leaderEpoch;
   const but = input.isLeaderSilent
     ? { detail: belief.leaderSilent, shortDetail: belief.short.leaderSilent }
-    : input.look === 'zombie'
-      ? { detail: belief.sessionless, shortDetail: words.stage.session.none }
+    : input.appearance === 'zombie'
+      ? { detail: belief.sessionless, shortDetail: strings.stage.session.none }
       : null;
-  const least = leads
+  const min = leads
     ? belief.least.leads(replica.leaderEpoch)
     : belief.least.follows(replica.leader, replica.leaderEpoch);
   return {
@@ -170,14 +170,14 @@ export function summarizeRole(
       : replica.leader < 0
         ? belief.leaderless(replica.leaderEpoch)
         : belief.follows(replica.leader, replica.leaderEpoch),
-    ...(agrees ? (but ?? { detail: belief.agrees }) : committedDetail(words, partition, metadata)),
-    short: belief.short.believed(least),
-    least,
+    ...(agrees ? (but ?? { detail: belief.agrees }) : committedDetail(strings, partition, metadata)),
+    short: belief.short.believed(min),
+    least: min,
   };
 }
 
-function summarizeDisk(words: Dictionary, replica: ReplicaView): RoleSummary {
-  const belief = words.stage.belief;
+function summarizeDisk(strings: Dictionary, replica: ReplicaView): RoleSummary {
+  const belief = strings.stage.belief;
   const lastEpoch = replica.epochs[replica.epochs.length - 1]?.epoch ?? replica.leaderEpoch;
   const [detail, shortDetail] = [
     diskDetail(belief, replica),
@@ -186,8 +186,8 @@ function summarizeDisk(words: Dictionary, replica: ReplicaView): RoleSummary {
   if (lastEpoch < 0)
     return { kind: 'disk', title: belief.empty, detail: '', short: belief.empty, least: belief.least.empty };
   const title = replica.role === 'leader' ? belief.diskLeads(replica.leaderEpoch) : belief.diskKept(lastEpoch);
-  const least = replica.role === 'leader' ? belief.least.leads(replica.leaderEpoch) : words.stage.epoch(lastEpoch);
-  return { kind: 'disk', title, detail, shortDetail, short: `${belief.least.disk} ${least}`, least };
+  const min = replica.role === 'leader' ? belief.least.leads(replica.leaderEpoch) : strings.stage.epoch(lastEpoch);
+  return { kind: 'disk', title, detail, shortDetail, short: `${belief.least.disk} ${min}`, least: min };
 }
 
 type DiskStrings = Pick<Dictionary['stage']['belief'], 'diverged' | 'empty' | 'keeps' | 'cachedOnly'>;
@@ -203,11 +203,11 @@ function diskDetail(
 }
 
 function committedDetail(
-  words: Dictionary,
+  strings: Dictionary,
   partition: PartitionView,
   metadata: MetadataView,
 ): Pick<RoleSummary, 'detail' | 'shortDetail'> {
-  const belief = words.stage.belief;
+  const belief = strings.stage.belief;
   const { leader, leaderEpoch } = partition;
   if (!metadata.known || leader === null) return { detail: belief.truthUnknown };
   return {

@@ -10,15 +10,15 @@ import { diskFaultOf } from '../../app/store/disk-fault.ts';
 const HALF_SECOND_US = 500_000;
 
 /** Returns the status chips shown below a broker's name, most important first. */
-export function useChips(broker: BrokerView, look: BrokerAppearance): readonly Chip[] {
-  const words = useStrings();
+export function useChips(broker: BrokerView, appearance: BrokerAppearance): readonly Chip[] {
+  const strings = useStrings();
   const links = usePlayground((state) => state.view.links);
   const metadata = usePlayground((state) => state.view.metadata);
   const nowUs = useCoarseNow(HALF_SECOND_US);
   const chips: Chip[] = [];
-  const { stage } = words;
-  if (look === 'dead') chips.push({ text: sinceText(words, broker, nowUs), color: 'var(--out)' });
-  if (look === 'zombie')
+  const { stage } = strings;
+  if (appearance === 'dead') chips.push({ text: sinceText(strings, broker, nowUs), color: 'var(--out)' });
+  if (appearance === 'zombie')
     chips.push({
       text: stage.chips.zombie,
       icon: 'ghost',
@@ -26,30 +26,30 @@ export function useChips(broker: BrokerView, look: BrokerAppearance): readonly C
       ground: 'var(--stale-soft)',
       bold: true,
     });
-  if (look === 'isolated') chips.push({ text: stage.chips.cut, icon: 'cut', color: 'var(--out)', bold: true });
-  const trouble = diskFaultOf(broker);
-  if (trouble !== null)
-    chips.push({ text: stage.diskTrouble.word(trouble), icon: 'warning', color: faultColor(trouble), bold: true });
+  if (appearance === 'isolated') chips.push({ text: stage.chips.cut, icon: 'cut', color: 'var(--out)', bold: true });
+  const fault = diskFaultOf(broker);
+  if (fault !== null)
+    chips.push({ text: stage.diskTrouble.word(fault), icon: 'warning', color: faultColor(fault), bold: true });
   if (broker.process === 'paused')
     chips.push({ text: stage.chips.paused, icon: 'pause', color: 'var(--ink-2)', bold: true });
   if (broker.process === 'starting' && !broker.recovering)
     chips.push({ text: stage.chips.starting, color: 'var(--dirty)' });
   if (broker.process === 'stopping') chips.push({ text: stage.chips.stopping, color: 'var(--dirty)' });
   if (broker.recovering) chips.push({ text: stage.chips.recovering, icon: 'disk', color: 'var(--dirty)' });
-  if (broker.isController && look !== 'dead')
-    chips.push(controllerChip(words, metadata.controller === broker.brokerId || !metadata.known));
+  if (broker.isController && appearance !== 'dead')
+    chips.push(controllerChip(strings, metadata.controller === broker.brokerId || !metadata.known));
   if (links.some((link) => link.slow && (link.a === broker.host || link.b === broker.host)))
     chips.push({ text: stage.chips.slow, icon: 'clock', color: 'var(--dirty)' });
   if (broker.rack !== null)
-    chips.push({ text: stage.rack(broker.rack), color: look === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)' });
+    chips.push({ text: stage.rack(broker.rack), color: appearance === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)' });
   return chips;
 }
 
 /** The chip is pink if ZooKeeper names another controller or none. */
-function controllerChip(words: Dictionary, isTrue: boolean): Chip {
+function controllerChip(strings: Dictionary, isTrue: boolean): Chip {
   const tone = isTrue ? 'control' : 'stale';
   return {
-    text: words.stage.chips.controller,
+    text: strings.stage.chips.controller,
     icon: 'hexagon',
     color: `var(--${tone})`,
     ground: `var(--${tone}-soft)`,
@@ -57,16 +57,16 @@ function controllerChip(words: Dictionary, isTrue: boolean): Chip {
   };
 }
 
-function sinceText(words: Dictionary, broker: BrokerView, nowUs: number): string {
-  const ago = agoText(words, nowUs - broker.processSinceUs);
-  if (broker.process === 'off') return words.stage.since.off(ago);
-  return broker.process === 'killed' ? words.stage.since.killed(ago) : words.stage.since.stopped(ago);
+function sinceText(strings: Dictionary, broker: BrokerView, nowUs: number): string {
+  const ago = agoText(strings, nowUs - broker.processSinceUs);
+  if (broker.process === 'off') return strings.stage.since.off(ago);
+  return broker.process === 'killed' ? strings.stage.since.killed(ago) : strings.stage.since.stopped(ago);
 }
 
 /** Returns a broker's state in one word, for cards without space for chips. It is empty for a healthy broker. */
-export function stateLabel(words: Dictionary, look: BrokerAppearance, process: ProcessView): string {
-  const { chips, processes } = words.stage;
-  switch (look) {
+export function stateLabel(strings: Dictionary, appearance: BrokerAppearance, process: ProcessView): string {
+  const { chips, processes } = strings.stage;
+  switch (appearance) {
     case 'live':
       return '';
     case 'dead':
@@ -74,6 +74,6 @@ export function stateLabel(words: Dictionary, look: BrokerAppearance, process: P
     case 'isolated':
       return chips.cut;
     default:
-      return chips[look];
+      return chips[appearance];
   }
 }

@@ -9,14 +9,14 @@ export type CanvasDrawingContext = DrawingContext &
  * Repaints one region of a canvas. `paint` is clipped to the region, rounded out to device pixels; `ratio` is device
  * pixels per stage pixel.
  */
-export function repaintRegion(pen: CanvasDrawingContext, part: Rect, ratio: number, paint: () => void): void {
+export function repaintRegion(drawing: CanvasDrawingContext, part: Rect, ratio: number, paint: () => void): void {
   const [x, y] = [Math.floor(part.x * ratio) / ratio, Math.floor(part.y * ratio) / ratio];
   const [width, height] = [Math.ceil(rightOf(part) * ratio) / ratio - x, Math.ceil(bottomOf(part) * ratio) / ratio - y];
-  pen.save();
-  pen.beginPath();
-  pen.rect(x, y, width, height);
-  pen.clip();
-  pen.clearRect(x, y, width, height);
+  drawing.save();
+  drawing.beginPath();
+  drawing.rect(x, y, width, height);
+  drawing.clip();
+  drawing.clearRect(x, y, width, height);
   paint();
-  pen.restore();
+  drawing.restore();
 }

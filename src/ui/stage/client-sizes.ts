@@ -41,14 +41,14 @@ const NAME_STYLES = [
 ] as const;
 
 /** Returns the first style in which the name fits, or undefined. */
-export function nameStyle(name: string, room: number): (typeof NAME_STYLES)[number] | undefined {
-  return NAME_STYLES.find((style) => measure(name, style) <= room);
+export function nameStyle(name: string, space: number): (typeof NAME_STYLES)[number] | undefined {
+  return NAME_STYLES.find((style) => measure(name, style) <= space);
 }
 
 /** The first line of a consumer's box. Omitted parts are empty strings. */
 interface ConsumerHead {
   readonly name: string;
-  readonly nameRoom: number;
+  readonly nameWidth: number;
   /** The short name, as on the consumer's marker on a tank. */
   readonly short: string;
   /** Offsets from the box's left edge: the end of the short name, and the drop icon before it, if any. */
@@ -75,16 +75,16 @@ export function consumerHead({
     const taken = isRedundant && nameStyle(name, width - 36 - shortWidth)?.size !== 12 ? 0 : shortWidth;
     return {
       name,
-      nameRoom: width - 36 - taken,
+      nameWidth: width - 36 - taken,
       short: taken === 0 ? '' : short,
       shortEnd: width - 11,
       dropX: width - 22 - taken,
     };
   }
-  const room = width - 14;
-  if (isRedundant || nameStyle(name, room) === undefined)
-    return { name: '', nameRoom: 0, short, shortEnd: 18 + shortWidth, dropX: 7 };
-  const beside = room - shortWidth - 2;
+  const space = width - 14;
+  if (isRedundant || nameStyle(name, space) === undefined)
+    return { name: '', nameWidth: 0, short, shortEnd: 18 + shortWidth, dropX: 7 };
+  const beside = space - shortWidth - 2;
   const hasShort = nameStyle(name, beside) !== undefined;
-  return { name, nameRoom: hasShort ? beside : room, short: hasShort ? short : '', shortEnd: width - 6, dropX: null };
+  return { name, nameWidth: hasShort ? beside : space, short: hasShort ? short : '', shortEnd: width - 6, dropX: null };
 }

@@ -11,9 +11,9 @@ import type { DrawingContext } from '../layout/pen.ts';
 /** Every state must be recognisable by shape or pattern, not only by colour. */
 
 /** Returns the states that are drawn like another one once colour and opacity are removed. */
-function alike<Look extends string>(looks: readonly Look[], draw: (look: Look) => ReactNode): readonly Look[] {
-  const shapes = looks.map((look) =>
-    renderToStaticMarkup(<svg>{draw(look)}</svg>)
+function alike<Look extends string>(looks: readonly Look[], draw: (appearance: Look) => ReactNode): readonly Look[] {
+  const shapes = looks.map((appearance) =>
+    renderToStaticMarkup(<svg>{draw(appearance)}</svg>)
       .replaceAll(/var\(--[\w-]+\)/g, 'ink')
       .replaceAll(/#hatch-\w+/g, '#hatch')
       .replaceAll(/ [\w-]*(?:opacity|stroke-width)="[^"]*"/g, ''),
@@ -28,16 +28,18 @@ const REPLICAS = Object.keys({ leader: 0, ghost: 0, isr: 0, out: 0, coming: 0, g
 >) as ReplicaAppearance[];
 
 test('gives each broker state a distinct frame and icon without colour', () => {
-  expect(alike(BROKERS, (look) => <CardFrame look={look} width={200} height={300} isSelected={false} />)).toEqual([]);
-  expect(alike(BROKERS, (look) => <StateGlyph look={look} />)).toEqual([]);
+  expect(
+    alike(BROKERS, (appearance) => <CardFrame appearance={appearance} width={200} height={300} isSelected={false} />),
+  ).toEqual([]);
+  expect(alike(BROKERS, (appearance) => <StateGlyph appearance={appearance} />)).toEqual([]);
 });
 
 /** At small sizes, adding and removing replicas look the same, even in colour. */
-const SMALL = REPLICAS.filter((look) => look !== 'going');
+const SMALL = REPLICAS.filter((appearance) => appearance !== 'going');
 
 test('gives each replica role a distinct cap on tanks and bars without colour', () => {
-  expect(alike(REPLICAS, (look) => <ReplicaCap look={look} x={0} y={0} width={20} />)).toEqual([]);
-  expect(alike(SMALL, (look) => <BarCap look={look} x={0} y={0} width={6} />)).toEqual([]);
+  expect(alike(REPLICAS, (appearance) => <ReplicaCap appearance={appearance} x={0} y={0} width={20} />)).toEqual([]);
+  expect(alike(SMALL, (appearance) => <BarCap appearance={appearance} x={0} y={0} width={6} />)).toEqual([]);
 });
 
 test.each([
@@ -45,9 +47,9 @@ test.each([
   // These two differ in lightness; see the contrast test.
   ['cells', ['leader', 'isr']],
 ] as const)('gives replicas painted as %s distinct shapes without colour', (form, full) => {
-  const painted = (look: ReplicaAppearance | 'dead'): string => {
+  const painted = (appearance: ReplicaAppearance | 'dead'): string => {
     const rects = new Set<string>();
-    const pen = { fillRect: (...rect: readonly number[]) => rects.add(rect.join()) } as unknown as DrawingContext;
+    const drawing = { fillRect: (...rect: readonly number[]) => rects.add(rect.join()) } as unknown as DrawingContext;
     const mark: GridMark = {
       key: 'orders-0',
       x: 0,
@@ -56,10 +58,10 @@ test.each([
       height: 30,
       wet: 0.5,
       full: 0.6,
-      look: look === 'dead' ? 'isr' : look,
-      isDead: look === 'dead',
+      appearance: appearance === 'dead' ? 'isr' : appearance,
+      isDead: appearance === 'dead',
     };
-    paintGrid(pen, { form }, { marks: [mark], frame: { x: 0, y: 0, scale: 1 }, colors: {} as GridColors });
+    paintGrid(drawing, { form }, { marks: [mark], frame: { x: 0, y: 0, scale: 1 }, colors: {} as GridColors });
     return [...rects].join(' ');
   };
   expect(alike([...SMALL, 'dead'], painted)).toEqual(full);

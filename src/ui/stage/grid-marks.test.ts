@@ -23,9 +23,9 @@ describe('a broker in the dense layout', () => {
     const marks = marksOf(1);
     const counts = countReplicas(1, VIEW.partitions);
     expect(marks).toHaveLength(60);
-    expect(marks.filter((mark) => mark.look === 'leader')).toHaveLength(counts.leaders);
+    expect(marks.filter((mark) => mark.appearance === 'leader')).toHaveLength(counts.leaders);
     expect(marks.every((mark) => mark.wet > 0 && mark.wet <= mark.full && mark.full <= 1)).toBe(true);
-    expect(marksOf(4).filter((mark) => mark.look === 'out')).toHaveLength(countReplicas(4, VIEW.partitions).out);
+    expect(marksOf(4).filter((mark) => mark.appearance === 'out')).toHaveLength(countReplicas(4, VIEW.partitions).out);
     expect(marksOf(7).every((mark) => mark.isDead)).toBe(true);
   });
 
@@ -36,7 +36,7 @@ describe('a broker in the dense layout', () => {
     const untold = { ...broker, replicas: broker.replicas.map((replica) => ({ ...replica, role: 'none' as const })) };
     const marks = gridMarks(untold, gridCells(FIELD, { brokerId: 1, partitions }), { ...VIEW, partitions });
     expect(countReplicas(1, partitions)).toEqual({ leaders: 0, inSync: 0, out: 0 });
-    expect(new Set(marks.map((mark) => mark.look))).toEqual(new Set(['coming']));
+    expect(new Set(marks.map((mark) => mark.appearance))).toEqual(new Set(['coming']));
   });
 
   test('computes the same marks incrementally as from scratch, even if only another broker received records', () => {

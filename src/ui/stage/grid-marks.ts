@@ -9,7 +9,7 @@ import { brokerAppearance, replicaAppearance, type ReplicaAppearance } from './a
 /** One replica in the replica grid: its position in the card, its role and its fill level. */
 export interface GridMark extends Rect {
   readonly key: string;
-  readonly look: ReplicaAppearance;
+  readonly appearance: ReplicaAppearance;
   readonly isDead: boolean;
   /** The high watermark and the log end offset, as fractions of the height. */
   readonly wet: number;
@@ -122,7 +122,7 @@ function markFactory(broker: BrokerView, view: GridView): (place: Rect & { reado
       y,
       width,
       height,
-      look: replicaAppearance(replica, partition, broker, isDead),
+      appearance: replicaAppearance(replica, partition, broker, isDead),
       isDead: isDead || replica.role === 'failed',
       wet: shareOf(replica.highWatermark),
       full: shareOf(replica.logEndOffset),
@@ -138,7 +138,12 @@ export function changedMarks(before: readonly GridMark[], now: readonly GridMark
     const was = before[i];
     if (was === mark) continue;
     if (was?.key !== mark.key || was.x !== mark.x || was.y !== mark.y) return null;
-    if (was.look !== mark.look || was.isDead !== mark.isDead || was.wet !== mark.wet || was.full !== mark.full)
+    if (
+      was.appearance !== mark.appearance ||
+      was.isDead !== mark.isDead ||
+      was.wet !== mark.wet ||
+      was.full !== mark.full
+    )
       changed.push(mark);
   }
   return changed;

@@ -50,7 +50,7 @@ export function onStage(rect: Rect, { x, y, scale }: CardTransform): Rect {
 
 /** Paints the replicas of one broker. */
 export function paintGrid(
-  pen: DrawingContext,
+  drawing: DrawingContext,
   field: Pick<ReplicaGrid, 'form'>,
   input: { readonly marks: readonly GridMark[]; readonly frame: CardTransform; readonly colors: GridColors },
 ): void {
@@ -74,9 +74,9 @@ export function paintGrid(
   for (const name of ORDER) {
     const rects = layers[name];
     if (rects.length === 0) continue;
-    pen.fillStyle = input.colors[LAYER_TOKENS[name]];
+    drawing.fillStyle = input.colors[LAYER_TOKENS[name]];
     for (const rect of rects)
-      pen.fillRect(x + rect.x * scale, y + rect.y * scale, rect.width * scale, rect.height * scale);
+      drawing.fillRect(x + rect.x * scale, y + rect.y * scale, rect.width * scale, rect.height * scale);
   }
 }
 
@@ -100,7 +100,7 @@ function addBar(layers: Layers, mark: GridMark): void {
   layers.water.push({ x, y: surface, width, height: foot - surface });
   if (top < surface) layers.dry.push({ x, y: top, width, height: surface - top });
   if (mark.wet > 0) layers.surface.push({ x, y: surface, width, height: 1 });
-  if (mark.look === 'out')
+  if (mark.appearance === 'out')
     for (let stripe = foot - STRIPE; stripe >= Math.min(top, foot - 3 * STRIPE); stripe -= STRIPE)
       layers.out.push({ x, y: stripe, width, height: 1.3 });
   addCap(layers, mark);
@@ -113,15 +113,15 @@ export function withCap({ x, y, width, height }: Rect): Rect {
 
 const CAP_HEIGHT = 5;
 
-function addCap(layers: Layers, { x, y, width, look, isDead }: GridMark): void {
-  if (look === 'leader') layers.leader.push({ x, y: y - CAP_HEIGHT, width, height: 3.5 });
-  else if (look === 'ghost')
+function addCap(layers: Layers, { x, y, width, appearance, isDead }: GridMark): void {
+  if (appearance === 'leader') layers.leader.push({ x, y: y - CAP_HEIGHT, width, height: 3.5 });
+  else if (appearance === 'ghost')
     layers[isDead ? 'dead' : 'stale'].push(
       { x, y: y - CAP_HEIGHT, width, height: 1.2 },
       { x, y: y - 2.8, width, height: 1.2 },
     );
-  else if (look === 'out') layers.out.push({ x, y: y - 3, width, height: 1.5 });
-  else if (look === 'coming' || look === 'going') layers.accent.push({ x, y: y - 4, width, height: 2 });
+  else if (appearance === 'out') layers.out.push({ x, y: y - 3, width, height: 1.5 });
+  else if (appearance === 'coming' || appearance === 'going') layers.accent.push({ x, y: y - 4, width, height: 2 });
 }
 
 /**
@@ -136,7 +136,7 @@ function addCell(layers: Layers, mark: GridMark): void {
     layers.dead.push({ x: x + inset, y: y + inset, width: width - 2 * inset, height: height - 2 * inset });
     return;
   }
-  switch (mark.look) {
+  switch (mark.appearance) {
     case 'leader':
       layers.leader.push({ x, y, width, height });
       return;
@@ -168,15 +168,15 @@ function frame(layer: Layer, { x, y, width, height }: Rect): void {
 export const RING_PIXELS = 4;
 
 /** Paints a ring around the focused partition's mark. */
-export function paintRing(pen: DrawingContext, rect: Rect, colors: GridColors): void {
+export function paintRing(drawing: DrawingContext, rect: Rect, colors: GridColors): void {
   for (const [color, width] of [
     [colors.bg, RING_PIXELS],
     [colors.ink, 1.8],
   ] as const) {
-    pen.beginPath();
-    pen.roundRect(rect.x, rect.y, rect.width, rect.height, 3);
-    pen.strokeStyle = color;
-    pen.lineWidth = width;
-    pen.stroke();
+    drawing.beginPath();
+    drawing.roundRect(rect.x, rect.y, rect.width, rect.height, 3);
+    drawing.strokeStyle = color;
+    drawing.lineWidth = width;
+    drawing.stroke();
   }
 }

@@ -11,7 +11,7 @@ const bar = (at: number, full = 0): GridMark => ({
   y: 10,
   width: 4,
   height: 32,
-  look: 'isr',
+  appearance: 'isr',
   isDead: false,
   wet: 0,
   full,

@@ -38,12 +38,12 @@ export type CardChange =
   { readonly card: CardPaintData } | { readonly brokerId: number; readonly marks: readonly GridMark[] };
 
 export function paintCard(
-  pen: DrawingContext,
+  drawing: DrawingContext,
   { form, marks, chosen, frame }: CardPaintData,
   colors: GridColors,
 ): void {
-  paintGrid(pen, { form }, { marks, frame, colors });
-  if (chosen !== undefined) paintRing(pen, onStage(ringAround(chosen, form), frame), colors);
+  paintGrid(drawing, { form }, { marks, frame, colors });
+  if (chosen !== undefined) paintRing(drawing, onStage(ringAround(chosen, form), frame), colors);
 }
 
 /** If a larger fraction of a card's marks changed, repainting the whole card is cheaper. */
@@ -59,16 +59,16 @@ interface CachedCard {
 
 /** A canvas with the replicas of all cards. It paints them when it is made, and then only what changes. */
 export class IncrementalGridPainter {
-  private readonly pen: CanvasDrawingContext;
+  private readonly drawing: CanvasDrawingContext;
   private readonly picture: GridPaintData;
   private readonly cards: Map<number, CachedCard>;
 
   /** The context must belong to an empty canvas and use stage coordinates. */
-  constructor(pen: CanvasDrawingContext, picture: GridPaintData) {
-    this.pen = pen;
+  constructor(drawing: CanvasDrawingContext, picture: GridPaintData) {
+    this.drawing = drawing;
     this.picture = picture;
     this.cards = new Map(picture.cards.map((card) => [card.brokerId, toCachedCard(card)]));
-    for (const card of picture.cards) paintCard(pen, card, picture.colors);
+    for (const card of picture.cards) paintCard(drawing, card, picture.colors);
   }
 
   change(change: CardChange): void {
@@ -88,7 +88,7 @@ export class IncrementalGridPainter {
   }
 
   private repaint(part: Rect, card: CardPaintData): void {
-    repaintRegion(this.pen, part, this.picture.ratio, () => paintCard(this.pen, card, this.picture.colors));
+    repaintRegion(this.drawing, part, this.picture.ratio, () => paintCard(this.drawing, card, this.picture.colors));
   }
 }
 

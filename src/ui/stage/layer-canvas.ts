@@ -19,7 +19,7 @@ export class LayerCanvas {
   }
 
   /** Clears and repaints the whole canvas. */
-  paint(size: Size, paint: (pen: CanvasDrawingContext) => void): void {
+  paint(size: Size, paint: (drawing: CanvasDrawingContext) => void): void {
     const canvas = this.fitted(size);
     const context = canvas.getContext('2d');
     if (context === null) return;

@@ -41,7 +41,7 @@ function at(
   still = false,
   { stage } = en,
 ): ReturnType<typeof packetsAt> {
-  return packetsAt({ layout: LAYOUT, messages, nowUs, routes: routeCache(LAYOUT), still, words: stage.tag });
+  return packetsAt({ layout: LAYOUT, messages, nowUs, routes: routeCache(LAYOUT), still, strings: stage.tag });
 }
 
 describe('packets of a frame', () => {

@@ -50,7 +50,7 @@ interface PacketsInput {
   readonly nowUs: number;
   readonly routes: RouteCache;
   readonly still: boolean;
-  readonly words: Dictionary['stage']['tag'];
+  readonly strings: Dictionary['stage']['tag'];
 }
 
 /** Returns the position of each message at `nowUs`, omitting those that are not in flight or have no visible route. */
@@ -71,7 +71,7 @@ export function packetsAt(input: PacketsInput): DrawnPacket[] {
       route,
       along,
       at: pointAlong(route.track, along),
-      text: memoizedTagText(message, input.words),
+      text: memoizedTagText(message, input.strings),
     });
   }
   return drawn;
@@ -152,7 +152,7 @@ export function tagsFor(
       at: packet.at,
       width: hasTag ? measure(packet.text, TAG_TEXT) + TAG_PAD : 0,
       tag: hasTag ? packet.route.tag : 'none',
-      room: packet.route.tagBounds,
+      bounds: packet.route.tagBounds,
       weight: WEIGHTS[kind] + (leaders !== null && before.has(id) ? WEIGHTS.control : 0),
       before: before.get(id),
     };

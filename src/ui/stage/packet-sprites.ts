@@ -52,14 +52,14 @@ export class PacketSurface {
     this.packets.show(isSvg ? packetSprites(frame) : []);
     this.tags.show(isSvg ? tagSprites(frame) : []);
     if (isSvg) this.canvas.remove();
-    else this.canvas.paint(stage, (pen) => paintFrame(pen, frame));
+    else this.canvas.paint(stage, (drawing) => paintFrame(drawing, frame));
   }
 }
 
-export function paintFrame(pen: DrawingContext, frame: Frame): void {
+export function paintFrame(drawing: DrawingContext, frame: Frame): void {
   const tail = tailStyle(frame.packets.length, frame.still);
-  for (const packet of frame.packets) paintPacket(pen, packet, frame.colors, tail);
-  for (const sprite of tagSprites(frame)) sprite.paint(pen);
+  for (const packet of frame.packets) paintPacket(drawing, packet, frame.colors, tail);
+  for (const sprite of tagSprites(frame)) sprite.paint(drawing);
 }
 
 function packetSprites({ packets, colors, still }: Frame): Sprite[] {
@@ -74,8 +74,8 @@ function packetSprites({ packets, colors, still }: Frame): Sprite[] {
     return {
       id: message.id,
       box: { x: at.x - reach, y: at.y - reach, width: 2 * reach, height: 2 * reach },
-      look: `${colors.ground} ${message.kind} ${message.held} ${tail} ${behind(TAIL_PIXELS / 2)} ${behind(TAIL_PIXELS)}`,
-      paint: (pen) => paintPacket(pen, packet, colors, tail),
+      appearance: `${colors.ground} ${message.kind} ${message.held} ${tail} ${behind(TAIL_PIXELS / 2)} ${behind(TAIL_PIXELS)}`,
+      paint: (drawing) => paintPacket(drawing, packet, colors, tail),
     };
   });
 }
@@ -86,10 +86,10 @@ function tagSprites({ packets, tags, colors }: Frame): Sprite[] {
     if (packet === undefined) return [];
     const { message, text } = packet;
     const { x, y, width, height } = tag.rect;
-    const paint = (pen: DrawingContext): void => {
-      pen.font = TAG_FONT;
-      pen.textBaseline = 'alphabetic';
-      paintTag(pen, { tag, message, text, colors });
+    const paint = (drawing: DrawingContext): void => {
+      drawing.font = TAG_FONT;
+      drawing.textBaseline = 'alphabetic';
+      paintTag(drawing, { tag, message, text, colors });
     };
     const box = {
       x: x - PADDING,
@@ -97,6 +97,8 @@ function tagSprites({ packets, tags, colors }: Frame): Sprite[] {
       width: Math.max(TAG_SPRITE_WIDTH, width + 2 * PADDING),
       height: height + 2 * PADDING,
     };
-    return [{ id: tag.id, box, look: `${colors.ground} ${message.kind} ${message.held} ${width} ${text}`, paint }];
+    return [
+      { id: tag.id, box, appearance: `${colors.ground} ${message.kind} ${message.held} ${width} ${text}`, paint },
+    ];
   });
 }

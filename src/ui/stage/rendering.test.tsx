@@ -536,9 +536,9 @@ test('distinguishes running, dead, paused, isolated, zombie and recovering broke
     const head = all('[data-host] > g:nth-child(2) text').map((text) => text.textContent);
     return {
       frame: JSON.stringify(frame),
-      words: states.map(([word]) => word).filter((word) => word.test(head.join(' '))),
+      strings: states.map(([word]) => word).filter((word) => word.test(head.join(' '))),
     };
   });
   expect(new Set(seen.map(({ frame }) => frame)).size).toBe(seen.length);
-  expect(seen.map(({ words }) => words)).toEqual([[], ...states.map(([word]) => [word])]);
+  expect(seen.map(({ strings }) => strings)).toEqual([[], ...states.map(([word]) => [word])]);
 });

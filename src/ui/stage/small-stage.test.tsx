@@ -63,7 +63,7 @@ test('focuses a replica grid on click, so that arrow keys continue from there', 
   act(() => void all('[data-field] .hit')[0]?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
   expect(document.activeElement).toBe(all('[data-field] [role=button]')[0]);
   act(() => void document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'End', bubbles: true })));
-  expect(store.getState().look.chosenPartition).toMatch(/^clicks-/);
+  expect(store.getState().uiState.chosenPartition).toMatch(/^clicks-/);
 });
 
 test("ends the focus ring of a broker's header above its topic names", async () => {

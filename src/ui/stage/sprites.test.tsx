@@ -86,9 +86,9 @@ test('removes an arrived packet and clears its sprite before reuse', () => {
 test('uses SVG for up to 300 marks, switches to a canvas above that, and switches back', () => {
   const show = newLayer();
   const many = (length: number): DrawnPacket[] => Array.from({ length }, (_, i) => packet(i, i));
-  const most = show(many(33));
-  expect(most).toMatchObject({ inSvg: 33, onCanvas: 0 });
-  expect(most.drawn.flat().length).toBeLessThanOrEqual(300);
+  const max = show(many(33));
+  expect(max).toMatchObject({ inSvg: 33, onCanvas: 0 });
+  expect(max.drawn.flat().length).toBeLessThanOrEqual(300);
   expect(show(many(34))).toMatchObject({ inSvg: 0, onCanvas: 34 });
   expect(show(many(300))).toMatchObject({ inSvg: 0, onCanvas: 300 });
   const few = show(many(2));

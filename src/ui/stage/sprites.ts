@@ -12,16 +12,16 @@ export interface Sprite {
   /** Its bounds on the stage. */
   readonly box: Rect;
   /** A cache key that stays equal while its appearance is unchanged. Null always redraws. */
-  readonly look: string | null;
+  readonly appearance: string | null;
   /** Paints in stage coordinates. */
-  paint(pen: DrawingContext): void;
+  paint(drawing: DrawingContext): void;
 }
 
 interface Slot {
   readonly svg: SVGSVGElement;
   readonly group: SVGGElement;
   id: number | null;
-  look: string | null;
+  appearance: string | null;
   marks: readonly SvgMark[];
 }
 
@@ -44,14 +44,14 @@ export class SpritePool {
     for (const slot of this.slots) if (!sprites.some(({ id }) => id === slot.id)) slot.id = null;
     for (const sprite of sprites) place(this.slotFor(sprite), sprite);
     for (const slot of this.slots.filter(({ id, marks }) => id === null && marks.length > 0))
-      draw(slot, { look: null, marks: [] });
+      draw(slot, { appearance: null, marks: [] });
   }
 
   private slotFor({ id }: Sprite): Slot {
     const known = this.slots.find((slot) => slot.id === id) ?? this.slots.find((slot) => slot.id === null);
     if (known !== undefined) return known;
     const svg = this.parent.appendChild(document.createElementNS(SVG, 'svg'));
-    const slot = { svg, group: svg.appendChild(document.createElementNS(SVG, 'g')), id, look: null, marks: [] };
+    const slot = { svg, group: svg.appendChild(document.createElementNS(SVG, 'g')), id, appearance: null, marks: [] };
     this.slots.push(slot);
     return slot;
   }
@@ -64,14 +64,14 @@ function place(slot: Slot, sprite: Sprite): void {
   const snapped = (pixels: number): string => `${Math.round(pixels * ratio) / ratio}px`;
   slot.id = sprite.id;
   slot.svg.style.transform = `translate(${snapped(x)}, ${snapped(y)})`;
-  if (sprite.look !== null && sprite.look === slot.look) return;
+  if (sprite.appearance !== null && sprite.appearance === slot.appearance) return;
   Object.assign(slot.svg.style, { width: snapped(width), height: snapped(height) });
   slot.group.setAttribute('transform', `translate(${-x} ${-y})`);
-  draw(slot, { look: sprite.look, marks: svgMarksOf((pen) => sprite.paint(pen)) });
+  draw(slot, { appearance: sprite.appearance, marks: svgMarksOf((drawing) => sprite.paint(drawing)) });
 }
 
 /** Updates only the elements and attributes that changed. */
-function draw(slot: Slot, { look, marks }: Pick<Slot, 'look' | 'marks'>): void {
+function draw(slot: Slot, { appearance, marks }: Pick<Slot, 'appearance' | 'marks'>): void {
   const { group } = slot;
   const elements = Array.from(group.children);
   for (const [i, { tag, attributes, text }] of marks.entries()) {
@@ -87,5 +87,5 @@ function draw(slot: Slot, { look, marks }: Pick<Slot, 'look' | 'marks'>): void {
     else if (!isReused) old.replaceWith(element);
   }
   for (const element of elements.slice(marks.length)) element.remove();
-  Object.assign(slot, { look, marks });
+  Object.assign(slot, { appearance, marks });
 }

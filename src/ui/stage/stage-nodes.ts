@@ -23,8 +23,8 @@ export function shownPartitions<Row extends Pick<PartitionView, 'topic' | 'key'>
 export function createNodesSelector(): (state: PlaygroundState) => StageNodes {
   let cached: StageNodes | null = null;
   let seen: { readonly partitions: readonly PartitionView[]; readonly chosen: string | null } | null = null;
-  return ({ view, look }) => {
-    const { chosenPartition: chosen } = look;
+  return ({ view, uiState: appearance }) => {
+    const { chosenPartition: chosen } = appearance;
     const isSeen = cached !== null && seen?.partitions === view.partitions && seen.chosen === chosen;
     const next: StageNodes = {
       brokers: view.brokers.map(({ host, brokerId }) => ({ host, brokerId })),

@@ -8,7 +8,7 @@ export interface SvgMark {
 }
 
 /** Records canvas drawing calls as SVG elements, so that one function can draw on both. */
-export function svgMarksOf(paint: (pen: DrawingContext) => void): SvgMark[] {
+export function svgMarksOf(paint: (drawing: DrawingContext) => void): SvgMark[] {
   const marks: SvgMark[] = [];
   let path = '';
   /** Consecutive rectangles of one colour are merged into one path. */
@@ -16,13 +16,13 @@ export function svgMarksOf(paint: (pen: DrawingContext) => void): SvgMark[] {
   const add = (tag: SvgMark['tag'], attributes: SvgMark['attributes'], text = ''): SvgMark => {
     const mark = {
       tag,
-      attributes: pen.globalAlpha === 1 ? attributes : { ...attributes, opacity: rounded(pen.globalAlpha) },
+      attributes: drawing.globalAlpha === 1 ? attributes : { ...attributes, opacity: rounded(drawing.globalAlpha) },
       text,
     };
     marks.push(mark);
     return mark;
   };
-  const pen: DrawingContext = {
+  const drawing: DrawingContext = {
     fillStyle: '#000000',
     strokeStyle: '#000000',
     lineWidth: 1,
@@ -48,25 +48,25 @@ export function svgMarksOf(paint: (pen: DrawingContext) => void): SvgMark[] {
       path += `M${rounded(x + r)} ${rounded(y)}h${rounded(width - 2 * r)}${corner} ${r} ${r}v${rounded(height - 2 * r)}${corner} ${-r} ${r}h${rounded(2 * r - width)}${corner} ${-r} ${-r}v${rounded(2 * r - height)}${corner} ${r} ${-r}Z`;
     },
     fillRect: (x, y, width, height) => {
-      const fill = colorOf(pen.fillStyle);
+      const fill = colorOf(drawing.fillStyle);
       if (rectangles === null || rectangles !== marks.at(-1) || rectangles.attributes['fill'] !== fill)
         rectangles = add('path', { d: '', fill });
       rectangles.attributes['d'] +=
         `M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z`;
     },
-    fill: () => add('path', { d: path, fill: colorOf(pen.fillStyle) }),
+    fill: () => add('path', { d: path, fill: colorOf(drawing.fillStyle) }),
     stroke: () =>
       add('path', {
         d: path,
         fill: 'none',
-        stroke: colorOf(pen.strokeStyle),
-        'stroke-width': rounded(pen.lineWidth),
-        'stroke-linecap': pen.lineCap,
+        stroke: colorOf(drawing.strokeStyle),
+        'stroke-width': rounded(drawing.lineWidth),
+        'stroke-linecap': drawing.lineCap,
       }),
     fillText: (text, x, y) =>
-      add('text', { x: rounded(x), y: rounded(y), fill: colorOf(pen.fillStyle), ...fontOf(pen.font) }, text),
+      add('text', { x: rounded(x), y: rounded(y), fill: colorOf(drawing.fillStyle), ...fontOf(drawing.font) }, text),
   };
-  paint(pen);
+  paint(drawing);
   return marks;
 }
 

@@ -8,9 +8,9 @@ type TagStrings = Dictionary['stage']['tag'];
  * Returns a message's label in the user's language. A fetch response without partitions has no high watermark, so it is
  * labelled as empty.
  */
-export function tagText({ label, api }: MessageView, words: TagStrings): string {
+export function tagText({ label, api }: MessageView, strings: TagStrings): string {
   if (label === '') return api;
-  return label === 'HW' ? words.empty : label.replace('refused', words.refused).replace('epoch', words.epoch);
+  return label === 'HW' ? strings.empty : label.replace('refused', strings.refused).replace('epoch', strings.epoch);
 }
 
 /** Memoised, so that the label is not rebuilt every frame. */

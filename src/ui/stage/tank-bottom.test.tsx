@@ -23,7 +23,7 @@ test.each([
       <svg>
         <Tank
           replica={replica}
-          look="leader"
+          appearance="leader"
           isDead={false}
           window={{ base: 40, rows: 6, fold: null }}
           x={0}
@@ -49,7 +49,7 @@ test('labels the collapsed records between the first uncommitted record and the 
     <svg>
       <Tank
         replica={replica}
-        look="leader"
+        appearance="leader"
         isDead={false}
         window={tankWindow(41, 7, 22)}
         x={0}
@@ -78,7 +78,7 @@ test('draws a boundary below the first record of each visible segment', () => {
     <svg>
       <Tank
         replica={replica}
-        look="leader"
+        appearance="leader"
         isDead={false}
         window={{ base: 40, rows: 6, fold: null }}
         x={0}
@@ -100,7 +100,7 @@ test.each([0, 3, 7])('stripes a dead tank up to its flushed offset, with high wa
     <svg>
       <Tank
         replica={replica}
-        look="leader"
+        appearance="leader"
         isDead
         window={{ base: 0, rows: 10, fold: null }}
         x={0}
@@ -130,7 +130,7 @@ test.each([
       <svg>
         <Tank
           replica={replica}
-          look="out"
+          appearance="out"
           isDead
           window={{ base: 40, rows: 6, fold: null }}
           x={0}
@@ -154,7 +154,7 @@ test('keeps dashes and hatching clear of the numbers in a short row', () => {
     <svg>
       <Tank
         replica={replica}
-        look="leader"
+        appearance="leader"
         isDead={false}
         window={{ base: 0, rows: 6, fold: null }}
         x={0}

@@ -30,15 +30,15 @@ export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): Stag
     (d3, element) => {
       // D3 works in viewport pixels.
       const enlarged = zoomOf(element);
-      const room: [[number, number], [number, number]] = [
+      const space: [[number, number], [number, number]] = [
         [0, 0],
         [size.width * enlarged, size.height * enlarged],
       ];
       const worlds = element.querySelectorAll('.world');
       const zoom = d3
         .zoom<HTMLElement, unknown>()
-        .extent(room)
-        .translateExtent(room)
+        .extent(space)
+        .translateExtent(space)
         .scaleExtent([1, MAX_ZOOM])
         .clickDistance(CLICK_PIXELS)
         .filter(isZoomGesture)

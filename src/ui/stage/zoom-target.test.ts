@@ -28,9 +28,11 @@ test("keeps the leader's high watermark visible when zooming in by steps", () =>
   let zoom = NO_ZOOM;
   for (let step = 0; step < 5; step++) {
     zoom = steppedZoom(zoom, 1.5, { view, layout, input });
-    const sight = visibleArea(zoom, layout);
-    expect(Math.abs(sight.x + sight.width / 2 - card.x - slot.x)).toBeLessThan(sight.width / 2);
-    expect(Math.abs(sight.y + sight.height / 2 - card.y - slot.top - slot.height)).toBeLessThan(sight.height / 2);
+    const viewport = visibleArea(zoom, layout);
+    expect(Math.abs(viewport.x + viewport.width / 2 - card.x - slot.x)).toBeLessThan(viewport.width / 2);
+    expect(Math.abs(viewport.y + viewport.height / 2 - card.y - slot.top - slot.height)).toBeLessThan(
+      viewport.height / 2,
+    );
   }
   expect(zoom.k).toBeCloseTo(1.5 ** 5);
 });

@@ -6,7 +6,7 @@ import { IconButton } from '../components/IconButton.tsx';
 /** The buttons for undo, redo and the branch list. */
 export function BranchButtons() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const { canUndo, canRedo, branches } = usePlayground((state) => state.time);
   const isOff = usePlayground(({ phase }) => phase === 'loading' || phase === 'failed' || phase === 'branching');
   const { session, store } = playground;
@@ -15,7 +15,7 @@ export function BranchButtons() {
     <>
       <IconButton
         icon="undo"
-        label={words.time.undo}
+        label={strings.time.undo}
         isOff={isOff || !canUndo}
         onPress={() => session.undo()}
         className="undo"
@@ -23,7 +23,7 @@ export function BranchButtons() {
       />
       <IconButton
         icon="redo"
-        label={words.time.redo}
+        label={strings.time.redo}
         isOff={isOff || !canRedo}
         onPress={() => session.redo()}
         className="undo"
@@ -34,8 +34,8 @@ export function BranchButtons() {
         className={branches.length > 1 ? 'btn icon branches counted' : 'btn icon branches'}
         disabled={isOff}
         onClick={() => setUiState(store, { dialog: 'branches' })}
-        aria-label={words.time.branchCount(branches.length)}
-        title={words.time.branchCount(branches.length)}
+        aria-label={strings.time.branchCount(branches.length)}
+        title={strings.time.branchCount(branches.length)}
       >
         <Icon name="branch" size={15} />
         {branches.length > 1 ? branches.length : null}

@@ -18,7 +18,7 @@ const MAX_NAME_WIDTH = 230;
 export function BranchLines(span: Span) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const { branches, openBranch, comparedWith } = usePlayground((state) => state.time);
   const paths = useMemo(() => branchPaths(branches, openBranch), [branches, openBranch]);
   const { window, x0, x1 } = span;
@@ -46,7 +46,7 @@ export function BranchLines(span: Span) {
       </svg>
       {visiblePaths.map(({ branch, fromUs, toUs }, i) => {
         const end = Math.max(xAtTime(span, fromUs) + 26, xAtTime(span, toUs));
-        const name = branchName(servers, words, branch);
+        const name = branchName(servers, strings, branch);
         const text = fitText(name, NAME, { width: Math.min(MAX_NAME_WIDTH, Math.max(60, x1 - x0)), measure });
         const width = measure(text, NAME) + 12;
         const left = end + 8 + width > x1 + x0 - 8 ? end - width - 8 : end + 6;
@@ -56,7 +56,7 @@ export function BranchLines(span: Span) {
             type="button"
             className="branch-end"
             style={{ left: Math.max(0, left), top: (ROWS[i] ?? ROWS[0]) - 8 }}
-            title={`${words.time.goOn}: ${name}`}
+            title={`${strings.time.goOn}: ${name}`}
             onClick={() => playground.session.openBranch(branch.id)}
           >
             {text}
@@ -68,8 +68,8 @@ export function BranchLines(span: Span) {
           type="button"
           className="branch-end branch-more"
           style={{ top: LINE_Y - 14 }}
-          aria-label={words.time.moreBranches(moreCount)}
-          title={words.time.moreBranches(moreCount)}
+          aria-label={strings.time.moreBranches(moreCount)}
+          title={strings.time.moreBranches(moreCount)}
           onClick={() => setUiState(playground.store, { dialog: 'branches' })}
         >
           +{moreCount}

@@ -18,7 +18,7 @@ export function ComparedBranch() {
 function Comparison() {
   const servers = usePlayground((state) => state.view.run.servers);
   const page = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const { session, store } = page.playground;
 
   const branch = usePlayground(({ time }) => time.branches.find((one) => one.id === time.comparedWith) ?? null);
@@ -38,30 +38,30 @@ function Comparison() {
   return (
     <section
       className={showsCompared ? 'other-future seen' : 'other-future'}
-      aria-label={branch === null ? words.time.compare : branchName(servers, words, branch)}
+      aria-label={branch === null ? strings.time.compare : branchName(servers, strings, branch)}
     >
       <div className="other-heading">
         <header>
-          <b className="here">{open === null ? '' : words.time.hereIs(branchName(servers, words, open))}</b>
-          <b className="there">{branch === null ? '' : words.time.thereIs(branchName(servers, words, branch))}</b>
+          <b className="here">{open === null ? '' : strings.time.hereIs(branchName(servers, strings, open))}</b>
+          <b className="there">{branch === null ? '' : strings.time.thereIs(branchName(servers, strings, branch))}</b>
           <button type="button" className="btn switch" onClick={turn}>
-            {showsCompared ? words.time.seeThis : words.time.seeOther}
+            {showsCompared ? strings.time.seeThis : strings.time.seeOther}
           </button>
           <button
             type="button"
             className="btn icon ghost"
             onClick={() => session.compareWith(null)}
-            aria-label={words.time.stopComparing}
-            title={words.time.stopComparing}
+            aria-label={strings.time.stopComparing}
+            title={strings.time.stopComparing}
           >
             <Icon name="cross" size={13} />
           </button>
         </header>
         <ul className="differences">
-          {differences === null || differences.length === 0 ? <li>{words.time.same}</li> : null}
+          {differences === null || differences.length === 0 ? <li>{strings.time.same}</li> : null}
           {(differences ?? []).slice(0, MAX_DIFFERENCES).map((one) => (
             <li key={JSON.stringify([one.type, 'key' in one ? one.key : 'host' in one ? one.host : ''])}>
-              {differenceText(servers, words, one)}
+              {differenceText(servers, strings, one)}
             </li>
           ))}
         </ul>

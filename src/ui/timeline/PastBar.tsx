@@ -5,14 +5,14 @@ import { clockText } from '../layout/timeline-layout.ts';
 /** Indicates that the page shows the past, and offers a return to the present. */
 export function PastBar() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const phase = usePlayground((state) => state.phase);
   const headUs = usePlayground((state) => state.time.headUs);
   if (phase === 'branching')
     return (
       <div className="past-bar">
         <Icon name="branch" size={15} />
-        <span role="status">{words.time.branching}</span>
+        <span role="status">{strings.time.branching}</span>
       </div>
     );
   if (phase !== 'history' && phase !== 'replaying') return null;
@@ -20,18 +20,18 @@ export function PastBar() {
   return (
     <div className="past-bar">
       <Icon name="clock" size={15} />
-      <span role="status">{phase === 'history' ? words.time.past : words.time.again}</span>
-      {phase === 'history' ? <small className="past-hint">{words.time.pastHint}</small> : null}
+      <span role="status">{phase === 'history' ? strings.time.past : strings.time.again}</span>
+      {phase === 'history' ? <small className="past-hint">{strings.time.pastHint}</small> : null}
       <button
         type="button"
         className="btn"
         onClick={() => (phase === 'history' ? session.replayHistory() : session.pause())}
       >
         <Icon name={phase === 'history' ? 'play' : 'pause'} size={12} />
-        {phase === 'history' ? words.time.replayHistory : words.timeline.pause}
+        {phase === 'history' ? strings.time.replayHistory : strings.timeline.pause}
       </button>
       <button type="button" className="btn pri" onClick={() => session.returnToLive()}>
-        {words.time.toPresent(clockText(headUs, 'seconds'))}
+        {strings.time.toPresent(clockText(headUs, 'seconds'))}
       </button>
     </div>
   );

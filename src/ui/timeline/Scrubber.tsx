@@ -12,7 +12,7 @@ const PAGE_STEP = 1 / 8;
 /** A slider that seeks to any time by pointer or keyboard. Shift with an arrow key goes to the adjacent event. */
 export function Scrubber({ span, children }: { readonly span: Span; readonly children: ReactNode }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const slider = useRef<HTMLDivElement>(null);
   const { session, store } = playground;
   useFrame((nowUs) => {
@@ -67,11 +67,11 @@ export function Scrubber({ span, children }: { readonly span: Span; readonly chi
       className="scrubber"
       role="slider"
       tabIndex={0}
-      aria-label={words.timeline.moment}
+      aria-label={strings.timeline.moment}
       aria-valuemin={0}
       aria-valuemax={0}
       aria-valuenow={0}
-      title={words.timeline.scrub}
+      title={strings.timeline.scrub}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
         if (event.button !== 0) return;

@@ -17,9 +17,9 @@ import { useTimeWindow } from './use-time-window.ts';
 export function Timeline() {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
-  const words = useStrings();
+  const strings = useStrings();
   return (
-    <div className="timeline" role="group" aria-label={words.timeline.label}>
+    <div className="timeline" role="group" aria-label={strings.timeline.label}>
       <div ref={frame} className="timeline-line">
         {size === null || size.width < 40 ? null : <TimelineTrack width={size.width} />}
       </div>
@@ -30,8 +30,8 @@ export function Timeline() {
 
 function ZoomButtons() {
   const { playground } = usePage();
-  const words = useStrings();
-  const zoom = usePlayground((state) => state.look.timelineZoom);
+  const strings = useStrings();
+  const zoom = usePlayground((state) => state.uiState.timelineZoom);
   const at = TIMELINE_ZOOMS.findIndex((value) => value === zoom);
   const turn = (by: number): void => {
     const next = TIMELINE_ZOOMS[at + by];
@@ -39,10 +39,10 @@ function ZoomButtons() {
   };
   return (
     <div className="timeline-zoom">
-      <IconButton icon="plus" label={words.timeline.zoomIn} isOff={at <= 0} onPress={() => turn(-1)} size="small" />
+      <IconButton icon="plus" label={strings.timeline.zoomIn} isOff={at <= 0} onPress={() => turn(-1)} size="small" />
       <IconButton
         icon="minus"
-        label={words.timeline.zoomOut}
+        label={strings.timeline.zoomOut}
         isOff={at >= TIMELINE_ZOOMS.length - 1}
         onPress={() => turn(1)}
         size="small"

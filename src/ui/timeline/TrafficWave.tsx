@@ -36,11 +36,11 @@ export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: Wave
         count += counts[Math.floor(inner / SENT_BUCKET_US)] ?? 0;
       points.push({ x: x0 + ((atUs - window.fromUs) / (window.toUs - window.fromUs)) * (x1 - x0), count });
     }
-    const greatest = points.reduce((most, point) => Math.max(most, point.count), 4);
+    const max = points.reduce((most, point) => Math.max(most, point.count), 4);
     return area<{ readonly x: number; readonly count: number }>()
       .x((point) => point.x)
       .y0(y)
-      .y1((point) => y - Math.sqrt(point.count / greatest) * MAX_HEIGHT)
+      .y1((point) => y - Math.sqrt(point.count / max) * MAX_HEIGHT)
       .curve(curveBasis)(points);
   }, [counts, window, x0, x1, y, untilUs]);
   return path === null ? null : <path d={path} fill="var(--accent)" fillOpacity={0.34} />;

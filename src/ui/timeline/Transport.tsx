@@ -9,17 +9,17 @@ import { BranchButtons } from './BranchButtons.tsx';
 /** The playback controls: play and pause, step to an event, and speed. */
 export function Transport() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const phase = usePlayground((state) => state.phase);
   const status = usePlayground((state) => state.status);
   const playing = usePlayground(isTimeAdvancing);
   const off = phase === 'loading' || phase === 'failed' || phase === 'branching';
   const { session } = playground;
   return (
-    <div className="transport" role="group" aria-label={words.timeline.play} data-host={status?.host}>
+    <div className="transport" role="group" aria-label={strings.timeline.play} data-host={status?.host}>
       <IconButton
         icon="previous"
-        label={words.timeline.previous}
+        label={strings.timeline.previous}
         isOff={off || !session.can.seek}
         onPress={() => session.stepToPreviousEvent(ANY_EVENT)}
         keys="p"
@@ -29,22 +29,22 @@ export function Transport() {
         className="btn pri play"
         disabled={off}
         onClick={() => (playing ? session.pause() : session.play())}
-        aria-label={playing ? words.timeline.pause : words.timeline.play}
-        title={playing ? words.timeline.pause : phase === 'history' ? words.time.pastHint : words.timeline.play}
+        aria-label={playing ? strings.timeline.pause : strings.timeline.play}
+        title={playing ? strings.timeline.pause : phase === 'history' ? strings.time.pastHint : strings.timeline.play}
         aria-keyshortcuts="Space"
       >
         <Icon name={playing ? 'pause' : 'play'} size={16} />
       </button>
       <IconButton
         icon="next"
-        label={words.timeline.next}
+        label={strings.timeline.next}
         isOff={off}
         onPress={() => session.stepToNextEvent(ANY_EVENT)}
         keys="n"
       />
       <span className="pace">
         <label className="speed">
-          <span className="sr-only">{words.timeline.speed}</span>
+          <span className="sr-only">{strings.timeline.speed}</span>
           <select
             value={String(status?.speed ?? 1)}
             disabled={off}
@@ -52,7 +52,7 @@ export function Transport() {
           >
             {SPEEDS.map((speed) => (
               <option key={speed} value={speed}>
-                {words.timeline.speedOf(String(speed))}
+                {strings.timeline.speedOf(String(speed))}
               </option>
             ))}
           </select>
@@ -60,9 +60,9 @@ export function Transport() {
         {status === null || status.reachedSpeed === null ? null : (
           <span
             className="reached"
-            title={words.timeline.slowerHint(String(status.speed), String(status.reachedSpeed))}
+            title={strings.timeline.slowerHint(String(status.speed), String(status.reachedSpeed))}
           >
-            {words.timeline.slower(String(status.reachedSpeed))}
+            {strings.timeline.slower(String(status.reachedSpeed))}
           </span>
         )}
       </span>

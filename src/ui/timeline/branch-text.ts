@@ -7,17 +7,17 @@ import type { Dictionary } from '../i18n/en.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** Returns the name that the user gave a branch, or else one based on its first command. */
-export function branchName(servers: Servers, words: Dictionary, { name, parent, firstCommand }: Branch): string {
+export function branchName(servers: Servers, strings: Dictionary, { name, parent, firstCommand }: Branch): string {
   if (name !== '') return name;
-  if (parent === null) return words.time.trunk;
+  if (parent === null) return strings.time.trunk;
   return firstCommand === null
-    ? words.time.whatIfNothing
-    : words.time.whatIf(commandText(servers, words, firstCommand));
+    ? strings.time.whatIfNothing
+    : strings.time.whatIf(commandText(servers, strings, firstCommand));
 }
 
 /** Describes a command briefly. Commands without a translation use the link syntax. */
-function commandText(servers: Servers, words: Dictionary, command: Command): string {
-  const { did } = words.time;
+function commandText(servers: Servers, strings: Dictionary, command: Command): string {
+  const { did } = strings.time;
   switch (command.type) {
     case 'killProcess':
     case 'stopProcess':
@@ -25,9 +25,9 @@ function commandText(servers: Servers, words: Dictionary, command: Command): str
     case 'resumeProcess':
     case 'powerOff':
     case 'start':
-      return did[command.type](machineName(servers, words, command.machine));
+      return did[command.type](machineName(servers, strings, command.machine));
     case 'cutLink':
-      return did.cutLink(machineName(servers, words, command.from), machineName(servers, words, command.to));
+      return did.cutLink(machineName(servers, strings, command.from), machineName(servers, strings, command.to));
     case 'siteReload':
       return did.siteReload;
     default:
@@ -41,8 +41,8 @@ function machineName(servers: Servers, { stage }: Dictionary, host: string): str
 }
 
 /** Describes one difference between two branches. */
-export function differenceText(servers: Servers, words: Dictionary, one: Difference): string {
-  const { time, stage } = words;
+export function differenceText(servers: Servers, strings: Dictionary, one: Difference): string {
+  const { time, stage } = strings;
   const broker = (id: number | null): string => (id === null || id < 0 ? time.nobody : stage.broker(id));
   const led = ({ leader, leaderEpoch }: Leadership): string =>
     leader === null || leader < 0 ? time.nobody : time.led(stage.broker(leader), leaderEpoch);
@@ -51,7 +51,7 @@ export function differenceText(servers: Servers, words: Dictionary, one: Differe
       const [here, there] = [one.here, one.there].map((process) =>
         process === null ? time.absent : stage.processes[process],
       );
-      return time.difference.process(machineName(servers, words, one.host), here ?? '', there ?? '');
+      return time.difference.process(machineName(servers, strings, one.host), here ?? '', there ?? '');
     }
     case 'controller':
       return time.difference.controller(broker(one.here), broker(one.there));

@@ -4,10 +4,10 @@ import { spanOf, timeWindow, type TimeWindow } from '../layout/timeline-layout.t
 
 /** Returns the time range that the timeline and charts show. The object is stable until the range moves. */
 export function useTimeWindow(): TimeWindow {
-  const spanUs = usePlayground((state) => spanOf(state.view.run.timing, state.look.timelineZoom));
-  const fromUs = usePlayground(({ view, time, look }) => {
+  const spanUs = usePlayground((state) => spanOf(state.view.run.timing, state.uiState.timelineZoom));
+  const fromUs = usePlayground(({ view, time, uiState }) => {
     const headUs = time.standing === 'live' ? view.nowUs : Math.max(time.headUs, view.nowUs);
-    return timeWindow({ nowUs: view.nowUs, headUs, spanUs: spanOf(view.run.timing, look.timelineZoom) }).fromUs;
+    return timeWindow({ nowUs: view.nowUs, headUs, spanUs: spanOf(view.run.timing, uiState.timelineZoom) }).fromUs;
   });
   return useMemo(() => ({ fromUs, toUs: fromUs + spanUs }), [fromUs, spanUs]);
 }

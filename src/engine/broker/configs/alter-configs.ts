@@ -117,12 +117,12 @@ function alterBroker(alteration: Alteration, before: ConfigTexts, context: Confi
     ...sources,
     [perBroker ? 'dynamicBrokerConfigs' : 'dynamicDefaultConfigs']: altered.configs,
   });
-  const problem = validateDynamicConfigs(altered.configs, {
+  const error = validateDynamicConfigs(altered.configs, {
     perBroker,
     before: effectiveBrokerConfigs(sources),
     after,
   });
-  return problem === null ? altered : alterError('INVALID_REQUEST', problem);
+  return error === null ? altered : alterError('INVALID_REQUEST', error);
 }
 
 /** Applies incremental operations to a set of configs (ConfigAdminManager.prepareIncrementalConfigs). */

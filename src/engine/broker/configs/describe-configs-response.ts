@@ -46,8 +46,8 @@ function describe(
 ): Described {
   const { brokerId, sources } = context;
   if (resourceType === TOPIC_RESOURCE) {
-    const problem = validateTopicName(resourceName);
-    if (problem !== null) return { error: 'INVALID_TOPIC_EXCEPTION', message: problem };
+    const error = validateTopicName(resourceName);
+    if (error !== null) return { error: 'INVALID_TOPIC_EXCEPTION', message: error };
     if (!context.knowsTopic(resourceName)) return { error: 'UNKNOWN_TOPIC_OR_PARTITION' };
     return describeTopicConfigs(overridesOf(resourceName), sources);
   }

@@ -59,7 +59,7 @@ export interface BrokerConfig {
   readonly logDirs: readonly LogDir[];
 }
 
-export const RACK_AWARE_REPLICA_SELECTOR = 'org.apache.kafka.common.replica.RackAwareReplicaSelector';
+const RACK_AWARE_REPLICA_SELECTOR = 'org.apache.kafka.common.replica.RackAwareReplicaSelector';
 
 /** Kafka hard-codes these delays. */
 export const ALTER_PARTITION_RETRY_MS = 50;

@@ -129,15 +129,18 @@ function readResults(
   manager: AlterPartitionManager,
   body: AlterPartitionResponse,
 ): ReturnType<typeof onAlterPartitionInput> {
-  const answers: AlterPartitionResult[] = [];
+  const responses: AlterPartitionResult[] = [];
   for (const item of manager.inFlight ?? []) {
     const state = findPartitionData(body, item);
     if (state === undefined) continue;
     const error = errorName(state.errorCode);
-    answers.push(error === 'NONE' ? { item, error: null, state } : { item, error });
+    responses.push(error === 'NONE' ? { item, error: null, state } : { item, error });
   }
-  const answered = new Set(answers.map((each) => each.item.key));
-  return { manager: { ...manager, unsent: manager.unsent.filter((item) => !answered.has(item.key)) }, answers };
+  const answered = new Set(responses.map((each) => each.item.key));
+  return {
+    manager: { ...manager, unsent: manager.unsent.filter((item) => !answered.has(item.key)) },
+    answers: responses,
+  };
 }
 
 function findPartitionData(

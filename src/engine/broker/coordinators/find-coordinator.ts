@@ -44,11 +44,11 @@ export function onFindCoordinator(
   frame: RequestFrameOf<'FindCoordinator'>,
   scope: BrokerScope,
 ): BrokerState {
-  const answer = { type: 'respond', requestId, api: 'FindCoordinator', body: responseTo(state, frame) } as const;
+  const response = { type: 'respond', requestId, api: 'FindCoordinator', body: responseTo(state, frame) } as const;
   const topic = TOPICS[frame.body.keyType];
   if (topic !== undefined && findTopic(state.metadata, topic) === null)
-    return createInternalTopic(state, internalTopic(topic, state.config.texts), answer, scope);
-  scope.effects.push(answer);
+    return createInternalTopic(state, internalTopic(topic, state.config.texts), response, scope);
+  scope.effects.push(response);
   return state;
 }
 

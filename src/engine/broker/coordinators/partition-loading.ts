@@ -9,7 +9,7 @@ import { COORDINATOR_LOADING } from '../contract/owners.ts';
 import type { CoordinatorTopic } from '../metadata/internal-topics.ts';
 import type { CoordinatorPartitionState, CoordinatorPartition } from '../state/inbox.ts';
 
-export const COORDINATOR_PARTITION_TRANSITIONS: TransitionTable<CoordinatorPartitionState> = {
+const COORDINATOR_PARTITION_TRANSITIONS: TransitionTable<CoordinatorPartitionState> = {
   initial: 'Resigned',
   states: {
     Resigned: { on: { LOADING: 'Loading' } },

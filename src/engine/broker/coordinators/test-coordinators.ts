@@ -72,8 +72,8 @@ export function assignCoordinatorPartition(
     leaderAndIsrRequest({ ...controller, topicStates: [{ topicName: topic, topicId, partitionStates: [state] }] }),
     'controller',
   );
-  const asked = broker.effects.find((effect) => effect.type === 'zk');
-  if (asked?.type !== 'zk') return;
-  const results = asked.operations.map(() => ({ ok: false, op: 'getData', error: 'NONODE' }) as const);
-  step(broker, { type: 'zkAnswer', tag: asked.tag, results });
+  const requested = broker.effects.find((effect) => effect.type === 'zk');
+  if (requested?.type !== 'zk') return;
+  const results = requested.operations.map(() => ({ ok: false, op: 'getData', error: 'NONODE' }) as const);
+  step(broker, { type: 'zkAnswer', tag: requested.tag, results });
 }

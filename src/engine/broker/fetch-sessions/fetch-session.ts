@@ -50,7 +50,7 @@ export type PartitionNameResolver = (
   partition: PartitionId,
 ) => { readonly key: string; readonly topic: string };
 
-export function fetchedPartition(
+function fetchedPartition(
   named: { readonly key: string; readonly topic: string },
   topicId: Uuid,
   fetch: FetchRequestFetchPartition,

@@ -78,7 +78,7 @@ export function requestEpochEnds(
     state,
     assignFields(copyFetcher(fetcher), {
       client,
-      request: { kind: 'epochEnds', asked: truncating.map(toSessionPartition) },
+      request: { kind: 'epochEnds', requested: truncating.map(toSessionPartition) },
     }),
   );
 }
@@ -109,13 +109,13 @@ export function onEpochEnds(
 ): BrokerState {
   const fetcher = getFetcher(state, owner);
   if (fetcher?.request?.kind !== 'epochEnds') return state;
-  const { asked } = fetcher.request;
+  const { requested } = fetcher.request;
   const delayed: string[] = [];
   let next = putFetcher(state, assignFields(copyFetcher(fetcher), { request: null }));
   for (const { topic, partitions } of body.topics) {
-    for (const answer of partitions) {
-      const about = asked.find((each) => each.topic === topic && each.fetch.partition === answer.partition);
-      if (about !== undefined) next = onEpochEnd(next, owner, { about, answer, delayed }, scope);
+    for (const response of partitions) {
+      const about = requested.find((each) => each.topic === topic && each.fetch.partition === response.partition);
+      if (about !== undefined) next = onEpochEnd(next, owner, { about, response, delayed }, scope);
     }
   }
   return delayPartitions(next, owner, delayed, scope);
@@ -126,12 +126,12 @@ function onEpochEnd(
   owner: string,
   result: {
     readonly about: SessionPartition;
-    readonly answer: OffsetForLeaderEpochResponseEpochEndOffset;
+    readonly response: OffsetForLeaderEpochResponseEpochEndOffset;
     readonly delayed: string[];
   },
   scope: BrokerScope,
 ): BrokerState {
-  const { about, answer, delayed } = result;
+  const { about, response, delayed } = result;
   const fetcher = getFetcher(state, owner);
   const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, about.key);
   if (
@@ -141,22 +141,22 @@ function onEpochEnd(
     getPartition(state, about.key) === null
   )
     return state;
-  const error = errorName(answer.errorCode);
+  const error = errorName(response.errorCode);
   if (error === 'FENCED_LEADER_EPOCH') return onFenced(state, owner, about, delayed);
   if (error !== 'NONE') {
     delayed.push(about.key);
     return state;
   }
   // The first version of the response had no epoch, so the follower truncated only once.
-  const leaderEpoch = state.features.truncation === 'epochEnd' ? NO_EPOCH : answer.leaderEpoch;
+  const leaderEpoch = state.features.truncation === 'epochEnd' ? NO_EPOCH : response.leaderEpoch;
   const { to, isComplete } = truncationOf(requirePartition(state, about.key), fetchState, {
     leaderEpoch,
-    endOffset: answer.endOffset,
+    endOffset: response.endOffset,
   });
   const next = truncateReplica(
     state,
     about.key,
-    { to, reason: answer.endOffset < 0 ? 'highWatermark' : 'divergingEpoch' },
+    { to, reason: response.endOffset < 0 ? 'highWatermark' : 'divergingEpoch' },
     scope,
   );
   const moved = fetchingFrom(next, fetchState, to);

@@ -60,10 +60,10 @@ export function onFetchResponse(
   if (usable) {
     for (const topic of body.responses) {
       for (const data of topic.partitions) {
-        const asked = handler.partitions.find(
+        const requested = handler.partitions.find(
           (each) => each.fetch.partition === data.partitionIndex && each.topicId === topic.topicId,
         );
-        if (asked !== undefined) next = onPartitionData(next, owner, { asked, data, deferred }, scope);
+        if (requested !== undefined) next = onPartitionData(next, owner, { requested, data, deferred }, scope);
       }
     }
   }
@@ -74,7 +74,7 @@ export function onFetchResponse(
 }
 
 interface PartitionResponse {
-  readonly asked: SessionPartition;
+  readonly requested: SessionPartition;
   readonly data: FetchResponsePartitionData;
   readonly deferred: DeferredWork;
 }
@@ -86,12 +86,12 @@ function onPartitionData(
   response: PartitionResponse,
   scope: BrokerScope,
 ): BrokerState {
-  const { asked, data, deferred } = response;
+  const { requested, data, deferred } = response;
   const fetcher = getFetcher(state, owner);
-  const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, asked.key);
+  const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, requested.key);
   if (
     fetchState === null ||
-    fetchState.fetchOffset !== asked.fetch.fetchOffset ||
+    fetchState.fetchOffset !== requested.fetch.fetchOffset ||
     !isReadyForFetch(fetchState, scope.context.nowUs)
   )
     return state;
@@ -99,19 +99,19 @@ function onPartitionData(
     case 'NONE':
       if (data.divergingEpoch.epoch >= 0) {
         deferred.diverging.push({
-          key: asked.key,
+          key: requested.key,
           end: { leaderEpoch: data.divergingEpoch.epoch, endOffset: data.divergingEpoch.endOffset },
         });
         return state;
       }
       return processRecords(state, owner, { fetchState, data, deferred }, scope);
     case 'OFFSET_OUT_OF_RANGE':
-      deferred.outOfRange.push(asked);
+      deferred.outOfRange.push(requested);
       return state;
     case 'FENCED_LEADER_EPOCH':
-      return onFenced(state, owner, asked, deferred.delayed);
+      return onFenced(state, owner, requested, deferred.delayed);
     default:
-      deferred.delayed.push(asked.key);
+      deferred.delayed.push(requested.key);
       return state;
   }
 }
@@ -160,10 +160,10 @@ function processRecords(state: BrokerState, owner: string, what: RecordsToProces
       },
     });
   }
-  const kept = putPartition(state, started.log === followed.log ? followed : withLog(followed, started.log));
+  const retained = putPartition(state, started.log === followed.log ? followed : withLog(followed, started.log));
   const next = isThrottled(partition, 'follower', brokerId)
-    ? recordTransfer(kept, 'follower', sizeOf(records), scope)
-    : kept;
+    ? recordTransfer(retained, 'follower', sizeOf(records), scope)
+    : retained;
   return started.error === null
     ? advanceFetchState(next, owner, { fetchState, data, records: result.info.batches })
     : markPartitionFailed(next, owner, key);

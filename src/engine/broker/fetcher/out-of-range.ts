@@ -34,12 +34,12 @@ export function requestLatestOffset(
   outOfRange: readonly SessionPartition[],
   scope: BrokerScope,
 ): BrokerState {
-  const [asked, ...waiting] = outOfRange;
-  if (asked === undefined) return state;
+  const [requested, ...waiting] = outOfRange;
+  if (requested === undefined) return state;
   return sendListOffsets(
     state,
     owner,
-    { kind: 'listOffsets', asked, bound: 'latest', leaderEndOffset: UNKNOWN_OFFSET, waiting },
+    { kind: 'listOffsets', requested, bound: 'latest', leaderEndOffset: UNKNOWN_OFFSET, waiting },
     scope,
   );
 }
@@ -47,16 +47,16 @@ export function requestLatestOffset(
 function sendListOffsets(state: BrokerState, owner: string, question: OffsetRequest, scope: BrokerScope): BrokerState {
   const fetcher = getFetcher(state, owner);
   if (fetcher === null) return state;
-  const { asked, bound } = question;
+  const { requested, bound } = question;
   const timestamp = bound === 'latest' ? LATEST_TIMESTAMP : EARLIEST_TIMESTAMP;
   const partition = listOffsetsRequestListOffsetsPartition({
-    partitionIndex: asked.fetch.partition,
-    currentLeaderEpoch: asked.fetch.currentLeaderEpoch,
+    partitionIndex: requested.fetch.partition,
+    currentLeaderEpoch: requested.fetch.currentLeaderEpoch,
     timestamp,
   });
   const body = listOffsetsRequest({
     replicaId: state.identity.brokerId,
-    topics: [{ name: asked.topic, partitions: [partition] }],
+    topics: [{ name: requested.topic, partitions: [partition] }],
   });
   const request = {
     node: fetcher.source,
@@ -83,20 +83,20 @@ export function onListOffsetsResponse(
 ): BrokerState {
   const question = pendingOffsetRequest(state, owner);
   if (question === null) return state;
-  const answer = body.topics[0]?.partitions[0];
+  const response = body.topics[0]?.partitions[0];
   const cleared = withoutRequest(state, owner);
-  const fetchState = fetchStateIfCurrent(cleared, owner, question.asked);
+  const fetchState = fetchStateIfCurrent(cleared, owner, question.requested);
   if (fetchState === null) return requestLatestOffset(cleared, owner, question.waiting, scope);
-  if (answer === undefined || answer.errorCode !== 0)
-    return requestLatestOffset(onError(cleared, owner, { question, answer }, scope), owner, question.waiting, scope);
-  const { logEndOffset } = requirePartition(cleared, question.asked.key).log;
-  if (question.bound === 'latest' && answer.offset >= logEndOffset) {
-    return sendListOffsets(cleared, owner, { ...question, bound: 'earliest', leaderEndOffset: answer.offset }, scope);
+  if (response === undefined || response.errorCode !== 0)
+    return requestLatestOffset(onError(cleared, owner, { question, response }, scope), owner, question.waiting, scope);
+  const { logEndOffset } = requirePartition(cleared, question.requested.key).log;
+  if (question.bound === 'latest' && response.offset >= logEndOffset) {
+    return sendListOffsets(cleared, owner, { ...question, bound: 'earliest', leaderEndOffset: response.offset }, scope);
   }
   const moved =
     question.bound === 'latest'
-      ? truncateToLeaderEnd(cleared, owner, { fetchState, to: answer.offset }, scope)
-      : resumeAt(cleared, owner, { fetchState, leaderStart: answer.offset, question }, scope);
+      ? truncateToLeaderEnd(cleared, owner, { fetchState, to: response.offset }, scope)
+      : resumeAt(cleared, owner, { fetchState, leaderStart: response.offset, question }, scope);
   return requestLatestOffset(moved, owner, question.waiting, scope);
 }
 
@@ -111,13 +111,13 @@ function withoutRequest(state: BrokerState, owner: string): BrokerState {
 }
 
 /** Returns the partition's fetch state if its leader epoch has not changed since the request. */
-function fetchStateIfCurrent(state: BrokerState, owner: string, asked: SessionPartition): FetcherPartition | null {
+function fetchStateIfCurrent(state: BrokerState, owner: string, requested: SessionPartition): FetcherPartition | null {
   const fetcher = getFetcher(state, owner);
-  const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, asked.key);
+  const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, requested.key);
   if (
     fetchState === null ||
-    fetchState.currentLeaderEpoch !== asked.fetch.currentLeaderEpoch ||
-    getPartition(state, asked.key) === null
+    fetchState.currentLeaderEpoch !== requested.fetch.currentLeaderEpoch ||
+    getPartition(state, requested.key) === null
   )
     return null;
   return fetchState;
@@ -159,15 +159,15 @@ function onError(
   owner: string,
   failure: {
     readonly question: OffsetRequest;
-    readonly answer: ListOffsetsResponseListOffsetsPartitionResponse | undefined;
+    readonly response: ListOffsetsResponseListOffsetsPartitionResponse | undefined;
   },
   scope: BrokerScope,
 ): BrokerState {
-  const { asked } = failure.question;
+  const { requested } = failure.question;
   const delayed: string[] = [];
-  const fenced = errorName(failure.answer?.errorCode ?? -1) === 'FENCED_LEADER_EPOCH';
-  const next = fenced ? onFenced(state, owner, asked, delayed) : state;
-  if (!fenced) delayed.push(asked.key);
+  const fenced = errorName(failure.response?.errorCode ?? -1) === 'FENCED_LEADER_EPOCH';
+  const next = fenced ? onFenced(state, owner, requested, delayed) : state;
+  if (!fenced) delayed.push(requested.key);
   return delayPartitions(next, owner, delayed, scope);
 }
 
@@ -175,6 +175,6 @@ function onError(
 export function onListOffsetsFailed(state: BrokerState, owner: string, scope: BrokerScope): BrokerState {
   const question = pendingOffsetRequest(state, owner);
   if (question === null) return state;
-  const delayed = delayPartitions(withoutRequest(state, owner), owner, [question.asked.key], scope);
+  const delayed = delayPartitions(withoutRequest(state, owner), owner, [question.requested.key], scope);
   return requestLatestOffset(delayed, owner, question.waiting, scope);
 }

@@ -12,13 +12,18 @@ import type { ReplicaFetcher } from '../state/replica-fetcher-state.ts';
  * Handles FENCED_LEADER_EPOCH. If the replica still has the epoch that it sent, it must wait for LeaderAndIsr.
  * Otherwise it retries.
  */
-export function onFenced(state: BrokerState, owner: string, asked: SessionPartition, delayed: string[]): BrokerState {
+export function onFenced(
+  state: BrokerState,
+  owner: string,
+  requested: SessionPartition,
+  delayed: string[],
+): BrokerState {
   const fetcher = getFetcher(state, owner);
-  const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, asked.key);
+  const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, requested.key);
   if (fetchState === null) return state;
-  if (fetchState.currentLeaderEpoch === asked.fetch.currentLeaderEpoch)
-    return markPartitionFailed(state, owner, asked.key);
-  delayed.push(asked.key);
+  if (fetchState.currentLeaderEpoch === requested.fetch.currentLeaderEpoch)
+    return markPartitionFailed(state, owner, requested.key);
+  delayed.push(requested.key);
   return state;
 }
 

@@ -42,14 +42,14 @@ export function changeConsumerGroup(
 ): BrokerState {
   const work: ConsumerGroupWork = { state, group: { ...group }, changes: [], scope };
   const body = operate(work);
-  const answer = requestId === null || body === null ? null : { requestId, body };
+  const response = requestId === null || body === null ? null : { requestId, body };
   if (work.changes.length === 0) {
-    if (answer !== null)
+    if (response !== null)
       scope.effects.push({
         type: 'respond',
-        requestId: answer.requestId,
+        requestId: response.requestId,
         api: 'ConsumerGroupHeartbeat',
-        body: answer.body,
+        body: response.body,
       });
     return state;
   }
@@ -59,7 +59,7 @@ export function changeConsumerGroup(
   const batch = buildBatch(records, {}, (sizeBytes) => scope.context.allocate(sizeBytes));
   const write = {
     type: 'consumerGroup',
-    write: { groupId, answer, before: findConsumerGroup(state, groupId) },
+    write: { groupId, response, before: findConsumerGroup(state, groupId) },
   } as const;
   const entries = [{ topic: GROUP_METADATA_TOPIC, partition, batch }];
   const timeoutMs = state.config.groups.offsetsCommitTimeoutMs;
@@ -90,13 +90,13 @@ export function withConsumerGroups(
 /** Sends the response after a write completes, and rolls back changes that never reached the log. */
 export function onConsumerGroupWritten(
   state: BrokerState,
-  { groupId, answer, before }: ConsumerGroupWrite,
+  { groupId, response, before }: ConsumerGroupWrite,
   result: CoordinatorAppendResult,
   scope: BrokerScope,
 ): BrokerState {
-  if (answer !== null) {
-    const body = result.error === 'NONE' ? answer.body : heartbeatErrorResponse(writeError(result.error));
-    scope.effects.push({ type: 'respond', requestId: answer.requestId, api: 'ConsumerGroupHeartbeat', body });
+  if (response !== null) {
+    const body = result.error === 'NONE' ? response.body : heartbeatErrorResponse(writeError(result.error));
+    scope.effects.push({ type: 'respond', requestId: response.requestId, api: 'ConsumerGroupHeartbeat', body });
   }
   if (result.baseOffset >= 0 || findConsumerGroup(state, groupId) === null) return state;
   return before === null ? removeConsumerGroup(state, groupId) : putConsumerGroup(state, before);

@@ -42,13 +42,13 @@ class Members {
   }
 
   beat(fields: Partial<ConsumerGroupHeartbeatRequest>): ConsumerGroupHeartbeatResponse {
-    const { answer } = this.calls.send(
+    const { response } = this.calls.send(
       'ConsumerGroupHeartbeat',
       consumerGroupHeartbeatRequest({ groupId: BILLING, ...fields }),
       fields.memberId ?? 'c',
     );
-    if (answer === null) throw new Error('an answer expected');
-    return answer;
+    if (response === null) throw new Error('an answer expected');
+    return response;
   }
 
   join(memberId: string, fields: Partial<ConsumerGroupHeartbeatRequest> = {}): ConsumerGroupHeartbeatResponse {
@@ -68,12 +68,14 @@ class Members {
   }
 }
 
-function partitionsOf(answer: ConsumerGroupHeartbeatResponse): readonly number[] | null {
-  return answer.assignment === null ? null : answer.assignment.topicPartitions.flatMap(({ partitions }) => partitions);
+function partitionsOf(response: ConsumerGroupHeartbeatResponse): readonly number[] | null {
+  return response.assignment === null
+    ? null
+    : response.assignment.topicPartitions.flatMap(({ partitions }) => partitions);
 }
 
-function owning(answer: ConsumerGroupHeartbeatResponse): Partial<ConsumerGroupHeartbeatRequest> {
-  return { memberEpoch: answer.memberEpoch, topicPartitions: answer.assignment?.topicPartitions ?? null };
+function owning(response: ConsumerGroupHeartbeatResponse): Partial<ConsumerGroupHeartbeatRequest> {
+  return { memberEpoch: response.memberEpoch, topicPartitions: response.assignment?.topicPartitions ?? null };
 }
 
 function committedOf(members: Members): readonly object[] {
@@ -169,8 +171,8 @@ describe('consumer protocol groups (KIP-848)', () => {
     expect(commitErrorOf(members.calls.commit(3, { memberId: 'a', generationId: 1 }))).toBe('NONE');
     expect(members.calls.committed()).toBe(3);
     members.join('b');
-    const asked = members.calls.commit(4, { memberId: 'b', generationId: 2 });
-    expect(commitErrorOf(asked)).toBe('NONE');
+    const requested = members.calls.commit(4, { memberId: 'b', generationId: 2 });
+    expect(commitErrorOf(requested)).toBe('NONE');
     expect(committedOf(members)).toMatchObject([
       { memberId: 'a', generationId: 1 },
       { memberId: 'b', generationId: 2 },
@@ -214,7 +216,7 @@ describe('consumer protocol groups (KIP-848)', () => {
     const described = members.calls.send(
       'ConsumerGroupDescribe',
       consumerGroupDescribeRequest({ groupIds: [BILLING, 'nobody'] }),
-    ).answer?.groups;
+    ).response?.groups;
     expect(described).toMatchObject([
       {
         groupState: 'Reconciling',

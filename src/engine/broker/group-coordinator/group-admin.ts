@@ -170,17 +170,17 @@ export function onOffsetDelete(
   const topics = body.topics.map(({ name, partitions }): OffsetDeleteResponseOffsetDeleteResponseTopic => {
     const isRead =
       group.state !== 'Empty' && (group.subscribedTopics === null || group.subscribedTopics.includes(name));
-    const answers = partitions.map(({ partitionIndex }) => {
-      const refusal =
+    const responses = partitions.map(({ partitionIndex }) => {
+      const rejection =
         findPartition(state.metadata, name, partitionIndex) === null
           ? 'UNKNOWN_TOPIC_OR_PARTITION'
           : isRead
             ? 'GROUP_SUBSCRIBED_TO_TOPIC'
             : 'NONE';
-      if (refusal === 'NONE') removed.push(partitionKey(name, partitionIndex));
-      return { partitionIndex, errorCode: errorCode(refusal) };
+      if (rejection === 'NONE') removed.push(partitionKey(name, partitionIndex));
+      return { partitionIndex, errorCode: errorCode(rejection) };
     });
-    return { name, partitions: answers };
+    return { name, partitions: responses };
   });
   scope.effects.push({ type: 'respond', requestId, api: 'OffsetDelete', body: offsetDeleteResponse({ topics }) });
   return removed.length === 0

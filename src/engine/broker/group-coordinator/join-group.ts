@@ -24,7 +24,7 @@ import { maybePrepareRebalance, tryCompleteJoin } from './rebalance.ts';
 import { replaceStaticMember } from './static-members.ts';
 import type { RebalanceReason } from '../groups/trace.ts';
 
-export const UNKNOWN_MEMBER = '';
+const UNKNOWN_MEMBER = '';
 /** From this version on, a new member must join with an id issued by the coordinator (KIP-394). */
 const FIRST_VERSION_WITH_KNOWN_IDS = 4;
 /**

@@ -38,11 +38,11 @@ export function onLeaveGroup(
     });
   const members =
     error === null ? leaving.map((member, i) => memberResponse(member, errors[i] ?? 'UNKNOWN_MEMBER_ID')) : [];
-  const answer: LeaveGroupResponse =
+  const response: LeaveGroupResponse =
     version >= FIRST_VERSION_WITH_MANY_MEMBERS
       ? leaveGroupResponse({ errorCode: errorCode(error ?? 'NONE'), members })
       : leaveGroupResponse({ errorCode: members[0]?.errorCode ?? errorCode(error ?? 'NONE') });
-  scope.effects.push({ type: 'respond', requestId, api: 'LeaveGroup', body: answer });
+  scope.effects.push({ type: 'respond', requestId, api: 'LeaveGroup', body: response });
   return next;
 }
 

@@ -10,13 +10,13 @@ describe('joining', () => {
     const calls = newCalls();
     const first = calls.join({ clientId: 'shop' });
     expect(errorOf(first)).toBe('MEMBER_ID_REQUIRED');
-    expect(first.answer?.memberId).toMatch(/^shop-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/);
+    expect(first.response?.memberId).toMatch(/^shop-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/);
     expect(requireGroup(calls.broker)).toMatchObject({
       state: 'Empty',
       members: { size: 0 },
       pendingMembers: { size: 1 },
     });
-    expect(errorOf(calls.join({ memberId: first.answer?.memberId ?? '' }))).toBe('parked');
+    expect(errorOf(calls.join({ memberId: first.response?.memberId ?? '' }))).toBe('parked');
     expect(requireGroup(calls.broker)).toMatchObject({
       state: 'PreparingRebalance',
       members: { size: 1 },
@@ -26,7 +26,7 @@ describe('joining', () => {
 
   it('does not treat an issued id as a member and expires it after the session timeout', () => {
     const calls = newCalls();
-    const memberId = calls.join().answer?.memberId ?? '';
+    const memberId = calls.join().response?.memberId ?? '';
     expect(calls.heartbeat(memberId, 0)).toBe('UNKNOWN_MEMBER_ID');
     calls.advance(10_000);
     expect(errorOf(calls.join({ memberId }))).toBe('UNKNOWN_MEMBER_ID');
@@ -54,7 +54,7 @@ describe('joining', () => {
     alone.advance(2999);
     expect(errorOf(only)).toBe('parked');
     alone.advance(1);
-    expect(only.answer).toMatchObject({
+    expect(only.response).toMatchObject({
       errorCode: 0,
       generationId: 1,
       protocolName: 'range',
@@ -68,8 +68,8 @@ describe('joining', () => {
     calls.advance(4999);
     expect([errorOf(first.call), errorOf(second.call)]).toEqual(['parked', 'parked']);
     calls.advance(1);
-    expect(first.call.answer?.members.length).toBe(2);
-    expect(second.call.answer).toMatchObject({ generationId: 1, leader: first.memberId, members: [] });
+    expect(first.call.response?.members.length).toBe(2);
+    expect(second.call.response).toMatchObject({ generationId: 1, leader: first.memberId, members: [] });
   });
 
   it('selects the commonly supported protocol with the most votes', () => {
@@ -82,7 +82,7 @@ describe('joining', () => {
       ['roundrobin', 'range', 'sticky'],
     ].map((names, i) => calls.joinWithId({ clientId: `c${i}`, protocols: protocols(names) }).call);
     calls.advance(9000);
-    expect(calls3.map((call) => call.answer?.protocolName)).toEqual(['roundrobin', 'roundrobin', 'roundrobin']);
+    expect(calls3.map((call) => call.response?.protocolName)).toEqual(['roundrobin', 'roundrobin', 'roundrobin']);
   });
 });
 
@@ -104,8 +104,8 @@ describe('rebalance', () => {
     const follower = calls.sync(b);
     expect(errorOf(follower)).toBe('parked');
     const leader = calls.sync(a, { assignments: [{ memberId: b, assignment: assignment([1, 2]) }] });
-    expect(follower.answer).toMatchObject({ errorCode: 0, protocolName: 'range', assignment: assignment([1, 2]) });
-    expect(leader.answer?.assignment.length).toBe(0);
+    expect(follower.response).toMatchObject({ errorCode: 0, protocolName: 'range', assignment: assignment([1, 2]) });
+    expect(leader.response?.assignment.length).toBe(0);
     expect(requireGroup(calls.broker)).toMatchObject({
       state: 'Stable',
       generationId: 1,
@@ -145,7 +145,7 @@ describe('rebalance', () => {
     calls.join({ memberId: a, clientId: 'a' });
     expect(errorOf(third)).toBe('parked');
     calls.join({ memberId: b, clientId: 'b' });
-    expect(third.answer).toMatchObject({ generationId: 2, leader: a });
+    expect(third.response).toMatchObject({ generationId: 2, leader: a });
   });
 
   it('removes a member that sends heartbeats but does not rejoin in time, and picks a new leader', () => {
@@ -159,13 +159,13 @@ describe('rebalance', () => {
       expect(calls.heartbeat(a)).toBe('REBALANCE_IN_PROGRESS');
       calls.advance(5000);
     }
-    expect(rejoined.answer).toMatchObject({ generationId: 2, leader: b, members: [{ memberId: b }] });
+    expect(rejoined.response).toMatchObject({ generationId: 2, leader: b, members: [{ memberId: b }] });
     expect(calls.heartbeat(a)).toBe('UNKNOWN_MEMBER_ID');
   });
 
   it('returns the current generation on a repeated join but rebalances when the leader rejoins', () => {
     const { calls, a, b } = pair();
-    expect(calls.join({ memberId: b }).answer).toMatchObject({ generationId: 1, leader: a, members: [] });
+    expect(calls.join({ memberId: b }).response).toMatchObject({ generationId: 1, leader: a, members: [] });
     expect(errorOf(calls.join({ memberId: a }))).toBe('parked');
     expect(requireGroup(calls.broker).state).toBe('PreparingRebalance');
   });
@@ -208,7 +208,7 @@ describe('rebalance', () => {
     const { calls, a, b } = pair();
     const members = [a, 'nobody', b].map((memberId) => ({ memberId, groupInstanceId: null, reason: null }));
     const left = calls.send('LeaveGroup', { groupId: BILLING, memberId: '', members });
-    expect(left.answer?.members.map((member) => member.errorCode)).toEqual([0, 25, 0]);
+    expect(left.response?.members.map((member) => member.errorCode)).toEqual([0, 25, 0]);
     expect(requireGroup(calls.broker)).toMatchObject({
       state: 'Empty',
       generationId: 2,
@@ -217,7 +217,7 @@ describe('rebalance', () => {
     });
     const next = calls.joinWithId().call;
     calls.advance(3000);
-    expect(next.answer?.generationId).toBe(3);
+    expect(next.response?.generationId).toBe(3);
   });
 });
 
@@ -226,13 +226,13 @@ describe('static members', () => {
     const calls = newCalls();
     const joined = calls.join({ groupInstanceId: 'i1' });
     calls.advance(3000);
-    const old = joined.answer?.memberId ?? '';
+    const old = joined.response?.memberId ?? '';
     expect(old.startsWith('i1-')).toBe(true);
     calls.sync(old, { groupInstanceId: 'i1', assignments: [{ memberId: old, assignment: assignment([0]) }] });
-    const again = calls.join({ groupInstanceId: 'i1' }).answer;
+    const again = calls.join({ groupInstanceId: 'i1' }).response;
     expect(again).toMatchObject({ errorCode: 0, generationId: 1, skipAssignment: true, leader: again?.memberId });
     expect(again?.memberId).not.toBe(old);
-    expect(calls.sync(again?.memberId ?? '', { groupInstanceId: 'i1' }).answer?.assignment).toEqual(assignment([0]));
+    expect(calls.sync(again?.memberId ?? '', { groupInstanceId: 'i1' }).response?.assignment).toEqual(assignment([0]));
     expect(calls.heartbeat(old, 1, 'i1')).toBe('FENCED_INSTANCE_ID');
     expect(requireGroup(calls.broker)).toMatchObject({ state: 'Stable', generationId: 1 });
   });
@@ -249,7 +249,7 @@ describe('static members', () => {
       protocols: [{ name: 'range', metadata: subscription(['payments']) }],
     });
     calls.advance(60_000);
-    expect(rejoined.answer).toMatchObject({ generationId: 2, leader: memberId, members: [{}, {}] });
+    expect(rejoined.response).toMatchObject({ generationId: 2, leader: memberId, members: [{}, {}] });
     expect(requireGroup(calls.broker)).toMatchObject({ state: 'CompletingRebalance', members: { size: 2 } });
   });
 });

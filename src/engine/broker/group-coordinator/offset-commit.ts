@@ -38,7 +38,7 @@ export function onOffsetCommit(
   scope: BrokerScope,
 ): BrokerState {
   const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch: generationId } = body;
-  const { partitions, answers } = validateCommitPartitions(state, offsetsOf(body, scope.context.nowMs));
+  const { partitions, answers: responses } = validateCommitPartitions(state, offsetsOf(body, scope.context.nowMs));
   const commit: Commit = {
     api: 'OffsetCommit',
     requestId,
@@ -49,7 +49,7 @@ export function onOffsetCommit(
     producerId: UNSET,
     producerEpoch: UNSET,
     partitions,
-    answers,
+    answers: responses,
   };
   if (partitions.length === 0) return rejectCommit(state, commit, 'NONE', scope);
   const error = groupError(state, groupId, true);
@@ -91,12 +91,12 @@ export function validateCommitPartitions(
 ): { readonly partitions: readonly CommittedOffset[]; readonly answers: readonly PartitionCommitResult[] } {
   const isKnown = ({ topic, partition }: CommittedOffset): boolean =>
     findPartition(metadata, topic, partition) !== null;
-  const answers = requested.map((each) => ({
+  const responses = requested.map((each) => ({
     topic: each.topic,
     partition: each.partition,
     errorCode: isKnown(each) ? null : errorCode('UNKNOWN_TOPIC_OR_PARTITION'),
   }));
-  return { partitions: requested.filter(isKnown), answers };
+  return { partitions: requested.filter(isKnown), answers: responses };
 }
 
 /**
@@ -132,13 +132,22 @@ export function storeOffsets(work: GroupWork, commit: Commit): void {
   const tooLarge = new Set(
     commit.partitions.filter((each) => !isKept(each)).map((each) => partitionKey(each.topic, each.partition)),
   );
-  const answers = commit.answers.map((answer) =>
-    answer.errorCode === null && tooLarge.has(partitionKey(answer.topic, answer.partition))
-      ? { ...answer, errorCode: errorCode('OFFSET_METADATA_TOO_LARGE') }
-      : answer,
+  const responses = commit.answers.map((response) =>
+    response.errorCode === null && tooLarge.has(partitionKey(response.topic, response.partition))
+      ? { ...response, errorCode: errorCode('OFFSET_METADATA_TOO_LARGE') }
+      : response,
   );
   const { api, requestId, memberId, generationId } = commit;
-  const write: OffsetWrite = { api, requestId, groupId, memberId, generationId, producerId, offsets, answers };
+  const write: OffsetWrite = {
+    api,
+    requestId,
+    groupId,
+    memberId,
+    generationId,
+    producerId,
+    offsets,
+    answers: responses,
+  };
   if (offsets.length === 0) return respondToCommit(write, 'NONE', scope);
   const records = offsets.map((offset) => offsetRecord(groupId, offset, scope.context.nowMs));
   if (producerId === UNSET) {
@@ -168,12 +177,12 @@ function rejectCommit(state: BrokerState, commit: Commit, error: ErrorName, scop
 
 /** Responds to a commit, using `error` for the partitions that have no error of their own. */
 export function respondToCommit(
-  { api, requestId, answers }: Pick<OffsetWrite, 'api' | 'requestId' | 'answers'>,
+  { api, requestId, answers: responses }: Pick<OffsetWrite, 'api' | 'requestId' | 'answers'>,
   error: ErrorName,
   scope: BrokerScope,
 ): void {
   const topics: { name: string; partitions: { partitionIndex: number; errorCode: number }[] }[] = [];
-  for (const { topic, partition, errorCode: own } of answers) {
+  for (const { topic, partition, errorCode: own } of responses) {
     let at = topics.find((each) => each.name === topic);
     if (at === undefined) topics.push((at = { name: topic, partitions: [] }));
     at.partitions.push({ partitionIndex: partition, errorCode: own ?? errorCode(error) });

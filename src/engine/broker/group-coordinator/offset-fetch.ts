@@ -32,12 +32,12 @@ export function onOffsetFetch(
     return state;
   }
   const { groupId, topics } = body;
-  const answer = fetchOffsets(state, { groupId, memberId: null, memberEpoch: -1, topics }, requireStable);
+  const response = fetchOffsets(state, { groupId, memberId: null, memberEpoch: -1, topics }, requireStable);
   scope.effects.push({
     type: 'respond',
     requestId,
     api: 'OffsetFetch',
-    body: offsetFetchResponse({ errorCode: answer.errorCode, topics: answer.topics }),
+    body: offsetFetchResponse({ errorCode: response.errorCode, topics: response.topics }),
   });
   return state;
 }
@@ -92,7 +92,7 @@ function partitionOffsetResponse(
   };
 }
 
-export function hasPendingOffset(group: Group, key: string): boolean {
+function hasPendingOffset(group: Group, key: string): boolean {
   return (
     mapHas(group.pendingOffsets, key) || mapValues(group.pendingTxnOffsets).some((pending) => mapHas(pending, key))
   );

@@ -89,7 +89,7 @@ function forEachGroup(state: BrokerState, scope: BrokerScope, change: (work: Gro
  * Returns the expired offsets (GroupMetadata.removeExpiredOffsets). Retention starts when a group becomes empty, or at
  * the commit for a standalone consumer. In a stable group, only the offsets of unsubscribed topics expire.
  */
-export function expiredOffsets(
+function expiredOffsets(
   group: Group,
   { nowMs, retentionMs }: { readonly nowMs: EpochMs; readonly retentionMs: number },
 ): readonly StoredOffset[] {

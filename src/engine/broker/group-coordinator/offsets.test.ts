@@ -83,7 +83,7 @@ describe('committed offsets', () => {
         producerEpoch: 0,
         topics: [{ name: 'orders', partitions }],
       });
-      expect(calls.send('TxnOffsetCommit', body).answer?.topics[0]?.partitions[0]?.errorCode).toBe(0);
+      expect(calls.send('TxnOffsetCommit', body).response?.topics[0]?.partitions[0]?.errorCode).toBe(0);
     };
     commit(5, 10);
     expect([calls.committed(), calls.committed(true)]).toEqual([-1, 'UNSTABLE_OFFSET_COMMIT']);
@@ -157,7 +157,7 @@ describe('coordinator failover', () => {
     });
     expect([subscribedTopics, members.size]).toEqual([['orders'], 1]);
     expect(calls.heartbeat(memberId)).toBe('NONE');
-    expect(calls.sync(memberId).answer?.assignment).toEqual(assignment([0]));
+    expect(calls.sync(memberId).response?.assignment).toEqual(assignment([0]));
     calls.advance(10_000);
     expect(requireGroup(calls.broker).state).toBe('Empty');
   });
@@ -191,7 +191,7 @@ describe('coordinator failover', () => {
       onTransactionCompleted(state, { producerId: 5, partitions: [0], result: 'COMMIT' }, scope),
     );
     expect(calls.committed()).toBe(9);
-    expect(calls.send('DeleteGroups', { groupsNames: [BILLING] }).answer?.results).toEqual([
+    expect(calls.send('DeleteGroups', { groupsNames: [BILLING] }).response?.results).toEqual([
       { groupId: BILLING, errorCode: 0 },
     ]);
     loseAndRegain(calls.broker);
@@ -205,13 +205,13 @@ describe('group administration', () => {
     const memberId = calls.stableMember('shop');
     calls.commit(1, { memberId, generationId: 1 });
     const list = (statesFilter: readonly string[] = []): readonly unknown[] =>
-      calls.send('ListGroups', listGroupsRequest({ statesFilter })).answer?.groups ?? [];
+      calls.send('ListGroups', listGroupsRequest({ statesFilter })).response?.groups ?? [];
     expect(list(['stable'])).toEqual([
       { groupId: BILLING, protocolType: 'consumer', groupState: 'Stable', groupType: 'classic' },
     ]);
     expect(list(['Empty'])).toEqual([]);
     const describeGroup = (groupId: string): unknown =>
-      calls.send('DescribeGroups', describeGroupsRequest({ groups: [groupId] })).answer?.groups[0];
+      calls.send('DescribeGroups', describeGroupsRequest({ groups: [groupId] })).response?.groups[0];
     expect(describeGroup(BILLING)).toMatchObject({
       groupState: 'Stable',
       protocolData: 'range',
@@ -227,8 +227,9 @@ describe('group administration', () => {
     });
     expect(describeGroup('nobody')).toMatchObject({ errorCode: 0, groupState: 'Dead', members: [] });
     const remove = (): readonly number[] =>
-      calls.send('DeleteGroups', { groupsNames: [BILLING, 'nobody'] }).answer?.results.map((each) => each.errorCode) ??
-      [];
+      calls
+        .send('DeleteGroups', { groupsNames: [BILLING, 'nobody'] })
+        .response?.results.map((each) => each.errorCode) ?? [];
     expect(remove()).toEqual([68, 69]);
     calls.send('LeaveGroup', {
       groupId: BILLING,
@@ -250,7 +251,7 @@ describe('group administration', () => {
       calls.send('OffsetDelete', {
         groupId: BILLING,
         topics: [{ name: 'orders', partitions: [{ partitionIndex: 0 }] }],
-      }).answer?.topics[0]?.partitions[0]?.errorCode;
+      }).response?.topics[0]?.partitions[0]?.errorCode;
     expect(remove()).toBe(86);
     calls.advance(10_000);
     expect(remove()).toBe(0);

@@ -9,14 +9,14 @@ const ROUNDS = 5;
 function fastestRebalanceMs(memberCount: number): number {
   const broker = newLargeGroup(memberCount);
   rebalance(broker);
-  let least = Infinity;
+  let min = Infinity;
   for (let i = 0; i < ROUNDS; i++) {
     const before = process.cpuUsage();
     rebalance(broker);
     const { user, system } = process.cpuUsage(before);
-    least = Math.min(least, (user + system) / 1000);
+    min = Math.min(min, (user + system) / 1000);
   }
-  return least;
+  return min;
 }
 
 test('rebalance cost grows less than quadratically with the number of members', () => {

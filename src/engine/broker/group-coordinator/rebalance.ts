@@ -115,7 +115,7 @@ function completeJoin(work: GroupWork): void {
 }
 
 /** Removes members that missed a deadline. They have no pending requests. */
-export function removeExpiredMembers(
+function removeExpiredMembers(
   work: GroupWork,
   members: readonly GroupMember[],
   reason: 'joinExpired' | 'syncExpired',

@@ -36,11 +36,11 @@ function nextAssignment(
   memberEpoch: number,
   { assignmentEpoch, target, owners, owned }: ReconcileTarget,
 ): ConsumerMember {
-  const kept = member.assigned.filter((key) => target.includes(key));
+  const retained = member.assigned.filter((key) => target.includes(key));
   const revoking = member.assigned.filter((key) => !target.includes(key));
   if (revoking.length > 0 && stillOwns(owned, revoking))
-    return transitionMember(member, 'UNREVOKED_PARTITIONS', { memberEpoch, assigned: kept, revoking });
-  const assigned = target.filter((key) => kept.includes(key) || mapGet(owners, key) === undefined);
+    return transitionMember(member, 'UNREVOKED_PARTITIONS', { memberEpoch, assigned: retained, revoking });
+  const assigned = target.filter((key) => retained.includes(key) || mapGet(owners, key) === undefined);
   const state = assigned.length === target.length ? 'STABLE' : 'UNRELEASED_PARTITIONS';
   return transitionMember(member, state, { memberEpoch: assignmentEpoch, assigned, revoking: [] });
 }

@@ -74,19 +74,19 @@ function assignUniformly({ members, topics }: AssignmentRequest): ServerAssignme
   const exists = new Set(all);
   const taken = new Set(members.flatMap((member) => member.assigned));
   const unassigned = all.filter((key) => !taken.has(key));
-  const least = Math.floor(all.length / members.length);
+  const min = Math.floor(all.length / members.length);
   const extra = all.length % members.length;
   const assignment = new Map<string, string[]>();
   members.forEach(({ memberId, assigned }, i) => {
-    const quota = least + (i < extra ? 1 : 0);
-    const kept = assigned.filter((key) => exists.has(key));
-    unassigned.push(...kept.slice(quota));
-    assignment.set(memberId, kept.slice(0, quota));
+    const quota = min + (i < extra ? 1 : 0);
+    const retained = assigned.filter((key) => exists.has(key));
+    unassigned.push(...retained.slice(quota));
+    assignment.set(memberId, retained.slice(0, quota));
   });
   let next = 0;
   members.forEach(({ memberId }, i) => {
     const own = assignment.get(memberId) ?? [];
-    const quota = least + (i < extra ? 1 : 0);
+    const quota = min + (i < extra ? 1 : 0);
     while (own.length < quota && next < unassigned.length) own.push(unassigned[next++] ?? '');
   });
   return sortedAssignment(assignment, all);
@@ -126,13 +126,13 @@ function assignHeterogeneous({ members, topics }: AssignmentRequest): ServerAssi
       for (let partition = 0; partition < partitionCount; partition++) {
         const key = assignedKey(topicId, partition);
         const owner = subscribers.find(({ memberId }) => assignment.get(memberId)?.includes(key) === true);
-        const least = leastOf(subscribers);
-        if (owner === undefined || least === undefined || sizeOf(owner) - sizeOf(least) < 2) continue;
+        const min = leastOf(subscribers);
+        if (owner === undefined || min === undefined || sizeOf(owner) - sizeOf(min) < 2) continue;
         assignment.set(
           owner.memberId,
           (assignment.get(owner.memberId) ?? []).filter((other) => other !== key),
         );
-        assignment.get(least.memberId)?.push(key);
+        assignment.get(min.memberId)?.push(key);
         moved = true;
       }
     }

@@ -75,10 +75,10 @@ function sync(work: GroupWork, request: ParkedRequest, body: SyncGroupRequest): 
   putMember(group, { ...member, sync: request });
   if (group.leaderId !== memberId) return;
   // A member that the leader omitted gets an empty assignment.
-  const given = new Map(body.assignments.map((each) => [each.memberId, each.assignment]));
+  const provided = new Map(body.assignments.map((each) => [each.memberId, each.assignment]));
   const assignment = membersOf(group).map((each): Assignment => ({
     memberId: each.memberId,
-    assignment: given.get(each.memberId) ?? NO_ASSIGNMENT,
+    assignment: provided.get(each.memberId) ?? NO_ASSIGNMENT,
   }));
   storeGroup(work, assignment, { type: 'assignment', groupId, generationId: group.generationId, memberId, assignment });
 }

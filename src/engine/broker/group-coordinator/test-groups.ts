@@ -46,7 +46,7 @@ export interface Call<Api extends ApiName> {
   readonly id: number;
   readonly api: Api;
   /** This is null while the request is pending. */
-  answer: ResponseBodies[Api] | null;
+  response: ResponseBodies[Api] | null;
 }
 
 /** Sends group requests to a test broker and tracks their responses across steps. */
@@ -68,7 +68,7 @@ export class Calls {
       version === undefined
         ? request(this.broker, api, body, clientId)
         : request(this.broker, api, body, clientId, version);
-    const call: Call<Api> = { id, api, answer: null };
+    const call: Call<Api> = { id, api, response: null };
     this.open.push(call);
     this.settle(this.broker.effects);
     return call;
@@ -81,10 +81,10 @@ export class Calls {
   /** Matches the responses among the effects to their calls. Throws if a request gets two responses. */
   settle(effects: readonly AdapterEffect[]): void {
     for (const call of this.open) {
-      const answers = effects.filter((effect) => effect.type === 'respond' && effect.requestId === call.id);
-      if (answers.length > 1 || (answers.length === 1 && call.answer !== null))
+      const responses = effects.filter((effect) => effect.type === 'respond' && effect.requestId === call.id);
+      if (responses.length > 1 || (responses.length === 1 && call.response !== null))
         throw new Error(`a second answer to ${call.api}`);
-      call.answer ??= responseTo(effects, call.id, call.api);
+      call.response ??= responseTo(effects, call.id, call.api);
     }
   }
 
@@ -93,7 +93,7 @@ export class Calls {
   ): Call<'JoinGroup'> {
     const { clientId = 'c1', version, ...body } = fields;
     const protocols = [{ name: 'range', metadata: subscription(['orders']) }];
-    const asked = joinGroupRequest({
+    const requested = joinGroupRequest({
       groupId: BILLING,
       sessionTimeoutMs: 10_000,
       rebalanceTimeoutMs: 60_000,
@@ -101,7 +101,7 @@ export class Calls {
       protocols,
       ...body,
     });
-    return this.send('JoinGroup', asked, clientId, version);
+    return this.send('JoinGroup', requested, clientId, version);
   }
 
   /** Sends both JoinGroup requests of a dynamic member. The second may still be pending. */
@@ -109,7 +109,7 @@ export class Calls {
     readonly memberId: string;
     readonly call: Call<'JoinGroup'>;
   } {
-    const memberId = this.join(fields).answer?.memberId ?? '';
+    const memberId = this.join(fields).response?.memberId ?? '';
     return { memberId, call: this.join({ ...fields, memberId }) };
   }
 
@@ -166,7 +166,7 @@ export class Calls {
     const groups = [
       { groupId: BILLING, memberId: null, memberEpoch: -1, topics: [{ name: 'orders', partitionIndexes: [0] }] },
     ];
-    const group = this.send('OffsetFetch', offsetFetchRequest({ groups, requireStable })).answer?.groups[0];
+    const group = this.send('OffsetFetch', offsetFetchRequest({ groups, requireStable })).response?.groups[0];
     const partition = group?.topics[0]?.partitions[0];
     const error = errorName(group?.errorCode !== 0 ? (group?.errorCode ?? -1) : (partition?.errorCode ?? -1));
     return error === 'NONE' ? (partition?.committedOffset ?? -99) : error;
@@ -183,11 +183,11 @@ export class Calls {
 
 /** Returns the response's error name, or `parked` if the request is still pending. */
 export function errorOf(call: Call<'JoinGroup' | 'SyncGroup' | 'Heartbeat' | 'LeaveGroup'>): string {
-  return call.answer === null ? 'parked' : errorName(call.answer.errorCode);
+  return call.response === null ? 'parked' : errorName(call.response.errorCode);
 }
 
 export function commitErrorOf(call: Call<'OffsetCommit'>): string {
-  return call.answer === null ? 'parked' : errorName(call.answer.topics[0]?.partitions[0]?.errorCode ?? -1);
+  return call.response === null ? 'parked' : errorName(call.response.topics[0]?.partitions[0]?.errorCode ?? -1);
 }
 
 export function subscription(topics: readonly string[]): Uint8Array {

@@ -21,7 +21,7 @@ export function onTxnOffsetCommit(
 ): BrokerState {
   const { groupId, memberId, groupInstanceId, generationId, producerId, producerEpoch } = body;
   const { nowMs } = scope.context;
-  const asked = body.topics.flatMap(({ name: topic, partitions }) =>
+  const requested = body.topics.flatMap(({ name: topic, partitions }) =>
     partitions.map((each): CommittedOffset => ({
       topic,
       partition: each.partitionIndex,
@@ -32,7 +32,7 @@ export function onTxnOffsetCommit(
       expireTimestampMs: -1,
     })),
   );
-  const { partitions, answers } = validateCommitPartitions(state, asked);
+  const { partitions, answers: responses } = validateCommitPartitions(state, requested);
   const commit: Commit = {
     api: 'TxnOffsetCommit',
     requestId,
@@ -43,7 +43,7 @@ export function onTxnOffsetCommit(
     producerId,
     producerEpoch,
     partitions,
-    answers,
+    answers: responses,
   };
   const group =
     findGroup(state, groupId) ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), nowMs);
@@ -54,7 +54,7 @@ export function onTxnOffsetCommit(
       : (groupError(state, groupId) ??
         (modern === null ? txnCommitError(group, commit) : txnEpochError(modern, commit)));
   if (error !== null) {
-    respondToCommit({ api: commit.api, requestId, answers }, error, scope);
+    respondToCommit({ api: commit.api, requestId, answers: responses }, error, scope);
     return state;
   }
   return changeGroup(state, group, scope, (work) => storeOffsets(work, commit));
@@ -64,8 +64,8 @@ export function onTxnOffsetCommit(
  * Reports a stale member epoch as ILLEGAL_GENERATION, because producers do not know member epochs
  * (OffsetMetadataManager.validateTransactionalOffsetCommit).
  */
-function txnEpochError(...asked: Parameters<typeof epochError>): ErrorName | null {
-  const error = epochError(...asked);
+function txnEpochError(...requested: Parameters<typeof epochError>): ErrorName | null {
+  const error = epochError(...requested);
   return error === 'STALE_MEMBER_EPOCH' ? 'ILLEGAL_GENERATION' : error;
 }
 

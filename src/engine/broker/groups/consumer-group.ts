@@ -179,7 +179,7 @@ export function assignedKey(topicId: Uuid, partition: PartitionId): string {
   return `${topicId}:${partition}`;
 }
 
-export function readAssignedKey(key: string): { readonly topicId: Uuid; readonly partition: PartitionId } {
+function readAssignedKey(key: string): { readonly topicId: Uuid; readonly partition: PartitionId } {
   const at = key.indexOf(':');
   return { topicId: key.slice(0, at), partition: Number(key.slice(at + 1)) };
 }

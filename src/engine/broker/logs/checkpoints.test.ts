@@ -146,12 +146,12 @@ test.each([
   const configs = { 'log.dirs': '/data-1,/data-2' };
   const logDirs = resolveLogDirs(configs);
   const files = appendToFile(emptyTree(), `data-1/${name}`, utf8Encode('0\n1\norders 0 1x\n'));
-  const facts = {
+  const params = {
     logDirs: { online: logDirs, offline: [] },
     cleanDirs: [],
     brokerConfigs: configs,
     topicConfigs: emptyMap<never>(),
   };
-  const outcome = loadLogs(files, facts, newTestDisk().scope);
+  const outcome = loadLogs(files, params, newTestDisk().scope);
   expect(outcome).toMatchObject({ ok: false, failedDir: { path: '/data-1' } });
 });

@@ -186,7 +186,7 @@ describe('DeleteRecords', () => {
       'admin',
     );
   }
-  const answers = (effects: readonly AdapterEffect[]): readonly (readonly number[])[] =>
+  const responses = (effects: readonly AdapterEffect[]): readonly (readonly number[])[] =>
     effects.flatMap((effect) =>
       effect.type === 'respond' && effect.api === 'DeleteRecords'
         ? effect.body.topics.flatMap((topic) => topic.partitions.map((one) => [one.errorCode, one.lowWatermark]))
@@ -204,19 +204,19 @@ describe('DeleteRecords', () => {
   test('advances the log start offset immediately and responds once the follower has too', () => {
     const broker = leader();
     deleteRecords(broker, 3);
-    expect([answers(broker.effects), testPartition(broker).log.logStartOffset]).toEqual([[], 3]);
+    expect([responses(broker.effects), testPartition(broker).log.logStartOffset]).toEqual([[], 3]);
     followerFetch(broker, 2, 4, { logStartOffset: 2 });
-    expect(answers(broker.effects)).toEqual([]);
+    expect(responses(broker.effects)).toEqual([]);
     followerFetch(broker, 2, 4, { logStartOffset: 3 });
-    expect(answers(broker.effects)).toEqual([[0, 3]]);
+    expect(responses(broker.effects)).toEqual([[0, 3]]);
   });
 
   test('treats -1 as the high watermark and times out with the low watermark if a follower stops fetching', () => {
     const broker = leader();
     deleteRecords(broker, -1, 700);
     expect(testPartition(broker).log.logStartOffset).toBe(4);
-    expect(answers(advance(broker, 699))).toEqual([]);
-    expect(answers(advance(broker, 1))).toEqual([[7, 0]]);
+    expect(responses(advance(broker, 699))).toEqual([]);
+    expect(responses(advance(broker, 1))).toEqual([[7, 0]]);
   });
 
   test.each([
@@ -226,7 +226,7 @@ describe('DeleteRecords', () => {
   ])('rejects an offset %s and changes nothing', (_, offset, configs, error) => {
     const broker = leader(configs);
     deleteRecords(broker, offset);
-    expect([answers(broker.effects), testPartition(broker).log.logStartOffset]).toEqual([[[error, -1]], 0]);
+    expect([responses(broker.effects), testPartition(broker).log.logStartOffset]).toEqual([[[error, -1]], 0]);
   });
 
   test('returns errors for an unknown topic and for a replica that is not the leader', () => {
@@ -237,7 +237,7 @@ describe('DeleteRecords', () => {
       { topics: [{ name: 'other', partitions: [{ partitionIndex: 0, offset: 0 }] }], timeoutMs: 1000 },
       'admin',
     );
-    expect(answers(broker.effects)).toEqual([[3, -1]]);
+    expect(responses(broker.effects)).toEqual([[3, -1]]);
     const follower = newTestBroker(2);
     makeLeader(follower, [2, 1]);
     request(
@@ -246,6 +246,6 @@ describe('DeleteRecords', () => {
       { topics: [{ name: TOPIC, partitions: [{ partitionIndex: 7, offset: 0 }] }], timeoutMs: 1000 },
       'admin',
     );
-    expect(answers(follower.effects)).toEqual([[3, -1]]);
+    expect(responses(follower.effects)).toEqual([[3, -1]]);
   });
 });

@@ -49,15 +49,15 @@ function minReplicatedOffset(
     sessions: replication.sessions,
   };
   const isr = maximalIsr(role);
-  let least = leaderEndOffset;
+  let min = leaderEndOffset;
   for (const follower of role.followers) {
-    if (follower.logEndOffset >= least) continue;
+    if (follower.logEndOffset >= min) continue;
     const counts =
       isr.includes(follower.brokerId) ||
       (isCaughtUp(follower, at) && hasAliveBroker(replication.metadata, follower.brokerId));
-    if (counts) least = follower.logEndOffset;
+    if (counts) min = follower.logEndOffset;
   }
-  return least;
+  return min;
 }
 
 /**

@@ -124,7 +124,7 @@ export type EpochError = 'FENCED_LEADER_EPOCH' | 'UNKNOWN_LEADER_EPOCH';
  * Returns the error for a request's leader epoch, or null if it matches or is absent
  * (Partition.checkCurrentLeaderEpoch, KIP-320).
  */
-export function checkLeaderEpoch(partition: Partition, currentLeaderEpoch: LeaderEpoch): EpochError | null {
+function checkLeaderEpoch(partition: Partition, currentLeaderEpoch: LeaderEpoch): EpochError | null {
   if (currentLeaderEpoch === NO_EPOCH || currentLeaderEpoch === partition.leaderEpoch) return null;
   return currentLeaderEpoch < partition.leaderEpoch ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
 }

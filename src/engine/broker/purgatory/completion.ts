@@ -117,7 +117,7 @@ function availableInPartition(
 }
 
 /** Completes the delayed produces on this partition that have no pending acks. */
-export function completeProduces(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
+function completeProduces(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   let next = state;
   for (const requestId of watchersOf(state.delayedProduce, key)) {
     const operation = findOperation(next.delayedProduce, requestId);

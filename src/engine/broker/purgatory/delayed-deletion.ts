@@ -28,10 +28,10 @@ export function checkLowWatermark(state: BrokerState, status: DeleteRecordsStatu
 /** Returns the lowest log start offset of the live replicas, or null on a follower (Partition.lowWatermarkIfLeader). */
 function lowWatermarkOf(state: BrokerState, { role, log }: Partition): Offset | null {
   if (role.kind !== 'leader') return null;
-  let least = log.logStartOffset;
+  let min = log.logStartOffset;
   for (const follower of role.followers)
-    if (hasAliveBroker(state.metadata, follower.brokerId)) least = Math.min(least, follower.logStartOffset);
-  return least;
+    if (hasAliveBroker(state.metadata, follower.brokerId)) min = Math.min(min, follower.logStartOffset);
+  return min;
 }
 
 /** Completes the delayed deletions on this partition that no longer wait for any replica. */

@@ -164,12 +164,12 @@ function write(
 }
 
 /** Handles the result of a direct ISR write. */
-export function onIsrWritten(state: BrokerState, answer: AlterPartitionResult, scope: BrokerScope): BrokerState {
-  const isrWritesInFlight = state.isrWritesInFlight.filter((key) => key !== answer.item.key);
-  return onIsrResult(assignFields(copyBroker(state), { isrWritesInFlight }), answer, scope);
+export function onIsrWritten(state: BrokerState, response: AlterPartitionResult, scope: BrokerScope): BrokerState {
+  const isrWritesInFlight = state.isrWritesInFlight.filter((key) => key !== response.item.key);
+  return onIsrResult(assignFields(copyBroker(state), { isrWritesInFlight }), response, scope);
 }
 
-export function alterPartitionContext(state: BrokerState): AlterPartitionContext {
+function alterPartitionContext(state: BrokerState): AlterPartitionContext {
   const { metadata, identity, brokerEpoch } = state;
   return { brokerId: identity.brokerId, brokerEpoch, controller: nodeOf(metadata, metadata.controllerId) };
 }
@@ -180,10 +180,15 @@ export function onAlterPartition(
   input: SystemInput<WireMessage, never>,
   scope: BrokerScope,
 ): BrokerState {
-  const { manager, answers } = onAlterPartitionInput(state.alterPartition, input, alterPartitionContext(state), scope);
+  const { manager, answers: responses } = onAlterPartitionInput(
+    state.alterPartition,
+    input,
+    alterPartitionContext(state),
+    scope,
+  );
   let next: BrokerState = assignFields(copyBroker(state), { alterPartition: manager });
-  if (answers === null) return next;
-  for (const answer of answers) next = onIsrResult(next, answer, scope);
+  if (responses === null) return next;
+  for (const response of responses) next = onIsrResult(next, response, scope);
   return assignFields(copyBroker(next), {
     alterPartition: completeAlterPartition(next.alterPartition, alterPartitionContext(next), scope),
   });
@@ -192,8 +197,8 @@ export function onAlterPartition(
 /**
  * Applies a result only if it matches the pending change, because the epoch or role may have changed since the request.
  */
-function onIsrResult(state: BrokerState, answer: AlterPartitionResult, scope: BrokerScope): BrokerState {
-  const { item } = answer;
+function onIsrResult(state: BrokerState, response: AlterPartitionResult, scope: BrokerScope): BrokerState {
+  const { item } = response;
   const partition = getPartition(state, item.key);
   if (partition === null || partition.role.kind !== 'leader') return state;
   const { pendingIsr } = partition.role;
@@ -203,8 +208,8 @@ function onIsrResult(state: BrokerState, answer: AlterPartitionResult, scope: Br
     pendingIsr.partitionEpoch !== item.partitionEpoch
   )
     return state;
-  if (answer.error !== null) return onRejected(state, partition, partition.role, answer.error, scope);
-  return onConfirmed(state, partition, { role: partition.role, pendingIsr, confirmed: answer.state }, scope);
+  if (response.error !== null) return onRejected(state, partition, partition.role, response.error, scope);
+  return onConfirmed(state, partition, { role: partition.role, pendingIsr, confirmed: response.state }, scope);
 }
 
 /** Handles a rejected ISR change (Partition.handleAlterPartitionError). */

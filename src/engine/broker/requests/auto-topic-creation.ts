@@ -73,11 +73,11 @@ export function createTopics(
 export function createInternalTopic(
   state: BrokerState,
   topic: CreateTopicsRequestCreatableTopic,
-  answer: Extract<BrokerEffect, { readonly type: 'respond' }>,
+  response: Extract<BrokerEffect, { readonly type: 'respond' }>,
   scope: BrokerScope,
 ): BrokerState {
-  if (!isBeingCreated(state, topic.name)) return createTopics(state, [topic], { type: 'answer', answer }, scope);
-  scope.effects.push(answer);
+  if (!isBeingCreated(state, topic.name)) return createTopics(state, [topic], { type: 'answer', response }, scope);
+  scope.effects.push(response);
   return state;
 }
 

@@ -70,10 +70,10 @@ interface DeletionTarget {
 function deleteFromPartition(
   state: BrokerState,
   target: DeletionTarget,
-  asked: { readonly from: string; readonly scope: BrokerScope },
+  requested: { readonly from: string; readonly scope: BrokerScope },
 ): { readonly state: BrokerState; readonly status: DeleteRecordsStatus } {
   const { topic, partition } = target;
-  const { from, scope } = asked;
+  const { from, scope } = requested;
   const { brokerId } = state.identity;
   const key = partitionKey(topic, partition);
   const hosted = getPartition(state, key);

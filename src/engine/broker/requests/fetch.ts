@@ -66,18 +66,18 @@ export function onFetch(
   const partitions =
     refused.length === 0
       ? opened.partitions
-      : opened.partitions.filter((asked) => !refused.some((each) => each.asked === asked));
+      : opened.partitions.filter((requested) => !refused.some((each) => each.requested === requested));
   const reading = startReading(params);
   let next = opened.state;
   for (const each of refused) next = rejectPartition(next, each, from, scope);
-  for (const asked of partitions) next = fetchPartition(next, asked, { from, reading }, scope);
+  for (const requested of partitions) next = fetchPartition(next, requested, { from, reading }, scope);
   let { context } = opened;
   if (context.kind === 'incremental') ({ state: next, context } = touchSession(next, context.session, scope));
   const answersNow =
     reading.mustRespond || params.maxWaitMs <= 0 || partitions.length === 0 || bytesRead(reading) >= params.minBytes;
   if (!answersNow) {
     const { nowUs } = scope.context;
-    const keys = partitions.map((asked) => asked.key);
+    const keys = partitions.map((requested) => requested.key);
     const operation: DelayedFetch = {
       requestId,
       parkedUs: nowUs,
@@ -89,7 +89,7 @@ export function onFetch(
       refused,
     };
     // Unchanged partitions have no data.
-    const changedPartitions = reading.found.map((each) => each.asked);
+    const changedPartitions = reading.found.map((each) => each.requested);
     if (!canComplete(next, operation, changedPartitions, scope))
       return withDelayedFetch(next, park(next.delayedFetch, operation, scope));
   }
@@ -124,12 +124,16 @@ function isolationOf(body: FetchRequest): FetchIsolation {
 function unknownPartitions(state: BrokerState, partitions: readonly FetchedPartition[]): readonly RejectedPartition[] {
   let refused: RejectedPartition[] | null = null;
   let topic: TopicMetadata | null = null;
-  for (const asked of partitions) {
-    if (topic === null || topic.topic !== asked.topic) topic = findTopic(state.metadata, asked.topic);
-    if (asked.key !== '' && topic !== null && (arrayGet(topic.partitions, asked.fetch.partition) ?? null) !== null)
+  for (const requested of partitions) {
+    if (topic === null || topic.topic !== requested.topic) topic = findTopic(state.metadata, requested.topic);
+    if (
+      requested.key !== '' &&
+      topic !== null &&
+      (arrayGet(topic.partitions, requested.fetch.partition) ?? null) !== null
+    )
       continue;
     refused ??= [];
-    refused.push({ asked, error: asked.key === '' ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION' });
+    refused.push({ requested, error: requested.key === '' ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION' });
   }
   return refused ?? NONE_REJECTED;
 }
@@ -142,35 +146,35 @@ interface Fetcher {
 
 function rejectPartition(
   state: BrokerState,
-  { asked, error }: RejectedPartition,
+  { requested, error }: RejectedPartition,
   from: Fetcher,
   scope: BrokerScope,
 ): BrokerState {
-  traceRejection(state, { asked, params: from.params, error }, scope);
-  return from.sessionId === 0 ? state : leaveSession(state, from.sessionId, asked.key);
+  traceRejection(state, { requested, params: from.params, error }, scope);
+  return from.sessionId === 0 ? state : leaveSession(state, from.sessionId, requested.key);
 }
 
 /** Reads one partition and records a follower's position, unless nothing has changed since the last fetch. */
 function fetchPartition(
   state: BrokerState,
-  asked: FetchedPartition,
+  requested: FetchedPartition,
   fetch: { readonly from: Fetcher; readonly reading: FetchReadState },
   scope: BrokerScope,
 ): BrokerState {
   const { from, reading } = fetch;
-  const partition = getPartition(state, asked.key);
+  const partition = getPartition(state, requested.key);
   if (
     partition !== null &&
-    isUnchanged(partition, asked, from.params) &&
-    (!isFromFollower(from.params) || isTrackedBySession(partition, asked, from))
+    isUnchanged(partition, requested, from.params) &&
+    (!isFromFollower(from.params) || isTrackedBySession(partition, requested, from))
   )
     return state;
-  const read = readNext(state, asked, reading, scope);
-  if (read.error !== null) traceRejection(state, { asked, params: from.params, error: read.error }, scope);
+  const read = readNext(state, requested, reading, scope);
+  if (read.error !== null) traceRejection(state, { requested, params: from.params, error: read.error }, scope);
   if (!isFromFollower(from.params)) return state;
   if (read.error === null && read.divergingEpoch === null)
-    return recordFollowerFetch(state, asked, { read, from }, scope);
-  return from.sessionId === 0 ? state : leaveSession(state, from.sessionId, asked.key);
+    return recordFollowerFetch(state, requested, { read, from }, scope);
+  return from.sessionId === 0 ? state : leaveSession(state, from.sessionId, requested.key);
 }
 
 /** Returns whether the follower is in sync, has not moved and is already tracked by this session. */
@@ -193,16 +197,16 @@ function isTrackedBySession({ role }: Partition, { fetch }: FetchedPartition, { 
  */
 function recordFollowerFetch(
   state: BrokerState,
-  asked: FetchedPartition,
+  requested: FetchedPartition,
   fetched: { readonly read: PartitionRead; readonly from: Fetcher },
   scope: BrokerScope,
 ): BrokerState {
   const { params, sessionId } = fetched.from;
-  const partition = getPartition(state, asked.key);
+  const partition = getPartition(state, requested.key);
   if (partition === null || partition.role.kind !== 'leader') return state;
   const before = findFollower(partition.role, params.replicaId);
   if (before === null) return state;
-  const { fetchOffset, logStartOffset } = asked.fetch;
+  const { fetchOffset, logStartOffset } = requested.fetch;
   const follower = updateFetchState(detachFromSession(before, state.fetchSessions), {
     fetchOffset,
     logStartOffset,
@@ -214,22 +218,22 @@ function recordFollowerFetch(
   const updated = withRole(partition, withFollower(partition.role, follower));
   const next = maybeExpandIsr(putPartition(state, updated), updated, follower, scope);
   if (before.logEndOffset === follower.logEndOffset)
-    return before.logStartOffset < follower.logStartOffset ? completeDeletions(next, asked.key, scope) : next;
-  const current = getPartition(next, asked.key) ?? updated;
+    return before.logStartOffset < follower.logStartOffset ? completeDeletions(next, requested.key, scope) : next;
+  const current = getPartition(next, requested.key) ?? updated;
   const advanced = maybeIncrementLeaderHighWatermark(current, replicationContext(next), scope);
   if (advanced === current && before.logStartOffset < follower.logStartOffset)
-    return completeDeletions(next, asked.key, scope);
-  return advanced === current ? next : completeAllOperations(putPartition(next, advanced), asked.key, scope);
+    return completeDeletions(next, requested.key, scope);
+  return advanced === current ? next : completeAllOperations(putPartition(next, advanced), requested.key, scope);
 }
 
 function traceRejection(
   state: BrokerState,
-  rejection: { readonly asked: FetchedPartition; readonly params: FetchParams; readonly error: ErrorName },
+  rejection: { readonly requested: FetchedPartition; readonly params: FetchParams; readonly error: ErrorName },
   scope: BrokerScope,
 ): void {
-  const { asked, params, error } = rejection;
+  const { requested, params, error } = rejection;
   const { brokerId } = state.identity;
-  const { topic, fetch } = asked;
+  const { topic, fetch } = requested;
   scope.effects.push({
     type: 'trace',
     event: {

@@ -84,7 +84,7 @@ export function onTopicsCreated(
   const { state: next, ended } = endCreation(state, creation);
   if (ended === null) return state;
   const { requester } = ended;
-  if (requester.type === 'answer') scope.effects.push(requester.answer);
+  if (requester.type === 'answer') scope.effects.push(requester.response);
   if (requester.type !== 'metadata') return next;
   const errors = {
     ...requester.refused,

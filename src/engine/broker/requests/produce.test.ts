@@ -157,8 +157,8 @@ describe('Produce', () => {
         topicData: [{ name: TOPIC, partitionData: [{ index: 0, records: [damaged] }] }],
       }),
     );
-    const answer = responseTo(leader.effects, id, 'Produce')?.responses[0]?.partitionResponses[0];
-    expect(answer).toMatchObject({
+    const response = responseTo(leader.effects, id, 'Produce')?.responses[0]?.partitionResponses[0];
+    expect(response).toMatchObject({
       errorCode: errorCode('CORRUPT_MESSAGE'),
       errorMessage: null,
       recordErrors: [],

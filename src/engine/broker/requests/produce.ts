@@ -122,9 +122,9 @@ function respondOrDelay(
 
 /** Returns an unused negative id for a coordinator's delayed append. Client requests have positive ids. */
 function freeOperationId(state: BrokerState): number {
-  let least = 0;
-  for (const { requestId } of state.delayedProduce.operations) if (requestId < least) least = requestId;
-  return least - 1;
+  let min = 0;
+  for (const { requestId } of state.delayedProduce.operations) if (requestId < min) min = requestId;
+  return min - 1;
 }
 
 interface PartitionProduce {

@@ -150,7 +150,7 @@ export function leaveSession(state: BrokerState, sessionId: number, key: string)
     : putPartition(state, withRole(partition, withFollower(role, detachFromSession(follower, state.fetchSessions))));
 }
 
-export function closeSession(state: BrokerState, session: FetchSession): BrokerState {
+function closeSession(state: BrokerState, session: FetchSession): BrokerState {
   let next = state;
   if (session.privileged)
     for (const partition of session.partitions) next = leaveSession(next, session.sessionId, partition.key);

@@ -40,12 +40,12 @@ export interface FetchReadState {
 }
 
 export interface FoundPartition {
-  readonly asked: FetchedPartition;
+  readonly requested: FetchedPartition;
   readonly read: PartitionRead;
 }
 
 export interface PartitionResponse {
-  readonly asked: FetchedPartition;
+  readonly requested: FetchedPartition;
   readonly data: FetchResponsePartitionData;
 }
 
@@ -65,12 +65,12 @@ export function bytesRead({ found }: FetchReadState): number {
  */
 export function readNext(
   state: BrokerState,
-  asked: FetchedPartition,
+  requested: FetchedPartition,
   reading: FetchReadState,
   scope: BrokerScope,
 ): PartitionRead {
   const limits = { maxBytes: reading.limitBytes, minOneMessage: reading.minOneMessage, nowMs: scope.context.nowMs };
-  const read = applyDiskCorruption(state, asked, readPartition(state, asked, reading.params, limits), scope);
+  const read = applyDiskCorruption(state, requested, readPartition(state, requested, reading.params, limits), scope);
   if (read.fileRead !== null) {
     reading.minOneMessage = false;
     reading.fileReads.push(read.fileRead);
@@ -78,7 +78,7 @@ export function readNext(
   reading.limitBytes = Math.max(0, reading.limitBytes - read.sizeBytes);
   if (read.error !== null || read.divergingEpoch !== null || read.preferredReadReplica !== NO_PREFERRED_REPLICA)
     reading.mustRespond = true;
-  reading.found.push({ asked, read });
+  reading.found.push({ requested, read });
   return read;
 }
 
@@ -89,14 +89,18 @@ export function readNext(
  */
 function applyDiskCorruption(
   state: BrokerState,
-  asked: FetchedPartition,
+  requested: FetchedPartition,
   read: PartitionRead,
   scope: BrokerScope,
 ): PartitionRead {
   const { fileRead } = read;
   const flipped = fileRead === null ? null : scope.context.flippedBits(fileRead.path);
   if (fileRead === null || flipped === null) return read;
-  const corruptAt = firstCorruptHeader(requirePartition(state, asked.key).log, asked.fetch.fetchOffset, flipped);
+  const corruptAt = firstCorruptHeader(
+    requirePartition(state, requested.key).log,
+    requested.fetch.fetchOffset,
+    flipped,
+  );
   if (corruptAt <= fileRead.position) return failedRead('CORRUPT_MESSAGE');
   const records: Uint8Array[] = [];
   let end = fileRead.position;
@@ -117,9 +121,9 @@ export function readAll(
   scope: BrokerScope,
 ): FetchReadState {
   const reading = startReading(params);
-  for (const asked of partitions) {
-    const partition = getPartition(state, asked.key);
-    if (partition === null || !isUnchanged(partition, asked, params)) readNext(state, asked, reading, scope);
+  for (const requested of partitions) {
+    const partition = getPartition(state, requested.key);
+    if (partition === null || !isUnchanged(partition, requested, params)) readNext(state, requested, reading, scope);
   }
   return reading;
 }
@@ -131,20 +135,22 @@ export function buildPartitionResponses(
   { refused, params }: { readonly refused: readonly RejectedPartition[]; readonly params: FetchParams },
 ): readonly PartitionResponse[] {
   const entries: PartitionResponse[] = [];
-  for (const { asked, read } of found) entries.push({ asked, data: partitionResponse(state, asked, read, params) });
-  for (const { asked, error } of refused) entries.push({ asked, data: partitionErrorResponse(asked, error) });
+  for (const { requested, read } of found)
+    entries.push({ requested, data: partitionResponse(state, requested, read, params) });
+  for (const { requested, error } of refused)
+    entries.push({ requested, data: partitionErrorResponse(requested, error) });
   return entries;
 }
 
 function partitionResponse(
   state: BrokerState,
-  asked: FetchedPartition,
+  requested: FetchedPartition,
   read: PartitionRead,
   params: FetchParams,
 ): FetchResponsePartitionData {
   const { divergingEpoch } = read;
   return {
-    partitionIndex: asked.fetch.partition,
+    partitionIndex: requested.fetch.partition,
     errorCode: read.error === null ? 0 : errorCode(read.error),
     highWatermark: read.highWatermark,
     lastStableOffset: read.lastStableOffset,
@@ -153,7 +159,7 @@ function partitionResponse(
       divergingEpoch === null
         ? NO_DIVERGENCE
         : { epoch: divergingEpoch.leaderEpoch, endOffset: divergingEpoch.endOffset },
-    currentLeader: read.error === null ? NO_LEADER : leaderHint(state, asked, read.error, params),
+    currentLeader: read.error === null ? NO_LEADER : leaderHint(state, requested, read.error, params),
     snapshotId: NO_SNAPSHOT,
     abortedTransactions:
       read.abortedTransactions?.map(({ producerId, firstOffset }) => ({ producerId, firstOffset })) ?? null,
@@ -165,7 +171,7 @@ function partitionResponse(
 /** Returns the current leader for a fetcher that contacted the wrong broker (KIP-951). */
 function leaderHint(
   state: BrokerState,
-  asked: FetchedPartition,
+  requested: FetchedPartition,
   error: ErrorName,
   params: FetchParams,
 ): FetchResponsePartitionData['currentLeader'] {
@@ -174,12 +180,12 @@ function leaderHint(
     (error !== 'NOT_LEADER_OR_FOLLOWER' && error !== 'FENCED_LEADER_EPOCH')
   )
     return NO_LEADER;
-  return currentLeader(state, asked.topic, asked.fetch.partition);
+  return currentLeader(state, requested.topic, requested.fetch.partition);
 }
 
-function partitionErrorResponse(asked: FetchedPartition, error: ErrorName): FetchResponsePartitionData {
+function partitionErrorResponse(requested: FetchedPartition, error: ErrorName): FetchResponsePartitionData {
   return {
-    partitionIndex: asked.fetch.partition,
+    partitionIndex: requested.fetch.partition,
     errorCode: errorCode(error),
     highWatermark: -1,
     lastStableOffset: -1,
@@ -224,10 +230,11 @@ export function sessionErrorResponse(error: ErrorName): FetchResponse {
 function groupByTopic(entries: readonly PartitionResponse[]): readonly FetchResponseFetchableTopicResponse[] {
   if (entries.length === 0) return NO_RESPONSES;
   const topics: { topic: string; topicId: Uuid; partitions: FetchResponsePartitionData[] }[] = [];
-  for (const { asked, data } of entries) {
+  for (const { requested, data } of entries) {
     const last = topics[topics.length - 1];
-    if (last !== undefined && last.topicId === asked.topicId && last.topic === asked.topic) last.partitions.push(data);
-    else topics.push({ topic: asked.topic, topicId: asked.topicId, partitions: [data] });
+    if (last !== undefined && last.topicId === requested.topicId && last.topic === requested.topic)
+      last.partitions.push(data);
+    else topics.push({ topic: requested.topic, topicId: requested.topicId, partitions: [data] });
   }
   return topics;
 }

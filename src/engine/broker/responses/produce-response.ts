@@ -16,7 +16,7 @@ export interface ProduceOutcome {
   readonly statuses: readonly ProduceStatus[];
 }
 
-export const NO_CURRENT_LEADER = produceResponseLeaderIdAndEpoch();
+const NO_CURRENT_LEADER = produceResponseLeaderIdAndEpoch();
 const NO_OFFSET = -1;
 
 /** Builds one partition's produce response, with defaults for the omitted fields. */

@@ -44,7 +44,7 @@ export function respondToFetch(
     const wanted = {
       privileged: isFromFollower(params),
       usesTopicIds,
-      partitions: entries.map(({ asked, data }) => withSentOffsets(asked, data)),
+      partitions: entries.map(({ requested, data }) => withSentOffsets(requested, data)),
     };
     ({ state: next, sessionId } = createSession(state, wanted, scope));
   }
@@ -64,8 +64,8 @@ function countThrottled(
   scope: BrokerScope,
 ): BrokerState {
   if (!isFromFollower(params) || !hasQuota(state, 'leader')) return state;
-  const throttled = entries.filter(({ asked }) => {
-    const partition = getPartition(state, asked.key);
+  const throttled = entries.filter(({ requested }) => {
+    const partition = getPartition(state, requested.key);
     return partition !== null && isThrottled(partition, 'leader', state.identity.brokerId);
   });
   return recordTransfer(
@@ -118,11 +118,11 @@ function respondInSession(
 }
 
 /** Returns whether a partition belongs in an incremental response (CachedPartition.maybeUpdateResponseData). */
-function hasChanges({ asked, read }: FoundPartition): boolean {
+function hasChanges({ requested, read }: FoundPartition): boolean {
   return (
     read.sizeBytes > 0 ||
-    read.highWatermark !== asked.highWatermark ||
-    read.logStartOffset !== asked.logStartOffset ||
+    read.highWatermark !== requested.highWatermark ||
+    read.logStartOffset !== requested.logStartOffset ||
     read.error !== null ||
     read.preferredReadReplica !== NO_PREFERRED_REPLICA ||
     read.divergingEpoch !== null
@@ -157,8 +157,8 @@ function applySentOffsets(
   let at = 0;
   for (const partition of partitions) {
     const next = updates[at];
-    if (next === undefined || next.asked !== partition) {
-      unserved.push(refused.some(({ asked }) => asked === partition) ? withoutOffsets(partition) : partition);
+    if (next === undefined || next.requested !== partition) {
+      unserved.push(refused.some(({ requested }) => requested === partition) ? withoutOffsets(partition) : partition);
       continue;
     }
     at += 1;

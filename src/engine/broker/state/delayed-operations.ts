@@ -69,7 +69,7 @@ export type FetchContext =
 
 /** A partition that was rejected before reading. These come last in the response. */
 export interface RejectedPartition {
-  readonly asked: FetchedPartition;
+  readonly requested: FetchedPartition;
   readonly error: 'UNKNOWN_TOPIC_ID' | 'UNKNOWN_TOPIC_OR_PARTITION';
 }
 

@@ -59,7 +59,7 @@ export interface PartitionCommitResult {
 /** The context of a write: the response to send when it completes and the state to restore if it fails. */
 export interface ConsumerGroupWrite {
   readonly groupId: string;
-  readonly answer: { readonly requestId: number; readonly body: ConsumerGroupHeartbeatResponse } | null;
+  readonly response: { readonly requestId: number; readonly body: ConsumerGroupHeartbeatResponse } | null;
   /** This is null if the group did not exist. */
   readonly before: ConsumerGroup | null;
 }

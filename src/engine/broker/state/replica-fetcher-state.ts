@@ -43,14 +43,14 @@ export type FetcherRequest =
   /** Fetches the partitions in the session. */
   | { readonly kind: 'fetch' }
   /** Requests the leader's end offset for each partition's latest epoch (before 2.7). */
-  | { readonly kind: 'epochEnds'; readonly asked: readonly SessionPartition[] }
+  | { readonly kind: 'epochEnds'; readonly requested: readonly SessionPartition[] }
   /**
    * Requests the leader's log end offset after OFFSET_OUT_OF_RANGE, and then its start offset if needed. The `waiting`
    * partitions are handled next.
    */
   | {
       readonly kind: 'listOffsets';
-      readonly asked: SessionPartition;
+      readonly requested: SessionPartition;
       readonly bound: 'latest' | 'earliest';
       readonly leaderEndOffset: Offset;
       readonly waiting: readonly SessionPartition[];

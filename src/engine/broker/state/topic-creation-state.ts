@@ -30,7 +30,7 @@ export type CreationRequester =
       readonly frame: RequestFrameOf<'Metadata'>;
       readonly refused: TopicErrors;
     }
-  | { readonly type: 'answer'; readonly answer: Extract<BrokerEffect, { readonly type: 'respond' }> }
+  | { readonly type: 'answer'; readonly response: Extract<BrokerEffect, { readonly type: 'respond' }> }
   | { readonly type: 'nobody' };
 
 /** Maps each requested topic that does not exist to the error returned to the client. */

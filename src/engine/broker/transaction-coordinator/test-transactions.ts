@@ -44,7 +44,7 @@ export class Transactions {
   /** The client id and API of each request that the broker sent to itself, in order. */
   readonly requests: string[] = [];
   private readonly answers = new Map<number, ResponseBodies[ApiName]>();
-  private readonly asked = new Map<
+  private readonly requested = new Map<
     number,
     { readonly owner: string; readonly connection: number; readonly frame: RequestFrame }
   >();
@@ -89,16 +89,16 @@ export class Transactions {
   init(fields: Partial<InitProducerIdRequest> = {}): InitProducerIdResponse {
     const body = initProducerIdRequest({ transactionalId: PAY, transactionTimeoutMs: 60_000, ...fields });
     const first = this.call('InitProducerId', body);
-    const answer =
+    const response =
       first !== null && errorName(first.errorCode) === 'COORDINATOR_LOAD_IN_PROGRESS'
         ? this.call('InitProducerId', body)
         : first;
-    if (answer === null) throw new Error('InitProducerId was not answered');
-    return answer;
+    if (response === null) throw new Error('InitProducerId was not answered');
+    return response;
   }
 
   add(producer: { readonly producerId: number; readonly producerEpoch: number }, partition = 0): ErrorName {
-    const answer = this.call(
+    const response = this.call(
       'AddPartitionsToTxn',
       {
         transactions: [],
@@ -109,7 +109,7 @@ export class Transactions {
       },
       ADD_PARTITIONS_OF_CLIENTS,
     );
-    return errorName(answer?.resultsByTopicV3AndBelow[0]?.resultsByPartition[0]?.partitionErrorCode ?? -1);
+    return errorName(response?.resultsByTopicV3AndBelow[0]?.resultsByPartition[0]?.partitionErrorCode ?? -1);
   }
 
   produce(
@@ -124,8 +124,8 @@ export class Transactions {
       (sizeBytes) => new Uint8Array(sizeBytes),
     );
     const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records: [batch] }] }];
-    const answer = this.call('Produce', { transactionalId: PAY, acks: -1, timeoutMs: 1000, topicData });
-    const part = answer?.responses[0]?.partitionResponses[0];
+    const response = this.call('Produce', { transactionalId: PAY, acks: -1, timeoutMs: 1000, topicData });
+    const part = response?.responses[0]?.partitionResponses[0];
     return { error: errorName(part?.errorCode ?? -1), message: part?.errorMessage ?? null };
   }
 
@@ -170,7 +170,7 @@ export class Transactions {
   }
 
   private onRespond(requestId: number, body: ResponseBodies[ApiName]): void {
-    const own = this.asked.get(requestId);
+    const own = this.requested.get(requestId);
     if (own === undefined) this.answers.set(requestId, body);
     else this.receive(own, body);
   }
@@ -198,7 +198,7 @@ export class Transactions {
     if (this.cut)
       return this.route(step(this.broker, { type: 'closed', owner: own.owner, connection, reason: 'reset' }));
     const requestId = this.broker.nextRequestId++;
-    this.asked.set(requestId, own);
+    this.requested.set(requestId, own);
     this.route(step(this.broker, { type: 'request', requestId, frame, clientHost: 'b1' }));
   }
 }

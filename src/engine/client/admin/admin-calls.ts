@@ -131,7 +131,7 @@ export function tagOf(command: AdminCommand): string {
 export function requestOf(
   command: AdminCommand,
   node: NodeAddress,
-  how: { readonly timeoutMs: number; readonly answers: readonly ResponseFrame[] },
+  how: { readonly timeoutMs: number; readonly responses: readonly ResponseFrame[] },
 ): QueuedRequest {
   const { timeoutMs } = how;
   const common = { node, tag: tagOf(command), expectsResponse: true } as const;
@@ -229,12 +229,12 @@ export function requestOf(
         body: describeRequest([command]),
       };
     case 'describeTopics': {
-      if (how.answers.length > 0) return { ...common, ...reassignmentsRequest(timeoutMs) };
+      if (how.responses.length > 0) return { ...common, ...reassignmentsRequest(timeoutMs) };
       const body = describeRequest(command.topics.map((topic) => ({ topic })));
       return { ...common, api: 'DescribeConfigs', version: LATEST_VERSIONS.DescribeConfigs, body };
     }
     case 'resetOffsets':
-      return resetRequest(command, common, how.answers);
+      return resetRequest(command, common, how.responses);
     case 'listTopics':
       return {
         ...common,
@@ -338,7 +338,7 @@ export function responseError(frame: ResponseFrame): { readonly error: ErrorName
 }
 
 /** Returns the text that Kafka's tool prints on success. */
-export function successText(command: AdminCommand, answer: ResponseFrame): string {
+export function successText(command: AdminCommand, response: ResponseFrame): string {
   switch (command.type) {
     case 'createTopic':
       return `Created topic ${command.topic}.`;
@@ -349,19 +349,19 @@ export function successText(command: AdminCommand, answer: ResponseFrame): strin
     case 'alterConfig':
       return alteredText(command);
     case 'describeConfigs':
-      return answer.api === 'DescribeConfigs' ? configsText(command, answer.body, command.all === true) : '';
+      return response.api === 'DescribeConfigs' ? configsText(command, response.body, command.all === true) : '';
     case 'listTopics':
-      return answer.api === 'Metadata'
-        ? answer.body.topics
+      return response.api === 'Metadata'
+        ? response.body.topics
             .map((topic) => topic.name ?? '')
             .sort(compareStrings)
             .join('\n')
         : '';
     case 'listOffsets':
-      return `${command.topic}:${command.partition}:${answer.api === 'ListOffsets' ? answer.body.topics[0]?.partitions[0]?.offset : -1}`;
+      return `${command.topic}:${command.partition}:${response.api === 'ListOffsets' ? response.body.topics[0]?.partitions[0]?.offset : -1}`;
     case 'deleteRecords': {
       const lowWatermark =
-        answer.api === 'DeleteRecords' ? answer.body.topics[0]?.partitions[0]?.lowWatermark : undefined;
+        response.api === 'DeleteRecords' ? response.body.topics[0]?.partitions[0]?.lowWatermark : undefined;
       return `partition: ${command.topic}-${command.partition}\tlow_watermark: ${lowWatermark ?? -1}`;
     }
     case 'deleteTopic':
@@ -369,7 +369,7 @@ export function successText(command: AdminCommand, answer: ResponseFrame): strin
     case 'alterPartitionReassignments':
       return `Successfully ${command.replicas === null ? 'cancelled' : 'started'} partition reassignment${command.replicas === null ? 's' : ''} for ${command.topic}-${command.partition}`;
     case 'listPartitionReassignments':
-      return answer.api === 'ListPartitionReassignments' ? listText(answer.body) : '';
+      return response.api === 'ListPartitionReassignments' ? listText(response.body) : '';
     case 'describeTopics':
     case 'resetOffsets':
       return '';

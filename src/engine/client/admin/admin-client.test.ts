@@ -45,9 +45,9 @@ function start(
     // An unanswered request blocks the later ones on its connection.
     if (hanging.includes(request.nodeId)) return { kind: 'silent' };
     if (request.frame.api !== 'CreateTopics') return brokers.handler(request);
-    const answer = createTopics(request.nodeId);
-    if (answer.kind === 'silent') hanging.push(request.nodeId);
-    return answer;
+    const response = createTopics(request.nodeId);
+    if (response.kind === 'silent') hanging.push(request.nodeId);
+    return response;
   });
   cluster.runUntilMs(100);
   return cluster;
@@ -66,8 +66,8 @@ const answered = (error: 'NONE' | 'NOT_CONTROLLER'): ScriptedReply => ({
 
 describe('admin calls', () => {
   test('sends a call to the controller and retries after NOT_CONTROLLER', () => {
-    let asked = 0;
-    const cluster = start(() => answered(asked++ === 0 ? 'NOT_CONTROLLER' : 'NONE'));
+    let requested = 0;
+    const cluster = start(() => answered(requested++ === 0 ? 'NOT_CONTROLLER' : 'NONE'));
     create(cluster);
     cluster.runUntilMs(2000);
     expect(cluster.requests.flatMap(({ frame, nodeId }) => (frame.api === 'CreateTopics' ? [nodeId] : []))).toEqual([
@@ -132,11 +132,11 @@ describe('admin calls', () => {
       if (request.frame.api !== 'IncrementalAlterConfigs') return brokers.handler(request);
       const [resource] = request.frame.body.resources;
       const valid = resource?.configs.every((one) => one.name === 'retention.ms') === true;
-      const refusal = { errorCode: errorCode('INVALID_CONFIG'), errorMessage: 'Unknown topic config name: no.such' };
+      const rejection = { errorCode: errorCode('INVALID_CONFIG'), errorMessage: 'Unknown topic config name: no.such' };
       return {
         kind: 'body',
         body: incrementalAlterConfigsResponse({
-          responses: [alterResult({ resourceName: 'shop', ...(valid ? {} : refusal) })],
+          responses: [alterResult({ resourceName: 'shop', ...(valid ? {} : rejection) })],
         }),
       };
     });

@@ -65,7 +65,7 @@ export interface AdminCall {
   readonly notBeforeUs: InstantUs;
   readonly sent: boolean;
   /** The responses so far, for commands that take several requests. */
-  readonly answers: readonly ResponseFrame[];
+  readonly responses: readonly ResponseFrame[];
 }
 
 type Input = SystemInput<WireMessage, AdminCommand>;
@@ -86,7 +86,7 @@ const ADMIN_DEFAULTS = {
   'retry.backoff.max.ms': '1000',
 } as const;
 /** The command id for scenario setup, which is not part of the run's command list. */
-export const SETUP_COMMAND_ID = -1;
+const SETUP_COMMAND_ID = -1;
 const POLL_MS = 500;
 
 /**
@@ -149,7 +149,7 @@ function addCall(work: Work, command: AdminCommand): void {
     attempts: 0,
     notBeforeUs: 0,
     sent: false,
-    answers: [],
+    responses: [],
   };
   let { metadata } = work.state;
   if (command.type === 'describeTopics') for (const topic of command.topics) metadata = wantTopic(metadata, topic);
@@ -165,7 +165,7 @@ function run(work: Work): void {
   for (const call of work.state.calls) advance(work, call);
   const waits = work.state.calls.filter((call) => !call.sent).length > 0 || !work.state.setUpDone;
   const pollUs = waits ? work.scope.context.nowUs + msToUs(POLL_MS) : Infinity;
-  const deadlineUs = work.state.calls.reduce((least, call) => Math.min(least, call.deadlineUs), Infinity);
+  const deadlineUs = work.state.calls.reduce((min, call) => Math.min(min, call.deadlineUs), Infinity);
   const metadataUs =
     work.state.calls.length > 0 || !work.state.setUpDone ? nextUpdateUs(work.state.metadata) : Infinity;
   const atUs = Math.min(pollUs, deadlineUs, metadataUs);
@@ -218,7 +218,7 @@ function advance(work: Work, call: AdminCall): void {
       work.state.net,
       requestOf(call.command, node, {
         timeoutMs: configNumber(work.state.config.configs, ADMIN_DEFAULTS, 'request.timeout.ms'),
-        answers: call.answers,
+        responses: call.responses,
       }),
       work.scope,
     ),
@@ -230,7 +230,7 @@ function advance(work: Work, call: AdminCall): void {
  * Picks the node for a call: the partition leader for records, the named broker for its configs, any broker for shared
  * data (LeastLoadedBrokerOrActiveKController), and otherwise the controller.
  */
-function nodeFor(work: Work, { command, answers }: AdminCall): NodeAddress | null {
+function nodeFor(work: Work, { command, responses }: AdminCall): NodeAddress | null {
   const { brokers, controllerId } = work.state.metadata;
   const byId = (id: number | undefined): NodeAddress | null => brokers.find((broker) => broker.nodeId === id) ?? null;
   switch (command.type) {
@@ -239,16 +239,16 @@ function nodeFor(work: Work, { command, answers }: AdminCall): NodeAddress | nul
       if (typeof command.broker === 'number') return byId(command.broker);
       return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
     case 'describeTopics':
-      return answers.length === 0 ? leastLoadedNode(work.state, work.scope) : byId(controllerId);
+      return responses.length === 0 ? leastLoadedNode(work.state, work.scope) : byId(controllerId);
     case 'listTopics':
       return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
     case 'resetOffsets': {
-      const step = resetStep(command, answers);
+      const step = resetStep(command, responses);
       if (step === 'findCoordinator') return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
       return byId(
         step === 'listEnd'
           ? mapGet(work.state.metadata.topics, command.topic)?.partitions[command.partition]?.leader
-          : coordinatorOf(answers),
+          : coordinatorOf(responses),
       );
     }
     case 'deleteRecords':
@@ -290,7 +290,7 @@ function retryBackoffMs(work: Work, call: AdminCall): number {
  */
 function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[]): boolean {
   const { metadata } = work.state;
-  if (call.answers.length > 0) return true;
+  if (call.responses.length > 0) return true;
   if (
     metadata.inFlight ||
     metadata.lastAttemptUs < call.issuedUs ||
@@ -311,11 +311,11 @@ function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[
 function textOf(work: Work, call: AdminCall, frame: ResponseFrame): string | null {
   const { command } = call;
   if (command.type !== 'describeTopics') return successText(command, frame);
-  const [configs] = call.answers;
+  const [configs] = call.responses;
   if (configs?.api !== 'DescribeConfigs' || frame.api !== 'ListPartitionReassignments') return null;
-  const facts = { metadata: work.state.metadata, configs: configs.body, reassignments: frame.body };
+  const params = { metadata: work.state.metadata, configs: configs.body, reassignments: frame.body };
   return command.topics
-    .map((topic) => describeTopic(facts, topic, command.report ?? null) ?? '')
+    .map((topic) => describeTopic(params, topic, command.report ?? null) ?? '')
     .filter((text) => text !== '')
     .join('\n');
 }
@@ -361,14 +361,14 @@ function onResponse(work: Work, tag: string, frame: ResponseFrame): void {
     return retry(work, call);
   // Rediscover a coordinator that has moved or is still loading.
   if (call.command.type === 'resetOffsets' && isRetriable(result.error))
-    return retry(work, { ...call, answers: [] }, 1, call);
+    return retry(work, { ...call, responses: [] }, 1, call);
   if (call.command.type === 'resetOffsets' && result.error === 'NONE') {
-    const outcome = resetOutcome(call.command, call.answers, frame);
-    replaceCall(work, call, outcome === null ? { ...call, sent: false, answers: [...call.answers, frame] } : null);
+    const outcome = resetOutcome(call.command, call.responses, frame);
+    replaceCall(work, call, outcome === null ? { ...call, sent: false, responses: [...call.responses, frame] } : null);
     return outcome === null ? undefined : finish(work, call.command, outcome);
   }
   const text = result.error === 'NONE' ? textOf(work, call, frame) : '';
-  if (text === null) return replaceCall(work, call, { ...call, sent: false, answers: [...call.answers, frame] });
+  if (text === null) return replaceCall(work, call, { ...call, sent: false, responses: [...call.responses, frame] });
   replaceCall(work, call, null);
   if (result.error === 'NONE') finish(work, call.command, { text });
   else
@@ -385,13 +385,13 @@ function finish(
 ): void {
   // After a restart, the setup topics are expected to exist already.
   if (command.commandId === SETUP_COMMAND_ID && 'error' in outcome && outcome.error === 'TopicExistsException') return;
-  const facts = { client: work.state.config.clientId, commandId: command.commandId };
+  const params = { client: work.state.config.clientId, commandId: command.commandId };
   work.scope.effects.push({
     type: 'trace',
     event:
       'text' in outcome
-        ? { type: 'CommandDone', ...facts, text: outcome.text }
-        : { type: 'CommandRefused', ...facts, ...outcome },
+        ? { type: 'CommandDone', ...params, text: outcome.text }
+        : { type: 'CommandRefused', ...params, ...outcome },
   });
   // Topics are created sequentially, so the last of many may need more than one call timeout.
   if (command.commandId === SETUP_COMMAND_ID && 'error' in outcome && outcome.error === 'TimeoutException')

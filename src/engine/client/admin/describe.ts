@@ -20,13 +20,13 @@ interface Reassignment {
 }
 
 /** Formats a topic like `kafka-topics --describe` (TopicCommand). Returns null for an unknown topic. */
-export function describeTopic(facts: TopicDescriptionInput, topic: string, report: TopicReport | null): string | null {
-  const known = topicOf(facts.metadata, topic);
+export function describeTopic(params: TopicDescriptionInput, topic: string, report: TopicReport | null): string | null {
+  const known = topicOf(params.metadata, topic);
   const first = known?.partitions[0];
   if (known === undefined || first === undefined) return null;
-  const configs = facts.configs.results.find((result) => result.resourceName === topic)?.configs ?? [];
+  const configs = params.configs.results.find((result) => result.resourceName === topic)?.configs ?? [];
   const minIsr = Number(configs.find((config) => config.name === 'min.insync.replicas')?.value ?? '1');
-  const moving = (partition: number): Reassignment | null => findReassignment(facts.reassignments, topic, partition);
+  const moving = (partition: number): Reassignment | null => findReassignment(params.reassignments, topic, partition);
   const lines: string[] = [];
   if (report === null) {
     const set = configs
@@ -39,7 +39,7 @@ export function describeTopic(facts: TopicDescriptionInput, topic: string, repor
   }
   for (const part of known.partitions) {
     const move = moving(part.partition);
-    if (report === null || isReported(report, part, { minIsr, replicas: replicationFactor(part, move), facts }))
+    if (report === null || isReported(report, part, { minIsr, replicas: replicationFactor(part, move), facts: params }))
       lines.push(partitionLine(topic, part, move));
   }
   return lines.join('\n');
@@ -70,13 +70,13 @@ interface PartitionContext {
 function isReported(
   report: TopicReport,
   { leader, isr }: PartitionMetadata,
-  { minIsr, replicas, facts }: PartitionContext,
+  { minIsr, replicas, facts: params }: PartitionContext,
 ): boolean {
   switch (report) {
     case 'underReplicated':
       return replicas > isr.length;
     case 'unavailable':
-      return !facts.metadata.brokers.some((broker) => broker.nodeId === leader);
+      return !params.metadata.brokers.some((broker) => broker.nodeId === leader);
     case 'underMinIsr':
       return leader < 0 || isr.length < minIsr;
     case 'atMinIsr':

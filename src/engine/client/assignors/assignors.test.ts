@@ -7,8 +7,8 @@ import { roundRobinAssignor } from './round-robin.ts';
 import { stickyAssignor } from './sticky.ts';
 import { scaleDraw, drawAt, streamKey } from '../../kernel/random.ts';
 
-function member(memberId: string, topics: readonly string[], facts: Partial<Subscription> = {}): Subscription {
-  return { memberId, topics, instanceId: null, owned: [], generation: -1, ...facts };
+function member(memberId: string, topics: readonly string[], params: Partial<Subscription> = {}): Subscription {
+  return { memberId, topics, instanceId: null, owned: [], generation: -1, ...params };
 }
 
 function assigned(

@@ -20,11 +20,11 @@ function assign(partitionCounts: PartitionCounts, members: readonly Subscription
   for (const topic of subscribedTopics(partitionCounts, members)) {
     const subscribers = sorted.filter((member) => member.topics.includes(topic));
     const partitionCount = partitionCounts.get(topic) ?? 0;
-    const least = Math.floor(partitionCount / subscribers.length);
+    const min = Math.floor(partitionCount / subscribers.length);
     const longer = partitionCount % subscribers.length;
     let next = 0;
     for (const [i, { memberId }] of subscribers.entries()) {
-      const end = next + least + (i < longer ? 1 : 0);
+      const end = next + min + (i < longer ? 1 : 0);
       for (; next < end; next++) partitionsOf(assignment, memberId).push({ topic, partition: next });
     }
   }

@@ -22,8 +22,8 @@ export function assignConstrained(partitions: Partitions, claims: Claims): Stick
 }
 
 interface Work {
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   /** The expected and current numbers of members above the minimum quota. */
   readonly longer: number;
   overMinQuotaCount: number;
@@ -42,8 +42,8 @@ function newWork(partitions: Partitions, claims: Claims): Work {
   for (const each of partitions.byTopic.values()) partitionCount += each.length;
   const memberCount = claims.owned.size;
   return {
-    least: Math.floor(partitionCount / memberCount),
-    most: Math.ceil(partitionCount / memberCount),
+    min: Math.floor(partitionCount / memberCount),
+    max: Math.ceil(partitionCount / memberCount),
     longer: partitionCount % memberCount,
     overMinQuotaCount: 0,
     assignment: new Map([...claims.owned.keys()].map((memberId) => [memberId, []])),
@@ -57,17 +57,17 @@ function newWork(partitions: Partitions, claims: Claims): Work {
 
 function keepOwned(work: Work, memberId: string, owned: readonly TopicPartition[]): void {
   const sorted = [...owned].sort((a, b) => a.partition - b.partition || compareStrings(a.topic, b.topic));
-  if (sorted.length < work.least) {
+  if (sorted.length < work.min) {
     keep(work, memberId, sorted);
     work.below.push(memberId);
     return;
   }
   const mayHaveMore = work.overMinQuotaCount < work.longer;
-  if (sorted.length >= work.most && mayHaveMore) {
+  if (sorted.length >= work.max && mayHaveMore) {
     work.overMinQuotaCount += 1;
     if (work.overMinQuotaCount === work.longer) work.atLeast = [];
   } else if (mayHaveMore) work.atLeast.push(memberId);
-  const count = sorted.length >= work.most && mayHaveMore ? work.most : work.least;
+  const count = sorted.length >= work.max && mayHaveMore ? work.max : work.min;
   keep(work, memberId, sorted.slice(0, count));
   for (const partition of sorted.slice(count)) work.possiblyRevoked.set(partition, memberId);
 }
@@ -94,7 +94,7 @@ function assignRemaining(work: Work, partitions: Partitions, claims: Claims): vo
       if ((before !== undefined && before !== memberId) || claims.contested.has(partition))
         work.moving.set(partition, memberId);
       if (!isBelow) continue;
-      if (own.length < work.least) turn += 1;
+      if (own.length < work.min) turn += 1;
       else {
         work.below.splice(turn, 1);
         work.atLeast.push(memberId);

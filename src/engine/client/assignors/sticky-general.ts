@@ -63,7 +63,7 @@ function newWork(partitions: Partitions, members: readonly Subscription[]): Work
 }
 
 function formerOwners(partitions: Partitions, members: readonly Subscription[]): ReadonlyMap<TopicPartition, string> {
-  const latest = members.reduce((most, member) => Math.max(most, member.generation), -1);
+  const latest = members.reduce((max, member) => Math.max(max, member.generation), -1);
   const claims = new Map<TopicPartition, Subscription>();
   for (const member of members) {
     if (member.generation >= latest) continue;
@@ -78,17 +78,17 @@ function formerOwners(partitions: Partitions, members: readonly Subscription[]):
 
 /** Keeps the valid owned partitions and returns the unassigned ones. */
 function keepOwned(work: Work, owned: ReadonlyMap<string, readonly TopicPartition[]>): TopicPartition[] {
-  const kept = new Set<TopicPartition>();
+  const retained = new Set<TopicPartition>();
   for (const [memberId, partitions] of owned) {
     for (const partition of partitions) {
       work.ownerOf.set(partition, memberId);
       if (work.topicsOf.get(memberId)?.has(partition.topic) === true) {
-        kept.add(partition);
+        retained.add(partition);
         work.loads.assignment.get(memberId)?.push(partition);
       } else work.revoked = true;
     }
   }
-  return work.sorted.filter((partition) => !kept.has(partition));
+  return work.sorted.filter((partition) => !retained.has(partition));
 }
 
 function subscribes(work: Work, memberId: string, topic: string): boolean {
@@ -165,8 +165,8 @@ function betterOwner(work: Work, partition: TopicPartition): string | null {
   const load = loadOf(work.loads, owner);
   const former = work.formerOwnerOf.get(partition);
   if (former !== undefined && load > loadOf(work.loads, former) + 1) return former;
-  const least = leastLoaded(work.loads, (id) => subscribes(work, id, partition.topic));
-  return least !== null && load > loadOf(work.loads, least) + 1 ? least : null;
+  const min = leastLoaded(work.loads, (id) => subscribes(work, id, partition.topic));
+  return min !== null && load > loadOf(work.loads, min) + 1 ? min : null;
 }
 
 function ownerOf(work: Work, partition: TopicPartition): string {
@@ -196,12 +196,12 @@ function move(work: Work, wanted: TopicPartition, target: string): void {
 /** Returns whether no member could take a partition from one that has at least two more. */
 function isBalanced(work: Work): boolean {
   const { loads, partitions } = work;
-  const most = loadOf(loads, loads.order.at(-1) ?? '');
-  if (loadOf(loads, loads.order[0] ?? '') >= most - 1) return true;
+  const max = loadOf(loads, loads.order.at(-1) ?? '');
+  if (loadOf(loads, loads.order[0] ?? '') >= max - 1) return true;
   for (const memberId of loads.order) {
     const load = loadOf(loads, memberId);
     // All later members have at least this load.
-    if (load >= most - 1) return true;
+    if (load >= max - 1) return true;
     for (const topic of work.topicsOf.get(memberId) ?? [])
       for (const partition of partitions.byTopic.get(topic) ?? [])
         if (load + 1 < loadOf(loads, ownerOf(work, partition))) return false;

@@ -83,8 +83,8 @@ function claimsOf(partitions: Partitions, members: readonly Subscription[]): Cla
   const contested = new Set<TopicPartition>();
   const ownerOf = new Map<TopicPartition, Subscription>();
   for (const member of members) {
-    const kept: TopicPartition[] = [];
-    owned.set(member.memberId, kept);
+    const retained: TopicPartition[] = [];
+    owned.set(member.memberId, retained);
     for (const claimed of member.owned) {
       const partition = partitions.byTopic.get(claimed.topic)?.[claimed.partition];
       if (partition === undefined) continue;

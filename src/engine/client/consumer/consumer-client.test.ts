@@ -161,10 +161,10 @@ describe('leader change', () => {
     fail(partitionOf(brokers), {});
     appendValues(partitionOf(brokers), ['c']);
     cluster.runUntilMs(5000);
-    const asked = cluster.requests.flatMap(({ frame, nodeId }) =>
+    const requested = cluster.requests.flatMap(({ frame, nodeId }) =>
       frame.api === 'OffsetForLeaderEpoch' ? [{ nodeId, ...frame.body.topics[0]?.partitions[0] }] : [],
     );
-    expect(asked).toEqual([{ nodeId: 2, partition: 0, currentLeaderEpoch: 1, leaderEpoch: 0 }]);
+    expect(requested).toEqual([{ nodeId: 2, partition: 0, currentLeaderEpoch: 1, leaderEpoch: 0 }]);
     expect(traced(cluster, 'PositionReset').length).toBe(1);
     expect(consumed(cluster)).toEqual(['a', 'b', 'c']);
   });

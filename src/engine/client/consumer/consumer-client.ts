@@ -170,15 +170,15 @@ function onResponse(work: Work, event: Extract<RequestEvent, { type: 'response' 
   if (frame.api === 'Fetch')
     return isClosing(work) ? onFetchWhileClosing(work, event) : onFetchResponse(work, nodeId, frame.body);
   if (isMember(work) && onGroupResponse(work, tag, frame)) return;
-  const asked = mapGet(work.state.asked, tag) ?? [];
+  const requested = mapGet(work.state.asked, tag) ?? [];
   work.state.asked = mapDelete(work.state.asked, tag);
   switch (frame.api) {
     case 'Metadata':
       return onNewMetadata(work);
     case 'ListOffsets':
-      return onListedOffsets(work, asked, frame.body);
+      return onListedOffsets(work, requested, frame.body);
     case 'OffsetForLeaderEpoch':
-      return onEpochEndOffsets(work, asked, frame.body);
+      return onEpochEndOffsets(work, requested, frame.body);
     default:
       return;
   }
@@ -188,9 +188,9 @@ function onFailed(work: Work, event: Extract<RequestEvent, { type: 'failed' }>):
   if (event.api === 'Fetch')
     return isClosing(work) ? onFetchWhileClosing(work, event) : onFetchFailed(work, event.nodeId);
   if (isMember(work) && onGroupRequestFailed(work, event)) return;
-  const asked = mapGet(work.state.asked, event.tag) ?? [];
+  const requested = mapGet(work.state.asked, event.tag) ?? [];
   work.state.asked = mapDelete(work.state.asked, event.tag);
-  for (const { key } of asked) {
+  for (const { key } of requested) {
     const part = mapGet(work.state.partitions, key);
     if (part !== undefined)
       putPartition(

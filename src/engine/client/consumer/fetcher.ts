@@ -190,12 +190,12 @@ export function onFetchResponse(work: Work, nodeId: number, response: FetchRespo
   const hints: LeaderHint[] = [];
   for (const topic of response.responses) {
     for (const data of topic.partitions) {
-      const asked = handler.partitions.find(
+      const requested = handler.partitions.find(
         (each) => each.fetch.partition === data.partitionIndex && each.topicId === topic.topicId,
       );
-      const part = asked === undefined ? undefined : mapGet(work.state.partitions, asked.key);
+      const part = requested === undefined ? undefined : mapGet(work.state.partitions, requested.key);
       // The response is stale if a reset or validation has moved the position.
-      if (part === undefined || part.status !== 'fetching' || part.position !== asked?.fetch.fetchOffset) continue;
+      if (part === undefined || part.status !== 'fetching' || part.position !== requested?.fetch.fetchOffset) continue;
       onPartitionData(work, part, data);
       const error = data.errorCode === 0 ? 'NONE' : errorName(data.errorCode);
       if (error === 'NOT_LEADER_OR_FOLLOWER' || error === 'FENCED_LEADER_EPOCH')

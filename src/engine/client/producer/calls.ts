@@ -31,7 +31,7 @@ export function resumeCalls(work: Work): void {
 export function mayResumeCalls({ state }: Work): boolean {
   const manager = state.transactionManager;
   if (state.deferredCalls.length === 0 || state.blocked.length > 0 || manager === null) return false;
-  const awaitsEpoch = manager.state === 'INITIALIZING' && (manager.underWay !== null || manager.pending.length > 0);
+  const awaitsEpoch = manager.state === 'INITIALIZING' && (manager.inFlight !== null || manager.pending.length > 0);
   return !isCompleting(manager) && !awaitsEpoch;
 }
 

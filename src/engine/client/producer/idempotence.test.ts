@@ -34,9 +34,9 @@ function newBroker(faultOf: (n: number, request: ReceivedRequest) => RequestFaul
 } {
   const brokers = newTestBrokers([1], 1);
   const disk = newTestDisk();
-  const kept: Uint8Array[] = [];
+  const retained: Uint8Array[] = [];
   let count = 0;
-  const answer = (error: ErrorName, baseOffset = -1): ScriptedReply => {
+  const response = (error: ErrorName, baseOffset = -1): ScriptedReply => {
     const part = produceResponsePartitionProduceResponse({
       index: 0,
       errorCode: errorCode(error),
@@ -48,22 +48,22 @@ function newBroker(faultOf: (n: number, request: ReceivedRequest) => RequestFaul
   const broker = {
     brokers,
     log: newTestLog(disk),
-    values: () => kept.flatMap(batchValues),
+    values: () => retained.flatMap(batchValues),
     handler: (request: ReceivedRequest): ScriptedReply => {
       if (request.frame.api !== 'Produce') return brokers.handler(request);
       const fault = faultOf(count++, request);
       if (fault === 'requestLost') return { kind: 'close' };
-      if (fault === 'refusedBefore') return answer('NOT_ENOUGH_REPLICAS');
-      if (fault === 'offsetForgotten') return answer('DUPLICATE_SEQUENCE_NUMBER');
+      if (fault === 'refusedBefore') return response('NOT_ENOUGH_REPLICAS');
+      if (fault === 'offsetForgotten') return response('DUPLICATE_SEQUENCE_NUMBER');
       const batches = request.frame.body.topicData[0]?.partitionData[0]?.records ?? [];
       const result = appendAsLeader(broker.log, batches, { leaderEpoch: 0 }, disk.scope);
       broker.log = result.log;
-      if (result.error !== null) return answer(result.error as ErrorName);
-      if (!result.info.duplicate) kept.push(...result.info.batches);
+      if (result.error !== null) return response(result.error as ErrorName);
+      if (!result.info.duplicate) retained.push(...result.info.batches);
       if (fault === 'answerLost') return { kind: 'close' };
       return fault === 'refusedAfter'
-        ? answer('NOT_ENOUGH_REPLICAS_AFTER_APPEND')
-        : answer('NONE', result.info.firstOffset);
+        ? response('NOT_ENOUGH_REPLICAS_AFTER_APPEND')
+        : response('NONE', result.info.firstOffset);
     },
   };
   return broker;

@@ -25,7 +25,7 @@ import {
 const FIRST_SEQUENCE = 0;
 const MAX_EPOCH = 32767;
 
-export function sequencesOf(manager: TransactionManager, key: string): PartitionSequences {
+function sequencesOf(manager: TransactionManager, key: string): PartitionSequences {
   return mapGet(manager.partitions, key) ?? NEW_PARTITION;
 }
 

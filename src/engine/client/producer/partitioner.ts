@@ -140,7 +140,7 @@ function weightsOf(work: Work, topic: Topic): Weights | null {
   }
   if (partitions.length === 0) return null;
   if (partitions.length === topic.partitionCount && sizes.every((size) => size === sizes[0])) return null;
-  const most = Math.max(...sizes) + 1;
+  const max = Math.max(...sizes) + 1;
   let sum = 0;
-  return { partitions, upTo: sizes.map((size) => (sum += most - size)) };
+  return { partitions, upTo: sizes.map((size) => (sum += max - size)) };
 }

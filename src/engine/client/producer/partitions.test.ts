@@ -155,14 +155,14 @@ describe('the partitioner', () => {
 describe('oversized batches', () => {
   /** Returns a broker handler that rejects batches above a record count. */
   const takes =
-    (brokers: TestBrokers, most: number): Handler =>
+    (brokers: TestBrokers, max: number): Handler =>
     (request) => {
       if (request.frame.api !== 'Produce') return brokers.handler(request);
       const partition = brokers.partitions[0] as { produceError: string | null };
       const batches = request.frame.body.topicData.flatMap((topic) =>
         topic.partitionData.flatMap((data) => data.records ?? []),
       );
-      partition.produceError = batches.some((batch) => recordCount(batch) > most) ? 'MESSAGE_TOO_LARGE' : null;
+      partition.produceError = batches.some((batch) => recordCount(batch) > max) ? 'MESSAGE_TOO_LARGE' : null;
       return brokers.handler(request);
     };
 

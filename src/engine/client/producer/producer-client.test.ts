@@ -144,8 +144,8 @@ describe('errors', () => {
     const cluster = start(brokers);
     put(cluster, 'warm');
     cluster.runUntilMs(1000);
-    const asked = (): number => cluster.requests.filter(({ frame }) => frame.api === 'Metadata').length;
-    const before = asked();
+    const requested = (): number => cluster.requests.filter(({ frame }) => frame.api === 'Metadata').length;
+    const before = requested();
     (brokers.partitions[0] as { produceError: string | null }).produceError = 'REQUEST_TIMED_OUT';
     put(cluster, 'x');
     cluster.runUntilMs(1050);
@@ -153,7 +153,7 @@ describe('errors', () => {
     cluster.runUntilMs(3000);
     expect(traced(cluster, 'ProduceRetried')).toMatchObject([{ error: 'REQUEST_TIMED_OUT' }]);
     expect(traced(cluster, 'RecordsAcknowledged').at(-1)?.values).toEqual(['x']);
-    expect(asked()).toBe(before);
+    expect(requested()).toBe(before);
   });
 
   test.each([
@@ -220,8 +220,10 @@ describe('errors', () => {
   test('expires an in-flight batch on time and ignores its late response', () => {
     const brokers = newTestBrokers([1], 1);
     const late: Handler = (request) => {
-      const answer = brokers.handler(request);
-      return request.frame.api === 'Produce' && answer.kind === 'body' ? { ...answer, afterUs: 4_000_000 } : answer;
+      const response = brokers.handler(request);
+      return request.frame.api === 'Produce' && response.kind === 'body'
+        ? { ...response, afterUs: 4_000_000 }
+        : response;
     };
     const configs = {
       'delivery.timeout.ms': '5000',
@@ -342,8 +344,8 @@ describe('send() blocks', () => {
   test('while memory is full and keeps blocked records in order', () => {
     const brokers = newTestBrokers([1], 1);
     const slow: Handler = (request) => {
-      const answer = brokers.handler(request);
-      return request.frame.api === 'Produce' && answer.kind === 'body' ? { ...answer, afterUs: 300_000 } : answer;
+      const response = brokers.handler(request);
+      return request.frame.api === 'Produce' && response.kind === 'body' ? { ...response, afterUs: 300_000 } : response;
     };
     const cluster = start(brokers, { handler: slow, configs: { 'buffer.memory': '500', 'batch.size': '200' } });
     for (const letter of 'abcdef') put(cluster, letter.repeat(80));

@@ -31,7 +31,7 @@ export interface PartitionerSettings {
 }
 
 /** The only non-deprecated partitioner class that Kafka ships besides the built-in one. */
-export const ROUND_ROBIN_PARTITIONER = 'org.apache.kafka.clients.producer.RoundRobinPartitioner';
+const ROUND_ROBIN_PARTITIONER = 'org.apache.kafka.clients.producer.RoundRobinPartitioner';
 
 export function settingsOf(configs: Configs): ProducerSettings {
   const value = (name: string): number => configNumber(configs, PRODUCER_DEFAULTS, name);
@@ -104,7 +104,7 @@ const IDEMPOTENCE_REQUIREMENTS: readonly {
  * Returns whether idempotence is enabled. It is on by default, and a conflicting config disables it unless it was set
  * explicitly, which is an error (ProducerConfig.postProcessAndValidateIdempotenceConfigs).
  */
-export function isIdempotent(configs: Configs): boolean {
+function isIdempotent(configs: Configs): boolean {
   const isEnabled = configText(configs, PRODUCER_DEFAULTS, 'enable.idempotence').trim().toLowerCase() === 'true';
   return isEnabled && IDEMPOTENCE_REQUIREMENTS.every((need) => need.holds(configs));
 }

@@ -38,8 +38,8 @@ export function runSender(work: Work): void {
   endTransactionWhenDue(work);
   const generateUs = generateRecords(work);
   const waiting = takeExpired(work);
-  const underWay = takeExpiredInFlight(work);
-  for (const batch of underWay.expired) failExpired(work, batch);
+  const inFlight = takeExpiredInFlight(work);
+  for (const batch of inFlight.expired) failExpired(work, batch);
   for (const batch of waiting.expired) failExpired(work, batch);
   keepMetadataFresh(work);
   const transactional = runTransactionManager(work);
@@ -55,7 +55,7 @@ export function runSender(work: Work): void {
     Math.min(
       generateUs,
       waiting.nextUs,
-      underWay.nextUs,
+      inFlight.nextUs,
       transactional.nextUs,
       awaitedUs,
       nextUs,

@@ -148,7 +148,7 @@ export interface TransactionManager {
   readonly toRewrite: readonly string[];
   readonly epochBumpRequired: boolean;
   readonly pending: readonly TxnRequest[];
-  readonly underWay: TxnRequest | null;
+  readonly inFlight: TxnRequest | null;
   readonly coordinator: NodeAddress | null;
   readonly groupCoordinator: NodeAddress | null;
   /** The transaction's partitions that are not yet sent to the coordinator, in flight and added. */
@@ -197,7 +197,7 @@ export function newTransactionManager(settings: {
     toRewrite: [],
     epochBumpRequired: false,
     pending: [],
-    underWay: null,
+    inFlight: null,
     coordinator: null,
     groupCoordinator: null,
     newPartitions: [],
@@ -222,7 +222,7 @@ export function copyManager(manager: TransactionManager): Mutable<TransactionMan
     toRewrite: manager.toRewrite,
     epochBumpRequired: manager.epochBumpRequired,
     pending: manager.pending,
-    underWay: manager.underWay,
+    inFlight: manager.inFlight,
     coordinator: manager.coordinator,
     groupCoordinator: manager.groupCoordinator,
     newPartitions: manager.newPartitions,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { give, newPlayer, playUntil, type Player } from '../../../runtime/in-process/player.ts';
+import { issueCommandNow, newPlayer, playUntil, type Player } from '../../../runtime/in-process/player.ts';
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import { violationsOf } from '../../invariants/checker.ts';
 import type { Packet, TraceRecord } from '../../machine/contract.ts';
@@ -52,7 +52,7 @@ function start(
   let atMs = 15_000;
   playUntil(player, atMs);
   const issue = (command: Command, thenMs = 3000): void => {
-    expect(give(player, command)).toBeNull();
+    expect(issueCommandNow(player, command)).toBeNull();
     playUntil(player, (atMs += thenMs));
   };
   return { player, events, packets, does: issue };
@@ -94,7 +94,7 @@ test('requires an abort when the consumer that read the offsets has left its gro
     consumer: 'reader',
     offsets: [{ topic: 'in', partition: 0, offset: 5 }],
   };
-  expect(give(player, { ...send, consumer: 'nobody' })?.reason).toBe(
+  expect(issueCommandNow(player, { ...send, consumer: 'nobody' })?.reason).toBe(
     'There is no consumer named nobody that runs in group copiers.',
   );
   issue({ type: 'beginTransaction', client: 'copier' });
@@ -131,7 +131,7 @@ test('sends records only after the coordinator has added their partition', () =>
   const { player, packets, does: issue } = start();
   issue({ type: 'beginTransaction', client: 'copier' });
   issue({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
-  const copier = player.world.surroundings.hosts.indexOf('copier');
+  const copier = player.world.topology.hosts.indexOf('copier');
   const added = packets.find(
     ({ to, message }) => to === copier && message?.kind === 'response' && message.api === 'AddPartitionsToTxn',
   );

@@ -36,7 +36,7 @@ const WAITS: TransactionalPoll = { waits: true, nextUs: Infinity };
 export function nextTransactionalRequest(work: Work): TransactionalPoll & { readonly request?: QueuedRequest } {
   const manager = work.state.transactionManager;
   if (manager === null) return FREE;
-  if (manager.underWay !== null) return WAITS;
+  if (manager.inFlight !== null) return WAITS;
   const next = nextRequest(work);
   if (next === null) return FREE;
   const node = targetOf(work, next);
@@ -51,7 +51,7 @@ export function nextTransactionalRequest(work: Work): TransactionalPoll & { read
   if (next.notBeforeUs > nowUs) return { waits: true, nextUs: next.notBeforeUs };
   const sending = copyManager(managerOf(work));
   sending.pending = sending.pending.filter((other) => other !== next);
-  sending.underWay = next;
+  sending.inFlight = next;
   work.state.transactionManager = sending;
   return { ...WAITS, request: requestOf(sending, next, node) };
 }

@@ -71,11 +71,11 @@ export function onTransactionalRequestLost(work: Work): void {
 
 function takeInFlightRequest(work: Work): TxnRequest | null {
   const before = work.state.transactionManager;
-  if (before === null || before.underWay === null) return null;
+  if (before === null || before.inFlight === null) return null;
   const manager = copyManager(before);
-  manager.underWay = null;
+  manager.inFlight = null;
   work.state.transactionManager = manager;
-  return before.underWay;
+  return before.inFlight;
 }
 
 function onFoundCoordinator(work: Work, request: TxnRequest, response: FindCoordinatorResponse): void {

@@ -31,7 +31,7 @@ import type { ScriptedReply, Handler, ReceivedRequest } from './test-cluster.ts'
 
 export const TOPIC = 'orders';
 export const TOPIC_ID = '0123456789abcdef0123456789abcdef';
-export const NO_SUCH_OFFSET = -1;
+const NO_SUCH_OFFSET = -1;
 
 /** A partition on the scripted brokers, which a test can mutate between steps. */
 export interface TestPartition {

@@ -10,7 +10,7 @@ import type { ClientTrace } from '../trace.ts';
 import { emptyTree } from '../../kernel/files.ts';
 
 /** The one-way network latency. */
-export const LATENCY_US = 1000;
+const LATENCY_US = 1000;
 export const EPOCH_MS = 1_700_000_000_000;
 
 /** A scripted broker's reaction to a request: respond now or later, never respond, or close the connection. */
@@ -71,7 +71,7 @@ interface Connection {
 
 type BrokerStatus = 'up' | 'dead' | 'silent';
 
-export function nodeIdOf(host: string): number {
+function nodeIdOf(host: string): number {
   return Number(host.slice(1));
 }
 
@@ -141,14 +141,14 @@ export function newTestCluster<Config, State, Command>(
     if (!connection.open || (brokers[connection.nodeId] !== undefined && brokers[connection.nodeId] !== 'up')) return;
     const request = { nodeId: connection.nodeId, atUs: nowUs, frame };
     requests.push(request);
-    const answer = handler(request);
-    if (answer.kind === 'close') return shut(connection, 'closed');
-    if (answer.kind === 'silent') return;
+    const response = handler(request);
+    if (response.kind === 'close') return shut(connection, 'closed');
+    if (response.kind === 'silent') return;
     const message = makeResponse(
       { api: frame.api, version: frame.version, correlationId: frame.correlationId },
-      answer.body as never,
+      response.body as never,
     ) as WireMessage;
-    connection.respondedUs = Math.max(connection.respondedUs, nowUs + (answer.afterUs ?? 0));
+    connection.respondedUs = Math.max(connection.respondedUs, nowUs + (response.afterUs ?? 0));
     at(connection.respondedUs + LATENCY_US, () => {
       if (connection.open && (brokers[connection.nodeId] ?? 'up') === 'up')
         deliver({ type: 'received', owner: connection.owner, connection: connection.id, message });

@@ -147,7 +147,7 @@ function mapBatch(map: OffsetMap, batch: Uint8Array, from: Offset, scope: LogSco
 }
 
 /** Groups adjacent segments that fit into one segment and its indexes (Cleaner.groupSegmentsBySize). */
-export function groupSegments(
+function groupSegments(
   segments: readonly Segment[],
   { config }: Pick<LogState, 'config'>,
   firstUncleanableOffset: Offset,
@@ -182,8 +182,8 @@ export interface CleaningPass {
 /** Writes one group's `.cleaned` files (Cleaner.cleanSegments), appending once per I/O buffer as Kafka does. */
 export function cleanGroup(log: LogState, bases: readonly Offset[], pass: CleaningPass, scope: LogScope): CleanedGroup {
   const group = segmentsAt(log, bases);
-  const { records, kept, tombstones, unreadable } = pass.stats;
-  const stats: CleanerStats = { records, kept, tombstones, unreadable };
+  const { records, kept: retained, tombstones, unreadable } = pass.stats;
+  const stats: CleanerStats = { records, kept: retained, tombstones, unreadable };
   const transactions = newCleanedTransactions(pass.transactions);
   const segment = writeCleaned(log, group, { ...pass, stats, transactions }, scope);
   const bytesBefore = pass.stats.bytesBefore + group.reduce((sum, one) => sum + one.sizeBytes, 0);
@@ -239,11 +239,11 @@ function writeCleaned(
     for (let i = 0; i < segment.batches.length; i++) {
       const batch = bytesAt(segment.batches, i);
       readBytes += batch.length;
-      const kept = filterBatch(batch, filter, stats, scope.context);
-      if (kept !== null)
+      const retained = filterBatch(batch, filter, stats, scope.context);
+      if (retained !== null)
         set.push(
           batchEntry(
-            kept,
+            retained,
             set.reduce((sum, one) => sum + one.sizeBytes, 0),
           ),
         );
@@ -276,7 +276,7 @@ function cleanedPaths(segment: Segment): Segment['paths'] {
 function appendSet(segment: Segment, entries: readonly BatchEntry[], log: LogState, scope: LogScope): Segment {
   const last = entries[entries.length - 1];
   if (last === undefined) return segment;
-  const maxTimestampMs = entries.reduce((greatest, entry) => Math.max(greatest, entry.maxTimestampMs), NO_TIMESTAMP);
+  const maxTimestampMs = entries.reduce((max, entry) => Math.max(max, entry.maxTimestampMs), NO_TIMESTAMP);
   const set: BatchSet = {
     batches: entries,
     sizeBytes: last.position + last.sizeBytes,

@@ -60,8 +60,7 @@ export function cleanableOf(log: LogState, checkpointed: Offset | null, nowMs: E
   const cleanBytes = sizeOf(segmentList(log).filter((segment) => segment.baseOffset < firstDirtyOffset));
   const total = cleanBytes + cleanableBytes;
   const oldest = dirty.reduce(
-    (least, segment) =>
-      (segment.rollingTimestampMs ?? 0) > 0 ? Math.min(least, segment.rollingTimestampMs ?? least) : least,
+    (min, segment) => ((segment.rollingTimestampMs ?? 0) > 0 ? Math.min(min, segment.rollingTimestampMs ?? min) : min),
     Infinity,
   );
   return {

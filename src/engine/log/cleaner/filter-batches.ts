@@ -61,17 +61,21 @@ export function filterBatch(
     stats.unreadable += 1;
     return batch;
   }
-  const kept = discards ? [] : read.records.filter((record) => isControl || isRetained(record, horizonMs, filter));
+  const retained = discards ? [] : read.records.filter((record) => isControl || isRetained(record, horizonMs, filter));
   stats.records += read.records.length;
-  stats.kept += kept.length;
-  const tombstones = isControl ? 0 : kept.filter((record) => record.value === null).length;
+  stats.kept += retained.length;
+  const tombstones = isControl ? 0 : retained.filter((record) => record.value === null).length;
   stats.tombstones += tombstones;
-  if (kept.length === 0) return keepsEmpty ? emptiedBatch(batch, (sizeBytes) => context.allocate(sizeBytes)) : null;
+  if (retained.length === 0) return keepsEmpty ? emptiedBatch(batch, (sizeBytes) => context.allocate(sizeBytes)) : null;
   const setsHorizon = (tombstones > 0 || (canDiscard && isControl)) && horizonMs === null;
-  if (kept.length === read.records.length && !setsHorizon) return batch;
+  if (retained.length === read.records.length && !setsHorizon) return batch;
   return rebuildBatch(
     batch,
-    { records: kept, deleteHorizonMs: setsHorizon ? filter.nowMs + filter.deleteRetentionMs : horizonMs, level: null },
+    {
+      records: retained,
+      deleteHorizonMs: setsHorizon ? filter.nowMs + filter.deleteRetentionMs : horizonMs,
+      level: null,
+    },
     context,
   );
 }

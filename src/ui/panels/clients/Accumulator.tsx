@@ -14,8 +14,8 @@ const MAX_SHOWN = 3;
  * to right.
  */
 export function Accumulator({ inside }: { readonly inside: ProducerInternalsView }) {
-  const words = usePanelStrings();
-  const { clients } = words;
+  const strings = usePanelStrings();
+  const { clients } = strings;
   if (inside.partitions.length === 0) return <p className="dim">{clients.emptyAccumulator}</p>;
   return (
     <>
@@ -25,10 +25,10 @@ export function Accumulator({ inside }: { readonly inside: ProducerInternalsView
       </div>
       <ul className="stack accumulator">
         {inside.partitions.map((partition) => {
-          const underWay = inside.requests.flatMap((request) =>
+          const inFlight = inside.requests.flatMap((request) =>
             request.batches.filter((batch) => batch.key === partition.key),
           );
-          return <Queue key={partition.key} partition={partition} underWay={underWay} lingerMs={inside.lingerMs} />;
+          return <Queue key={partition.key} partition={partition} inFlight={inFlight} lingerMs={inside.lingerMs} />;
         })}
       </ul>
       {inside.blockedCount === 0 ? null : (
@@ -42,17 +42,17 @@ export function Accumulator({ inside }: { readonly inside: ProducerInternalsView
 
 interface QueueProps {
   readonly partition: AccumulatorView;
-  readonly underWay: readonly BatchView[];
+  readonly inFlight: readonly BatchView[];
   readonly lingerMs: number;
 }
 
-function Queue({ partition, underWay, lingerMs }: QueueProps) {
-  const words = usePanelStrings();
+function Queue({ partition, inFlight, lingerMs }: QueueProps) {
+  const strings = usePanelStrings();
   const { key, leader, batches } = partition;
   const records = (list: readonly BatchView[]): number => list.reduce((sum, batch) => sum + batch.recordCount, 0);
   const waiting = batches.slice(0, MAX_SHOWN);
   return (
-    <li aria-label={words.clients.queueAria({ key, waiting: records(batches), underWay: records(underWay), leader })}>
+    <li aria-label={strings.clients.queueAria({ key, waiting: records(batches), underWay: records(inFlight), leader })}>
       <span className="mono">{key}</span>
       <span className="batches waiting" aria-hidden>
         {waiting.map((batch, place) => (
@@ -64,14 +64,14 @@ function Queue({ partition, underWay, lingerMs }: QueueProps) {
       </span>
       <span className="door" aria-hidden />
       <span className="batches under-way" aria-hidden>
-        {underWay.slice(0, MAX_SHOWN).map((batch, place) => (
+        {inFlight.slice(0, MAX_SHOWN).map((batch, place) => (
           <Batch key={batch.id} batch={batch} place={place} lingerMs={0} />
         ))}
-        {underWay.length > MAX_SHOWN ? (
-          <small style={queueStyle(MAX_SHOWN)}>+{underWay.length - MAX_SHOWN}</small>
+        {inFlight.length > MAX_SHOWN ? (
+          <small style={queueStyle(MAX_SHOWN)}>+{inFlight.length - MAX_SHOWN}</small>
         ) : null}
       </span>
-      <span className="queue-leader" title={words.clients.leaderOf(key)}>
+      <span className="queue-leader" title={strings.clients.leaderOf(key)}>
         <Icon name="crown" size={12} />
         {leader < 0 ? '?' : leader}
       </span>
@@ -94,7 +94,7 @@ function Batch({
   readonly place: number;
   readonly lingerMs: number;
 }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const linger = useRef<HTMLElement>(null);
   const { recordCount, sizeBytes, bufferBytes, createdUs, attempts } = batch;
   useFrame((nowUs) => {
@@ -106,7 +106,7 @@ function Batch({
     <span
       className={attempts > 0 ? 'batch again' : 'batch'}
       style={queueStyle(place)}
-      title={words.clients.batch({
+      title={strings.clients.batch({
         records: recordCount,
         size: byteSize(sizeBytes),
         of: byteSize(bufferBytes),

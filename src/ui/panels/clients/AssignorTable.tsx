@@ -10,7 +10,7 @@ import { useAlterGroup } from './use-alter-group.ts';
  * applies it to all members.
  */
 export function AssignorTable({ group }: { readonly group: GroupView }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const alter = useAlterGroup(group.groupId);
   const topics = usePlayground((state) => state.view.topics);
   const { members, offsets } = group;
@@ -18,7 +18,7 @@ export function AssignorTable({ group }: { readonly group: GroupView }) {
     () => (members.length === 0 || offsets.length === 0 ? [] : compareAssignors(group, topics)),
     [group, topics, members, offsets],
   );
-  const { clients } = words;
+  const { clients } = strings;
   if (rows.length === 0) return null;
   return (
     <section className="sec">

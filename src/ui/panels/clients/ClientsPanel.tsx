@@ -19,10 +19,10 @@ export function ClientsPanel() {
 
 function Clients() {
   const { playground } = usePage();
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const names = usePlayground(clientNames);
   const shownName = usePlayground(shownClient);
-  const record = usePlayground((state) => state.look.clients.record);
+  const record = usePlayground((state) => state.uiState.clients.record);
   // A client's state and size are unknown until the first update.
   const hasData = usePlayground((state) => state.clients !== null);
   const picks = useMemo(() => picksOf(names), [names]);
@@ -35,7 +35,7 @@ function Clients() {
   return (
     <div className="stack clients">
       <div className="client-picks">
-        <div role="radiogroup" aria-label={words.clients.pick} data-control={words.clients.pick}>
+        <div role="radiogroup" aria-label={strings.clients.pick} data-control={strings.clients.pick}>
           {picks.map(({ name, client, text }) => (
             <button
               key={name}
@@ -56,8 +56,8 @@ function Clients() {
         <button
           type="button"
           className="btn small icon"
-          aria-label={words.stage.add(words.stage.producer)}
-          title={words.stage.add(words.stage.producer)}
+          aria-label={strings.stage.add(strings.stage.producer)}
+          title={strings.stage.add(strings.stage.producer)}
           onClick={() => setUiState(playground.store, { dialog: 'addProducer' })}
         >
           <Icon name="plus" size={12} />
@@ -65,7 +65,7 @@ function Clients() {
       </div>
       {hasData ? (
         <>
-          {shown === null ? <p className="empty">{words.clients.nobody}</p> : null}
+          {shown === null ? <p className="empty">{strings.clients.nobody}</p> : null}
           {record === null ? null : <JourneySection record={record} />}
           {shown?.kind === 'producer' ? <ProducerSection key={shown.host} host={shown.host} /> : null}
           {shown?.kind === 'group' ? <GroupSection key={shown.group} groupId={shown.group} /> : null}

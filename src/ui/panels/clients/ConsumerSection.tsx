@@ -9,12 +9,12 @@ import { WhyButton } from '../why/WhyButton.tsx';
 /** Shows a consumer that assigns its own partitions. */
 export function ConsumerSection({ host }: { readonly host: string }) {
   const { playground } = usePage();
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host));
   const brokers = usePlayground((state) => state.view.brokers);
   const partitions = usePlayground((state) => state.view.partitions);
   if (consumer === undefined) return null;
-  const { clients, stage, details } = words;
+  const { clients, stage, details } = strings;
   return (
     <>
       <section className="sec">
@@ -27,7 +27,7 @@ export function ConsumerSection({ host }: { readonly host: string }) {
         <table className="grid">
           <thead>
             <tr>
-              <th scope="col">{words.dialog.partition}</th>
+              <th scope="col">{strings.dialog.partition}</th>
               <th scope="col" className="num">
                 {details.position}
               </th>

@@ -7,9 +7,9 @@ import { usePanelStrings } from '../../context/use-panel-strings.ts';
 /** Lets the user follow a record of the focused partition by its offset. */
 export function FollowOffset() {
   const { playground } = usePage();
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const focus = usePlayground(focusKey);
-  const shown = usePlayground((state) => state.look.clients.shown);
+  const shown = usePlayground((state) => state.uiState.clients.shown);
   const [offset, setOffset] = useState('');
   if (focus === null) return null;
   const submit = (event: FormEvent): void => {
@@ -20,9 +20,9 @@ export function FollowOffset() {
   };
   return (
     <section className="sec">
-      <form className="follow-offset" data-control={words.clients.follow} onSubmit={submit}>
+      <form className="follow-offset" data-control={strings.clients.follow} onSubmit={submit}>
         <label>
-          <span>{words.clients.followOffset(focus)}</span>
+          <span>{strings.clients.followOffset(focus)}</span>
           <input
             type="number"
             min={0}
@@ -32,7 +32,7 @@ export function FollowOffset() {
           />
         </label>
         <button type="submit" className="btn">
-          {words.clients.follow}
+          {strings.clients.follow}
         </button>
       </form>
     </section>

@@ -21,10 +21,10 @@ import { RebalanceSection } from './RebalanceSection.tsx';
 /** Shows a consumer group's assignments, idle members, lag and last rebalance. */
 export function GroupSection({ groupId }: { readonly groupId: string }) {
   const { playground } = usePage();
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const group = usePlayground((state) => state.view.groups.find((row) => row.groupId === groupId) ?? null);
   const rebalance = usePlayground((state) => state.clients?.rebalance ?? null);
-  const { clients } = words;
+  const { clients } = strings;
   return (
     <>
       <section className="stack sec">
@@ -64,8 +64,8 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
 }
 
 function GroupSummary({ group }: { readonly group: GroupView }) {
-  const words = usePanelStrings();
-  const { clients, details } = words;
+  const strings = usePanelStrings();
+  const { clients, details } = strings;
   return (
     <>
       <dl className="facts group-facts">
@@ -106,10 +106,10 @@ const NO_CONSUMER_GROUP_STATES: Readonly<Record<ConsumerGroupState, number>> = {
 };
 
 function GroupChart({ group: { protocol, state } }: { readonly group: GroupView }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   return (
     <section className="sec">
-      <h3>{words.clients.groupStates}</h3>
+      <h3>{strings.clients.groupStates}</h3>
       {protocol === 'classic' ? (
         <StateChart chart={GROUP_TRANSITIONS} counts={{ ...NO_STATES, [state]: 1 }} ringed={{}} isSingleItem />
       ) : (

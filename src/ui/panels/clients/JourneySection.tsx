@@ -26,10 +26,10 @@ const ICONS: Readonly<Record<JourneyStep['type'], IconName>> = {
 /** Shows the steps of one record's journey with their durations. */
 export function JourneySection({ record }: { readonly record: RecordWatch }) {
   const { playground } = usePage();
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const journey = usePlayground((state) => state.clients?.journey ?? null);
-  const shown = usePlayground((state) => state.look.clients.shown);
-  const { clients } = words;
+  const shown = usePlayground((state) => state.uiState.clients.shown);
+  const { clients } = strings;
   const section = useRef<HTMLElement>(null);
   // In newer browsers scrollIntoView returns a promise, which React would treat as the cleanup function.
   useEffect(() => {
@@ -39,7 +39,7 @@ export function JourneySection({ record }: { readonly record: RecordWatch }) {
     <section ref={section} className="sec journey" aria-live="polite">
       <h3>
         <Icon name="move" size={14} />
-        {titleOf(words, record, journey)}
+        {titleOf(strings, record, journey)}
         <button
           type="button"
           className="btn icon ghost small"
@@ -49,7 +49,7 @@ export function JourneySection({ record }: { readonly record: RecordWatch }) {
           <Icon name="cross" size={12} />
         </button>
       </h3>
-      {journey === null ? null : <Steps journey={journey} words={words} />}
+      {journey === null ? null : <Steps journey={journey} strings={strings} />}
     </section>
   );
 }
@@ -63,10 +63,10 @@ function titleOf({ clients }: PanelDictionary, record: RecordWatch, journey: Jou
       : `${value} → ${journey.key} @ ${journey.offset}`;
 }
 
-function Steps({ journey, words }: { readonly journey: JourneyView; readonly words: PanelDictionary }) {
+function Steps({ journey, strings }: { readonly journey: JourneyView; readonly strings: PanelDictionary }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { steps, isForgotten, transaction } = journey;
-  const { clients } = words;
+  const { clients } = strings;
   const startUs = steps[0]?.atUs ?? 0;
   const totalUs = Math.max(1, (steps.at(-1)?.atUs ?? 0) - startUs);
   return (
@@ -78,7 +78,7 @@ function Steps({ journey, words }: { readonly journey: JourneyView; readonly wor
             <span className="step-mark" aria-hidden>
               <Icon name={ICONS[step.type]} size={12} />
             </span>
-            <span>{stepText(servers, words, step)}</span>
+            <span>{stepText(servers, strings, step)}</span>
             <span className="mono" title={clockText(step.atUs, 'millis')}>
               {i === 0 ? clockText(step.atUs, 'tenths') : sinceText(step.atUs - startUs)}
             </span>

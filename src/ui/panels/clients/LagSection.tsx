@@ -23,8 +23,8 @@ const NAME_WIDTH = 52;
  * for a standalone consumer it is `records-lag`.
  */
 export function LagSection({ reader }: { readonly reader: LagOwner }) {
-  const words = usePanelStrings();
-  const { clients } = words;
+  const strings = usePanelStrings();
+  const { clients } = strings;
   const shown = reader.partitions.slice(0, MAX_LINES);
   const key = shown.join(' ');
   const group = reader.kind === 'group' ? reader.groupId : null;
@@ -65,13 +65,13 @@ export function LagSection({ reader }: { readonly reader: LagOwner }) {
         <small>{reader.kind === 'group' ? clients.notCommitted : clients.notRead}</small>
       </h3>
       {lines.length === 0 ? (
-        <p className="dim">{words.stage.noPosition}</p>
+        <p className="dim">{strings.stage.noPosition}</p>
       ) : (
         <LineChart label={title} timesUs={timesUs} lines={lines} height={96} right={80} />
       )}
       {reader.kind === 'group' ? <p className="note">{clients.lagNote}</p> : null}
       {reader.partitions.length > MAX_LINES ? (
-        <p className="note">{words.stage.more(reader.partitions.length - MAX_LINES)}</p>
+        <p className="note">{strings.stage.more(reader.partitions.length - MAX_LINES)}</p>
       ) : null}
     </section>
   );

@@ -17,7 +17,7 @@ export function LinesControls({ workload, onChange }: LinesControlsProps) {
   const [text, setText] = useState('');
   const [refusedFile, setRefusedFile] = useState<LinesError | null>(null);
   const read = readLines(text);
-  const refusal = refusedFile ?? (read.ok ? null : read.reason);
+  const rejection = refusedFile ?? (read.ok ? null : read.reason);
   const lineCount = read.ok ? read.lines.length : 0;
   const givenCount = workload.lines?.length ?? 0;
   const write = (next: string): void => {
@@ -54,16 +54,16 @@ export function LinesControls({ workload, onChange }: LinesControlsProps) {
           onDrop={onDrop}
         />
       </label>
-      {refusal === null ? (
+      {rejection === null ? (
         <p className="note">{lineCount === 0 ? clients.linesNote : clients.linesRead(lineCount)}</p>
       ) : (
         <div className="refusal" role="alert">
-          <p>{clients.lineRefusals[refusal](byteSize(LINE_LIMITS.bytes), LINE_LIMITS.count)}</p>
+          <p>{clients.lineRefusals[rejection](byteSize(LINE_LIMITS.bytes), LINE_LIMITS.count)}</p>
         </div>
       )}
       <div className="own-lines-buttons">
         <FileButton text={clients.openLines} accept="text/*,.txt,.csv,.log,.json,.jsonl" onFile={open} />
-        <button type="submit" className="btn pri" disabled={lineCount === 0 || refusal !== null}>
+        <button type="submit" className="btn pri" disabled={lineCount === 0 || rejection !== null}>
           {clients.sendLines}
         </button>
       </div>

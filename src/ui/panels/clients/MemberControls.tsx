@@ -11,27 +11,27 @@ const COMMITS = ['auto', 'beforeProcessing', 'afterProcessing', 'never'] as cons
 
 /** Controls the members' processing time, failure rate and commit strategy. */
 export function MemberControls({ groupId }: { readonly groupId: string }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const alter = useAlterGroup(groupId);
   const consumers = usePlayground((state) => state.view.consumers);
   const delivery = usePlayground((state) => state.clients?.delivery ?? null);
   const own = consumers.filter((row) => row.group === groupId);
   const [first] = own;
   if (first === undefined) return null;
-  const { clients } = words;
+  const { clients } = strings;
   const { processingMs, failEvery, commit } = first.application;
   const works = own.map((row) => row.application.processingMs);
-  const [least, most] = [Math.min(...works), Math.max(...works)];
+  const [min, max] = [Math.min(...works), Math.max(...works)];
   const failedCount = own.reduce((sum, row) => sum + row.application.failedCount, 0);
   return (
     <section className="sec controls">
       <h3>{clients.memberControls}</h3>
       <StepSlider
-        label={words.dialog.processing}
+        label={strings.dialog.processing}
         value={processingMs}
         steps={WORK_MS}
-        isMixed={least !== most}
-        format={(ms) => (least === most ? String(ms) : `${least}–${most}`)}
+        isMixed={min !== max}
+        format={(ms) => (min === max ? String(ms) : `${min}–${max}`)}
         onChange={(ms) => alter({ processingMs: ms })}
       />
       <StepSlider
@@ -45,7 +45,7 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
       />
       {failedCount === 0 ? null : <p className="note">{clients.failedSoFar(failedCount)}</p>}
       <Choice
-        label={words.dialog.commits}
+        label={strings.dialog.commits}
         value={commit}
         options={COMMITS}
         textOf={(option) => clients.commitShort[option]}

@@ -9,12 +9,12 @@ import { useSend } from '../../menus/use-send.ts';
 
 /** Lists the group's consumers with their assignments according to the coordinator. */
 export function Members({ groupId, group }: { readonly groupId: string; readonly group: GroupView | null }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const consumers = usePlayground((state) => state.view.consumers);
   const own = consumers.filter((row) => row.group === groupId);
-  if (own.length === 0) return <p className="note">{words.clients.noMembers}</p>;
+  if (own.length === 0) return <p className="note">{strings.clients.noMembers}</p>;
   return (
-    <ul className="stack members" aria-label={words.clients.members}>
+    <ul className="stack members" aria-label={strings.clients.members}>
       {own.map((consumer) => (
         <Member key={consumer.host} consumer={consumer} group={group} />
       ))}
@@ -40,9 +40,9 @@ function unassignedReason(
 }
 
 function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly group: GroupView | null }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const send = useSend();
-  const { clients, menu, stage } = words;
+  const { clients, menu, stage } = strings;
   const { host, process, application } = consumer;
   const member = group?.members.find((row) => row.clientId === host) ?? null;
   const runs = process === 'running' || process === 'paused';

@@ -24,11 +24,11 @@ const CHARTS: readonly Metric[] = SHOWN.flatMap((id) => METRICS.producer.filter(
 
 /** Shows a producer's accumulator, controls and metrics, and a form to send a record. */
 export function ProducerSection({ host }: { readonly host: string }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const inside = usePlayground((state) => (state.clients?.producer?.host === host ? state.clients.producer : null));
   const process = usePlayground((state) => state.view.producers.find((row) => row.host === host)?.process ?? 'off');
   const { timesUs, series } = useSeries(CHARTS.map((metric) => seriesOf(host, metric.id)));
-  const identity = inside === null ? words.stage.processes[process] : identityOf(words.clients, inside);
+  const identity = inside === null ? strings.stage.processes[process] : identityOf(strings.clients, inside);
   return (
     <>
       <section className="sec">
@@ -37,19 +37,26 @@ export function ProducerSection({ host }: { readonly host: string }) {
           <small key={identity}>{identity}</small>
           <WhyButton question={{ kind: 'machine', host }} about={host} />
         </h3>
-        {inside === null ? <p className="dim">{words.clients.notRunning}</p> : <Accumulator inside={inside} />}
+        {inside === null ? <p className="dim">{strings.clients.notRunning}</p> : <Accumulator inside={inside} />}
       </section>
       {inside?.transaction === undefined || inside.transaction === null ? null : (
         <TransactionSection host={host} transaction={inside.transaction} />
       )}
       <ProducerControls host={host} />
       <section className="sec">
-        <h3>{words.clients.effects}</h3>
+        <h3>{strings.clients.effects}</h3>
         {CHARTS.map((metric) => (
-          <MetricChart key={metric.id} metric={metric} hosts={[host]} words={words} timesUs={timesUs} series={series} />
+          <MetricChart
+            key={metric.id}
+            metric={metric}
+            hosts={[host]}
+            strings={strings}
+            timesUs={timesUs}
+            series={series}
+          />
         ))}
         {inside === null ? null : (
-          <p className="note">{words.clients.memory(byteSize(inside.usedBytes), byteSize(inside.memoryBytes))}</p>
+          <p className="note">{strings.clients.memory(byteSize(inside.usedBytes), byteSize(inside.memoryBytes))}</p>
         )}
       </section>
       <SendRecord host={host} />
@@ -58,11 +65,11 @@ export function ProducerSection({ host }: { readonly host: string }) {
 }
 
 function identityOf(
-  words: ReturnType<typeof usePanelStrings>['clients'],
+  strings: ReturnType<typeof usePanelStrings>['clients'],
   { producerId }: ProducerInternalsView,
 ): string {
-  if (producerId === null) return words.notIdempotent;
+  if (producerId === null) return strings.notIdempotent;
   return producerId.producerId < 0
-    ? words.noProducerId
-    : words.producerId(producerId.producerId, producerId.producerEpoch);
+    ? strings.noProducerId
+    : strings.producerId(producerId.producerId, producerId.producerEpoch);
 }

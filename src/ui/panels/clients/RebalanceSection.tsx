@@ -14,11 +14,11 @@ const US_PER_MS = 1000;
 
 /** Draws the latest rebalance as a timeline of joins and waits, with each member's partitions before and after. */
 export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceView }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const nowUs = usePlayground((state) => (rebalance.assignedUs === null ? state.view.nowUs : 0));
-  const { clients } = words;
+  const { clients } = strings;
   const { startedUs, generationUs, assignedUs, members } = rebalance;
   const lastUs = members.reduce(
     (latest, member) => Math.max(latest, member.assignedUs ?? 0),
@@ -122,7 +122,7 @@ function MemberRow({ member, y, xOf, endUs }: MemberRowProps) {
         text={client}
         isName
         size={11}
-        room={NAME_WIDTH - 6}
+        maxWidth={NAME_WIDTH - 6}
         color={isGone ? 'var(--dead)' : 'var(--ink-2)'}
       />
       {bar(joiningUs, joinedUs ?? endUs, 'join')}

@@ -8,8 +8,8 @@ import { showNotice } from '../../components/notices.ts';
 /** A form that sends one record with a key, headers and partition, and then follows it. */
 export function SendRecord({ host }: { readonly host: string }) {
   const { playground } = usePage();
-  const words = usePanelStrings();
-  const { clients, dialog } = words;
+  const strings = usePanelStrings();
+  const { clients, dialog } = strings;
   const topic = usePlayground((state) => state.view.producers.find((row) => row.host === host)?.topic ?? '');
   const partitions = usePlayground(
     (state) => state.view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0,
@@ -34,7 +34,7 @@ export function SendRecord({ host }: { readonly host: string }) {
       })
       .then((outcome) => {
         if (!outcome.ok) return showNotice({ kind: 'refused', text: outcome.reason });
-        const { shown } = playground.store.getState().look.clients;
+        const { shown } = playground.store.getState().uiState.clients;
         setUiState(playground.store, {
           clients: { shown: shown ?? { kind: 'producer', host }, record: { kind: 'sent', client: host, value, atUs } },
         });

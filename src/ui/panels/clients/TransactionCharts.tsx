@@ -10,20 +10,20 @@ export function TransactionCharts({
 }: {
   readonly transaction: TransactionView;
 }) {
-  const words = useStrings();
+  const strings = useStrings();
   const now = usePlayground(({ view }) => stateEvent(view.events, transactionalId, Infinity));
   const before = usePlayground(({ view }) => (now === null ? null : stateEvent(view.events, transactionalId, now.id)));
-  const told = now?.event.type === 'TransactionStateChanged' ? now.event.state : null;
+  const entry = now?.event.type === 'TransactionStateChanged' ? now.event.state : null;
   const from = before?.event.type === 'TransactionStateChanged' ? before.event.state : TRANSACTION_TRANSITIONS.initial;
   return (
     <>
-      <StateCard title={words.charts.manager} chart={TRANSACTION_MANAGER_TRANSITIONS} state={state} />
-      {now === null || told === null ? null : (
+      <StateCard title={strings.charts.manager} chart={TRANSACTION_MANAGER_TRANSITIONS} state={state} />
+      {now === null || entry === null ? null : (
         <StateCard
-          title={words.charts.coordinator}
+          title={strings.charts.coordinator}
           chart={TRANSACTION_TRANSITIONS}
-          state={told}
-          last={{ from, to: told, atUs: now.atUs }}
+          state={entry}
+          last={{ from, to: entry, atUs: now.atUs }}
         />
       )}
     </>
@@ -34,10 +34,10 @@ export function TransactionCharts({
 function stateEvent(events: readonly EventView[], transactionalId: string, beforeId: number): EventView | null {
   return (
     events.findLast(
-      (told) =>
-        told.id < beforeId &&
-        told.event.type === 'TransactionStateChanged' &&
-        told.event.transactionalId === transactionalId,
+      (entry) =>
+        entry.id < beforeId &&
+        entry.event.type === 'TransactionStateChanged' &&
+        entry.event.transactionalId === transactionalId,
     ) ?? null
   );
 }

@@ -14,9 +14,9 @@ export function TransactionSection({
   readonly host: string;
   readonly transaction: TransactionView;
 }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const send = useSend();
-  const { clients, stage } = words;
+  const { clients, stage } = strings;
   const { state, partitions, pendingPartitions, coordinator, lastError, request, transactionalId } = transaction;
   const rows: Pair[] = [
     [clients.transactionState, state, 'mono'],
@@ -28,7 +28,7 @@ export function TransactionSection({
     ],
     [clients.txnRequest, request ?? '–', 'mono'],
   ];
-  if (lastError !== null) rows.push([words.details.lastError, lastError, 'mono']);
+  if (lastError !== null) rows.push([strings.details.lastError, lastError, 'mono']);
   return (
     <section className="stack sec">
       <h3>

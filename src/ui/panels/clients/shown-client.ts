@@ -17,16 +17,16 @@ export function clientNames({ view }: PlaygroundState): string {
   ].join('\n');
 }
 
-export function nameOf(client: ShownClient): string {
+function nameOf(client: ShownClient): string {
   return client.kind === 'group' ? `group ${client.group}` : `${client.kind} ${client.host}`;
 }
 
 /** Returns the client to show: the one picked, else the one selected on the stage (or its group), else the first. */
 export function shownClient(state: PlaygroundState): string {
   const names = clientNames(state).split('\n');
-  const { shown } = state.look.clients;
+  const { shown } = state.uiState.clients;
   if (shown !== null && names.includes(nameOf(shown))) return nameOf(shown);
-  const { selected } = state.look;
+  const { selected } = state.uiState;
   const host = selected?.kind === 'machine' ? selected.host : null;
   const group = state.view.consumers.find((row) => row.host === host)?.group ?? null;
   return (

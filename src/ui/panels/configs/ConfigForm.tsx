@@ -18,7 +18,7 @@ interface ConfigFormProps {
 
 /** Edits one config. Kafka validates the value and errors are shown inline. */
 export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const [value, setValue] = useState(row.value ?? '');
   const { progress, give } = useCommand('byKafka', () => {
     onClose();
@@ -40,7 +40,7 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
         <input
           autoFocus
           className="mono"
-          aria-label={words.configs.newValue(row.name)}
+          aria-label={strings.configs.newValue(row.name)}
           value={value}
           spellCheck={false}
           autoCapitalize="off"
@@ -49,7 +49,7 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
       ) : (
         <select
           autoFocus
-          aria-label={words.configs.newValue(row.name)}
+          aria-label={strings.configs.newValue(row.name)}
           value={value}
           onChange={(event) => setValue(event.currentTarget.value)}
         >
@@ -62,7 +62,7 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
       )}
       <div className="config-buttons">
         <button type="submit" className="btn pri low" disabled={isWaiting}>
-          {words.configs.apply}
+          {strings.configs.apply}
         </button>
         {isSetHere(row, subject) ? (
           <button
@@ -71,14 +71,14 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
             disabled={isWaiting}
             onClick={() => give(alterConfigCommand(subject, row.name, null))}
           >
-            {words.configs.takeBack}
+            {strings.configs.takeBack}
           </button>
         ) : null}
         <button type="button" className="btn low ghost" onClick={onClose}>
-          {words.dialog.cancel}
+          {strings.dialog.cancel}
         </button>
       </div>
-      {row.valid === null ? null : <small>{words.configs.valid(row.valid)}</small>}
+      {row.valid === null ? null : <small>{strings.configs.valid(row.valid)}</small>}
       <Progress progress={progress} />
     </form>
   );

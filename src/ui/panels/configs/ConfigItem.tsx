@@ -9,7 +9,7 @@ import { describeConfig } from './config-description.ts';
 
 /** Shows a config's effective value, description, source and Kafka default. Dynamic configs can be edited in place. */
 export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly subject: ConfigSubject }) {
-  const words = usePanelStrings().configs;
+  const strings = usePanelStrings().configs;
   const language = usePlayground((state) => state.preferences.language);
   const [isOpen, setOpen] = useState(false);
   const { name, value, kafkaDefault, source, from } = row;
@@ -18,25 +18,27 @@ export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly
     <li className={source === 'kafka' ? 'config' : 'config differs'}>
       <h4>{breakable(name)}</h4>
       <output>
-        {value === null || value === '' ? words.noValue : value}
+        {value === null || value === '' ? strings.noValue : value}
         <Amount row={row} />
       </output>
       <p>
-        <Prose text={describeConfig(row, words, language)} within="control" />
+        <Prose text={describeConfig(row, strings, language)} within="control" />
       </p>
       <p className="config-facts">
         <span className="config-source">
-          {value === null && from !== null ? words.counts(from) : words.sources[source]}
-          {value === null || from === null ? null : ` ${words.givenBy(from)}`}
+          {value === null && from !== null ? strings.counts(from) : strings.sources[source]}
+          {value === null || from === null ? null : ` ${strings.givenBy(from)}`}
         </span>
         {source === 'kafka' ? null : (
-          <span>{words.kafkaDefault(kafkaDefault === null || kafkaDefault === '' ? words.noValue : kafkaDefault)}</span>
+          <span>
+            {strings.kafkaDefault(kafkaDefault === null || kafkaDefault === '' ? strings.noValue : kafkaDefault)}
+          </span>
         )}
-        {row.changeable || !row.obeyed ? null : <span>{words.onlyAtStart}</span>}
+        {row.changeable || !row.obeyed ? null : <span>{strings.onlyAtStart}</span>}
       </p>
       {canChange && !isOpen ? (
-        <button type="button" className="btn low" aria-label={words.changeOf(name)} onClick={() => setOpen(true)}>
-          {words.change}
+        <button type="button" className="btn low" aria-label={strings.changeOf(name)} onClick={() => setOpen(true)}>
+          {strings.change}
         </button>
       ) : null}
       {isOpen ? <ConfigForm row={row} subject={subject} onClose={() => setOpen(false)} /> : null}

@@ -26,13 +26,13 @@ function row(owner: ConfigOwner, name: string, obeyed = true, type = 'INT'): Con
 }
 
 describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => {
-  const words = { en, ko }[language].configs;
+  const strings = { en, ko }[language].configs;
 
   test.each(OWNERS)('describes every supported %s config', (owner) => {
     const meanings = supportedConfigs(owner).map(
-      (name) => [name, describeConfig(row(owner, name), words, language)] as const,
+      (name) => [name, describeConfig(row(owner, name), strings, language)] as const,
     );
-    expect(meanings.filter(([, meaning]) => meaning === words.idle || !meaning.endsWith('.'))).toEqual([]);
+    expect(meanings.filter(([, meaning]) => meaning === strings.idle || !meaning.endsWith('.'))).toEqual([]);
   });
 
   test('describes no unsupported config', () => {
@@ -55,12 +55,12 @@ describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => 
       ['consumer', 'max.partition.fetch.bytes', firstBatch],
     ] as const;
     for (const [owner, name, caveat] of caveats)
-      expect(describeConfig(row(owner, name), words, language)).toContain(caveat[language]);
+      expect(describeConfig(row(owner, name), strings, language)).toContain(caveat[language]);
   });
 
   test('marks unsupported and unknown configs, and names the topic config for a broker default', () => {
-    expect(describeConfig(row('broker', 'num.io.threads', false), words, language)).toBe(words.idle);
-    expect(describeConfig(row('broker', 'no.such', false, 'UNKNOWN'), words, language)).toBe(words.unknown);
-    expect(describeConfig(row('broker', 'log.retention.hours'), words, language)).toContain('retention.ms');
+    expect(describeConfig(row('broker', 'num.io.threads', false), strings, language)).toBe(strings.idle);
+    expect(describeConfig(row('broker', 'no.such', false, 'UNKNOWN'), strings, language)).toBe(strings.unknown);
+    expect(describeConfig(row('broker', 'log.retention.hours'), strings, language)).toContain('retention.ms');
   });
 });

@@ -10,16 +10,16 @@ type ConfigStrings = PanelDictionary['configs'];
 export const DESCRIPTIONS = { en: configMeaningsEn, ko: configMeaningsKo };
 
 /** Returns a config's one-sentence description, or a note that it has no effect. */
-export function describeConfig(row: ConfigRow, words: ConfigStrings, language: Language): string {
+export function describeConfig(row: ConfigRow, strings: ConfigStrings, language: Language): string {
   const { owner, name, topicConfig } = row;
-  if (!row.obeyed) return row.type === 'UNKNOWN' ? words.unknown : words.idle;
+  if (!row.obeyed) return row.type === 'UNKNOWN' ? strings.unknown : strings.idle;
   const meanings = DESCRIPTIONS[language];
   const own =
     sentence(meanings[owner], name) ??
     (owner === 'producer' || owner === 'consumer' ? sentence(meanings.client, name) : undefined);
   if (own !== undefined) return own;
   const topics = topicConfig === null ? undefined : sentence(meanings.topic, topicConfig);
-  return topicConfig === null || topics === undefined ? words.idle : `${words.standsIn(topicConfig)} ${topics}`;
+  return topicConfig === null || topics === undefined ? strings.idle : `${strings.standsIn(topicConfig)} ${topics}`;
 }
 
 function sentence(table: Readonly<Record<string, string>>, name: string): string | undefined {

@@ -16,15 +16,15 @@ import { StateChart } from './StateChart.tsx';
 /** Shows the controller's current event and queues, and subscribes only while it is mounted. */
 export function ControllerPanel() {
   const { playground } = usePage();
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const focus = usePlayground(focusKey);
   const controllers = usePlayground((state) => state.controllers);
   const [picked, setPicked] = useState<string | null>(null);
   useEffect(() => playground.watchControllers({ focus }), [playground, focus]);
-  if (controllers === null) return <p className="empty">{words.controller.reading}</p>;
+  if (controllers === null) return <p className="empty">{strings.controller.reading}</p>;
   const shown =
     controllers.find((one) => one.host === picked) ?? controllers.find((one) => one.isElected) ?? controllers[0];
-  if (shown === undefined) return <p className="empty">{words.controller.none}</p>;
+  if (shown === undefined) return <p className="empty">{strings.controller.none}</p>;
   return (
     <div className="stack controller">
       {controllers.length < 2 ? null : (
@@ -32,8 +32,8 @@ export function ControllerPanel() {
           <div
             className="seg"
             role="radiogroup"
-            aria-label={words.controller.pick}
-            data-control={words.controller.pick}
+            aria-label={strings.controller.pick}
+            data-control={strings.controller.pick}
           >
             {controllers.map((one) => (
               <button
@@ -43,7 +43,7 @@ export function ControllerPanel() {
                 aria-checked={one === shown}
                 onClick={() => setPicked(one.host)}
               >
-                {words.stage.broker(one.brokerId)}
+                {strings.stage.broker(one.brokerId)}
               </button>
             ))}
           </div>
@@ -52,12 +52,12 @@ export function ControllerPanel() {
       <section className="sec">
         <h3 className="f15">
           <Icon name="hexagon" size={16} />
-          {words.stage.broker(shown.brokerId)}
-          <small>{`${words.controller.epoch} ${shown.epoch}`}</small>
-          <WhyButton question={{ kind: 'controller' }} about={words.why.controller} />
+          {strings.stage.broker(shown.brokerId)}
+          <small>{`${strings.controller.epoch} ${shown.epoch}`}</small>
+          <WhyButton question={{ kind: 'controller' }} about={strings.why.controller} />
         </h3>
         <p className={shown.isElected ? 'dim' : 'controller-zombie'}>
-          {shown.isElected ? words.controller.elected : words.controller.zombie}
+          {shown.isElected ? strings.controller.elected : strings.controller.zombie}
         </p>
       </section>
       <Now controller={shown} />
@@ -65,8 +65,8 @@ export function ControllerPanel() {
       <Channels channels={shown.channels} />
       <section className="sec">
         <h3>
-          {words.controller.partitionStates}
-          {shown.focus === null ? null : <small>{words.controller.focusHas(shown.focus.key)}</small>}
+          {strings.controller.partitionStates}
+          {shown.focus === null ? null : <small>{strings.controller.focusHas(shown.focus.key)}</small>}
         </h3>
         <StateChart
           chart={PARTITION_TRANSITIONS}
@@ -75,7 +75,7 @@ export function ControllerPanel() {
         />
       </section>
       <section className="sec">
-        <h3>{words.controller.replicaStates}</h3>
+        <h3>{strings.controller.replicaStates}</h3>
         <StateChart chart={REPLICA_TRANSITIONS} counts={shown.replicaCounts} ringed={ringedReplicas(shown)} />
       </section>
     </div>
@@ -91,14 +91,14 @@ function ringedReplicas({ focus }: ControllerView): Readonly<Record<string, stri
 }
 
 function Now({ controller: { current } }: { readonly controller: ControllerView }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const section = useRef<HTMLElement>(null);
   useTallest(section);
   return (
     <section ref={section} className="sec controller-now">
-      <h3>{words.controller.now}</h3>
+      <h3>{strings.controller.now}</h3>
       {current === null ? (
-        <p className="dim">{words.controller.idle}</p>
+        <p className="dim">{strings.controller.idle}</p>
       ) : (
         // Remount for each step to avoid layout shift.
         <div
@@ -113,28 +113,28 @@ function Now({ controller: { current } }: { readonly controller: ControllerView 
           <p>
             <b className="mono">{current.type}</b> {current.about}
           </p>
-          <p className="dim">{words.controller.events[current.type]}</p>
+          <p className="dim">{strings.controller.events[current.type]}</p>
           {current.awaits === null ? null : (
             <div className="controller-awaits">
               <Icon name="clock" size={13} />
               <div>
-                <p>{words.controller.waitsFor}</p>
+                <p>{strings.controller.waitsFor}</p>
                 <p className="mono">{current.awaits.operation}</p>
                 <p className="dim">
                   {current.awaits.isConnected
-                    ? words.controller.answered(current.awaits.responseCount, current.awaits.askedCount)
-                    : words.controller.noConnection}
+                    ? strings.controller.answered(current.awaits.responseCount, current.awaits.requestCount)
+                    : strings.controller.noConnection}
                 </p>
               </div>
             </div>
           )}
           {current.steps.length === 0 ? null : (
-            <ol className="controller-steps" aria-label={words.controller.stepsLeft}>
+            <ol className="controller-steps" aria-label={strings.controller.stepsLeft}>
               {current.steps.map((step, i) => (
                 <li key={i}>{step}</li>
               ))}
               {current.stepCount > current.steps.length ? (
-                <li>{words.controller.moreSteps(current.stepCount - current.steps.length)}</li>
+                <li>{strings.controller.moreSteps(current.stepCount - current.steps.length)}</li>
               ) : null}
             </ol>
           )}
@@ -145,27 +145,27 @@ function Now({ controller: { current } }: { readonly controller: ControllerView 
 }
 
 function Queue({ controller: { queue, queuedCount } }: { readonly controller: ControllerView }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const section = useRef<HTMLElement>(null);
   useTallest(section);
   return (
     <section ref={section} className="sec">
       <h3>
-        {words.controller.queue}
+        {strings.controller.queue}
         <small key={queuedCount}>{queuedCount}</small>
       </h3>
-      <p className="note first">{words.controller.queueNote}</p>
+      <p className="note first">{strings.controller.queueNote}</p>
       {queue.length === 0 ? (
-        <p className="dim">{words.controller.queueEmpty}</p>
+        <p className="dim">{strings.controller.queueEmpty}</p>
       ) : (
         <ol key={queue.map(({ type, about }) => type + about).join()} className="controller-queue">
           {queue.map((event, i) => (
-            <li key={i} title={words.controller.events[event.type]}>
+            <li key={i} title={strings.controller.events[event.type]}>
               <b className="mono">{event.type}</b> {event.about}
             </li>
           ))}
           {queuedCount > queue.length ? (
-            <li className="dim">{words.controller.moreSteps(queuedCount - queue.length)}</li>
+            <li className="dim">{strings.controller.moreSteps(queuedCount - queue.length)}</li>
           ) : null}
         </ol>
       )}
@@ -174,23 +174,23 @@ function Queue({ controller: { queue, queuedCount } }: { readonly controller: Co
 }
 
 function Channels({ channels }: { readonly channels: readonly ChannelView[] }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   return (
     <section className="sec">
-      <h3>{words.controller.channels}</h3>
-      <p className="note first">{words.controller.channelNote}</p>
+      <h3>{strings.controller.channels}</h3>
+      <p className="note first">{strings.controller.channelNote}</p>
       <dl className="stack controller-channels">
         {channels.map(({ brokerId, sending, waiting, waitingCount }) => {
           const head = sending ?? waiting[0] ?? null;
           const behind = sending === null ? Math.max(0, waitingCount - 1) : waitingCount;
           const text =
-            head === null ? words.controller.nothingSent : words.controller.request(head.api, head.partitionCount);
+            head === null ? strings.controller.nothingSent : strings.controller.request(head.api, head.partitionCount);
           return (
             <div key={brokerId}>
-              <dt>{words.stage.broker(brokerId)}</dt>
+              <dt>{strings.stage.broker(brokerId)}</dt>
               <dd key={text} className={head === null ? 'dim' : undefined}>
                 {text}
-                {behind === 0 ? null : <span className="dim"> {words.controller.thenRequests(behind)}</span>}
+                {behind === 0 ? null : <span className="dim"> {strings.controller.thenRequests(behind)}</span>}
               </dd>
             </div>
           );

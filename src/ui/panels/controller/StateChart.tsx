@@ -25,12 +25,12 @@ export function StateChart<State extends string>({
   isSingleItem = false,
   last = null,
 }: StateChartProps<State>) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const layout = useMemo(() => layoutStatechart(chart, WIDTH), [chart]);
   const isLast = (edge: PlacedEdge): boolean => edge.from === last?.from && edge.to === last.to;
   // Arrows share lanes, so the highlighted one is drawn last.
   const edges = layout.edges.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)));
-  const label = layout.states.map(({ name }) => words.controller.stateAria(name, counts[name as State])).join(', ');
+  const label = layout.states.map(({ name }) => strings.controller.stateAria(name, counts[name as State])).join(', ');
   return (
     <svg
       className="state-chart"
@@ -87,7 +87,7 @@ interface StateProps {
 }
 
 function State({ state, count, isSingleItem, brokers }: StateProps) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const isOccupied = count > 0;
   return (
     <g>
@@ -109,16 +109,16 @@ function State({ state, count, isSingleItem, brokers }: StateProps) {
         size={11}
         bold={isOccupied}
         color={isOccupied ? 'var(--ink)' : 'var(--ink-3)'}
-        room={state.width - (isSingleItem ? 8 : isOccupied ? 34 : 14)}
+        maxWidth={state.width - (isSingleItem ? 8 : isOccupied ? 34 : 14)}
       />
       {brokers === null || brokers === '' ? null : (
         <SvgText
           x={state.x + 9}
           y={state.y + 29}
-          text={words.controller.brokersInState(brokers)}
+          text={strings.controller.brokersInState(brokers)}
           size={11}
           color="var(--ink-2)"
-          room={state.width - 34}
+          maxWidth={state.width - 34}
         />
       )}
       <SvgText

@@ -32,7 +32,7 @@ export function DecodedView({
   onPick,
   onToggle,
 }: DecodedViewProps) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const box = useRef<HTMLDivElement>(null);
   const view = useVirtual(box, rows.length, ROW_PX);
   const at = rows.findIndex((row) => row.key === current);
@@ -71,7 +71,7 @@ export function DecodedView({
       ref={box}
       className="meaning"
       role="tree"
-      aria-label={words.files.meaningLabel}
+      aria-label={strings.files.meaningLabel}
       aria-activedescendant={at >= 0 && at >= view.first && at < view.end ? `span-${at}` : undefined}
       tabIndex={0}
       onKeyDown={onKeyDown}
@@ -97,8 +97,8 @@ export function DecodedView({
             <span className="twist" aria-hidden="true">
               {row.span.children.length === 0 ? '' : row.isOpen ? '▾' : '▸'}
             </span>
-            <b className={`k-${row.span.kind}`}>{nameOf(words.fields, row.span)}</b>{' '}
-            <DecodedValue text={valueOf(words.fields, row.span)} />
+            <b className={`k-${row.span.kind}`}>{nameOf(strings.fields, row.span)}</b>{' '}
+            <DecodedValue text={valueOf(strings.fields, row.span)} />
             {withSizes ? <small>{row.span.to - row.span.from}</small> : null}
           </div>
         ))}

@@ -11,7 +11,7 @@ const SHOWN: readonly MachineActionId[] = ['kill', 'powerOff', 'tearPages', 'sta
 
 /** Buttons that stop or restart a machine in ways that can lose unflushed data. */
 export function DiskActions({ host }: { readonly host: string }) {
-  const words = useStrings();
+  const strings = useStrings();
   const send = useSend();
   const keptFocus = usePreservedFocus();
   const view = usePlayground((state) => state.view);
@@ -23,11 +23,11 @@ export function DiskActions({ host }: { readonly host: string }) {
           key={action.id + (action.dir ?? '')}
           type="button"
           className="btn slim"
-          title={hintOf(words, action.id, !storesFiles(view, host))}
+          title={hintOf(strings, action.id, !storesFiles(view, host))}
           onClick={() => send(action.commands)}
         >
           <Icon name={ACTION_ICONS[action.id]} size={12} />
-          {action.id === 'tearPages' ? words.files.tearShort : actionText(words, action)}
+          {action.id === 'tearPages' ? strings.files.tearShort : actionText(strings, action)}
         </button>
       ))}
     </div>

@@ -34,10 +34,10 @@ const SHOWN = 6;
 /** Lists the disk's recent events, newest first, such as power cuts and log recovery. */
 export function DiskEvents({ host }: { readonly host: string }) {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const events = usePlayground((state) => state.view.events);
-  const told = useMemo(() => {
+  const entry = useMemo(() => {
     const own = events.filter((one) => one.host === host && ABOUT_DISKS.includes(one.event.type));
     return own
       .slice(-SHOWN)
@@ -46,10 +46,10 @@ export function DiskEvents({ host }: { readonly host: string }) {
   }, [servers, events, host, language]);
   return (
     <div className="disk-events">
-      <h3>{words.files.lately}</h3>
-      {told.length === 0 ? <p className="dim">{words.files.nothingYet}</p> : null}
+      <h3>{strings.files.lately}</h3>
+      {entry.length === 0 ? <p className="dim">{strings.files.nothingYet}</p> : null}
       <ol className="stack">
-        {told.map(({ one, sentence }) => (
+        {entry.map(({ one, sentence }) => (
           <li key={one.id}>
             <span className="mono">{clockText(one.atUs, 'millis')}</span>
             <p>

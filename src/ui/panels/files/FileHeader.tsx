@@ -18,7 +18,7 @@ export function FileHeader(props: {
   readonly picked: number | null;
 }) {
   const { look, status, name, totalBytes, picked } = props;
-  const words = useStrings();
+  const strings = useStrings();
   const download = useDownload();
   const send = useSend();
   const nowUs = usePlayground((state) => Math.floor(state.view.nowUs / 100_000) * 100_000);
@@ -28,8 +28,8 @@ export function FileHeader(props: {
   const dirtySinceUs = status?.dirtySinceUs ?? null;
   const risk =
     unwritten <= 0
-      ? words.files.allOnDevice
-      : words.files.atRisk(
+      ? strings.files.allOnDevice
+      : strings.files.atRisk(
           byteSize(unwritten),
           dirtySinceUs === null ? null : (Math.max(0, nowUs - dirtySinceUs) / 1_000_000).toFixed(1),
         );
@@ -43,32 +43,32 @@ export function FileHeader(props: {
           <button
             type="button"
             className="btn slim"
-            title={words.files.rotHint}
+            title={strings.files.rotHint}
             onClick={() =>
               send([{ type: 'corruptPage', machine: look.host, path: status.path, page, byte: picked % PAGE_BYTES }])
             }
           >
             <Icon name="warning" size={12} />
-            {words.files.rot(picked)}
+            {strings.files.rot(picked)}
           </button>
         ) : null}
         {status === null ? null : (
           <button type="button" className="btn slim" onClick={() => download.file(look.host, status.path)}>
             <Icon name="disk" size={12} />
-            {words.files.download}
+            {strings.files.download}
           </button>
         )}
       </div>
-      <p className="file-hint">{hintOf(words, name)}</p>
+      <p className="file-hint">{hintOf(strings, name)}</p>
       {status === null ? null : (
         <div className="file-pages">
           <PageStrip file={status} />
           <p key={`${Math.ceil(status.dataEnd / PAGE_BYTES)} ${risk.replaceAll(/\d/g, '0')}`}>
             {risk}
             {status.flushing ? (
-              <b> {words.files.flushing}</b>
+              <b> {strings.files.flushing}</b>
             ) : unwritten > 0 ? (
-              ` ${words.files.writeBack(expireMs / 1000)}`
+              ` ${strings.files.writeBack(expireMs / 1000)}`
             ) : null}
           </p>
         </div>

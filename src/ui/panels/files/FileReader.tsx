@@ -37,7 +37,7 @@ const MIN_WIDTH_FOR_16_COLUMNS = 1000;
 export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const reader = useRef<HTMLDivElement>(null);
   const isNarrow = (useSize(reader)?.width ?? 0) < MIN_WIDTH_FOR_16_COLUMNS;
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const codecs = useCodecs();
   const { dropped } = look;
   const shown: ReadPart | null = useMemo(
@@ -72,9 +72,9 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
       <FileHeader look={look} status={status} name={name} totalBytes={totalBytes} picked={reading.cursor} />
       {decoded === null || decoded.problem === null ? null : <FileErrorNote problem={decoded.problem} />}
       {shown === null ? (
-        <p className="empty">{words.files.reading}</p>
+        <p className="empty">{strings.files.reading}</p>
       ) : totalBytes === 0 ? (
-        <p className="empty">{whyEmpty(words, name)}</p>
+        <p className="empty">{whyEmpty(strings, name)}</p>
       ) : (
         <>
           <PartBar look={look} part={shown} totalBytes={totalBytes} />
@@ -82,12 +82,12 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
             <div
               className="seg file-sides"
               role="radiogroup"
-              aria-label={words.files.sides}
-              data-control={words.files.sides}
+              aria-label={strings.files.sides}
+              data-control={strings.files.sides}
             >
               {(['meaning', 'bytes'] as const).map((one) => (
                 <button key={one} type="button" role="radio" aria-checked={side === one} onClick={() => setSide(one)}>
-                  {words.files[one]}
+                  {strings.files[one]}
                 </button>
               ))}
             </div>
@@ -123,7 +123,7 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
       )}
       {status !== null && status.sizeBytes > status.dataEnd ? (
         <p className="file-fold">
-          {words.files.preallocated(byteSize(status.sizeBytes - status.dataEnd), byteSize(status.sizeBytes))}
+          {strings.files.preallocated(byteSize(status.sizeBytes - status.dataEnd), byteSize(status.sizeBytes))}
         </p>
       ) : null}
     </div>
@@ -149,14 +149,14 @@ function useCodecs(): Codecs {
 }
 
 /** Shows a file's error with Kafka's name for it, the reason and Kafka's log message. */
-function FileErrorNote({ problem }: { readonly problem: FileDecodeError }) {
-  const words = usePanelStrings();
+function FileErrorNote({ problem: error }: { readonly problem: FileDecodeError }) {
+  const strings = usePanelStrings();
   return (
     <div className="file-problem" role="alert">
       <Icon name="warning" size={14} />
       <p>
-        <b>{problem.error}</b> {words.files.problemAt(problem.at, reasonText(words.fields, problem.reason))}
-        {problem.kafkaMessage === null ? null : <code>{problem.kafkaMessage}</code>}
+        <b>{error.error}</b> {strings.files.problemAt(error.at, reasonText(strings.fields, error.reason))}
+        {error.kafkaMessage === null ? null : <code>{error.kafkaMessage}</code>}
       </p>
     </div>
   );
@@ -164,19 +164,19 @@ function FileErrorNote({ problem }: { readonly problem: FileDecodeError }) {
 
 /** Shows the highlighted field's full value and description. */
 function FieldDescription({ lit }: { readonly lit: FileSpan | null }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   return (
     <div className="byte-read" id="byte-read" aria-live="polite">
       {lit === null ? (
-        <p>{words.files.hoverHint}</p>
+        <p>{strings.files.hoverHint}</p>
       ) : (
         <>
           <p className="byte-value">
-            <b className={`k-${lit.kind}`}>{nameOf(words.fields, lit)}</b>{' '}
-            <span className="mono">{valueOf(words.fields, lit)}</span>{' '}
-            <small>{words.files.placeOf(lit.from, lit.to - 1)}</small>
+            <b className={`k-${lit.kind}`}>{nameOf(strings.fields, lit)}</b>{' '}
+            <span className="mono">{valueOf(strings.fields, lit)}</span>{' '}
+            <small>{strings.files.placeOf(lit.from, lit.to - 1)}</small>
           </p>
-          <p>{words.fields.about[lit.field]}</p>
+          <p>{strings.fields.about[lit.field]}</p>
         </>
       )}
     </div>
@@ -194,7 +194,7 @@ function PartBar({
   readonly totalBytes: number;
 }) {
   const { playground } = usePage();
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   if (part.previous === null && part.next === null) return null;
   const go = (from: number): void => setUiState(playground.store, { files: { ...look, from } });
   return (
@@ -205,11 +205,11 @@ function PartBar({
         disabled={part.previous === null}
         onClick={() => go(part.previous ?? 0)}
       >
-        {words.files.earlier}
+        {strings.files.earlier}
       </button>
-      <span className="mono">{words.files.partOf(part.from, part.from + part.bytes.length, totalBytes)}</span>
+      <span className="mono">{strings.files.partOf(part.from, part.from + part.bytes.length, totalBytes)}</span>
       <button type="button" className="btn slim" disabled={part.next === null} onClick={() => go(part.next ?? 0)}>
-        {words.files.later}
+        {strings.files.later}
       </button>
       <button
         type="button"
@@ -217,7 +217,7 @@ function PartBar({
         disabled={part.next === null}
         onClick={() => go(Number.MAX_SAFE_INTEGER)}
       >
-        {words.files.newest}
+        {strings.files.newest}
       </button>
     </div>
   );

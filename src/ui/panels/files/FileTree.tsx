@@ -18,7 +18,7 @@ interface FileTreeProps {
 
 /** Shows the directory tree, with a bar for each file's flushed share. */
 export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps) {
-  const words = useStrings();
+  const strings = useStrings();
   const fails = (row: TreeRow): boolean =>
     failedDirs.some((dir) => dir === '' || row.path === dir || row.path.startsWith(`${dir}/`));
   const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
@@ -65,7 +65,7 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
     event.preventDefault();
   };
   return (
-    <ul className="stack file-tree" role="tree" aria-label={words.files.treeLabel} onKeyDown={onKeyDown}>
+    <ul className="stack file-tree" role="tree" aria-label={strings.files.treeLabel} onKeyDown={onKeyDown}>
       {rows.map((row) => (
         <li
           key={row.path}
@@ -74,10 +74,10 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
           aria-level={row.level}
           aria-expanded={row.kind === 'folder' ? row.isOpen : undefined}
           aria-selected={row.path === chosen}
-          aria-label={`${row.name}, ${fails(row) ? 'EIO, ' : ''}${byteSize(row.dataBytes)}${row.unwrittenBytes > 0 ? `, ${words.files.onlyInCache(byteSize(row.unwrittenBytes))}` : ''}${fails(row) ? `, ${words.files.deviceFails}` : ''}`}
+          aria-label={`${row.name}, ${fails(row) ? 'EIO, ' : ''}${byteSize(row.dataBytes)}${row.unwrittenBytes > 0 ? `, ${strings.files.onlyInCache(byteSize(row.unwrittenBytes))}` : ''}${fails(row) ? `, ${strings.files.deviceFails}` : ''}`}
           tabIndex={row.path === current ? 0 : -1}
           className={fails(row) ? `${row.kind} failing` : row.kind}
-          title={row.kind === 'file' ? hintOf(words, row.name) : undefined}
+          title={row.kind === 'file' ? hintOf(strings, row.name) : undefined}
           onClick={() => press(row)}
         >
           <span className="twist" aria-hidden="true">
@@ -103,9 +103,9 @@ function idOf(path: string): string {
 }
 
 /** Returns a one-sentence description of a file's purpose. */
-export function hintOf(words: Dictionary, path: string): string {
+export function hintOf(strings: Dictionary, path: string): string {
   const name = path.slice(path.lastIndexOf('/') + 1);
-  const { hints } = words.files;
+  const { hints } = strings.files;
   if (name.endsWith('.deleted')) return hints.deleted;
   if (name.endsWith('.cleaned') || name.endsWith('.swap')) return hints.cleaned;
   if (name.endsWith('.tmp')) return hints.tmp;

@@ -23,7 +23,7 @@ const NONE: readonly string[] = [];
 /** Shows a machine's disk or a dropped file as a tree, a hex view and decoded fields. */
 export function FilesPanel({ look, isPhone }: { readonly look: FilesUiState; readonly isPhone: boolean }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const panel = useRef<HTMLElement>(null);
   const files = usePlayground((state) => state.files);
   const focus = usePlayground(focusKey);
@@ -31,7 +31,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesUiState; rea
     (state) => state.view.brokers.find((row) => row.host === look.host)?.disk.faults ?? null,
   );
   // Below the stage the tree grows with its files and pushes the following content down.
-  const isStacked = usePlayground((state) => dockOf(state.look, 'files') === 'below') && !isPhone;
+  const isStacked = usePlayground((state) => dockOf(state.uiState, 'files') === 'below') && !isPhone;
   const isThere = files?.host === look.host;
   const all: readonly FileStatus[] = isThere ? files.files : [];
   const status = all.find((file) => file.path === look.path) ?? null;
@@ -52,7 +52,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesUiState; rea
     <section
       ref={panel}
       className={isPhone ? 'files-panel phone-files' : 'files-panel'}
-      aria-label={words.files.label}
+      aria-label={strings.files.label}
       tabIndex={-1}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;
@@ -77,7 +77,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesUiState; rea
                 <PageKey files={all} />
               </>
             ) : (
-              <p className="empty">{words.files.noDisk}</p>
+              <p className="empty">{strings.files.noDisk}</p>
             )}
             <DiskActions host={look.host} />
             <DiskEvents host={look.host} />
@@ -86,9 +86,9 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesUiState; rea
         {look.dropped !== null ? (
           <FileReader key={look.dropped.name} look={look} status={null} part={null} isPhone={isPhone} />
         ) : look.path === null ? (
-          <p className="empty">{words.files.chooseOne}</p>
+          <p className="empty">{strings.files.chooseOne}</p>
         ) : status === null ? (
-          <p className="empty">{isThere ? words.files.gone(look.path) : words.files.reading}</p>
+          <p className="empty">{isThere ? strings.files.gone(look.path) : strings.files.reading}</p>
         ) : (
           <FileReader key={`${look.host} ${look.path}`} look={look} status={status} part={part} isPhone={isPhone} />
         )}
@@ -108,24 +108,24 @@ function PanelHead({
 }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const brokers = usePlayground((state) => state.view.brokers);
   const members = usePlayground((state) => state.view.quorum.servers);
   const download = useDownload();
   const dataBytes = files.reduce((sum, file) => sum + file.dataEnd, 0);
   const atRisk = files.reduce((sum, file) => sum + unwrittenBytes(file), 0);
   const folder = look.path === null || !look.path.includes('/') ? '' : look.path.slice(0, look.path.lastIndexOf('/'));
-  const sum = look.dropped === null ? words.files.sum(files.length, byteSize(dataBytes)) : words.files.staysHere;
+  const sum = look.dropped === null ? strings.files.sum(files.length, byteSize(dataBytes)) : strings.files.staysHere;
   const hosts = [...brokers.map((row) => row.host), ...members.map((row) => row.host)];
   return (
     <div className="files-top">
       <header className="files-head">
         {onClose === null && look.dropped === null ? null : (
-          <h2>{look.dropped === null ? words.files.title : words.files.droppedTitle}</h2>
+          <h2>{look.dropped === null ? strings.files.title : strings.files.droppedTitle}</h2>
         )}
         {look.dropped === null || hosts.length > 0 ? (
           <select
-            aria-label={words.files.machine}
+            aria-label={strings.files.machine}
             value={look.dropped === null ? look.host : ''}
             onChange={(event) =>
               setUiState(playground.store, {
@@ -138,7 +138,7 @@ function PanelHead({
               const brokerId = brokerIdOf(servers, host);
               return (
                 <option key={host} value={host}>
-                  {brokerId === null ? host : words.stage.broker(brokerId)}
+                  {brokerId === null ? host : strings.stage.broker(brokerId)}
                 </option>
               );
             })}
@@ -147,12 +147,12 @@ function PanelHead({
         <p key={`${hosts.length} ${sum}`} className="files-sum">
           {sum}
           {look.dropped === null && atRisk > 0 ? (
-            <b className="at-risk">{words.files.onlyInCache(byteSize(atRisk))}</b>
+            <b className="at-risk">{strings.files.onlyInCache(byteSize(atRisk))}</b>
           ) : null}
         </p>
         <span className="spacer" />
         {onClose === null ? null : (
-          <IconButton icon="cross" className="ghost" label={words.files.close} onPress={onClose} />
+          <IconButton icon="cross" className="ghost" label={strings.files.close} onPress={onClose} />
         )}
       </header>
       <div className="files-tools">
@@ -165,7 +165,7 @@ function PanelHead({
             onClick={() => download.folder(look.host, folder)}
           >
             <Icon name="disk" size={13} />
-            {folder === '' ? words.files.downloadAll : words.files.downloadFolder(folder)}
+            {folder === '' ? strings.files.downloadAll : strings.files.downloadFolder(folder)}
           </button>
         ) : null}
         <OpenFileButton />

@@ -45,7 +45,7 @@ export function HexView({
   onHover,
   onPick,
 }: HexViewProps) {
-  const words = useStrings();
+  const strings = useStrings();
   const box = useRef<HTMLDivElement>(null);
   const first = Math.floor(origin / columns);
   const lineCount = Math.ceil((origin + bytes.length) / columns) - first;
@@ -108,11 +108,11 @@ export function HexView({
       ref={box}
       className={`hex hex-${columns}`}
       role="slider"
-      aria-label={words.files.bytesLabel}
+      aria-label={strings.files.bytesLabel}
       aria-valuemin={origin}
       aria-valuemax={Math.max(origin, origin + bytes.length - 1)}
       aria-valuenow={shown ?? origin}
-      aria-valuetext={words.files.byteAt(
+      aria-valuetext={strings.files.byteAt(
         shown ?? origin,
         hexText(bytes, (shown ?? origin) - origin, (shown ?? origin) - origin + 1),
       )}

@@ -4,12 +4,12 @@ import { openDroppedFile } from './open-dropped-file.ts';
 
 export function OpenFileButton() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   return (
     <FileButton
       icon="search"
-      text={words.files.openFile}
-      onFile={(file) => void openDroppedFile(file, playground, words)}
+      text={strings.files.openFile}
+      onFile={(file) => void openDroppedFile(file, playground, strings)}
     />
   );
 }

@@ -20,12 +20,12 @@ test('opens lessons and scenarios in their dialogs, even if they are invalid', a
     );
   };
   await given('my-lesson.json', '{ "prediction": {}, "task": {} }');
-  expect(playground.store.getState().look).toMatchObject({
+  expect(playground.store.getState().uiState).toMatchObject({
     dialog: 'writeLesson',
     given: '{ "prediction": {}, "task": {} }',
   });
   await given('my-scenario.json', '{ "cluster": {} }');
-  expect(playground.store.getState().look.dialog).toBe('open');
+  expect(playground.store.getState().uiState.dialog).toBe('open');
 });
 
 test('makes a dropped file visible on a phone and in the side panel', async () => {
@@ -39,7 +39,7 @@ test('makes a dropped file visible on a phone and in the side panel', async () =
   });
   const log = { name: '00000000000000000000.log', size: 0, arrayBuffer: () => Promise.resolve(new ArrayBuffer(0)) };
   await openDroppedFile(log, playground, en);
-  expect(playground.store.getState().look).toMatchObject({
+  expect(playground.store.getState().uiState).toMatchObject({
     files: { dropped: { name: log.name } },
     phonePart: 'files',
     panelOpen: true,

@@ -11,7 +11,7 @@ import type { Dictionary } from '../../i18n/en.ts';
  * Opens a dropped file: a Kafka file in the Files panel, and a lesson, scenario or tool output in its dialog. Shows a
  * notice for anything else.
  */
-export async function openDroppedFile(given: InputFile, { store }: Playground, words: Dictionary): Promise<void> {
+export async function openDroppedFile(given: InputFile, { store }: Playground, strings: Dictionary): Promise<void> {
   const read = await readDroppedFile(given);
   const text = !read.ok && read.reason === 'notKafka' ? await readImportText(given) : null;
   if (text !== null && isLesson(text)) {
@@ -23,10 +23,10 @@ export async function openDroppedFile(given: InputFile, { store }: Playground, w
     return;
   }
   if (!read.ok) {
-    showNotice({ kind: 'refused', text: words.files.refusals[read.reason](read.name, byteSize(read.sizeBytes)) });
+    showNotice({ kind: 'refused', text: strings.files.refusals[read.reason](read.name, byteSize(read.sizeBytes)) });
     return;
   }
-  showFiles(store, store.getState().look.files?.host ?? '', read.file);
+  showFiles(store, store.getState().uiState.files?.host ?? '', read.file);
 }
 
 /** Returns whether the text looks like a lesson. The lesson editor reports any errors. */

@@ -13,10 +13,10 @@ export type PageState = 'clean' | 'dirty' | 'cold';
 /** Returns a limited number of a file's last pages, and the count of earlier ones. */
 export function pageTiles(
   file: FileStatus,
-  most: number,
+  max: number,
 ): { readonly tiles: readonly PageTile[]; readonly hidden: number } {
   const count = Math.ceil(file.dataEnd / PAGE_BYTES);
-  const hidden = Math.max(0, count - most);
+  const hidden = Math.max(0, count - max);
   const tiles: PageTile[] = [];
   for (let page = hidden; page < count; page++) tiles.push({ page, state: pageState(file, page) });
   return { tiles, hidden };

@@ -25,15 +25,15 @@ function* everySpan(spans: readonly FileSpan[]): Generator<FileSpan> {
 }
 
 /** Returns all long strings in a dictionary, at any depth. */
-function sentencesOf(words: unknown): string[] {
-  if (typeof words === 'string') return words.length > 20 ? [words] : [];
-  return typeof words === 'object' && words !== null ? Object.values(words).flatMap(sentencesOf) : [];
+function sentencesOf(strings: unknown): string[] {
+  if (typeof strings === 'string') return strings.length > 20 ? [strings] : [];
+  return typeof strings === 'object' && strings !== null ? Object.values(strings).flatMap(sentencesOf) : [];
 }
 
 describe('field descriptions', () => {
   test("translates rows but keeps Kafka's names and values", () => {
-    const rows = (words: typeof en | typeof ko, path: string): string[] =>
-      spansOf(path).map((span) => `${nameOf(words.fields, span)} ${valueOf(words.fields, span)}`.trim());
+    const rows = (strings: typeof en | typeof ko, path: string): string[] =>
+      spansOf(path).map((span) => `${nameOf(strings.fields, span)} ${valueOf(strings.fields, span)}`.trim());
     expect(rows(en, 'g-txn-0/00000000000000000004.log')[1]).toMatch(/^batch offset \d+, control batch$/);
     expect(rows(ko, 'g-txn-0/00000000000000000004.log')[1]).toMatch(/^배치 오프셋 \d+, 컨트롤 배치$/);
     expect(rows(en, 'g-none-0/00000000000000000120.index')[0]).toBe('offset 159 at byte 1499 of the .log');
@@ -64,8 +64,8 @@ describe('field descriptions', () => {
     for (const path of GOLDENS) {
       for (const span of [undefined, flipped, cut].flatMap((change) => [...everySpan(spansOf(path, change))])) {
         count += 1;
-        for (const words of [en.fields, ko.fields]) {
-          const text = `${nameOf(words, span)}|${valueOf(words, span)}`;
+        for (const strings of [en.fields, ko.fields]) {
+          const text = `${nameOf(strings, span)}|${valueOf(strings, span)}`;
           if (!/^[^|]+\|[^|]/.test(text) || /undefined|\[object/.test(text))
             expect.unreachable(`${path} ${span.field}: ${text}`);
         }
@@ -75,9 +75,9 @@ describe('field descriptions', () => {
   });
 
   test('gives each field a unique one-sentence description', () => {
-    for (const words of [en, ko]) {
-      const all = sentencesOf(words);
-      for (const [field, sentence] of Object.entries(words.fields.about)) {
+    for (const strings of [en, ko]) {
+      const all = sentencesOf(strings);
+      for (const [field, sentence] of Object.entries(strings.fields.about)) {
         expect(sentence, field).toMatch(/\.$/);
         expect(all.filter((one) => one === sentence).length, `${field}: ${sentence}`).toBeLessThan(2);
       }
@@ -86,10 +86,10 @@ describe('field descriptions', () => {
   });
 
   test('explains an unreadable file in both languages', () => {
-    const { problem } = decodeFile('x/1.index', new Uint8Array(9), codecs);
-    if (problem === null) throw new Error('a problem expected');
-    expect(reasonText(en.fields, problem.reason)).toBe('An entry has 8 bytes, and at the end only 1 are left.');
-    expect(reasonText(ko.fields, problem.reason)).toBe('항목 하나는 8바이트인데 끝에 1바이트만 남았습니다.');
-    expect(problem.kafkaMessage).toBe('found 9 bytes which is neither positive nor a multiple of 8');
+    const { problem: error } = decodeFile('x/1.index', new Uint8Array(9), codecs);
+    if (error === null) throw new Error('a problem expected');
+    expect(reasonText(en.fields, error.reason)).toBe('An entry has 8 bytes, and at the end only 1 are left.');
+    expect(reasonText(ko.fields, error.reason)).toBe('항목 하나는 8바이트인데 끝에 1바이트만 남았습니다.');
+    expect(error.kafkaMessage).toBe('found 9 bytes which is neither positive nor a multiple of 8');
   });
 });

@@ -15,11 +15,11 @@ export function useDownload(): Downloads {
 }
 
 /** Returns functions that download a machine's files. */
-export function downloads(playground: Playground, words: Dictionary): Downloads {
+export function downloads(playground: Playground, strings: Dictionary): Downloads {
   const save = async (reading: Promise<Download | null>, what: string): Promise<void> => {
     const download = await reading;
     if (download === null) {
-      showNotice({ kind: 'refused', text: words.files.gone(what) });
+      showNotice({ kind: 'refused', text: strings.files.gone(what) });
       return;
     }
     saveFile(download.name, new Blob([Uint8Array.from(download.bytes)]));

@@ -10,15 +10,15 @@ const ICONS = { right: 'panel', below: 'panelBelow', full: 'panelFull' } as cons
 /** The menu that selects a panel's dock. */
 export function DockMenu({ panel }: { readonly panel: PanelName }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const dock = usePlayground((state) =>
-    panel === 'flow' && state.look.view === 'flow' ? 'full' : dockOf(state.look, panel),
+    panel === 'flow' && state.uiState.view === 'flow' ? 'full' : dockOf(state.uiState, panel),
   );
   return (
     <MenuButton
       className="btn icon ghost small"
-      label={words.panels.dock(panelText(words, panel))}
-      choices={DOCKS.map((id) => ({ id, icon: ICONS[id], text: words.panels.docks[id], isChosen: id === dock }))}
+      label={strings.panels.dock(panelText(strings, panel))}
+      choices={DOCKS.map((id) => ({ id, icon: ICONS[id], text: strings.panels.docks[id], isChosen: id === dock }))}
       onChoose={(to) => dockPanel(playground.store, panel, to)}
     >
       <Icon name={ICONS[dock]} size={14} />

@@ -9,11 +9,11 @@ import { useIsPanelOpen, useOpenPanel } from './use-docking.ts';
 
 /** The side panel and its tabs. Only the open panel is rendered, and an open explanation replaces it. */
 export function Inspector() {
-  const words = useStrings();
+  const strings = useStrings();
   const openPanel = useOpenPanel();
-  const panel = usePlayground((state) => openPanels(state.look).beside);
+  const panel = usePlayground((state) => openPanels(state.uiState).beside);
   const isAsked = usePlayground((state) => state.why !== null);
-  const width = usePlayground((state) => state.look.docking.width);
+  const width = usePlayground((state) => state.uiState.docking.width);
   if (!useIsPanelOpen()) return null;
   return (
     <Tabs.Root
@@ -21,7 +21,7 @@ export function Inspector() {
       value={panel}
       onValueChange={openPanel}
       className="side"
-      aria-label={words.panel.label}
+      aria-label={strings.panel.label}
       style={width === null ? undefined : { width }}
     >
       <PanelSplitter of="width" />

@@ -9,12 +9,12 @@ import { panelText } from './panel-text.ts';
 /** The panel below the stage or replacing it. */
 export function LowerPanel() {
   const { playground } = usePage();
-  const words = useStrings();
-  const panel = usePlayground((state) => openPanels(state.look).lower);
-  const isFull = usePlayground((state) => openPanels(state.look).isFull);
-  const height = usePlayground((state) => state.look.docking.height);
+  const strings = useStrings();
+  const panel = usePlayground((state) => openPanels(state.uiState).lower);
+  const isFull = usePlayground((state) => openPanels(state.uiState).isFull);
+  const height = usePlayground((state) => state.uiState.docking.height);
   if (panel === null) return null;
-  const name = panelText(words, panel);
+  const name = panelText(strings, panel);
   return (
     <section
       className={isFull ? 'lower full' : 'lower'}
@@ -30,7 +30,7 @@ export function LowerPanel() {
           icon="cross"
           size="small"
           className="ghost"
-          label={words.panels.close(name)}
+          label={strings.panels.close(name)}
           onPress={() => closeLower(playground.store)}
         />
       </header>

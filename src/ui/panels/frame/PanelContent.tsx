@@ -17,8 +17,8 @@ import { PartitionPanel } from '../PartitionPanel.tsx';
 
 /** Renders a panel's content in any dock. */
 export function PanelContent({ panel, isPhone = false }: { readonly panel: PanelName; readonly isPhone?: boolean }) {
-  const files = usePlayground((state) => state.look.files);
-  const isNarrow = usePlayground((state) => isPhone || dockOf(state.look, 'files') === 'right');
+  const files = usePlayground((state) => state.uiState.files);
+  const isNarrow = usePlayground((state) => isPhone || dockOf(state.uiState, 'files') === 'right');
   switch (panel) {
     case 'lens':
       return <PartitionPanel />;

@@ -11,15 +11,15 @@ const LIMITS = { width: { least: 280, left: 560 }, height: { least: 180, left: 4
 /** The splitter between a panel and the stage, moved by dragging or the arrow keys. A double click resets it. */
 export function PanelSplitter({ of }: { readonly of: 'width' | 'height' }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const edge = useRef<HTMLDivElement>(null);
-  const chosen = usePlayground((state) => state.look.docking[of]);
+  const chosen = usePlayground((state) => state.uiState.docking[of]);
   /** The size when the user has not set one. */
   const [usual, setUsual] = useState<number>(LIMITS[of].least);
-  const most = Math.max(LIMITS[of].least, (of === 'width' ? window.innerWidth : window.innerHeight) - LIMITS[of].left);
+  const max = Math.max(LIMITS[of].least, (of === 'width' ? window.innerWidth : window.innerHeight) - LIMITS[of].left);
   const resize = (pixels: number | null): void => {
-    const { docking } = playground.store.getState().look;
-    const size = pixels === null ? null : Math.round(clamp(pixels, LIMITS[of].least, most));
+    const { docking } = playground.store.getState().uiState;
+    const size = pixels === null ? null : Math.round(clamp(pixels, LIMITS[of].least, max));
     setUiState(playground.store, { docking: { ...docking, [of]: size } });
   };
   const sizeNow = (): number =>
@@ -38,7 +38,7 @@ export function PanelSplitter({ of }: { readonly of: 'width' | 'height' }) {
     if (event.key === larger) resize(sizeNow() + STEP_PIXELS);
     else if (event.key === smaller) resize(sizeNow() - STEP_PIXELS);
     else if (event.key === 'Home') resize(LIMITS[of].least);
-    else if (event.key === 'End') resize(most);
+    else if (event.key === 'End') resize(max);
     else if (event.key === 'Enter') resize(null);
     else return;
     event.preventDefault();
@@ -49,11 +49,11 @@ export function PanelSplitter({ of }: { readonly of: 'width' | 'height' }) {
       className={`panel-edge of-${of}`}
       role="separator"
       tabIndex={0}
-      aria-label={words.panels[of]}
-      title={words.panels.drag}
+      aria-label={strings.panels[of]}
+      title={strings.panels.drag}
       aria-orientation={of === 'width' ? 'vertical' : 'horizontal'}
       aria-valuemin={LIMITS[of].least}
-      aria-valuemax={most}
+      aria-valuemax={max}
       aria-valuenow={chosen ?? usual}
       onPointerDown={(event) => {
         event.preventDefault();

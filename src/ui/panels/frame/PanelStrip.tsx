@@ -22,20 +22,20 @@ const CHEVRON = 15;
  * tabs.
  */
 export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
-  const words = useStrings();
+  const strings = useStrings();
   const row = useRef<HTMLDivElement>(null);
   const size = useSize(row);
-  const docking = usePlayground((state) => state.look.docking);
-  const isShortViewport = usePlayground((state) => state.look.isShortViewport);
-  const open = usePlayground((state) => openPanels(state.look).beside);
-  const lower = usePlayground((state) => openPanels(state.look).lower);
+  const docking = usePlayground((state) => state.uiState.docking);
+  const isShortViewport = usePlayground((state) => state.uiState.isShortViewport);
+  const open = usePlayground((state) => openPanels(state.uiState).beside);
+  const lower = usePlayground((state) => openPanels(state.uiState).lower);
   const openPanel = useOpenPanel();
   const all = useMemo(() => {
     const isTab = (name: PanelName): boolean => dockOf({ docking, isShortViewport }, name) === 'right';
     return [...PANEL_ORDER.filter(isTab), ...PANEL_ORDER.filter((name) => !isTab(name))];
   }, [docking, isShortViewport]);
-  const widths = useMemo(() => all.map((name) => measure(panelText(words, name), TAB) + TAB_PADDING), [all, words]);
-  const more = measure(words.panels.more, TAB) + TAB_PADDING + CHEVRON;
+  const widths = useMemo(() => all.map((name) => measure(panelText(strings, name), TAB) + TAB_PADDING), [all, strings]);
+  const more = measure(strings.panels.more, TAB) + TAB_PADDING + CHEVRON;
   const width = size === null || size.width === 0 ? Infinity : size.width;
   const shown = fittingTabs(widths, { width, more, open: all.indexOf(open) }).flatMap((i) => all[i] ?? []);
   const tabs = shown.filter((name) => dockOf({ docking, isShortViewport }, name) === 'right');
@@ -43,7 +43,7 @@ export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
   return (
     <div className="tabs">
       <div ref={row} className="tab-row">
-        <Tabs.List aria-label={words.panels.list} activateOnFocus>
+        <Tabs.List aria-label={strings.panels.list} activateOnFocus>
           {tabs.map((name) => (
             <Tabs.Tab
               key={name}
@@ -51,7 +51,7 @@ export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
               aria-selected={name === open && !isCovered}
               onClick={() => (isCovered ? openPanel(name) : undefined)}
             >
-              {panelText(words, name)}
+              {panelText(strings, name)}
             </Tabs.Tab>
           ))}
         </Tabs.List>
@@ -62,19 +62,19 @@ export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
               key={name}
               type="button"
               aria-pressed={name === lower}
-              title={words.panels.opensBelow}
+              title={strings.panels.opensBelow}
               onClick={() => openPanel(name)}
             >
-              {panelText(words, name)}
+              {panelText(strings, name)}
             </button>
           ))}
         {hidden.length === 0 ? null : (
           <MenuButton
             className="tab-more"
-            choices={hidden.map((name) => ({ id: name, text: panelText(words, name), isChosen: name === lower }))}
+            choices={hidden.map((name) => ({ id: name, text: panelText(strings, name), isChosen: name === lower }))}
             onChoose={openPanel}
           >
-            {words.panels.more}
+            {strings.panels.more}
             <Icon name="chevronDown" size={10} />
           </MenuButton>
         )}

@@ -15,9 +15,9 @@ const NAMES: readonly PanelName[] = [...PANEL_TABS, 'files'];
 export function persistDocking(store: PlaygroundStore): () => void {
   setUiState(store, { docking: loadDocking() });
   return store.subscribe((state, before) => {
-    if (state.look.docking === before.look.docking) return;
+    if (state.uiState.docking === before.uiState.docking) return;
     try {
-      localStorage.setItem(KEY, JSON.stringify(state.look.docking));
+      localStorage.setItem(KEY, JSON.stringify(state.uiState.docking));
     } catch {
       // Without localStorage, the arrangement lasts only for this page.
     }

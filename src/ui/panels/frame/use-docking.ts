@@ -27,13 +27,13 @@ const MIN_WIDTH = { alone: 1121, withLeft: 1700 } as const;
 const MIN_WIDTH_PROJECTOR = { alone: 1600, withLeft: 2125 } as const;
 
 export function useIsPanelOpen(): boolean {
-  const hasLeft = usePlayground((state) => state.look.hasLeft);
+  const hasLeft = usePlayground((state) => state.uiState.hasLeft);
   const { alone, withLeft } = usePlayground((state) =>
     state.preferences.projector === true ? MIN_WIDTH_PROJECTOR : MIN_WIDTH,
   );
   const isRoomy = useMedia(`(min-width: ${hasLeft ? withLeft : alone}px)`);
-  const hasFiles = usePlayground((state) => openPanels(state.look).beside === 'files');
-  return usePlayground((state) => state.look.panelOpen) ?? (isRoomy || hasFiles);
+  const hasFiles = usePlayground((state) => openPanels(state.uiState).beside === 'files');
+  return usePlayground((state) => state.uiState.panelOpen) ?? (isRoomy || hasFiles);
 }
 
 /** The minimum viewport height for the stage with a panel below it. */
@@ -42,10 +42,8 @@ const MIN_HEIGHT = { usual: 700, enlarged: 800 } as const;
 /** Keeps the store's short viewport flag up to date while the wide layout is mounted. */
 export function useShortViewport(): void {
   const { store } = usePage().playground;
-  const least = usePlayground((state) =>
-    state.preferences.projector === true ? MIN_HEIGHT.enlarged : MIN_HEIGHT.usual,
-  );
-  const isShortViewport = useMedia(`(max-height: ${least - 1}px)`);
+  const min = usePlayground((state) => (state.preferences.projector === true ? MIN_HEIGHT.enlarged : MIN_HEIGHT.usual));
+  const isShortViewport = useMedia(`(max-height: ${min - 1}px)`);
   useLayoutEffect(() => {
     if (!isShortViewport) return undefined;
     enterShortViewport(store);
@@ -59,7 +57,7 @@ export function useOpenPanel(): (panel: PanelName) => void {
   return (panel) => {
     const { store } = playground;
     if (panel !== 'files') {
-      playground.askWhy(null);
+      playground.requestExplanation(null);
       showPanel(store, panel);
       return;
     }
@@ -70,7 +68,7 @@ export function useOpenPanel(): (panel: PanelName) => void {
 
 /** Returns the selected machine, or else the focused partition's leader. */
 function hostOfFiles(state: PlaygroundState): string | null {
-  const { view, look } = state;
+  const { view, uiState: look } = state;
   if (look.selected?.kind === 'machine' && storesFiles(view, look.selected.host)) return look.selected.host;
   const leader = focusPartition(state)?.leader;
   return (view.brokers.find((broker) => broker.brokerId === leader) ?? view.brokers[0])?.host ?? null;

@@ -4,10 +4,10 @@ import { NoWrapNames } from '../../components/NoWrapNames.tsx';
 
 /** Shows that a topic is being deleted and what the deletion waits for. */
 export function DeletionNotice({ topic }: { readonly topic: string }) {
-  const words = useStrings();
+  const strings = useStrings();
   const deletion = usePlayground((state) => state.view.topics.find((row) => row.topic === topic)?.deletion ?? null);
   if (deletion === null) return null;
-  const { operator } = words;
+  const { operator } = strings;
   const text =
     deletion.waitsFor.length > 0
       ? operator.deletionWaits(deletion.waitsFor.join(', '))

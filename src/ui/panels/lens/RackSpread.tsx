@@ -9,7 +9,7 @@ const SHOWN = 12;
 
 /** Shows the racks of a topic's replicas, if brokers have racks. */
 export function RackSpread({ topic }: { readonly topic: string }) {
-  const words = useStrings();
+  const strings = useStrings();
   const brokers = usePlayground(brokerOutlines);
   const partitions = usePlayground((state) => state.view.partitions);
   const spread = useMemo(() => rackSpread(brokers, partitions, topic), [brokers, partitions, topic]);
@@ -17,14 +17,14 @@ export function RackSpread({ topic }: { readonly topic: string }) {
   const { racks, rows, poor } = spread;
   return (
     <section className="sec">
-      <h3>{words.operator.spread(topic)}</h3>
+      <h3>{strings.operator.spread(topic)}</h3>
       <table className="grid racks">
         <thead>
           <tr>
-            <th scope="col">{words.details.replica}</th>
+            <th scope="col">{strings.details.replica}</th>
             {racks.map((rack) => (
               <th key={rack ?? ''} scope="col">
-                {rack === null ? words.operator.noRack : words.stage.rack(rack)}
+                {rack === null ? strings.operator.noRack : strings.stage.rack(rack)}
               </th>
             ))}
           </tr>
@@ -46,14 +46,14 @@ export function RackSpread({ topic }: { readonly topic: string }) {
           ))}
         </tbody>
       </table>
-      {rows.length > SHOWN ? <p className="note">{words.stage.more(rows.length - SHOWN)}</p> : null}
+      {rows.length > SHOWN ? <p className="note">{strings.stage.more(rows.length - SHOWN)}</p> : null}
       {poor.length > 0 ? (
         <p className="outlook bad">
-          <NoWrapNames text={words.operator.spreadPoor(poor.slice(0, SHOWN).join(', '))} />
+          <NoWrapNames text={strings.operator.spreadPoor(poor.slice(0, SHOWN).join(', '))} />
         </p>
       ) : null}
       {poor.length === 0 && spread.minRacks > 1 ? (
-        <p className="note">{words.operator.spreadGood(spread.minRacks)}</p>
+        <p className="note">{strings.operator.spreadGood(spread.minRacks)}</p>
       ) : null}
     </section>
   );

@@ -11,7 +11,7 @@ const VISIBLE_FOR_US = 60_000_000;
 
 /** Shows a reassignment's added and removed replicas and its leader epochs. */
 export function ReassignmentSection({ partition }: { readonly partition: PartitionView }) {
-  const words = useStrings();
+  const strings = useStrings();
   const events = usePlayground((state) => state.view.events);
   const { topic, partition: number } = partition;
   const move = useMemo(() => latestReassignment(events, { topic, partition: number }), [events, topic, number]);
@@ -22,21 +22,21 @@ export function ReassignmentSection({ partition }: { readonly partition: Partiti
     <section className="sec move">
       <h3>
         <Icon name={move.isDone ? 'check' : 'move'} size={14} />
-        {move.isCancelled ? words.operator.takenBack : move.isDone ? words.operator.moved : words.operator.moving}
+        {move.isCancelled ? strings.operator.takenBack : move.isDone ? strings.operator.moved : strings.operator.moving}
         <small>{[...move.comes.map((id) => `+${id}`), ...move.goes.map((id) => `−${id}`)].join('  ')}</small>
       </h3>
       <ol className="stack why">
         {move.epochs.map((one, i) => (
           <li key={one.leaderEpoch} className={move.isDone && i === move.epochs.length - 1 ? 'now' : undefined}>
             <b>
-              <NoWrapNames text={words.stage.epoch(one.leaderEpoch)} />
+              <NoWrapNames text={strings.stage.epoch(one.leaderEpoch)} />
             </b>
-            : <NoWrapNames text={stepText(words, one)} />
+            : <NoWrapNames text={stepText(strings, one)} />
           </li>
         ))}
         {move.isDone || partition.adding.every((id) => partition.isr.includes(id)) ? null : (
           <li className="now">
-            {words.operator.waitsToCatchUp}
+            {strings.operator.waitsToCatchUp}
             <CatchingUp partition={partition} />
           </li>
         )}
@@ -60,7 +60,7 @@ function stepText({ operator }: Dictionary, { step }: ReassignmentEpoch): string
 
 /** Shows the progress of the replicas being added. */
 function CatchingUp({ partition }: { readonly partition: PartitionView }) {
-  const words = useStrings();
+  const strings = useStrings();
   const brokers = usePlayground((state) => state.view.brokers);
   const endOn = (id: number | null): number =>
     brokers.find((broker) => broker.brokerId === id)?.replicas.find((replica) => replica.key === partition.key)
@@ -69,7 +69,7 @@ function CatchingUp({ partition }: { readonly partition: PartitionView }) {
     <>
       {partition.adding.map((id) => (
         <div key={id}>
-          <NoWrapNames text={words.operator.catchesUp(id, endOn(id), endOn(partition.leader))} />
+          <NoWrapNames text={strings.operator.catchesUp(id, endOn(id), endOn(partition.leader))} />
         </div>
       ))}
     </>

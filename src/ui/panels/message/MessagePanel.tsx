@@ -24,13 +24,13 @@ import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
 
 /** Shows one message's route, times, fields and bytes. */
 export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const first = useMemo(() => initiallyExpanded(opened.spans), [opened.spans]);
   const reading = useHighlightedSpans(opened.spans, first);
   usePaletteHandle('messageRows', reading.collapseAll);
   const columns = useMedia('(min-width: 1800px)') ? 16 : 8;
   const lineCount = Math.ceil(opened.bytes.length / columns);
-  const { message: text } = words.flow;
+  const { message: text } = strings.flow;
   return (
     <div
       className="message"
@@ -49,7 +49,7 @@ export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
       />
       <h3>
         {text.bytes}
-        <small id="byte-read">{reading.lit === null ? '' : text.marked(nameOf(words.fields, reading.lit))}</small>
+        <small id="byte-read">{reading.lit === null ? '' : text.marked(nameOf(strings.fields, reading.lit))}</small>
       </h3>
       <HexView
         bytes={opened.bytes}
@@ -100,10 +100,10 @@ function initiallyExpanded(spans: readonly FileSpan[]): ReadonlySet<string> {
 function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = usePanelStrings();
-  const view = usePlayground((state) => state.look.view);
-  const { message, requestId, answerId } = opened;
-  const { message: text } = words.flow;
+  const strings = usePanelStrings();
+  const view = usePlayground((state) => state.uiState.view);
+  const { message, requestId, responseId } = opened;
+  const { message: text } = strings.flow;
   return (
     <header>
       <h2>
@@ -111,13 +111,13 @@ function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
           <PacketShape kind={message.kind} x={9} y={9} />
         </svg>
         {message.api}
-        <small>{formText(words, opened)}</small>
+        <small>{formText(strings, opened)}</small>
       </h2>
       <dl>
         <Row name={text.route}>
-          {words.flow.route(hostName(servers, words, message.from), hostName(servers, words, message.to))}
+          {strings.flow.route(hostName(servers, strings, message.from), hostName(servers, strings, message.to))}
         </Row>
-        <Row name={text.time}>{timeText(words, opened)}</Row>
+        <Row name={text.time}>{timeText(strings, opened)}</Row>
         {opened.number === null ? null : (
           <Row name={opened.version === null ? 'xid' : text.number}>{opened.number}</Row>
         )}
@@ -134,8 +134,8 @@ function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
         {requestId === null ? null : (
           <LinkButton text={text.toRequest} onPress={() => selectMessage(playground, requestId)} />
         )}
-        {answerId === null ? null : (
-          <LinkButton text={text.toAnswer} onPress={() => selectMessage(playground, answerId)} />
+        {responseId === null ? null : (
+          <LinkButton text={text.toAnswer} onPress={() => selectMessage(playground, responseId)} />
         )}
         {view === 'flow' ? (
           <LinkButton
@@ -193,9 +193,9 @@ function formText({ flow }: Dictionary, { message, version }: OpenedMessage): st
   return (message.answer ? flow.message.answer : flow.message.request)(version, message.sizeBytes);
 }
 
-function timeText({ flow }: Dictionary, { message, fate }: OpenedMessage): string {
+function timeText({ flow }: Dictionary, { message, deliveryStatus }: OpenedMessage): string {
   const [sent, arrives] = [clockText(message.sentUs, 'millis'), clockText(message.arrivesUs, 'millis')];
-  if (fate === 'taken') return flow.message.sentAndArrived(sent, arrives);
-  if (fate === 'underWay') return flow.message.sentAndArrives(sent, arrives);
-  return `${flow.message.sent(sent)}; ${flow.fates[fate]}`;
+  if (deliveryStatus === 'taken') return flow.message.sentAndArrived(sent, arrives);
+  if (deliveryStatus === 'underWay') return flow.message.sentAndArrives(sent, arrives);
+  return `${flow.message.sent(sent)}; ${flow.fates[deliveryStatus]}`;
 }

@@ -30,8 +30,8 @@ function refreshKeyOf(opened: OpenedMessage | null | undefined, nowUs: number, i
   if (opened === undefined) return '';
   // A message is unavailable before it was sent.
   if (opened === null) return isPast ? String(nowUs) : '';
-  const { message, fate, answerId } = opened;
+  const { message, deliveryStatus, responseId } = opened;
   if (nowUs <= message.sentUs) return 'unsent';
-  const isAwaited = !message.answer && answerId === null && nowUs - message.sentUs < RESPONSE_TIMEOUT_US;
-  return `${fate === 'held' ? '' : String(nowUs > message.arrivesUs)} ${fate === 'held' || isAwaited ? Math.ceil(nowUs / SECOND_US) : ''}`;
+  const isAwaited = !message.answer && responseId === null && nowUs - message.sentUs < RESPONSE_TIMEOUT_US;
+  return `${deliveryStatus === 'held' ? '' : String(nowUs > message.arrivesUs)} ${deliveryStatus === 'held' || isAwaited ? Math.ceil(nowUs / SECOND_US) : ''}`;
 }

@@ -43,7 +43,7 @@ export function MetricsPanel() {
 }
 
 function Metrics() {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const focus = usePlayground(focusKey);
   const [owner, setOwner] = useState<MetricOwner>('broker');
   const [closed, setClosed] = useState<readonly string[]>([]);
@@ -64,17 +64,20 @@ function Metrics() {
     ...offsetSeriesNames(focus, readers),
     ...open.flatMap((metric) => shown.map((host) => seriesOf(host, metric.id))),
   ]);
-  const offsets = useMemo(() => offsetLines(words, series, { key: focus, readers }), [words, series, focus, readers]);
+  const offsets = useMemo(
+    () => offsetLines(strings, series, { key: focus, readers }),
+    [strings, series, focus, readers],
+  );
   return (
     <div className="metrics">
       {focus === null ? null : (
         <section className="sec">
           <h3>
-            {words.metrics.offsetsOf(focus)}
-            <small>{words.metrics.offsets}</small>
+            {strings.metrics.offsetsOf(focus)}
+            <small>{strings.metrics.offsets}</small>
           </h3>
           <LineChart
-            label={words.metrics.offsetsOf(focus)}
+            label={strings.metrics.offsetsOf(focus)}
             timesUs={timesUs}
             lines={offsets}
             height={132}
@@ -84,16 +87,21 @@ function Metrics() {
         </section>
       )}
       <section className="sec">
-        <div className="seg wide" role="radiogroup" aria-label={words.metrics.whose} data-control={words.metrics.whose}>
+        <div
+          className="seg wide"
+          role="radiogroup"
+          aria-label={strings.metrics.whose}
+          data-control={strings.metrics.whose}
+        >
           {OWNERS.map((one) => (
             <button key={one} type="button" role="radio" aria-checked={one === owner} onClick={() => setOwner(one)}>
-              {words.metrics.owners[one]}
+              {strings.metrics.owners[one]}
             </button>
           ))}
         </div>
-        <p className="note">{words.metrics.windows[owner === 'broker' ? 'broker' : 'client']}</p>
-        {hosts.length === 0 ? <p className="note">{words.metrics.nobody[owner]}</p> : null}
-        {hosts.length > MAX_HOSTS ? <p className="note">{words.metrics.firstOf(MAX_HOSTS, hosts.length)}</p> : null}
+        <p className="note">{strings.metrics.windows[owner === 'broker' ? 'broker' : 'client']}</p>
+        {hosts.length === 0 ? <p className="note">{strings.metrics.nobody[owner]}</p> : null}
+        {hosts.length > MAX_HOSTS ? <p className="note">{strings.metrics.firstOf(MAX_HOSTS, hosts.length)}</p> : null}
       </section>
       {hosts.length === 0
         ? null
@@ -116,7 +124,7 @@ function Metrics() {
                       key={metric.id}
                       metric={metric}
                       hosts={shown}
-                      words={words}
+                      strings={strings}
                       timesUs={timesUs}
                       series={series}
                     />
@@ -141,12 +149,12 @@ function useHosts(owner: MetricOwner): readonly string[] {
 interface MetricChartProps {
   readonly metric: Metric;
   readonly hosts: readonly string[];
-  readonly words: PanelDictionary;
+  readonly strings: PanelDictionary;
   readonly timesUs: readonly number[];
   readonly series: Readonly<Record<string, readonly number[]>>;
 }
 
-export function MetricChart({ metric, hosts, words, timesUs, series }: MetricChartProps) {
+export function MetricChart({ metric, hosts, strings, timesUs, series }: MetricChartProps) {
   const name = /name=(.*)$/.exec(metric.mbean)?.[1] ?? metric.attribute;
   const lines = useMemo(
     () =>
@@ -162,10 +170,10 @@ export function MetricChart({ metric, hosts, words, timesUs, series }: MetricCha
   return (
     <div className="metric">
       <p title={`${metric.mbean}, ${metric.attribute}`}>
-        <b className="mono">{name}</b> <span className="dim">{words.metrics.units[metric.unit]}</span>
+        <b className="mono">{name}</b> <span className="dim">{strings.metrics.units[metric.unit]}</span>
       </p>
       <p className="metric-meaning">
-        {words.metrics.meanings[metric.id] ?? words.metrics.meanings[metric.attribute] ?? ''}
+        {strings.metrics.meanings[metric.id] ?? strings.metrics.meanings[metric.attribute] ?? ''}
       </p>
       <LineChart label={name} timesUs={timesUs} lines={lines} height={hosts.length > 3 ? 66 : 50} right={66} />
     </div>

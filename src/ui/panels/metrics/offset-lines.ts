@@ -47,7 +47,7 @@ export function offsetSeriesNames(key: string | null, readers: Readers): readonl
  * watermark.
  */
 export function offsetLines(
-  words: PanelDictionary,
+  strings: PanelDictionary,
   series: Readonly<Record<string, readonly number[]>>,
   { key, readers }: { readonly key: string | null; readonly readers: Readers },
 ): readonly NamedLine[] {
@@ -91,7 +91,7 @@ export function offsetLines(
     })),
     ...readers.groups.map((group, i): NamedLine => ({
       id: `committed ${group}`,
-      name: words.metrics.committed,
+      name: strings.metrics.committed,
       values: of(committedSeries(key, group)),
       look: lineStyleOf('var(--control)', i + 1),
       isStepped: true,

@@ -21,7 +21,7 @@ export interface StateChange {
 /** Shows one item's state machine, highlighting its current state and last transition. */
 export function StateCard<State extends string>({ title, chart, state, last }: StateCardProps<State>) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const seen = useLastChange(state);
   const change = last ?? seen;
   const counts = Object.fromEntries(Object.keys(chart.states).map((name) => [name, name === state ? 1 : 0])) as Record<
@@ -38,12 +38,12 @@ export function StateCard<State extends string>({ title, chart, state, last }: S
       </h3>
       <StateChart chart={chart} counts={counts} ringed={{}} isSingleItem last={change} />
       {change === null ? (
-        <p className="note state-change">{words.charts.noChange}</p>
+        <p className="note state-change">{strings.charts.noChange}</p>
       ) : (
         <button
           type="button"
           className="link state-change"
-          title={words.narrator.toMoment}
+          title={strings.narrator.toMoment}
           onClick={() => playground.session.seekTo(change.atUs)}
         >
           <span className="mono">{clockText(change.atUs, 'millis')}</span> {`${change.from} → ${change.to}`}

@@ -15,11 +15,11 @@ import { StateCard } from './StateCard.tsx';
 
 /** Shows the engine's state machines for the selected machine and the focused partition. */
 export function StatesPanel() {
-  const words = useStrings();
-  const host = usePlayground(({ look }) => (look.selected?.kind === 'machine' ? look.selected.host : null));
+  const strings = useStrings();
+  const host = usePlayground(({ uiState: look }) => (look.selected?.kind === 'machine' ? look.selected.host : null));
   return (
     <div className="stack">
-      <p className="sec dim">{words.charts.hint}</p>
+      <p className="sec dim">{strings.charts.hint}</p>
       {host === null ? null : <MachineStates key={host} host={host} />}
       <PartitionStates />
     </div>
@@ -27,7 +27,7 @@ export function StatesPanel() {
 }
 
 function MachineStates({ host }: { readonly host: string }) {
-  const words = useStrings();
+  const strings = useStrings();
   const broker = usePlayground((state) => state.view.brokers.find((row) => row.host === host) ?? null);
   const client = usePlayground(
     ({ view }) =>
@@ -39,17 +39,17 @@ function MachineStates({ host }: { readonly host: string }) {
     return view.groups.find((row) => row.groupId === id) ?? null;
   });
   const process = broker?.process ?? client?.process;
-  const name = broker === null ? host : words.stage.broker(broker.brokerId);
+  const name = broker === null ? host : strings.stage.broker(broker.brokerId);
   return (
     <>
       {process === undefined ? null : (
-        <StateCard title={words.charts.process(name)} chart={PROCESS_CHART} state={process} />
+        <StateCard title={strings.charts.process(name)} chart={PROCESS_CHART} state={process} />
       )}
       {broker === null ? null : (
-        <StateCard title={words.charts.session(name)} chart={SESSION_CHART} state={broker.session} />
+        <StateCard title={strings.charts.session(name)} chart={SESSION_CHART} state={broker.session} />
       )}
       {member === null ? null : (
-        <StateCard title={words.charts.member(name)} chart={MEMBER_TRANSITIONS} state={member.state} />
+        <StateCard title={strings.charts.member(name)} chart={MEMBER_TRANSITIONS} state={member.state} />
       )}
       {group === null ? null : <GroupStates group={group} />}
     </>
@@ -57,8 +57,8 @@ function MachineStates({ host }: { readonly host: string }) {
 }
 
 function GroupStates({ group: { groupId, protocol, state } }: { readonly group: GroupView }) {
-  const words = useStrings();
-  const title = words.charts.group(groupId);
+  const strings = useStrings();
+  const title = strings.charts.group(groupId);
   if (protocol === 'classic' && state in GROUP_TRANSITIONS.states)
     return <StateCard title={title} chart={GROUP_TRANSITIONS} state={state as keyof typeof GROUP_TRANSITIONS.states} />;
   return (
@@ -73,25 +73,25 @@ function GroupStates({ group: { groupId, protocol, state } }: { readonly group: 
 /** Shows the partition and replica states as the controller tracks them. */
 function PartitionStates() {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const focus = usePlayground(focusKey);
   const states = usePlayground(
     ({ controllers }) => (controllers?.find((one) => one.isElected) ?? controllers?.[0])?.focus ?? null,
   );
   useEffect(() => playground.watchControllers({ focus }), [playground, focus]);
-  if (states === null) return <p className="empty">{words.charts.noController}</p>;
+  if (states === null) return <p className="empty">{strings.charts.noController}</p>;
   return (
     <>
       <StateCard
         key={states.key}
-        title={words.charts.partition(states.key)}
+        title={strings.charts.partition(states.key)}
         chart={PARTITION_TRANSITIONS}
         state={states.partition}
       />
       {states.replicas.map(({ brokerId, state }) => (
         <StateCard
           key={`${states.key} ${brokerId}`}
-          title={words.charts.replica(states.key, brokerId)}
+          title={strings.charts.replica(states.key, brokerId)}
           chart={REPLICA_TRANSITIONS}
           state={state}
         />

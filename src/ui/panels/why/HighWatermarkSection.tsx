@@ -52,13 +52,13 @@ interface HeldExplanationProps {
 }
 
 const HeldExplanation = memo(function HeldExplanation({ partitionKey: key, held, isPlaying }: HeldExplanationProps) {
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const { store } = usePage().playground;
   // A held explanation lags the numbers above it, so its title shows a time instead of an offset.
   const { facts, offset, atUs } = useMemo(() => ({ ...held, atUs: store.getState().view.nowUs }), [held, store]);
   const title = isPlaying
-    ? words.why.stood(clockText(atUs, 'seconds'))
+    ? strings.why.stood(clockText(atUs, 'seconds'))
     : plainText(HIGH_WATERMARK_TEMPLATES[language].waterStands({ type: 'waterStands', key, offset }));
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
@@ -78,7 +78,7 @@ const HeldExplanation = memo(function HeldExplanation({ partitionKey: key, held,
           </li>
         ))}
       </ol>
-      <WhyButton question={{ kind: 'highWatermark', key }} about={title} text={words.why.whole} />
+      <WhyButton question={{ kind: 'highWatermark', key }} about={title} text={strings.why.whole} />
     </section>
   );
 });

@@ -13,8 +13,8 @@ export function WhyButton({
   readonly text?: string;
 }) {
   const { playground } = usePage();
-  const words = useStrings();
-  const asked = text ?? words.why.ask;
+  const strings = useStrings();
+  const asked = text ?? strings.why.ask;
   const label = `${asked} ${about}`;
   return (
     <button
@@ -22,7 +22,7 @@ export function WhyButton({
       className="why-ask"
       aria-label={label}
       title={label}
-      onClick={() => playground.askWhy(question)}
+      onClick={() => playground.requestExplanation(question)}
     >
       <Icon name="search" size={11} />
       {asked}

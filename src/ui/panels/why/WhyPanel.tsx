@@ -12,18 +12,18 @@ import { showEvent, showMessage } from './show-step.ts';
 export function WhyPanel() {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const why = usePlayground((state) => state.why);
   const heading = useRef<HTMLHeadingElement>(null);
   const language = usePlayground((state) => state.preferences.language);
-  const answer = why?.answer ?? null;
+  const explanation = why?.answer ?? null;
   useEffect(() => heading.current?.focus(), [why?.isAnswered]);
   if (why === null) return null;
-  const close = (): void => playground.askWhy(null);
+  const close = (): void => playground.requestExplanation(null);
   return (
     <section
       className="why-panel"
-      aria-label={words.why.label}
+      aria-label={strings.why.label}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;
         event.stopPropagation();
@@ -33,28 +33,28 @@ export function WhyPanel() {
       <header>
         <Icon name="search" size={15} />
         <h2 ref={heading} tabIndex={-1}>
-          {answer?.subject.type === 'event' ? <small>{words.why.label}</small> : null}
-          {answer === null ? (
-            words.why.label
+          {explanation?.subject.type === 'event' ? <small>{strings.why.label}</small> : null}
+          {explanation === null ? (
+            strings.why.label
           ) : (
-            <NarratedSentence sentence={formatSubject(servers, language, answer.subject)} />
+            <NarratedSentence sentence={formatSubject(servers, language, explanation.subject)} />
           )}
         </h2>
-        <button type="button" className="btn icon ghost small" aria-label={words.why.close} onClick={close}>
+        <button type="button" className="btn icon ghost small" aria-label={strings.why.close} onClick={close}>
           <Icon name="cross" size={13} />
         </button>
       </header>
-      {answer === null ? null : <Losses answer={answer} />}
-      {answer === null ? (
-        <p className="empty">{why.isAnswered ? words.why.gone : words.why.looking}</p>
+      {explanation === null ? null : <Losses answer={explanation} />}
+      {explanation === null ? (
+        <p className="empty">{why.isAnswered ? strings.why.gone : strings.why.looking}</p>
       ) : (
-        <Answer answer={answer} />
+        <Answer answer={explanation} />
       )}
       {why.isAnswered ? (
         <p className="why-moment">
-          {answer === null ? null : <span>{words.why.at(clockText(answer.atUs, 'millis'))}</span>}
-          <button type="button" className="link" onClick={() => playground.askWhy({ ...why.question })}>
-            {words.why.again}
+          {explanation === null ? null : <span>{strings.why.at(clockText(explanation.atUs, 'millis'))}</span>}
+          <button type="button" className="link" onClick={() => playground.requestExplanation({ ...why.question })}>
+            {strings.why.again}
           </button>
         </p>
       ) : null}
@@ -65,33 +65,33 @@ export function WhyPanel() {
 /** Lets the user choose a loss to explain if a partition has had several. */
 function Losses({ answer: { question, losses } }: { readonly answer: WhyAnswer }) {
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   if (question.kind !== 'lost' || losses === undefined || losses.length < 2) return null;
   return (
-    <div className="why-losses" role="group" aria-label={words.why.eachLoss}>
-      <span>{words.why.eachLoss}</span>
+    <div className="why-losses" role="group" aria-label={strings.why.eachLoss}>
+      <span>{strings.why.eachLoss}</span>
       {losses.map(({ atUs, recordCount }, i) => (
         <button
           key={i}
           type="button"
           className="why-ask"
           aria-pressed={i + 1 === (question.nth ?? 1)}
-          onClick={() => playground.askWhy({ ...question, nth: i + 1 })}
+          onClick={() => playground.requestExplanation({ ...question, nth: i + 1 })}
         >
-          <span className="mono">{clockText(atUs, 'seconds')}</span> · {words.stage.lost(recordCount)}
+          <span className="mono">{clockText(atUs, 'seconds')}</span> · {strings.stage.lost(recordCount)}
         </button>
       ))}
     </div>
   );
 }
 
-function Answer({ answer }: { readonly answer: WhyAnswer }) {
-  const words = useStrings();
-  if (answer.steps.length === 0) return <p className="empty">{words.why.nothing}</p>;
+function Answer({ answer: explanation }: { readonly answer: WhyAnswer }) {
+  const strings = useStrings();
+  if (explanation.steps.length === 0) return <p className="empty">{strings.why.nothing}</p>;
   return (
     <ol className="why links">
-      {answer.steps.map((step, i) => (
-        <Step key={i} step={step} isLast={i === answer.steps.length - 1} />
+      {explanation.steps.map((step, i) => (
+        <Step key={i} step={step} isLast={i === explanation.steps.length - 1} />
       ))}
     </ol>
   );
@@ -100,7 +100,7 @@ function Answer({ answer }: { readonly answer: WhyAnswer }) {
 function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boolean }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useStrings();
+  const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const sentence = formatFact(servers, language, step.fact);
   const { event, message } = step;
@@ -109,7 +109,7 @@ function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boole
       <button
         type="button"
         className="why-step"
-        title={words.why.showEvent}
+        title={strings.why.showEvent}
         onClick={() => showEvent(playground, step)}
       >
         <span>
@@ -121,7 +121,7 @@ function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boole
         <button
           type="button"
           className="why-message"
-          title={words.why.showMessage(message.api, message.from, message.to)}
+          title={strings.why.showMessage(message.api, message.from, message.to)}
           onClick={() => showMessage(playground, message)}
         >
           <Icon name="next" size={10} />

@@ -27,15 +27,15 @@ interface ZnodeDetailsProps {
 
 /** Shows the selected znode's purpose, data, owner and watchers, and the server's latest transactions. */
 export function ZnodeDetails({ head, path, row, onChoose }: ZnodeDetailsProps) {
-  const words = usePanelStrings();
-  const purpose = words.znodes.purposes[purposeOf(path)];
+  const strings = usePanelStrings();
+  const purpose = strings.znodes.purposes[purposeOf(path)];
   return (
     <div className="znode-about">
       <div key={path} className="stack">
         <section className="sec">
           <h3 className="mono znode-path">{path}</h3>
           {purpose === '' ? null : <p className="znode-purpose">{purpose}</p>}
-          {row === null ? <p className="dim">{words.znodes.notThere(path)}</p> : <Content row={row} />}
+          {row === null ? <p className="dim">{strings.znodes.notThere(path)}</p> : <Content row={row} />}
         </section>
         {row === null || row.stat === null ? null : (
           <section className="sec">
@@ -44,7 +44,7 @@ export function ZnodeDetails({ head, path, row, onChoose }: ZnodeDetailsProps) {
         )}
         <Watchers row={row} />
         <section className="sec">
-          <h3>{words.znodes.changes}</h3>
+          <h3>{strings.znodes.changes}</h3>
           <ol className="stack znode-changes">
             {head.transactions.map((transaction) => (
               <Transaction key={transaction.zxid} transaction={transaction} onChoose={onChoose} />
@@ -57,40 +57,40 @@ export function ZnodeDetails({ head, path, row, onChoose }: ZnodeDetailsProps) {
 }
 
 function Content({ row }: { readonly row: ZnodeRow }) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const [isRaw, setRaw] = useState(false);
   const { presence } = row;
   const leaderHas = useLasts(row.leaderHas !== null) ? row.leaderHas : null;
   const isFormatted = formattedText(row.data) !== row.data;
   const turn = (): void => setRaw(!isRaw);
   usePaletteHandle('rawData', isFormatted ? { isOn: isRaw, turn } : null);
-  const textOf = (data: string): string => (data === '' ? words.znodes.noData : isRaw ? data : formattedText(data));
+  const textOf = (data: string): string => (data === '' ? strings.znodes.noData : isRaw ? data : formattedText(data));
   return (
     <>
       <p className="znode-data-head">
         {presence === 'here' ? (
-          words.znodes.data
+          strings.znodes.data
         ) : (
           <span className={presence === 'gone' ? 'znode-mark out' : 'znode-mark stale'}>
-            {words.znodes.presence[presence]}
+            {strings.znodes.presence[presence]}
           </span>
         )}
         {isFormatted ? (
           <button type="button" className="link" aria-pressed={isRaw} onClick={turn}>
-            {isRaw ? words.znodes.formatted : words.znodes.raw}
+            {isRaw ? strings.znodes.formatted : strings.znodes.raw}
           </button>
         ) : null}
       </p>
       {presence === 'awaited' ? null : (
-        <pre className={`znode-data${isRaw ? ' raw' : ''}`} aria-label={words.znodes.data}>
+        <pre className={`znode-data${isRaw ? ' raw' : ''}`} aria-label={strings.znodes.data}>
           {textOf(row.data)}
         </pre>
       )}
       {leaderHas === null ? null : leaderHas === 'deleted' ? (
-        <p className="znode-mark stale">{words.znodes.leaderDeleted}</p>
+        <p className="znode-mark stale">{strings.znodes.leaderDeleted}</p>
       ) : (
         <>
-          <p className="znode-mark stale">{words.znodes.leaderHas(leaderHas.version)}</p>
+          <p className="znode-mark stale">{strings.znodes.leaderHas(leaderHas.version)}</p>
           <pre className="znode-data stale">{textOf(leaderHas.data)}</pre>
         </>
       )}
@@ -116,8 +116,8 @@ function useLasts(differs: boolean): boolean {
 
 function Stat({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHead }) {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = usePanelStrings();
-  const { fields } = words.znodes;
+  const strings = usePanelStrings();
+  const { fields } = strings.znodes;
   const { stat } = row;
   if (stat === null) return null;
   const session = head.sessions.find((one) => one.sessionId === stat.ephemeralOwner) ?? null;
@@ -134,7 +134,7 @@ function Stat({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHead
       : [
           [
             fields.owner,
-            words.znodes.sessionOf(clientName(servers, words, session?.client ?? null), stat.ephemeralOwner),
+            strings.znodes.sessionOf(clientName(servers, strings, session?.client ?? null), stat.ephemeralOwner),
           ] as const,
         ]),
   ];
@@ -149,7 +149,7 @@ function Stat({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHead
 /** Shows the time until an ephemeral znode expires if its owner sends nothing more. */
 function SessionEnd({ session }: { readonly session: SessionRow }) {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const { expiresUs } = session;
   const seconds = usePlayground((state) =>
     expiresUs === null ? null : Math.max(0, Math.ceil((expiresUs - state.view.nowUs) / 1_000_000)),
@@ -157,30 +157,30 @@ function SessionEnd({ session }: { readonly session: SessionRow }) {
   return (
     <p className="note">
       {seconds === null
-        ? words.znodes.sessionStays
-        : words.znodes.sessionEnds(clientName(servers, words, session.client), seconds)}
+        ? strings.znodes.sessionStays
+        : strings.znodes.sessionEnds(clientName(servers, strings, session.client), seconds)}
     </p>
   );
 }
 
 function Watchers({ row }: { readonly row: ZnodeRow | null }) {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const watchers = row?.watchers ?? [];
   const section = useRef<HTMLElement>(null);
   useTallest(section);
   return (
     <section ref={section} className="sec">
-      <h3>{words.znodes.watchers}</h3>
-      <p className="note first">{words.znodes.watchNote}</p>
+      <h3>{strings.znodes.watchers}</h3>
+      <p className="note first">{strings.znodes.watchNote}</p>
       {watchers.length === 0 ? (
-        <p className="dim">{words.znodes.noWatchers}</p>
+        <p className="dim">{strings.znodes.noWatchers}</p>
       ) : (
         <ul className="stack plain-list">
           {watchers.map((watcher) => (
             <li key={`${watcher.client} ${watcher.list}`}>
-              <span>{`${clientName(servers, words, watcher.client)}: ${words.znodes.watches[watcher.list]}`}</span>
-              <span className="dim">{words.znodes.through(watcher.server)}</span>
+              <span>{`${clientName(servers, strings, watcher.client)}: ${strings.znodes.watches[watcher.list]}`}</span>
+              <span className="dim">{strings.znodes.through(watcher.server)}</span>
             </li>
           ))}
         </ul>
@@ -197,14 +197,14 @@ function Transaction({
   readonly onChoose: (path: string) => void;
 }) {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   // Hide the controller epoch check, which is part of every controller write.
   const steps = transaction.steps.filter((step) => step.type !== 'check');
   return (
     <li title={zxidText(transaction.zxid)}>
       <span className="mono">{clockText(transaction.atUs, 'millis')}</span>
       <span>
-        {clientName(servers, words, transaction.client)}{' '}
+        {clientName(servers, strings, transaction.client)}{' '}
         {(steps.length === 0 ? transaction.steps : steps).map((step, i) => (
           <Step key={i} step={step} onChoose={onChoose} />
         ))}

@@ -32,7 +32,7 @@ const OPEN_AT_FIRST: ReadonlySet<string> = new Set(['/brokers', '/brokers/ids', 
  * Shows the znode tree. Only visible rows are rendered, and they are recomputed only when znodes are added or removed.
  */
 export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const box = useRef<HTMLDivElement>(null);
   const rowHeight = useMedia('(max-width: 899px)') ? PHONE_ROW : ROW;
   const [open, setOpen] = useState(() => withAncestors(OPEN_AT_FIRST, chosen));
@@ -82,7 +82,7 @@ export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
       ref={box}
       className="znode-tree"
       role="tree"
-      aria-label={words.znodes.treeLabel(znodes.head.host)}
+      aria-label={strings.znodes.treeLabel(znodes.head.host)}
       aria-activedescendant={at >= first && at < end ? idOf(chosen) : undefined}
       tabIndex={0}
       onKeyDown={onKeyDown}
@@ -132,7 +132,7 @@ interface LineProps {
 
 const Line = memo(
   function Line({ line, row, isChosen, top, height, onPress }: LineProps) {
-    const words = usePanelStrings();
+    const strings = usePanelStrings();
     const changedAtUs = row?.changedAtUs ?? null;
     const isFresh = usePlayground((state) => changedAtUs !== null && state.view.nowUs - changedAtUs < FRESH_US);
     if (row === null) return null;
@@ -140,10 +140,10 @@ const Line = memo(
     const isEphemeral = stat !== null && stat.ephemeralOwner !== null;
     const isStale = row.leaderHas !== null || presence === 'ahead';
     const marks = [
-      words.znodes.presence[presence],
-      isEphemeral ? words.znodes.ephemeral : '',
-      isStale ? words.znodes.stale : '',
-      row.watchers.length === 0 ? '' : words.znodes.watched(row.watchers.length),
+      strings.znodes.presence[presence],
+      isEphemeral ? strings.znodes.ephemeral : '',
+      isStale ? strings.znodes.stale : '',
+      row.watchers.length === 0 ? '' : strings.znodes.watched(row.watchers.length),
     ].filter((mark) => mark !== '');
     return (
       <div
@@ -179,7 +179,7 @@ const Line = memo(
           </span>
         )}
         <span key={stat?.version} className="znode-version">
-          {stat === null ? '' : words.znodes.version(stat.version)}
+          {stat === null ? '' : strings.znodes.version(stat.version)}
         </span>
       </div>
     );

@@ -13,9 +13,9 @@ import { ZnodeTree } from './ZnodeTree.tsx';
 /** Shows one ZooKeeper server's tree, and subscribes only while it is mounted. */
 export function ZnodesPanel() {
   const { playground } = usePage();
-  const words = usePanelStrings();
-  const host = usePlayground((state) => state.look.znodes.host ?? defaultServer(state.view.quorum.servers));
-  const chosen = usePlayground((state) => state.look.znodes.path);
+  const strings = usePanelStrings();
+  const host = usePlayground((state) => state.uiState.znodes.host ?? defaultServer(state.view.quorum.servers));
+  const chosen = usePlayground((state) => state.uiState.znodes.path);
   const partition = usePlayground(focusPartition);
   const znodes = usePlayground((state) => (state.znodes?.head.host === host ? state.znodes : null));
   useEffect(() => {
@@ -32,9 +32,9 @@ export function ZnodesPanel() {
     <div className="znodes">
       <ServerPicks host={host} />
       {znodes === null ? (
-        <p className="empty">{words.znodes.reading}</p>
+        <p className="empty">{strings.znodes.reading}</p>
       ) : !znodes.head.isUp ? (
-        <p className="empty">{words.znodes.down(znodes.head.host)}</p>
+        <p className="empty">{strings.znodes.down(znodes.head.host)}</p>
       ) : (
         <>
           <SyncStatus head={znodes.head} />
@@ -53,10 +53,10 @@ function defaultServer(servers: readonly { readonly host: string; readonly proce
 
 function ServerPicks({ host }: { readonly host: string | null }) {
   const { playground } = usePage();
-  const words = usePanelStrings();
+  const strings = usePanelStrings();
   const servers = usePlayground((state) => state.view.quorum.servers);
   return (
-    <div className="seg znode-servers" role="radiogroup" aria-label={words.znodes.servers}>
+    <div className="seg znode-servers" role="radiogroup" aria-label={strings.znodes.servers}>
       {servers.map((server) => (
         <button
           key={server.host}
@@ -65,12 +65,14 @@ function ServerPicks({ host }: { readonly host: string | null }) {
           aria-checked={server.host === host}
           className={server.role === 'leading' ? 'leads' : undefined}
           onClick={() =>
-            setUiState(playground.store, { znodes: { ...playground.store.getState().look.znodes, host: server.host } })
+            setUiState(playground.store, {
+              znodes: { ...playground.store.getState().uiState.znodes, host: server.host },
+            })
           }
         >
           {server.host}
           <small>
-            {server.process === 'running' ? words.stage.roles[server.role] : words.stage.processes[server.process]}
+            {server.process === 'running' ? strings.stage.roles[server.role] : strings.stage.processes[server.process]}
           </small>
         </button>
       ))}
@@ -80,13 +82,13 @@ function ServerPicks({ host }: { readonly host: string | null }) {
 
 /** Shows how far this server is behind the leader. */
 function SyncStatus({ head }: { readonly head: ZnodesHead }) {
-  const words = usePanelStrings();
-  const { text, isStale } = syncStatusOf(words, head);
+  const strings = usePanelStrings();
+  const { text, isStale } = syncStatusOf(strings, head);
   return (
     <p className={isStale ? 'znode-level stale' : 'znode-level'}>
       <span>{text}</span>
       <span key={zxidText(head.lastZxid).length} className="mono">
-        {words.znodes.zxid(zxidText(head.lastZxid))}
+        {strings.znodes.zxid(zxidText(head.lastZxid))}
       </span>
     </p>
   );

@@ -6,7 +6,7 @@ export function zxidText(zxid: number): string {
   return `0x${zxid.toString(16)}`;
 }
 
-export function clientName(servers: Servers, words: PanelDictionary, client: string | null): string {
+export function clientName(servers: Servers, strings: PanelDictionary, client: string | null): string {
   const brokerId = client === null ? null : brokerIdOf(servers, client);
-  return client === null ? words.znodes.unknownClient : brokerId === null ? client : words.stage.broker(brokerId);
+  return client === null ? strings.znodes.unknownClient : brokerId === null ? client : strings.stage.broker(brokerId);
 }

@@ -26,8 +26,8 @@ describe('znodes', () => {
     expect(paths.filter((path) => purposeOf(path) === 'other')).toEqual([]);
     expect(purposeOf('/brokers/topics/a.b/partitions/12/state')).toBe('state');
     expect(purposeOf('/somebody/elses')).toBe('other');
-    for (const words of [en, ko])
-      for (const path of paths) expect(words.znodes.purposes[purposeOf(path)], path).toMatch(/\.$/);
+    for (const strings of [en, ko])
+      for (const path of paths) expect(strings.znodes.purposes[purposeOf(path)], path).toMatch(/\.$/);
   });
 
   test('formats JSON data and leaves other data unchanged', () => {

@@ -108,17 +108,17 @@ describe('joining', () => {
       coordinator: (it) => void it.others.push(otherMember('member-2')),
       configs: { 'metadata.max.age.ms': '2000' },
     });
-    const given = (at: number) =>
+    const provided = (at: number) =>
       sentBodies(cluster, 'SyncGroup')[at]?.assignments.map((each) =>
         decodeAssignment(each.assignment).map(({ partition }) => partition),
       );
-    expect(given(0)).toEqual([
+    expect(provided(0)).toEqual([
       [0, 1],
       [2, 3],
     ]);
     brokers.partitions.push({ ...(brokers.partitions[0] as TestPartition) });
     cluster.runUntilMs(6000);
-    expect(given(1)).toEqual([
+    expect(provided(1)).toEqual([
       [0, 1, 2],
       [3, 4],
     ]);

@@ -59,31 +59,32 @@ export function sendJoinGroup(work: MemberWork): void {
   traceMember(work, { type: 'GroupJoining', ...memberTraceFields(work), reason: rejoinReason ?? '' });
 }
 
-export function onJoined(work: MemberWork, answer: JoinGroupResponse): void {
+export function onJoined(work: MemberWork, response: JoinGroupResponse): void {
   if (work.state.group.step.type !== 'joining') return;
   // The heartbeat thread is disabled until the JoinGroup response is read, so nothing polls the network while the
   // application is processing.
-  if (work.state.application.status === 'processing') return changeMember(work, { step: { type: 'answered', answer } });
-  const error = errorName(answer.errorCode);
-  if (error !== 'NONE') return onJoinRejected(work, error, answer.memberId);
+  if (work.state.application.status === 'processing')
+    return changeMember(work, { step: { type: 'answered', response } });
+  const error = errorName(response.errorCode);
+  if (error !== 'NONE') return onJoinRejected(work, error, response.memberId);
   transitionMemberTo(work, 'COMPLETING_REBALANCE');
-  const isLeader = answer.leader === answer.memberId;
+  const isLeader = response.leader === response.memberId;
   changeMember(work, {
-    generation: { id: answer.generationId, memberId: answer.memberId, protocol: answer.protocolName },
+    generation: { id: response.generationId, memberId: response.memberId, protocol: response.protocolName },
   });
   beginHeartbeats(work);
   traceMember(work, {
     type: 'GenerationJoined',
     ...memberTraceFields(work),
     isLeader,
-    protocol: answer.protocolName ?? '',
-    memberCount: answer.members.length,
+    protocol: response.protocolName ?? '',
+    memberCount: response.members.length,
   });
   if (!isLeader) return sendSyncGroup(work, []);
   // The leader needs metadata for all of the group's topics, including those that it does not read.
-  for (const { topics } of subscriptionsOf(answer))
+  for (const { topics } of subscriptionsOf(response))
     for (const topic of topics) work.state.metadata = wantTopic(work.state.metadata, topic);
-  changeMember(work, { isLeader, step: { type: 'assigning', answer } });
+  changeMember(work, { isLeader, step: { type: 'assigning', response } });
   assignAsLeader(work);
 }
 
@@ -114,17 +115,17 @@ function subscriptionsOf({ members, protocolName }: JoinGroupResponse): Subscrip
 export function assignAsLeader(work: MemberWork): void {
   const { step } = work.state.group;
   if (step.type !== 'assigning') return;
-  const { answer } = step;
-  const subscriptions = subscriptionsOf(answer);
+  const { response } = step;
+  const subscriptions = subscriptionsOf(response);
   const topics = [...new Set(subscriptions.flatMap((subscription) => subscription.topics))];
   const known = topics.map((topic) => [topic, mapGet(work.state.metadata.topics, topic)] as const);
   if (known.some(([, topic]) => topic === undefined)) return;
   const counts = known.map(([topic, found]) => [topic, found?.partitions.length ?? 0] as const);
   changeMember(work, { assignedCounts: counts });
-  const assignor = ASSIGNORS.find(({ name }) => name === answer.protocolName);
+  const assignor = ASSIGNORS.find(({ name }) => name === response.protocolName);
   if (assignor === undefined) return failConsumer(work, 'INCONSISTENT_GROUP_PROTOCOL');
   // A returning static leader keeps the existing assignment (KIP-814).
-  if (answer.skipAssignment) return sendSyncGroup(work, []);
+  if (response.skipAssignment) return sendSyncGroup(work, []);
   const assignment = assignor.assign(new Map(counts.filter(([, count]) => count > 0)), subscriptions);
   sendSyncGroup(
     work,

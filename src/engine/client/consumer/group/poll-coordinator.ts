@@ -27,7 +27,7 @@ export function pollCoordinator(work: MemberWork): void {
 }
 
 /** Returns whether a rebalance is needed or in progress (AbstractCoordinator.rejoinNeededOrPending). */
-export function isRebalancing({ step, rejoinReason }: GroupMember): boolean {
+function isRebalancing({ step, rejoinReason }: GroupMember): boolean {
   return rejoinReason !== null || step.type !== 'idle';
 }
 
@@ -54,7 +54,7 @@ function advance(work: MemberWork): boolean {
       return false;
     case 'answered':
       changeMember(work, { step: { type: 'joining' } });
-      onJoined(work, step.answer);
+      onJoined(work, step.response);
       return work.state.group.coordinator.node !== null;
     case 'assigning':
       assignAsLeader(work);

@@ -51,9 +51,9 @@ export type RebalanceStep =
   | { readonly type: 'prepared' }
   | { readonly type: 'joining' }
   /** The JoinGroup response is waiting for the next poll(). */
-  | { readonly type: 'answered'; readonly answer: JoinGroupResponse }
+  | { readonly type: 'answered'; readonly response: JoinGroupResponse }
   /** The leader is waiting for the metadata of all subscribed topics. */
-  | { readonly type: 'assigning'; readonly answer: JoinGroupResponse }
+  | { readonly type: 'assigning'; readonly response: JoinGroupResponse }
   | { readonly type: 'syncing' }
   /** The SyncGroup assignment is waiting for the next poll(). */
   | { readonly type: 'synced'; readonly assignment: Uint8Array };

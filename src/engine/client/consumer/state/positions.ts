@@ -49,7 +49,7 @@ export function sendOffsetRequests(work: Work): NetworkResult {
   for (const status of ['needsOffset', 'needsValidation'] as const) {
     for (const { node, parts } of byLeader(work, status)) {
       const tag = `${status}-${work.state.nextTag}`;
-      const asked: OffsetRequestPartition[] = parts.map((part) => ({
+      const requested: OffsetRequestPartition[] = parts.map((part) => ({
         key: `${part.topic}-${part.partition}`,
         offset: part.position ?? -1,
         reset: resetOf(work, part),
@@ -60,7 +60,7 @@ export function sendOffsetRequests(work: Work): NetworkResult {
           assignFields(copyConsumed(part), { status: status === 'needsOffset' ? 'listing' : 'validating' }),
         );
       work.state.nextTag = work.state.nextTag + 1;
-      work.state.asked = mapSet(work.state.asked, tag, asked);
+      work.state.asked = mapSet(work.state.asked, tag, requested);
       net = queueRequest(
         net,
         status === 'needsOffset' ? listRequest(work, node, parts, tag) : validationRequest(work, node, parts, tag),
@@ -167,7 +167,7 @@ function validationRequest(
 
 export function onListedOffsets(
   work: Work,
-  asked: readonly OffsetRequestPartition[],
+  requested: readonly OffsetRequestPartition[],
   response: ListOffsetsResponse,
 ): void {
   for (const topic of response.topics) {
@@ -176,7 +176,7 @@ export function onListedOffsets(
       const part = mapGet(work.state.partitions, key);
       if (part === undefined || part.status !== 'listing') continue;
       // A later seek has requested the other end of the log (SubscriptionState.maybeSeekUnvalidated).
-      if (asked.find((one) => one.key === key)?.reset !== resetOf(work, part)) continue;
+      if (requested.find((one) => one.key === key)?.reset !== resetOf(work, part)) continue;
       const error = errorName(result.errorCode);
       if (error !== 'NONE') {
         retryLater(work, part, 'needsOffset');
@@ -224,7 +224,7 @@ function retryLater(work: Work, part: ConsumedPartition, status: ConsumedPartiti
  */
 export function onEpochEndOffsets(
   work: Work,
-  asked: readonly OffsetRequestPartition[],
+  requested: readonly OffsetRequestPartition[],
   response: OffsetForLeaderEpochResponse,
 ): void {
   for (const topic of response.topics) {
@@ -237,7 +237,7 @@ export function onEpochEndOffsets(
         continue;
       }
       // A position that has moved since the request must be validated again.
-      if (asked.find((one) => one.key === key)?.offset !== part.position) {
+      if (requested.find((one) => one.key === key)?.offset !== part.position) {
         putPartition(work, assignFields(copyConsumed(part), { status: 'needsValidation' }));
         continue;
       }

@@ -156,7 +156,7 @@ function onList(state: ZkBroker, list: ZkResult | undefined, scope: AdapterScope
   if (list?.ok !== true || list.op !== 'getChildren' || list.children.length === 0) return state;
   const names = list.children;
   const applyAbove = state.adapter.configs.lastExecutedChange;
-  const latest = names.reduce((greatest, name) => Math.max(greatest, changeNumber(name)), applyAbove);
+  const latest = names.reduce((max, name) => Math.max(max, changeNumber(name)), applyAbove);
   const listening = withAdapter(state, { configs: { ...state.adapter.configs, lastExecutedChange: latest } });
   const operations = names.map((name): ZkOperation => ({
     op: 'getData',
@@ -235,7 +235,7 @@ function storedIn(result: ZkResult | undefined): ReturnType<typeof decodeConfigs
 
 /** Applies and validates the operations, then writes each valid result together with a change notification. */
 function alter(state: ZkBroker, request: AlterRequest, results: readonly ZkResult[], scope: AdapterScope): ZkBroker {
-  const facts = configContextOf(state);
+  const params = configContextOf(state);
   const operations: ZkOperation[] = [];
   const verdicts = request.alterations.map((alteration, i): AlterResourceResult => {
     const { resourceType, resourceName } = alteration;
@@ -247,7 +247,7 @@ function alter(state: ZkBroker, request: AlterRequest, results: readonly ZkResul
         message: 'Each resource must appear at most once.',
       };
     const stored = storedIn(results[i]);
-    const outcome = alterConfigs(alteration, stored ?? {}, facts);
+    const outcome = alterConfigs(alteration, stored ?? {}, params);
     if (!outcome.ok) return { resourceType, resourceName, error: outcome.error, message: outcome.message };
     const path = `/config/${entityOf(alteration)}`;
     const data = configZnode(outcome.configs);

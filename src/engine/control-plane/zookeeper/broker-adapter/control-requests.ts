@@ -32,12 +32,12 @@ export function handleControlRequest(
     frame.api === 'LeaderAndIsr' || frame.api === 'StopReplica' || frame.api === 'UpdateMetadata',
     `a control request, got ${frame.api}`,
   );
-  const refusal = validateControlEpochs(state, frame.body);
-  if (refusal !== null) traceControlRejection(state, { api: frame.api, body: frame.body, error: refusal }, scope);
+  const rejection = validateControlEpochs(state, frame.body);
+  if (rejection !== null) traceControlRejection(state, { api: frame.api, body: frame.body, error: rejection }, scope);
   const { controllerEpoch } = frame.body;
   const apply = (delta: MetadataDelta): AppliedDelta =>
-    refusal === null ? applyDelta(state, { controllerEpoch, ...delta }, scope) : { state, errors: [] };
-  const code = errorCode(refusal ?? 'NONE');
+    rejection === null ? applyDelta(state, { controllerEpoch, ...delta }, scope) : { state, errors: [] };
+  const code = errorCode(rejection ?? 'NONE');
   switch (frame.api) {
     case 'LeaderAndIsr': {
       const { state: next, errors } = apply({ partitionStates: partitionStatesOf(frame.body) });
@@ -47,7 +47,7 @@ export function handleControlRequest(
         partitionErrors: partitionStates.map(({ partitionIndex }) => ({
           topicName: '',
           partitionIndex,
-          errorCode: errorCode(refusal ?? required(errors[index++], 'an error for each partition')),
+          errorCode: errorCode(rejection ?? required(errors[index++], 'an error for each partition')),
         })),
       }));
       scope.effects.push({

@@ -152,8 +152,8 @@ function automaticAssignment(work: AdminWork, present: Replicas, count: number):
   const brokers = work.facts.liveBrokers.slice().sort((a, b) => a.id - b.id);
   const first = present[0] ?? [];
   const wanted = { brokers, partitionCount: count - present.length, replicationFactor: first.length };
-  const problem = validatePlacement(wanted);
-  if (problem !== null) return { ok: false, ...problem };
+  const error = validatePlacement(wanted);
+  if (error !== null) return { ok: false, ...error };
   const startIndex = Math.max(
     0,
     brokers.findIndex((broker) => broker.id >= (first[0] ?? 0)),

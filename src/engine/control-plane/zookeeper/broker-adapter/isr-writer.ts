@@ -15,8 +15,8 @@ export interface IsrWriter {
   /** The writes in flight, at most one per partition. */
   readonly writes: readonly IsrWrite[];
   /** The changes not yet reported to the controller, followed by those whose notification is in flight. */
-  readonly untold: readonly ChangedPartition[];
-  readonly telling: readonly ChangedPartition[];
+  readonly unannounced: readonly ChangedPartition[];
+  readonly notifying: readonly ChangedPartition[];
   readonly lastChangeMs: EpochMs;
   readonly lastReportedMs: EpochMs;
 }
@@ -32,7 +32,7 @@ interface ChangedPartition {
 }
 
 export function newIsrWriter(nowMs: EpochMs): IsrWriter {
-  return { writes: [], untold: [], telling: [], lastChangeMs: nowMs, lastReportedMs: nowMs };
+  return { writes: [], unannounced: [], notifying: [], lastChangeMs: nowMs, lastReportedMs: nowMs };
 }
 
 /** The tag prefix of the ISR writer's ZooKeeper calls. */
@@ -72,8 +72,8 @@ export function onIsrWriterResponse(
   nowMs: EpochMs,
 ): { readonly writer: IsrWriter; readonly answer: AlterPartitionResult | null } {
   if (tag === NOTIFICATION) {
-    const untold = results[0]?.ok === true ? writer.untold : union(writer.telling, writer.untold);
-    return { writer: { ...writer, untold, telling: [] }, answer: null };
+    const unannounced = results[0]?.ok === true ? writer.unannounced : union(writer.notifying, writer.unannounced);
+    return { writer: { ...writer, unannounced, notifying: [] }, answer: null };
   }
   const write = writer.writes.find(({ item }) => tag === writeTag(item.key));
   if (write === undefined) return { writer, answer: null };
@@ -89,7 +89,7 @@ export function onIsrWriterResponse(
     partitionEpoch: version,
   });
   return {
-    writer: { ...next, untold: union(next.untold, [{ topic: item.topic, partition }]), lastChangeMs: nowMs },
+    writer: { ...next, unannounced: union(next.unannounced, [{ topic: item.topic, partition }]), lastChangeMs: nowMs },
     answer: { item, error: null, state },
   };
 }
@@ -115,12 +115,18 @@ function union(some: readonly ChangedPartition[], others: readonly ChangedPartit
  * has passed.
  */
 export function propagateIsrChanges(writer: IsrWriter, scope: AdapterScope): IsrWriter {
-  const { untold, telling, lastChangeMs, lastReportedMs } = writer;
+  const { unannounced, notifying, lastChangeMs, lastReportedMs } = writer;
   const { nowMs } = scope.context;
   const isTime = lastChangeMs + LINGER_MS < nowMs || lastReportedMs + MAX_DELAY_MS < nowMs;
-  if (untold.length === 0 || telling.length > 0 || !isTime) return writer;
+  if (unannounced.length === 0 || notifying.length > 0 || !isTime) return writer;
   const path = `${ISR_CHANGES_PATH}/isr_change_`;
-  const operation = { op: 'create', path, data: isrChangeZnode(untold), ephemeral: false, sequential: true } as const;
+  const operation = {
+    op: 'create',
+    path,
+    data: isrChangeZnode(unannounced),
+    ephemeral: false,
+    sequential: true,
+  } as const;
   scope.effects.push({ type: 'zk', tag: NOTIFICATION, operations: [operation] });
-  return { ...writer, untold: [], telling: untold, lastReportedMs: nowMs };
+  return { ...writer, unannounced: [], notifying: unannounced, lastReportedMs: nowMs };
 }

@@ -100,12 +100,12 @@ function namesOf(frame: PendingAdmin['frame']): readonly string[] {
  * (KafkaApis.handleDeleteTopicsRequest).
  */
 function validateDeletions(work: AdminWork, body: DeleteTopicsRequest): TopicResult[] {
-  const { facts } = work;
+  const { facts: params } = work;
   return body.topics.map(({ name, topicId }) => {
-    const known = topicId === ZERO_UUID ? name : facts.topicNameOf(topicId);
-    if (!facts.deletesTopics) return topicError(known ?? '', 'TOPIC_DELETION_DISABLED', null);
+    const known = topicId === ZERO_UUID ? name : params.topicNameOf(topicId);
+    if (!params.deletesTopics) return topicError(known ?? '', 'TOPIC_DELETION_DISABLED', null);
     if (known === null) return { ...topicError('', 'UNKNOWN_TOPIC_ID', null), topicId: uuidToBase64(topicId) };
-    if (!facts.knowsTopic(known)) return topicError(known, 'UNKNOWN_TOPIC_OR_PARTITION', null);
+    if (!params.knowsTopic(known)) return topicError(known, 'UNKNOWN_TOPIC_OR_PARTITION', null);
     const wish: ZkOperation = {
       op: 'create',
       path: deletionPath(known),

@@ -51,11 +51,11 @@ function precheckTopic(work: AdminWork, topic: CreateTopicsRequestCreatableTopic
       'Both numPartitions or replicationFactor and replicasAssignments were set. Both cannot be used at the same time.';
     return topicError(name, 'INVALID_REQUEST', both);
   }
-  const problem =
+  const error =
     topic.assignments.length > 0
       ? null
       : validatePlacement({ brokers: work.facts.liveBrokers, ...countsOf(work, topic) });
-  if (problem !== null) return topicError(name, problem.error, problem.message);
+  if (error !== null) return topicError(name, error.error, error.message);
   const nameProblem = validateTopicName(name);
   return nameProblem === null ? null : topicError(name, 'INVALID_TOPIC_EXCEPTION', nameProblem);
 }
@@ -76,8 +76,8 @@ function validateTopic(
       'INVALID_TOPIC_EXCEPTION',
       `Topic '${name}' collides with existing topics: ${colliding.join(', ')}`,
     );
-  const problem = validateAssignment(topic);
-  if (problem !== null) return topicError(name, 'INVALID_REPLICA_ASSIGNMENT', problem);
+  const error = validateAssignment(topic);
+  if (error !== null) return topicError(name, 'INVALID_REPLICA_ASSIGNMENT', error);
   const configs: Record<string, string> = {};
   for (const config of topic.configs) configs[config.name] = config.value ?? '';
   const configProblem = validateTopicConfigs(configs, effectiveBrokerConfigs(work.facts.brokerConfigs));
@@ -159,8 +159,8 @@ function countsOf(
 
 /** Places replicas from a random start broker with a random shift. The placement must already have been validated. */
 function automaticAssignment(work: AdminWork, topic: CreateTopicsRequestCreatableTopic): Replicas {
-  const { facts, scope } = work;
-  const brokers = facts.liveBrokers;
+  const { facts: params, scope } = work;
+  const brokers = params.liveBrokers;
   const startIndex = scope.context.draw('placement') % brokers.length;
   const startShift = scope.context.draw('placement') % brokers.length;
   return [

@@ -188,8 +188,8 @@ function request(session: ZooKeeperSession, scope: SessionScope, operation: Wire
  */
 export function callZooKeeper(session: ZooKeeperSession, call: ZkCall, scope: SessionScope): ZooKeeperSession {
   assert(call.operations.length > 0, 'a call with an operation');
-  const asked: ZooKeeperSession = { ...session, calls: [...session.calls, { call, results: [], sent: [] }] };
-  return session.status === 'connected' ? sendQueued(asked, scope) : asked;
+  const requested: ZooKeeperSession = { ...session, calls: [...session.calls, { call, results: [], sent: [] }] };
+  return session.status === 'connected' ? sendQueued(requested, scope) : requested;
 }
 
 /** Sends queued operations in order, up to the in-flight limit (ZooKeeperClient.handleRequests). */
@@ -228,8 +228,8 @@ function withCall(calls: readonly PendingCall[], index: number, pending: Pending
  */
 export function closeSession(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
   if (session.status !== 'connected') return abandon(session, scope);
-  const asked = request(session, scope, { op: 'closeSession' });
-  return armTimer({ ...asked, status: 'closing', calls: [], lastHeardUs: scope.context.nowUs }, scope);
+  const requested = request(session, scope, { op: 'closeSession' });
+  return armTimer({ ...requested, status: 'closing', calls: [], lastHeardUs: scope.context.nowUs }, scope);
 }
 
 function abandon(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {

@@ -27,7 +27,7 @@ function newController(state: object = {}): TestController {
   );
 }
 
-interface Wish extends Partial<AlterPartitionRequestPartitionData> {
+interface IsrChange extends Partial<AlterPartitionRequestPartitionData> {
   readonly by?: number;
   readonly brokerEpoch?: number;
   readonly topicId?: string;
@@ -42,7 +42,7 @@ const ORDERS_ID = '000102030405060708090a0b0c0d0e0f';
 function alter(
   controller: TestController,
   isr: readonly number[],
-  { by = 2, brokerEpoch, topicId = ORDERS_ID, ...fields }: Wish = {},
+  { by = 2, brokerEpoch, topicId = ORDERS_ID, ...fields }: IsrChange = {},
 ): string {
   const newIsrWithEpochs = isr.map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
   const partition = alterPartitionRequestPartitionData({
@@ -61,11 +61,11 @@ function alter(
     'AlterPartition',
     alterPartitionRequest({ brokerId: by, brokerEpoch: epoch, topics }),
   );
-  const answer = responseOf(controller, requestId, 'AlterPartition');
+  const response = responseOf(controller, requestId, 'AlterPartition');
   // The response must echo the requested topic id.
-  if (answer?.errorCode === 0) expect(answer.topics.map((topic) => topic.topicId)).toEqual([topicId]);
+  if (response?.errorCode === 0) expect(response.topics.map((topic) => topic.topicId)).toEqual([topicId]);
   return errorName(
-    answer?.errorCode === 0 ? (answer.topics[0]?.partitions[0]?.errorCode ?? -99) : (answer?.errorCode ?? -99),
+    response?.errorCode === 0 ? (response.topics[0]?.partitions[0]?.errorCode ?? -99) : (response?.errorCode ?? -99),
   );
 }
 
@@ -91,7 +91,7 @@ describe('AlterPartition', () => {
     expect(controller.written).toEqual([]);
   });
 
-  test.each<[string, Wish, string]>([
+  test.each<[string, IsrChange, string]>([
     ['an older leader epoch', { leaderEpoch: EPOCH - 1 }, 'FENCED_LEADER_EPOCH'],
     ['a newer leader epoch: somebody else is the controller', { leaderEpoch: EPOCH + 1 }, 'NOT_CONTROLLER'],
     ['a newer partition epoch', { partitionEpoch: 1 }, 'NOT_CONTROLLER'],

@@ -215,7 +215,7 @@ function respond(work: Work, active: ActiveController, requestId: number, outcom
           });
     topics.set(topic, [...(topics.get(topic) ?? []), data]);
   }
-  const answers = [...topics].map(([topicName, partitions]) => {
+  const responses = [...topics].map(([topicName, partitions]) => {
     const topicId = uuidFromBase64(mapGet(active.topics, topicName) ?? '');
     // For an unknown topic, `topicName` holds the requested id.
     return alterPartitionResponseTopicData({ topicId: topicId ?? topicName, partitions });
@@ -224,6 +224,6 @@ function respond(work: Work, active: ActiveController, requestId: number, outcom
     type: 'respond',
     requestId,
     api: 'AlterPartition',
-    body: alterPartitionResponse({ topics: answers }),
+    body: alterPartitionResponse({ topics: responses }),
   });
 }

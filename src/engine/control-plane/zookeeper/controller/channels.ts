@@ -143,14 +143,14 @@ function enqueueStopReplicaResponse(
   const { active } = work.state;
   const { orders, body } = exchange;
   if (active === null) return;
-  const answers = body.partitionErrors.filter(
+  const responses = body.partitionErrors.filter(
     ({ topicName, partitionIndex }) =>
       active.deletionStarted.includes(topicName) &&
       orders.some((order) => order.topic === topicName && order.partition === partitionIndex && order.deletes),
   );
-  if (answers.length === 0) return;
+  if (responses.length === 0) return;
   const keysWith = (fine: boolean): string[] =>
-    answers
+    responses
       .filter((one) => (body.errorCode === 0 && one.errorCode === 0) === fine)
       .map((one) => partitionKey(one.topicName, one.partitionIndex));
   enqueue(work, {
@@ -171,7 +171,7 @@ function requestFor(work: Work, broker: LiveBroker, request: ChannelRequest): Qu
   const node = { nodeId: broker.id, host: broker.host, port: broker.port };
   const common = { node, tag: `channel-${broker.id}`, expectsResponse: true } as const;
   const active = work.state.active as ActiveController;
-  const facts = { controllerId: work.state.config.brokerId, controllerEpoch: active.epoch, brokerEpoch: broker.epoch };
+  const params = { controllerId: work.state.config.brokerId, controllerEpoch: active.epoch, brokerEpoch: broker.epoch };
   switch (request.api) {
     case 'LeaderAndIsr': {
       const leaders = new Set(request.partitions.map((part) => part.leaderAndIsr.leader));
@@ -191,7 +191,7 @@ function requestFor(work: Work, broker: LiveBroker, request: ChannelRequest): Qu
         ...common,
         api: 'LeaderAndIsr',
         version: LATEST_VERSIONS.LeaderAndIsr,
-        body: leaderAndIsrRequest({ ...facts, topicStates, liveLeaders }),
+        body: leaderAndIsrRequest({ ...params, topicStates, liveLeaders }),
       };
     }
     case 'UpdateMetadata': {
@@ -220,7 +220,7 @@ function requestFor(work: Work, broker: LiveBroker, request: ChannelRequest): Qu
         ...common,
         api: 'UpdateMetadata',
         version: LATEST_VERSIONS.UpdateMetadata,
-        body: updateMetadataRequest({ ...facts, topicStates, liveBrokers }),
+        body: updateMetadataRequest({ ...params, topicStates, liveBrokers }),
       };
     }
     case 'StopReplica': {
@@ -242,7 +242,7 @@ function requestFor(work: Work, broker: LiveBroker, request: ChannelRequest): Qu
         ...common,
         api: 'StopReplica',
         version: LATEST_VERSIONS.StopReplica,
-        body: stopReplicaRequest({ ...facts, topicStates }),
+        body: stopReplicaRequest({ ...params, topicStates }),
       };
     }
   }

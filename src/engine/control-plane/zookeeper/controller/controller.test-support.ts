@@ -215,9 +215,9 @@ export function step(test: TestController, input: ControllerInput): void {
 
 /** Delivers the delayed ZooKeeper responses and stops delaying. */
 export function release(test: TestController): void {
-  const answers = test.held ?? [];
+  const responses = test.held ?? [];
   test.held = null;
-  for (const answer of answers) step(test, answer);
+  for (const response of responses) step(test, response);
 }
 
 /** Advances the clock to the named timer and fires it. */
@@ -232,13 +232,13 @@ export function fire(test: TestController, name: string): void {
 function perform(test: TestController, effect: ControllerEffect): ControllerInput[] {
   switch (effect.type) {
     case 'zk': {
-      const answer: ControllerInput = {
+      const response: ControllerInput = {
         type: 'zkAnswer',
         tag: effect.tag,
         results: effect.operations.map((operation) => serve(test, operation)),
       };
-      if (test.held === null) return [answer];
-      test.held.push(answer);
+      if (test.held === null) return [response];
+      test.held.push(response);
       return [];
     }
     case 'setTimer':

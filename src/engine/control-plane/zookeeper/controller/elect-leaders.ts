@@ -42,13 +42,13 @@ export function beginElection(work: Work, requestId: number, frame: RequestFrame
   if (active === null) return;
   const { topicPartitions, electionType, timeoutMs } = frame.body;
   const preferred = electionType === PREFERRED;
-  const asked =
+  const requested =
     topicPartitions === null
       ? allPartitions(active).map(keyOf)
       : topicPartitions.flatMap((topic) => topic.partitions.map((partition) => partitionKey(topic.topic, partition)));
   const preset: Outcome[] = [];
   const keys: string[] = [];
-  for (const key of asked) {
+  for (const key of requested) {
     const part = partitionOf(active, key);
     if (part === undefined) preset.push({ key, error: 'UNKNOWN_TOPIC_OR_PARTITION', message: UNKNOWN_PARTITION });
     else if (isBeingDeleted(active, part.topic))

@@ -88,11 +88,11 @@ export function onLeaderAndIsrResponse(
   });
   if (fresh.length === 0) return;
   const replicas = fresh.map((key) => ({ key, brokerId }));
-  const kept = replicas.filter(({ key }) => !active.deleting.includes(splitKey(key).topic));
+  const retained = replicas.filter(({ key }) => !active.deleting.includes(splitKey(key).topic));
   runFirst(work, [
     { type: 'offlineLeaders' },
     { type: 'triggerOnline', topic: null },
-    { type: 'replicasTo', replicas: kept, state: 'OfflineReplica' },
+    { type: 'replicasTo', replicas: retained, state: 'OfflineReplica' },
     { type: 'failDeletion', replicas },
   ]);
 }

@@ -91,12 +91,12 @@ export function respondToReassignments(work: Work, requestId: number, outcomes: 
   >();
   for (const { key, error, message } of outcomes) {
     const { topic, partition } = splitKey(key);
-    const answer = alterPartitionReassignmentsResponseReassignablePartitionResponse({
+    const response = alterPartitionReassignmentsResponseReassignablePartitionResponse({
       partitionIndex: partition,
       errorCode: errorCode(error),
       errorMessage: message,
     });
-    topics.set(topic, [...(topics.get(topic) ?? []), answer]);
+    topics.set(topic, [...(topics.get(topic) ?? []), response]);
   }
   const responses = [...topics].map(([name, partitions]) =>
     alterPartitionReassignmentsResponseReassignableTopicResponse({ name, partitions }),
@@ -119,13 +119,13 @@ export function listReassignments(
 ): void {
   const { active } = work.state;
   if (active === null) return;
-  const asked =
+  const requested =
     frame.body.topics?.flatMap(({ name, partitionIndexes }) =>
       partitionIndexes.map((partition) => partitionKey(name, partition)),
     ) ?? null;
   const topics = new Map<string, ReturnType<typeof ongoing>[]>();
   for (const part of allPartitions(active)) {
-    if (isBeingReassigned(part) && (asked === null || asked.includes(keyOf(part))))
+    if (isBeingReassigned(part) && (requested === null || requested.includes(keyOf(part))))
       topics.set(part.topic, [...(topics.get(part.topic) ?? []), ongoing(part)]);
   }
   const listed = [...topics].map(([name, partitions]) =>

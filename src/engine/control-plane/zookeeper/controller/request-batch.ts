@@ -22,7 +22,7 @@ import {
 } from './state.ts';
 
 /** LeaderAndIsr.LeaderDuringDelete and EpochDuringDelete. */
-export const LEADER_DURING_DELETE = -2;
+const LEADER_DURING_DELETE = -2;
 const EPOCH_DURING_DELETE = -2;
 
 /**

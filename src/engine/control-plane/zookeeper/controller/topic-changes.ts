@@ -72,10 +72,10 @@ export function onTopicData(
     const added = storeTopic(work, topic, results[i]);
     keys.push(...added);
     if (added.length === 0) return;
-    const facts = { topic, partitionCount: added.length, controllerEpoch: active.epoch };
+    const params = { topic, partitionCount: added.length, controllerEpoch: active.epoch };
     work.scope.effects.push({
       type: 'trace',
-      event: isNew ? { type: 'TopicCreated', ...facts } : { type: 'PartitionsAdded', ...facts },
+      event: isNew ? { type: 'TopicCreated', ...params } : { type: 'PartitionsAdded', ...params },
     });
   });
   const replicas = keys.flatMap((key): PartitionReplica[] => {

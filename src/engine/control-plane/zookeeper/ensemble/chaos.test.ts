@@ -32,7 +32,7 @@ function isDown(ensemble: Ensemble, host: string): boolean {
 /**
  * Injects random kills, pauses, partitions, power losses and disk faults, some during writes, and then heals them all.
  */
-function trouble(ensemble: Ensemble, seed: number): void {
+function injectFault(ensemble: Ensemble, seed: number): void {
   const key = streamKey({ seed, owner: 'trouble', purpose: 'zookeeper' });
   let n = 0;
   const pick = (bound: number): number => drawAt(key, n++) % bound;
@@ -140,7 +140,7 @@ function checkHealed(ensemble: Ensemble): void {
       true,
     );
   for (const client of CLIENTS) {
-    checkAnswers(ensemble, client, tree);
+    checkResponses(ensemble, client, tree);
     checkWatches(ensemble, client);
   }
 }
@@ -167,10 +167,10 @@ function checkWatches(ensemble: Ensemble, client: string): void {
 }
 
 /** Asserts that every write got a response and that acknowledged znodes exist, except ephemerals of closed sessions. */
-function checkAnswers(ensemble: Ensemble, client: string, tree: ZnodeTree): void {
-  const answers = told(ensemble, client).flatMap((one) => (one.type === 'zkAnswer' ? [one] : []));
-  expect(answers.length, `answers to ${client}`).toBe(2 * ROUNDS);
-  for (const { tag, results } of answers) {
+function checkResponses(ensemble: Ensemble, client: string, tree: ZnodeTree): void {
+  const responses = told(ensemble, client).flatMap((one) => (one.type === 'zkAnswer' ? [one] : []));
+  expect(responses.length, `answers to ${client}`).toBe(2 * ROUNDS);
+  for (const { tag, results } of responses) {
     const [result] = results;
     if (result?.ok !== true || result.op !== 'create') continue;
     const { ephemeralOwner } = result.stat;
@@ -186,7 +186,7 @@ test('keeps one transaction order, one leader per epoch and all acknowledged wri
     try {
       watchTraces(ensemble);
       run(ensemble, 2);
-      trouble(ensemble, seed);
+      injectFault(ensemble, seed);
       checkHealed(ensemble);
     } catch (error) {
       failures.push(`seed ${seed}: ${error instanceof Error ? error.message : String(error)}`);

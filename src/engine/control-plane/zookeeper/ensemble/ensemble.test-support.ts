@@ -97,7 +97,7 @@ export function newEnsemble(
     ...Array.from({ length: serverCount }, (_, i) => `zk${i + 1}`),
     ...Array.from({ length: clientCount }, (_, i) => `c${i + 1}`),
   ];
-  const surroundings = topologyOf(hosts, (_, rank) => (rank < serverCount ? 'zookeeper' : 'broker'), LINK);
+  const topology = topologyOf(hosts, (_, rank) => (rank < serverCount ? 'zookeeper' : 'broker'), LINK);
   const servers = hosts.slice(0, serverCount).map((host, i) => ({ id: i + 1, host }));
   const runners = hosts.map((host, rank) => {
     const config: ZooKeeperServerConfig = {
@@ -122,7 +122,7 @@ export function newEnsemble(
       programs: TEST_PROGRAMS,
       seed,
       epochMs: 1_700_000_000_000,
-      surroundings,
+      topology,
     });
   });
   const ensemble: Ensemble = {

@@ -12,7 +12,7 @@ import { emptyZnodeTree } from './znode-tree.ts';
 
 type Effect = SystemEffect<WireMessage, ZooKeeperTrace>;
 
-export const CONFIG: ZooKeeperServerConfig = {
+const CONFIG: ZooKeeperServerConfig = {
   myid: 1,
   servers: [1, 2, 3].map((id) => ({ id, host: `zk${id}` })),
   tickTime: 2000,
@@ -32,7 +32,7 @@ export interface IsolatedServer {
   context: StepContext;
 }
 
-export function start(): IsolatedServer {
+function start(): IsolatedServer {
   let connections = 0;
   const lone = { nowUs: 0, effects: [] } as unknown as IsolatedServer;
   lone.context = {

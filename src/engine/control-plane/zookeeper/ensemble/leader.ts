@@ -152,7 +152,7 @@ export function onLearnerClosed(work: Work, connection: ConnectionId): void {
 function chooseEpoch(work: Work): void {
   const { leading, config, acceptedEpoch } = work.state;
   if (leading === null || leading.epoch > 0 || !isQuorum(config, leading.learners.length + 1)) return;
-  const epoch = leading.learners.reduce((greatest, one) => Math.max(greatest, one.acceptedEpoch), acceptedEpoch) + 1;
+  const epoch = leading.learners.reduce((max, one) => Math.max(max, one.acceptedEpoch), acceptedEpoch) + 1;
   updateLeading(work, { epoch });
   writeAcceptedEpoch(work, epoch);
 }
@@ -196,7 +196,7 @@ function maybeSynchronise(work: Work): void {
 }
 
 /** Writes the current epoch once the leader's log has been flushed. */
-export function maybeWriteCurrentEpoch(work: Work): void {
+function maybeWriteCurrentEpoch(work: Work): void {
   const { leading, log } = work.state;
   if (leading === null || leading.stage !== 'synchronisation' || leading.ownEpochCurrent !== 'waiting') return;
   if (!isLogFlushed(log)) return flushLog(work);

@@ -55,11 +55,11 @@ test.each([
   ['a read of data leaves no watch where there is no znode', ['getData /p/c'], [create('/p/c')], []],
   ['a watch fires once', ['getData /p/a'], [set('/p/a'), set('/p/a'), remove('/p/a')], ['dataChanged /p/a']],
 ])('%s', (_, watches, acts, expected) => {
-  const asked = watches.map((text) => {
+  const requested = watches.map((text) => {
     const [op, path] = text.split(' ') as ['getData' | 'exists' | 'getChildren', string];
     return watchOf(op, path);
   });
-  expect(watched(asked, acts)).toEqual(expected);
+  expect(watched(requested, acts)).toEqual(expected);
 });
 
 test('fires each missed watch once on reconnect, except for a znode that was created and deleted meanwhile', () => {

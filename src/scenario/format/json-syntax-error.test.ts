@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { jsonProblem } from './json-problem.ts';
+import { findJsonSyntaxError } from './json-syntax-error.ts';
 
 describe('a text that should be JSON', () => {
   test.each([
@@ -20,11 +20,15 @@ describe('a text that should be JSON', () => {
     ['{} {}', 1, 4, 'expected the end, got "{"'],
     ['{"a": 1, "b": [{"a": 2}], "a": 3}', 1, 27, 'the name "a" appears twice in one object'],
   ])('%j departs from it at line %i, column %i', (text, line, column, reason) => {
-    expect(jsonProblem(text)).toEqual({ line, column, reason });
+    expect(findJsonSyntaxError(text)).toEqual({ line, column, reason });
   });
 
   test('rejects deep nesting instead of overflowing the stack', () => {
-    expect(jsonProblem('['.repeat(100_000))).toEqual({ line: 1, column: 201, reason: 'nested deeper than 200 levels' });
+    expect(findJsonSyntaxError('['.repeat(100_000))).toEqual({
+      line: 1,
+      column: 201,
+      reason: 'nested deeper than 200 levels',
+    });
   });
 
   test('whatever JSON.parse takes is taken, but for a name that stands twice', () => {
@@ -34,7 +38,7 @@ describe('a text that should be JSON', () => {
     );
     fc.assert(
       fc.property(json, (text) => {
-        expect(jsonProblem(text)).toBeNull();
+        expect(findJsonSyntaxError(text)).toBeNull();
       }),
       { numRuns: 500 },
     );
@@ -48,7 +52,7 @@ describe('a text that should be JSON', () => {
       );
     fc.assert(
       fc.property(spoilt, (text) => {
-        const refused = jsonProblem(text);
+        const refused = findJsonSyntaxError(text);
         try {
           JSON.parse(text);
         } catch {

@@ -1,7 +1,7 @@
 import { printParseErrorCode, visit } from 'jsonc-parser';
 
 /** A syntax error in JSON. `JSON.parse` words errors differently in each browser and often omits the position. */
-export interface JsonProblem {
+export interface JsonSyntaxIssue {
   /** Lines and columns count from 1. */
   readonly line: number;
   readonly column: number;
@@ -39,7 +39,7 @@ class JsonSyntaxError extends Error {
 }
 
 /** Returns the first syntax error, or null. A duplicate key is an error too, because one value would be lost. */
-export function jsonProblem(text: string): JsonProblem | null {
+export function findJsonSyntaxError(text: string): JsonSyntaxIssue | null {
   try {
     checkSyntax(text);
     return null;
