@@ -85,7 +85,7 @@ for (const theme of ['dark', 'light'] as const) {
 test('the stage is told in words: who leads, who is in sync, what is committed', async ({ page }) => {
   await openFailover(page, 'dark');
   await expect(page.getByRole('status', { name: 'The partition in words' })).toHaveText(
-    /orders-0: broker 2 leads in epoch 1\. In sync: 2, 3\. Down: 1\.\s*Records below offset 25 are committed; the log ends at 25\./,
+    /orders-0: broker 2 leads in epoch 1\. In sync: 2, 3\. Down: 1\.\s*The log is committed to its end, offset 25\./,
   );
 });
 

@@ -82,10 +82,11 @@ test('a hidden tab says on return that the cluster stood still; a lost network, 
   await page.clock.install();
   await openMoment(page, FAILOVER);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   const hide = (value: boolean): Promise<void> =>
     page.evaluate((is) => (window as unknown as { hide: (is: boolean) => void }).hide(is), value);
   await hide(true);
-  await page.clock.runFor(5000);
+  await page.clock.fastForward(5000);
   await hide(false);
   await expect(page.getByText(/While this tab was hidden, the cluster stood still/)).toBeVisible();
   await context.setOffline(true);

@@ -1,5 +1,5 @@
 import { firstLook } from '../src/scenario/built-in/first-look.ts';
-import { consumerOf } from '../src/scenario/format/building-blocks.ts';
+import { consumerOf, steadyProducer } from '../src/scenario/format/building-blocks.ts';
 import { encodeLink } from '../src/scenario/links/link.ts';
 
 /** Links that several specs open with `openMoment`, without the leading `#/1/`. */
@@ -35,6 +35,12 @@ export function clusterLink({
     // With the default of 10, creating many partitions takes minutes in classroom timing.
     brokerConfigs: { ...firstLook.cluster.brokerConfigs, 'zookeeper.max.in.flight.requests': '200' },
     topics: [{ topic: 'orders', partitionCount, replicationFactor: 3 }],
+    producers: [
+      {
+        name: 'producer-1',
+        config: { ...steadyProducer(Math.max(4, partitionCount / 2)), keyCount: 4 * partitionCount },
+      },
+    ],
     consumers: Array.from({ length: consumerCount }, (_, i) => ({
       name: `consumer-${i + 1}`,
       config: consumerOf('orders'),
