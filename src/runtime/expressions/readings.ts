@@ -4,7 +4,7 @@ import { RunEvaluator } from './run-evaluator.ts';
 import type { Value } from './value.ts';
 import type { BranchView } from '../history/branch-view.ts';
 
-/** A subscription to the values of expressions (see `lessons/README.md`). */
+/** A subscription to the values of expressions (see `docs/teaching.md`). */
 export interface ReadingsWatch {
   readonly expressions: readonly string[];
   /** Earlier events are ignored. */

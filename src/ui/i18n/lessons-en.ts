@@ -47,7 +47,7 @@ export const lessonsEn = {
   here: 'Here',
   write: 'Write a lesson',
   writeHint:
-    'A lesson is a JSON file. What is wrong with it is listed by its place while you write; the format is described in src/lessons/README.md.',
+    'A lesson is a JSON file. What is wrong with it is listed by its place while you write; the format is described in docs/teaching.md.',
   schema: 'JSON Schema for your editor',
   writeText: 'The lesson as JSON',
   template: 'Begin with an example',
