@@ -37,7 +37,9 @@ export function parseImport(source: string, options: { readonly withProducers: b
           reason: decoded.reason,
         };
   }
-  if (text.startsWith('{') && !/"(partitions|topics)"\s*:/.test(text.slice(0, 200))) {
+  // A reassignment plan is JSON too, but only a scenario has a `format` field.
+  const isPlan = /"(partitions|topics)"\s*:/.test(text.slice(0, 200)) && !/"format"\s*:/.test(text);
+  if (text.startsWith('{') && !isPlan) {
     const parsed = parseScenarioText(source);
     if (parsed.ok) return { ok: true, kind: 'scenario', run: runOf(parsed.value, 0), notes: [] };
     return {

@@ -1,8 +1,5 @@
 import { mapDelete, mapGet, mapSet, mapValues } from '../kernel/persistent-map.ts';
 import type { ConnectionId, HostName } from '../kernel/units.ts';
-import {} from '../control-plane/zookeeper/broker-adapter/topic-admin-contract.ts';
-import {} from '../control-plane/zookeeper/controller/contract.ts';
-import {} from '../broker/broker.ts';
 import { makeResponse } from '../protocol/frames.ts';
 import type { ApiName, ResponseBodies } from '../protocol/generated/apis.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';

@@ -16,9 +16,6 @@ import {
   znode,
   type TestKafka,
 } from './kafka-cluster.test-support.ts';
-import {} from '../control-plane/zookeeper/broker-adapter/topic-admin-contract.ts';
-import {} from '../broker/broker.ts';
-import {} from '../control-plane/zookeeper/controller/contract.ts';
 import { fileExists } from '../kernel/files.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import { errorCode } from '../protocol/errors.ts';

@@ -267,11 +267,6 @@ export function readArrayLength(reader: Reader, flexible: boolean): number {
     throw new DecodeError(`an array of ${length} items with ${reader.bytes.length - reader.at} bytes left`);
   return length;
 }
-function notNull<T>(value: T | null, field: string): T {
-  if (value === null) throw new DecodeError(`${field} may not be null`);
-  return value;
-}
-
 /** Reads a struct's tagged fields and passes each to `known`, which may ignore it. */
 export function readTags(reader: Reader, known: (tag: number, part: Reader) => void): void {
   const count = readUnsignedVarint(reader);

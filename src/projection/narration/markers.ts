@@ -180,6 +180,13 @@ function clusterMarker(event: DisplayEvent, who: string): MarkerSpec | null {
       return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'old records go', ko: '오래된 레코드 삭제' } };
     case 'LogCleaned':
       return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'log cleaned', ko: '로그 컴팩션' } };
+    default:
+      return topicOrClientMarker(event);
+  }
+}
+
+function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
+  switch (event.type) {
     case 'TopicCreated':
       return {
         shape: 'plus',

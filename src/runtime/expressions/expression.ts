@@ -100,7 +100,7 @@ function call(node: jsep.CallExpression): Expression {
     throw new InvalidExpressionError(
       `there is no function ${name}; known are ${Object.keys(FUNCTIONS).join(', ')}, opening`,
     );
-  const { min: min, max: max, pattern } = functionOf(name);
+  const { min, max, pattern } = functionOf(name);
   if (given.length < min || given.length > max)
     throw new InvalidExpressionError(
       `${name}() is given ${given.length} things; it takes ${min === max ? min : `${min} to ${max}`}`,

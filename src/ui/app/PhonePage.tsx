@@ -5,6 +5,7 @@ import {
   changePreferences,
   type PanelName,
   type PlaygroundState,
+  type UiState,
 } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
@@ -133,6 +134,7 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
   };
   usePaletteHandle('phone', { legend: hasStage ? { isOn: hasLegend, turn } : null });
   const { session } = playground;
+  const opens = (dialog: UiState['dialog']) => (): void => setUiState(playground.store, { dialog });
   const ofTime: readonly MoreItem[] = [
     { icon: 'undo', text: strings.time.undo, isOff: isBusy || !canUndo, press: () => session.undo() },
     { icon: 'redo', text: strings.time.redo, isOff: isBusy || !canRedo, press: () => session.redo() },
@@ -140,47 +142,27 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
       icon: 'branch',
       text: strings.time.branchCount(branchCount),
       isOff: isBusy,
-      press: () => setUiState(playground.store, { dialog: 'branches' }),
+      press: opens('branches'),
     },
   ];
   const items: readonly MoreItem[] = [
     ...(session.can.seek ? ofTime : []),
-    { icon: 'cap', text: strings.lessons.title, press: () => setUiState(playground.store, { dialog: 'lessons' }) },
-    {
-      icon: 'book',
-      text: strings.header.scenarios,
-      press: () => setUiState(playground.store, { dialog: 'scenarios' }),
-    },
+    { icon: 'cap', text: strings.lessons.title, press: opens('lessons') },
+    { icon: 'book', text: strings.header.scenarios, press: opens('scenarios') },
     {
       icon: 'open',
       text: strings.sharing.openOwn,
       press: () => setUiState(playground.store, { dialog: 'open', given: '' }),
     },
-    { icon: 'save', text: strings.sharing.saveInstead, press: () => setUiState(playground.store, { dialog: 'save' }) },
-    { icon: 'plus', text: strings.stage.topic, press: () => setUiState(playground.store, { dialog: 'createTopic' }) },
-    {
-      icon: 'plus',
-      text: strings.stage.producer,
-      press: () => setUiState(playground.store, { dialog: 'addProducer' }),
-    },
-    {
-      icon: 'plus',
-      text: strings.stage.consumer,
-      press: () => setUiState(playground.store, { dialog: 'addConsumer' }),
-    },
-    {
-      icon: 'plus',
-      text: strings.stage.brokerWord,
-      press: () => setUiState(playground.store, { dialog: 'addBroker' }),
-    },
-    { icon: 'search', text: strings.palette.title, press: () => setUiState(playground.store, { dialog: 'palette' }) },
-    { icon: 'book', text: strings.glossary.title, press: () => setUiState(playground.store, { dialog: 'glossary' }) },
-    {
-      icon: 'layers',
-      text: strings.codecs.title,
-      press: () => setUiState(playground.store, { dialog: 'compareCodecs' }),
-    },
-    { icon: 'antenna', text: strings.menu.send, press: () => setUiState(playground.store, { dialog: 'produce' }) },
+    { icon: 'save', text: strings.sharing.saveInstead, press: opens('save') },
+    { icon: 'plus', text: strings.stage.topic, press: opens('createTopic') },
+    { icon: 'plus', text: strings.stage.producer, press: opens('addProducer') },
+    { icon: 'plus', text: strings.stage.consumer, press: opens('addConsumer') },
+    { icon: 'plus', text: strings.stage.brokerWord, press: opens('addBroker') },
+    { icon: 'search', text: strings.palette.title, press: opens('palette') },
+    { icon: 'book', text: strings.glossary.title, press: opens('glossary') },
+    { icon: 'layers', text: strings.codecs.title, press: opens('compareCodecs') },
+    { icon: 'antenna', text: strings.menu.send, press: opens('produce') },
     {
       icon: preferences.theme === 'dark' ? 'sun' : 'moon',
       text: preferences.theme === 'dark' ? strings.theme.toLight : strings.theme.toDark,

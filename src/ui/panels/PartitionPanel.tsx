@@ -12,15 +12,7 @@ import { CacheBar } from '../components/CacheBar.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { Term } from '../glossary/Prose.tsx';
-import {
-  epochAt,
-  levelOf,
-  offsetInRow,
-  ownWindow,
-  spreadLabels,
-  tankWindow,
-  type TankWindow,
-} from '../layout/tank-window.ts';
+import { levelOf, offsetInRow, ownWindow, tankWindow, type TankWindow } from '../layout/tank-window.ts';
 import { replicaAppearance } from '../stage/appearance.ts';
 import { HoleMark } from '../stage/Holes.tsx';
 import { LostMark } from '../stage/LostMark.tsx';
@@ -35,6 +27,7 @@ import { RackSpread } from './lens/RackSpread.tsx';
 import { IsrRings } from './why/IsrRings.tsx';
 import { HighWatermarkSection } from './why/HighWatermarkSection.tsx';
 import { WhyButton } from './why/WhyButton.tsx';
+import { LensLines, LABELS_WIDTH, LENS_HEIGHT, LENS_TOP } from './LensLines.tsx';
 
 /** Shows a partition's replicas side by side by offset, and explains its high watermark. */
 export function PartitionPanel() {
@@ -168,10 +161,7 @@ function placeBelow(element: HTMLElement): { readonly x: number; readonly y: num
 }
 
 const LENS_ROWS = 11;
-const LENS_HEIGHT = 198;
-const LENS_TOP = 26;
 const LENS_LEFT = 34;
-const LABELS_WIDTH = 68;
 const LENS_WIDTH = 292;
 
 /** Memoised, so that a tank renders again only when its own replica changes. */
@@ -305,131 +295,6 @@ function HolesNote({ replica }: { readonly replica: ReplicaView }) {
       </svg>
       {strings.panel.holes(replica.holes.count, replica.logEndOffset - replica.logStartOffset - replica.holes.count)}
     </p>
-  );
-}
-
-interface LensLinesProps {
-  readonly loss: LossView | undefined;
-  readonly leading: ReplicaView;
-  readonly rows: readonly ReplicaView[];
-  readonly x0: number;
-  readonly x1: number;
-  readonly heightOf: (offset: number) => number;
-}
-
-interface LensLabel {
-  readonly y: number;
-  readonly kind: 'end' | 'differs' | 'epochs' | 'water' | 'stable' | 'lost';
-  readonly text: string;
-  readonly color: string;
-  /** The start of the label's line, or null if it has none. */
-  readonly x0: number | null;
-  readonly dash: string;
-}
-
-/** Draws the leader's high watermark across all tanks, its log end offset and any point of divergence. */
-function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
-  const strings = useStrings();
-  const { playground } = usePage();
-  // This is pointer-only, because it is inside an image. The note below has a button.
-  const asksWhy = {
-    className: 'pressable',
-    onClick: () => playground.requestExplanation({ kind: 'lost', key: leading.key }),
-  };
-  const apart = rows.find((row) => row.divergedFrom !== null);
-  const top = LENS_TOP + 6;
-  const bottom = LENS_TOP + LENS_HEIGHT;
-  const labels: LensLabel[] = [];
-  labels.push({
-    kind: 'end',
-    y: heightOf(leading.logEndOffset),
-    text: strings.stage.logEnd(leading.logEndOffset),
-    color: 'var(--ink-2)',
-    x0: x0 + 60,
-    dash: '2 3',
-  });
-  if (apart !== undefined && apart.divergedFrom !== null && apart.divergedFrom < leading.logEndOffset) {
-    const mine = epochAt(apart.epochs, apart.divergedFrom);
-    const theirs = epochAt(leading.epochs, apart.divergedFrom);
-    labels.push({
-      kind: 'differs',
-      y: heightOf(apart.divergedFrom) - 10,
-      text: strings.panel.differs(apart.divergedFrom),
-      color: 'var(--out)',
-      x0: null,
-      dash: '',
-    });
-    labels.push({
-      kind: 'epochs',
-      y: heightOf(apart.divergedFrom) + 3,
-      text: strings.panel.epochs(mine, theirs),
-      color: 'var(--ink-2)',
-      x0: null,
-      dash: '',
-    });
-  }
-  labels.push({
-    kind: 'water',
-    y: heightOf(leading.highWatermark),
-    text: strings.stage.highWatermark(leading.highWatermark),
-    color: 'var(--surf)',
-    x0,
-    dash: '5 3',
-  });
-  const { lastStableOffset } = leading;
-  if (lastStableOffset < leading.highWatermark)
-    labels.push({
-      kind: 'stable',
-      y: heightOf(lastStableOffset),
-      text: strings.stage.lastStable(lastStableOffset),
-      color: 'var(--ink)',
-      x0,
-      dash: '4 2',
-    });
-  if (loss !== undefined)
-    labels.push({
-      kind: 'lost',
-      y: heightOf(loss.fromOffset),
-      text: strings.stage.lost(loss.recordCount),
-      color: 'var(--out)',
-      x0,
-      dash: '1 2',
-    });
-  labels.sort((a, b) => a.y - b.y);
-  const heights = spreadLabels(
-    labels.map((label) => Math.max(top, Math.min(bottom, label.y))),
-    14,
-    bottom,
-  );
-  return (
-    <g>
-      {labels.map((label, i) => {
-        const y = heights[i] ?? label.y;
-        const lineY = Math.max(top, Math.min(bottom, label.y));
-        return (
-          <g key={label.kind} {...(label.kind === 'lost' ? asksWhy : {})}>
-            {label.x0 === null ? null : (
-              <path
-                d={`M${label.x0} ${lineY}H${x1}L${x1 + 5} ${y}`}
-                fill="none"
-                stroke={label.color}
-                strokeWidth={1.3}
-                strokeDasharray={label.dash}
-              />
-            )}
-            <SvgText
-              x={x1 + 7}
-              y={y + 4}
-              text={label.text}
-              size={11}
-              bold
-              color={label.color}
-              maxWidth={LABELS_WIDTH}
-            />
-          </g>
-        );
-      })}
-    </g>
   );
 }
 

@@ -1,38 +1,37 @@
 import { memo, useMemo } from 'react';
-import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
+import type { ConsumerView } from '../../projection/machines-view.ts';
 import { consumerLagOf } from '../../projection/leading-replica.ts';
 import { memoize } from '../../projection/memoize.ts';
-import type { PartitionView } from '../../projection/view.ts';
 import { showClient } from '../../app/store/panels.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useSampled, type Pace } from '../context/use-sampled.ts';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import type { Rect } from '../layout/geometry.ts';
-import { clientPort } from '../layout/routes.ts';
 import type { ColumnBox, ColumnLayout } from '../layout/side-column.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { AddButton } from './AddButton.tsx';
-import { machineAppearance, type MachineAppearance } from './appearance.ts';
+import { machineAppearance } from './appearance.ts';
 import { stateLabel } from './broker-chips.ts';
-import { Port } from './NetworkLinks.tsx';
-import { FrameShape, STATE_COLORS } from './CardFrame.tsx';
-import { partitionTexts, rebalances, recentProduceError, shownPositions } from './client-status.ts';
-import {
-  consumerHead,
-  MIN_WIDTH_FOR_NAME,
-  MIN_WIDTH_FOR_LONG_NAME,
-  lineY,
-  nameStyle,
-  nameY,
-  producerInset,
-  ROW,
-} from './client-sizes.ts';
+import { STATE_COLORS } from './CardFrame.tsx';
+import { partitionTexts, rebalances, shownPositions } from './client-status.ts';
+import { consumerHead, MIN_WIDTH_FOR_NAME, MIN_WIDTH_FOR_LONG_NAME, lineY, nameY } from './client-sizes.ts';
 import { GroupBox } from './GroupBox.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
+import { ProducerBox } from './ProducerBox.tsx';
+import {
+  type PortSide,
+  type FactRow,
+  useSelect,
+  fitting,
+  accessibleName,
+  BoxFrame,
+  ClientFrame,
+  FactRows,
+  ClientPort,
+} from './ClientFrame.tsx';
 
 /** Draws the producers on the left, the consumers on the right and the add buttons. */
 export const Clients = memo(function Clients({ layout }: { readonly layout: StageLayout }) {
@@ -92,359 +91,6 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
     </g>
   );
 });
-
-type PortSide = 'side' | null;
-
-function ClientPort({
-  box,
-  side,
-  color,
-}: {
-  readonly box: Rect;
-  readonly side: 'left' | 'right' | null;
-  readonly color: string;
-}) {
-  if (side === null) return null;
-  const { x, y } = clientPort(box, side);
-  return <Port x={x} y={y} color={color} />;
-}
-
-function useSelect(host: string): {
-  readonly isSelected: boolean;
-  readonly openMenu: (at: { readonly x: number; readonly y: number }) => void;
-} {
-  const { playground } = usePage();
-  const isSelected = usePlayground(
-    (state) => state.uiState.selected?.kind === 'machine' && state.uiState.selected.host === host,
-  );
-  const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    setUiState(playground.store, {
-      menu: { kind: 'machine', host, peer: null, at },
-      selected: { kind: 'machine', host },
-    });
-  return { isSelected, openMenu };
-}
-
-interface BoxFrameProps {
-  readonly box: Rect;
-  readonly isSelected: boolean;
-  readonly appearance: MachineAppearance;
-}
-
-function BoxFrame({ box, isSelected, appearance }: BoxFrameProps) {
-  const isDown = appearance === 'dead';
-  return (
-    <>
-      <rect
-        className="hit"
-        x={box.x + 0.5}
-        y={box.y + 0.5}
-        width={box.width - 1}
-        height={box.height - 1}
-        rx={12}
-        fill={isDown ? 'var(--bg-2)' : 'var(--card)'}
-        stroke={
-          isSelected
-            ? 'var(--focus)'
-            : isDown
-              ? 'var(--dead)'
-              : appearance === 'isolated'
-                ? 'var(--out)'
-                : 'var(--line)'
-        }
-        strokeWidth={isSelected ? 2 : 1.2}
-        strokeDasharray={isDown ? '6 5' : undefined}
-      />
-      <g transform={`translate(${box.x} ${box.y})`}>
-        <FrameShape appearance={appearance} width={box.width} height={box.height} />
-      </g>
-    </>
-  );
-}
-
-interface ClientFrameProps extends Omit<BoxFrameProps, 'isSelected'> {
-  readonly name: string;
-  /** The coloured edge. */
-  readonly stripe: 'left' | 'right';
-  /** The offset of the name from the left edge. */
-  readonly nameX: number;
-  readonly maxWidth: number;
-}
-
-/** Draws the coloured edge and name shared by producer and consumer boxes. */
-const ClientFrame = memo(function ClientFrame({
-  box,
-  appearance,
-  name,
-  stripe,
-  nameX,
-  maxWidth: space,
-}: ClientFrameProps) {
-  const isDown = appearance === 'dead';
-  const isLeft = stripe === 'left';
-  const inset = isLeft ? 14 : 12;
-  const { size = 12, bold = true } = nameStyle(name, space) ?? {};
-  return (
-    <>
-      <path
-        d={`M${isLeft ? box.x + 1.2 : box.x + box.width - 1.2} ${box.y + inset}V${box.y + box.height - inset}`}
-        stroke={isDown ? 'var(--dead)' : isLeft ? 'var(--produce)' : 'var(--fetch)'}
-        strokeWidth={3}
-        strokeLinecap="round"
-      />
-      <SvgText
-        x={box.x + nameX}
-        y={nameY(box)}
-        text={name}
-        isName
-        size={size}
-        bold={bold}
-        maxWidth={space}
-        color={isDown ? 'var(--ink-2)' : 'var(--ink)'}
-      />
-    </>
-  );
-});
-
-const ProducerBox = memo(function ProducerBox({
-  producer,
-  box,
-  port: side,
-}: {
-  readonly producer: ProducerView;
-  readonly box: ColumnBox;
-  readonly port: PortSide;
-}) {
-  const strings = useStrings();
-  const focus = usePlayground(focusKey);
-  const partitions = usePlayground((state) => state.view.partitions);
-  const { isSelected, openMenu } = useSelect(producer.host);
-  const appearance = usePlayground((state) => machineAppearance(producer, state.view.brokers, state.view.links));
-  const rows = producerRows(producer, { focus, partitions, strings });
-  // An unhealthy producer shows its state instead of its request count.
-  const word = stateLabel(strings, appearance, producer.process);
-  if (word !== '') rows[rows.length - 2] = { name: word, value: '', color: STATE_COLORS[appearance] };
-  const rejection = usePlayground((state) => recentProduceError(state.view, producer.name));
-  const failed = producer.failedCount === 0 ? '' : `${strings.stage.failed} ${producer.failedCount}`;
-  const fault =
-    rejection === null ? failed : failed === '' ? strings.stage.refused : `${strings.stage.refused}, ${failed}`;
-  const { compression } = producer;
-  const percent =
-    compression === null || compression.recordBytes === 0
-      ? ''
-      : `${Math.round((100 * compression.compressedBytes) / compression.recordBytes)}%`;
-  const size = percent === '' ? '' : strings.stage.size(percent);
-  const besideName = fitting([size, percent], box.width - 30 - measure(producer.name, { size: 12, bold: true }));
-  // If the size does not fit beside the name, it replaces acks.
-  const belowName =
-    besideName === '' && word === '' && rejection === null ? fitting([size, percent], box.width - 16) : '';
-  const acks = `acks=${acksText(producer)}`;
-  const inset = producerInset(box);
-  const lastY = box.y + 41 + rows.length * ROW - 5;
-  return (
-    <g>
-      <Pressable
-        press={openMenu}
-        data-host={producer.host}
-        label={accessibleName(`${strings.stage.producer} ${producer.name}`, [fault, compression?.codec ?? '', size])}
-        hasMenu
-        hit={<BoxFrame box={box} isSelected={isSelected} appearance={appearance} />}
-      >
-        <ClientFrame
-          box={box}
-          appearance={appearance}
-          name={producer.name}
-          stripe="left"
-          nameX={inset}
-          maxWidth={box.width - inset - 4}
-        />
-        {besideName === '' ? null : (
-          <SvgText
-            x={box.x + box.width - 11}
-            y={nameY(box)}
-            text={besideName}
-            size={11}
-            color="var(--produce)"
-            anchor="end"
-          />
-        )}
-        {rejection === null ? null : (
-          <rect
-            x={box.x + 0.5}
-            y={box.y + 0.5}
-            width={box.width - 1}
-            height={box.height - 1}
-            rx={12}
-            fill="transparent"
-            stroke="var(--out)"
-            strokeWidth={1.5}
-          >
-            <title>{rejection}</title>
-          </rect>
-        )}
-        {box.form !== 'line' ? (
-          <FactRows rows={rows} box={box} top={41} inset={14} />
-        ) : belowName !== '' ? (
-          <SvgText x={box.x + inset} y={lineY(box)} text={belowName} size={11} color="var(--produce)" />
-        ) : (
-          <SvgText
-            x={box.x + inset}
-            y={lineY(box)}
-            text={
-              word !== ''
-                ? word
-                : rejection === null
-                  ? acks
-                  : fitting([`${acks}, ${strings.stage.refused}`], box.width - 18) || strings.stage.refused
-            }
-            maxWidth={box.width - 18}
-            size={11}
-            color={word === '' && rejection !== null ? 'var(--out)' : 'var(--ink-2)'}
-          />
-        )}
-        {box.form === 'line' ? null : fault === '' ? (
-          <WaitingMeter count={producer.waitingRecordCount} x={box.x + 14} y={lastY} width={box.width - 25} />
-        ) : (
-          <SvgText
-            x={box.x + 14}
-            y={lastY + 6}
-            text={fault}
-            size={11}
-            bold
-            color="var(--out)"
-            maxWidth={box.width - 20}
-          />
-        )}
-      </Pressable>
-      <ClientPort box={box} side={side === 'side' ? 'right' : side} color="var(--produce)" />
-    </g>
-  );
-});
-
-function accessibleName(name: string, facts: readonly string[]): string {
-  const details = facts.filter((fact) => fact !== '').join(', ');
-  return details === '' ? name : `${name}: ${details}`;
-}
-
-/** Returns the first text that fits, or an empty string. */
-function fitting(texts: readonly string[], space: number): string {
-  return texts.find((text) => measure(text, { size: 11 }) <= space) ?? '';
-}
-
-interface FactRow {
-  readonly name: string;
-  /** Used if the name does not fit. */
-  readonly short?: string;
-  readonly value: string;
-  readonly color: string;
-}
-
-function acksText(producer: ProducerView): string {
-  return producer.acks === -1 ? 'all' : String(producer.acks);
-}
-
-function producerRows(
-  producer: ProducerView,
-  input: {
-    readonly focus: string | null;
-    readonly partitions: readonly PartitionView[];
-    readonly strings: ReturnType<typeof useStrings>;
-  },
-): FactRow[] {
-  const { stage } = input.strings;
-  const rows: FactRow[] = [{ name: stage.acks, value: acksText(producer), color: 'var(--ink-2)' }];
-  const shown = producer.leaders.find((row) => row.key === input.focus) ?? producer.leaders[0];
-  if (shown !== undefined) {
-    const metadata = input.partitions.find((row) => row.key === shown.key);
-    const fresh = metadata?.leader === shown.leader;
-    rows.push({
-      name: stage.leaderOf(shown.key),
-      short: stage.legend.leader,
-      value: shown.leader < 0 ? '?' : String(shown.leader),
-      color: fresh ? 'var(--leader)' : 'var(--stale)',
-    });
-  }
-  if (producer.lastError !== null) rows.push({ name: producer.lastError, value: '', color: 'var(--out)' });
-  else rows.push({ name: stage.inFlight, value: String(producer.inFlightCount), color: 'var(--ink-2)' });
-  rows.push({ name: stage.waiting, value: String(producer.waitingRecordCount), color: 'var(--ink-2)' });
-  return rows;
-}
-
-function FactRows({
-  rows,
-  box,
-  top,
-  inset,
-}: {
-  readonly rows: readonly FactRow[];
-  readonly box: Rect;
-  readonly top: number;
-  readonly inset: number;
-}) {
-  return (
-    <g>
-      {rows.map((row, i) => {
-        const space = box.width - inset - 16 - measure(row.value, { size: 11 });
-        return (
-          <g key={i}>
-            <SvgText
-              x={box.x + inset}
-              y={box.y + top + i * ROW}
-              text={measure(row.name, { size: 11 }) > space ? (row.short ?? row.name) : row.name}
-              size={11}
-              color={row.value === '' ? row.color : 'var(--ink-3)'}
-              isName
-              maxWidth={space}
-            />
-            <SvgText
-              x={box.x + box.width - 11}
-              y={box.y + top + i * ROW}
-              text={row.value}
-              size={11}
-              color={row.color}
-              anchor="end"
-            />
-          </g>
-        );
-      })}
-    </g>
-  );
-}
-
-const METER_CELLS = 6;
-
-/** Draws one cell per waiting record, with the last cell representing any excess. */
-function WaitingMeter({
-  count,
-  x,
-  y,
-  width,
-}: {
-  readonly count: number;
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-}) {
-  const cells = Math.min(METER_CELLS, count);
-  const cell = width / METER_CELLS;
-  return (
-    <g>
-      {Array.from({ length: METER_CELLS }, (_, i) => (
-        <rect
-          key={i}
-          x={x + i * cell}
-          y={y}
-          width={cell - 3}
-          height={8}
-          rx={2}
-          fill={i < cells ? 'var(--produce)' : 'none'}
-          stroke="var(--produce)"
-          strokeOpacity={i < cells ? 1 : 0.5}
-        />
-      ))}
-    </g>
-  );
-}
 
 interface ConsumerBoxProps {
   readonly pace: Pace;

@@ -138,54 +138,13 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   // The first click focuses the partition; the next one opens its menu.
   const press = (at: PressPoint): void =>
     setUiState(playground.store, isFocus ? { menu: { kind: 'partition', at } } : { chosenPartition: slot.key });
-  const hit = (
-    <>
-      {isFocus && form === 'wide' ? (
-        <rect
-          className="hit"
-          x={slot.hit.x}
-          y={slot.hit.y}
-          width={slot.hit.width}
-          height={slot.hit.height + (card.density === 'full' ? 6 : -10)}
-          rx={9}
-          fill="var(--raised)"
-          opacity={isDead ? 0.45 : 1}
-          stroke="var(--line-2)"
-          strokeOpacity={isDead ? 0 : 0.6}
-        />
-      ) : null}
-      {isFocus ? null : (
-        <rect
-          className="hit"
-          x={slot.hit.x}
-          y={slot.hit.y}
-          width={slot.hit.width}
-          height={slot.hit.height}
-          rx={5}
-          fill="transparent"
-        />
-      )}
-      {isFocus && form === 'phone' ? (
-        // For touch, the hit area covers the card between its header and its role box.
-        <rect
-          className="hit"
-          x={4}
-          y={card.tankTop - 26}
-          width={card.width - 8}
-          height={card.tankHeight + 48}
-          rx={8}
-          fill="transparent"
-        />
-      ) : null}
-    </>
-  );
   const tank = (
     <Pressable
       press={press}
       data-partition={slot.key}
       label={loss === undefined ? label : `${label} ${strings.narrator.standing.lost(loss.recordCount)}`}
       hasMenu={isFocus}
-      hit={hit}
+      hit={<HitArea slot={slot} card={card} form={form} isDead={isDead} />}
     >
       {slot.form === 'bar' ? (
         <BarCap appearance={appearance} isDead={isDead} x={slot.x} y={slot.top - 20} width={slot.width} />
@@ -481,4 +440,50 @@ function focusTags(
   for (const drop of consumerMarkers(input.consumers, replica.key, brokerId))
     tags.push({ id: drop.name, at: drop.at, text: drop.name, short: drop.name, color: 'var(--fetch)', icon: 'drop' });
   return tags;
+}
+
+/** The clickable area of a replica. For the focused partition it also draws the highlighted background. */
+function HitArea({ slot, card, form, isDead }: Pick<ReplicaTankProps, 'slot' | 'card' | 'form' | 'isDead'>) {
+  const isFocus = slot.form === 'focus';
+  return (
+    <>
+      {isFocus && form === 'wide' ? (
+        <rect
+          className="hit"
+          x={slot.hit.x}
+          y={slot.hit.y}
+          width={slot.hit.width}
+          height={slot.hit.height + (card.density === 'full' ? 6 : -10)}
+          rx={9}
+          fill="var(--raised)"
+          opacity={isDead ? 0.45 : 1}
+          stroke="var(--line-2)"
+          strokeOpacity={isDead ? 0 : 0.6}
+        />
+      ) : null}
+      {isFocus ? null : (
+        <rect
+          className="hit"
+          x={slot.hit.x}
+          y={slot.hit.y}
+          width={slot.hit.width}
+          height={slot.hit.height}
+          rx={5}
+          fill="transparent"
+        />
+      )}
+      {isFocus && form === 'phone' ? (
+        // For touch, the hit area covers the card between its header and its role box.
+        <rect
+          className="hit"
+          x={4}
+          y={card.tankTop - 26}
+          width={card.width - 8}
+          height={card.tankHeight + 48}
+          rx={8}
+          fill="transparent"
+        />
+      ) : null}
+    </>
+  );
 }

@@ -136,28 +136,8 @@ export function requestOf(
   const { timeoutMs } = how;
   const common = { node, tag: tagOf(command), expectsResponse: true } as const;
   switch (command.type) {
-    case 'createTopic': {
-      const assignments = Object.entries(command.assignment ?? {}).map(([partition, brokerIds]) =>
-        createTopicsRequestCreatableReplicaAssignment({ partitionIndex: Number(partition), brokerIds }),
-      );
-      const configs = Object.entries(command.configs ?? {}).map(([name, value]) =>
-        createTopicsRequestCreatableTopicConfig({ name, value }),
-      );
-      const manual = assignments.length > 0;
-      const topic = createTopicsRequestCreatableTopic({
-        name: command.topic,
-        numPartitions: manual ? -1 : (command.partitionCount ?? -1),
-        replicationFactor: manual ? -1 : (command.replicationFactor ?? -1),
-        assignments,
-        configs,
-      });
-      return {
-        ...common,
-        api: 'CreateTopics',
-        version: LATEST_VERSIONS.CreateTopics,
-        body: createTopicsRequest({ topics: [topic], timeoutMs }),
-      };
-    }
+    case 'createTopic':
+      return { ...common, ...createTopicRequest(command, timeoutMs) };
     case 'createPartitions': {
       const topics = [
         createPartitionsRequestCreatePartitionsTopic({
@@ -199,21 +179,8 @@ export function requestOf(
     }
     case 'listPartitionReassignments':
       return { ...common, ...reassignmentsRequest(timeoutMs) };
-    case 'electLeaders': {
-      const topicPartitions = [
-        electLeadersRequestTopicPartitions({ topic: command.topic, partitions: [command.partition] }),
-      ];
-      return {
-        ...common,
-        api: 'ElectLeaders',
-        version: LATEST_VERSIONS.ElectLeaders,
-        body: electLeadersRequest({
-          electionType: command.electionType === 'PREFERRED' ? 0 : 1,
-          topicPartitions,
-          timeoutMs,
-        }),
-      };
-    }
+    case 'electLeaders':
+      return { ...common, ...electionRequest(command, timeoutMs) };
     case 'alterConfig':
       return {
         ...common,
@@ -269,6 +236,43 @@ export function requestOf(
     default:
       return unreachable(command);
   }
+}
+
+function createTopicRequest(command: Extract<AdminCommand, { type: 'createTopic' }>, timeoutMs: number) {
+  const assignments = Object.entries(command.assignment ?? {}).map(([partition, brokerIds]) =>
+    createTopicsRequestCreatableReplicaAssignment({ partitionIndex: Number(partition), brokerIds }),
+  );
+  const configs = Object.entries(command.configs ?? {}).map(([name, value]) =>
+    createTopicsRequestCreatableTopicConfig({ name, value }),
+  );
+  const manual = assignments.length > 0;
+  const topic = createTopicsRequestCreatableTopic({
+    name: command.topic,
+    numPartitions: manual ? -1 : (command.partitionCount ?? -1),
+    replicationFactor: manual ? -1 : (command.replicationFactor ?? -1),
+    assignments,
+    configs,
+  });
+  return {
+    api: 'CreateTopics',
+    version: LATEST_VERSIONS.CreateTopics,
+    body: createTopicsRequest({ topics: [topic], timeoutMs }),
+  } as const;
+}
+
+function electionRequest(command: Extract<AdminCommand, { type: 'electLeaders' }>, timeoutMs: number) {
+  const topicPartitions = [
+    electLeadersRequestTopicPartitions({ topic: command.topic, partitions: [command.partition] }),
+  ];
+  return {
+    api: 'ElectLeaders',
+    version: LATEST_VERSIONS.ElectLeaders,
+    body: electLeadersRequest({
+      electionType: command.electionType === 'PREFERRED' ? 0 : 1,
+      topicPartitions,
+      timeoutMs,
+    }),
+  } as const;
 }
 
 function reassignmentsRequest(timeoutMs: number) {

@@ -31,7 +31,7 @@ import { hasWork } from './application.ts';
 import { isPendingRevocation } from './state/group-member.ts';
 import { takeRecords } from './take-records.ts';
 import { maybeRequireValidation, putPartition, stopPartition } from './state/put-partition.ts';
-import { useReadReplica, returnToLeader, selectReadReplica } from './read-replica.ts';
+import { switchReadReplica, returnToLeader, selectReadReplica } from './read-replica.ts';
 
 /** The replica id that a consumer sends in a Fetch request. */
 const CONSUMER_REPLICA = -1;
@@ -234,7 +234,7 @@ function backOff(work: Work, key: string): void {
 function onPartitionData(work: Work, part: ConsumedPartition, data: FetchResponsePartitionData): void {
   const error = errorName(data.errorCode);
   if (error !== 'NONE') return onPartitionError(work, part, error);
-  if (data.preferredReadReplica >= 0) return useReadReplica(work, part, data);
+  if (data.preferredReadReplica >= 0) return switchReadReplica(work, part, data);
   const { highWatermark, lastStableOffset, logStartOffset } = data;
   const batches = data.records ?? [];
   const isSame =

@@ -26,7 +26,7 @@ export function selectReadReplica(work: Work, part: ConsumedPartition): NodeAddr
 }
 
 /** Switches to the replica that the leader recommended, until `metadata.max.age.ms` passes or that replica fails. */
-export function useReadReplica(work: Work, part: ConsumedPartition, data: FetchResponsePartitionData): void {
+export function switchReadReplica(work: Work, part: ConsumedPartition, data: FetchResponsePartitionData): void {
   const { preferredReadReplica } = data;
   const preferredUntilUs = work.scope.context.nowUs + msToUs(work.state.metadata.config.maxAgeMs);
   const lease = preferredReadReplica === part.preferredReadReplica ? {} : { preferredReadReplica, preferredUntilUs };

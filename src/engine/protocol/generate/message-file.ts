@@ -42,7 +42,6 @@ function imports(text: string): string {
     'ZERO_UUID',
     'decodeExact',
     'encodeExact',
-    'notNull',
     'readTags',
     'readArrayLength',
     'writeArrayLength',
