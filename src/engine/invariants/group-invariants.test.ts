@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { check, type HostEvent, leads } from './check.test-support.ts';
-import { highWatermark } from '../../lessons/course/commits/high-watermark.ts';
+import { check, type HostEvent, leads, highWatermark } from './check.test-support.ts';
 
 describe('groups outlive their coordinators', () => {
   const billing = { brokerId: 1, groupId: 'billing' } as const;
