@@ -69,6 +69,5 @@ export const lessonsEn = {
     incidents: 'Incidents',
     print: 'Print',
     keys: 'On a projector: left and right arrows step through a lesson, up and down choose an answer. At the task the right arrow makes the next move. Space plays and pauses.',
-    idea: 'The idea',
   },
 };

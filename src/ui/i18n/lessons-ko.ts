@@ -70,6 +70,5 @@ export const lessonsKo: typeof lessonsEn = {
     incidents: '장애 사례',
     print: '인쇄',
     keys: '프로젝터에서: 좌우 화살표 키로 넘기고 위아래 키로 답을 고릅니다. 과제에서는 오른쪽 키가 다음 동작을 대신 해 줍니다. 스페이스로 재생하거나 멈춥니다.',
-    idea: '핵심',
   },
 };

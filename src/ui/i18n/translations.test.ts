@@ -35,14 +35,14 @@ const ENGLISH = leaves({
   ...en,
   ...panelStringsEn,
   MEANINGS: configMeaningsEn,
-  invariants: { ...invariantsEn, loss: allowedLossEn, lossByOldBug: oldBugLossEn },
+  INVARIANTS: { ...invariantsEn, loss: allowedLossEn, lossByOldBug: oldBugLossEn },
 });
 const KOREAN = new Map(
   leaves({
     ...ko,
     ...panelStringsKo,
     MEANINGS: configMeaningsKo,
-    invariants: { ...invariantsKo, loss: allowedLossKo, lossByOldBug: oldBugLossKo },
+    INVARIANTS: { ...invariantsKo, loss: allowedLossKo, lossByOldBug: oldBugLossKo },
   }),
 );
 
@@ -84,7 +84,14 @@ describe('translations', () => {
     const identifiers = new Set(code.match(/[\w-]+/g));
     // An action's hint is looked up by the action's name.
     const isUsed = (key: string): boolean => identifiers.has(key) || identifiers.has(key.replace(/Hint$/, ''));
-    const unused = ENGLISH.filter(([path]) => !path.split('.').every(isUsed));
+    // Upper-case prefixes are this test's names for the separate dictionaries, not keys.
+    const unused = ENGLISH.filter(
+      ([path]) =>
+        !path
+          .replace(/^[A-Z]+\./, '')
+          .split('.')
+          .every(isUsed),
+    );
     expect(unused.map(([path]) => path)).toEqual([]);
   });
 });
