@@ -5,14 +5,14 @@ const port = Number(process.env['HIGHWATER_PORT'] ?? 4183);
 const executablePath = process.env['HIGHWATER_BROWSER'] ?? '/usr/bin/chromium';
 const isRetaking = process.env['HIGHWATER_RETAKE'] !== undefined;
 
-/** A person's journeys through the built page, in a real browser. */
+/** The browser tests run against the built page. */
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
   timeout: 120_000,
   expect: {
     timeout: 20_000,
-    // What another machine's text edges differ by. A whole label fits into that, so pictures are taken anew for much less.
+    // The tolerance covers font rendering on other machines. A label fits within it, so updates use a much smaller one.
     toHaveScreenshot: { maxDiffPixelRatio: isRetaking ? 0.00005 : 0.003, threshold: 0.2, animations: 'disabled' },
   },
   snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
@@ -22,16 +22,16 @@ export default defineConfig({
   outputDir: 'test-results',
   use: {
     baseURL: `http://localhost:${port}/`,
-    // Whoever comes for the first time is greeted; a test of that begins without this.
+    // Skip the introduction. The tests of the introduction start without this state.
     storageState: {
       cookies: [],
       origins: [{ origin: `http://localhost:${port}`, localStorage: [{ name: 'highwater.greeted', value: '1' }] }],
     },
-    // What the page keeps for offline would answer in place of a test's routes, and takes time; the tests of that allow it.
+    // The service worker would bypass the routes of a test. The offline tests enable it.
     serviceWorkers: 'block',
     actionTimeout: 30_000,
     viewport: { width: 1440, height: 900 },
-    // Filming a page that moves takes as much as running it; `--trace on` does, for the test one is after.
+    // Recording an animated page doubles the cost of a test. Use `--trace on` to record the one that you are debugging.
     trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
     screenshot: 'only-on-failure',
     launchOptions: { executablePath, args: CHROMIUM_ARGS },

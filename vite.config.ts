@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { precache, SERVICE_WORKER } from './src/offline/precache.ts';
 import { testProjects } from './src/testing/test-projects.ts';
 
-/** Constants of modules stay constants, so that the browser's compiler may build their values in: the engine's tables above all. */
+/** Keep top-level constants as `const`, so that the JIT compiler can inline the engine's tables. */
 const CONSTANTS_STAY = { output: { topLevelVar: false } } as const;
 
 export default defineConfig(({ mode }) => ({

@@ -1,2 +1,2 @@
-/** The path of a Chromium or Chrome that starts, installing one where there is none; null when there is none to be had. */
+/** Returns the path of a working Chromium or Chrome, installing one if necessary, or null if that fails. */
 export function findBrowser(): Promise<string | null>;

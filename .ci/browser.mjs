@@ -6,8 +6,8 @@ import { programs, root, runPackage } from './run-step.mjs';
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome', 'chrome', 'microsoft-edge'];
 
 /**
- * The path of a Chromium or Chrome that starts: the one named by HIGHWATER_BROWSER, one on the PATH, one in a usual place, one that
- * Playwright keeps; else installs one. Null, and one line that says what to install, when there is none to be had.
+ * Returns the path of a working Chromium or Chrome. It tries HIGHWATER_BROWSER, the PATH, the usual locations and
+ * Playwright's cache, and then installs one. If that fails, it prints what to install and returns null.
  * @returns {Promise<string | null>}
  */
 export async function findBrowser() {

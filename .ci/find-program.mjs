@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path';
 import { run } from './run-step.mjs';
 
 /**
- * The first program that starts: the one that the variable names (then no other), or else one of these names on the PATH, or one of these paths.
+ * Returns the first program that starts. If the environment variable is set, only that path is tried.
  * @param {{ variable: string, names: readonly string[], usualPlaces: readonly string[] }} wanted
  * @returns {string | null}
  */
@@ -22,17 +22,17 @@ function onPath(names) {
   return names.flatMap((name) => folders.map((folder) => join(folder, name + suffix)));
 }
 
-/** The folders of Windows that programs are installed in. */
+/** The folders in which Windows installs programs. */
 export function programFolders() {
   return ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA'].flatMap((name) => process.env[name] ?? []);
 }
 
-/** The folders of macOS that applications are installed in. */
+/** The folders in which macOS installs applications. */
 export function applicationFolders() {
   return ['/Applications', join(process.env['HOME'] ?? '', 'Applications')];
 }
 
-/** True where Debian's packages can be installed: as root, on Debian and its kin. */
+/** Returns whether Debian packages can be installed, which needs root on a Debian-based system. */
 export function canInstallByApt() {
   return existsSync('/etc/debian_version') && existsSync('/usr/bin/apt-get') && process.getuid?.() === 0;
 }
@@ -56,7 +56,7 @@ function isExecutable(path) {
 }
 
 /**
- * Some systems have a file of that name that only says what to install. Windows prints no version, so being there must do.
+ * Checks that the program starts, because some systems ship a placeholder script. On Windows it only has to exist.
  * @param {string} path
  */
 function starts(path) {

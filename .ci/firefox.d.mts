@@ -1,2 +1,2 @@
-/** The path of a Firefox that starts, installed if need be; null when there is none to be had. */
+/** Returns the path of a working Firefox, installing one if necessary, or null if that fails. */
 export function findFirefox(): Promise<string | null>;

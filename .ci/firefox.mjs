@@ -4,8 +4,8 @@ import { applicationFolders, canInstallByApt, firstThatStarts, installByApt, pro
 const NAMES = ['firefox', 'firefox-esr'];
 
 /**
- * The path of a Firefox that starts: the one named by HIGHWATER_FIREFOX, one on the PATH, one in a usual place; else, on Debian
- * and as root, installs one. Null, and one line that says what to install, when there is none to be had.
+ * Returns the path of a working Firefox. It tries HIGHWATER_FIREFOX, the PATH and the usual locations, and then
+ * installs Debian's package. If that fails, it prints what to install and returns null.
  * @returns {Promise<string | null>}
  */
 export async function findFirefox() {

@@ -5,7 +5,7 @@ import { freePort } from './ports.mjs';
 import { generate, programs, root, runPackage } from './run-step.mjs';
 import { setup } from './setup.mjs';
 
-/** Takes the pictures and their texts anew that `npm test` compares the page with, where it looks different now. Arguments go to Playwright: `-g lesson`. */
+/** Updates the screenshots and text snapshots that no longer match. Arguments go to Playwright, such as `-g lesson`. */
 const folder = join(root, 'e2e/screenshots');
 
 const isReady = (await setup()) === 0 && (await generate()) === 0 && (await runPackage(programs.vite, ['build'])) === 0;
@@ -25,7 +25,7 @@ async function takePictures() {
 }
 
 /**
- * Keeps a picture with a palette, at a third of its size: what that changes is far less than what a comparison tolerates.
+ * Converts a PNG to a palette, which cuts it to a third of its size and stays within the comparison's tolerance.
  * @param {string} file
  */
 async function shrink(file) {

@@ -1,2 +1,2 @@
-/** A port of this machine that nobody listens on: `preferred` when it is free, else any. */
+/** Returns a free local port, `preferred` if possible. */
 export function freePort(preferred?: number): Promise<number>;

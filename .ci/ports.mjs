@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 
 /**
- * A port of this machine that nobody listens on: `preferred` when it is free, else any.
+ * Returns a free local port, `preferred` if possible.
  * @param {number} preferred 0 for any.
  * @returns {Promise<number>}
  */

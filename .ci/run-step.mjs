@@ -6,10 +6,11 @@ import { fileURLToPath } from 'node:url';
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 
 /**
- * Runs a program of the project with its output shown, and gives its exit status (1 when it could not be started).
+ * Runs a program in the project folder and returns its exit status, or 1 if it could not be started.
  * @param {string} command
  * @param {readonly string[]} args
- * @param {{ env?: Record<string, string>, shell?: boolean, output?: Buffer[] }} [options] `output` collects what it prints, in place of showing it.
+ * @param {{ env?: Record<string, string>, shell?: boolean, output?: Buffer[] }} [options] `output` collects the output
+ * instead of printing it.
  * @returns {Promise<number>}
  */
 export function run(command, args, options = {}) {

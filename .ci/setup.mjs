@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root, run } from './run-step.mjs';
 
-/** Installs the packages of the lock file when they are missing or older than it. Gives the exit status. */
+/** Installs the packages if they are missing or older than the lock file, and returns the exit status. */
 export async function setup() {
   if (majorVersion() < 20) {
     console.error(`Highwater needs Node 20 or newer; this is ${process.version}.`);

@@ -3,7 +3,7 @@ import { freePort } from './ports.mjs';
 import { generate, programs, root, runPackage } from './run-step.mjs';
 import { setup } from './setup.mjs';
 
-/** Kept when it is free, because a browser keeps its runs by address. */
+/** This port is preferred, because the browser stores saved runs by origin. */
 const USUAL_PORT = 4173;
 
 await must(setup());
@@ -42,7 +42,7 @@ async function answers(address) {
     try {
       if ((await fetch(address)).ok) return true;
     } catch {
-      // Not yet.
+      // The server is not listening yet.
     }
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
@@ -50,7 +50,7 @@ async function answers(address) {
 }
 
 /**
- * Opens the default browser; that there is none to open is no failure, as the address has been printed.
+ * Opens the default browser. Having none is not an error, because the address has been printed.
  * @param {string} address
  */
 function openBrowser(address) {

@@ -5,8 +5,8 @@ import { passed, playScenario } from '../src/runtime/in-process/play-scenario.ts
 import { builtInScenarios } from '../src/scenario/built-in/built-in-scenarios.ts';
 
 /**
- * `npm run goldens`: plays every shipped scenario and records its trace hash. When a recorded hash changes, the engine version rises by
- * one, so that links and kept runs of the engine before are known as such. A scenario that breaks a claim is not recorded.
+ * `npm run goldens` plays every built-in scenario and records its trace hash. If a hash changes, the engine version
+ * rises by one, which marks older links and stored runs. A scenario with a failed claim is not recorded.
  */
 const HASHES = fileURLToPath(new URL('../src/scenario/golden-hashes.json', import.meta.url));
 const VERSION = fileURLToPath(new URL('../src/scenario/engine-version.ts', import.meta.url));

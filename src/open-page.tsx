@@ -100,7 +100,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   const embedded = query.has('embed') ? (query.get('embed') === 'minimal' ? 'minimal' : 'none') : null;
   mountPage(page, playground, embedded);
   if (embedded === null) {
-    const tellNewer = (): void => {
+    const announceNewVersion = (): void => {
       const text = stringsOf(playground.store.getState().preferences.language)?.states.newerVersion;
       if (text !== undefined) showNotice({ kind: 'done', text });
     };
@@ -111,7 +111,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
       // If preloading fails, each chunk is fetched when it is first shown.
       void preloadChunks(idle)
         .catch(() => undefined)
-        .then(() => registerServiceWorker(tellNewer));
+        .then(() => registerServiceWorker(announceNewVersion));
     });
   } else (await import('./app/embed/serve-embedding.ts')).serveEmbedding(playground, window, query.get('origin'));
 }

@@ -17,7 +17,7 @@ import { phaseOf, sessionLifecycle } from './session/lifecycle.ts';
 import type { ComparedDelta } from '../runtime/api/time.ts';
 import type { ReadingsWatch } from '../runtime/expressions/readings.ts';
 import { createTraffic, type Traffic } from './store/traffic.ts';
-import { thinCrowds } from './store/thin-crowds.ts';
+import { throttleDenseStage } from './store/throttle-dense-stage.ts';
 import { sharedSubscription } from './store/shared-subscription.ts';
 import {
   applyView,
@@ -80,7 +80,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   lifecycle.start();
   // Subscribe first, because a link may open the Files panel immediately.
   const unsubscribeFiles = syncFilesSubscription(store, session);
-  const watchMessages = thinCrowds(store, session);
+  const watchMessages = throttleDenseStage(store, session);
   session.open({
     opened: (status, linkVerification) => {
       store.setState({ linkVerification, isOpeningLink: false });
@@ -104,18 +104,18 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     },
     course: (course) => store.setState({ course }),
     compared: (told) => store.setState((state) => ({ compared: told === null ? null : comparedWith(state, told) })),
-    linkLooksAt: (look) => {
+    linkUiState: (look) => {
       store.setState({ isOpeningLink: true });
       applySharedUiState(store, look);
     },
-    linkRefused: (linkError) => store.setState({ linkError }),
+    linkRejected: (linkError) => store.setState({ linkError }),
   });
   const dismissLink = (): void => {
     if (store.getState().linkError === null) return;
     session.clearLink();
     store.setState({ linkError: null });
   };
-  const beginAnew = (): void => {
+  const resetForNewRun = (): void => {
     dismissLink();
     traffic.forget();
     lifecycle.send({ type: 'reopen' });
@@ -129,16 +129,16 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     watchMessages,
     dismissLink,
     openScenario: (choice) => {
-      beginAnew();
+      resetForNewRun();
       session.openScenario(choice);
     },
     openRun: (run) => {
-      beginAnew();
+      resetForNewRun();
       applySharedUiState(store, run.look);
       session.openRun(run);
     },
     continueInMemory: () => {
-      beginAnew();
+      resetForNewRun();
       session.continueInMemory();
     },
     close: () => {

@@ -58,7 +58,7 @@ function openedAt(hash: string) {
   session.open(listener);
   const say = (message: FromRunWorker): void => void workers.at(-1)?.onmessage?.({ data: message } as MessageEvent);
   const open = (): void =>
-    say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, passedOver: [] });
+    say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, skipped: [] });
   return { session, told, asked, workers, views, frames, say, open };
 }
 
@@ -71,13 +71,13 @@ describe('a link in the URL', () => {
     });
     expect(page.told).toEqual([
       ['forgotLink', null],
-      ['linkLooksAt', { language: 'ko', selected: { kind: 'machine', host: 'b1' } }],
+      ['linkUiState', { language: 'ko', selected: { kind: 'machine', host: 'b1' } }],
     ]);
-    const passedOver = [{ atUs: 8_000_000, command: { type: 'killProcess', machine: 'b9' } as const }];
-    page.say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, passedOver });
+    const skipped = [{ atUs: 8_000_000, command: { type: 'killProcess', machine: 'b9' } as const }];
+    page.say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, skipped });
     expect(page.told.at(-1)).toEqual([
       'opened',
-      { said: '00ff00ff12345678', came: '1111111111111111', otherEngine: true, branch: null, passedOver },
+      { expectedHash: '00ff00ff12345678', actualHash: '1111111111111111', otherEngine: true, branch: null, skipped },
     ]);
   });
 
@@ -103,7 +103,7 @@ describe('a link in the URL', () => {
   test('reports an invalid link with its position and opens the fallback run', () => {
     const page = openedAt('#/1/first-look?panel=tarot');
     expect(page.asked[0]).toMatchObject({ type: 'open', choice: { kind: 'resume' } });
-    expect(page.told).toEqual([['linkRefused', { position: 21, reason: expect.stringMatching(/panel/) }]]);
+    expect(page.told).toEqual([['linkRejected', { position: 21, reason: expect.stringMatching(/panel/) }]]);
   });
 });
 
@@ -183,15 +183,15 @@ describe('opening another run', () => {
       page.views[0]?.postMessage({ type: 'delta', delta: { nowUs: 1 } });
       await new Promise((resolve) => setTimeout(resolve, 20));
     };
-    const heard = (name: string): number => page.told.filter(([told]) => told === name).length;
+    const onActivity = (name: string): number => page.told.filter(([told]) => told === name).length;
     await say();
-    expect(heard('view')).toBe(1);
+    expect(onActivity('view')).toBe(1);
     page.session.openScenario({ name: 'my-own' });
     await say();
-    expect(heard('view')).toBe(1);
+    expect(onActivity('view')).toBe(1);
     page.session.openScenario({ name: 'first-look' });
     page.workers[0]?.onerror?.({ message: 'too late' } as ErrorEvent);
-    expect(heard('failed')).toBe(0);
+    expect(onActivity('failed')).toBe(0);
   });
 
   test('resolves all pending commands', async () => {
@@ -276,7 +276,7 @@ function pacedPage() {
   return { ...page, pass };
 }
 
-test('the run is moved on and shown as seldom as the page says while time moves, and once more when it stands', () => {
+test('throttles frames while time advances, and sends one more frame when it stops', () => {
   const { session, say, pass } = pacedPage();
   say({ type: 'status', status: { ...STATUS, playing: true, needsFrames: true } });
   expect(pass(0, 10).ofHistory).toHaveLength(10);

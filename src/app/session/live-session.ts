@@ -46,9 +46,12 @@ export function liveSession(environment: BrowserEnvironment): Session {
   let isOpen = false;
   let lastStatus: RunStatus | null = null;
   const catalog = createScenarioCatalog(environment.loadScenarios, () =>
-    lastStatus === null ? undefined : listener?.status(whole(lastStatus)),
+    lastStatus === null ? undefined : listener?.status(toSessionStatus(lastStatus)),
   );
-  const worker = runChannel({ told: (message) => onMessage(message), died: (message) => failed('worker', message) });
+  const worker = runChannel({
+    onMessage: (message) => onMessage(message),
+    died: (message) => failed('worker', message),
+  });
   const { post } = worker;
   const frames = createFrameScheduler(environment.frames, (wallMs) => {
     const moves = isOpen && (lastStatus?.needsFrames === true || time.timeTravel.status.standing === 'replaying');
@@ -66,12 +69,12 @@ export function liveSession(environment: BrowserEnvironment): Session {
   });
   const view = viewChannel({
     listener: () => listener,
-    heard: frames.wake,
+    onActivity: frames.wake,
     looked: (answer) => time.timeTravel.looked(answer),
   });
 
   const requestRun = (): Promise<SharedRun> => worker.share(() => time.timeTravel.past);
-  const whole = (status: RunStatus): SessionStatus => {
+  const toSessionStatus = (status: RunStatus): SessionStatus => {
     lastStatus = status;
     return { ...status, scenarios: catalog.titles() };
   };
@@ -79,15 +82,15 @@ export function liveSession(environment: BrowserEnvironment): Session {
     listener?.failed(ownFailure({ where, message, atUs: view.asking.presentUs() }));
   const ownScenario = async (): Promise<Scenario> =>
     (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? firstLook;
-  const onMessage = (message: Parameters<RunChannelOptions['told']>[0]): void => {
+  const onMessage = (message: Parameters<RunChannelOptions['onMessage']>[0]): void => {
     frames.wake();
     switch (message.type) {
       case 'opened':
         isOpen = true;
-        listener?.opened(whole(message.status), verifyLink(linked, message.traceHash, message.passedOver));
+        listener?.opened(toSessionStatus(message.status), verifyLink(linked, message.traceHash, message.skipped));
         return catalog.fill();
       case 'status':
-        return listener?.status(whole(message.status));
+        return listener?.status(toSessionStatus(message.status));
       case 'branches':
         return time.branches(message.status);
       case 'travelled':
@@ -99,9 +102,13 @@ export function liveSession(environment: BrowserEnvironment): Session {
     }
   };
 
-  const start = (run: RunChoice, says: LinkMetadata | null, { inMemory = !environment.persistsRuns } = {}): void => {
+  const start = (
+    run: RunChoice,
+    metadata: LinkMetadata | null,
+    { inMemory = !environment.persistsRuns } = {},
+  ): void => {
     catalog.cancelRequest();
-    linked = says;
+    linked = metadata;
     choice = run.kind === 'given' ? run : run.otherwise;
     isOpen = false;
     const workers = workersFor(environment, post);
@@ -118,9 +125,9 @@ export function liveSession(environment: BrowserEnvironment): Session {
     can: { seek: true, changeTiming: true },
     open: (to) => {
       listener = to;
-      const { choice: opening, refusal: rejection, says } = choiceOf(environment);
-      start(opening, says);
-      reportLink(to, rejection, says);
+      const { choice: opening, rejection, metadata } = choiceOf(environment);
+      start(opening, metadata);
+      reportLink(to, rejection, metadata);
     },
     ...view.asking,
     throttleViews: frames.setMinInterval,
@@ -145,9 +152,9 @@ export function liveSession(environment: BrowserEnvironment): Session {
   };
 }
 
-function reportLink(listener: SessionListener, rejection: LinkError | null, says: LinkMetadata | null): void {
-  if (rejection !== null) listener.linkRefused(rejection);
-  if (says !== null) listener.linkLooksAt(says.look);
+function reportLink(listener: SessionListener, rejection: LinkError | null, metadata: LinkMetadata | null): void {
+  if (rejection !== null) listener.linkRejected(rejection);
+  if (metadata !== null) listener.linkUiState(metadata.look);
 }
 
 /** Ignores seeks until the run is open. */
@@ -160,8 +167,8 @@ function onceOpen(calls: LiveTime['calls'], isOpen: () => boolean): LiveTime['ca
   };
 }
 
-function ownFailure(told: Pick<SessionFailure, 'where' | 'message' | 'atUs'>): SessionFailure {
-  return withCause({ ...told, kind: 'assertion', replayLink: null }, null);
+function ownFailure(details: Pick<SessionFailure, 'where' | 'message' | 'atUs'>): SessionFailure {
+  return withCause({ ...details, kind: 'assertion', replayLink: null }, null);
 }
 
 /** Reclassifies failures that are not engine bugs. `opening` is the link that was being opened. */
@@ -198,13 +205,19 @@ function scenarioRequest(wanted: ScenarioChoice, own: Scenario): RunRequest {
 type LinkMetadata = Pick<SharedRun, 'engineVersion' | 'traceHash' | 'branch' | 'look'>;
 
 function verifyLink(
-  says: LinkMetadata | null,
-  came: string,
-  passedOver: readonly SharedCommand[],
+  metadata: LinkMetadata | null,
+  actualHash: string,
+  skipped: readonly SharedCommand[],
 ): LinkVerification | null {
-  return says === null
+  return metadata === null
     ? null
-    : { said: says.traceHash, came, otherEngine: isOtherEngine(says), branch: says.branch, passedOver };
+    : {
+        expectedHash: metadata.traceHash,
+        actualHash,
+        otherEngine: isOtherEngine(metadata),
+        branch: metadata.branch,
+        skipped,
+      };
 }
 
 function isOtherEngine({ engineVersion }: LinkMetadata): boolean {
@@ -214,16 +227,17 @@ function isOtherEngine({ engineVersion }: LinkMetadata): boolean {
 /** Chooses the run for the page's URL: the linked run, the persisted run or the default scenario. */
 function choiceOf(environment: BrowserEnvironment): {
   readonly choice: RunChoice;
-  readonly refusal: LinkError | null;
-  readonly says: LinkMetadata | null;
+  readonly rejection: LinkError | null;
+  readonly metadata: LinkMetadata | null;
 } {
   const first = scenarioRequest({ name: firstLook.name }, firstLook);
   const otherwise: RunChoice = environment.persistsRuns
     ? { kind: 'resume', otherwise: first }
     : { kind: 'given', ...first };
   const { link } = environment;
-  if (link === null) return { choice: otherwise, refusal: null, says: null };
-  if (!link.ok) return { choice: otherwise, refusal: { position: link.position, reason: link.reason }, says: null };
+  if (link === null) return { choice: otherwise, rejection: null, metadata: null };
+  if (!link.ok)
+    return { choice: otherwise, rejection: { position: link.position, reason: link.reason }, metadata: null };
   environment.clearLink();
-  return { choice: { kind: 'given', ...toRunRequest(link.run) }, refusal: null, says: link.run };
+  return { choice: { kind: 'given', ...toRunRequest(link.run) }, rejection: null, metadata: link.run };
 }

@@ -16,7 +16,7 @@ interface LiveTimeOptions {
 
 export interface LiveTime {
   readonly timeTravel: TimeTravelController;
-  /** In each frame, with the speed that the reader chose. */
+  /** Called on every frame with the playback speed that the user chose. */
   readonly frame: (wallMs: number, speed: Speed) => void;
   /** Returns the time at which a new command forks a branch, or null at the head. */
   readonly forkTimeForCommand: () => InstantUs | null;

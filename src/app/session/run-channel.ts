@@ -12,7 +12,7 @@ import type { PastPosition } from './time-travel-controller.ts';
 type ResponseKind = 'commandDone' | 'shared' | 'closed';
 
 export interface RunChannelOptions {
-  readonly told: (message: Exclude<FromRunWorker, { type: ResponseKind }>) => void;
+  readonly onMessage: (message: Exclude<FromRunWorker, { type: ResponseKind }>) => void;
   readonly died: (message: string) => void;
 }
 
@@ -31,7 +31,7 @@ export interface RunChannel {
   readonly share: (past: () => PastPosition | null) => Promise<SharedRun>;
 }
 
-export function runChannel({ told, died }: RunChannelOptions): RunChannel {
+export function runChannel({ onMessage: told, died }: RunChannelOptions): RunChannel {
   const commands = newRequests<CommandOutcome>();
   const shares = newRequests<SharedRun | UnavailableReason>();
   let worker: Worker | null = null;

@@ -42,12 +42,12 @@ interface ViewRequests {
 interface ViewChannelOptions {
   readonly listener: () => SessionListener | null;
   /** Called on every message, so that the page polls again. */
-  readonly heard: () => void;
+  readonly onActivity: () => void;
   /** Called with the response to a seek. */
   readonly looked: (answer: Extract<FromViewPort, { type: 'looked' }>) => void;
 }
 
-export function viewChannel({ listener, heard, looked }: ViewChannelOptions): ViewChannel {
+export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions): ViewChannel {
   const readings = newRequests<readonly FileContent[]>();
   const whys = newRequests<WhyAnswer | null>();
   const messages = newRequests<OpenedMessage | null>();
@@ -61,7 +61,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
     ask(message);
   };
   const onMessage = (message: FromViewPort): void => {
-    heard();
+    onActivity();
     switch (message.type) {
       case 'readingOn':
         return;

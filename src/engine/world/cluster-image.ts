@@ -36,7 +36,7 @@ export function serversOf({ runners, topology }: World): Servers {
 
 const serverLists = new WeakMap<readonly HostName[], Servers>();
 
-/** The committed tree: the leader's, else that of the running server which is furthest; null when none runs. */
+/** Returns the leader's tree, or else that of the most advanced running server. Returns null if no server runs. */
 export function committedTree(world: World): ZnodeTree | null {
   let best: ZooKeeperState | null = null;
   for (const runner of world.runners) {
@@ -51,8 +51,8 @@ export function committedTree(world: World): ZnodeTree | null {
 const storedTrees = new WeakMap<FileTree, ZnodeTree>();
 
 /**
- * What the ZooKeeper servers would start with: the furthest tree on their disks. For when none of them runs: brokers go on with the leaders there
- * are, so topics stay in view. Files that did not change are read once.
+ * Returns the most advanced tree on the servers' disks. Brokers keep working when no ZooKeeper server runs, so their
+ * topics must stay visible. Unchanged files are read only once.
  */
 function storedTree(world: World): ZnodeTree | null {
   let best: ZnodeTree | null = null;

@@ -6,7 +6,7 @@ import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectView } from './project.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 
-test('without any ZooKeeper server topics and their tanks stay in view, records are still committed, and the truth is unknown', () => {
+test('keeps topics visible and commits records when no ZooKeeper server runs, and marks the metadata as unknown', () => {
   const alone = scenarioAsChosen(firstLook, { zookeeperServers: 1 });
   const player = newPlayer({
     ...alone,
@@ -27,7 +27,7 @@ test('without any ZooKeeper server topics and their tanks stay in view, records 
   expect(committed(after)).toBeGreaterThan(committed(before));
 });
 
-test('a smaller ensemble leaves out what the scenario does to servers that it has not', () => {
+test('drops the scripted commands for servers that a smaller ensemble does not have', () => {
   const hosts = (servers: number): readonly string[] =>
     scenarioAsChosen(zookeeperMajority, { zookeeperServers: servers }).commands.flatMap(({ command }) =>
       'machine' in command && command.machine.startsWith('zk') ? [command.machine] : [],
@@ -36,7 +36,7 @@ test('a smaller ensemble leaves out what the scenario does to servers that it ha
   expect(new Set(hosts(1))).toEqual(new Set(['zk1']));
 });
 
-test('what a znode says is read once, and anew when it changes', () => {
+test('decodes a znode again only when it changes', () => {
   const player = newPlayer({
     ...firstLook,
     commands: [{ atMs: 24_000, command: { type: 'killProcess', machine: 'b1' } }],

@@ -82,7 +82,7 @@ export type FromRunWorker =
       readonly status: RunStatus;
       readonly traceHash: string;
       readonly resumed: boolean;
-      readonly passedOver: readonly SharedCommand[];
+      readonly skipped: readonly SharedCommand[];
     }
   | { readonly type: 'status'; readonly status: RunStatus }
   | { readonly type: 'branches'; readonly status: BranchesStatus }

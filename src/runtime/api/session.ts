@@ -107,7 +107,7 @@ export interface SessionListener extends TimeListener {
   /** The second argument describes the result of opening a link, or is null if no link was opened. */
   opened(status: SessionStatus, moment: LinkVerification | null): void;
   /** Reports the UI state that the link in the URL selects. */
-  linkLooksAt(look: SharedUiState): void;
+  linkUiState(look: SharedUiState): void;
   view(delta: ViewDelta): void;
   /** Reports the open branch's message count per fixed time bucket. It is called before each view. */
   sent(counts: ListDelta<number>): void;
@@ -131,7 +131,7 @@ export interface SessionListener extends TimeListener {
   /**
    * Reports that the link in the URL is invalid. The session opens the run that it would have opened without a link.
    */
-  linkRefused(rejection: LinkError): void;
+  linkRejected(rejection: LinkError): void;
 }
 
 /** Describes why a link could not be parsed. */
@@ -147,15 +147,15 @@ export interface LinkError {
  */
 export interface LinkVerification {
   /** The hash in the link, or null if it has none. */
-  readonly said: string | null;
+  readonly expectedHash: string | null;
   /** The hash that this engine computed. */
-  readonly came: string;
+  readonly actualHash: string;
   /** True if the link was made by another engine version, which may behave differently. */
   readonly otherEngine: boolean;
   /** The branch that the link refers to, or null for the root branch. */
   readonly branch: SharedBranch | null;
   /** The link's commands that this engine rejected and skipped. */
-  readonly passedOver: readonly SharedCommand[];
+  readonly skipped: readonly SharedCommand[];
 }
 
 export interface SessionStatus {

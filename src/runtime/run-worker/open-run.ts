@@ -15,7 +15,7 @@ const SYNC_POINT_INTERVAL_US = 250_000;
 /** A run that is open or being opened. */
 export interface LiveRun {
   readonly conductor: Conductor;
-  readonly given: RunRequest;
+  readonly request: RunRequest;
   readonly branches: Branches;
   /** The time that the replay link targets if opening fails. Null once the run is open. */
   openingUs: InstantUs | null;
@@ -34,7 +34,7 @@ export interface Opened {
   readonly hash: string;
   readonly resumed: boolean;
   /** Commands that were rejected during the replay. */
-  readonly passedOver: readonly SharedCommand[];
+  readonly skipped: readonly SharedCommand[];
   /** Resolves when every machine runs in its Worker; until then time does not advance. */
   readonly workersReady: Promise<void>;
 }
@@ -66,7 +66,7 @@ export async function openRun(
     },
   });
   const branches = new Branches(plan.branches, plan.open.branch, plan.script);
-  const live: LiveRun = { conductor, given: plan.given, branches, openingUs: plan.atUs, persistence };
+  const live: LiveRun = { conductor, request: plan.request, branches, openingUs: plan.atUs, persistence };
   // The run is open halfway through its boot: once it is replayed and written down, and before the machines start.
   const halfway = withResolvers<OpenedRun>();
   const prepare = async (replayed: OpenedRun): Promise<void> => {
@@ -82,7 +82,7 @@ export async function openRun(
     live,
     hash: replayed.hash,
     resumed: plan.runId !== null,
-    passedOver: withoutIssued(plan.commands, replayed.commands),
+    skipped: withoutIssued(plan.commands, replayed.commands),
     workersReady,
   };
 }
@@ -96,11 +96,14 @@ interface Boot {
 /** Resolves when all machines are running, in memory if storage failed during boot. */
 async function bootRun(
   conductor: Conductor,
-  { given, commands, atUs, open }: Plan,
+  { request, commands, atUs, open }: Plan,
   { prepare, movingToMemory }: Boot,
 ): Promise<void> {
   try {
-    await conductor.open({ scenario: given.scenario, seed: given.seed, commands, atUs, line: open.branch }, prepare);
+    await conductor.open(
+      { scenario: request.scenario, seed: request.seed, commands, atUs, line: open.branch },
+      prepare,
+    );
   } catch (error) {
     if (movingToMemory() === null) throw error;
   }
@@ -126,9 +129,9 @@ function withResolvers<T>(): {
 }
 
 /** Returns the requested commands that the replay did not issue. It relies on the replay preserving order. */
-function withoutIssued(given: readonly SharedCommand[], issued: readonly SharedCommand[]): SharedCommand[] {
+function withoutIssued(request: readonly SharedCommand[], issued: readonly SharedCommand[]): SharedCommand[] {
   let next = 0;
-  return given.filter(({ atUs, command }) => {
+  return request.filter(({ atUs, command }) => {
     const other = issued[next];
     if (other?.atUs !== atUs || JSON.stringify(other.command) !== JSON.stringify(command)) return true;
     next++;
@@ -148,7 +151,12 @@ async function prepareRun(message: Extract<ToRunWorker, { type: 'open' }>): Prom
   if (!opened.ok) return inMemory(opened.problem.kind);
   try {
     const plan = await planOf(message.choice, opened.store);
-    return { store: opened.store, plan, runId: plan.runId ?? (await newRun(opened.store, plan.given)), problem: null };
+    return {
+      store: opened.store,
+      plan,
+      runId: plan.runId ?? (await newRun(opened.store, plan.request)),
+      problem: null,
+    };
   } catch (error) {
     if (error instanceof StorageError) return inMemory(error.problem.kind);
     throw error;

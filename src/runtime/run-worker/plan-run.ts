@@ -16,7 +16,7 @@ import { headOf, findResumableRun } from './stored-run.ts';
 
 /** The initial state of a run, either resumed from storage or taken from a request. */
 export interface Plan {
-  readonly given: RunRequest;
+  readonly request: RunRequest;
   /** The commands that the run issues automatically. */
   readonly script: readonly SharedCommand[];
   /** The commands of the branch to open. */
@@ -42,7 +42,7 @@ export async function planOf(choice: RunChoice, store: RunsStore | null): Promis
   if (left === null) return planOfRequest(choice.otherwise);
   if (left === 'other-engine') return { ...planOfRequest(choice.otherwise), afterOtherEngine: true };
   const { run, open } = left.stored;
-  const given: RunRequest = {
+  const request: RunRequest = {
     scenario: run.scenario,
     seed: run.seed,
     script: 'played',
@@ -54,7 +54,7 @@ export async function planOf(choice: RunChoice, store: RunsStore | null): Promis
   const script = run.script ?? run.scenario.commands.map(toSharedCommand);
   const lived = left.branch.commands.map((issued): SharedCommand => ({ atUs: issued.atUs, command: issued.command }));
   return {
-    given,
+    request,
     script,
     atUs: left.atUs,
     runId: run.id,
@@ -88,26 +88,26 @@ function restoreBranch(
   };
 }
 
-function planOfRequest(given: RunRequest): Plan {
+function planOfRequest(request: RunRequest): Plan {
   return {
-    given,
-    script: scriptOf(given),
-    commands: commandsUpToOpening(given),
+    request,
+    script: scriptOf(request),
+    commands: commandsUpToOpening(request),
     branches: [
       {
         id: 0,
         parent: null,
         forkUs: 0,
         name: '',
-        headUs: given.momentUs,
+        headUs: request.momentUs,
         commands: [],
         sharedCount: 0,
-        pending: commandsOf(given).filter((one) => one.atUs > given.momentUs),
+        pending: commandsOf(request).filter((one) => one.atUs > request.momentUs),
         scriptFromUs: 0,
       },
     ],
     open: INITIAL_OPEN_BRANCH,
-    atUs: given.momentUs,
+    atUs: request.momentUs,
     runId: null,
     journalled: 0,
     flushSequences: null,
@@ -116,12 +116,12 @@ function planOfRequest(given: RunRequest): Plan {
 }
 
 /** Persists a new run and deletes the oldest ones. */
-export async function newRun(store: RunsStore, given: RunRequest): Promise<RunId> {
+export async function newRun(store: RunsStore, request: RunRequest): Promise<RunId> {
   const { run, forgotten } = await store.createRun({
     engineVersion: ENGINE_VERSION,
-    seed: given.seed,
-    scenario: given.scenario,
-    script: scriptOf(given),
+    seed: request.seed,
+    scenario: request.scenario,
+    script: scriptOf(request),
   });
   for (const id of forgotten) await destroyMachineDatabases(id);
   return run.id;

@@ -31,7 +31,7 @@ vi.mock('./open-run.ts', () => ({
       live: { conductor, persistence, given, branches: new Branches(branches, 0, script), openingUs: null },
       hash: '',
       resumed: false,
-      passedOver: [],
+      skipped: [],
       workersReady: Promise.resolve(),
     };
   },

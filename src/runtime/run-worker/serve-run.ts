@@ -37,7 +37,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   const failed = (run: LiveRun, failure: RunFailure): void => {
     pace.play(false);
     failureReported = true;
-    void withReplay(run, failure).then((told) => port.post({ type: 'failed', failure: told }));
+    void withReplay(run, failure).then((reported) => port.post({ type: 'failed', failure: reported }));
   };
   const refuse = ({ request }: CommandMessage): void =>
     port.post({ type: 'commandDone', request, outcome: { ok: false, reason: 'The cluster did not start.' } });
@@ -55,10 +55,10 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
       failed,
       movedToMemory: postStatus,
     });
-    const { live: run, hash, resumed, passedOver, workersReady } = opened;
+    const { live: run, hash, resumed, skipped, workersReady } = opened;
     live = run;
     pace.begin(earlyPlay ?? shouldAutoplay(message.choice));
-    port.post({ type: 'opened', status: statusOf({ run, pace }, host), traceHash: hash, resumed, passedOver });
+    port.post({ type: 'opened', status: statusOf({ run, pace }, host), traceHash: hash, resumed, skipped });
     port.post({ type: 'branches', status: run.branches.status() });
     // Queue them all at once, so that no time passes between them and no later command overtakes them.
     await Promise.all([workersReady, ...early.splice(0).map((command) => handleCommand(port, { run, pace }, command))]);
@@ -286,7 +286,7 @@ async function issueToRun(run: LiveRun, command: Command): Promise<CommandDone['
 
 /** Returns a shareable run that opens at the given time and contains all issued and pending commands. */
 function runUpTo(run: LiveRun, momentUs: InstantUs, traceHash: string | null): SharedRun {
-  const { scenario, seed, branch } = run.given;
+  const { scenario, seed, branch } = run.request;
   const { open } = run.branches;
   const commands = [...open.commands.map(({ atUs, command }) => ({ atUs, command })), ...open.pending];
   return {

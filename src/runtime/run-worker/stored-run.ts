@@ -9,7 +9,7 @@ import { brokerHost } from '../../engine/metadata/hosts.ts';
 /** The progress of a persisted run and of each machine's device. */
 export interface ResumableRun {
   readonly stored: StoredRun;
-  /** The branch that was open. */
+  /** The branch that was open before the undo. */
   readonly branch: StoredBranch;
   readonly atUs: InstantUs;
   /** The command that represents the page reload. */

@@ -21,14 +21,14 @@ async function opened(link: string) {
   const open = async (choice: RunChoice) => {
     const plan = await planOf(choice, store);
     const persistence = new RunPersistence(
-      { store, plan, runId: plan.runId ?? (await newRun(store, plan.given)), problem: null },
+      { store, plan, runId: plan.runId ?? (await newRun(store, plan.request)), problem: null },
       () => undefined,
     );
     const branches = new Branches(plan.branches, plan.open.branch, plan.script);
     const conductor = {
       nowUs: plan.atUs,
       hosts: () => [],
-      forgetLine: () => undefined,
+      dropBranch: () => undefined,
       goTo: async ({ atUs }: BranchTarget, prepare: () => Promise<void>) => {
         conductor.nowUs = atUs;
         await prepare();

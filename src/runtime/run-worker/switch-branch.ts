@@ -29,9 +29,9 @@ export async function undo(run: LiveRun): Promise<Outcome> {
   if (last === null) return { ok: false, reason: 'There is nothing to undo.' };
   const from = branches.open.id;
   saveHead(run);
-  const line = branches.forkWithScriptAt(last.atUs);
-  const outcome = await begin(run, line, null);
-  if (outcome.ok) branches.pushUndo({ from, made: line.id });
+  const branch = branches.forkWithScriptAt(last.atUs);
+  const outcome = await begin(run, branch, null);
+  if (outcome.ok) branches.pushUndo({ from, made: branch.id });
   return outcome;
 }
 
@@ -51,7 +51,7 @@ export async function redo(run: LiveRun): Promise<Outcome> {
 export async function deleteBranch(run: LiveRun, id: BranchId): Promise<void> {
   const ids = run.branches.has(id) ? run.branches.subtree(id) : [];
   run.branches.remove(ids);
-  for (const one of ids) run.conductor.forgetLine(one);
+  for (const one of ids) run.conductor.dropBranch(one);
   await run.persistence.forget(ids);
 }
 
@@ -72,21 +72,21 @@ function saveHead({ branches, conductor }: LiveRun): void {
   branches.open.headUs = conductor.nowUs;
 }
 
-async function begin(run: LiveRun, line: BranchState, trial: Command | null): Promise<Outcome> {
-  const outcome = await goTo(run, line, { isNew: true, trial });
-  if (outcome.ok) run.branches.begin(line);
+async function begin(run: LiveRun, branch: BranchState, trial: Command | null): Promise<Outcome> {
+  const outcome = await goTo(run, branch, { isNew: true, trial });
+  if (outcome.ok) run.branches.begin(branch);
   return outcome;
 }
 
 async function goTo(
   { conductor, persistence }: LiveRun,
-  line: BranchState,
+  branch: BranchState,
   { isNew, trial }: { readonly isNew: boolean; readonly trial: Command | null },
 ): Promise<Outcome> {
   const { storage } = persistence;
-  const wanted = { line: line.id, commands: line.commands, atUs: line.headUs, trial };
+  const wanted = { line: branch.id, commands: branch.commands, atUs: branch.headUs, trial };
   const outcome = await conductor
-    .goTo(wanted, () => persistence.switchToBranch(line, isNew))
+    .goTo(wanted, () => persistence.switchToBranch(branch, isNew))
     .catch((error: unknown): Outcome => {
       if (persistence.storage === storage) throw error;
       // Only storage failed, so the run continues on the new branch in memory.

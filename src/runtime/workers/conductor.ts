@@ -178,8 +178,8 @@ export class Conductor {
   }
 
   /** Releases a deleted branch's history. */
-  forgetLine(line: number): void {
-    this.options.history.post({ type: 'forgetLine', line });
+  dropBranch(line: number): void {
+    this.options.history.post({ type: 'dropBranch', line });
   }
 
   /** Runs all events before `untilUs`, in as many windows as needed. */

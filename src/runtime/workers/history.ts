@@ -131,7 +131,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
             message.with === null ? null : branchAt(message.with),
             message.with?.upcoming ?? [],
           );
-        case 'forgetLine':
+        case 'dropBranch':
           lines.delete(message.line);
           return;
         case 'findNext':

@@ -123,7 +123,7 @@ export type ToHistory =
       } | null;
     }
   /** Releases a deleted branch. */
-  | { readonly type: 'forgetLine'; readonly line: number }
+  | { readonly type: 'dropBranch'; readonly line: number }
   /** Finds the next matching event after the last `advance` by running a copy ahead. */
   | { readonly type: 'findNext'; readonly request: number; readonly horizonUs: number; readonly of: EventFilter };
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findJsonSyntaxError } from './json-syntax-error.ts';
 
-describe('a text that should be JSON', () => {
+describe('JSON syntax errors', () => {
   test.each([
     ['', 1, 1, 'expected a value, got the end'],
     ['{"format": 1,\n "name": }', 2, 10, 'expected a value, got "}"'],
@@ -19,7 +19,7 @@ describe('a text that should be JSON', () => {
     ['["\\x"]', 1, 2, `invalid escape in a string, got ${JSON.stringify('"\\x"')}`],
     ['{} {}', 1, 4, 'expected the end, got "{"'],
     ['{"a": 1, "b": [{"a": 2}], "a": 3}', 1, 27, 'the name "a" appears twice in one object'],
-  ])('%j departs from it at line %i, column %i', (text, line, column, reason) => {
+  ])('reports %j at line %i, column %i', (text, line, column, reason) => {
     expect(findJsonSyntaxError(text)).toEqual({ line, column, reason });
   });
 
@@ -31,7 +31,7 @@ describe('a text that should be JSON', () => {
     });
   });
 
-  test('whatever JSON.parse takes is taken, but for a name that stands twice', () => {
+  test('accepts everything that JSON.parse accepts, except duplicate keys', () => {
     const json = fc.oneof(
       fc.json(),
       fc.jsonValue().map((value) => JSON.stringify(value, null, 2)),
@@ -44,7 +44,7 @@ describe('a text that should be JSON', () => {
     );
   });
 
-  test('whatever JSON.parse refuses is refused', () => {
+  test('rejects everything that JSON.parse rejects', () => {
     const spoilt = fc
       .tuple(fc.json(), fc.nat(), fc.constantFrom('', '"', '{', ']', ',', ':', '0', 'x', '\\', '\n'))
       .map(

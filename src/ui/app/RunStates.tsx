@@ -132,15 +132,16 @@ export function LinkVerificationBanner() {
   const moment = usePlayground((state) => state.linkVerification);
   const isPlaying = usePlayground((state) => state.phase === 'playing');
   const [dismissed, setDismissed] = useState<LinkVerification | null>(null);
-  const isSeen = isPlaying && moment !== null && moment.said === moment.came && moment.passedOver.length === 0;
+  const isSeen =
+    isPlaying && moment !== null && moment.expectedHash === moment.actualHash && moment.skipped.length === 0;
   useEffect(() => (isSeen ? setDismissed(moment) : undefined), [isSeen, moment]);
   if (moment === null || moment === dismissed || isSeen) return null;
-  const isEqual = moment.said === moment.came;
+  const isEqual = moment.expectedHash === moment.actualHash;
   const texts = verificationTexts(moment, strings);
   if (texts.length === 0) return null;
   return (
     <div className="banner" role="status">
-      <Icon name={isEqual && moment.passedOver.length === 0 ? 'check' : 'warning'} size={15} />
+      <Icon name={isEqual && moment.skipped.length === 0 ? 'check' : 'warning'} size={15} />
       <span>{texts.join(' ')}</span>
       <button
         type="button"
@@ -156,16 +157,16 @@ export function LinkVerificationBanner() {
 
 /** Returns the messages about an opened link. */
 function verificationTexts(
-  { said, came, otherEngine, branch, passedOver }: LinkVerification,
+  { expectedHash: said, actualHash: came, otherEngine, branch, skipped }: LinkVerification,
   { states }: Dictionary,
 ): string[] {
   const texts = branch === null ? [] : [states.momentBranch(branch.name, clockText(branch.forkUs, 'tenths'))];
   if (said !== null)
     texts.push(said === came ? states.momentEqual(came) : states.momentDiffers({ said, came, otherEngine }));
   else if (otherEngine) texts.push(states.momentUnknown);
-  const [first] = passedOver;
+  const [first] = skipped;
   if (first !== undefined)
-    texts.push(states.passedOver(passedOver.length, commandText(first.command), clockText(first.atUs, 'tenths')));
+    texts.push(states.passedOver(skipped.length, commandText(first.command), clockText(first.atUs, 'tenths')));
   return texts;
 }
 

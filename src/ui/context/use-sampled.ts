@@ -4,8 +4,8 @@ import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { usePlayground } from './playground-context.tsx';
 
 /**
- * A part of the state that changes faster than anybody reads. While the run plays it is looked at once a second, by the whole page in the same frame, as
- * each change of the document has its price whatever it is; while time stands still, and with `pace` `'exact'`, it is what it is. When one of `causes` is another, it is looked at at once.
+ * Selects a value that changes too fast to read. While the run plays it updates once per second, in the same frame for
+ * the whole page. It updates at once while time is stopped, with the pace `'exact'`, or when one of `causes` changes.
  */
 export function useSampled<T>(
   selector: (state: PlaygroundState) => T,
@@ -29,18 +29,18 @@ export function useSampled<T>(
   });
 }
 
-export interface ReaderClock {
-  /** The one that `useSampled` goes by; null while time stands still. */
+export interface SampleClock {
+  /** The current sample number of `useSampled`, or null while time is stopped. */
   readonly second: number | null;
-  /** How many of the run's seconds one of these is. */
+  /** The number of virtual seconds per sample. */
   readonly speed: number;
 }
 
-export function useReaderClock(): ReaderClock {
+export function useSampleClock(): SampleClock {
   return { second: usePlayground(secondOf), speed: usePlayground(speedOf) };
 }
 
-/** Counts the reader's seconds by the run's own, so that at 1× they turn with the clock. A run may be far slower than it was asked to be. */
+/** Derives the sample number from virtual time and the actual speed, which can be far below the requested one. */
 function secondOf(state: PlaygroundState): number | null {
   return isTimeAdvancing(state) ? Math.floor(state.view.nowUs / 1_000_000 / speedOf(state)) : null;
 }

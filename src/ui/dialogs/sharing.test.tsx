@@ -79,8 +79,8 @@ test("previews a link's content as plain text before it is copied", async () => 
 test('shows link errors and hash mismatches as plain text', async () => {
   const { listener } = await pageWith({});
   const command = { type: 'killProcess', machine: EVIL } as const;
-  const passedOver = [{ atUs: 1, command }];
-  const refused = await show(() => listener.linkRefused({ position: 3, reason: EVIL }));
+  const skipped = [{ atUs: 1, command }];
+  const refused = await show(() => listener.linkRejected({ position: 3, reason: EVIL }));
   expect(refused).toContain(EVIL);
   const status = {
     playing: false,
@@ -93,11 +93,11 @@ test('shows link errors and hash mismatches as plain text', async () => {
   } as const;
   const entry = await show(() =>
     listener.opened(status, {
-      said: null,
-      came: '1',
+      expectedHash: null,
+      actualHash: '1',
       otherEngine: true,
       branch: { name: EVIL, forkUs: 1 },
-      passedOver,
+      skipped,
     }),
   );
   expect(entry).toContain(`Branch “${EVIL}”`);

@@ -100,7 +100,7 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
   const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const reading = useNarration();
-  const { entry, alike, passedOver } = reading;
+  const { entry, alike, skipped } = reading;
   const sentence = entry === null ? null : sentenceOf(servers, language, reading);
   const focus = usePlayground(focusKey);
   const question: WhyQuestion | null =
@@ -132,7 +132,7 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
           {greeting === null ? more : null}
         </Fragment>
       </p>
-      {passedOver === 0 || greeting !== null ? null : <SkippedEvents count={passedOver} />}
+      {skipped === 0 || greeting !== null ? null : <SkippedEvents count={skipped} />}
       {greeting === null ? <ClusterHealthStatus /> : <GreetingButtons {...greeting} />}
       <button
         type="button"

@@ -33,7 +33,7 @@ test('at four times speed, shows each sentence for its reading time and counts s
     const until = read[i + 1]?.fromMs ?? Infinity;
     expect(until - fromMs).toBeGreaterThanOrEqual(readingMs(servers, 'en', one));
   }
-  expect(read.some((one) => one.reading.passedOver > 0)).toBe(true);
+  expect(read.some((one) => one.reading.skipped > 0)).toBe(true);
 });
 
 test('updates immediately when stepping forward or back', () => {
@@ -79,7 +79,7 @@ test('narrates a user command immediately but queues a scripted one', () => {
       ...PLAYING,
       events: [OLD, { ...OLD, id: 1 }, { ...KILLED, id: 2 }],
       lastEventBeforeCommand: 1,
-    }).passedOver,
+    }).skipped,
   ).toBe(0);
   expect(
     nextNarration(killed, {

@@ -21,7 +21,7 @@ interface NarratedEvent {
 /** The sentence that the narrator is showing. */
 export interface NarrationState extends NarratedEvent {
   /** The number of headlines skipped while the previous sentence was shown. */
-  readonly passedOver: number;
+  readonly skipped: number;
   /** The last event that was narrated or counted. */
   readonly throughId: number;
   /** The wall time at which its reading time ends. */
@@ -33,7 +33,7 @@ export const NO_NARRATION: NarrationState = {
   alike: 0,
   others: [],
   lost: null,
-  passedOver: 0,
+  skipped: 0,
   throughId: -1,
   untilMs: 0,
 };
@@ -100,7 +100,7 @@ export function nextNarration(before: NarrationState, now: NarrationContext): Na
   const telling = narratedEventOf(next, now);
   return {
     ...telling,
-    passedOver: passed.length,
+    skipped: passed.length,
     throughId,
     untilMs: nowMs + readingMs(now.cluster.run.servers, language, telling),
   };

@@ -11,7 +11,7 @@ export interface TerminalEntry {
 }
 
 interface Terminal {
-  /** Newest first. */
+  /** Lists the runs, newest first. */
   readonly ran: readonly TerminalEntry[];
   /** The input history, newest last. It is persisted between visits. */
   readonly history: readonly string[];

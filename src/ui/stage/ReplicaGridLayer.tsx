@@ -25,7 +25,7 @@ interface Painted {
   /** The device pixel ratio that it was painted for. */
   readonly ratio: number;
   readonly isSvg: boolean;
-  /** What stands on the canvas for each card. */
+  /** The content of the canvas for each card. */
   readonly pictures: Map<PlacedCard, SeenCard>;
 }
 

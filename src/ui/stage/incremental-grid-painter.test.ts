@@ -31,7 +31,7 @@ const PICTURE: GridPaintData = {
   ratio: 1,
 };
 
-/** A painted canvas. `paintedAt` tells where bars were painted on the page since it was last asked. */
+/** A painted canvas. `paintedAt` returns where bars were painted since it was last called. */
 function painted() {
   const places = new Set<number>();
   const context = new Proxy(
@@ -48,7 +48,7 @@ function painted() {
   return { canvas, paintedAt };
 }
 
-test('a card is painted whole when many of its marks changed or it is new, each time with what its marks have become', () => {
+test('repaints a whole card with its current marks when it is new or many of them changed', () => {
   const { canvas, paintedAt } = painted();
   canvas.change({ brokerId: 1, marks: [{ ...bar(0), x: 1 }] });
   expect(paintedAt()).toEqual([1]);

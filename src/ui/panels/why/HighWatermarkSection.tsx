@@ -5,7 +5,7 @@ import type { PartitionView } from '../../../projection/view.ts';
 import { formatHighWatermarkFact, HIGH_WATERMARK_TEMPLATES } from '../../../projection/why/explain-high-watermark.ts';
 import { highWatermarkFacts, partitionHighWatermark } from '../../../projection/why/high-watermark-facts.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
-import { useReaderClock } from '../../context/use-sampled.ts';
+import { useSampleClock } from '../../context/use-sampled.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { NoWrapNames } from '../../components/NoWrapNames.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
@@ -37,7 +37,7 @@ export function HighWatermarkSection({
     }),
     [brokers, topics, configs, run, liveBrokers, partition, rows],
   );
-  const clock = useReaderClock();
+  const clock = useSampleClock();
   const held = useHeld(now, clock);
   return <HeldExplanation partitionKey={partition.key} held={held} isPlaying={clock.second !== null} />;
 }

@@ -2,10 +2,10 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test } from 'vitest';
-import type { ReaderClock } from '../../context/use-sampled.ts';
+import type { SampleClock } from '../../context/use-sampled.ts';
 import { useHeld } from './use-held.ts';
 
-function Shown({ offset, ...clock }: ReaderClock & { readonly offset: number }) {
+function Shown({ offset, ...clock }: SampleClock & { readonly offset: number }) {
   return useHeld({ offset }, clock).offset;
 }
 

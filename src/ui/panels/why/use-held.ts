@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ReaderClock } from '../../context/use-sampled.ts';
+import type { SampleClock } from '../../context/use-sampled.ts';
 
 /** Long enough to read a few sentences without lagging far behind the tanks. */
 const HOLD_SECONDS = 4;
@@ -8,7 +8,7 @@ const HOLD_SECONDS = 4;
  * Holds plain data for its reading time during playback and then shows the latest. When paused, it returns the latest
  * immediately.
  */
-export function useHeld<T extends object>(latest: T, { second, speed }: ReaderClock): T {
+export function useHeld<T extends object>(latest: T, { second, speed }: SampleClock): T {
   const [held, setHeld] = useState({ value: latest, second, speed });
   // Convert the held second to the current speed.
   const isRead =

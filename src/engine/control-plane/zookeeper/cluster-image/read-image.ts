@@ -21,7 +21,7 @@ import { type PersistentMap, mapGet, mapKeys } from '../../../kernel/persistent-
 import type { ClusterImage, TopicImage, PartitionImage, DeletionImage } from '../../../metadata/cluster-image.ts';
 import { isBeingReassigned } from '../../../protocol/assignment.ts';
 
-/** Reads what a znode says once in its life: a changed one is another object, so a frame decodes only what changed. */
+/** Caches a decoder by znode. A changed znode is a new object, so only changed znodes are decoded again. */
 function cachedDecoder<T>(decode: (data: string) => T): (node: Znode) => T {
   const known = new WeakMap<Znode, { readonly value: T }>();
   return (node) => {

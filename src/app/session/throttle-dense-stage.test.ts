@@ -3,7 +3,7 @@ import { startPlayground } from '../playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { setUiState } from '../store/playground-store.ts';
 
-test('views are paced for as long as the page’s own stage is a crowd', () => {
+test('throttles views while the stage uses the dense layout', () => {
   const pauses: number[] = [];
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const { store } = startPlayground(
@@ -14,7 +14,7 @@ test('views are paced for as long as the page’s own stage is a crowd', () => {
   expect(pauses).toEqual([80, 0]);
 });
 
-test('beside a crowd the messages under way are asked for only while a panel lists them', () => {
+test('requests in-flight messages in the dense layout only while a panel lists them', () => {
   const asked: string[] = [];
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const playground = startPlayground(

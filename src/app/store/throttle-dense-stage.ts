@@ -1,28 +1,28 @@
 import type { Session } from '../../runtime/api/session.ts';
 import type { PlaygroundStore } from './playground-store.ts';
 
-/** Where no packet travels and no water glides, twelve views a second show all there is. */
-const CROWD_PAUSE_MS = 80;
+/** The dense layout has no animation, so about twelve views per second are enough. */
+const DENSE_VIEW_INTERVAL_MS = 80;
 
 /**
- * While the stage is a crowd, asks for fewer views, and for none of the messages that it does not draw. Answers with what a panel calls that lists them all the same;
- * that answers with what it calls to end.
+ * While the stage uses the dense layout, requests fewer views and omits the messages that it does not draw. Returns a
+ * subscribe function for panels that list those messages.
  */
-export function thinCrowds(
+export function throttleDenseStage(
   store: PlaygroundStore,
   session: Pick<Session, 'throttleViews' | 'watchMessages'>,
 ): () => () => void {
   let listCount = 0;
-  const ask = (): void =>
+  const updateWatch = (): void =>
     session.watchMessages(store.getState().uiState.isDense && listCount === 0 ? 'ofAdmins' : 'all');
   store.subscribe(({ uiState }, before) => {
     if (uiState.isDense === before.uiState.isDense) return;
-    session.throttleViews(uiState.isDense ? CROWD_PAUSE_MS : 0);
-    ask();
+    session.throttleViews(uiState.isDense ? DENSE_VIEW_INTERVAL_MS : 0);
+    updateWatch();
   });
   const list = (by: 1 | -1): void => {
     listCount += by;
-    ask();
+    updateWatch();
   };
   return () => {
     list(1);
