@@ -3,7 +3,10 @@ import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { root } from './run-step.mjs';
 
-/** Checks the gzipped size of the scripts that the page loads before its first render: the entry, one language, and their static imports. */
+/**
+ * Checks the gzipped size of the scripts that the page loads before its first render: the entry, one language, and
+ * their static imports.
+ */
 const MAX_KB = 400;
 
 const dist = resolve(process.argv[2] ?? join(root, 'dist'));

@@ -19,7 +19,10 @@ import { TRACE_CATEGORIES, workPerFrameMs } from './work-per-frame.ts';
 const WATCHED_MS = 12_000;
 /** The first seconds compile the page's code, so they count as start-up. */
 const SETTLE_MS = 3_000;
-/** A shared machine has slow spells of up to a minute. So start-up times and frames are measured in several rounds, minutes apart, and all of them count. */
+/**
+ * A shared machine has slow spells of up to a minute. So start-up times and frames are measured in several rounds,
+ * minutes apart, and all of them count.
+ */
 const ROUNDS = 3;
 /** Page loads of each kind per round. */
 const LOADS_PER_ROUND = 5;

@@ -8,7 +8,7 @@ import type { Value } from '../runtime/expressions/value.ts';
 export interface Progress {
   /** The number of moves issued. */
   readonly given: number;
-  /** The time at which the next move's condition first held, or null if it has not. */
+  /** When the condition of the solution's next command first held, or null if it has not. */
   readonly readyUs: InstantUs | null;
 }
 

@@ -14,7 +14,10 @@ export interface FrameScheduler {
   readonly stop: () => void;
 }
 
-/** Runs `work` in the frame after each `wake`, and in the following frames for as long as it returns true. An idle scheduler requests no frames. */
+/**
+ * Runs `work` in the frame after each `wake`, and in the following frames for as long as it returns true. An idle
+ * scheduler requests no frames.
+ */
 export function createFrameScheduler(source: FrameSource, work: (wallMs: number) => boolean): FrameScheduler {
   let handle: number | null = null;
   let minIntervalMs = 0;
@@ -42,7 +45,10 @@ export function createFrameScheduler(source: FrameSource, work: (wallMs: number)
 /** Skips every other frame of a 60 Hz display. */
 const HALF_RATE_INTERVAL_MS = 28;
 
-/** Returns the browser's frames. With only one or two cores the rate is halved, which leaves processor time for the Workers. */
+/**
+ * Returns the browser's frames. With only one or two cores the rate is halved, which leaves processor time for the
+ * Workers.
+ */
 export function browserFrames(): FrameSource {
   return {
     request: (callback) => requestAnimationFrame(callback),

@@ -4,7 +4,7 @@ import type { BranchesStatus, FromViewPort, SeekTarget } from '../../runtime/api
 import { INITIAL_TIME_STATUS, type BranchId, type TimeStatus } from '../../runtime/api/time.ts';
 
 export interface TimeTravelControllerOptions {
-  /** Requests a time from the history Worker, which responds with `looked`. */
+  /** Asks the history Worker to show the cluster at another time. */
   readonly showTime: (at: SeekTarget) => void;
   /** Suspends the machines at the head. */
   readonly hold: () => void;

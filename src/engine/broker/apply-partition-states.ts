@@ -35,8 +35,9 @@ export function needsNewLog(state: BrokerState, { topic, partition, replicas }: 
 }
 
 /**
- * Applies new partition states and returns one error for each (ReplicaManager.becomeLeaderOrFollower). A state whose leader
- * epoch is not new is rejected. All new leaders are set up first, then all new followers, and then idle fetchers stop.
+ * Applies new partition states and returns one error for each (ReplicaManager.becomeLeaderOrFollower). A state whose
+ * leader epoch is not new is rejected. All new leaders are set up first, then all new followers, and then idle fetchers
+ * stop.
  */
 export function applyPartitionStates(
   state: BrokerState,

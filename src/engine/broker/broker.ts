@@ -117,7 +117,9 @@ export function startBroker(start: BrokerStart, scope: BrokerScope): BrokerState
   return addLogsToDelete(state, loaded.deletedDirs, scope);
 }
 
-/** Handles one input and returns the next state. Effects are added to the scope in the order in which they must happen. */
+/**
+ * Handles one input and returns the next state. Effects are added to the scope in the order in which they must happen.
+ */
 export function stepBroker(state: BrokerState, input: BrokerInput, scope: BrokerScope): BrokerState {
   return finishStep(onInput(state, input, scope), scope);
 }
@@ -141,7 +143,7 @@ function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): Br
     case 'topicsCreated':
       return onTopicsCreated(state, input, scope);
     case 'isrWritten':
-      return onIsrWritten(state, input.answer, scope);
+      return onIsrWritten(state, input.result, scope);
     case 'signal':
     case 'accepted':
       return state;

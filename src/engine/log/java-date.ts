@@ -14,7 +14,10 @@ export function javaDateText(atMs: EpochMs): string {
   return `${weekday} ${MONTHS[month - 1] ?? ''} ${twoDigits(day)} ${clock} UTC ${year}`;
 }
 
-/** Year, month (1 to 12) and day of a day number since 1970-01-01, proleptic Gregorian. Years are counted from March, so that the leap day is the last. */
+/**
+ * Year, month (1 to 12) and day of a day number since 1970-01-01, proleptic Gregorian. Years are counted from March, so
+ * that the leap day is the last.
+ */
 function civilDate(days: number): { readonly year: number; readonly month: number; readonly day: number } {
   const sinceEra = days + 719_468;
   const era = Math.floor(sinceEra / 146_097);

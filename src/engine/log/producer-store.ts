@@ -162,7 +162,9 @@ function deleteSnapshots(
   return { ...store, snapshots: retained };
 }
 
-/** Renames the snapshots of deleted segments to `.deleted`; returns the new paths, for the deletion that follows later. */
+/**
+ * Renames the snapshots of deleted segments to `.deleted`; returns the new paths, for the deletion that follows later.
+ */
 export function markSnapshotsDeleted(
   store: ProducerStore,
   dir: string,

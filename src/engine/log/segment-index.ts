@@ -83,7 +83,10 @@ export function lookupOffset(index: OffsetIndex, baseOffset: Offset, target: Off
   );
 }
 
-/** The entry with the largest timestamp at or below `timestampMs`, or (-1, base): all records before it are older (TimeIndex.lookup). */
+/**
+ * The entry with the largest timestamp at or below `timestampMs`, or (-1, base): all records before it are older
+ * (TimeIndex.lookup).
+ */
 export function lookupTimestamp(index: TimeIndex, baseOffset: Offset, timestampMs: EpochMs): TimeIndexEntry {
   const at = lowerBound(index, WARM_TIME_ENTRIES, (entry) => entry.timestampMs <= timestampMs);
   return arrayGet(index, at) ?? { timestampMs: NO_TIMESTAMP, offset: baseOffset };

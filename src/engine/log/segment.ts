@@ -172,7 +172,10 @@ function waitedForRollMs(segment: Segment, setTimestampMs: EpochMs, nowMs: Epoch
   return first !== null && first >= 0 ? setTimestampMs - first : nowMs - segment.createdMs;
 }
 
-/** Writes a set at the end (LogSegment.append). A batch is indexed when more than `index.interval.bytes` were written since the last entry. */
+/**
+ * Writes a set at the end (LogSegment.append). A batch is indexed when more than `index.interval.bytes` were written
+ * since the last entry.
+ */
 export function appendToSegment(before: Segment, set: BatchSet, config: LogConfig, scope: LogScope): Segment {
   assert(set.batches.length > 0, 'a set with at least one batch');
   const segment = preallocateIndexes(before, scope);

@@ -90,7 +90,9 @@ export interface TestBatch extends BatchFields {
   readonly key?: string | null;
 }
 
-/** A batch of `count` records (one by default) as a client sends it, or as a leader has it when a base offset is given. */
+/**
+ * A batch of `count` records (one by default) as a client sends it, or as a leader has it when a base offset is given.
+ */
 export function testBatch(batch: TestBatch = {}): Uint8Array {
   const records = Array.from({ length: batch.count ?? 1 }, (_, i) => ({
     timestamp: batch.timestampMs ?? TEST_NOW_MS,

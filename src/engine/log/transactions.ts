@@ -1,7 +1,10 @@
 import type { Offset } from '../kernel/units.ts';
 import type { AbortedTxn } from './txn-index.ts';
 
-/** TxnMetadata: a producer's transaction that began at `firstOffset`. `lastOffset` is its marker's, null while it is open. */
+/**
+ * TxnMetadata: a producer's transaction that began at `firstOffset`. `lastOffset` is its marker's, null while it is
+ * open.
+ */
 export interface TxnMetadata {
   readonly producerId: number;
   readonly firstOffset: Offset;

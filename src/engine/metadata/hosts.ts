@@ -1,6 +1,8 @@
 import type { BrokerId, HostName } from '../kernel/units.ts';
 
-/** Returns the host name of a broker. Code builds host names here, and looks a machine up rather than parsing its name. */
+/**
+ * Returns the host name of a broker. Code builds host names here, and looks a machine up rather than parsing its name.
+ */
 export function brokerHost(brokerId: BrokerId): HostName {
   return `b${brokerId}`;
 }

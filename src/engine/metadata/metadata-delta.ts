@@ -14,7 +14,9 @@ import type { ConfigTexts } from '../configs/config-def.ts';
  * about leaders, replicas, other brokers and dynamic configs. The broker applies the sections in the order given here.
  */
 export interface MetadataDelta {
-  /** The epoch of the controller that decided the change. The control plane has already checked that it is not stale. */
+  /**
+   * The epoch of the controller that decided the change. The control plane has already checked that it is not stale.
+   */
   readonly controllerEpoch?: ControllerEpoch;
   readonly configs?: readonly ConfigChange[];
   readonly cluster?: ClusterChange;

@@ -16,7 +16,9 @@ export function clusterImage(world: World): ClusterImage {
   return { ...imageOfTree(null), topics, partitions };
 }
 
-/** Returns the identities of the machines that are not clients. The list is the same object until a machine is added. */
+/**
+ * Returns the identities of the machines that are not clients. The list is the same object until a machine is added.
+ */
 export function serversOf({ runners, topology }: World): Servers {
   const servers =
     serverLists.get(topology.hosts) ??

@@ -28,7 +28,7 @@ const RESERVED_CONFIGS = new Set([
 export function composeFile(cluster: RealCluster): string {
   const { brokers } = cluster;
   const servers = Array.from({ length: cluster.zookeeperServers }, (_, i) => zooKeeperHost(i + 1));
-  const bootstrap = brokers.map(({ brokerId }) => `b${brokerId}:9092`).join(',');
+  const bootstrap = brokers.map(({ brokerId }) => `${brokerHost(brokerId)}:9092`).join(',');
   const altered = cluster.dynamicConfigs.map(({ broker, configs }) => ({ broker, configs: withoutReserved(configs) }));
   const commands = [
     ...altered.filter(({ configs }) => Object.keys(configs).length > 0).map((one) => configsCommand(one, bootstrap)),

@@ -34,7 +34,10 @@ export interface RunRequest {
   readonly startsPaused?: boolean;
 }
 
-/** The two channels of a run, in place of those it had; or a question, whose number it answers with when it has nothing else to do. */
+/**
+ * The two channels of a run, in place of those it had; or a question, whose number it answers with when it has nothing
+ * else to do.
+ */
 export type ToHistoryWorker =
   { readonly conductor: MessagePort; readonly view: MessagePort } | { readonly isFree: number };
 

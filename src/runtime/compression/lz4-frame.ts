@@ -2,7 +2,10 @@ import { concatBytes } from '../../engine/kernel/bytes.ts';
 import { compressLz4Block, compressLz4BlockHigh, decompressLz4Block, lz4BlockBound } from './lz4-block.ts';
 import { xxHash32 } from './xx-hash.ts';
 
-/** LZ4 frames as Kafka's clients write them (Lz4BlockOutputStream): independent blocks of at most 64 KiB, no checksums, no content size. */
+/**
+ * LZ4 frames as Kafka's clients write them (Lz4BlockOutputStream): independent blocks of at most 64 KiB, no checksums,
+ * no content size.
+ */
 const MAGIC = [0x04, 0x22, 0x4d, 0x18] as const;
 const FLAGS = 0x60;
 const BLOCK_DESCRIPTOR = 0x40;

@@ -13,7 +13,10 @@ vi.mock('@hpcc-js/wasm-zstd', () => ({ Zstd: { load: () => Promise.reject(new Er
 const ports: MessagePort[] = [];
 afterEach(() => ports.splice(0).forEach((port) => port.close()));
 
-/** A history Worker. `begin` gives it the channels of a run; the page asks for a view whenever it hears that there is more to come. */
+/**
+ * A history Worker. `begin` gives it the channels of a run; the page asks for a view whenever it hears that there is
+ * more to come.
+ */
 function newHistory() {
   const [answers, deaths]: [number[], unknown[]] = [[], []];
   const take = serveHistoryWorker({

@@ -31,7 +31,8 @@ interface DiskSchema extends DBSchema {
 interface InodeRow {
   readonly path: string;
   readonly ino: number;
-  readonly minSizeBytes: number;
+  /** The minimum size of a preallocated file. This name is part of the stored format. */
+  readonly leastSizeBytes: number;
 }
 
 interface StateRow {
@@ -139,7 +140,7 @@ class IndexedDbDisk implements DeviceStore {
         const inodes = stores.objectStore('inodes');
         if (inode === null) inodes.delete([this.branch, path]);
         else
-          inodes.put({ path, ino: inode.ino, minSizeBytes: inode.minSizeBytes } satisfies InodeRow, [
+          inodes.put({ path, ino: inode.ino, leastSizeBytes: inode.minSizeBytes } satisfies InodeRow, [
             this.branch,
             path,
           ]);
@@ -187,7 +188,7 @@ class IndexedDbDisk implements DeviceStore {
     for (const row of rows) {
       const last = await transaction.objectStore('extents').openCursor(this.extentsFrom(row.ino, 0), 'prev');
       const dataEnd = last === null ? 0 : last.key[2] + last.value.length;
-      table.inodes.set(row.path, { ino: row.ino, minSizeBytes: row.minSizeBytes, dataEnd });
+      table.inodes.set(row.path, { ino: row.ino, minSizeBytes: row.leastSizeBytes, dataEnd });
     }
     await transaction.done;
     this.table = table;
@@ -209,7 +210,7 @@ class IndexedDbDisk implements DeviceStore {
     const files = rows.map((row, i) => fileOf(row, contents[i] ?? []));
     checkState(state, files);
     this.table = { inodes: new Map(), nextIno: state.nextIno, dataBytes: state.dataBytes };
-    for (const [i, { path, ino, minSizeBytes }] of rows.entries())
+    for (const [i, { path, ino, leastSizeBytes: minSizeBytes }] of rows.entries())
       this.table.inodes.set(path, { ino, minSizeBytes, dataEnd: files[i]?.bytes.length ?? 0 });
     return { files, flushSequence: state.flushSequence, atUs: state.atUs };
   }
@@ -257,7 +258,7 @@ function fileOf(row: InodeRow, extents: readonly unknown[]): DeviceFile {
   const parts = extents as readonly Uint8Array[];
   const [only] = parts;
   const bytes = parts.length === 1 && only !== undefined ? only : concatBytes(parts);
-  return { path: row.path, bytes, sizeBytes: Math.max(row.minSizeBytes, bytes.length) };
+  return { path: row.path, bytes, sizeBytes: Math.max(row.leastSizeBytes, bytes.length) };
 }
 
 /** Detects missing rows by comparing the files with the totals in the state row. */

@@ -101,8 +101,8 @@ export class Conductor {
   }
 
   /**
-   * Replays the run in the history Worker and boots every machine from there. `prepare` comes in between: it learns what was replayed and may make room.
-   * Resolves when all machines run; other work waits until then.
+   * Replays the run in the history Worker and boots every machine from there. `prepare` comes in between: it learns
+   * what was replayed and may make room. Resolves when all machines run; other work waits until then.
    */
   open(run: OpenRun, prepare: (opened: OpenedRun) => Promise<void>): Promise<OpenedRun> {
     return this.exclusively(async () => {

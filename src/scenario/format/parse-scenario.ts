@@ -19,6 +19,7 @@ import {
   type Parsed,
   type Parser,
   parseWith,
+  expected,
 } from './schema.ts';
 import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
 import {
@@ -112,10 +113,10 @@ function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: s
 }
 
 /** A new format gets the next number, and every older format stays readable. */
-const format: Parser<1> = v.literal(1, ({ input, received }) =>
+const format: Parser<1> = v.literal(1, ({ input }) =>
   typeof input === 'number' && Number.isInteger(input) && input > 1
     ? `this scenario is of format ${input}, which a newer version of Highwater wrote; this one knows format 1`
-    : `expected 1, got ${received}`,
+    : expected('1')({ input }),
 );
 
 export const scenarioParser: Parser<Scenario> = refine(

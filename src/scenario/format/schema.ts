@@ -31,11 +31,11 @@ export function parseWith<T>(parser: Parser<T>, value: unknown, root = ''): Pars
 function appendStep(path: string, { type, key }: v.IssuePathItem): string {
   if (type === 'array') return `${path}[${key}]`;
   if (type !== 'unknown') return fieldPath(path, String(key));
-  // A step of type `unknown` is the relative path that a check of `demanding` returned.
+  // A step of type `unknown` is the relative path that a check of `refine` returned.
   return path === '' || String(key).startsWith('[') ? `${path}${String(key)}` : `${path}.${String(key)}`;
 }
 
-function expected(what: string): (issue: { readonly input: unknown }) => string {
+export function expected(what: string): (issue: { readonly input: unknown }) => string {
   return ({ input }) => `expected ${what}, got ${kindOf(input)}`;
 }
 

@@ -9,7 +9,9 @@ export const KAFKA_VERSION = '3.9.1';
  * The first dependency provides ZooKeeper, DumpLogSegments and the broker. The second provides the other command-line
  * tools, and the last one logging.
  */
-/** Kafka brings an SLF4J binding of its own. With two bindings, SLF4J prints warnings into the output that we compare. */
+/**
+ * Kafka brings an SLF4J binding of its own. With two bindings, SLF4J prints warnings into the output that we compare.
+ */
 const EXCLUSIONS =
   '<exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId></exclusion></exclusions>';
 

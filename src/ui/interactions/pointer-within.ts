@@ -1,6 +1,9 @@
 import type { PressPoint } from './press.ts';
 
-/** How much larger than its own pixels an element is drawn: projector mode enlarges the page (browsers that cannot say so do not), and a low stage is scaled down. */
+/**
+ * How much larger than its own pixels an element is drawn: projector mode enlarges the page (browsers that cannot say
+ * so do not), and a low stage is scaled down.
+ */
 export function zoomOf(element: Element): number {
   const zoom = 'currentCSSZoom' in element && typeof element.currentCSSZoom === 'number' ? element.currentCSSZoom : 1;
   return zoom * Number(element.closest('[data-scale]')?.getAttribute('data-scale') ?? 1);

@@ -1,6 +1,7 @@
 import type { Playground } from '../../app/playground.ts';
 import { guideOf } from './guide.ts';
 import { readSavedLesson } from './saved-lesson.ts';
+import { stepsOf } from '../../lessons/steps.ts';
 
 /** Resumes the saved lesson after a reload, if the restored run belongs to it. */
 export function resumeLesson(playground: Playground): void {
@@ -11,7 +12,8 @@ export function resumeLesson(playground: Playground): void {
     unsubscribe();
     playground.session.requestRun().then(
       (run) => {
-        if (run.scenario.name === saved.lesson.id && run.seed === saved.seed) guideOf(playground).resume(saved, run);
+        if (run.scenario.name === saved.lesson.id && run.seed === saved.seed)
+          guideOf(playground).resume({ ...saved, steps: stepsOf(saved.lesson) }, run);
       },
       // The page already reports why the run is unavailable.
       () => undefined,

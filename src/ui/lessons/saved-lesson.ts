@@ -1,7 +1,8 @@
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 
 /**
- * The sessionStorage key for the lesson that is open when the page unloads. Change it whenever `OpenLesson` changes.
+ * The sessionStorage key for the lesson that is open when the page unloads. Change it whenever `OpenLesson` changes,
+ * apart from its steps, which are rebuilt on resuming.
  */
 const KEY = 'highwater.left-lesson.1';
 

@@ -42,7 +42,10 @@ interface PopoverProps {
   readonly children: ReactNode;
 }
 
-/** Stands where it was opened, within the window; arrow keys move, also into and out of a submenu; Escape closes and gives the focus back. */
+/**
+ * Stands where it was opened, within the window; arrow keys move, also into and out of a submenu; Escape closes and
+ * gives the focus back.
+ */
 export function Popover({ at: origin, title, submenu, children }: PopoverProps) {
   const { playground } = usePage();
   const strings = useStrings();

@@ -3,10 +3,11 @@ import type { Size } from '../interactions/use-size.ts';
 import { fitStage, layoutStage } from '../layout/stage-layout.ts';
 import type { Rect } from '../layout/geometry.ts';
 import { consumerHeight, PRODUCER_HEIGHT } from './client-sizes.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 /** The machines of the default scenario, so that the layout does not shift when it loads. */
 const DEFAULT_NODES = {
-  brokers: [1, 2, 3].map((brokerId) => ({ host: `b${brokerId}`, brokerId })),
+  brokers: [1, 2, 3].map((brokerId) => ({ host: brokerHost(brokerId), brokerId })),
   servers: ['zk1', 'zk2', 'zk3'],
   producers: [{ host: 'producer-1', height: PRODUCER_HEIGHT }],
   consumers: [{ host: 'consumer-1', height: consumerHeight(3) }],

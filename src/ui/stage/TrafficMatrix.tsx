@@ -7,6 +7,7 @@ import { MATRIX_HEAD } from '../layout/dense-layout.ts';
 import type { Rect } from '../layout/geometry.ts';
 import { replicationTable } from './replication-table.ts';
 import { SvgText } from './SvgText.tsx';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 /**
  * Shows replication traffic as a matrix when there are too many brokers for lines. Rows are followers and columns are
@@ -22,7 +23,7 @@ export const TrafficMatrix = memo(function TrafficMatrix({ bounds }: { readonly 
   const ids = useMemo(() => brokers.split(' ').map(Number), [brokers]);
   const table = useMemo(() => replicationTable(partitions), [partitions]);
   const pitch = (bounds.width - MATRIX_HEAD) / Math.max(1, ids.length);
-  const cut = ids.flatMap((a) => ids.filter((b) => b > a && isCut(links, `b${a}`, `b${b}`))).length;
+  const cut = ids.flatMap((a) => ids.filter((b) => b > a && isCut(links, brokerHost(a), brokerHost(b)))).length;
   const { crowd } = strings.stage;
   const size = Math.min(10, pitch);
   // Label every other column if the numbers would touch.
@@ -59,7 +60,7 @@ export const TrafficMatrix = memo(function TrafficMatrix({ bounds }: { readonly 
           if (leader === follower) return null;
           const [x, y] = [bounds.x + MATRIX_HEAD + column * pitch, bounds.y + MATRIX_HEAD + row * pitch];
           const pair = table.of(follower, leader);
-          const isBroken = isCut(links, `b${follower}`, `b${leader}`);
+          const isBroken = isCut(links, brokerHost(follower), brokerHost(leader));
           const side = pair === null ? 0 : (pitch - 3) * (0.4 + 0.6 * Math.sqrt(pair.count / table.greatest));
           return (
             <g
@@ -69,8 +70,8 @@ export const TrafficMatrix = memo(function TrafficMatrix({ bounds }: { readonly 
                 setUiState(playground.store, {
                   menu: {
                     kind: 'link',
-                    host: `b${follower}`,
-                    peer: `b${leader}`,
+                    host: brokerHost(follower),
+                    peer: brokerHost(leader),
                     at: { x: event.clientX, y: event.clientY },
                   },
                 })

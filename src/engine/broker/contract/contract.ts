@@ -37,7 +37,7 @@ export type BrokerInput =
    */
   | TopicsCreated
   /** The result of a `writeIsr` effect. */
-  | { readonly type: 'isrWritten'; readonly answer: AlterPartitionResult }
+  | { readonly type: 'isrWritten'; readonly result: AlterPartitionResult }
   | SystemInput<WireMessage, never>;
 
 export interface TopicsCreated {

@@ -18,7 +18,10 @@ import { checkpointHighWatermarks, writeLogStartOffsets, writeRecoveryPoints } f
 import { completeAfterRoleChange } from '../purgatory/completion.ts';
 import type { StoppedReplica } from '../../metadata/metadata-delta.ts';
 
-/** Stops fetching for the replicas, completes their delayed operations and deletes the logs that are marked (ReplicaManager.stopReplicas). Returns one error for each replica. */
+/**
+ * Stops fetching for the replicas, completes their delayed operations and deletes the logs that are marked
+ * (ReplicaManager.stopReplicas). Returns one error for each replica.
+ */
 export function stopReplicas(
   state: BrokerState,
   replicas: readonly StoppedReplica[],

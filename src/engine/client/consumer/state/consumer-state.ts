@@ -78,7 +78,7 @@ export interface CompletedFetch {
   /** The arrival order, in which buffered fetches are returned. */
   readonly order: number;
   /**
-   * The position at which the buffer continues (CompletedFetch.nextFetchOffset). It is discarded if the position
+   * The offset at which the buffer continues (CompletedFetch.nextFetchOffset). The buffer is discarded if the position
    * differs.
    */
   readonly nextOffset: Offset;

@@ -71,9 +71,9 @@ function passToBroker({ broker, adapter }: ZkBroker, input: BrokerInput, scope: 
 }
 
 function onIsrResponse(state: ZkBroker, response: ZkResponse, scope: AdapterScope): ZkBroker {
-  const { writer, answer } = onIsrWriterResponse(state.adapter.isrWriter, response, scope.context.nowMs);
+  const { writer, result } = onIsrWriterResponse(state.adapter.isrWriter, response, scope.context.nowMs);
   const next = withAdapter(state, { isrWriter: writer });
-  return answer === null ? next : passToBroker(next, { type: 'isrWritten', answer }, scope);
+  return result === null ? next : passToBroker(next, { type: 'isrWritten', result }, scope);
 }
 
 /** Replaces the broker's requests to its control plane with ZooKeeper calls, keeping the order of the effects. */

@@ -70,17 +70,17 @@ export function onIsrWriterResponse(
   writer: IsrWriter,
   { tag, results }: ZkResponse,
   nowMs: EpochMs,
-): { readonly writer: IsrWriter; readonly answer: AlterPartitionResult | null } {
+): { readonly writer: IsrWriter; readonly result: AlterPartitionResult | null } {
   if (tag === NOTIFICATION) {
     const unannounced = results[0]?.ok === true ? writer.unannounced : union(writer.notifying, writer.unannounced);
-    return { writer: { ...writer, unannounced, notifying: [] }, answer: null };
+    return { writer: { ...writer, unannounced, notifying: [] }, result: null };
   }
   const write = writer.writes.find(({ item }) => tag === writeTag(item.key));
-  if (write === undefined) return { writer, answer: null };
+  if (write === undefined) return { writer, result: null };
   const { item } = write;
   const next: IsrWriter = { ...writer, writes: writer.writes.filter((other) => other !== write) };
   const version = writtenVersion(write, results);
-  if (version === null) return { writer: next, answer: { item, error: 'INVALID_UPDATE_VERSION' } };
+  if (version === null) return { writer: next, result: { item, error: 'INVALID_UPDATE_VERSION' } };
   const { partition, leaderEpoch, isr } = item;
   const state = alterPartitionResponsePartitionData({
     partitionIndex: partition,
@@ -90,7 +90,7 @@ export function onIsrWriterResponse(
   });
   return {
     writer: { ...next, unannounced: union(next.unannounced, [{ topic: item.topic, partition }]), lastChangeMs: nowMs },
-    answer: { item, error: null, state },
+    result: { item, error: null, state },
   };
 }
 

@@ -23,7 +23,9 @@ export interface Znode {
   readonly ctimeMs: number;
   readonly mtimeMs: number;
   readonly version: number;
-  /** How many children were ever created: the next sequential suffix. Stat's cversion counts deletions too (`statOf`). */
+  /**
+   * How many children were ever created: the next sequential suffix. Stat's cversion counts deletions too (`statOf`).
+   */
   readonly createdChildren: number;
   readonly ephemeralOwner: string | null;
   readonly children: PersistentMap<true>;
