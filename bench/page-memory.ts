@@ -1,5 +1,5 @@
 import type { Browser, CDPSession, Page } from '@playwright/test';
-import { byPalette, hasMachines, openPanel } from '../e2e/reader.ts';
+import { runPaletteAction, waitForMachines, openPanel } from '../e2e/page-actions.ts';
 import { formatNumber, type Measurement } from './measure.ts';
 import { bytesOf, workerHeaps } from './worker-heaps.ts';
 
@@ -31,7 +31,7 @@ export async function measureMemory(
 ): Promise<Measurement[]> {
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
   await page.goto(url);
-  await hasMachines(page);
+  await waitForMachines(page);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: speed });
   const devtools = await page.context().newCDPSession(page);
   const held: MemorySample[] = [];
@@ -79,13 +79,13 @@ async function play(page: Page, minute: number): Promise<void> {
       },
     );
   await until(minute + 1);
-  await byPalette(page, 'kill broker 2');
+  await runPaletteAction(page, 'kill broker 2');
   await page.getByRole('button', { name: /^Broker 2, (?!running)/ }).waitFor();
   for (const name of PANELS) {
     await openPanel(page, name);
     await page.waitForTimeout(500);
   }
-  await byPalette(page, 'start broker 2');
+  await runPaletteAction(page, 'start broker 2');
   await page.getByRole('button', { name: /^Broker 2, running/ }).waitFor();
   await until(minute + 5);
 }

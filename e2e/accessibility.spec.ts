@@ -1,9 +1,17 @@
 import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { byPalette, choose, DIALOGS_OF_THINGS, openFilledPanel, openMoment, openPanel, openLoading } from './reader.ts';
+import {
+  runPaletteAction,
+  chooseMenuItem,
+  RESOURCE_DIALOGS,
+  openLoadedPanel,
+  openPaused,
+  openPanel,
+  openLoading,
+} from './page-actions.ts';
 import { FAILOVER } from './scenes.ts';
 
-/** axe looks at every view for what bars somebody from it. The views are moments of a run that stand still. */
+/** Runs axe on every view. Each view is a paused run at a fixed time. */
 
 const PANELS = [
   'Lens',
@@ -20,12 +28,12 @@ const PANELS = [
 
 async function openFailover(page: Page, theme: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openMoment(page, FAILOVER, `theme=${theme}`);
+  await openPaused(page, FAILOVER, `theme=${theme}`);
 }
 
 for (const theme of ['dark', 'light'] as const) {
   test(
-    `nothing serious on the wide page, in its panels, menus and dialogs: ${theme}`,
+    `has no serious violations on the desktop page, its panels, menus and dialogs: ${theme}`,
     { tag: theme === 'dark' ? ['@journey'] : [] },
     async ({ page }) => {
       await page.setViewportSize({ width: 1440, height: 900 });
@@ -36,9 +44,9 @@ for (const theme of ['dark', 'light'] as const) {
       await expect(page.getByRole('menu')).toBeVisible();
       found['More'] = await findings(page, '.menu-list');
       await page.keyboard.press('Escape');
-      await choose(page, 'Menu of Broker 2', /^Show details/);
+      await chooseMenuItem(page, 'Menu of Broker 2', /^Show details/);
       for (const name of PANELS) {
-        await openFilledPanel(page, name);
+        await openLoadedPanel(page, name);
         found[name] = await findings(page, name === 'Files' ? '.lower' : '.side');
       }
       await page.getByRole('button', { name: /^Close Files/ }).click();
@@ -63,7 +71,7 @@ for (const theme of ['dark', 'light'] as const) {
     },
   );
 
-  test(`nothing serious on a phone: ${theme}`, async ({ browser }) => {
+  test(`has no serious violations on a phone: ${theme}`, async ({ browser }) => {
     const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
     const page = await context.newPage();
     await openFailover(page, theme);
@@ -82,14 +90,14 @@ for (const theme of ['dark', 'light'] as const) {
   });
 }
 
-test('the stage is told in words: who leads, who is in sync, what is committed', async ({ page }) => {
+test('describes the leader, ISR and high watermark to screen readers', async ({ page }) => {
   await openFailover(page, 'dark');
   await expect(page.getByRole('status', { name: 'The partition in words' })).toHaveText(
     /orders-0: broker 2 leads in epoch 1\. In sync: 2, 3\. Down: 1\.\s*The log is committed to its end, offset 25\./,
   );
 });
 
-/** Looks at a part once `filled` is in it. */
+/** Checks part of the page once an element matching `filled` is in it. */
 async function expectNothingSerious(
   page: Page,
   { part, filled }: { readonly part: string; readonly filled: string },
@@ -98,11 +106,11 @@ async function expectNothingSerious(
   expect.soft(await findings(page, part), `${part} with ${filled}`).toEqual([]);
 }
 
-test('nothing serious in what only a run fills: Why?, a message, the flow, the palette, futures and their comparison', async ({
+test('has no serious violations in Why?, message details, the flow, the palette, branches and their comparison', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openMoment(page, 'kill-the-leader?t=42s&why=replica:orders-0:1&view=flow');
+  await openPaused(page, 'kill-the-leader?t=42s&why=replica:orders-0:1&view=flow');
   await expectNothingSerious(page, { part: '.lower', filled: '[role=option]' });
   await expectNothingSerious(page, { part: '.why-panel', filled: 'li' });
   await page.getByRole('radio', { name: 'Stage' }).click();
@@ -112,7 +120,7 @@ test('nothing serious in what only a run fills: Why?, a message, the flow, the p
   await page.keyboard.press('Control+k');
   await expectNothingSerious(page, { part: 'dialog', filled: '[role=option]' });
   await page.keyboard.press('Escape');
-  await choose(page, 'Menu of Broker 2', /^Kill/);
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 2, killed/ }).first()).toBeVisible();
   await page.locator('.transport').getByRole('button', { name: 'Pause' }).click();
   await page.getByRole('button', { name: '2 futures' }).click();
@@ -121,24 +129,24 @@ test('nothing serious in what only a run fills: Why?, a message, the flow, the p
   await expectNothingSerious(page, { part: 'main', filled: 'text=killed here' });
 });
 
-test('nothing serious where records are lost: their mark is no button within a button', async ({ page }) => {
+test('has no serious violations, such as nested buttons, when records are lost', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openMoment(page, 'acks1-loses-data?t=47s');
+  await openPaused(page, 'acks1-loses-data?t=47s');
   await expectNothingSerious(page, { part: 'main', filled: '.lost-mark' });
   await expectNothingSerious(page, { part: '.side', filled: '.lost-mark' });
 });
 
-test('nothing serious in the glossary, the sheet of keys, Save and Open, on a projector, while it loads and when it has failed', async ({
+test('has no serious violations in the glossary, shortcuts, Save, Open, projector mode, and the loading and failed states', async ({
   page,
 }) => {
   await openFailover(page, 'light');
   for (const wanted of ['glossary', 'keyboard', 'save as a file', 'open a file']) {
-    await byPalette(page, wanted);
+    await runPaletteAction(page, wanted);
     await expectNothingSerious(page, { part: 'dialog', filled: 'header' });
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
   }
-  await byPalette(page, 'projector');
+  await runPaletteAction(page, 'projector');
   await expect(page.locator('html')).toHaveAttribute('data-projector', 'true');
   await expectNothingSerious(page, { part: 'html', filled: '[data-host=b2]' });
   await openLoading(page);
@@ -148,11 +156,11 @@ test('nothing serious in the glossary, the sheet of keys, Save and Open, on a pr
   await expectNothingSerious(page, { part: 'html', filled: '[role=alert]' });
 });
 
-test('nothing serious in the dialogs of a partition, a topic and the clients, and in the handout', async ({ page }) => {
+test('has no serious violations in the partition, topic and client dialogs or the handout', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openMoment(page, 'rebalance?t=50s');
-  for (const wanted of [...DIALOGS_OF_THINGS, 'Reset its offsets']) {
-    await byPalette(page, wanted);
+  await openPaused(page, 'rebalance?t=50s');
+  for (const wanted of [...RESOURCE_DIALOGS, 'Reset its offsets']) {
+    await runPaletteAction(page, wanted);
     await expectNothingSerious(page, { part: 'dialog.modal', filled: 'header' });
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
@@ -161,19 +169,19 @@ test('nothing serious in the dialogs of a partition, a topic and the clients, an
   await expectNothingSerious(page, { part: 'html', filled: 'tbody th' });
 });
 
-test('nothing serious in Korean, in a lesson, on the map of lessons, and embedded', async ({ page }) => {
+test('has no serious violations in Korean, in a lesson, on the lesson map or when embedded', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/?lang=ko&theme=dark#/1/lesson/high-watermark?seed=7');
   await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
   await expectNothingSerious(page, { part: 'html', filled: '.term[role=button]' });
-  await byPalette(page, 'lessons');
+  await runPaletteAction(page, 'lessons');
   await expectNothingSerious(page, { part: 'dialog', filled: 'li button' });
   await page.setViewportSize({ width: 600, height: 400 });
   await page.goto(`/?embed=minimal&paused&lang=en#/1/${FAILOVER}`);
   await expectNothingSerious(page, { part: 'html', filled: '[aria-label^="Broker 2, running"]' });
 });
 
-test('nothing serious in a lesson’s prediction, task and outcome; on a phone the narrator is still read out', async ({
+test("has no serious violations in a lesson's prediction, task and outcome, and announces the narrator on a phone", async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -190,10 +198,10 @@ test('nothing serious in a lesson’s prediction, task and outcome; on a phone t
   await expect(page.locator('.phone .narrator').getByRole('status')).toHaveText(/\w/);
 });
 
-test('with reduced motion the water is at its new level at once, and no style moves', async ({ page }) => {
-  await openMoment(page, 'first-look?t=24s');
+test('does not animate the water or any style with reduced motion', async ({ page }) => {
+  await openPaused(page, 'first-look?t=24s');
   const tag = page.locator('[data-host=b1] [data-term=highWatermark]');
-  /** Plays until the high watermark changes, and says whether its tag has yet to leave its place then. */
+  /** Plays until the high watermark changes, and returns whether its tag has not moved yet. */
   const glides = (): Promise<boolean> =>
     tag.evaluate(
       (text) =>
@@ -211,7 +219,7 @@ test('with reduced motion the water is at its new level at once, and no style mo
   const stepped = glides();
   await page.locator('.transport .play').click();
   expect(await stepped).toBe(false);
-  // Found and asked in one go: the run plays, and a mark that has left the page meanwhile has no style at all.
+  // Query and read styles in one call, because the run is playing and a removed element has no style.
   const moving = await page.evaluate(() =>
     [...document.body.querySelectorAll('*')]
       .filter((one) => getComputedStyle(one).transitionDuration !== '0s' || one.getAnimations().length > 0)
@@ -220,7 +228,7 @@ test('with reduced motion the water is at its new level at once, and no style mo
   expect(moving).toEqual([]);
 });
 
-test('wherever Tab leads on the page, the focus is seen', async ({ page }) => {
+test('shows a visible focus indicator at every Tab stop', async ({ page }) => {
   await openFailover(page, 'dark');
   const stops: { readonly name: string; readonly isSeen: boolean }[] = [];
   while (stops.at(-1)?.name !== 'Speed') {

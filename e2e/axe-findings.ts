@@ -5,7 +5,7 @@ import type axe from 'axe-core';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** What is serious or worse in a part of the page, each with the elements that have it. */
+/** Returns the serious and critical axe violations in part of the page, with their elements. */
 export async function findings(page: Page, part: string): Promise<readonly string[]> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
   return page.evaluate(async (selector) => {

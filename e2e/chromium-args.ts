@@ -1,10 +1,10 @@
-/** Chromium has no sandbox for root, nor in most containers that check a change; it opens our own page only. */
+/** Chromium's sandbox is unavailable for root and in most CI containers. The tests open only our own page. */
 const withoutSandbox = process.getuid?.() === 0 || process.env['CI'] !== undefined;
 
-/** With each new window Chromium builds the pop-ups of its address bar, which takes more work than to open the page. */
+/** Chromium builds these address bar pop-ups for each new window, which costs more than loading the page. */
 const ADDRESS_BAR = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup'];
-/** Our list takes the place of Playwright's; these of it matter here. */
-const AS_PLAYWRIGHT = [
+/** Our `--disable-features` replaces Playwright's, so its relevant entries are repeated here. */
+const PLAYWRIGHT_DISABLED_FEATURES = [
   'AvoidUnnecessaryBeforeUnloadCheckSync',
   'DestroyProfileOnBrowserClose',
   'HttpsUpgrades',
@@ -15,8 +15,8 @@ const AS_PLAYWRIGHT = [
   'ThirdPartyStoragePartitioning',
 ];
 
-/** How tests and benchmarks start Chromium. */
+/** The Chromium arguments for tests and benchmarks. */
 export const CHROMIUM_ARGS = [
   ...(withoutSandbox ? ['--no-sandbox'] : []),
-  `--disable-features=${[...ADDRESS_BAR, ...AS_PLAYWRIGHT].join(',')}`,
+  `--disable-features=${[...ADDRESS_BAR, ...PLAYWRIGHT_DISABLED_FEATURES].join(',')}`,
 ];

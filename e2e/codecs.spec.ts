@@ -1,12 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from '@playwright/test';
-import { choose, openPage } from './reader.ts';
+import { chooseMenuItem, openPage } from './page-actions.ts';
 
-/** A person chooses a codec for a producer, sees its batches shrink and what that costs, and compares all codecs on a text of their own. */
+/** Tests producer compression and the codec comparison. */
 
-test('a producer that compresses tells its codec, how much it saves and what that takes; its batches are on the disk as they were sent', async ({
-  page,
-}, info) => {
+test("shows a producer's codec, savings and CPU cost, and stores its batches compressed", async ({ page }, info) => {
   test.setTimeout(240_000);
   await openPage(page);
   await page.getByRole('button', { name: 'Add a producer' }).click();
@@ -21,7 +19,7 @@ test('a producer that compresses tells its codec, how much it saves and what tha
   await expect(panel.getByText(/zstd/)).toBeVisible({ timeout: 60_000 });
   await expect(panel.getByText(/\d → \d|B → /)).toBeVisible({ timeout: 60_000 });
   await expect(panel.getByText(/^[1-9]\d* µs$|^\d+\.\d ms$/)).toBeVisible();
-  await choose(page, 'Menu of Broker 1', /^Files/);
+  await chooseMenuItem(page, 'Menu of Broker 1', /^Files/);
   await page.getByRole('tree', { name: 'Log directory' }).getByRole('treeitem', { name: /\.log/ }).first().click();
   const path = info.outputPath('00000000000000000000.log');
   await expect(async () => {
@@ -41,7 +39,7 @@ test('a producer that compresses tells its codec, how much it saves and what tha
 });
 
 test(
-  'all codecs on the reader’s own text: exact sizes, and times of this machine',
+  "compares all codecs on the user's text, with exact sizes and measured times",
   { tag: '@journey' },
   async ({ page }) => {
     await openPage(page);

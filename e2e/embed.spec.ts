@@ -1,24 +1,24 @@
 import { expect, test } from '@playwright/test';
 import { startPageServer, type PageServer } from './page-server.ts';
 
-/** Highwater within a page of another origin (`embedding.html`), 600 by 400 pixels. */
+/** Tests Highwater embedded at 600 by 400 pixels in a page of another origin (`embedding.html`). */
 
-/** The page that embeds a link: the same server by another name is another origin. */
-function lessonWith(server: PageServer, link: string): string {
+/** Returns the address of the embedding page. The same server under another host name is another origin. */
+function embeddingUrl(server: PageServer, link: string): string {
   return `${server.address.replace('localhost', '127.0.0.1')}embedding.html?${encodeURIComponent(server.address + link)}`;
 }
 
 test(
-  'a page that embeds a moment plays it, hears its time, kills the leader by a message, and seeks back and beyond the edge',
+  'lets the embedding page play, receive the time, kill the leader, and seek backwards and past the head',
   { tag: '@journey' },
   async ({ page }) => {
     const server = await startPageServer({ beside: 'e2e/embedding.html' });
     try {
-      await page.goto(lessonWith(server, '?embed=minimal&lang=en#/1/first-look?select=b1&t=22s'));
+      await page.goto(embeddingUrl(server, '?embed=minimal&lang=en#/1/first-look?select=b1&t=22s'));
       const frame = page.frameLocator('#highwater');
       await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
       await expect(page.locator('#clock')).toHaveText(/^2[2-9]\.\d s$/);
-      // Nothing of the whole page but the stage, what is told, and three controls.
+      // The embed shows only the stage, the narrator and three controls.
       await expect(frame.getByRole('button', { name: 'Share' })).toHaveCount(0);
       const overflow = await frame
         .locator('body')
@@ -48,10 +48,10 @@ test(
   },
 );
 
-test('with another origin named, the page that embeds it is neither heard nor told', async ({ page }) => {
+test('exchanges no messages with an embedding page that is not the configured origin', async ({ page }) => {
   const server = await startPageServer({ beside: 'e2e/embedding.html' });
   try {
-    await page.goto(lessonWith(server, '?embed&lang=en&origin=https://lessons.example'));
+    await page.goto(embeddingUrl(server, '?embed&lang=en&origin=https://lessons.example'));
     const frame = page.frameLocator('#highwater');
     await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
     const tank = frame.getByRole('button', { name: /^orders-0: leader/ });
@@ -60,7 +60,7 @@ test('with another origin named, the page that embeds it is neither heard nor to
         Number(/high watermark (\d+)/.exec((await tank.getAttribute('aria-label')) ?? '')?.[1]);
       await expect.poll(water, { timeout: 60_000 }).toBeGreaterThan(await water());
     };
-    // It runs, and would listen, before the message comes; and runs on after it.
+    // Check that the run is playing both before and after the message.
     await rises();
     await page.getByRole('button', { name: 'Kill broker 1' }).click();
     await rises();

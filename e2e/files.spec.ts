@@ -2,19 +2,22 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, type Download, type Page, type TestInfo } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { choose, openMoment, openPage, setSpeed } from './reader.ts';
+import { chooseMenuItem, openPaused, openPage, setSpeed } from './page-actions.ts';
 
-/** A person opens a broker's log directory: bytes and meaning, what is not on the device yet, files in and out, and what time and faults do to them. */
+/**
+ * Tests the Files panel: bytes and decoded fields, unflushed data, import and export, and the effects of time and
+ * faults.
+ */
 
 const GOLDENS = new URL('../src/testing/goldens/segments/', import.meta.url);
 
-/** In place of the stage, as whoever reads bytes wants them. */
+/** Opens the Files panel in place of the stage. */
 async function openFiles(page: Page, moment = 'first-look?t=24s'): Promise<void> {
   await page.addInitScript(() =>
     localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'full' } })),
   );
-  await openMoment(page, moment);
-  await choose(page, 'Menu of Broker 1', /^Files/);
+  await openPaused(page, moment);
+  await chooseMenuItem(page, 'Menu of Broker 1', /^Files/);
   await expect(page.getByRole('treeitem', { name: /^batch/ }).first()).toBeVisible();
 }
 
@@ -22,7 +25,7 @@ const meaning = (page: Page): ReturnType<Page['locator']> => page.getByRole('tre
 const field = (page: Page, label: string): ReturnType<Page['locator']> =>
   meaning(page).getByRole('treeitem', { name: label }).first();
 
-/** A line of the meaning, gone down to by the keyboard: only those in sight are there. */
+/** Finds a decoded row by moving down with the keyboard, since only visible rows are rendered. */
 async function rowOf(page: Page, name: RegExp): Promise<ReturnType<Page['locator']>> {
   const row = meaning(page).getByRole('treeitem', { name }).first();
   await expect(async () => {
@@ -32,8 +35,8 @@ async function rowOf(page: Page, name: RegExp): Promise<ReturnType<Page['locator
   return row;
 }
 
-/** Places of the bytes that are lit, in order. */
-async function litBytes(page: Page): Promise<readonly number[]> {
+/** Returns the positions of the highlighted bytes, in order. */
+async function highlightedBytes(page: Page): Promise<readonly number[]> {
   return page
     .locator('.hex-cells .lit')
     .evaluateAll((cells) => cells.map((cell) => Number((cell as HTMLElement).dataset['at'])));
@@ -49,24 +52,24 @@ async function saved(
 }
 
 test(
-  'bytes and meaning light each other up and are explained, in each language; every file of the directory is there with its meaning',
+  'links bytes and decoded fields, explains them in each language, and decodes every file of the directory',
   { tag: '@journey' },
   async ({ page }) => {
     await openFiles(page);
     const reading = page.locator('#byte-read');
     await page.locator('.hex-cells [data-at="17"]').hover();
     await expect(page.locator('.meaning-row.lit')).toHaveText(/crc \d+, right/);
-    expect(await litBytes(page)).toEqual([17, 18, 19, 20]);
+    expect(await highlightedBytes(page)).toEqual([17, 18, 19, 20]);
     await expect(reading).toHaveText(/crc \d+, right bytes 17–20Checksum of everything behind it/);
     await field(page, 'baseTimestamp').hover();
-    await expect.poll(() => litBytes(page)).toEqual([27, 28, 29, 30, 31, 32, 33, 34]);
+    await expect.poll(() => highlightedBytes(page)).toEqual([27, 28, 29, 30, 31, 32, 33, 34]);
     await meaning(page).focus();
     await page.keyboard.press('Home');
     await page.keyboard.press('ArrowDown');
     await page.mouse.move(5, 5);
-    await expect.poll(() => litBytes(page)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
+    await expect.poll(() => highlightedBytes(page)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
     await expect(reading).toHaveText(/baseOffset 0 bytes 0–7Offset of the first record/);
-    // Into a record: what holds the byte opens on the way.
+    // Clicking a byte inside a record expands the rows that contain it.
     await page.locator('.hex-cells [data-at="61"]').click();
     await expect(page.locator('.meaning-row[aria-selected="true"]')).toHaveText(/^length/);
     await page.keyboard.press('ArrowRight');
@@ -98,7 +101,7 @@ test(
   },
 );
 
-test('what is downloaded is a log that dump-log reads, and the zip holds the same bytes; a file of one’s own is opened by button', async ({
+test('downloads a log that dump-log reads and a zip with the same bytes, and opens a local file', async ({
   page,
 }, info) => {
   await openFiles(page);
@@ -128,51 +131,52 @@ test('what is downloaded is a log that dump-log reads, and the zip holds the sam
   await expect(meaning(page)).toHaveText(/epoch 3 starts at offset 17/);
 });
 
-test('write-back is seen at work; a kill loses nothing, a power cut what the device did not have, file by file; rot is found, and recovery says what it did', async ({
+test('shows write-back, no loss on a kill, per-file loss on a power cut, and recovery from corruption', async ({
   page,
 }) => {
   test.setTimeout(240_000);
   await openFiles(page);
   const pages = page.locator('.file-pages');
-  const lately = page.locator('.disk-events');
+  const diskEvents = page.locator('.disk-events');
   await expect(pages.getByText(/a power cut loses them/)).toBeVisible({ timeout: 60_000 });
   expect(await page.locator('.hex i.unwritten').count()).toBeGreaterThan(0);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  // Write-back comes round again and again while the broker writes.
+  // Write-back recurs for as long as the broker writes.
   await page.waitForFunction(() => document.querySelector('.file-pages .page-strip.flushing') !== null, null, {
     polling: 'raf',
     timeout: 90_000,
   });
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
-  await expect(lately.getByText(/what it wrote stays in the page cache/)).toBeVisible();
+  await expect(diskEvents.getByText(/what it wrote stays in the page cache/)).toBeVisible();
   await setSpeed(page, 5);
   await expect(pages.getByText(/neither a kill nor a power cut/)).toBeVisible({ timeout: 60_000 });
   await setSpeed(page, 1);
   await page.getByRole('button', { name: 'Power off', exact: true }).click();
-  await expect(lately.getByText(/lost power/)).toBeVisible();
+  await expect(diskEvents.getByText(/lost power/)).toBeVisible();
   await page.locator('.hex-cells [data-at="70"]').click();
   await page.getByRole('button', { name: 'Let byte 70 rot' }).click();
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeVisible();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect(lately.getByText(/has recovered orders-0 up to offset 0; what came next .* are gone/)).toBeVisible({
+  await expect(diskEvents.getByText(/has recovered orders-0 up to offset 0; what came next .* are gone/)).toBeVisible({
     timeout: 90_000,
   });
   await expect(
-    lately.getByText(/batch by batch, checked each checksum, and wrote the indexes anew/).first(),
+    diskEvents.getByText(/batch by batch, checked each checksum, and wrote the indexes anew/).first(),
   ).toBeVisible();
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeHidden();
-  // Once it follows again, what it fetches is in the page cache first. At a moment that stands still it stays there until the power goes.
+  // Once the broker follows again, fetched data goes to the page cache first. The run is paused, so it stays there
+  // until the power cut.
   await openFiles(page, 'first-look?do=24s:powerOff(machine=b1)&do=32s:start(b1)&t=44s');
-  await expect(lately.getByText(/batch by batch, checked each checksum/).first()).toBeVisible();
+  await expect(diskEvents.getByText(/batch by batch, checked each checksum/).first()).toBeVisible();
   await expect(page.getByRole('tabpanel', { name: 'Lens' })).toContainText(/Leader\s*2/);
   await expect(pages.getByText(/a power cut loses them/)).toBeVisible();
   await page.getByRole('button', { name: 'Power off mid-write' }).click();
   await expect(page.getByRole('list', { name: 'Lost with the page cache' }).first()).toHaveText(
     /\.log−\d.*last page torn/,
   );
-  // The menu corrupts a page without a byte being picked; one that is dirty only after a power cut.
+  // The menu corrupts a page without a selected byte. A dirty page shows it only after a power cut.
   await page.getByRole('button', { name: /^Close Files/ }).click();
-  await choose(page, 'Menu of Broker 2', /^Disk/, /^Corrupt a page/);
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Disk/, /^Corrupt a page/);
   await expect(page.getByRole('radio', { name: /^Right now/ })).toContainText('the page is dirty');
   await expect(page.getByRole('button', { name: 'Corrupt the page' })).toBeDisabled();
   await page.getByRole('radio', { name: /^After a power cut/ }).click();
@@ -180,10 +184,8 @@ test('write-back is seen at work; a kill loses nothing, a power cut what the dev
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeVisible();
 });
 
-test('a real Kafka file that is dropped on the page is read there; what is none is refused in words', async ({
-  page,
-}) => {
-  await openMoment(page, 'first-look?t=24s');
+test('decodes a dropped Kafka file and rejects other files with a message', async ({ page }) => {
+  await openPaused(page, 'first-look?t=24s');
   const drop = (name: string, bytes: number[] | number): Promise<void> =>
     page.evaluate(
       ([fileName, content]) => {
@@ -206,7 +208,7 @@ test('a real Kafka file that is dropped on the page is read there; what is none 
     await expect(field(page, 'attributes')).toHaveText(new RegExp(`codec ${codec}, CreateTime`));
     if (codec !== 'none') {
       const records = await rowOf(page, new RegExp(`^.?records ${codec}`));
-      // Until its codec has come there is nothing in it to open.
+      // The row cannot be expanded until its codec has loaded.
       await expect(records).toHaveAttribute('aria-expanded', 'false');
       await records.click();
     }
@@ -219,7 +221,7 @@ test('a real Kafka file that is dropped on the page is read there; what is none 
   await expect(page.getByRole('alert').filter({ hasText: /CORRUPT_MESSAGE.*stored crc/ })).toBeVisible();
 });
 
-test('on a phone bytes and meaning take turns, and what is touched is explained in sight', async ({ browser }) => {
+test('switches between bytes and decoded fields on a phone, and keeps the explanation visible', async ({ browser }) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const page = await context.newPage();
   await page.goto('/');
@@ -239,7 +241,7 @@ test('on a phone bytes and meaning take turns, and what is touched is explained 
   await context.close();
 });
 
-test('by a topic’s settings segments are rolled, age out and are cleaned: seen in the tanks, and told beside the files', async ({
+test('shows segment rolling, retention and compaction in the tanks and the Files panel after a topic config change', async ({
   page,
 }) => {
   test.setTimeout(240_000);
@@ -257,10 +259,10 @@ test('by a topic’s settings segments are rolled, age out and are cleaned: seen
   };
   await setSpeed(page, 10);
   await apply({ 'segment.bytes': '400', 'retention.ms': '8000' });
-  await choose(page, 'Menu of Broker 1', /^Files/);
-  const lately = page.locator('.disk-events');
-  await expect(lately).toContainText(/opens a new segment of orders-\d/, { timeout: 60_000 });
-  await expect(lately).toContainText(/deletes \d+ segments? of orders-\d, older than retention\.ms/, {
+  await chooseMenuItem(page, 'Menu of Broker 1', /^Files/);
+  const diskEvents = page.locator('.disk-events');
+  await expect(diskEvents).toContainText(/opens a new segment of orders-\d/, { timeout: 60_000 });
+  await expect(diskEvents).toContainText(/deletes \d+ segments? of orders-\d, older than retention\.ms/, {
     timeout: 60_000,
   });
   await page.getByRole('button', { name: 'Close Files' }).click();
@@ -271,15 +273,17 @@ test('by a topic’s settings segments are rolled, age out and are cleaned: seen
   await expect(page.getByRole('group', { name: 'Legend' })).toContainText('cleaned');
 });
 
-test('a full disk is on its broker’s card with what it means, and its files are marked, not gone', async ({ page }) => {
+test("shows a full disk and its effect on the broker's card, and marks its files without hiding them", async ({
+  page,
+}) => {
   await openPage(page);
   await setSpeed(page, 5);
-  await choose(page, 'Menu of Broker 1', /^Disk/, /^Fill the disk/);
+  await chooseMenuItem(page, 'Menu of Broker 1', /^Disk/, /^Fill the disk/);
   const stage = page.getByRole('group', { name: 'Cluster' });
   await expect(stage.getByText('disk full')).toBeVisible();
   await expect(stage.getByText('all 3 replicas are down')).toBeVisible({ timeout: 60_000 });
-  await choose(page, 'Menu of Broker 2', /^Disk/, /^Break the disk/);
-  // It is down within moments; its name opens the menu all the same.
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Disk/, /^Break the disk/);
+  // The broker goes down shortly, but its name still opens the menu.
   await page.getByRole('button', { name: /^Broker 2,/ }).click();
   await page.getByRole('menuitem', { name: /^Files/ }).click();
   await expect(page.getByText(/The disk fails\. The files are still on it/)).toBeVisible();

@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test';
-import { byPalette, openMoment, openPage, sharedLink } from './reader.ts';
+import { runPaletteAction, openPaused, openPage, sharedLink } from './page-actions.ts';
 
 test(
-  'the message flow tells who told whom what; Enter opens a message to its fields and bytes, and a link leads back to it',
+  'lists messages in the flow, opens one with Enter to show its fields and bytes, and links back to it',
   { tag: '@journey' },
   async ({ page, browser }) => {
     test.setTimeout(240_000);
@@ -38,18 +38,18 @@ test(
   },
 );
 
-test('on a phone those who are silent have no column, and the narrator below is cut nowhere', async ({ page }) => {
+test('omits columns without messages on a phone, and does not clip the narrator', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openMoment(page, 'first-look?t=24s&view=flow');
+  await openPaused(page, 'first-look?t=24s&view=flow');
   await expect(page.locator('.flow-heads rect')).toHaveCount(5);
   await expect(page.locator('.flow-heads')).not.toContainText(/…|admin/);
-  await openMoment(page, 'one-consumer-too-many?t=50s');
+  await openPaused(page, 'one-consumer-too-many?t=50s');
   await expect(page.locator('.narrator-line')).toContainText('consumer-4 none.');
   const isCut = (element: Element): boolean => element.scrollHeight > element.clientHeight + 4;
   expect(await page.locator('.narrator-line').evaluate(isCut)).toBe(false);
 });
 
-test('a line falls by the time that its message takes: over a slow cable it is steeper', async ({ page }) => {
+test("slopes a message's line by its latency, so a slow link is steeper", async ({ page }) => {
   const drops = (): Promise<number[]> =>
     page
       .locator('.flow-hit')
@@ -57,7 +57,7 @@ test('a line falls by the time that its message takes: over a slow cable it is s
         paths.map((path) => path.getPointAtLength(path.getTotalLength()).y - path.getPointAtLength(0).y),
       );
   const steepest = async (run: string): Promise<number> => {
-    await openMoment(page, `first-look?${run}t=27s&view=flow`);
+    await openPaused(page, `first-look?${run}t=27s&view=flow`);
     await expect.poll(async () => (await drops()).length).toBeGreaterThan(5);
     const all = await drops();
     expect(Math.min(...all)).toBeGreaterThan(0);
@@ -67,11 +67,11 @@ test('a line falls by the time that its message takes: over a slow cable it is s
   expect(await steepest('do=22s:slowLink(from=b1;to=b2;latencyMs=1200)&')).toBeGreaterThan(2 * usual);
 });
 
-test('the word of an event lies over the line of the present and its packets; the lens says what a dead leader may have committed', async ({
+test('draws event labels above the current-time line, and shows what a dead leader may have committed', async ({
   page,
 }) => {
-  await openMoment(page, 'first-look?t=24s&view=flow');
-  await byPalette(page, 'kill broker 1');
+  await openPaused(page, 'first-look?t=24s&view=flow');
+  await runPaletteAction(page, 'kill broker 1');
   const word = page.locator('.flow-drawing text', { hasText: /^killed$/ });
   await expect(word).toBeVisible();
   expect(
@@ -82,21 +82,21 @@ test('the word of an event lies over the line of the present and its packets; th
   await expect(page.locator('.sec.lens')).toContainText('consumers may have read that far');
 });
 
-test('the palette folds and unfolds all fields of a message, and the size of a lit field can be read', async ({
+test("collapses and expands all message fields from the palette, and keeps a highlighted field's size legible", async ({
   page,
 }) => {
-  await openMoment(page, 'first-look?t=24s&view=flow');
+  await openPaused(page, 'first-look?t=24s&view=flow');
   const list = page.getByRole('listbox', { name: /messages, oldest first/ });
   await expect(list.getByRole('option').first()).toBeAttached();
   for (const key of ['ArrowUp', 'Enter']) await list.press(key);
   await page.getByRole('treeitem', { name: /CorrelationId/ }).click();
-  // axe does not judge a text of one letter.
+  // axe does not check the contrast of single-character text.
   await expect(page.locator('.meaning-row.lit small')).toHaveCSS(
     'color',
     await page.locator('.meaning-row.lit b').evaluate((name) => getComputedStyle(name).color),
   );
-  await byPalette(page, 'details expand all');
+  await runPaletteAction(page, 'details expand all');
   await expect(page.locator('.message [aria-level="3"]').first()).toBeAttached();
-  await byPalette(page, 'details collapse all');
+  await runPaletteAction(page, 'details collapse all');
   await expect(page.locator('.message [aria-level="2"]')).toHaveCount(0);
 });

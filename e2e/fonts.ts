@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 
-/** The page's fonts, from packages: a picture is the same on every machine, whatever fonts it has. */
+/** Fonts from npm packages, so that screenshots do not depend on the fonts installed. */
 const FACES = [
   { family: 'Inter', file: 'inter/files/inter-latin-WEIGHT-normal.woff2' },
   { family: 'JetBrains Mono', file: 'jetbrains-mono/files/jetbrains-mono-latin-WEIGHT-normal.woff2' },
@@ -12,8 +12,11 @@ const WEIGHTS = [400, 700] as const;
 const PACKAGES = new URL('../node_modules/@fontsource/', import.meta.url);
 const SCRIPT = /(<script type="module"[^>]*src=")([^"]+)(")/;
 
-/** Call before the page is opened. Its own script waits for the fonts, as it measures texts from the first picture on. */
-export async function bringOwnFonts(page: Page): Promise<void> {
+/**
+ * Serves the test fonts; call it before opening the page. It delays the page's script until they load, because the
+ * first render measures text.
+ */
+export async function installTestFonts(page: Page): Promise<void> {
   let script = '';
   await page.route(
     ({ pathname }) => pathname === '/',
@@ -24,7 +27,7 @@ export async function bringOwnFonts(page: Page): Promise<void> {
     },
   );
   await page.route('**/own-fonts/first.js', (route) =>
-    route.fulfill({ body: firstScript(script), contentType: 'text/javascript' }),
+    route.fulfill({ body: fontLoaderScript(script), contentType: 'text/javascript' }),
   );
   await page.route('**/own-fonts/*/*', (route) => {
     const [face, weight] = new URL(route.request().url()).pathname.split('/').slice(-2).map(Number);
@@ -36,7 +39,7 @@ export async function bringOwnFonts(page: Page): Promise<void> {
   });
 }
 
-function firstScript(script: string): string {
+function fontLoaderScript(script: string): string {
   const faces = FACES.flatMap(({ family }, i) =>
     WEIGHTS.map((weight) => [family, `url(/own-fonts/${i}/${weight})`, { weight: String(weight) }]),
   );

@@ -13,35 +13,35 @@ import {
   type PlayHostRunOptions,
 } from '../src/testing/host-runs.ts';
 
-/** What the journeys through the hosts call in a real browser: runs played in this thread and by Workers of their own. */
+/** The browser side of the host equivalence tests, which plays runs in the page's thread or in Workers. */
 
-/** Plays the run in the thread of the page. */
+/** Plays the run in the page's thread. */
 export function playInPage(run: HostRun, options: PlayHostRunOptions): HostReport {
   return playHostRun(run, options);
 }
 
 export interface LiveReport extends HostReport {
   readonly failures: readonly RunFailure[];
-  /** Marks at which the history compared every machine's hash with its own. */
-  readonly historyMarks: number;
-  /** Workers of machines started, and ended because the power went. */
+  /** The number of sync points at which the history Worker compared every machine's hash with its own. */
+  readonly historySyncPoints: number;
+  /** The numbers of machine Workers that were started, and that were terminated by a power cut. */
   readonly workersStarted: number;
   readonly workersEnded: number;
-  /** Starts that found their disk in IndexedDB. */
+  /** The number of boots that loaded their disk from IndexedDB. */
   readonly bootsFromDisk: number;
   readonly wallMs: number;
 }
 
-/** Plays the run live: a Worker and an IndexedDB database a machine, a history Worker, frames of any length. */
+/** Plays the run with one Worker and one IndexedDB database per machine, a history Worker, and random frame lengths. */
 export async function playLive(run: HostRun, frames: number): Promise<LiveReport> {
   const startMs = performance.now();
-  const counts = { historyMarks: 0, workersStarted: 0, workersEnded: 0, bootsFromDisk: 0 };
+  const counts = { historySyncPoints: 0, workersStarted: 0, workersEnded: 0, bootsFromDisk: 0 };
   const failures: RunFailure[] = [];
   const databaseOf = (host: string): string => `hosts-${run.seed}-${host}`;
   const hosts = new Set<string>();
   const conductor = new Conductor({
     history: spawnHistory((message) => {
-      if (message.type === 'markChecked') counts.historyMarks += 1;
+      if (message.type === 'markChecked') counts.historySyncPoints += 1;
     }),
     spawn: (host) => {
       hosts.add(host);
@@ -61,7 +61,7 @@ export async function playLive(run: HostRun, frames: number): Promise<LiveReport
   return { ...report, ...counts, failures, wallMs: Math.round(performance.now() - startMs) };
 }
 
-const LONGEST_FRAME_US = 2_000_000;
+const MAX_FRAME_US = 2_000_000;
 
 async function playFrames(
   conductor: Conductor,
@@ -70,7 +70,7 @@ async function playFrames(
 ): Promise<HostReport> {
   const advance = async (untilUs: InstantUs): Promise<void> => {
     while (conductor.nowUs < untilUs)
-      await conductor.advanceTo(Math.min(untilUs, cut(conductor.nowUs, conductor.nowUs + LONGEST_FRAME_US)));
+      await conductor.advanceTo(Math.min(untilUs, cut(conductor.nowUs, conductor.nowUs + MAX_FRAME_US)));
   };
   const pending = run.commands.slice();
   const marks: SyncPointReport[] = [];
@@ -87,7 +87,7 @@ async function playFrames(
   return { marks, taken };
 }
 
-function spawnHistory(heard: (message: FromHistory) => void): Port<ToHistory, FromHistory> {
+function spawnHistory(onReceived: (message: FromHistory) => void): Port<ToHistory, FromHistory> {
   const worker = new Worker('/history-worker.js', { type: 'module', name: 'history' });
   const conductor = new MessageChannel();
   const view = new MessageChannel();
@@ -97,7 +97,7 @@ function spawnHistory(heard: (message: FromHistory) => void): Port<ToHistory, Fr
     ...port,
     onMessage: (handle) =>
       port.onMessage((message) => {
-        heard(message);
+        onReceived(message);
         handle(message);
       }),
   };

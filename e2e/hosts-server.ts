@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { build } from 'vite';
 
-/** An empty page with the hosts' code beside it, at an address of its own: what Chromium and Firefox play the runs in. */
+/** Serves an empty page and the host scripts, in which Chromium and Firefox play the runs. */
 export interface HostsServer {
   readonly address: string;
   close(): void;
@@ -35,7 +35,7 @@ function portOf(server: Server): number {
   return (server.address() as AddressInfo).port;
 }
 
-/** The file and what it imports, as modules: itself at `path`, pieces that are loaded later beside it. */
+/** Bundles an entry as ES modules: the entry at `path`, and its lazy chunks beside it. */
 async function bundle(path: string, entry: string): Promise<readonly (readonly [string, string])[]> {
   const built = await build({
     configFile: false,

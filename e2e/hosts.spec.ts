@@ -1,15 +1,15 @@
 import { expect, test, type Page } from '@playwright/test';
 import { HOST_SEEDS, describeHostDivergence, playHostRun, wideRun } from '../src/testing/host-runs.ts';
-import { playReferences, wrongInThread, wrongLive } from './hosts-checks.ts';
+import { playReferences, validateInThreadRun, validateLiveRun } from './hosts-checks.ts';
 import type * as HostsPage from './hosts-page.ts';
 import { startHostsServer, type HostsServer } from './hosts-server.ts';
 
-/** The same runs in Node, in the thread of a page, and by Workers with IndexedDB below: the same hashes at every mark. */
+/** A run must give the same hashes at every sync point in Node, in a page's thread, and in Workers with IndexedDB. */
 
 declare const highwaterHosts: typeof HostsPage;
 
-/** Several live runs at a time: each waits for its Workers more than it works. */
-const AT_ONCE = 3;
+/** Live runs mostly wait for their Workers, so several run concurrently. */
+const CONCURRENCY = 3;
 let server: HostsServer;
 
 test.beforeAll(async () => {
@@ -29,16 +29,14 @@ test('three runs have the same hashes in Node, in the page and in Workers', { ta
       (run) => highwaterHosts.playInPage(run, { cuts: 3, digests: true }),
       reference.run,
     );
-    expect(wrongInThread(reference, inPage)).toBeNull();
+    expect(validateInThreadRun(reference, inPage)).toBeNull();
     expect(
-      wrongLive(reference, await page.evaluate((run) => highwaterHosts.playLive(run, 4), reference.run)),
+      validateLiveRun(reference, await page.evaluate((run) => highwaterHosts.playLive(run, 4), reference.run)),
     ).toBeNull();
   }
 });
 
-test('runs in the thread of a page, their windows cut anywhere, come to the hashes and the states that Node came to', async ({
-  page,
-}) => {
+test("matches Node's hashes and states in a page's thread with random window boundaries", async ({ page }) => {
   await open(page);
   const references = playReferences();
   expect(references.length).toBeGreaterThanOrEqual(20);
@@ -47,11 +45,11 @@ test('runs in the thread of a page, their windows cut anywhere, come to the hash
       (run) => highwaterHosts.playInPage(run, { cuts: 3, digests: true }),
       reference.run,
     );
-    expect(wrongInThread(reference, report)).toBeNull();
+    expect(validateInThreadRun(reference, report)).toBeNull();
   }
 });
 
-test('runs by Workers with IndexedDB below, in frames of any length, come to the hashes that Node came to; who loses power loses its Worker', async ({
+test("matches Node's hashes in Workers with IndexedDB and random frame lengths, and terminates the Worker on a power cut", async ({
   page,
 }) => {
   test.setTimeout(240_000);
@@ -62,13 +60,13 @@ test('runs by Workers with IndexedDB below, in frames of any length, come to the
   const player = async (): Promise<void> => {
     for (let reference = waiting.shift(); reference !== undefined; reference = waiting.shift()) {
       const report = await page.evaluate((run) => highwaterHosts.playLive(run, 4), reference.run);
-      expect(wrongLive(reference, report)).toBeNull();
+      expect(validateLiveRun(reference, report)).toBeNull();
     }
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, player));
+  await Promise.all(Array.from({ length: CONCURRENCY }, player));
 });
 
-test('twelve brokers, a Worker and a database each, come to the hashes that Node came to', async ({ page }) => {
+test("matches Node's hashes with twelve brokers, each with its own Worker and database", async ({ page }) => {
   test.setTimeout(240_000);
   await open(page);
   const run = wideRun();
@@ -76,7 +74,7 @@ test('twelve brokers, a Worker and a database each, come to the hashes that Node
   expect(report.failures).toEqual([]);
   expect(report.taken).toBe(run.commands.length);
   expect(describeHostDivergence(run, playHostRun(run), report)).toBeNull();
-  // What a person sees at 1x needs a second a virtual second; how much less it takes is for the bench to say, on a machine that does nothing else.
+  // Speed is not asserted here. The benchmark measures it on an idle machine.
   const { brokers, zookeeperServers, producers, consumers } = run.scenario.cluster;
   const adminAndAddedBroker = 2;
   expect(report.workersStarted).toBe(

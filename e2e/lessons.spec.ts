@@ -4,14 +4,14 @@ import { whatABrokerRemembers } from '../src/lessons/course/crashes/what-a-broke
 import { twoReplicas } from '../src/lessons/course/replicas/two-replicas.ts';
 import { packJson } from '../src/scenario/links/packed-link.ts';
 import { lessonsKo } from '../src/ui/i18n/lessons-ko.ts';
-import { choose, setSpeed, toPrediction } from './reader.ts';
+import { chooseMenuItem, setSpeed, toPrediction } from './page-actions.ts';
 
-/** Lessons, played as a person plays them. */
+/** Plays lessons through the UI. */
 
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Lessons' });
 
 test(
-  'a lesson from the map: predict, cut a cable, see what came of it; what was finished is remembered',
+  'opens a lesson from the map, takes a prediction and a task, shows the outcome and remembers completion',
   { tag: '@journey' },
   async ({ page }) => {
     test.setTimeout(180_000);
@@ -35,7 +35,7 @@ test(
       await expect(second).toBeHidden();
     }
     await page.getByRole('button', { name: 'Play', exact: true }).click();
-    // Nothing moves before there is a prediction.
+    // The run stays paused until there is a prediction.
     const run = panel(page).getByRole('button', { name: 'Run it' });
     await expect(run).toBeDisabled();
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
@@ -51,7 +51,7 @@ test(
       /^Nothing until broker 3/,
       /^Nothing at first, then everything/,
     ]);
-    // It stands still at the moment of which the texts speak.
+    // The run pauses at the time that the text describes.
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
     for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight');
     await expect(panel(page).getByText('To take home')).toBeVisible();
@@ -63,9 +63,7 @@ test(
   },
 );
 
-test('a class gets a link with a seed of its own; a broker is killed and started again, in Korean', async ({
-  page,
-}) => {
+test('plays a lesson from a link with a custom seed, in Korean', async ({ page }) => {
   test.setTimeout(180_000);
   await page.goto('/?lang=ko#/1/lesson/one-replica?seed=7');
   const lesson = page.getByRole('complementary', { name: '레슨' });
@@ -73,7 +71,7 @@ test('a class gets a link with a seed of its own; a broker is killed and started
   for (let step = 0; step < 2; step++) await lesson.getByRole('button', { name: '다음' }).click();
   await lesson.getByLabel(/브로커 1이 돌아올 때까지/).check();
   await lesson.getByRole('button', { name: '실행하기' }).click();
-  await choose(page, '브로커 1 메뉴', /강제 종료|kill/i);
+  await chooseMenuItem(page, '브로커 1 메뉴', /강제 종료|kill/i);
   await expect(lesson.locator('.goal-reached')).toHaveCount(1, { timeout: 90_000 });
   await page.getByRole('button', { name: '브로커 1 시작' }).click();
   await setSpeed(page, 5);
@@ -84,9 +82,7 @@ test('a class gets a link with a seed of its own; a broker is killed and started
   await expect(lesson.getByText(/min\.insync\.replicas/)).toBeVisible({ timeout: 60_000 });
 });
 
-test('hints in three grades, the last of which does it; a reload forgets nothing; and back to the start at once', async ({
-  page,
-}) => {
+test('gives three hints, the last of which does the task, survives a reload, and can restart', async ({ page }) => {
   test.setTimeout(180_000);
   await page.goto('/?lang=en#/1/lesson/high-watermark');
   await expect(panel(page).getByText(/Broker 1 leads orders-0/)).toBeVisible({ timeout: 60_000 });
@@ -99,12 +95,12 @@ test('hints in three grades, the last of which does it; a reload forgets nothing
   await panel(page).getByRole('button', { name: 'Tell me what to press' }).click();
   await panel(page).getByRole('button', { name: 'Show me the next step' }).click();
   await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: cut/ })).toBeVisible();
-  // A reload loses neither the run nor how far the lesson was.
+  // A reload keeps both the run and the lesson's progress.
   await page.reload();
   await expect(panel(page).getByRole('button', { name: 'Back to the start' })).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: cut/ })).toBeVisible();
   await setSpeed(page, 5);
-  // The reload was no power cut for it: the lesson ends as it would have.
+  // In a lesson a reload is not a power cut, so the outcome is unchanged.
   await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText(/tab was reloaded/i)).toHaveCount(0);
   await panel(page).getByRole('button', { name: 'Back', exact: true }).click();
@@ -113,7 +109,7 @@ test('hints in three grades, the last of which does it; a reload forgets nothing
   await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: whole/ })).toBeVisible();
 });
 
-test('a teacher opens a lesson of their own by its link, gets through it by keys alone, and hands it out with another seed', async ({
+test('opens a custom lesson from a link, completes it by keyboard, and shares it with another seed', async ({
   page,
   context,
 }) => {
@@ -142,7 +138,7 @@ test('a teacher opens a lesson of their own by its link, gets through it by keys
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~.+\?seed=3$/);
 });
 
-test('a teacher writes a lesson: its errors are listed by place, and it opens from a file', async ({ page }) => {
+test("lists a custom lesson's errors by location, and opens a lesson from a file", async ({ page }) => {
   test.setTimeout(240_000);
   await page.goto('/?lang=en');
   await page.getByRole('button', { name: 'Lessons' }).click();
@@ -169,7 +165,7 @@ test('a teacher writes a lesson: its errors are listed by place, and it opens fr
   await expect(panel(page)).toBeVisible();
 });
 
-test('the course on paper has every lesson with its link, and a plan of 50 minutes', async ({ page }) => {
+test('includes every lesson with its link and a 50-minute plan in the handout', async ({ page }) => {
   await page.goto('/?handout&lang=en');
   await expect(page.getByRole('heading', { name: 'One class of 50 minutes' })).toBeVisible();
   const links = page.getByRole('link');
@@ -184,7 +180,7 @@ test('the course on paper has every lesson with its link, and a plan of 50 minut
   await expect(page.getByText(twoReplicas.title.en)).toHaveCount(0);
 });
 
-test('on a phone a lesson leaves in sight what it speaks of: each new hint, how the cluster stands, the consumers and the button that adds one', async ({
+test('keeps new hints, the cluster health, the consumers and the add button visible during a lesson on a phone', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });

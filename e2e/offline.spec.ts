@@ -1,13 +1,13 @@
 import { expect, test } from '@playwright/test';
 import { startPageServer } from './page-server.ts';
-import { runs } from './reader.ts';
+import { waitUntilRunning } from './page-actions.ts';
 
-/** The page after its first visit, without a network; and what a newer version does to a run that is open. */
+/** Tests offline use after the first visit, and updates while a run is open. */
 
 test.use({ serviceWorkers: 'allow' });
 
 test(
-  'after one visit the page opens without its host, from any folder, and asks nobody else',
+  'opens offline after one visit, from any folder, without requests to other origins',
   { tag: '@journey' },
   async ({ page, context }) => {
     const server = await startPageServer({ folder: '/lessons/kafka/' });
@@ -18,12 +18,12 @@ test(
         : elsewhere.push(request.url()),
     );
     await page.goto(server.address);
-    await runs(page);
+    await waitUntilRunning(page);
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
     server.close();
     await page.goto(`${server.address}?lang=ko#/1/kill-the-leader?t=25s&panel=znodes`);
     await expect(page.getByRole('button', { name: /^브로커 1, / })).toBeVisible({ timeout: 60_000 });
-    // Parts that come after the first picture have been kept too.
+    // Lazy chunks are cached too.
     await expect(page.getByRole('treeitem').first()).toBeVisible();
     const manifest = await page.evaluate(
       async () =>
@@ -36,23 +36,20 @@ test(
   },
 );
 
-test('a newer version is fetched while a run is open, says so, and leaves the run on its own version', async ({
-  page,
-  context,
-}) => {
+test('announces a new version while a run is open and keeps the run on the old one', async ({ page, context }) => {
   const server = await startPageServer({});
   try {
     await page.goto(server.address);
-    await runs(page);
+    await waitUntilRunning(page);
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
     await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
     const version = (): Promise<string> => page.evaluate(async () => (await caches.keys()).join());
     const first = await version();
     server.change('/sw.js', (code) => code.replace(/"[0-9a-f]{16}"/, '"0123456789abcdef"'));
-    // A browser that is busy with a run looks for newer versions when a quieter tab is opened.
+    // A busy tab delays the update check, so open an idle one to trigger it.
     await (await context.newPage()).goto(`${server.address}?handout`);
     await expect(page.getByText(/A newer Highwater is here/)).toBeVisible({ timeout: 60_000 });
-    // Both are kept: the open page goes on with the one that it began with.
+    // Both versions are cached, and the open page keeps using its own.
     expect(await version()).toContain(first);
     expect(await version()).toContain('0123456789abcdef');
     expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state)).toBe(
@@ -64,10 +61,10 @@ test('a newer version is fetched while a run is open, says so, and leaves the ru
   }
 });
 
-test('Chromium finds nothing against installing the page', async ({ page, context }) => {
+test('has no installability errors in Chromium', async ({ page, context }) => {
   await page.goto('/');
   const chromium = await context.newCDPSession(page);
   const { installabilityErrors } = await chromium.send('Page.getInstallabilityErrors');
-  // A test's context is a private window, in which nothing is installed.
+  // A test context is incognito, where nothing can be installed.
   expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito']);
 });

@@ -1,19 +1,25 @@
 import { expect, test, type Page } from '@playwright/test';
-import { byPalette, choose, expectAllInvariantsHold, lens, openMoment, openPage, setSpeed } from './reader.ts';
+import {
+  runPaletteAction,
+  chooseMenuItem,
+  expectAllInvariantsHold,
+  readPartitionState,
+  openPaused,
+  openPage,
+  setSpeed,
+} from './page-actions.ts';
 
-/** What an operator does to the cluster, by the page alone: it grows while it runs, loses ZooKeeper's majority, loses cables. */
+/** Tests operator actions through the UI: growing the cluster, losing the ZooKeeper quorum, and network faults. */
 
 async function isrSize(page: Page): Promise<number> {
-  return (await lens(page)).isr.split(' ').filter((id) => id !== '').length;
+  return (await readPartitionState(page)).isr.split(' ').filter((id) => id !== '').length;
 }
 
-test('the cluster grows while it runs: a broker, a topic on it, a producer and a consumer of that topic', async ({
-  page,
-}) => {
+test('adds a broker, a topic, a producer and a consumer to a running cluster', async ({ page }) => {
   test.setTimeout(180_000);
   await openPage(page);
   await setSpeed(page, 5);
-  // However a dialog is left, the focus is on its opener again.
+  // However a dialog is closed, focus returns to its opener.
   const opener = page.getByRole('button', { name: 'Add a broker' });
   const button = (name: string) => () => page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
   for (const leave of [button('Close'), button('Cancel'), () => page.mouse.click(4, 4), button('Add')]) {
@@ -28,7 +34,7 @@ test('the cluster grows while it runs: a broker, a topic on it, a producer and a
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Name', { exact: true }).fill('payments');
   await dialog.getByLabel('Replication factor').fill('5');
-  // A process that runs has yet to register, and the controller to hear of it.
+  // Retry, because a running broker still has to register and be noticed by the controller.
   await expect(async () => {
     await dialog.getByRole('button', { name: 'Create' }).click();
     await expect(dialog.getByText('InvalidReplicationFactorException')).toBeVisible({ timeout: 15_000 });
@@ -51,11 +57,11 @@ test('the cluster grows while it runs: a broker, a topic on it, a producer and a
     .getByRole('button', { name: /^payments-0: .*Press to look at it/ })
     .first()
     .click();
-  await expect.poll(async () => (await lens(page)).highWatermark, { timeout: 90_000 }).toBeGreaterThan(2);
+  await expect.poll(async () => (await readPartitionState(page)).highWatermark, { timeout: 90_000 }).toBeGreaterThan(2);
   await expect(page.getByRole('tabpanel').getByRole('img', { name: /^payments-0: .*broker 4 HW \d+/ })).toBeVisible();
 });
 
-test('without a majority of ZooKeeper no leader can be elected; with it again, one is', async ({ page }) => {
+test('elects no leader without a ZooKeeper quorum, and elects one when it returns', async ({ page }) => {
   test.setTimeout(180_000);
   await openPage(page);
   await setSpeed(page, 5);
@@ -64,7 +70,7 @@ test('without a majority of ZooKeeper no leader can be elected; with it again, o
     await page.getByRole('menuitem', { name: /^Kill/ }).click();
     await expect(page.getByRole('button', { name: new RegExp(`^${server}, killed`) })).toBeVisible();
   }
-  await choose(page, 'Menu of Broker 1', /^Kill/);
+  await chooseMenuItem(page, 'Menu of Broker 1', /^Kill/);
   await setSpeed(page, 10);
   await expect(
     page
@@ -72,18 +78,18 @@ test('without a majority of ZooKeeper no leader can be elected; with it again, o
       .filter({ hasText: /no majority|no quorum/i })
       .first(),
   ).toBeVisible({ timeout: 60_000 });
-  // With a majority, 6 s of the session and the election would be over by then.
+  // With a quorum, the 6 s session timeout and the election would be over by then.
   const shownMs = async (): Promise<number> =>
     Number(await page.getByRole('slider', { name: 'The moment that is shown' }).getAttribute('aria-valuenow'));
   await expect.poll(shownMs, { timeout: 60_000 }).toBeGreaterThan((await shownMs()) + 15_000);
   await expect(page.getByRole('button', { name: /^Broker [23], running\. believes 1 leads, epoch 0/ })).toHaveCount(2);
   await page.getByRole('button', { name: /^zk1,/ }).click();
   await page.getByRole('menuitem', { name: /^Start/ }).click();
-  await expect.poll(async () => (await lens(page)).leader, { timeout: 90_000 }).toBe(2);
+  await expect.poll(async () => (await readPartitionState(page)).leader, { timeout: 90_000 }).toBe(2);
   await expectAllInvariantsHold(page);
 });
 
-test('a follower whose cables are cut falls out of the ISR, and comes back when they are healed', async ({ page }) => {
+test('removes a follower with cut links from the ISR, and adds it back when they are healed', async ({ page }) => {
   test.setTimeout(180_000);
   await openPage(page);
   await setSpeed(page, 5);
@@ -92,25 +98,25 @@ test('a follower whose cables are cut falls out of the ISR, and comes back when 
   await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
   await expect(cable).toHaveAccessibleName(/: cut/);
   await expect.poll(() => isrSize(page), { timeout: 90_000 }).toBe(2);
-  const shrunk = await lens(page);
+  const shrunk = await readPartitionState(page);
   await expect
-    .poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 })
+    .poll(async () => (await readPartitionState(page)).highWatermark, { timeout: 60_000 })
     .toBeGreaterThan(shrunk.highWatermark);
-  await choose(page, 'Menu of Broker 3', /^Heal all cables/);
+  await chooseMenuItem(page, 'Menu of Broker 3', /^Heal all cables/);
   await expect(cable).toHaveAccessibleName(/: whole/);
   await expect.poll(() => isrSize(page), { timeout: 90_000 }).toBe(3);
 });
 
-test('a cable, or all of a machine, are slowed and given their speed back', { tag: '@journey' }, async ({ page }) => {
-  await openMoment(page, 'first-look?t=24s');
+test('slows down and restores one link or all links of a machine', { tag: '@journey' }, async ({ page }) => {
+  await openPaused(page, 'first-look?t=24s');
   const slow = page.locator('.stage [data-host^=b]').filter({ hasText: 'slow link' });
   await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Slow the cable/ }).click();
   await expect(slow).toHaveCount(2);
-  await byPalette(page, 'b1 b3 full speed');
+  await runPaletteAction(page, 'b1 b3 full speed');
   await expect(slow).toHaveCount(0);
-  await choose(page, 'Menu of Broker 2', /^Cables/, /^Slow all cables/);
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Cables/, /^Slow all cables/);
   await expect(slow).toHaveCount(3);
-  await choose(page, 'Menu of Broker 2', /^All cables at full speed/);
+  await chooseMenuItem(page, 'Menu of Broker 2', /^All cables at full speed/);
   await expect(slow).toHaveCount(0);
 });

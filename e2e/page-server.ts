@@ -3,20 +3,20 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
 
-/** The built page at an address of its own. */
+/** A server for the built page. */
 export interface PageServer {
   readonly address: string;
-  /** From now on a file is another one, as when a newer page has been put there. */
+  /** Serves a modified file from now on, as after a new deployment. */
   change(path: string, how: (text: string) => string): void;
   close(): void;
 }
 
 export interface PageServerOptions {
-  /** Where the page lies on its host, slashes at both ends; whatever is asked for outside is not there. */
+  /** The path that the page is served under, with a slash at both ends. Other paths are not found. */
   readonly folder?: string;
-  /** Code to put before that of a Worker, by the name of its file (`machine-worker`). */
+  /** Code to prepend to Worker scripts, keyed by file name (`machine-worker`). */
   readonly spoil?: Readonly<Record<string, string>>;
-  /** A page beside it, by its path in this project. */
+  /** The repository path of another HTML page to serve beside it. */
   readonly beside?: string;
 }
 
@@ -29,22 +29,22 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 export async function startPageServer({ folder = '/', spoil = {}, beside }: PageServerOptions): Promise<PageServer> {
-  const spoilt = new Set<string>();
+  const injected = new Set<string>();
   const changes = new Map<string, (text: string) => string>();
-  const answer = async (path: string): Promise<{ readonly type: string; readonly body: string | Buffer }> => {
+  const respond = async (path: string): Promise<{ readonly type: string; readonly body: string | Buffer }> => {
     if (!path.startsWith(folder)) throw new Error(`nothing lies at ${path}`);
     const file = normalize(path === folder ? '/index.html' : `/${path.slice(folder.length)}`);
     const read = await readFile(beside?.endsWith(file) === true ? beside : join('dist', file));
     const body = changes.get(file)?.(read.toString('utf8')) ?? read;
     const name = Object.keys(spoil).find((worker) => file.startsWith(`/assets/${worker}-`) && file.endsWith('.js'));
-    if (name !== undefined) spoilt.add(name);
+    if (name !== undefined) injected.add(name);
     return {
       type: TYPES[extname(file)] ?? 'application/octet-stream',
       body: name === undefined ? body : `${spoil[name] ?? ''};\n${read.toString('utf8')}`,
     };
   };
   const server = createServer((request, response) => {
-    answer(new URL(request.url ?? '/', 'http://localhost').pathname).then(
+    respond(new URL(request.url ?? '/', 'http://localhost').pathname).then(
       ({ type, body }) => response.writeHead(200, { 'content-type': type }).end(body),
       () => response.writeHead(404).end(),
     );
@@ -56,7 +56,7 @@ export async function startPageServer({ folder = '/', spoil = {}, beside }: Page
     close: () => {
       server.close();
       server.closeAllConnections();
-      const missed = Object.keys(spoil).filter((name) => !spoilt.has(name));
+      const missed = Object.keys(spoil).filter((name) => !injected.has(name));
       if (missed.length > 0) throw new Error(`expected the page to load ${missed.join(', ')}`);
     },
   };

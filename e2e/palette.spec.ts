@@ -1,8 +1,8 @@
 import { expect, test, type Page } from '@playwright/test';
-import { byPalette, openMoment, openPage, switchLanguage, nextFrames } from './reader.ts';
+import { runPaletteAction, openPaused, openPage, switchLanguage, nextFrames } from './page-actions.ts';
 import { FAILOVER, HEALTHY } from './scenes.ts';
 
-/** What a person does with the keyboard: actions by their names, Kafka's tools by their command lines, meanings of words. */
+/** Tests the command palette, Kafka's command-line tools and the glossary. */
 
 async function openPalette(page: Page): Promise<void> {
   await page.keyboard.press('Control+k');
@@ -14,53 +14,49 @@ async function run(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test(
-  'Kafka’s command lines answer as in a terminal, complete, and come back from history; what they did is undone',
-  { tag: '@journey' },
-  async ({ page }) => {
-    await openPage(page);
-    const printed = page.getByRole('log', { name: 'What was printed' });
-    await openPalette(page);
-    await run(page, 'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic orders');
-    await expect(printed).toContainText("Topic 'orders' already exists.", { timeout: 60_000 });
-    // What the lines do is watched on the stage: nothing lies over it, or dims it.
-    const [stage, palette] = [
-      await page.locator('.stage-frame').boundingBox(),
-      await page.getByRole('dialog').boundingBox(),
-    ];
-    expect(palette?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? Infinity));
-    expect(
-      await page.getByRole('dialog').evaluate((dialog) => getComputedStyle(dialog, '::backdrop').backgroundColor),
-    ).toBe('rgba(0, 0, 0, 0)');
-    await page.keyboard.type('kafka-top');
-    await page.keyboard.press('Tab');
-    await page.keyboard.type('--create --topic t --partitions 3 --replication-factor 3');
-    await page.keyboard.press('Enter');
-    await expect(printed).toContainText('Created topic t.', { timeout: 60_000 });
-    await page.keyboard.press('ArrowUp');
-    await expect(page.getByRole('combobox', { name: /^Find an action/ })).toHaveValue(
-      /--partitions 3 --replication-factor 3$/,
-    );
-    await run(page, 'kafka-topics --describe --topic t');
-    await expect(printed).toContainText(/Topic: t\tTopicId: \S+\tPartitionCount: 3\tReplicationFactor: 3/, {
-      timeout: 60_000,
-    });
-    await run(page, 'zookeeper-shell zk1:2181 ls /brokers/ids');
-    await expect(printed).toContainText('[1, 2, 3]');
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('dialog')).toBeHidden();
-    await page.keyboard.press('Control+z');
-    await openPalette(page);
-    await run(page, 'kafka-topics --list');
-    // What was undone leaves the run standing.
-    await printed.getByRole('button', { name: 'Play' }).click();
-    await expect(printed.locator('section').first()).toContainText('orders', { timeout: 60_000 });
-    await expect(printed.locator('section').first()).not.toContainText(/^t$/m);
-  },
-);
+test('runs Kafka command lines with completion, history and undo', { tag: '@journey' }, async ({ page }) => {
+  await openPage(page);
+  const printed = page.getByRole('log', { name: 'What was printed' });
+  await openPalette(page);
+  await run(page, 'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic orders');
+  await expect(printed).toContainText("Topic 'orders' already exists.", { timeout: 60_000 });
+  // The palette must not cover or dim the stage, where the commands take effect.
+  const [stage, palette] = [
+    await page.locator('.stage-frame').boundingBox(),
+    await page.getByRole('dialog').boundingBox(),
+  ];
+  expect(palette?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? Infinity));
+  expect(
+    await page.getByRole('dialog').evaluate((dialog) => getComputedStyle(dialog, '::backdrop').backgroundColor),
+  ).toBe('rgba(0, 0, 0, 0)');
+  await page.keyboard.type('kafka-top');
+  await page.keyboard.press('Tab');
+  await page.keyboard.type('--create --topic t --partitions 3 --replication-factor 3');
+  await page.keyboard.press('Enter');
+  await expect(printed).toContainText('Created topic t.', { timeout: 60_000 });
+  await page.keyboard.press('ArrowUp');
+  await expect(page.getByRole('combobox', { name: /^Find an action/ })).toHaveValue(
+    /--partitions 3 --replication-factor 3$/,
+  );
+  await run(page, 'kafka-topics --describe --topic t');
+  await expect(printed).toContainText(/Topic: t\tTopicId: \S+\tPartitionCount: 3\tReplicationFactor: 3/, {
+    timeout: 60_000,
+  });
+  await run(page, 'zookeeper-shell zk1:2181 ls /brokers/ids');
+  await expect(printed).toContainText('[1, 2, 3]');
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await page.keyboard.press('Control+z');
+  await openPalette(page);
+  await run(page, 'kafka-topics --list');
+  // Undo leaves the run paused.
+  await printed.getByRole('button', { name: 'Play' }).click();
+  await expect(printed.locator('section').first()).toContainText('orders', { timeout: 60_000 });
+  await expect(printed.locator('section').first()).not.toContainText(/^t$/m);
+});
 
-test('an action is found by its name, in either language, and done', async ({ page }) => {
-  await openMoment(page, FAILOVER, 'lang=ko');
+test('finds and runs an action by name in either language', async ({ page }) => {
+  await openPaused(page, FAILOVER, 'lang=ko');
   await expect(page.getByRole('button', { name: /^브로커 2, 실행 중/ })).toBeVisible();
   const stage = await page.locator('.stage-frame').boundingBox();
   await page.keyboard.press('Control+k');
@@ -74,7 +70,7 @@ test('an action is found by its name, in either language, and done', async ({ pa
   await expect(page.getByRole('dialog').getByRole('option').first()).toContainText(/테마/);
   await page.keyboard.press('Enter');
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
-  await byPalette(page, 'lessons');
+  await runPaletteAction(page, 'lessons');
   await expect(page.getByRole('dialog').getByRole('button', { name: /ISR/ }).first()).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
@@ -82,30 +78,28 @@ test('an action is found by its name, in either language, and done', async ({ pa
   await expect(page.getByRole('dialog')).toContainText('키보드 단축키');
 });
 
-test('an action that needs a value opens its panel with the control in sight and in focus; files are downloaded', async ({
-  page,
-}) => {
-  await openMoment(page, 'first-look?t=24s&why=replica:orders-0:1');
+test('focuses the control of an action that needs a value, and downloads files', async ({ page }) => {
+  await openPaused(page, 'first-look?t=24s&why=replica:orders-0:1');
   const linger = page.getByRole('slider', { name: 'linger.ms' });
-  await byPalette(page, 'producer-1 linger');
+  await runPaletteAction(page, 'producer-1 linger');
   await expect(linger).toBeFocused();
   await expect(page.getByRole('slider', { name: 'Different keys' })).toBeAttached();
   await expect(linger).toBeInViewport({ ratio: 1 });
-  await byPalette(page, 'change config orders');
+  await runPaletteAction(page, 'change config orders');
   await page.getByRole('searchbox').and(page.locator(':focus')).fill('retention.ms');
   await expect(page.getByRole('tabpanel').getByRole('combobox')).toHaveValue('topic orders');
   const download = page.waitForEvent('download');
-  await byPalette(page, 'download broker 2');
+  await runPaletteAction(page, 'download broker 2');
   expect((await download).suggestedFilename()).toMatch(/b2.*\.zip$/);
 });
 
 test(
-  'with text at 200 %, on a small phone and on one held sideways, the brokers are seen and nothing of the page’s frame is cut off or covered',
+  'keeps the brokers and page controls visible at 200% zoom, on a small phone and in landscape',
   { tag: '@journey' },
   async ({ browser }) => {
-    // A window of 1440 by 900 at 200 % has room for half as many pixels, each drawn twice as large.
+    // A 1440 by 900 window at 200% zoom has half as many CSS pixels each way.
     const page = await browser.newPage({ viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 });
-    await openMoment(page, HEALTHY);
+    await openPaused(page, HEALTHY);
     for (const [language, width, height] of [
       ['en', 720, 450],
       ['ko', 720, 450],
@@ -121,9 +115,9 @@ test(
       for (const host of ['b1', 'b2', 'b3']) {
         const card = page.locator(`[data-host=${host}] rect`).first();
         await expect(card).toBeInViewport({ ratio: 0.99 });
-        // On a scaled stage the browser's rounding takes a millionth from a text that is wholly in sight.
+        // On a scaled stage, rounding makes the ratio of a fully visible text slightly less than 1.
         await expect(page.locator(`[data-host=${host}]`).getByText(/^HW \d+$/)).toBeInViewport({ ratio: 0.9999 });
-        // Tanks give way to the clients, as long as their newest records can be read.
+        // Tanks may shrink to make space for clients, but their newest records must stay legible.
         expect(await page.locator(`[data-host=${host}] .numeral`).count()).toBeGreaterThanOrEqual(3);
       }
       const troubles = await page.evaluate(() => {
@@ -165,8 +159,8 @@ test(
   },
 );
 
-test('a term under the pointer explains itself; for a projector all is larger and still fits', async ({ page }) => {
-  await openMoment(page, FAILOVER);
+test('explains a term on hover, and fits the enlarged page in projector mode', async ({ page }) => {
+  await openPaused(page, FAILOVER);
   await page.getByRole('tab', { name: 'Events' }).click();
   await page.getByRole('tabpanel').getByText('controller', { exact: true }).first().hover();
   const card = page.getByRole('group', { name: /^controller$/i });
@@ -196,7 +190,7 @@ test('a term under the pointer explains itself; for a projector all is larger an
 
   const height = async (): Promise<number> => (await page.locator('.transport .play').boundingBox())?.height ?? 0;
   const usual = await height();
-  await byPalette(page, 'projector');
+  await runPaletteAction(page, 'projector');
   await expect.poll(height).toBeGreaterThan(usual * 1.2);
   for (const part of await page.locator('.top button:visible, .transport, .stage-frame').all())
     await expect(part).toBeInViewport({ ratio: 0.99 });

@@ -1,10 +1,10 @@
 import { expect, test } from '@playwright/test';
-import { bringOwnFonts } from './fonts.ts';
-import { openFilledPanel, openMoment, openPage, openPanel, runs, setSpeed } from './reader.ts';
+import { installTestFonts } from './fonts.ts';
+import { openLoadedPanel, openPaused, openPage, openPanel, waitUntilRunning, setSpeed } from './page-actions.ts';
 import { clusterLink, FAILOVER, HEALTHY } from './scenes.ts';
 
 test(
-  'panels stand in one row with More; one that is put below the stage covers nothing, and opens there after a reload too',
+  'shows the tabs in one row with More, and docks a panel below the stage across reloads',
   { tag: '@journey' },
   async ({ page }) => {
     await openPage(page);
@@ -30,12 +30,12 @@ test(
   },
 );
 
-test('on a phone five buttons stand whole below; More has all other panels, and “+ 2 more” the clients without room', async ({
+test('shows five navigation buttons on a phone, with other panels under More and hidden clients under "+ 2 more"', async ({
   browser,
 }) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const page = await context.newPage();
-  await openMoment(page, clusterLink({ consumerCount: 5 }));
+  await openPaused(page, clusterLink({ consumerCount: 5 }));
   const nav = page.getByRole('navigation', { name: 'Parts of the page' });
   const buttons = nav.getByRole('button');
   await expect(buttons).toHaveCount(5);
@@ -54,12 +54,12 @@ test('on a phone five buttons stand whole below; More has all other panels, and 
   await context.close();
 });
 
-test.describe('in the letters that the pictures have', () => {
-  test('no panel is wider than the side it stands in', async ({ page }) => {
-    // The widest letters of those that a reader may have.
-    await bringOwnFonts(page);
+test.describe('with the screenshot fonts', () => {
+  test('fits every panel in the side column', async ({ page }) => {
+    // These are the widest fonts that a user is likely to have.
+    await installTestFonts(page);
     await page.goto('/?lang=en&paused#/1/rebalance?t=50s&select=b1&panel=clients&client=group:eager');
-    await runs(page);
+    await waitUntilRunning(page);
     const side = page.getByRole('complementary', { name: 'Inspector' });
     for (const panel of [
       'Clients',
@@ -72,10 +72,10 @@ test.describe('in the letters that the pictures have', () => {
       'Controller',
       'States',
     ] as const) {
-      await openFilledPanel(page, panel);
+      await openLoadedPanel(page, panel);
       const wide = await side.evaluate((element) => {
         const edge = element.getBoundingClientRect().right;
-        // What scrolls sideways by itself may be as wide as it is.
+        // Content with its own horizontal scrolling may be wider.
         const scrolls = (inner: Element | null): boolean =>
           inner !== null &&
           !inner.matches('.tab-panel') &&
@@ -89,14 +89,14 @@ test.describe('in the letters that the pictures have', () => {
   });
 });
 
-test('in the narrowest wide window all of the header is in sight, and Files beside the stage has the whole width for a file', async ({
+test('shows the whole header at the narrowest desktop width, and gives a file the full side panel', async ({
   page,
 }) => {
   await page.addInitScript(() =>
     localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'right' } })),
   );
   await page.setViewportSize({ width: 900, height: 700 });
-  await openMoment(page, FAILOVER);
+  await openPaused(page, FAILOVER);
   await expect(page.locator('.panel-toggle')).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: /^Broker 2, running/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Files/ }).click();
@@ -105,8 +105,8 @@ test('in the narrowest wide window all of the header is in sight, and Files besi
     .toBeGreaterThan(280);
 });
 
-test('the checks in the header lead to what each of them claims, in the reader’s language', async ({ page }) => {
-  await openMoment(page, 'first-look?t=24s');
+test('opens the translated list of invariants from the header', async ({ page }) => {
+  await openPaused(page, 'first-look?t=24s');
   await page.getByRole('button', { name: /invariants hold/ }).click();
   await page.getByRole('heading', { name: /^Invariants/ }).click();
   await expect(page.getByRole('listitem').filter({ hasText: 'at most one leader in each leader epoch' })).toContainText(
@@ -117,7 +117,7 @@ test('the checks in the header lead to what each of them claims, in the reader�
 });
 
 test('the keyboard moves through the panel tabs and the More menu', async ({ page }) => {
-  await openMoment(page, HEALTHY);
+  await openPaused(page, HEALTHY);
   const side = page.getByRole('complementary', { name: 'Inspector' });
   await side.getByRole('tab', { name: 'Lens' }).press('ArrowRight');
   await expect(side.getByRole('tab', { name: 'Events', selected: true })).toBeFocused();
@@ -132,7 +132,7 @@ test('the keyboard moves through the panel tabs and the More menu', async ({ pag
 
 test('the event log keeps its scroll position while new events arrive', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 640 });
-  await openMoment(page, 'kill-the-leader?t=25s&panel=events');
+  await openPaused(page, 'kill-the-leader?t=25s&panel=events');
   const lines = page.locator('.events li');
   const line = await lines.nth(3).elementHandle();
   await page.getByRole('tabpanel').evaluate((panel) => panel.scrollTo(0, 200));

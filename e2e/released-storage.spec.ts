@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { decodeLink } from '../src/scenario/links/link.ts';
-import { expectAllInvariantsHold, hasMachines, playhead, sharedLink } from './reader.ts';
+import { expectAllInvariantsHold, waitForMachines, playhead, sharedLink } from './page-actions.ts';
 
 /** Browser storage that a released version left behind must open in every later version. */
 
@@ -71,7 +71,7 @@ test(
     await page.goto('/empty');
     await page.evaluate(restoreStorage, SAVED);
     await page.goto('/');
-    await hasMachines(page);
+    await waitForMachines(page);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
 
     await expect(page.getByRole('banner')).toContainText(expected.title);

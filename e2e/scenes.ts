@@ -2,7 +2,7 @@ import { firstLook } from '../src/scenario/built-in/first-look.ts';
 import { consumerOf, steadyProducer } from '../src/scenario/format/building-blocks.ts';
 import { encodeLink } from '../src/scenario/links/link.ts';
 
-/** Links that several specs open with `openMoment`, without the leading `#/1/`. */
+/** Links that several specs open with `openPaused`, without the leading `#/1/`. */
 
 /** Three running brokers. */
 export const HEALTHY = 'first-look?t=24s';

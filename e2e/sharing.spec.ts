@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from '@playwright/test';
-import { openMoment, openPage, openPanel, playhead, sharedLink } from './reader.ts';
+import { openPaused, openPage, openPanel, playhead, sharedLink } from './page-actions.ts';
 
-/** Ways out of the page and back into it: the same picture by a link, files, and a cluster that Kafka's tools described. */
+/** Tests export and import: links, files, and clusters described by Kafka's tools. */
 
 async function saved(
   page: Page,
@@ -18,8 +18,11 @@ async function saved(
   return { name: download.suggestedFilename(), text: bytes.toString('utf8'), bytes };
 }
 
-/** A picture as the browser reads it: its size, and how much of it is not of the colour of its corner. */
-function drawnOf(page: Page, png: Buffer): Promise<{ readonly size: readonly number[]; readonly drawnShare: number }> {
+/** Decodes a PNG in the browser and returns its size and the fraction of pixels that differ from its corner. */
+function inspectPng(
+  page: Page,
+  png: Buffer,
+): Promise<{ readonly size: readonly number[]; readonly drawnShare: number }> {
   return page.evaluate(async (base64) => {
     const image = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))]));
     const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
@@ -33,7 +36,7 @@ function drawnOf(page: Page, png: Buffer): Promise<{ readonly size: readonly num
   }, png.toString('base64'));
 }
 
-test('whoever opens a link sees what its sender looked at, in the sender’s language', async ({ page, browser }) => {
+test("restores the sender's UI state and language from a link", async ({ page, browser }) => {
   await openPage(page);
   await openPanel(page, 'Znodes');
   await page.getByRole('button', { name: 'Pause' }).click();
@@ -48,15 +51,15 @@ test('whoever opens a link sees what its sender looked at, in the sender’s lan
   await context.close();
 });
 
-test('a link of another version of the engine says so, and is played on', async ({ page }) => {
-  await openMoment(page, 'first-look?t=24s&v=1&hash=0123456789abcdef');
+test('warns about a link from another engine version and still plays it', async ({ page }) => {
+  await openPaused(page, 'first-look?t=24s&v=1&hash=0123456789abcdef');
   await expect(page.getByText(/not the same state.*Another version of the engine made the link/)).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(async () => (await playhead(page).innerText()) > '00:24.500').toBe(true);
 });
 
 test(
-  'a run is saved as a scenario, a trace, a picture and a cluster for docker; the scenario is dropped on the page and plays',
+  'exports a scenario, trace, image and docker-compose file, and plays the scenario when it is dropped on the page',
   { tag: '@journey' },
   async ({ page }) => {
     await openPage(page);
@@ -74,12 +77,12 @@ test(
     ).toContain('BecameLeader');
     expect((await saved(page, 'YAML')).text).toContain('--replica-assignment 1:2:3');
     const picture = await saved(page, 'SVG');
-    // Nothing in it needs the page: no variables, classes or addresses.
+    // The SVG is self-contained, with no variables, classes or URLs.
     expect(picture.text).not.toMatch(/var\(| class=| style=|https?:\/\/(?!www\.w3\.org)|<script/);
     expect(picture.text).toMatch(/>Broker 1<[\s\S]*>orders-0</);
     const png = await saved(page, 'PNG');
     expect([png.name, png.bytes.toString('hex', 0, 8)]).toEqual(['first-look.png', '89504e470d0a1a0a']);
-    const { size, drawnShare } = await drawnOf(page, png.bytes);
+    const { size, drawnShare } = await inspectPng(page, png.bytes);
     expect(size).toEqual(
       ['width', 'height'].map((side) =>
         Math.floor(2 * Number(new RegExp(`<svg[^>]* ${side}="([\\d.]+)"`).exec(picture.text)?.[1])),
@@ -104,7 +107,7 @@ test(
   },
 );
 
-test('what kafka-topics.sh --describe printed is pasted, and that cluster stands', async ({ page }) => {
+test('builds a cluster from pasted kafka-topics.sh --describe output', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Scenarios' }).click();
   await page.getByRole('button', { name: /described cluster/ }).click();
@@ -121,10 +124,10 @@ test('what kafka-topics.sh --describe printed is pasted, and that cluster stands
   );
 });
 
-test('what kafka-consumer-groups.sh printed and a plan are pasted: the group forms on the plan’s two brokers', async ({
+test('builds a group on two brokers from pasted kafka-consumer-groups.sh output and a reassignment plan', async ({
   page,
 }) => {
-  await openMoment(page, 'first-look?t=1s');
+  await openPaused(page, 'first-look?t=1s');
   await page.getByRole('button', { name: 'Scenarios' }).click();
   await page.getByRole('button', { name: /described cluster/ }).click();
   const dialog = page.getByRole('dialog');

@@ -1,26 +1,33 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { byPalette, lens, openMoment, setSpeed, switchLanguage, nextFrames } from './reader.ts';
+import {
+  runPaletteAction,
+  readPartitionState,
+  openPaused,
+  setSpeed,
+  switchLanguage,
+  nextFrames,
+} from './page-actions.ts';
 import { HEALTHY, LARGE_CLUSTER, clusterLink, FAILOVER, ZOMBIE } from './scenes.ts';
 
-/** The stage by hand: dragging, zooming, the small map; and that nothing on it overlaps, as the browser draws it. */
+/** Tests dragging, zooming and the minimap on the stage, and that no text overlaps. */
 
 async function openScene(page: Page, scene: string): Promise<void> {
   page.on('pageerror', (error) => {
     throw error;
   });
-  await openMoment(page, scene);
+  await openPaused(page, scene);
   await expect(page.getByRole('button', { name: /^Broker 1, / })).toBeVisible();
 }
 
-async function middleOf(thing: Locator): Promise<{ x: number; y: number }> {
+async function centreOf(thing: Locator): Promise<{ x: number; y: number }> {
   const box = await thing.boundingBox();
   if (box === null) throw new Error('expected it to be seen');
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** Picks up at the middle of one thing and holds it over the middle of another. */
-async function hold(page: Page, from: Locator, over: Locator): Promise<void> {
-  const [start, end] = [await middleOf(from), await middleOf(over)];
+/** Starts a drag at the centre of one element and moves it over the centre of another, without releasing. */
+async function dragOver(page: Page, from: Locator, over: Locator): Promise<void> {
+  const [start, end] = [await centreOf(from), await centreOf(over)];
   await page.mouse.move(start.x, start.y);
   await page.mouse.down();
   await page.mouse.move((start.x + end.x) / 2, (start.y + end.y) / 2, { steps: 3 });
@@ -32,16 +39,16 @@ const cable = (page: Page, state: string): Locator =>
   page.getByRole('button', { name: `Cable Broker 1 – Broker 2: ${state}` });
 
 test(
-  'a drag from one broker to another cuts their cable, the same again heals it, and a short press still opens the menu',
+  'cuts and heals a link by dragging between brokers, and still opens the menu on a click',
   { tag: '@journey' },
   async ({ page }) => {
     await openScene(page, HEALTHY);
-    await hold(page, broker(page, 1), broker(page, 2));
+    await dragOver(page, broker(page, 1), broker(page, 2));
     await expect(page.getByText('Cut the cable Broker 1 – Broker 2')).toBeVisible();
     await page.mouse.up();
     await expect(cable(page, 'cut')).toBeVisible();
     await expect(page.getByRole('menu')).toBeHidden();
-    await hold(page, broker(page, 2), broker(page, 1));
+    await dragOver(page, broker(page, 2), broker(page, 1));
     await expect(page.getByText('Heal the cable Broker 2 – Broker 1')).toBeVisible();
     await page.mouse.up();
     await expect(cable(page, 'whole')).toBeVisible();
@@ -50,27 +57,23 @@ test(
   },
 );
 
-test('the label of a cut cable lies above the packets, and stays on its cable when the stage is zoomed', async ({
-  page,
-}) => {
+test("draws a cut link's label above the packets and keeps it on the link when zoomed", async ({ page }) => {
   await openScene(page, HEALTHY);
   await broker(page, 1).click();
   await page.getByRole('menuitem', { name: /^Cables/ }).click();
   await page.getByRole('menuitemcheckbox', { name: /b3/ }).click();
-  // So a press reaches only what is drawn above the packets.
+  // With this, a click reaches only what is drawn above the packets.
   await page.locator('.sprites').evaluate((layer) => layer.style.setProperty('pointer-events', 'auto'));
   await page.getByText('b1 ↔ b3', { exact: true }).click();
   await expect(page.getByRole('menuitem', { name: /^Heal/ })).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('group', { name: 'Cluster' }).press('+');
   await expect(page.locator('.cable-labels .world')).toHaveAttribute('transform', /scale\(1\.5\)/);
-  await byPalette(page, 'zoom in');
+  await runPaletteAction(page, 'zoom in');
   await expect(page.locator('.cable-labels .world')).toHaveAttribute('transform', /scale\(2\.25\)/);
 });
 
-test('without a mouse: M picks up the cable, Tab finds the other machine, Enter cuts; Escape lets go', async ({
-  page,
-}) => {
+test('cuts a link with M, Tab and Enter, and cancels with Escape', async ({ page }) => {
   await openScene(page, HEALTHY);
   await broker(page, 1).focus();
   await page.keyboard.press('m');
@@ -87,29 +90,27 @@ test('without a mouse: M picks up the cable, Tab finds the other machine, Enter 
   await expect(hint).toBeHidden();
 });
 
-test('a partition that is dragged to a new broker is reassigned by Kafka', async ({ page }) => {
+test('reassigns a partition that is dragged to a new broker', async ({ page }) => {
   test.setTimeout(180_000);
   await page.setViewportSize({ width: 1440, height: 900 });
-  await openMoment(page, 'first-look?seed=1&do=4s:addBroker(brokerId=4)&t=24s');
+  await openPaused(page, 'first-look?seed=1&do=4s:addBroker(brokerId=4)&t=24s');
   await expect(broker(page, 4)).toHaveAccessibleName(/^Broker 4, running/, { timeout: 60_000 });
   const replica = page.locator('[data-host="b3"]').getByRole('button', { name: /^orders-0: / });
-  await hold(page, replica, broker(page, 4));
+  await dragOver(page, replica, broker(page, 4));
   await expect(page.getByText('Move orders-0 from Broker 3 to Broker 4')).toBeVisible();
   await page.mouse.up();
   await setSpeed(page, 10);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect.poll(async () => (await lens(page)).isr, { timeout: 90_000 }).toBe('1 2 4');
+  await expect.poll(async () => (await readPartitionState(page)).isr, { timeout: 90_000 }).toBe('1 2 4');
 });
 
-test('the wheel brings a broker’s tanks out of its bars, the map shows where one is, and 0 shows all again', async ({
-  page,
-}) => {
+test('zooms from bars to tanks with the wheel, shows the minimap, and resets with 0', async ({ page }) => {
   await openScene(page, LARGE_CLUSTER);
   const tank = page.getByRole('button', { name: /^orders-0: / });
   const map = page.getByRole('img', { name: /^The whole stage/ });
   await expect(tank).toHaveCount(0);
   await expect(map).toBeHidden();
-  const { x, y } = await middleOf(broker(page, 2));
+  const { x, y } = await centreOf(broker(page, 2));
   await page.mouse.move(x, y);
   for (let turn = 0; turn < 2; turn++) await page.mouse.wheel(0, -300);
   await expect(tank).not.toHaveCount(0);
@@ -126,33 +127,36 @@ test('the wheel brings a broker’s tanks out of its bars, the map shows where o
 });
 
 test('bars that were repainted one by one are those of a stage that is painted whole', async ({ page }) => {
-  await openMoment(page, clusterLink({ partitionCount: 102, atSeconds: 50 }));
+  await openPaused(page, clusterLink({ partitionCount: 102, atSeconds: 50 }));
   await expect(page.locator(BARS)).toHaveCount(1);
-  await greatestChange(page, 'keep');
+  await maxPixelDifference(page, 'keep');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.locator('.playhead')).toHaveText(/^(00:5[1-9]|01:)/);
-  // All bars of one card change at once, and then a few of the others.
-  await byPalette(page, 'kill broker 2');
+  // All bars of one card change at once, followed by a few on other cards.
+  await runPaletteAction(page, 'kill broker 2');
   await expect(page.getByRole('button', { name: /^Broker 2, (?!running)/ })).toBeVisible();
   await expect(page.locator('.playhead')).toHaveText(/^(00:5[4-9]|01:)/);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page.locator(BARS)).toHaveCount(1);
-  expect(await greatestChange(page, 'keep')).toBeGreaterThan(100);
+  expect(await maxPixelDifference(page, 'keep')).toBeGreaterThan(100);
   // The last view arrives a few frames after the pause.
-  await expect.poll(() => greatestChange(page, 'keep'), { intervals: [500] }).toBe(0);
+  await expect.poll(() => maxPixelDifference(page, 'keep'), { intervals: [500] }).toBe(0);
   const theme = page.getByRole('button', { name: /^(Light|Dark) theme/ });
   await theme.click();
-  await expect.poll(() => greatestChange(page, 'compare')).toBeGreaterThan(100);
+  await expect.poll(() => maxPixelDifference(page, 'compare')).toBeGreaterThan(100);
   await theme.click();
-  await expect.poll(() => greatestChange(page, 'compare'), { timeout: 5000 }).toBeLessThanOrEqual(ROUNDING);
+  await expect.poll(() => maxPixelDifference(page, 'compare'), { timeout: 5000 }).toBeLessThanOrEqual(ROUNDING);
 });
 
 const BARS = '.sprites[aria-hidden] canvas';
-/** Of 255. Under a clip the browser blends edges otherwise, by up to 17; a bar that is missed makes 249. */
+/**
+ * The tolerance per colour channel, out of 255. Clipping changes edge blending by up to 17; a missed bar differs by
+ * 249.
+ */
 const ROUNDING = 32;
 
-/** By how much any colour of any pixel of the bars differs from those that were kept last. */
-function greatestChange(page: Page, then: 'keep' | 'compare'): Promise<number> {
+/** Returns the largest channel difference between the bars' pixels and the last saved ones. */
+function maxPixelDifference(page: Page, then: 'keep' | 'compare'): Promise<number> {
   return page.locator(BARS).evaluate((canvas: HTMLCanvasElement, keeps) => {
     const keeper: Window & { kept?: Uint8ClampedArray } = window;
     const ground = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d');
@@ -184,19 +188,19 @@ const SIZES = [
 ] as const;
 for (const [name, { link, languages }] of Object.entries(SCENES))
   test(`no text on the stage overlaps another or is clipped at any window size: ${name}`, async ({ page }) => {
-    await openMoment(page, link);
+    await openPaused(page, link);
     for (const [i, size] of SIZES.entries()) {
       await page.setViewportSize(size);
       await switchLanguage(page, languages[i] ?? 'en');
       await nextFrames(page);
       await expect(page.locator('svg.stage text').first()).toBeVisible();
-      await expect.poll(() => page.evaluate(textFaults), { message: `at ${size.width}`, timeout: 5000 }).toEqual([]);
+      await expect.poll(() => page.evaluate(textOverlaps), { message: `at ${size.width}`, timeout: 5000 }).toEqual([]);
     }
   });
 
-test('on a laptop of 1280 by 720 no name of the first scene is cut, and groups stand in frames', async ({ page }) => {
+test('truncates no name of the default scenario at 1280 by 720, and frames consumer groups', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await openMoment(page, 'first-look?t=24s');
+  await openPaused(page, 'first-look?t=24s');
   const cut = page.locator('svg.stage text', { hasText: '…' });
   await expect(page.locator('svg.stage')).toContainText('admin client');
   await expect(cut).toHaveCount(0);
@@ -204,18 +208,18 @@ test('on a laptop of 1280 by 720 no name of the first scene is cut, and groups s
   await expect(page.locator('svg.stage')).toContainText('관리 클라이언트');
   await expect(cut).toHaveCount(0);
   await page.getByRole('button', { name: 'English' }).click();
-  await openMoment(page, 'rebalance?t=50s');
-  // On its name: in its middle lies a term of the glossary, which takes the pointer.
+  await openPaused(page, 'rebalance?t=50s');
+  // Click the name, because a glossary term in the centre would take the click.
   await page
     .getByRole('button', { name: 'group cooperative: rebalancing, gen 1' })
     .click({ position: { x: 20, y: 8 } });
   await expect(page.getByRole('tabpanel', { name: 'Clients' })).toContainText('coop-3');
   await expect(page.getByRole('button', { name: /^consumer (eager|coop)-/ })).toHaveCount(6);
-  expect(await page.evaluate(textFaults)).toEqual([]);
+  expect(await page.evaluate(textOverlaps)).toEqual([]);
 });
 
 test(
-  'a broker’s menu is small; the keyboard leads into its submenus and out again',
+  "keeps a broker's menu short, and enters and leaves its submenus by keyboard",
   { tag: '@journey' },
   async ({ page }) => {
     await openScene(page, HEALTHY);
@@ -238,7 +242,7 @@ test(
   },
 );
 
-test('on a projector the stage’s text is larger, also beside a lesson, and the pointer still finds its place', async ({
+test("enlarges the stage's text in projector mode, also beside a lesson, and maps the pointer correctly", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -246,39 +250,39 @@ test('on a projector the stage’s text is larger, also beside a lesson, and the
     (await page.locator('svg.stage').getByText('Broker 2', { exact: true }).boundingBox())?.width ?? 0;
   await openScene(page, HEALTHY);
   const usual = await nameWidth();
-  await openMoment(page, HEALTHY, 'projector');
+  await openPaused(page, HEALTHY, 'projector');
   expect(await nameWidth()).toBeGreaterThan(usual * 1.2);
   await expect(page.locator('svg.stage')).toHaveAttribute('data-form', 'wide');
-  expect(await page.evaluate(textFaults)).toEqual([]);
-  const at = await expectCableUnderPointer(page);
+  expect(await page.evaluate(textOverlaps)).toEqual([]);
+  const at = await expectLinkUnderPointer(page);
   await page.mouse.wheel(0, -200);
   await expect(page.locator('.stage-layers')).toHaveClass(/zoomed/);
-  expect(Math.abs((await middleOf(broker(page, 3))).x - at.x)).toBeLessThan(20);
+  expect(Math.abs((await centreOf(broker(page, 3))).x - at.x)).toBeLessThan(20);
   await page.goto('/?lang=en&projector#/1/lesson/high-watermark?seed=7');
   await expect(page.getByText(/Broker 1 leads orders-0/)).toBeVisible({ timeout: 60_000 });
   await expect(page.locator('svg.stage')).toHaveAttribute('data-form', 'wide');
   expect(await nameWidth()).toBeGreaterThan(usual * 1.08);
 });
 
-test('the stage of a small phone held sideways is drawn smaller with all its clients, and the pointer still finds its place', async ({
+test('scales down the stage with all its clients on a small phone in landscape, and maps the pointer correctly', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 568, height: 300 });
   await openScene(page, HEALTHY);
   await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', /^0/);
   await expect(page.getByRole('button', { name: /^consumer consumer-1/ })).toBeInViewport({ ratio: 0.9999 });
-  expect(await page.evaluate(textFaults)).toEqual([]);
-  await expectCableUnderPointer(page);
+  expect(await page.evaluate(textOverlaps)).toEqual([]);
+  await expectLinkUnderPointer(page);
   await page.mouse.wheel(0, -200);
   expect((await page.locator('.stage-map').boundingBox())?.width).toBeLessThan(100);
 });
 
-/** On a stage that is scaled, a cable that is carried to broker 3 must still end under the pointer. Answers with where that is. */
-async function expectCableUnderPointer(page: Page): Promise<{ readonly x: number; readonly y: number }> {
-  const at = await middleOf(broker(page, 3));
-  await hold(page, broker(page, 1), broker(page, 3));
+/** Asserts that a link dragged to broker 3 ends under the pointer on a scaled stage, and returns that position. */
+async function expectLinkUnderPointer(page: Page): Promise<{ readonly x: number; readonly y: number }> {
+  const at = await centreOf(broker(page, 3));
+  await dragOver(page, broker(page, 1), broker(page, 3));
   const distance = async (): Promise<number> => {
-    const hand = await middleOf(page.locator('.carry circle').last());
+    const hand = await centreOf(page.locator('.carry circle').last());
     return Math.hypot(hand.x - at.x, hand.y - at.y);
   };
   await expect.poll(distance).toBeLessThan(3);
@@ -286,8 +290,11 @@ async function expectCableUnderPointer(page: Page): Promise<{ readonly x: number
   return at;
 }
 
-/** Runs in the page: each pair of texts that overlap, and each text that leaves the stage. Letters are lower than their lines. */
-function textFaults(): string[] {
+/**
+ * Runs in the page and lists overlapping texts and texts outside the stage. It allows for glyphs being shorter than
+ * their line boxes.
+ */
+function textOverlaps(): string[] {
   const stage = document.querySelector('svg.stage')?.getBoundingClientRect() ?? new DOMRect();
   const texts = [...document.querySelectorAll<SVGTextElement>('.stage-layers text')]
     .map((element) => {
@@ -317,9 +324,7 @@ function textFaults(): string[] {
   return faults;
 }
 
-test('beside a crowd the running clock shows whole seconds, and its milliseconds once the run is paused', async ({
-  page,
-}) => {
+test('shows whole seconds while a large cluster plays, and milliseconds when paused', async ({ page }) => {
   await openScene(page, LARGE_CLUSTER);
   const clock = page.locator('.playhead span');
   await page.getByRole('button', { name: 'Play', exact: true }).click();

@@ -1,35 +1,35 @@
 import { expect, test, type Page } from '@playwright/test';
 import { startPageServer } from './page-server.ts';
-import { expectAllInvariantsHold, runs } from './reader.ts';
+import { expectAllInvariantsHold, waitUntilRunning } from './page-actions.ts';
 
-/** The built page as a guest of its host: any folder, no request elsewhere, quiet while nobody looks. */
+/** Tests static hosting: the page works from any folder, makes no external requests, and is idle while hidden. */
 
 test.use({ serviceWorkers: 'allow' });
 
-test('the static files work from any folder of any host, and ask for nothing outside it', async ({ page }) => {
+test('works from any folder and requests nothing outside it', async ({ page }) => {
   const server = await startPageServer({ folder: '/some/deep%20folder/' });
-  const asked: string[] = [];
-  page.on('request', (request) => asked.push(request.url()));
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
   try {
     await page.goto(server.address);
-    await runs(page);
+    await waitUntilRunning(page);
     await expect(page.getByRole('button', { name: /invariants hold/ })).toBeVisible();
-    expect(asked.length).toBeGreaterThan(3);
-    expect(asked.filter((url) => !url.startsWith(server.address) && !url.startsWith('blob:'))).toEqual([]);
+    expect(requested.length).toBeGreaterThan(3);
+    expect(requested.filter((url) => !url.startsWith(server.address) && !url.startsWith('blob:'))).toEqual([]);
   } finally {
     await page.goto('about:blank');
     server.close();
   }
 });
 
-/** The instant that the playhead shows, in milliseconds. */
+/** Returns the playhead's time in milliseconds. */
 async function shownMs(page: Page): Promise<number> {
   const clock = /(\d+):(\d+)\.(\d{3})/.exec(await page.locator('.playhead').innerText());
   return Number(clock?.[1]) * 60_000 + Number(clock?.[2]) * 1000 + Number(clock?.[3]);
 }
 
-test('a hidden tab, which gets no frames, stands still, loses nothing, and goes on where it was', async ({ page }) => {
-  // What a browser does to a tab in the background: its frames wait until it is seen again.
+test('pauses in a hidden tab and resumes where it was', async ({ page }) => {
+  // Simulate a background tab, whose animation frames wait until it is visible again.
   await page.addInitScript(() => {
     const give = window.requestAnimationFrame.bind(window);
     const waiting: FrameRequestCallback[] = [];
@@ -38,7 +38,7 @@ test('a hidden tab, which gets no frames, stands still, loses nothing, and goes 
     Object.assign(window, { tab });
   });
   await page.goto('/');
-  await runs(page);
+  await waitUntilRunning(page);
   await expect.poll(() => shownMs(page)).toBeGreaterThan(22_500);
   await page.evaluate('tab.hidden = true');
   const before = await shownMs(page);

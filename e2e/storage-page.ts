@@ -3,11 +3,11 @@ import { DISK_CASES } from '../src/runtime/storage/disk-contract.ts';
 import { openIndexedDbDisk } from '../src/runtime/storage/indexed-db-disk.ts';
 import { openRuns } from '../src/runtime/storage/open-runs.ts';
 
-/** What the storage journeys call in a real browser; the spec bundles this file into an empty page. */
+/** The browser side of the storage tests. The spec bundles this file into an empty page. */
 
 const LINE_BYTES = 700;
 
-/** The content that line `n` of the journal must have. */
+/** Returns the expected content of line `n` of the journal. */
 function lineOf(n: number): Uint8Array {
   return Uint8Array.from({ length: LINE_BYTES }, (_, i) => (n * 13 + i) & 255);
 }
@@ -29,7 +29,7 @@ async function openDisk(name: string): ReturnType<typeof openIndexedDbDisk> {
   return openIndexedDbDisk(name);
 }
 
-/** Runs every rule of the port; the failures, each with its title. */
+/** Runs the device store's contract suite and returns the failures with their titles. */
 export async function runDiskCases(): Promise<{ readonly count: number; readonly failures: readonly string[] }> {
   let number = 0;
   const failures: string[] = [];
@@ -50,8 +50,8 @@ export async function runDiskCases(): Promise<{ readonly count: number; readonly
   return { count: DISK_CASES.length, failures };
 }
 
-/** Commits batch after batch and never stops by itself; resolves once the first is durable. */
-export async function writeForEver(name: string): Promise<void> {
+/** Commits batches forever. Resolves once the first is durable. */
+export async function writeForever(name: string): Promise<void> {
   const opened = await openDisk(name);
   if (!opened.ok) throw new Error(opened.problem.message);
   const { flushSequence } = await opened.store.load();
@@ -61,7 +61,7 @@ export async function writeForEver(name: string): Promise<void> {
   })();
 }
 
-/** How many batches survived, and what is wrong with them. */
+/** Returns the number of batches that survived, and any inconsistency. */
 export async function inspect(name: string): Promise<{ readonly batches: number; readonly wrong: string | null }> {
   const opened = await openDisk(name);
   if (!opened.ok) return { batches: -1, wrong: opened.problem.message };
@@ -83,7 +83,7 @@ export async function inspect(name: string): Promise<{ readonly batches: number;
   return { batches: flushSequence, wrong: null };
 }
 
-/** Opens the list of runs and keeps it for as long as the page lives. */
+/** Opens the run store and holds its lock for the life of the page. */
 export async function takeRuns(): Promise<string> {
   const opened = await openRuns({ locks: navigator.locks });
   return opened.ok ? 'opened' : opened.problem.kind;

@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test';
 import { build } from 'vite';
-import { playhead, runs, setSpeed } from './reader.ts';
+import { playhead, waitUntilRunning, setSpeed } from './page-actions.ts';
 import type * as StoragePage from './storage-page.ts';
 
-/** Storage in a real browser: the rules of the port, a page that goes away in the middle of writing, and two tabs. */
+/** Tests storage in a real browser: the contract suite, closing the page during writes, and two tabs. */
 
 declare const highwaterStorage: typeof StoragePage;
 
@@ -34,22 +34,20 @@ async function open(page: Page): Promise<void> {
   await page.addScriptTag({ content: script });
 }
 
-test('IndexedDB keeps every rule of the device port', { tag: '@journey' }, async ({ page }) => {
+test('passes the device store contract with IndexedDB', { tag: '@journey' }, async ({ page }) => {
   await open(page);
   const report = await page.evaluate(() => highwaterStorage.runDiskCases());
   expect(report.failures).toEqual([]);
   expect(report.count).toBeGreaterThan(8);
 });
 
-test('a page that goes away in the middle of writing leaves whole batches, and the next goes on from there', async ({
-  context,
-}) => {
+test('leaves only complete batches when a page closes during writes, and resumes from them', async ({ context }) => {
   let before = 0;
   for (let round = 0; round < 4; round++) {
     const page = await context.newPage();
     await open(page);
-    await page.evaluate(() => highwaterStorage.writeForEver('torn'));
-    // Only so that each round ends at another place.
+    await page.evaluate(() => highwaterStorage.writeForever('torn'));
+    // Vary the delay, so that each round stops at a different point.
     await page.waitForTimeout(60 + round * 90);
     if (round % 2 === 0) await page.close();
     else await open(page);
@@ -63,24 +61,20 @@ test('a page that goes away in the middle of writing leaves whole batches, and t
   }
 });
 
-test(
-  'a second tab does not get the runs, and gets them once the first is gone',
-  { tag: '@journey' },
-  async ({ context }) => {
-    const [first, second] = [await context.newPage(), await context.newPage()];
-    await open(first);
-    await open(second);
-    expect(await first.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
-    expect(await second.evaluate(() => highwaterStorage.takeRuns())).toBe('otherTab');
-    await first.reload();
-    await open(first);
-    expect(await first.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
-    await first.close();
-    expect(await second.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
-  },
-);
+test('denies a second tab the run store until the first is gone', { tag: '@journey' }, async ({ context }) => {
+  const [first, second] = [await context.newPage(), await context.newPage()];
+  await open(first);
+  await open(second);
+  expect(await first.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
+  expect(await second.evaluate(() => highwaterStorage.takeRuns())).toBe('otherTab');
+  await first.reload();
+  await open(first);
+  expect(await first.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
+  await first.close();
+  expect(await second.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
+});
 
-test('a tab of an older page that keeps a disk open is told of, not waited for; once it is gone the disk is there', async ({
+test('reports a disk that an older tab blocks instead of waiting, and opens it once that tab is gone', async ({
   context,
 }) => {
   const [old, page] = [await context.newPage(), await context.newPage()];
@@ -101,11 +95,11 @@ test('a tab of an older page that keeps a disk open is told of, not waited for; 
   await expect.poll(() => page.evaluate(() => highwaterStorage.inspect('older'))).toEqual({ batches: 0, wrong: null });
 });
 
-test('a disk that the browser deleted between two visits is written anew, and the page says so', async ({ page }) => {
+test('rewrites a disk that the browser deleted between visits, and shows a notice', async ({ page }) => {
   test.setTimeout(120_000);
   await page.goto('/');
-  await runs(page);
-  // The cluster plays before any disk is there; by now the run has marked how far they are.
+  await waitUntilRunning(page);
+  // The cluster plays before its disks exist. By this time the run has recorded their progress.
   await expect.poll(async () => (await playhead(page).innerText()) > '00:28.000', { timeout: 60_000 }).toBe(true);
   await open(page);
   const deleted = await page.evaluate(async () => {

@@ -1,20 +1,27 @@
 import { expect, test, type Page } from '@playwright/test';
-import { byPalette, choose, lens, openMoment, playhead, sharedLink } from './reader.ts';
+import {
+  runPaletteAction,
+  chooseMenuItem,
+  readPartitionState,
+  openPaused,
+  playhead,
+  sharedLink,
+} from './page-actions.ts';
 
-/** Time is in the reader's hands: back to any moment, and another future from there. */
+/** Tests seeking to the past and branching from it. */
 
 const slider = (page: Page) => page.getByRole('slider', { name: 'The moment that is shown' });
 const clock = (page: Page): Promise<string> => playhead(page).innerText();
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 
-/** Presses a button that leads to another moment of the past, and waits until that is shown. */
+/** Clicks a button that seeks, and waits until the new time is shown. */
 async function step(page: Page, button: string): Promise<void> {
   const from = await clock(page);
   await press(page, button);
   await expect(playhead(page)).not.toHaveText(from);
 }
 
-/** Steps back until the page stands at the very moment of an event that Events lists now. */
+/** Steps back to the exact time of an event that the Events panel lists. */
 async function stepBackTo(page: Page, event: RegExp): Promise<void> {
   const at = await page
     .locator('.event-moment')
@@ -27,11 +34,9 @@ async function stepBackTo(page: Page, event: RegExp): Promise<void> {
   await expect(playhead(page)).toHaveText(at);
 }
 
-test('the timeline is dragged to a past moment and the whole stage is there; steps lead from event to event, and one press to the present', async ({
-  page,
-}) => {
-  await openMoment(page, 'first-look?t=24s');
-  const present = await lens(page);
+test('seeks by dragging the timeline, steps between events, and returns to the present', async ({ page }) => {
+  await openPaused(page, 'first-look?t=24s');
+  const present = await readPartitionState(page);
   const line = await slider(page).boundingBox();
   if (line === null) throw new Error('a timeline expected');
   await page.mouse.move(line.x + line.width * 0.55, line.y + 34);
@@ -52,24 +57,24 @@ test('the timeline is dragged to a past moment and the whole stage is there; ste
   await page.getByRole('button', { name: 'Watch again' }).click();
   await page.locator('.past-bar').getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByText('This is the past. The cluster waits.')).toBeVisible();
-  await byPalette(page, 'watch again');
+  await runPaletteAction(page, 'watch again');
   await expect(page.getByText('Watching the past again.')).toBeVisible();
   await page.getByRole('button', { name: /^Back to the present/ }).click();
   await expect(page.getByText('Watching the past again.')).toBeHidden();
   await expect(page.getByText('This is the past. The cluster waits.')).toBeHidden();
   await expect(playhead(page)).toHaveText('00:24.000');
-  await expect.poll(() => lens(page)).toEqual(present);
+  await expect.poll(() => readPartitionState(page)).toEqual(present);
 });
 
 test(
-  'what if broker 3 had died instead: a branch from the past, both futures side by side, undone and done again, there after a reload',
+  'creates a branch from the past, compares it, undoes and redoes it, and keeps it after a reload',
   { tag: '@journey' },
   async ({ page }) => {
     test.setTimeout(240_000);
-    await openMoment(page, 'first-look?do=24s:killProcess(b1)&t=40s');
-    await expect.poll(async () => (await lens(page)).leader).toBe(2);
+    await openPaused(page, 'first-look?do=24s:killProcess(b1)&t=40s');
+    await expect.poll(async () => (await readPartitionState(page)).leader).toBe(2);
     while ((await clock(page)) >= '00:24.000') await step(page, 'Back to the event before');
-    await choose(page, 'Menu of Broker 3', /^Kill/);
+    await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
     await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
 
@@ -78,7 +83,7 @@ test(
     const other = page.getByRole('region', { name: 'the original run' });
     await expect(other.getByText(/^Broker 3: killed here, running there/)).toBeVisible({ timeout: 30_000 });
     const markedCards = page.getByRole('group', { name: 'Cluster' }).getByText('≠').locator('xpath=../..');
-    // On both stages.
+    // The card is marked on both stages.
     await expect(markedCards.filter({ hasText: 'Broker 3' })).toHaveCount(2);
     await other.getByRole('button', { name: 'Stop comparing' }).click();
     await expect(markedCards).toHaveCount(0);
@@ -87,34 +92,32 @@ test(
     await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible({ timeout: 30_000 });
     await page.getByRole('button', { name: 'Do it again' }).click();
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
-    // Until its machines are there a reload would still go on where the run was.
+    // Until the branch's machines have started, a reload would resume the previous state.
     await expect(page.getByRole('button', { name: '2 futures' })).toBeEnabled({ timeout: 30_000 });
 
     await page.reload();
     await page.getByRole('button', { name: '2 futures' }).click({ timeout: 60_000 });
     await page.getByRole('dialog').getByRole('button', { name: 'Go on there' }).click();
-    await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
+    await expect.poll(async () => (await readPartitionState(page)).leader, { timeout: 60_000 }).toBe(2);
   },
 );
 
-test('steps stop at a truncation, a refusal and a change of the ISR, or at the events of one broker alone', async ({
-  page,
-}) => {
-  await openMoment(page, 'acks1-loses-data?t=66s&panel=events');
+test("steps to a truncation, a rejection and an ISR change, or through one broker's events", async ({ page }) => {
+  await openPaused(page, 'acks1-loses-data?t=66s&panel=events');
   await stepBackTo(page, /Broker 1 cuts payments-0/);
-  await openMoment(page, 'min-isr-refusal?t=54s&panel=events');
+  await openPaused(page, 'min-isr-refusal?t=54s&panel=events');
   await stepBackTo(page, /refuses Produce/);
   await stepBackTo(page, /Broker 3 is out of the ISR/);
-  await choose(page, 'Broker 2, stopped', /^Show details/);
+  await chooseMenuItem(page, 'Broker 2, stopped', /^Show details/);
   while ((await clock(page)) >= '00:28.000') await step(page, 'Back to the last event of Broker 2');
-  // Past the topic, its election and its consumer, to where the scenario stops this broker.
+  // Step back past the topic's creation, its election and its consumer, to where the scenario stops this broker.
   await expect(page.getByRole('button', { name: /^orders-0: / })).toHaveCount(0);
   await press(page, 'To the next event of Broker 2');
   await expect(playhead(page)).toHaveText('00:28.000');
 });
 
-test('steps of a partition pass over what is not about it', async ({ page }) => {
-  await openMoment(page, 'first-look?do=24s:killProcess(b1)&do=40s:killProcess(consumer-1)&t=42s');
+test("skips unrelated events when stepping through a partition's events", async ({ page }) => {
+  await openPaused(page, 'first-look?do=24s:killProcess(b1)&do=40s:killProcess(consumer-1)&t=42s');
   await step(page, 'Back to the event before');
   await expect(playhead(page)).toHaveText('00:40.000');
   await page.getByRole('button', { name: /^Back to the present/ }).click();
@@ -124,8 +127,8 @@ test('steps of a partition pass over what is not about it', async ({ page }) => 
   await expect(page.getByRole('status', { name: 'Narrator' })).toContainText('orders-0');
 });
 
-test('a branch has disks of its own in IndexedDB, with the files of the moment at which it began', async ({ page }) => {
-  /** Databases of broker 1 with the file that it wrote at its first start. */
+test('gives a branch its own IndexedDB disks with the files from its starting point', async ({ page }) => {
+  /** Lists the databases of broker 1 that contain the file written at its first start. */
   const disks = (): Promise<string[]> =>
     page.evaluate(async () => {
       const result = <T>(request: IDBRequest<T>): Promise<T> =>
@@ -140,7 +143,7 @@ test('a branch has disks of its own in IndexedDB, with the files of the moment a
       }
       return found;
     });
-  await openMoment(page, 'first-look?t=24s');
+  await openPaused(page, 'first-look?t=24s');
   const before = await disks();
   expect(before).toHaveLength(1);
   await step(page, 'Back to the event before');
@@ -153,9 +156,9 @@ test('a branch has disks of its own in IndexedDB, with the files of the moment a
   expect(await disks()).toHaveLength(1);
 });
 
-test('a moment of the past is on the stage exactly as it was live, also from behind a reload', async ({ page }) => {
-  await openMoment(page, 'first-look?t=24s&panel=events');
-  await choose(page, 'Menu of Broker 3', /^Kill/);
+test('shows a past time exactly as it was live, also after a reload', async ({ page }) => {
+  await openPaused(page, 'first-look?t=24s&panel=events');
+  await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
   const stage = (): Promise<string> => page.getByRole('group', { name: 'Cluster' }).ariaSnapshot();
   const live = await stage();
@@ -171,7 +174,7 @@ test('a moment of the past is on the stage exactly as it was live, also from beh
   await press(page, 'Play');
   await expect.poll(async () => (await clock(page)) > '00:25.500').toBe(true);
   await lookBack();
-  // It played when it was left, so it plays on, past the second that the button names.
+  // The run was playing before the reload, so it plays on past the time on the button.
   const back = page.getByRole('button', { name: /^Back to the present/ });
   const leftAt = /\d\d:\d\d/.exec(await back.innerText())?.[0];
   await back.click();
@@ -181,11 +184,11 @@ test('a moment of the past is on the stage exactly as it was live, also from beh
   await lookBack();
 });
 
-test('Play in the past begins a branch, which is named, shared with the machine selected, and deleted; the page says what it kept', async ({
+test('starts a branch on Play in the past, which can be renamed, shared and deleted, and reports the stored history', async ({
   page,
   context,
 }) => {
-  await openMoment(page, 'first-look?t=24s');
+  await openPaused(page, 'first-look?t=24s');
   await step(page, 'Back to the event before');
   await press(page, 'Play');
   await press(page, 'Pause');
@@ -197,7 +200,7 @@ test('Play in the past begins a branch, which is named, shared with the machine 
   await page.keyboard.press('Enter');
   await expect(dialog.getByText('quiet')).toBeVisible();
   await press(page, 'Close');
-  await choose(page, 'Menu of Broker 2', /^Show details/);
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Show details/);
   const link = await sharedLink(page);
   const other = await context.newPage();
   await other.goto(link);
@@ -212,27 +215,27 @@ test('Play in the past begins a branch, which is named, shared with the machine 
   await expect(dialog.getByRole('listitem')).toHaveText([/^the original run/]);
 });
 
-test('to start over forgets what was done and keeps what was chosen', async ({ page }) => {
-  await openMoment(page, 'first-look?seed=7&do=1s:killProcess(b2)&t=2s');
+test('drops the commands but keeps the chosen seed when starting over', async ({ page }) => {
+  await openPaused(page, 'first-look?seed=7&do=1s:killProcess(b2)&t=2s');
   await press(page, 'Futures: only this one');
   await press(page, 'Start over');
   await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible({ timeout: 60_000 });
   await press(page, 'Pause');
-  await choose(page, 'Menu of Broker 2', /^Kill/);
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible();
-  await byPalette(page, 'start over');
+  await runPaletteAction(page, 'start over');
   await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible({ timeout: 60_000 });
   expect(await sharedLink(page)).toContain('first-look?seed=7&');
 });
 
-test('far back in a long run the stage is what a link to that moment shows, and the page says what it kept', async ({
+test('shows the same state far back in a long run as a link to that time, and reports the stored history', async ({
   page,
 }) => {
   const run = 'first-look?do=300s:killProcess(b2)';
   const stage = (): Promise<string> => page.getByRole('group', { name: 'Cluster' }).ariaSnapshot();
-  await openMoment(page, `${run}&t=1200s`);
+  await openPaused(page, `${run}&t=1200s`);
   await expect(playhead(page)).toHaveText('20:00.000');
-  // Until the line shows an hour.
+  // Zoom out until the timeline shows an hour.
   for (let i = 0; i < 5; i++) await press(page, 'Show more time');
   const line = await slider(page).boundingBox();
   if (line === null) throw new Error('a timeline expected');
@@ -252,7 +255,7 @@ test('far back in a long run the stage is what a link to that moment shows, and 
     /Of the past, [1-9]\d+ moments are kept whole \(about [\d.]+ MB\)\. What lies between, .* is computed again/,
   );
   for (const one of seen) {
-    await openMoment(page, `${run}&${one.moment}`);
+    await openPaused(page, `${run}&${one.moment}`);
     await expect.poll(stage).toBe(one.stage);
   }
 });

@@ -1,19 +1,19 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { choose, lens, openMoment, openPanel, playhead, sharedLink } from './reader.ts';
+import { chooseMenuItem, readPartitionState, openPaused, openPanel, playhead, sharedLink } from './page-actions.ts';
 
-/** Asking Why? of what is stuck, by the page alone. */
+/** Tests Why? through the UI. */
 
 function answer(page: Page): Locator {
   return page.getByRole('region', { name: 'Why?' });
 }
 
 test(
-  'Why? leads from a new leader back to the kill, and each sentence to its moment and its machine',
+  'traces a new leader back to the kill, and links each step to its time and machine',
   { tag: '@journey' },
   async ({ page }) => {
     test.setTimeout(120_000);
-    await openMoment(page, 'first-look?t=24s');
-    await choose(page, 'Menu of Broker 1', /^Kill/);
+    await openPaused(page, 'first-look?t=24s');
+    await chooseMenuItem(page, 'Menu of Broker 1', /^Kill/);
     await expect(page.getByRole('status', { name: 'Narrator' })).toContainText('killed');
     await page.getByRole('button', { name: 'Why?', exact: true }).last().click();
     await expect(answer(page).getByText('Somebody killed broker 1.')).toBeVisible();
@@ -21,7 +21,7 @@ test(
     await expect(answer(page)).toBeHidden();
     await page.getByRole('combobox').first().selectOption({ label: '5×' });
     await page.getByRole('button', { name: 'Play', exact: true }).click();
-    await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
+    await expect.poll(async () => (await readPartitionState(page)).leader, { timeout: 60_000 }).toBe(2);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await page
       .getByRole('tabpanel')
@@ -39,7 +39,7 @@ test(
   },
 );
 
-test('Why? is asked by keyboard, of a machine, in Korean', async ({ page }) => {
+test('asks Why? about a machine by keyboard, in Korean', async ({ page }) => {
   await page.goto('/?lang=ko');
   await expect(page.getByRole('button', { name: /^브로커 2, / })).toBeVisible({ timeout: 60_000 });
   const menu = page.getByRole('button', { name: '브로커 2 메뉴' });
@@ -52,10 +52,8 @@ test('Why? is asked by keyboard, of a machine, in Korean', async ({ page }) => {
   await expect(region.getByRole('listitem').first()).toContainText(/브로커 2/);
 });
 
-test('Why? of a refused record leads back to a broker that was stopped; of a high watermark, to the ISR', async ({
-  page,
-}) => {
-  await openMoment(page, 'min-isr-refusal?t=54s');
+test('traces a rejected record to a stopped broker, and a high watermark to the ISR', async ({ page }) => {
+  await openPaused(page, 'min-isr-refusal?t=54s');
   await page.getByRole('button', { name: /^orders-0: leader, high watermark/ }).click();
   await page.getByRole('menuitem', { name: 'Why does the water stand there?' }).click();
   await expect(answer(page).getByRole('heading')).toContainText('high watermark of orders-0');
@@ -70,10 +68,8 @@ test('Why? of a refused record leads back to a broker that was stopped; of a hig
   await expect(answer(page).getByRole('listitem').last()).toContainText(/broker 3.*stop/i);
 });
 
-test('Why? of a lost record is answered while the broker that had it is still dead, and a link carries the question', async ({
-  page,
-}) => {
-  await openMoment(page, 'acks1-loses-data?t=47s');
+test('explains a lost record while its broker is still down, and includes the question in a link', async ({ page }) => {
+  await openPaused(page, 'acks1-loses-data?t=47s');
   await page.getByRole('button', { name: /^payments-0: leader, high watermark/ }).click();
   await page.getByRole('menuitem', { name: 'Why were records lost?' }).click();
   await expect(answer(page).getByRole('heading')).toHaveText('Why is the record at offset 4 of payments-0 lost?');
@@ -81,10 +77,10 @@ test('Why? of a lost record is answered while the broker that had it is still de
   expect(await sharedLink(page)).toContain('&why=lost:payments-0&');
 });
 
-test('the mark of lost records asks Why?, on the stage and in the lens, by pointer and by keyboard', async ({
+test('opens Why? from the lost-records marker on the stage and in the partition panel, by pointer and keyboard', async ({
   page,
 }) => {
-  await openMoment(page, 'acks1-loses-data?t=47s');
+  await openPaused(page, 'acks1-loses-data?t=47s');
   const mark = page
     .getByRole('group', { name: 'Cluster' })
     .getByRole('button', { name: 'Why were records lost? payments-0, 1 lost' });
@@ -103,12 +99,10 @@ test('the mark of lost records asks Why?, on the stage and in the lens, by point
   }
 });
 
-test('a partition that has lost records twice offers each loss, and a link carries which one is asked', async ({
-  page,
-}) => {
+test("offers each of a partition's two losses, and includes the selected one in a link", async ({ page }) => {
   const send = 'produce(client=producer-1;topic=payments;partition=0;value=again)';
   const again = ['100s:cutLink(from=b1;to=b2)', `100s:${send}`, '103s:powerOff(machine=b2)'];
-  await openMoment(page, `acks1-loses-data?do=${again.join('&do=')}&why=lost:payments-0&t=120s`);
+  await openPaused(page, `acks1-loses-data?do=${again.join('&do=')}&why=lost:payments-0&t=120s`);
   const losses = answer(page).getByRole('group', { name: 'Each loss has its own cause' }).getByRole('button');
   await expect(losses).toHaveText([/^00:4\d.*1 lost$/, /^01:[45]\d.*1 lost$/]);
   await expect(losses.first()).toHaveAttribute('aria-pressed', 'true');
@@ -117,15 +111,15 @@ test('a partition that has lost records twice offers each loss, and a link carri
   await expect(answer(page).getByRole('list')).toContainText('Broker 2 lost power');
   await expect(losses.last()).toHaveAttribute('aria-pressed', 'true');
   const link = await sharedLink(page);
-  await openMoment(page, link.slice(link.indexOf('#/1/') + '#/1/'.length));
+  await openPaused(page, link.slice(link.indexOf('#/1/') + '#/1/'.length));
   await expect(answer(page).getByRole('list')).toContainText('Broker 2 lost power');
 });
 
-test('Why? of an idle consumer counts members and partitions; a sentence leads to its message, which says its version', async ({
+test('explains an idle consumer by member and partition counts, and links to the message with its version', async ({
   page,
 }) => {
-  await openMoment(page, 'one-consumer-too-many?t=50s');
-  await choose(page, 'consumer consumer-4', /^Why\?/);
+  await openPaused(page, 'one-consumer-too-many?t=50s');
+  await chooseMenuItem(page, 'consumer consumer-4', /^Why\?/);
   await expect(answer(page).getByRole('heading')).toHaveText('Why has consumer-4 nothing to read?');
   await expect(answer(page)).toContainText('4 members for 3 partitions');
   await answer(page)
@@ -136,7 +130,7 @@ test('Why? of an idle consumer counts members and partitions; a sentence leads t
   await expect(page.getByRole('heading', { name: /JoinGroup.*request, version 9, \d+ bytes/ })).toBeVisible();
 });
 
-test('while the run plays, the lens’s explanation is titled with its moment and no offset; paused, it is of the one that is shown', async ({
+test('titles the high watermark explanation with its time during playback, and follows the shown time when paused', async ({
   page,
 }) => {
   await page.goto('/?lang=en&paused#/1/first-look?t=30s');

@@ -33,7 +33,7 @@ export function isAwaitingFirstView({ phase, view }: Pick<PlaygroundState, 'phas
 }
 
 /** Returns whether the view has invariant results. They arrive after the first view of a long replay. */
-export function isChecked({ view }: Pick<PlaygroundState, 'view'>): boolean {
+export function waitForInvariants({ view }: Pick<PlaygroundState, 'view'>): boolean {
   return view.invariants.length > 0;
 }
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { clusterHealthOf, type HealthStatus } from '../../projection/cluster-health.ts';
-import { brokerOutlines, focusKey, isChecked } from '../../app/store/selectors.ts';
+import { brokerOutlines, focusKey, waitForInvariants } from '../../app/store/selectors.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';
@@ -31,7 +31,7 @@ export function ClusterHealthStatus() {
     () => clusterHealthOf({ partitions, brokers, topics, configs, run, quorum, links, lostRecordCount }, focus),
     [partitions, brokers, topics, configs, run, quorum, links, lostRecordCount, focus],
   );
-  const isKnown = usePlayground(isChecked);
+  const isKnown = usePlayground(waitForInvariants);
   if (standing.kind === 'empty' || !isKnown) return <span className="standing" />;
   // Data loss is permanent, so it comes first but does not replace the current status.
   const isLost = lostRecordCount > 0;

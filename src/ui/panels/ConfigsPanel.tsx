@@ -1,7 +1,7 @@
 import { useId, useMemo, useState } from 'react';
 import { configRows, configSubjects, type ConfigRow } from '../../projection/configs/config-rows.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { isChecked } from '../../app/store/selectors.ts';
+import { waitForInvariants } from '../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { allowedLossEn, invariantsEn, oldBugLossEn } from '../i18n/invariants-en.ts';
@@ -31,7 +31,7 @@ export function ConfigsPanel() {
   const found = rows.filter((row) => matches(row, search, (one) => describeConfig(one, strings, language)));
   const idle = found.filter((row) => !row.obeyed && row.source === 'kafka');
   const shown = showsIdle || search !== '' ? found : found.filter((row) => !idle.includes(row));
-  const hasInvariants = usePlayground(isChecked);
+  const hasInvariants = usePlayground(waitForInvariants);
   // Wait for the invariants, which would otherwise push the configs down when they arrive.
   if (!hasInvariants) return null;
   return (

@@ -1,82 +1,81 @@
 import { expect, test } from '@playwright/test';
 import {
-  choose,
+  chooseMenuItem,
   expectAllInvariantsHold,
-  lens,
+  readPartitionState,
   openPage,
   playhead,
   setSpeed,
   sharedLink,
-  openWithout,
-  runs,
-} from './reader.ts';
+  openWithDelayedScript,
+  waitUntilRunning,
+} from './page-actions.ts';
 
-/** A person's first minutes: water rises, the leader is killed, another leads, the tab is reloaded, the link is shared. */
+/**
+ * A user's first minutes: records are committed, the leader is killed and replaced, the tab is reloaded and a link is
+ * shared.
+ */
 
-test(
-  'with no click the cluster runs: records are committed and the consumer drinks',
-  { tag: '@journey' },
-  async ({ page }) => {
-    await openPage(page);
-    const before = await lens(page);
-    expect(before).toMatchObject({ leader: 1, epoch: 0 });
-    await expect.poll(async () => (await lens(page)).highWatermark).toBeGreaterThan(before.highWatermark);
-    await expectAllInvariantsHold(page);
-    await expect(page.getByRole('button', { name: /^consumer/ })).toBeVisible();
-  },
-);
+test('commits and consumes records without any interaction', { tag: '@journey' }, async ({ page }) => {
+  await openPage(page);
+  const before = await readPartitionState(page);
+  expect(before).toMatchObject({ leader: 1, epoch: 0 });
+  await expect.poll(async () => (await readPartitionState(page)).highWatermark).toBeGreaterThan(before.highWatermark);
+  await expectAllInvariantsHold(page);
+  await expect(page.getByRole('button', { name: /^consumer/ })).toBeVisible();
+});
 
 test('a slow start shows progress until the cluster runs', { tag: '@journey' }, async ({ page }) => {
-  const letStart = await openWithout(page, /\/assets\/history-worker-/);
+  const releaseScript = await openWithDelayedScript(page, /\/assets\/history-worker-/);
   await expect(page.locator('.loading').getByRole('heading')).toBeVisible();
   await expect(page.locator('.skeleton')).toBeVisible();
   await expect(page.locator('.transport .play')).toBeDisabled();
-  letStart();
-  await runs(page);
+  releaseScript();
+  await waitUntilRunning(page);
   await expect(page.locator('.loading')).toBeHidden();
 });
 
 test('the cluster is shown while the machines start, and a command waits until they run', async ({ page }) => {
-  const letStart = await openWithout(page, /\/assets\/machine-worker-/);
+  const releaseScript = await openWithDelayedScript(page, /\/assets\/machine-worker-/);
   await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
-  await choose(page, 'Menu of Broker 2', /^Kill/);
-  letStart();
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Kill/);
+  releaseScript();
   await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible({ timeout: 60_000 });
   await setSpeed(page, 10);
-  // Their hashes have been compared many times by then.
+  // By then their hashes have been compared many times.
   await expect.poll(async () => (await playhead(page).innerText()) > '00:28.000').toBe(true);
   await expectAllInvariantsHold(page);
 });
 
 test(
-  'the leader is killed: its session expires, the next in sync leads with a higher epoch; a reload is a power cut; the link plays the same run',
+  'fails over after the leader is killed, treats a reload as a power cut, and replays the run from its link',
   { tag: '@journey' },
   async ({ page, browser }) => {
     test.setTimeout(240_000);
     await openPage(page);
     await setSpeed(page, 5);
-    await choose(page, 'Menu of Broker 1', /^Kill/);
+    await chooseMenuItem(page, 'Menu of Broker 1', /^Kill/);
     await expect(page.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
-    await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
-    expect((await lens(page)).epoch).toBeGreaterThan(0);
-    const killed = await lens(page);
+    await expect.poll(async () => (await readPartitionState(page)).leader, { timeout: 60_000 }).toBe(2);
+    expect((await readPartitionState(page)).epoch).toBeGreaterThan(0);
+    const killed = await readPartitionState(page);
     await expect
-      .poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 })
+      .poll(async () => (await readPartitionState(page)).highWatermark, { timeout: 60_000 })
       .toBeGreaterThan(killed.highWatermark);
 
     await page.getByRole('button', { name: 'Pause' }).click();
     const shared = await sharedLink(page);
     expect(shared).toMatch(/#\/1\/first-look\?seed=1.*killProcess\(b1\)/);
-    const atShare = await lens(page);
+    const atShare = await readPartitionState(page);
     const elsewhere = await browser.newContext();
     const other = await elsewhere.newPage();
     await other.goto(shared);
     await expect(other.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible({ timeout: 60_000 });
     await expect(other.getByText(/came to the same state \(trace hash [0-9a-f]{16}\)/)).toBeVisible();
-    await expect.poll(() => lens(other)).toEqual(atShare);
+    await expect.poll(() => readPartitionState(other)).toEqual(atShare);
     await other.getByRole('button', { name: 'Play' }).click();
     await expect
-      .poll(async () => (await lens(other)).highWatermark, { timeout: 60_000 })
+      .poll(async () => (await readPartitionState(other)).highWatermark, { timeout: 60_000 })
       .toBeGreaterThan(atShare.highWatermark);
     await other.goto('about:blank');
     await other.goto(shared.replace(/hash=[0-9a-f]{16}/, 'hash=0123456789abcdef'));
@@ -90,27 +89,27 @@ test(
     await expect(page.getByRole('button', { name: /^Broker 1, (starting|running)/ })).toBeVisible({ timeout: 60_000 });
     await setSpeed(page, 10);
     await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
-    await expect.poll(async () => (await lens(page)).isr.split(' ').length, { timeout: 90_000 }).toBe(3);
-    const recovered = await lens(page);
+    await expect.poll(async () => (await readPartitionState(page)).isr.split(' ').length, { timeout: 90_000 }).toBe(3);
+    const recovered = await readPartitionState(page);
     await expect
-      .poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 })
+      .poll(async () => (await readPartitionState(page)).highWatermark, { timeout: 60_000 })
       .toBeGreaterThan(recovered.highWatermark);
   },
 );
 
-test('while the run is paused, what is done to the cluster is seen at once, and a dialog plays on to its answer', async ({
+test("shows a command's effect at once while paused, and plays on until a dialog gets its response", async ({
   page,
 }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Pause' }).click();
   await setSpeed(page, 10);
-  await choose(page, 'Menu of Broker 1', /^Kill/);
+  await chooseMenuItem(page, 'Menu of Broker 1', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
   await expect(page.getByRole('status', { name: 'Narrator' })).toHaveText(/Broker 1 was killed/);
   await page.getByRole('button', { name: 'Add a topic' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel(/name/i).first().fill('two words');
-  // Kafka looks at the replication factor first, and one broker is down.
+  // Kafka validates the replication factor first, and one broker is down.
   await dialog.getByLabel('Replication factor').fill('2');
   await dialog.getByRole('button', { name: /create/i }).click();
   await dialog.getByRole('button', { name: 'Play' }).click();
@@ -120,7 +119,7 @@ test('while the run is paused, what is done to the cluster is seen at once, and 
 });
 
 test(
-  'Korean and dark are a press away, and a broken link is refused with its place',
+  "switches to Korean and the dark theme, and rejects a malformed link with the error's position",
   { tag: '@journey' },
   async ({ page }) => {
     await openPage(page);

@@ -1,13 +1,20 @@
 import { expect, test } from '@playwright/test';
-import { choose, openMoment, openPanel, runs, hasMachines, openLoading } from './reader.ts';
+import {
+  chooseMenuItem,
+  openPaused,
+  openPanel,
+  waitUntilRunning,
+  waitForMachines,
+  openLoading,
+} from './page-actions.ts';
 import { clusterLink, FAILOVER } from './scenes.ts';
 
-/** States that people forget. What a browser does to storage and Workers is in bad-host.spec.ts. */
+/** Tests empty, first-visit and error states. Storage and Worker failures are in browser-failures.spec.ts. */
 
-test.describe('somebody who was never here', () => {
+test.describe('a first-time visitor', () => {
   test.use({ storageState: { cookies: [], origins: [] } });
 
-  test('is told three things where the narrator speaks, and never again', async ({ page }) => {
+  test('sees a three-step tour in the narrator only once', async ({ page }) => {
     await page.goto('/?lang=en');
     await expect(page.getByText(/^Records land in the tanks dry/)).toBeVisible();
     await page.getByRole('button', { name: 'Next', exact: true }).click();
@@ -15,40 +22,40 @@ test.describe('somebody who was never here', () => {
     await page.getByRole('button', { name: 'Got it' }).click();
     await expect(page.locator('.narrator .standing')).toBeVisible();
     await page.reload();
-    await hasMachines(page);
+    await waitForMachines(page);
     await expect(page.locator('.narrator .standing')).toBeVisible();
     await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeHidden();
   });
 
-  test('is told the moment of a link, and what comes of a first command', async ({ page }) => {
+  test('sees the narration instead of the tour after a first command or from a link', async ({ page }) => {
     const line = page.getByRole('status', { name: 'Narrator' });
     await page.goto('/?lang=en');
-    await runs(page);
+    await waitUntilRunning(page);
     await expect(line).toContainText('Records land in the tanks dry');
     const region = await line.elementHandle();
-    await choose(page, 'Menu of Broker 2', /^Kill/);
+    await chooseMenuItem(page, 'Menu of Broker 2', /^Kill/);
     await expect(line).toContainText(/broker 2/i);
     expect(await region.evaluate((element) => element.isConnected)).toBe(true);
     await page.evaluate(() => localStorage.removeItem('highwater.greeted'));
-    await openMoment(page, 'kill-the-leader?t=42s');
+    await openPaused(page, 'kill-the-leader?t=42s');
     await expect(line).toContainText(/broker \d/i);
   });
 });
 
-test('without a topic the page says so, and offers one; with too many clients it counts the rest', async ({ page }) => {
-  await openMoment(page, 'first-look?t=12s');
+test('offers to create a topic if there is none, and counts clients that do not fit', async ({ page }) => {
+  await openPaused(page, 'first-look?t=12s');
   await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
   await expect(page.getByRole('tabpanel')).toHaveText('There is no topic yet. Create one.');
   await expect(page.getByRole('button', { name: 'Add a topic' })).toBeEnabled();
-  await openMoment(page, clusterLink({ consumerCount: 16 }));
+  await openPaused(page, clusterLink({ consumerCount: 16 }));
   const rest = /(\d+) more$/.exec(
     (await page.getByRole('button', { name: 'Add a consumer' }).locator('..').textContent()) ?? '',
   );
   await expect(page.getByRole('button', { name: /^consumer / })).toHaveCount(16 - Number(rest?.[1]));
 });
 
-test('the log is searched and filtered; where nothing is left it says so, and shows all again', async ({ page }) => {
-  await openMoment(page, 'kill-the-leader?t=42s');
+test('searches and filters the event log, and offers a reset if nothing matches', async ({ page }) => {
+  await openPaused(page, 'kill-the-leader?t=42s');
   await openPanel(page, 'Events');
   const panel = page.getByRole('tabpanel');
   const lines = panel.getByRole('listitem');
@@ -65,10 +72,7 @@ test('the log is searched and filtered; where nothing is left it says so, and sh
   await expect(lines).toHaveCount(all);
 });
 
-test('a hidden tab says on return that the cluster stood still; a lost network, that it goes on', async ({
-  page,
-  context,
-}) => {
+test('shows notices after the tab was hidden and when the network is lost', async ({ page, context }) => {
   await page.addInitScript(() => {
     const hidden = { value: false };
     Object.defineProperty(document, 'hidden', { get: () => hidden.value });
@@ -80,7 +84,7 @@ test('a hidden tab says on return that the cluster stood still; a lost network, 
     });
   });
   await page.clock.install();
-  await openMoment(page, FAILOVER);
+  await openPaused(page, FAILOVER);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   const hide = (value: boolean): Promise<void> =>
@@ -93,9 +97,7 @@ test('a hidden tab says on return that the cluster stood still; a lost network, 
   await expect(page.getByText(/There is no network now. The cluster goes on/)).toBeVisible();
 });
 
-test('where the stage will stand its outline stands first, and a browser that is too old is told so', async ({
-  page,
-}) => {
+test('shows a skeleton while loading, and a message in an unsupported browser', async ({ page }) => {
   await openLoading(page);
   await expect(page.locator('.skeleton rect').nth(4)).toBeVisible();
   await page.addInitScript('delete Array.prototype.toSorted');
@@ -103,8 +105,8 @@ test('where the stage will stand its outline stands first, and a browser that is
   await expect(page.getByText(/This browser is too old for Highwater/)).toBeVisible();
 });
 
-test('on paper stand the stage and what is told, without what can be pressed', async ({ page }) => {
-  await openMoment(page, FAILOVER);
+test('prints the stage and the narration without controls', async ({ page }) => {
+  await openPaused(page, FAILOVER);
   await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible();
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.stage')).toBeVisible();
@@ -112,7 +114,7 @@ test('on paper stand the stage and what is told, without what can be pressed', a
   await expect(page.locator('.share')).toBeHidden();
 });
 
-test('what is printed is one sheet with every broker and what is told, whatever the paper; then the page is as before', async ({
+test('prints one sheet with every broker and the narration on any paper size, then restores the page', async ({
   page,
 }) => {
   const script = page.waitForResponse(/print-sheet/);
@@ -130,7 +132,7 @@ test('what is printed is one sheet with every broker and what is told, whatever 
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 });
 
-test('where Workers are refused, or do not come, the page says so and blames no engine', async ({ page, browser }) => {
+test('reports blocked or missing Workers without blaming the engine', async ({ page, browser }) => {
   await page.addInitScript(`window.Worker = function () { throw new DOMException('not here', 'SecurityError'); }`);
   const other = await (await browser.newContext()).newPage();
   await other.route(/-worker-/, (route) => route.abort());

@@ -3,18 +3,21 @@ import type { PanelName } from '../src/app/store/playground-store.ts';
 import { en, type Dictionary } from '../src/ui/i18n/en.ts';
 import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
-import { cutTexts } from './cut-texts.ts';
-import { bringOwnFonts } from './fonts.ts';
-import { FILLED, openMoment, openPanel } from './reader.ts';
+import { clippedTexts } from './clipped-texts.ts';
+import { installTestFonts } from './fonts.ts';
+import { LOADED_SELECTORS, openPaused, openPanel } from './page-actions.ts';
 
-/** No text of any panel is cut off, wherever the panel stands. */
+/** Tests that no panel clips text, wherever it is docked. */
 
 const SIZES = { desk: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 const SCENES = { calm: 'first-look?t=24s', eventful: 'acks1-loses-data?t=64100ms&select=b1' };
 
 type Press = readonly [selector: string, text: string];
 
-/** Presses those of some buttons that are there, by what they say, and waits for `filled` to be laid out. With a pointer, hundreds of presses would take minutes. */
+/**
+ * Clicks those of the named buttons that exist, and waits for `filled` to be laid out. It runs in the page, because
+ * hundreds of pointer clicks would take minutes.
+ */
 async function press(page: Page, presses: readonly Press[], filled: string): Promise<void> {
   await page.evaluate(
     async ([all, wanted]) => {
@@ -35,7 +38,7 @@ async function press(page: Page, presses: readonly Press[], filled: string): Pro
   );
 }
 
-/** What holds a panel in each place that it can have; a phone has one. */
+/** The container of a panel in each dock position. A phone has only one. */
 const PLACES = {
   desk: [
     ['right', '.side'],
@@ -45,8 +48,12 @@ const PLACES = {
   phone: [['full', '.main']],
 } as const;
 
-/** What opens a panel, from the row or from under More, and puts it in a place. */
-function wayTo({ panels }: Dictionary, name: string, dock: keyof Dictionary['panels']['docks']): readonly Press[] {
+/** Returns the clicks that open a panel and dock it at a position. */
+function clicksToDock(
+  { panels }: Dictionary,
+  name: string,
+  dock: keyof Dictionary['panels']['docks'],
+): readonly Press[] {
   return [
     [':is(.tabs, .nav) button', panels.more],
     [':is(.tabs, .nav) button, .menu-item', name],
@@ -68,38 +75,38 @@ for (const [size, scene, language] of CASES)
   test(`no text of any panel is cut off, in any place (${size}, ${scene}, ${language})`, async ({ page }) => {
     await page.setViewportSize(SIZES[size]);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await bringOwnFonts(page);
-    await openMoment(page, SCENES[scene], `lang=${language}`);
+    await installTestFonts(page);
+    await openPaused(page, SCENES[scene], `lang=${language}`);
     const found = new Map<string, string>();
     const words = { en, ko }[language];
     for (const [dock, holder] of PLACES[size])
-      for (const [panel, filled] of Object.entries(FILLED)) {
-        await press(page, wayTo(words, panelText(words, panel as PanelName), dock), `${holder} :is(${filled})`);
-        for (const text of await cutTexts(page)) found.set(text, found.get(text) ?? `${panel} in ${holder}`);
+      for (const [panel, filled] of Object.entries(LOADED_SELECTORS)) {
+        await press(page, clicksToDock(words, panelText(words, panel as PanelName), dock), `${holder} :is(${filled})`);
+        for (const text of await clippedTexts(page)) found.set(text, found.get(text) ?? `${panel} in ${holder}`);
       }
     expect([...found].map(([text, where]) => `${where}, ${text}`)).toEqual([]);
   });
 
 for (const link of ['duplicates-and-idempotence?t=1s', 'before-leader-epochs?t=45s'])
-  test(`the title of ${link} is whole in the header, and so are the brokers’ sentences`, async ({ page }) => {
-    await bringOwnFonts(page);
-    await openMoment(page, link);
+  test(`shows the full title of ${link} and the brokers' full sentences`, async ({ page }) => {
+    await installTestFonts(page);
+    await openPaused(page, link);
     for (const width of [1440, 1431, 1280, 1181, 1081, 1024, 900, 390]) {
       await page.setViewportSize({ width, height: 800 });
       await expect(page.locator(width < 900 ? '.phone-title' : '.crumb')).toBeVisible();
       await expect.soft(page.locator('svg.stage text', { hasText: / .*…/ }), `at ${width}`).toHaveCount(0);
       expect
         .soft(
-          (await cutTexts(page)).filter((text) => /^(crumb|phone-title)/.test(text)),
+          (await clippedTexts(page)).filter((text) => /^(crumb|phone-title)/.test(text)),
           `at ${width}`,
         )
         .toEqual([]);
     }
   });
 
-test('the names of files are whole in a narrow window too', async ({ page }) => {
-  await bringOwnFonts(page);
-  await openMoment(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log');
+test('shows full file names in a narrow viewport', async ({ page }) => {
+  await installTestFonts(page);
+  await openPaused(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log');
   await expect(page.locator('.meaning-row').first()).toBeVisible();
   for (const width of [1440, 1130, 900, 360]) {
     await page.setViewportSize({ width, height: 800 });
@@ -108,7 +115,7 @@ test('the names of files are whole in a narrow window too', async ({ page }) => 
     );
     expect
       .soft(
-        (await cutTexts(page)).filter((text) => /^(file-|zeros)/.test(text)),
+        (await clippedTexts(page)).filter((text) => /^(file-|zeros)/.test(text)),
         `at ${width}`,
       )
       .toEqual([]);
@@ -117,12 +124,12 @@ test('the names of files are whole in a narrow window too', async ({ page }) => 
 
 const BROKEN = /(broker|epoch|브로커|에포크)\n\d|orders\n?-\n\d/i;
 
-/** The lines of some texts, without their spaces, where there is no room at all. */
+/** Returns the lines of the texts, without spaces, when they wrap at every possible point. */
 function narrowest(texts: Locator): Promise<string> {
   return texts.evaluateAll((all) =>
     all
       .map((one) => {
-        // So narrow that a line ends wherever it may.
+        // Make it so narrow that lines break wherever they can.
         one.style.cssText = 'display: block; flex: none; width: 1px; overflow-wrap: normal';
         const nodes = document.createTreeWalker(one, NodeFilter.SHOW_TEXT);
         const range = new Range();
@@ -142,17 +149,19 @@ function narrowest(texts: Locator): Promise<string> {
   );
 }
 
-test('on a projector of 1024 by 768 the narrator’s sentence is whole and clear of its rules, and a number stays with its word', async ({
+test("fits the narrator's sentence on a 1024 by 768 projector, and keeps numbers with their terms", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
-  await bringOwnFonts(page);
-  await openMoment(page, 'zombie-controller?t=47s', 'projector&lang=en');
+  await installTestFonts(page);
+  await openPaused(page, 'zombie-controller?t=47s', 'projector&lang=en');
   const line = page.locator('.narrator-line');
   for (const word of ['epoch', '에포크']) {
     if (word !== 'epoch') await page.locator('.top .language').click();
     await expect(line).toContainText(new RegExp(`STALE_CONTROLLER_EPOCH.*${word}`));
-    expect.soft((await cutTexts(page)).filter((text) => /^(narrator|term|unbroken|standing)/.test(text))).toEqual([]);
+    expect
+      .soft((await clippedTexts(page)).filter((text) => /^(narrator|term|unbroken|standing)/.test(text)))
+      .toEqual([]);
     expect
       .soft(await line.evaluate((one) => (one.parentElement?.clientHeight ?? 0) - one.clientHeight))
       .toBeGreaterThanOrEqual(4);
@@ -160,9 +169,9 @@ test('on a projector of 1024 by 768 the narrator’s sentence is whole and clear
   }
 });
 
-test('in the Lens and in the log a name stays whole, and a number with its word', async ({ page }) => {
+test('keeps names unbroken and numbers with their terms in the partition panel and the event log', async ({ page }) => {
   for (const link of ['kill-the-leader?t=40s', 'add-a-broker?t=45s']) {
-    await openMoment(page, link);
+    await openPaused(page, link);
     const panel = page.getByRole('tabpanel');
     await expect(panel.locator('.why li').first()).toBeVisible();
     const inLens = await narrowest(panel.locator('p, .why li, .event-steps > span'));
@@ -177,13 +186,13 @@ test('in the Lens and in the log a name stays whole, and a number with its word'
   }
 });
 
-test('on a Korean phone the count of events has one line, and leaves how the cluster stands whole', async ({
+test('fits the skipped-event count on one line beside the full cluster health on a phone in Korean', async ({
   page,
 }) => {
   await page.setViewportSize(SIZES.phone);
-  await bringOwnFonts(page);
-  await openMoment(page, SCENES.eventful, 'lang=ko');
-  // Only a run that plays has a count, and only for a while.
+  await installTestFonts(page);
+  await openPaused(page, SCENES.eventful, 'lang=ko');
+  // The count appears only briefly during playback, so insert one.
   const lines = await page.locator('.standing.lost').evaluate((standing, textContent) => {
     const count = Object.assign(document.createElement('button'), { className: 'btn ghost passed-over', textContent });
     standing.before(count);
@@ -191,5 +200,5 @@ test('on a Korean phone the count of events has one line, and leaves how the clu
     letters.selectNodeContents(count);
     return [...letters.getClientRects()].filter(({ width }) => width > 0).length;
   }, ko.narrator.passedOver(3));
-  expect([lines, await cutTexts(page)]).toEqual([1, []]);
+  expect([lines, await clippedTexts(page)]).toEqual([1, []]);
 });

@@ -3,19 +3,19 @@ import type { DialogName, PanelName } from '../src/app/store/playground-store.ts
 import { en } from '../src/ui/i18n/en.ts';
 import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
-import { byPalette, FILLED, openMoment } from './reader.ts';
+import { runPaletteAction, LOADED_SELECTORS, openPaused } from './page-actions.ts';
 import { FAILOVER } from './scenes.ts';
 
-/** All is within reach of who has only fingers, or needs large text. */
+/** Tests that everything is usable by touch and at 200% zoom. */
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test(
-    'two fingers zoom the stage, one drags it or cuts a cable, and a tap opens a broker’s menu and acts',
+    "zooms by pinch, pans or cuts a link by drag, and opens a broker's menu by tap",
     { tag: '@journey' },
     async ({ page, context }) => {
-      await openMoment(page, FAILOVER);
+      await openPaused(page, FAILOVER);
       const broker = page.getByRole('button', { name: /^Broker 2, running/ });
       const card = page.locator('[data-host=b2] rect').first();
       const box = (): Promise<DOMRect> => card.evaluate((rect) => rect.getBoundingClientRect().toJSON() as DOMRect);
@@ -23,7 +23,7 @@ test.describe('on a phone', () => {
       const x = whole.x + whole.width / 2;
       let y = whole.y + whole.height / 2;
       const screen = await context.newCDPSession(page);
-      /** Each finger goes sideways, from and to so far beside the broker's middle. */
+      /** Moves each finger horizontally between two offsets from the broker's centre. */
       const slide = async (...fingers: readonly (readonly [from: number, to: number])[]): Promise<void> => {
         for (let step = 0; step <= 4; step++) {
           const touchPoints = fingers.map(([from, to], id) => ({ id, x: x + from + ((to - from) * step) / 4, y }));
@@ -31,7 +31,7 @@ test.describe('on a phone', () => {
         }
         await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
       };
-      // The gestures come with a script of their own, after the first picture.
+      // The gesture handlers load lazily, after the first render.
       await page.waitForFunction(() => '__zoom' in (document.querySelector('.stage-layers') ?? {}));
       const map = page.getByRole('img', { name: /^The whole stage/ });
       await slide([-40, -80], [40, 80]);
@@ -45,7 +45,8 @@ test.describe('on a phone', () => {
       await slide([-100, -30], [100, 30]);
       await expect(map).toBeHidden();
 
-      // Nothing was dropped by any of that. On the whole stage a finger carries, here from one broker's head to the next.
+      // None of those gestures cut a link. When not zoomed, one finger drags, here from one broker's header to the
+      // next.
       const cable = page.getByRole('button', { name: /^Cable Broker 2 – Broker 3/ });
       await expect(cable).not.toHaveAccessibleName(/cut/);
       y = whole.y + 20;
@@ -61,8 +62,11 @@ test.describe('on a phone', () => {
   );
 });
 
-/** What is lost of a part: it leaves the window or must be scrolled sideways, a control's words are cut off, or no scrolling brings a control under the pointer. */
-function losses(part: Locator): Promise<readonly string[]> {
+/**
+ * Lists the problems of an element: it overflows the viewport or scrolls sideways, a control's label is clipped, or a
+ * control cannot be scrolled under the pointer.
+ */
+function layoutProblems(part: Locator): Promise<readonly string[]> {
   return part.evaluate((whole) => {
     const { left, top, right, bottom, height } = whole.getBoundingClientRect();
     const lost =
@@ -72,7 +76,7 @@ function losses(part: Locator): Promise<readonly string[]> {
     if (height < 100) lost.push('has no room');
     if (whole.scrollWidth > whole.clientWidth + 1) lost.push('is wider than its room');
     const all = [...whole.querySelectorAll<HTMLElement>('button, input, select, textarea, summary, a[href]')];
-    // A long list is judged by its ends.
+    // Check only the ends of a long list.
     for (const control of all.filter(
       (one, i) => (i < 20 || i >= all.length - 10) && one.checkVisibility() && one.clientWidth > 1,
     )) {
@@ -89,7 +93,7 @@ function losses(part: Locator): Promise<readonly string[]> {
       const isClipped = overflowX === 'hidden' && textOverflow === 'clip' && text.scrollWidth > text.clientWidth + 1;
       if (text.clientWidth > 1 && isClipped) lost.push(`${text.textContent.slice(0, 60)} is cut off`);
     }
-    // A script can scroll what hides its overflow; a person cannot.
+    // A script can scroll an element with hidden overflow, but a user cannot.
     for (const one of [whole, ...whole.querySelectorAll('*')])
       if (one.scrollTop > 0 && getComputedStyle(one).overflowY === 'hidden')
         lost.push(`${one.className} does not scroll`);
@@ -97,10 +101,10 @@ function losses(part: Locator): Promise<readonly string[]> {
   });
 }
 
-/** What else stands where a panel does, by the words that find it in the palette. */
+/** Other views in the panel area, keyed by their palette query. */
 const IN_PANELS = { 'Lines to replay': '.own-lines', 'Why this controller': '.why-panel li' };
 
-/** Every other dialog, by the words that find it in the palette. */
+/** The palette query for each of the other dialogs. */
 const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette'>, string>> = {
   createTopic: 'Add a topic',
   addProducer: 'Add a producer',
@@ -127,21 +131,21 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette'>, string>> = {
   corruptPage: 'Corrupt a page',
 };
 
-test.describe('with text at 200 %', () => {
-  // A window of 1440 by 900 has room for half as many pixels then.
+test.describe('at 200% zoom', () => {
+  // A 1440 by 900 window then has half as many CSS pixels each way.
   test.use({ viewport: { width: 720, height: 450 }, contextOptions: { reducedMotion: 'reduce' } });
 
   for (const [language, words] of Object.entries({ en, ko }))
-    test(`nothing of a panel or a dialog is cut off or out of reach (${language})`, async ({ page }) => {
-      await openMoment(page, 'rebalance?t=50s&select=b1', `lang=${language}`);
+    test(`keeps every panel and dialog unclipped and reachable (${language})`, async ({ page }) => {
+      await openPaused(page, 'rebalance?t=50s&select=b1', `lang=${language}`);
       await page.keyboard.press('Control+k');
       await expect(page.getByRole('dialog').getByRole('option').first()).toBeInViewport({ ratio: 1 });
-      expect.soft(await losses(page.locator('.palette-box')), 'palette').toEqual([]);
+      expect.soft(await layoutProblems(page.locator('.palette-box')), 'palette').toEqual([]);
       await page.keyboard.press('Escape');
       const titles = new Set<string>();
       for (const wanted of Object.values(DIALOGS)) {
-        await byPalette(page, wanted);
-        expect.soft(await losses(page.locator('dialog.modal')), wanted).toEqual([]);
+        await runPaletteAction(page, wanted);
+        expect.soft(await layoutProblems(page.locator('dialog.modal')), wanted).toEqual([]);
         titles.add(await page.locator('dialog.modal h2').first().innerText());
         await page.keyboard.press('Escape');
         await expect(page.getByRole('dialog')).toBeHidden();
@@ -151,10 +155,10 @@ test.describe('with text at 200 %', () => {
       const nav = page.getByRole('navigation', { name: words.phone.nav });
       const expectWhole = async (name: string, filled: string): Promise<void> => {
         await expect(page.locator('.main').locator(filled).first()).toBeAttached();
-        expect.soft(await losses(page.locator('.main, .phone-panel, .why-panel').last()), name).toEqual([]);
+        expect.soft(await layoutProblems(page.locator('.main, .phone-panel, .why-panel').last()), name).toEqual([]);
       };
-      // The file that opens at this moment is empty.
-      for (const [panel, filled] of Object.entries({ ...FILLED, files: '.file-tree' })) {
+      // The file that opens at this time is empty.
+      for (const [panel, filled] of Object.entries({ ...LOADED_SELECTORS, files: '.file-tree' })) {
         const name = panelText(words, panel as PanelName);
         const isInRow = await nav.getByRole('button', { name }).isVisible();
         await nav.getByRole('button', { name: isInRow ? name : words.panels.more }).click();
@@ -162,11 +166,11 @@ test.describe('with text at 200 %', () => {
         await expectWhole(panel, filled);
       }
       for (const [wanted, filled] of Object.entries(IN_PANELS)) {
-        await byPalette(page, wanted);
+        await runPaletteAction(page, wanted);
         await expectWhole(wanted, filled);
       }
       await page.locator('.why-message').first().click();
-      await byPalette(page, 'Panels Details');
+      await runPaletteAction(page, 'Panels Details');
       await expectWhole('a message', '[role=treeitem]');
     });
 });

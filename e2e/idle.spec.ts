@@ -1,14 +1,14 @@
 import { expect, test } from '@playwright/test';
-import { openFilledPanel, openPage, openPanel } from './reader.ts';
+import { openLoadedPanel, openPage, openPanel } from './page-actions.ts';
 
-/** Long enough for several frames, and for what is sampled a few times a second. */
+/** Long enough for several frames and throttled updates. */
 const WATCHED_MS = 400;
 
-test('while the run plays no animation repeats; while it is paused the page asks for no frame and tells its Workers nothing, whichever panel is open', async ({
+test('repeats no animation while playing, and requests no frames and posts no messages while paused, with any panel open', async ({
   page,
 }) => {
   await openPage(page);
-  const callsInAWhile = (): Promise<number> =>
+  const countCalls = (): Promise<number> =>
     page.evaluate(async (watchedMs) => {
       let count = 0;
       for (const [owner, name] of [
@@ -27,14 +27,14 @@ test('while the run plays no animation repeats; while it is paused the page asks
       changes.disconnect();
       return count + document.getAnimations().filter(({ playState }) => playState === 'running').length;
     }, WATCHED_MS);
-  expect(await callsInAWhile()).toBeGreaterThan(0);
+  expect(await countCalls()).toBeGreaterThan(0);
   const repeating = await page.evaluate(
     () => document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().iterations !== 1).length,
   );
   expect(repeating).toBe(0);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect.poll(callsInAWhile).toBe(0);
-  // Two are open at a time: one beside the stage, and the flow or the files below it.
+  await expect.poll(countCalls).toBe(0);
+  // Two panels are open at a time: one beside the stage, and the flow or the files below it.
   await openPanel(page, 'Flow');
   await expect(page.locator('.flow-drawing')).toBeVisible();
   await page.getByRole('button', { name: /^Broker 2, running/ }).click();
@@ -50,7 +50,7 @@ test('while the run plays no animation repeats; while it is paused the page asks
     'States',
     'Files',
   ] as const) {
-    await openFilledPanel(page, name);
-    await expect.poll(callsInAWhile, { message: name, intervals: [0] }).toBe(0);
+    await openLoadedPanel(page, name);
+    await expect.poll(countCalls, { message: name, intervals: [0] }).toBe(0);
   }
 });

@@ -1,23 +1,26 @@
 import { expect, type Page } from '@playwright/test';
-import { toPrediction } from './reader.ts';
+import { toPrediction } from './page-actions.ts';
 import { LARGE_CLUSTER } from './scenes.ts';
 
-/** A moment that the page can be judged by: what a link opens. */
-export interface Moment {
+/** A state of the page for screenshot tests, defined by a link. */
+export interface ScreenshotScene {
   readonly name: string;
   /** The language, theme and size of its screenshot. Without one, only the text of its stage is compared. */
   readonly screenshot?: `${'en' | 'ko'}-${'dark' | 'light'}-${'desk' | 'phone'}`;
-  /** Behind the question mark and from the hash on. */
+  /** The URL's query, without `?`, and its hash, with `#`. */
   readonly query?: string;
   readonly hash: string;
-  /** Selects what is there, at either size, only once the history Worker has answered. */
+  /** A selector that matches, at both sizes, only after the history Worker has responded. */
   readonly filled?: string;
-  /** What a link cannot say, done by hand, in English and on a desk. */
+  /** Steps that a link cannot express. They run in English at desktop size. */
   readonly reach?: (page: Page) => Promise<void>;
 }
 
-/** What the page says in twenty pictures, and one on a wall. Each is a prefix of a run, so it is the same whenever it is opened. */
-export const MOMENTS: readonly Moment[] = [
+/**
+ * The states that screenshot tests cover. Each is a fixture or a prefix of a deterministic run, so it always looks the
+ * same.
+ */
+export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
   { name: 'first-look', screenshot: 'en-light-phone', hash: '#/1/first-look?t=24s' },
   { name: 'leader-killed', screenshot: 'en-dark-desk', hash: '#/1/kill-the-leader?t=28s' },
   { name: 'new-leader', screenshot: 'ko-light-desk', hash: '#/1/kill-the-leader?t=45500ms&panel=events&view=stage' },
@@ -51,13 +54,13 @@ export const MOMENTS: readonly Moment[] = [
     name: 'lost-record',
     screenshot: 'en-dark-desk',
     hash: '#/1/acks1-loses-data?t=64100ms&panel=events&view=stage',
-    reach: saysLoss,
+    reach: expectLoss,
   },
   {
     name: 'cut-cable',
     screenshot: 'en-light-desk',
     hash: '#/1/first-look?do=20s:cutLink(from=b1;to=b3)&do=21s:pauseProcess(b2)&do=32s:cutLink(from=b2;to=b3)&t=33s&select=b1,b3',
-    reach: stageSays('cut off'),
+    reach: expectStageText('cut off'),
   },
   {
     name: 'bytes',
@@ -66,37 +69,43 @@ export const MOMENTS: readonly Moment[] = [
     filled: '.meaning-row',
   },
   { name: 'flow', screenshot: 'en-dark-desk', hash: '#/1/first-look?t=24s&view=flow', filled: '.flow [role=option]' },
-  // So small a log is read through in some microseconds, from its event `BrokerStarting` on.
+  // Recovering such a small log takes only microseconds after `BrokerStarting`.
   {
     name: 'states',
     screenshot: 'ko-dark-desk',
     hash: '#/1/kill-the-leader?t=51686710us&select=b1&panel=states',
-    reach: stageSays('recovering'),
+    reach: expectStageText('recovering'),
   },
   { name: 'large-cluster', screenshot: 'en-dark-desk', hash: `#/1/${LARGE_CLUSTER}` },
   { name: 'lesson', screenshot: 'ko-light-desk', hash: '#/1/lesson/what-a-broker-remembers', reach: toOutcome },
   { name: 'projector', screenshot: 'en-dark-desk', query: 'projector', hash: '#/1/kill-the-leader?t=45500ms' },
 ];
 
-/** A moment that is there for one state of a broker fails when a change of the engine has moved that state elsewhere. */
-function stageSays(word: string): (page: Page) => Promise<void> {
+/**
+ * Asserts that the stage shows a broker state, so that the test fails if an engine change moves that state to another
+ * time.
+ */
+function expectStageText(word: string): (page: Page) => Promise<void> {
   return (page) => expect(page.locator('svg.stage').getByText(word, { exact: true })).toBeVisible();
 }
 
-function saysLoss(page: Page): Promise<void> {
+function expectLoss(page: Page): Promise<void> {
   return expect(page.locator('.standing')).toContainText('1 acknowledged record is lost.');
 }
 
-/** A wrong prediction, the start at the opening moment, and on from event to event: no clock has a say in where it ends. */
+/**
+ * Makes a wrong prediction, starts the broker at once, and steps from event to event, so that the result does not
+ * depend on real time.
+ */
 async function toOutcome(page: Page): Promise<void> {
   await toPrediction(page);
   await page.locator('.lesson-answers input').nth(1).check();
-  // Both in one go, so that no frame passes between them.
+  // Click both in one task, so that no frame passes between them.
   const start = await page.getByRole('button', { name: 'Start Broker 2' }).elementHandle();
   await page.getByRole('button', { name: 'Run it' }).evaluate((run, then) => {
     for (const button of [run, then]) button?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
   }, start);
-  // The lesson stops the run on the way to its last event. A further press goes the rest, and one too many finds no event to go to.
+  // The lesson pauses the run before its last event. Another key press reaches it, and extra presses do nothing.
   const stepOn = async (): Promise<string | null> => {
     await page.keyboard.press('n');
     return page.locator('.scrubber').textContent();

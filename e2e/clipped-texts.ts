@@ -1,13 +1,16 @@
 import type { Page } from '@playwright/test';
 
-/** The HTML texts of which an edge hides a part. What can be scrolled to is not cut, nor is what only a screen reader gets. */
-export function cutTexts(page: Page): Promise<string[]> {
-  return page.evaluate(findCutTexts);
+/**
+ * Returns the HTML texts that are clipped. Text that can be scrolled into view, and text only for screen readers, do
+ * not count.
+ */
+export function clippedTexts(page: Page): Promise<string[]> {
+  return page.evaluate(findClippedTexts);
 }
 
-/** The same, to be run in the page by whatever drives the browser. */
-function findCutTexts(): string[] {
-  const isCutBy = (
+/** The in-page part of the check, usable from any browser driver. */
+function findClippedTexts(): string[] {
+  const isClippedBy = (
     box: HTMLElement | null,
     lines: readonly DOMRect[],
     axes: readonly ('overflowX' | 'overflowY')[],
@@ -17,13 +20,13 @@ function findCutTexts(): string[] {
     const { left, right, top, bottom } = box.getBoundingClientRect();
     const isBeyond = {
       overflowX: lines.some((line) => line.left < left - 0.5 || line.right > right + 0.5),
-      // The box of a line's letters is higher than they are.
+      // A line box is taller than its glyphs.
       overflowY: lines.some((line) => line.top + line.height / 4 < top || line.bottom - line.height / 4 > bottom),
     };
     if (axes.some((axis) => /hidden|clip/.test(style[axis]) && isBeyond[axis]))
       return Math.min(right - left, bottom - top) > box.currentCSSZoom + 0.1;
     const fixed = axes.filter((axis) => !/auto|scroll/.test(style[axis]));
-    return isCutBy(box.parentElement, lines, fixed);
+    return isClippedBy(box.parentElement, lines, fixed);
   };
   const cut = new Set<string>();
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -37,7 +40,7 @@ function findCutTexts(): string[] {
     )
       continue;
     range.selectNodeContents(text);
-    if (isCutBy(owner, [...range.getClientRects()], ['overflowX', 'overflowY']))
+    if (isClippedBy(owner, [...range.getClientRects()], ['overflowX', 'overflowY']))
       cut.add(`${owner.closest('[class]')?.className}: ${text.textContent}`);
   }
   return [...cut];

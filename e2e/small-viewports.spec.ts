@@ -1,14 +1,21 @@
 import { expect, test, type Locator } from '@playwright/test';
 import { build } from 'vite';
 import type { Measure } from '../src/ui/layout/text-measure.ts';
-import { bringOwnFonts } from './fonts.ts';
-import { byPalette, openMoment, toPrediction, switchLanguage, openLoading, runs } from './reader.ts';
+import { installTestFonts } from './fonts.ts';
+import {
+  runPaletteAction,
+  openPaused,
+  toPrediction,
+  switchLanguage,
+  openLoading,
+  waitUntilRunning,
+} from './page-actions.ts';
 import { FAILOVER } from './scenes.ts';
 
-/** Where room is short nothing is cut off, covered or too small for a thumb. */
+/** Tests that nothing is clipped, covered or too small to touch in small viewports. */
 
-/** The texts of those of its children that an edge of it cuts through. */
-function cutBy(box: Locator): Promise<(string | null)[]> {
+/** Returns the texts of the children that cross the element's edge. */
+function clippedChildren(box: Locator): Promise<(string | null)[]> {
   return box.evaluate((element) => {
     const { right, bottom } = element.getBoundingClientRect();
     const isCut = (part: DOMRect): boolean => (part.left < right && part.right > right + 1) || part.bottom > bottom + 1;
@@ -18,25 +25,22 @@ function cutBy(box: Locator): Promise<(string | null)[]> {
   });
 }
 
-test('the palette shows whole columns, and a notice lies below the stage and what is told', async ({
-  page,
-  context,
-}) => {
+test('shows whole columns in the palette, and notices below the stage and narrator', async ({ page, context }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await openMoment(page, FAILOVER);
+  await openPaused(page, FAILOVER);
   await expect(page.locator('svg.stage')).toBeVisible();
   await page.keyboard.press('Control+k');
   await expect(page.locator('.palette-list [role=option]').first()).toBeVisible();
-  expect(await cutBy(page.locator('.palette-list'))).toEqual([]);
+  expect(await clippedChildren(page.locator('.palette-list'))).toEqual([]);
   await page.keyboard.press('Escape');
   await context.setOffline(true);
   const [notice, time] = [await page.locator('.notice').boundingBox(), await page.locator('.time').boundingBox()];
   expect(notice?.y).toBeGreaterThan(time?.y ?? Infinity);
 });
 
-test('the palette says how many actions lie beyond its edge', async ({ page }) => {
+test('shows how many palette actions are out of view', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
-  await openMoment(page, FAILOVER);
+  await openPaused(page, FAILOVER);
   await expect(page.locator('svg.stage')).toBeVisible();
   await page.keyboard.press('Control+k');
   const palette = page.getByRole('dialog');
@@ -51,7 +55,7 @@ test('the palette says how many actions lie beyond its edge', async ({ page }) =
 
 declare const highwaterMeasure: { readonly measure: Measure };
 
-/** The page's own measure as a script, which leaves it in `highwaterMeasure`. */
+/** Bundles the page's text measurement as a script that defines `highwaterMeasure`. */
 async function measureScript(): Promise<string> {
   const lib = { entry: 'src/ui/interactions/measure.ts', name: 'highwaterMeasure', formats: ['iife' as const] };
   const [built] = [await build({ configFile: false, logLevel: 'error', build: { lib, write: false } })].flat();
@@ -59,10 +63,10 @@ async function measureScript(): Promise<string> {
   return built.output[0].code;
 }
 
-test('a text of the stage is as wide as the page measures it, digits and all', async ({ page }) => {
-  await bringOwnFonts(page);
+test('renders stage text, including digits, at the measured width', async ({ page }) => {
+  await installTestFonts(page);
   await page.addInitScript(`${await measureScript()}; Object.assign(globalThis, { highwaterMeasure });`);
-  await openMoment(page, FAILOVER);
+  await openPaused(page, FAILOVER);
   for (const language of ['en', 'ko'] as const) {
     await switchLanguage(page, language);
     await expect(page.locator('svg.stage [data-host=b2]').first()).toBeVisible();
@@ -83,25 +87,25 @@ test('a text of the stage is as wide as the page measures it, digits and all', a
   }
 });
 
-test('a low projector says in words how the cluster stands, and has the legend behind a button', async ({ page }) => {
+test('shows the cluster health and a legend button on a short projector screen', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await openMoment(page, FAILOVER, 'projector');
+  await openPaused(page, FAILOVER, 'projector');
   expect((await page.locator('.standing span').boundingBox())?.width).toBeGreaterThan(100);
   await page.getByRole('button', { name: 'Legend' }).click();
   await expect(page.getByRole('group', { name: 'Legend' })).toContainText('committed');
 });
 
-test('while it loads, the page asks for nothing that cannot be done yet', async ({ page }) => {
+test('suggests no unavailable action while loading', async ({ page }) => {
   await openLoading(page);
   await expect(page.locator('.skeleton')).toBeVisible();
   await expect(page.locator('.app')).not.toContainText(/Create one|Press play/);
 });
 
-test('a phone has buttons and timeline in one row, and undo in its menu; a low one keeps the stage’s size and says how the cluster stands', async ({
+test('puts the controls and timeline in one row on a phone with undo in the menu, and keeps the stage size and cluster health on a short one', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 375, height: 553 });
-  await openMoment(page, 'first-look?do=20s:killProcess(b3)&t=21s');
+  await openPaused(page, 'first-look?do=20s:killProcess(b3)&t=21s');
   const [buttons, line] = [
     await page.locator('.transport').boundingBox(),
     await page.getByRole('slider').boundingBox(),
@@ -115,11 +119,9 @@ test('a phone has buttons and timeline in one row, and undo in its menu; a low o
   await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible();
 });
 
-test('on a small phone the partitions stand in the header, can be pressed, and lie below its menu', async ({
-  page,
-}) => {
+test("shows a usable partition picker in a small phone's header, below its menu", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
-  await openMoment(page, 'first-look?t=24s');
+  await openPaused(page, 'first-look?t=24s');
   const pick = page.getByRole('radio', { name: 'orders-1' });
   await pick.click({ timeout: 5000 });
   await expect(pick).toBeChecked();
@@ -128,9 +130,9 @@ test('on a small phone the partitions stand in the header, can be pressed, and l
   await expect(page.getByRole('list', { name: 'Legend' })).toBeVisible();
 });
 
-test('on a phone held sideways the title has its room, and a focus ring at the edge is whole', async ({ page }) => {
+test('fits the title and an unclipped focus ring on a phone in landscape', async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
-  await openMoment(page, 'first-look?t=24s');
+  await openPaused(page, 'first-look?t=24s');
   expect.soft((await page.locator('.phone-title').boundingBox())?.height).toBeLessThan(25);
   const stage = page.getByRole('navigation').getByRole('button', { name: 'Stage' });
   await page.keyboard.press('Tab');
@@ -141,10 +143,8 @@ test('on a phone held sideways the title has its room, and a focus ring at the e
   expect(reach).toBeLessThanOrEqual(0);
 });
 
-test('the details of a broker have one amount a line, and as much room above its buttons as below them', async ({
-  page,
-}) => {
-  await openMoment(page, 'first-look?t=24s&select=b1&panel=details');
+test("shows one amount per line in a broker's details, with equal space around the buttons", async ({ page }) => {
+  await openPaused(page, 'first-look?t=24s&select=b1&panel=details');
   await expect(page.locator('.pairs dd', { hasText: 'sendfile' })).toBeVisible();
   const lines = (await page.locator('.pairs dd').allInnerTexts()).flatMap((text) => text.split('\n'));
   expect.soft(lines.filter((line) => /\d .*B .*\d/.test(line))).toEqual([]);
@@ -157,9 +157,7 @@ test('the details of a broker have one amount a line, and as much room above its
   for (const gap of room) expect(gap).toBeLessThan(15);
 });
 
-test('a lesson on a phone shows all three answers; on the smallest its stage keeps its size, beside question, answer and buttons', async ({
-  page,
-}) => {
+test('shows all three answers of a lesson on a phone, and keeps the stage size on the smallest', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?paused&lang=en#/1/lesson/what-a-broker-remembers');
   await toPrediction(page);
@@ -180,7 +178,7 @@ for (const [language, lesson] of [
   ['en', 'unclean-election'],
   ['ko', 'what-a-broker-remembers'],
 ])
-  test(`on the smallest phone a question and all its answers are in sight at once, above the whole stage (${language})`, async ({
+  test(`shows a question, all its answers and the whole stage on the smallest phone (${language})`, async ({
     page,
   }) => {
     await page.setViewportSize({ width: 375, height: 553 });
@@ -195,10 +193,10 @@ for (const [language, lesson] of [
     expect(Number(await page.locator('.stage-fit').getAttribute('data-scale'))).toBeGreaterThan(0.9);
   });
 
-test('on a phone the flow has the room of what is said twice or is not about it', async ({ page }) => {
+test('hides redundant rows on a phone to give the flow more height', async ({ page }) => {
   const height = async (): Promise<number | undefined> => (await page.locator('.flow-frame').boundingBox())?.height;
   await page.setViewportSize({ width: 390, height: 844 });
-  await openMoment(page, 'first-look?t=24s&view=flow');
+  await openPaused(page, 'first-look?t=24s&view=flow');
   await expect(page.locator('.flow-partition')).toBeInViewport({ ratio: 1 });
   await expect.poll(height).toBeGreaterThan(450);
   await page.setViewportSize({ width: 375, height: 553 });
@@ -210,7 +208,7 @@ for (const [language, said] of [
   ['en', /^\d+ checks pass$/],
   ['ko', /^검사 \d+개 통과$/],
 ] as const)
-  test(`the header says in words what it counts, and has room for them (${language})`, async ({ page }) => {
+  test(`fits the label of the invariant count in the header (${language})`, async ({ page }) => {
     await page.goto(`/?paused&lang=${language}#/1/acks1-loses-data?t=20s`);
     for (const width of [1440, 1241, 1081, 900]) {
       await page.setViewportSize({ width, height: 900 });
@@ -221,11 +219,9 @@ for (const [language, said] of [
     }
   });
 
-test('beside lost records the header says that Kafka allows that, has room for it, and leads to the reason', async ({
-  page,
-}) => {
-  await bringOwnFonts(page);
-  await openMoment(page, 'acks1-loses-data?t=64100ms');
+test('shows a permitted loss in the header and links to its reason', async ({ page }) => {
+  await installTestFonts(page);
+  await openPaused(page, 'acks1-loses-data?t=64100ms');
   for (const width of [1600, 900, 1440]) {
     await page.setViewportSize({ width, height: 900 });
     await expect(page.locator('.top .pill')).toHaveText('Kafka allows this loss', { useInnerText: true });
@@ -235,9 +231,7 @@ test('beside lost records the header says that Kafka allows that, has room for i
   await expect(page.getByText('Records are lost, yet no check fails')).toBeInViewport();
 });
 
-test('long names that differ in their middle look different, and are whole for pointer and keyboard', async ({
-  page,
-}) => {
+test('keeps long, similar names distinguishable, and shows them in full on hover and focus', async ({ page }) => {
   const made = ['eu', 'us']
     .map(
       (region) => `do=16s:createTopic(topic=payments-of-${region}-settled-daily;partitionCount=1;replicationFactor=3)`,
@@ -245,7 +239,7 @@ test('long names that differ in their middle look different, and are whole for p
     .join('&');
   for (const region of ['eu', 'us']) {
     const key = `payments-of-${region}-settled-daily-0`;
-    await openMoment(page, `first-look?${made}&t=26s&focus=${key}`);
+    await openPaused(page, `first-look?${made}&t=26s&focus=${key}`);
     const tank = page.locator(`.stage [data-partition="${key}"]`).first();
     await expect(tank.getByRole('button')).toHaveAccessibleName(new RegExp(key));
     const name = tank.locator('text:has(> title)').first();
@@ -262,9 +256,9 @@ test('long names that differ in their middle look different, and are whole for p
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, storageState: { cookies: [], origins: [] } });
 
-  test('the header’s sign beside lost records has another shape and colour than in a sound run', async ({ page }) => {
+  test('changes the shape and colour of the header icon when records are lost', async ({ page }) => {
     const signAt = async (time: string): Promise<{ shape: string; color: string }> => {
-      await openMoment(page, `acks1-loses-data?t=${time}`);
+      await openPaused(page, `acks1-loses-data?t=${time}`);
       return page
         .locator('.top .pill svg')
         .evaluate((sign) => ({ shape: sign.innerHTML, color: getComputedStyle(sign).color }));
@@ -274,11 +268,9 @@ test.describe('on a phone', () => {
     expect(lost.color).not.toBe(sound.color);
   });
 
-  test('small buttons take a thumb, the menu has the legend of the stage, and the legend of the flow is whole', async ({
-    page,
-  }) => {
+  test('gives small buttons touch-sized targets, and shows both the stage and flow legends', async ({ page }) => {
     await page.goto('/');
-    await runs(page);
+    await waitUntilRunning(page);
     await expect(page.locator('.greeting-skip')).toBeVisible();
     const missed = await page
       .locator('.greeting .pri, .greeting-skip, .picks .pill:first-child, .top .btn')
@@ -306,12 +298,12 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('list', { name: 'Legend' })).toBeInViewport({ ratio: 1 });
     await page.locator('.more > summary').click();
     await page.getByRole('navigation').getByRole('button', { name: 'Flow' }).click();
-    expect(await cutBy(page.locator('.flow-legend'))).toEqual([]);
+    expect(await clippedChildren(page.locator('.flow-legend'))).toEqual([]);
   });
 });
 
-test('a sentence of the narrator that is longer than its line takes a second one', async ({ page }) => {
-  await openMoment(page, 'zombie-controller?t=47s');
+test('wraps a long narrator sentence to a second line', async ({ page }) => {
+  await openPaused(page, 'zombie-controller?t=47s');
   const line = page.locator('.narrator-line');
   await expect(line).toContainText('STALE_CONTROLLER_EPOCH');
   const hidden = await line.evaluate((one) => ({
@@ -321,10 +313,10 @@ test('a sentence of the narrator that is longer than its line takes a second one
   expect(hidden).toEqual({ pixelsBeside: 0, linesBelow: 0 });
 });
 
-test('a link to a byte of a file shows it lit, and a low window has room for five lines of bytes', async ({ page }) => {
+test('highlights a linked byte and fits five hex rows in a short viewport', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await bringOwnFonts(page);
-  await openMoment(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61');
+  await installTestFonts(page);
+  await openPaused(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61');
   await expect(page.locator('.hex-line').first()).toBeAttached();
   for (const lit of ['.hex-cells .lit[data-at="61"]', '.meaning-row.lit'])
     await expect.soft(page.locator(lit)).toBeInViewport({ ratio: 0.9, timeout: 3000 });
@@ -332,14 +324,14 @@ test('a link to a byte of a file shows it lit, and a low window has room for fiv
   expect((foot?.y ?? 0) - (bytes?.y ?? 0)).toBeGreaterThanOrEqual(5 * 20);
 });
 
-test('on a low laptop a link to a byte shows it beside the stage', async ({ page }) => {
+test('shows a linked byte beside the stage on a short laptop screen', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 600 });
-  await openMoment(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61');
+  await openPaused(page, 'first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61');
   for (const part of ['svg.stage', '.side .meaning-row.lit'])
     await expect(page.locator(part)).toBeInViewport({ ratio: 0.9, timeout: 3000 });
 });
 
-test('a low window has the narrator beside the files', async ({ page }) => {
+test('shows the narrator beside the files in a short viewport', async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
   await page.goto('/?paused#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log');
   await expect(page.locator('.file-tree li').first()).toBeVisible();
@@ -347,14 +339,12 @@ test('a low window has the narrator beside the files', async ({ page }) => {
     await expect(page.locator(part)).toBeInViewport({ ratio: 1, timeout: 3000 });
 });
 
-test('no name breaks at its hyphen, in the narrator, the log, Why? or a lesson, however narrow they are', async ({
-  page,
-}) => {
+test('never breaks a name at its hyphen in the narrator, event log, Why? or a lesson', async ({ page }) => {
   const expectWholeNames = async (part: string): Promise<void> => {
     await expect(page.locator(part).first()).toContainText(/[a-z]-\d/);
     const broken = await page.locator(part).evaluateAll((parts: HTMLElement[]) =>
       parts.flatMap((one) => {
-        // So narrow that a line ends wherever it may.
+        // Make it so narrow that lines break wherever they can.
         one.style.cssText += 'display: block; flex: none; width: 1px; overflow-wrap: normal';
         const texts = document.createTreeWalker(one, NodeFilter.SHOW_TEXT);
         const names: string[] = [];
@@ -370,7 +360,7 @@ test('no name breaks at its hyphen, in the narrator, the log, Why? or a lesson, 
     );
     expect.soft(broken, part).toEqual([]);
   };
-  await openMoment(page, 'first-look?t=24s&panel=events');
+  await openPaused(page, 'first-look?t=24s&panel=events');
   for (const part of ['.narrator-line', '.events']) await expectWholeNames(part);
   await page.locator('.narrator .why-button').click();
   await expectWholeNames('.why-panel');
@@ -380,15 +370,15 @@ test('no name breaks at its hyphen, in the narrator, the log, Why? or a lesson, 
   await expectWholeNames('.lesson-body');
 });
 
-test('in a low window the flow has the place of the stage; put below it, it leaves each broker a whole card', async ({
+test('replaces the stage with the flow in a short viewport, and keeps whole broker cards if it is docked below', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 960, height: 600 });
-  await openMoment(page, 'first-look?t=24s');
-  await byPalette(page, 'Panels Flow');
+  await openPaused(page, 'first-look?t=24s');
+  await runPaletteAction(page, 'Panels Flow');
   await expect(page.locator('.flow-heads rect').first()).toBeInViewport();
   await expect(page.locator('svg.stage')).toHaveCount(0);
-  await byPalette(page, 'Flow Below the stage');
+  await runPaletteAction(page, 'Flow Below the stage');
   await expect(page.locator('.lower:not(.full) .flow-heads rect').first()).toBeInViewport();
   const card = page.locator('svg.stage [data-host=b2]');
   const [frame, counts] = await Promise.all([

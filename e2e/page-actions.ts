@@ -1,11 +1,13 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { PanelName } from '../src/app/store/playground-store.ts';
 
-/** How a test reads the page and presses what is on it, as a reader would. */
+/** Helpers that read and operate the page as a user would. */
 
-/** What ZooKeeper says of orders-0, and its high watermark in the lens, as a reader sees them; -1 where there is none. */
-export async function lens(page: Page): Promise<{ leader: number; epoch: number; isr: string; highWatermark: number }> {
-  // What does not fit is cut with an ellipsis and stands whole in the label.
+/** Reads the leader, epoch, ISR and high watermark of orders-0 from the page. Missing numbers are -1. */
+export async function readPartitionState(
+  page: Page,
+): Promise<{ leader: number; epoch: number; isr: string; highWatermark: number }> {
+  // Text that does not fit is truncated, but complete in its label.
   const stage = await page
     .getByRole('group', { name: 'Cluster' })
     .evaluate(
@@ -26,8 +28,8 @@ export async function lens(page: Page): Promise<{ leader: number; epoch: number;
 }
 
 /** Every machine runs in its Worker. The cluster is seen before that, and a command waits. */
-export async function hasMachines(page: Page): Promise<void> {
-  // A locator would look only twice a second, and nearly every test waits here.
+export async function waitForMachines(page: Page): Promise<void> {
+  // A locator would poll only twice a second, and almost every test waits here.
   await page.waitForFunction(
     () => document.querySelector('.transport[data-host=workers] .play:enabled') !== null,
     null,
@@ -35,8 +37,8 @@ export async function hasMachines(page: Page): Promise<void> {
   );
 }
 
-export async function runs(page: Page): Promise<void> {
-  await hasMachines(page);
+export async function waitUntilRunning(page: Page): Promise<void> {
+  await waitForMachines(page);
   await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
 }
 
@@ -45,38 +47,38 @@ export async function openPage(page: Page, path = '/'): Promise<void> {
     throw error;
   });
   await page.goto(path);
-  await runs(page);
-  await expect.poll(async () => (await lens(page)).highWatermark, { timeout: 60_000 }).toBeGreaterThan(3);
+  await waitUntilRunning(page);
+  await expect.poll(async () => (await readPartitionState(page)).highWatermark, { timeout: 60_000 }).toBeGreaterThan(3);
 }
 
-/** Opens a moment (`first-look?t=24s`) that stands still: it is the same however fast the machine is. */
-export async function openMoment(page: Page, link: string, query = ''): Promise<void> {
+/** Opens a link such as `first-look?t=24s` paused, so that the state does not depend on the machine's speed. */
+export async function openPaused(page: Page, link: string, query = ''): Promise<void> {
   await page.goto('about:blank');
   await page.goto(`/?paused${query === '' ? '' : `&${query}`}#/1/${link}`);
-  await hasMachines(page);
+  await waitForMachines(page);
   await expect(playhead(page)).toHaveText(/[1-9]/);
 }
 
-/** Says the moment that is shown: `00:24.000`. */
+/** Returns the playhead, which shows the time as `00:24.000`. */
 export function playhead(page: Page): Locator {
   return page.locator('.playhead');
 }
 
-/** For a test that waits for virtual seconds to pass, and for what stays true after them. */
+/** Sets the playback speed, for tests that wait for virtual time to pass. */
 export async function setSpeed(page: Page, speed: 1 | 2 | 5 | 10): Promise<void> {
   await page.locator('.speed select').selectOption(String(speed));
 }
 
-/** Does the first action that the palette finds for some words. */
-export async function byPalette(page: Page, wanted: string): Promise<void> {
+/** Runs the first palette action that matches a query. */
+export async function runPaletteAction(page: Page, wanted: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill(wanted);
   await expect(page.getByRole('dialog').getByRole('option').first()).toBeVisible();
   await page.keyboard.press('Enter');
 }
 
-/** By what the palette finds the dialogs of a partition, a topic and the clients. */
-export const DIALOGS_OF_THINGS = [
+/** The palette queries for the partition, topic and client dialogs. */
+export const RESOURCE_DIALOGS = [
   'Move its replicas',
   'Elect its leader',
   'Delete records',
@@ -89,8 +91,8 @@ export const DIALOGS_OF_THINGS = [
   'Corrupt a page',
 ] as const;
 
-/** What a panel has only once its script and its answer have come. */
-export const FILLED: Readonly<Record<PanelName, string>> = {
+/** For each panel, a selector that matches only once its chunk and data have loaded. */
+export const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
   lens: '.lens',
   events: '.event-moment',
   clients: '.follow-offset',
@@ -104,14 +106,14 @@ export const FILLED: Readonly<Record<PanelName, string>> = {
   flow: '.flow [role=option]',
 };
 
-/** Opens a panel and waits until there is something in it. */
-export async function openFilledPanel(page: Page, name: Capitalize<Exclude<PanelName, 'flow'>>): Promise<void> {
+/** Opens a panel and waits for its content. */
+export async function openLoadedPanel(page: Page, name: Capitalize<Exclude<PanelName, 'flow'>>): Promise<void> {
   await openPanel(page, name);
   const panel = page.getByRole(name === 'Files' ? 'region' : 'tabpanel', { name });
-  await expect(panel.locator(FILLED[name.toLowerCase() as PanelName]).first()).toBeVisible();
+  await expect(panel.locator(LOADED_SELECTORS[name.toLowerCase() as PanelName]).first()).toBeVisible();
 }
 
-/** Opens a panel by its name, from the row or from under More. */
+/** Opens a panel from its tab or from the More menu. */
 export async function openPanel(page: Page, name: string): Promise<void> {
   const side = page.getByRole('complementary', { name: 'Inspector' });
   const inRow = side.getByRole('tab', { name }).or(side.getByRole('button', { name, exact: true }));
@@ -122,18 +124,18 @@ export async function openPanel(page: Page, name: string): Promise<void> {
   await page.getByRole('menuitemradio', { name }).click();
 }
 
-/** Opens a machine's menu and presses an item, or a submenu and then its item. */
-export async function choose(page: Page, machine: string, ...items: readonly RegExp[]): Promise<void> {
+/** Opens a machine's menu and clicks the given items in order. */
+export async function chooseMenuItem(page: Page, machine: string, ...items: readonly RegExp[]): Promise<void> {
   await page.getByRole('button', { name: machine }).click();
   for (const name of items) await page.getByRole('menuitem', { name }).click();
 }
 
-/** Every invariant that the page counts holds. */
+/** Asserts that all invariants hold. */
 export async function expectAllInvariantsHold(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: /invariants hold/ })).toHaveText(/(\d+) of \1 /);
 }
 
-/** The link that the Share dialog copies. */
+/** Returns the link that the Share dialog copies. */
 export async function sharedLink(page: Page): Promise<string> {
   await page.evaluate(() => {
     const clipboard = { writeText: (text: string) => (Object.assign(window, { copied: text }), Promise.resolve()) };
@@ -147,7 +149,7 @@ export async function sharedLink(page: Page): Promise<string> {
   return page.evaluate(() => (window as unknown as { copied: string }).copied);
 }
 
-/** Reads on in the lesson that is open, until it asks what will happen. */
+/** Advances the open lesson to its prediction step. */
 export async function toPrediction(page: Page): Promise<void> {
   const lesson = page.getByRole('complementary', { name: 'Lessons' });
   await expect(lesson.getByRole('listitem').first()).toBeVisible({ timeout: 60_000 });
@@ -155,7 +157,7 @@ export async function toPrediction(page: Page): Promise<void> {
 }
 
 /** Opens the page while a script is held back, and returns a function that releases the script. */
-export async function openWithout(page: Page, script: RegExp): Promise<() => void> {
+export async function openWithDelayedScript(page: Page, script: RegExp): Promise<() => void> {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(script, async (route) => {
@@ -175,7 +177,7 @@ export async function openLoading(page: Page): Promise<void> {
 /** Switches between English and Korean without loading the run again. */
 export async function switchLanguage(page: Page, language: 'en' | 'ko'): Promise<void> {
   if ((await page.locator('html').getAttribute('lang')) === language) return;
-  await byPalette(page, language === 'ko' ? '한국어' : 'English');
+  await runPaletteAction(page, language === 'ko' ? '한국어' : 'English');
   await expect(page.locator('html')).toHaveAttribute('lang', language);
 }
 
