@@ -9,7 +9,7 @@ const USUAL_PORT = 4173;
 await must(setup());
 await must(generate());
 console.log('Building the page ...');
-await must(runPackage(programs.vite, ['build', '--logLevel', 'warn']));
+await must(runPackage(programs.vite, ['build', '--logLevel', 'error']));
 const port = await freePort(USUAL_PORT);
 const url = `http://localhost:${port}/`;
 const server = spawn(

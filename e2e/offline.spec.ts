@@ -68,3 +68,18 @@ test('has no installability errors in Chromium', async ({ page, context }) => {
   // A test context is incognito, where nothing can be installed.
   expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito']);
 });
+
+for (const [behaviour, options] of [
+  ['redirects index.html to its folder', { redirectsIndex: true }],
+  ['sends Vary: Origin', { headers: { vary: 'Origin' } }],
+] as const) {
+  test(`the second visit works offline on a host that ${behaviour}`, async ({ page }) => {
+    const server = await startPageServer(options);
+    await page.goto(server.address);
+    await waitUntilRunning(page);
+    await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+    server.close();
+    await page.goto(`${server.address}?lang=en`);
+    await expect(page.getByRole('button', { name: /^Broker 1, / })).toBeVisible();
+  });
+}

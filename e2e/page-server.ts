@@ -18,6 +18,10 @@ export interface PageServerOptions {
   readonly spoil?: Readonly<Record<string, string>>;
   /** The repository path of another HTML page to serve beside it. */
   readonly beside?: string;
+  /** Whether `index.html` redirects to its folder, as on many static hosts. */
+  readonly redirectsIndex?: boolean;
+  /** Headers to add to every file. */
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -28,11 +32,12 @@ const TYPES: Readonly<Record<string, string>> = {
   '.webmanifest': 'application/manifest+json',
 };
 
-export async function startPageServer({ folder = '/', spoil = {}, beside }: PageServerOptions): Promise<PageServer> {
+export async function startPageServer(options: PageServerOptions): Promise<PageServer> {
+  const { folder = '/', spoil = {}, beside, redirectsIndex = false, headers = {} } = options;
   const injected = new Set<string>();
   const changes = new Map<string, (text: string) => string>();
   const respond = async (path: string): Promise<{ readonly type: string; readonly body: string | Buffer }> => {
-    if (!path.startsWith(folder)) throw new Error(`nothing lies at ${path}`);
+    if (!path.startsWith(folder)) throw new Error(`no file at ${path}`);
     const file = normalize(path === folder ? '/index.html' : `/${path.slice(folder.length)}`);
     const read = await readFile(beside?.endsWith(file) === true ? beside : join('dist', file));
     const body = changes.get(file)?.(read.toString('utf8')) ?? read;
@@ -44,8 +49,11 @@ export async function startPageServer({ folder = '/', spoil = {}, beside }: Page
     };
   };
   const server = createServer((request, response) => {
-    respond(new URL(request.url ?? '/', 'http://localhost').pathname).then(
-      ({ type, body }) => response.writeHead(200, { 'content-type': type }).end(body),
+    const { pathname } = new URL(request.url ?? '/', 'http://localhost');
+    if (redirectsIndex && pathname === `${folder}index.html`)
+      return void response.writeHead(308, { location: folder }).end();
+    respond(pathname).then(
+      ({ type, body }) => response.writeHead(200, { 'content-type': type, ...headers }).end(body),
       () => response.writeHead(404).end(),
     );
   });

@@ -28,7 +28,7 @@ vi.mock('./open-run.ts', () => ({
       arrived: () => Promise.reject(new Error('no such branch is kept')),
     };
     return {
-      live: { conductor, persistence, given, branches: new Branches(branches, 0, script), openingUs: null },
+      live: { conductor, persistence, request: given, branches: new Branches(branches, 0, script), openingUs: null },
       hash: '',
       resumed: false,
       skipped: [],

@@ -35,7 +35,7 @@ function typesOfThePage(): readonly string[] {
   const types = Object.keys(COMMANDS);
   const sources = ['src/ui', 'src/projection/configs'].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-words|^(?:i18n|palette)/.test(file))
+      .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-text|^(?:i18n|palette)/.test(file))
       .map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
   );
   return types.filter((type) => calls.includes(type) || sources.some((source) => source.includes(`'${type}'`)));
