@@ -28,8 +28,15 @@ async function deleteOldCaches(): Promise<void> {
   await worker.clients.claim();
 }
 
+/**
+ * Serves a request from the cache if possible. `Vary` is ignored, because a host that varies by `Origin` would never
+ * match: the browser sends that header for module scripts, but not when the cache is filled.
+ */
 async function respond(request: Request): Promise<Response> {
   const cache = await caches.open(CACHE_NAME);
   const isFolder = request.url.split(/[?#]/)[0] === worker.registration.scope;
-  return (await cache.match(isFolder ? 'index.html' : request, { ignoreSearch: true })) ?? fetch(request);
+  const cached = await cache.match(isFolder ? 'index.html' : request, { ignoreSearch: true, ignoreVary: true });
+  if (cached === undefined) return fetch(request);
+  // Many hosts redirect `index.html` to its folder, and browsers reject a redirected response for a navigation.
+  return cached.redirected ? new Response(cached.body, cached) : cached;
 }
