@@ -152,8 +152,8 @@ const WATCH_START = `(function look() {
   if (document.querySelector('[aria-label^="Broker 1, running"]') !== null) seen.picture ??= now;
   const play = document.querySelector('.transport .play');
   if (seen.picture !== undefined && play !== null && !play.disabled) seen.live ??= now;
-  if (seen.live !== undefined && document.querySelector('.transport[data-host=workers]') !== null) seen.seated ??= now;
-  if (seen.seated === undefined) setTimeout(look, 8);
+  if (seen.live !== undefined && document.querySelector('.transport[data-host=workers]') !== null) seen.workersReady ??= now;
+  if (seen.workersReady === undefined) setTimeout(look, 8);
 })()`;
 
 interface LoadTimes {
@@ -165,7 +165,7 @@ interface LoadTimes {
 }
 
 const WHEN_LIVE = `(async () => {
-  while (window.seen?.seated === undefined) await new Promise((later) => setTimeout(later, 200));
+  while (window.seen?.workersReady === undefined) await new Promise((later) => setTimeout(later, 200));
   return window.seen;
 })()`;
 
