@@ -86,7 +86,7 @@ test.each([
 test('one-replica: reports the records lost in a power cut', () => {
   const { end, told } = playWith(oneReplica, [move('powerOff', 'b1'), move('start', 'b1', 10_000)]);
   expect(end).toEqual(solvedWith(1));
-  expect(told).toMatch(/ [1-9]\d* acknowledged records are lost/);
+  expect(told).toMatch(/ [1-9]\d* acknowledged records were lost/);
 });
 
 test('lost-with-acks-1: a graceful shutdown is not described as a crash or aligned with the recording', () => {
@@ -95,7 +95,7 @@ test('lost-with-acks-1: a graceful shutdown is not described as a crash or align
     move('stopProcess', 'b2', 6000),
   ]);
   expect(end).toEqual(solvedWith(1));
-  expect(told).not.toContain('took some along');
+  expect(told).not.toMatch(/crash|killed/);
   expect(new Set(clock().map(({ isReal }) => isReal))).toEqual(new Set([true]));
 });
 
@@ -124,7 +124,7 @@ test('controller-failover: the large topic may be created first', () => {
     { ...move('killProcess', 'b{controller()}', 1000), when: 'partitions() == 10' },
   ]);
   expect(end).toEqual(solvedWith(1));
-  expect(told).toContain('with 150 after');
+  expect(told).toContain('with 150 partitions');
 });
 
 test.each([
@@ -166,7 +166,7 @@ test('page-cache: the power cut may come first, and the kill then loses nothing 
 
 test.each([
   { lesson: whatABrokerRemembers, operatorAction: /start/ },
-  { lesson: newBroker, operatorAction: /mov/ },
+  { lesson: newBroker, operatorAction: /[Rr]eassign|mov/ },
 ])('$lesson.id: aligns both timelines at the same action', ({ lesson, operatorAction }) => {
   const atZero = playWith(lesson, lesson.solution, 3)
     .clock()

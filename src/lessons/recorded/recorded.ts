@@ -44,50 +44,58 @@ function actionOf(line: Line): string | null {
     .join(' ');
 }
 
-const SIGNALS: Readonly<Record<string, (host: string) => LocalizedText>> = {
-  KILL: (host) => ({ en: `kill -9 to ${host}`, ko: `${host}에 kill -9` }),
-  TERM: (host) => ({ en: `${host} is told to stop`, ko: `${host}에 종료 요청` }),
-  STOP: (host) => ({ en: `${host} is frozen`, ko: `${host} 일시 정지` }),
-  CONT: (host) => ({ en: `${host} goes on`, ko: `${host} 재개` }),
+const SIGNALS: Readonly<Record<string, (host: LocalizedText) => LocalizedText>> = {
+  KILL: ({ en, ko }) => ({ en: `${en} killed (SIGKILL)`, ko: `${ko} 강제 종료(SIGKILL)` }),
+  TERM: ({ en, ko }) => ({ en: `${en} begins a graceful shutdown (SIGTERM)`, ko: `${ko} 정상 종료 시작(SIGTERM)` }),
+  STOP: ({ en, ko }) => ({ en: `${en} paused (SIGSTOP)`, ko: `${ko} 일시 정지(SIGSTOP)` }),
+  CONT: ({ en, ko }) => ({ en: `${en} resumed (SIGCONT)`, ko: `${ko} 재개(SIGCONT)` }),
 };
+
+/** Returns the full name of a recorded host, because some recorded values, such as "b1", look like host names. */
+function hostName(host: string): LocalizedText {
+  const id = host.replace(/^\D+/, '');
+  return host.startsWith('zk')
+    ? { en: `ZooKeeper server ${id}`, ko: `주키퍼 서버 ${id}` }
+    : { en: `Broker ${id}`, ko: `브로커 ${id}` };
+}
 
 /** Describes a recorded line, or returns null if it is irrelevant to learners. */
 function describeLine(line: Line): LocalizedText | null {
   const text = (field: string): string => String(line[field]);
   switch (line.event) {
     case 'signal':
-      return SIGNALS[text('signal')]?.(text('target')) ?? null;
+      return SIGNALS[text('signal')]?.(hostName(text('target'))) ?? null;
     case 'start':
-      return { en: `${text('target')} is started`, ko: `${text('target')} 시작` };
+      return { en: `${hostName(text('target')).en} started`, ko: `${hostName(text('target')).ko} 시작` };
     case 'createPartitions':
       return {
-        en: `${text('topic')} is to have ${text('to')} partitions`,
-        ko: `${text('topic')}의 파티션을 ${text('to')}개로`,
+        en: `Partition count of ${text('topic')} set to ${text('to')}`,
+        ko: `${text('topic')}의 파티션을 ${text('to')}개로 변경`,
       };
     case 'alterPartitionReassignments':
       return {
-        en: `${text('topic')}-0 is to move to brokers ${listed(line['replicas'])}`,
-        ko: `${text('topic')}-0 옮기기 요청: 브로커 ${listed(line['replicas'])}`,
+        en: `Reassignment of ${text('topic')}-0 to brokers ${listed(line['replicas'])} requested`,
+        ko: `${text('topic')}-0 재할당 요청: 브로커 ${listed(line['replicas'])}`,
       };
     case 'electLeaders':
       return { en: `${text('type')} election: ${text('result')}`, ko: `${text('type')} 선출: ${text('result')}` };
     case 'acked':
       return {
-        en: `“${text('value')}” acknowledged at offset ${text('offset')}`,
-        ko: `“${text('value')}” 승인됨, 오프셋 ${text('offset')}`,
+        en: `Record “${text('value')}” acknowledged at offset ${text('offset')}`,
+        ko: `레코드 “${text('value')}” ack 받음, 오프셋 ${text('offset')}`,
       };
     case 'refused':
       return {
-        en: `${rejectedSubject(line)} refused: ${text('error')}`,
-        ko: `${rejectedSubject(line)} 거절됨: ${text('error')}`,
+        en: `${rejectedSubject(line)} rejected: ${text('error')}`,
+        ko: `${rejectedSubject(line)} 거부됨: ${text('error')}`,
       };
     case 'read':
       return {
-        en: `A consumer reads ${readValues(line['records'])}`,
-        ko: `컨슈머가 읽은 것: ${readValues(line['records'])}`,
+        en: `Record values read by a consumer: ${readValues(line['records'])}`,
+        ko: `컨슈머가 읽은 레코드 값: ${readValues(line['records'])}`,
       };
     case 'znode-gone':
-      return { en: `${text('path')} is gone`, ko: `${text('path')} 사라짐` };
+      return { en: `${text('path')} deleted`, ko: `${text('path')} 삭제됨` };
     case 'znode':
       return describeZnode(text('path'), line['data']);
     default:
@@ -108,7 +116,8 @@ function rejectedSubject(line: Line): string {
 }
 
 function describeZnode(path: string, data: unknown): LocalizedText | null {
-  if (path === '/brokers/ids') return { en: `Registered: ${listed(data)}`, ko: `등록된 브로커: ${listed(data)}` };
+  if (path === '/brokers/ids')
+    return { en: `Registered brokers: ${listed(data)}`, ko: `등록된 브로커: ${listed(data)}` };
   if (typeof data !== 'object' || data === null) return null;
   if (path === '/controller' && 'brokerid' in data)
     return { en: `Broker ${String(data.brokerid)} is the controller`, ko: `컨트롤러: 브로커 ${String(data.brokerid)}` };
@@ -118,12 +127,12 @@ function describeZnode(path: string, data: unknown): LocalizedText | null {
   const epoch = String(data.leader_epoch);
   if (data.leader === -1)
     return {
-      en: `${key}: no leader, epoch ${epoch}, ISR ${listed(data.isr)}`,
-      ko: `${key}: 리더 없음, 에포크 ${epoch}, ISR ${listed(data.isr)}`,
+      en: `Partition ${key}: no leader, leader epoch ${epoch}, ISR ${listed(data.isr)}`,
+      ko: `파티션 ${key}: 리더 없음, 리더에포크 ${epoch}, ISR ${listed(data.isr)}`,
     };
   return {
-    en: `${key}: leader ${String(data.leader)}, epoch ${epoch}, ISR ${listed(data.isr)}`,
-    ko: `${key}: 리더 ${String(data.leader)}, 에포크 ${epoch}, ISR ${listed(data.isr)}`,
+    en: `Partition ${key}: leader is broker ${String(data.leader)}, leader epoch ${epoch}, ISR ${listed(data.isr)}`,
+    ko: `파티션 ${key}: 리더 브로커 ${String(data.leader)}, 리더에포크 ${epoch}, ISR ${listed(data.isr)}`,
   };
 }
 

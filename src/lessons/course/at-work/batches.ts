@@ -14,7 +14,7 @@ const ENOUGH = 20;
 export const batches: Lesson = {
   format: 1,
   id: 'batches',
-  title: { en: 'Wait a little, send less often', ko: '조금 기다려 한꺼번에 보내기' },
+  title: { en: 'Batching with linger.ms', ko: 'linger.ms와 배치 전송' },
   question: { en: 'What does linger.ms do?', ko: 'linger.ms는 무슨 일을 할까요?' },
   run: {
     seed: 26,
@@ -37,21 +37,21 @@ export const batches: Lesson = {
   look: { selected: { kind: 'machine', host: 'producer-1' } },
   situation: [
     {
-      en: `The application makes {round(${RATE})} records a second.`,
+      en: `The application produces {round(${RATE})} records per second.`,
       ko: `애플리케이션은 1초에 레코드 {round(${RATE})}개를 만듭니다.`,
       holds: `round(${RATE}) > 1`,
       at: 'producer-1',
     },
     {
-      en: 'Its producer sends each at once, because linger.ms is 0. One request carries {metric("producer-1", "records-per-request-avg")} record.',
-      ko: 'linger.ms가 0이라 프로듀서는 레코드를 만들자마자 보냅니다. 요청 하나에 레코드가 {metric("producer-1", "records-per-request-avg")}개씩 실립니다.',
+      en: 'A producer sends records in groups called batches, and linger.ms sets how long a batch waits for more. It is 0 here, so each request carries {metric("producer-1", "records-per-request-avg")} record.',
+      ko: '프로듀서는 레코드를 배치로 묶어 보내고, linger.ms는 배치가 레코드를 더 기다리는 시간입니다. 지금은 0이라 요청 하나에 레코드가 {metric("producer-1", "records-per-request-avg")}개씩 실립니다.',
       holds: 'metric("producer-1", "records-per-request-avg") == 1',
       at: 'orders-0@b1',
     },
   ],
   prediction: {
     question: {
-      en: 'You set linger.ms to 5000 and leave the application as it is. What changes?',
+      en: 'You set linger.ms to 5000 without changing the application. What happens?',
       ko: '애플리케이션은 그대로 두고 linger.ms를 5000으로 바꿉니다. 무엇이 달라질까요?',
     },
     answers: [
@@ -60,30 +60,30 @@ export const batches: Lesson = {
         ko: '프로듀서가 기다리므로 도착하는 레코드가 줄어든다',
         holds: `${ANSWERED} > 0 && !(${KEEPS_UP})`,
         reply: {
-          en: `Records wait, the application does not. In {now()} seconds {${RECORDS}} records came to broker 1.`,
+          en: `Records wait in the producer, but the application does not. Broker 1 received {${RECORDS}} records in {now()} seconds.`,
           ko: `기다리는 것은 레코드이지 애플리케이션이 아닙니다. {now()}초 동안 레코드 {${RECORDS}}개가 브로커 1에 도착했습니다.`,
           holds: KEEPS_UP,
           at: 'orders-0@b1',
         },
       },
       {
-        en: 'Nothing leaves until a batch of 16 KiB is full',
+        en: 'Nothing is sent until a 16 KiB batch is full',
         ko: '16KiB짜리 배치가 찰 때까지 아무것도 나가지 않는다',
         holds: `${ANSWERED} == 0`,
         reply: {
-          en: `A batch leaves when it is full or when linger.ms is over, whichever comes first. Look at the last one: it left with {${IN_LAST}} records.`,
-          ko: `배치는 가득 차거나 linger.ms가 지나면 떠납니다. producer-1의 마지막 배치는 레코드 {${IN_LAST}}개만 싣고 떠났습니다.`,
+          en: `A batch is sent when it is full or when linger.ms expires, whichever comes first. The last one was sent with {${IN_LAST}} records.`,
+          ko: `배치는 가득 차거나 linger.ms가 지나면 전송됩니다. producer-1의 마지막 배치는 레코드 {${IN_LAST}}개만 담고 전송되었습니다.`,
           holds: `${ANSWERED} > 0`,
           at: 'producer-1',
         },
       },
       {
-        en: 'As many records arrive, in fewer requests',
+        en: 'The same records arrive in fewer requests',
         ko: '레코드는 그대로 도착하고 요청 수만 줄어든다',
         holds: `${ANSWERED} > 0 && ${KEEPS_UP}`,
         reply: {
-          en: `That is what happened. The last request carried {${IN_LAST}} records.`,
-          ko: `그대로 되었습니다. 마지막 요청에는 레코드가 {${IN_LAST}}개 실렸습니다.`,
+          en: `Correct. The last request carried {${IN_LAST}} records.`,
+          ko: `맞습니다. 마지막 요청에는 레코드가 {${IN_LAST}}개 실렸습니다.`,
           holds: `${IN_LAST} > 1`,
           at: 'producer-1',
         },
@@ -91,57 +91,57 @@ export const batches: Lesson = {
     ],
   },
   task: {
-    en: 'Make records travel together, and let twenty of them arrive.',
-    ko: '레코드가 함께 가게 하고, 스무 개가 도착할 때까지 지켜보세요.',
+    en: 'Make the producer batch its records, and wait for 20 of them to arrive.',
+    ko: '프로듀서가 레코드를 배치로 묶어 보내게 하고, 스무 개가 도착할 때까지 지켜보세요.',
     goals: [
       {
-        en: 'A request of producer-1 carries five records or more',
+        en: 'A request from producer-1 carries at least five records',
         ko: 'producer-1의 요청 하나에 레코드가 다섯 개 이상 실린다',
         when: `${IN_LAST} >= 5`,
       },
       {
-        en: `${ENOUGH} records have arrived, the last ones together`,
-        ko: `레코드 ${ENOUGH}개가 도착하고, 마지막 것들은 함께 온다`,
+        en: `${ENOUGH} records have arrived, the latest ones in a batch`,
+        ko: `레코드 ${ENOUGH}개가 도착하고, 마지막 것들은 한 배치로 온다`,
         when: `${RECORDS} >= ${ENOUGH} && ${IN_LAST} >= 5`,
       },
     ],
     hints: [
       {
-        en: 'A batch can only grow while it waits. Which config lets it wait?',
+        en: 'A batch grows only while it waits. Which config makes it wait?',
         ko: '배치는 기다리는 동안에만 커집니다. 배치를 기다리게 하는 설정은 무엇일까요?',
       },
       {
-        en: 'Click producer-1, choose “Look inside”, and move linger.ms to 5000. Then let the cluster run.',
-        ko: 'producer-1을 누르고 ‘내부 보기’를 고른 다음, linger.ms를 5000으로 옮기세요. 그리고 클러스터를 계속 돌리세요.',
+        en: 'Click producer-1, choose “Look inside” and set linger.ms to 5000. Then wait for a few batches.',
+        ko: 'producer-1을 누르고 ‘내부 보기’를 고른 다음, linger.ms를 5000으로 바꾸세요. 그리고 배치 몇 개가 전송될 때까지 기다리세요.',
       },
     ],
   },
   solution: [{ command: { type: 'alterProducer', client: 'producer-1', configs: { 'linger.ms': '5000' } } }],
   explanation: [
     {
-      en: `One request carried {${IN_LAST}} records. They share one batch header, one write to the log, and one answer.`,
+      en: `One request carried {${IN_LAST}} records. They shared one batch header, one log append and one response.`,
       ko: `요청 하나에 레코드 {${IN_LAST}}개가 실렸습니다. 배치 헤더도, 로그 쓰기도, 응답도 한 번이면 됩니다.`,
       holds: `${IN_LAST} >= 5`,
       at: 'orders-0@b1',
     },
     {
-      en: 'The price is time. A batch stood in the producer for {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)} seconds before it was sent.',
-      ko: '대신 시간이 듭니다. 배치는 떠나기 전에 프로듀서 안에서 {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)}초를 기다렸습니다.',
+      en: 'The cost is latency. A batch waited an average of {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)} seconds in the producer before it was sent.',
+      ko: '대신 지연이 늘어납니다. 배치는 전송되기 전에 프로듀서 안에서 평균 {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)}초를 기다렸습니다.',
       holds: 'metric("producer-1", "record-queue-time-avg") > 1000',
       at: 'producer-1',
     },
     {
-      en: `{${LINGER_MS}} milliseconds are long, so that you can watch. With thousands of records a second a few milliseconds are enough: Kafka 3.9 waits 0 by default, Kafka 4 waits 5.`,
+      en: `{${LINGER_MS}} milliseconds is long enough for you to watch. At thousands of records per second, a few milliseconds is enough. The default is 0 in Kafka 3.9 and 5 in Kafka 4.`,
       ko: `{${LINGER_MS}}밀리초는 지켜보기 위해 길게 잡은 값입니다. 1초에 수천 개를 보내는 프로듀서라면 몇 밀리초로도 충분합니다. 기본값은 카프카 3.9에서 0, 카프카 4에서 5입니다.`,
       holds: `${LINGER_MS} >= 1000`,
     },
   ],
   remember: {
-    en: 'A producer sends batches, not records: linger.ms trades a little time for far fewer requests.',
+    en: 'A producer sends records in batches. linger.ms trades a little latency for far fewer requests.',
     ko: '프로듀서는 레코드가 아니라 배치를 보냅니다. linger.ms는 약간의 시간을 들여 요청 수를 크게 줄입니다.',
   },
   simplified: {
-    en: 'Records are few and messages are slow here, so linger.ms has to be long. A busy producer fills its batches within milliseconds.',
+    en: 'Traffic is light and the network is slow here, so linger.ms has to be long. A busy producer fills its batches within milliseconds.',
     ko: '여기서는 레코드가 드물고 메시지가 느려서 linger.ms를 길게 잡아야 합니다. 바쁜 프로듀서는 몇 밀리초 만에 배치를 채웁니다.',
   },
   documentation: ['linger.ms', 'batch.size', 'Design: Efficiency'],

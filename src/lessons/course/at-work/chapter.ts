@@ -7,6 +7,6 @@ import { whoStops } from './who-stops.ts';
 
 export const atWork: Chapter = {
   id: 'at-work',
-  title: { en: 'A cluster at work', ko: '운영 중인 클러스터' },
+  title: { en: 'Operating a cluster', ko: '클러스터 운영' },
   lessons: [newBroker, batches, codecs, rollingUpgrade, whoStops],
 };

@@ -34,8 +34,8 @@ function replay(codec: Codec): Move {
 function resultOf(codec: Codec): Statement {
   const [percent, micros] = [`{round(${left(codec)} * 100)}`, `{round(codecMicros("${codec}"))}`];
   return {
-    en: `${codec} left ${percent} % of your text, for ${micros} microseconds of work a KiB.`,
-    ko: `${codec}: 텍스트의 ${percent}%가 남았고, 1KiB에 CPU를 ${micros}마이크로초 썼습니다.`,
+    en: `${codec} compressed your text to ${percent}% of its size, using ${micros} microseconds of CPU time per KiB.`,
+    ko: `${codec}: 원래 크기의 ${percent}%로 압축했고, 1KiB에 CPU를 ${micros}마이크로초 썼습니다.`,
     holds: hasSent(codec),
     at: codec,
   };
@@ -44,8 +44,8 @@ function resultOf(codec: Codec): Statement {
 export const codecs: Lesson = {
   format: 1,
   id: 'codecs',
-  title: { en: 'Four codecs on your own text', ko: '내 텍스트로 비교하는 압축 코덱' },
-  question: { en: 'Which compression.type shall I take?', ko: 'compression.type은 무엇으로 해야 할까요?' },
+  title: { en: 'Comparing four compression codecs', ko: '내 텍스트로 비교하는 압축 코덱' },
+  question: { en: 'Which compression.type should I use?', ko: 'compression.type은 무엇으로 해야 할까요?' },
   run: {
     seed: 27,
     cluster: threeBrokers({
@@ -61,13 +61,13 @@ export const codecs: Lesson = {
   },
   situation: [
     {
-      en: 'Four producers wait for a text. Each is named after its codec, and has a topic of its own.',
+      en: 'Four producers are waiting for text. Each is named after its compression codec and writes to its own topic.',
       ko: '프로듀서 넷이 텍스트를 기다립니다. 이름이 곧 압축 코덱이고, 토픽도 하나씩 따로 있습니다.',
       holds: 'acknowledged("gzip") + acknowledged("zstd") + acknowledged("lz4") + acknowledged("snappy") == 0',
       at: 'gzip',
     },
     {
-      en: 'A codec works on a whole batch. Here a batch gathers lines for {setting("gzip", "linger.ms") / 1000} seconds.',
+      en: 'A codec compresses a whole batch at a time. Here, each batch collects lines for {setting("gzip", "linger.ms") / 1000} seconds.',
       ko: '압축은 배치 단위로 합니다. 여기서는 배치 하나가 {setting("gzip", "linger.ms") / 1000}초 동안 줄을 모읍니다.',
       holds: CODECS.map((codec) => `setting("${codec}", "linger.ms") == setting("gzip", "linger.ms")`).join(' && '),
       at: 'lz4',
@@ -75,39 +75,39 @@ export const codecs: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'The same text goes to a producer with gzip or zstd, and to one with lz4 or snappy. What is left of it?',
+      en: 'You send the same text through gzip or zstd, and through lz4 or snappy. How large is the output?',
       ko: '같은 텍스트를 gzip이나 zstd 프로듀서에도, lz4나 snappy 프로듀서에도 줍니다. 크기가 어떻게 될까요?',
     },
     answers: [
       {
-        en: 'All of it: only the broker compresses',
+        en: 'Unchanged: only the broker compresses',
         ko: '그대로다. 압축은 브로커가 한다',
         holds: `!${SHRUNK}`,
         reply: {
-          en: 'The producer compresses, and the broker keeps the batches as they come. Click a producer: its details tell what its codec left.',
+          en: 'The producer compresses, and the broker stores the batches as they arrive. Click a producer to see its compression ratio in the details.',
           ko: '압축은 프로듀서가 하고, 브로커는 배치를 받은 그대로 저장합니다. 프로듀서를 눌러 자세히 보면 코덱이 얼마나 줄였는지 나옵니다.',
           holds: SHRUNK,
           at: 'gzip',
         },
       },
       {
-        en: 'Equally much: they all find the same repetitions',
+        en: 'About the same: all codecs find the same repetitions',
         ko: '모두 비슷하다. 찾아내는 반복이 같으니까',
         holds: `${SHRUNK} && !${DIFFERS}`,
         reply: {
-          en: 'gzip and zstd also write frequent letters in fewer bits; lz4 and snappy save that work. Compare what the producers left of the same text.',
-          ko: 'gzip과 zstd는 자주 나오는 글자를 더 적은 비트로 쓰지만, lz4와 snappy는 그 일을 건너뜁니다. 같은 텍스트가 프로듀서마다 얼마나 남았는지 비교해 보세요.',
+          en: 'gzip and zstd also encode frequent bytes in fewer bits, a step that lz4 and snappy skip. Compare the compression ratios of the producers.',
+          ko: 'gzip과 zstd는 자주 나오는 글자를 더 적은 비트로 쓰지만, lz4와 snappy는 그 일을 건너뜁니다. 프로듀서별 압축률을 비교해 보세요.',
           holds: DIFFERS,
           at: 'lz4',
         },
       },
       {
-        en: 'Less with gzip or zstd, for more work',
-        ko: 'gzip이나 zstd가 더 작다. 대신 일을 더 한다',
+        en: 'Smaller with gzip or zstd, which use more CPU',
+        ko: 'gzip이나 zstd가 더 작다. 대신 CPU를 더 쓴다',
         holds: `${SHRUNK} && ${DIFFERS}`,
         reply: {
-          en: 'That is what happened. Whether the bytes are worth the work depends on what you are short of.',
-          ko: '그대로 되었습니다. 바이트를 아낄지 CPU를 아낄지는 무엇이 모자란지에 달려 있습니다.',
+          en: 'Correct. Whether the smaller size is worth the CPU time depends on your bottleneck.',
+          ko: '맞습니다. 바이트를 아낄지 CPU를 아낄지는 무엇이 모자란지에 달려 있습니다.',
           holds: DIFFERS,
           at: 'gzip',
         },
@@ -115,7 +115,7 @@ export const codecs: Lesson = {
     ],
   },
   task: {
-    en: `Give a text of your own, at least ${ENOUGH} lines, to one producer of each kind.`,
+    en: `Send at least ${ENOUGH} lines of your own text through gzip or zstd, and the same text through lz4 or snappy.`,
     ko: `${ENOUGH}줄 이상인 내 텍스트를 gzip과 zstd 중 하나, lz4와 snappy 중 하나에 주세요.`,
     goals: [
       {
@@ -131,11 +131,11 @@ export const codecs: Lesson = {
     ],
     hints: [
       {
-        en: 'Copy some lines of a log, a table or an article. A producer can replay them, one record a line.',
+        en: 'Copy some lines from a log, a table or an article. A producer can send each line as one record.',
         ko: '로그나 표, 기사에서 몇 줄을 복사하세요. 프로듀서는 한 줄을 레코드 하나로 보낼 수 있습니다.',
       },
       {
-        en: 'Click gzip, choose “Look inside”, paste the text under “Lines to replay”, and press “Replay them”. Do the same with lz4.',
+        en: 'Click gzip, choose “Look inside”, paste the text under “Lines to replay” and click “Replay them”. Do the same for lz4.',
         ko: 'gzip을 누르고 ‘내부 보기’를 고르세요. ‘재생할 텍스트’에 붙여넣고 ‘재생’을 누른 다음, lz4에서도 똑같이 하세요.',
       },
     ],
@@ -144,18 +144,18 @@ export const codecs: Lesson = {
   explanation: [
     ...CODECS.map(resultOf),
     {
-      en: 'What the producer saves once is saved on each cable and each disk: followers and consumers get the same compressed batch.',
+      en: 'Compressing once in the producer saves space on every network link and disk, because followers and consumers receive the same compressed batch.',
       ko: '프로듀서가 한 번 줄인 만큼 모든 네트워크와 모든 디스크에서 아낍니다. 팔로워도 컨슈머도 압축된 배치를 그대로 받습니다.',
       general: true,
       at: 'b1',
     },
   ],
   remember: {
-    en: 'gzip and zstd for size, lz4 and snappy for speed: your own text tells which of them pays.',
+    en: 'gzip and zstd favor size, while lz4 and snappy favor speed. Measure with your own data before you choose.',
     ko: '크기는 gzip과 zstd, 속도는 lz4와 snappy입니다. 어느 쪽이 이득인지는 내 데이터로 재 봐야 압니다.',
   },
   simplified: {
-    en: 'The bytes are real. Processor time comes from a table of usual speeds, the same for every text.',
+    en: 'The sizes come from actually compressing your text. CPU time is estimated from typical codec speeds and does not depend on the text.',
     ko: '바이트 수는 실제로 압축한 결과입니다. CPU 시간은 코덱별 일반 속도표로 계산하므로 어떤 텍스트든 같습니다.',
   },
   documentation: ['compression.type', 'linger.ms', 'Design: End-to-end Batch Compression'],

@@ -12,7 +12,7 @@ const MOVED = 'orders-{latest("ReassignmentCompleted topic=orders", "partition")
 export const newBroker: Lesson = {
   format: 1,
   id: 'new-broker',
-  title: { en: 'A cluster grows while it serves', ko: '멈추지 않고 클러스터 늘리기' },
+  title: { en: 'Adding a broker without downtime', ko: '중단 없이 브로커 추가하기' },
   question: { en: 'I added a broker. Why is it idle?', ko: '브로커를 추가했는데 왜 놀고 있을까요?' },
   run: {
     seed: 24,
@@ -34,13 +34,13 @@ export const newBroker: Lesson = {
   },
   situation: [
     {
-      en: 'Brokers {brokers()} carry two partitions. Each broker has a replica of both.',
+      en: 'Brokers {brokers()} host two partitions. Each broker has a replica of both.',
       ko: '브로커 {brokers()}(이)가 파티션 두 개를 맡고 있습니다. 두 브로커 모두 두 파티션의 복제본을 가지고 있습니다.',
       holds: 'brokers() == [1, 2] && size(replicas("orders-0")) == 2 && size(replicas("orders-1")) == 2',
       at: 'b1',
     },
     {
-      en: 'More records will come soon. A third broker is to share the work, and the service must not stop.',
+      en: 'Traffic is about to grow. You want a third broker to share the load, with no downtime.',
       ko: '곧 레코드가 더 많이 들어옵니다. 서비스를 멈추지 않고 세 번째 브로커를 넣어 일을 나누려 합니다.',
       general: true,
       at: 'producer-1',
@@ -48,39 +48,39 @@ export const newBroker: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'Broker 3 joins, and nobody does anything else. What will it hold?',
+      en: 'Broker 3 joins the cluster, and you do nothing else. What will it store?',
       ko: '브로커 3을 넣기만 하고 아무것도 하지 않으면, 브로커 3에는 무엇이 저장될까요?',
     },
     answers: [
       {
-        en: 'Its share: Kafka spreads the partitions anew',
+        en: 'Its share of the partitions: Kafka redistributes them',
         ko: '자기 몫의 파티션. 카프카가 파티션을 다시 나눈다',
         holds: `!${ONLY_BY_ORDER} && ${FIRST_OFFSET} == 0`,
         reply: {
-          en: 'Kafka moves no partition by itself. Broker 3 got its replica only when you ordered the move.',
-          ko: '카프카는 파티션을 스스로 옮기지 않습니다. 브로커 3은 옮기라는 명령이 있고 나서야 복제본을 받았습니다.',
+          en: 'Kafka does not move partitions on its own. Broker 3 got a replica only after you requested a reassignment.',
+          ko: '카프카는 파티션을 스스로 옮기지 않습니다. 브로커 3은 재할당을 요청하고 나서야 복제본을 받았습니다.',
           holds: ONLY_BY_ORDER,
           at: 'b3',
         },
       },
       {
-        en: 'Nothing, until somebody moves a partition there',
-        ko: '누가 파티션을 옮겨 줄 때까지 아무것도 저장되지 않는다',
+        en: 'Nothing, until a partition is reassigned to it',
+        ko: '파티션을 재할당할 때까지 아무것도 저장되지 않는다',
         holds: ONLY_BY_ORDER,
         reply: {
-          en: 'That is what happened. A new broker stays empty until somebody moves partitions to it, or creates new ones.',
-          ko: '그대로 되었습니다. 새 브로커는 누군가 파티션을 옮기거나 새로 만들 때까지 비어 있습니다.',
+          en: 'Correct. A new broker stays empty until you reassign partitions to it or create new ones.',
+          ko: '맞습니다. 새 브로커는 파티션을 재할당하거나 새로 만들 때까지 비어 있습니다.',
           holds: ONLY_BY_ORDER,
           at: 'b3',
         },
       },
       {
-        en: 'The new records; old ones stay where they are',
+        en: 'Only new records: old ones stay where they are',
         ko: '새 레코드만. 예전 레코드는 있던 곳에 남는다',
         holds: `!${ONLY_BY_ORDER} && ${FIRST_OFFSET} > 0`,
         reply: {
-          en: `A replica is the whole log, not a part of it. Look at broker 3: it copied ${MOVED} from offset {${FIRST_OFFSET}} on.`,
-          ko: `복제본은 로그의 일부가 아니라 전체입니다. 표시된 브로커 3도 ${MOVED} 전체를 오프셋 {${FIRST_OFFSET}}부터 복사했습니다.`,
+          en: `A replica contains the whole log, not part of it. Broker 3 replicated ${MOVED} starting at offset {${FIRST_OFFSET}}.`,
+          ko: `복제본은 로그의 일부가 아니라 전체입니다. 브로커 3도 ${MOVED} 전체를 오프셋 {${FIRST_OFFSET}}부터 복제했습니다.`,
           holds: `${FIRST_OFFSET} == 0`,
           at: `${MOVED}@b3`,
         },
@@ -88,23 +88,23 @@ export const newBroker: Lesson = {
     ],
   },
   task: {
-    en: 'Add broker 3 and give it a partition to carry.',
-    ko: '브로커 3을 추가하고 파티션 하나를 맡기세요.',
+    en: 'Add broker 3 and reassign a partition to it.',
+    ko: '브로커 3을 추가하고 파티션 하나를 재할당하세요.',
     goals: [
       { en: 'Broker 3 is registered', ko: '브로커 3이 등록된다', when: 'has(brokers(), 3)' },
       {
-        en: 'Broker 3 is in the ISR of a partition of orders, and the move is over',
-        ko: '브로커 3이 orders의 한 파티션에서 ISR에 들고, 옮기기가 끝난다',
+        en: 'The reassignment is complete, and broker 3 is in the ISR of a partition of orders',
+        ko: '브로커 3이 orders의 한 파티션에서 ISR에 들고, 재할당이 끝난다',
         when: '(has(isr("orders-0"), 3) || has(isr("orders-1"), 3) || has(latest("ReassignmentCompleted topic=orders", "replicas"), 3)) && count("ReassignmentCompleted topic=orders") > 0',
       },
     ],
     hints: [
       {
-        en: 'A new broker does not ask for work. Tell the cluster which brokers shall have a partition.',
-        ko: '새 브로커는 일을 스스로 가져가지 않습니다. 어느 브로커가 파티션을 맡을지 정해 주어야 합니다.',
+        en: 'A new broker gets no existing partitions automatically. Change a partition’s replica list to include it, which is called a reassignment.',
+        ko: '새 브로커는 기존 파티션을 자동으로 받지 않습니다. 파티션의 복제본 목록에 새 브로커를 넣어야 하며, 이것을 재할당이라고 합니다.',
       },
       {
-        en: 'Press “+ broker” at the top (on a phone: in the ⋯ menu). Once broker 3 runs, open the menu of orders-0, choose “Move its replicas…”, and leave brokers 2 and 3 picked.',
+        en: 'Click “+ broker” at the top (on a phone, in the ⋯ menu). Once broker 3 is running, open the menu of orders-0, choose “Move its replicas…” and select only brokers 2 and 3.',
         ko: '위쪽의 ‘+ 브로커’를 누르세요(휴대폰에서는 ⋯ 메뉴에 있습니다). 브로커 3이 뜨면 orders-0의 메뉴를 열고 ‘복제본 옮기기…’에서 브로커 2와 3만 고르세요.',
       },
     ],
@@ -119,38 +119,38 @@ export const newBroker: Lesson = {
   ],
   explanation: [
     {
-      en: `Broker 3 registered, and had nothing to do until the order to move came {${TO_ORDER}} seconds later.`,
-      ko: `브로커 3은 등록된 뒤, 옮기라는 명령이 올 때까지 {${TO_ORDER}}초 동안 할 일이 없었습니다.`,
+      en: `Broker 3 registered and stayed empty until the reassignment started {${TO_ORDER}} seconds later.`,
+      ko: `브로커 3은 등록된 뒤, 재할당이 시작될 때까지 {${TO_ORDER}}초 동안 할 일이 없었습니다.`,
       holds: ONLY_BY_ORDER,
       at: 'b3',
     },
     {
-      en: `Then it copied all of ${MOVED}, from offset {${FIRST_OFFSET}} on, and joined the ISR.`,
-      ko: `그다음 ${MOVED} 전체를 오프셋 {${FIRST_OFFSET}}부터 복사하고 ISR에 들어갔습니다.`,
+      en: `It then replicated all of ${MOVED}, starting at offset {${FIRST_OFFSET}}, and joined the ISR.`,
+      ko: `그다음 ${MOVED} 전체를 오프셋 {${FIRST_OFFSET}}부터 복제하고 ISR에 들어갔습니다.`,
       holds: `${FIRST_OFFSET} == 0`,
       at: `${MOVED}@b3`,
     },
     {
-      en: 'Only after that did broker {latest("ReassignmentStarted topic=orders", "removing")} give up its replica. There were never fewer copies in sync than before.',
+      en: 'Only then was the replica on broker {latest("ReassignmentStarted topic=orders", "removing")} removed. The number of in-sync replicas never dropped below the original count.',
       ko: '브로커 {latest("ReassignmentStarted topic=orders", "removing")}(은)는 그 뒤에야 빠졌습니다. 동기화된 복제본이 전보다 적었던 순간은 없습니다.',
       holds:
         'seconds("ReassignmentStarted topic=orders", "IsrExpanded topic=orders") <= seconds("ReassignmentStarted topic=orders", "IsrChanged topic=orders by=controller")',
       at: MOVED,
     },
     {
-      en: 'Meanwhile the cluster took {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records, and none failed.',
+      en: 'Meanwhile, the cluster acknowledged {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records, and no write failed.',
       ko: '그동안 클러스터는 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개를 받았고, 하나도 실패하지 않았습니다.',
       holds: 'failed("producer-1") == 0',
       at: 'producer-1',
     },
   ],
   remember: {
-    en: 'A new broker is empty until you move partitions to it, and the cluster serves all the while.',
+    en: 'A new broker stays empty until you reassign partitions to it. The cluster keeps serving clients during the reassignment.',
     ko: '새 브로커는 파티션을 옮겨 주기 전까지 비어 있고, 옮기는 동안에도 클러스터는 계속 일합니다.',
   },
   simplified: {
-    en: 'The logs here are small, so the copy takes a moment. With real logs it may take hours. Give such a move a throttle (--throttle), or it takes the network that clients need.',
-    ko: '여기서는 로그가 작아 복사가 금방 끝납니다. 실제 로그는 몇 시간이 걸리기도 합니다. 클라이언트가 쓸 네트워크까지 차지하지 않도록 --throttle로 속도를 제한하세요.',
+    en: 'The logs here are small, so replication is quick. Large logs can take hours. Throttle the reassignment (--throttle) so that it leaves bandwidth for clients.',
+    ko: '여기서는 로그가 작아 복제가 금방 끝납니다. 실제 로그는 몇 시간이 걸리기도 합니다. 클라이언트가 쓸 네트워크까지 차지하지 않도록 --throttle로 속도를 제한하세요.',
   },
   documentation: ['Operations: Expanding your cluster', 'kafka-reassign-partitions.sh', 'KIP-455'],
   recorded: 'reassign',

@@ -32,7 +32,7 @@ function turnOf(brokerId: number): readonly Move[] {
 export const rollingUpgrade: Lesson = {
   format: 1,
   id: 'rolling-upgrade',
-  title: { en: 'A rolling restart nobody noticed', ko: '아무도 모르게 끝난 롤링 재시작' },
+  title: { en: 'A rolling restart without downtime', ko: '중단 없는 롤링 재시작' },
   question: {
     en: 'How do I upgrade brokers without an outage?',
     ko: '서비스를 멈추지 않고 브로커를 업그레이드하려면?',
@@ -51,19 +51,19 @@ export const rollingUpgrade: Lesson = {
   },
   situation: [
     {
-      en: 'Broker {leader("orders-0")} leads orders-0, and {isr("orders-0")} are in sync.',
+      en: 'Broker {leader("orders-0")} is the leader of orders-0, and brokers {isr("orders-0")} are in sync.',
       ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, {isr("orders-0")}(이)가 동기화되어 있습니다.',
       holds: `leader("orders-0") == 1 && ${ALL_IN_SYNC}`,
       at: 'orders-0@b1',
     },
     {
-      en: 'Each broker gets a new version tonight, and must restart for it. Records keep coming.',
+      en: 'Every broker must be restarted for an upgrade, while records keep arriving.',
       ko: '오늘 밤 모든 브로커를 새 버전으로 바꿉니다. 그러려면 브로커를 재시작해야 하는데, 레코드는 계속 들어옵니다.',
       holds: 'metric("producer-1", "record-send-rate") > 0',
       at: 'producer-1',
     },
     {
-      en: 'A write with acks=all needs at least {config("orders", "min.insync.replicas")} replicas in sync.',
+      en: 'A write with acks=all needs at least {config("orders", "min.insync.replicas")} in-sync replicas.',
       ko: 'acks=all로 쓰려면 동기화된 복제본이 {config("orders", "min.insync.replicas")}개 이상 필요합니다.',
       holds: 'config("orders", "min.insync.replicas") == "2"',
       at: 'orders-0',
@@ -71,39 +71,39 @@ export const rollingUpgrade: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'You stop broker 1, the leader, in good order. When does orders-0 get another leader?',
+      en: 'You shut down the leader, broker 1, gracefully (SIGTERM). When does orders-0 get a new leader?',
       ko: '리더인 브로커 1을 정상 종료합니다. orders-0의 새 리더는 언제 정해질까요?',
     },
     answers: [
       {
-        en: 'After some seconds, when ZooKeeper misses broker 1',
-        ko: '몇 초 뒤, ZooKeeper가 브로커 1이 없어진 것을 알았을 때',
+        en: 'After a few seconds, when broker 1’s ZooKeeper session expires',
+        ko: '몇 초 뒤, 브로커 1의 주키퍼 세션이 만료될 때',
         holds: `first("${ELECTED}", "strategy") == "offline"`,
         reply: {
-          en: `That is how a crash ends. A broker that is stopped tells the controller first: its successor led {${STILL_RAN}} seconds before it was gone.`,
-          ko: `갑자기 죽을 때와 달리, 정상 종료하는 브로커는 컨트롤러에 먼저 알립니다. 새 리더는 브로커 1이 내려가기 {${STILL_RAN}}초 전에 정해졌습니다.`,
+          en: `That is what happens after a crash. In a graceful shutdown, the broker notifies the controller first, so the new leader was elected {${STILL_RAN}} seconds before broker 1 exited.`,
+          ko: `비정상 종료될 때와 달리, 정상 종료하는 브로커는 컨트롤러에 먼저 알립니다. 새 리더는 브로커 1이 내려가기 {${STILL_RAN}}초 전에 정해졌습니다.`,
           holds: HANDED_OVER,
           at: 'orders-0',
         },
       },
       {
-        en: 'Before broker 1 is gone',
+        en: 'Before broker 1 exits',
         ko: '브로커 1이 내려가기 전에',
         holds: `first("${ELECTED}", "strategy") != "offline"`,
         reply: {
-          en: 'That is what happened. The controller moved the leadership while broker 1 was still running.',
-          ko: '그대로 되었습니다. 컨트롤러는 브로커 1이 아직 돌고 있을 때 리더를 옮겼습니다.',
+          en: 'Correct. The controller moved the leadership while broker 1 was still running.',
+          ko: '맞습니다. 컨트롤러는 브로커 1이 아직 돌고 있을 때 리더를 옮겼습니다.',
           holds: HANDED_OVER,
           at: 'orders-0',
         },
       },
       {
-        en: 'Not at all: orders-0 waits for broker 1',
+        en: 'Never: orders-0 waits for broker 1',
         ko: '정해지지 않는다. orders-0은 브로커 1을 기다린다',
         holds: `count("${ELECTED}") == 0`,
         reply: {
-          en: `Any replica in the ISR may lead. Look at the crown: it moved {count("${ELECTED}")} times during the restarts.`,
-          ko: `ISR에 있는 복제본은 어느 것이든 리더가 될 수 있습니다. 수조 위의 왕관은 재시작하는 동안 {count("${ELECTED}")}번 옮겨 갔습니다.`,
+          en: `Any replica in the ISR can become the leader. Leadership moved {count("${ELECTED}")} times during the restarts.`,
+          ko: `ISR에 있는 복제본은 어느 것이든 리더가 될 수 있습니다. 리더는 재시작하는 동안 {count("${ELECTED}")}번 바뀌었습니다.`,
           holds: `count("${ELECTED}") > 0`,
           at: 'orders-0@b{leader("orders-0")}',
         },
@@ -111,59 +111,59 @@ export const rollingUpgrade: Lesson = {
     ],
   },
   task: {
-    en: 'Restart all three brokers so that no client notices.',
-    ko: '클라이언트가 알아차리지 못하게 브로커 세 대를 모두 재시작하세요.',
+    en: 'Restart all three brokers without disrupting the clients.',
+    ko: '클라이언트에 영향을 주지 않고 브로커 세 대를 모두 재시작하세요.',
     goals: [
       ...BROKERS.map((id) => ({ en: `Broker ${id} has restarted`, ko: `브로커 ${id} 재시작`, when: isBack(id) })),
       {
-        en: 'Each went in good order and is in sync again. No leader died, and no write had to wait for replicas',
-        ko: '모두 정상 종료했다가 다시 동기화된다. 죽은 리더도, 복제본이 모자라 기다린 쓰기도 없다',
+        en: 'Every broker shut down gracefully and is back in sync, with no leader failure and no write rejected for too few replicas',
+        ko: '모두 정상 종료했다가 다시 동기화된다. 리더 장애도, 복제본이 모자라 거부된 쓰기도 없다',
         when: `${BROKERS.map(tookItsTurn).join(' && ')} && ${ALL_IN_SYNC} && ${UNNOTICED}`,
       },
     ],
     hints: [
       {
-        en: 'One after another. Before the next one goes, look whether the last one is back in the ISR.',
+        en: 'Restart one broker at a time. Wait for it to rejoin the ISR before you shut down the next.',
         ko: '하나씩 하세요. 다음 브로커를 내리기 전에 앞의 브로커가 ISR에 돌아왔는지 보세요.',
       },
       {
-        en: 'Click broker 1 and choose “Stop”, not “Kill”. When it is down choose “Start”, wait until the ISR has three, and go on with broker 2.',
-        ko: '브로커 1을 누르고 ‘강제 종료’가 아니라 ‘종료’를 고르세요. 내려가면 ‘시작’을 누르고, ISR이 셋이 되면 브로커 2로 넘어가세요.',
+        en: 'Click broker 1 and choose “Graceful shutdown”, not “Kill”. When it is down, choose “Restart”. Wait until the ISR has three members, then continue with the next broker.',
+        ko: '브로커 1을 누르고 ‘강제 종료’가 아니라 ‘정상 종료’를 고르세요. 내려가면 ‘재시작’을 누르고, ISR이 셋이 되면 브로커 2로 넘어가세요.',
       },
     ],
   },
   solution: BROKERS.flatMap(turnOf),
   explanation: [
     {
-      en: `Broker 1 asked the controller to let it go. orders-0 had another leader {${STILL_RAN}} seconds before broker 1 was gone.`,
+      en: `Broker 1 requested a controlled shutdown from the controller. orders-0 had a new leader {${STILL_RAN}} seconds before broker 1 exited.`,
       ko: `브로커 1은 내려가기 전에 컨트롤러에 알렸습니다. orders-0의 새 리더가 정해지고 {${STILL_RAN}}초 뒤에야 브로커 1이 내려갔습니다.`,
       holds: HANDED_OVER,
       at: 'orders-0',
     },
     {
-      en: 'The producer sent {count("ProduceRetried client=producer-1")} batches again by itself. Its application heard of no failure.',
+      en: 'The producer automatically retried {count("ProduceRetried client=producer-1")} batches. The application saw no errors.',
       ko: '프로듀서는 배치 {count("ProduceRetried client=producer-1")}개를 스스로 다시 보냈습니다. 애플리케이션에는 오류가 하나도 전해지지 않았습니다.',
       holds: 'failed("producer-1") == 0',
       at: 'producer-1',
     },
     {
-      en: 'Two replicas were enough for a write, so one broker at a time could be away. Two at once would have stopped the writes.',
-      ko: '쓰기에는 복제본 둘이면 되므로 한 번에 하나는 자리를 비울 수 있었습니다. 둘이 함께 빠졌다면 쓰기가 멈췄을 것입니다.',
+      en: 'Writes needed only two in-sync replicas, so one broker at a time could be down. Two at once would have stopped writes.',
+      ko: '쓰기에는 복제본 둘이면 되므로 한 번에 한 대씩은 내릴 수 있었습니다. 둘이 함께 빠졌다면 쓰기가 멈췄을 것입니다.',
       holds: 'config("orders", "min.insync.replicas") == "2"',
       at: 'orders-0',
     },
     {
-      en: 'An upgrade takes two such rounds. The first brings the new software and keeps inter.broker.protocol.version at the old version. The second raises it.',
+      en: 'An upgrade takes two rolling restarts. The first installs the new software and keeps inter.broker.protocol.version at the old version. The second raises it.',
       ko: '버전을 올릴 때는 이런 롤링 재시작을 두 번 합니다. 첫 번째에는 inter.broker.protocol.version을 이전 버전에 둔 채 소프트웨어만 바꾸고, 두 번째에 그 값을 올립니다.',
       general: true,
     },
   ],
   remember: {
-    en: 'Stop one broker in good order, wait until the ISR is whole again, then take the next.',
-    ko: '브로커 하나를 정상 종료하고, ISR이 다시 온전해지면 다음으로 넘어갑니다.',
+    en: 'Shut down one broker gracefully, restart it and wait for it to rejoin the ISR before you move on to the next.',
+    ko: '브로커 하나를 정상 종료하고 재시작한 뒤, ISR에 돌아오면 다음 브로커로 넘어갑니다.',
   },
   simplified: {
-    en: 'Messages are slow here, so that you can see them: a real hand-over takes a fraction of a second. A real broker with thousands of partitions takes minutes to come back.',
+    en: 'The network is slowed down here; in production, moving leadership takes a fraction of a second. However, a broker with thousands of partitions can take minutes to restart.',
     ko: '여기서는 눈에 보이도록 메시지가 느리게 오갑니다. 실제로 리더를 넘기는 데는 1초도 걸리지 않습니다. 대신 파티션이 수천 개인 브로커는 돌아오는 데 몇 분이 걸립니다.',
   },
   documentation: [

@@ -42,7 +42,7 @@ const STALLED_S = '{seconds("PartitionsRevoked client=eager-1", "PartitionsAssig
 export const whoStops: Lesson = {
   format: 1,
   id: 'rebalance-who-stops',
-  title: { en: 'A rebalance: who stops, and for how long', ko: '리밸런싱: 누가 얼마나 멈추나' },
+  title: { en: 'Eager and cooperative rebalancing', ko: 'eager 리밸런싱과 cooperative 리밸런싱' },
   question: { en: 'Does a rebalance stop all consumers?', ko: '리밸런싱이 일어나면 모든 컨슈머가 멈출까요?' },
   run: {
     seed: 29,
@@ -56,22 +56,22 @@ export const whoStops: Lesson = {
   },
   situation: [
     {
-      en: 'Two groups read the {partitions("orders")} partitions of orders. Each has {members("eager")} members, and the second one is slow: {work("eager-2")} ms for each record.',
+      en: 'Two groups read the {partitions("orders")} partitions of orders. Each has {members("eager")} members, and the second member is slow, taking {work("eager-2")} ms per record.',
       ko: '두 그룹이 orders의 파티션 {partitions("orders")}개를 읽습니다. 멤버는 {members("eager")}개씩이고, 두 번째 멤버는 레코드 하나에 {work("eager-2")}ms가 걸려 느립니다.',
       holds: 'members("eager") == 2 && members("coop") == 2 && work("eager-2") == work("coop-2")',
       at: 'group:eager',
     },
     {
-      en: 'They differ in one setting, partition.assignment.strategy. eager has RangeAssignor, coop has CooperativeStickyAssignor.',
-      ko: '다른 것은 설정 partition.assignment.strategy 하나입니다. eager는 RangeAssignor, coop은 CooperativeStickyAssignor를 씁니다.',
+      en: 'The groups differ only in their assignor, which divides the partitions among members (partition.assignment.strategy). eager uses RangeAssignor, and coop uses CooperativeStickyAssignor.',
+      ko: '두 그룹의 차이는 파티션 할당 방식을 정하는 partition.assignment.strategy 하나입니다. eager는 RangeAssignor, coop은 CooperativeStickyAssignor를 씁니다.',
       holds: `${usesAssignor('eager')} && ${usesAssignor('coop')}`,
       at: 'group:coop',
     },
   ],
   prediction: {
     question: {
-      en: 'A third member joins each group. Who stops reading until it has its part?',
-      ko: '그룹마다 세 번째 멤버가 들어옵니다. 제 몫을 받을 때까지 누가 읽기를 멈출까요?',
+      en: 'A third member joins each group. Which members stop reading during the rebalance?',
+      ko: '그룹마다 세 번째 멤버가 들어옵니다. 리밸런싱하는 동안 누가 읽기를 멈출까요?',
     },
     answers: [
       {
@@ -79,30 +79,30 @@ export const whoStops: Lesson = {
         ko: '두 그룹의 모든 멤버',
         holds: `${gaveUp('eager-1')} && ${gaveUp('coop-1')}`,
         reply: {
-          en: 'That was so before KIP-429. Look at coop-1: it kept its partitions and read on.',
-          ko: 'KIP-429 이전에는 그랬습니다. 표시된 coop-1은 파티션을 그대로 쥐고 계속 읽었습니다.',
+          en: 'That was true before KIP-429. coop-1 kept its partitions and continued reading.',
+          ko: 'KIP-429 이전에는 그랬습니다. coop-1은 파티션을 그대로 유지하며 계속 읽었습니다.',
           holds: `!(${gaveUp('coop-1')})`,
           at: 'coop-1',
         },
       },
       {
-        en: 'Nobody: the others go on while the new one waits',
+        en: 'None: only the new member waits',
         ko: '아무도 멈추지 않는다. 새 멤버만 기다린다',
         holds: `!(${gaveUp('eager-1')}) && !(${gaveUp('coop-1')})`,
         reply: {
-          en: `That holds for coop. In eager all partitions are given up first: eager-1 had none for ${STALLED_S} seconds.`,
+          en: `That is nearly true for coop. In eager, every member gives up its partitions first, and eager-1 had none for ${STALLED_S} seconds.`,
           ko: `coop과 달리 eager에서는 모두 파티션부터 내놓습니다. eager-1은 ${STALLED_S}초 동안 파티션이 하나도 없었습니다.`,
           holds: gaveUp('eager-1'),
           at: 'eager-1',
         },
       },
       {
-        en: 'All members of eager, and hardly anybody in coop',
+        en: 'All members of eager, but almost none of coop',
         ko: 'eager는 모든 멤버가 멈추고, coop은 거의 멈추지 않는다',
         holds: `${gaveUp('eager-1')} && !(${gaveUp('coop-1')})`,
         reply: {
-          en: `That is what happened. eager-1 stood still for ${STALLED_S} seconds, and coop-1 not at all.`,
-          ko: `그대로 되었습니다. eager-1은 ${STALLED_S}초 동안 멈췄고 coop-1은 전혀 멈추지 않았습니다.`,
+          en: `Correct. eager-1 stopped for ${STALLED_S} seconds, and coop-1 did not stop at all.`,
+          ko: `맞습니다. eager-1은 ${STALLED_S}초 동안 멈췄고 coop-1은 전혀 멈추지 않았습니다.`,
           holds: `${gaveUp('eager-1')} && !(${gaveUp('coop-1')})`,
           at: 'eager-1',
         },
@@ -110,49 +110,49 @@ export const whoStops: Lesson = {
     ],
   },
   task: {
-    en: 'Start the third member of each group, and watch who goes on reading.',
+    en: 'Start the third member of each group, and watch which members keep reading.',
     ko: '두 그룹의 세 번째 멤버를 시작하고, 누가 계속 읽는지 보세요.',
     goals: [
       {
-        en: 'Three members of eager have work, and eager-1 was not restarted',
+        en: 'Three members of eager have partitions, without restarting eager-1',
         ko: 'eager-1을 재시작하지 않고 eager의 멤버 셋이 일한다',
         when: joined('eager'),
       },
       {
-        en: 'Three members of coop have work, and coop-1 was not restarted',
+        en: 'Three members of coop have partitions, without restarting coop-1',
         ko: 'coop-1을 재시작하지 않고 coop의 멤버 셋이 일한다',
         when: joined('coop'),
       },
     ],
     hints: [
-      { en: 'eager-3 and coop-3 are there, but do not run.', ko: 'eager-3과 coop-3은 있지만 돌고 있지 않습니다.' },
+      { en: 'eager-3 and coop-3 exist but are not running.', ko: 'eager-3과 coop-3은 있지만 실행 중이 아닙니다.' },
       {
-        en: 'Click eager-3 and choose Start, do the same with coop-3, and let the cluster run.',
-        ko: 'eager-3을 눌러 ‘시작’을 고르고, coop-3도 똑같이 한 다음 클러스터를 돌리세요.',
+        en: 'Click eager-3 and choose “Restart”, then do the same for coop-3.',
+        ko: 'eager-3을 눌러 ‘재시작’을 고르고, coop-3도 똑같이 하세요.',
       },
     ],
   },
   solution: [{ command: { type: 'start', machine: 'eager-3' } }, { command: { type: 'start', machine: 'coop-3' } }],
   explanation: [
     {
-      en: `An eager assignor lets everybody give up everything, so that all can be shared out anew. eager-1 was ready at once, and waited ${STALLED_S} seconds for the slow eager-2.`,
+      en: `An eager assignor revokes all partitions before it reassigns them. eager-1 was ready immediately but waited ${STALLED_S} seconds for the slow eager-2.`,
       ko: `eager 방식에서는 모두가 파티션을 다 내놓고 처음부터 다시 나눕니다. eager-1은 바로 준비됐지만 느린 eager-2를 ${STALLED_S}초 동안 기다렸습니다.`,
       holds: 'seconds("PartitionsRevoked client=eager-1", "PartitionsAssigned client=eager-1") > 1',
       at: 'group:eager',
     },
     {
-      en: 'A cooperative one takes away only what must move: {count("PartitionsRevoked group=coop")} member gave up a partition. It costs one round more, and the others read on.',
+      en: 'A cooperative assignor revokes only the partitions that must move, so just {count("PartitionsRevoked group=coop")} member gave one up. This takes an extra round, but the others keep reading.',
       ko: 'cooperative 방식은 옮겨야 할 것만 거둡니다. 파티션을 내놓은 멤버는 {count("PartitionsRevoked group=coop")}개뿐입니다. 한 차례를 더 거치지만 나머지는 계속 읽습니다.',
       holds: 'count("PartitionsRevoked group=coop") == 1',
       at: 'group:coop',
     },
   ],
   remember: {
-    en: 'With an eager assignor the slowest member decides how long all stand still; a cooperative one stops only what moves.',
+    en: 'In an eager rebalance, every member stops until the slowest one is ready. A cooperative rebalance pauses only the partitions that move.',
     ko: 'eager 방식에서는 가장 느린 멤버가 준비될 때까지 모두 멈추고, cooperative 방식에서는 옮겨 가는 파티션만 멈춥니다.',
   },
   simplified: {
-    en: 'The default list of assignors is Range, CooperativeSticky: eager until Range is taken out of it.',
+    en: 'The default assignor list is RangeAssignor, CooperativeStickyAssignor. Rebalances stay eager until you remove RangeAssignor from it.',
     ko: '기본 목록은 Range, CooperativeSticky입니다. 목록에서 Range를 빼기 전까지는 eager 방식으로 돕니다.',
   },
   documentation: [

@@ -7,6 +7,6 @@ import { uncleanElection } from './unclean-election.ts';
 
 export const commits: Chapter = {
   id: 'commits',
-  title: { en: 'What is committed', ko: '커밋된다는 것' },
+  title: { en: 'The ISR and the high watermark', ko: 'ISR과 하이워터마크' },
   lessons: [inSyncReplicas, uncleanElection, highWatermark, nextFetchTells, pullNotPush],
 };

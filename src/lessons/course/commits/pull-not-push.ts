@@ -15,8 +15,8 @@ const FELL_BEHIND = [
 export const pullNotPush: Lesson = {
   format: 1,
   id: 'pull-not-push',
-  title: { en: 'Pull, not push: who carries the load', ko: '푸시가 아니라 풀: 부담은 누가 질까' },
-  question: { en: 'Who suffers from a slow reader?', ko: '느린 컨슈머가 있으면 누가 힘들까요?' },
+  title: { en: 'Consumers pull at their own pace', ko: '컨슈머는 자기 속도로 가져간다' },
+  question: { en: 'Does a slow consumer slow down anything else?', ko: '느린 컨슈머가 다른 곳에도 영향을 줄까요?' },
   run: {
     seed: 17,
     cluster: threeBrokers({
@@ -33,13 +33,13 @@ export const pullNotPush: Lesson = {
   },
   situation: [
     {
-      en: 'Two consumers read orders-0, each on its own. Both are near the end of the log, at {position("consumer-1", "orders-0")} and {position("consumer-2", "orders-0")}.',
+      en: 'Two consumers read orders-0 independently. Both are near the end of the log, at offsets {position("consumer-1", "orders-0")} and {position("consumer-2", "orders-0")}.',
       ko: '컨슈머 둘이 orders-0을 따로따로 읽습니다. 각각 {position("consumer-1", "orders-0")}, {position("consumer-2", "orders-0")}까지 와서 둘 다 로그의 끝 가까이에 있습니다.',
       holds: `position("consumer-1", "orders-0") + 9 > ${END} && position("consumer-2", "orders-0") + 9 > ${END}`,
       at: 'consumer-2',
     },
     {
-      en: 'Broker 2 reads the same records to copy them. All three ask broker {leader("orders-0")} with the same request, Fetch.',
+      en: 'Broker 2 reads the same records to replicate them. All three send Fetch requests to broker {leader("orders-0")}.',
       ko: '브로커 2도 복제하려고 같은 레코드를 읽습니다. 셋 다 브로커 {leader("orders-0")}에 Fetch라는 같은 요청을 보냅니다.',
       holds: 'leader("orders-0") == 1 && has(isr("orders-0"), 2)',
       at: 'orders-0@b{leader("orders-0")}',
@@ -47,39 +47,39 @@ export const pullNotPush: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'consumer-2 stands still for some seconds. Who has more work because of that?',
+      en: 'consumer-2 pauses for a few seconds. Who has extra work as a result?',
       ko: 'consumer-2가 몇 초 동안 멈춥니다. 그 때문에 누구의 일이 늘어날까요?',
     },
     answers: [
       {
-        en: 'The leader: it keeps a queue of what consumer-2 has not received',
+        en: 'The leader: it queues the records that consumer-2 has not received',
         ko: '리더. consumer-2가 못 받은 레코드를 큐에 쌓아 두니까',
         holds: `${WENT_ON} && bytes("orders-0", 1) > 2 * bytes("orders-0", 2)`,
         reply: {
-          en: 'There is no queue for a reader. The leader has one log for all, and it is about as long as that of broker 2.',
+          en: 'There is no queue per consumer. The leader has one log for all of them, about the same size as broker 2’s.',
           ko: '컨슈머마다 따로 둔 큐는 없습니다. 리더에는 모두가 함께 쓰는 로그 하나뿐이고, 길이도 브로커 2의 로그와 거의 같습니다.',
           holds: 'bytes("orders-0", 1) < 2 * bytes("orders-0", 2)',
           at: 'orders-0@b1',
         },
       },
       {
-        en: 'The producer: it has to wait for the slowest reader',
+        en: 'The producer: it has to wait for the slowest consumer',
         ko: '프로듀서. 가장 느린 컨슈머를 기다려야 하니까',
         holds: `!(${WENT_ON})`,
         reply: {
-          en: `The producer went on: {${WRITTEN}} records were acknowledged meanwhile. No producer waits for a consumer.`,
-          ko: `프로듀서는 계속 썼고, 그동안 레코드 {${WRITTEN}}개가 승인되었습니다. 프로듀서는 컨슈머를 기다리지 않습니다.`,
+          en: `The producer kept writing, and {${WRITTEN}} records were acknowledged in the meantime. Producers never wait for consumers.`,
+          ko: `프로듀서는 계속 썼고, 그동안 레코드 {${WRITTEN}}개가 ack를 받았습니다. 프로듀서는 컨슈머를 기다리지 않습니다.`,
           holds: WENT_ON,
           at: 'producer-1',
         },
       },
       {
-        en: 'Only consumer-2, later',
+        en: 'Only consumer-2, when it resumes',
         ko: 'consumer-2만, 나중에',
         holds: `${WENT_ON} && bytes("orders-0", 1) <= 2 * bytes("orders-0", 2)`,
         reply: {
-          en: 'That is what happened. It said where to read from, and asked for all that it had missed.',
-          ko: '그대로 되었습니다. consumer-2는 읽을 위치를 스스로 정해, 놓친 것을 모두 달라고 했습니다.',
+          en: 'Correct. consumer-2 fetched everything it had missed, starting from its own position.',
+          ko: '맞습니다. consumer-2는 읽을 위치를 스스로 정해, 놓친 것을 모두 가져갔습니다.',
           holds: `position("consumer-2", "orders-0") + 9 > ${END}`,
           at: 'consumer-2',
         },
@@ -103,9 +103,9 @@ export const pullNotPush: Lesson = {
       },
     ],
     hints: [
-      { en: 'A paused machine sends no Fetch.', ko: '일시 정지한 머신은 Fetch를 보내지 않습니다.' },
+      { en: 'A paused process sends no Fetch requests.', ko: '일시 정지한 프로세스는 Fetch 요청을 보내지 않습니다.' },
       {
-        en: 'Click consumer-2 and press Pause. After some seconds click it again and press Resume.',
+        en: 'Click consumer-2 and choose “Pause”. After a few seconds, click it again and choose “Resume”.',
         ko: 'consumer-2를 누르고 ‘일시 정지’를 고르세요. 몇 초 뒤에 다시 눌러 ‘재개’를 고르세요.',
       },
     ],
@@ -119,36 +119,36 @@ export const pullNotPush: Lesson = {
   ],
   explanation: [
     {
-      en: 'While consumer-2 was silent nobody sent it anything unasked. The leader answers who asks, and needs to know nothing of the others.',
-      ko: 'consumer-2가 조용한 동안에는 요청하지 않은 레코드를 아무도 보내지 않았습니다. 리더는 달라는 쪽에만 답하면 되고, 나머지는 몰라도 됩니다.',
+      en: 'While consumer-2 was not fetching, the leader pushed nothing to it. A broker only responds to requests.',
+      ko: 'consumer-2가 Fetch 요청을 보내지 않는 동안 리더는 레코드를 먼저 보내지 않았습니다. 브로커는 요청에 응답할 뿐입니다.',
       holds: 'count("RecordsConsumed client=consumer-2") < count("RecordsConsumed client=consumer-1")',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
-      en: 'consumer-2 needed {count("RecordsConsumed client=consumer-2")} responses for the records that consumer-1 got in {count("RecordsConsumed client=consumer-1")}. Who is behind gets more at once.',
+      en: 'consumer-2 needed {count("RecordsConsumed client=consumer-2")} responses for the records that consumer-1 received in {count("RecordsConsumed client=consumer-1")}. A consumer that is behind gets more records per response.',
       ko: 'consumer-1이 응답 {count("RecordsConsumed client=consumer-1")}번에 나누어 받은 레코드를 consumer-2는 {count("RecordsConsumed client=consumer-2")}번에 받았습니다. 뒤처진 쪽은 한꺼번에 더 많이 받습니다.',
       holds: 'count("RecordsConsumed client=consumer-2") < count("RecordsConsumed client=consumer-1")',
       at: 'consumer-2',
     },
     {
-      en: 'Followers do the same. With push, the leader would have to know how much each of them can take.',
+      en: 'Followers pull in the same way. To push records, the leader would have to know how much each one can handle.',
       ko: '팔로워도 마찬가지입니다. 리더가 밀어 주는 방식이라면 각자 얼마나 받을 수 있는지를 리더가 알아야 합니다.',
       general: true,
       at: 'orders-0@b2',
     },
     {
-      en: 'One thing is different with followers: a producer with acks=all does wait for those in the ISR.',
+      en: 'Followers differ in one way: a producer with acks=all does wait for those in the ISR.',
       ko: '팔로워가 컨슈머와 다른 점이 하나 있습니다. acks=all 프로듀서는 ISR에 있는 팔로워를 기다립니다.',
       general: true,
       at: 'orders-0@b2',
     },
   ],
   remember: {
-    en: 'Who reads sets the pace and remembers the position; the leader only keeps the log.',
-    ko: '속도와 위치는 읽는 쪽이 정하고 기억합니다. 리더는 로그만 보관합니다.',
+    en: 'Each consumer sets its own pace and tracks its own position. The leader only stores the log.',
+    ko: '속도와 위치는 읽는 쪽이 정하고 기억합니다. 리더는 로그만 저장합니다.',
   },
   simplified: {
-    en: 'These consumers belong to no group. Members of a group also commit their positions to Kafka (__consumer_offsets), to go on from there after a restart.',
+    en: 'These consumers are not in a group. Group members also commit their offsets to Kafka (__consumer_offsets) so that they can resume after a restart.',
     ko: '이 컨슈머들은 그룹에 속하지 않습니다. 그룹의 멤버는 재시작한 뒤에도 이어 읽도록 위치를 카프카(__consumer_offsets)에도 커밋합니다.',
   },
   documentation: ['Design: Push vs. pull', 'Design: Consumer Position', 'max.partition.fetch.bytes'],

@@ -8,7 +8,7 @@ const SAME_THERE = `value("orders-0", ${MISSING}, 1) == value("orders-0", ${MISS
 export const uncleanElection: Lesson = {
   format: 1,
   id: 'unclean-election',
-  title: { en: 'Only members of the ISR may lead', ko: 'ISR에 있어야 리더가 된다' },
+  title: { en: 'Unclean leader election', ko: '언클린 리더 선출' },
   question: { en: 'What does an unclean leader election cost?', ko: '언클린 리더 선출을 하면 무엇을 잃을까요?' },
   run: {
     seed: 14,
@@ -27,37 +27,37 @@ export const uncleanElection: Lesson = {
   },
   situation: [
     {
-      en: 'Broker 2 was down for a while. Broker 1 took writes alone, and then it died, too.',
-      ko: '브로커 2가 한동안 꺼져 있었습니다. 브로커 1이 혼자 쓰기를 받다가 브로커 1도 죽었습니다.',
+      en: 'Broker 2 was down for a while. Broker 1 accepted writes alone, and then it failed too.',
+      ko: '브로커 2가 한동안 꺼져 있었습니다. 브로커 1이 혼자 쓰기를 받다가 역시 다운되었습니다.',
       holds: 'process("b1") == "killed" && isr("orders-0") == [1]',
       at: 'orders-0@b1',
     },
     {
-      en: 'Broker 2 runs again. Its log ends at {logEndOffset("orders-0", 2)}, that of broker 1 at {logEndOffset("orders-0", 1)}.',
+      en: 'Broker 2 is running again. Its log end offset is {logEndOffset("orders-0", 2)}, while broker 1’s is {logEndOffset("orders-0", 1)}.',
       ko: '브로커 2는 다시 실행 중입니다. 브로커 2의 로그는 {logEndOffset("orders-0", 2)}에서, 브로커 1의 로그는 {logEndOffset("orders-0", 1)}에서 끝납니다.',
       holds: 'process("b2") == "running" && logEndOffset("orders-0", 2) < logEndOffset("orders-0", 1)',
       at: 'orders-0@b2',
     },
     {
-      en: 'Nobody leads orders-0: only broker {isr("orders-0")} is in the ISR, and it is down.',
-      ko: 'orders-0에는 리더가 없습니다. ISR에는 브로커 {isr("orders-0")}뿐인데 꺼져 있습니다.',
+      en: 'orders-0 has no leader: broker {isr("orders-0")} is the only member of the ISR, and it is down. Electing a leader from outside the ISR is called an unclean election.',
+      ko: 'orders-0에는 리더가 없습니다. ISR에는 브로커 {isr("orders-0")}뿐인데 다운되어 있습니다. ISR 밖에서 리더를 뽑는 것을 언클린 선출이라고 합니다.',
       holds: 'leader("orders-0") == -1 && isr("orders-0") == [1]',
       at: 'zookeeper',
     },
   ],
   prediction: {
     question: {
-      en: 'You make broker 2 the leader by force, and broker 1 comes back later. What becomes of the records that only broker 1 has?',
-      ko: '브로커 2를 억지로 리더로 만들고, 나중에 브로커 1이 돌아옵니다. 브로커 1에만 있는 레코드는 어떻게 될까요?',
+      en: 'You force the election of broker 2, and broker 1 restarts later. What happens to the records that only broker 1 has?',
+      ko: '브로커 2를 강제로 리더로 선출하고, 나중에 브로커 1이 돌아옵니다. 브로커 1에만 있는 레코드는 어떻게 될까요?',
     },
     answers: [
       {
-        en: 'They are back as soon as broker 1 is back',
+        en: 'They are available again when broker 1 restarts',
         ko: '브로커 1이 돌아오면 함께 돌아온다',
         holds: 'lost() == 0',
         reply: {
-          en: 'Who comes back as a follower takes over the log of its leader. Records that only the follower has are cut off.',
-          ko: '팔로워로 돌아온 브로커는 리더의 로그를 그대로 따릅니다. 팔로워에만 있는 레코드는 잘려 나갑니다.',
+          en: 'A returning follower must match its leader’s log. It truncates, or deletes, the records that the leader does not have.',
+          ko: '팔로워로 돌아온 브로커는 리더의 로그를 그대로 따릅니다. 팔로워에만 있는 레코드는 잘라 냅니다(truncate).',
           holds: 'count("LogTruncated topic=orders brokerId=1") > 0',
           at: 'orders-0@b1',
         },
@@ -67,19 +67,19 @@ export const uncleanElection: Lesson = {
         ko: '사라진다',
         holds: `lost() > 0 && ${SAME_THERE}`,
         reply: {
-          en: 'They are lost. The producer had been told that those {lost()} records are kept.',
-          ko: '사라졌습니다. 프로듀서가 이미 승인받은 레코드 {lost()}개입니다.',
+          en: 'Correct. Those {lost()} records had already been acknowledged to the producer.',
+          ko: '사라졌습니다. 프로듀서가 이미 ack를 받은 레코드 {lost()}개입니다.',
           holds: 'lost() > 0',
           at: 'orders-0@b1',
         },
       },
       {
-        en: 'Broker 1 keeps them, and the two logs differ',
+        en: 'Broker 1 keeps them, and the two logs diverge',
         ko: '브로커 1에는 남고, 두 로그가 서로 달라진다',
         holds: `lost() > 0 && !(${SAME_THERE})`,
         reply: {
-          en: `Both logs have the same record at offset {${MISSING}} now. A follower that returns finds out where its last epoch ends in the leader’s log, and cuts its own log there.`,
-          ko: `지금은 두 로그의 오프셋 {${MISSING}}에 같은 레코드가 있습니다. 돌아온 팔로워는 자기의 마지막 에포크가 리더의 로그에서 어디서 끝나는지 알아내고, 자기 로그를 거기서 자릅니다.`,
+          en: `Both logs now have the same record at offset {${MISSING}}. A returning follower finds where its log diverges from the leader’s and truncates it there.`,
+          ko: `지금은 두 로그의 오프셋 {${MISSING}}에 같은 레코드가 있습니다. 돌아온 팔로워는 리더의 로그와 어디서부터 불일치하는지 알아내고, 자기 로그를 거기서 자릅니다.`,
           holds: SAME_THERE,
           at: 'orders-0@b1',
         },
@@ -87,29 +87,29 @@ export const uncleanElection: Lesson = {
     ],
   },
   task: {
-    en: 'Elect broker 2 uncleanly. When it has taken new records, start broker 1.',
-    ko: '브로커 2를 언클린 선출로 리더로 만드세요. 새 레코드를 받으면 브로커 1을 시작하세요.',
+    en: 'Elect broker 2 with an unclean election. Once it has accepted new records, restart broker 1.',
+    ko: '브로커 2를 언클린 선출로 리더로 만드세요. 새 레코드를 받으면 브로커 1을 재시작하세요.',
     inOrder: true,
     goals: [
       {
-        en: 'Broker 2 leads and takes records',
+        en: 'Broker 2 is the leader and accepts records',
         ko: '브로커 2가 리더이고 레코드를 받는다',
         when: `leader("orders-0") == 2 && logEndOffset("orders-0", 2) > ${MISSING}`,
       },
       {
-        en: 'Broker 1 is in the ISR again',
+        en: 'Broker 1 has rejoined the ISR',
         ko: '브로커 1이 ISR에 돌아왔다',
         when: 'leader("orders-0") == 2 && has(isr("orders-0"), 1)',
       },
     ],
     hints: [
       {
-        en: 'By default Kafka does not elect broker 2 by itself (unclean.leader.election.enable=false). An operator can ask for it.',
+        en: 'By default, Kafka does not elect a replica outside the ISR (unclean.leader.election.enable=false). An operator can force it.',
         ko: '기본 설정에서는 카프카가 알아서 브로커 2를 선출하지 않습니다(unclean.leader.election.enable=false). 운영자가 요청할 수는 있습니다.',
       },
       {
-        en: 'Open the menu of orders-0, then Elect its leader, and choose the unclean one. Later click broker 1 and press Start.',
-        ko: 'orders-0 메뉴에서 ‘리더 선출’을 열고 ‘언클린 리더’를 고르세요. 나중에 브로커 1을 눌러 ‘시작’을 고르세요.',
+        en: 'Open the menu of orders-0, choose “Elect its leader…” and pick the unclean election. Then click broker 1 and choose “Restart”.',
+        ko: 'orders-0 메뉴에서 ‘리더 선출’을 열고 언클린 선출을 고르세요. 나중에 브로커 1을 눌러 ‘재시작’을 고르세요.',
       },
     ],
   },
@@ -122,37 +122,37 @@ export const uncleanElection: Lesson = {
   ],
   explanation: [
     {
-      en: 'Only a replica in the ISR is sure to have every committed record. That is why Kafka waited for broker 1.',
+      en: 'Only replicas in the ISR are guaranteed to have every committed record. That is why Kafka was waiting for broker 1.',
       ko: '커밋된 레코드를 모두 가졌다고 믿을 수 있는 것은 ISR에 있는 복제본뿐입니다. 그래서 카프카는 브로커 1을 기다렸습니다.',
       holds: 'opening(isr("orders-0")) == [1]',
       at: 'zookeeper',
     },
     {
-      en: 'Broker 2 wrote new records from offset {opening(logEndOffset("orders-0", 2))} on. Broker 1 had others there.',
+      en: 'Broker 2 wrote new records starting at offset {opening(logEndOffset("orders-0", 2))}. Broker 1 had different records at those offsets.',
       ko: '브로커 2는 오프셋 {opening(logEndOffset("orders-0", 2))}부터 새 레코드를 썼습니다. 브로커 1의 그 자리에는 다른 레코드가 있었습니다.',
       holds: 'count("LeaderElected topic=orders strategy=unclean") > 0',
       at: 'orders-0@b2',
     },
     {
-      en: 'Broker 1 cut its log from {first("LogTruncated topic=orders brokerId=1", "from")} back to {first("LogTruncated topic=orders brokerId=1", "to")} and fetched the new ones. {lost()} acknowledged records are gone.',
-      ko: '{first("LogTruncated topic=orders brokerId=1", "from")}에서 끝나던 브로커 1의 로그는 오프셋 {first("LogTruncated topic=orders brokerId=1", "to")}부터 잘려 나갔습니다. 브로커 1은 그 자리에 새 레코드를 받아 왔고, 승인된 레코드 {lost()}개가 사라졌습니다.',
+      en: 'Broker 1 truncated its log from offset {first("LogTruncated topic=orders brokerId=1", "from")} back to {first("LogTruncated topic=orders brokerId=1", "to")} and fetched the new records. {lost()} acknowledged records were lost.',
+      ko: '{first("LogTruncated topic=orders brokerId=1", "from")}에서 끝나던 브로커 1의 로그는 오프셋 {first("LogTruncated topic=orders brokerId=1", "to")}부터 잘려 나갔습니다. 브로커 1은 그 자리에 새 레코드를 받아 왔고, ack를 받은 레코드 {lost()}개가 사라졌습니다.',
       holds: 'count("LogTruncated topic=orders brokerId=1") > 0 && lost() > 0',
       at: 'orders-0@b1',
     },
     {
-      en: 'Had you started broker 1 instead, it would have led at once, and nothing would be lost.',
+      en: 'If you had restarted broker 1 instead, it would have become the leader and nothing would have been lost.',
       ko: '대신 브로커 1을 시작했다면 바로 리더가 되었을 것이고, 아무것도 잃지 않았을 것입니다.',
       holds: 'lost() > 0',
       at: 'b1',
     },
   ],
   remember: {
-    en: 'An unclean election buys availability with acknowledged records; otherwise Kafka waits for a member of the ISR.',
-    ko: '언클린 선출은 승인된 레코드를 내주고 가용성을 얻습니다. 그러지 않으면 카프카는 ISR의 복제본을 기다립니다.',
+    en: 'An unclean election restores availability but can lose acknowledged records. By default, Kafka waits for a member of the ISR.',
+    ko: '언클린 선출은 가용성을 되찾는 대신 ack를 받은 레코드를 잃을 수 있습니다. 기본 설정에서 카프카는 ISR의 복제본을 기다립니다.',
   },
   simplified: {
-    en: 'A dead broker is noticed after 6 seconds here; Kafka waits for 18.',
-    ko: '여기서는 죽은 브로커를 6초 뒤에 알아챕니다. 카프카의 기본값은 18초입니다.',
+    en: 'A broker failure is detected after 6 seconds here. The default is 18 (zookeeper.session.timeout.ms).',
+    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 18초입니다(zookeeper.session.timeout.ms).',
   },
   documentation: ['Design: Unclean leader election', 'unclean.leader.election.enable', 'KIP-460'],
   recorded: 'unclean-election',

@@ -6,6 +6,6 @@ import { pageCache } from './page-cache.ts';
 
 export const crashes: Chapter = {
   id: 'crashes',
-  title: { en: 'After a crash', ko: '장애가 지난 뒤' },
+  title: { en: 'Crashes and recovery', ko: '장애와 복구' },
   lessons: [whatABrokerRemembers, acks, beforeLeaderEpochs, leaderEpochs, pageCache],
 };

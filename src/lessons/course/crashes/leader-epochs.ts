@@ -50,16 +50,16 @@ function runBy(features: Partial<Features>): LessonRun {
 /** The first offset at which the logs of brokers 2 and 3 differ. */
 const CUT_AT = 'first("LogTruncated topic=payments brokerId=2 reason=highWatermark", "to")';
 const TWO_DIED: Pick<Task, 'en' | 'ko' | 'hints'> = {
-  en: 'Kill broker 3. When broker 1 leads, kill broker 1. When broker 2 leads, start broker 3 again.',
+  en: 'Kill broker 3. When broker 1 becomes the leader, kill it too. When broker 2 becomes the leader, restart broker 3.',
   ko: '브로커 3을 강제 종료하세요. 브로커 1이 리더가 되면 브로커 1도 강제 종료하세요. 브로커 2가 리더가 되면 브로커 3을 다시 시작하세요.',
   hints: [
     {
-      en: 'Kill broker 3 while no new record is above its surface. Then wait for the crown: it shows who leads.',
-      ko: '브로커 3의 수면 위에 새 레코드가 없을 때 강제 종료하세요. 그다음 왕관을 지켜보세요. 왕관이 있는 곳이 리더입니다.',
+      en: 'Kill broker 3 while all its records are committed. Then watch the crown, which marks the leader.',
+      ko: '브로커 3의 레코드가 모두 커밋되어 있을 때 강제 종료하세요. 그다음 왕관을 지켜보세요. 왕관이 있는 곳이 리더입니다.',
     },
     {
-      en: 'Click broker 3 and press Kill. Do the same with broker 1 once it leads. Then click broker 3 and press Start.',
-      ko: '브로커 3을 누르고 ‘강제 종료’를 고르세요. 브로커 1이 리더가 되면 똑같이 하세요. 그다음 브로커 3을 누르고 ‘시작’을 고르세요.',
+      en: 'Click broker 3 and choose “Kill”. Do the same for broker 1 once it is the leader. When broker 2 is the leader, click broker 3 and choose “Restart”.',
+      ko: '브로커 3을 누르고 ‘강제 종료’를 고르세요. 브로커 1이 리더가 되면 똑같이 하세요. 브로커 2가 리더가 되면 브로커 3을 누르고 ‘재시작’을 고르세요.',
     },
   ],
 };
@@ -71,8 +71,8 @@ const SOLUTION: readonly Move[] = [
 ];
 
 const CABLE: Statement = {
-  en: 'One cable is broken in one direction: broker 2 hears nothing from broker 1. That matters only once broker 1 leads.',
-  ko: '선 하나가 한쪽 방향으로만 끊겨 있어서, 브로커 2는 브로커 1이 보내는 것을 받지 못합니다. 브로커 1이 리더가 되기 전까지는 아무 상관이 없습니다.',
+  en: 'One network link is cut in one direction: broker 2 receives nothing from broker 1. This matters only once broker 1 is the leader.',
+  ko: '네트워크 연결 하나가 한쪽 방향으로만 끊겨 있어서, 브로커 2는 브로커 1이 보내는 것을 받지 못합니다. 브로커 1이 리더가 되기 전까지는 아무 상관이 없습니다.',
   holds: 'isCut("b1", "b2") && leader("payments-0") == 3',
   at: 'b2',
 };
@@ -85,20 +85,20 @@ function answersWith(replies: readonly [Statement, Statement, Statement]): reado
   const [nothing, something, nobody] = replies;
   return [
     {
-      en: 'Nothing is lost: acks=all, and only replicas in the ISR lead',
+      en: 'Nothing is lost: the producer uses acks=all, and only ISR members are elected',
       ko: '아무것도 잃지 않는다. acks=all이고 ISR에 있는 복제본만 리더가 되니까',
       holds: NOTHING_LOST,
       reply: nothing,
     },
     {
-      en: 'A record is lost that all three had',
+      en: 'A record that all three brokers had is lost',
       ko: '세 브로커 모두 갖고 있던 레코드를 잃는다',
       holds: LOST,
       reply: something,
     },
     {
-      en: 'Nobody leads: one of three replicas is no majority',
-      ko: '리더가 없어진다. 복제본 셋 가운데 둘이 죽으면 과반수가 아니니까',
+      en: 'No leader is elected: one of three replicas is not a majority',
+      ko: '리더가 없어진다. 복제본 셋 가운데 둘이 다운되면 과반수가 아니니까',
       holds: 'leader("payments-0") == -1',
       reply: nobody,
     },
@@ -106,8 +106,8 @@ function answersWith(replies: readonly [Statement, Statement, Statement]): reado
 }
 
 const NO_MAJORITY: Statement = {
-  en: 'Kafka’s partitions know no majority. One living replica of the ISR is enough, and here that is broker {leader("payments-0")}.',
-  ko: '카프카의 파티션에는 과반수라는 것이 없습니다. ISR에서 하나만 살아 있으면 되고, 여기서는 브로커 {leader("payments-0")}입니다.',
+  en: 'A Kafka partition does not need a majority. One running member of the ISR is enough, and here that is broker {leader("payments-0")}.',
+  ko: '카프카의 파티션에는 과반수가 필요 없습니다. ISR에서 하나만 살아 있으면 되고, 여기서는 브로커 {leader("payments-0")}입니다.',
   holds: 'leader("payments-0") > 0',
   at: 'payments-0@b{leader("payments-0")}',
 };
@@ -115,18 +115,18 @@ const NO_MAJORITY: Statement = {
 export const beforeLeaderEpochs: Lesson = {
   format: 1,
   id: 'before-leader-epochs',
-  title: { en: 'A crash before there were leader epochs', ko: '리더에포크가 없던 시절의 장애' },
+  title: { en: 'Data loss before leader epochs', ko: '리더에포크 도입 전의 데이터 유실' },
   question: { en: 'Why do records carry a leader epoch?', ko: '레코드에는 왜 리더에포크가 붙어 있을까요?' },
   run: runBy({ truncation: 'highWatermark', fencesLeaderEpochs: false, holdsBelowMinIsr: false }),
   situation: [
     {
-      en: 'This cluster goes by the rules of Kafka 0.10. A follower of a new leader cuts its log to its own high watermark.',
+      en: 'This cluster behaves like Kafka 0.10. When the leader changes, each follower truncates its log to its own high watermark.',
       ko: '이 클러스터는 카프카 0.10의 규칙을 따릅니다. 리더가 바뀌면 팔로워는 자기 하이워터마크까지 로그를 잘라 냅니다.',
       holds: 'truncation() == "highWatermark"',
       at: 'payments-0',
     },
     {
-      en: 'Broker 3 has committed {highWatermark("payments-0", 3)} records. Broker 2 has them, but knows of {highWatermark("payments-0", 2)} only: followers hear of it late.',
+      en: 'The high watermark is {highWatermark("payments-0", 3)} on the leader, broker 3. Broker 2 has all those records, but its high watermark is only {highWatermark("payments-0", 2)}, because followers learn of commits later.',
       ko: '브로커 3은 레코드를 {highWatermark("payments-0", 3)}개 커밋했습니다. 브로커 2에도 모두 있지만, 커밋된 줄 아는 것은 {highWatermark("payments-0", 2)}개뿐입니다. 커밋 소식은 팔로워에 늦게 전해지기 때문입니다.',
       holds:
         'highWatermark("payments-0", 2) < highWatermark("payments-0", 3) && logEndOffset("payments-0", 2) >= highWatermark("payments-0", 3)',
@@ -136,19 +136,19 @@ export const beforeLeaderEpochs: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'Broker 3 dies, then broker 1. Broker 2 is in the ISR and leads. What becomes of the records acknowledged with acks=all?',
-      ko: '브로커 3이 죽고, 이어서 브로커 1도 죽습니다. ISR에 있던 브로커 2가 리더가 됩니다. acks=all로 승인된 레코드는 어떻게 될까요?',
+      en: 'Broker 3 fails, then broker 1. Broker 2 is in the ISR and becomes the leader. What happens to the records acknowledged with acks=all?',
+      ko: '브로커 3이 다운되고, 이어서 브로커 1도 다운됩니다. ISR에 있던 브로커 2가 리더가 됩니다. acks=all로 ack를 받은 레코드는 어떻게 될까요?',
     },
     answers: answersWith([
       {
-        en: `Both elections were clean, and still a record is gone. Broker 2 had it and cut it off at offset {${CUT_AT}}, when broker 1 became leader.`,
+        en: `Both elections were clean, yet a record was lost. Broker 2 had it but truncated its log to offset {${CUT_AT}} when broker 1 became the leader.`,
         ko: `두 번 모두 ISR에서 리더를 뽑았는데도 레코드가 사라졌습니다. 브로커 2는 그 레코드를 갖고 있었지만, 브로커 1이 리더가 되자 오프셋 {${CUT_AT}}부터 스스로 잘라 냈습니다.`,
         holds: `${CUT_AT} >= 0 && count("LeaderElected strategy=unclean") == 0`,
         at: 'payments-0@b2',
       },
       {
-        en: `That is what happened. Broker 2 cut its log at offset {${CUT_AT}}, because it did not know that this record was committed.`,
-        ko: `그대로 되었습니다. 브로커 2는 그 레코드가 커밋된 줄 모르고 오프셋 {${CUT_AT}}부터 로그를 잘라 냈습니다.`,
+        en: `Correct. Broker 2 truncated its log to offset {${CUT_AT}}, because it did not know that the record there was committed.`,
+        ko: `맞습니다. 브로커 2는 그 레코드가 커밋된 줄 모르고 오프셋 {${CUT_AT}}부터 로그를 잘라 냈습니다.`,
         holds: `${CUT_AT} >= 0`,
         at: 'payments-0@b2',
       },
@@ -158,7 +158,7 @@ export const beforeLeaderEpochs: Lesson = {
   task: {
     ...TWO_DIED,
     goals: [
-      { en: 'An acknowledged record is lost', ko: '승인된 레코드를 잃는다', when: LOST },
+      { en: 'An acknowledged record is lost', ko: 'ack를 받은 레코드를 잃는다', when: LOST },
       {
         en: 'Two brokers have different records at the same offset',
         ko: '두 브로커의 같은 오프셋에 서로 다른 레코드가 있다',
@@ -170,31 +170,31 @@ export const beforeLeaderEpochs: Lesson = {
   solution: SOLUTION,
   explanation: [
     {
-      en: 'Broker 2 could not ask where its log and that of broker 1 part. So it cut off all that it did not know to be committed, to fetch it again.',
+      en: 'Broker 2 could not find where its log diverged from broker 1’s. It truncated to its high watermark, expecting to fetch the rest again.',
       ko: '브로커 2는 자기 로그와 브로커 1의 로그가 어디서 갈라지는지 물어볼 수 없었습니다. 그래서 커밋되었는지 모르는 레코드를 모두 잘라 내고 다시 가져오려 했습니다.',
       holds: `${CUT_AT} >= 0`,
       at: 'payments-0@b2',
     },
     {
-      en: 'Broker 1 died first. Broker 2 leads without the record, and writes another one at its offset.',
-      ko: '그 전에 브로커 1이 죽었습니다. 브로커 2는 그 레코드 없이 리더가 되었고, 같은 오프셋에 다른 레코드를 썼습니다.',
+      en: 'Broker 1 failed before broker 2 could fetch the record again. Broker 2 became the leader without it and wrote a different record at that offset.',
+      ko: '브로커 2가 그 레코드를 다시 가져오기 전에 브로커 1이 다운되었습니다. 브로커 2는 그 레코드 없이 리더가 되었고, 같은 오프셋에 다른 레코드를 썼습니다.',
       holds: LOST,
       at: 'payments-0@b2',
     },
     {
-      en: `At offset {${CUT_AT}} broker 3 still has the old record and broker 2 the new one. Neither notices, and it stays so.`,
-      ko: `오프셋 {${CUT_AT}}에 브로커 3은 옛 레코드를, 브로커 2는 새 레코드를 갖고 있습니다. 둘 다 알아채지 못하고, 그대로 남습니다.`,
+      en: `At offset {${CUT_AT}}, broker 3 still has the old record and broker 2 has the new one. The logs have diverged, and neither broker detects it.`,
+      ko: `오프셋 {${CUT_AT}}에 브로커 3은 옛 레코드를, 브로커 2는 새 레코드를 갖고 있습니다. 로그가 불일치하지만 어느 브로커도 감지하지 못합니다.`,
       holds: `value("payments-0", ${CUT_AT}, 3) != value("payments-0", ${CUT_AT}, 2)`,
       at: 'payments-0@b3',
     },
   ],
   remember: {
-    en: 'A high watermark does not say where two logs part. Cutting logs by it lost acknowledged records, and let logs diverge.',
-    ko: '하이워터마크는 두 로그가 어디서 갈라지는지 알려 주지 않습니다. 그것을 기준으로 자르면 승인된 레코드를 잃고 로그가 서로 달라질 수 있습니다.',
+    en: 'The high watermark does not show where two logs diverge. Truncating to it could lose acknowledged records and leave replicas inconsistent.',
+    ko: '하이워터마크는 두 로그가 어디서 갈라지는지 알려 주지 않습니다. 그것을 기준으로 자르면 ack를 받은 레코드를 잃고 로그가 서로 달라질 수 있습니다.',
   },
   simplified: {
-    en: 'Followers hear of commits up to 20 seconds late here, so that you have time to act; with Kafka’s defaults it is half a second.',
-    ko: '여기서는 손쓸 시간이 있도록 팔로워가 커밋 소식을 최대 20초 늦게 듣습니다. 카프카의 기본값으로는 0.5초입니다.',
+    en: 'Followers learn of commits up to 20 seconds late here, so that you have time to act. With Kafka’s defaults, the delay is up to half a second.',
+    ko: '여기서는 손쓸 시간이 있도록 팔로워가 커밋 사실을 최대 20초 늦게 알게 됩니다. 카프카의 기본값으로는 0.5초입니다.',
   },
   documentation: [
     'KIP-101: Alter Replication Protocol to use Leader Epoch rather than High Watermark for Truncation',
@@ -206,18 +206,18 @@ export const beforeLeaderEpochs: Lesson = {
 export const leaderEpochs: Lesson = {
   format: 1,
   id: 'leader-epochs',
-  title: { en: 'The same crash with leader epochs', ko: '리더에포크가 있을 때의 같은 장애' },
-  question: { en: 'How does a follower find out what to cut off?', ko: '팔로워는 무엇을 잘라 낼지 어떻게 알까요?' },
+  title: { en: 'The same failure with leader epochs', ko: '리더에포크가 있을 때의 같은 장애' },
+  question: { en: 'How does a follower know what to truncate?', ko: '팔로워는 무엇을 잘라 낼지 어떻게 알까요?' },
   run: runBy({}),
   situation: [
     {
-      en: 'The same cluster, the same broken cable, but the rules of today. Each record carries the epoch of the leader that took it.',
-      ko: '클러스터도 끊긴 선도 앞의 레슨과 같지만, 규칙은 지금의 것입니다. 레코드마다 그것을 받은 리더의 에포크가 붙어 있습니다.',
+      en: 'The cluster and the cut network link are the same as in the previous lesson, but truncation now uses leader epochs. Each record carries the leader epoch in which it was written.',
+      ko: '클러스터도 끊긴 네트워크 연결도 앞의 레슨과 같지만, 이번에는 리더에포크를 기준으로 잘라 냅니다. 레코드마다 기록될 때의 리더에포크가 붙어 있습니다.',
       holds: 'truncation() == "fetch" && isCut("b1", "b2") && leaderEpoch("payments-0") == 0',
       at: 'payments-0',
     },
     {
-      en: 'Again broker 2 has {logEndOffset("payments-0", 2)} records, and knows only of {highWatermark("payments-0", 2)} that they are committed.',
+      en: 'As before, broker 2 has {logEndOffset("payments-0", 2)} records, but its high watermark is only {highWatermark("payments-0", 2)}.',
       ko: '이번에도 브로커 2에는 레코드가 {logEndOffset("payments-0", 2)}개 있지만, 커밋된 줄 아는 것은 {highWatermark("payments-0", 2)}개뿐입니다.',
       holds: 'highWatermark("payments-0", 2) < logEndOffset("payments-0", 2)',
       at: 'payments-0@b2',
@@ -225,18 +225,18 @@ export const leaderEpochs: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'Broker 3 dies, then broker 1, just as before. What becomes of the acknowledged records now?',
-      ko: '앞에서처럼 브로커 3이 죽고, 이어서 브로커 1도 죽습니다. 승인된 레코드는 이번에 어떻게 될까요?',
+      en: 'Broker 3 fails, then broker 1, just as before. What happens to the acknowledged records this time?',
+      ko: '앞에서처럼 브로커 3이 다운되고, 이어서 브로커 1도 다운됩니다. ack를 받은 레코드는 이번에 어떻게 될까요?',
     },
     answers: answersWith([
       {
-        en: 'That is what happened. Broker 2 asked the new leader first, and without an answer it cut nothing off.',
-        ko: '그대로 되었습니다. 브로커 2는 새 리더에게 먼저 물었고, 답이 없는 동안에는 아무것도 잘라 내지 않았습니다.',
+        en: 'Correct. Broker 2 checked with the new leader first and, having no response, truncated nothing.',
+        ko: '맞습니다. 브로커 2는 새 리더에게 먼저 물었고, 답이 없는 동안에는 아무것도 잘라 내지 않았습니다.',
         holds: 'count("LogTruncated topic=payments brokerId=2") == 0',
         at: 'payments-0@b2',
       },
       {
-        en: 'That was so before Kafka 0.11. Now broker 2 keeps its log until a leader shows it where the logs part.',
+        en: 'That could happen before Kafka 0.11. Now broker 2 keeps its log until a leader reports where the logs diverge.',
         ko: '카프카 0.10까지는 그랬습니다. 지금은 로그가 갈라지는 곳을 리더가 알려 줄 때까지 브로커 2가 자기 로그를 그대로 둡니다.',
         holds: 'count("LogTruncated topic=payments brokerId=2") == 0',
         at: 'payments-0@b2',
@@ -247,9 +247,9 @@ export const leaderEpochs: Lesson = {
   task: {
     ...TWO_DIED,
     goals: [
-      { en: 'Broker 2 leads', ko: '브로커 2가 리더가 된다', when: 'leader("payments-0") == 2' },
+      { en: 'Broker 2 is the leader', ko: '브로커 2가 리더가 된다', when: 'leader("payments-0") == 2' },
       {
-        en: 'Broker 3 follows, and is in sync again',
+        en: 'Broker 3 is an in-sync follower again',
         ko: '브로커 3이 팔로워로 돌아와 다시 동기화된다',
         when: 'leader("payments-0") == 2 && has(isr("payments-0"), 3)',
       },
@@ -259,25 +259,25 @@ export const leaderEpochs: Lesson = {
   solution: SOLUTION,
   explanation: [
     {
-      en: 'A follower names the epoch of its last record with every fetch. If the logs part there, the leader answers where that epoch ended in its own log, and only what lies beyond is cut off.',
-      ko: '팔로워는 페치할 때마다 자기 마지막 레코드의 에포크를 알립니다. 로그가 서로 다르면 리더는 그 에포크가 자기 로그의 어디에서 끝났는지 답하고, 팔로워는 그 뒤만 잘라 냅니다.',
+      en: 'Every Fetch request includes the leader epoch of the follower’s last record. If the logs diverge, the leader returns the offset where that leader epoch ends, and the follower truncates there.',
+      ko: '팔로워는 Fetch 요청마다 자기 마지막 레코드의 리더에포크를 알립니다. 로그가 서로 다르면 리더는 그 리더에포크가 자기 로그의 어디에서 끝났는지 답하고, 팔로워는 그 뒤만 잘라 냅니다.',
       general: true,
       at: 'payments-0',
     },
     {
-      en: 'Broker 2 leads epoch {leaderEpoch("payments-0")} with everything that was acknowledged.',
-      ko: '브로커 2는 승인된 레코드를 모두 가진 채 에포크 {leaderEpoch("payments-0")}의 리더가 되었습니다.',
+      en: 'Broker 2 is the leader in leader epoch {leaderEpoch("payments-0")} and has every acknowledged record.',
+      ko: '브로커 2는 ack를 받은 레코드를 모두 가진 채 리더에포크 {leaderEpoch("payments-0")}의 리더가 되었습니다.',
       holds: NOTHING_LOST,
       at: 'payments-0@b2',
     },
   ],
   remember: {
-    en: 'A follower compares leader epochs and cuts off only what its leader does not have.',
+    en: 'A follower compares leader epochs and truncates only the records that its leader does not have.',
     ko: '팔로워는 리더에포크를 비교해 리더에게 없는 레코드만 잘라 냅니다.',
   },
   simplified: {
-    en: 'Followers hear of commits up to 20 seconds late here, as in the lesson before.',
-    ko: '앞의 레슨처럼 팔로워가 커밋 소식을 최대 20초 늦게 듣습니다.',
+    en: 'As in the previous lesson, followers learn of commits up to 20 seconds late.',
+    ko: '앞의 레슨처럼 팔로워가 커밋 사실을 최대 20초 늦게 알게 됩니다.',
   },
   documentation: [
     'KIP-101',

@@ -12,8 +12,8 @@ const BACK_FROM_KILL =
 export const pageCache: Lesson = {
   format: 1,
   id: 'page-cache',
-  title: { en: 'kill -9 against the power cord', ko: 'kill -9와 전원 코드' },
-  question: { en: 'Is an acknowledged record on the disk?', ko: '승인된 레코드는 디스크에 있을까요?' },
+  title: { en: 'kill -9 versus a power failure', ko: 'kill -9와 정전의 차이' },
+  question: { en: 'Is an acknowledged record on disk?', ko: 'ack를 받은 레코드는 디스크에 있을까요?' },
   run: {
     seed: 25,
     cluster: threeBrokers({
@@ -40,53 +40,53 @@ export const pageCache: Lesson = {
   },
   situation: [
     {
-      en: 'One broker, one replica, acks=all. Broker 1 has acknowledged {acknowledged("producer-1")} records.',
-      ko: '브로커 하나, 복제본 하나, acks=all입니다. 브로커 1은 레코드 {acknowledged("producer-1")}개를 승인했습니다.',
+      en: 'There is one broker with one replica, and the producer uses acks=all. Broker 1 has acknowledged {acknowledged("producer-1")} records.',
+      ko: '브로커 하나, 복제본 하나, acks=all입니다. 브로커 1은 레코드 {acknowledged("producer-1")}개에 ack를 보냈습니다.',
       holds: 'acknowledged("producer-1") > 0 && replicas("orders-0") == [1]',
       at: 'orders-0@b1',
     },
     {
-      en: 'Only the first {flushedOffset("orders-0", 1)} of them are on its disk. The rest is in the page cache: memory of the operating system, which writes it out later.',
-      ko: '그 가운데 디스크에 있는 것은 처음 {flushedOffset("orders-0", 1)}개뿐입니다. 나머지는 페이지 캐시, 곧 운영체제의 메모리에 있고 나중에 디스크로 내려갑니다.',
+      en: 'Only the first {flushedOffset("orders-0", 1)} are on disk. The rest are in the page cache, memory that the operating system flushes to disk later.',
+      ko: '그 가운데 디스크에 있는 것은 처음 {flushedOffset("orders-0", 1)}개뿐입니다. 나머지는 페이지 캐시, 곧 운영체제의 메모리에 있고 나중에 디스크로 플러시됩니다.',
       holds: 'flushedOffset("orders-0", 1) < acknowledged("producer-1")',
       at: 'b1',
     },
   ],
   prediction: {
     question: {
-      en: 'First the broker is killed with kill -9, and started again. Later somebody pulls its power cord. When are acknowledged records lost?',
-      ko: '먼저 브로커를 kill -9로 죽이고 다시 시작합니다. 나중에는 누군가 전원 코드를 뽑습니다. 승인된 레코드는 언제 사라질까요?',
+      en: 'The broker is killed with kill -9 and restarted. Later, it loses power. When are acknowledged records lost?',
+      ko: '먼저 브로커를 kill -9로 강제 종료하고 다시 시작합니다. 나중에는 전원이 나갑니다. ack를 받은 레코드는 언제 사라질까요?',
     },
     answers: [
       {
-        en: 'Both times: what is not on the disk is gone',
+        en: 'Both times: anything that is not on disk is lost',
         ko: '두 번 모두. 디스크에 없는 것은 사라지니까',
         holds: `lost() > 0 && !${KILL_TOOK_NONE}`,
         reply: {
-          en: 'kill -9 ends the process, not the operating system. The page cache stayed, and the broker found its records there.',
+          en: 'kill -9 ends the process, not the operating system. The page cache survived, so the broker still had its records.',
           ko: 'kill -9는 프로세스를 끝낼 뿐 운영체제를 끝내지 않습니다. 페이지 캐시가 그대로 남아 브로커는 거기 있던 레코드를 되찾았습니다.',
           holds: `count("ProcessKilled host=b1") > 0 && ${KILL_TOOK_NONE}`,
           at: 'b1',
         },
       },
       {
-        en: 'Only when the power goes',
+        en: 'Only when it loses power',
         ko: '전원이 나갔을 때만',
         holds: `lost() > 0 && ${KILL_TOOK_NONE}`,
         reply: {
-          en: 'That is what happened. The page cache outlives the process, but not the machine.',
-          ko: '그대로 되었습니다. 페이지 캐시는 프로세스가 죽어도 남지만, 머신의 전원이 나가면 사라집니다.',
+          en: 'Correct. The page cache survives a process crash but not a power failure.',
+          ko: '맞습니다. 페이지 캐시는 프로세스가 죽어도 남지만, 머신의 전원이 나가면 사라집니다.',
           holds: `lost() > 0 && ${KILL_TOOK_NONE}`,
           at: 'b1',
         },
       },
       {
-        en: 'Never: what is acknowledged is on the disk',
-        ko: '사라지지 않는다. 승인된 레코드는 디스크에 있으니까',
+        en: 'Never: acknowledged records are on disk',
+        ko: '사라지지 않는다. ack를 받은 레코드는 디스크에 있으니까',
         holds: 'lost() == 0',
         reply: {
-          en: 'Kafka does not wait for the disk before it acknowledges. {missing("producer-1")} acknowledged records were only in memory.',
-          ko: '카프카는 승인하기 전에 디스크를 기다리지 않습니다. 승인된 레코드 {missing("producer-1")}개는 메모리에만 있었습니다.',
+          en: 'Kafka does not wait for a flush before it acknowledges a record. {missing("producer-1")} acknowledged records were only in memory.',
+          ko: '카프카는 ack를 보내기 전에 플러시를 기다리지 않습니다. ack를 받은 레코드 {missing("producer-1")}개는 메모리에만 있었습니다.',
           holds: 'missing("producer-1") > 0',
           at: 'b1',
         },
@@ -94,28 +94,28 @@ export const pageCache: Lesson = {
     ],
   },
   task: {
-    en: 'Kill broker 1 and start it again. Once it has taken new records, power it off and start it again.',
+    en: 'Kill broker 1 and restart it. Once it has accepted new records, power it off and restart it again.',
     ko: '브로커 1을 강제 종료하고 다시 시작하세요. 새 레코드를 받기 시작하면 전원을 끄고 다시 시작하세요.',
     goals: [
       {
-        en: 'Killed and back, and that cost no record',
+        en: 'The broker has restarted after a kill, which lost no records',
         ko: '강제 종료로는 레코드를 잃지 않고 돌아온다',
         when: `${BACK_FROM_KILL} && (missing("producer-1") == 0 || ${POWER_WENT_FIRST})`,
       },
       {
-        en: 'Without power and back, and acknowledged records are missing',
-        ko: '전원이 나갔다 돌아오니 승인된 레코드가 없다',
+        en: 'The broker has restarted after a power failure, which lost acknowledged records',
+        ko: '전원이 나갔다 돌아오니 ack를 받은 레코드가 없다',
         when: 'count("PoweredOff host=b1") > 0 && process("b1") == "running" && lost() > 0',
       },
     ],
     hints: [
       {
-        en: 'There must be new records in the page cache when the power goes. Every few seconds the system writes them out; if nothing was lost, try again.',
-        ko: '전원이 나갈 때 페이지 캐시에 새 레코드가 있어야 합니다. 운영체제가 몇 초마다 디스크로 내려보내므로, 잃은 것이 없으면 한 번 더 해 보세요.',
+        en: 'The page cache must contain unflushed records when the power fails. It is flushed every few seconds, so try again if nothing was lost.',
+        ko: '전원이 나갈 때 페이지 캐시에 새 레코드가 있어야 합니다. 운영체제가 몇 초마다 디스크로 플러시하므로, 잃은 것이 없으면 한 번 더 해 보세요.',
       },
       {
-        en: 'Click broker 1: Kill, then Start. After a few new records: Power off, then Start.',
-        ko: '브로커 1을 누르고 ‘강제 종료’, 이어서 ‘시작’을 고르세요. 새 레코드가 몇 개 들어오면 ‘전원 끄기’, 이어서 ‘시작’을 고르세요.',
+        en: 'Click broker 1 and choose “Kill”, then “Restart”. After a few new records, choose “Power off”, then “Restart”.',
+        ko: '브로커 1을 누르고 ‘강제 종료’, 이어서 ‘재시작’을 고르세요. 새 레코드가 몇 개 들어오면 ‘전원 끄기’, 이어서 ‘재시작’을 고르세요.',
       },
     ],
   },
@@ -130,29 +130,29 @@ export const pageCache: Lesson = {
   ],
   explanation: [
     {
-      en: 'A broker hands records to the operating system and acknowledges them. When they reach the disk is up to the system.',
-      ko: '브로커는 레코드를 운영체제에 넘기고 승인합니다. 언제 디스크에 닿을지는 운영체제에 달려 있습니다.',
+      en: 'A broker writes records to the page cache and acknowledges them. The operating system decides when to flush them to disk.',
+      ko: '브로커는 레코드를 페이지 캐시에 쓰고 ack를 보냅니다. 언제 디스크로 플러시할지는 운영체제가 정합니다.',
       general: true,
       at: 'b1',
     },
     {
-      en: 'kill -9 took the process, and no record. The power cut took {missing("producer-1")} acknowledged records out of the page cache.',
-      ko: 'kill -9로는 프로세스만 죽고 레코드는 그대로였습니다. 전원이 나가자 승인된 레코드 {missing("producer-1")}개가 페이지 캐시와 함께 사라졌습니다.',
+      en: 'kill -9 lost no records. The power failure lost {missing("producer-1")} acknowledged records that were only in the page cache.',
+      ko: 'kill -9로는 프로세스만 죽고 레코드는 그대로였습니다. 전원이 나가자 ack를 받은 레코드 {missing("producer-1")}개가 페이지 캐시와 함께 사라졌습니다.',
       holds: 'count("ProcessKilled host=b1") > 0 && missing("producer-1") > 0',
       at: 'orders-0@b1',
     },
     {
-      en: 'Kafka relies on other replicas for that, not on the disk. With three replicas in sync, the other two still have the records.',
+      en: 'Kafka relies on replication for durability, not on flushing. With three in-sync replicas, the other two would still have the records.',
       ko: '카프카는 이런 때 디스크가 아니라 다른 복제본에 의지합니다. 동기화된 복제본이 셋이면 나머지 둘에 레코드가 남아 있습니다.',
       general: true,
     },
   ],
   remember: {
-    en: 'The page cache survives a dead process, but not a dead machine. What protects records from that is replication.',
-    ko: '페이지 캐시는 프로세스가 죽어도 남지만 머신이 죽으면 사라집니다. 그때 레코드를 지켜 주는 것은 복제입니다.',
+    en: 'The page cache survives a process crash but not a power failure. Replication is what protects records from that.',
+    ko: '페이지 캐시는 프로세스가 죽어도 남지만 전원이 나가면 사라집니다. 그때 레코드를 지켜 주는 것은 복제입니다.',
   },
   simplified: {
-    en: 'Records stay in the page cache for about 6 seconds here; on Linux it is 30 by default.',
+    en: 'Records stay unflushed for about 6 seconds here. The Linux default is 30.',
     ko: '여기서는 레코드가 페이지 캐시에 6초쯤 머뭅니다. 리눅스의 기본값은 30초입니다.',
   },
   documentation: [

@@ -8,7 +8,7 @@ const RISES = 'HighWatermarkAdvanced topic=orders partition=0 brokerId=2 role=fo
 export const whatABrokerRemembers: Lesson = {
   format: 1,
   id: 'what-a-broker-remembers',
-  title: { en: 'What a broker remembers', ko: '브로커가 기억하는 것' },
+  title: { en: 'Checkpoint files', ko: '체크포인트 파일' },
   question: {
     en: 'What is replication-offset-checkpoint for?',
     ko: 'replication-offset-checkpoint는 무엇에 쓰일까요?',
@@ -27,59 +27,59 @@ export const whatABrokerRemembers: Lesson = {
   },
   situation: [
     {
-      en: 'Broker 2 was killed. Its files are as they were: its log of orders-0 ends at {logEndOffset("orders-0", 2)}.',
+      en: 'Broker 2 was killed, but its files are intact. Its log end offset for orders-0 is {logEndOffset("orders-0", 2)}.',
       ko: '브로커 2가 강제 종료되었습니다. 파일은 그대로여서, orders-0의 로그는 {logEndOffset("orders-0", 2)}에서 끝납니다.',
       holds: 'process("b2") == "killed"',
       at: 'orders-0@b2',
     },
     {
-      en: `Beside the log lies replication-offset-checkpoint. It says {${HIGH_WATERMARK}}: so high stood the water when the file was last written.`,
-      ko: `로그 옆에는 replication-offset-checkpoint 파일이 있습니다. 적힌 값은 {${HIGH_WATERMARK}}입니다. 이 파일을 마지막으로 썼을 때의 수면입니다.`,
+      en: `Its file replication-offset-checkpoint contains {${HIGH_WATERMARK}}, the high watermark at the time the file was last written.`,
+      ko: `로그 옆에는 replication-offset-checkpoint 파일이 있습니다. 적힌 값은 {${HIGH_WATERMARK}}입니다. 이 파일을 마지막으로 썼을 때의 하이워터마크입니다.`,
       holds: `${HIGH_WATERMARK} < logEndOffset("orders-0", 2) && ${HIGH_WATERMARK} > 0 && highWatermark("orders-0", 2) == ${HIGH_WATERMARK}`,
       at: 'orders-0@b2',
     },
     {
-      en: 'Broker 1 went on alone, and is at {logEndOffset("orders-0", 1)} now.',
-      ko: '브로커 1은 혼자 계속했고, 지금 {logEndOffset("orders-0", 1)}까지 왔습니다.',
+      en: 'Broker 1 continued alone, and its log end offset is now {logEndOffset("orders-0", 1)}.',
+      ko: '브로커 1은 혼자 쓰기를 받았고, 지금 로그 끝 오프셋은 {logEndOffset("orders-0", 1)}입니다.',
       holds: 'leader("orders-0") == 1 && logEndOffset("orders-0", 1) > logEndOffset("orders-0", 2) + 5',
       at: 'orders-0@b1',
     },
   ],
   prediction: {
     question: {
-      en: 'Broker 2 starts again. From which offset on does it fetch records?',
+      en: 'Broker 2 restarts. From which offset does it fetch?',
       ko: '브로커 2가 다시 시작합니다. 어느 오프셋부터 레코드를 가져갈까요?',
     },
     answers: [
       {
-        en: 'From 0: after a crash it copies everything again',
-        ko: '0부터. 비정상 종료 뒤에는 전부 다시 복사하니까',
+        en: 'From 0: after a crash, it replicates everything again',
+        ko: '0부터. 비정상 종료 뒤에는 전부 다시 복제하니까',
         holds: `${FETCHED_FROM} == 0`,
         reply: {
-          en: `A crash does not void the log. Broker 2 checked it, kept it, and fetched from {${FETCHED_FROM}} on.`,
+          en: `A crash does not invalidate the log. Broker 2 verified its log, kept it and fetched from offset {${FETCHED_FROM}}.`,
           ko: `비정상 종료되었다고 로그를 못 쓰게 되지는 않습니다. 브로커 2는 로그를 검사해 그대로 두고, {${FETCHED_FROM}}부터 가져갔습니다.`,
           holds: `${FETCHED_FROM} > 0`,
           at: 'orders-0@b2',
         },
       },
       {
-        en: `From {${HIGH_WATERMARK}}: what is above its water is cut off`,
-        ko: `{${HIGH_WATERMARK}}부터. 수면 위는 잘라 내니까`,
+        en: `From {${HIGH_WATERMARK}}: it truncates to its high watermark`,
+        ko: `{${HIGH_WATERMARK}}부터. 하이워터마크 위는 잘라 내니까`,
         holds: `${FETCHED_FROM} > 0 && ${FETCHED_FROM} <= opening(${HIGH_WATERMARK})`,
         reply: {
-          en: 'Your prediction was true before Kafka 0.11, and that lost records. Today a follower keeps them and compares leader epochs with the leader.',
-          ko: '카프카 0.11 전에는 예상한 대로 잘라 냈고, 그래서 레코드를 잃기도 했습니다. 지금은 자르지 않고 리더와 리더에포크를 비교합니다.',
+          en: 'Kafka did that before version 0.11, and it could lose records. Today, a follower truncates only where its log diverges from the leader’s.',
+          ko: '카프카 0.11 전에는 예상한 대로 잘라 냈고, 그래서 레코드를 잃기도 했습니다. 지금은 리더의 로그와 불일치하는 부분만 잘라 냅니다.',
           holds: 'count("LogTruncated topic=orders brokerId=2") == 0',
           at: 'orders-0@b2',
         },
       },
       {
-        en: 'From {logEndOffset("orders-0", 2)}: from the end of its log',
+        en: 'From {logEndOffset("orders-0", 2)}: its log end offset',
         ko: '{logEndOffset("orders-0", 2)}부터. 자기 로그의 끝이니까',
         holds: `${FETCHED_FROM} > opening(${HIGH_WATERMARK})`,
         reply: {
-          en: 'That is what happened. The log itself says where it ends; no other file is needed for that.',
-          ko: '그대로 되었습니다. 어디까지 있는지는 로그 자체가 말해 주므로 다른 파일이 필요 없습니다.',
+          en: 'Correct. The broker finds its log end offset in the log itself, so it needs no checkpoint for that.',
+          ko: '맞습니다. 로그 끝 오프셋은 로그 자체에서 알 수 있으므로 다른 파일이 필요 없습니다.',
           holds: `${FETCHED_FROM} == opening(logEndOffset("orders-0", 2))`,
           at: 'orders-0@b2',
         },
@@ -89,43 +89,43 @@ export const whatABrokerRemembers: Lesson = {
   task: {
     en: 'Bring broker 2 back into the ISR.',
     ko: '브로커 2를 ISR로 돌려놓으세요.',
-    goals: [{ en: 'Broker 2 is in the ISR again', ko: '브로커 2가 ISR에 돌아왔다', when: 'has(isr("orders-0"), 2)' }],
+    goals: [{ en: 'Broker 2 has rejoined the ISR', ko: '브로커 2가 ISR에 돌아왔다', when: 'has(isr("orders-0"), 2)' }],
     hints: [
-      { en: 'It needs nothing but its own files and the leader.', ko: '자기 파일과 리더만 있으면 됩니다.' },
+      { en: 'Broker 2 needs only its own files and the leader.', ko: '자기 파일과 리더만 있으면 됩니다.' },
       {
-        en: 'Click broker 2 and press Start. Before that you can read its files there, under Files.',
-        ko: '브로커 2를 누르고 ‘시작’을 고르세요. 그 전에 같은 메뉴의 ‘파일’에서 파일 내용을 볼 수 있습니다.',
+        en: 'Click broker 2 and choose “Restart”. To read its checkpoints first, choose “Files”.',
+        ko: '브로커 2를 누르고 ‘재시작’을 고르세요. 그 전에 같은 메뉴의 ‘파일’에서 파일 내용을 볼 수 있습니다.',
       },
     ],
   },
   solution: [{ command: { type: 'start', machine: 'b2' } }],
   explanation: [
     {
-      en: `The checkpoint only said where the water begins: at {first("${RISES}", "previous")}. The leader’s first response raised it.`,
-      ko: `체크포인트는 수면이 어디서 시작하는지만 알려 주었습니다. {first("${RISES}", "previous")}에서 시작한 수면은 리더의 첫 응답을 받고 올랐습니다.`,
+      en: `The checkpoint only set the initial high watermark, {first("${RISES}", "previous")}. The leader’s first response advanced it.`,
+      ko: `체크포인트는 하이워터마크의 초깃값인 {first("${RISES}", "previous")}만 알려 주었습니다. 하이워터마크는 리더의 첫 응답을 받고 올랐습니다.`,
       holds: `first("${RISES}", "previous") == opening(${HIGH_WATERMARK})`,
       at: 'orders-0@b2',
     },
     {
-      en: 'Its neighbour recovery-point-offset-checkpoint said {opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint"))}. From there on the broker checked its log after the crash, as the device might not have had everything.',
+      en: 'A second file, recovery-point-offset-checkpoint, contained {opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint"))}. Records from that offset on might not have been flushed, so the broker verified them after the crash.',
       ko: '옆에 있는 recovery-point-offset-checkpoint에는 {opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint"))}(이)라고 적혀 있었습니다. 그 뒤로는 디스크에 모두 쓰였다고 장담할 수 없어서, 브로커는 거기서부터 로그를 검사했습니다.',
       holds:
         'opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint")) >= 0 && count("LogRecovered topic=orders brokerId=2") > 0',
       at: 'b2',
     },
     {
-      en: 'leader-epoch-checkpoint says in which epoch each record was written. With it a follower finds out whether its log is still the leader’s.',
-      ko: 'leader-epoch-checkpoint에는 어느 오프셋부터 어느 리더에포크인지가 적혀 있습니다. 팔로워는 이것으로 자기 로그가 리더의 로그와 같은지 알아냅니다.',
+      en: 'The leader epoch is a number that increases with each new leader. leader-epoch-checkpoint stores the first offset of each leader epoch, which lets a follower detect a diverged log.',
+      ko: '리더에포크는 리더가 바뀔 때마다 커지는 번호입니다. leader-epoch-checkpoint에는 리더에포크별 시작 오프셋이 적혀 있고, 팔로워는 이것으로 로그 불일치를 찾아냅니다.',
       general: true,
       at: 'b2',
     },
   ],
   remember: {
-    en: 'The log remembers the records. The checkpoints remember how far they were committed and flushed, and where each leader epoch began.',
-    ko: '레코드는 로그가 기억합니다. 어디까지 커밋되고 디스크에 쓰였는지, 리더에포크가 어디서 시작했는지는 체크포인트 파일이 기억합니다.',
+    en: 'The log stores the records. Checkpoint files store how far they were committed and flushed, and where each leader epoch began.',
+    ko: '레코드는 로그에 저장됩니다. 어디까지 커밋되고 디스크에 쓰였는지, 리더에포크가 어디서 시작했는지는 체크포인트 파일에 저장됩니다.',
   },
   simplified: {
-    en: 'replication-offset-checkpoint is written every 10 seconds here, and every 5 by default.',
+    en: 'replication-offset-checkpoint is written every 10 seconds here. The default is 5.',
     ko: '여기서는 replication-offset-checkpoint를 10초마다 씁니다. 기본값은 5초입니다.',
   },
   documentation: [

@@ -6,6 +6,6 @@ import { zookeeperMajority } from './zookeeper-majority.ts';
 
 export const deciders: Chapter = {
   id: 'deciders',
-  title: { en: 'Who decides', ko: '누가 결정하는가' },
+  title: { en: 'The controller and ZooKeeper', ko: '컨트롤러와 주키퍼' },
   lessons: [controller, isrInZookeeper, zookeeperMajority, controllerFailover],
 };

@@ -13,8 +13,8 @@ const PARTITIONS = `failoverPartitions(${MANY})`;
 export const controllerFailover: Lesson = {
   format: 1,
   id: 'controller-failover',
-  title: { en: 'Where ZooKeeper became the limit', ko: 'ZooKeeper가 한계가 된 지점' },
-  question: { en: 'Why did Kafka leave ZooKeeper for KRaft?', ko: '카프카는 왜 ZooKeeper를 떠나 KRaft로 갔을까요?' },
+  title: { en: 'Controller failover with many partitions', ko: '파티션이 많을 때의 컨트롤러 페일오버' },
+  question: { en: 'Why did Kafka replace ZooKeeper with KRaft?', ko: '카프카는 왜 주키퍼를 KRaft로 대체했을까요?' },
   run: {
     seed: 30,
     cluster: threeBrokers({
@@ -39,47 +39,47 @@ export const controllerFailover: Lesson = {
       at: 'b{controller()}',
     },
     {
-      en: 'The state of each partition is a node of its own in ZooKeeper. Whoever becomes controller reads them all.',
-      ko: '파티션마다 상태가 ZooKeeper의 노드 하나에 담겨 있습니다. 새로 컨트롤러가 된 브로커는 그것을 모두 읽습니다.',
+      en: 'The state of each partition is stored in its own znode in ZooKeeper. A new controller has to read them all.',
+      ko: '파티션마다 상태가 주키퍼의 znode 하나에 담겨 있습니다. 새로 컨트롤러가 된 브로커는 그것을 모두 읽습니다.',
       general: true,
       at: 'zookeeper',
     },
   ],
   prediction: {
     question: {
-      en: `You will kill the controller twice: now, and again with ${MANY} partitions. How long does the second successor take until each partition has a leader?`,
-      ko: `컨트롤러를 두 번 강제 종료합니다. 지금 한 번, 파티션이 ${MANY}개일 때 또 한 번입니다. 두 번째 후임은 모든 파티션에 리더를 정하기까지 얼마나 걸릴까요?`,
+      en: `You will kill the controller twice: now, and again with ${MANY} partitions. How long will the second failover take to elect all the leaders?`,
+      ko: `컨트롤러를 두 번 강제 종료합니다. 지금 한 번, 파티션이 ${MANY}개일 때 또 한 번입니다. 두 번째 페일오버에서는 모든 파티션에 리더를 정하기까지 얼마나 걸릴까요?`,
     },
     answers: [
       {
-        en: 'As long as the first: it only takes over a role',
+        en: 'As long as the first: only the role changes hands',
         ko: '첫 번째와 같다. 역할만 이어받으니까',
         holds: `${MANY_MS} < 2 * ${FEW_MS}`,
         reply: {
-          en: `The role was taken over at once. Then the work began: {${MANY_MS}} milliseconds instead of {${FEW_MS}}.`,
+          en: `The role changes hands quickly, but the work comes afterwards. It took {${MANY_MS}} milliseconds instead of {${FEW_MS}}.`,
           ko: `역할은 바로 이어받았지만 일은 그때부터였습니다. {${FEW_MS}}밀리초가 아니라 {${MANY_MS}}밀리초가 걸렸습니다.`,
           holds: `${MANY_MS} > ${FEW_MS}`,
           at: 'b{controller()}',
         },
       },
       {
-        en: 'Much longer: it grows with the partitions',
+        en: 'Much longer: the time grows with the partition count',
         ko: '훨씬 오래 걸린다. 파티션이 많을수록 늘어나니까',
         holds: `${MANY_MS} >= 2 * ${FEW_MS}`,
         reply: {
-          en: `That is what happened. It took {${MANY_MS}} milliseconds instead of {${FEW_MS}}.`,
-          ko: `그대로 되었습니다. {${FEW_MS}}밀리초가 아니라 {${MANY_MS}}밀리초가 걸렸습니다.`,
+          en: `Correct. It took {${MANY_MS}} milliseconds instead of {${FEW_MS}}.`,
+          ko: `맞습니다. {${FEW_MS}}밀리초가 아니라 {${MANY_MS}}밀리초가 걸렸습니다.`,
           holds: `${MANY_MS} > ${FEW_MS}`,
           at: 'b{controller()}',
         },
       },
       {
-        en: 'It takes no time: brokers elect leaders among themselves',
+        en: 'No time at all: brokers elect leaders among themselves',
         ko: '시간이 들지 않는다. 브로커끼리 리더를 뽑으니까',
         holds: `${LEADERS} == 0`,
         reply: {
-          en: `Brokers do not vote. The controller chose {${LEADERS}} leaders, and wrote each of them to ZooKeeper.`,
-          ko: `브로커들은 투표하지 않습니다. 컨트롤러가 리더를 {${LEADERS}}번 정했고, 하나하나 ZooKeeper에 썼습니다.`,
+          en: `Brokers do not vote on partition leaders. The controller elected {${LEADERS}} leaders and wrote each one to ZooKeeper.`,
+          ko: `브로커들은 투표하지 않습니다. 컨트롤러가 리더를 {${LEADERS}}번 정했고, 하나하나 주키퍼에 썼습니다.`,
           holds: `${LEADERS} > 0`,
           at: 'zookeeper',
         },
@@ -87,32 +87,32 @@ export const controllerFailover: Lesson = {
     ],
   },
   task: {
-    en: `Kill the controller. Then create a topic with two replicas, so that there are ${MANY} partitions or more, and kill the new controller.`,
+    en: `Kill the controller. Then create a topic with replication factor 2 that brings the cluster to at least ${MANY} partitions, and kill the new controller.`,
     ko: `컨트롤러를 강제 종료하세요. 그다음 복제 계수가 2인 토픽을 만들어 파티션을 모두 ${MANY}개 이상으로 늘리고, 새 컨트롤러도 강제 종료하세요.`,
     goals: [
       {
-        en: `With fewer than ${STILL_FEW} partitions, a new controller has chosen leaders`,
+        en: `A new controller has elected leaders with fewer than ${STILL_FEW} partitions`,
         ko: `파티션이 ${STILL_FEW}개 미만일 때 새 컨트롤러가 리더를 정했다`,
         when: `${FEW_MS} > 0`,
       },
       {
-        en: `The cluster has ${MANY} partitions or more`,
+        en: `The cluster has at least ${MANY} partitions`,
         ko: `파티션이 ${MANY}개 이상이다`,
         when: `partitions() >= ${MANY}`,
       },
       {
-        en: 'A new controller has chosen leaders for them',
+        en: 'A new controller has elected leaders for those partitions',
         ko: '새 컨트롤러가 그 파티션들의 리더를 정했다',
         when: `${MANY_MS} > 0`,
       },
     ],
     hints: [
       {
-        en: 'The new topic needs two replicas, so that one outlives the controller. The other order counts, too: with all brokers running, delete the big topic to have few partitions again.',
+        en: 'The new topic needs two replicas so that one survives the kill. If you created it first, restart all brokers and delete it to measure the small cluster.',
         ko: '컨트롤러가 죽어도 복제본이 남도록 새 토픽은 복제 계수가 2여야 합니다. 순서는 바꿔도 됩니다. 브로커를 모두 켜고 큰 토픽을 삭제하면 파티션이 다시 적어집니다.',
       },
       {
-        en: `Click the controller and press Kill. Press ‘+ topic’ at the top (on a phone: in the ⋯ menu): any name, ${MANY - FEW} partitions, replication factor 2. Once it is there, kill the new controller.`,
+        en: `Click the controller and choose “Kill”. Click “+ topic” at the top (on a phone, in the ⋯ menu) and enter any name, ${MANY - FEW} partitions and replication factor 2. Once the topic exists, kill the new controller.`,
         ko: `컨트롤러를 누르고 ‘강제 종료’를 고르세요. 위쪽의 ‘+ 토픽’을 눌러(휴대폰에서는 ⋯ 메뉴에 있습니다) 이름은 아무거나, 파티션 ${MANY - FEW}개, 복제 계수 2로 만드세요. 만들어지면 새 컨트롤러를 강제 종료하세요.`,
       },
     ],
@@ -132,29 +132,29 @@ export const controllerFailover: Lesson = {
   ],
   explanation: [
     {
-      en: `With few partitions the new controller was done after {${FEW_MS}} milliseconds, with {${PARTITIONS}} after {${MANY_MS}}. Until then some partitions could not be written.`,
+      en: `Failover took {${FEW_MS}} milliseconds with few partitions and {${MANY_MS}} milliseconds with {${PARTITIONS}} partitions. Some partitions were unavailable during that time.`,
       ko: `파티션이 적을 때 새 컨트롤러는 {${FEW_MS}}밀리초 만에 일을 마쳤고, {${PARTITIONS}}개일 때는 {${MANY_MS}}밀리초가 걸렸습니다. 그동안 일부 파티션에는 쓸 수 없었습니다.`,
       holds: `${MANY_MS} > ${FEW_MS}`,
       at: 'b{controller()}',
     },
     {
-      en: `It read the state of each partition from ZooKeeper and wrote each new one back. At this rate 200,000 partitions take about {round(${MANY_MS} * 200 / ${PARTITIONS} / 60, 1)} minutes.`,
-      ko: `파티션마다 상태를 ZooKeeper에서 읽고, 바뀐 것은 하나씩 다시 썼습니다. 이대로라면 파티션 200,000개에는 {round(${MANY_MS} * 200 / ${PARTITIONS} / 60, 1)}분쯤 걸립니다.`,
+      en: `The controller read every partition’s state from ZooKeeper and wrote back each change. At this rate, 200,000 partitions would take about {round(${MANY_MS} * 200 / ${PARTITIONS} / 60, 1)} minutes.`,
+      ko: `파티션마다 상태를 주키퍼에서 읽고, 바뀐 것은 하나씩 다시 썼습니다. 이대로라면 파티션 200,000개에는 {round(${MANY_MS} * 200 / ${PARTITIONS} / 60, 1)}분쯤 걸립니다.`,
       holds: `${MANY_MS} > ${FEW_MS}`,
       at: 'zookeeper',
     },
     {
-      en: 'In KRaft the controllers keep a log of all decisions, and each of them has read it already. A successor has nothing to load.',
-      ko: 'KRaft에서는 컨트롤러들이 모든 결정을 로그로 남기고, 저마다 이미 그 로그를 읽어 두었습니다. 후임은 새로 읽어 올 것이 없습니다.',
+      en: 'In KRaft, metadata is a replicated log that the standby controllers have already read. A new active controller has nothing to load.',
+      ko: 'KRaft에서는 메타데이터가 복제되는 로그이고, 스탠바이 컨트롤러도 그 로그를 미리 읽어 둡니다. 새 액티브 컨트롤러는 따로 불러올 것이 없습니다.',
       general: true,
     },
   ],
   remember: {
-    en: 'With ZooKeeper a new controller first reads the whole cluster, and that limits how many partitions there can be. KRaft removed that limit.',
-    ko: 'ZooKeeper를 쓰면 새 컨트롤러가 먼저 클러스터 전체를 읽어야 하고, 그래서 파티션 수에 한계가 있었습니다. KRaft가 그 한계를 없앴습니다.',
+    en: 'With ZooKeeper, a new controller must first load all the metadata, which limits the number of partitions. KRaft removes that step.',
+    ko: '주키퍼를 쓰면 새 컨트롤러가 먼저 메타데이터 전체를 읽어야 하고, 그래서 파티션 수에 한계가 있었습니다. KRaft가 그 과정을 없앴습니다.',
   },
   simplified: {
-    en: 'Messages and disks take as long here as in a data centre, but computing takes no time. A real controller needs longer.',
+    en: 'Network and disk latencies here match a data center, but computation takes no time. A production controller takes longer.',
     ko: '여기서는 메시지와 디스크에 드는 시간만 데이터센터와 같고, 계산에는 시간이 들지 않습니다. 실제 컨트롤러는 더 오래 걸립니다.',
   },
   documentation: [

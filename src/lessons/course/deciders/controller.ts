@@ -9,7 +9,7 @@ export const controller: Lesson = {
   format: 1,
   id: 'controller',
   title: { en: 'The controller is one of the brokers', ko: '컨트롤러도 브로커 가운데 하나다' },
-  question: { en: 'What happens when the controller dies?', ko: '컨트롤러가 죽으면 어떻게 될까요?' },
+  question: { en: 'What happens when the controller fails?', ko: '컨트롤러가 다운되면 어떻게 될까요?' },
   run: {
     seed: 21,
     cluster: threeBrokers({
@@ -29,13 +29,13 @@ export const controller: Lesson = {
   },
   situation: [
     {
-      en: 'Broker {controller()} is the controller: it decides who leads each partition, and tells the others.',
+      en: 'Broker {controller()} is the controller: it elects the leader of each partition and notifies the other brokers.',
       ko: '브로커 {controller()}(이)가 컨트롤러입니다. 파티션마다 누가 리더인지 정하고 다른 브로커에게 알립니다.',
       holds: 'controller() == 1',
       at: 'b{controller()}',
     },
     {
-      en: 'Broker {leader("orders-0")} leads orders-0, and takes {round(metric("producer-1", "record-send-rate"))} records a second.',
+      en: 'Broker {leader("orders-0")} is the leader of orders-0 and receives {round(metric("producer-1", "record-send-rate"))} records per second.',
       ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, 1초에 레코드를 {round(metric("producer-1", "record-send-rate"))}개씩 받습니다.',
       holds: 'leader("orders-0") == 2',
       at: 'orders-0@b{leader("orders-0")}',
@@ -43,39 +43,39 @@ export const controller: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'The controller is killed. What becomes of the records?',
-      ko: '컨트롤러가 강제로 종료됩니다. 레코드는 어떻게 될까요?',
+      en: 'The controller is killed. What happens to writes?',
+      ko: '컨트롤러가 강제로 종료됩니다. 쓰기는 어떻게 될까요?',
     },
     answers: [
       {
-        en: 'They stop: every write passes the controller',
+        en: 'They stop: every write goes through the controller',
         ko: '멈춘다. 모든 쓰기가 컨트롤러를 거치니까',
         holds: `controller() >= 0 && !(${FLOWED})`,
         reply: {
-          en: 'No record passes the controller. The producer writes to broker {leader("orders-0")}, and that one went on leading.',
+          en: 'Records never go through the controller. The producer writes to broker {leader("orders-0")}, which remained the leader.',
           ko: '컨트롤러를 거치는 레코드는 없습니다. 프로듀서는 브로커 {leader("orders-0")}에 쓰고, 그 브로커는 계속 리더였습니다.',
           holds: 'leader("orders-0") == opening(leader("orders-0"))',
           at: 'orders-0@b{leader("orders-0")}',
         },
       },
       {
-        en: 'They flow on, and another broker becomes controller',
-        ko: '계속 흐르고, 다른 브로커가 컨트롤러가 된다',
+        en: 'They continue, and another broker becomes the controller',
+        ko: '계속되고, 다른 브로커가 컨트롤러가 된다',
         holds: `controller() >= 0 && ${FLOWED}`,
         reply: {
-          en: 'That is what happened. Broker {controller()} has the role now.',
-          ko: '그대로 되었습니다. 이제 브로커 {controller()}(이)가 그 역할을 맡습니다.',
+          en: 'Correct. Broker {controller()} is now the controller.',
+          ko: '맞습니다. 이제 브로커 {controller()}(이)가 그 역할을 맡습니다.',
           holds: 'controller() >= 0',
           at: 'b{controller()}',
         },
       },
       {
-        en: 'They flow on, and ZooKeeper does the work of the controller',
-        ko: '계속 흐르고, ZooKeeper가 컨트롤러의 일을 맡는다',
+        en: 'They continue, and ZooKeeper takes over the controller’s work',
+        ko: '계속되고, 주키퍼가 컨트롤러의 일을 맡는다',
         holds: 'controller() == -1',
         reply: {
-          en: 'ZooKeeper elects no partition leaders. It only keeps the node /controller, and whoever creates it is the controller: broker {controller()}.',
-          ko: 'ZooKeeper는 파티션의 리더를 뽑지 않고 /controller 노드를 보관할 뿐입니다. 그 노드를 만든 브로커 {controller()}(이)가 지금 컨트롤러입니다.',
+          en: 'ZooKeeper does not elect partition leaders. It only stores the /controller znode, and the broker that creates it becomes the controller: now broker {controller()}.',
+          ko: '주키퍼는 파티션의 리더를 뽑지 않고 /controller znode를 저장할 뿐입니다. 그 znode를 만든 브로커 {controller()}(이)가 지금 컨트롤러입니다.',
           holds: 'controller() >= 0',
           at: 'zookeeper',
         },
@@ -83,51 +83,51 @@ export const controller: Lesson = {
     ],
   },
   task: {
-    en: 'Kill the controller, and watch the records.',
-    ko: '컨트롤러를 강제 종료하고 레코드를 지켜보세요.',
+    en: 'Kill the controller and watch the writes.',
+    ko: '컨트롤러를 강제 종료하고 쓰기가 어떻게 되는지 지켜보세요.',
     goals: [
       {
-        en: 'Another broker is the controller, while broker 2 and the producer run on',
+        en: 'Another broker is the controller, and broker 2 and the producer kept running',
         ko: '브로커 2와 프로듀서는 그대로인 채 다른 브로커가 컨트롤러가 된다',
         when: `count("ControllerElected") > 0 && controller() >= 0 && controller() != opening(controller()) && ${keptRunning('b2')} && ${keptRunning('producer-1')}`,
       },
     ],
     hints: [
-      { en: 'The broker with the hexagon is the controller.', ko: '육각형 표시가 있는 브로커가 컨트롤러입니다.' },
+      { en: 'The controller is marked with a hexagon.', ko: '육각형 표시가 있는 브로커가 컨트롤러입니다.' },
       {
-        en: 'Click broker {controller()} and press Kill. Then give ZooKeeper some seconds to miss it.',
-        ko: '브로커 {controller()}(을)를 누르고 ‘강제 종료’를 고르세요. ZooKeeper가 알아챌 때까지 몇 초 기다리세요.',
+        en: 'Click broker {controller()} and choose “Kill”. Then wait a few seconds for its ZooKeeper session to expire.',
+        ko: '브로커 {controller()}(을)를 누르고 ‘강제 종료’를 고르세요. 주키퍼 세션이 만료될 때까지 몇 초 기다리세요.',
       },
     ],
   },
   solution: [{ command: { type: 'killProcess', machine: 'b{controller()}' } }],
   explanation: [
     {
-      en: 'The node /controller in ZooKeeper belonged to the session of broker 1. Both ended, and {seconds("ProcessKilled host=b1", "ControllerElected")} seconds after its death there was a new controller.',
-      ko: 'ZooKeeper의 /controller 노드는 브로커 1의 세션에 딸려 있었습니다. 세션이 끝나자 노드도 사라졌고, 브로커 1이 죽은 지 {seconds("ProcessKilled host=b1", "ControllerElected")}초 만에 새 컨트롤러가 나왔습니다.',
+      en: 'ZooKeeper stores data in entries called znodes, and it deleted /controller when broker 1’s session expired. A new controller was elected {seconds("ProcessKilled host=b1", "ControllerElected")} seconds after the kill.',
+      ko: '주키퍼는 데이터를 znode라는 항목에 저장하는데, 브로커 1의 세션이 만료되자 /controller znode를 삭제했습니다. 강제 종료 {seconds("ProcessKilled host=b1", "ControllerElected")}초 뒤에 새 컨트롤러가 선출되었습니다.',
       holds: 'seconds("ProcessKilled host=b1", "ControllerElected") > 0',
       at: 'zookeeper',
     },
     {
-      en: 'The others tried to create it again, and broker {controller()} came first. It raised the controller epoch to {controllerEpoch()}, so that nobody obeys the old one any more.',
-      ko: '남은 브로커들이 노드를 다시 만들려 했고 브로커 {controller()}(이)가 먼저 만들었습니다. 컨트롤러 에포크를 {controllerEpoch()}(으)로 올렸으므로 이제 아무도 옛 컨트롤러를 따르지 않습니다.',
+      en: 'The other brokers raced to recreate /controller, and broker {controller()} won. It raised the controller epoch to {controllerEpoch()}, so brokers now reject requests from the old controller.',
+      ko: '남은 브로커들이 /controller를 다시 만들려 했고 브로커 {controller()}(이)가 먼저 만들었습니다. 컨트롤러 에포크를 {controllerEpoch()}(으)로 올렸으므로 이제 브로커들은 이전 컨트롤러의 요청을 거부합니다.',
       holds: 'controllerEpoch() > opening(controllerEpoch())',
       at: 'b{controller()}',
     },
     {
-      en: 'Meanwhile {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records were acknowledged. A controller is needed when something changes, not for each record.',
-      ko: '그동안 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개가 승인되었습니다. 컨트롤러는 무언가 바뀔 때 필요하지, 레코드마다 필요하지는 않습니다.',
+      en: '{acknowledged("producer-1") - opening(acknowledged("producer-1"))} records were acknowledged in the meantime. The controller is needed for metadata changes, not for each write.',
+      ko: '그동안 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개가 ack를 받았습니다. 컨트롤러는 메타데이터가 바뀔 때 필요하지, 레코드마다 필요하지는 않습니다.',
       holds: FLOWED,
       at: 'producer-1',
     },
   ],
   remember: {
-    en: 'The controller is an ordinary broker with one more role. When it dies, the first of the others takes the role over.',
-    ko: '컨트롤러는 역할을 하나 더 맡은 평범한 브로커입니다. 죽으면 남은 브로커 가운데 가장 빠른 쪽이 역할을 이어받습니다.',
+    en: 'The controller is an ordinary broker with an extra role. If it fails, another broker takes over.',
+    ko: '컨트롤러는 역할을 하나 더 맡은 평범한 브로커입니다. 다운되면 남은 브로커 가운데 가장 빠른 쪽이 역할을 이어받습니다.',
   },
   simplified: {
-    en: 'Sessions end after 6 seconds here; Kafka asks ZooKeeper for 18.',
-    ko: '여기서는 세션이 6초면 끝납니다. 카프카의 기본값은 18초입니다.',
+    en: 'ZooKeeper sessions expire after 6 seconds here; the default is 18. Kafka 4 replaces ZooKeeper with its own controller quorum (KRaft).',
+    ko: '여기서는 주키퍼 세션이 6초면 만료됩니다. 기본값은 18초입니다. 카프카 4는 주키퍼 대신 자체 컨트롤러 쿼럼(KRaft)을 씁니다.',
   },
   documentation: ['zookeeper.session.timeout.ms', 'Monitoring: ActiveControllerCount', 'KIP-500'],
   recorded: 'controller-failover',

@@ -4,10 +4,10 @@ import type { Lesson } from '../../format/lesson.ts';
 export const isrInZookeeper: Lesson = {
   format: 1,
   id: 'isr-in-zookeeper',
-  title: { en: 'Why the ISR is kept in ZooKeeper', ko: 'ISR을 ZooKeeper에 두는 까닭' },
+  title: { en: 'Why the ISR is stored in ZooKeeper', ko: 'ISR을 주키퍼에 저장하는 이유' },
   question: {
-    en: 'Who knows which replicas are in sync when the leader is dead?',
-    ko: '리더가 죽으면 어느 복제본이 동기화되어 있었는지 누가 알까요?',
+    en: 'When the leader fails, how does Kafka know which replicas were in sync?',
+    ko: '리더가 다운되면 어느 복제본이 동기화되어 있었는지 어떻게 알까요?',
   },
   run: {
     seed: 22,
@@ -28,19 +28,19 @@ export const isrInZookeeper: Lesson = {
   },
   situation: [
     {
-      en: 'Broker 1 leads orders-0, and is the controller as well.',
+      en: 'Broker 1 is both the leader of orders-0 and the controller.',
       ko: '브로커 1은 orders-0의 리더이면서 컨트롤러이기도 합니다.',
       holds: 'leader("orders-0") == 1 && controller() == 1',
       at: 'b1',
     },
     {
-      en: 'Broker 3 cannot reach it and has fallen behind, so broker 1 took it out of the ISR. In sync are {isr("orders-0")}.',
-      ko: '브로커 3은 브로커 1에 닿지 못해 뒤처졌고, 브로커 1이 ISR에서 뺐습니다. ISR에는 {isr("orders-0")}(이)가 있습니다.',
+      en: 'Broker 3 cannot reach broker 1 and has fallen behind, so it was removed from the ISR. The ISR now contains brokers {isr("orders-0")}.',
+      ko: '브로커 3은 브로커 1에 연결하지 못해 뒤처졌고, 브로커 1이 ISR에서 뺐습니다. ISR에는 {isr("orders-0")}(이)가 있습니다.',
       holds: 'isr("orders-0") == [1, 2] && logEndOffset("orders-0", 3) < logEndOffset("orders-0", 2)',
       at: 'orders-0@b3',
     },
     {
-      en: 'The replicas of orders-0 are listed as {replicas("orders-0")}: broker 3 would be next.',
+      en: 'The replica list of orders-0 is {replicas("orders-0")}, so broker 3 is next in order.',
       ko: 'orders-0의 복제본 목록은 {replicas("orders-0")}입니다. 순서로는 브로커 3이 다음입니다.',
       holds: 'replicas("orders-0") == [1, 3, 2]',
       at: 'orders-0',
@@ -48,8 +48,8 @@ export const isrInZookeeper: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'Broker 1 dies, with all that it knew. Who leads orders-0 next?',
-      ko: '브로커 1이 죽고, 알고 있던 것도 함께 사라집니다. 다음 리더는 누구일까요?',
+      en: 'Broker 1 fails, and everything in its memory is lost. Which broker becomes the leader of orders-0?',
+      ko: '브로커 1이 다운되고, 메모리에 있던 정보도 함께 사라집니다. 다음 리더는 누구일까요?',
     },
     answers: [
       {
@@ -57,7 +57,7 @@ export const isrInZookeeper: Lesson = {
         ko: '브로커 3. 목록에서 다음 차례니까',
         holds: 'leader("orders-0") == 3',
         reply: {
-          en: 'The list says in which order to ask, the ISR who may lead at all. Broker 3 was not in it.',
+          en: 'The replica list sets the order of preference, but only ISR members are eligible. Broker 3 was not in the ISR.',
           ko: '목록은 차례를 정할 뿐이고, 리더가 될 수 있는지는 ISR이 정합니다. 브로커 3은 ISR에 없었습니다.',
           holds: 'leader("orders-0") == 2',
           at: 'orders-0@b3',
@@ -68,19 +68,19 @@ export const isrInZookeeper: Lesson = {
         ko: '브로커 2. ISR에 있으니까',
         holds: 'leader("orders-0") == 2',
         reply: {
-          en: 'That is what happened. The new controller found the ISR in ZooKeeper.',
-          ko: '그대로 되었습니다. 새 컨트롤러가 ZooKeeper에서 ISR을 찾았습니다.',
+          en: 'Correct. The new controller read the ISR from ZooKeeper.',
+          ko: '맞습니다. 새 컨트롤러가 주키퍼에서 ISR을 찾았습니다.',
           holds: 'leader("orders-0") == 2',
           at: 'zookeeper',
         },
       },
       {
-        en: 'Nobody: only broker 1 knew who was in sync',
+        en: 'Neither: only broker 1 knew which replicas were in sync',
         ko: '리더가 없다. 누가 동기화되어 있었는지는 브로커 1만 알았으니까',
         holds: 'leader("orders-0") == -1',
         reply: {
-          en: 'Broker 1 had every change of the ISR written to ZooKeeper. It is there for whoever becomes controller.',
-          ko: '브로커 1은 ISR이 바뀔 때마다 ZooKeeper에 남겼습니다. 누가 컨트롤러가 되든 거기서 읽을 수 있습니다.',
+          en: 'Every ISR change is written to ZooKeeper. Any broker that becomes the controller can read it there.',
+          ko: '브로커 1은 ISR이 바뀔 때마다 주키퍼에 남겼습니다. 누가 컨트롤러가 되든 거기서 읽을 수 있습니다.',
           holds: 'opening(isr("orders-0")) == [1, 2] && count("ControllerElected") > 0 && leader("orders-0") == 2',
           at: 'zookeeper',
         },
@@ -88,7 +88,7 @@ export const isrInZookeeper: Lesson = {
     ],
   },
   task: {
-    en: 'Kill broker 1, and see who leads next.',
+    en: 'Kill broker 1 and see which broker becomes the leader.',
     ko: '브로커 1을 강제 종료하고 누가 다음 리더가 되는지 보세요.',
     goals: [
       {
@@ -99,11 +99,11 @@ export const isrInZookeeper: Lesson = {
     ],
     hints: [
       {
-        en: 'The next leader comes once ZooKeeper has given broker 1 up.',
-        ko: 'ZooKeeper가 브로커 1을 포기해야 다음 리더가 나옵니다.',
+        en: 'A new leader is elected once broker 1’s ZooKeeper session expires.',
+        ko: '브로커 1의 주키퍼 세션이 만료되어야 새 리더가 선출됩니다.',
       },
       {
-        en: 'Click broker 1 and press Kill. Then wait some seconds.',
+        en: 'Click broker 1 and choose “Kill”. Then wait a few seconds.',
         ko: '브로커 1을 누르고 ‘강제 종료’를 고른 다음 몇 초 기다리세요.',
       },
     ],
@@ -111,31 +111,31 @@ export const isrInZookeeper: Lesson = {
   solution: [{ command: { type: 'killProcess', machine: 'b1' } }],
   explanation: [
     {
-      en: 'Leader and controller died at once, and their memory with them.',
-      ko: '리더와 컨트롤러가 한꺼번에 죽었고, 그 기억도 함께 사라졌습니다.',
+      en: 'The leader and the controller failed together, and their in-memory state was lost.',
+      ko: '리더와 컨트롤러가 한꺼번에 다운되었고, 메모리에 있던 상태도 함께 사라졌습니다.',
       holds: 'controller() != 1 && leader("orders-0") != 1',
       at: 'b1',
     },
     {
-      en: 'Broker {controller()} became controller. It read the state of orders-0 in ZooKeeper, and chose among the ISR it found there.',
-      ko: '브로커 {controller()}(이)가 컨트롤러가 되었습니다. ZooKeeper에서 orders-0의 상태를 읽고, 거기 적힌 ISR에서 리더를 골랐습니다.',
+      en: 'Broker {controller()} became the controller. It read the state of orders-0 from ZooKeeper and elected a leader from the stored ISR.',
+      ko: '브로커 {controller()}(이)가 컨트롤러가 되었습니다. 주키퍼에서 orders-0의 상태를 읽고, 거기 적힌 ISR에서 리더를 골랐습니다.',
       holds: 'latest("LeaderElected topic=orders", "controllerEpoch") == controllerEpoch() && leader("orders-0") == 2',
       at: 'zookeeper',
     },
     {
-      en: 'Broker 3 would have led without {first("BecameLeader topic=orders brokerId=2", "logEndOffset") - opening(logEndOffset("orders-0", 3))} records.',
+      en: 'If broker 3 had been elected, it would have been missing {first("BecameLeader topic=orders brokerId=2", "logEndOffset") - opening(logEndOffset("orders-0", 3))} records.',
       ko: '브로커 3이 리더가 되었다면 레코드 {first("BecameLeader topic=orders brokerId=2", "logEndOffset") - opening(logEndOffset("orders-0", 3))}개가 없었을 것입니다.',
       holds: 'first("BecameLeader topic=orders brokerId=2", "logEndOffset") > opening(logEndOffset("orders-0", 3))',
       at: 'orders-0@b3',
     },
   ],
   remember: {
-    en: 'The ISR must outlive the leader, for it says who may lead next. That is why it is kept outside the brokers.',
-    ko: 'ISR은 다음 리더가 될 수 있는 복제본을 말해 주므로 리더보다 오래 남아야 합니다. 그래서 브로커 밖에 둡니다.',
+    en: 'The ISR determines which replica can be the next leader, so it must survive the leader’s failure. That is why it is stored outside the brokers.',
+    ko: 'ISR은 다음 리더가 될 수 있는 복제본을 정하므로 리더가 다운되어도 남아 있어야 합니다. 그래서 브로커 밖에 둡니다.',
   },
   simplified: {
-    en: 'A dead broker is noticed after 6 seconds here; Kafka waits for 18.',
-    ko: '여기서는 죽은 브로커를 6초 뒤에 알아챕니다. 카프카의 기본값은 18초입니다.',
+    en: 'A broker failure is detected after 6 seconds here. The default is 18 (zookeeper.session.timeout.ms).',
+    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 18초입니다(zookeeper.session.timeout.ms).',
   },
   documentation: [
     'Design: Replicated Logs: Quorums, ISRs, and State Machines',

@@ -9,8 +9,8 @@ const LEADER_IS_GONE = [1, 2].map((id) => `(leader("orders-0") == ${id} && ${isG
 export const zookeeperMajority: Lesson = {
   format: 1,
   id: 'zookeeper-majority',
-  title: { en: 'Three lose one, three lose two', ko: '셋 중 하나를 잃을 때와 둘을 잃을 때' },
-  question: { en: 'What still works without ZooKeeper?', ko: 'ZooKeeper가 없어도 되는 일은 무엇일까요?' },
+  title: { en: 'Losing ZooKeeper quorum', ko: '주키퍼 쿼럼을 잃으면' },
+  question: { en: 'What still works without ZooKeeper?', ko: '주키퍼가 없어도 되는 일은 무엇일까요?' },
   run: {
     seed: 23,
     cluster: threeBrokers({
@@ -30,22 +30,22 @@ export const zookeeperMajority: Lesson = {
   },
   situation: [
     {
-      en: 'Three ZooKeeper servers keep what the cluster has decided. A decision counts once a majority has it: two of three.',
-      ko: 'ZooKeeper 서버 세 대가 클러스터의 결정을 보관합니다. 결정은 과반수, 곧 셋 중 둘이 받아들여야 효력이 있습니다.',
+      en: 'Three ZooKeeper servers store the cluster’s metadata. Every change needs a quorum, which is a majority of the servers: two of three.',
+      ko: '주키퍼 서버 세 대가 클러스터의 메타데이터를 저장합니다. 메타데이터를 바꾸려면 쿼럼, 곧 과반수인 두 대가 필요합니다.',
       holds: 'quorum()',
       at: 'zookeeper',
     },
     {
-      en: 'Broker {leader("orders-0")} leads orders-0, and records flow.',
-      ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, 레코드가 흐르고 있습니다.',
+      en: 'Broker {leader("orders-0")} is the leader of orders-0 and is accepting writes.',
+      ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, 쓰기를 받고 있습니다.',
       holds: 'leader("orders-0") == 1 && acknowledged("producer-1") > 0',
       at: 'orders-0@b1',
     },
   ],
   prediction: {
     question: {
-      en: 'Two of the three ZooKeeper servers die. What still works?',
-      ko: 'ZooKeeper 서버 셋 가운데 둘이 죽습니다. 그래도 되는 일은 무엇일까요?',
+      en: 'Two of the three ZooKeeper servers fail. What still works?',
+      ko: '주키퍼 서버 셋 가운데 둘이 다운됩니다. 그래도 되는 일은 무엇일까요?',
     },
     answers: [
       {
@@ -53,30 +53,30 @@ export const zookeeperMajority: Lesson = {
         ko: '전부 된다. 남은 서버가 이어받으니까',
         holds: 'count("ZooKeeperQuorumLost") == 0',
         reply: {
-          en: 'One of three is no majority, so it answers nobody. Otherwise two halves of a cut network could decide differently.',
+          en: 'One of three is not a quorum, so the last server stops serving requests. Otherwise, the two sides of a network partition could make conflicting changes.',
           ko: '셋 중 하나는 과반수가 아니므로 아무에게도 응답하지 않습니다. 그러지 않으면 네트워크가 갈라졌을 때 양쪽이 서로 다른 결정을 내릴 수 있습니다.',
           holds: 'count("ZooKeeperQuorumLost") > 0',
           at: 'zookeeper',
         },
       },
       {
-        en: 'Records flow on, but nothing new can be decided',
-        ko: '레코드는 계속 흐르지만 새로운 결정은 할 수 없다',
+        en: 'Writes continue, but metadata cannot change',
+        ko: '쓰기는 계속되지만 메타데이터는 바꿀 수 없다',
         holds: `${NEXT_RECORD_S} < 4`,
         reply: {
-          en: 'That is what happened. The leader went on taking records, but when it died nobody could replace it.',
-          ko: '그대로 되었습니다. 리더는 계속 레코드를 받았지만, 그 리더가 죽자 아무도 대신할 수 없었습니다.',
+          en: 'Correct. The leader kept accepting writes, but when it failed, no new leader could be elected.',
+          ko: '맞습니다. 리더는 계속 레코드를 받았지만, 그 리더가 다운되자 새 리더를 뽑을 수 없었습니다.',
           holds: `${NEXT_RECORD_S} < 4 && since("LeaderElected topic=orders") < since("ZooKeeperQuorumLost")`,
           at: 'orders-0',
         },
       },
       {
-        en: 'Nothing: each record needs ZooKeeper',
-        ko: '아무것도 안 된다. 레코드마다 ZooKeeper가 필요하니까',
+        en: 'Nothing: every write needs ZooKeeper',
+        ko: '아무것도 안 된다. 레코드마다 주키퍼가 필요하니까',
         holds: `${NEXT_RECORD_S} >= 4`,
         reply: {
-          en: `The next acknowledgement came after {${NEXT_RECORD_S}} seconds. Records go between producers, brokers and consumers, and never through ZooKeeper.`,
-          ko: `다음 승인은 {${NEXT_RECORD_S}}초 뒤에 왔습니다. 레코드는 프로듀서, 브로커, 컨슈머 사이에서만 오가고 ZooKeeper를 거치지 않습니다.`,
+          en: `The next acknowledgment arrived {${NEXT_RECORD_S}} seconds after the quorum was lost. Records pass between producers, brokers and consumers, never through ZooKeeper.`,
+          ko: `쿼럼을 잃고 나서 다음 ack는 {${NEXT_RECORD_S}}초 뒤에 왔습니다. 레코드는 프로듀서, 브로커, 컨슈머 사이에서만 오가고 주키퍼를 거치지 않습니다.`,
           holds: `${NEXT_RECORD_S} < 4`,
           at: 'producer-1',
         },
@@ -84,38 +84,38 @@ export const zookeeperMajority: Lesson = {
     ],
   },
   task: {
-    en: 'Kill one ZooKeeper server, then a second one. Then kill broker 1. At last start a ZooKeeper server again.',
-    ko: 'ZooKeeper 서버를 하나 강제 종료하고, 이어서 하나 더 강제 종료하세요. 그다음 브로커 1을 강제 종료하고, 끝으로 ZooKeeper 서버 하나를 다시 시작하세요.',
+    en: 'Kill one ZooKeeper server, then a second. Next, kill broker 1. Finally, restart one ZooKeeper server.',
+    ko: '주키퍼 서버를 하나 강제 종료하고, 이어서 하나 더 강제 종료하세요. 그다음 브로커 1을 강제 종료하고, 끝으로 주키퍼 서버 하나를 다시 시작하세요.',
     goals: [
       {
-        en: 'One is gone, and there is a majority',
-        ko: '하나를 잃어도 과반수가 있다',
+        en: 'One server is down, and there is still a quorum',
+        ko: '한 대가 다운되어도 쿼럼이 유지된다',
         when: 'inQuorum() == 2',
       },
       {
-        en: 'Two are gone, and records flow on',
-        ko: '둘을 잃어도 레코드는 계속 흐른다',
+        en: 'Two servers are down, and writes continue',
+        ko: '두 대가 다운되어도 쓰기는 계속된다',
         when: '!quorum() && since("ZooKeeperQuorumLost") > 3 && quiet("RecordsAcknowledged topic=orders") < 2',
       },
       {
-        en: 'The leader is gone for ten seconds, and nobody replaces it',
+        en: 'The leader has been down for ten seconds and is not replaced',
         ko: '리더를 잃은 지 10초가 지나도 대신할 브로커가 없다',
         when: `!quorum() && (${LEADER_IS_GONE}) && quiet("RecordsAcknowledged topic=orders") > 10`,
       },
       {
-        en: 'With a majority there is a new leader',
-        ko: '과반수가 돌아오자 새 리더가 생긴다',
+        en: 'The quorum is restored, and a new leader is elected',
+        ko: '쿼럼이 복구되자 새 리더가 생긴다',
         when: 'quorum() && leader("orders-0") > 0 && since("LeaderElected topic=orders") < since("ZooKeeperQuorumLost") && since("BecameLeader topic=orders") <= since("LeaderElected topic=orders")',
       },
     ],
     hints: [
       {
-        en: 'Look at the ZooKeeper strip: it shows whether there is a majority. Each step takes some seconds.',
-        ko: 'ZooKeeper 띠에 과반수가 있는지 나옵니다. 단계마다 몇 초씩 걸립니다.',
+        en: 'The ZooKeeper status shows whether there is a quorum. Each step takes a few seconds.',
+        ko: '주키퍼 상태 표시에 쿼럼이 있는지 나옵니다. 단계마다 몇 초씩 걸립니다.',
       },
       {
-        en: 'Click zk1 and press Kill, then the same with zk2. After some records kill broker 1. After ten seconds click zk1 and press Start.',
-        ko: 'zk1을 누르고 ‘강제 종료’를 고르고, zk2도 똑같이 하세요. 레코드가 몇 개 흐른 뒤 브로커 1을 강제 종료하고, 10초 뒤 zk1을 누르고 ‘시작’을 고르세요.',
+        en: 'Click zk1 and choose “Kill”, then do the same for zk2. After a few more records, kill broker 1. Ten seconds later, click zk1 and choose “Restart”.',
+        ko: 'zk1을 누르고 ‘강제 종료’를 고르고, zk2도 똑같이 하세요. 레코드가 몇 개 더 들어온 뒤 브로커 1을 강제 종료하고, 10초 뒤 zk1을 누르고 ‘재시작’을 고르세요.',
       },
     ],
   },
@@ -134,31 +134,31 @@ export const zookeeperMajority: Lesson = {
   ],
   explanation: [
     {
-      en: 'Without a majority no session can end. So broker 1 stood in ZooKeeper as alive and leading, though it was gone.',
-      ko: '과반수가 없으면 세션이 끝나지도 못합니다. 그래서 브로커 1은 사라졌는데도 ZooKeeper에는 살아 있는 리더로 남아 있었습니다.',
+      en: 'Without a quorum, sessions cannot expire. ZooKeeper therefore still listed broker 1 as the leader, although it was unreachable.',
+      ko: '쿼럼이 없으면 세션도 만료되지 않습니다. 그래서 브로커 1은 연결할 수 없는데도 주키퍼에는 살아 있는 리더로 남아 있었습니다.',
       holds: `${isGone('b1')} && count("ZooKeeperQuorumLost") > 0`,
       at: 'b1',
     },
     {
-      en: 'Then two of three servers were there again. The session of broker 1 ran out, and broker {leader("orders-0")} was elected.',
-      ko: '다시 두 대가 모이자 브로커 1의 세션이 끝났고, 브로커 {leader("orders-0")}(이)가 리더로 뽑혔습니다.',
+      en: 'Once the quorum was restored, broker 1’s session expired and broker {leader("orders-0")} was elected.',
+      ko: '쿼럼이 복구되자 브로커 1의 세션이 만료되었고, 브로커 {leader("orders-0")}(이)가 리더로 뽑혔습니다.',
       holds: 'quorum() && leader("orders-0") == 2',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
-      en: 'Four servers would not be safer: a majority of four is three, so they may lose one as well. Five may lose two.',
+      en: 'Four servers are no safer than three: the quorum is then three, so they also tolerate only one failure. Five servers tolerate two.',
       ko: '네 대라고 더 안전하지는 않습니다. 넷의 과반수는 셋이므로 역시 하나만 잃을 수 있습니다. 다섯 대면 둘까지 잃을 수 있습니다.',
       general: true,
       at: 'zookeeper',
     },
   ],
   remember: {
-    en: 'Without a majority of ZooKeeper records flow as long as nothing fails. What fails then stays so until the majority is back.',
-    ko: 'ZooKeeper의 과반수가 없어도 고장이 없는 한 레코드는 흐릅니다. 다만 그때 고장 난 것은 과반수가 돌아올 때까지 그대로입니다.',
+    en: 'Without a ZooKeeper quorum, writes continue as long as nothing else fails. No failover is possible until the quorum is restored.',
+    ko: '주키퍼 쿼럼이 없어도 다른 장애가 없는 한 쓰기는 계속됩니다. 다만 쿼럼이 복구될 때까지 페일오버는 할 수 없습니다.',
   },
   simplified: {
-    en: 'Sessions end after 6 seconds here; Kafka asks ZooKeeper for 18.',
-    ko: '여기서는 세션이 6초면 끝납니다. 카프카의 기본값은 18초입니다.',
+    en: 'ZooKeeper sessions expire after 6 seconds here. The default is 18 (zookeeper.session.timeout.ms).',
+    ko: '여기서는 세션이 6초면 만료됩니다. 카프카의 기본값은 18초입니다.',
   },
   documentation: [
     'Operations: ZooKeeper',
@@ -168,7 +168,10 @@ export const zookeeperMajority: Lesson = {
   recorded: 'zookeeper-majority',
   anchor: { real: 'KILL b1', here: ['ProcessKilled host=b1', 'PoweredOff host=b1'] },
   alsoRecorded: {
-    title: { en: 'A real cluster that lost only one of three', ko: '셋 중 하나만 잃은 실제 클러스터의 기록' },
+    title: {
+      en: 'Recorded on Apache Kafka: one of three ZooKeeper servers fails',
+      ko: '아파치 카프카 실측 기록: 주키퍼 서버 세 대 중 한 대 장애',
+    },
     recorded: 'zookeeper-minority',
     anchor: { real: 'KILL zk1', here: [1, 2, 3].map((server) => `ProcessKilled host=zk${server}`) },
   },

@@ -21,8 +21,8 @@ const MANAGED = 'members("billing") * 1000 / work("consumer-1")';
 export const lagAfterDeploy: Lesson = {
   format: 1,
   id: 'consumers-lag-after-deploy',
-  title: { en: 'Consumers lag after a deploy', ko: '배포 후 컨슈머 랙이 늘어난다' },
-  question: { en: 'Why does the lag grow since the last deploy?', ko: '배포한 뒤로 왜 랙이 계속 늘어날까요?' },
+  title: { en: 'Consumer lag grows after a deploy', ko: '배포 후 컨슈머 랙이 늘어난다' },
+  question: { en: 'Why has the lag been growing since the last deploy?', ko: '배포한 뒤로 왜 랙이 계속 늘어날까요?' },
   run: {
     seed: 31,
     cluster: oneBroker({
@@ -44,13 +44,13 @@ export const lagAfterDeploy: Lesson = {
   },
   situation: [
     {
-      en: 'A new version of billing was deployed. Since then its lag grows: {lag("billing")} records wait.',
+      en: 'A new version of billing was deployed. Its lag has been growing ever since and is now {lag("billing")} records.',
       ko: 'billing의 새 버전을 배포했습니다. 그 뒤로 랙이 늘어 레코드 {lag("billing")}개가 밀려 있습니다.',
       holds: 'lag("billing") > 20',
       at: 'group:billing',
     },
     {
-      en: 'The brokers look as before. producer-1 sends {round(metric("producer-1", "record-send-rate"))} records a second, as always.',
+      en: 'The broker looks healthy, and producer-1 is sending its usual {round(metric("producer-1", "record-send-rate"))} records per second.',
       ko: '브로커는 전과 같아 보입니다. producer-1은 늘 그랬듯 초당 {round(metric("producer-1", "record-send-rate"))}개를 보냅니다.',
       holds: `round(${COME}) == 4 && process("b1") == "running"`,
       at: 'producer-1',
@@ -60,12 +60,12 @@ export const lagAfterDeploy: Lesson = {
     question: { en: 'What is wrong?', ko: '무엇이 문제일까요?' },
     answers: [
       {
-        en: 'A partition has no reader since the restart',
-        ko: '재시작한 뒤로 읽는 컨슈머가 없는 파티션이 있다',
+        en: 'A partition has had no consumer since the deploy',
+        ko: '배포한 뒤로 읽는 컨슈머가 없는 파티션이 있다',
         holds: 'opening(members("billing") < 2 || idle("billing") > 0 || groupState("billing") != "Stable")',
         reply: {
-          en: 'The group had settled again: each of its members had a partition. Look at the group: both were busy all the time.',
-          ko: '그룹은 다시 안정되어 멤버마다 파티션을 맡고 있었습니다. 표시된 두 멤버 모두 쉬지 않고 일했습니다.',
+          en: 'The group was stable, and each member had a partition. Both consumers were busy the whole time.',
+          ko: '그룹은 안정된 상태로 멤버마다 파티션을 맡고 있었습니다. 두 멤버 모두 쉬지 않고 일했습니다.',
           holds: 'opening(groupState("billing") == "Stable" && members("billing") == 2 && idle("billing") == 0)',
           at: 'group:billing',
         },
@@ -75,18 +75,18 @@ export const lagAfterDeploy: Lesson = {
         ko: '컨슈머가 모자란다. 하나 더 띄우면 된다',
         holds: 'opening(partitions("orders") > members("billing"))',
         reply: {
-          en: 'orders had {opening(partitions("orders"))} partitions and as many consumers, so a third would have been idle. Before the deploy the same number was enough.',
+          en: 'orders had {opening(partitions("orders"))} partitions and as many consumers, so a third would have been idle. The same number was enough before the deploy.',
           ko: 'orders의 파티션은 {opening(partitions("orders"))}개이고 컨슈머도 그만큼 있었으므로 세 번째는 놀았을 것입니다. 배포 전에는 그 수로도 충분했습니다.',
           holds: 'opening(partitions("orders") == 2 && members("billing") == 2)',
           at: 'orders-0',
         },
       },
       {
-        en: 'The new version takes too long for each record',
+        en: 'The new version takes too long to process each record',
         ko: '새 버전이 레코드 하나를 너무 오래 처리한다',
         holds: `opening(${MANAGED}) < opening(${COME}) && opening(idle("billing")) == 0`,
         reply: {
-          en: `That is it. Each record took {opening(work("consumer-1"))} ms, so both consumers managed {opening(round(${MANAGED}, 1))} a second, and {opening(round(${COME}))} came.`,
+          en: `Correct. Each record took {opening(work("consumer-1"))} ms, so the two consumers processed {opening(round(${MANAGED}, 1))} records per second while {opening(round(${COME}))} arrived.`,
           ko: `맞습니다. 레코드 하나에 {opening(work("consumer-1"))}ms가 걸려 둘이 초당 {opening(round(${MANAGED}, 1))}개를 처리했는데, {opening(round(${COME}))}개가 왔습니다.`,
           holds: `opening(${MANAGED} < ${COME})`,
           at: 'consumer-1',
@@ -95,22 +95,22 @@ export const lagAfterDeploy: Lesson = {
     ],
   },
   task: {
-    en: 'Find out what holds billing up, and bring its lag down.',
+    en: 'Find out why billing is falling behind, and reduce its lag.',
     ko: 'billing이 밀리는 원인을 찾아 랙을 줄이세요.',
     goals: [
       {
-        en: 'Fewer than 10 records wait',
-        ko: '밀린 레코드가 10개보다 적다',
+        en: 'The lag is below 10 records',
+        ko: '랙이 10보다 작다',
         when: 'groupState("billing") == "Stable" && lag("billing") < 10',
       },
     ],
     hints: [
       {
-        en: 'Compare what comes each second with what the consumers manage. Look inside consumer-1.',
+        en: 'Compare the incoming record rate with the rate at which the consumers process records. Inspect consumer-1.',
         ko: '초당 들어오는 수와 컨슈머가 처리하는 수를 비교해 보세요. consumer-1의 ‘내부 보기’도 열어 보세요.',
       },
       {
-        en: 'In the panel Clients choose the group billing, and set its work for each record back to 100 ms.',
+        en: 'In the “Clients” panel, choose the group billing and set its processing time per record back to 100 ms.',
         ko: '클라이언트 패널에서 그룹 billing을 고르고, 레코드당 처리 시간을 100ms로 되돌리세요.',
       },
     ],
@@ -118,24 +118,24 @@ export const lagAfterDeploy: Lesson = {
   solution: [1, 2].map((i) => ({ command: { type: 'alterConsumer', client: `consumer-${i}`, processingMs: 100 } })),
   explanation: [
     {
-      en: `Lag grows when records come faster than the group works them off. With {opening(work("consumer-1"))} ms for each it managed {opening(round(${MANAGED}, 1))} of {opening(round(${COME}))} a second.`,
+      en: `Lag grows when records arrive faster than the group processes them. At {opening(work("consumer-1"))} ms per record, it processed only {opening(round(${MANAGED}, 1))} of {opening(round(${COME}))} records per second.`,
       ko: `랙은 그룹이 처리하는 것보다 레코드가 빨리 올 때 늘어납니다. 하나에 {opening(work("consumer-1"))}ms씩 걸려 초당 {opening(round(${COME}))}개 가운데 {opening(round(${MANAGED}, 1))}개만 처리했습니다.`,
       holds: `opening(${MANAGED}) < opening(${COME})`,
       at: 'group:billing',
     },
     {
-      en: `Now a record takes {work("consumer-1")} ms, and the same consumers manage {round(${MANAGED})} a second. Nothing was lost meanwhile: the records waited in the log.`,
+      en: `A record now takes {work("consumer-1")} ms, so the same consumers can process {round(${MANAGED})} per second. Nothing was lost, because the records waited in the log.`,
       ko: `이제 레코드 하나에 {work("consumer-1")}ms가 걸려 같은 컨슈머들이 초당 {round(${MANAGED})}개를 처리합니다. 그동안 잃은 것은 없습니다. 레코드는 로그에서 기다렸습니다.`,
       holds: 'work("consumer-1") < opening(work("consumer-1")) && lost() == 0',
       at: 'consumer-1',
     },
   ],
   remember: {
-    en: 'Lag after a deploy: first compare the time for each record with the rate at which records come, then think of brokers and more consumers.',
+    en: 'If lag grows after a deploy, compare the processing time with the incoming rate before you look at brokers or add consumers.',
     ko: '배포 뒤에 랙이 늘면 레코드당 처리 시간과 들어오는 속도부터 비교하세요. 브로커나 컨슈머 수는 그다음입니다.',
   },
   simplified: {
-    en: 'Clients look for new partitions every 4 seconds here, by default every 5 minutes.',
+    en: 'Clients refresh their metadata every 4 seconds here. The default is 5 minutes.',
     ko: '여기서는 클라이언트가 새 파티션을 4초마다 확인합니다. 기본값은 5분입니다.',
   },
   documentation: ['kafka-consumer-groups --describe', 'records-lag-max', 'records-consumed-rate'],

@@ -4,10 +4,10 @@ import type { Lesson } from '../../format/lesson.ts';
 export const lostWithAcks1: Lesson = {
   format: 1,
   id: 'lost-with-acks-1',
-  title: { en: 'Messages lost with acks=1', ko: 'acks=1인데 메시지 유실' },
+  title: { en: 'Records lost with acks=1', ko: 'acks=1에서 레코드 유실' },
   question: {
-    en: 'The producer logged success. Why are messages missing?',
-    ko: '프로듀서 로그에는 성공이라고 나오는데 왜 메시지가 없을까요?',
+    en: 'The producer logged success. Why are records missing?',
+    ko: '프로듀서 로그에는 성공이라고 나오는데 왜 레코드가 없을까요?',
   },
   run: {
     seed: 4,
@@ -43,52 +43,52 @@ export const lostWithAcks1: Lesson = {
   },
   situation: [
     {
-      en: 'Broker 1 crashed a while ago, and is back. Since then broker {leader("orders-0")} leads orders-0, and all replicas are in sync.',
-      ko: '얼마 전 브로커 1이 죽었다가 돌아왔습니다. 그 뒤로 orders-0의 리더는 브로커 {leader("orders-0")}이고, 모든 복제본이 동기화되어 있습니다.',
+      en: 'Broker 1 crashed a while ago and has restarted. Broker {leader("orders-0")} is now the leader of orders-0, and all replicas are in sync.',
+      ko: '얼마 전 브로커 1이 다운되었다가 돌아왔습니다. 그 뒤로 orders-0의 리더는 브로커 {leader("orders-0")}이고, 모든 복제본이 동기화되어 있습니다.',
       holds: 'leader("orders-0") == 2 && size(isr("orders-0")) == 3',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
-      en: 'producer-1 has {acknowledged("producer-1")} acknowledgements and {failed("producer-1")} errors. But orders-0 ends at offset {logEndOffset("orders-0")}.',
-      ko: 'producer-1은 승인을 {acknowledged("producer-1")}번 받았고 오류는 {failed("producer-1")}번입니다. 그런데 orders-0은 오프셋 {logEndOffset("orders-0")}에서 끝납니다.',
+      en: 'producer-1 reports {acknowledged("producer-1")} acknowledged records and {failed("producer-1")} errors, but the log end offset of orders-0 is only {logEndOffset("orders-0")}.',
+      ko: 'producer-1은 ack를 {acknowledged("producer-1")}번 받았고 오류는 {failed("producer-1")}번입니다. 그런데 orders-0은 오프셋 {logEndOffset("orders-0")}에서 끝납니다.',
       holds: 'acknowledged("producer-1") > logEndOffset("orders-0") && failed("producer-1") == 0',
       at: 'producer-1',
     },
   ],
   prediction: {
     question: {
-      en: 'You change producer-1 from acks=1 to acks=all. The same crash comes again. What then?',
+      en: 'You change producer-1 from acks=1 to acks=all. What happens if the same failure occurs again?',
       ko: 'producer-1을 acks=1에서 acks=all로 바꿉니다. 똑같은 장애가 또 일어나면 어떻게 될까요?',
     },
     answers: [
       {
-        en: 'Messages are lost again: a leader takes its last ones along',
-        ko: '또 유실된다. 리더가 죽으면 마지막 메시지는 함께 사라지니까',
+        en: 'Records are lost again: a failed leader always loses its latest records',
+        ko: '또 유실된다. 리더가 다운되면 마지막 레코드는 함께 사라지니까',
         holds: 'missing("producer-1") > 0',
         reply: {
-          en: 'With acks=all a message that only the leader has is not acknowledged. producer-1 keeps each one until it is, so none is missing.',
-          ko: 'acks=all에서는 리더에만 있는 메시지를 승인하지 않습니다. producer-1이 승인받을 때까지 메시지를 들고 있으므로 없어진 것이 없습니다.',
+          en: 'With acks=all, a record that only the leader has is not acknowledged. producer-1 retries each record until it is, so none were lost.',
+          ko: 'acks=all에서는 리더에만 있는 레코드에 ack를 보내지 않습니다. producer-1이 ack를 받을 때까지 다시 보내므로 유실된 것이 없습니다.',
           holds: 'missing("producer-1") == 0',
           at: 'producer-1',
         },
       },
       {
-        en: 'Nothing is lost: some acknowledgements only come later',
-        ko: '유실되지 않는다. 일부 승인이 늦어질 뿐이다',
+        en: 'Nothing is lost, but some acknowledgments are delayed',
+        ko: '유실되지 않는다. 일부 ack가 늦어질 뿐이다',
         holds: 'missing("producer-1") == 0 && failed("producer-1") == 0',
         reply: {
-          en: 'That is what happened. producer-1 waited for the new leader, and the application noticed nothing but the delay.',
-          ko: '그대로 되었습니다. producer-1은 새 리더를 기다렸고, 애플리케이션이 겪은 것은 지연뿐입니다.',
+          en: 'Correct. producer-1 waited for the new leader, and the application saw only a delay.',
+          ko: '맞습니다. producer-1은 새 리더를 기다렸고, 애플리케이션이 겪은 것은 지연뿐입니다.',
           holds: 'missing("producer-1") == 0',
           at: 'producer-1',
         },
       },
       {
-        en: 'Nothing is lost, but the application gets errors and must send again',
+        en: 'Nothing is lost, but the application gets errors and must resend',
         ko: '유실되지는 않지만 애플리케이션이 오류를 받고 직접 다시 보내야 한다',
         holds: 'missing("producer-1") == 0 && failed("producer-1") > 0',
         reply: {
-          en: 'The producer tries again by itself until delivery.timeout.ms is over. It had {failed("producer-1")} errors to tell.',
+          en: 'The producer retries automatically until delivery.timeout.ms expires. It reported {failed("producer-1")} errors to the application.',
           ko: '프로듀서는 delivery.timeout.ms가 지날 때까지 스스로 다시 보냅니다. 애플리케이션에 알린 오류는 {failed("producer-1")}번입니다.',
           holds: 'failed("producer-1") == 0',
           at: 'producer-1',
@@ -97,8 +97,8 @@ export const lostWithAcks1: Lesson = {
     ],
   },
   task: {
-    en: 'Set acks=all on producer-1. Then repeat the crash: cut the cable between brokers 1 and 2, and some seconds later kill the leader.',
-    ko: 'producer-1을 acks=all로 바꾸세요. 그다음 장애를 되풀이하세요. 브로커 1과 2 사이의 선을 끊고, 몇 초 뒤 리더를 강제 종료하면 됩니다.',
+    en: 'Set acks=all on producer-1. Then repeat the failure: cut the network link between brokers 1 and 2, and kill the leader a few seconds later.',
+    ko: 'producer-1을 acks=all로 바꾸세요. 그다음 장애를 되풀이하세요. 브로커 1과 2 사이의 네트워크 연결을 끊고, 몇 초 뒤 리더를 강제 종료하면 됩니다.',
     inOrder: true,
     goals: [
       {
@@ -107,19 +107,19 @@ export const lostWithAcks1: Lesson = {
         when: 'count("RecordsAcknowledged client=producer-1 acks=-1") > 0',
       },
       {
-        en: 'Another leader, new acknowledgements, and nothing missing',
-        ko: '리더가 바뀌고 새 승인이 오는데 없어진 메시지가 없다',
+        en: 'A new leader acknowledges records, and none are lost',
+        ko: '새 리더가 ack를 보내고, 유실된 레코드가 없다',
         when: 'leader("orders-0") > 0 && leader("orders-0") != opening(leader("orders-0")) && since("LeaderElected topic=orders") > 3 && quiet("RecordsAcknowledged client=producer-1") < 2 && missing("producer-1") == 0',
       },
     ],
     hints: [
       {
-        en: 'acks is a setting of the producer. The crash is the same as before, with broker {leader("orders-0")} as the leader.',
+        en: 'acks is a producer config. The failure is the same as before, but the leader is now broker {leader("orders-0")}.',
         ko: 'acks는 프로듀서의 설정입니다. 장애는 전과 같고, 이번 리더는 브로커 {leader("orders-0")}입니다.',
       },
       {
-        en: 'Click producer-1, press Look inside, and set acks to all. Click broker 2, press b1 under Cables, wait for three seconds, and press Kill.',
-        ko: 'producer-1을 누르고 ‘내부 보기’에서 acks를 all로 바꾸세요. 브로커 2를 누르고 ‘선’에서 b1을 누른 뒤, 3초쯤 기다렸다가 ‘강제 종료’를 고르세요.',
+        en: 'Click producer-1, choose “Look inside” and set acks to all. Click broker 2, open “Network” and choose broker 1. Wait three seconds, then kill broker 2.',
+        ko: 'producer-1을 누르고 ‘내부 보기’에서 acks를 all로 바꾸세요. 브로커 2를 누르고 ‘네트워크’에서 브로커 1을 고른 뒤, 3초쯤 기다렸다가 ‘강제 종료’를 고르세요.',
       },
     ],
   },
@@ -134,31 +134,31 @@ export const lostWithAcks1: Lesson = {
   ],
   explanation: [
     {
-      en: 'With acks=1 only the leader answers for a message. In the first crash the next leader was in the ISR but some messages behind, and those were gone without an error.',
-      ko: 'acks=1이면 리더 혼자 메시지를 책임집니다. 첫 장애 때 다음 리더는 ISR에 있었지만 메시지 몇 개가 뒤처져 있었고, 그 메시지들은 오류 하나 없이 사라졌습니다.',
+      en: 'With acks=1, the leader acknowledges a record before it is replicated. In the first failure, the new leader was in the ISR but slightly behind, so records were lost without any error.',
+      ko: 'acks=1이면 리더는 복제되기 전에 ack를 보냅니다. 첫 장애 때 새 리더는 ISR에 있었지만 조금 뒤처져 있었고, 그만큼의 레코드가 오류 없이 사라졌습니다.',
       holds: 'opening(acknowledged("producer-1") > logEndOffset("orders-0") && failed("producer-1") == 0)',
       at: 'orders-0',
     },
     {
-      en: 'With acks=all nothing was acknowledged that broker {leader("orders-0")} did not have.',
-      ko: 'acks=all에서는 브로커 {leader("orders-0")}에 없는 메시지가 승인된 적이 없습니다.',
+      en: 'With acks=all, every acknowledged record was already on broker {leader("orders-0")}.',
+      ko: 'acks=all에서는 ack를 받은 레코드가 모두 브로커 {leader("orders-0")}에도 있었습니다.',
       holds: 'missing("producer-1") == 0',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
-      en: 'Keep min.insync.replicas at {config("orders", "min.insync.replicas")} as well. Otherwise the ISR may shrink to the leader, and acks=all means no more than acks=1.',
+      en: 'Also keep min.insync.replicas at {config("orders", "min.insync.replicas")}. Otherwise, the ISR can shrink to just the leader, and acks=all is then no safer than acks=1.',
       ko: 'min.insync.replicas도 {config("orders", "min.insync.replicas")}(으)로 두세요. 그러지 않으면 ISR에 리더만 남을 수 있고, 그때 acks=all은 acks=1과 다를 바 없습니다.',
       holds: 'config("orders", "min.insync.replicas") == "2"',
       at: 'orders-0',
     },
   ],
   remember: {
-    en: 'Messages that must not be lost need acks=all, a replication factor of 3 and min.insync.replicas=2.',
-    ko: '잃으면 안 되는 메시지에는 acks=all, 복제 계수 3, min.insync.replicas=2가 필요합니다.',
+    en: 'For records that must not be lost, use acks=all, replication factor 3 and min.insync.replicas=2.',
+    ko: '잃으면 안 되는 레코드에는 acks=all, 복제 계수 3, min.insync.replicas=2가 필요합니다.',
   },
   simplified: {
-    en: 'A dead broker is noticed after 6 seconds here; Kafka waits for 18.',
-    ko: '여기서는 죽은 브로커를 6초 뒤에 알아챕니다. 카프카의 기본값은 18초입니다.',
+    en: 'A broker failure is detected after 6 seconds here. The default is 18 (zookeeper.session.timeout.ms).',
+    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 18초입니다(zookeeper.session.timeout.ms).',
   },
   documentation: ['Producer Configs: acks', 'min.insync.replicas', 'Design: Availability and Durability Guarantees'],
   recorded: 'acks1-divergence',

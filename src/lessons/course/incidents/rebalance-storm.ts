@@ -21,7 +21,7 @@ export const rebalanceStorm: Lesson = {
   id: 'rebalance-storm',
   title: { en: 'Rebalance storm', ko: '리밸런싱이 끝없이 반복된다' },
   question: {
-    en: 'Why does my consumer group rebalance all the time?',
+    en: 'Why does my consumer group keep rebalancing?',
     ko: '컨슈머 그룹이 왜 쉴 새 없이 리밸런싱할까요?',
   },
   run: {
@@ -37,27 +37,27 @@ export const rebalanceStorm: Lesson = {
   },
   situation: [
     {
-      en: 'billing is in generation {generation("billing")} already. Its members leave and join again, and each time all of them stop.',
-      ko: 'billing은 벌써 세대 {generation("billing")}입니다. 멤버가 나갔다 들어오기를 되풀이하고, 그때마다 모두 멈춥니다.',
+      en: 'Each rebalance starts a new generation, and billing is already at generation {generation("billing")}. Its members keep leaving and rejoining, which stops the whole group each time.',
+      ko: '리밸런싱할 때마다 세대(generation)가 올라가는데, billing은 벌써 {generation("billing")}세대입니다. 멤버가 나갔다 들어오기를 되풀이하고, 그때마다 모두 멈춥니다.',
       holds: 'generation("billing") > 3',
       at: 'group:billing',
     },
     {
-      en: 'No process has died. A poll gives a consumer up to {setting("consumer-1", "max.poll.records")} records, and it works {work("consumer-1")} ms on each.',
-      ko: '죽은 프로세스는 없습니다. 컨슈머는 poll 한 번에 레코드를 {setting("consumer-1", "max.poll.records")}개까지 받고, 하나를 {work("consumer-1")}ms 동안 처리합니다.',
+      en: 'No process has crashed. Each call to poll() returns up to {setting("consumer-1", "max.poll.records")} records, and each record takes {work("consumer-1")} ms to process.',
+      ko: '다운된 프로세스는 없습니다. 컨슈머는 poll 한 번에 레코드를 {setting("consumer-1", "max.poll.records")}개까지 받고, 하나를 {work("consumer-1")}ms 동안 처리합니다.',
       holds: 'process("consumer-1") == "running" && process("consumer-2") == "running" && process("b1") == "running"',
       at: 'consumer-1',
     },
   ],
   prediction: {
-    question: { en: 'Why do the members leave?', ko: '멤버들은 왜 그룹에서 나갈까요?' },
+    question: { en: 'Why do the members leave the group?', ko: '멤버들은 왜 그룹에서 나갈까요?' },
     answers: [
       {
         en: 'They are too busy to send heartbeats',
         ko: '너무 바빠서 하트비트를 못 보낸다',
         holds: `opening(${HEARTBEAT_S} >= ${SESSION_S})`,
         reply: {
-          en: `A thread of its own sends a heartbeat every {${HEARTBEAT_S}} seconds, however busy the application is. No session ran out.`,
+          en: `A background thread sends a heartbeat every {${HEARTBEAT_S}} seconds, however busy the application is. No session expired.`,
           ko: `하트비트는 별도 스레드가 보냅니다. 애플리케이션이 아무리 바빠도 {${HEARTBEAT_S}}초마다 나가며, 만료된 세션은 없습니다.`,
           holds: 'count("GroupMemberRemoved groupId=billing reason=sessionExpired") == 0',
           at: 'consumer-1',
@@ -68,18 +68,18 @@ export const rebalanceStorm: Lesson = {
         ko: '멤버가 파티션보다 많아 서로 밀어낸다',
         holds: 'opening(partitions("orders")) < 2',
         reply: {
-          en: 'orders has {partitions("orders")} partitions, enough for both. And nobody is pushed out: a member too many is idle, and stays.',
-          ko: 'orders의 파티션은 {partitions("orders")}개로 둘에게 충분합니다. 남는 멤버도 밀려나지 않고 놀면서 그룹에 남습니다.',
+          en: 'orders has {partitions("orders")} partitions, enough for both members. An extra member would stay in the group, idle, without displacing another.',
+          ko: 'orders의 파티션은 {partitions("orders")}개로 둘에게 충분합니다. 남는 멤버도 밀려나지 않고 유휴 상태로 그룹에 남습니다.',
           holds: 'partitions("orders") >= 2',
           at: 'orders-0',
         },
       },
       {
-        en: 'They take too long between two polls',
+        en: 'They take too long between calls to poll()',
         ko: 'poll과 poll 사이가 너무 길다',
         holds: `opening(${POLL_S} > ${ALLOWED_S})`,
         reply: {
-          en: `That is it. {opening(${POLL_S})} seconds of work for one poll, and only {opening(${ALLOWED_S})} are allowed (max.poll.interval.ms).`,
+          en: `Correct. Processing one poll takes {opening(${POLL_S})} seconds, but max.poll.interval.ms allows only {opening(${ALLOWED_S})}.`,
           ko: `맞습니다. poll 한 번에 받은 것을 처리하는 데 {opening(${POLL_S})}초가 걸리는데 {opening(${ALLOWED_S})}초까지만 허용됩니다(max.poll.interval.ms).`,
           holds: `opening(${POLL_S} > ${ALLOWED_S})`,
           at: 'consumer-1',
@@ -88,53 +88,53 @@ export const rebalanceStorm: Lesson = {
     ],
   },
   task: {
-    en: 'Make the rebalances end.',
+    en: 'Stop the repeated rebalances.',
     ko: '리밸런싱이 더 일어나지 않게 하세요.',
     goals: [
       {
-        en: 'No rebalance for 20 seconds, and both partitions are read',
+        en: 'No rebalance for 20 seconds, and both partitions are being read',
         ko: '20초 동안 리밸런싱이 없고 두 파티션을 모두 읽는다',
         when: `quiet("GroupRebalanceStarted groupId=billing") > 20 && quiet("GroupLoaded groupId=billing") > 20 && groupState("billing") == "Stable" && ${BOTH_ARE_READ}`,
       },
     ],
     hints: [
       {
-        en: 'A consumer must call poll() again in time. Give it less to do between two calls.',
+        en: 'A consumer must call poll() again in time. Give it less work between calls.',
         ko: '컨슈머는 제때 poll()을 다시 불러야 합니다. 그 사이에 할 일을 줄여 주세요.',
       },
       {
-        en: 'In the panel Clients choose the group billing, and set its work for each record to 300 ms. Or lower max.poll.records under How they read.',
-        ko: '클라이언트 패널에서 그룹 billing을 고르고, 레코드당 처리 시간을 300ms로 줄이세요. ‘읽는 방법’에서 max.poll.records를 줄여도 됩니다.',
+        en: 'In the “Clients” panel, choose the group billing and set its processing time per record to 300 ms. Alternatively, lower max.poll.records in its configs.',
+        ko: '클라이언트 패널에서 그룹 billing을 고르고, 레코드당 처리 시간을 300ms로 줄이세요. 컨슈머 설정에서 max.poll.records를 줄여도 됩니다.',
       },
     ],
   },
   solution: [1, 2].map((i) => ({ command: { type: 'alterConsumer', client: `consumer-${i}`, processingMs: 300 } })),
   explanation: [
     {
-      en: `A consumer that does not poll for {opening(${ALLOWED_S})} seconds leaves its group, as it may have hung. When it comes back, the group rebalances again.`,
+      en: `A consumer that does not poll for {opening(${ALLOWED_S})} seconds is assumed to be stuck and leaves its group. When it rejoins, the group rebalances again.`,
       ko: `{opening(${ALLOWED_S})}초 동안 poll하지 않는 컨슈머는 멈춘 것일 수 있으므로 그룹에서 나갑니다. 돌아오면 그룹은 또 리밸런싱합니다.`,
       holds: `opening(${POLL_S} > ${ALLOWED_S})`,
       at: 'group:billing',
     },
     {
-      en: 'What it worked on meanwhile cannot be committed any more, so the same records are read again. The group is busy, and gets nowhere.',
+      en: 'It can no longer commit offsets for the records it processed, so they are read again. The group stays busy but makes no progress.',
       ko: '그동안 처리한 것은 더는 커밋할 수 없어 같은 레코드를 다시 읽습니다. 그룹은 바쁘기만 하고 나아가지 못합니다.',
       general: true,
       at: 'orders-0',
     },
     {
-      en: `Now a full poll takes {${POLL_S}} seconds, and {${ALLOWED_S}} are allowed. Faster work, a lower max.poll.records and a higher max.poll.interval.ms all lead there.`,
+      en: `A full poll now takes {${POLL_S}} seconds, and {${ALLOWED_S}} are allowed. Faster processing, a lower max.poll.records or a higher max.poll.interval.ms can each fix the problem.`,
       ko: `이제 poll 한 번 분량을 {${POLL_S}}초에 처리하고, 허용 시간은 {${ALLOWED_S}}초입니다. 처리를 빠르게 해도, max.poll.records를 줄여도, max.poll.interval.ms를 늘려도 됩니다.`,
       holds: `${POLL_S} < ${ALLOWED_S}`,
       at: 'consumer-1',
     },
   ],
   remember: {
-    en: 'max.poll.records times the work for one record must stay below max.poll.interval.ms.',
+    en: 'max.poll.records multiplied by the processing time per record must stay below max.poll.interval.ms.',
     ko: 'max.poll.records에 레코드당 처리 시간을 곱한 값은 max.poll.interval.ms보다 작아야 합니다.',
   },
   simplified: {
-    en: 'By default 500 records may take 5 minutes. The numbers here are smaller, so that one need not wait.',
+    en: 'By default, a consumer has 5 minutes to process up to 500 records. The limits are lower here so that you do not have to wait.',
     ko: '기본값은 레코드 500개에 5분입니다. 오래 기다리지 않도록 여기서는 숫자를 줄였습니다.',
   },
   documentation: ['max.poll.interval.ms', 'max.poll.records', 'heartbeat.interval.ms', 'session.timeout.ms'],

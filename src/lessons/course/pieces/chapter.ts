@@ -7,6 +7,6 @@ import { topicNames } from './topic-names.ts';
 
 export const thePieces: Chapter = {
   id: 'pieces',
-  title: { en: 'The pieces', ko: '구성 요소' },
+  title: { en: 'Kafka basics', ko: '카프카 기초' },
   lessons: [theCast, topicNames, oneRecord, segments, order],
 };

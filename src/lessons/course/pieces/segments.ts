@@ -19,8 +19,8 @@ const sent: readonly TimedCommand[] = [
 export const segments: Lesson = {
   format: 1,
   id: 'segments',
-  title: { en: 'What a segment keeps', ko: '세그먼트에 담기는 것' },
-  question: { en: 'How do records lie on the disk?', ko: '레코드는 디스크에 어떻게 저장될까요?' },
+  title: { en: 'Log segments', ko: '로그 세그먼트' },
+  question: { en: 'How are records stored on disk?', ko: '레코드는 디스크에 어떻게 저장될까요?' },
   run: {
     seed: 4,
     cluster: oneBroker({
@@ -35,14 +35,14 @@ export const segments: Lesson = {
   },
   situation: [
     {
-      en: 'orders-0 has {logEndOffset("orders-0")} records. Each keeps its offset, its size, its timestamp, its key and its value: at offset {logEndOffset("orders-0") - 1} it is {key("orders-0", logEndOffset("orders-0") - 1)} with {value("orders-0", logEndOffset("orders-0") - 1)}.',
+      en: 'orders-0 contains {logEndOffset("orders-0")} records, each with an offset, a size, a timestamp, a key and a value. The record at offset {logEndOffset("orders-0") - 1} has the key {key("orders-0", logEndOffset("orders-0") - 1)} and the value {value("orders-0", logEndOffset("orders-0") - 1)}.',
       ko: 'orders-0에는 레코드가 {logEndOffset("orders-0")}개 있습니다. 레코드마다 오프셋, 크기, 타임스탬프, 키, 값이 담깁니다. 오프셋 {logEndOffset("orders-0") - 1}의 키는 {key("orders-0", logEndOffset("orders-0") - 1)}, 값은 {value("orders-0", logEndOffset("orders-0") - 1)}입니다.',
       holds: 'logEndOffset("orders-0") > 0',
       at: 'orders-0',
     },
     {
-      en: 'On disk they lie in one segment, a .log file of {bytes("orders-0", 1)} bytes. It may have {config("orders", "segment.bytes")}, so the next record does not fit.',
-      ko: '디스크에서는 모두 {bytes("orders-0", 1)}바이트짜리 .log 파일 하나, 곧 세그먼트 하나에 들어 있습니다. 한도가 {config("orders", "segment.bytes")}바이트라 다음 레코드는 들어가지 못합니다.',
+      en: 'On disk, a log is split into files called segments. This log has one segment of {bytes("orders-0", 1)} bytes. The limit is {config("orders", "segment.bytes")} bytes (segment.bytes), so the next record will not fit.',
+      ko: '디스크에서 로그는 세그먼트라는 파일로 나뉩니다. 이 로그에는 {bytes("orders-0", 1)}바이트짜리 세그먼트가 하나 있습니다. 한도(segment.bytes)가 {config("orders", "segment.bytes")}바이트라 다음 레코드는 들어가지 못합니다.',
       holds: `segments("orders-0", 1) == 1 && bytes("orders-0", 1) > ${SEGMENT_BYTES} - 68 && bytes("orders-0", 1) <= ${SEGMENT_BYTES}`,
       at: 'b1',
     },
@@ -51,22 +51,22 @@ export const segments: Lesson = {
     question: { en: 'You send one more record. Where does it go?', ko: '레코드를 하나 더 보냅니다. 어디로 갈까요?' },
     answers: [
       {
-        en: 'Over the oldest record, which is no longer needed',
-        ko: '더는 필요 없는 가장 오래된 레코드 자리에 덮어쓴다',
+        en: 'It overwrites the oldest record',
+        ko: '가장 오래된 레코드를 덮어쓴다',
         holds: 'logStartOffset("orders-0") > 0',
         reply: {
-          en: 'Kafka only ever writes at the end. Offset 0 is still there, with the value {value("orders-0", 0)}.',
+          en: 'Kafka only appends to the end of a log. Offset 0 is still there, with the value {value("orders-0", 0)}.',
           ko: '카프카는 언제나 끝에만 씁니다. 오프셋 0은 값 {value("orders-0", 0)}(과)와 함께 그대로 있습니다.',
           holds: 'logStartOffset("orders-0") == 0',
           at: 'orders-0',
         },
       },
       {
-        en: 'Into a new segment, where offsets begin at 0 again',
+        en: 'Into a new segment, where offsets start again at 0',
         ko: '새 세그먼트로. 오프셋은 다시 0부터 시작한다',
         holds: `${NEW_FILE} == 0`,
         reply: {
-          en: `There is a new segment, but offsets belong to the partition and go on. The first one in the new file is {${NEW_FILE}}.`,
+          en: `There is a new segment, but offsets continue across the whole partition. The first offset in the new file is {${NEW_FILE}}.`,
           ko: `새 세그먼트는 맞지만, 오프셋은 파티션의 것이라 계속 이어집니다. 새 파일의 첫 오프셋은 {${NEW_FILE}}입니다.`,
           holds: `${NEW_FILE} > 0`,
           at: 'orders-0',
@@ -77,8 +77,8 @@ export const segments: Lesson = {
         ko: '새 세그먼트로. 오프셋은 이어진다',
         holds: `${NEW_FILE} > 0 && logStartOffset("orders-0") == 0`,
         reply: {
-          en: `That is what happened. The new file is named after its first offset, {${NEW_FILE}}.`,
-          ko: `그대로 되었습니다. 새 파일의 이름은 첫 오프셋인 {${NEW_FILE}}에서 따옵니다.`,
+          en: `Correct. The new file is named after its first offset, {${NEW_FILE}}.`,
+          ko: `맞습니다. 새 파일의 이름은 첫 오프셋인 {${NEW_FILE}}에서 따옵니다.`,
           holds: `${NEW_FILE} > 0`,
           at: 'b1',
         },
@@ -86,23 +86,23 @@ export const segments: Lesson = {
     ],
   },
   task: {
-    en: 'Send a record, and see what becomes of the full segment.',
+    en: 'Send a record and see what happens to the full segment.',
     ko: '레코드를 하나 보내고, 가득 찬 세그먼트가 어떻게 되는지 보세요.',
     goals: [
       {
-        en: 'orders-0 has one segment more',
+        en: 'orders-0 has a new segment',
         ko: 'orders-0의 세그먼트가 하나 늘었다',
         when: 'segments("orders-0", 1) > opening(segments("orders-0", 1))',
       },
     ],
     hints: [
       {
-        en: 'A segment is closed when a record comes that does not fit.',
-        ko: '세그먼트는 들어가지 않는 레코드가 올 때 닫힙니다.',
+        en: 'The broker starts a new segment when a record does not fit in the current one.',
+        ko: '레코드가 현재 세그먼트에 들어가지 않으면 브로커가 새 세그먼트를 만듭니다.',
       },
       {
-        en: 'Click producer-1, choose Send a record…, then Send, and let the cluster run. To see the disk, click broker 1 and choose Files.',
-        ko: 'producer-1을 눌러 ‘레코드 보내기…’, ‘보내기’를 차례로 고르고 클러스터를 돌리세요. 디스크를 보려면 브로커 1을 눌러 ‘파일’을 고르세요.',
+        en: 'Click producer-1, choose “Send a record…” and click “Send”. To see the disk, click broker 1 and choose “Files”.',
+        ko: 'producer-1을 눌러 ‘레코드 보내기…’, ‘보내기’를 차례로 고르세요. 디스크를 보려면 브로커 1을 눌러 ‘파일’을 고르세요.',
       },
     ],
   },
@@ -111,25 +111,25 @@ export const segments: Lesson = {
   ],
   explanation: [
     {
-      en: 'The broker closed the full segment and began another one. orders-0 has {segments("orders-0", 1)} segments now. Each is a .log file with its two indexes beside it. To see them, click broker 1 and choose Files.',
-      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 시작했습니다. 이제 orders-0의 세그먼트는 {segments("orders-0", 1)}개입니다. 세그먼트마다 .log 파일이 있고, 그 옆에 인덱스 파일이 두 개 있습니다. 브로커 1을 누르고 ‘파일’을 고르면 보입니다.',
+      en: 'The broker closed the full segment and started a new one, which is called rolling. orders-0 now has {segments("orders-0", 1)} segments, each a .log file with two index files. To see them, click broker 1 and choose “Files”.',
+      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 시작했습니다(롤링). 이제 orders-0의 세그먼트는 {segments("orders-0", 1)}개입니다. 세그먼트마다 .log 파일이 있고, 그 옆에 인덱스 파일이 두 개 있습니다. 브로커 1을 누르고 ‘파일’을 고르면 보입니다.',
       holds: 'segments("orders-0", 1) > 1',
       at: 'b1',
     },
     {
-      en: 'Nothing is added to a closed segment. When records are too old, Kafka deletes whole segments and never a single record.',
+      en: 'Nothing is appended to a closed segment. When records expire, Kafka deletes whole segments, not individual records.',
       ko: '닫힌 세그먼트에는 더 쓰지 않습니다. 레코드가 너무 오래되면 카프카는 레코드 하나가 아니라 세그먼트를 통째로 지웁니다.',
       general: true,
       at: 'orders-0',
     },
   ],
   remember: {
-    en: 'A partition is a row of segments: only the last one grows, and offsets go on from file to file.',
+    en: 'A partition is stored as a sequence of segments. Only the last one is written to, and offsets continue from one to the next.',
     ko: '파티션은 세그먼트로 나뉘어 저장됩니다. 마지막 세그먼트에만 쓰고, 오프셋은 세그먼트가 바뀌어도 이어집니다.',
   },
   simplified: {
-    en: 'Segments are tiny here. By default one grows to 1 GiB, or until its first record is 7 days old.',
-    ko: '여기서는 세그먼트가 아주 작습니다. 기본값으로는 1GiB가 되거나 첫 레코드가 7일 지날 때까지 자랍니다.',
+    en: 'Segments are tiny here. By default, a segment rolls at 1 GiB or when its first record is 7 days old.',
+    ko: '여기서는 세그먼트가 아주 작습니다. 기본값으로는 1GiB가 되거나 첫 레코드가 7일 지날 때 새 세그먼트로 넘어갑니다.',
   },
   documentation: ['segment.bytes', 'segment.ms', 'Implementation: Log'],
 };

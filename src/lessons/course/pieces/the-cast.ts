@@ -6,10 +6,10 @@ const WRITTEN = 'logEndOffset("orders-0") - opening(logEndOffset("orders-0"))';
 export const theCast: Lesson = {
   format: 1,
   id: 'the-cast',
-  title: { en: 'Who does what', ko: '누가 무슨 일을 하나' },
+  title: { en: 'Producers, brokers and consumers', ko: '프로듀서, 브로커, 컨슈머' },
   question: {
-    en: 'What are ZooKeeper, brokers, producers and consumers?',
-    ko: 'ZooKeeper, 브로커, 프로듀서, 컨슈머는 각각 무슨 일을 할까요?',
+    en: 'How does Kafka pass data from one application to another?',
+    ko: '카프카는 애플리케이션 사이에서 데이터를 어떻게 전달할까요?',
   },
   run: {
     seed: 1,
@@ -24,59 +24,59 @@ export const theCast: Lesson = {
   },
   situation: [
     {
-      en: 'ZooKeeper keeps what all must agree on: brokers {brokers()} are alive, and broker {controller()} is the controller. No record passes through it.',
-      ko: 'ZooKeeper는 모두가 똑같이 알아야 할 것을 보관합니다. 살아 있는 브로커는 {brokers()}, 컨트롤러는 브로커 {controller()}입니다. 레코드는 이곳을 지나지 않습니다.',
-      holds: 'size(brokers()) == 3 && has(brokers(), controller())',
-      at: 'zookeeper',
+      en: 'Kafka passes data between applications as records, such as one record for each order. An application that sends records is a producer, like producer-1.',
+      ko: '카프카는 애플리케이션 사이에서 데이터를 레코드 단위로 전달합니다. 주문 한 건이 레코드 하나가 되는 식입니다. producer-1처럼 레코드를 보내는 애플리케이션을 프로듀서라고 합니다.',
+      holds: 'acknowledged("producer-1") > 0',
+      at: 'producer-1',
     },
     {
-      en: 'The brokers keep the topic orders. It has one partition, orders-0: a log in which each record gets the next offset. On disk the log is a row of files, its segments.',
-      ko: '브로커는 토픽 orders를 보관합니다. 파티션은 orders-0 하나입니다. 파티션은 로그이고, 레코드는 차례로 다음 오프셋을 받습니다. 디스크에서 로그는 세그먼트라는 파일로 나뉩니다.',
+      en: 'Kafka servers, called brokers, store the records in a topic named orders. Its one partition, orders-0, is a log: each record is appended at the end and gets the next number, its offset.',
+      ko: '카프카 서버인 브로커는 레코드를 orders라는 토픽에 저장합니다. 이 토픽의 하나뿐인 파티션 orders-0은 로그입니다. 레코드는 로그 끝에 추가되면서 차례로 번호를 받는데, 이 번호가 오프셋입니다.',
       holds: 'partitions("orders") == 1',
       at: 'orders-0',
     },
     {
-      en: 'producer-1 writes records to the end of the log. consumer-1 reads them from there.',
-      ko: 'producer-1은 로그 끝에 레코드를 쓰고, consumer-1은 그 로그에서 읽습니다.',
-      holds: 'acknowledged("producer-1") > 0 && position("consumer-1", "orders-0") > 0',
-      at: 'producer-1',
+      en: 'An application that reads records is a consumer. consumer-1 reads the log in offset order.',
+      ko: '레코드를 읽는 애플리케이션은 컨슈머라고 합니다. consumer-1은 로그를 오프셋 순서대로 읽습니다.',
+      holds: 'position("consumer-1", "orders-0") > 0',
+      at: 'consumer-1',
     },
   ],
   prediction: {
     question: {
-      en: 'consumer-1 stops for a while. What becomes of the records that are sent meanwhile?',
+      en: 'consumer-1 stops for a while. What happens to the records sent during that time?',
       ko: 'consumer-1이 한동안 멈춥니다. 그동안 보낸 레코드는 어떻게 될까요?',
     },
     answers: [
       {
-        en: 'They are gone: nobody was there to take them',
+        en: 'They are lost, because no consumer receives them',
         ko: '사라진다. 받을 컨슈머가 없었으니까',
         holds: 'logStartOffset("orders-0") > 0',
         reply: {
-          en: 'Nobody has to be there: a record goes to the log, not to a consumer. Look at the tank: it rose all the time.',
-          ko: '레코드는 컨슈머가 아니라 로그로 가므로 받을 쪽이 없어도 됩니다. 그동안에도 계속 차오른 수조를 보세요.',
+          en: 'Records go to the log, not directly to a consumer. The log of orders-0 kept growing while consumer-1 was not reading.',
+          ko: '레코드는 컨슈머가 아니라 로그로 가므로 받을 쪽이 없어도 됩니다. consumer-1이 읽지 않는 동안에도 orders-0의 로그는 계속 늘어났습니다.',
           holds: `${WRITTEN} >= now()`,
           at: 'orders-0',
         },
       },
       {
-        en: 'None are sent: the producer waits for the consumer',
+        en: 'None are sent, because the producer waits for the consumer',
         ko: '보내지 않는다. 프로듀서가 컨슈머를 기다리니까',
         holds: `${WRITTEN} < now()`,
         reply: {
-          en: `The producer does not know that there are consumers. It wrote {${WRITTEN}} records since this lesson began.`,
+          en: `A producer knows nothing about consumers. It has written {${WRITTEN}} records since this lesson began.`,
           ko: `프로듀서는 컨슈머가 있는지도 모릅니다. 이 레슨이 시작된 뒤로 레코드를 {${WRITTEN}}개 썼습니다.`,
           holds: `${WRITTEN} >= now()`,
           at: 'producer-1',
         },
       },
       {
-        en: 'The brokers keep them, and the consumer reads them later',
-        ko: '브로커가 보관하고, 컨슈머는 나중에 읽는다',
+        en: 'The brokers store them, and the consumer reads them later',
+        ko: '브로커가 저장하고, 컨슈머는 나중에 읽는다',
         holds: `logStartOffset("orders-0") == 0 && ${WRITTEN} >= now()`,
         reply: {
-          en: 'That is what happened. consumer-1 went on where it had stopped, and missed nothing.',
-          ko: '그대로 되었습니다. consumer-1은 멈춘 곳부터 이어 읽었고 빠뜨린 레코드가 없습니다.',
+          en: 'Correct. consumer-1 continued from where it had stopped and missed no records.',
+          ko: '맞습니다. consumer-1은 멈춘 곳부터 이어 읽었고 빠뜨린 레코드가 없습니다.',
           holds: 'latest("RecordsConsumed topic=orders", "nextOffset") > opening(logEndOffset("orders-0"))',
           at: 'consumer-1',
         },
@@ -84,29 +84,29 @@ export const theCast: Lesson = {
     ],
   },
   task: {
-    en: 'Stop the consumer, let some records come, and start it again.',
+    en: 'Stop the consumer, wait for a few records to arrive, then restart it.',
     ko: '컨슈머를 멈추고, 레코드가 좀 쌓이면 다시 시작하세요.',
     inOrder: true,
     goals: [
       {
-        en: 'Records come, and nobody reads them',
+        en: 'Records arrive but are not read',
         ko: '레코드는 오는데 아무도 읽지 않는다',
         when: `quiet("RecordsConsumed topic=orders") > 4 && since("RecordsAppended topic=orders role=leader") < 2 && ${WRITTEN} >= now()`,
       },
       {
-        en: 'All of them have been read',
+        en: 'The consumer has caught up',
         ko: '쌓인 레코드를 모두 읽었다',
         when: 'quiet("RecordsConsumed topic=orders") < 2 && latest("RecordsConsumed topic=orders", "nextOffset") >= highWatermark("orders-0") - 3',
       },
     ],
     hints: [
       {
-        en: 'The producer stays as it is; only the reading must pause.',
-        ko: '프로듀서는 그대로 두고, 읽는 쪽만 쉬게 하면 됩니다.',
+        en: 'Leave the producer running. Only the consumer needs to stop.',
+        ko: '프로듀서는 그대로 두고 컨슈머만 멈추면 됩니다.',
       },
       {
-        en: 'Click consumer-1 and choose Stop. After some seconds click it again and choose Start.',
-        ko: 'consumer-1을 눌러 ‘종료’를 고르고, 몇 초 뒤 다시 눌러 ‘시작’을 고르세요.',
+        en: 'Click consumer-1 and choose “Graceful shutdown”. After about five seconds, click it again and choose “Restart”.',
+        ko: 'consumer-1을 눌러 ‘정상 종료’를 고르고, 5초쯤 뒤 다시 눌러 ‘재시작’을 고르세요.',
       },
     ],
   },
@@ -116,31 +116,31 @@ export const theCast: Lesson = {
   ],
   explanation: [
     {
-      en: 'Producer and consumer never meet. One writes to the log, the other reads from it, each in its own time.',
-      ko: '프로듀서와 컨슈머는 서로 만나지 않습니다. 한쪽은 로그에 쓰고 다른 쪽은 로그에서 읽으며, 저마다 제 속도로 일합니다.',
+      en: 'Producers and consumers never talk to each other. One writes to the log and the other reads from it, each at its own pace.',
+      ko: '프로듀서와 컨슈머는 서로 직접 통신하지 않습니다. 한쪽은 로그에 쓰고 다른 쪽은 로그에서 읽으며, 저마다 제 속도로 일합니다.',
       general: true,
       at: 'orders-0',
     },
     {
-      en: 'Reading takes nothing away. The log still begins at offset {logStartOffset("orders-0")}, and others may read the same records.',
+      en: 'Reading does not remove records. The log still starts at offset {logStartOffset("orders-0")}, so other consumers can read the same records.',
       ko: '읽는다고 레코드가 없어지지 않습니다. 로그는 여전히 오프셋 {logStartOffset("orders-0")}부터 시작하고, 다른 컨슈머도 같은 레코드를 읽을 수 있습니다.',
       holds: 'logStartOffset("orders-0") == 0',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
-      en: 'Records go when they are old, whether somebody has read them or not. By default they stay for 7 days (log.retention.hours).',
+      en: 'Kafka deletes records when they get old, whether or not they have been read. The default retention is 7 days (log.retention.hours).',
       ko: '레코드는 누가 읽었는지와 상관없이 오래되면 지워집니다. 기본값으로는 7일 동안 남습니다(log.retention.hours).',
       general: true,
       at: 'orders-0',
     },
   ],
   remember: {
-    en: 'Producers write records to topics, brokers keep them, consumers read them; ZooKeeper knows who does what.',
-    ko: '프로듀서는 토픽에 레코드를 쓰고, 브로커는 보관하고, 컨슈머는 읽습니다. 누가 무엇을 맡는지는 ZooKeeper가 압니다.',
+    en: 'Producers write records to a log, brokers store it, and consumers read it at their own pace.',
+    ko: '프로듀서는 로그에 레코드를 쓰고, 브로커는 로그를 저장하고, 컨슈머는 자기 속도에 맞춰 읽습니다.',
   },
   simplified: {
-    en: 'Messages are slow here so that you can see them. Kafka 4 has no ZooKeeper any more: controllers of its own keep the same facts (KRaft).',
-    ko: '눈으로 볼 수 있도록 메시지를 느리게 했습니다. 카프카 4에는 ZooKeeper가 없습니다. 같은 메타데이터를 카프카의 컨트롤러가 직접 관리합니다(KRaft).',
+    en: 'The network is slowed down so that you can watch it. Later lessons explain why three brokers store the same log and how they coordinate.',
+    ko: '눈으로 볼 수 있도록 네트워크를 느리게 했습니다. 브로커 세 대가 같은 로그를 저장하는 이유와 서로 협력하는 방법은 뒤의 레슨에서 다룹니다.',
   },
   documentation: ['Introduction: Main Concepts and Terminology', 'Design: The Consumer'],
 };

@@ -6,6 +6,6 @@ import { twoReplicas } from './two-replicas.ts';
 
 export const replicas: Chapter = {
   id: 'replicas',
-  title: { en: 'Replicas', ko: '복제' },
+  title: { en: 'Replication', ko: '복제' },
   lessons: [oneReplica, twoReplicas, threeReplicas, leaderServes],
 };
