@@ -17,14 +17,14 @@ test(
     test.setTimeout(180_000);
     await page.goto('/?lang=en');
     await page.getByRole('button', { name: 'Lessons' }).click();
-    const entry = page.getByRole('button', { name: /Consumers drink only committed water/ });
+    const entry = page.getByRole('button', { name: /Consumers read only committed records/ });
     await expect(entry.locator('b')).toHaveText(highWatermark.title.en);
     await page.getByRole('radio', { name: 'By question' }).click();
     await expect(entry.locator('b')).toHaveText(highWatermark.question.en);
     await entry.click();
     const next = panel(page).getByRole('button', { name: 'Next' });
-    await expect(panel(page).getByText(/Broker 1 leads orders-0/)).toBeVisible({ timeout: 60_000 });
-    const second = panel(page).getByText(/Records below the surface/);
+    await expect(panel(page).getByText(/Broker 1 is the leader of orders-0/)).toBeVisible({ timeout: 60_000 });
+    const second = panel(page).getByText(/A record is committed once all/);
     for (const back of [
       () => panel(page).getByRole('button', { name: 'Back' }).click(),
       () => page.keyboard.press('ArrowLeft'),
@@ -40,7 +40,7 @@ test(
     await expect(run).toBeDisabled();
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
     await panel(page)
-      .getByLabel(/Nothing until broker 3 is back/)
+      .getByLabel(/Nothing until broker 3 reconnects/)
       .check();
     await run.click();
     await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
@@ -67,7 +67,7 @@ test('plays a lesson from a link with a custom seed, in Korean', async ({ page }
   test.setTimeout(180_000);
   await page.goto('/?lang=ko#/1/lesson/one-replica?seed=7');
   const lesson = page.getByRole('complementary', { name: '레슨' });
-  await expect(lesson.getByText(/복제 계수는 1입니다/)).toBeVisible({ timeout: 60_000 });
+  await expect(lesson.getByText(/복제 계수는 1이라/)).toBeVisible({ timeout: 60_000 });
   for (let step = 0; step < 2; step++) await lesson.getByRole('button', { name: '다음' }).click();
   await lesson.getByLabel(/브로커 1이 돌아올 때까지/).check();
   await lesson.getByRole('button', { name: '실행하기' }).click();
@@ -85,7 +85,7 @@ test('plays a lesson from a link with a custom seed, in Korean', async ({ page }
 test('gives three hints, the last of which does the task, survives a reload, and can restart', async ({ page }) => {
   test.setTimeout(180_000);
   await page.goto('/?lang=en#/1/lesson/high-watermark');
-  await expect(panel(page).getByText(/Broker 1 leads orders-0/)).toBeVisible({ timeout: 60_000 });
+  await expect(panel(page).getByText(/Broker 1 is the leader of orders-0/)).toBeVisible({ timeout: 60_000 });
   for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowRight');
   await panel(page)
     .getByLabel(/Nothing at first/)
@@ -132,7 +132,7 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
   await setSpeed(page, 5);
   await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 90_000 });
   for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
-  await expect(panel(page).locator('.recorded .deed', { hasText: '+0.0 s' })).toHaveText([/b1 is started/, /start/]);
+  await expect(panel(page).locator('.recorded .deed', { hasText: '+0.0 s' })).toHaveText([/Broker 1 started/, /start/]);
   await panel(page).getByLabel('Seed in links for a class').selectOption('3');
   await panel(page).getByRole('button', { name: 'Copy a link to this lesson' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~.+\?seed=3$/);

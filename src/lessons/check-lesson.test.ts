@@ -46,7 +46,7 @@ describe('detects incorrect lessons', () => {
 test('reports a goal that is reached by doing nothing', () => {
   const goals = [
     ...highWatermark.task.goals,
-    { en: 'Water rises', ko: '수면이 오른다', when: 'count("RecordsAppended role=leader") > 3' },
+    { en: 'Records are appended', ko: '레코드가 기록된다', when: 'count("RecordsAppended role=leader") > 3' },
   ];
   expect(placesOf({ task: { ...highWatermark.task, goals, inOrder: false } })).toEqual(['task.goals[2].when']);
 });

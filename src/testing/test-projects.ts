@@ -16,7 +16,7 @@ const TIERED = ['src/simulation/seeds-*.test.ts', 'src/testing/host-runs.test.ts
 /** The suites that simulate hours of virtual time. They run against a bundle of `PLAYERS`. */
 const SIMULATIONS = [...TIERED, 'src/simulation/regression-seeds.test.ts'];
 
-const PLAYERS = /\/(play-seed|check-lesson|host-runs)\.ts$/;
+const PLAYERS = /\/(play-seed|check-lesson|play-variant\.test-support|host-runs)\.ts$/;
 
 /**
  * Groups the unit tests by how they run. Loading the engine takes longer than most tests do, so files share a module

@@ -138,8 +138,8 @@ export const newBroker: Lesson = {
       at: MOVED,
     },
     {
-      en: 'Meanwhile, the cluster acknowledged {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records, and no write failed.',
-      ko: '그동안 클러스터는 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개를 받았고, 하나도 실패하지 않았습니다.',
+      en: 'The cluster has acknowledged {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records since the lesson began, and no write has failed.',
+      ko: '레슨을 시작한 뒤로 클러스터는 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개를 받았고, 하나도 실패하지 않았습니다.',
       holds: 'failed("producer-1") == 0',
       at: 'producer-1',
     },

@@ -67,8 +67,8 @@ export const pullNotPush: Lesson = {
         ko: '프로듀서. 가장 느린 컨슈머를 기다려야 하니까',
         holds: `!(${WENT_ON})`,
         reply: {
-          en: `The producer kept writing, and {${WRITTEN}} records were acknowledged in the meantime. Producers never wait for consumers.`,
-          ko: `프로듀서는 계속 썼고, 그동안 레코드 {${WRITTEN}}개가 ack를 받았습니다. 프로듀서는 컨슈머를 기다리지 않습니다.`,
+          en: `The producer kept writing, and {${WRITTEN}} records have been acknowledged since the lesson began. Producers never wait for consumers.`,
+          ko: `프로듀서는 계속 썼고, 레슨을 시작한 뒤로 레코드 {${WRITTEN}}개가 ack를 받았습니다. 프로듀서는 컨슈머를 기다리지 않습니다.`,
           holds: WENT_ON,
           at: 'producer-1',
         },

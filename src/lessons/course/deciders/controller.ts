@@ -115,8 +115,8 @@ export const controller: Lesson = {
       at: 'b{controller()}',
     },
     {
-      en: '{acknowledged("producer-1") - opening(acknowledged("producer-1"))} records were acknowledged in the meantime. The controller is needed for metadata changes, not for each write.',
-      ko: '그동안 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개가 ack를 받았습니다. 컨트롤러는 메타데이터가 바뀔 때 필요하지, 레코드마다 필요하지는 않습니다.',
+      en: 'Writes never stopped: {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records have been acknowledged since the lesson began. The controller is needed for metadata changes, not for each write.',
+      ko: '쓰기는 멈추지 않았고, 레슨을 시작한 뒤로 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개가 ack를 받았습니다. 컨트롤러는 메타데이터가 바뀔 때 필요하지, 레코드마다 필요하지는 않습니다.',
       holds: FLOWED,
       at: 'producer-1',
     },

@@ -94,7 +94,7 @@ export const growing: Lesson = {
       {
         en: 'Kafka has rejected a lower partition count',
         ko: '카프카가 파티션 줄이기를 거부했다',
-        when: `count("${REFUSAL}") > 0`,
+        when: `since("${REFUSAL}") < since("PartitionsAdded")`,
       },
     ],
     hints: [

@@ -1,0 +1,156 @@
+import { describe, expect, test } from 'vitest';
+import { assert } from '../../../engine/kernel/assert.ts';
+import type { Lesson, Move } from '../../format/lesson.ts';
+import { ALL_LESSONS, lessonOf } from '../course.ts';
+import { playVariant } from './play-variant.test-support.ts';
+
+/** The time that a slow learner lets the cluster run before the first action. */
+const WAIT_S = 100;
+const TIMEOUT_MS = 60_000;
+
+/** The index of each lesson's correct answer, which must not depend on the learner's pace or order of actions. */
+const CORRECT_ANSWERS: Readonly<Record<string, number>> = {
+  'the-cast': 2,
+  'topic-names': 2,
+  'one-record': 2,
+  segments: 2,
+  order: 2,
+  'idle-consumer': 2,
+  'growing-moves-keys': 2,
+  'how-many-partitions': 2,
+  'one-replica': 1,
+  'two-replicas': 1,
+  'three-replicas': 1,
+  'leader-serves': 2,
+  'in-sync-replicas': 2,
+  'unclean-election': 1,
+  'high-watermark': 0,
+  'next-fetch-tells': 2,
+  'pull-not-push': 2,
+  'what-a-broker-remembers': 2,
+  acks: 1,
+  'before-leader-epochs': 1,
+  'leader-epochs': 0,
+  'page-cache': 1,
+  controller: 1,
+  'isr-in-zookeeper': 1,
+  'zookeeper-majority': 1,
+  'controller-failover': 1,
+  'new-broker': 1,
+  batches: 2,
+  codecs: 2,
+  'rolling-upgrade': 1,
+  'rebalance-who-stops': 2,
+  'consumers-lag-after-deploy': 2,
+  'not-enough-replicas': 2,
+  'under-replicated-after-restart': 1,
+  'lost-with-acks-1': 1,
+  'rebalance-storm': 2,
+  'disk-full': 2,
+};
+
+function solvedOutcome(id: string) {
+  return {
+    isSolved: true,
+    goalsReachedByWaiting: [],
+    rejections: [],
+    correctAnswers: [CORRECT_ANSWERS[id]],
+    falseStatements: [],
+    unknownValues: [],
+  };
+}
+
+/** Returns the lesson, with 150 partitions in place of the 2,000 of controller-failover, which are slow to simulate. */
+function lessonToPlay(id: string): Lesson {
+  const lesson = lessonOf(id);
+  assert(lesson !== undefined, 'a lesson of the course');
+  if (id !== 'controller-failover') return lesson;
+  return JSON.parse(
+    JSON.stringify(lesson)
+      .replaceAll(/(?<!"afterMs":)\b2000\b/g, '150')
+      .replaceAll('1990', '140'),
+  ) as Lesson;
+}
+
+describe('a slow learner', () => {
+  test.each(ALL_LESSONS.map(({ id }) => id))(
+    '%s has the same correct answer, and all its statements hold',
+    (id) => {
+      const lesson = lessonToPlay(id);
+      expect(playVariant(lesson, lesson.solution, WAIT_S).outcome).toEqual(solvedOutcome(id));
+    },
+    TIMEOUT_MS,
+  );
+});
+
+type Reorder = (solution: readonly Move[]) => readonly Move[];
+
+const reversed: Reorder = (solution) => solution.toReversed().map(({ command }) => ({ afterMs: 1000, command }));
+
+const move = (type: 'start' | 'stopProcess' | 'killProcess' | 'powerOff', machine: string, when = 'true'): Move => ({
+  when,
+  afterMs: 1000,
+  command: { type, machine },
+});
+
+/** Returns a reordering that keeps the solution's conditions and applies its moves to other machines. */
+const onMachines =
+  (...machines: readonly string[]): Reorder =>
+  (solution) =>
+    solution.map((one, i) => ({ ...one, command: { ...one.command, machine: machines[i] ?? '' } }));
+
+const rollingRestart =
+  (...brokerIds: readonly number[]): Reorder =>
+  () =>
+    brokerIds.flatMap((id, i) => [
+      move('stopProcess', `b${id}`, `size(isr("orders-0")) == 3 && count("ProcessStarted") >= ${i}`),
+      move('start', `b${id}`, `process("b${id}") == "stopped"`),
+    ]);
+
+/**
+ * The lessons whose actions can be reordered. `alternative-solutions.test.ts` reorders page-cache and
+ * controller-failover. In the remaining lessons, each action depends on the previous one.
+ */
+const OTHER_ORDERS: readonly (readonly [id: string, order: string, reorder: Reorder])[] = [
+  ['topic-names', 'payments is created first', reversed],
+  ['idle-consumer', 'consumer-3 joins first', reversed],
+  [
+    'growing-moves-keys',
+    'the partition is removed before a record reaches it',
+    (solution) => solution.map(({ command }) => ({ afterMs: 1000, command })),
+  ],
+  [
+    'two-replicas',
+    'the follower is killed first',
+    () => [
+      move('killProcess', 'b2'),
+      move('killProcess', 'b1', 'isr("orders-0") == [1] && quiet("RecordsAcknowledged topic=orders") < 1'),
+    ],
+  ],
+  ['three-replicas', 'broker 3 loses power first', onMachines('b3', 'b2', 'b3', 'b2')],
+  ['three-replicas', 'the leader loses power first', onMachines('b1', 'b2', 'b2', 'b1')],
+  ['leader-serves', 'the link to the consumer is cut first', reversed],
+  ['zookeeper-majority', 'zk3 is killed first and zk2 restarts', onMachines('zk3', 'zk2', 'b1', 'zk2')],
+  ['codecs', 'snappy receives the text first', (solution) => solution.toReversed()],
+  ['rolling-upgrade', 'the leader restarts last', rollingRestart(3, 2, 1)],
+  ['rolling-upgrade', 'the leader restarts second', rollingRestart(2, 1, 3)],
+  ['rebalance-who-stops', 'coop-3 starts first', reversed],
+  ['consumers-lag-after-deploy', 'consumer-2 is fixed first', reversed],
+  ['rebalance-storm', 'consumer-2 is fixed first', reversed],
+];
+
+describe('another order of actions', () => {
+  test.each(OTHER_ORDERS)(
+    '%s has the same correct answer, and all its statements hold, when %s',
+    (id, _, reorder) => {
+      const lesson = lessonToPlay(id);
+      expect(playVariant(lesson, reorder(lesson.solution)).outcome).toEqual(solvedOutcome(id));
+    },
+    TIMEOUT_MS,
+  );
+
+  test('growing-moves-keys does not count a request for one partition while the topic has only one', () => {
+    const lesson = lessonToPlay('growing-moves-keys');
+    expect(playVariant(lesson, reversed(lesson.solution)).outcome.isSolved).toBe(false);
+  });
+});
