@@ -14,7 +14,7 @@ import { FAILOVER } from './scenes.ts';
 /** Runs axe on every view. Each view is a paused run at a fixed time. */
 
 const PANELS = [
-  'Lens',
+  'Partition',
   'Events',
   'Clients',
   'Znodes',
@@ -53,7 +53,7 @@ for (const theme of ['dark', 'light'] as const) {
       await page.getByRole('button', { name: /^Broker 2, running/ }).press('Enter');
       await expect(page.getByRole('menuitem').first()).toBeVisible();
       found['menu'] = await findings(page, '.menu');
-      await page.getByRole('menuitem', { name: /^Cables/ }).click();
+      await page.getByRole('menuitem', { name: /^Network/ }).click();
       found['submenu'] = await findings(page, '.menu');
       await page.keyboard.press('Escape');
       await page.getByRole('menuitem', { name: /^Terms/ }).click();
@@ -76,8 +76,8 @@ for (const theme of ['dark', 'light'] as const) {
     const page = await context.newPage();
     await openFailover(page, theme);
     const found: Record<string, readonly string[]> = { stage: await findings(page, 'html') };
-    const nav = page.getByRole('navigation', { name: 'Parts of the page' });
-    for (const [name, filled] of Object.entries({ Lens: 'dl', Events: '.event-moment', Flow: '.flow-bar' })) {
+    const nav = page.getByRole('navigation', { name: 'Page sections' });
+    for (const [name, filled] of Object.entries({ Partition: 'dl', Events: '.event-moment', Flow: '.flow-bar' })) {
       await nav.getByRole('button', { name }).click();
       await expect(page.locator('.main').locator(filled).first()).toBeVisible();
       found[name] = await findings(page, '.main');
@@ -92,8 +92,8 @@ for (const theme of ['dark', 'light'] as const) {
 
 test('describes the leader, ISR and high watermark to screen readers', async ({ page }) => {
   await openFailover(page, 'dark');
-  await expect(page.getByRole('status', { name: 'The partition in words' })).toHaveText(
-    /orders-0: broker 2 leads in epoch 1\. In sync: 2, 3\. Down: 1\.\s*The log is committed to its end, offset 25\./,
+  await expect(page.getByRole('status', { name: 'Partition summary' })).toHaveText(
+    /orders-0: broker 2 is the leader in leader epoch 1\. In sync: 2, 3\. Down: 1\.\s*All records are committed; the log end offset is 25\./,
   );
 });
 
@@ -123,7 +123,7 @@ test('has no serious violations in Why?, message details, the flow, the palette,
   await chooseMenuItem(page, 'Menu of Broker 2', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 2, killed/ }).first()).toBeVisible();
   await page.locator('.transport').getByRole('button', { name: 'Pause' }).click();
-  await page.getByRole('button', { name: '2 futures' }).click();
+  await page.getByRole('button', { name: '2 branches' }).click();
   await expectNothingSerious(page, { part: 'dialog', filled: 'li' });
   await page.getByRole('button', { name: 'Compare' }).click();
   await expectNothingSerious(page, { part: 'main', filled: 'text=killed here' });

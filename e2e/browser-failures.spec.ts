@@ -194,7 +194,7 @@ const WRONG_HASH = `
 test('reports a hash mismatch between a machine and its replay, with a link', async ({ page }) => {
   await withWorkerFaults({ 'machine-worker': WRONG_HASH }, page, async () => {
     const alert = page.getByRole('alert');
-    await expect(alert).toContainText(/A machine and its replay disagree.*b2/, { timeout: 60_000 });
+    await expect(alert).toContainText(/A machine’s state differs from its replay.*b2/, { timeout: 60_000 });
     await expect(alert.getByRole('link', { name: 'Replay this run' })).toHaveAttribute('href', /^#\/1\/first-look.*t=/);
   });
 });
@@ -212,7 +212,7 @@ test('shows a notice and does not resume a run saved by another engine version',
   await page.evaluate(AGE_THE_RUN);
   await page.reload();
   await expect(page.locator('.banner')).toContainText('made by another version of the engine', { timeout: 60_000 });
-  await expect(page.getByRole('banner')).toContainText('A first look');
+  await expect(page.getByRole('banner')).toContainText('Default cluster');
 });
 
 test('stops the run with an error if the history Worker crashes, and can still open another scenario', async ({

@@ -54,13 +54,13 @@ test('assigns a new consumer every partition, keeps it in the group while paused
   const atPause = await lag();
   await expect.poll(lag, LONG_TIMEOUT).toBeGreaterThan(atPause + 3);
   const drawnLag = async (): Promise<number> => {
-    const lines = (await panel.getByRole('slider', { name: 'Lag by partition' }).getAttribute('aria-valuetext')) ?? '';
+    const lines = (await panel.getByRole('slider', { name: 'Committed lag by partition' }).getAttribute('aria-valuetext')) ?? '';
     return [...lines.matchAll(/orders-\d (\d+)/g)].reduce((sum, [, value]) => sum + Number(value), 0);
   };
   await expect.poll(drawnLag, LONG_TIMEOUT).toBeGreaterThan(atPause + 3);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await panel.getByRole('button', { name: 'Kill consumer-2' }).click();
-  await expect(member.getByText('dead; its session runs out')).toBeVisible();
+  await expect(member.getByText('down; session not expired yet')).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(panel.getByText('consumer-2 was not heard of for session.timeout.ms.')).toBeVisible(LONG_TIMEOUT);
 });
@@ -70,7 +70,7 @@ test('closes a removed consumer cleanly and takes it off the stage', async ({ pa
   await chooseMenuItem(page, 'consumer consumer-1', /^Remove/);
   await expect(page.getByRole('button', { name: 'consumer consumer-1' })).toHaveCount(0, LONG_TIMEOUT);
   await openPanel(page, 'Events');
-  await expect(page.getByRole('tabpanel').getByText(/consumer-1 is gone for good/i)).toBeVisible();
+  await expect(page.getByRole('tabpanel').getByText(/consumer-1 was removed/i)).toBeVisible();
 });
 
 test('charts metrics under their JMX names and reads values by keyboard', { tag: '@journey' }, async ({ page }) => {
@@ -221,8 +221,8 @@ test('produces pasted lines and the lines of a dropped file in order, as seen by
   );
   // All records with this key go to this partition.
   const panel = await playFrom(page, 'one-consumer-too-many?t=120s&focus=orders-1&client=producer:producer-1');
-  await slideTo(panel, 'Different keys', 1, '1');
-  await slideTo(panel, 'Records', 0, 'only by hand');
+  await slideTo(panel, 'Distinct keys', 1, '1');
+  await slideTo(panel, 'Records', 0, 'manual only');
   await panel.getByRole('textbox', { name: 'Value' }).fill('before');
   await panel.getByRole('combobox', { name: 'Partition' }).selectOption('1');
   const followed = panel.locator('.journey');
@@ -231,8 +231,8 @@ test('produces pasted lines and the lines of a dropped file in order, as seen by
   let lastOffset = Number(/@ (\d+)/.exec(await followed.innerText())?.[1]);
   const replay = async (lineCount: number): Promise<void> => {
     await expect(panel.getByText(`${lineCount} lines: each is a record`)).toBeVisible();
-    await panel.getByRole('button', { name: 'Replay them' }).click();
-    await expect(panel.getByText(`It replays ${lineCount} lines`)).toBeVisible();
+    await panel.getByRole('button', { name: 'Replay lines' }).click();
+    await expect(panel.getByText(`The producer sends the ${lineCount} lines`)).toBeVisible();
     lastOffset += lineCount;
     await panel.getByLabel('Record of orders-1 at offset').fill(String(lastOffset));
     await panel.getByRole('button', { name: 'Follow it', exact: true }).click();

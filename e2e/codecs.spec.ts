@@ -10,7 +10,7 @@ test("shows a producer's codec, savings and CPU cost, and stores its batches com
   await page.getByRole('button', { name: 'Add a producer' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('compression.type').selectOption('zstd');
-  await dialog.getByLabel('Records a second').fill('40');
+  await dialog.getByLabel('Records per second').fill('40');
   await dialog.getByRole('button', { name: 'Add', exact: true }).click();
   await expect(dialog).toBeHidden({ timeout: 60_000 });
   await page.getByRole('button', { name: /^producer producer-2/ }).click();
@@ -47,7 +47,7 @@ test(
     await page.getByRole('button', { name: /Compare all codecs/ }).click();
     const dialog = page.getByRole('dialog', { name: 'Compare codecs' });
     await dialog.getByLabel('Your text').fill('the same line again and again\n'.repeat(200));
-    await dialog.getByLabel('Records a batch').fill('200');
+    await dialog.getByLabel('Records per batch').fill('200');
     await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
     for (const codec of ['gzip', 'snappy', 'lz4', 'zstd']) {
       const cells = dialog.getByRole('row', { name: new RegExp(`^${codec}`) }).getByRole('cell');

@@ -16,7 +16,7 @@ test.describe('a first-time visitor', () => {
 
   test('sees a three-step tour in the narrator only once', async ({ page }) => {
     await page.goto('/?lang=en');
-    await expect(page.getByText(/^Records land in the tanks dry/)).toBeVisible();
+    await expect(page.getByText(/^A Kafka cluster is simulated here/)).toBeVisible();
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Got it' }).click();
@@ -92,9 +92,9 @@ test('shows notices after the tab was hidden and when the network is lost', asyn
   await hide(true);
   await page.clock.fastForward(5000);
   await hide(false);
-  await expect(page.getByText(/While this tab was hidden, the cluster stood still/)).toBeVisible();
+  await expect(page.getByText(/The cluster was paused while this tab was hidden/)).toBeVisible();
   await context.setOffline(true);
-  await expect(page.getByText(/There is no network now. The cluster goes on/)).toBeVisible();
+  await expect(page.getByText(/You are offline. The cluster keeps running/)).toBeVisible();
 });
 
 test('shows a skeleton while loading, and a message in an unsupported browser', async ({ page }) => {
@@ -120,13 +120,13 @@ test('prints one sheet with every broker and the narration on any paper size, th
   const script = page.waitForResponse(/print-sheet/);
   await page.goto('/?lang=en&theme=dark&paused#/1/kill-the-leader?t=38s');
   await page.evaluate(`import('${(await script).url()}')`);
-  await expect(page.locator('.narrator-line')).toContainText('chose broker 2');
+  await expect(page.locator('.narrator-line')).toContainText('elected broker 2');
   await page.evaluate(`var sheet;
     new MutationObserver(() => (sheet ??= document.querySelector('.print-sheet')?.textContent)).observe(document.body, { childList: true })`);
   const pdf = (await page.pdf({ format: 'A4' })).toString('latin1');
   expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1);
   expect(await page.evaluate('sheet')).toMatch(
-    /Broker 1.*Broker 2.*Broker 3.*Kill the leader · 00:38.*chose broker 2/s,
+    /Broker 1.*Broker 2.*Broker 3.*Kill the leader · 00:38.*elected broker 2/s,
   );
   await expect(page.locator('.print-sheet')).toHaveCount(0);
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
@@ -138,7 +138,7 @@ test('reports blocked or missing Workers without blaming the engine', async ({ p
   await other.route(/-worker-/, (route) => route.abort());
   for (const one of [page, other]) {
     await one.goto('/?lang=en');
-    await expect(one.getByRole('alert')).toContainText('A part of Highwater did not load');
+    await expect(one.getByRole('alert')).toContainText('Part of Highwater failed to load');
     await expect(one.getByRole('button', { name: 'Reload' })).toBeVisible();
   }
   await other.context().close();

@@ -149,12 +149,12 @@ test('shows write-back, no loss on a kill, per-file loss on a power cut, and rec
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await expect(diskEvents.getByText(/what it wrote stays in the page cache/)).toBeVisible();
   await setSpeed(page, 5);
-  await expect(pages.getByText(/neither a kill nor a power cut/)).toBeVisible({ timeout: 60_000 });
+  await expect(pages.getByText(/survives a kill or a power cut/)).toBeVisible({ timeout: 60_000 });
   await setSpeed(page, 1);
   await page.getByRole('button', { name: 'Power off', exact: true }).click();
   await expect(diskEvents.getByText(/lost power/)).toBeVisible();
   await page.locator('.hex-cells [data-at="70"]').click();
-  await page.getByRole('button', { name: 'Let byte 70 rot' }).click();
+  await page.getByRole('button', { name: 'Corrupt byte 70' }).click();
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeVisible();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(diskEvents.getByText(/has recovered orders-0 up to offset 0; what came next .* are gone/)).toBeVisible({
@@ -201,10 +201,10 @@ test('decodes a dropped Kafka file and rejects other files with a message', asyn
   ]);
   await expect(page.getByText(/holiday\.txt is not a log/)).toBeVisible();
   await drop('huge.log', 101 * 1024 * 1024);
-  await expect(page.getByText(/huge\.log has 101 MiB\. Files over 100 MB are not opened/)).toBeVisible();
+  await expect(page.getByText(/huge\.log is 101 MiB\. Files over 100 MB cannot be opened/)).toBeVisible();
   for (const codec of ['none', 'zstd']) {
     await drop('00000000000000000000.log', golden(`g-${codec}-0/00000000000000000000.log`));
-    await expect(page.getByRole('heading', { name: 'A file of yours' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Your file' })).toBeVisible();
     await expect(field(page, 'attributes')).toHaveText(new RegExp(`codec ${codec}, CreateTime`));
     if (codec !== 'none') {
       const records = await rowOf(page, new RegExp(`^.?records ${codec}`));
@@ -225,7 +225,7 @@ test('switches between bytes and decoded fields on a phone, and keeps the explan
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const page = await context.newPage();
   await page.goto('/');
-  await page.getByRole('button', { name: 'Lens' }).click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Partition' }).click({ timeout: 60_000 });
   await page
     .getByRole('button', { name: /^broker 1/i })
     .last()
@@ -268,7 +268,7 @@ test('shows segment rolling, retention and compaction in the tanks and the Files
   await page.getByRole('button', { name: 'Close Files' }).click();
   await apply({ 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0.1' });
   await expect(
-    page.getByRole('tabpanel').getByText(/The cleaner has taken \d+ records whose key has a newer one/),
+    page.getByRole('tabpanel').getByText(/Compaction removed \d+ records with a newer record for the same key/),
   ).toBeVisible({ timeout: 90_000 });
   await expect(page.getByRole('group', { name: 'Legend' })).toContainText('cleaned');
 });
@@ -287,5 +287,5 @@ test("shows a full disk and its effect on the broker's card, and marks its files
   await page.getByRole('button', { name: /^Broker 2,/ }).click();
   await page.getByRole('menuitem', { name: /^Files/ }).click();
   await expect(page.getByText(/The disk fails\. The files are still on it/)).toBeVisible();
-  await expect(page.getByRole('treeitem', { name: /^0+\.log.*every access gets EIO/ }).first()).toBeVisible();
+  await expect(page.getByRole('treeitem', { name: /^0+\.log.*every access fails with EIO/ }).first()).toBeVisible();
 });

@@ -43,7 +43,7 @@ test(
       .getByLabel(/Nothing until broker 3 reconnects/)
       .check();
     await run.click();
-    await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
+    await page.getByRole('button', { name: /^Network link Broker 1 – Broker 3/ }).press('Enter');
     await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
     await setSpeed(page, 5);
     await expect(panel(page).getByText('Not quite')).toBeVisible({ timeout: 90_000 });
@@ -54,8 +54,8 @@ test(
     // The run pauses at the time that the text describes.
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
     for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight');
-    await expect(panel(page).getByText('To take home')).toBeVisible();
-    await panel(page).getByRole('button', { name: 'Play on freely from here' }).click();
+    await expect(panel(page).getByText('Key takeaway')).toBeVisible();
+    await panel(page).getByRole('button', { name: 'Continue in the sandbox' }).click();
     await expect(panel(page)).toBeHidden();
     await page.reload();
     await page.getByRole('button', { name: 'Lessons' }).click();
@@ -98,15 +98,15 @@ test('gives three hints, the last of which does the task, survives a reload, and
   // A reload keeps both the run and the lesson's progress.
   await page.reload();
   await expect(panel(page).getByRole('button', { name: 'Back to the start' })).toBeVisible({ timeout: 60_000 });
-  await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: cut/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Network link Broker 1 – Broker 3.*: cut/ })).toBeVisible();
   await setSpeed(page, 5);
   // In a lesson a reload is not a power cut, so the outcome is unchanged.
   await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 60_000 });
-  await expect(page.getByText(/tab was reloaded/i)).toHaveCount(0);
+  await expect(page.getByText(/whole cluster lost power/i)).toHaveCount(0);
   await panel(page).getByRole('button', { name: 'Back', exact: true }).click();
   await panel(page).getByRole('button', { name: 'Back to the start' }).click();
   await expect(panel(page).getByRole('button', { name: 'Run it' })).toBeVisible();
-  await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: whole/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Network link Broker 1 – Broker 3.*: connected/ })).toBeVisible();
 });
 
 test('opens a custom lesson from a link, completes it by keyboard, and shares it with another seed', async ({
@@ -133,7 +133,7 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
   await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 90_000 });
   for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
   await expect(panel(page).locator('.recorded .deed', { hasText: '+0.0 s' })).toHaveText([/Broker 1 started/, /start/]);
-  await panel(page).getByLabel('Seed in links for a class').selectOption('3');
+  await panel(page).getByLabel('Seed for class links').selectOption('3');
   await panel(page).getByRole('button', { name: 'Copy a link to this lesson' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~.+\?seed=3$/);
 });
@@ -144,8 +144,8 @@ test("lists a custom lesson's errors by location, and opens a lesson from a file
   await page.getByRole('button', { name: 'Lessons' }).click();
   await page.getByRole('button', { name: 'Open or write your own' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('button', { name: 'Begin with an example' }).click();
-  await expect(dialog.getByText('It is well formed.')).toBeVisible();
+  await dialog.getByRole('button', { name: 'Start from an example' }).click();
+  await expect(dialog.getByText('The lesson is valid.')).toBeVisible();
   const text = dialog.getByRole('textbox', { name: 'The lesson as JSON' });
   const example = await text.inputValue();
   await text.fill(
@@ -157,8 +157,8 @@ test("lists a custom lesson's errors by location, and opens a lesson from a file
   await dialog.getByRole('button', { name: 'Choose a file…' }).click();
   await (await chooser).setFiles({ name: 'lesson.json', mimeType: 'application/json', buffer: Buffer.from(example) });
   await expect(text).toHaveValue(example);
-  await dialog.getByRole('button', { name: 'Play it on five seeds' }).click();
-  await expect(dialog.getByRole('status')).toContainText('Everything it says is true on five seeds', {
+  await dialog.getByRole('button', { name: 'Check with five seeds' }).click();
+  await expect(dialog.getByRole('status')).toContainText('All claims hold with five seeds', {
     timeout: 150_000,
   });
   await dialog.getByRole('button', { name: 'Play it', exact: true }).click();
@@ -167,12 +167,12 @@ test("lists a custom lesson's errors by location, and opens a lesson from a file
 
 test('includes every lesson with its link and a 50-minute plan in the handout', async ({ page }) => {
   await page.goto('/?handout&lang=en');
-  await expect(page.getByRole('heading', { name: 'One class of 50 minutes' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'A 50-minute class' })).toBeVisible();
   const links = page.getByRole('link');
   expect(await links.count()).toBeGreaterThan(30);
   await expect(links.first()).toHaveAttribute('href', /#\/1\/lesson\/[a-z0-9-]+$/);
   await expect(page.getByRole('rowheader').last()).toHaveText(/–50 min$/);
-  await page.getByLabel('Seed in links for a class').selectOption('4');
+  await page.getByLabel('Seed for class links').selectOption('4');
   await expect(links.first()).toHaveAttribute('href', /\?seed=4$/);
   await page.goto('/?handout&lang=ko');
   await expect(page.getByRole('heading', { name: lessonsKo.paper.plan })).toBeVisible();
@@ -195,7 +195,7 @@ test('keeps new hints, the cluster health, the consumers and the add button visi
   }
   await expect(page.getByRole('button', { name: 'consumer consumer-1' })).toBeInViewport();
   await page.setViewportSize({ width: 375, height: 667 });
-  await expect(page.getByText('All copies are in sync.')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByText('All replicas are in sync.')).toBeInViewport({ ratio: 1 });
   await expect.poll(async () => (await page.locator('.stage-frame').boundingBox())?.height).toBeGreaterThanOrEqual(282);
   await page.getByRole('button', { name: 'Add a consumer' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();

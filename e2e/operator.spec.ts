@@ -54,7 +54,7 @@ test('adds a broker, a topic, a producer and a consumer to a running cluster', a
   await dialog.getByRole('button', { name: 'Add', exact: true }).click();
   await expect(page.getByRole('button', { name: 'consumer consumer-2' })).toBeVisible();
   await page
-    .getByRole('button', { name: /^payments-0: .*Press to look at it/ })
+    .getByRole('button', { name: /^payments-0: .*Press to select it/ })
     .first()
     .click();
   await expect.poll(async () => (await readPartitionState(page)).highWatermark, { timeout: 90_000 }).toBeGreaterThan(2);
@@ -80,9 +80,9 @@ test('elects no leader without a ZooKeeper quorum, and elects one when it return
   ).toBeVisible({ timeout: 60_000 });
   // With a quorum, the 6 s session timeout and the election would be over by then.
   const shownMs = async (): Promise<number> =>
-    Number(await page.getByRole('slider', { name: 'The moment that is shown' }).getAttribute('aria-valuenow'));
+    Number(await page.getByRole('slider', { name: 'Displayed time' }).getAttribute('aria-valuenow'));
   await expect.poll(shownMs, { timeout: 60_000 }).toBeGreaterThan((await shownMs()) + 15_000);
-  await expect(page.getByRole('button', { name: /^Broker [23], running\. believes 1 leads, epoch 0/ })).toHaveCount(2);
+  await expect(page.getByRole('button', { name: /^Broker [23], running\. Follower (leader: broker 1), epoch 0/ })).toHaveCount(2);
   await page.getByRole('button', { name: /^zk1,/ }).click();
   await page.getByRole('menuitem', { name: /^Start/ }).click();
   await expect.poll(async () => (await readPartitionState(page)).leader, { timeout: 90_000 }).toBe(2);
@@ -93,7 +93,7 @@ test('removes a follower with cut links from the ISR, and adds it back when they
   test.setTimeout(180_000);
   await openPage(page);
   await setSpeed(page, 5);
-  const cable = page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ });
+  const cable = page.getByRole('button', { name: /^Network link Broker 1 – Broker 3/ });
   await cable.press('Enter');
   await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
   await expect(cable).toHaveAccessibleName(/: cut/);
@@ -110,8 +110,8 @@ test('removes a follower with cut links from the ISR, and adds it back when they
 test('slows down and restores one link or all links of a machine', { tag: '@journey' }, async ({ page }) => {
   await openPaused(page, 'first-look?t=24s');
   const slow = page.locator('.stage [data-host^=b]').filter({ hasText: 'slow link' });
-  await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
-  await page.getByRole('menuitem', { name: /^Slow the cable/ }).click();
+  await page.getByRole('button', { name: /^Network link Broker 1 – Broker 3/ }).press('Enter');
+  await page.getByRole('menuitem', { name: /^Add network delay/ }).click();
   await expect(slow).toHaveCount(2);
   await runPaletteAction(page, 'b1 b3 full speed');
   await expect(slow).toHaveCount(0);

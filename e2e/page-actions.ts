@@ -82,7 +82,7 @@ export const RESOURCE_DIALOGS = [
   'Move its replicas',
   'Elect its leader',
   'Delete records',
-  'More partitions',
+  'Add partitions',
   'Topic settings',
   'Delete the topic',
   'Add a producer',

@@ -6,11 +6,11 @@ import { FAILOVER, HEALTHY } from './scenes.ts';
 
 async function openPalette(page: Page): Promise<void> {
   await page.keyboard.press('Control+k');
-  await expect(page.getByRole('dialog', { name: 'Commands' }).getByRole('combobox')).toBeFocused();
+  await expect(page.getByRole('dialog', { name: 'Terminal' }).getByRole('combobox')).toBeFocused();
 }
 
 async function run(page: Page, line: string): Promise<void> {
-  await page.getByRole('dialog', { name: 'Commands' }).getByRole('combobox').fill(line);
+  await page.getByRole('dialog', { name: 'Terminal' }).getByRole('combobox').fill(line);
   await page.keyboard.press('Enter');
 }
 
@@ -83,7 +83,7 @@ test('focuses the control of an action that needs a value, and downloads files',
   const linger = page.getByRole('slider', { name: 'linger.ms' });
   await runPaletteAction(page, 'producer-1 linger');
   await expect(linger).toBeFocused();
-  await expect(page.getByRole('slider', { name: 'Different keys' })).toBeAttached();
+  await expect(page.getByRole('slider', { name: 'Distinct keys' })).toBeAttached();
   await expect(linger).toBeInViewport({ ratio: 1 });
   await runPaletteAction(page, 'change config orders');
   await page.getByRole('searchbox').and(page.locator(':focus')).fill('retention.ms');
@@ -167,14 +167,14 @@ test('explains a term on hover, and fits the enlarged page in projector mode', a
   await expect(card).toContainText(/broker/);
   await page.mouse.move(0, 0);
   await expect(card).toBeHidden();
-  await page.getByRole('tab', { name: 'Lens' }).click();
+  await page.getByRole('tab', { name: 'Partition' }).click();
   const stage = page.locator('svg.stage');
   for (const [word, name] of [
     [stage.getByText('LEO 25').first(), 'Log end offset'],
     [stage.getByText('epoch 1', { exact: true }).first(), 'Leader epoch'],
-    [stage.getByText('believes it leads, epoch 1'), 'Leader epoch'],
+    [stage.getByText('Leader, epoch 1'), 'Leader epoch'],
     [stage.getByText('in ISR', { exact: true }), 'ISR'],
-    [page.locator('.facts').getByText('HW / end'), 'High watermark'],
+    [page.locator('.facts').getByText('HW / LEO'), 'High watermark'],
     [
       page
         .locator('.narrator-line')

@@ -26,7 +26,7 @@ test(
     await page.reload();
     await openPanel(page, 'Metrics');
     await expect(lower).toBeVisible();
-    await expect(side.getByRole('tab', { name: 'Lens', selected: true })).toBeVisible();
+    await expect(side.getByRole('tab', { name: 'Partition', selected: true })).toBeVisible();
   },
 );
 
@@ -63,7 +63,7 @@ test.describe('with the screenshot fonts', () => {
     const side = page.getByRole('complementary', { name: 'Inspector' });
     for (const panel of [
       'Clients',
-      'Lens',
+      'Partition',
       'Events',
       'Znodes',
       'Metrics',
@@ -119,7 +119,7 @@ test('opens the translated list of invariants from the header', async ({ page })
 test('the keyboard moves through the panel tabs and the More menu', async ({ page }) => {
   await openPaused(page, HEALTHY);
   const side = page.getByRole('complementary', { name: 'Inspector' });
-  await side.getByRole('tab', { name: 'Lens' }).press('ArrowRight');
+  await side.getByRole('tab', { name: 'Partition' }).press('ArrowRight');
   await expect(side.getByRole('tab', { name: 'Events', selected: true })).toBeFocused();
   await expect(side.getByRole('tabpanel', { name: 'Events' })).toBeVisible();
   const more = side.getByRole('button', { name: 'More' });

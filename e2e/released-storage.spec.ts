@@ -85,7 +85,7 @@ test(
     if (!link.ok) throw new Error(link.reason);
     for (const word of expected.commands) expect(JSON.stringify(link.run.commands)).toContain(word);
 
-    await page.getByRole('button', { name: `${expected.futures} futures` }).click();
+    await page.getByRole('button', { name: `${expected.futures} branches` }).click();
     await expect(page.getByRole('dialog')).toContainText(expected.branch);
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Lessons' }).click();

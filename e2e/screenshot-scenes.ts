@@ -110,7 +110,7 @@ async function toOutcome(page: Page): Promise<void> {
     await page.keyboard.press('n');
     return page.locator('.scrubber').textContent();
   };
-  await expect.poll(stepOn, { intervals: [1300], timeout: 60_000 }).toContain('ISR gains 2');
+  await expect.poll(stepOn, { intervals: [1300], timeout: 60_000 }).toContain('broker 2 joined ISR');
   await expect(page.locator('.lesson-verdict.wrong')).toBeVisible();
   await expect(page.locator('.narrator-line')).toContainText('caught up');
 }

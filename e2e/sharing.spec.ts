@@ -97,7 +97,7 @@ test(
         transfer.items.add(new File([text ?? ''], name ?? ''));
         return transfer;
       },
-      ['mine.json', scenario.text.replace('"A first look"', '"Mine <b>own</b>"')] as const,
+      ['mine.json', scenario.text.replace('"Default cluster"', '"Mine <b>own</b>"')] as const,
     );
     await page.dispatchEvent('body', 'drop', { dataTransfer: dropped });
     await expect(page.getByRole('dialog').getByRole('heading', { name: 'Mine <b>own</b>' })).toBeVisible();
@@ -110,7 +110,7 @@ test(
 test('builds a cluster from pasted kafka-topics.sh --describe output', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Scenarios' }).click();
-  await page.getByRole('button', { name: /described cluster/ }).click();
+  await page.getByRole('button', { name: /cluster description/ }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill('Topic: pay\tPartition: 0\tLeader: 2\tReplicas: x\tIsr: 2');
   await expect(dialog.getByRole('alert')).toHaveText(
@@ -129,7 +129,7 @@ test('builds a group on two brokers from pasted kafka-consumer-groups.sh output 
 }) => {
   await openPaused(page, 'first-look?t=1s');
   await page.getByRole('button', { name: 'Scenarios' }).click();
-  await page.getByRole('button', { name: /described cluster/ }).click();
+  await page.getByRole('button', { name: /cluster description/ }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill(`
 GROUP   TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST      CLIENT-ID

@@ -98,7 +98,7 @@ test('shows the cluster health and a legend button on a short projector screen',
 test('suggests no unavailable action while loading', async ({ page }) => {
   await openLoading(page);
   await expect(page.locator('.skeleton')).toBeVisible();
-  await expect(page.locator('.app')).not.toContainText(/Create one|Press play/);
+  await expect(page.locator('.app')).not.toContainText(/Create one|Press Play/);
 });
 
 test('puts the controls and timeline in one row on a phone with undo in the menu, and keeps the stage size and cluster health on a short one', async ({
@@ -115,7 +115,7 @@ test('puts the controls and timeline in one row on a phone with undo in the menu
   await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', '1');
   await expect(page.locator('.standing')).toBeInViewport({ ratio: 1 });
   await page.locator('.more > summary').click();
-  await page.getByRole('button', { name: 'Undo the last thing you did' }).click();
+  await page.getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible();
 });
 
@@ -224,11 +224,11 @@ test('shows a permitted loss in the header and links to its reason', async ({ pa
   await openPaused(page, 'acks1-loses-data?t=64100ms');
   for (const width of [1600, 900, 1440]) {
     await page.setViewportSize({ width, height: 900 });
-    await expect(page.locator('.top .pill')).toHaveText('Kafka allows this loss', { useInnerText: true });
+    await expect(page.locator('.top .pill')).toHaveText('Data loss (expected)', { useInnerText: true });
     await expect(page.locator('.panel-toggle')).toBeInViewport({ ratio: 1 });
   }
   await page.locator('.top .pill').click();
-  await expect(page.getByText('Records are lost, yet no check fails')).toBeInViewport();
+  await expect(page.getByText('Records were lost, but no check failed')).toBeInViewport();
 });
 
 test('keeps long, similar names distinguishable, and shows them in full on hover and focus', async ({ page }) => {
@@ -288,11 +288,11 @@ test.describe('on a phone', () => {
     await expect(page.locator('.top .pill-short')).toBeHidden();
     await page.locator('.more > summary').click();
     await page.getByRole('button', { name: 'Legend' }).click();
-    await expect(page.getByRole('list', { name: 'Legend' })).toContainText('committed: under water');
+    await expect(page.getByRole('list', { name: 'Legend' })).toContainText('committed record');
     await page.locator('.more > summary').click();
     await expect(page.locator('.legend-list')).toHaveCount(0);
     await page.locator('.more > summary').click();
-    await page.getByRole('button', { name: 'Commands' }).click();
+    await page.getByRole('button', { name: 'Terminal' }).click();
     await page.getByRole('dialog').getByRole('combobox').fill('legend');
     await page.getByRole('option', { name: 'Legend' }).click();
     await expect(page.getByRole('list', { name: 'Legend' })).toBeInViewport({ ratio: 1 });

@@ -36,7 +36,7 @@ async function dragOver(page: Page, from: Locator, over: Locator): Promise<void>
 
 const broker = (page: Page, id: number): Locator => page.getByRole('button', { name: new RegExp(`^Broker ${id}, `) });
 const cable = (page: Page, state: string): Locator =>
-  page.getByRole('button', { name: `Cable Broker 1 – Broker 2: ${state}` });
+  page.getByRole('button', { name: `Network link Broker 1 – Broker 2: ${state}` });
 
 test(
   'cuts and heals a link by dragging between brokers, and still opens the menu on a click',
@@ -51,7 +51,7 @@ test(
     await dragOver(page, broker(page, 2), broker(page, 1));
     await expect(page.getByText('Heal the cable Broker 2 – Broker 1')).toBeVisible();
     await page.mouse.up();
-    await expect(cable(page, 'whole')).toBeVisible();
+    await expect(cable(page, 'connected')).toBeVisible();
     await broker(page, 1).click();
     await expect(page.getByRole('menu')).toBeVisible();
   },
@@ -60,7 +60,7 @@ test(
 test("draws a cut link's label above the packets and keeps it on the link when zoomed", async ({ page }) => {
   await openScene(page, HEALTHY);
   await broker(page, 1).click();
-  await page.getByRole('menuitem', { name: /^Cables/ }).click();
+  await page.getByRole('menuitem', { name: /^Network/ }).click();
   await page.getByRole('menuitemcheckbox', { name: /b3/ }).click();
   // With this, a click reaches only what is drawn above the packets.
   await page.locator('.sprites').evaluate((layer) => layer.style.setProperty('pointer-events', 'auto'));
@@ -81,7 +81,7 @@ test('cuts a link with M, Tab and Enter, and cancels with Escape', async ({ page
   await expect(hint).toHaveText(/Tab to another machine/);
   for (let presses = 0; presses < 20 && !(await hint.innerText()).includes('Broker 2'); presses++)
     await page.keyboard.press('Tab');
-  await expect(hint).toHaveText('Cut the cable Broker 1 – Broker 2');
+  await expect(hint).toHaveText('Cut the link Broker 1 – Broker 2');
   await page.keyboard.press('Enter');
   await expect(cable(page, 'cut')).toBeVisible();
   await broker(page, 1).focus();
@@ -107,7 +107,7 @@ test('reassigns a partition that is dragged to a new broker', async ({ page }) =
 test('zooms from bars to tanks with the wheel, shows the minimap, and resets with 0', async ({ page }) => {
   await openScene(page, LARGE_CLUSTER);
   const tank = page.getByRole('button', { name: /^orders-0: / });
-  const map = page.getByRole('img', { name: /^The whole stage/ });
+  const map = page.getByRole('img', { name: /^Overview of the stage/ });
   await expect(tank).toHaveCount(0);
   await expect(map).toBeHidden();
   const { x, y } = await centreOf(broker(page, 2));
@@ -235,7 +235,7 @@ test(
     await press('ArrowLeft');
     await expect(item(/^Disk/)).toBeFocused();
     await press('ArrowDown', 'Enter', 'Escape');
-    await expect(item(/^Cables/)).toBeFocused();
+    await expect(item(/^Network/)).toBeFocused();
     await press('ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft', 'Enter');
     await expect(cable(page, 'cut')).toBeVisible();
     await expect(broker(page, 1)).toBeFocused();

@@ -10,7 +10,7 @@ import {
 
 /** Tests seeking to the past and branching from it. */
 
-const slider = (page: Page) => page.getByRole('slider', { name: 'The moment that is shown' });
+const slider = (page: Page) => page.getByRole('slider', { name: 'Displayed time' });
 const clock = (page: Page): Promise<string> => playhead(page).innerText();
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 
@@ -30,7 +30,7 @@ async function stepBackTo(page: Page, event: RegExp): Promise<void> {
     .locator('.mono')
     .first()
     .innerText();
-  while ((await clock(page)) > at) await step(page, 'Back to the event before');
+  while ((await clock(page)) > at) await step(page, 'Back to the previous event');
   await expect(playhead(page)).toHaveText(at);
 }
 
@@ -43,7 +43,7 @@ test('seeks by dragging the timeline, steps between events, and returns to the p
   await page.mouse.down();
   await page.mouse.move(line.x + line.width * 0.2, line.y + 34, { steps: 8 });
   await page.mouse.up();
-  await expect(page.getByText('This is the past. The cluster waits.')).toBeVisible();
+  await expect(page.getByText('You are viewing the past.')).toBeVisible();
   await expect(page.getByText('There is no topic yet. Create one.')).toBeVisible();
   await page.getByRole('button', { name: 'Run to the next event' }).click();
   await expect(page.getByText(/Broker 1 is the controller/)).toBeVisible();
@@ -54,14 +54,14 @@ test('seeks by dragging the timeline, steps between events, and returns to the p
   await slider(page).press('Shift+ArrowLeft');
   await expect.poll(() => clock(page)).toBe(atElection);
   await page.getByRole('combobox').selectOption({ label: '0.1×' });
-  await page.getByRole('button', { name: 'Watch again' }).click();
+  await page.getByRole('button', { name: 'Replay' }).click();
   await page.locator('.past-bar').getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByText('This is the past. The cluster waits.')).toBeVisible();
   await runPaletteAction(page, 'watch again');
   await expect(page.getByText('Watching the past again.')).toBeVisible();
   await page.getByRole('button', { name: /^Back to the present/ }).click();
-  await expect(page.getByText('Watching the past again.')).toBeHidden();
-  await expect(page.getByText('This is the past. The cluster waits.')).toBeHidden();
+  await expect(page.getByText('Replaying the past.')).toBeHidden();
+  await expect(page.getByText('You are viewing the past.')).toBeHidden();
   await expect(playhead(page)).toHaveText('00:24.000');
   await expect.poll(() => readPartitionState(page)).toEqual(present);
 });
@@ -78,7 +78,7 @@ test(
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
     await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
 
-    await page.getByRole('button', { name: '2 futures' }).click();
+    await page.getByRole('button', { name: '2 branches' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Compare' }).click();
     const other = page.getByRole('region', { name: 'the original run' });
     await expect(other.getByText(/^Broker 3: killed here, running there/)).toBeVisible({ timeout: 30_000 });
@@ -88,9 +88,9 @@ test(
     await other.getByRole('button', { name: 'Stop comparing' }).click();
     await expect(markedCards).toHaveCount(0);
 
-    await page.getByRole('button', { name: 'Undo the last thing you did' }).click();
+    await page.getByRole('button', { name: 'Undo' }).click();
     await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible({ timeout: 30_000 });
-    await page.getByRole('button', { name: 'Do it again' }).click();
+    await page.getByRole('button', { name: 'Redo' }).click();
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
     // Until the branch's machines have started, a reload would resume the previous state.
     await expect(page.getByRole('button', { name: '2 futures' })).toBeEnabled({ timeout: 30_000 });
@@ -112,7 +112,7 @@ test("steps to a truncation, a rejection and an ISR change, or through one broke
   while ((await clock(page)) >= '00:28.000') await step(page, 'Back to the last event of Broker 2');
   // Step back past the topic's creation, its election and its consumer, to where the scenario stops this broker.
   await expect(page.getByRole('button', { name: /^orders-0: / })).toHaveCount(0);
-  await press(page, 'To the next event of Broker 2');
+  await press(page, 'Next event in Broker 2');
   await expect(playhead(page)).toHaveText('00:28.000');
 });
 
@@ -122,7 +122,7 @@ test("skips unrelated events when stepping through a partition's events", async 
   await expect(playhead(page)).toHaveText('00:40.000');
   await page.getByRole('button', { name: /^Back to the present/ }).click();
   await expect(playhead(page)).toHaveText('00:42.000');
-  await step(page, 'Back to the last event of orders-0');
+  await step(page, 'Previous event in orders-0');
   await expect(playhead(page)).toHaveText(/^00:3/);
   await expect(page.getByRole('status', { name: 'Narrator' })).toContainText('orders-0');
 });
@@ -146,10 +146,10 @@ test('gives a branch its own IndexedDB disks with the files from its starting po
   await openPaused(page, 'first-look?t=24s');
   const before = await disks();
   expect(before).toHaveLength(1);
-  await step(page, 'Back to the event before');
+  await step(page, 'Back to the previous event');
   await press(page, 'Play');
   await press(page, 'Pause');
-  await expect(page.getByRole('button', { name: '2 futures' })).toBeEnabled();
+  await expect(page.getByRole('button', { name: '2 branches' })).toBeEnabled();
   const names = (): Promise<unknown[]> =>
     page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
   await expect.poll(names).not.toContain(before[0]);
@@ -192,9 +192,9 @@ test('starts a branch on Play in the past, which can be renamed, shared and dele
   await step(page, 'Back to the event before');
   await press(page, 'Play');
   await press(page, 'Pause');
-  await press(page, '2 futures');
+  await press(page, '2 branches');
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText(/Of the past, [1-9]\d* moments are kept whole \(about [\d.]+ MB\)/);
+  await expect(dialog).toContainText(/[1-9]\d* checkpoints are stored \(about [\d.]+ MB\)/);
   await dialog.getByRole('button', { name: /^Rename: what if/ }).click();
   await dialog.getByRole('textbox', { name: 'Name' }).fill('quiet');
   await page.keyboard.press('Enter');
@@ -204,13 +204,13 @@ test('starts a branch on Play in the past, which can be renamed, shared and dele
   const link = await sharedLink(page);
   const other = await context.newPage();
   await other.goto(link);
-  await expect(other.getByText(/Branch “quiet”.*came to the same state/)).toBeVisible({ timeout: 60_000 });
+  await expect(other.getByText(/Branch “quiet”.*Paused at the shared moment/)).toBeVisible({ timeout: 60_000 });
   await expect(other.getByRole('group', { name: 'Events of Broker 2' })).toBeVisible();
   await other.close();
 
-  await press(page, '2 futures');
-  await press(page, 'Go on there');
-  await press(page, '2 futures');
+  await press(page, '2 branches');
+  await press(page, 'Switch');
+  await press(page, '2 branches');
   await press(page, 'Delete: quiet');
   await expect(dialog.getByRole('listitem')).toHaveText([/^the original run/]);
 });
@@ -250,9 +250,9 @@ test('shows the same state far back in a long run as a link to that time, and re
     const moment = /[?&](t=\w[\w.]*)/.exec(await sharedLink(page))?.[1] ?? '';
     seen.push({ moment, stage: await stage() });
   }
-  await press(page, 'Futures: only this one');
+  await press(page, 'Branches: none yet');
   await expect(page.getByRole('dialog')).toContainText(
-    /Of the past, [1-9]\d+ moments are kept whole \(about [\d.]+ MB\)\. What lies between, .* is computed again/,
+    /[1-9]\d+ checkpoints are stored \(about [\d.]+ MB\)\. The time between them, .* is replayed/,
   );
   for (const one of seen) {
     await openPaused(page, `${run}&${one.moment}`);

@@ -16,7 +16,7 @@ test(
     await chooseMenuItem(page, 'Menu of Broker 1', /^Kill/);
     await expect(page.getByRole('status', { name: 'Narrator' })).toContainText('killed');
     await page.getByRole('button', { name: 'Why?', exact: true }).last().click();
-    await expect(answer(page).getByText('Somebody killed broker 1.')).toBeVisible();
+    await expect(answer(page).getByText('A command killed broker 1.')).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(answer(page)).toBeHidden();
     await page.getByRole('combobox').first().selectOption({ label: '5×' });
@@ -30,7 +30,7 @@ test(
     const sentences = answer(page).getByRole('listitem');
     await expect(sentences.last()).toContainText('Broker 1 was killed (SIGKILL).');
     expect(await sentences.count()).toBeLessThanOrEqual(7);
-    await expect(answer(page).getByRole('heading')).toContainText('out of the ISR of orders-0');
+    await expect(answer(page).getByRole('heading')).toContainText('out of the ISR for orders-0');
     await sentences.last().getByRole('button').first().click();
     await expect(playhead(page)).toHaveText('00:24.000');
     await expect(page.getByRole('button', { name: /state: leader 1, epoch 0/ })).toBeVisible();
@@ -55,10 +55,10 @@ test('asks Why? about a machine by keyboard, in Korean', async ({ page }) => {
 test('traces a rejected record to a stopped broker, and a high watermark to the ISR', async ({ page }) => {
   await openPaused(page, 'min-isr-refusal?t=54s');
   await page.getByRole('button', { name: /^orders-0: leader, high watermark/ }).click();
-  await page.getByRole('menuitem', { name: 'Why does the water stand there?' }).click();
+  await page.getByRole('menuitem', { name: 'Why is the high watermark here?' }).click();
   await expect(answer(page).getByRole('heading')).toContainText('high watermark of orders-0');
   await expect(answer(page).getByRole('list')).toContainText('min.insync.replicas');
-  await page.getByRole('button', { name: 'Close the answer' }).click();
+  await page.getByRole('button', { name: 'Close the explanation' }).click();
   await openPanel(page, 'Events');
   await page
     .getByRole('button', { name: /^Why\? producer-all gives up/ })
@@ -125,7 +125,7 @@ test('explains an idle consumer by member and partition counts, and links to the
   await answer(page)
     .getByRole('button', { name: /^JoinGroup consumer-4/ })
     .click();
-  await expect(page.getByText('This is the past. The cluster waits.')).toBeVisible();
+  await expect(page.getByText('You are viewing the past.')).toBeVisible();
   await openPanel(page, 'Details');
   await expect(page.getByRole('heading', { name: /JoinGroup.*request, version 9, \d+ bytes/ })).toBeVisible();
 });
@@ -136,9 +136,9 @@ test('titles the high watermark explanation with its time during playback, and f
   await page.goto('/?lang=en&paused#/1/first-look?t=30s');
   const title = page.getByRole('tabpanel').getByRole('heading', { name: /high watermark/ });
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(title).toHaveText(/^Looking back at 00:3[3-9]: why did \D+$/);
+  await expect(title).toHaveText(/^At 00:3[3-9]: what determined \D+$/);
   const held = await title.boundingBox();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect(title).toHaveText(/^Why does .* stand at \d+\?$/);
+  await expect(title).toHaveText(/^Why is .* at \d+\?$/);
   expect((await title.boundingBox())?.height).toBe(held?.height);
 });

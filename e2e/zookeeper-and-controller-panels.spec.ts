@@ -36,8 +36,8 @@ test('reassigns replicas from the partition menu and shows the new epochs and le
   await choosePartitionAction(page, /^Move its replicas/);
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('checkbox', { name: /Broker 1/ }).click();
-  await expect(dialog.getByText(/Broker 1 leaves when the others are in sync/)).toBeVisible();
-  await dialog.getByRole('button', { name: 'Move', exact: true }).click();
+  await expect(dialog.getByText(/Broker 1 is removed once the others are in sync/)).toBeVisible();
+  await dialog.getByRole('button', { name: 'Reassign', exact: true }).click();
   await expect(dialog).toBeHidden({ timeout: 60_000 });
   await expect
     .poll(async () => await readPartitionState(page), { timeout: 60_000 })
@@ -55,9 +55,9 @@ test('shows that a topic deletion waits for a dead broker, and completes it when
   await expect.poll(async () => (await readPartitionState(page)).isr, { timeout: 60_000 }).toBe('1 2');
   await choosePartitionAction(page, /^Delete the topic/);
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByText(/Broker 3 is down and has replicas of it/)).toBeVisible();
+  await expect(dialog.getByText(/Broker 3 is down and hosts replicas of this topic/)).toBeVisible();
   await dialog.getByRole('button', { name: 'Delete', exact: true }).click();
-  await expect(page.getByText(/It waits for broker 3/)).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/The deletion is waiting for broker 3/)).toBeVisible({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Start Broker 3' }).click();
   await expect(page.getByText('There is no topic yet. Create one.')).toBeVisible({ timeout: 90_000 });
 });
@@ -80,7 +80,7 @@ test('cancels a reassignment that waits for a paused broker and restores the rep
   await choosePartitionAction(page, /^Move its replicas/);
   await pick(3).click();
   await pick(4).click();
-  await dialog.getByRole('button', { name: 'Move', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Reassign', exact: true }).click();
   await dialog.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(dialog).toBeHidden({ timeout: 60_000 });
   const panel = page.getByRole('tabpanel');

@@ -33,7 +33,7 @@ test.describe('on a phone', () => {
       };
       // The gesture handlers load lazily, after the first render.
       await page.waitForFunction(() => '__zoom' in (document.querySelector('.stage-layers') ?? {}));
-      const map = page.getByRole('img', { name: /^The whole stage/ });
+      const map = page.getByRole('img', { name: /^Overview of the stage/ });
       await slide([-40, -80], [40, 80]);
       await expect(map).toBeVisible();
       const near = await box();
@@ -117,11 +117,11 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette'>, string>> = {
   topicSettings: 'Topic settings',
   deleteRecords: 'Delete records',
   compareCodecs: en.codecs.title,
-  reassign: 'Move its replicas',
-  electLeader: 'Elect its leader',
-  addPartitions: 'More partitions',
+  reassign: 'Reassign replicas',
+  electLeader: 'Elect a leader',
+  addPartitions: 'Add partitions',
   deleteTopic: 'Delete the topic',
-  resetOffsets: 'Reset its offsets',
+  resetOffsets: 'Reset offsets',
   branches: en.time.branches,
   glossary: 'Glossary',
   shortcuts: 'Keyboard',

@@ -39,7 +39,7 @@ describe('run', () => {
   test('prints the narration, claims and hash, and exits with 0 if the claims hold', () => {
     const { status, out, err } = run('run', file('short.json', short));
     expect({ status, err }).toEqual({ status: 0, err: [] });
-    expect(out).toContain('A first look (first-look)');
+    expect(out).toContain('Default cluster (first-look)');
     expect(out).toContainEqual(expect.stringMatching(/^ +\d\.\d{3} s {2}zk3 leads the ensemble in epoch 1/));
     expect(out).toContain('  holds  At 3 s, a ZooKeeper server leads a majority.');
     expect(out.at(-2)).toMatch(/^trace hash [0-9a-f]{16} \(engine version \d+, \d+ steps\)$/);

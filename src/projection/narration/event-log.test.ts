@@ -46,10 +46,10 @@ describe('isolating a machine in one action', () => {
       { id: 0, host: 'b1', event: { type: 'LinksCut', peers: ['zk1', 'b2', 'producer-1'] } },
     ]);
     expect(plainText(narrate(servers, 'en', events[0] as EventView))).toBe(
-      'Broker 1 is cut off from zk1, broker 2 and producer-1: neither side hears of the other.',
+      'Broker 1 is isolated from zk1, broker 2 and producer-1: no traffic passes in either direction.',
     );
     expect(plainText(narrate(servers, 'ko', events[0] as EventView))).toContain(
-      '브로커 1과 zk1, 브로커 2, producer-1 사이의 선이 모두 끊겼습니다',
+      '브로커 1과 zk1, 브로커 2, producer-1 사이의 네트워크 연결이 모두 끊겼습니다',
     );
   });
 
@@ -64,7 +64,7 @@ describe('a tab reload', () => {
     expect(events.map((entry) => entry.event.type)).toEqual(['SiteReloaded', 'ProcessStarting']);
     expect(events.map((entry) => entry.id)).toEqual([0, 1]);
     expect(plainText(narrate(servers, 'en', events[0] as EventView))).toBe(
-      'The tab was reloaded: a power cut of the whole site. 300 B that were only in page caches are gone; every machine starts again from what IndexedDB held.',
+      'The whole cluster lost power. 300 B of unflushed data was lost. Every machine is restarting from its disk.',
     );
     expect(plainText(narrate(servers, 'ko', events[0] as EventView))).toContain('300 B는 사라졌습니다');
   });
@@ -87,7 +87,7 @@ describe('the narration of an election', () => {
     run.playTo(38_000);
     const last = run.view().events.findLast(({ event }) => event.type === 'LeaderElected') as EventView;
     expect(plainText(narrate(servers, 'en', last))).toBe(
-      'The controller chose broker 2 to lead orders-0 in epoch 2, from the ISR. The old leader was removed in epoch 1.',
+      'The controller elected broker 2 as the leader of orders-0 in leader epoch 2, from the ISR. The old leader was removed in leader epoch 1.',
     );
     expect(plainText(narrate(servers, 'ko', last))).toContain(
       '선출했습니다(에포크 2). 이전 리더는 에포크 1에서 먼저 빠졌습니다.',
@@ -101,7 +101,7 @@ describe('the narration of an election', () => {
     });
     run.playTo(42_000);
     expect(run.view().events.map((entry) => plainText(narrate(servers, 'en', entry)))).toContain(
-      'The controller chose broker 3 to lead orders-0 in epoch 3, from the ISR. The old leader was removed in epoch 1.',
+      'The controller elected broker 3 as the leader of orders-0 in leader epoch 3, from the ISR. The old leader was removed in leader epoch 1.',
     );
   });
 

@@ -21,7 +21,7 @@ export function narrateLeaderLoss(
 ): Sentence {
   const isEnglish = language === 'en';
   const lost = isEnglish
-    ? say`${key} has ${span('out', 'lost its leader')}.`
+    ? say`${key} ${span('out', 'lost its leader')}.`
     : koreanSentence`${key}(이)가 ${span('out', '리더를 잃었습니다')}.`;
   // The power loss sentence must report the lost bytes, which leaves no space for the producer.
   if (entry.event.type !== 'ProcessKilled') return [...narrate(servers, language, entry), ...say` `, ...lost];
@@ -34,7 +34,7 @@ export function narrateLeaderLoss(
     ...killed,
     ...lost,
     ...(isEnglish
-      ? say` ${producer} cannot reach it and keeps trying.`
+      ? say` ${producer} cannot reach it and is retrying.`
       : koreanSentence` ${producer}(은)는 연결이 안 되어 재시도합니다.`),
   ];
 }
@@ -56,10 +56,10 @@ export function narrateSimilarIsrChanges(language: Language, { event }: EventVie
         : `다른 파티션 ${keys.length}개`;
   const who = removed.length + added.length === 1 ? 'It' : 'They';
   if (removed.length > 0 && added.length === 0)
-    return isEnglish ? say` ${who} also left the ISR of ${names}.` : say` ${names}의 ISR에서도 빠졌습니다.`;
+    return isEnglish ? say` ${who} also left the ISR for ${names}.` : say` ${names}의 ISR에서도 빠졌습니다.`;
   if (added.length > 0 && removed.length === 0)
-    return isEnglish ? say` ${who} also joined the ISR of ${names}.` : say` ${names}의 ISR에도 들어왔습니다.`;
+    return isEnglish ? say` ${who} also joined the ISR for ${names}.` : say` ${names}의 ISR에도 들어왔습니다.`;
   if (added.length === 0)
-    return isEnglish ? say` Nor does that of ${names} change.` : say` ${names}의 ISR도 바뀌지 않습니다.`;
-  return isEnglish ? say` The ISR of ${names} changed too.` : say` ${names}의 ISR도 바뀌었습니다.`;
+    return isEnglish ? say` The ISR for ${names} is also unchanged.` : say` ${names}의 ISR도 바뀌지 않습니다.`;
+  return isEnglish ? say` The ISR for ${names} also changed.` : say` ${names}의 ISR도 바뀌었습니다.`;
 }

@@ -30,7 +30,7 @@ export function markerOf(
   language: Language,
   entry: Pick<EventView, 'event' | 'host'>,
 ): Marker | null {
-  const marker = markerSpec(servers, entry.event, shortHost(servers, entry.host));
+  const marker = markerSpec(entry.event, machineName(servers, entry.host));
   return marker === null
     ? null
     : { shape: marker.shape, tone: marker.tone, weight: marker.weight, label: marker.words[language] };
@@ -43,52 +43,52 @@ interface MarkerSpec {
   readonly words: LocalizedText;
 }
 
-function markerSpec(servers: Servers, event: DisplayEvent, who: string): MarkerSpec | null {
+function markerSpec(event: DisplayEvent, who: MachineName): MarkerSpec | null {
   switch (event.type) {
     case 'ProcessKilled':
-      return faultMarker({ en: `kill ${who}`, ko: `${who} 강제 종료` });
+      return faultMarker({ en: `${who.en} killed`, ko: `${who.ko} 강제 종료` });
     case 'ProcessStopping':
-      return faultMarker({ en: `stop ${who}`, ko: `${who} 종료` });
+      return faultMarker({ en: `${who.en} stopped`, ko: `${who.ko} 종료` });
     case 'ProcessPaused':
-      return faultMarker({ en: `pause ${who}`, ko: `${who} 멈춤` });
+      return faultMarker({ en: `${who.en} paused`, ko: `${who.ko} 일시 정지` });
     case 'PoweredOff':
-      return faultMarker({ en: `power off ${who}`, ko: `${who} 전원 끔` });
+      return faultMarker({ en: `${who.en} lost power`, ko: `${who.ko} 전원 끔` });
     case 'SiteReloaded':
-      return { ...faultMarker({ en: 'reload: power cut', ko: '새로 고침: 정전' }), weight: 11 };
+      return { ...faultMarker({ en: 'cluster lost power', ko: '클러스터 전체 정전' }), weight: 11 };
     case 'LinkCut':
       return faultMarker({
-        en: `cut ${who} – ${shortHost(servers, event.to)}`,
-        ko: `${who} – ${shortHost(servers, event.to)} 끊음`,
+        en: `link ${who.host} – ${event.to} cut`,
+        ko: `${who.host} – ${event.to} 연결 끊김`,
       });
     case 'LinksCut':
-      return faultMarker({ en: `cut off ${who}`, ko: `${who} 고립` });
+      return faultMarker({ en: `${who.en} isolated`, ko: `${who.ko} 격리` });
     case 'LinksHealed':
-      return { shape: 'plus', tone: 'isr', weight: 7, words: { en: `rejoin ${who}`, ko: `${who} 다시 이음` } };
+      return { shape: 'plus', tone: 'isr', weight: 7, words: { en: `${who.en} reconnected`, ko: `${who.ko} 연결 복구` } };
     case 'DiskFilled':
-      return faultMarker({ en: `disk of ${who} full`, ko: `${who} 디스크 가득` });
+      return faultMarker({ en: `${who.en} disk full`, ko: `${who.ko} 디스크 가득` });
     case 'DiskBroken':
-      return faultMarker({ en: `disk of ${who} fails`, ko: `${who} 디스크 고장` });
+      return faultMarker({ en: `${who.en} disk failed`, ko: `${who.ko} 디스크 고장` });
     case 'DiskSlowed':
-      return event.factor === 1 ? null : faultMarker({ en: `slow disk of ${who}`, ko: `${who} 느린 디스크` });
+      return event.factor === 1 ? null : faultMarker({ en: `${who.en} disk slow`, ko: `${who.ko} 느린 디스크` });
     case 'PageCorrupted':
-      return faultMarker({ en: `bit rot on ${who}`, ko: `${who} 비트 손상` });
+      return faultMarker({ en: `bit rot on ${who.en}`, ko: `${who.ko} 비트 손상` });
     case 'DiskFreed':
     case 'DiskHealed':
-      return { shape: 'plus', tone: 'isr', weight: 7, words: { en: `disk of ${who} works`, ko: `${who} 디스크 복구` } };
+      return { shape: 'plus', tone: 'isr', weight: 7, words: { en: `${who.en} disk restored`, ko: `${who.ko} 디스크 복구` } };
     case 'ProcessStarting':
       return event.incarnation <= 1
         ? null
-        : { shape: 'plus', tone: 'isr', weight: 8, words: { en: `start ${who}`, ko: `${who} 시작` } };
+        : { shape: 'plus', tone: 'isr', weight: 8, words: { en: `${who.en} started`, ko: `${who.ko} 시작` } };
     case 'ProcessResumed':
-      return { shape: 'plus', tone: 'isr', weight: 8, words: { en: `resume ${who}`, ko: `${who} 재개` } };
+      return { shape: 'plus', tone: 'isr', weight: 8, words: { en: `${who.en} resumed`, ko: `${who.ko} 재개` } };
     case 'LinkHealed':
       return {
         shape: 'plus',
         tone: 'isr',
         weight: 7,
         words: {
-          en: `heal ${who} – ${shortHost(servers, event.to)}`,
-          ko: `${who} – ${shortHost(servers, event.to)} 이음`,
+          en: `link ${who.host} – ${event.to} restored`,
+          ko: `${who.host} – ${event.to} 연결 복구`,
         },
       };
     default:
@@ -96,7 +96,7 @@ function markerSpec(servers: Servers, event: DisplayEvent, who: string): MarkerS
   }
 }
 
-function clusterMarker(event: DisplayEvent, who: string): MarkerSpec | null {
+function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null {
   switch (event.type) {
     case 'LeaderElected':
       if (event.leader < 0)
@@ -112,8 +112,8 @@ function clusterMarker(event: DisplayEvent, who: string): MarkerSpec | null {
         tone: 'leader',
         weight: 8,
         words: {
-          en: `${event.leader} leads ${partitionName(event)}`,
-          ko: `${partitionName(event)} 리더 ${event.leader}`,
+          en: `${partitionName(event)} leader: broker ${event.leader}`,
+          ko: `${partitionName(event)} 리더: 브로커 ${event.leader}`,
         },
       };
     case 'IsrChanged':
@@ -123,21 +123,21 @@ function clusterMarker(event: DisplayEvent, who: string): MarkerSpec | null {
         shape: 'diamond',
         tone: 'control',
         weight: 6,
-        words: { en: `controller ${event.brokerId}`, ko: `컨트롤러 ${event.brokerId}` },
+        words: { en: `controller: broker ${event.brokerId}`, ko: `컨트롤러: 브로커 ${event.brokerId}` },
       };
     case 'ControlRequestRefused':
       return {
         shape: 'minus',
         tone: 'out',
         weight: 6,
-        words: { en: `old controller ${event.controllerId} refused`, ko: `옛 컨트롤러 ${event.controllerId} 거절` },
+        words: { en: `stale controller ${event.controllerId} rejected`, ko: `이전 컨트롤러 ${event.controllerId} 거절` },
       };
     case 'ZooKeeperLeaderEstablished':
       return {
         shape: 'diamond',
         tone: 'control',
         weight: 5,
-        words: { en: `zk${event.server} leads`, ko: `zk${event.server} 리더` },
+        words: { en: `zk${event.server} elected`, ko: `zk${event.server} 리더` },
       };
     case 'ZooKeeperSessionClosed':
       return event.expired && registeredBroker(event) !== null
@@ -145,7 +145,7 @@ function clusterMarker(event: DisplayEvent, who: string): MarkerSpec | null {
             shape: 'minus',
             tone: 'out',
             weight: 7,
-            words: { en: `session ${registeredBroker(event)} expired`, ko: `세션 ${registeredBroker(event)} 만료` },
+            words: { en: `broker ${registeredBroker(event)} session expired`, ko: `브로커 ${registeredBroker(event)} 세션 만료` },
           }
         : null;
     case 'ZooKeeperQuorumLost':
@@ -160,7 +160,7 @@ function clusterMarker(event: DisplayEvent, who: string): MarkerSpec | null {
         shape: 'minus',
         tone: 'out',
         weight: 5,
-        words: { en: `${idList(event.brokerIds, '?')} gone`, ko: `${idList(event.brokerIds, '?')} 사라짐` },
+        words: { en: `broker ${idList(event.brokerIds, '?')} offline`, ko: `브로커 ${idList(event.brokerIds, '?')} 오프라인` },
       };
     case 'LogDirFailed':
       return {
@@ -174,12 +174,12 @@ function clusterMarker(event: DisplayEvent, who: string): MarkerSpec | null {
         shape: 'minus',
         tone: 'out',
         weight: 6,
-        words: { en: `${who} truncates to ${event.to}`, ko: `브로커 ${who}: ${event.to}부터 삭제` },
+        words: { en: `${who.en} truncated to ${event.to}`, ko: `${who.ko}: ${event.to}부터 잘라냄` },
       };
     case 'SegmentsDeleted':
-      return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'old records go', ko: '오래된 레코드 삭제' } };
+      return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'old records deleted', ko: '오래된 레코드 삭제' } };
     case 'LogCleaned':
-      return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'log cleaned', ko: '로그 컴팩션' } };
+      return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'log compacted', ko: '로그 컴팩션' } };
     default:
       return topicOrClientMarker(event);
   }
@@ -199,7 +199,7 @@ function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
         shape: 'plus',
         tone: 'plain',
         weight: 6,
-        words: { en: `${event.topic} grows`, ko: `${event.topic} 늘어남` },
+        words: { en: `${event.topic} expanded`, ko: `${event.topic} 파티션 추가` },
       };
     case 'TopicDeletionQueued':
       return {
@@ -209,20 +209,20 @@ function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
         words: { en: `delete ${event.topic}`, ko: `${event.topic} 삭제` },
       };
     case 'TopicDeletionHalted':
-      return { shape: 'dot', tone: 'out', weight: 5, words: { en: 'deletion waits', ko: '삭제 대기' } };
+      return { shape: 'dot', tone: 'out', weight: 5, words: { en: 'deletion waiting', ko: '삭제 대기' } };
     case 'TopicDeleted':
       return {
         shape: 'cross',
         tone: 'out',
         weight: 6,
-        words: { en: `${event.topic} gone`, ko: `${event.topic} 사라짐` },
+        words: { en: `${event.topic} deleted`, ko: `${event.topic} 삭제됨` },
       };
     case 'ReassignmentStarted':
       return {
         shape: 'diamond',
         tone: 'control',
         weight: 6,
-        words: { en: `${partitionName(event)} moves`, ko: `${partitionName(event)} 이동` },
+        words: { en: `reassigning ${partitionName(event)}`, ko: `${partitionName(event)} 재할당` },
       };
     case 'ReassignmentCompleted':
       return {
@@ -239,7 +239,7 @@ function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
         shape: 'diamond',
         tone: 'control',
         weight: 5,
-        words: { en: `${event.groupId} rebalances`, ko: `${event.groupId} 리밸런스` },
+        words: { en: `${event.groupId} rebalancing`, ko: `${event.groupId} 리밸런스` },
       };
     case 'TransactionAborted':
       return { shape: 'cross', tone: 'plain', weight: 4, words: { en: 'transaction aborted', ko: '트랜잭션 중단' } };
@@ -247,7 +247,7 @@ function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
       if (event.error === 'TransactionAbortedException') return null;
       return { shape: 'cross', tone: 'out', weight: 6, words: { en: event.error, ko: event.error } };
     case 'CommandRefused':
-      return { shape: 'cross', tone: 'out', weight: 6, words: { en: 'refused', ko: '거절됨' } };
+      return { shape: 'cross', tone: 'out', weight: 6, words: { en: 'rejected', ko: '거절됨' } };
     default:
       return null;
   }
@@ -262,14 +262,14 @@ function isrMarker(change: {
       shape: 'minus',
       tone: 'out',
       weight: 5,
-      words: { en: `ISR loses ${idList(change.removed, '?')}`, ko: `ISR에서 ${idList(change.removed, '?')} 빠짐` },
+      words: { en: `broker ${idList(change.removed, '?')} left ISR`, ko: `브로커 ${idList(change.removed, '?')} ISR 제외` },
     };
   if (change.added.length > 0)
     return {
       shape: 'plus',
       tone: 'isr',
       weight: 5,
-      words: { en: `ISR gains ${idList(change.added, '?')}`, ko: `ISR에 ${idList(change.added, '?')} 들어옴` },
+      words: { en: `broker ${idList(change.added, '?')} joined ISR`, ko: `브로커 ${idList(change.added, '?')} ISR 합류` },
     };
   return null;
 }
@@ -278,8 +278,13 @@ function faultMarker(words: LocalizedText): MarkerSpec {
   return { shape: 'cross', tone: 'out', weight: FAULT_WEIGHT, words };
 }
 
-/** Returns `2` for broker 2, and the host name for any other machine. */
-function shortHost(servers: Servers, host: string): string {
-  const brokerId = brokerIdOf(servers, host);
-  return brokerId === null ? host : String(brokerId);
+interface MachineName extends LocalizedText {
+  readonly host: string;
 }
+
+/** Returns a machine's name in both languages: "broker 1" for a broker, and the host name for any other machine. */
+function machineName(servers: Servers, host: string): MachineName {
+  const brokerId = brokerIdOf(servers, host);
+  return brokerId === null ? { host, en: host, ko: host } : { host, en: `broker ${brokerId}`, ko: `브로커 ${brokerId}` };
+}
+

@@ -1,6 +1,6 @@
 import { isFailure } from '../../engine/machine/exit-code.ts';
-import { english } from './english.ts';
-import { korean } from './korean.ts';
+import { english } from './narration-en.ts';
+import { korean } from './narration-ko.ts';
 import type { Language, Sentence } from './sentence.ts';
 import { registeredBroker, type Templates } from './format.ts';
 import type { EventView, DisplayEvent } from '../view.ts';

@@ -67,7 +67,7 @@ describe('Korean particles', () => {
 describe('sentences', () => {
   test('uses the leader tone only for leaders and their epochs', () => {
     const gold = narrate(servers, 'en', { event: ELECTED, host: 'b2' }).filter((part) => part.tone === 'leader');
-    expect(gold.map((part) => part.text)).toEqual(['broker 2', 'epoch 4']);
+    expect(gold.map((part) => part.text)).toEqual(['broker 2', 'leader epoch 4']);
     expect(narrate(servers, 'en', { event: TRUNCATED, host: 'b1' }).some((part) => part.tone === 'leader')).toBe(false);
   });
 
@@ -77,13 +77,13 @@ describe('sentences', () => {
 
   test('narrates an event in English and in Korean', () => {
     expect(plainText(narrate(servers, 'en', { event: ELECTED, host: 'b2' }))).toBe(
-      'The controller chose broker 2 to lead orders-0 in epoch 4, from the ISR.',
+      'The controller elected broker 2 as the leader of orders-0 in leader epoch 4, from the ISR.',
     );
     expect(plainText(narrate(servers, 'ko', { event: ELECTED, host: 'b2' }))).toBe(
       '컨트롤러가 ISR에서 브로커 2를 orders-0의 리더로 선출했습니다(에포크 4).',
     );
     expect(plainText(narrate(servers, 'en', { event: TRUNCATED, host: 'b1' }))).toMatch(
-      /back to 16, .* discards records 16–17\.$/,
+      /from offset 18 to 16, .* discarded records 16–17\.$/,
     );
     expect(plainText(narrate(servers, 'ko', { event: TRUNCATED, host: 'b1' }))).toBe(
       '브로커 1이 orders-0의 로그를 잘라 오프셋 16–17의 레코드를 버립니다. 거기서부터 리더의 로그와 다르기 때문입니다.',
@@ -103,11 +103,11 @@ describe('sentences', () => {
     } as const;
     const tell = (language: 'en' | 'ko', acks: 0 | 1, baseOffset: number): string =>
       plainText(narrate(servers, language, { host: 'p', event: { ...acknowledged, acks, baseOffset } }));
-    expect(tell('en', 0, -1)).toBe('p: 1 record for orders-0 sent; with acks=0 nobody says whether it arrived.');
+    expect(tell('en', 0, -1)).toBe('p: 1 record for orders-0 sent; with acks=0, nothing confirms that it arrived.');
     expect(tell('ko', 0, -1)).toBe(
       'p: orders-0에 레코드 1개를 보냈습니다. acks=0이라 도착했는지는 아무도 알려 주지 않습니다.',
     );
-    expect(tell('en', 1, 4)).toBe('p: 1 record for orders-0 acknowledged by the leader alone, from offset 4.');
+    expect(tell('en', 1, 4)).toBe('p: 1 record for orders-0 acknowledged by the leader only, from offset 4.');
   });
 
   test('names each machine by its type', () => {
@@ -173,7 +173,7 @@ describe('event importance and markers', () => {
     expect(plainText(narrate(servers, 'ko', { host: 'zk1', event: registered }))).toMatch(
       /^브로커 1의 ZooKeeper 세션이 만료/,
     );
-    expect(markerOf(servers, 'en', { host: 'zk1', event: registered })?.label).toBe('session 1 expired');
+    expect(markerOf(servers, 'en', { host: 'zk1', event: registered })?.label).toBe('broker 1 session expired');
   });
 
   test('narrates an ISR change once and names the brokers that left or joined', () => {
@@ -191,20 +191,20 @@ describe('event importance and markers', () => {
       by: 'leader',
     });
     expect(plainText(narrate(servers, 'en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' }))).toBe(
-      'Broker 3 is out of the ISR of orders-0; it is now 1, 2.',
+      'The ISR for orders-0 shrank to [1, 2]: broker 3 was removed.',
     );
     expect(plainText(narrate(servers, 'ko', { event: changed([1, 2, 3], [1, 2]), host: 'b1' }))).toBe(
       '브로커 3이 따라잡아 orders-0의 ISR에 들어왔습니다. ISR은 1, 2, 3입니다.',
     );
     expect(plainText(narrate(servers, 'en', { event: changed([2], [2]), host: 'b1' }))).toBe(
-      'The ISR of orders-0 stays 2.',
+      'The ISR for orders-0 is still [2].',
     );
     expect(plainText(narrate(servers, 'ko', { event: changed([2], [2]), host: 'b1' }))).toBe(
       'orders-0의 ISR은 그대로 2입니다.',
     );
     expect(markerOf(servers, 'en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' })).toMatchObject({
       shape: 'minus',
-      label: 'ISR loses 3',
+      label: 'broker 3 left ISR',
     });
     expect(markerOf(servers, 'en', { event: changed([2, 1], [1, 2]), host: 'b1' })).toBeNull();
     expect(
@@ -224,11 +224,11 @@ describe('event importance and markers', () => {
   test("marks elections with a crown and faults with a cross, but not a topic's first election", () => {
     expect(markerOf(servers, 'en', { event: ELECTED, host: 'b2' })).toMatchObject({
       shape: 'crown',
-      label: '2 leads orders-0',
+      label: 'orders-0 leader: broker 2',
     });
     expect(markerOf(servers, 'ko', { event: { type: 'ProcessKilled' }, host: 'b1' })).toMatchObject({
       shape: 'cross',
-      label: '1 강제 종료',
+      label: '브로커 1 강제 종료',
     });
     expect(markerOf(servers, 'en', { event: { ...ELECTED, strategy: 'newPartition' }, host: 'b2' })).toBeNull();
   });
@@ -254,13 +254,13 @@ describe('events that involve several machines', () => {
   test('uses singular and plural forms that match the number of brokers and logs', () => {
     const tell = (event: TraceEvent): string => plainText(narrate(servers, 'en', { event, host: 'b1' }));
     expect(tell({ type: 'BrokerStartupHandled', brokerIds: [2, 3], controllerEpoch: 1 })).toBe(
-      'The controller sees brokers 2, 3 and tells them what they hold.',
+      'The controller detected that brokers 2, 3 registered, and is sending them the state of their replicas.',
     );
     expect(tell({ type: 'BrokerFailureHandled', brokerIds: [1], controllerEpoch: 1 })).toBe(
-      'The controller sees that broker 1 is gone from ZooKeeper and looks after its partitions.',
+      'The controller detected that broker 1 is no longer registered in ZooKeeper, and is updating its partitions.',
     );
     expect(tell({ type: 'BrokerStarting', brokerId: 1, cleanShutdownFound: false, logCount: 0 })).toBe(
-      'Broker 1 begins with no logs.',
+      'Broker 1 is starting with no logs.',
     );
     expect(
       tell({
@@ -272,6 +272,6 @@ describe('events that involve several machines', () => {
         error: 'UNKNOWN_TOPIC_ID',
         from: 'broker-3',
       }),
-    ).toBe('Broker 1 refuses Fetch of broker-3 for a topic it has not heard of yet: UNKNOWN_TOPIC_ID.');
+    ).toBe('Broker 1 rejected a Fetch request from broker-3 for an unknown topic: UNKNOWN_TOPIC_ID.');
   });
 });

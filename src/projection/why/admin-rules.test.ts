@@ -49,23 +49,23 @@ describe('admin commands that a broker rejects, explained after the cluster has 
   });
 
   test('explains an existing, deleted or unknown topic without blaming a topic created at the same time', () => {
-    const refused = 'Broker 3 refused the CreateTopics request.';
+    const refused = 'Broker 3 rejected the CreateTopics request.';
     expect(why(run, 25)).toEqual([
       refused,
       'Topic orders was created.',
-      'That belongs to the beginning of this scenario.',
+      'This is part of the scenario’s setup.',
     ]);
     expect(why(run, 56)).toEqual([
       refused,
       'The controller began to delete topic orders.',
-      'Somebody deleted topic orders.',
+      'A command deleted topic orders.',
     ]);
     expect(why(run, 27, 'ko')).toEqual(['브로커 3이 DeleteTopics 요청을 거절했습니다.', '토픽 nothing이 없었습니다.']);
   });
 
   test('blames a stopped broker only if it would have satisfied the replication factor', () => {
     expect(why(run, 49).slice(1)).toEqual([
-      'Each of 3 replicas needs a broker of its own, and 2 brokers were registered.',
+      'Replication factor 3 needs that many brokers, but only 2 brokers were registered.',
       KILLED,
     ]);
     expect(why(run, 50, 'ko').slice(1)).toEqual([
@@ -74,26 +74,26 @@ describe('admin commands that a broker rejects, explained after the cluster has 
   });
 
   test('explains a failed preferred election when the preferred replica already leads or is out of the ISR', () => {
-    expect(why(run, 26)[1]).toBe('Broker 1 led orders-0 already, so there was nothing to elect.');
+    expect(why(run, 26)[1]).toBe('Broker 1 was already the leader of orders-0, so no election was needed.');
     const out = why(run, 48);
     expect([out[1], out.at(-1)]).toEqual([
-      'Broker 1 is the preferred leader, and may lead only while it is at work and in the ISR.',
+      'Broker 1 is the preferred leader, but can be elected only while it is running and in the ISR.',
       KILLED,
     ]);
   });
 
   test("explains a rejected offset reset by the group's active members", () => {
     expect(why(run, 32)).toEqual([
-      'The command stopped at what broker 1 answered to DescribeGroups.',
+      'The command failed on the DescribeGroups response from broker 1.',
       'Group g still had members, whose commits would overwrite the new offset.',
-      'c joins group g.',
+      'c joined group g.',
     ]);
   });
 
   test('ends at the command when the command itself is invalid', () => {
     expect(why(run, 28)).toEqual([
-      'Broker 3 refused the CreatePartitions request.',
-      'Somebody had given the command createPartitions at 00:28.000.',
+      'Broker 3 rejected the CreatePartitions request.',
+      'The command createPartitions had been issued at 00:28.000.',
     ]);
   });
 });
@@ -111,11 +111,11 @@ test('explains failed elections, reassignments and config requests when the only
     { producers: [], topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1, assignment: { 0: [1] } }] },
   );
   expect(why(run, 36).slice(1)).toEqual([
-    'No replica of orders-0 was at work, so even an unclean election had nobody to choose.',
+    'No replica of orders-0 was running, so even an unclean election had no candidate.',
     KILLED,
   ]);
-  expect(why(run, 40).at(-1)).toBe('Somebody moved the replicas of orders-0.');
-  expect(why(run, 42)).toEqual(['The admin client gave up after 60 s (default.api.timeout.ms).', KILLED]);
+  expect(why(run, 40).at(-1)).toBe('A command reassigned the replicas of orders-0.');
+  expect(why(run, 42)).toEqual(['The admin client timed out after 60 s (default.api.timeout.ms).', KILLED]);
 });
 
 test.each<[string, Command, string]>([
@@ -123,7 +123,7 @@ test.each<[string, Command, string]>([
   [
     'the controller is out of reach',
     { type: 'cutLink', from: 'admin', to: 'b3' },
-    '브로커 3과 admin 사이의 선이 끊겼습니다.',
+    '브로커 3과 admin 사이의 네트워크 연결이 끊겼습니다.',
   ],
 ])('explains a createTopic timeout: %s', (_, fault, cause) => {
   const explanation = why(
@@ -151,8 +151,8 @@ test('explains a describeTopics timeout by the cut link to the controller', () =
     [26, { type: 'describeTopics', topics: ['orders'] }],
   ] as const;
   expect(why(playWhyRun(87, commands, { producers: [] }), 26).slice(1)).toEqual([
-    'Only the controller can do this, and that was broker 3.',
-    'The cable between broker 3 and admin was cut.',
+    'Only the controller can do this, and the controller was broker 3.',
+    'The network link between broker 3 and admin was cut.',
   ]);
 });
 
@@ -171,7 +171,7 @@ test('explains an offset reset timeout by the unreachable group coordinator', ()
   );
   expect([run.view().groups[0]?.coordinator, why(run, 32).at(-1)]).toEqual([
     1,
-    'The cable between broker 1 and admin was cut.',
+    'The network link between broker 1 and admin was cut.',
   ]);
 });
 
@@ -207,7 +207,7 @@ describe('a killed broker that blocks commands that do not name it', () => {
     'explains that the implicit replication factor of the command at %i s exceeds the live brokers',
     (atS) => {
       expect(why(run, atS).slice(1)).toEqual([
-        'Each of 3 replicas needs a broker of its own, and 2 brokers were registered.',
+        'Replication factor 3 needs that many brokers, but only 2 brokers were registered.',
         KILLED,
       ]);
     },

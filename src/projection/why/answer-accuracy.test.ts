@@ -62,7 +62,7 @@ describe('an unclean election', () => {
   test('explains that a dead broker stays as the last ISR member, and reports a nonzero high watermark', () => {
     run.playTo(53_000);
     expect(told(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
-      'The controller takes brokers that are gone out of the ISR, but never the last one.',
+      'The controller removes failed brokers from the ISR, but never the last one.',
     );
     expect(run.ask({ kind: 'highWatermark', key: KEY }).subject).not.toMatchObject({ offset: 0 });
   });
@@ -77,10 +77,10 @@ describe('an unclean election', () => {
       end: 9 + run.view().lostRecordCount,
     });
     expect(told(explanation)).toContain(
-      'by an unclean election. Broker 2 had no copy of offsets 9–17, and was not in the ISR.',
+      'in an unclean election. Broker 2 had not replicated offsets 9–17, and was not in the ISR.',
     );
     expect(told(explanation, 'ko')).toContain(
-      '언클린 선출했습니다(에포크 3). 브로커 2에는 오프셋 9–17의 사본이 없었고, ISR에도 들어 있지 않았습니다.',
+      '언클린 선출했습니다(에포크 3). 브로커 2에는 오프셋 9–17의 레코드가 없었고, ISR에도 들어 있지 않았습니다.',
     );
   });
 });
@@ -95,7 +95,7 @@ test('explains acknowledged records that the last ISR member lost in a power fai
   run.playTo(70_000);
   expect(run.view().lostRecordCount).toBeGreaterThan(0);
   expect(told(run.askEvent('LogTruncated'))).toMatch(
-    /Broker 1 was in the ISR, but had lost its copy of offsets \d+–\d+\. Broker 1 lost power\./,
+    /Broker 1 was in the ISR, but had lost offsets \d+–\d+\ from its log. Broker 1 lost power\./,
   );
 });
 
@@ -103,11 +103,11 @@ test('explains legacy truncation to the high watermark when the leader still has
   const run = createWhyRun(beforeLeaderEpochs);
   run.playTo(43_000);
   const explanation = told(run.askEvent('LogTruncated', { brokerId: 2 }));
-  expect(explanation).toContain('a follower cuts all above its own high watermark');
+  expect(explanation).toContain('a follower truncates to its own high watermark');
   expect(explanation).not.toContain('no copy');
   run.playTo(67_000);
   expect(told(run.askEvent('LogTruncated', { brokerId: 1 }))).toContain(
-    'Broker 2 was in the ISR, but had lost its copy of offset 1.',
+    'Broker 2 was in the ISR, but had lost offset 1 from its log.',
   );
 });
 
@@ -136,7 +136,7 @@ describe('a cut link between the leader and one follower', () => {
 
   test("attributes the records that the other follower truncates to the old leader's acknowledgment", () => {
     run.playTo(42_000);
-    expect(told(run.askEvent('LogTruncated', { brokerId: 3 }))).toContain('so broker 1 alone said');
+    expect(told(run.askEvent('LogTruncated', { brokerId: 3 }))).toContain('so only broker 1 acknowledged');
   });
 });
 
@@ -153,7 +153,7 @@ describe('min.insync.replicas without a topic override', () => {
     const run = runOf([...provided, [25, { type: 'stopProcess', machine: 'b2' }], [40, lifted]], {
       brokerConfigs: broker === null ? set : {},
     });
-    const tooFew = 'Only 1 replica is in sync, and min.insync.replicas asks for 2.';
+    const tooFew = 'Only 1 replica is in sync, but min.insync.replicas requires 2.';
     expect(labelsOf(run, 'Produce', { fromMs: 37_000, untilMs: 39_000 })).toEqual(['refused']);
     expect(told(run.ask({ kind: 'highWatermark', key: KEY }))).toContain(tooFew);
     expect(clusterHealthOf(run.view(), null)).toMatchObject({ kind: 'belowMinIsr', inSync: 1, wanted: 2 });
@@ -180,7 +180,7 @@ describe('cut links between ZooKeeper servers', () => {
     const out = events.filter(({ event }) => event.type === 'ZooKeeperQuorumLost');
     expect(quorum.inQuorumCount).toBe(2);
     expect(out.map((one) => plainText(narrate(servers, 'en', one)))).toEqual([
-      expect.stringMatching(/^zk1 is out of the quorum and answers nobody\./),
+      expect.stringMatching(/^zk1 left the quorum and stopped serving clients\./),
     ]);
     expect(out.map((one) => plainText(narrate(servers, 'ko', one)))).toEqual([
       expect.stringMatching(/^zk1이 쿼럼에서 빠져/),
@@ -198,7 +198,7 @@ test("explains a new controller's ISR change and labels the old controller's req
   const run = createWhyRun(zombieController);
   run.playTo(43_000);
   expect(told(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
-    'The controller left orders-0 without a leader, with the ISR {2',
+    'The controller left orders-0 without a leader, with ISR {2',
   );
   expect(labelsOf(run, 'UpdateMetadata', { fromMs: 44_000, untilMs: 45_000 })).toContain('UpdateMetadata refused');
 });
@@ -207,7 +207,7 @@ test("reports a leader's failed log directory instead of a pending LeaderAndIsr"
   const run = createWhyRun(oneDiskOfTwo);
   run.playTo(28_500);
   expect(told(run.ask({ kind: 'highWatermark', key: 'orders-1' }))).toContain(
-    'Broker 1 is to lead, but its log is in a directory that has failed.',
+    'Broker 1 is the leader, but its log directory has failed.',
   );
 });
 
@@ -215,6 +215,6 @@ test('reports lag for a committed record that the consumer has not fetched yet',
   const run = createWhyRun(minIsrRefusal);
   run.playTo(77_000);
   expect(told(run.ask({ kind: 'machine', host: 'consumer-1' }))).toContain(
-    'It has read orders-0 up to 1; the high watermark is at 2.',
+    'It has read orders-0 up to offset 1; the high watermark is 2.',
   );
 });

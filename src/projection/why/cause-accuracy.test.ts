@@ -36,7 +36,7 @@ describe('the explanation of a rejection blames only real causes', () => {
       parts,
     );
     expect(sentencesOf(run.askEvent('RequestRefused', { error: 'REQUEST_TIMED_OUT' })).slice(1)).toEqual([
-      'The cable between broker 1 and broker 3 was cut.',
+      'The network link between broker 1 and broker 3 was cut.',
     ]);
   });
 
@@ -50,13 +50,13 @@ describe('the explanation of a rejection blames only real causes', () => {
       { topics: withMinIsr(4), producers: producerWith({ acks: 'all', 'request.timeout.ms': '14000' }) },
     );
     const tooFew = [
-      'Only 2 of 3 replicas are in sync, and min.insync.replicas=4 asks for all of them.',
-      'The cable between broker 1 and broker 2 was cut.',
+      'Only 2 of 3 replicas are in sync, but min.insync.replicas=4 requires all of them.',
+      'The network link between broker 1 and broker 2 was cut.',
     ];
     expect(sentencesOf(run.askEvent('RequestRefused', { error: 'NOT_ENOUGH_REPLICAS' }))).toEqual(tooFew);
     const timedOut = run.askEvent('RequestRefused', { error: 'REQUEST_TIMED_OUT' });
     expect(sentencesOf(timedOut).slice(1)).toEqual([
-      'The high watermark stands still while too few replicas are in sync.',
+      'The high watermark does not advance while too few replicas are in sync.',
       ...tooFew,
     ]);
     expect(sentencesOf(timedOut, 'ko').slice(1, 3)).toEqual([
@@ -72,8 +72,8 @@ describe('the explanation of a rejection blames only real causes', () => {
     ]);
     const why = (brokerId: number): WhyAnswer =>
       run.askEvent('RequestRefused', { error: 'NOT_LEADER_OR_FOLLOWER', brokerId });
-    expect(sentencesOf(why(1))[0]).toBe('p still went by what it knew of the leader before.');
-    expect(sentencesOf(why(2))[0]).toBe('Broker 2 had not yet heard that it is the leader (LeaderAndIsr).');
+    expect(sentencesOf(why(1))[0]).toBe('p had stale metadata about the leader.');
+    expect(sentencesOf(why(2))[0]).toBe('Broker 2 had not yet been notified that it is the leader (LeaderAndIsr).');
     expect(sentencesOf(why(2), 'ko')[0]).toBe('브로커 2는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).');
   });
 
@@ -82,7 +82,7 @@ describe('the explanation of a rejection blames only real causes', () => {
       consumers: [{ name: 'c', config: consumerOf('orders') }],
     });
     expect(sentencesOf(run.askEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' }))).toEqual([
-      expect.stringContaining('c asked for offset 5000'),
+      expect.stringContaining('c requested offset 5000'),
     ]);
   });
 
@@ -112,7 +112,7 @@ describe('the explanation of a rejection blames only real causes', () => {
       { ...SINGLE_REPLICA, brokerConfigs: { 'zookeeper.session.timeout.ms': '3000' } },
     );
     expect(sentencesOf(run.askEvent('RequestRefused', { error: 'OUT_OF_ORDER_SEQUENCE_NUMBER' }))).toEqual([
-      expect.stringContaining('an earlier one was missing'),
+      expect.stringContaining('an earlier batch was missing'),
     ]);
   });
 
@@ -159,8 +159,8 @@ describe('two brokers that stop at the same time', () => {
       { brokers: controllerFirst(1, 2, 3), topics: [], producers: [] },
     );
     expect(sentencesOf(run.askEvent('BrokerFailureHandled'))).toEqual([
-      'Broker 2 was told to stop (SIGTERM).',
-      'Broker 3 was told to stop (SIGTERM).',
+      'Broker 2 began a graceful shutdown (SIGTERM).',
+      'Broker 3 began a graceful shutdown (SIGTERM).',
     ]);
   });
 

@@ -1,6 +1,6 @@
 import type { Language, Sentence } from '../narration/sentence.ts';
-import { highWatermarkEnglish } from './high-watermark-english.ts';
-import { highWatermarkKorean } from './high-watermark-korean.ts';
+import { highWatermarkEnglish } from './high-watermark-en.ts';
+import { highWatermarkKorean } from './high-watermark-ko.ts';
 import type { HighWatermarkFact } from './why-view.ts';
 import type { HighWatermarkTemplates } from './templates.ts';
 

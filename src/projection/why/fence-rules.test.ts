@@ -17,11 +17,11 @@ test("explains STALE_CONTROLLER_EPOCH by the event that ended the old controller
     api: 'UpdateMetadata',
   });
   expect(sentencesOf(explanation)).toEqual([
-    'Broker 1 had sent it as the controller of epoch 1.',
-    'Broker 2 had heard from the controller of epoch 2, and obeys no older one.',
+    'Broker 1 had sent it with controller epoch 1.',
+    'Broker 2 had already seen controller epoch 2, so it rejects older ones.',
     'Broker 3 was the first to create /controller.',
-    'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
-    'Broker 1 was stopped where it stood (SIGSTOP).',
+    'ZooKeeper received no heartbeat from broker 1 for 6 s and expired its session.',
+    'Broker 1 was paused (SIGSTOP).',
   ]);
   expect(sentencesOf(explanation, 'ko').slice(0, 2)).toEqual([
     '브로커 1이 에포크 1의 컨트롤러로서 보낸 요청입니다.',
@@ -47,9 +47,9 @@ test('explains STALE_BROKER_EPOCH by the event that ended the earlier registrati
   );
   const explanation = run.askEvent('ControlRequestRefused', { error: 'STALE_BROKER_EPOCH' });
   expect(sentencesOf(explanation)).toEqual([
-    `Broker 3 had addressed it to broker 1 in its broker epoch ${before}.`,
-    `Broker 1 had registered in ZooKeeper again, which gave it broker epoch ${after}.`,
-    'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
+    `Broker 3 had addressed it to broker 1 with broker epoch ${before}.`,
+    `Broker 1 had re-registered in ZooKeeper and received broker epoch ${after}.`,
+    'ZooKeeper received no heartbeat from broker 1 for 6 s and expired its session.',
     'Broker 1 was killed (SIGKILL).',
   ]);
   expect(sentencesOf(explanation, 'ko')[1]).toMatch(
@@ -74,9 +74,9 @@ test.each([{}, { isrWriter: 'leader' }] as const)(
     );
     const explanation = run.askEvent('IsrChangeRefused');
     expect([sentencesOf(explanation)[0], sentencesOf(explanation)[1], sentencesOf(explanation).at(-1)]).toEqual([
-      'Broker 1 had asked in a leader epoch of orders-0 that was over.',
-      'The controller made broker 2 the leader of orders-0, in epoch 1.',
-      'Broker 1 was stopped where it stood (SIGSTOP).',
+      'Broker 1 had sent the request with a stale leader epoch for orders-0.',
+      'The controller elected broker 2 as the leader of orders-0 in leader epoch 1.',
+      'Broker 1 was paused (SIGSTOP).',
     ]);
     expect(plainText(formatSubject(servers, 'en', explanation.subject))).toMatch(
       /^The ISR that broker 1 asked for on orders-0 is refused/,
@@ -102,10 +102,10 @@ describe('a fenced producer', () => {
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
       producers: [{ name: 'first', config: transactional(configs) }],
     });
-  const OLD = 'first still had epoch 0 of payments, and only the newest epoch may write.';
+  const OLD = 'first still had producer epoch 0 for payments, and only the latest epoch can write.';
   const TAKEN = [
     OLD,
-    'second had asked for payments too (InitProducerId), so the coordinator raised the epoch.',
+    'second had also initialized payments (InitProducerId), so the coordinator bumped the producer epoch.',
     'second was started.',
   ];
 
@@ -162,9 +162,9 @@ describe('leader election after the leader is killed', () => {
     const run = after(1, 2, 3);
     const explanation = run.ask({ kind: 'leader', key: 'orders-0' });
     expect(sentencesOf(explanation).slice(0, 3)).toEqual([
-      'The controller made broker 2 the leader of orders-0, in epoch 2.',
-      'The controller left orders-0 without a leader, with the ISR {2, 3}.',
-      'A new controller first removes a leader that is gone, and elects only then: the removal took epoch 1.',
+      'The controller elected broker 2 as the leader of orders-0 in leader epoch 2.',
+      'The controller left orders-0 without a leader, with ISR {2, 3}.',
+      'A new controller removes a failed leader before it elects a new one. The removal used leader epoch 1.',
     ]);
     expect(sentencesOf(explanation).at(-1)).toBe('Broker 1 was killed (SIGKILL).');
     expect(sentencesOf(explanation, 'ko')[2]).toBe(
@@ -172,7 +172,7 @@ describe('leader election after the leader is killed', () => {
     );
     const { subject } = run.askEvent('LeaderElected', { leader: -1 });
     expect(plainText(formatSubject(servers, 'en', subject))).toContain(
-      'Removing a leader takes an epoch, and so does electing one.',
+      'Removing a leader and electing one each increment the epoch.',
     );
     expect(plainText(formatSubject(servers, 'ko', subject))).toContain(
       '에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.',
@@ -181,7 +181,7 @@ describe('leader election after the leader is killed', () => {
 
   test('mentions no removal epoch when the controller survives', () => {
     const explanation = sentencesOf(after(3, 1, 2).ask({ kind: 'leader', key: 'orders-0' }));
-    expect(explanation[0]).toBe('The controller made broker 2 the leader of orders-0, in epoch 1.');
+    expect(explanation[0]).toBe('The controller elected broker 2 as the leader of orders-0 in leader epoch 1.');
     expect(explanation.join()).not.toContain('removal');
   });
 });

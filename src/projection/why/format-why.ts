@@ -1,8 +1,8 @@
 import { narrate } from '../narration/narrate.ts';
 import type { Language, Sentence } from '../narration/sentence.ts';
 import type { DisplayEvent } from '../view.ts';
-import { whyEnglish } from './why-english.ts';
-import { whyKorean } from './why-korean.ts';
+import { whyEnglish } from './why-en.ts';
+import { whyKorean } from './why-ko.ts';
 import type { WhyFact, WhySubject } from './why-view.ts';
 import type { WhyTemplates } from './templates.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';

@@ -28,8 +28,8 @@ function told(view: View, partition: PartitionView, language: 'en' | 'ko' = 'en'
 describe('high watermark facts', () => {
   test('report the lowest log end offset and the follower that has not fetched', () => {
     expect(told(VIEW, PARTITION)).toEqual([
-      'The high watermark is the least log end that the leader knows of in the ISR {2, 3}: 16.',
-      'Broker 3 has not fetched from broker 2 in epoch 4 yet.',
+      'The high watermark is the lowest log end offset in the ISR {2, 3}, as known to the leader: 16.',
+      'Broker 3 has not fetched from broker 2 in leader epoch 4 yet.',
     ]);
     expect(told(VIEW, PARTITION, 'ko')[1]).toBe('브로커 3은 에포크 4에서 아직 브로커 2에게 페치하지 않았습니다.');
   });
@@ -40,7 +40,7 @@ describe('high watermark facts', () => {
 
   test('cover a lagging follower, a caught-up ISR and an ISR below the minimum', () => {
     const behind = leading(VIEW, { followers: [{ brokerId: 3, logEndOffset: 17 }] });
-    expect(told(behind, PARTITION).at(-1)).toBe('Broker 3 last asked for offset 17; the leader’s log ends at 20.');
+    expect(told(behind, PARTITION).at(-1)).toBe('Broker 3 last fetched from offset 17; the leader’s log end offset is 20.');
     expect(highWatermarkFacts(leading(VIEW, { highWatermark: 20 }), PARTITION)).toEqual([
       { type: 'allHave', offset: 20 },
     ]);
@@ -57,7 +57,7 @@ describe('high watermark facts', () => {
     const followers = [1, 3].map((brokerId) => ({ brokerId, logEndOffset: 20 }));
     const two = leading(strict, { followers });
     expect(told(two, PARTITION)).toEqual([
-      'Only 2 of 3 replicas are in sync, and min.insync.replicas=4 asks for all of them.',
+      'Only 2 of 3 replicas are in sync, but min.insync.replicas=4 requires all of them.',
     ]);
     expect(told(two, PARTITION, 'ko')).toEqual([
       '복제본 3개 중 2개만 동기화되어 있는데, min.insync.replicas가 4이므로 모두 필요합니다.',
@@ -71,7 +71,7 @@ describe('high watermark facts', () => {
   test('cover no leader, a dead leader and a leader that has not been notified', () => {
     expect(highWatermarkFacts(VIEW, { ...PARTITION, leader: -1, isr: [1] })).toEqual([{ type: 'noLeader', isr: [1] }]);
     expect(told(VIEW, { ...PARTITION, leader: -1 })).toEqual([
-      'A member of the ISR is alive, and the controller has yet to elect it.',
+      'An in-sync replica is running, but the controller has not elected it yet.',
     ]);
     expect(highWatermarkFacts(VIEW, { ...PARTITION, leader: 1 })).toEqual([{ type: 'leaderDown', leader: 1 }]);
     expect(highWatermarkFacts(VIEW, { ...PARTITION, leader: 3 })).toEqual([

@@ -24,15 +24,15 @@ function refused(...meanwhile: readonly (readonly [number, Command])[]): {
   return { run, answer: run.askEvent('IsrChangeRefused', { error: 'INELIGIBLE_REPLICA' }) };
 }
 
-const ASKED = 'Broker 2 had caught up, and broker 1 asked to take it in.';
+const ASKED = 'Broker 2 had caught up, and broker 1 asked to add it to the ISR.';
 
 test('reports that the follower was shutting down when the controller responded, although it has exited since', () => {
   const { run, answer: explanation } = refused([43, stop('b2')]);
   expect(run.view().metadata.liveBrokers).not.toContain(2);
   expect(sentencesOf(explanation)).toEqual([
     ASKED,
-    'To the controller broker 2 was shutting down, and it accepts no ISR with such a broker.',
-    'Broker 2 was told to stop (SIGTERM).',
+    'The controller saw broker 2 as shutting down, and does not allow such a broker in the ISR.',
+    'Broker 2 began a graceful shutdown (SIGTERM).',
   ]);
   expect(sentencesOf(explanation, 'ko')[1]).toBe(
     '컨트롤러가 보기에 브로커 2는 종료하는 중이었고, 그런 브로커가 든 ISR은 받아 주지 않습니다.',
@@ -44,10 +44,10 @@ test('explains a follower that keeps fetching after its ZooKeeper session expire
   const { run, answer: explanation } = refused([37, cut('b2', 'zk1')]);
   expect(sentencesOf(explanation)).toEqual([
     ASKED,
-    'To the controller broker 2 was not registered, and it accepts no ISR with such a broker.',
-    'The controller, broker 3, saw that broker 2 was gone.',
-    'ZooKeeper had no word from broker 2 for 6 s and ended its session.',
-    expect.stringMatching(/^The cable between (broker 2 and zk1|zk1 and broker 2) was cut/),
+    'The controller saw broker 2 as not registered, and does not allow such a broker in the ISR.',
+    'The controller, broker 3, detected that broker 2 was offline.',
+    'ZooKeeper received no heartbeat from broker 2 for 6 s and expired its session.',
+    expect.stringMatching(/^The network link between (broker 2 and zk1|zk1 and broker 2) was cut/),
   ]);
   expect(sentencesOf(explanation, 'ko')[1]).toBe(
     '컨트롤러가 보기에 브로커 2는 등록되어 있지 않았고, 그런 브로커가 든 ISR은 받아 주지 않습니다.',
@@ -58,9 +58,9 @@ test('explains a follower that keeps fetching after its ZooKeeper session expire
 test("blames the follower's graceful shutdown, not a broker that was killed later", () => {
   const { answer: explanation } = refused([41, stop('b2')], [47, kill('b3')]);
   expect(sentencesOf(explanation).slice(2)).toEqual([
-    'The controller, broker 3, saw that broker 2 was gone.',
+    'The controller, broker 3, detected that broker 2 was offline.',
     'Broker 2 closed its ZooKeeper session.',
-    'Broker 2 was told to stop (SIGTERM).',
+    'Broker 2 began a graceful shutdown (SIGTERM).',
   ]);
 });
 
@@ -76,7 +76,7 @@ test('blames the leader, not the follower, when the leader is shutting down', ()
   );
   expect(sentencesOf(run.askEvent('IsrChangeRefused', { error: 'INELIGIBLE_REPLICA' }))).toEqual([
     ASKED,
-    'To the controller broker 1 was shutting down, and it accepts no ISR with such a broker.',
-    'Broker 1 was told to stop (SIGTERM).',
+    'The controller saw broker 1 as shutting down, and does not allow such a broker in the ISR.',
+    'Broker 1 began a graceful shutdown (SIGTERM).',
   ]);
 });

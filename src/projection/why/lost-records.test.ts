@@ -28,11 +28,11 @@ test('explains a lost record before any replica has truncated it', () => {
   const explanation = run.ask({ kind: 'lost', key: 'payments-0' });
   expect(explanation.subject).toEqual({ type: 'recordLost', key: 'payments-0', offset: 4, end: 5 });
   expect(sentencesOf(explanation)).toEqual([
-    'The controller made broker 2 the leader of payments-0, in epoch 1.',
-    'Broker 2 had no copy of offset 4, and was in the ISR all the same.',
+    'The controller elected broker 2 as the leader of payments-0 in leader epoch 1.',
+    'Broker 2 had not replicated offset 4, and was still in the ISR.',
     'Broker 1 was killed (SIGKILL).',
-    'producer-1 asked for acks=1, so broker 1 alone said that offset 4 was kept.',
-    'Broker 2 was stopped where it stood (SIGSTOP).',
+    'producer-1 used acks=1, so only broker 1 acknowledged that offset 4 was written.',
+    'Broker 2 was paused (SIGSTOP).',
   ]);
   expect(sentencesOf(explanation, 'ko')[1]).toContain('브로커 2에는 오프셋 4의 사본이 없었');
   expect(explanation.steps.every(({ event }) => event !== null && run.hasStep(event))).toBe(true);
@@ -41,7 +41,7 @@ test('explains a lost record before any replica has truncated it', () => {
 test('blames the power loss, not a later failed start, when the only replica loses its page cache', () => {
   const run = playPowerCut(55);
   expect(sentencesOf(run.ask(LOST))).toEqual([
-    expect.stringContaining('had lost its copy'),
+    expect.stringContaining('was in the ISR, but had lost offset'),
     'Broker 1 lost power.',
     expect.stringContaining('(acks=all)'),
   ]);
@@ -49,7 +49,7 @@ test('blames the power loss, not a later failed start, when the only replica los
 
 test('traces records acknowledged by a deposed leader to the fault that deposed it', () => {
   const run = playWhyRun(40, [[25, cut('b1', 'zk1')]], { producers: producerWith(ACKS_1) });
-  expect(sentencesOf(run.ask(LOST)).at(-1)).toMatch(/^The cable between (broker 1 and zk1|zk1 and broker 1) was cut/);
+  expect(sentencesOf(run.ask(LOST)).at(-1)).toMatch(/^The network link between (broker 1 and zk1|zk1 and broker 1) was cut/);
 });
 
 test('reports the losses of a recreated topic under its plain name', () => {
@@ -67,7 +67,7 @@ test('reports the losses of a recreated topic under its plain name', () => {
   );
   expect(run.view().losses).toMatchObject([{ key: 'orders-0', fromOffset: 0, recordCount: 1 }]);
   expect(sentencesOf(run.ask(LOST))).toContain(
-    'fresh asked for acks=1, so broker 1 alone said that offset 0 was kept.',
+    'fresh used acks=1, so only broker 1 acknowledged that offset 0 was written.',
   );
 });
 
@@ -102,16 +102,16 @@ test('explains two losses at the same offsets by their separate causes', () => {
   expect(second.losses).toEqual(first.losses);
   expect(first.subject).toMatchObject({ offset: 0, end: 1 });
   expect(sentencesOf(first).slice(1, 3)).toEqual([
-    'Broker 2 had no copy of offset 0, and was in the ISR all the same.',
+    'Broker 2 had not replicated offset 0, and was still in the ISR.',
     'Broker 1 was killed (SIGKILL).',
   ]);
   expect(second.subject).toMatchObject({ offset: 0, end: 2 });
   expect(sentencesOf(second).slice(1, 4)).toEqual([
-    'Broker 1 had no copy of offsets 0–1, and was in the ISR all the same.',
+    'Broker 1 had not replicated offsets 0–1, and was still in the ISR.',
     'Broker 2 lost power.',
-    'p asked for acks=1, so broker 2 alone said that offsets 0–1 were kept.',
+    'p used acks=1, so only broker 2 acknowledged that offsets 0–1 were written.',
   ]);
-  expect(sentencesOf(second, 'ko')[1]).toBe('브로커 1에는 오프셋 0–1의 사본이 없었지만 ISR에는 들어 있었습니다.');
+  expect(sentencesOf(second, 'ko')[1]).toBe('브로커 1에는 오프셋 0–1의 레코드가 없었지만 ISR에는 들어 있었습니다.');
   linkedApis(run, second);
   expect(() => run.ask({ ...LOST, nth: 3 })).toThrow(/No answer/);
 });
@@ -145,7 +145,7 @@ test('reports all records acknowledged by a deposed leader as one loss', () => {
   expect(explanation.losses).toMatchObject([{ recordCount }]);
   expect(explanation.subject).toMatchObject({ offset: fromOffset, end: fromOffset + recordCount });
   expect(sentencesOf(explanation)).toContain(
-    `p asked for acks=1, so broker 1 alone said that offsets ${fromOffset}–${fromOffset + recordCount - 1} were kept.`,
+    `p used acks=1, so only broker 1 acknowledged that offsets ${fromOffset}–${fromOffset + recordCount - 1} were kept.`,
   );
 });
 
@@ -179,8 +179,8 @@ test('blames the intervening election when a delayed acknowledgment arrives afte
   );
   expect(run.view().partitions[0]?.leader).toBe(1);
   expect(sentencesOf(run.ask(LOST)).slice(0, 2)).toEqual([
-    'The controller made broker 2 the leader of orders-0, in epoch 1.',
-    'Broker 2 had no copy of offset 1, and was in the ISR all the same.',
+    'The controller elected broker 2 as the leader of orders-0 in leader epoch 1.',
+    'Broker 2 had not replicated offset 1, and was still in the ISR.',
   ]);
 });
 
@@ -206,7 +206,7 @@ test('treats an uncleanly elected leader as in sync when it loses records that i
   expect(
     run.log.findLast(({ event }) => event.type === 'LeaderElected' && event.topic === 'orders')?.event,
   ).toMatchObject({ strategy: 'unclean' });
-  expect(sentencesOf(run.ask(LOST))[0]).toBe('Broker 2 was in the ISR, but had lost its copy of offset 0.');
+  expect(sentencesOf(run.ask(LOST))[0]).toBe('Broker 2 was in the ISR, but had lost offset 0 from its log.');
 });
 
 test.each([

@@ -42,9 +42,9 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
     const run = createWhyRun(duplicatesAndIdempotence);
     run.playTo(79_000);
     expect(why(run, OUT_OF_ORDER)).toEqual([
-      'Broker 1 takes the batches of careful only in their order, and an earlier one was missing in its log.',
-      'Broker 1 had refused an earlier batch: NOT_ENOUGH_REPLICAS.',
-      'Only 2 replicas are in sync, and min.insync.replicas asks for 3.',
+      'Broker 1 accepts batches from careful only in sequence, and an earlier batch was missing from its log.',
+      'Broker 1 had rejected an earlier batch: NOT_ENOUGH_REPLICAS.',
+      'Only 2 replicas are in sync, but min.insync.replicas requires 3.',
       'Broker 3 was killed (SIGKILL).',
     ]);
     expect(why(run, OUT_OF_ORDER, 'ko').slice(0, 2)).toEqual([
@@ -58,8 +58,8 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
     run.playTo(65_000);
     const explanation = why(run, OUT_OF_ORDER);
     expect([explanation[1], explanation.at(-1)]).toEqual([
-      'Broker 2 had refused an earlier batch: NOT_LEADER_OR_FOLLOWER.',
-      'Somebody moved the replicas of orders-1.',
+      'Broker 2 had rejected an earlier batch: NOT_LEADER_OR_FOLLOWER.',
+      'A command reassigned the replicas of orders-1.',
     ]);
   });
 
@@ -70,7 +70,7 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
     ]);
     run.playTo(46_000);
     expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
-      'Broker 1 had written it, and had lost it since.',
+      'Broker 1 had appended it, but later lost it.',
       'Broker 1 lost power.',
     ]);
   });
@@ -84,11 +84,11 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
     ]);
     run.playTo(59_000);
     expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
-      'Broker 1 had written it, but broker 2 had no copy.',
-      'The controller made broker 2 the leader of orders-0, in epoch 3, by an unclean election.',
-      'Somebody asked for an unclean election.',
+      'Broker 1 had appended it, but broker 2 had not replicated it.',
+      'The controller elected broker 2 as the leader of orders-0 in leader epoch 3, in an unclean election.',
+      'A command requested an unclean leader election.',
     ]);
-    expect(why(run, OUT_OF_ORDER, 'ko')[1]).toBe('그 배치는 브로커 1이 썼지만, 브로커 2에는 사본이 없었습니다.');
+    expect(why(run, OUT_OF_ORDER, 'ko')[1]).toBe('그 배치는 브로커 1이 썼지만, 브로커 2에는 복제되지 않았습니다.');
   });
 });
 
@@ -100,8 +100,8 @@ describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
     ]);
     run.playTo(32_000);
     const unknown = [
-      'Broker 1 had not yet heard of orders-0 from the controller (UpdateMetadata).',
-      'A broker starts without metadata: it keeps them in memory only.',
+      'Broker 1 had not yet received metadata for orders-0 from the controller (UpdateMetadata).',
+      'A broker starts without metadata, because it keeps metadata only in memory.',
       'Broker 1 was started.',
       'Broker 1 was killed (SIGKILL).',
     ];
@@ -111,7 +111,7 @@ describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
       '브로커는 메타데이터를 메모리에만 두므로, 시작할 때는 아무것도 모릅니다.',
     ]);
     expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
-      'Broker 1 had refused an earlier batch: UNKNOWN_TOPIC_OR_PARTITION.',
+      'Broker 1 had rejected an earlier batch: UNKNOWN_TOPIC_OR_PARTITION.',
       ...unknown,
     ]);
   });
@@ -121,8 +121,8 @@ describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
     run.playTo(30_000);
     const explanation = why(run, 'UNKNOWN_TOPIC_OR_PARTITION');
     expect([explanation[0], explanation.at(-1)]).toEqual([
-      'Broker 1 knew no partition orders-0.',
-      'Somebody deleted topic orders.',
+      'Broker 1 had no metadata for partition orders-0.',
+      'A command deleted topic orders.',
     ]);
   });
 });
@@ -133,10 +133,10 @@ describe('a paused controller', () => {
   test("causes UNKNOWN_TOPIC_ID on a new topic's leader that never received UpdateMetadata", () => {
     run.playTo(32_000);
     const explanation = why(run, 'UNKNOWN_TOPIC_ID');
-    expect(explanation[0]).toBe('Broker 2 had not yet heard of payments-0 from the controller (UpdateMetadata).');
+    expect(explanation[0]).toBe('Broker 2 had not yet received metadata for payments-0 from the controller (UpdateMetadata).');
     expect(explanation.slice(-2)).toEqual([
-      'Somebody created topic payments.',
-      'Broker 1 was stopped where it stood (SIGSTOP).',
+      'A command created topic payments.',
+      'Broker 1 was paused (SIGSTOP).',
     ]);
   });
 
@@ -144,8 +144,8 @@ describe('a paused controller', () => {
     run.playTo(53_000);
     const explanation = why(run, 'REQUEST_TIMED_OUT');
     expect([explanation[1], explanation.at(-1)]).toEqual([
-      'Broker 1 had not heard that broker 2 had taken its place as the leader.',
-      'Broker 1 was stopped where it stood (SIGSTOP).',
+      'Broker 1 had not learned that broker 2 had replaced it as the leader.',
+      'Broker 1 was paused (SIGSTOP).',
     ]);
   });
 });
@@ -155,8 +155,8 @@ test('explains OFFSET_OUT_OF_RANGE for an offset that only the previous leader h
   run.playTo(53_000);
   const explanation = why(run, 'OFFSET_OUT_OF_RANGE');
   expect(explanation.slice(0, 2)).toEqual([
-    'consumer-1 asked for offset 2, and the log of broker 2 ended at 1.',
-    'The controller made broker 2 the leader of payments-0, in epoch 2.',
+    'consumer-1 requested offset 2, but the log on broker 2 ended at 1.',
+    'The controller elected broker 2 as the leader of payments-0 in leader epoch 2.',
   ]);
   expect(why(run, 'OFFSET_OUT_OF_RANGE', 'ko')[0]).toBe(
     'consumer-1은 오프셋 2를 요청했지만, 브로커 2의 로그는 1에서 끝났습니다.',

@@ -50,7 +50,7 @@ describe('a run with a cut link, a slow consumer and a paused consumer', () => {
     const explanation = run.ask({ kind: 'machine', host: 'slow' });
     expect(explanation.subject.type).toBe('consumerLags');
     expect(stepTypes(explanation).at(-1)).toBe('processing');
-    expect(last(explanation, 'en')).toMatch(/^Its application takes 1000 ms for each record; \d+ wait in it\.$/);
+    expect(last(explanation, 'en')).toMatch(/^The application takes 1000 ms per record; \d+ are waiting to be processed\.$/);
     expect(last(explanation, 'ko')).toMatch(
       /^애플리케이션이 레코드 하나에 1000 ms를 쓰고, \d+개가 그 안에서 기다립니다\.$/,
     );
@@ -61,8 +61,8 @@ describe('a run with a cut link, a slow consumer and a paused consumer', () => {
     run.playTo(31_000);
     const waits = run.ask({ kind: 'highWatermark', key: 'orders-0' });
     expect(stepTypes(waits)).toEqual(['leastEnd', 'fetchedUpTo', 'mayLag', 'LinkCut']);
-    expect(last(waits, 'en')).toBe('The cable between broker 1 and broker 2 was cut.');
-    expect(last(waits, 'ko')).toBe('브로커 1과 브로커 2 사이의 선이 끊겼습니다.');
+    expect(last(waits, 'en')).toBe('The network link between broker 1 and broker 2 was cut.');
+    expect(last(waits, 'ko')).toBe('브로커 1과 브로커 2 사이의 네트워크 연결이 끊겼습니다.');
     run.playTo(44_000);
     const out = run.ask({ kind: 'replica', key: 'orders-0', brokerId: 2 });
     expect(out.subject.type).toBe('outOfIsr');
@@ -76,7 +76,7 @@ test('explains that a transactional producer without a producer id is waiting fo
   const explanation = run.ask({ kind: 'machine', host: 'transfer' });
   expect([explanation.subject.type, ...stepTypes(explanation)]).toEqual(['produceWaits', 'awaitsCoordinator']);
   expect(last(explanation, 'en')).toBe(
-    'It waits for the coordinator of payments-app to answer InitProducerId; no record leaves before that.',
+    'It is waiting for the coordinator of payments-app to respond to InitProducerId, and cannot send records until then.',
   );
   expect(last(explanation, 'ko')).toBe(
     'payments-app의 코디네이터가 InitProducerId에 답하기를 기다립니다. 그 전에는 레코드를 보내지 않습니다.',
@@ -106,12 +106,12 @@ test('reports that members keep consuming in a cooperative rebalance but not in 
         fact.type === 'rebalancing' ? [plainText(formatFact(servers, language, fact))] : [],
       )[0] ?? '';
   expect(waits('coop-3', 'en')).toBe(
-    'Group cooperative is rebalancing; its members read on meanwhile, and give up only what moves.',
+    'Group cooperative is rebalancing. Its members keep reading, and revoke only the partitions that move.',
   );
   expect(waits('coop-3', 'ko')).toBe(
     '그룹 cooperative가 리밸런스 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.',
   );
-  expect(waits('eager-3', 'en')).toBe('Group eager is rebalancing, and nobody has partitions until that is done.');
+  expect(waits('eager-3', 'en')).toBe('Group eager is rebalancing, and no member has partitions until it finishes.');
 });
 
 test('traces an expired session to a static member whose member id does not contain its host name', () => {

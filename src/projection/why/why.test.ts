@@ -151,9 +151,9 @@ describe('after the leader is killed', () => {
     const explanation = sound(run, run.ask({ kind: 'leader', key: 'orders-0' }));
     expect(explanation.subject).toEqual({ type: 'leads', key: 'orders-0', leader: 2, leaderEpoch: 1 });
     expect(sentencesOf(explanation)).toEqual([
-      'The controller made broker 2 the leader of orders-0, in epoch 1.',
-      'The controller, broker 3, saw that broker 1 was gone.',
-      'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
+      'The controller elected broker 2 as the leader of orders-0 in leader epoch 1.',
+      'The controller, broker 3, detected that broker 1 was offline.',
+      'ZooKeeper received no heartbeat from broker 1 for 6 s and expired its session.',
       'Broker 1 was killed (SIGKILL).',
     ]);
     expect(sentencesOf(explanation, 'ko')).toEqual([
@@ -193,9 +193,9 @@ test("explains a high watermark advance by the last replica to fetch and the lea
   );
   expect(copies).toHaveLength(3);
   expect(sentencesOf(explanation).slice(1)).toEqual([
-    `The high watermark rose from ${offset} to ${highWatermark}.`,
-    `Broker ${copies.at(-1)} was the last in the ISR to copy offset ${offset}.`,
-    `Broker 1 wrote offset ${offset}.`,
+    `The high watermark advanced from ${offset} to ${highWatermark}.`,
+    `Broker ${copies.at(-1)} was the last in-sync replica to replicate offset ${offset}.`,
+    `Broker 1 appended offset ${offset}.`,
   ]);
   expect(sentencesOf(explanation, 'ko')[2]).toMatch(
     new RegExp(`^ISR에서 브로커 ${copies.at(-1)}[이가] 마지막으로 오프셋 ${offset}[을를] 복제했습니다.$`),

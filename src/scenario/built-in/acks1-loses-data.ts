@@ -53,10 +53,10 @@ export const acks1LosesData: Scenario = {
   ],
   text: {
     en: [
-      'The topic "payments" has two copies: broker 1 leads, broker 2 follows. The producer is content with the leader alone (acks=1).',
-      'Broker 2 is stopped for two seconds. Broker 1 takes two more records and acknowledges both. Then its process is killed, while broker 2 still counts as in sync.',
-      'Broker 2 leads next, and rightly so: it is in the ISR. The fetch that waited at broker 1 brought it the first of the two records; the second never left broker 1.',
-      'A new record takes the place of the lost one. When broker 1 returns it learns that epoch 0 ended there and cuts its own record off. A record that was acknowledged is gone, and no rule was broken: acks=1 promises no more.',
+      'The topic "payments" has two replicas: broker 1 is the leader and broker 2 is a follower. The producer waits only for the leader’s acknowledgment (acks=1).',
+      'Broker 2 is paused for two seconds. Broker 1 appends and acknowledges two more records. Then it is killed, while broker 2 is still in the ISR.',
+      'Broker 2 is elected, because it is in the ISR. Its pending fetch returned the first of the two records; the second never left broker 1.',
+      'A new record takes the lost record’s offset. When broker 1 returns, it learns that leader epoch 0 ended there and truncates its log. An acknowledged record is lost, which acks=1 allows.',
     ].join('\n\n'),
     ko: [
       '토픽 "payments"에는 복제본이 둘 있습니다. 브로커 1이 이끌고 브로커 2가 따릅니다. 프로듀서는 리더 하나로 만족합니다(acks=1).',

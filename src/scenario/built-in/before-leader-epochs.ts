@@ -57,7 +57,7 @@ export const beforeLeaderEpochs: Scenario = {
     en: [
       'This cluster goes by the rules of Kafka 0.10, before records knew the epoch of their leader. Two payments are sent with acks=all, and all three brokers have both.',
       'Broker 3 acknowledges the second one and is killed. Brokers 1 and 2 hold the record, but have not heard yet that it is committed: a high watermark reaches the followers one fetch later.',
-      "Broker 1 leads next, and broker 2 follows it. Whether its last record is in the new leader's log as well, it has no way to ask. So it cuts its log to its high watermark and means to fetch the rest again. A cable that is dead in one direction keeps it from that, and it is in the ISR all the same.",
+      'Broker 1 becomes the leader, and broker 2 follows it. Broker 2 cannot check whether the new leader has its last record, so it truncates to its high watermark and tries to fetch the rest again. A one-way network failure blocks that fetch, but broker 2 stays in the ISR.',
       'Broker 1 is killed, too. Broker 2 is elected, and rightly so. A record that three brokers had, that was acknowledged with acks=all and read by a consumer, is gone; when the other two return they cut it off as well.',
       "Since 0.11 a follower compares leader epochs and cuts only what its leader does not have (KIP-101). By today's rules the very same faults lose nothing.",
     ].join('\n\n'),

@@ -51,7 +51,7 @@ export const compressionRace: Scenario = {
     en: [
       'Five producers send the same lines of a web server’s log, twenty a second, each to a topic of its own. One sends them as they are; the others compress by gzip, snappy, lz4 and zstd.',
       'A codec works on a whole batch, so it finds what one line has in common with the next. The longer a batch lingers, the more there is to find: here two seconds.',
-      'The broker keeps the bytes as they come, followers copy them, consumers get them so: what the producer spends once is saved on every cable and every disk. A segment here holds 16 KiB, so the number of files in each log shows who is ahead.',
+      'Brokers store the compressed bytes unchanged, and followers and consumers fetch them that way, so compressing once saves network and disk everywhere. A segment here holds 16 KiB, so the number of files in each log shows which codec is ahead.',
       'Open a producer: it tells what its codec made of the bytes, and what that costs a processor. gzip and zstd make the least of them, gzip with the most work.',
     ].join('\n\n'),
     ko: [

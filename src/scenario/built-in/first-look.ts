@@ -6,7 +6,7 @@ import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format
 export const firstLook: Scenario = {
   format: 1,
   name: 'first-look',
-  title: { en: 'A first look', ko: '첫 만남' },
+  title: { en: 'Default cluster', ko: '기본 클러스터' },
   seed: 1,
   cluster: threeBrokers({
     topics: [ordersTopic(3)],
@@ -16,14 +16,14 @@ export const firstLook: Scenario = {
   commands: [],
   text: {
     en: [
-      'Three brokers keep the topic "orders": three partitions, each on all three brokers. One copy is the leader; the others fetch from it.',
-      'The producer waits until every in-sync replica has a record (acks=all). The water in a tank stands at the high watermark: all below it is committed, and only that can be read.',
-      'Watch one record: sent, appended by the leader, fetched by the followers, under water, read. Then break something.',
+      'Three brokers store the topic "orders": three partitions, each replicated on all three brokers. One replica is the leader; the others fetch from it.',
+      'The producer waits until every in-sync replica has a record (acks=all). Records below the high watermark are committed, and consumers can read only those.',
+      'Watch one record: sent, appended by the leader, fetched by the followers, committed, read. Then break something.',
     ].join('\n\n'),
     ko: [
       '브로커 세 대가 토픽 "orders"를 맡고 있습니다. 파티션은 셋이고, 각 파티션은 세 브로커 모두에 복제됩니다. 복제본 하나가 리더이고 나머지는 리더에게서 가져갑니다.',
-      '프로듀서는 동기화된 모든 복제본(ISR)이 레코드를 받을 때까지 기다립니다(acks=all). 수조의 물은 하이워터마크까지 차 있습니다. 그 아래는 커밋된 레코드이고, 그것만 읽을 수 있습니다.',
-      '레코드 하나를 따라가 보세요. 보내지고, 리더가 덧붙이고, 팔로워가 가져가고, 물에 잠기고, 읽힙니다. 그다음에는 무언가를 망가뜨려 보세요.',
+      '프로듀서는 동기화된 모든 복제본(ISR)이 레코드를 받을 때까지 기다립니다(acks=all). 하이워터마크 아래는 커밋된 레코드이고, 그것만 읽을 수 있습니다.',
+      '레코드 하나를 따라가 보세요. 보내지고, 리더가 덧붙이고, 팔로워가 가져가고, 커밋되고, 읽힙니다. 그다음에는 무언가를 망가뜨려 보세요.',
     ].join('\n\n'),
   },
   claims: [

@@ -26,10 +26,10 @@ export const killTheLeader: Scenario = {
   ],
   text: {
     en: [
-      'Broker 1 leads orders-0. At 26 seconds its process is killed: it has no time to say goodbye.',
-      'Nobody is told. The controller learns of it only when ZooKeeper expires the session of broker 1 and its node under /brokers/ids goes. Until then records for orders-0 wait in the producer, and those for the other partitions wait at their leaders: broker 1 is still in their ISR, and acks=all means all of it.',
-      'Then broker 2, next in the ISR, leads with leader epoch 1. What was acknowledged is still there: every in-sync replica had it.',
-      'Broker 1 comes back as a follower. It says which epoch its log ended in; had it more of epoch 0 than the new leader, it would have to cut that off. It catches up and joins the ISR again, and leads again only after a preferred election.',
+      'Broker 1 is the leader of orders-0. At 26 seconds it is killed (SIGKILL), with no graceful shutdown.',
+      'The controller finds out only when ZooKeeper expires broker 1’s session and deletes its znode under /brokers/ids. Until then, records for orders-0 wait in the producer, and records for other partitions wait at their leaders, because acks=all needs the whole ISR and broker 1 is still in it.',
+      'Then broker 2, next in the ISR, becomes the leader in leader epoch 1. No acknowledged record is lost, because every in-sync replica had it.',
+      'Broker 1 returns as a follower. It compares leader epochs with the new leader, and would truncate any records that diverge. It catches up and rejoins the ISR, but becomes the leader again only after a preferred leader election.',
     ].join('\n\n'),
     ko: [
       '브로커 1이 orders-0의 리더입니다. 26초에 프로세스가 강제로 종료됩니다. 작별 인사를 할 틈도 없습니다.',

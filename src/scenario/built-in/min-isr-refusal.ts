@@ -48,16 +48,16 @@ export const minIsrRefusal: Scenario = {
   ],
   text: {
     en: [
-      'orders-0 has three copies and min.insync.replicas=2. Brokers 2 and 3 are stopped in good order (SIGTERM), one after the other: each leaves the ISR before it goes.',
-      'Broker 1 is alone. A producer with acks=all asks for a promise that cannot be kept, and is refused: NOT_ENOUGH_REPLICAS. Nothing is written.',
-      'A producer with acks=1 asks for less and is served. But the high watermark stands still while too few are in sync: the record is there, dry, and no consumer may read it.',
-      'The others come back, catch up and join the ISR. The water rises over the record, and acks=all works again.',
+      'orders-0 has three replicas and min.insync.replicas=2. Brokers 2 and 3 shut down gracefully (SIGTERM), one after the other, and each leaves the ISR first.',
+      'Only broker 1 is in sync. A write with acks=all is rejected with NOT_ENOUGH_REPLICAS, and nothing is written.',
+      'A write with acks=1 is accepted. But the high watermark does not advance while too few replicas are in sync, so the record is not committed and consumers cannot read it.',
+      'The other brokers return, catch up and join the ISR. The record is committed, and acks=all works again.',
     ].join('\n\n'),
     ko: [
       'orders-0에는 복제본이 셋 있고 min.insync.replicas=2입니다. 브로커 2와 3이 차례로 질서 있게(SIGTERM) 멈춥니다. 둘 다 떠나기 전에 ISR에서 빠집니다.',
       '브로커 1만 남았습니다. acks=all 프로듀서는 지킬 수 없는 약속을 청하고, 거절당합니다(NOT_ENOUGH_REPLICAS). 아무것도 쓰이지 않습니다.',
-      'acks=1 프로듀서는 더 적게 바라므로 받아들여집니다. 하지만 동기화된 복제본이 모자라는 동안 하이워터마크는 멈춰 있습니다. 레코드는 물 밖에 있고, 어떤 컨슈머도 읽을 수 없습니다.',
-      '나머지가 돌아와 따라잡고 ISR에 들어옵니다. 물이 레코드 위로 차오르고, acks=all도 다시 통합니다.',
+      'acks=1 프로듀서의 쓰기는 받아들여집니다. 하지만 동기화된 복제본이 모자라는 동안 하이워터마크는 멈춰 있습니다. 레코드는 커밋 전이라 어떤 컨슈머도 읽을 수 없습니다.',
+      '나머지가 돌아와 따라잡고 ISR에 들어옵니다. 레코드가 커밋되고, acks=all도 다시 통합니다.',
     ].join('\n\n'),
   },
   claims: [

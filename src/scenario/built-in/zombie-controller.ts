@@ -42,8 +42,8 @@ export const zombieController: Scenario = {
     en: [
       'Broker 1 was the first to start, so it is the controller. A topic is created, and it is just telling the others when its process freezes: a long garbage collection, a virtual machine that is moved.',
       'ZooKeeper hears nothing more of broker 1 and ends its session; /controller goes with it. Another broker takes the place and raises the controller epoch to 2. It finds the new topic in ZooKeeper, tells everybody, and elects new leaders where broker 1 led.',
-      'Then broker 1 wakes up, and its cable to ZooKeeper is cut, so nobody can tell it what happened. For broker 1 no time has passed: it is the controller, it leads orders-0, and it goes on with its sentence. The others look at the epoch of what it says, 1, and answer STALE_CONTROLLER_EPOCH. Two brokers take themselves for the controller, and only one is obeyed.',
-      'The cable is whole again. ZooKeeper tells broker 1 that its session has expired; it resigns, registers anew and follows. What it took in as a leader of the past was never acknowledged, and is cut off.',
+      'Then broker 1 resumes, but its network link to ZooKeeper is cut, so it cannot learn what happened. It still acts as the controller and as the leader of orders-0. The other brokers see controller epoch 1 in its requests and respond with STALE_CONTROLLER_EPOCH. Two brokers act as the controller, but only one is accepted.',
+      'The network link is restored. Broker 1 learns that its session expired, so it resigns, registers again and becomes a follower. The records it appended as a stale leader were never acknowledged, and are truncated.',
     ].join('\n\n'),
     ko: [
       '브로커 1이 가장 먼저 시작했으므로 컨트롤러입니다. 토픽을 하나 만들고 다른 브로커들에게 막 알리던 참에 프로세스가 얼어붙습니다. 긴 가비지 컬렉션이나 가상 머신 이동 때 생기는 일입니다.',

@@ -41,10 +41,10 @@ export const zookeeperMajority: Scenario = {
   ],
   text: {
     en: [
-      'Two of the three ZooKeeper servers are killed. The one that is left has no majority and serves nobody.',
-      'Records flow on all the same: brokers know who leads and do not ask ZooKeeper for each record. A record sent now is committed and read.',
-      'But nothing can be decided. When broker 1 is killed too, orders-0 has no leader that lives, and nobody can elect one: sessions cannot even expire.',
-      'A majority comes back. The session of broker 1 runs out, the controller elects broker 2, and what was acknowledged is all there.',
+      'Two of the three ZooKeeper servers are killed. The remaining one has no quorum and stops serving clients.',
+      'Records keep flowing, because brokers already know the leaders and do not contact ZooKeeper for each record. A record sent now is committed and read.',
+      'But metadata cannot change. When broker 1 is killed too, orders-0 has no live leader and none can be elected. Sessions cannot even expire.',
+      'The quorum is restored. Broker 1’s session expires, the controller elects broker 2, and no acknowledged record is lost.',
     ].join('\n\n'),
     ko: [
       'ZooKeeper 서버 셋 가운데 둘이 죽습니다. 남은 하나는 과반수가 아니므로 아무에게도 응답하지 않습니다.',

@@ -52,7 +52,7 @@ test('Details counts the messages that the view omits', async () => {
   const { store, container } = await shown(<DetailsPanel />);
   const { nowUs, messages } = store.getState().view;
   act(() => applyView(store, { nowUs, unseenMessageCount: 700 }));
-  expect(container.querySelector('h3')?.textContent).toBe(`${messages.length + 700} messages under way`);
+  expect(container.querySelector('h3')?.textContent).toBe(`${messages.length + 700} messages in flight`);
 });
 
 test('redraws the traffic graph when the counts change at the same time', async () => {

@@ -76,7 +76,7 @@ describe('a run with legacy behaviour', () => {
       });
       await Promise.resolve();
     });
-    await press(labelled(/Not as in Kafka 3.9: 2 other rules/));
+    await press(labelled(/Differences from Kafka 3.9: 2 other rules/));
     const rules = Array.from(document.querySelectorAll('.old-rules li')).map((row) => row.textContent);
     expect(rules).toEqual([
       expect.stringMatching(/cuts its log.*KIP-101/),
@@ -92,7 +92,7 @@ describe('a run with legacy behaviour', () => {
 });
 
 test.each([
-  ['en', 'reaches 6×', 'Asked for 10×, this computer reaches 6×'],
+  ['en', 'reaches 6×', 'You chose 10×, but this computer only reaches 6×'],
   ['ko', '실제 6×', '10×를 요청했지만 이 컴퓨터에서는 6×로 실행됩니다'],
 ] as const)('shows the actual speed when it is below the requested one (%s)', async (language, text, hint) => {
   const { playground } = await show('failover', language);
@@ -224,7 +224,7 @@ describe('the page', () => {
 
   test("updates the stage's screen reader text", async () => {
     const { playground } = await show('failover');
-    const entry = (): string => labelled(/^The partition in words$/).textContent;
+    const entry = (): string => labelled(/^Partition summary$/).textContent;
     expect(entry()).toContain('Down: 1.');
     await act(() => playground.session.send({ type: 'killProcess', machine: 'b3' }));
     await act(() => new Promise((resolve) => setTimeout(resolve)));
@@ -257,9 +257,9 @@ describe('the page', () => {
   test('cuts and restores a network link with the keyboard', async () => {
     const { commands } = await show('failover');
     await press(labelled(/^Cable Broker 2 – Broker 3: whole/), 'Enter');
-    await press(menuItem('Cut the cable'));
+    await press(menuItem('Cut the link'));
     await press(labelled(/^Cable Broker 2 – Broker 3: cut/), ' ');
-    await press(menuItem('Heal the cable'));
+    await press(menuItem('Restore the link'));
     expect(commands.map((command) => command.type)).toEqual(['cutLink', 'healLink']);
   });
 
@@ -350,14 +350,14 @@ describe('the page', () => {
     const { playground, commands } = await show('failover');
     expect(playground.store.getState().clients).toBeNull();
     await press(labelled(/^producer producer-1/));
-    await press(menuItem('Look inside'));
+    await press(menuItem('Inspect'));
     const queues = Array.from(document.querySelectorAll('.accumulator li')).map((row) =>
       row.getAttribute('aria-label'),
     );
     expect(queues).toEqual([
-      'orders-0: 2 records wait, 1 are in flight to broker 2',
-      'orders-1: 8 records wait, 0 are in flight to broker 3',
-      'orders-2: 0 records wait, 0 are in flight to broker 2',
+      'orders-0: 2 records waiting, 1 in flight to broker 2',
+      'orders-1: 8 records waiting, 0 in flight to broker 3',
+      'orders-2: 0 records waiting, 0 in flight to broker 2',
     ]);
     const codec = Array.from(document.querySelectorAll('.choice button')).find((one) => one.textContent === 'gzip');
     await press(codec ?? document.body);
@@ -470,7 +470,7 @@ test('draws the latest branches on the timeline and links the rest to the branch
   expect(drawn().map((one) => one.textContent)).toEqual(['future 4', 'future 5', '+3']);
   await press(drawn()[0] ?? document.body);
   expect(gone).toEqual([4]);
-  await press(labelled(/3 futures that are not drawn/));
+  await press(labelled(/3 branches not drawn/));
   expect(document.querySelectorAll('.branch-list li')).toHaveLength(6);
 });
 

@@ -129,9 +129,9 @@ test('shows an expected data loss in the header and explains it in the checks', 
   expect(document.querySelector('.pill-short')?.textContent).toMatch(/checks pass$/);
   expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
   change(() => ({ lostRecordCount: 18 }));
-  expect(document.querySelector('.pill-short')?.textContent).toBe('Kafka allows this loss');
+  expect(document.querySelector('.pill-short')?.textContent).toBe('Data loss (expected)');
   expect(document.querySelector('.invariants')?.textContent).toMatch(
-    /acks=1.*unclean election.*power cut.*disk corrupts.*reload/,
+    /acks=1.*unclean leader election.*power fails.*corrupt replica/,
   );
   expect(document.querySelector('.invariants')?.textContent).not.toContain('older');
   change(({ invariants }) => ({ invariants: invariants.map((row, i) => ({ ...row, holds: i > 0 })) }));
@@ -147,8 +147,8 @@ test('does not describe a loss from a legacy Kafka bug as expected', async () =>
     </>,
   );
   change(() => ({ lostRecordCount: 1, hasLostToOldBug: true }));
-  expect(document.querySelector('.pill-short')?.textContent).toBe('A bug of older Kafka');
-  expect(document.querySelector('.invariants .note')?.textContent).toMatch(/had promised.*bug.*KIP-101/);
+  expect(document.querySelector('.pill-short')?.textContent).toBe('Data loss (old bug)');
+  expect(document.querySelector('.invariants .note')?.textContent).toMatch(/had guaranteed.*KIP-101.*bug/);
 });
 
 test('the screen reader text names no leader for an offline partition', async () => {
@@ -162,7 +162,7 @@ test('the screen reader text gives offsets, not record counts', async () => {
   const { change } = await show(<StageAnnouncer />);
   const water = (): string | null | undefined => document.querySelector('[role=status] p + p')?.textContent;
   wait(20_000);
-  expect(water()).toBe('Records below offset 16 are committed; the log ends at 20.');
+  expect(water()).toBe('Records below offset 16 are committed; the log end offset is 20.');
   const ends = { logStartOffset: 100, highWatermark: 148, logEndOffset: 148 };
   change(({ brokers, nowUs }) => ({
     nowUs: nowUs + 1_000_000,
@@ -170,7 +170,7 @@ test('the screen reader text gives offsets, not record counts', async () => {
   }));
   wait(20_000);
   wait(20_000);
-  expect(water()).toBe('The log is committed to its end, offset 148.');
+  expect(water()).toBe('All records are committed; the log end offset is 148.');
 });
 
 test('truncates a name again when a similar name appears', async () => {

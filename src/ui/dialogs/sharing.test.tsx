@@ -112,7 +112,7 @@ test('explains that a link from another engine version cannot be played', async 
     listener.failed({ kind: 'otherEngine', where: 'history', message: 'expected an epoch', atUs: 0, replayLink: null }),
   );
   expect(document.querySelector('[role=alert]')?.textContent).toContain(
-    'Another version of the engine made this link, and this one cannot play its run.',
+    'This link was created with a different engine version and cannot be replayed.',
   );
 });
 

@@ -20,7 +20,7 @@ export const configsKo = {
   valid: (values: string) => `가능한 값: ${values}`,
   sources: {
     kafka: 'Kafka 기본값',
-    timing: '교실용 시간 설정의 값',
+    timing: '슬로 모션 설정의 값',
     scenario: '시나리오의 값',
     cluster: '모든 브로커에 설정한 값',
     broker: '이 브로커에 설정한 값',

@@ -13,7 +13,7 @@ export const dialogsKo: Dictionary['dialog'] = {
   onTheWay: (api, to) => `${api} 요청이 ${to} 쪽으로 가고 있습니다…`,
   answerFrom: (api, from) => `${from}의 ${api} 응답이 오고 있습니다…`,
   heldUp: (api, peer) =>
-    `${api} 메시지가 ${peer} 쪽의 끊긴 선에 막혀 있습니다. 관리 클라이언트는 때가 되면 포기하고 다른 브로커에 묻습니다.`,
+    `${api} 메시지가 ${peer} 쪽 네트워크 연결이 끊겨 막혀 있습니다. 관리 클라이언트는 타임아웃 뒤 다른 브로커에 요청합니다.`,
   createTopic: '토픽 만들기',
   topicName: '이름',
   partitions: '파티션 수',
@@ -35,7 +35,7 @@ export const dialogsKo: Dictionary['dialog'] = {
   produce: '레코드 보내기',
   producer: '프로듀서',
   partition: '파티션',
-  anyPartition: '키에 따라, 또는 차례로',
+  anyPartition: '자동 (기본 파티셔너)',
   key: '키',
   value: '값',
   tombstone: '값 없음: 컴팩션 토픽에서 키를 지우는 툼스톤',

@@ -27,7 +27,7 @@ export const flowKo: Dictionary['flow'] = {
     sessionExpired: (brokerId) => `${brokerId}의 세션 만료`,
     leads: (key, epoch) => `${key} 리더, 에포크 ${epoch}`,
   },
-  fates: { underWay: '가는 중', taken: '도착함', lost: '유실: 받을 상대가 없었습니다', held: '끊긴 선에 막혀 있음' },
+  fates: { underWay: '가는 중', taken: '도착함', lost: '유실: 받을 상대가 없었습니다', held: '네트워크 연결이 끊겨 대기 중' },
   folded: (seconds, what) => `${seconds} 접힘: ${what}`,
   foldedNothing: '오간 메시지 없음',
   unfold: '펼치기',
@@ -63,7 +63,7 @@ export const flowKo: Dictionary['flow'] = {
     leads: (key) => `${key} 리더`,
     waits: '퍼거토리에서 대기',
     lost: '유실',
-    stale: '자기만 리더라고 믿음',
+    stale: '오래된 리더',
   },
   message: {
     request: (version, size) => `요청, 버전 ${version}, ${size}바이트`,

@@ -7,19 +7,19 @@ interface Dropped {
 
 /** English strings for dragging on the stage. */
 export const dragEn = {
-  cable: (from: string) => `The cable of ${from}.`,
+  cable: (from: string) => `Network link from ${from}.`,
   replica: (key: string, from: string) => `${key} of ${from}.`,
-  byPointer: 'Let go over another machine.',
-  byKeys: 'Tab to another machine, then Enter. Escape lets go.',
+  byPointer: 'Drop it on another machine.',
+  byKeys: 'Tab to another machine and press Enter. Escape cancels.',
   drops: {
-    cut: ({ from, to }: Dropped) => `Cut the cable ${from} – ${to}`,
-    heal: ({ from, to }: Dropped) => `Heal the cable ${from} – ${to}`,
+    cut: ({ from, to }: Dropped) => `Cut the link ${from} – ${to}`,
+    heal: ({ from, to }: Dropped) => `Restore the link ${from} – ${to}`,
     move: ({ from, to, key }: Dropped) => `Move ${key} from ${from} to ${to}`,
-    moveLead: ({ from, to, key }: Dropped) => `Move ${key} from ${from}, which leads it, to ${to}`,
+    moveLead: ({ from, to, key }: Dropped) => `Move ${key} from its leader ${from} to ${to}`,
     has: ({ to, key }: Dropped) => `${to} already has ${key}`,
-    noCable: ({ from, to }: Dropped) => `${from} and ${to} do not speak with each other`,
-    noBroker: ({ key }: Dropped) => `Only a broker can take ${key}`,
-    moving: ({ key }: Dropped) => `${key} is being moved already`,
+    noCable: ({ from, to }: Dropped) => `${from} and ${to} do not communicate`,
+    noBroker: ({ key }: Dropped) => `Only a broker can host ${key}`,
+    moving: ({ key }: Dropped) => `${key} is already being reassigned`,
   },
 };
 
@@ -28,5 +28,5 @@ export const zoomEn = {
   in: 'Zoom in',
   out: 'Zoom out',
   whole: 'Show all',
-  map: 'The whole stage, and the part of it that is in sight',
+  map: 'Overview of the stage and the visible area',
 };

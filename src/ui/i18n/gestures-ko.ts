@@ -3,13 +3,13 @@ import type { dragEn, zoomEn } from './gestures-en.ts';
 
 /** Korean strings for dragging on the stage. */
 export const dragKo: typeof dragEn = {
-  cable: (from) => `${from}의 케이블.`,
+  cable: (from) => `${from}의 네트워크 연결.`,
   replica: (key, from) => `${from}의 ${key}.`,
   byPointer: '다른 머신 위에서 놓으세요.',
   byKeys: 'Tab으로 다른 머신을 고르고 Enter를 누르세요. Esc는 취소입니다.',
   drops: {
-    cut: ({ from, to }) => `케이블 끊기: ${from} – ${to}`,
-    heal: ({ from, to }) => `케이블 잇기: ${from} – ${to}`,
+    cut: ({ from, to }) => `연결 끊기: ${from} – ${to}`,
+    heal: ({ from, to }) => `연결 복구: ${from} – ${to}`,
     move: ({ from, to, key }) => `${key} 옮기기: ${from} → ${to}`,
     moveLead: ({ from, to, key }) => `${key} 옮기기: ${from}(리더) → ${to}`,
     has: ({ to, key }) => `${to}에는 이미 ${withParticle(key, '(이)가')} 있습니다`,

@@ -4,140 +4,140 @@ import type { Explanations } from './terms.ts';
 export const glossaryEn: Explanations = {
   broker: {
     name: 'Broker',
-    text: 'A server of Kafka. It keeps replicas on its disk, answers producers and consumers, and copies from other brokers.',
+    text: 'A Kafka server. It stores replicas on disk, serves producers and consumers, and replicates from other brokers.',
   },
   controller: {
     name: 'Controller',
-    text: 'The one broker that decides for the cluster: it elects leaders and tells every broker of changes. Whoever first creates the znode /controller is it.',
+    text: 'The broker that manages the cluster: it elects leaders and notifies every broker of changes. The first broker to create the znode /controller becomes the controller.',
   },
   controllerEpoch: {
     name: 'Controller epoch',
-    text: 'It grows by one with each new controller. Brokers refuse orders that carry an older one, so a controller that was replaced can do no harm.',
+    text: 'A number that increases with each new controller. Brokers reject requests with an older one, so a former controller cannot change anything.',
   },
   topic: {
     name: 'Topic',
-    text: 'A named stream of records. It is cut into partitions, so that several brokers share its load.',
+    text: 'A named stream of records. It is split into partitions, so that several brokers share its load.',
   },
   partition: {
     name: 'Partition',
-    text: 'One part of a topic: a log to which records are only appended. Order holds within a partition, not between two of them.',
+    text: 'One part of a topic: an append-only log of records. Order is guaranteed within a partition, not across partitions.',
   },
   replica: {
     name: 'Replica',
-    text: 'A copy of a partition on one broker. One replica leads, the others follow and copy from it.',
+    text: 'A copy of a partition on one broker. One replica is the leader, and the followers replicate from it.',
   },
   leader: {
     name: 'Leader',
-    text: 'The replica that takes all writes of a partition, and usually all reads. When its broker dies, the controller elects another one out of the ISR.',
+    text: 'The replica that handles all writes to a partition, and usually all reads. If its broker fails, the controller elects a new leader from the ISR.',
   },
   follower: {
     name: 'Follower',
-    text: 'A replica that fetches from the leader, as a consumer would. It can take over when the leader is gone.',
+    text: 'A replica that fetches records from the leader, much like a consumer. It can take over if the leader fails.',
   },
   preferredLeader: {
     name: 'Preferred leader',
-    text: 'The replica that stands first in the list of replicas. Kafka gives it the lead back from time to time, so that leaders stay spread over the brokers.',
+    text: 'The first replica in a partition’s replica list. Kafka periodically returns leadership to it, to keep leaders balanced across brokers.',
   },
   uncleanElection: {
     name: 'Unclean election',
-    text: 'A replica outside the ISR becomes leader, because nobody in the ISR is alive. The partition works again, and committed records that this replica lacks are lost.',
+    text: 'A replica outside the ISR becomes the leader because every in-sync replica is down. The partition is available again, but committed records that this replica is missing are lost.',
   },
   isr: {
     name: 'ISR, the in-sync replicas',
-    text: 'The replicas that keep up with the leader, the leader included. A record is committed when all of them have it, and a new leader is taken from them.',
+    text: 'The replicas that are caught up with the leader, including the leader. A record is committed when all of them have it, and a new leader is elected from them.',
   },
   highWatermark: {
     name: 'High watermark',
-    text: 'Up to this offset every in-sync replica has the records. Consumers read only below it, because what is below survives the loss of the leader.',
+    text: 'The offset below which every in-sync replica has the records. Consumers read only below it, because those records survive a leader failure.',
   },
   logEndOffset: {
     name: 'Log end offset',
-    text: 'One past the last record in a replica: the offset that the next record gets. Between the high watermark and here, records are written but not committed.',
+    text: 'The offset that the next record in a replica will get. Records between the high watermark and this offset are written but not committed.',
   },
   leaderEpoch: {
     name: 'Leader epoch',
-    text: 'It grows when the controller elects or removes a leader, or changes the ISR or the replicas; a new controller first removes the dead and then elects, so it can jump by two or more. Every batch has it: so replicas find where their logs part.',
+    text: 'A number that increases when the controller elects or removes a leader, or changes the ISR or the replicas; a new controller removes failed brokers before it elects, so it can jump by two or more. Every batch carries it, so replicas can find where their logs diverge.',
   },
   truncation: {
     name: 'Truncation',
-    text: 'A replica cuts off the end of its log where it differs from the leader’s. Committed records go only if the leader lacks them, as after an unclean election or a power cut.',
+    text: 'A replica removes the end of its log where it diverges from the leader’s. Committed records are removed only if the leader is missing them, as after an unclean election or a power cut.',
   },
   log: {
     name: 'Log',
-    text: 'The records of a replica in the order of their offsets. New ones go to its end, and none is ever changed.',
+    text: 'A replica’s records in offset order. New records are appended to the end, and existing ones never change.',
   },
   segment: {
     name: 'Segment',
-    text: 'A log is cut into files, and each is a segment with its indexes. Kafka writes to the last one only, and deletes old ones as a whole.',
+    text: 'One of the files that a log is split into, with its indexes. Kafka writes only to the last segment, and deletes old segments whole.',
   },
   offset: {
     name: 'Offset',
-    text: 'The number of a record in its partition, from 0 on. It never changes, and a consumer remembers where it stands by it.',
+    text: 'The position of a record in its partition, starting at 0. It never changes, so consumers use it to track their progress.',
   },
   batch: {
     name: 'Record batch',
-    text: 'Records that travel and are stored together, with one checksum and one compression. Larger batches cost less for each record.',
+    text: 'Records that are sent, compressed, checksummed and stored together. Larger batches have less overhead per record.',
   },
   acks: {
     name: 'acks',
-    text: 'How much a producer waits for: 0 for nothing, 1 for the leader, all for every in-sync replica. Only with all does an answered record survive the leader, provided another replica was in sync, as min.insync.replicas=2 demands.',
+    text: 'Which acknowledgment a producer waits for: 0 for none, 1 for the leader, all for every in-sync replica. Only all guarantees that an acknowledged record survives a leader failure, provided another replica was in sync, as min.insync.replicas=2 requires.',
   },
   minIsr: {
     name: 'min.insync.replicas',
-    text: 'How many replicas must be in sync for a write with acks=all to be taken. With fewer, it gets NOT_ENOUGH_REPLICAS; records with acks=0 or 1 are still written, but not committed until enough are back.',
+    text: 'The number of in-sync replicas required to accept a write with acks=all. With fewer, the write fails with NOT_ENOUGH_REPLICAS; records with acks=0 or 1 are still written, but not committed until enough replicas are back.',
   },
   pageCache: {
     name: 'Page cache',
-    text: 'Memory in which the operating system keeps what was written to files. It outlives a killed process, and is gone when the power goes.',
+    text: 'Memory in which the operating system caches file data. It survives a killed process, but not a power cut.',
   },
   flush: {
     name: 'Flush',
-    text: 'The operating system is told to write to the disk what is only in its cache. Kafka seldom does this by itself: it relies on replicas on other machines.',
+    text: 'Writing data from the page cache to disk. Kafka rarely forces a flush, because it relies on replicas on other machines.',
   },
   checkpoint: {
     name: 'Checkpoint',
-    text: 'A small text file with an offset for each partition. A broker reads it at its start, to know from where its logs must be checked and what was committed.',
+    text: 'A small text file with one offset per partition. A broker reads it at startup to learn where log recovery starts and what was committed.',
   },
   retention: {
     name: 'Retention',
-    text: 'How long, or up to which size, a log keeps its records. Past that, whole segments are deleted, read or not.',
+    text: 'How long, or up to what size, a log retains records. Beyond that, whole segments are deleted, even if they were never read.',
   },
   compaction: {
     name: 'Compaction',
-    text: 'The cleaner keeps the newest record of each key and removes older ones. Offsets stay as they were, so holes remain.',
+    text: 'The log cleaner keeps the latest record for each key and removes older ones. Offsets do not change, so gaps remain.',
   },
   tombstone: {
     name: 'Tombstone',
-    text: 'A record with a key and no value: it says that the key is deleted. Compaction removes it last, when readers had time to see it.',
+    text: 'A record with a key and a null value, which marks the key as deleted. Compaction removes it later, after consumers have had time to read it.',
   },
   zooKeeper: {
     name: 'ZooKeeper',
-    text: 'A small group of servers that agree on a tree of data. Kafka 3.9 keeps there who is alive, who controls, and who leads each partition.',
+    text: 'A small group of servers that stores the cluster’s metadata. Kafka 3.9 uses it to track live brokers, the controller and partition leaders.',
   },
   znode: {
     name: 'Znode',
-    text: 'A node of ZooKeeper’s tree, with a path, some bytes and a version. Whoever writes can demand a version, so nobody overwrites unseen news.',
+    text: 'A node in ZooKeeper’s tree, with a path, data and a version. A write can require a specific version, so it cannot overwrite a change it has not seen.',
   },
   ephemeral: {
     name: 'Ephemeral znode',
-    text: 'A znode that disappears when the session of its creator ends. That is how the cluster learns that a broker or the controller is gone.',
+    text: 'A znode that is deleted when its creator’s session ends. This is how the cluster detects that a broker or the controller has failed.',
   },
-  watch: { name: 'Watch', text: 'A wish to be told once when a znode changes. After the news it must be set again.' },
+  watch: { name: 'Watch', text: 'A request to be notified once when a znode changes. It must be set again after each notification.' },
   session: {
     name: 'Session',
-    text: 'The tie between a broker and ZooKeeper, kept alive by pings. It ends when none arrives for zookeeper.session.timeout.ms, and only then does a dead broker count as dead.',
+    text: 'A broker’s relationship with ZooKeeper, kept alive by pings. It expires after zookeeper.session.timeout.ms without one, and only then is the broker considered down.',
   },
   quorum: {
     name: 'Quorum',
-    text: 'More than half of the ZooKeeper servers. Without it nothing can be written there, and the cluster keeps the leaders that it has.',
+    text: 'A majority of the ZooKeeper servers. Without a quorum, metadata cannot change, so the cluster keeps its current leaders.',
   },
   zombie: {
     name: 'Zombie',
-    text: 'A process that was replaced and does not know it, for example after a long pause. Epochs fence it, but a write names no leader epoch: a zombie leader still takes records with acks=0 or 1, which are then lost.',
+    text: 'A process that was replaced but has not noticed, for example after a long pause. Epochs fence it, but a Produce request has no leader epoch: a zombie leader still accepts records with acks=0 or 1, which are then lost.',
   },
   fencing: {
     name: 'Fencing',
-    text: 'Refusing whoever comes with an old epoch. It keeps a replaced controller or producer from writing, and a replaced leader from committing.',
+    text: 'Rejecting requests that carry a stale epoch. It keeps a replaced controller or producer from writing, and a replaced leader from committing.',
   },
   producer: {
     name: 'Producer',
@@ -145,7 +145,7 @@ export const glossaryEn: Explanations = {
   },
   consumer: {
     name: 'Consumer',
-    text: 'A client that reads records in the order of their offsets. It asks for them, the broker never pushes.',
+    text: 'A client that reads records in offset order. It fetches them; the broker never pushes.',
   },
   consumerGroup: {
     name: 'Consumer group',
@@ -153,66 +153,66 @@ export const glossaryEn: Explanations = {
   },
   coordinator: {
     name: 'Coordinator',
-    text: 'The broker that looks after a consumer group or a transaction. It leads the partition of __consumer_offsets or __transaction_state in which their state is kept.',
+    text: 'The broker that manages a consumer group or a transaction. It is the leader of the __consumer_offsets or __transaction_state partition that stores their state.',
   },
   rebalance: {
     name: 'Rebalance',
-    text: 'Partitions are shared out anew because a member came, left or fell silent. Members of the classic protocol join again, and one of them makes the plan.',
+    text: 'Reassigning a group’s partitions because a member joined, left or timed out. In the classic protocol, all members rejoin and one of them computes the assignment.',
   },
   generation: {
     name: 'Generation',
-    text: 'It grows by one with each rebalance of a group. A member with an older one cannot commit offsets any more.',
+    text: 'A number that increases with each rebalance of a group. A member from an older generation cannot commit offsets.',
   },
   assignor: {
     name: 'Assignor',
-    text: 'The rule by which a group’s partitions are shared among its members. Some spread evenly, some leave as much as possible where it was.',
+    text: 'The strategy that assigns a group’s partitions to its members. Some balance evenly, and some move as few partitions as possible.',
   },
   lag: {
     name: 'Lag',
-    text: 'How many records a group has still to read: the high watermark (LOG-END-OFFSET in Kafka’s tool) less the committed offset. It grows when consumers are slower than producers.',
+    text: 'How many records a group has yet to read: the high watermark (LOG-END-OFFSET in Kafka’s tool) minus the committed offset. It grows when consumers are slower than producers.',
   },
   heartbeat: {
     name: 'Heartbeat',
-    text: 'A short sign of life from a member to its coordinator. When none arrives for session.timeout.ms, the member is put out and the group rebalances.',
+    text: 'A periodic request that tells the coordinator a member is alive. After session.timeout.ms without one, the member is removed and the group rebalances.',
   },
   idempotence: {
     name: 'Idempotence',
-    text: 'A batch that is sent twice is written once. The broker knows it again by the producer id and the sequence number.',
+    text: 'A batch that is sent twice is written only once. The broker detects the duplicate by its producer id and sequence number.',
   },
   producerId: {
     name: 'Producer id',
-    text: 'A number that the cluster gives to an idempotent producer. With it brokers keep the sequences of different producers apart.',
+    text: 'A number that the cluster assigns to an idempotent producer. Brokers use it to track each producer’s sequence numbers.',
   },
   sequence: {
     name: 'Sequence number',
-    text: 'Counts the records of a producer for each partition. A repeat of one of the last five batches is a duplicate; any other number out of turn is refused.',
+    text: 'Numbers a producer’s records in each partition. A repeat of one of the last five batches is a duplicate; any other out-of-order number is rejected.',
   },
   transaction: {
     name: 'Transaction',
-    text: 'Records in several partitions, and the offsets read for them, that count all together or not at all. Markers in the logs say which it was.',
+    text: 'Writes to several partitions, and consumer offsets, that are committed or aborted atomically. Markers in the logs record the outcome.',
   },
   lastStableOffset: {
     name: 'Last stable offset',
-    text: 'Below it every transaction is decided. Consumers with isolation.level=read_committed read no further.',
+    text: 'The offset below which every transaction has been committed or aborted. Consumers with isolation.level=read_committed read no further.',
   },
   purgatory: {
     name: 'Purgatory',
-    text: 'Where a broker keeps requests that it cannot answer yet. A write with acks=all waits there for followers, a fetch for enough bytes.',
+    text: 'Where a broker holds requests that it cannot complete yet. A write with acks=all waits there for followers, and a fetch for enough bytes.',
   },
   reassignment: {
     name: 'Reassignment',
-    text: 'The replicas of a partition move to other brokers. New ones copy first, and the old ones leave when the new ones are in sync.',
+    text: 'Moving a partition’s replicas to other brokers. The new replicas catch up first, and then the old ones are removed.',
   },
   rack: {
     name: 'Rack',
-    text: 'Where a broker stands, as its config says. Kafka spreads replicas over racks, so that one power cut does not take them all.',
+    text: 'A broker’s location, set by broker.rack. Kafka spreads replicas across racks, so that one rack failure does not affect them all.',
   },
   metadata: {
     name: 'Metadata',
-    text: 'Who leads which partition, and where brokers are. The controller tells the brokers, and clients ask any broker when theirs is out of date.',
+    text: 'The cluster’s brokers and partition leaders. The controller sends it to the brokers, and clients request it from any broker when theirs is stale.',
   },
   linger: {
     name: 'linger.ms',
-    text: 'How long a producer waits for more records before it sends a batch that is not full. More waiting makes larger batches and later answers.',
+    text: 'How long a producer waits for more records before it sends a batch that is not full. Higher values give larger batches and higher latency.',
   },
 };

@@ -2,7 +2,7 @@
 export const glossaryUiEn = {
   title: 'Glossary',
   find: 'Find a term',
-  nothingFound: 'No such term.',
+  nothingFound: 'No matching terms.',
   inKafka: 'In Kafka:',
   openPanel: (panel: string) => `See it in ${panel}`,
 };

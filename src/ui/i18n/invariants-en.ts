@@ -3,27 +3,27 @@ import type { InvariantId } from '../../engine/invariants/invariant.ts';
 /** A one-sentence description of each invariant. The exceptions are listed in `engine/invariants/README.md`. */
 export const invariantsEn: Readonly<Record<InvariantId, string>> = {
   'one-leader-an-epoch': 'A partition has at most one leader in each leader epoch.',
-  'epochs-never-go-back': 'Epochs, and one leader’s high watermark, never go back.',
-  'isr-within-replicas': 'An ISR has the leader in it, and only replicas.',
+  'epochs-never-go-back': 'Epochs, and a leader’s high watermark, never decrease.',
+  'isr-within-replicas': 'The ISR contains the leader and only assigned replicas.',
   'committed-prefix': 'Below the high watermark, replicas have the same records.',
-  'log-matching': 'Replicas that share a batch share all that came before it.',
-  'acknowledged-records': 'What acks=all acknowledged is lost only by a fault that Kafka is known not to survive.',
-  'consumers-below-high-watermark': 'Consumers get nothing at or above the high watermark.',
+  'log-matching': 'Replicas that share a batch also share every earlier batch.',
+  'acknowledged-records': 'Records acknowledged with acks=all are lost only in failures that Kafka is known not to survive.',
+  'consumers-below-high-watermark': 'Consumers never read at or above the high watermark.',
   'groups-outlive-coordinators': 'A group’s new coordinator has every committed offset.',
   'one-owner-a-generation': 'In one generation of a group, no partition has two owners.',
   'delivery-as-configured': 'Consumers process and commit as they are configured to.',
-  'consumed-in-order': 'A consumer reads in the order of the log and leaves nothing out.',
-  'zookeeper-agreement': 'ZooKeeper’s servers agree on all that is committed.',
+  'consumed-in-order': 'A consumer reads in log order and skips nothing.',
+  'zookeeper-agreement': 'ZooKeeper servers agree on every committed transaction.',
   'znodes-keep-their-rules': 'Ephemeral znodes end with their sessions; versions count changes.',
-  'sequences-without-gaps': 'An idempotent producer’s sequence numbers have no gap and no repeat.',
+  'sequences-without-gaps': 'An idempotent producer’s sequence numbers have no gaps or duplicates.',
   'produced-in-order': 'An idempotent producer’s records keep their order.',
-  'read-committed': 'A transaction is all or nothing; read_committed shows none that is open or aborted.',
+  'read-committed': 'Transactions are atomic; read_committed consumers never see open or aborted ones.',
 };
 
 /** Explains why records can be lost while every invariant holds. */
 export const allowedLossEn =
-  'Records are lost, yet no check fails: Kafka did not promise to keep them. It may lose records with acks=1, after an unclean election, when a power cut comes before they reach the disk, or when the disk corrupts the copy that then leads. A reload of this page cuts the power of every machine.';
+  'Records were lost, but no check failed, because Kafka does not guarantee them in this case. Kafka can lose records with acks=1, after an unclean leader election, when the power fails before they reach the disk, or when a corrupt replica becomes the leader.';
 
 /** Explains a loss caused by legacy truncation behaviour. */
 export const oldBugLossEn =
-  'Records are lost that Kafka had promised to keep. This run plays an older Kafka, whose replicas could cut committed records from their logs: a bug, mended by KIP-101, KIP-279 and KIP-320. No check fails, because the checks expect it under those rules.';
+  'Records were lost that Kafka had guaranteed. This run simulates an older Kafka, whose replicas could truncate committed records. KIP-101, KIP-279 and KIP-320 fixed that bug. No check failed, because the checks expect the loss in that version.';

@@ -7,7 +7,7 @@ export const invariantsKo: typeof invariantsEn = {
   'isr-within-replicas': 'ISR에는 리더가 들어 있고, 복제본만 들어갑니다.',
   'committed-prefix': '하이워터마크 아래에서는 복제본들의 레코드가 같습니다.',
   'log-matching': '같은 배치를 가진 복제본들은 그 앞부분도 모두 같습니다.',
-  'acknowledged-records': 'acks=all로 승인된 레코드는 카프카가 견디지 못한다고 알려진 장애에서만 유실됩니다.',
+  'acknowledged-records': 'acks=all로 ack를 받은 레코드는 카프카가 견디지 못한다고 알려진 장애에서만 유실됩니다.',
   'consumers-below-high-watermark': '컨슈머는 하이워터마크 아래의 레코드만 받습니다.',
   'groups-outlive-coordinators': '그룹의 새 코디네이터는 커밋된 오프셋을 모두 알고 있습니다.',
   'one-owner-a-generation': '그룹의 한 세대에서 한 파티션을 두 멤버가 맡지 않습니다.',
@@ -23,7 +23,7 @@ export const invariantsKo: typeof invariantsEn = {
 
 /** Explains why records can be lost while every invariant holds. */
 export const allowedLossKo =
-  '레코드를 잃었지만 실패한 검사는 없습니다. 카프카가 보장하지 않는 경우이기 때문입니다. acks=1로 보냈거나, 언클린 선출이 있었거나, 디스크에 기록되기 전에 전원이 나갔거나, 디스크에서 손상된 복제본이 리더가 되면 잃을 수 있습니다. 이 페이지를 새로 고치면 모든 머신의 전원이 나갑니다.';
+  '레코드를 잃었지만 실패한 검사는 없습니다. 카프카가 보장하지 않는 경우이기 때문입니다. acks=1로 보냈거나, 언클린 선출이 있었거나, 디스크에 기록되기 전에 전원이 나갔거나, 디스크에서 손상된 복제본이 리더가 되면 잃을 수 있습니다.';
 
 /** Explains a loss caused by legacy truncation behaviour. */
 export const oldBugLossKo =

@@ -20,41 +20,41 @@ export interface LegacyStrings {
 }
 
 export const legacyEn: LegacyStrings = {
-  pill: (count: number) => (count === 1 ? '1 other rule' : `${count} other rules`),
-  pillShort: (count: number) => `${count} other`,
-  title: 'Not as in Kafka 3.9',
-  note: 'Kafka 3.9 does otherwise; the scenario asks for these.',
-  playToday: 'Play the same by the rules of 3.9',
+  pill: (count: number) => (count === 1 ? '1 rule differs' : `${count} rules differ`),
+  pillShort: (count: number) => `${count} differ`,
+  title: 'Differences from Kafka 3.9',
+  note: 'This scenario uses behavior that differs from Kafka 3.9.',
+  playToday: 'Replay with Kafka 3.9 behavior',
   truncation: {
     highWatermark: [
-      'A follower of a new leader cuts its log to its own high watermark.',
+      'After a leader change, a follower truncates its log to its own high watermark.',
       'up to 0.10.2, before KIP-101',
     ],
     epochEnd: [
-      'A follower asks once where its latest leader epoch ends at the leader, and cuts its log there.',
+      'A follower asks the leader once for the end offset of its latest leader epoch, and truncates there.',
       '0.11 to 1.1, before KIP-279',
     ],
     commonEpoch: [
-      'Before it fetches, a follower asks where epochs end at the leader until both know the epoch.',
+      'Before fetching, a follower requests epoch end offsets until it finds a leader epoch that both logs share.',
       '2.0 to 2.6',
     ],
   },
   fencesLeaderEpochs: [
-    'Requests name no leader epoch: nobody notices that a leader or a follower is out of date.',
+    'Requests carry no leader epoch, so a stale leader or follower is not detected.',
     'up to 2.0, before KIP-320',
   ],
   isrWriter: [
-    'Leaders write the ISR to ZooKeeper themselves, and the controller reads of it later.',
+    'Leaders write the ISR directly to ZooKeeper, and the controller reads it later.',
     'up to 2.6, before KIP-497',
   ],
   fencesBrokerEpochs: [
-    'A broker that is back before the controller looks was never away to it.',
+    'The controller can miss a quick broker restart.',
     'up to 2.1, before KIP-380',
   ],
-  uncleanByDefault: ['unclean.leader.election.enable is true unless it is set.', 'up to 0.10.2'],
+  uncleanByDefault: ['unclean.leader.election.enable defaults to true.', 'up to 0.10.2'],
   consumerGroupProtocol: [
-    'Groups may use the next generation protocol (KIP-848): their coordinator assigns, and nobody has to stop.',
+    'Groups can use the consumer protocol (KIP-848): the coordinator assigns partitions and the group keeps reading.',
     '3.9 with KRaft only; here with ZooKeeper',
   ],
-  holdsBelowMinIsr: ['The high watermark rises even while the ISR is smaller than min.insync.replicas.', 'up to 3.6'],
+  holdsBelowMinIsr: ['The high watermark advances even while the ISR is smaller than min.insync.replicas.', 'up to 3.6'],
 };

@@ -2,7 +2,7 @@ import type { lessonsEn } from './lessons-en.ts';
 
 export const lessonsKo: typeof lessonsEn = {
   title: '레슨',
-  hint: '진짜 클러스터에서 2분 안에 끝납니다. 먼저 예측하고, 직접 해 보고, 결과를 확인하세요.',
+  hint: '시뮬레이션 클러스터에서 몇 분이면 끝납니다. 먼저 예측하고, 직접 해 보고, 결과를 확인하세요.',
   byOrder: '순서대로',
   byQuestion: '질문으로 찾기',
   done: (count, all) => `${all}개 중 ${count}개 완료`,
@@ -44,7 +44,7 @@ export const lessonsKo: typeof lessonsEn = {
   recordedHint:
     '두 시계 모두 서로 대응하는 동작을 0초로 잡았습니다. 기록된 브로커의 타임아웃은 카프카 기본값이고, replica.lag.time.max.ms만 10초입니다.',
   recordedAlone: '기록과 다른 방법으로 풀었기 때문에 이번 실행은 나란히 보여 주지 않습니다.',
-  real: '실제 카프카',
+  real: '실제 Kafka',
   here: '여기',
   write: '레슨 쓰기',
   writeHint:

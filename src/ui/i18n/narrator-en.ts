@@ -1,9 +1,9 @@
 /** English strings for the greeting, the narrator, the event log and the stage's screen reader text. */
 export const greetingEn = {
   steps: [
-    'Records land in the tanks dry, and may still be lost. Water rises over them once they are committed.',
-    'Press a broker to stop it, kill it or cut its cable, and watch who leads next.',
-    'Drag the line below to go back in time. Whatever puzzles you: ask Why?',
+    'A Kafka cluster is simulated here. Each column is a partition replica; records turn blue once committed.',
+    'Click a broker to stop it, kill it or cut its network, and watch the leader election.',
+    'Drag the timeline to go back in time. Click Why? to see what caused any event.',
   ] as readonly string[],
   next: 'Next',
   done: 'Got it',
@@ -12,13 +12,13 @@ export const greetingEn = {
 
 export const narratorEn = {
   label: 'Narrator',
-  quiet: 'Press play. Whatever is worth a word is told here.',
-  nothingNew: 'Nothing new just now. What happened earlier is under Events.',
+  quiet: 'Press Play. Important events are described here.',
+  nothingNew: 'No new events. Earlier ones are under Events.',
   why: 'Why?',
   alike: (count: number) => (count === 1 ? 'There was one similar event.' : `There were ${count} similar events.`),
   /** The line break applies where space is short. */
   passedOver: (count: number) => `${count} more\n${count === 1 ? 'event' : 'events'}`,
-  passedOverHint: 'while you read: open the log',
+  passedOverHint: 'Open the event log',
   logSubject: 'Kind',
   logMachine: 'Machine',
   logPartition: 'Partition',
@@ -26,7 +26,7 @@ export const narratorEn = {
   anySubject: 'kind',
   anyMachine: 'machine',
   anyPartition: 'partition',
-  noneFound: 'No sentence is like that.',
+  noneFound: 'No matching events.',
   showAll: 'Show all',
   earlier: (count: number) => `Show ${count} earlier`,
   toMoment: 'Show this moment',
@@ -42,28 +42,28 @@ export const narratorEn = {
     transactions: 'transactions',
   },
   standing: {
-    whole: 'All copies are in sync.',
-    lost: (count: number) => `${count} acknowledged ${count === 1 ? 'record is' : 'records are'} lost.`,
-    undecidable: 'No ZooKeeper majority: nothing can be decided.',
+    whole: 'All replicas are in sync.',
+    lost: (count: number) => `${count} acknowledged ${count === 1 ? 'record was' : 'records were'} lost.`,
+    undecidable: 'No ZooKeeper quorum: metadata cannot change.',
     leaderless: (key: string, isDecidable: boolean) =>
-      `${key}: no leader${isDecidable ? ' answers.' : ', none can be chosen.'}`,
+      `${key} is unavailable: ${isDecidable ? 'its leader is down.' : 'no leader can be elected.'}`,
     manyLeaderless: (count: number, isDecidable: boolean) =>
-      `${count} partitions: no leader${isDecidable ? ' answers.' : ', none can be chosen.'}`,
+      `${count} partitions are unavailable: ${isDecidable ? 'their leaders are down.' : 'no leader can be elected.'}`,
     belowMinIsr: (what: string, inSync: number, wanted: number) =>
       `${what}: ${inSync} in sync, ${wanted} needed for acks=all.`,
     waiting: (what: string, ids: readonly number[]) =>
-      `${what}: commits wait for ${ids.length === 1 ? `broker ${ids[0]}` : `${ids.length} brokers`}.`,
+      `${what}: commits are waiting for ${ids.length === 1 ? `broker ${ids[0]}` : `${ids.length} brokers`}.`,
     underReplicated: (what: string, inSync: number, wanted: number) =>
-      `${what}: ${inSync} of ${wanted} copies in sync.`,
+      `${what}: under-replicated (${inSync} of ${wanted} replicas in sync).`,
     partitions: (count: number) => `${count} partitions`,
   },
-  stageLabel: 'The partition in words',
-  leads: (key: string, broker: number, epoch: number) => `${key}: broker ${broker} leads in epoch ${epoch}.`,
+  stageLabel: 'Partition summary',
+  leads: (key: string, broker: number, epoch: number) => `${key}: broker ${broker} is the leader in leader epoch ${epoch}.`,
   nobodyLeads: (key: string) => `${key} has no leader.`,
   inSync: (brokers: string) => `In sync: ${brokers}.`,
   committed: (highWatermark: number, end: number) =>
     highWatermark === end
-      ? `The log is committed to its end, offset ${end}.`
-      : `Records below offset ${highWatermark} are committed; the log ends at ${end}.`,
+      ? `All records are committed; the log end offset is ${end}.`
+      : `Records below offset ${highWatermark} are committed; the log end offset is ${end}.`,
   brokersDown: (brokers: string) => `Down: ${brokers}.`,
 };

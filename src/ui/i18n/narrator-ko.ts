@@ -3,9 +3,9 @@ import type { Dictionary } from './en.ts';
 
 export const greetingKo: Dictionary['greeting'] = {
   steps: [
-    '탱크에 막 들어온 마른 레코드는 아직 사라질 수 있습니다. 커밋되면 그 위로 물이 차오릅니다.',
-    '브로커를 눌러 멈추거나 강제 종료하거나 선을 끊어 보세요. 다음 리더가 누가 되는지 보입니다.',
-    '아래 선을 끌면 과거로 돌아갑니다. 궁금한 것이 있으면 "왜?"를 누르세요.',
+    '카프카 클러스터 시뮬레이션입니다. 기둥 하나가 파티션 복제본이고, 커밋된 레코드는 파란색이 됩니다.',
+    '브로커를 눌러 종료하거나 네트워크를 끊어 보세요. 다음 리더가 누가 되는지 보입니다.',
+    '타임라인을 끌면 과거로 돌아갑니다. 궁금한 것이 있으면 "왜?"를 누르세요.',
   ],
   next: '다음',
   done: '알겠습니다',
@@ -44,7 +44,7 @@ export const narratorKo: Dictionary['narrator'] = {
   },
   standing: {
     whole: '모든 복제본이 동기화되어 있습니다.',
-    lost: (count) => `승인된 레코드 ${count}개를 잃었습니다.`,
+    lost: (count) => `ack를 받은 레코드 ${count}개를 잃었습니다.`,
     undecidable: 'ZooKeeper 과반수가 없어 아무것도 결정할 수 없습니다.',
     leaderless: (key, isDecidable) =>
       `${key}: ${isDecidable ? '응답하는 리더가 없습니다.' : '리더가 없고, 뽑을 수도 없습니다.'}`,

@@ -2,7 +2,7 @@ import type { Dictionary } from './en.ts';
 
 /** Korean strings for the command palette and keyboard shortcuts. */
 export const paletteKo: Dictionary['palette'] = {
-  title: '명령',
+  title: '터미널',
   find: '할 일을 찾거나 카프카 명령을 입력하세요',
   nothingFound: '그런 이름의 명령이 없습니다.',
   more: (count) => `${count}개 더 →`,
@@ -11,14 +11,14 @@ export const paletteKo: Dictionary['palette'] = {
   record: '보낼 레코드',
   lineHint: 'Enter로 실행, Tab으로 자동 완성, ↑로 이전 명령을 불러옵니다.',
   actionHint: 'Enter로 실행, ↑와 ↓로 고릅니다. kafka-로 시작하면 터미널처럼 실행됩니다.',
-  inPast: '지금은 과거를 보고 있습니다. 여기서 무언가 하면 다른 미래가 시작됩니다.',
+  inPast: '지금은 과거를 보고 있습니다. 여기서 조작하면 새 분기가 시작됩니다.',
   done: '완료',
   commandLine: '명령줄',
   cluster: '클러스터',
   page: '화면',
   time: '시간',
   panels: '패널',
-  cable: (from, to) => `선 ${from} – ${to}`,
+  cable: (from, to) => `네트워크 연결 ${from} – ${to}`,
   speed: (speed) => `속도 ${speed}배`,
   timing: (name) => `${name} 시간 설정으로 새로 시작`,
   focus: '이 파티션 보기',
@@ -40,7 +40,7 @@ export const shortcutsKo: Dictionary['shortcuts'] = {
   does: {
     palette: '모든 명령과 카프카 명령줄',
     sheet: '단축키 목록',
-    glossary: '용어집',
+    glossary: '용어 설명',
     play: '재생 / 일시 정지',
     next: '다음 이벤트로',
     previous: '이전 이벤트로',
@@ -53,7 +53,7 @@ export const shortcutsKo: Dictionary['shortcuts'] = {
     leave: '열린 메뉴 닫기, 선택 해제',
     move: '누를 수 있는 다음 항목으로',
     open: '누르기: 머신과 파티션은 메뉴가 열립니다. 용어 설명은 머신 메뉴에 있습니다',
-    carry: '머신이나 복제본에서: 선이나 복제본을 집어 들고, Tab으로 다른 머신에 가서 Enter',
+    carry: '머신이나 복제본에서: 네트워크 연결이나 복제본을 집어 들고, Tab으로 다른 머신에 가서 Enter',
     zoom: '클러스터 화면에서: 확대와 축소, 화살표 키로 이동',
     whole: '클러스터 화면에서: 전체 보기',
     scrub: '타임라인에서 앞뒤로 이동, Shift와 함께 누르면 이벤트 단위로',

@@ -1,14 +1,14 @@
 /** English strings for the loading and failure states. */
 export const runStatesEn = {
   loading: 'Starting the cluster…',
-  loadingHint: 'Each machine starts in a Worker of its own.',
-  wasHidden: 'While this tab was hidden, the cluster stood still. It goes on from there.',
-  offline: 'There is no network now. The cluster goes on: all of it runs in this tab.',
-  memory: 'This run lives in memory only',
+  loadingHint: 'Everything runs in your browser.',
+  wasHidden: 'The cluster was paused while this tab was hidden, and has now resumed.',
+  offline: 'You are offline. The cluster keeps running, because it runs entirely in this tab.',
+  memory: 'This run is in memory only',
   memoryReasons: {
-    refused: 'this browser does not let the page store anything',
-    'second-tab': 'another tab holds the stored run',
-    full: 'the browser has no room left',
+    refused: 'this browser blocks storage',
+    'second-tab': 'another tab is using the stored run',
+    full: 'the browser’s storage is full',
     failed: 'storage failed',
   },
   evicted:
@@ -18,39 +18,39 @@ export const runStatesEn = {
   memoryLost: (since: string) =>
     `Storage had failed at ${since}, and what came after that was in memory only: the run goes on from what had been stored before.`,
   momentEqual: (hash: string) =>
-    `The moment of the link: this engine came to the same state (trace hash ${hash}). Press Play to go on.`,
+    `Paused at the shared moment (trace hash ${hash}). Press Play to continue.`,
   momentDiffers: (moment: { said: string; came: string; otherEngine: boolean }) =>
-    `The moment of the link, but not the same state: the link says trace hash ${moment.said}, this engine came to ${moment.came}.${moment.otherEngine ? ' Another version of the engine made the link.' : ''} You can play on from here: it is a run of its own.`,
+    `This run differs from the one that was shared: the link has trace hash ${moment.said}, but the replay produced ${moment.came}.${moment.otherEngine ? ' The link was created with a different engine version.' : ''} You can still continue from here.`,
   momentUnknown:
-    'Another version of the engine made this link, which does not say what state it led to: this run may be another one.',
-  momentBranch: (name: string, fork: string) => `Branch “${name}”, which left its run at ${fork}.`,
+    'This link was created with a different engine version and has no trace hash, so this run may differ from the original.',
+  momentBranch: (name: string, fork: string) => `Branch “${name}”, created at ${fork}.`,
   passedOver: (count: number, first: string, at: string) =>
     count === 1
-      ? `A command of the link made no sense here and was passed over: ${first} at ${at}.`
-      : `${count} commands of the link made no sense here and were passed over, the first of them ${first} at ${at}.`,
+      ? `One command in the link could not be applied and was skipped: ${first} at ${at}.`
+      : `${count} commands in the link could not be applied and were skipped. The first was ${first} at ${at}.`,
   failedTitle: 'This run has stopped',
   failedKinds: {
-    assertion: 'The engine found a mistake of its own.',
-    storage: 'The storage behind the disks failed. Kafka has nothing to do with it.',
-    divergence: 'A machine and its replay disagree.',
-    otherEngine: 'Another version of the engine made this link, and this one cannot play its run.',
-    worker: 'A part of Highwater did not load, or this browser does not let it run.',
+    assertion: 'The engine hit an internal error.',
+    storage: 'The browser storage behind the simulated disks failed. This is not a Kafka failure.',
+    divergence: 'A machine’s state differs from its replay.',
+    otherEngine: 'This link was created with a different engine version and cannot be replayed.',
+    worker: 'Part of Highwater failed to load, or this browser blocked it.',
   },
   failedWhere: 'where',
   failedWhen: 'when',
   linkRefused: 'This link cannot be opened',
   linkRefusedAt: (place: number) =>
-    `It cannot be read from character ${place} on. The run behind is not touched by it. Technical detail:`,
-  runBehind: 'Go to the run behind',
+    `The link is invalid from character ${place}. Your current run is not affected. Technical detail:`,
+  runBehind: 'Back to the current run',
   replay: 'Replay this run',
-  newRun: 'Start anew',
-  inMemory: 'Go on in memory',
+  newRun: 'Start a new run',
+  inMemory: 'Continue in memory',
   copyLink: 'Copy the link',
-  crashed: 'The page itself failed',
-  crashedHint: 'The run is kept; reload to go on.',
+  crashed: 'The page crashed',
+  crashedHint: 'Your run is saved. Reload to continue.',
   reload: 'Reload',
-  refusedCommand: 'Refused',
+  refusedCommand: 'Rejected',
   dismiss: 'Dismiss',
   newerVersion:
-    'A newer Highwater is here. It takes over when the last tab of this one is closed; your run is left alone until then.',
+    'A new version of Highwater is available. It will be used after you close all Highwater tabs; your run is not affected until then.',
 };

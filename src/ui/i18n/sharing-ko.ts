@@ -65,7 +65,7 @@ export const sharingKo: Dictionary['sharing'] = {
   pictureTheme: '그림 테마',
   themes: { dark: '어둡게', light: '밝게' },
   noStage: '지금은 무대가 보이지 않습니다. 먼저 무대로 돌아가세요.',
-  compose: '진짜 클러스터',
+  compose: 'Docker Compose 파일',
   composeHint:
     'docker compose용 파일입니다. 브로커, 토픽, 복제본, 클라이언트가 똑같은 ZooKeeper 모드의 Apache Kafka 3.9입니다.',
 };

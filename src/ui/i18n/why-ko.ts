@@ -14,7 +14,7 @@ export const whyKo: Dictionary['why'] = {
   showEvent: '언제 어디서 일어났는지 보기',
   showMessage: (api, from, to) => `메시지 보기: ${api}, ${from} → ${to}`,
   machineHint: '무엇을 기다리는지, 무슨 일이 있었는지',
-  water: '왜 물이 거기까지 찼나요?',
+  water: '하이워터마크가 왜 여기에 있나요?',
   leader: '왜 이 리더인가요?',
   lost: '왜 레코드가 유실되었나요?',
   eachLoss: '유실마다 원인이 따로 있습니다',

@@ -78,30 +78,30 @@ function narrated(views: readonly View[], speed: number): readonly string[] {
 describe('failover narration', () => {
   test('narrates every step in the default scenario', () => {
     expect(narrated(FIRST_LOOK, 1)).toEqual([
-      'Broker 1 was killed (SIGKILL): orders-0 has lost its leader. producer-1 cannot reach it and keeps trying.',
-      'The ZooKeeper session of broker 1 expired; gone with it: /brokers/ids/1, /controller.',
-      'Broker 2 is the controller, controller epoch 2.',
-      'The controller chose broker 2 to lead orders-0 in epoch 2, from the ISR. The old leader was removed in epoch 1.',
-      'Broker 1 starts.',
-      'Broker 1 caught up and is in the ISR of orders-0: 2, 3, 1.',
-      'Broker 1 caught up and is in the ISR of orders-0: 2, 3, 1. It also joined the ISR of orders-1, orders-2.',
+      'Broker 1 was killed (SIGKILL): orders-0 lost its leader. producer-1 cannot reach it and is retrying.',
+      'The ZooKeeper session of broker 1 expired; ephemeral znodes deleted: /brokers/ids/1, /controller.',
+      'Broker 2 became the controller in controller epoch 2.',
+      'The controller elected broker 2 as the leader of orders-0 in leader epoch 2, from the ISR. The old leader was removed in leader epoch 1.',
+      'Broker 1 is starting.',
+      'The ISR for orders-0 expanded to [2, 3, 1]: broker 1 caught up.',
+      'The ISR for orders-0 expanded to [2, 3, 1]: broker 1 caught up. It also joined the ISR for orders-1, orders-2.',
     ]);
   });
 
   test.each([1, 2, 4, 16])('skips no key event of the focused partition at %s times speed', (speed) => {
     for (const views of [FIRST_LOOK, KILL_THE_LEADER])
       expect(narrated(views, speed).join('\n')).toMatch(
-        /orders-0 has lost its leader.*session of broker 1 expired.*to lead orders-0.*in the ISR of orders-0/s,
+        /orders-0 lost its leader.*session of broker 1 expired.*as the leader of orders-0.*ISR for orders-0 expanded/s,
       );
   });
 
   test('narrates the focused partition first when paused', () => {
     expect(pausedAt(37_000, 'orders-0')).toMatch(/^orders-0 has no leader/);
     expect(pausedAt(37_000, 'orders-1')).toBe(
-      'Broker 1 is out of the ISR of orders-1; it is now 2, 3. It also left the ISR of orders-2.',
+      'The ISR for orders-1 shrank to [2, 3]: broker 1 was removed. It also left the ISR for orders-2.',
     );
     expect(pausedAt(62_000, 'orders-2')).toMatch(
-      /ISR of orders-2: 3, 2, 1. It also joined the ISR of orders-0, orders-1.$/,
+      /ISR for orders-2 expanded to \[3, 2, 1\]: broker 1 caught up. It also joined the ISR for orders-0, orders-1.$/,
     );
     expect(pausedAt(62_000, 'orders-0', 'ko')).toMatch(
       /orders-0의 ISR에.* orders-1, orders-2의 ISR에도 들어왔습니다.$/,
@@ -114,7 +114,7 @@ describe('failover narration', () => {
     const now = hearing(FIRST_LOOK[0], 'orders-0');
     const producers = now.cluster.producers.map((row) => ({ ...row, process: 'paused' }) as const);
     expect(textOf(nextNarration(NO_NARRATION, { ...now, cluster: { ...now.cluster, producers } }))).toMatch(
-      /has lost its leader\.$/,
+      /lost its leader\.$/,
     );
   });
 
@@ -133,11 +133,11 @@ describe('failover narration', () => {
     const refusals = filterLog(
       servers,
       FIRST_LOOK.at(-1)?.events ?? [],
-      { ...NO_FILTER, text: 'refuses Produce' },
+      { ...NO_FILTER, text: 'rejected a Produce' },
       'en',
     );
     expect(refusals.map((entry) => plainText(narrate(servers, 'en', entry))).at(-1)).toContain(
-      'REQUEST_TIMED_OUT (acks=all waited in vain for a replica in the ISR)',
+      'REQUEST_TIMED_OUT (acks=all timed out waiting for an in-sync replica)',
     );
   });
 });
@@ -167,13 +167,13 @@ describe('narration accuracy', () => {
   test("narrates the next leader's failure even if it comes between an election and a start", () => {
     const start: TimedAction = [41, { type: 'start', machine: 'b2' }];
     expect(narrated(viewsOf(sceneOf([kill('b1'), kill('b2', 40), start])), 1).join('\n')).toMatch(
-      /chose broker 2.*Broker 2 was killed .*lost its leader/s,
+      /elected broker 2.*Broker 2 was killed .*lost its leader/s,
     );
   });
 
   test('reports a reconnect to another ZooKeeper server, but not a first session', () => {
     const views = viewsOf(sceneOf([kill('zk1')]), 30_000);
-    expect(narrated(views, 1).at(-1)).toBe('Broker 3 is connected to ZooKeeper again, in the same session.');
+    expect(narrated(views, 1).at(-1)).toBe('Broker 3 reconnected to ZooKeeper in the same session.');
     expect(views.at(-1)?.events.filter(({ event }) => event.type === 'ZooKeeperSessionBack')).toHaveLength(1);
   });
 
@@ -187,7 +187,7 @@ describe('narration accuracy', () => {
     );
     const said = (language: Language): string =>
       textOf(nextNarration(NO_NARRATION, hearing(views.at(-1), 'orders-1', language)), language);
-    expect(said('en')).toBe('Broker 2 is disconnected from ZooKeeper and tries to reconnect.');
+    expect(said('en')).toBe('Broker 2 is disconnected from ZooKeeper and is trying to reconnect.');
     expect(said('ko')).toMatch(/다시 연결을 시도합니다.$/);
   });
 
@@ -197,7 +197,7 @@ describe('narration accuracy', () => {
       expect.stringContaining('producer-2 cannot reach it'),
     ]);
     expect(narrated(viewsOf(sceneOf([kill('b1')], producersWith({ keyCount: 1 })), 31_000), 1)).toEqual([
-      expect.stringMatching(/has lost its leader\.$/),
+      expect.stringMatching(/lost its leader\.$/),
     ]);
   });
 
@@ -207,13 +207,13 @@ describe('narration accuracy', () => {
       { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: null, value: 'a' },
     ];
     const views = viewsOf(sceneOf([kill('b1'), byHand], producersWith({ keyCount: 1 })), 30_000);
-    expect(narrated(views, 1)).toEqual([expect.stringMatching(/leader\.$/), expect.stringMatching(/keeps trying\.$/)]);
+    expect(narrated(views, 1)).toEqual([expect.stringMatching(/leader\.$/), expect.stringMatching(/is retrying\.$/)]);
   });
 
   test('names only the broker that left or joined for other partitions, since their ISRs may differ', () => {
     const topics = [{ ...ordersTopic(3), replicationFactor: 2, assignment: { 0: [1, 3], 1: [2, 3], 2: [1, 2] } }];
     expect(narrated(viewsOf(sceneOf([kill('b3')], { topics }), 36_000), 1)).toContain(
-      'Broker 3 is out of the ISR of orders-0; it is now 1. It also left the ISR of orders-1.',
+      'The ISR for orders-0 shrank to [1]: broker 3 was removed. It also left the ISR for orders-1.',
     );
   });
 
@@ -228,8 +228,8 @@ describe('narration accuracy', () => {
       ),
       1,
     );
-    expect(read[1]).toMatch(/^Broker 2 ended with code 1: Shutdown broker because all log dirs/);
-    expect(read.indexOf('Broker 2 starts.')).toBe(read.length - 1);
+    expect(read[1]).toMatch(/^Broker 2 exited with code 1: Shutdown broker because all log dirs/);
+    expect(read.indexOf('Broker 2 is starting.')).toBe(read.length - 1);
   });
 
   test('reports a lost leader once if it is killed and then powered off', () => {
@@ -245,7 +245,7 @@ describe('narration accuracy', () => {
     for (const partition of [0, 1, 2]) {
       const reading = nextNarration(NO_NARRATION, hearing(view, `orders-${partition}`));
       expect(textOf(reading)).toContain(
-        `Broker ${partition + 1} was killed (SIGKILL): orders-${partition} has lost its leader.`,
+        `Broker ${partition + 1} was killed (SIGKILL): orders-${partition} lost its leader.`,
       );
       expect(reading.alike).toBe(2);
     }

@@ -28,7 +28,7 @@ describe('command palette', () => {
     expect(named('zk1', en.menu.pause)).toBe(true);
     expect(named('orders-0', en.operator.elect)).toBe(true);
     expect(named('Topic orders', en.operator.deleteTopic)).toBe(true);
-    expect(named('Cable b2 – b3', en.menu.cut)).toBe(true);
+    expect(named('Network link b2 – b3', en.menu.cut)).toBe(true);
     expect(new Set(actions.map(({ id }) => id)).size).toBe(actions.length);
   });
 
@@ -37,7 +37,7 @@ describe('command palette', () => {
     const korean = paletteActions(playground, ko);
     const english = paletteActions(playground, en);
     expect(findActions(english, [], 'kill 2')[0]).toMatchObject({ about: 'Broker 2', text: 'Kill' });
-    expect(findActions(korean, english, 'kill 2')[0]).toMatchObject({ about: '브로커 2', text: ko.menu.kill });
+    expect(findActions(korean, english, 'broker 2 killed')[0]).toMatchObject({ about: '브로커 2', text: ko.menu.kill });
     expect(findActions(korean, english, '강제 3')[0]).toMatchObject({ about: '브로커 3', text: ko.menu.kill });
     for (const wanted of ['delete records', en.panel.deleteRecords])
       expect(findActions(english, [], wanted)[0]?.text).toBe(en.panel.deleteRecords);

@@ -81,15 +81,15 @@ describe("a broker's role summary", () => {
   };
 
   test("distinguishes current metadata, stale metadata and a dead broker's disk state", () => {
-    expect(believe(FAILOVER, 2)).toMatchObject({ kind: 'agrees', title: 'believes it leads, epoch 4' });
+    expect(believe(FAILOVER, 2)).toMatchObject({ kind: 'agrees', title: 'Leader, epoch 4' });
     expect(believe(FAILOVER, 3)).toMatchObject({
       kind: 'stale',
-      title: 'believes 1 leads, epoch 3',
-      detail: 'the cluster: 2 leads, epoch 4',
-      shortDetail: 'cluster: 2, epoch 4',
+      title: 'Follower (leader: broker 1), epoch 3',
+      detail: 'stale: leader is 2, epoch 4',
+      shortDetail: 'actual: 2, epoch 4',
     });
-    expect(believe(FAILOVER, 1)).toMatchObject({ kind: 'disk', detail: 'from 17 on not the leader’s' });
-    expect(believe(ZOMBIE, 1)).toMatchObject({ kind: 'stale', title: 'believes it leads, epoch 3' });
+    expect(believe(FAILOVER, 1)).toMatchObject({ kind: 'disk', detail: 'diverges at offset 17' });
+    expect(believe(ZOMBIE, 1)).toMatchObject({ kind: 'stale', title: 'Leader, epoch 3' });
   });
 
   test.each([
@@ -117,9 +117,9 @@ describe("a broker's role summary", () => {
     });
     expect(belief).toEqual({
       kind: 'disk',
-      title: 'keeps no records',
+      title: 'no records stored',
       detail: '',
-      short: 'keeps no records',
+      short: 'no records stored',
       least: en.stage.belief.least.empty,
     });
   });
@@ -129,18 +129,18 @@ describe("a broker's role summary", () => {
     const input = { ...two, partition, metadata: FAILOVER.metadata };
     expect(summarizeRole(en, { ...input, appearance: 'live', isLeaderSilent: true })).toMatchObject({
       kind: 'hollow',
-      detail: 'but that broker is silent',
+      detail: 'leader is not responding',
     });
     expect(summarizeRole(en, { ...input, appearance: 'zombie', isLeaderSilent: false })).toMatchObject({
       kind: 'hollow',
-      detail: 'true, but it has no session',
+      detail: 'no ZooKeeper session',
     });
   });
 
-  test('keeps the "believes" and "on disk" prefixes in the short form', () => {
+  test('keeps the "role" and "on disk" prefixes in the short form', () => {
     expect([2, 3].map((id) => believe(FAILOVER, id).short)).toEqual([
-      'believes it leads, epoch 4',
-      'believes 1 leads, epoch 3',
+      'role: leader, epoch 4',
+      'role: follows 1, epoch 3',
     ]);
     expect(believe(FAILOVER, 1).short).toMatch(/^on disk: /);
   });

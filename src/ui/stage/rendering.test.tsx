@@ -154,7 +154,7 @@ test("shows a consumer's assignment and a producer's compression ratio in small 
   expect(producer?.firstElementChild?.getAttribute('aria-label')).toBe('producer gzip: gzip, size 23%');
   expect(producer?.textContent).toContain('size 23%');
   expect(consumer?.firstElementChild?.getAttribute('aria-label')).toBe('consumer consumer-1: assigned orders-0,1');
-  expect(consumer?.textContent).toContain('P0,1');
+  expect(consumer?.textContent).toContain('orders-0,1');
 });
 
 const cardsAndStrip = (layout: StageLayout): ReactNode => (
@@ -181,17 +181,17 @@ test.each([DESKTOP, PHONE])(
       metadata: { ...metadata, liveBrokers: [1, 2, 3] },
       partitions: partitions.map((row) => (row.key === 'orders-0' ? { ...row, leader: 1, leaderEpoch: 3 } : row)),
     }));
-    expect(all('svg')[0]?.textContent).toContain('not noticed yet: 1 is silent');
+    expect(all('svg')[0]?.textContent).toContain('broker 1 is not responding');
     expect(all('[data-host=b1] [data-partition="orders-0"]')[0]?.innerHTML).not.toMatch(/stale|--leader/);
     const [three] = all('[data-host=b3]');
     expect(three?.innerHTML).not.toContain('--stale');
-    expect(three?.textContent).toMatch(/1 leads.*silent/);
+    expect(three?.textContent).toMatch(/follows 1.*no(t responding| response)/);
   },
 );
 
 test('spells out the epoch on a phone instead of "e4"', () => {
   const text = draw(PHONE, cardsAndStrip).all('[data-host=b2]')[0]?.textContent;
-  expect(text).toMatch(/epoch 4.*it leads$/);
+  expect(text).toMatch(/epoch 4.*leader$/);
 });
 
 test('distinguishes a stale controller from the active one on a phone', () => {
@@ -360,7 +360,7 @@ test.each([DESKTOP, PHONE])(
         ?.closest('[data-host]')
         ?.querySelector('[data-partition="orders-0"] > [role=button]')
         ?.getAttribute('aria-label'),
-    ).toContain('2 acknowledged records are lost');
+    ).toContain('2 acknowledged records were lost');
   },
 );
 
@@ -410,8 +410,8 @@ test('draws the lost-records block on a narrow tank, and lists it in the legend 
 });
 
 test.each([
-  [{ width: 1000, height: 712 }, 'believes 1 leads'],
-  [{ width: 1000, height: 489 }, '1 leads, epoch 3'],
+  [{ width: 1000, height: 712 }, 'role: follows 1'],
+  [{ width: 1000, height: 489 }, 'follows 1, epoch 3'],
 ])('spells out the epoch on a narrow card or leaves it to the line below the tank: %o', (size, said) => {
   const texts = draw(size, cardsAndStrip, ({ partitions }) => ({ partitions: partitions.slice(0, 1) })).all(
     '[data-host=b3] text',
@@ -473,7 +473,7 @@ test('never truncates the rejection label of a producer', () => {
       return { events: [{ id: 0, atUs: nowUs, host: 'b2', event }] };
     },
   );
-  expect(all('text').map((text) => text.firstChild?.textContent)).toContain('refused');
+  expect(all('text').map((text) => text.firstChild?.textContent)).toContain('rejected');
 });
 
 test('gives the placeholder for a missing replica a tooltip and no number', () => {
@@ -510,7 +510,7 @@ test('distinguishes running, dead, paused, isolated, zombie and recovering broke
   const states: readonly (readonly [word: RegExp, change: (view: View) => Partial<View>])[] = [
     [/killed/, (view) => with2(view, { process: 'killed' })],
     [/paused/, (view) => with2(view, { process: 'paused' })],
-    [/cut off/, () => ({ links: cut })],
+    [/isolated/, () => ({ links: cut })],
     [/zombie/, ({ metadata }) => ({ metadata: { ...metadata, liveBrokers: [3] } })],
     [/recover/, (view) => with2(view, { process: 'starting', recovering: true })],
   ];

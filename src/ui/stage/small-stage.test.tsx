@@ -48,7 +48,7 @@ test('labels each unhealthy broker of eight with one word on a phone', async () 
   const said = [2, 3, 4, 5, 6, 8].map((id) =>
     shown(`[data-host=b${id}] > .pressable:not([data-field])`).filter((text) => /[a-z]/.test(text ?? '')),
   );
-  expect(said).toEqual([['killed'], ['paused'], ['cut off'], ['zombie'], ['recovering'], ['killed']]);
+  expect(said).toEqual([['killed'], ['paused'], ['isolated'], ['zombie'], ['recovering'], ['killed']]);
 });
 
 test('keeps the outline of a replica grid clear of its topic names', async () => {

@@ -16,15 +16,15 @@ function marksOf(width: number, ...events: readonly (readonly [atUs: number, hos
 
 test('merges overlapping markers at the time of the most important one', () => {
   expect(marksOf(900, [10, 'b1', RESUMED], [22, 'b2', KILLED], [34, 'b3', RESUMED], [46, 'b4', RESUMED])).toEqual([
-    [22, 'kill 2'],
-    [46, 'resume 4'],
+    [22, 'broker 2 killed'],
+    [46, 'broker 4 resumed'],
   ]);
 });
 
 test('names all faults of a marker, or counts them on a short timeline, and lists a cut link once', () => {
-  expect(marksOf(900, [10, 'zk1', KILLED], [10, 'zk2', KILLED])).toEqual([[10, 'kill zk1, kill zk2']]);
-  expect(marksOf(150, [10, 'zk1', KILLED], [10, 'zk2', KILLED])).toEqual([[10, 'kill zk1 (+1)']]);
+  expect(marksOf(900, [10, 'zk1', KILLED], [10, 'zk2', KILLED])).toEqual([[10, 'zk1 killed, zk2 killed']]);
+  expect(marksOf(150, [10, 'zk1', KILLED], [10, 'zk2', KILLED])).toEqual([[10, 'zk1 killed (+1)']]);
   expect(marksOf(900, [10, 'b1', { type: 'LinkCut', to: 'b3' }], [10, 'b3', { type: 'LinkCut', to: 'b1' }])).toEqual([
-    [10, 'cut 1 – 3'],
+    [10, 'link b1 – b3 cut'],
   ]);
 });

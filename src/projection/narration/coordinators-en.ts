@@ -8,7 +8,7 @@ function coordinates(topic: string): string {
 
 export const coordinatorsInEnglish: Pick<Templates, CoordinatorTrace['type']> = {
   CoordinatorLoaded: (event) =>
-    say`Broker ${event.brokerId} has read ${partitionName(event)} and coordinates ${coordinates(event.topic)} kept there.`,
+    say`Broker ${event.brokerId} loaded ${partitionName(event)} and is now the coordinator for ${coordinates(event.topic)} stored there.`,
   CoordinatorResigned: (event) =>
-    say`Broker ${event.brokerId} no longer coordinates ${coordinates(event.topic)} kept in ${partitionName(event)}.`,
+    say`Broker ${event.brokerId} is no longer the coordinator for ${coordinates(event.topic)} stored in ${partitionName(event)}.`,
 };

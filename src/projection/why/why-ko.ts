@@ -2,7 +2,7 @@ import type { Command } from '../../engine/world/command.ts';
 import { koreanSentence } from '../narration/particles.ts';
 import { span, type Sentence } from '../narration/sentence.ts';
 import { idList, isrChange, offsetRange, partitionName, registeredBroker } from '../narration/format.ts';
-import { isr, leader, watermarkSpan, highWatermarkKorean } from './high-watermark-korean.ts';
+import { isr, leader, watermarkSpan, highWatermarkKorean } from './high-watermark-ko.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
@@ -100,7 +100,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     lacksBatch: (fact) =>
       fact.writer === fact.brokerId
         ? koreanSentence`브로커 ${fact.writer}(은)는 그 배치를 썼지만 그 뒤에 잃었습니다.`
-        : koreanSentence`그 배치는 브로커 ${fact.writer}(이)가 썼지만, 브로커 ${fact.brokerId}에는 사본이 없었습니다.`,
+        : koreanSentence`그 배치는 브로커 ${fact.writer}(이)가 썼지만, 브로커 ${fact.brokerId}에는 복제되지 않았습니다.`,
     unheardOf: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 컨트롤러에게서 아직 ${fact.key}의 메타데이터를 받지 못했습니다(UpdateMetadata).`,
     noSuchPartition: (fact) =>
@@ -171,19 +171,19 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       koreanSentence`리더인 ${leader(fact.leader)}의 로그에는 오프셋 ${fact.offset}부터 이 레코드들이 없습니다.`,
     cutsToWater: () =>
       koreanSentence`리더에포크가 없으면 팔로워는 리더에게 무엇이 있든 자기 하이워터마크 위를 모두 잘라 냅니다.`,
-    notPromised: () => koreanSentence`이 레코드를 승인받은 클라이언트는 없습니다.`,
+    notPromised: () => koreanSentence`이 레코드의 ack를 받은 클라이언트는 없습니다.`,
     notCopied: ({ brokerId, offset, end, as }) =>
       as === 'loser'
-        ? koreanSentence`브로커 ${brokerId}(은)는 ISR에 있었지만 오프셋 ${offsetRange(offset, end)}의 사본을 잃은 뒤였습니다.`
-        : koreanSentence`브로커 ${brokerId}에는 오프셋 ${offsetRange(offset, end)}의 사본이 ${as === 'member' ? '없었지만 ISR에는 들어 있었습니다' : '없었고, ISR에도 들어 있지 않았습니다'}.`,
+        ? koreanSentence`브로커 ${brokerId}(은)는 ISR에 있었지만 오프셋 ${offsetRange(offset, end)}의 레코드를 잃은 뒤였습니다.`
+        : koreanSentence`브로커 ${brokerId}에는 오프셋 ${offsetRange(offset, end)}의 레코드가 ${as === 'member' ? '없었지만 ISR에는 들어 있었습니다' : '없었고, ISR에도 들어 있지 않았습니다'}.`,
     acknowledged: (fact) =>
       fact.acks === -1
-        ? koreanSentence`${fact.client}(은)는 오프셋 ${offsetRange(fact.offset, fact.end)}(이)가 저장되었다는 승인을 받았습니다(acks=all).`
-        : koreanSentence`${fact.client}(이)가 acks=${fact.acks}만 요구해, 브로커 ${fact.brokerId} 혼자 오프셋 ${offsetRange(fact.offset, fact.end)}(을)를 승인했습니다.`,
+        ? koreanSentence`${fact.client}(은)는 오프셋 ${offsetRange(fact.offset, fact.end)}(이)가 저장되었다는 ack를 받았습니다(acks=all).`
+        : koreanSentence`${fact.client}(이)가 acks=${fact.acks}만 요구해, 브로커 ${fact.brokerId} 혼자 오프셋 ${offsetRange(fact.offset, fact.end)}의 ack를 보냈습니다.`,
     requestAt: (fact) => koreanSentence`${fact.key}에 보내는 요청이 ${leader(fact.brokerId)}에 있거나 가는 중입니다.`,
     acksAll: (fact) =>
       koreanSentence`${leader(fact.brokerId)}(은)는 배치를 썼고, 하이워터마크가 ${watermarkSpan(fact.requiredOffset)}에 이르면 응답합니다(acks=all).`,
-    recordsWait: (fact) => koreanSentence`${fact.key}(으)로 보낼 레코드 ${fact.count}개가 아직 승인되지 않았습니다.`,
+    recordsWait: (fact) => koreanSentence`${fact.key}(으)로 보낼 레코드 ${fact.count}개가 아직 ack를 받지 못했습니다.`,
     awaitsCoordinator: (fact) =>
       koreanSentence`${fact.transactionalId}의 코디네이터가 ${fact.operation}에 답하기를 기다립니다. 그 전에는 레코드를 보내지 않습니다.`,
     lingers: () =>
@@ -191,7 +191,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     allAcknowledged: (fact) =>
       fact.count === 0
         ? koreanSentence`아직 아무것도 보내지 않았습니다.`
-        : koreanSentence`기다리는 레코드는 없고, 지금까지 ${fact.count}개가 승인되었습니다.`,
+        : koreanSentence`기다리는 레코드는 없고, 지금까지 ${fact.count}개가 ack를 받았습니다.`,
     membersAndPartitions: (fact) =>
       koreanSentence`그룹 ${fact.group}에는 멤버가 ${fact.members}명인데 파티션은 ${fact.partitions}개입니다.`,
     assigned: (fact) => koreanSentence`${fact.partitions.join(', ')}(을)를 배정받았고, 곧 그 소식을 듣습니다.`,
@@ -227,9 +227,9 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     ProcessStarting: (_, host) => koreanSentence`${machine(servers, host)}(이)가 시작되었습니다.`,
     PoweredOff: (_, host) => koreanSentence`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}.`,
     LinkCut: (event, host) =>
-      koreanSentence`${machine(servers, host)}(과)와 ${machine(servers, event.to)} 사이의 선이 ${span('out', '끊겼습니다')}.`,
+      koreanSentence`${machine(servers, host)}(과)와 ${machine(servers, event.to)} 사이의 네트워크 연결이 ${span('out', '끊겼습니다')}.`,
     LinkHealed: (event, host) =>
-      koreanSentence`${machine(servers, host)}(과)와 ${machine(servers, event.to)} 사이의 선이 이어졌습니다.`,
+      koreanSentence`${machine(servers, host)}(과)와 ${machine(servers, event.to)} 사이의 네트워크 연결이 복구되었습니다.`,
     BrokerFailureHandled: (event, host) =>
       koreanSentence`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}의 이탈을 감지했습니다.`,
     BrokerStartupHandled: (event, host) =>
@@ -314,11 +314,11 @@ function commandInKorean(servers: Servers, command: Command): Sentence {
     case 'start':
       return koreanSentence`누군가 ${machine(servers, command.machine)}(을)를 시작했습니다.`;
     case 'cutLink':
-      return koreanSentence`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 선을 끊었습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 네트워크 연결을 끊었습니다.`;
     case 'healLink':
-      return koreanSentence`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 선을 이었습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 네트워크 연결을 복구했습니다.`;
     case 'siteReload':
-      return koreanSentence`탭을 새로 고쳤습니다.`;
+      return koreanSentence`클러스터 전체의 전원이 나갔습니다.`;
     case 'failDisk':
       return koreanSentence`누군가 ${machine(servers, command.machine)}의 디스크를 고장 냈습니다.`;
     case 'fillDisk':

@@ -1,5 +1,5 @@
 import { reasonOf } from './error-reasons.ts';
-import { offsetsInKorean } from './groups-korean.ts';
+import { offsetsInKorean } from './groups-ko.ts';
 import { koreanSentence } from './particles.ts';
 import { span } from './sentence.ts';
 import { partitionName, type Templates } from './format.ts';
@@ -26,7 +26,7 @@ export const producersInKorean = {
     if (event.acks === 0)
       return koreanSentence`${event.client}: ${partitionName(event)}에 레코드 ${event.recordCount}개를 보냈습니다. acks=0이라 도착했는지는 아무도 알려 주지 않습니다.`;
     const place = event.baseOffset < 0 ? '' : ` 오프셋 ${event.baseOffset}부터`;
-    return koreanSentence`${event.client}: ${partitionName(event)}의${place} 레코드 ${event.recordCount}개를 ${ACKS[event.acks]} 승인했습니다.`;
+    return koreanSentence`${event.client}: ${partitionName(event)}의${place} 레코드 ${event.recordCount}개에 ${ACKS[event.acks]} ack를 보냈습니다.`;
   },
   RecordsFailed: (event) =>
     koreanSentence`${event.client}(이)가 ${partitionName(event)}에 보낼 레코드 ${event.recordCount}개를 포기했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko')}.`,

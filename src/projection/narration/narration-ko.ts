@@ -1,9 +1,9 @@
 import { reasonOf } from './error-reasons.ts';
-import { producersInKorean } from './producers-korean.ts';
-import { consumersInKorean } from './consumers-korean.ts';
-import { membersInKorean } from './members-korean.ts';
-import { coordinatorsInKorean } from './coordinators-korean.ts';
-import { groupsInKorean } from './groups-korean.ts';
+import { producersInKorean } from './producers-ko.ts';
+import { consumersInKorean } from './consumers-ko.ts';
+import { membersInKorean } from './members-ko.ts';
+import { coordinatorsInKorean } from './coordinators-ko.ts';
+import { groupsInKorean } from './groups-ko.ts';
 import { koreanSentence } from './particles.ts';
 import { span, type Span } from './sentence.ts';
 import {
@@ -72,7 +72,7 @@ const STRATEGIES = {
 
 export const korean = (servers: Servers): Templates => ({
   SiteReloaded: (event) =>
-    koreanSentence`탭을 새로 고쳐 ${span('out', '모든 머신의 전원이 한꺼번에 나갔다')} 들어왔습니다. ${event.lostBytes === 0 ? '쓴 내용은 모두 디스크에 있었습니다.' : span('out', `페이지 캐시에만 있던 ${byteSize(event.lostBytes)}는 사라졌습니다.`)} 모든 머신이 IndexedDB에 남은 것으로 다시 시작합니다.`,
+    koreanSentence`${span('out', '클러스터 전체의 전원이 나갔다')} 들어왔습니다. ${event.lostBytes === 0 ? '쓴 내용은 모두 디스크에 있었습니다.' : span('out', `페이지 캐시에만 있던 ${byteSize(event.lostBytes)}는 사라졌습니다.`)} 모든 머신이 디스크에 남은 것으로 다시 시작합니다.`,
   ProcessStarting: (_, host) => koreanSentence`${machine(servers, host)}(이)가 시작합니다.`,
   ProcessStarted: (_, host) => koreanSentence`${machine(servers, host)}의 프로세스가 돌기 시작했습니다.`,
   ProcessKilled: (_, host) =>
@@ -91,13 +91,13 @@ export const korean = (servers: Servers): Templates => ({
   PoweredOn: (_, host) => koreanSentence`${machine(servers, host)}에 전원이 들어왔습니다.`,
   MachineRetired: (_, host) => koreanSentence`${machine(servers, host)}(을)를 완전히 없앴습니다.`,
   LinkCut: (event, host) =>
-    koreanSentence`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 선이 ${span('out', '끊겼습니다')}.`,
+    koreanSentence`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 네트워크 연결이 ${span('out', '끊겼습니다')}.`,
   LinkHealed: (event, host) =>
-    koreanSentence`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 선이 다시 이어졌습니다.`,
+    koreanSentence`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 네트워크 연결이 복구되었습니다.`,
   LinksCut: (event, host) =>
-    koreanSentence`${machine(servers, host)}(과)와 ${peers(servers, event.peers)} 사이의 선이 모두 ${span('out', '끊겼습니다')}. 서로의 소식을 듣지 못합니다.`,
+    koreanSentence`${machine(servers, host)}(과)와 ${peers(servers, event.peers)} 사이의 네트워크 연결이 모두 ${span('out', '끊겼습니다')}. 서로 통신하지 못합니다.`,
   LinksHealed: (event, host) =>
-    koreanSentence`${machine(servers, host)}(과)와 ${peers(servers, event.peers)} 사이의 선이 다시 이어졌습니다.`,
+    koreanSentence`${machine(servers, host)}(과)와 ${peers(servers, event.peers)} 사이의 네트워크 연결이 복구되었습니다.`,
   LinkChanged: (event, host) =>
     koreanSentence`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 링크의 설정이 바뀌었습니다.`,
   ConnectionClosed: (event, host) =>
