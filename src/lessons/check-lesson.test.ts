@@ -63,8 +63,12 @@ test('reports a statement that holds only for a fast learner', () => {
 });
 
 test('reports an anchor that is missing from the recording or the run', () => {
-  expect(placesOf({ anchor: { real: 'KILL b3', here: ['LinkCut'] } })).toEqual(['anchor.real']);
-  expect(placesOf({ anchor: { real: 'STOP b3', here: ['ProcessKilled'] } })).toEqual(['anchor.here']);
+  expect(placesOf({ recorded: 'isr-shrink-expand', anchor: { real: 'KILL b3', here: ['LinkCut'] } })).toEqual([
+    'anchor.real',
+  ]);
+  expect(placesOf({ recorded: 'isr-shrink-expand', anchor: { real: 'STOP b3', here: ['ProcessKilled'] } })).toEqual([
+    'anchor.here',
+  ]);
 });
 
 test('reports goals that an outage reaches with a wrong answer', () => {

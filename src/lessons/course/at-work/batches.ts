@@ -111,7 +111,7 @@ export const batches: Lesson = {
         ko: '배치는 기다리는 동안에만 커집니다. 배치를 기다리게 하는 설정은 무엇일까요?',
       },
       {
-        en: 'Click producer-1, choose “Look inside” and set linger.ms to 5000. Then wait for a few batches.',
+        en: 'Click producer-1, choose “Inspect” and set linger.ms to 5000. Then wait for a few batches.',
         ko: 'producer-1을 누르고 ‘내부 보기’를 고른 다음, linger.ms를 5000으로 바꾸세요. 그리고 배치 몇 개가 전송될 때까지 기다리세요.',
       },
     ],

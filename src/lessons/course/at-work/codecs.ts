@@ -135,7 +135,7 @@ export const codecs: Lesson = {
         ko: '로그나 표, 기사에서 몇 줄을 복사하세요. 프로듀서는 한 줄을 레코드 하나로 보낼 수 있습니다.',
       },
       {
-        en: 'Click gzip, choose “Look inside”, paste the text under “Lines to replay” and click “Replay them”. Do the same for lz4.',
+        en: 'Click gzip, choose “Inspect”, paste the text under “Lines to replay” and click “Replay lines”. Do the same for lz4.',
         ko: 'gzip을 누르고 ‘내부 보기’를 고르세요. ‘재생할 텍스트’에 붙여넣고 ‘재생’을 누른 다음, lz4에서도 똑같이 하세요.',
       },
     ],

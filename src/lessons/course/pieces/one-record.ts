@@ -122,7 +122,7 @@ export const oneRecord: Lesson = {
   explanation: [
     {
       en: 'First, the record “{value("orders-0", 0)}” went to the leader, broker {leader("orders-0")}, which appended it to its log at offset 0.',
-      ko: '먼저 레코드 “{value("orders-0", 0)}”(이)가 리더인 브로커 {leader("orders-0")}(으)로 가서 로그의 오프셋 0에 기록되었습니다.',
+      ko: '먼저 값이 “{value("orders-0", 0)}”인 레코드가 리더인 브로커 {leader("orders-0")}(으)로 가서 로그의 오프셋 0에 기록되었습니다.',
       holds: `count("${APPENDED} role=leader host=b1") == 1 && leader("orders-0") == 1`,
       at: 'orders-0@b{leader("orders-0")}',
     },
