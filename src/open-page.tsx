@@ -33,13 +33,16 @@ import './ui/theme/glossary.css';
 import './ui/theme/low.css';
 import './ui/theme/projector.css';
 import './ui/theme/states.css';
+import { type Address, reloadOnNavigation, browserAddress } from './app/session/address.ts';
 
-function sessionOf(query: URLSearchParams, link: DecodedLink | null): Session {
+function sessionOf(query: URLSearchParams, link: DecodedLink | null, address: Address): Session {
   return liveSession({
     persistsRuns: !query.has('embed'),
     link,
     loadScenarios: async () => (await import('./scenario/built-in/built-in-scenarios.ts')).builtInScenarios,
-    clearLink: () => window.history.replaceState(null, '', window.location.pathname + window.location.search),
+    ...address,
+    // An embedded page must not add entries to the history of the page around it.
+    ...(query.has('embed') ? { pushAddress: () => undefined } : {}),
     takeWorkers: pageWorkers().take,
     frames: browserFrames(),
   });
@@ -60,10 +63,7 @@ interface OpenedAddress {
   readonly begin: (playground: Playground) => void;
 }
 
-// Reload when a link is pasted into the address bar of an open page.
-window.addEventListener('hashchange', () => {
-  if (window.location.hash.startsWith('#/')) window.location.reload();
-});
+reloadOnNavigation(window);
 
 /** Resolves when the page is idle. */
 function idle(): Promise<void> {
@@ -93,10 +93,12 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   const words = loadStrings(preferences.language);
   const address = await openAddress(window.location, query);
   await words;
-  const playground = startPlayground(sessionOf(query, address.link), preferences);
-  address.begin(playground);
-  if (address.link === null && hasSavedLesson())
-    (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
+  const entry = browserAddress(window);
+  // Going back to a lesson that was left starts it again, because only the open lesson's progress is saved.
+  const runId = window.location.hash.startsWith('#/1/lesson/') && !hasSavedLesson() ? null : entry.runId;
+  const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }), preferences);
+  if (runId === null) address.begin(playground);
+  if ((runId !== null || address.link === null) && hasSavedLesson()) (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
   const embedded = query.has('embed') ? (query.get('embed') === 'minimal' ? 'minimal' : 'none') : null;
   mountPage(page, playground, embedded);
   if (embedded === null) {

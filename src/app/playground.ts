@@ -27,6 +27,7 @@ import {
   type PlaygroundStore,
   type Preferences,
 } from './store/playground-store.ts';
+import type { RecentRun } from '../runtime/api/recent-runs.ts';
 
 /** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {
@@ -52,8 +53,9 @@ export interface Playground {
   requestExplanation(question: WhyQuestion | null): void;
   /** Starts another run. */
   openScenario(choice: ScenarioChoice): void;
-  /** Starts an imported run. */
-  openRun(run: SharedRun): void;
+  /** Starts an imported run or a lesson's run. `link` is the address to show for it. */
+  openRun(run: SharedRun, link?: string): void;
+  reopenRun(recent: RecentRun): void;
   /** Dismisses the invalid link notice and reveals the run behind it. */
   dismissLink(): void;
   /** Continues the run in memory after a storage failure. */
@@ -132,10 +134,14 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       resetForNewRun();
       session.openScenario(choice);
     },
-    openRun: (run) => {
+    reopenRun: (recent) => {
+ resetForNewRun();
+ session.reopenRun(recent);
+},
+ openRun: (run, link) => {
       resetForNewRun();
       applySharedUiState(store, run.look);
-      session.openRun(run);
+      session.openRun(run, link);
     },
     continueInMemory: () => {
       resetForNewRun();

@@ -1,7 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
 import { setUiState, type StageMark } from '../store/playground-store.ts';
-import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { openedUsOf, runOfLesson } from '../../lessons/lesson-run.ts';
 import {
@@ -17,6 +16,8 @@ import {
 } from '../../lessons/open-lesson.ts';
 import { expandTarget, resolveTarget } from '../../lessons/target.ts';
 import { renderTarget, renderLessonText, textsOf, type LessonText } from '../../lessons/texts.ts';
+import { encodeLessonLink } from '../../lessons/lesson-link.ts';
+import { applySharedUiState } from '../sharing/shared-ui-state.ts';
 
 export interface LessonsState {
   readonly open: OpenLesson | null;
@@ -30,7 +31,7 @@ export interface LessonGuide {
   /** Opens a lesson. `hasRun` means that a link has already opened the lesson's run. */
   open(lesson: Lesson, seed?: number, hasRun?: boolean): void;
   /** Resumes a saved lesson. `run` is the run that the page restored. */
-  resume(left: OpenLesson, run: SharedRun): void;
+  resume(left: OpenLesson): void;
   choose(answer: number): void;
   /**
    * Moves one step forward or back. Passing the prediction starts the cluster, and going back resets it to the lesson's
@@ -81,11 +82,11 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
   return {
     store,
     open: (lesson, seed = lesson.run.seed, hasRun = false) => {
-      if (!hasRun) playground.openRun(runOfLesson(lesson, seed));
+      if (!hasRun) playground.openRun(runOfLesson(lesson, seed), encodeLessonLink(lesson, seed));
       begin(openLesson(lesson, seed));
     },
-    resume: (left, run) => {
-      playground.openRun(runToResume(left, run));
+    resume: (left) => {
+applySharedUiState(playground.store, left.lesson.look ?? {});
       session.setSpeed(left.lesson.run.speed ?? 1);
       begin(left);
     },
@@ -162,28 +163,6 @@ function followRun(
     if (command !== null) void session.send(command);
     if (open.end === null && now.end !== null) finish(now);
   });
-}
-
-/** Returns the run without the power loss that a page reload causes, since the learner did not cause it. */
-function runToResume(left: OpenLesson, run: SharedRun): SharedRun {
-  const part = currentPhase(left);
-  if (part === 'before') return runOfLesson(left.lesson, left.seed);
-  const scriptedUs = left.lesson.run.commands
-    .filter(({ command }) => command.type === 'siteReload')
-    .map(({ atMs }) => Math.round(atMs * 1000));
-  // The page may have been reloaded more than once.
-  const reloads = run.commands.filter(
-    ({ atUs, command }) => command.type === 'siteReload' && !scriptedUs.includes(atUs),
-  );
-  const commands = run.commands.filter((one) => !reloads.includes(one));
-  return {
-    ...run,
-    commands,
-    momentUs: reloads[0]?.atUs ?? run.momentUs,
-    traceHash: null,
-    look: left.lesson.look ?? {},
-    startsPaused: part === 'after',
-  };
 }
 
 /** Moves one step, skipping explanations that do not apply to this run. */

@@ -22,6 +22,7 @@ import type {
   SessionListener,
   SessionStatus,
 } from '../../runtime/api/session.ts';
+import type { RunId } from '../../runtime/storage/runs-contract.ts';
 
 /** The browser facilities that the session depends on. */
 export interface BrowserEnvironment {
@@ -31,8 +32,14 @@ export interface BrowserEnvironment {
   readonly link: DecodedLink | null;
   /** Loads all built-in scenarios. Only the default one is needed before the cluster runs. */
   readonly loadScenarios: () => Promise<readonly Scenario[]>;
-  /** Removes the link from the URL, so that a reload resumes the run instead of reopening the link. */
+  /** The stored run that this entry of the browser's history showed before a reload or Back, if any. */
+  readonly runId: RunId | null;
+  /** Removes an invalid link from the URL. */
   clearLink(): void;
+  /** Adds an entry for a new run to the browser's history, with the given link or else a link to the run. */
+  pushAddress(target: SharedRun | string): void;
+  /** Records in the current history entry which stored run it shows. */
+  rememberRun(runId: RunId): void;
   readonly takeWorkers: PageWorkers['take'];
   readonly frames: FrameSource;
 }
@@ -87,6 +94,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
     switch (message.type) {
       case 'opened':
         isOpen = true;
+        if (message.runId !== null) environment.rememberRun(message.runId);
         listener?.opened(toSessionStatus(message.status), verifyLink(linked, message.traceHash, message.skipped));
         return catalog.fill();
       case 'status':
@@ -119,7 +127,10 @@ export function liveSession(environment: BrowserEnvironment): Session {
     frames.wake();
   };
 
-  const begin = (run: RunRequest): void => start({ kind: 'given', ...run }, null);
+  const begin = (run: RunRequest, link?: string): void => {
+    environment.pushAddress(link ?? { ...run, engineVersion: null, traceHash: null, look: {} });
+    start({ kind: 'given', ...run }, null);
+  };
 
   return {
     can: { seek: true, changeTiming: true },
@@ -142,7 +153,12 @@ export function liveSession(environment: BrowserEnvironment): Session {
         .take(wanted.name, ownScenario, (scenario) => begin(scenarioRequest(wanted, scenario)))
         .catch((error: unknown) => failed('page', String(error)));
     },
-    openRun: (run) => begin(toRunRequest(run)),
+    openRun: (run, link) => begin(toRunRequest(run), link),
+ reopenRun: ({ id, run }) => {
+ environment.pushAddress(run);
+ start({ kind: 'resume', runId: id, otherwise: toRunRequest(run) }, null);
+},
+ recentRuns: worker.recentRuns,
     continueInMemory: () =>
       choice === null ? undefined : start({ kind: 'given', ...choice }, linked, { inMemory: true }),
     close: () => {
@@ -234,10 +250,13 @@ function choiceOf(environment: BrowserEnvironment): {
   const otherwise: RunChoice = environment.persistsRuns
     ? { kind: 'resume', otherwise: first }
     : { kind: 'given', ...first };
-  const { link } = environment;
+  const { link, runId } = environment;
+  if (runId !== null) {
+ const choice = { kind: 'resume', runId, otherwise: link?.ok === true ? toRunRequest(link.run) : first } as const;
+ return { choice, rejection: null, metadata: null };
+}
   if (link === null) return { choice: otherwise, rejection: null, metadata: null };
   if (!link.ok)
     return { choice: otherwise, rejection: { position: link.position, reason: link.reason }, metadata: null };
-  environment.clearLink();
   return { choice: { kind: 'given', ...toRunRequest(link.run) }, rejection: null, metadata: link.run };
 }

@@ -8,8 +8,9 @@ import type { CommandOutcome } from '../../runtime/api/session.ts';
 import { newRequests } from './requests.ts';
 import { RunUnavailableError, type UnavailableReason } from './run-unavailable.ts';
 import type { PastPosition } from './time-travel-controller.ts';
+import type { RecentRunsAction, RecentRun } from '../../runtime/api/recent-runs.ts';
 
-type ResponseKind = 'commandDone' | 'shared' | 'closed';
+type ResponseKind = 'commandDone' | 'shared' | 'recentRuns' | 'closed';
 
 export interface RunChannelOptions {
   readonly onMessage: (message: Exclude<FromRunWorker, { type: ResponseKind }>) => void;
@@ -23,6 +24,7 @@ export interface RunChannel {
   /** Reports that the next run has no Worker, and fails pending requests. */
   readonly refuse: () => void;
   readonly post: (message: ToRunWorker) => void;
+  readonly recentRuns: (action: RecentRunsAction) => Promise<readonly RecentRun[] | null>;
   readonly command: (command: Command, pastUs: InstantUs | null) => Promise<CommandOutcome>;
   /**
    * Returns the run up to the time from `past`, waiting for it to open if necessary. Rejects if the run becomes
@@ -34,25 +36,29 @@ export interface RunChannel {
 export function runChannel({ onMessage: told, died }: RunChannelOptions): RunChannel {
   const commands = newRequests<CommandOutcome>();
   const shares = newRequests<SharedRun | UnavailableReason>();
+  const runLists = newRequests<readonly RecentRun[] | null>();
   let worker: Worker | null = null;
   let isOpen = false;
   let gone: UnavailableReason | null = null;
   const waiting: (() => void)[] = [];
   const post = (message: ToRunWorker, transfer: Transferable[] = []): void => worker?.postMessage(message, transfer);
+  const onceOpen = (send: () => void): void => (isOpen ? send() : void waiting.push(send));
   const endShares = (reason: UnavailableReason): void => {
     gone = reason;
     waiting.length = 0;
     shares.end(reason);
+    runLists.end(null);
   };
   const onMessage = (message: FromRunWorker): void => {
     if (message.type === 'failed' && !isOpen) endShares('notStarted');
     if (message.type === 'commandDone') commands.answer(message.request, message.outcome);
     else if (message.type === 'shared') shares.answer(message.request, message.run);
+    else if (message.type === 'recentRuns') runLists.answer(message.request, message.runs);
     else if (message.type === 'closed') worker?.terminate();
     else told(message);
     if (message.type !== 'opened') return;
     isOpen = true;
-    for (const stands of waiting.splice(0)) stands();
+    for (const send of waiting.splice(0)) send();
   };
   return {
     open: (next, message) => {
@@ -82,13 +88,10 @@ export function runChannel({ onMessage: told, died }: RunChannelOptions): RunCha
     },
     post: (message) => post(message),
     command: (command, pastUs) => commands.ask((request) => post({ type: 'command', request, command, pastUs })),
+    recentRuns: async (action) => gone === null ? runLists.ask((request) => onceOpen(() => post({ type: 'recentRuns', request, action }))) : null,
     share: async (past) => {
       if (gone !== null) throw new RunUnavailableError(gone);
-      const answer = await shares.ask((request) => {
-        const ask = (): void => post({ type: 'share', request, past: past() });
-        if (isOpen) ask();
-        else waiting.push(ask);
-      });
+      const answer = await shares.ask((request) => onceOpen(() => post({ type: 'share', request, past: past() })));
       if (typeof answer === 'string') throw new RunUnavailableError(answer);
       return answer;
     },

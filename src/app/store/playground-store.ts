@@ -194,6 +194,7 @@ export type DialogName =
   | 'addBroker'
   | 'produce'
   | 'scenarios'
+  | 'recentRuns'
   | 'lessons'
   | 'writeLesson'
   | 'topicSettings'

@@ -216,15 +216,11 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
   return events;
 }
 
-function powerOffForReload(
-  { environment, state }: Runner,
-  flushSequences: Readonly<Record<string, number>>,
-): MachineCommand {
-  return {
-    type: 'powerOff',
-    torn: false,
-    exactDevice: flushSequences[environment.spec.host] ?? state.disk.flushSequence,
-  };
+/** Keeps the device at the named flush. A flush that it does not have, as in a run of another engine version, is ignored. */
+function powerOffForReload({ environment, state }: Runner, flushSequences: Readonly<Record<string, number>>): MachineCommand {
+  const named = flushSequences[environment.spec.host];
+  const version = state.disk.recentDevices.find(({ flushSequence }) => flushSequence === named);
+  return { type: 'powerOff', torn: false, exactDevice: version?.flushSequence ?? state.disk.flushSequence };
 }
 
 function rankOf(world: World, host: string): MachineRank {

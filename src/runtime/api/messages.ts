@@ -15,10 +15,13 @@ import type { SharedBranch, SharedCommand, SharedRun } from '../../scenario/link
 import type { EventView, ListDelta, MessagesWatch, ViewDelta } from '../../projection/view.ts';
 import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
 import type { BranchId, ComparedDelta, CheckpointStats, TimeStatus } from './time.ts';
+import type { RunId } from '../storage/runs-contract.ts';
+import type { RecentRunsAction, RecentRun } from './recent-runs.ts';
 
 /** Selects the run to open: the persisted run of an earlier page if there is one, or a requested run. */
 export type RunChoice =
-  { readonly kind: 'resume'; readonly otherwise: RunRequest } | ({ readonly kind: 'given' } & RunRequest);
+  /** Opens the stored run with that id, or without an id the one that was opened last. */
+| { readonly kind: 'resume'; readonly runId?: RunId; readonly otherwise: RunRequest } | ({ readonly kind: 'given' } & RunRequest);
 
 export interface RunRequest {
   readonly scenario: Scenario;
@@ -75,6 +78,7 @@ export type ToRunWorker =
   | { readonly type: 'deleteBranch'; readonly id: BranchId }
   /** Shows the given branch beside the open one. Null ends the comparison. */
   | { readonly type: 'compare'; readonly id: BranchId | null }
+  | { readonly type: 'recentRuns'; readonly request: number; readonly action: RecentRunsAction }
   | { readonly type: 'undo' }
   | { readonly type: 'redo' }
   | { readonly type: 'close' };
@@ -84,7 +88,8 @@ export type FromRunWorker =
       readonly type: 'opened';
       readonly status: RunStatus;
       readonly traceHash: string;
-      readonly resumed: boolean;
+      /** The id under which the run is stored, or null if it is not. */
+readonly runId: RunId | null;
       readonly skipped: readonly SharedCommand[];
     }
   | { readonly type: 'status'; readonly status: RunStatus }
@@ -101,6 +106,7 @@ export type FromRunWorker =
     }
   | { readonly type: 'shared'; readonly request: number; readonly run: SharedRun }
   | { readonly type: 'failed'; readonly failure: SessionFailure }
+  | { readonly type: 'recentRuns'; readonly request: number; readonly runs: readonly RecentRun[] | null }
   | { readonly type: 'closed' };
 
 export type RunStatus = Pick<

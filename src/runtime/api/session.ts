@@ -12,6 +12,7 @@ import type { ZnodesDelta } from '../../projection/znodes/znodes-view.ts';
 import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
 import type { TimeListener, TimeTravel } from './time.ts';
 import type { SharedBranch, SharedCommand, SharedUiState, SharedRun } from '../../scenario/links/shared-run.ts';
+import type { RecentRun, RecentRunsAction } from './recent-runs.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
@@ -59,7 +60,11 @@ export interface Session extends TimeTravel {
   /** Starts a new run of a built-in scenario. The other fields of the choice override the scenario's settings. */
   openScenario(choice: ScenarioChoice): void;
   /** Starts a run that was loaded from a file or imported from the output of Kafka's tools. */
-  openRun(run: SharedRun): void;
+  openRun(run: SharedRun, link?: string): void;
+  /** Opens a stored run with all its branches. */
+  reopenRun(recent: RecentRun): void;
+  /** Lists, renames or deletes stored runs, and returns the list. Returns null if the storage is unavailable. */
+  recentRuns(action: RecentRunsAction): Promise<readonly RecentRun[] | null>;
   /** Removes a rejected link from the URL, so that a reload does not open it again. */
   clearLink(): void;
   /** Continues the run in memory after a storage failure. */
@@ -170,11 +175,10 @@ export interface SessionStatus {
   readonly host: 'workers' | 'in-process' | 'fixture';
   readonly storage: 'indexeddb' | 'memory';
   /**
-   * Why the run is stored only in memory; null if it is persisted or memory was requested. Two values apply to
-   * persisted runs: `evicted` means that the disks had to be rewritten, and `other-engine` that the run replaces one
-   * saved by another engine version.
+   * Why the run is stored only in memory; null if it is persisted or memory was requested. The value
+   * `other-engine` applies to a persisted run: another engine version stored it, so it may have replayed differently.
    */
-  readonly storageReason: 'refused' | 'second-tab' | 'full' | 'failed' | 'evicted' | 'other-engine' | null;
+  readonly storageReason: 'refused' | 'second-tab' | 'full' | 'failed' | 'other-engine' | null;
   readonly scenarios: readonly ScenarioTitle[];
 }
 

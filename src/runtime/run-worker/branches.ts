@@ -29,9 +29,8 @@ export interface UndoEntry {
   readonly made: BranchId | null;
 }
 
-/** Undo skips read-only commands and page reloads. */
+/** Undo skips read-only commands. */
 const NOT_UNDOABLE: ReadonlySet<Command['type']> = new Set([
-  'siteReload',
   'listTopics',
   'listOffsets',
   'listPartitionReassignments',

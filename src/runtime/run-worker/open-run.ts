@@ -32,7 +32,7 @@ export interface OpenEvents {
 export interface Opened {
   readonly live: LiveRun;
   readonly hash: string;
-  readonly resumed: boolean;
+  readonly startsPaused: boolean;
   /** Commands that were rejected during the replay. */
   readonly skipped: readonly SharedCommand[];
   /** Resolves when every machine runs in its Worker; until then time does not advance. */
@@ -81,7 +81,7 @@ export async function openRun(
   return {
     live,
     hash: replayed.hash,
-    resumed: plan.runId !== null,
+    startsPaused: plan.startsPaused,
     skipped: withoutIssued(plan.commands, replayed.commands),
     workersReady,
   };
@@ -96,12 +96,12 @@ interface Boot {
 /** Resolves when all machines are running, in memory if storage failed during boot. */
 async function bootRun(
   conductor: Conductor,
-  { request, commands, atUs, open }: Plan,
+  { request, commands, atUs, open, runId }: Plan,
   { prepare, movingToMemory }: Boot,
 ): Promise<void> {
   try {
     await conductor.open(
-      { scenario: request.scenario, seed: request.seed, commands, atUs, line: open.branch },
+      { scenario: request.scenario, seed: request.seed, commands, atUs, line: open.branch, isStored: runId !== null },
       prepare,
     );
   } catch (error) {
@@ -110,10 +110,10 @@ async function bootRun(
   await movingToMemory();
 }
 
-async function journalReplay({ journal }: RunPersistence, plan: Plan, replayed: OpenedRun): Promise<void> {
-  await journal.appendCommands(replayed.commands.slice(plan.journalled));
-  // Record the opening time, in case of a reload or branch switch before any disk is written.
-  if (plan.runId === null) await journal.mark({ atUs: plan.atUs, flushSequences: {} });
+async function journalReplay(persistence: RunPersistence, plan: Plan, replayed: OpenedRun): Promise<void> {
+  await persistence.journal.appendCommands(replayed.commands.slice(plan.journalled));
+  await persistence.savePosition(plan.atUs, plan.startsPaused);
+  await persistence.arrived();
 }
 
 /** A substitute for `Promise.withResolvers`, which Node 20 lacks. */

@@ -1,5 +1,4 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import { destroyMachineDatabases } from '../storage/open-runs.ts';
 import {
   INITIAL_OPEN_BRANCH,
   type OpenBranch,
@@ -11,8 +10,8 @@ import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import type { BranchState } from './branches.ts';
 import type { RunRequest, RunChoice } from '../api/messages.ts';
-import { commandsOf, commandsUpToOpening, scriptOf, toSharedCommand, pendingCommands } from '../api/script.ts';
-import { headOf, findResumableRun } from './stored-run.ts';
+import { commandsOf, commandsUpToOpening, scriptOf, pendingCommands } from '../api/script.ts';
+import { loadRecentRuns, openBranchOf, storedScript, headOf, evictUnchangedRuns } from './recent-runs.ts';
 
 /** The initial state of a run, either resumed from storage or taken from a request. */
 export interface Plan {
@@ -29,43 +28,34 @@ export interface Plan {
   readonly runId: RunId | null;
   /** The number of commands that are already in the journal. */
   readonly journalled: number;
-  readonly flushSequences: Readonly<Record<string, number>> | null;
-  /** Machines whose disks were evicted and must be rewritten from the replay. */
-  readonly evicted: readonly string[];
-  /** Set if the run replaces one saved by another engine version. */
-  readonly afterOtherEngine?: true;
+  readonly startsPaused: boolean;
+  /** Whether another engine version stored the run, so that it may replay differently. */
+  readonly isFromOtherEngine: boolean;
 }
 
+/** Plans a run. A stored run is replayed to its latest time, exactly as a link is, so a reload has no effect on the cluster. */
 export async function planOf(choice: RunChoice, store: RunsStore | null): Promise<Plan> {
   if (choice.kind === 'given') return planOfRequest(choice);
-  const left = store === null ? null : await findResumableRun(store, ENGINE_VERSION);
-  if (left === null) return planOfRequest(choice.otherwise);
-  if (left === 'other-engine') return { ...planOfRequest(choice.otherwise), afterOtherEngine: true };
-  const { run, open } = left.stored;
-  const request: RunRequest = {
-    scenario: run.scenario,
-    seed: run.seed,
-    script: 'played',
-    commands: [],
-    momentUs: left.atUs,
-    traceHash: null,
-    branch: null,
-  };
-  const script = run.script ?? run.scenario.commands.map(toSharedCommand);
-  const lived = left.branch.commands.map((issued): SharedCommand => ({ atUs: issued.atUs, command: issued.command }));
+  if (store === null) return planOfRequest(choice.otherwise);
+  const stored = choice.runId === undefined ? ((await loadRecentRuns(store))[0] ?? null) : await store.loadRun(choice.runId);
+  if (stored === null) return planOfRequest(choice.otherwise);
+  const { id, scenario, seed, engineVersion } = stored.run;
+  await store.updateRun(id, { openedAtMs: Date.now(), engineVersion: ENGINE_VERSION });
+  const branch = openBranchOf(stored);
+  const script = storedScript(stored);
+  const atUs = headOf(branch);
   return {
-    request,
+    request: { scenario, seed, script: 'played', commands: [], momentUs: atUs, traceHash: null, branch: null },
     script,
-    atUs: left.atUs,
-    runId: run.id,
-    journalled: lived.length,
-    flushSequences: left.reload.flushSequences,
-    evicted: left.evicted,
-    commands: [...lived, { atUs: left.atUs, command: left.reload }],
-    open,
-    branches: left.stored.branches.map((stored) =>
-      restoreBranch(stored, script, stored.branch === open.branch ? left.atUs : headOf(stored)),
-    ),
+    atUs,
+    runId: id,
+    journalled: branch.commands.length,
+    commands: branch.commands,
+    // The machines get new disks, because the Workers of the previous page may still have the old ones open.
+    open: { branch: branch.branch, disks: stored.open.disks + 1 },
+    branches: stored.branches.map((each) => restoreBranch(each, script, headOf(each))),
+    startsPaused: branch.mark?.isPaused === true,
+    isFromOtherEngine: engineVersion !== ENGINE_VERSION,
   };
 }
 
@@ -110,19 +100,17 @@ function planOfRequest(request: RunRequest): Plan {
     atUs: request.momentUs,
     runId: null,
     journalled: 0,
-    flushSequences: null,
-    evicted: [],
+    // Lessons and links to an exact time open paused.
+startsPaused: request.traceHash !== null || request.startsPaused === true,
+isFromOtherEngine: false,
   };
 }
 
-/** Persists a new run and deletes the oldest ones. */
+/** Stores a new run and returns its id. */
 export async function newRun(store: RunsStore, request: RunRequest): Promise<RunId> {
-  const { run, forgotten } = await store.createRun({
-    engineVersion: ENGINE_VERSION,
-    seed: request.seed,
-    scenario: request.scenario,
-    script: scriptOf(request),
-  });
-  for (const id of forgotten) await destroyMachineDatabases(id);
-  return run.id;
+  const { seed, scenario } = request;
+  const { id } = await store.createRun({ engineVersion: ENGINE_VERSION, seed, scenario, script: scriptOf(request), openedAtMs: Date.now() });
+  await evictUnchangedRuns(store);
+  return id;
 }
+

@@ -1,11 +1,14 @@
 import type { RunJournal } from '../workers/conductor.ts';
 import type { MachineStorage } from '../workers/messages.ts';
 import { StorageError, type StorageFailure } from '../storage/contract.ts';
-import { destroyMachineDatabases } from '../storage/open-runs.ts';
+import { destroyOtherDisks } from '../storage/open-runs.ts';
 import { machineDatabaseName, type BranchOfRun, type RunId, type RunsStore } from '../storage/runs-contract.ts';
 import type { BranchState } from './branches.ts';
 import type { RunStatus } from '../api/messages.ts';
 import type { Plan } from './plan-run.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { RecentRunsAction, RecentRun } from '../api/recent-runs.ts';
+import { serveRecentRuns } from './recent-runs.ts';
 
 export interface PersistedRun {
   /** Null if the run is stored in memory. */
@@ -27,8 +30,6 @@ export class RunPersistence {
   private readonly kept: PersistedRun;
   private branch: number;
   private disks: number;
-  /** True while the disks are those of an earlier page, until a branch gets its own. */
-  private usesResumedDisks = true;
   /** Continues the run in memory from its current time. */
   private readonly moveToMemory: () => void;
 
@@ -36,7 +37,7 @@ export class RunPersistence {
     this.kept = retained;
     this.moveToMemory = moveToMemory;
     this.storage = retained.store === null ? 'memory' : 'indexeddb';
-    this.reason = retained.problem !== null ? reasonOf(retained.problem) : storageNoticeOf(retained.plan);
+    this.reason = retained.problem !== null ? reasonOf(retained.problem) : retained.plan.isFromOtherEngine ? 'other-engine' : null;
     ({ branch: this.branch, disks: this.disks } = retained.plan.open);
     this.journal = {
       appendCommands: (issued) =>
@@ -53,19 +54,13 @@ export class RunPersistence {
   }
 
   storageOf(host: string): MachineStorage {
-    const { runId, plan } = this.kept;
+    const { runId } = this.kept;
     if (this.storage === 'memory' || runId === null) return { kind: 'memory' };
-    const database = machineDatabaseName(runId, host, this.disks);
-    const flushSequence =
-      !this.usesResumedDisks || plan.evicted.includes(host) ? undefined : plan.flushSequences?.[host];
-    return flushSequence === undefined
-      ? { kind: 'indexeddb', database, fresh: true }
-      : { kind: 'indexeddb', database, fresh: false, flushSequence };
+    return { kind: 'indexeddb', database: machineDatabaseName(runId, host, this.disks), fresh: true };
   }
 
   /** Switches the journal to another branch and gives the machines new disks. */
   async switchToBranch(line: BranchState, isNew: boolean): Promise<void> {
-    this.usesResumedDisks = false;
     this.disks += 1;
     if (isNew) {
       const { forkUs, name, scriptFromUs, parent, sharedCount } = line;
@@ -77,22 +72,29 @@ export class RunPersistence {
     this.branch = line.id;
   }
 
-  /**
-   * Records that all machines have their disks, so that a reload resumes this branch. `hosts` lists the machines whose
-   * disks survive the later cleanup.
-   */
-  async arrived(hosts: () => readonly string[]): Promise<void> {
-    const { disks, branch } = this;
+  /** Records the open branch, so that a reload resumes it, and schedules the deletion of all other disks. */
+  async arrived(): Promise<void> {
+    const { disks, branch, runId } = this;
     await this.write((store, run) => store.openBranch(run, { branch, disks }));
-    const { runId } = this.kept;
     if (runId === null || this.storage === 'memory') return;
     setTimeout(() => {
-      if (this.disks === disks)
-        void destroyMachineDatabases(
-          runId,
-          hosts().map((host) => machineDatabaseName(runId, host, disks)),
-        );
+      if (this.disks === disks) void destroyOtherDisks(runId, disks);
     }, DISK_CLEANUP_DELAY_MS);
+  }
+
+  /** Records the exact time and whether playback is paused, so that a reload restores both. */
+  savePosition(atUs: InstantUs, isPaused: boolean): Promise<void> {
+    return this.write((store, run) => store.putSyncPoint({ run, branch: this.branch }, { atUs, flushSequences: {}, isPaused }));
+  }
+
+  /** Returns null if the runs are not stored, as in a second tab. */
+  async recentRuns(action: RecentRunsAction): Promise<readonly RecentRun[] | null> {
+    const { store, runId } = this.kept;
+    return store === null ? null : serveRecentRuns(store, runId, action);
+  }
+
+  get runId(): RunId | null {
+    return this.kept.runId;
   }
 
   rename(branch: number, name: string): Promise<void> {
@@ -116,12 +118,6 @@ export class RunPersistence {
       this.toMemory(error.problem.kind);
     }
   }
-}
-
-/** Returns the storage notice for a persisted run, if any. */
-function storageNoticeOf({ afterOtherEngine, evicted }: Plan): RunStatus['storageReason'] {
-  if (afterOtherEngine === true) return 'other-engine';
-  return evicted.length > 0 ? 'evicted' : null;
 }
 
 function reasonOf(error: StorageFailure['kind']): RunStatus['storageReason'] {

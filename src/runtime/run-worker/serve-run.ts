@@ -7,7 +7,7 @@ import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { SessionFailure } from '../api/session.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { historyPort } from './history-port.ts';
-import type { FromRunWorker, RunChoice, RunStatus, ToRunWorker } from '../api/messages.ts';
+import type { FromRunWorker, RunStatus, ToRunWorker } from '../api/messages.ts';
 import { openRun, type LiveRun } from './open-run.ts';
 import { PlaybackClock } from './playback-clock.ts';
 import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './switch-branch.ts';
@@ -27,10 +27,19 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   const postStatus = (): void => {
     if (live !== null) port.post({ type: 'status', status: statusOf({ run: live, pace }, host) });
   };
+  const savePosition = (): void => void live?.persistence.savePosition(live.conductor.nowUs, !pace.playing);
   const pace = new PlaybackClock({
     nowUs: () => live?.conductor.nowUs ?? 0,
-    advance: async (toUs) => (live === null ? undefined : advance(live, toUs)),
-    changed: postStatus,
+    advance: async (toUs) => {
+      if (live === null) return;
+      await advance(live, toUs);
+      // While the run plays, the conductor's sync points record the time.
+      if (!pace.playing) savePosition();
+    },
+    changed: () => {
+      postStatus();
+      savePosition();
+    },
     hasStopped: () => failureReported,
     isStarting: () => host !== 'workers',
   });
@@ -55,10 +64,10 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
       failed,
       movedToMemory: postStatus,
     });
-    const { live: run, hash, resumed, skipped, workersReady } = opened;
+    const { live: run, hash, startsPaused, skipped, workersReady } = opened;
     live = run;
-    pace.begin(earlyPlay ?? shouldAutoplay(message.choice));
-    port.post({ type: 'opened', status: statusOf({ run, pace }, host), traceHash: hash, resumed, skipped });
+    pace.begin(earlyPlay ?? !startsPaused);
+    port.post({ type: 'opened', status: statusOf({ run, pace }, host), traceHash: hash, runId: run.persistence.runId, skipped });
     port.post({ type: 'branches', status: run.branches.status() });
     // Queue them all at once, so that no time passes between them and no later command overtakes them.
     await Promise.all([workersReady, ...early.splice(0).map((command) => handleCommand(port, { run, pace }, command))]);
@@ -127,11 +136,6 @@ function statusOf({ run: { persistence }, pace }: RunContext, host: RunStatus['h
   };
 }
 
-/** Returns whether the run autoplays. Links to an exact time and lessons open paused. */
-function shouldAutoplay(choice: RunChoice): boolean {
-  return choice.kind !== 'given' || (choice.traceHash === null && choice.startsPaused !== true);
-}
-
 interface RunContext {
   readonly run: LiveRun;
   readonly pace: PlaybackClock;
@@ -160,6 +164,8 @@ async function serveOpen(
       return run.conductor.nowUs > message.atUs ? port.post({ type: 'ranPast', atUs: message.atUs }) : undefined;
     case 'share':
       return share(port, run, message);
+    case 'recentRuns':
+      return port.post({ type: 'recentRuns', request: message.request, runs: await run.persistence.recentRuns(message.action) });
     case 'branch':
       return switchBranch(port, driven, { resumePlayback: true, go: () => beginBranch(run, message.atUs, null) });
     case 'openBranch':

@@ -92,6 +92,6 @@ async function goTo(
       // Only storage failed, so the run continues on the new branch in memory.
       return { ok: true };
     });
-  if (outcome.ok) await persistence.arrived(() => conductor.hosts());
+  if (outcome.ok) await persistence.arrived();
   return outcome;
 }

@@ -17,7 +17,6 @@ import { TestMachineDisk } from '../../engine/machine/disk.test-support.ts';
 import {
   describeImageDifference,
   openDiskWriter,
-  readPersistedPosition,
   writesOfTree,
   type SequencedChange,
 } from './disk-writer.ts';

@@ -2,15 +2,7 @@ import { bytesEqual, EMPTY_BYTES } from '../../engine/kernel/bytes.ts';
 import { readFile, type FileTree } from '../../engine/kernel/files.ts';
 import { mapEntries } from '../../engine/kernel/persistent-map.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import {
-  StorageError,
-  type DeviceBatch,
-  type DeviceImage,
-  type DevicePosition,
-  type DeviceStore,
-  type DeviceWrite,
-  type OpenResult,
-} from './contract.ts';
+import { StorageError, type DeviceBatch, type DeviceImage, type DeviceStore, type DeviceWrite, type OpenResult } from './contract.ts';
 import { deviceWritesOf, type PathChange } from './device-writes.ts';
 import { openIndexedDbDisk, destroyDatabase } from './indexed-db-disk.ts';
 import { MemoryDisk } from './memory-disk.ts';
@@ -125,17 +117,3 @@ export function describeImageDifference(
   return null;
 }
 
-/**
- * Returns a device's position from its database and the journal. A database behind `reachedFlush` counts as evicted,
- * because the browser deleted it or restored an older copy. Returns null if storage is unavailable.
- */
-export async function readPersistedPosition(
-  database: string,
-  reachedFlush: number,
-): Promise<(DevicePosition & { readonly evicted: boolean }) | null> {
-  const opened = await openIndexedDbDisk(database);
-  if (!opened.ok) return null;
-  const { flushSequence, atUs } = await opened.store.position();
-  await opened.store.close();
-  return { flushSequence: Math.max(flushSequence, reachedFlush), atUs, evicted: flushSequence < reachedFlush };
-}

@@ -5,7 +5,6 @@ import { StorageError, type OpenResult } from './contract.ts';
 import { openDatabase, type WatchedDatabase } from './open-database.ts';
 import {
   FIRST_BRANCH,
-  MAX_RUN_COUNT,
   INITIAL_OPEN_BRANCH,
   assertConsecutiveIds,
   type BranchInfo,
@@ -65,24 +64,15 @@ class IndexedDbRuns implements RunsStore {
     watched.onLost((error) => this.serial.fail(error));
   }
 
-  createRun(run: Omit<RunRecord, 'id'>): Promise<{ run: RunRecord; forgotten: readonly RunId[] }> {
+  createRun(run: Omit<RunRecord, 'id'>): Promise<RunRecord> {
     return this.serial.run(async () => {
       const transaction = this.database.transaction(STORES, 'readwrite', { durability: 'strict' });
-      const row: Omit<RunRecord, 'id'> = {
-        engineVersion: run.engineVersion,
-        seed: run.seed,
-        scenario: run.scenario,
-        ...(run.script === undefined ? {} : { script: run.script }),
-      };
-      const id = await transaction.objectStore('runs').add(row);
+      const id = await transaction.objectStore('runs').add(run);
       await transaction
         .objectStore('branches')
         .add({ run: id, branch: 0, parent: null, commandCount: 0, ...FIRST_BRANCH }, [id, 0]);
-      const ids = await transaction.objectStore('runs').getAllKeys();
-      const forgotten = ids.slice(0, Math.max(0, ids.length - MAX_RUN_COUNT));
-      for (const old of forgotten) await removeRun((store) => transaction.objectStore(store), old);
       await transaction.done;
-      return { run: { id, ...row }, forgotten };
+      return { id, ...run };
     });
   }
 
@@ -128,7 +118,7 @@ class IndexedDbRuns implements RunsStore {
       const transaction = this.database.transaction(['branches', 'commands'], 'readwrite', { durability: 'strict' });
       const commands = transaction.objectStore('commands');
       const row = await transaction.objectStore('branches').get([at.run, at.branch]);
-      if (row === undefined) throw runEvictedError(at);
+      if (row === undefined) throw runDeletedError(at);
       const own = await commands.count(startsWith(at.run, at.branch));
       assertConsecutiveIds(issued, row.commandCount + own);
       await Promise.all([...issued.map((one) => commands.add(one, [at.run, at.branch, one.id])), transaction.done]);
@@ -139,7 +129,7 @@ class IndexedDbRuns implements RunsStore {
     return this.serial.run(async () => {
       const transaction = this.database.transaction(['branches', 'marks'], 'readwrite', { durability: 'relaxed' });
       if ((await transaction.objectStore('branches').getKey([at.run, at.branch])) === undefined)
-        throw runEvictedError(at);
+        throw runDeletedError(at);
       await transaction.objectStore('marks').put(mark, [at.run, at.branch]);
       await transaction.done;
     });
@@ -150,7 +140,7 @@ class IndexedDbRuns implements RunsStore {
       const transaction = this.database.transaction(['branches', 'commands'], 'readwrite', { durability: 'strict' });
       const branches = transaction.objectStore('branches');
       const parent = await branches.get([from.run, from.branch]);
-      if (parent === undefined) throw runEvictedError(from);
+      if (parent === undefined) throw runDeletedError(from);
       const total =
         parent.commandCount + (await transaction.objectStore('commands').count(startsWith(from.run, from.branch)));
       assert(commandCount >= 0 && commandCount <= total, `a branch of at most ${total} commands, got ${commandCount}`);
@@ -166,7 +156,7 @@ class IndexedDbRuns implements RunsStore {
     return this.serial.run(async () => {
       const transaction = this.database.transaction('branches', 'readwrite', { durability: 'relaxed' });
       const row = await transaction.store.get([at.run, at.branch]);
-      if (row === undefined) throw runEvictedError(at);
+      if (row === undefined) throw runDeletedError(at);
       await transaction.store.put({ ...row, name }, [at.run, at.branch]);
       await transaction.done;
     });
@@ -186,11 +176,15 @@ class IndexedDbRuns implements RunsStore {
   }
 
   openBranch(run: RunId, open: OpenBranch): Promise<void> {
+    return this.updateRun(run, { open });
+  }
+
+  updateRun(run: RunId, change: Partial<RunRow>): Promise<void> {
     return this.serial.run(async () => {
       const transaction = this.database.transaction('runs', 'readwrite', { durability: 'strict' });
       const row = await transaction.store.get(run);
-      if (row === undefined) throw runEvictedError({ run, branch: open.branch });
-      await transaction.store.put({ ...row, open }, run);
+      if (row === undefined) throw runDeletedError({ run, branch: 0 });
+      await transaction.store.put({ ...row, ...change }, run);
       await transaction.done;
     });
   }
@@ -244,6 +238,6 @@ function commandsOf(branches: readonly BranchRow[], rows: readonly CommandRow[],
   return commands;
 }
 
-function runEvictedError(at: BranchOfRun): StorageError {
-  return new StorageError({ kind: 'lost', message: `Run ${at.run} has been forgotten.` });
+function runDeletedError(at: BranchOfRun): StorageError {
+  return new StorageError({ kind: 'lost', message: `Run ${at.run} has been deleted.` });
 }

@@ -1,20 +1,7 @@
 import { assert } from '../../engine/kernel/assert.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import { StorageError } from './contract.ts';
-import {
-  FIRST_BRANCH,
-  MAX_RUN_COUNT,
-  INITIAL_OPEN_BRANCH,
-  assertConsecutiveIds,
-  type BranchInfo,
-  type BranchOfRun,
-  type OpenBranch,
-  type RunId,
-  type SyncPoint,
-  type RunRecord,
-  type RunsStore,
-  type StoredRun,
-} from './runs-contract.ts';
+import { FIRST_BRANCH, INITIAL_OPEN_BRANCH, assertConsecutiveIds, type BranchInfo, type BranchOfRun, type OpenBranch, type RunId, type SyncPoint, type RunRecord, type RunsStore, type StoredRun, type RunChange } from './runs-contract.ts';
 
 interface MemoryBranch {
   readonly branch: number;
@@ -26,7 +13,7 @@ interface MemoryBranch {
 }
 
 interface MemoryRun {
-  readonly run: RunRecord;
+  run: RunRecord;
   branches: MemoryBranch[];
   open: OpenBranch;
 }
@@ -50,7 +37,7 @@ export class MemoryRuns implements RunsStore {
     this.content = content;
   }
 
-  async createRun(run: Omit<RunRecord, 'id'>): Promise<{ run: RunRecord; forgotten: readonly RunId[] }> {
+  async createRun(run: Omit<RunRecord, 'id'>): Promise<RunRecord> {
     this.assertOpen();
     const created: RunRecord = structuredClone({ ...run, id: this.content.nextId++ });
     this.content.runs.push({
@@ -58,8 +45,12 @@ export class MemoryRuns implements RunsStore {
       branches: [newBranch({ branch: 0, parent: null }, [], FIRST_BRANCH)],
       open: INITIAL_OPEN_BRANCH,
     });
-    const forgotten = this.content.runs.splice(0, this.content.runs.length - MAX_RUN_COUNT);
-    return { run: created, forgotten: forgotten.map((old) => old.run.id) };
+    return created;
+  }
+
+  async updateRun(id: RunId, change: RunChange): Promise<void> {
+    const stored = this.runOf(id);
+    stored.run = { ...stored.run, ...change };
   }
 
   async listRuns(): Promise<readonly RunRecord[]> {
@@ -128,14 +119,14 @@ export class MemoryRuns implements RunsStore {
 
   private runOf(id: RunId): MemoryRun {
     const run = this.content.runs.find((one) => one.run.id === id);
-    if (run === undefined) throw new StorageError({ kind: 'lost', message: `Run ${id} has been forgotten.` });
+    if (run === undefined) throw new StorageError({ kind: 'lost', message: `Run ${id} has been deleted.` });
     return run;
   }
 
   private branchAt(at: BranchOfRun): MemoryBranch {
     this.assertOpen();
     const branch = this.runOf(at.run).branches.find((one) => one.branch === at.branch);
-    if (branch === undefined) throw new StorageError({ kind: 'lost', message: `Run ${at.run} has been forgotten.` });
+    if (branch === undefined) throw new StorageError({ kind: 'lost', message: `Run ${at.run} has been deleted.` });
     return branch;
   }
 

@@ -2,7 +2,7 @@ import { openIndexedDbRuns, RUNS_DATABASE } from './indexed-db-runs.ts';
 import { destroyDatabase } from './indexed-db-disk.ts';
 import { MemoryRuns } from './memory-runs.ts';
 import type { OpenResult, StorageFailure } from './contract.ts';
-import { machineDatabasePrefix, type RunId, type RunsStore } from './runs-contract.ts';
+import { type RunId, type RunsStore, machineDatabaseName, MACHINE_DATABASE_PREFIX } from './runs-contract.ts';
 
 /** The part of the Web Locks API that is used. */
 export interface Locks {
@@ -72,6 +72,7 @@ function takeLock(locks: Locks, name: string, graceMs: number): Promise<(() => v
 function releasingOnClose(store: RunsStore, release: () => void): RunsStore {
   return {
     createRun: (run) => store.createRun(run),
+    updateRun: (id, change) => store.updateRun(id, change),
     listRuns: () => store.listRuns(),
     loadRun: (id) => store.loadRun(id),
     appendCommands: (at, issued) => store.appendCommands(at, issued),
@@ -89,13 +90,12 @@ function releasingOnClose(store: RunsStore, release: () => void): RunsStore {
 }
 
 /**
- * Deletes a run's disk databases, except those in `but`. Databases that are still open remain until the next cleanup.
+ * Deletes every disk database except those of one generation of one run. Disks are recomputed when a run opens, so nothing is lost. A database that is still open remains until the next cleanup.
  */
-export async function destroyMachineDatabases(run: RunId, but: readonly string[] = []): Promise<void> {
+export async function destroyOtherDisks(run: RunId, disks: number): Promise<void> {
   if (typeof indexedDB === 'undefined' || typeof indexedDB.databases !== 'function') return;
-  const prefix = machineDatabasePrefix(run);
-  const names = (await indexedDB.databases()).flatMap(({ name }) =>
-    name?.startsWith(prefix) === true && !but.includes(name) ? [name] : [],
-  );
+  const inUse = machineDatabaseName(run, '', disks);
+  const names = (await indexedDB.databases()).flatMap(({ name }) => name?.startsWith(MACHINE_DATABASE_PREFIX) === true && !name.startsWith(inUse) ? [name] : []);
   await Promise.allSettled(names.map(destroyDatabase));
 }
+

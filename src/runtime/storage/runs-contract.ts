@@ -14,6 +14,10 @@ export interface RunRecord {
   readonly scenario: Scenario;
   /** The automatic commands in time order. Defaults to the scenario's commands. */
   readonly script?: readonly Pick<IssuedCommand, 'atUs' | 'command'>[];
+  /** The name that the user gave the run. */
+  readonly name?: string;
+  /** The wall-clock time at which the run was last opened. */
+  readonly openedAtMs?: number;
 }
 
 /** A time at which all machines matched the history, with the flush that each device had reached. */
@@ -23,6 +27,8 @@ export interface SyncPoint {
   readonly flushSequences: Readonly<Record<string, number>>;
   /** Each machine's trace hash as 16 hex digits, keyed by host. */
   readonly hashes?: Readonly<Record<string, string>>;
+  /** Whether playback was paused at this time. */
+  readonly isPaused?: boolean;
 }
 
 /** A run with all its branches. */
@@ -65,11 +71,8 @@ export interface OpenBranch {
  * The storage interface for runs. Calls take effect in order and resolve when durable, or reject with a `StorageError`.
  */
 export interface RunsStore {
-  /**
-   * Creates a run. Beyond the maximum count, the oldest runs are evicted and their ids returned, so that the caller can
-   * delete their disks.
-   */
-  createRun(run: Omit<RunRecord, 'id'>): Promise<{ readonly run: RunRecord; readonly forgotten: readonly RunId[] }>;
+  createRun(run: Omit<RunRecord, 'id'>): Promise<RunRecord>;
+  updateRun(id: RunId, change: RunChange): Promise<void>;
   /** Lists the runs, newest first. */
   listRuns(): Promise<readonly RunRecord[]>;
   loadRun(id: RunId): Promise<StoredRun | null>;
@@ -94,12 +97,12 @@ export interface RunsStore {
   close(): Promise<void>;
 }
 
+export type RunChange = Partial<Pick<RunRecord, 'name' | 'openedAtMs' | 'engineVersion'>>;
+
 export interface BranchOfRun {
   readonly run: RunId;
   readonly branch: number;
 }
-
-export const MAX_RUN_COUNT = 20;
 
 /** The stored row of a branch. The first `commandCount` commands belong to its parent. */
 export interface BranchRow extends BranchInfo {
@@ -129,9 +132,8 @@ export const INITIAL_OPEN_BRANCH: OpenBranch = { branch: 0, disks: 0 };
 
 /** Returns the name of the database that holds a machine's device in a run. */
 export function machineDatabaseName(run: RunId, host: string, disks = 0): string {
-  return `${machineDatabasePrefix(run)}${disks === 0 ? '' : `${disks}/`}${host}`;
+  return `${MACHINE_DATABASE_PREFIX}${run}-${disks === 0 ? '' : `${disks}/`}${host}`;
 }
 
-export function machineDatabasePrefix(run: RunId): string {
-  return `highwater-run-${run}-`;
-}
+export const MACHINE_DATABASE_PREFIX = 'highwater-run-';
+

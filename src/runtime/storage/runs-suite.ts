@@ -5,7 +5,6 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import {
   FIRST_BRANCH,
-  MAX_RUN_COUNT,
   journalOf,
   type RunRecord,
   type RunsStore,
@@ -63,7 +62,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
     test('restores a run, its commands and its latest sync point after reopening', async () => {
       const name = freshName();
       const store = await harness.open(name);
-      const { run } = await store.createRun(RUN);
+      const run = await store.createRun(RUN);
       const journal = journalOf(store, { run: run.id, branch: 0 });
       await journal.appendCommands([issuedCommand(0)]);
       await journal.mark({ atUs: 250_000, flushSequences: { b1: 3 } });
@@ -90,11 +89,11 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
 
     test('lists runs newest first and never reuses an id', async () => {
       const store = await harness.open(freshName());
-      const first = (await store.createRun(RUN)).run;
-      const second = (await store.createRun({ ...RUN, seed: 8 })).run;
+      const first = await store.createRun(RUN);
+      const second = await store.createRun({ ...RUN, seed: 8 });
       expect(await store.listRuns()).toEqual([second, first]);
       await store.deleteRun(second.id);
-      const third = (await store.createRun(RUN)).run;
+      const third = await store.createRun(RUN);
       expect(third.id).toBeGreaterThan(second.id);
       expect(await store.loadRun(second.id)).toBeNull();
       await store.close();
@@ -102,7 +101,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
 
     test('rejects commands whose ids are not consecutive', async () => {
       const store = await harness.open(freshName());
-      const { run } = await store.createRun(RUN);
+      const run = await store.createRun(RUN);
       await store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(0)]);
       await expect(store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(2)])).rejects.toThrow(
         /command 1 to come next/,
@@ -115,7 +114,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
 
     test('shares inherited commands between branches and keeps later ones separate', async () => {
       const store = await harness.open(freshName());
-      const { run } = await store.createRun(RUN);
+      const run = await store.createRun(RUN);
       const trunk = { run: run.id, branch: 0 };
       await store.appendCommands(
         trunk,
@@ -147,7 +146,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
 
     test('renames and opens a branch, and deletes it once it has no children', async () => {
       const store = await harness.open(freshName());
-      const { run } = await store.createRun(RUN);
+      const run = await store.createRun(RUN);
       const first = await store.fork({ run: run.id, branch: 0 }, 0, FIRST_BRANCH);
       const second = await store.fork(first, 0, FIRST_BRANCH);
       await store.renameBranch(second, 'what if');
@@ -164,18 +163,13 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.close();
     });
 
-    test('evicts the oldest run and its data beyond the maximum count', async () => {
+    test('updates a run, and rejects commands for a deleted one', async () => {
       const store = await harness.open(freshName());
-      const first = (await store.createRun(RUN)).run;
-      await store.appendCommands({ run: first.id, branch: 0 }, [issuedCommand(0)]);
-      for (let i = 1; i < MAX_RUN_COUNT; i++) expect((await store.createRun(RUN)).forgotten).toEqual([]);
-      expect((await store.createRun(RUN)).forgotten).toEqual([first.id]);
-      expect(await store.loadRun(first.id)).toBeNull();
-      expect((await store.listRuns()).length).toBe(MAX_RUN_COUNT);
-      await expect(store.appendCommands({ run: first.id, branch: 0 }, [issuedCommand(1)])).rejects.toMatchObject({
-        name: 'StorageError',
-        problem: { kind: 'lost' },
-      });
+      const run = await store.createRun(RUN);
+      await store.updateRun(run.id, { name: 'incident', openedAtMs: 5 });
+      expect(await store.listRuns()).toEqual([{ ...run, name: 'incident', openedAtMs: 5 }]);
+      await store.deleteRun(run.id);
+      await expect(store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(0)])).rejects.toMatchObject({ name: 'StorageError', problem: { kind: 'lost' } });
     });
 
     test('rejects with a StorageError after closing', async () => {
@@ -189,7 +183,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await fc.assert(
         fc.asyncProperty(fc.array(step, { maxLength: 20 }), async (steps) => {
           const store = await harness.open(freshName());
-          const { run } = await store.createRun(RUN);
+          const run = await store.createRun(RUN);
           const model: number[][] = [[]];
           for (const [i, one] of steps.entries()) {
             const branch = one.branch % model.length;

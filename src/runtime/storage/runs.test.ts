@@ -53,7 +53,7 @@ describe('one tab at a time', () => {
     });
     const second = await openRunsOrMemory({ locks, graceMs: 5, database: 'tabs' });
     expect(second.problem?.kind).toBe('otherTab');
-    expect((await second.store.createRun({ engineVersion: 1, seed: 1, scenario: EXAMPLE_SCENARIO })).run.id).toBe(1);
+    expect((await second.store.createRun({ engineVersion: 1, seed: 1, scenario: EXAMPLE_SCENARIO })).id).toBe(1);
     if (first.ok) await first.store.close();
   });
 
@@ -61,7 +61,7 @@ describe('one tab at a time', () => {
     const locks = sharedLocks();
     const first = await openRuns({ locks, graceMs: 5, database: 'handover' });
     if (!first.ok) throw new Error(first.problem.message);
-    const { run } = await first.store.createRun({ engineVersion: 1, seed: 1, scenario: EXAMPLE_SCENARIO });
+    const run = await first.store.createRun({ engineVersion: 1, seed: 1, scenario: EXAMPLE_SCENARIO });
     const waiting = openRuns({ locks, graceMs: 2000, database: 'handover' });
     await first.store.close();
     const second = await waiting;

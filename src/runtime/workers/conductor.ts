@@ -54,6 +54,8 @@ export interface OpenedRun {
 }
 
 export interface OpenRun {
+  /** Whether the commands come from storage rather than from a link. */
+  readonly isStored?: boolean;
   readonly scenario: Scenario;
   readonly seed: number;
   /** The commands in time order. Rejected ones are skipped. */
@@ -115,6 +117,7 @@ export class Conductor {
         line: run.line ?? 0,
         commands: run.commands,
         atUs: run.atUs,
+        isStored: run.isStored ?? false,
       });
       assert(opened.type === 'opened', 'an answer to open');
       this.seed = run.seed;

@@ -99,8 +99,9 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
           observer.opened(line, null, message.atUs);
           for (const { atUs, command } of message.commands) {
             run(atUs);
-            // A hand-written link may contain invalid commands, which are skipped.
-            issueCommand(running(), command);
+            if (message.isStored === true) applyIssued(running(), { id: running().commands.length, atUs, command });
+// A hand-written link may contain invalid commands, which are skipped.
+else issueCommand(running(), command);
           }
           run(message.atUs);
           observer.advanced(running());

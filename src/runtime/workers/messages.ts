@@ -39,9 +39,8 @@ export type ToMachine =
 /** Where a machine's device is persisted, if at all. */
 export type MachineStorage =
   | { readonly kind: 'memory' }
-  /** With `fresh`, the database is overwritten with the checkpoint's device. Otherwise it must already match it. */
+  /** The database is overwritten with the checkpoint's device. */
   | { readonly kind: 'indexeddb'; readonly database: string; readonly fresh: true }
-  | { readonly kind: 'indexeddb'; readonly database: string; readonly fresh: false; readonly flushSequence: number }
   /** The machine was powered off, so its content is read from the database and verified against these hashes. */
   | { readonly kind: 'left'; readonly database: string; readonly hashes: ContentHashes };
 
@@ -91,6 +90,8 @@ export type ToHistory =
       readonly seed: number;
       readonly commands: readonly { readonly atUs: InstantUs; readonly command: Command }[];
       readonly atUs: InstantUs;
+      /** Whether the commands come from storage. They are then applied unchecked, so that none is ever dropped. */
+      readonly isStored?: boolean;
     }
   /** The machines have handled all events before `toUs`. */
   | { readonly type: 'advance'; readonly toUs: InstantUs }

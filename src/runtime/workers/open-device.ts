@@ -17,10 +17,5 @@ export const openDevice: OpenDevice = async ({ checkpoint, storage, atUs }) => {
         : error;
     }
   }
-  const wanted = storage.kind === 'indexeddb' && !storage.fresh ? storage.flushSequence : disk.flushSequence;
-  const version = disk.recentDevices.find((recent) => recent.flushSequence === wanted);
-  return {
-    diskWriter: await openDiskWriter(storage, { files: version?.device ?? disk.device, flushSequence: wanted, atUs }),
-    disk,
-  };
+  return { diskWriter: await openDiskWriter(storage, { files: disk.device, flushSequence: disk.flushSequence, atUs }), disk };
 };

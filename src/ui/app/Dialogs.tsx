@@ -16,6 +16,7 @@ import { ScenariosDialog } from '../dialogs/ScenariosDialog.tsx';
 import { ShareDialog } from '../dialogs/ShareDialog.tsx';
 import { AddPartitionsDialog, DeleteTopicDialog } from '../dialogs/TopicDialogs.tsx';
 import { DeleteRecordsDialog, TopicSettingsDialog } from '../dialogs/TopicSettingsDialog.tsx';
+import { RecentRunsDialog } from '../dialogs/RecentRunsDialog.tsx';
 
 const GlossaryDialog = lazy(async () => ({ default: (await import('../glossary/GlossaryDialog.tsx')).GlossaryDialog }));
 /** The palette also searches the actions' English names. */
@@ -78,6 +79,8 @@ export function Dialogs() {
       return <WriteLesson />;
     case 'share':
       return <ShareDialog />;
+    case 'recentRuns':
+      return <RecentRunsDialog />;
     case 'save':
       return <SaveDialog />;
     case 'open':

@@ -3,6 +3,7 @@ import { Icon } from '../components/Icon.tsx';
 import { MenuButton } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { timingChoice } from '../context/timing-choice.ts';
+import { sendCommands } from '../menus/use-send.ts';
 
 /** The menu for help and presentation options. */
 export function HelpMenu() {
@@ -10,9 +11,10 @@ export function HelpMenu() {
   const strings = useStrings();
   const projector = usePlayground((state) => state.preferences.projector === true);
   const otherTiming = usePlayground((state) => (state.view.run.timing === 'kafka' ? 'classroom' : 'kafka'));
-  const choose = (id: 'projector' | 'timing' | DialogName): void => {
+  const choose = (id: 'projector' | 'timing' | 'cutPower' | DialogName): void => {
     if (id === 'projector') changePreferences(playground.store, { projector: !projector });
     else if (id === 'timing') playground.openScenario(timingChoice(playground.store.getState(), otherTiming));
+    else if (id === 'cutPower') sendCommands(playground, [{ type: 'siteReload', flushSequences: {} }]);
     else setUiState(playground.store, { dialog: id });
   };
   return (
@@ -20,6 +22,8 @@ export function HelpMenu() {
       className="btn icon help-menu"
       label={strings.header.more}
       choices={[
+        { id: 'recentRuns', icon: 'clock', text: strings.runs.title },
+        { id: 'cutPower', icon: 'power', text: strings.runs.cutPower },
         { id: 'palette', icon: 'search', text: strings.palette.title },
         { id: 'glossary', icon: 'book', text: strings.glossary.title },
         { id: 'shortcuts', icon: 'info', text: strings.shortcuts.title },

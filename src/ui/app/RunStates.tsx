@@ -2,7 +2,6 @@ import { useEffect, useState, type ReactNode } from 'react';
 import type { LinkVerification, LinkError, SessionFailure } from '../../runtime/api/session.ts';
 import { isAwaitingFirstView } from '../../app/store/selectors.ts';
 import { commandText } from '../../scenario/links/write-command.ts';
-import type { EventView } from '../../projection/view.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon, Logo } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
@@ -175,18 +174,14 @@ export function MemoryBanner() {
   const { memoryOnlySinceUs } = usePage();
   const strings = useStrings();
   const reason = usePlayground((state) => state.status?.storageReason ?? null);
-  const lost = usePlayground((state) =>
-    memoryOnlySinceUs !== null && wasReloaded(state.view.events) ? clockText(memoryOnlySinceUs, 'millis') : null,
-  );
+  const lost = memoryOnlySinceUs === null ? null : clockText(memoryOnlySinceUs, 'millis');
   return (
     <>
       {lost === null ? null : <Banner>{strings.states.memoryLost(lost)}</Banner>}
       {reason === null ? null : (
         <Banner key={reason}>
-          {reason === 'evicted' ? (
-            strings.states.evicted
-          ) : reason === 'other-engine' ? (
-            strings.states.otherEngineLeft
+          {reason === 'other-engine' ? (
+            strings.runs.otherEngine
           ) : (
             <>
               <b>{strings.states.memory}</b>: {strings.states.memoryReasons[reason]}
@@ -196,10 +191,6 @@ export function MemoryBanner() {
       )}
     </>
   );
-}
-
-function wasReloaded(events: readonly EventView[]): boolean {
-  return events.some((entry) => entry.event.type === 'SiteReloaded');
 }
 
 function Banner({ children }: { readonly children: ReactNode }) {

@@ -7,8 +7,7 @@ import { Icon } from '../components/Icon.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { branchName } from '../timeline/branch-text.ts';
 import { Modal } from '../components/Modal.tsx';
-
-const MAX_NAME_CHARS = 60;
+import { MAX_NAME_CHARS, NameField } from './NameField.tsx';
 
 /**
  * Lists the run's branches as a tree with actions to switch, compare, rename and delete, and shows checkpoint
@@ -84,7 +83,7 @@ function BranchRow({ branch, depth, close }: BranchNode & { readonly close: () =
   return (
     <li style={{ marginInlineStart: Math.min(depth, 4) * 18 }} aria-current={isOpen}>
       <span className="branch-name">
-        {draft === null ? <b>{name}</b> : <NameField draft={draft} setDraft={setDraft} done={rename} />}
+        {draft === null ? <b>{name}</b> : <NameField label={strings.time.name} draft={draft} setDraft={setDraft} done={rename} />}
         <small>
           {[
             branch.parent === null ? null : strings.time.from(clockText(branch.forkUs, 'tenths')),
@@ -140,31 +139,6 @@ function BranchRow({ branch, depth, close }: BranchNode & { readonly close: () =
         </button>
       ) : null}
     </li>
-  );
-}
-
-interface NameFieldProps {
-  readonly draft: string;
-  readonly setDraft: (draft: string) => void;
-  readonly done: () => void;
-}
-
-function NameField({ draft, setDraft, done }: NameFieldProps) {
-  const strings = useStrings();
-  return (
-    <input
-      autoFocus
-      aria-label={strings.time.name}
-      value={draft}
-      maxLength={MAX_NAME_CHARS}
-      onChange={(event) => setDraft(event.currentTarget.value)}
-      onBlur={done}
-      onKeyDown={(event) => {
-        if (event.key !== 'Enter') return;
-        event.preventDefault();
-        done();
-      }}
-    />
   );
 }
 

@@ -50,7 +50,7 @@ export const dialogsEn = {
   },
   offsetReset: 'auto.offset.reset',
   scenarios: 'Scenarios',
-  scenariosHint: 'Each begins a new run. What you have now stays in its link.',
+  scenariosHint: 'Each scenario starts a new run. The current one stays in Recent runs.',
   current: 'current',
   ensemble: 'ZooKeeper servers in the new run',
   ensembleAsIs: 'scenario default',

@@ -52,7 +52,7 @@ export const dialogsKo: Dictionary['dialog'] = {
   },
   offsetReset: 'auto.offset.reset',
   scenarios: '시나리오',
-  scenariosHint: '고르면 새로 시작합니다. 지금 상태는 링크로 남길 수 있습니다.',
+  scenariosHint: '시나리오를 고르면 새 실행이 시작됩니다. 현재 실행은 최근 실행에 남습니다.',
   current: '지금 보는 것',
   ensemble: '새 실행의 ZooKeeper 서버 수',
   ensembleAsIs: '시나리오대로',

@@ -14,6 +14,7 @@ import { paletteEn, shortcutsEn } from './palette-en.ts';
 import { sharingEn } from './sharing-en.ts';
 import { whyEn } from './why-en.ts';
 import { timeEn } from './time-en.ts';
+import { runsEn } from './runs-en.ts';
 
 /** The English strings, except those loaded with lazy panels. They define the shape of every dictionary. */
 export const en = {
@@ -79,6 +80,7 @@ export const en = {
   phone: { stage: 'Stage', nav: 'Page sections', partitions: 'Partitions' },
   dialog: dialogsEn,
   sharing: sharingEn,
+  runs: runsEn,
   states: runStatesEn,
   ago: { seconds: (seconds: string) => `${seconds} s`, minutes: (minutes: string) => `${minutes} min` },
 };

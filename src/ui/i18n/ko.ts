@@ -15,6 +15,7 @@ import { sharingKo } from './sharing-ko.ts';
 import { whyKo } from './why-ko.ts';
 import { timeKo } from './time-ko.ts';
 import type { Dictionary } from './en.ts';
+import { runsKo } from './runs-ko.ts';
 
 export const ko: Dictionary = {
   appName: 'highwater',
@@ -79,6 +80,7 @@ export const ko: Dictionary = {
   phone: { stage: '클러스터', nav: '화면 구성', partitions: '파티션' },
   dialog: dialogsKo,
   sharing: sharingKo,
+  runs: runsKo,
   states: runStatesKo,
   ago: { seconds: (seconds) => `${seconds}초`, minutes: (minutes) => `${minutes}분` },
 };

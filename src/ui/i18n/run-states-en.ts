@@ -11,10 +11,6 @@ export const runStatesEn = {
     full: 'the browser’s storage is full',
     failed: 'storage failed',
   },
-  evicted:
-    'The browser had deleted disks of this run. They were written again from its history: nothing that had reached them is missing.',
-  otherEngineLeft:
-    'The run that you left here was made by another version of the engine, and this one cannot go on with it. A new run has begun.',
   memoryLost: (since: string) =>
     `Storage had failed at ${since}, and what came after that was in memory only: the run goes on from what had been stored before.`,
   momentEqual: (hash: string) =>

@@ -13,7 +13,7 @@ export function resumeLesson(playground: Playground): void {
     playground.session.requestRun().then(
       (run) => {
         if (run.scenario.name === saved.lesson.id && run.seed === saved.seed)
-          guideOf(playground).resume({ ...saved, steps: stepsOf(saved.lesson) }, run);
+          guideOf(playground).resume({ ...saved, steps: stepsOf(saved.lesson) });
       },
       // The page already reports why the run is unavailable.
       () => undefined,

@@ -20,6 +20,7 @@ import { clientActions } from './client-actions.ts';
 import { actionsInPanels } from './panel-actions.ts';
 import { viewActions } from './view-actions.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
+import { sendCommands } from '../menus/use-send.ts';
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -140,6 +141,7 @@ function clusterActions(playground: Playground, strings: PanelDictionary): reado
     dialogAction(playground, 'addConsumer', 'plus', stage.add(stage.consumer)),
     dialogAction(playground, 'addBroker', 'plus', stage.add(stage.brokerWord)),
     dialogAction(playground, 'produce', 'antenna', strings.menu.send),
+    { id: 'cutPower', icon: 'power', text: strings.runs.cutPower, press: () => sendCommands(playground, [{ type: 'siteReload', flushSequences: {} }]) },
     {
       id: 'quorum',
       icon: 'search',
@@ -155,6 +157,7 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
   const toLight = theme === 'dark';
   return [
     dialogAction(playground, 'lessons', 'cap', strings.lessons.title),
+    dialogAction(playground, 'recentRuns', 'clock', strings.runs.title),
     dialogAction(playground, 'scenarios', 'book', strings.header.scenarios),
     dialogAction(playground, 'glossary', 'book', strings.glossary.title, 'glossary'),
     dialogAction(playground, 'shortcuts', 'info', strings.shortcuts.title, 'sheet'),
