@@ -22,10 +22,18 @@ export default defineConfig({
   outputDir: 'test-results',
   use: {
     baseURL: `http://localhost:${port}/`,
-    // Skip the introduction. The tests of the introduction start without this state.
+    // Most tests are about Detailed. The tests of Simple and of the first visit start without this state.
     storageState: {
       cookies: [],
-      origins: [{ origin: `http://localhost:${port}`, localStorage: [{ name: 'highwater.greeted', value: '1' }] }],
+      origins: [
+        {
+          origin: `http://localhost:${port}`,
+          localStorage: [
+            { name: 'highwater.greeted', value: '1' },
+            { name: 'highwater.preferences', value: '{"level":"detailed"}' },
+          ],
+        },
+      ],
     },
     // The service worker would bypass the routes of a test. The offline tests enable it.
     serviceWorkers: 'block',

@@ -54,7 +54,8 @@ test('assigns a new consumer every partition, keeps it in the group while paused
   const atPause = await lag();
   await expect.poll(lag, LONG_TIMEOUT).toBeGreaterThan(atPause + 3);
   const drawnLag = async (): Promise<number> => {
-    const lines = (await panel.getByRole('slider', { name: 'Committed lag by partition' }).getAttribute('aria-valuetext')) ?? '';
+    const lines =
+      (await panel.getByRole('slider', { name: 'Committed lag by partition' }).getAttribute('aria-valuetext')) ?? '';
     return [...lines.matchAll(/orders-\d (\d+)/g)].reduce((sum, [, value]) => sum + Number(value), 0);
   };
   await expect.poll(drawnLag, LONG_TIMEOUT).toBeGreaterThan(atPause + 3);

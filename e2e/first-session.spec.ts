@@ -79,7 +79,9 @@ test(
       .toBeGreaterThan(atShare.highWatermark);
     await other.goto('about:blank');
     await other.goto(shared.replace(/hash=[0-9a-f]{16}/, 'hash=0123456789abcdef'));
-    await expect(other.getByText(/differs from the one that was shared: the link has trace hash 0123456789abcdef/)).toBeVisible({
+    await expect(
+      other.getByText(/differs from the one that was shared: the link has trace hash 0123456789abcdef/),
+    ).toBeVisible({
       timeout: 60_000,
     });
     await elsewhere.close();

@@ -82,7 +82,9 @@ test('elects no leader without a ZooKeeper quorum, and elects one when it return
   const shownMs = async (): Promise<number> =>
     Number(await page.getByRole('slider', { name: 'Displayed time' }).getAttribute('aria-valuenow'));
   await expect.poll(shownMs, { timeout: 60_000 }).toBeGreaterThan((await shownMs()) + 15_000);
-  await expect(page.getByRole('button', { name: /^Broker [23], running\. Follower (leader: broker 1), epoch 0/ })).toHaveCount(2);
+  await expect(
+    page.getByRole('button', { name: /^Broker [23], running\. Follower (leader: broker 1), epoch 0/ }),
+  ).toHaveCount(2);
   await page.getByRole('button', { name: /^zk1,/ }).click();
   await page.getByRole('menuitem', { name: /^Start/ }).click();
   await expect.poll(async () => (await readPartitionState(page)).leader, { timeout: 90_000 }).toBe(2);

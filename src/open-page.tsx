@@ -98,7 +98,8 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   const runId = window.location.hash.startsWith('#/1/lesson/') && !hasSavedLesson() ? null : entry.runId;
   const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }), preferences);
   if (runId === null) address.begin(playground);
-  if ((runId !== null || address.link === null) && hasSavedLesson()) (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
+  if ((runId !== null || address.link === null) && hasSavedLesson())
+    (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
   const embedded = query.has('embed') ? (query.get('embed') === 'minimal' ? 'minimal' : 'none') : null;
   mountPage(page, playground, embedded);
   if (embedded === null) {

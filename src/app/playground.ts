@@ -135,10 +135,10 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       session.openScenario(choice);
     },
     reopenRun: (recent) => {
- resetForNewRun();
- session.reopenRun(recent);
-},
- openRun: (run, link) => {
+      resetForNewRun();
+      session.reopenRun(recent);
+    },
+    openRun: (run, link) => {
       resetForNewRun();
       applySharedUiState(store, run.look);
       session.openRun(run, link);

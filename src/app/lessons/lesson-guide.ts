@@ -86,7 +86,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
       begin(openLesson(lesson, seed));
     },
     resume: (left) => {
-applySharedUiState(playground.store, left.lesson.look ?? {});
+      applySharedUiState(playground.store, left.lesson.look ?? {});
       session.setSpeed(left.lesson.run.speed ?? 1);
       begin(left);
     },

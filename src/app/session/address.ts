@@ -5,7 +5,9 @@ export type Address = Pick<BrowserEnvironment, 'runId' | 'clearLink' | 'pushAddr
 
 /** Returns the stored run that a history entry shows. A link that was just opened has none yet. */
 function runIdOf(state: unknown): RunId | null {
-  return typeof state === 'object' && state !== null && 'runId' in state && typeof state.runId === 'number' ? state.runId : null;
+  return typeof state === 'object' && state !== null && 'runId' in state && typeof state.runId === 'number'
+    ? state.runId
+    : null;
 }
 
 /**

@@ -154,11 +154,11 @@ export function liveSession(environment: BrowserEnvironment): Session {
         .catch((error: unknown) => failed('page', String(error)));
     },
     openRun: (run, link) => begin(toRunRequest(run), link),
- reopenRun: ({ id, run }) => {
- environment.pushAddress(run);
- start({ kind: 'resume', runId: id, otherwise: toRunRequest(run) }, null);
-},
- recentRuns: worker.recentRuns,
+    reopenRun: ({ id, run }) => {
+      environment.pushAddress(run);
+      start({ kind: 'resume', runId: id, otherwise: toRunRequest(run) }, null);
+    },
+    recentRuns: worker.recentRuns,
     continueInMemory: () =>
       choice === null ? undefined : start({ kind: 'given', ...choice }, linked, { inMemory: true }),
     close: () => {
@@ -252,9 +252,9 @@ function choiceOf(environment: BrowserEnvironment): {
     : { kind: 'given', ...first };
   const { link, runId } = environment;
   if (runId !== null) {
- const choice = { kind: 'resume', runId, otherwise: link?.ok === true ? toRunRequest(link.run) : first } as const;
- return { choice, rejection: null, metadata: null };
-}
+    const choice = { kind: 'resume', runId, otherwise: link?.ok === true ? toRunRequest(link.run) : first } as const;
+    return { choice, rejection: null, metadata: null };
+  }
   if (link === null) return { choice: otherwise, rejection: null, metadata: null };
   if (!link.ok)
     return { choice: otherwise, rejection: { position: link.position, reason: link.reason }, metadata: null };

@@ -88,7 +88,8 @@ export function runChannel({ onMessage: told, died }: RunChannelOptions): RunCha
     },
     post: (message) => post(message),
     command: (command, pastUs) => commands.ask((request) => post({ type: 'command', request, command, pastUs })),
-    recentRuns: async (action) => gone === null ? runLists.ask((request) => onceOpen(() => post({ type: 'recentRuns', request, action }))) : null,
+    recentRuns: async (action) =>
+      gone === null ? runLists.ask((request) => onceOpen(() => post({ type: 'recentRuns', request, action }))) : null,
     share: async (past) => {
       if (gone !== null) throw new RunUnavailableError(gone);
       const answer = await shares.ask((request) => onceOpen(() => post({ type: 'share', request, past: past() })));

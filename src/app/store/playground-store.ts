@@ -80,10 +80,16 @@ export interface Preferences {
   readonly theme: 'dark' | 'light';
   /** Uses larger text and higher contrast. */
   readonly projector?: boolean;
+  /** The level that the user last chose. The page starts with it. */
+  readonly level?: DetailLevel;
 }
+
+/** How much of the cluster the page shows. It never affects the run. */
+export type DetailLevel = 'simple' | 'detailed';
 
 /** The user's selections and the panel layout. */
 export interface UiState {
+  readonly level: DetailLevel;
   /** The partition that the user chose to focus, or null for the default. */
   readonly chosenPartition: string | null;
   readonly selected: Selected | null;
@@ -237,6 +243,7 @@ export interface ViewportPoint {
 export type PlaygroundStore = StoreApi<PlaygroundState>;
 
 const INITIAL_UI_STATE: UiState = {
+  level: 'simple',
   chosenPartition: null,
   selected: null,
   tab: 'lens',
@@ -283,7 +290,7 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     isOpeningLink: false,
     linkError: null,
     preferences,
-    uiState: INITIAL_UI_STATE,
+    uiState: { ...INITIAL_UI_STATE, level: preferences.level ?? 'simple' },
   }));
 }
 
@@ -317,6 +324,7 @@ export function resetView(store: PlaygroundStore): void {
 
 /** Returns the UI state that carries over to another run. */
 function uiStateAcrossRuns({
+  level,
   tab,
   lower,
   view,
@@ -327,7 +335,7 @@ function uiStateAcrossRuns({
   isDense,
   docking,
 }: UiState): Partial<UiState> {
-  return { tab, lower, view, timelineZoom, panelOpen, hasLeft, isShortViewport, isDense, docking };
+  return { level, tab, lower, view, timelineZoom, panelOpen, hasLeft, isShortViewport, isDense, docking };
 }
 
 export function setUiState(store: PlaygroundStore, change: Partial<UiState>): void {
@@ -336,4 +344,10 @@ export function setUiState(store: PlaygroundStore, change: Partial<UiState>): vo
 
 export function changePreferences(store: PlaygroundStore, change: Partial<Preferences>): void {
   store.setState((state) => ({ preferences: { ...state.preferences, ...change } }));
+}
+
+/** Switches between Simple and Detailed, and remembers the choice. */
+export function chooseLevel(store: PlaygroundStore, level: DetailLevel): void {
+  changePreferences(store, { level });
+  setUiState(store, { level });
 }

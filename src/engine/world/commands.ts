@@ -217,7 +217,10 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
 }
 
 /** Keeps the device at the named flush. A flush that it does not have, as in a run of another engine version, is ignored. */
-function powerOffForReload({ environment, state }: Runner, flushSequences: Readonly<Record<string, number>>): MachineCommand {
+function powerOffForReload(
+  { environment, state }: Runner,
+  flushSequences: Readonly<Record<string, number>>,
+): MachineCommand {
   const named = flushSequences[environment.spec.host];
   const version = state.disk.recentDevices.find(({ flushSequence }) => flushSequence === named);
   return { type: 'powerOff', torn: false, exactDevice: version?.flushSequence ?? state.disk.flushSequence };

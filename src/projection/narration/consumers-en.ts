@@ -15,6 +15,7 @@ export const consumersInEnglish = {
     event.reason === 'closest'
       ? say`${event.client} now reads ${partitionName(event)} from broker ${event.replica}, which is in the same rack.`
       : say`${event.client} switched back to the leader of ${partitionName(event)}${READ_REPLICA_REASONS[event.reason]}.`,
-  PositionReset: (event) => say`${event.client} starts reading ${partitionName(event)} at offset ${event.offset} (${event.reason}).`,
+  PositionReset: (event) =>
+    say`${event.client} starts reading ${partitionName(event)} at offset ${event.offset} (${event.reason}).`,
   FetchFailed: (event) => say`${event.client} could not fetch ${partitionName(event)}: ${event.error}.`,
 } satisfies Partial<Templates>;

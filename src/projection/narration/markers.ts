@@ -63,7 +63,12 @@ function markerSpec(event: DisplayEvent, who: MachineName): MarkerSpec | null {
     case 'LinksCut':
       return faultMarker({ en: `${who.en} isolated`, ko: `${who.ko} 격리` });
     case 'LinksHealed':
-      return { shape: 'plus', tone: 'isr', weight: 7, words: { en: `${who.en} reconnected`, ko: `${who.ko} 연결 복구` } };
+      return {
+        shape: 'plus',
+        tone: 'isr',
+        weight: 7,
+        words: { en: `${who.en} reconnected`, ko: `${who.ko} 연결 복구` },
+      };
     case 'DiskFilled':
       return faultMarker({ en: `${who.en} disk full`, ko: `${who.ko} 디스크 가득` });
     case 'DiskBroken':
@@ -74,7 +79,12 @@ function markerSpec(event: DisplayEvent, who: MachineName): MarkerSpec | null {
       return faultMarker({ en: `bit rot on ${who.en}`, ko: `${who.ko} 비트 손상` });
     case 'DiskFreed':
     case 'DiskHealed':
-      return { shape: 'plus', tone: 'isr', weight: 7, words: { en: `${who.en} disk restored`, ko: `${who.ko} 디스크 복구` } };
+      return {
+        shape: 'plus',
+        tone: 'isr',
+        weight: 7,
+        words: { en: `${who.en} disk restored`, ko: `${who.ko} 디스크 복구` },
+      };
     case 'ProcessStarting':
       return event.incarnation <= 1
         ? null
@@ -130,7 +140,10 @@ function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null
         shape: 'minus',
         tone: 'out',
         weight: 6,
-        words: { en: `stale controller ${event.controllerId} rejected`, ko: `이전 컨트롤러 ${event.controllerId} 거절` },
+        words: {
+          en: `stale controller ${event.controllerId} rejected`,
+          ko: `이전 컨트롤러 ${event.controllerId} 거절`,
+        },
       };
     case 'ZooKeeperLeaderEstablished':
       return {
@@ -145,7 +158,10 @@ function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null
             shape: 'minus',
             tone: 'out',
             weight: 7,
-            words: { en: `broker ${registeredBroker(event)} session expired`, ko: `브로커 ${registeredBroker(event)} 세션 만료` },
+            words: {
+              en: `broker ${registeredBroker(event)} session expired`,
+              ko: `브로커 ${registeredBroker(event)} 세션 만료`,
+            },
           }
         : null;
     case 'ZooKeeperQuorumLost':
@@ -160,7 +176,10 @@ function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null
         shape: 'minus',
         tone: 'out',
         weight: 5,
-        words: { en: `broker ${idList(event.brokerIds, '?')} offline`, ko: `브로커 ${idList(event.brokerIds, '?')} 오프라인` },
+        words: {
+          en: `broker ${idList(event.brokerIds, '?')} offline`,
+          ko: `브로커 ${idList(event.brokerIds, '?')} 오프라인`,
+        },
       };
     case 'LogDirFailed':
       return {
@@ -262,14 +281,20 @@ function isrMarker(change: {
       shape: 'minus',
       tone: 'out',
       weight: 5,
-      words: { en: `broker ${idList(change.removed, '?')} left ISR`, ko: `브로커 ${idList(change.removed, '?')} ISR 제외` },
+      words: {
+        en: `broker ${idList(change.removed, '?')} left ISR`,
+        ko: `브로커 ${idList(change.removed, '?')} ISR 제외`,
+      },
     };
   if (change.added.length > 0)
     return {
       shape: 'plus',
       tone: 'isr',
       weight: 5,
-      words: { en: `broker ${idList(change.added, '?')} joined ISR`, ko: `브로커 ${idList(change.added, '?')} ISR 합류` },
+      words: {
+        en: `broker ${idList(change.added, '?')} joined ISR`,
+        ko: `브로커 ${idList(change.added, '?')} ISR 합류`,
+      },
     };
   return null;
 }
@@ -285,6 +310,7 @@ interface MachineName extends LocalizedText {
 /** Returns a machine's name in both languages: "broker 1" for a broker, and the host name for any other machine. */
 function machineName(servers: Servers, host: string): MachineName {
   const brokerId = brokerIdOf(servers, host);
-  return brokerId === null ? { host, en: host, ko: host } : { host, en: `broker ${brokerId}`, ko: `브로커 ${brokerId}` };
+  return brokerId === null
+    ? { host, en: host, ko: host }
+    : { host, en: `broker ${brokerId}`, ko: `브로커 ${brokerId}` };
 }
-

@@ -50,11 +50,7 @@ describe('admin commands that a broker rejects, explained after the cluster has 
 
   test('explains an existing, deleted or unknown topic without blaming a topic created at the same time', () => {
     const refused = 'Broker 3 rejected the CreateTopics request.';
-    expect(why(run, 25)).toEqual([
-      refused,
-      'Topic orders was created.',
-      'This is part of the scenario’s setup.',
-    ]);
+    expect(why(run, 25)).toEqual([refused, 'Topic orders was created.', 'This is part of the scenario’s setup.']);
     expect(why(run, 56)).toEqual([
       refused,
       'The controller began to delete topic orders.',

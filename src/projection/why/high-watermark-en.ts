@@ -41,6 +41,7 @@ export const highWatermarkEnglish: HighWatermarkTemplates = {
       say`${Leader(fact.leader)} was elected in leader epoch ${fact.leaderEpoch}, but has not been notified yet.`,
     logOffline: (fact) => say`${Leader(fact.leader)} is the leader, but its log directory has failed.`,
     electing: () => say`An in-sync replica is running, but the controller has not elected it yet.`,
-    noLeader: (fact) => say`Every replica in the ISR ${isr(fact.isr)} is down, and only an in-sync replica can be elected.`,
+    noLeader: (fact) =>
+      say`Every replica in the ISR ${isr(fact.isr)} is down, and only an in-sync replica can be elected.`,
   },
 };

@@ -40,7 +40,9 @@ describe('high watermark facts', () => {
 
   test('cover a lagging follower, a caught-up ISR and an ISR below the minimum', () => {
     const behind = leading(VIEW, { followers: [{ brokerId: 3, logEndOffset: 17 }] });
-    expect(told(behind, PARTITION).at(-1)).toBe('Broker 3 last fetched from offset 17; the leader’s log end offset is 20.');
+    expect(told(behind, PARTITION).at(-1)).toBe(
+      'Broker 3 last fetched from offset 17; the leader’s log end offset is 20.',
+    );
     expect(highWatermarkFacts(leading(VIEW, { highWatermark: 20 }), PARTITION)).toEqual([
       { type: 'allHave', offset: 20 },
     ]);

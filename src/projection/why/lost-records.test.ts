@@ -49,7 +49,9 @@ test('blames the power loss, not a later failed start, when the only replica los
 
 test('traces records acknowledged by a deposed leader to the fault that deposed it', () => {
   const run = playWhyRun(40, [[25, cut('b1', 'zk1')]], { producers: producerWith(ACKS_1) });
-  expect(sentencesOf(run.ask(LOST)).at(-1)).toMatch(/^The network link between (broker 1 and zk1|zk1 and broker 1) was cut/);
+  expect(sentencesOf(run.ask(LOST)).at(-1)).toMatch(
+    /^The network link between (broker 1 and zk1|zk1 and broker 1) was cut/,
+  );
 });
 
 test('reports the losses of a recreated topic under its plain name', () => {

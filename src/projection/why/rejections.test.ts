@@ -133,11 +133,10 @@ describe('a paused controller', () => {
   test("causes UNKNOWN_TOPIC_ID on a new topic's leader that never received UpdateMetadata", () => {
     run.playTo(32_000);
     const explanation = why(run, 'UNKNOWN_TOPIC_ID');
-    expect(explanation[0]).toBe('Broker 2 had not yet received metadata for payments-0 from the controller (UpdateMetadata).');
-    expect(explanation.slice(-2)).toEqual([
-      'A command created topic payments.',
-      'Broker 1 was paused (SIGSTOP).',
-    ]);
+    expect(explanation[0]).toBe(
+      'Broker 2 had not yet received metadata for payments-0 from the controller (UpdateMetadata).',
+    );
+    expect(explanation.slice(-2)).toEqual(['A command created topic payments.', 'Broker 1 was paused (SIGSTOP).']);
   });
 
   test('causes REQUEST_TIMED_OUT when it resumes as a deposed leader without followers', () => {

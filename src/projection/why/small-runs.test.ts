@@ -50,7 +50,9 @@ describe('a run with a cut link, a slow consumer and a paused consumer', () => {
     const explanation = run.ask({ kind: 'machine', host: 'slow' });
     expect(explanation.subject.type).toBe('consumerLags');
     expect(stepTypes(explanation).at(-1)).toBe('processing');
-    expect(last(explanation, 'en')).toMatch(/^The application takes 1000 ms per record; \d+ are waiting to be processed\.$/);
+    expect(last(explanation, 'en')).toMatch(
+      /^The application takes 1000 ms per record; \d+ are waiting to be processed\.$/,
+    );
     expect(last(explanation, 'ko')).toMatch(
       /^애플리케이션이 레코드 하나에 1000 ms를 쓰고, \d+개가 그 안에서 기다립니다\.$/,
     );

@@ -94,7 +94,8 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
         : say`The ISR is unchanged: ${leader(fact.leader)} cannot update it now, and the controller has not done so yet.`,
     lastToCopy: (fact) => say`Broker ${fact.brokerId} was the last in-sync replica to replicate offset ${fact.offset}.`,
     outOfDate: (fact) => say`${sender(fact.from)} had stale metadata about the leader.`,
-    ahead: (fact) => say`${sender(fact.from)} had a newer leader epoch, which broker ${fact.brokerId} had not received yet.`,
+    ahead: (fact) =>
+      say`${sender(fact.from)} had a newer leader epoch, which broker ${fact.brokerId} had not received yet.`,
     timedOut: () => say`The request timed out before its records were committed (acks=all).`,
     sequenceGap: (fact) =>
       say`Broker ${fact.brokerId} accepts batches from ${fact.client} only in sequence, and an earlier batch was missing from its log.`,
@@ -107,7 +108,8 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       say`Broker ${fact.brokerId} had not yet received metadata for ${fact.key} from the controller (UpdateMetadata).`,
     noSuchPartition: (fact) => say`Broker ${fact.brokerId} had no metadata for partition ${fact.key}.`,
     waterHeld: () => say`The high watermark does not advance while too few replicas are in sync.`,
-    leadsUnawares: (fact) => say`Broker ${fact.brokerId} had not yet been notified that it is the leader (LeaderAndIsr).`,
+    leadsUnawares: (fact) =>
+      say`Broker ${fact.brokerId} had not yet been notified that it is the leader (LeaderAndIsr).`,
     followsBehind: (fact) => say`Broker ${fact.brokerId} was a follower and had not replicated that far yet.`,
     startsBlank: () => say`A broker starts without metadata, because it keeps metadata only in memory.`,
     deposed: (fact) =>
@@ -116,8 +118,7 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       say`${sender(fact.from)} requested offset ${fact.offset}, but the log on broker ${fact.brokerId} ${fact.offset > fact.bound ? 'ended' : 'started'} at ${fact.bound}.`,
     removedFirst: (fact) =>
       say`A new controller removes a failed leader before it elects a new one. The removal used leader epoch ${fact.leaderEpoch}.`,
-    oldController: (fact) =>
-      say`Broker ${fact.brokerId} had sent it with controller epoch ${fact.controllerEpoch}.`,
+    oldController: (fact) => say`Broker ${fact.brokerId} had sent it with controller epoch ${fact.controllerEpoch}.`,
     newerController: (fact) =>
       say`Broker ${fact.brokerId} had already seen controller epoch ${fact.controllerEpoch}, so it rejects older ones.`,
     oldRegistration: (fact) =>
@@ -132,7 +133,8 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
     idTaken: (fact) =>
       say`${fact.client} had also initialized ${fact.transactionalId} (InitProducerId), so the coordinator bumped the producer epoch.`,
     turnedDown: (fact) => say`${Machine(servers, fact.host)} rejected the ${fact.api} request.`,
-    answeredLate: (fact) => say`${Machine(servers, fact.host)} could not complete ${fact.api} before the request timed out.`,
+    answeredLate: (fact) =>
+      say`${Machine(servers, fact.host)} could not complete ${fact.api} before the request timed out.`,
     stoppedAt: (fact) => say`The command failed on the ${fact.api} response from ${machine(servers, fact.host)}.`,
     gaveUp: (fact) => say`The admin client timed out after ${seconds(fact.waitedMs)} (default.api.timeout.ms).`,
     commandGiven: (fact) => say`The command ${span('strong', fact.name)} had been issued at ${clock(fact.atUs)}.`,
@@ -142,8 +144,7 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
     ledAlready: (fact) => say`${Leader(fact.leader)} was already the leader of ${fact.key}, so no election was needed.`,
     preferredUnfit: (fact) =>
       say`Broker ${fact.brokerId} is the preferred leader, but can be elected only while it is running and in the ISR.`,
-    noReplicaAlive: (fact) =>
-      say`No replica of ${fact.key} was running, so even an unclean election had no candidate.`,
+    noReplicaAlive: (fact) => say`No replica of ${fact.key} was running, so even an unclean election had no candidate.`,
     groupActive: (fact) => say`Group ${fact.group} still had members, whose commits would overwrite the new offset.`,
     controllerNeeded: (fact) => say`Only the controller can do this, and the controller was broker ${fact.brokerId}.`,
     lagged: (fact) =>
@@ -181,8 +182,7 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       say`${pluralize(fact.count, 'record')} for ${fact.key} ${fact.count === 1 ? 'is' : 'are'} not acknowledged yet.`,
     awaitsCoordinator: (fact) =>
       say`It is waiting for the coordinator of ${fact.transactionalId} to respond to ${fact.operation}, and cannot send records until then.`,
-    lingers: () =>
-      say`The batch is waiting for more records (linger.ms), for an in-flight request, or for a retry.`,
+    lingers: () => say`The batch is waiting for more records (linger.ms), for an in-flight request, or for a retry.`,
     allAcknowledged: (fact) =>
       fact.count === 0
         ? say`It has sent nothing yet.`
@@ -248,7 +248,8 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
         : say`${Leader(event.brokerId)} asked to remove broker ${idList(event.replicas, '?')} from the ISR.`,
     BecameLeader: (event) => say`${Leader(event.brokerId)} became the leader in leader epoch ${event.leaderEpoch}.`,
     BecameFollower: (event) => say`Broker ${event.brokerId} became a follower of ${leader(event.leader)}.`,
-    LeaderEpochRaised: (event) => say`${partitionName(event)} moved to leader epoch ${event.leaderEpoch} with the same leader.`,
+    LeaderEpochRaised: (event) =>
+      say`${partitionName(event)} moved to leader epoch ${event.leaderEpoch} with the same leader.`,
     ReassignmentStarted: (event) =>
       say`A reassignment of ${partitionName(event)} started${event.adding.length === 0 ? '' : `, adding ${brokers(event.adding)}`}${event.removing.length === 0 ? '' : `, removing ${brokers(event.removing)}`}.`,
     LogDirFailed: (event) =>

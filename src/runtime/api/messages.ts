@@ -21,7 +21,8 @@ import type { RecentRunsAction, RecentRun } from './recent-runs.ts';
 /** Selects the run to open: the persisted run of an earlier page if there is one, or a requested run. */
 export type RunChoice =
   /** Opens the stored run with that id, or without an id the one that was opened last. */
-| { readonly kind: 'resume'; readonly runId?: RunId; readonly otherwise: RunRequest } | ({ readonly kind: 'given' } & RunRequest);
+  | { readonly kind: 'resume'; readonly runId?: RunId; readonly otherwise: RunRequest }
+  | ({ readonly kind: 'given' } & RunRequest);
 
 export interface RunRequest {
   readonly scenario: Scenario;
@@ -89,7 +90,7 @@ export type FromRunWorker =
       readonly status: RunStatus;
       readonly traceHash: string;
       /** The id under which the run is stored, or null if it is not. */
-readonly runId: RunId | null;
+      readonly runId: RunId | null;
       readonly skipped: readonly SharedCommand[];
     }
   | { readonly type: 'status'; readonly status: RunStatus }

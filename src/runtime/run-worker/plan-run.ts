@@ -37,7 +37,8 @@ export interface Plan {
 export async function planOf(choice: RunChoice, store: RunsStore | null): Promise<Plan> {
   if (choice.kind === 'given') return planOfRequest(choice);
   if (store === null) return planOfRequest(choice.otherwise);
-  const stored = choice.runId === undefined ? ((await loadRecentRuns(store))[0] ?? null) : await store.loadRun(choice.runId);
+  const stored =
+    choice.runId === undefined ? ((await loadRecentRuns(store))[0] ?? null) : await store.loadRun(choice.runId);
   if (stored === null) return planOfRequest(choice.otherwise);
   const { id, scenario, seed, engineVersion } = stored.run;
   await store.updateRun(id, { openedAtMs: Date.now(), engineVersion: ENGINE_VERSION });
@@ -101,16 +102,21 @@ function planOfRequest(request: RunRequest): Plan {
     runId: null,
     journalled: 0,
     // Lessons and links to an exact time open paused.
-startsPaused: request.traceHash !== null || request.startsPaused === true,
-isFromOtherEngine: false,
+    startsPaused: request.traceHash !== null || request.startsPaused === true,
+    isFromOtherEngine: false,
   };
 }
 
 /** Stores a new run and returns its id. */
 export async function newRun(store: RunsStore, request: RunRequest): Promise<RunId> {
   const { seed, scenario } = request;
-  const { id } = await store.createRun({ engineVersion: ENGINE_VERSION, seed, scenario, script: scriptOf(request), openedAtMs: Date.now() });
+  const { id } = await store.createRun({
+    engineVersion: ENGINE_VERSION,
+    seed,
+    scenario,
+    script: scriptOf(request),
+    openedAtMs: Date.now(),
+  });
   await evictUnchangedRuns(store);
   return id;
 }
-

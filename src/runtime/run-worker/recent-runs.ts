@@ -17,12 +17,17 @@ export async function loadRecentRuns(store: RunsStore): Promise<readonly StoredR
 /** Deletes the oldest runs that the user has not changed. */
 export async function evictUnchangedRuns(store: RunsStore): Promise<void> {
   const unchanged = (await loadRecentRuns(store)).filter(
-    (stored) => (stored.run.name ?? '') === '' && stored.branches.length === 1 && userCommandCount(stored) === 0);
+    (stored) => (stored.run.name ?? '') === '' && stored.branches.length === 1 && userCommandCount(stored) === 0,
+  );
   for (const { run } of unchanged.slice(MAX_UNCHANGED_RUNS)) await store.deleteRun(run.id);
 }
 
 /** Performs an action and returns the resulting list. The open run cannot be deleted. */
-export async function serveRecentRuns(store: RunsStore, openId: RunId | null, action: RecentRunsAction): Promise<readonly RecentRun[]> {
+export async function serveRecentRuns(
+  store: RunsStore,
+  openId: RunId | null,
+  action: RecentRunsAction,
+): Promise<readonly RecentRun[]> {
   if (action.type === 'rename') await store.updateRun(action.id, { name: action.name });
   if (action.type === 'delete' && action.id !== openId) await store.deleteRun(action.id);
   return (await loadRecentRuns(store)).map((stored) => {
@@ -32,11 +37,23 @@ export async function serveRecentRuns(store: RunsStore, openId: RunId | null, ac
     const pending = pendingCommands(storedScript(stored), { ...branch, headUs: momentUs });
     const commands = [...branch.commands.map(({ atUs, command }) => ({ atUs, command })), ...pending];
     return {
-      id, name, openedAtMs,
+      id,
+      name,
+      openedAtMs,
       commandCount: userCommandCount(stored),
       branchCount: stored.branches.length,
       isOpen: id === openId,
-      run: { scenario, seed, script: 'replaced', commands, momentUs, engineVersion, traceHash: null, branch: null, look: {} },
+      run: {
+        scenario,
+        seed,
+        script: 'replaced',
+        commands,
+        momentUs,
+        engineVersion,
+        traceHash: null,
+        branch: null,
+        look: {},
+      },
     };
   });
 }

@@ -37,7 +37,8 @@ export class RunPersistence {
     this.kept = retained;
     this.moveToMemory = moveToMemory;
     this.storage = retained.store === null ? 'memory' : 'indexeddb';
-    this.reason = retained.problem !== null ? reasonOf(retained.problem) : retained.plan.isFromOtherEngine ? 'other-engine' : null;
+    this.reason =
+      retained.problem !== null ? reasonOf(retained.problem) : retained.plan.isFromOtherEngine ? 'other-engine' : null;
     ({ branch: this.branch, disks: this.disks } = retained.plan.open);
     this.journal = {
       appendCommands: (issued) =>
@@ -84,7 +85,9 @@ export class RunPersistence {
 
   /** Records the exact time and whether playback is paused, so that a reload restores both. */
   savePosition(atUs: InstantUs, isPaused: boolean): Promise<void> {
-    return this.write((store, run) => store.putSyncPoint({ run, branch: this.branch }, { atUs, flushSequences: {}, isPaused }));
+    return this.write((store, run) =>
+      store.putSyncPoint({ run, branch: this.branch }, { atUs, flushSequences: {}, isPaused }),
+    );
   }
 
   /** Returns null if the runs are not stored, as in a second tab. */

@@ -67,7 +67,13 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     const { live: run, hash, startsPaused, skipped, workersReady } = opened;
     live = run;
     pace.begin(earlyPlay ?? !startsPaused);
-    port.post({ type: 'opened', status: statusOf({ run, pace }, host), traceHash: hash, runId: run.persistence.runId, skipped });
+    port.post({
+      type: 'opened',
+      status: statusOf({ run, pace }, host),
+      traceHash: hash,
+      runId: run.persistence.runId,
+      skipped,
+    });
     port.post({ type: 'branches', status: run.branches.status() });
     // Queue them all at once, so that no time passes between them and no later command overtakes them.
     await Promise.all([workersReady, ...early.splice(0).map((command) => handleCommand(port, { run, pace }, command))]);
@@ -165,7 +171,11 @@ async function serveOpen(
     case 'share':
       return share(port, run, message);
     case 'recentRuns':
-      return port.post({ type: 'recentRuns', request: message.request, runs: await run.persistence.recentRuns(message.action) });
+      return port.post({
+        type: 'recentRuns',
+        request: message.request,
+        runs: await run.persistence.recentRuns(message.action),
+      });
     case 'branch':
       return switchBranch(port, driven, { resumePlayback: true, go: () => beginBranch(run, message.atUs, null) });
     case 'openBranch':

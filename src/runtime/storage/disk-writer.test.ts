@@ -14,12 +14,7 @@ import {
 import { mapGet, mapSet } from '../../engine/kernel/persistent-map.ts';
 import { onDiskCommand } from '../../engine/machine/disk-faults.ts';
 import { TestMachineDisk } from '../../engine/machine/disk.test-support.ts';
-import {
-  describeImageDifference,
-  openDiskWriter,
-  writesOfTree,
-  type SequencedChange,
-} from './disk-writer.ts';
+import { describeImageDifference, openDiskWriter, writesOfTree, type SequencedChange } from './disk-writer.ts';
 import { deviceWritesOf } from './device-writes.ts';
 import { destroyDatabase, openIndexedDbDisk } from './indexed-db-disk.ts';
 import { MemoryDisk } from './memory-disk.ts';

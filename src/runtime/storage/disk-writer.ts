@@ -2,7 +2,14 @@ import { bytesEqual, EMPTY_BYTES } from '../../engine/kernel/bytes.ts';
 import { readFile, type FileTree } from '../../engine/kernel/files.ts';
 import { mapEntries } from '../../engine/kernel/persistent-map.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import { StorageError, type DeviceBatch, type DeviceImage, type DeviceStore, type DeviceWrite, type OpenResult } from './contract.ts';
+import {
+  StorageError,
+  type DeviceBatch,
+  type DeviceImage,
+  type DeviceStore,
+  type DeviceWrite,
+  type OpenResult,
+} from './contract.ts';
 import { deviceWritesOf, type PathChange } from './device-writes.ts';
 import { openIndexedDbDisk, destroyDatabase } from './indexed-db-disk.ts';
 import { MemoryDisk } from './memory-disk.ts';
@@ -116,4 +123,3 @@ export function describeImageDifference(
   }
   return null;
 }
-

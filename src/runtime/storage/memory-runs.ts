@@ -1,7 +1,20 @@
 import { assert } from '../../engine/kernel/assert.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import { StorageError } from './contract.ts';
-import { FIRST_BRANCH, INITIAL_OPEN_BRANCH, assertConsecutiveIds, type BranchInfo, type BranchOfRun, type OpenBranch, type RunId, type SyncPoint, type RunRecord, type RunsStore, type StoredRun, type RunChange } from './runs-contract.ts';
+import {
+  FIRST_BRANCH,
+  INITIAL_OPEN_BRANCH,
+  assertConsecutiveIds,
+  type BranchInfo,
+  type BranchOfRun,
+  type OpenBranch,
+  type RunId,
+  type SyncPoint,
+  type RunRecord,
+  type RunsStore,
+  type StoredRun,
+  type RunChange,
+} from './runs-contract.ts';
 
 interface MemoryBranch {
   readonly branch: number;

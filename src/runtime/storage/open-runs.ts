@@ -95,7 +95,8 @@ function releasingOnClose(store: RunsStore, release: () => void): RunsStore {
 export async function destroyOtherDisks(run: RunId, disks: number): Promise<void> {
   if (typeof indexedDB === 'undefined' || typeof indexedDB.databases !== 'function') return;
   const inUse = machineDatabaseName(run, '', disks);
-  const names = (await indexedDB.databases()).flatMap(({ name }) => name?.startsWith(MACHINE_DATABASE_PREFIX) === true && !name.startsWith(inUse) ? [name] : []);
+  const names = (await indexedDB.databases()).flatMap(({ name }) =>
+    name?.startsWith(MACHINE_DATABASE_PREFIX) === true && !name.startsWith(inUse) ? [name] : [],
+  );
   await Promise.allSettled(names.map(destroyDatabase));
 }
-

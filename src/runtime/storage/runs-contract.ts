@@ -136,4 +136,3 @@ export function machineDatabaseName(run: RunId, host: string, disks = 0): string
 }
 
 export const MACHINE_DATABASE_PREFIX = 'highwater-run-';
-

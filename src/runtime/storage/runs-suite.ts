@@ -3,13 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
-import {
-  FIRST_BRANCH,
-  journalOf,
-  type RunRecord,
-  type RunsStore,
-  type StoredRun,
-} from './runs-contract.ts';
+import { FIRST_BRANCH, journalOf, type RunRecord, type RunsStore, type StoredRun } from './runs-contract.ts';
 
 /** A runs store implementation under test. Opening the same name again restores its content. */
 export interface RunsHarness {
@@ -169,7 +163,10 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.updateRun(run.id, { name: 'incident', openedAtMs: 5 });
       expect(await store.listRuns()).toEqual([{ ...run, name: 'incident', openedAtMs: 5 }]);
       await store.deleteRun(run.id);
-      await expect(store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(0)])).rejects.toMatchObject({ name: 'StorageError', problem: { kind: 'lost' } });
+      await expect(store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(0)])).rejects.toMatchObject({
+        name: 'StorageError',
+        problem: { kind: 'lost' },
+      });
     });
 
     test('rejects with a StorageError after closing', async () => {

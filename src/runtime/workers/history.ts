@@ -100,8 +100,8 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
           for (const { atUs, command } of message.commands) {
             run(atUs);
             if (message.isStored === true) applyIssued(running(), { id: running().commands.length, atUs, command });
-// A hand-written link may contain invalid commands, which are skipped.
-else issueCommand(running(), command);
+            // A hand-written link may contain invalid commands, which are skipped.
+            else issueCommand(running(), command);
           }
           run(message.atUs);
           observer.advanced(running());

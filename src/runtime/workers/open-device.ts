@@ -17,5 +17,8 @@ export const openDevice: OpenDevice = async ({ checkpoint, storage, atUs }) => {
         : error;
     }
   }
-  return { diskWriter: await openDiskWriter(storage, { files: disk.device, flushSequence: disk.flushSequence, atUs }), disk };
+  return {
+    diskWriter: await openDiskWriter(storage, { files: disk.device, flushSequence: disk.flushSequence, atUs }),
+    disk,
+  };
 };

@@ -6,7 +6,7 @@ import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format
 export const firstLook: Scenario = {
   format: 1,
   name: 'first-look',
-  title: { en: 'Default cluster', ko: '기본 클러스터' },
+  title: { en: 'A first look', ko: '첫 만남' },
   seed: 1,
   cluster: threeBrokers({
     topics: [ordersTopic(3)],

@@ -149,7 +149,7 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
     ...(session.can.seek ? ofTime : []),
     { icon: 'cap', text: strings.lessons.title, press: opens('lessons') },
     { icon: 'book', text: strings.header.scenarios, press: opens('scenarios') },
-{ icon: 'clock', text: strings.runs.title, press: opens('recentRuns') },
+    { icon: 'clock', text: strings.runs.title, press: opens('recentRuns') },
     {
       icon: 'open',
       text: strings.sharing.openOwn,

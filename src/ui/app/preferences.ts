@@ -12,7 +12,8 @@ export function readPreferences(search: string): Preferences {
     saved.theme ??
     (window.matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
   const projector = query.has('projector') ? query.get('projector') !== '0' : saved.projector === true;
-  return { language: language === 'ko' ? 'ko' : 'en', theme: theme === 'light' ? 'light' : 'dark', projector };
+  const level = (query.get('level') ?? saved.level) === 'detailed' ? 'detailed' : 'simple';
+  return { language: language === 'ko' ? 'ko' : 'en', theme: theme === 'light' ? 'light' : 'dark', projector, level };
 }
 
 /** Applies the preferences to the document for styles and screen readers. */
@@ -32,13 +33,19 @@ export function savePreferences(preferences: Preferences): void {
   }
 }
 
-function loadPreferences(): { readonly language?: string; readonly theme?: string; readonly projector?: boolean } {
+function loadPreferences(): {
+  readonly language?: string;
+  readonly theme?: string;
+  readonly projector?: boolean;
+  readonly level?: string;
+} {
   try {
     const saved: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
     if (typeof saved !== 'object' || saved === null) return {};
     return {
       ...('language' in saved && typeof saved.language === 'string' ? { language: saved.language } : {}),
       ...('theme' in saved && typeof saved.theme === 'string' ? { theme: saved.theme } : {}),
+      ...('level' in saved && typeof saved.level === 'string' ? { level: saved.level } : {}),
       ...('projector' in saved && typeof saved.projector === 'boolean' ? { projector: saved.projector } : {}),
     };
   } catch {

@@ -83,7 +83,11 @@ function BranchRow({ branch, depth, close }: BranchNode & { readonly close: () =
   return (
     <li style={{ marginInlineStart: Math.min(depth, 4) * 18 }} aria-current={isOpen}>
       <span className="branch-name">
-        {draft === null ? <b>{name}</b> : <NameField label={strings.time.name} draft={draft} setDraft={setDraft} done={rename} />}
+        {draft === null ? (
+          <b>{name}</b>
+        ) : (
+          <NameField label={strings.time.name} draft={draft} setDraft={setDraft} done={rename} />
+        )}
         <small>
           {[
             branch.parent === null ? null : strings.time.from(clockText(branch.forkUs, 'tenths')),

@@ -1,4 +1,3 @@
-
 export const MAX_NAME_CHARS = 60;
 
 export interface NameFieldProps {

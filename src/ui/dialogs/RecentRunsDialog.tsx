@@ -19,10 +19,14 @@ export function RecentRunsDialog() {
   const act = (action: RecentRunsAction): void => void session.recentRuns(action).then(setRuns);
   return (
     <Modal title={strings.title}>
-      <p className="note">{runs === 'loading' ? strings.loading : runs === null ? strings.unavailable : strings.hint}</p>
+      <p className="note">
+        {runs === 'loading' ? strings.loading : runs === null ? strings.unavailable : strings.hint}
+      </p>
       {runs === 'loading' || runs === null ? null : (
         <ul className="branch-list">
-          {runs.map((recent) => <RunRow key={recent.id} recent={recent} act={act} />)}
+          {runs.map((recent) => (
+            <RunRow key={recent.id} recent={recent} act={act} />
+          ))}
         </ul>
       )}
     </Modal>
@@ -38,7 +42,11 @@ function RunRow({ recent, act }: { readonly recent: RecentRun; readonly act: (ac
   const { id, run, isOpen, openedAtMs, commandCount, branchCount } = recent;
   const name = recent.name === '' ? run.scenario.title[language] : recent.name;
   const details = [
-    ...(isOpen ? [strings.isOpen] : openedAtMs === null ? [] : [new Date(openedAtMs).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })]),
+    ...(isOpen
+      ? [strings.isOpen]
+      : openedAtMs === null
+        ? []
+        : [new Date(openedAtMs).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })]),
     strings.details(clockText(run.momentUs, 'seconds'), commandCount, branchCount),
   ];
   const open = (): void => {
@@ -61,17 +69,33 @@ function RunRow({ recent, act }: { readonly recent: RecentRun; readonly act: (ac
   return (
     <li aria-current={isOpen}>
       <span className="branch-name">
-        {draft === null ? <b>{name}</b> : <NameField label={strings.name} draft={draft} setDraft={setDraft} done={rename} />}
+        {draft === null ? (
+          <b>{name}</b>
+        ) : (
+          <NameField label={strings.name} draft={draft} setDraft={setDraft} done={rename} />
+        )}
         <small>{details.join(' · ')}</small>
       </span>
       {isOpen ? null : (
-        <button type="button" className="btn" onClick={open} aria-label={`${strings.open}: ${name}`}>{strings.open}</button>
+        <button type="button" className="btn" onClick={open} aria-label={`${strings.open}: ${name}`}>
+          {strings.open}
+        </button>
       )}
       {iconButton('pencil', strings.rename, () => setDraft(recent.name))}
       {iconButton('save', strings.save, save)}
       {isOpen ? null : isConfirming ? (
-        <button type="button" className="btn" autoFocus onClick={() => act({ type: 'delete', id })} onBlur={() => setConfirming(false)}>{strings.confirmRemove}</button>
-      ) : iconButton('cross', strings.remove, () => setConfirming(true))}
+        <button
+          type="button"
+          className="btn"
+          autoFocus
+          onClick={() => act({ type: 'delete', id })}
+          onBlur={() => setConfirming(false)}
+        >
+          {strings.confirmRemove}
+        </button>
+      ) : (
+        iconButton('cross', strings.remove, () => setConfirming(true))
+      )}
     </li>
   );
 }

@@ -79,7 +79,8 @@ export const clientsEn = {
   linesHint: 'Paste text, or drop a file here',
   linesNote: 'Each line is a record, sent once and in order.',
   linesRead: (count: number) => `${count} line${count === 1 ? '' : 's'}: each is a record, sent once and in order.`,
-  linesSent: (count: number) => `The producer sends the ${count} line${count === 1 ? '' : 's'} that you provided, then stops.`,
+  linesSent: (count: number) =>
+    `The producer sends the ${count} line${count === 1 ? '' : 's'} that you provided, then stops.`,
   openLines: 'Open a text file',
   sendLines: 'Replay lines',
   dropLines: 'Generate records again',
@@ -147,7 +148,8 @@ export const clientsEn = {
   addMember: 'consumer',
   resetOffsets: 'Reset offsets…',
   resetOf: (group: string) => `Reset offsets of ${group}`,
-  resetNote: 'Offsets can be reset only while the group has no members. Consumers that you stop here restart afterwards.',
+  resetNote:
+    'Offsets can be reset only while the group has no members. Consumers that you stop here restart afterwards.',
   resetDone: (group: string, partitions: number, started: number) =>
     `Offsets of ${group} were reset in ${partitions} partition${partitions === 1 ? '' : 's'}${started === 0 ? '. New members will start reading there.' : ', and its consumers are restarting.'}`,
   stopMembers: (count: number) => `Stop ${count === 1 ? 'its consumer' : `its ${count} consumers`}`,
@@ -172,7 +174,8 @@ export const clientsEn = {
   notJoined: 'not a member',
   waits: { generation: 'waiting for the other members to join', assignment: 'waiting for its assignment' },
   consumerConfigs: 'Consumer configs',
-  consumerConfigsNote: 'A KafkaConsumer reads its configs only once. Changing them restarts every consumer in the group.',
+  consumerConfigsNote:
+    'A KafkaConsumer reads its configs only once. Changing them restarts every consumer in the group.',
   memberControls: 'Consumer behavior',
   failures: 'Failures',
   failuresHint: 'How often processing a record fails. The application then seeks back and reads that record again.',

@@ -5,7 +5,8 @@ export const controllerEn = {
   pick: 'Controller',
   epoch: 'controller epoch',
   elected: 'This broker owns /controller in ZooKeeper.',
-  zombie: 'Another broker owns /controller, but this one has not noticed. Its requests are rejected because its controller epoch is stale.',
+  zombie:
+    'Another broker owns /controller, but this one has not noticed. Its requests are rejected because its controller epoch is stale.',
   now: 'Current event',
   idle: 'None: the event queue is empty.',
   waitsFor: 'waiting for ZooKeeper',

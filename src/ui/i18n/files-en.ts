@@ -44,8 +44,7 @@ export const filesEn = {
   noBytes: 'This file is empty.',
   whyEmpty: {
     log: 'This segment has no batches: none was written yet, or the log cleaner removed them all.',
-    index:
-      'No entries yet. One is added every index.interval.bytes (4 KiB); a short segment is simply scanned.',
+    index: 'No entries yet. One is added every index.interval.bytes (4 KiB); a short segment is simply scanned.',
     timeindex: 'No entries yet. The first is added with the first .index entry, or when the segment is closed.',
   },
   hoverHint: 'Hover over a byte or a field to highlight the other. Arrow keys move; click to pin.',

@@ -7,7 +7,8 @@ export const flowEn = {
   flow: 'Flow',
   label: 'Message flow',
   /** The screen reader label of the message list. */
-  listLabel: (count: number) => `${pluralize(count, 'message')}, oldest first. Use the arrow keys to move and Enter to open.`,
+  listLabel: (count: number) =>
+    `${pluralize(count, 'message')}, oldest first. Use the arrow keys to move and Enter to open.`,
   route: (from: string, to: string) => `${from} to ${to}`,
   ensemble: 'ZooKeeper',
   leads: (server: string) => `leader: ${server}`,

@@ -27,7 +27,12 @@ export const flowKo: Dictionary['flow'] = {
     sessionExpired: (brokerId) => `${brokerId}의 세션 만료`,
     leads: (key, epoch) => `${key} 리더, 에포크 ${epoch}`,
   },
-  fates: { underWay: '가는 중', taken: '도착함', lost: '유실: 받을 상대가 없었습니다', held: '네트워크 연결이 끊겨 대기 중' },
+  fates: {
+    underWay: '가는 중',
+    taken: '도착함',
+    lost: '유실: 받을 상대가 없었습니다',
+    held: '네트워크 연결이 끊겨 대기 중',
+  },
   folded: (seconds, what) => `${seconds} 접힘: ${what}`,
   foldedNothing: '오간 메시지 없음',
   unfold: '펼치기',

@@ -122,7 +122,10 @@ export const glossaryEn: Explanations = {
     name: 'Ephemeral znode',
     text: 'A znode that is deleted when its creator’s session ends. This is how the cluster detects that a broker or the controller has failed.',
   },
-  watch: { name: 'Watch', text: 'A request to be notified once when a znode changes. It must be set again after each notification.' },
+  watch: {
+    name: 'Watch',
+    text: 'A request to be notified once when a znode changes. It must be set again after each notification.',
+  },
   session: {
     name: 'Session',
     text: 'A broker’s relationship with ZooKeeper, kept alive by pings. It expires after zookeeper.session.timeout.ms without one, and only then is the broker considered down.',

@@ -7,7 +7,8 @@ export const invariantsEn: Readonly<Record<InvariantId, string>> = {
   'isr-within-replicas': 'The ISR contains the leader and only assigned replicas.',
   'committed-prefix': 'Below the high watermark, replicas have the same records.',
   'log-matching': 'Replicas that share a batch also share every earlier batch.',
-  'acknowledged-records': 'Records acknowledged with acks=all are lost only in failures that Kafka is known not to survive.',
+  'acknowledged-records':
+    'Records acknowledged with acks=all are lost only in failures that Kafka is known not to survive.',
   'consumers-below-high-watermark': 'Consumers never read at or above the high watermark.',
   'groups-outlive-coordinators': 'A group’s new coordinator has every committed offset.',
   'one-owner-a-generation': 'In one generation of a group, no partition has two owners.',

@@ -47,14 +47,14 @@ export const legacyEn: LegacyStrings = {
     'Leaders write the ISR directly to ZooKeeper, and the controller reads it later.',
     'up to 2.6, before KIP-497',
   ],
-  fencesBrokerEpochs: [
-    'The controller can miss a quick broker restart.',
-    'up to 2.1, before KIP-380',
-  ],
+  fencesBrokerEpochs: ['The controller can miss a quick broker restart.', 'up to 2.1, before KIP-380'],
   uncleanByDefault: ['unclean.leader.election.enable defaults to true.', 'up to 0.10.2'],
   consumerGroupProtocol: [
     'Groups can use the consumer protocol (KIP-848): the coordinator assigns partitions and the group keeps reading.',
     '3.9 with KRaft only; here with ZooKeeper',
   ],
-  holdsBelowMinIsr: ['The high watermark advances even while the ISR is smaller than min.insync.replicas.', 'up to 3.6'],
+  holdsBelowMinIsr: [
+    'The high watermark advances even while the ISR is smaller than min.insync.replicas.',
+    'up to 3.6',
+  ],
 };

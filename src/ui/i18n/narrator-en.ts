@@ -58,7 +58,8 @@ export const narratorEn = {
     partitions: (count: number) => `${count} partitions`,
   },
   stageLabel: 'Partition summary',
-  leads: (key: string, broker: number, epoch: number) => `${key}: broker ${broker} is the leader in leader epoch ${epoch}.`,
+  leads: (key: string, broker: number, epoch: number) =>
+    `${key}: broker ${broker} is the leader in leader epoch ${epoch}.`,
   nobodyLeads: (key: string) => `${key} has no leader.`,
   inSync: (brokers: string) => `In sync: ${brokers}.`,
   committed: (highWatermark: number, end: number) =>

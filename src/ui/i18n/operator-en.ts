@@ -47,10 +47,13 @@ export const operatorEn = {
   preferredFree: (id: number) => `Broker ${id}, the preferred leader, is in sync, so no records will be lost.`,
   preferredLeads: (id: number) =>
     `Broker ${id}, the preferred leader, is already the leader. Kafka will report that no election is needed.`,
-  preferredOut: (id: number) => `Broker ${id}, the preferred leader, is down or out of sync. Kafka will reject the election.`,
+  preferredOut: (id: number) =>
+    `Broker ${id}, the preferred leader, is down or out of sync. Kafka will reject the election.`,
   unclean: 'Unclean election',
-  uncleanNotNeeded: (id: number) => `Broker ${id} is the leader and is running. Kafka will report that no election is needed.`,
-  uncleanInSync: (id: number) => `Broker ${id} is running and in sync, so it will become the leader and no records will be lost.`,
+  uncleanNotNeeded: (id: number) =>
+    `Broker ${id} is the leader and is running. Kafka will report that no election is needed.`,
+  uncleanInSync: (id: number) =>
+    `Broker ${id} is running and in sync, so it will become the leader and no records will be lost.`,
   uncleanNobody: 'All replicas are down, so no leader can be elected.',
   uncleanCosts: (id: number, lost: number) =>
     `Broker ${id} was not in sync. It is missing at least ${lost} committed record${lost === 1 ? '' : 's'}: ${lost === 1 ? 'it will be' : 'they will be'} lost permanently, even though ${lost === 1 ? 'it was' : 'they were'} acknowledged.`,
@@ -66,7 +69,8 @@ export const operatorEn = {
   deleteNow: 'Delete',
   deleteNote: (partitions: number) =>
     `This deletes all records in the topic’s ${partitions} partition${partitions === 1 ? '' : 's'}, on every broker. The deletion finishes when every replica has confirmed it.`,
-  deleteWaits: (ids: string) => `Broker ${ids} is down and hosts replicas of this topic, so the deletion will wait for it.`,
+  deleteWaits: (ids: string) =>
+    `Broker ${ids} is down and hosts replicas of this topic, so the deletion will wait for it.`,
   beingDeleted: (topic: string) => `${topic} is being deleted`,
   deletionRuns: 'The replicas are deleting their logs.',
   deletionWaits: (ids: string) =>

@@ -52,7 +52,8 @@ export const shortcutsEn = {
     leave: 'Close what is open, or clear the selection',
     move: 'Move to the next control',
     open: 'Activate the control. Machines and partitions open a menu; a machine’s menu explains its terms.',
-    carry: 'On a machine or replica: pick up its network link or the replica, then Tab to another machine and press Enter',
+    carry:
+      'On a machine or replica: pick up its network link or the replica, then Tab to another machine and press Enter',
     zoom: 'On the stage: zoom in and out; arrow keys pan',
     whole: 'On the stage: show all',
     scrub: 'On the timeline: move back and forward; with Shift, jump between events',

@@ -13,8 +13,7 @@ export const runStatesEn = {
   },
   memoryLost: (since: string) =>
     `Storage had failed at ${since}, and what came after that was in memory only: the run goes on from what had been stored before.`,
-  momentEqual: (hash: string) =>
-    `Paused at the shared moment (trace hash ${hash}). Press Play to continue.`,
+  momentEqual: (hash: string) => `Paused at the shared moment (trace hash ${hash}). Press Play to continue.`,
   momentDiffers: (moment: { said: string; came: string; otherEngine: boolean }) =>
     `This run differs from the one that was shared: the link has trace hash ${moment.said}, but the replay produced ${moment.came}.${moment.otherEngine ? ' The link was created with a different engine version.' : ''} You can still continue from here.`,
   momentUnknown:

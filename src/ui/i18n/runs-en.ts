@@ -4,7 +4,11 @@ export const runsEn = {
   loading: 'Loading…',
   unavailable: 'The stored runs are not available. Another tab may be using them, or the browser may block storage.',
   details: (time: string, commands: number, branches: number) =>
-    [`at ${time}`, ...(commands === 0 ? [] : [commands === 1 ? '1 action' : `${commands} actions`]), ...(branches === 1 ? [] : [`${branches} branches`])].join(' · '),
+    [
+      `at ${time}`,
+      ...(commands === 0 ? [] : [commands === 1 ? '1 action' : `${commands} actions`]),
+      ...(branches === 1 ? [] : [`${branches} branches`]),
+    ].join(' · '),
   isOpen: 'open now',
   open: 'Open',
   name: 'Name of the run',
@@ -12,6 +16,7 @@ export const runsEn = {
   save: 'Save as a file',
   remove: 'Delete',
   confirmRemove: 'Delete permanently',
-  otherEngine: 'Another version of Highwater stored this run. It has all its commands and branches, but events may have happened at other times.',
+  otherEngine:
+    'Another version of Highwater stored this run. It has all its commands and branches, but events may have happened at other times.',
   cutPower: 'Cut power to the whole cluster',
 };

@@ -6,7 +6,11 @@ export const runsKo: typeof runsEn = {
   loading: '불러오는 중…',
   unavailable: '저장된 실행을 사용할 수 없습니다. 다른 탭에서 사용 중이거나 브라우저가 저장소를 차단했을 수 있습니다.',
   details: (time, commands, branches) =>
-    [`${time} 시점`, ...(commands === 0 ? [] : [`조작 ${commands}회`]), ...(branches === 1 ? [] : [`분기 ${branches}개`])].join(' · '),
+    [
+      `${time} 시점`,
+      ...(commands === 0 ? [] : [`조작 ${commands}회`]),
+      ...(branches === 1 ? [] : [`분기 ${branches}개`]),
+    ].join(' · '),
   isOpen: '현재 열려 있음',
   open: '열기',
   name: '실행 이름',
@@ -14,6 +18,7 @@ export const runsKo: typeof runsEn = {
   save: '파일로 저장',
   remove: '삭제',
   confirmRemove: '영구 삭제',
-  otherEngine: '다른 버전의 Highwater에서 저장한 실행입니다. 명령과 분기는 모두 그대로지만, 이벤트가 일어난 시각은 다를 수 있습니다.',
+  otherEngine:
+    '다른 버전의 Highwater에서 저장한 실행입니다. 명령과 분기는 모두 그대로지만, 이벤트가 일어난 시각은 다를 수 있습니다.',
   cutPower: '클러스터 전체 전원 차단',
 };

@@ -43,8 +43,7 @@ export const sharingEn = {
   open: 'Open a scenario or a cluster',
   openOwn: 'Open a file, link or cluster description…',
   openIt: 'Open',
-  openHint:
-    'Paste a scenario, a link, or the output of Kafka’s tools. It starts a new run and is not uploaded.',
+  openHint: 'Paste a scenario, a link, or the output of Kafka’s tools. It starts a new run and is not uploaded.',
   openText: 'Scenario, link, or Kafka tool output',
   openFile: 'Choose a file…',
   openNoText: (name: string) => `${name} is not a text file, or is too large for a scenario.`,
@@ -65,8 +64,7 @@ export const sharingEn = {
   themes: { dark: 'Dark', light: 'Light' },
   noStage: 'The stage is hidden. Switch to it first.',
   compose: 'Docker Compose',
-  composeHint:
-    'The same brokers, topics, replicas and clients on Apache Kafka 3.9 with ZooKeeper.',
+  composeHint: 'The same brokers, topics, replicas and clients on Apache Kafka 3.9 with ZooKeeper.',
 };
 
 function counted(count: number, thing: string): string {

@@ -1,7 +1,6 @@
 import { denseKo } from './dense-ko.ts';
 import { dragKo, zoomKo } from './gestures-ko.ts';
 import { diskFaultKo } from './files-ko.ts';
-import { withParticle } from '../../projection/narration/particles.ts';
 import type { Dictionary } from './en.ts';
 
 /** Korean strings for the stage. */

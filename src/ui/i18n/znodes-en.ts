@@ -64,7 +64,8 @@ export const znodesEn = {
   purposes: {
     root: 'The root. Kafka can also be configured to use a subpath (a chroot).',
     admin: 'Admin requests for the controller to carry out.',
-    deleteTopics: 'One child per topic marked for deletion. The controller removes the child when the topic is deleted.',
+    deleteTopics:
+      'One child per topic marked for deletion. The controller removes the child when the topic is deleted.',
     deleteTopic: 'This topic is marked for deletion. The znode stays until every replica has deleted its log.',
     reassignPartitions: 'Tools before Kafka 2.6 requested reassignments here. The controller still watches it.',
     preferredElection: 'Legacy tools requested preferred leader elections here. The controller still watches it.',

@@ -141,7 +141,12 @@ function clusterActions(playground: Playground, strings: PanelDictionary): reado
     dialogAction(playground, 'addConsumer', 'plus', stage.add(stage.consumer)),
     dialogAction(playground, 'addBroker', 'plus', stage.add(stage.brokerWord)),
     dialogAction(playground, 'produce', 'antenna', strings.menu.send),
-    { id: 'cutPower', icon: 'power', text: strings.runs.cutPower, press: () => sendCommands(playground, [{ type: 'siteReload', flushSequences: {} }]) },
+    {
+      id: 'cutPower',
+      icon: 'power',
+      text: strings.runs.cutPower,
+      press: () => sendCommands(playground, [{ type: 'siteReload', flushSequences: {} }]),
+    },
     {
       id: 'quorum',
       icon: 'search',
