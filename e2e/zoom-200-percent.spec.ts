@@ -112,6 +112,8 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette'>, string>> = {
   addBroker: 'Add a broker',
   produce: 'Send a record',
   scenarios: 'Scenarios',
+  newCluster: en.runs.newCluster,
+  recentRuns: en.runs.title,
   lessons: 'Lessons',
   writeLesson: en.lessons.own,
   topicSettings: 'Topic settings',

@@ -200,6 +200,7 @@ export type DialogName =
   | 'addBroker'
   | 'produce'
   | 'scenarios'
+  | 'newCluster'
   | 'recentRuns'
   | 'lessons'
   | 'writeLesson'

@@ -79,6 +79,7 @@ export function Dialogs() {
       return <WriteLesson />;
     case 'share':
       return <ShareDialog />;
+    case 'newCluster':
     case 'recentRuns':
       return <RecentRunsDialog />;
     case 'save':

@@ -1,4 +1,5 @@
 export const runsEn = {
+  newCluster: 'New cluster',
   title: 'Recent runs',
   hint: 'These runs are stored in this browser. A run that you changed or named stays until you delete it.',
   loading: 'Loading…',

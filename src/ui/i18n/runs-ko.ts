@@ -1,6 +1,7 @@
 import type { runsEn } from './runs-en.ts';
 
 export const runsKo: typeof runsEn = {
+  newCluster: '새 클러스터',
   title: '최근 실행',
   hint: '이 브라우저에 저장된 실행입니다. 직접 변경하거나 이름을 붙인 실행은 삭제할 때까지 남습니다.',
   loading: '불러오는 중…',

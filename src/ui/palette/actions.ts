@@ -162,6 +162,7 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
   const toLight = theme === 'dark';
   return [
     dialogAction(playground, 'lessons', 'cap', strings.lessons.title),
+    dialogAction(playground, 'newCluster', 'plus', strings.runs.newCluster),
     dialogAction(playground, 'recentRuns', 'clock', strings.runs.title),
     dialogAction(playground, 'scenarios', 'book', strings.header.scenarios),
     dialogAction(playground, 'glossary', 'book', strings.glossary.title, 'glossary'),
