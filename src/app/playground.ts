@@ -28,6 +28,7 @@ import {
   type Preferences,
 } from './store/playground-store.ts';
 import type { RecentRun } from '../runtime/api/recent-runs.ts';
+import { share } from '../projection/share.ts';
 
 /** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {
@@ -41,6 +42,8 @@ export interface Playground {
   watchControllers(watch: ControllersWatch): () => void;
   /** Publishes client activity to the store. Null unsubscribes. */
   watchClients(watch: ClientsWatch | null): void;
+  /** Publishes the records of the partition in focus to the store. Returns an unsubscribe function. */
+  watchFocus(key: string): () => void;
   /** Adds these series to those published to the store. Returns an unsubscribe function. */
   watchMetrics(series: readonly string[]): () => void;
   /** Includes all in-flight messages in the view, even if the stage draws none. Returns an unsubscribe function. */
@@ -95,6 +98,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     znodes: (delta) => store.setState((state) => ({ znodes: applyZnodes(state.znodes, delta) })),
     controllers: (controllers) => store.setState({ controllers }),
     clients: (clients) => store.setState({ clients }),
+    focus: (view) => store.setState((state) => ({ focus: share(state.focus, view) })),
     metrics: (delta) => store.setState((state) => ({ metrics: applyMetrics(state.metrics, delta) })),
     readings: (readings) => store.setState({ readings }),
     flow: (view) => store.setState((state) => ({ flow: shareFlow(state.flow, view) })),
@@ -193,6 +197,7 @@ function panelsOf(
   | 'watchZnodes'
   | 'watchControllers'
   | 'watchClients'
+  | 'watchFocus'
   | 'watchMetrics'
   | 'watchFlow'
   | 'watchReadings'
@@ -215,6 +220,10 @@ function panelsOf(
       if (watch === null) store.setState({ clients: null });
       session.watchClients(watch);
     },
+    watchFocus: sharedSubscription<string>(
+      (key) => session.watchFocus(key),
+      (keys) => keys.at(-1) ?? '',
+    ),
     watchMetrics: sharedSubscription<readonly string[]>(
       (series) => {
         store.setState({ metrics: null });

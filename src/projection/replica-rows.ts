@@ -220,7 +220,7 @@ function readHighWatermarks(files: FileTree, prefix: string): ReadonlyMap<string
 function replicaOfFiles(source: ReplicaSource, dir: ReadDir, committed: PartitionView): ReplicaView | null {
   const { cache: files, device } = source;
   const folder = dir.prefix + committed.key;
-  const logs = namesInFolder(files, folder).flatMap((name) => (name.endsWith(LOG_SUFFIX) ? `${folder}/${name}` : []));
+  const logs = logPaths(files, folder);
   if (logs.length === 0 || parseLogDirName(committed.key) === null) return null;
   const first = logs[0] ?? '';
   const logStartOffset = offsetOfFileName(first.slice(folder.length + 1)) ?? 0;
@@ -257,6 +257,15 @@ function replicaOfFiles(source: ReplicaSource, dir: ReadDir, committed: Partitio
     divergedFrom: null,
     followers: [],
   };
+}
+
+function logPaths(files: FileTree, folder: string): string[] {
+  return namesInFolder(files, folder).flatMap((name) => (name.endsWith(LOG_SUFFIX) ? `${folder}/${name}` : []));
+}
+
+/** Returns the segments of a partition's log as they are in a broker's files. */
+export function storedSegments(files: FileTree, logDirs: readonly LogDir[], key: string): readonly LogPart[] {
+  return logDirs.flatMap(({ prefix }) => logPaths(files, prefix + key)).map((path) => readLog(files, path));
 }
 
 function endOf(parts: readonly LogPart[], logStartOffset: number): number {

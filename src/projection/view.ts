@@ -132,6 +132,8 @@ export interface BrokerView {
    * new session.
    */
   readonly session: 'connected' | 'connecting' | 'expired' | 'none';
+  /** When the control plane will notice that the broker is gone. It is set while a stopped or paused broker is registered. */
+  readonly sessionExpiry?: { readonly atUs: InstantUs; readonly timeoutMs: number };
   readonly disk: DiskView;
   /** The configured `log.dirs`, usually just one. */
   readonly logDirs: readonly string[];

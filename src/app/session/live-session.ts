@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { NOT_STARTED } from '../../runtime/workers/not-started.ts';
 import { scenarioAsChosen } from '../../scenario/built-in/chosen-scenario.ts';
-import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import { OPENING_TIME_US } from '../../scenario/built-in/opening-time.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { DecodedLink, SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
@@ -88,7 +88,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
   const failed = (where: string, message: string): void =>
     listener?.failed(ownFailure({ where, message, atUs: view.asking.presentUs() }));
   const ownScenario = async (): Promise<Scenario> =>
-    (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? firstLook;
+    (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? defaultCluster;
   const onMessage = (message: Parameters<RunChannelOptions['onMessage']>[0]): void => {
     frames.wake();
     switch (message.type) {
@@ -246,7 +246,7 @@ function choiceOf(environment: BrowserEnvironment): {
   readonly rejection: LinkError | null;
   readonly metadata: LinkMetadata | null;
 } {
-  const first = scenarioRequest({ name: firstLook.name }, firstLook);
+  const first = scenarioRequest({ name: defaultCluster.name }, defaultCluster);
   const otherwise: RunChoice = environment.persistsRuns
     ? { kind: 'resume', otherwise: first }
     : { kind: 'given', ...first };

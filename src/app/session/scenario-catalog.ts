@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import type { ScenarioTitle } from '../../runtime/api/session.ts';
 
 /** The built-in scenarios. The default one is available immediately and the rest are loaded lazily. */
@@ -17,7 +17,7 @@ export interface ScenarioCatalog {
 }
 
 export function createScenarioCatalog(load: () => Promise<readonly Scenario[]>, onLoaded: () => void): ScenarioCatalog {
-  let scenarios: readonly Scenario[] = [firstLook];
+  let scenarios: readonly Scenario[] = [defaultCluster];
   let titles = scenarios.map(titleOf);
   let requestCount = 0;
   const find = (name: string): Scenario | undefined => scenarios.find((scenario) => scenario.name === name);

@@ -31,6 +31,7 @@ interface ViewRequests {
   readonly watchZnodes: (host: string | null) => void;
   readonly watchControllers: (watch: ControllersWatch | null) => void;
   readonly watchClients: (watch: ClientsWatch | null) => void;
+  readonly watchFocus: (key: string | null) => void;
   readonly watchMetrics: (series: readonly string[] | null) => void;
   readonly watchFlow: (watch: FlowWatch | null) => void;
   readonly watchReadings: (watch: ReadingsWatch | null) => void;
@@ -103,6 +104,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
       watchZnodes: (host) => watch({ type: 'watchZnodes', host }),
       watchControllers: (controllers) => watch({ type: 'watchControllers', watch: controllers }),
       watchClients: (clients) => watch({ type: 'watchClients', watch: clients }),
+      watchFocus: (key) => watch({ type: 'watchFocus', key }),
       watchMetrics: (series) => watch({ type: 'watchMetrics', series }),
       watchFlow: (flow) => watch({ type: 'watchFlow', watch: flow }),
       watchReadings: (readingsWatch) => watch({ type: 'watchReadings', watch: readingsWatch }),
@@ -115,7 +117,19 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
 
 type PanelUpdate = Extract<
   FromViewPort,
-  { type: 'compared' | 'course' | 'files' | 'znodes' | 'controllers' | 'clients' | 'metrics' | 'flow' | 'readings' }
+  {
+    type:
+      | 'compared'
+      | 'course'
+      | 'files'
+      | 'znodes'
+      | 'controllers'
+      | 'clients'
+      | 'focus'
+      | 'metrics'
+      | 'flow'
+      | 'readings';
+  }
 >;
 
 function dispatchPanelUpdate(listener: SessionListener | null, message: PanelUpdate): void {
@@ -132,6 +146,8 @@ function dispatchPanelUpdate(listener: SessionListener | null, message: PanelUpd
       return listener?.controllers(message.view);
     case 'clients':
       return listener?.clients(message.view);
+    case 'focus':
+      return listener?.focus(message.view);
     case 'metrics':
       return listener?.metrics(message.delta);
     case 'flow':

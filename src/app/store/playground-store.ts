@@ -15,6 +15,7 @@ import type { Selected, PanelTab, MainView, ShownClient } from '../../scenario/l
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
 import { INITIAL_TIME_STATUS, type TimeStatus } from '../../runtime/api/time.ts';
+import type { FocusView } from '../../projection/focus/focus-view.ts';
 
 /** The displayed run and the user's UI state. */
 export interface PlaygroundState {
@@ -37,6 +38,8 @@ export interface PlaygroundState {
   /** The Clients panel's data and the charts' series, each null before its first update. */
   readonly clients: ClientsView | null;
   readonly metrics: MetricsView | null;
+  /** The records of the partition in focus, or null before the first update. */
+  readonly focus: FocusView | null;
   /** The message flow's data, or null before the first update. */
   readonly flow: FlowView | null;
   /** The values of the open lesson's expressions, or null if there is no lesson or no update yet. */
@@ -280,6 +283,7 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     controllers: null,
     clients: null,
     metrics: null,
+    focus: null,
     flow: null,
     readings: null,
     why: null,
@@ -312,6 +316,7 @@ export function resetView(store: PlaygroundStore): void {
     controllers: null,
     clients: null,
     metrics: null,
+    focus: null,
     flow: null,
     readings: null,
     why: null,

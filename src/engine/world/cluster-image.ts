@@ -2,11 +2,13 @@ import type { World } from './world-state.ts';
 import type { ClusterImage } from '../metadata/cluster-image.ts';
 import { imageOfTree } from '../control-plane/zookeeper/cluster-image/read-image.ts';
 import type { Servers } from '../metadata/hosts.ts';
-import type { HostName } from '../kernel/units.ts';
+import type { HostName, InstantUs } from '../kernel/units.ts';
 import type { ZnodeTree } from '../control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { ZooKeeperState } from '../control-plane/zookeeper/ensemble/state.ts';
 import type { FileTree } from '../kernel/files.ts';
 import { readStoredState } from '../control-plane/zookeeper/ensemble/stored-state.ts';
+import { mapGet } from '../kernel/persistent-map.ts';
+import { BROKER_IDS_PATH } from '../protocol/znodes.ts';
 
 /** Returns the committed metadata of the cluster. */
 export function clusterImage(world: World): ClusterImage {
@@ -67,4 +69,19 @@ function storedTree(world: World): ZnodeTree | null {
     if (best === null || tree.lastZxid > best.lastZxid) best = tree;
   }
   return best;
+}
+
+/** Returns when a registered broker's session expires unless it is renewed, or null if no quorum tracks it. */
+export function sessionExpiryOf(
+  world: World,
+  brokerId: number,
+): { readonly atUs: InstantUs; readonly timeoutMs: number } | null {
+  for (const runner of world.runners) {
+    const process = runner.state.process.state;
+    if (process?.kind !== 'zooKeeper' || process.state.leading?.stage !== 'broadcast') continue;
+    const sessionId = mapGet(process.state.tree.nodes, `${BROKER_IDS_PATH}/${brokerId}`)?.ephemeralOwner ?? null;
+    const session = sessionId === null ? undefined : mapGet(process.state.leading.sessions, sessionId);
+    if (session !== undefined) return { atUs: session.deadlineUs, timeoutMs: session.timeoutMs };
+  }
+  return null;
 }

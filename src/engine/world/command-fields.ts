@@ -52,6 +52,7 @@ const WORKLOAD_OPTIONS = {
   ),
   keySkew: optional(number(0, 5)),
   maxValueBytes: optional(VALUE_BYTES),
+  valueLabel: optional(text(1, 60)),
   lines: optional(list(text(0, LIMITS.valueBytes), 100_000)),
   transaction: optional(object({ recordCount: integer(1, 1_000_000), abortEvery: optional(integer(1, 1_000_000)) })),
 };

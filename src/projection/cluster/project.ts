@@ -31,7 +31,8 @@ import type {
   View,
   ZooKeeperServerView,
 } from '../view.ts';
-import { clusterImage, serversOf } from '../../engine/world/cluster-image.ts';
+import { clusterImage, serversOf, sessionExpiryOf } from '../../engine/world/cluster-image.ts';
+import { isDown } from '../leading-replica.ts';
 
 export interface ProjectionInput {
   readonly world: World;
@@ -47,7 +48,9 @@ export function projectView(input: ProjectionInput): View {
   const image = clusterImage(world);
   const { known, controller, controllerEpoch, liveBrokers, topics, partitions } = image;
   const brokers = markDivergence(
-    world.runners.flatMap((runner) => brokerRows(runner, runner.state, partitions, world.codecs)),
+    world.runners
+      .flatMap((runner) => brokerRows(runner, runner.state, partitions, world.codecs))
+      .map((broker) => withSessionExpiry(world, broker)),
     partitions,
   );
   const configs = configsOf(world, image);
@@ -76,6 +79,11 @@ export function projectView(input: ProjectionInput): View {
     losses: lossesOf(lost, input.events),
     configs,
   };
+}
+
+function withSessionExpiry(world: World, broker: BrokerView): BrokerView {
+  const sessionExpiry = isDown(broker) || broker.process === 'paused' ? sessionExpiryOf(world, broker.brokerId) : null;
+  return sessionExpiry === null ? broker : { ...broker, sessionExpiry };
 }
 
 /** The ids of killed brokers. The array keeps its identity until a broker is killed or started. */

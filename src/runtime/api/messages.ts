@@ -17,6 +17,7 @@ import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
 import type { BranchId, ComparedDelta, CheckpointStats, TimeStatus } from './time.ts';
 import type { RunId } from '../storage/runs-contract.ts';
 import type { RecentRunsAction, RecentRun } from './recent-runs.ts';
+import type { FocusView } from '../../projection/focus/focus-view.ts';
 
 /** Selects the run to open: the persisted run of an earlier page if there is one, or a requested run. */
 export type RunChoice =
@@ -133,6 +134,7 @@ export type ToViewPort =
   /** Subscribes to the znode tree of a ZooKeeper server. Null unsubscribes. */
   | { readonly type: 'watchZnodes'; readonly host: string | null }
   | { readonly type: 'watchControllers'; readonly watch: ControllersWatch | null }
+  | { readonly type: 'watchFocus'; readonly key: string | null }
   | { readonly type: 'watchClients'; readonly watch: ClientsWatch | null }
   /** Subscribes to metric series by name (see `metrics/jmx.ts`). Null unsubscribes. */
   | { readonly type: 'watchMetrics'; readonly series: readonly string[] | null }
@@ -168,6 +170,7 @@ export type FromViewPort =
   | { readonly type: 'files'; readonly view: FilesView | null }
   | { readonly type: 'znodes'; readonly delta: ZnodesDelta }
   | { readonly type: 'controllers'; readonly view: ControllersView }
+  | { readonly type: 'focus'; readonly view: FocusView }
   | { readonly type: 'clients'; readonly view: ClientsView }
   | { readonly type: 'metrics'; readonly delta: MetricsDelta }
   | { readonly type: 'flow'; readonly view: FlowView }

@@ -13,6 +13,7 @@ import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
 import type { TimeListener, TimeTravel } from './time.ts';
 import type { SharedBranch, SharedCommand, SharedUiState, SharedRun } from '../../scenario/links/shared-run.ts';
 import type { RecentRun, RecentRunsAction } from './recent-runs.ts';
+import type { FocusView } from '../../projection/focus/focus-view.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
@@ -43,6 +44,8 @@ export interface Session extends TimeTravel {
   watchZnodes(host: string | null): void;
   /** Subscribes the Controller panel to `controllers` updates. Null unsubscribes. */
   watchControllers(watch: ControllersWatch | null): void;
+  /** Subscribes the stage to `focus` updates of a partition. Null unsubscribes. */
+  watchFocus(key: string | null): void;
   /** Subscribes the Clients panel to `clients` updates. Null unsubscribes. */
   watchClients(watch: ClientsWatch | null): void;
   /** Subscribes the open charts to `metrics` updates for these series. Null unsubscribes. */
@@ -122,6 +125,8 @@ export interface SessionListener extends TimeListener {
   znodes(delta: ZnodesDelta): void;
   /** Delivers updates for `watchControllers`. */
   controllers(view: ControllersView): void;
+  /** Delivers updates for `watchFocus`. */
+  focus(view: FocusView): void;
   /** Delivers updates for `watchClients`. */
   clients(view: ClientsView): void;
   /** Delivers updates for `watchMetrics`: all retained samples first, then each new one. */

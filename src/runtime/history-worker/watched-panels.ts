@@ -9,6 +9,8 @@ import { projectZnodes, type ZnodesSnapshot } from '../../projection/znodes/proj
 import { flowPanel, type HistoryAccess } from './flow-panel.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import type { Recorded } from '../history/recorded-run.ts';
+import type { FocusView } from '../../projection/focus/focus-view.ts';
+import { projectFocus } from '../../projection/focus/project-focus.ts';
 
 /** Sends updates to the open panels when their content changes. Closed panels cost nothing. */
 export interface WatchedPanels {
@@ -33,7 +35,7 @@ export function watchedPanels(
   let files: { readonly watch: FilesWatch; readonly shown: string | null } | null = null;
   let znodes: { readonly host: string; readonly image: ZnodesSnapshot | null } | null = null;
   let controllers: { readonly watch: ControllersWatch; readonly image: ControllersSnapshot | null } | null = null;
-
+  let focus: { readonly key: string; readonly view: FocusView | null } | null = null;
   let clients: { readonly watch: ClientsWatch; readonly image: ClientsSnapshot | null } | null = null;
   let metrics: { readonly series: readonly string[]; readonly known: number } | null = null;
 
@@ -64,6 +66,12 @@ export function watchedPanels(
     if (image.view !== clients.image?.view) post({ type: 'clients', view: image.view });
     clients = { ...clients, image };
   };
+  const showFocus = (world: World): void => {
+    if (focus === null) return;
+    const view = projectFocus(world, recorded().clients(), focus.key, focus.view);
+    if (view !== focus.view) post({ type: 'focus', view });
+    focus = { ...focus, view };
+  };
   const showMetrics = (): void => {
     const delta =
       metrics === null
@@ -91,6 +99,9 @@ export function watchedPanels(
         case 'watchClients':
           clients = message.watch === null ? null : { watch: message.watch, image: null };
           return world === null ? undefined : showClients(world);
+        case 'watchFocus':
+          focus = message.key === null ? null : { key: message.key, view: null };
+          return world === null ? undefined : showFocus(world);
         case 'watchMetrics':
           metrics = message.series === null ? null : { series: message.series, known: 0 };
           return world === null ? undefined : showMetrics();
@@ -108,6 +119,7 @@ export function watchedPanels(
       showZnodes(world);
       showControllers(world);
       showClients(world);
+      showFocus(world);
       showMetrics();
       flow.show(world);
     },
@@ -117,6 +129,7 @@ export function watchedPanels(
       if (znodes !== null) znodes = { ...znodes, image: null };
       if (controllers !== null) controllers = { ...controllers, image: null };
       if (clients !== null) clients = { ...clients, image: null };
+      if (focus !== null) focus = { ...focus, view: null };
       resetSamples();
     },
     resetSamples,

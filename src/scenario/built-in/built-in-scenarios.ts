@@ -6,6 +6,7 @@ import { beforeLeaderEpochs } from './before-leader-epochs.ts';
 import { compaction } from './compaction.ts';
 import { compressionRace } from './compression-race.ts';
 import { duplicatesAndIdempotence } from './duplicates-and-idempotence.ts';
+import { defaultCluster } from './default-cluster.ts';
 import { firstLook } from './first-look.ts';
 import { killTheLeader } from './kill-the-leader.ts';
 import { minIsrRefusal } from './min-isr-refusal.ts';
@@ -19,6 +20,7 @@ import { zookeeperMajority } from './zookeeper-majority.ts';
 
 /** All built-in scenarios in menu order. Links refer to them by name, so names must not change. */
 export const builtInScenarios: readonly Scenario[] = [
+  defaultCluster,
   firstLook,
   killTheLeader,
   acks1LosesData,

@@ -78,5 +78,5 @@ function Comparison() {
 }
 
 function withComparedView(state: PlaygroundState): PlaygroundState {
-  return state.compared === null ? state : { ...state, view: state.compared.view };
+  return state.compared === null ? state : { ...state, view: state.compared.view, focus: null };
 }

@@ -9,6 +9,8 @@ import { mayGenerateRecords, countTransactionRecord } from './transactional-work
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 const NO_HEADERS: readonly never[] = [];
 const SECOND_US = 1_000_000;
+/** Labelled values start far from zero, so that their numbers are not mistaken for offsets. */
+const FIRST_LABEL_NUMBER = 1035;
 
 /** Generates the due records, unless send() is blocked, and returns when the next is due. */
 export function generateRecords(work: Work): InstantUs {
@@ -85,7 +87,7 @@ function makeRecord(work: Work): void {
   const number = work.state.generated;
   const line = workload.lines?.[number - work.state.linesSince];
   const key = workload.keyCount > 0 ? utf8Encode(`key-${keyOf(work, workload)}`, allocate) : null;
-  const value = line ?? valueText(work.state.incarnation, number, sizeOf(work, workload));
+  const value = line ?? valueText(work.state, sizeOf(work, workload));
   work.state.generated = number + 1;
   sendRecord(work, {
     topic: workload.topic,
@@ -108,11 +110,18 @@ function sizeOf(work: Work, { valueBytes, maxValueBytes }: Workload): number {
 }
 
 /**
- * Returns a value such as `v-17`, or `v2-17` after a restart, padded with letters. Values are unique per producer and
- * compress like text.
+ * Returns a value such as `v-17`, or `v2-17` after a restart, padded with letters. With a label it is `order #1052`, or
+ * `order #2-1052`. Values are unique per producer and compress like text.
  */
-function valueText(incarnation: number, number: number, sizeBytes: number): string {
-  const name = incarnation === 1 ? `v-${number}` : `v${incarnation}-${number}`;
+function valueText({ config, incarnation, generated }: Work['state'], sizeBytes: number): string {
+  const { valueLabel } = config.workload;
+  if (valueLabel === undefined)
+    return padded(incarnation === 1 ? `v-${generated}` : `v${incarnation}-${generated}`, sizeBytes);
+  const name = `${valueLabel} #${incarnation === 1 ? '' : `${incarnation}-`}${FIRST_LABEL_NUMBER + generated}`;
+  return name.length < sizeBytes ? padded(`${name} `, sizeBytes) : name;
+}
+
+function padded(name: string, sizeBytes: number): string {
   return name.length < sizeBytes ? name + lettersOf(sizeBytes - name.length) : name;
 }
 

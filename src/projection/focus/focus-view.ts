@@ -1,0 +1,74 @@
+import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
+import type { JourneyView } from '../clients/panel-view.ts';
+import type { PartitionKey } from '../view.ts';
+
+/** The record contents of the partition in focus. They are projected only for the partition that the stage draws large. */
+export interface FocusView {
+  readonly key: PartitionKey;
+  readonly replicas: readonly ReplicaRecords[];
+  /** The last values that each consumer read from the partition, newest first. */
+  readonly lastRead: Readonly<Record<HostName, readonly ReadValue[]>>;
+  /** Each producer's records for the partition that are not acknowledged yet. */
+  readonly buffers: Readonly<Record<HostName, BufferView>>;
+  /** The latest message that the user sent to any partition. */
+  readonly message: SentMessage | null;
+}
+
+export interface ReplicaRecords {
+  readonly brokerId: BrokerId;
+  /** The records near the log end and near the high watermark, ascending. */
+  readonly records: readonly RecordView[];
+}
+
+/** A record as text. Long texts are truncated, and bytes that are not text are written in hexadecimal. */
+export interface RecordView {
+  readonly offset: Offset;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly timestampMs: number;
+  readonly key: string | null;
+  /** Null for a tombstone or a control record. */
+  readonly value: string | null;
+  readonly headers: readonly { readonly key: string; readonly value: string | null }[];
+  /** The type of a control record, such as `COMMIT`. */
+  readonly control: string | null;
+  /** Whether this is the user's latest message. */
+  readonly isMine: boolean;
+}
+
+export interface ReadValue {
+  /** Null if the fetched range had gaps, which leaves the offsets of its values unknown. */
+  readonly offset: Offset | null;
+  readonly value: string;
+  readonly isMine: boolean;
+}
+
+export interface BufferView {
+  readonly count: number;
+  /** The oldest few records, in send order. */
+  readonly oldest: readonly BufferedValue[];
+  /** Whether a record was retried or has waited much longer than a round trip. */
+  readonly isDelayed: boolean;
+}
+
+export interface BufferedValue {
+  readonly value: string;
+  readonly state: 'inFlight' | 'retrying' | 'waiting';
+  readonly isMine: boolean;
+}
+
+export interface SentMessage {
+  readonly client: HostName;
+  /** Null for a tombstone. */
+  readonly value: string | null;
+  readonly atUs: InstantUs;
+  readonly journey: JourneyView;
+}
+
+/** Returns the records that a broker stores of the partition in focus, if the view is for that partition. */
+export function recordsOnBroker(
+  focus: FocusView | null,
+  key: PartitionKey,
+  brokerId: BrokerId,
+): readonly RecordView[] | null {
+  return (focus?.key === key ? focus.replicas.find((row) => row.brokerId === brokerId)?.records : null) ?? null;
+}

@@ -1,0 +1,174 @@
+import { arrayToList } from '../../engine/kernel/persistent-array.ts';
+import { mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
+import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
+import { lastOffsetAt } from '../../engine/log/batch-list.ts';
+import { segmentList, type LogState } from '../../engine/log/log-state.ts';
+import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
+import type { ClientsHistory } from '../clients/clients-history.ts';
+import { journeyOf } from '../clients/journey.ts';
+import { memoize } from '../memoize.ts';
+import { storedSegments } from '../replica-rows.ts';
+import { share } from '../share.ts';
+import type { PartitionKey } from '../view.ts';
+import type { BufferedValue, BufferView, FocusView, ReadValue, ReplicaRecords, SentMessage } from './focus-view.ts';
+import { isMessage, recordsBetween, shortened, type MessageIdentity } from './log-records.ts';
+import type { Runner } from '../../engine/machine/runner.ts';
+import type { FileTree } from '../../engine/kernel/files.ts';
+import type { Codecs } from '../../engine/kernel/codecs.ts';
+import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
+
+/** No tank has more rows than this. */
+const TANK_ROWS = 24;
+const LAST_READ_COUNT = 5;
+const BUFFERED_COUNT = 4;
+/** Longer than an acknowledgment takes in slow motion. */
+const DELAYED_US = 3_000_000;
+const US_PER_MS = 1000;
+
+/** Projects the records of one partition. The view keeps its identity if nothing in it changed. */
+export function projectFocus(
+  world: World,
+  history: ClientsHistory,
+  key: PartitionKey,
+  before: FocusView | null,
+): FocusView {
+  const message = latestMessage(world, history);
+  const mine =
+    message === null
+      ? null
+      : { value: message.value, timestampMs: world.scenario.cluster.epochMs + Math.floor(message.atUs / US_PER_MS) };
+  const buffers: Record<string, BufferView> = {};
+  for (const { environment, state } of world.runners) {
+    const process = state.process.state;
+    if (process?.kind === 'producer') buffers[environment.spec.host] = bufferOf(process.state, key, world.nowUs, mine);
+  }
+  const view = {
+    key,
+    replicas: replicasOf(world, key, mine),
+    lastRead: lastReadOf(history, key, message),
+    buffers,
+    message,
+  };
+  return share(before ?? undefined, view);
+}
+
+/** Returns the last `produce` command that is not part of the scenario's script. */
+function latestMessage(world: World, history: ClientsHistory): SentMessage | null {
+  const isScripted = ({ atUs }: IssuedCommand): boolean =>
+    world.scenario.commands.some(({ atMs, command }) => command.type === 'produce' && atMs * US_PER_MS === atUs);
+  const issued = world.commands.findLast(
+    (one) => one.command.type === 'produce' && one.atUs <= world.nowUs && !isScripted(one),
+  );
+  if (issued?.command.type !== 'produce') return null;
+  const {
+    atUs,
+    command: { client, value },
+  } = issued;
+  return {
+    client,
+    value: value === null ? null : shortened(value),
+    atUs,
+    journey: journeyOf(history, world, { kind: 'sent', client, value: value ?? '', atUs }),
+  };
+}
+
+function replicasOf(world: World, key: PartitionKey, mine: MessageIdentity | null): ReplicaRecords[] {
+  const brokers = world.runners.flatMap((runner) => {
+    const { process } = runner.environment.spec;
+    if (process.kind !== 'kafka') return [];
+    const { state } = runner.state.process;
+    const log =
+      state?.kind === 'kafka' && state.state.broker !== null
+        ? mapGet(state.state.broker.partitions, key)?.log
+        : undefined;
+    return [{ runner, config: process.config, log }];
+  });
+  const highWatermark = Math.max(0, ...brokers.map(({ log }) => log?.highWatermark ?? 0));
+  return brokers.map(({ runner, config, log }) => ({
+    brokerId: config.brokerId,
+    records: shownRecords(
+      runner,
+      log ?? runner.state.disk.cache,
+      key,
+      highWatermark,
+      mine?.value ?? null,
+      mine?.timestampMs ?? Infinity,
+      world.codecs,
+    ),
+  }));
+}
+
+/** Reads a replica from its log in memory, or from its files if the broker has not loaded it. */
+const shownRecords = memoize(
+  (
+    runner: Runner,
+    source: LogState | FileTree,
+    key: PartitionKey,
+    highWatermark: number,
+    value: string | null,
+    timestampMs: number,
+    codecs: Codecs,
+  ) => {
+    const { process } = runner.environment.spec;
+    const parts =
+      'logEndOffset' in source
+        ? segmentList(source)
+        : storedSegments(source, process.kind === 'kafka' ? resolveLogDirs(process.config.configs) : [], key);
+    const end = Math.max(
+      0,
+      ...parts.map(({ batches }) => (batches.length === 0 ? 0 : lastOffsetAt(batches, batches.length - 1) + 1)),
+    );
+    const newest = { from: end - TANK_ROWS, end };
+    // While commits are stalled, a tank shows the records around the high watermark as well as the newest ones.
+    const around = {
+      from: Math.min(highWatermark, end) - TANK_ROWS,
+      end: Math.min(highWatermark + TANK_ROWS, newest.from),
+    };
+    return [around, newest].flatMap((range) => recordsBetween(parts, range, { codecs, mine: { value, timestampMs } }));
+  },
+);
+
+function lastReadOf({ steps }: ClientsHistory, key: PartitionKey, message: SentMessage | null): FocusView['lastRead'] {
+  const lastRead: Record<string, ReadValue[]> = {};
+  for (const { id, event } of steps.items.toReversed()) {
+    if (event.type !== 'RecordsConsumed') continue;
+    const values = (lastRead[event.client] ??= []);
+    if (values.length >= LAST_READ_COUNT || `${event.topic}-${event.partition}` !== key) continue;
+    const hasNoGaps = event.values.length === event.nextOffset - event.baseOffset;
+    for (let i = event.values.length - 1; i >= 0 && values.length < LAST_READ_COUNT; i--) {
+      const value = shortened(event.values[i] ?? '');
+      const offset = hasNoGaps ? event.baseOffset + i : null;
+      const isMine =
+        message !== null &&
+        id.atUs >= message.atUs &&
+        value === (message.value ?? '') &&
+        (offset === null || offset === message.journey.offset);
+      values.push({ offset, value, isMine });
+    }
+  }
+  return lastRead;
+}
+
+function bufferOf(state: ProducerState, key: PartitionKey, nowUs: number, mine: MessageIdentity | null): BufferView {
+  const inFlight = mapValues(state.requests)
+    .flatMap(({ batches }) => batches)
+    .filter(({ topic, partition }) => `${topic}-${partition}` === key);
+  const batches = [...inFlight, ...(mapGet(state.queues, key) ?? [])].sort((a, b) => a.id - b.id);
+  const stateOf = (batch: ProducerBatch): BufferedValue['state'] =>
+    inFlight.includes(batch) ? 'inFlight' : batch.attempts > 0 ? 'retrying' : 'waiting';
+  const oldest = batches.slice(0, BUFFERED_COUNT).flatMap((batch) =>
+    arrayToList(batch.records)
+      .slice(0, BUFFERED_COUNT)
+      .map(({ value, record }) => ({
+        value: shortened(value),
+        state: stateOf(batch),
+        isMine: isMessage(mine, shortened(value), record.timestamp),
+      })),
+  );
+  const waitUs = DELAYED_US + state.settings.lingerMs * US_PER_MS;
+  return {
+    count: batches.reduce((sum, { records }) => sum + records.length, 0),
+    oldest: oldest.slice(0, BUFFERED_COUNT),
+    isDelayed: batches.some(({ attempts, createdUs }) => attempts > 0 || nowUs - createdUs > waitUs),
+  };
+}
