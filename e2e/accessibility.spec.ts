@@ -190,7 +190,7 @@ test("has no serious violations in a lesson's prediction, task and outcome, and 
   for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowRight');
   await page.locator('.left-dock').getByRole('radio').last().check();
   await expectNothingSerious(page, { part: '.left-dock', filled: '.lesson-answers .term' });
-  await page.getByRole('button', { name: 'Run it' }).click();
+  await page.getByRole('button', { name: 'Try it' }).click();
   await expectNothingSerious(page, { part: '.left-dock', filled: '.lesson-task' });
   await page.keyboard.press('ArrowRight');
   await expectNothingSerious(page, { part: '.left-dock', filled: '.lesson-verdict' });

@@ -8,7 +8,7 @@ import { chooseMenuItem, setSpeed, toPrediction } from './page-actions.ts';
 
 /** Plays lessons through the UI. */
 
-const panel = (page: Page) => page.getByRole('complementary', { name: 'Lessons' });
+const panel = (page: Page) => page.getByRole('complementary', { name: 'Lesson', exact: true });
 
 test(
   'opens a lesson from the map, takes a prediction and a task, shows the outcome and remembers completion',
@@ -16,7 +16,7 @@ test(
   async ({ page }) => {
     test.setTimeout(180_000);
     await page.goto('/?lang=en');
-    await page.getByRole('button', { name: 'Lessons' }).click();
+    await page.getByRole('button', { name: 'Course', exact: true }).click();
     const entry = page.getByRole('button', { name: /Consumers read only committed records/ });
     await expect(entry.locator('b')).toHaveText(highWatermark.title.en);
     await page.getByRole('radio', { name: 'By question' }).click();
@@ -36,7 +36,7 @@ test(
     }
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     // The run stays paused until there is a prediction.
-    const run = panel(page).getByRole('button', { name: 'Run it' });
+    const run = panel(page).getByRole('button', { name: 'Try it' });
     await expect(run).toBeDisabled();
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
     await panel(page)
@@ -58,7 +58,7 @@ test(
     await panel(page).getByRole('button', { name: 'Continue in the sandbox' }).click();
     await expect(panel(page)).toBeHidden();
     await page.reload();
-    await page.getByRole('button', { name: 'Lessons' }).click();
+    await page.getByRole('button', { name: 'Course', exact: true }).click();
     await expect(page.getByRole('dialog').getByText(/^1 of \d+ done$/)).toBeVisible({ timeout: 60_000 });
   },
 );
@@ -70,7 +70,7 @@ test('plays a lesson from a link with a custom seed, in Korean', async ({ page }
   await expect(lesson.getByText(/복제 계수는 1이라/)).toBeVisible({ timeout: 60_000 });
   for (let step = 0; step < 2; step++) await lesson.getByRole('button', { name: '다음' }).click();
   await lesson.getByLabel(/브로커 1이 돌아올 때까지/).check();
-  await lesson.getByRole('button', { name: '실행하기' }).click();
+  await lesson.getByRole('button', { name: '해 보기', exact: true }).click();
   await chooseMenuItem(page, '브로커 1 메뉴', /강제 종료|kill/i);
   await expect(lesson.locator('.goal-reached')).toHaveCount(1, { timeout: 90_000 });
   await page.getByRole('button', { name: '브로커 1 시작' }).click();
@@ -90,22 +90,22 @@ test('gives three hints, the last of which does the task, survives a reload, and
   await panel(page)
     .getByLabel(/Nothing at first/)
     .check();
-  await panel(page).getByRole('button', { name: 'Run it' }).click();
+  await panel(page).getByRole('button', { name: 'Try it' }).click();
   await panel(page).getByRole('button', { name: 'Give me a hint' }).click();
   await panel(page).getByRole('button', { name: 'Tell me what to press' }).click();
   await panel(page).getByRole('button', { name: 'Show me the next step' }).click();
   await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: cut/ })).toBeVisible();
   // A reload keeps both the run and the lesson's progress.
   await page.reload();
-  await expect(panel(page).getByRole('button', { name: 'Back to the start' })).toBeVisible({ timeout: 60_000 });
+  await expect(panel(page).getByRole('button', { name: 'Restart the task' })).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole('button', { name: /^Network link Broker 1 – Broker 3.*: cut/ })).toBeVisible();
   await setSpeed(page, 5);
   // In a lesson a reload is not a power cut, so the outcome is unchanged.
   await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText(/whole cluster lost power/i)).toHaveCount(0);
   await panel(page).getByRole('button', { name: 'Back', exact: true }).click();
-  await panel(page).getByRole('button', { name: 'Back to the start' }).click();
-  await expect(panel(page).getByRole('button', { name: 'Run it' })).toBeVisible();
+  await panel(page).getByRole('button', { name: 'Restart the task' }).click();
+  await expect(panel(page).getByRole('button', { name: 'Try it' })).toBeVisible();
   await expect(page.getByRole('button', { name: /^Network link Broker 1 – Broker 3.*: connected/ })).toBeVisible();
 });
 
@@ -133,7 +133,7 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
   await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 90_000 });
   for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
   await expect(panel(page).locator('.recorded .deed', { hasText: '+0.0 s' })).toHaveText([/Broker 1 started/, /start/]);
-  await panel(page).getByLabel('Seed for class links').selectOption('3');
+  await panel(page).getByLabel(/^Seed/).selectOption('3');
   await panel(page).getByRole('button', { name: 'Copy a link to this lesson' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~.+\?seed=3$/);
 });
@@ -141,7 +141,7 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
 test("lists a custom lesson's errors by location, and opens a lesson from a file", async ({ page }) => {
   test.setTimeout(240_000);
   await page.goto('/?lang=en');
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByRole('button', { name: 'Course', exact: true }).click();
   await page.getByRole('button', { name: 'Open or write your own' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Start from an example' }).click();
@@ -172,7 +172,7 @@ test('includes every lesson with its link and a 50-minute plan in the handout', 
   expect(await links.count()).toBeGreaterThan(30);
   await expect(links.first()).toHaveAttribute('href', /#\/1\/lesson\/[a-z0-9-]+$/);
   await expect(page.getByRole('rowheader').last()).toHaveText(/–50 min$/);
-  await page.getByLabel('Seed for class links').selectOption('4');
+  await page.getByLabel(/^Seed/).selectOption('4');
   await expect(links.first()).toHaveAttribute('href', /\?seed=4$/);
   await page.goto('/?handout&lang=ko');
   await expect(page.getByRole('heading', { name: lessonsKo.paper.plan })).toBeVisible();
@@ -188,7 +188,7 @@ test('keeps new hints, the cluster health, the consumers and the add button visi
   await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
   await toPrediction(page);
   await panel(page).getByRole('radio').first().check();
-  await panel(page).getByRole('button', { name: 'Run it' }).click();
+  await panel(page).getByRole('button', { name: 'Try it' }).click();
   for (const name of ['Give me a hint', 'Tell me what to press']) {
     await panel(page).getByRole('button', { name }).click();
     await expect(page.locator('.lesson-hint').last()).toBeInViewport({ ratio: 1 });

@@ -151,7 +151,7 @@ export async function sharedLink(page: Page): Promise<string> {
 
 /** Advances the open lesson to its prediction step. */
 export async function toPrediction(page: Page): Promise<void> {
-  const lesson = page.getByRole('complementary', { name: 'Lessons' });
+  const lesson = page.getByRole('complementary', { name: 'Lesson', exact: true });
   await expect(lesson.getByRole('listitem').first()).toBeVisible({ timeout: 60_000 });
   while ((await lesson.getByRole('radio').count()) === 0) await lesson.getByRole('button', { name: 'Next' }).click();
 }

@@ -102,7 +102,7 @@ async function toOutcome(page: Page): Promise<void> {
   await page.locator('.lesson-answers input').nth(1).check();
   // Click both in one task, so that no frame passes between them.
   const start = await page.getByRole('button', { name: 'Start Broker 2' }).elementHandle();
-  await page.getByRole('button', { name: 'Run it' }).evaluate((run, then) => {
+  await page.getByRole('button', { name: 'Try it' }).evaluate((run, then) => {
     for (const button of [run, then]) button?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
   }, start);
   // The lesson pauses the run before its last event. Another key press reaches it, and extra presses do nothing.

@@ -169,7 +169,7 @@ test('shows all three answers of a lesson on a phone, and keeps the stage size o
   await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', '1');
   await expect(page.getByRole('radio').first()).toBeInViewport({ ratio: 1 });
   await page.getByRole('radio').first().check();
-  await page.getByRole('button', { name: 'Run it' }).click();
+  await page.getByRole('button', { name: 'Try it' }).click();
   await page.locator('.lesson-place .btn').click();
   await expect(page.locator('.left-dock')).toHaveCount(0);
 });

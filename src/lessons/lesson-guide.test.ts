@@ -7,7 +7,7 @@ import type { SharedRun } from '../scenario/links/shared-run.ts';
 import type { ReadingsWatch } from '../runtime/expressions/readings.ts';
 import { highWatermark } from './course/commits/high-watermark.ts';
 import { openedUsOf, runOfLesson } from './lesson-run.ts';
-import { lessonGuide, textsAt } from '../app/lessons/lesson-guide.ts';
+import { lessonGuide, replyAt, textsAt } from '../app/lessons/lesson-guide.ts';
 import { expressionsOf, type OpenLesson } from './open-lesson.ts';
 
 /** Opens a lesson on a fake session whose readings the test controls. */
@@ -88,7 +88,8 @@ test('skips an explanation that does not hold, without a gap in the numbering', 
   predict();
   reachAll(highWatermark.explanation[0]?.holds);
   guide.next();
-  expect(textsAt(open()).map(({ place }) => place)).toEqual(['prediction.answers[1].reply', 'explanation[1]']);
+  expect(textsAt(open()).map(({ place }) => place)).toEqual(['explanation[1]']);
+  expect(replyAt(open())?.place).toBe('prediction.answers[1].reply');
   guide.previous();
   expect(step()).toBe('reply');
 });
@@ -127,30 +128,14 @@ test('rewinds when going back from the task, but not from the outcome', () => {
   expect([step(), asked]).toEqual(['task', []]);
 });
 
-const CUT = { atUs: OPENED_US + 1000, command: { type: 'cutLink', from: 'b1', to: 'b3' } } as const;
-const RELOAD = { atUs: OPENED_US + 5000, command: { type: 'siteReload', flushSequences: {} } } as const;
-const RELOADED: SharedRun = {
-  ...runOfLesson(highWatermark),
-  script: 'replaced',
-  commands: [CUT, RELOAD, { ...RELOAD, atUs: RELOAD.atUs + 1000 }],
-  momentUs: OPENED_US + 9000,
-  traceHash: 'abc',
-};
-
-test('resumes paused at the opening if no prediction was made', () => {
-  const { guide, runs, open } = opened();
-  guide.next();
-  guide.resume(open(), RELOADED);
-  expect(runs.slice(1)).toEqual([runOfLesson(highWatermark)]);
-  expect(open().at).toBe(1);
-});
-
-test("resumes later steps with the learner's commands but without the reload's power cut", () => {
-  const { guide, runs, open, predict, reachAll } = opened();
+test('resumes at the saved step without opening the run again', () => {
+  const { playground, guide, runs, watched, open, predict } = opened();
   predict();
-  guide.resume(open(), RELOADED);
-  expect(runs.at(-1)).toMatchObject({ commands: [CUT], momentUs: RELOAD.atUs, traceHash: null, startsPaused: false });
-  reachAll();
-  guide.resume(open(), RELOADED);
-  expect(runs.at(-1)).toMatchObject({ commands: [CUT], startsPaused: true });
+  const saved = open();
+  guide.leave();
+  guide.resume(saved);
+  expect(open()).toBe(saved);
+  expect(playground.store.getState().uiState.lesson).toBe(highWatermark.id);
+  expect(watched.at(-1)).not.toBeNull();
+  expect(runs).toEqual([runOfLesson(highWatermark)]);
 });

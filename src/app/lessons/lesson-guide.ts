@@ -30,7 +30,7 @@ export interface LessonGuide {
   readonly store: StoreApi<LessonsState>;
   /** Opens a lesson. `hasRun` means that a link has already opened the lesson's run. */
   open(lesson: Lesson, seed?: number, hasRun?: boolean): void;
-  /** Resumes a saved lesson. `run` is the run that the page restored. */
+  /** Resumes a saved lesson on the run that the page restored. */
   resume(left: OpenLesson): void;
   choose(answer: number): void;
   /**
@@ -134,7 +134,7 @@ function followRun(
     store.setState({ finished: [...finished, lesson.id] });
     retained.write(store.getState().finished);
   };
-  /** Play acts as "Run it" once a prediction is chosen. Before that it jumps to the question. */
+  /** Play acts as "Try it" once a prediction is chosen. Before that it jumps to the question. */
   const playedEarly = (open: OpenLesson): void => {
     change(atPrediction(open));
     if (open.chosen === null) session.pause();
@@ -180,16 +180,18 @@ export function canAdvance(open: OpenLesson): boolean {
   return open.at < open.steps.length - 1;
 }
 
-/** Returns the applicable texts of the current part, up to the current step. */
+/** Returns the numbered statements of the current part, up to the current step, that apply to this run. */
 export function textsAt(open: OpenLesson): readonly LessonText[] {
-  const part = currentPhase(open);
-  const first = firstStepOf(open, part);
-  const texts = open.steps.slice(first, open.at + 1).flatMap((step) => ('text' in step ? [step.text] : []));
-  const reply =
-    part === 'after' && open.chosen !== null
-      ? textsOf(open.lesson).find(({ place }) => place === `prediction.answers[${open.chosen}].reply`)
-      : undefined;
-  return (reply === undefined ? texts : [reply, ...texts]).filter((text) => appliesToRun(open, text));
+  return open.steps
+    .slice(firstStepOf(open, currentPhase(open)), open.at + 1)
+    .flatMap((step) => ('text' in step && appliesToRun(open, step.text) ? [step.text] : []));
+}
+
+/** Returns the feedback on the learner's answer, once the goals are reached and if it applies to this run. */
+export function replyAt(open: OpenLesson): LessonText | undefined {
+  if (currentPhase(open) !== 'after') return undefined;
+  const place = `prediction.answers[${open.chosen}].reply`;
+  return textsOf(open.lesson).find((text) => text.place === place && appliesToRun(open, text));
 }
 
 function appliesToRun(open: OpenLesson, text: LessonText): boolean {
@@ -200,10 +202,12 @@ function appliesToRun(open: OpenLesson, text: LessonText): boolean {
 function updateStageMarks(playground: Playground, open: OpenLesson): void {
   const { view, uiState } = playground.store.getState();
   const values = valuesAt(open);
-  const marks = textsAt(open).flatMap((text, i): readonly StageMark[] => {
-    const pointed = renderTarget(text, values);
+  // The feedback on the answer is not a step, so its marker has the number 0, which is drawn as a plain dot.
+  const reply = open.steps[open.at]?.kind === 'reply' ? replyAt(open) : undefined;
+  const marks = [reply, ...textsAt(open)].flatMap((text, number): readonly StageMark[] => {
+    const pointed = text === undefined ? null : renderTarget(text, values);
     const target = pointed === null ? null : resolveTarget(pointed, view);
-    return target === null ? [] : expandTarget(target, view).map((one) => ({ number: i + 1, target: one }));
+    return target === null ? [] : expandTarget(target, view).map((one) => ({ number, target: one }));
   });
   if (JSON.stringify(marks) !== JSON.stringify(uiState.marks)) setUiState(playground.store, { marks });
 }

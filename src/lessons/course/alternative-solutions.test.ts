@@ -8,10 +8,10 @@ import { LessonPlayer } from '../play-lesson.ts';
 import { alignTimelines } from '../recorded/aligned-timelines.ts';
 import { renderLessonText, textsOf } from '../texts.ts';
 import { newBroker } from './at-work/new-broker.ts';
+import { inSyncReplicas } from './commits/in-sync-replicas.ts';
 import { pullNotPush } from './commits/pull-not-push.ts';
 import { acks } from './crashes/acks.ts';
 import { pageCache } from './crashes/page-cache.ts';
-import { whatABrokerRemembers } from './crashes/what-a-broker-remembers.ts';
 import { controllerFailover } from './deciders/controller-failover.ts';
 import { zookeeperMajority } from './deciders/zookeeper-majority.ts';
 import { lostWithAcks1 } from './incidents/lost-with-acks-1.ts';
@@ -89,14 +89,31 @@ test('one-replica: reports the records lost in a power cut', () => {
   expect(told).toMatch(/ [1-9]\d* acknowledged records were lost/);
 });
 
-test('lost-with-acks-1: a graceful shutdown is not described as a crash or aligned with the recording', () => {
-  const { end, told, clock } = playWith(lostWithAcks1, [
+test('lost-with-acks-1: a graceful shutdown is not described as a crash', () => {
+  const { end, told } = playWith(lostWithAcks1, [
     ...lostWithAcks1.solution.slice(0, 1),
     move('stopProcess', 'b2', 6000),
   ]);
   expect(end).toEqual(solvedWith(1));
   expect(told).not.toMatch(/crash|killed/);
+});
+
+test('one-replica: a run is not compared with a recording whose action it lacks', () => {
+  const recorded: Lesson = {
+    ...oneReplica,
+    recorded: 'failover-kill9',
+    anchor: { real: 'KILL b1', here: ['ProcessKilled'] },
+  };
+  const { clock } = playWith(recorded, [move('stopProcess', 'b1'), move('start', 'b1', 20_000)]);
   expect(new Set(clock().map(({ isReal }) => isReal))).toEqual(new Set([true]));
+});
+
+test('in-sync-replicas: the comparison with the recording includes the return to the ISR', () => {
+  const rows = playWith(inSyncReplicas, inSyncReplicas.solution).clock();
+  const own = rows.filter(({ isReal }) => !isReal).map(({ text }) => text);
+  const resumed = own.findIndex((text) => text.includes('SIGCONT'));
+  expect(resumed).toBeGreaterThan(0);
+  expect(own.slice(resumed).join('\n')).toMatch(/ISR/);
 });
 
 test.each([1, 3])(
@@ -165,7 +182,7 @@ test('page-cache: the power cut may come first, and the kill then loses nothing 
 });
 
 test.each([
-  { lesson: whatABrokerRemembers, operatorAction: /start/ },
+  { lesson: notEnoughReplicas, operatorAction: /start/ },
   { lesson: newBroker, operatorAction: /[Rr]eassign|mov/ },
 ])('$lesson.id: aligns both timelines at the same action', ({ lesson, operatorAction }) => {
   const atZero = playWith(lesson, lesson.solution, 3)

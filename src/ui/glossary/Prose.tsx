@@ -79,7 +79,8 @@ export function Term({ id, text, isStop }: { readonly id: TermId; readonly text:
     }, afterMs);
   };
   const hover = {
-    onPointerEnter: (event: PointerEvent) => (event.pointerType === 'touch' ? undefined : turn(true, OPENS_AFTER_MS)),
+    // Require pointer movement, so that a term that appears under a stationary pointer does not open.
+    onPointerMove: (event: PointerEvent) => (event.pointerType === 'touch' ? undefined : turn(true, OPENS_AFTER_MS)),
     onPointerLeave: (event: PointerEvent) => (event.pointerType === 'touch' ? undefined : turn(false, CLOSES_AFTER_MS)),
   };
   /**

@@ -18,7 +18,7 @@ export function LessonPanel() {
   const open = useLessons((state) => state.open);
   useArrowKeys();
   return open === null ? null : (
-    <LeftDock label={strings.title}>
+    <LeftDock label={strings.lesson}>
       <LessonHead open={open} />
       <LessonBody open={open} />
       <LessonFoot open={open} />
@@ -34,7 +34,7 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
   return (
     <header className="lesson-head">
       <div className="lesson-place">
-        <span>{place === null ? strings.title : strings.number(place.number, place.all)}</span>
+        <span>{place === null ? strings.lesson : strings.number(place.number, place.all)}</span>
         <button
           type="button"
           className="btn icon ghost"
@@ -142,7 +142,6 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
           disabled={!may}
           title={isPrediction && !may ? strings.chooseFirst : undefined}
         >
-          {isPrediction ? <Icon name="play" size={13} /> : null}
           {isPrediction ? strings.begin : strings.next}
         </button>
       )}

@@ -1,4 +1,5 @@
 import { useState, type ReactNode } from 'react';
+import { replyAt, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { correctAnswerIndex, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
@@ -20,7 +21,7 @@ export function Outcome({ open, children }: { readonly open: OpenLesson; readonl
   return (
     <section className="lesson-outcome">
       <Verdict open={open} />
-      <h3>{strings.why}</h3>
+      {textsAt(open).length === 0 ? null : <h3>{strings.why}</h3>}
       {children}
       {isLast ? <Takeaway open={open} /> : null}
     </section>
@@ -38,6 +39,7 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
   };
   if (open.chosen === null || correct === null) return null;
   const isRight = correct === open.chosen;
+  const reply = replyAt(open);
   return (
     <div className={`lesson-verdict ${isRight ? 'right' : 'wrong'}`}>
       <Icon name={isRight ? 'check' : 'info'} size={15} />
@@ -58,6 +60,11 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
               <NoWrapNames text={answer(correct)} />
             </dd>
           </dl>
+        )}
+        {reply === undefined ? null : (
+          <p className="lesson-reply">
+            <Prose text={say(reply) ?? ''} />
+          </p>
         )}
       </div>
     </div>
@@ -99,16 +106,19 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
           ))}
         </ul>
       </details>
+      <details className="lesson-more">
+        <summary>{strings.shareWithClass}</summary>
+        <div className="lesson-ways">
+          <SeedChoice strings={strings} unchanged={strings.sameSeed(seed)} seed={classSeed} onChange={setClassSeed} />
+          <button type="button" className="btn ghost" onClick={() => void copy()}>
+            <Icon name="share" size={14} />
+            {strings.copyLink}
+          </button>
+        </div>
+      </details>
       <div className="lesson-ways">
         <button type="button" className="btn" onClick={guide.leave}>
           {strings.freePlay}
-        </button>
-      </div>
-      <div className="lesson-ways">
-        <SeedChoice strings={strings} unchanged={strings.sameSeed(seed)} seed={classSeed} onChange={setClassSeed} />
-        <button type="button" className="btn ghost" onClick={() => void copy()}>
-          <Icon name="share" size={14} />
-          {strings.copyLink}
         </button>
       </div>
     </>

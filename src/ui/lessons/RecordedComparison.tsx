@@ -5,7 +5,7 @@ import { alignTimelines } from '../../lessons/recorded/aligned-timelines.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useLocalize } from './use-lesson.ts';
 
-/** Shows a real cluster's timeline aligned with this run's. A second timeline starts collapsed. */
+/** Shows a real cluster's timeline aligned with this run's, in a collapsed section. */
 export function RecordedComparison({ lesson }: { readonly lesson: Lesson }) {
   const inLanguage = useLocalize();
   const second = useMemo(() => withSecondRecording(lesson), [lesson]);
@@ -26,7 +26,7 @@ function Timeline({ lesson, title }: { readonly lesson: Lesson; readonly title?:
   const events = usePlayground((state) => state.view.events);
   const rows = useMemo(() => alignTimelines(servers, lesson, events, language), [servers, lesson, events, language]);
   return (
-    <details className="lesson-more recorded" open={title === undefined}>
+    <details className="lesson-more recorded">
       <summary>{title ?? strings.recorded}</summary>
       <p className="note">{strings.recordedHint}</p>
       {rows.every(({ isReal }) => isReal) ? <p className="note">{strings.recordedAlone}</p> : null}

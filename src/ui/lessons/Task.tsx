@@ -7,7 +7,7 @@ import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { useGuide, useLessonText } from './use-lesson.ts';
 
-/** Shows the task, its goals and three levels of hints. */
+/** Shows the task, its goals and three levels of hints. Hints appear below the buttons, which do not move. */
 export function Task({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const say = useLessonText(open);
@@ -18,10 +18,9 @@ export function Task({ open }: { readonly open: OpenLesson }) {
     return text === undefined ? '' : (say(text) ?? '');
   };
   const task = useRef<HTMLElement>(null);
-  // Scroll to the start of the task, or to a new hint and the buttons below it.
+  // Scroll to the start of the task, or to a new hint. The task is sticky, so it stays visible.
   useEffect(() => {
     const newest = Array.from(task.current?.querySelectorAll('.lesson-turn, .lesson-hint') ?? []).at(-1);
-    if (open.hints > 0) task.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
     newest?.scrollIntoView({ block: 'nearest' });
   }, [open.hints]);
   return (
@@ -44,12 +43,12 @@ export function Task({ open }: { readonly open: OpenLesson }) {
           </li>
         ))}
       </ul>
+      <Help open={open} />
       {open.lesson.task.hints.slice(0, open.hints).map((_, i) => (
         <p key={i} className="lesson-hint">
           <Prose text={sayAt(`task.hints[${i}]`)} />
         </p>
       ))}
-      <Help open={open} />
     </section>
   );
 }

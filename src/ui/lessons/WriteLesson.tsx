@@ -9,7 +9,7 @@ import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
 import { saveFile } from '../interactions/save-file.ts';
 import { lessonCheck, type SeedError } from './lesson-check.ts';
-import { useGuide, useLocalize } from './use-lesson.ts';
+import { useGuide } from './use-lesson.ts';
 
 /** The lesson editor, which shows parse errors while typing, verifies the lesson by playing it, and opens it. */
 export function WriteLesson() {
@@ -87,7 +87,6 @@ export function WriteLesson() {
 
 function LessonErrors({ problems }: { readonly problems: readonly SeedError[] }) {
   const strings = useStrings().lessons;
-  const inLanguage = useLocalize();
   return (
     <div className="refusal" role="alert">
       <Icon name="warning" size={16} />
@@ -96,8 +95,7 @@ function LessonErrors({ problems }: { readonly problems: readonly SeedError[] })
         <ul className="lesson-problems">
           {problems.map(({ place, reason, seed }) => (
             <li key={`${seed} ${place} ${reason}`}>
-              <code>{seed === null ? place : `${place} (${inLanguage({ en: 'seed', ko: '시드' })} ${seed})`}</code>{' '}
-              {reason}
+              <code>{seed === null ? place : `${place} (${strings.seed(seed)})`}</code> {reason}
             </li>
           ))}
         </ul>

@@ -12,7 +12,7 @@ export function StageMarks({ layout }: { readonly layout: StageLayout }) {
       {placed.map(({ number, x, y }) => (
         <g key={`${number} ${x} ${y}`} className="stage-mark" transform={`translate(${x} ${y})`}>
           <circle r={MARK_RADIUS} />
-          <text y={4}>{number}</text>
+          <text y={4}>{number === 0 ? '•' : number}</text>
         </g>
       ))}
     </g>

@@ -110,8 +110,8 @@ export const nextFetchTells: Lesson = {
     hints: [
       { en: 'This producer sends only the records that you type.', ko: '이 프로듀서는 직접 입력한 레코드만 보냅니다.' },
       {
-        en: 'Click producer-1, choose “Send a record…” and click “Send”. Then watch the two brokers.',
-        ko: 'producer-1을 눌러 ‘레코드 보내기…’, ‘보내기’를 차례로 고른 다음 두 브로커를 지켜보세요.',
+        en: 'Type a message in the send box on producer-1 and click “Send”. Then watch the two brokers.',
+        ko: 'producer-1의 입력란에 메시지를 입력하고 ‘보내기’를 누른 다음 두 브로커를 지켜보세요.',
       },
     ],
   },

@@ -133,6 +133,4 @@ export const whatABrokerRemembers: Lesson = {
     'log.flush.offset.checkpoint.interval.ms',
     'KIP-101',
   ],
-  recorded: 'failover-kill9',
-  anchor: { real: 'start b1', here: ['ProcessStarting host=b2'] },
 };

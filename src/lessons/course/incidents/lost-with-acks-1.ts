@@ -161,6 +161,4 @@ export const lostWithAcks1: Lesson = {
     ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 18초입니다(zookeeper.session.timeout.ms).',
   },
   documentation: ['Producer Configs: acks', 'min.insync.replicas', 'Design: Availability and Durability Guarantees'],
-  recorded: 'acks1-divergence',
-  anchor: { real: 'KILL b1', here: ['ProcessKilled host=b2', 'PoweredOff host=b2'] },
 };

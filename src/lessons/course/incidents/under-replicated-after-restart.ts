@@ -142,6 +142,4 @@ export const underReplicated: Lesson = {
     ko: '여기서는 로그가 짧아 팔로워가 몇 초 만에 따라잡습니다. 로그가 크면 몇 시간이 걸리기도 합니다.',
   },
   documentation: ['Monitoring: UnderReplicatedPartitions', 'kafka-topics.sh --describe --under-replicated-partitions'],
-  recorded: 'controlled-shutdown',
-  anchor: { real: 'start b2', here: ['ProcessStarting host=b3'], sinceMs: 36_000 },
 };

@@ -102,8 +102,8 @@ export const oneRecord: Lesson = {
         ko: '레코드는 프로듀서가 보냅니다. 화면에서 producer-1을 찾아보세요.',
       },
       {
-        en: 'Click producer-1, choose “Send a record…”, type a message and click “Send”. Make sure the simulation is playing.',
-        ko: 'producer-1을 눌러 ‘레코드 보내기…’를 고르고, 메시지를 입력한 뒤 ‘보내기’를 누르세요. 시뮬레이션이 재생 중이어야 합니다.',
+        en: 'Type a message in the send box on producer-1 and click “Send”. Make sure the simulation is playing.',
+        ko: 'producer-1의 입력란에 메시지를 입력하고 ‘보내기’를 누르세요. 시뮬레이션이 재생 중이어야 합니다.',
       },
     ],
   },

@@ -101,8 +101,8 @@ export const segments: Lesson = {
         ko: '레코드가 현재 세그먼트에 들어가지 않으면 브로커가 새 세그먼트를 만듭니다.',
       },
       {
-        en: 'Click producer-1, choose “Send a record…” and click “Send”. To see the disk, click broker 1 and choose “Files”.',
-        ko: 'producer-1을 눌러 ‘레코드 보내기…’, ‘보내기’를 차례로 고르세요. 디스크를 보려면 브로커 1을 눌러 ‘파일’을 고르세요.',
+        en: 'Type a message in the send box on producer-1 and click “Send”. To see the disk, click broker 1 and choose “Files”.',
+        ko: 'producer-1의 입력란에 메시지를 입력하고 ‘보내기’를 누르세요. 디스크를 보려면 브로커 1을 눌러 ‘파일’을 고르세요.',
       },
     ],
   },
