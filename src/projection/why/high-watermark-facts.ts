@@ -18,7 +18,7 @@ export function partitionHighWatermark(rows: readonly ReplicaRow[], partition: P
 
 /**
  * Returns the facts that determine a partition's high watermark, following Partition.maybeIncrementLeaderHW. The last
- * fact is closest to the root cause. It needs only the view, so the page can update the text live.
+ * fact is closest to the root cause.
  */
 export function highWatermarkFacts(cluster: Cluster, partition: PartitionView): readonly HighWatermarkFact[] {
   const { brokers, run } = cluster;

@@ -24,7 +24,7 @@ export interface WhyTemplates {
   readonly command: (command: Command) => Sentence;
 }
 
-/** The templates that the partition panel needs for the first paint. */
+/** The templates that explain a high watermark. */
 export interface HighWatermarkTemplates {
   readonly waterStands: WhyTemplates['subjects']['waterStands'];
   readonly facts: Pick<WhyTemplates['facts'], HighWatermarkFact['type']>;

@@ -4,7 +4,7 @@ import { useSize } from '../interactions/use-size.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { useTimeWindow } from '../timeline/use-time-window.ts';
 import { SvgText } from '../stage/SvgText.tsx';
-import { layoutLineChart, sampleAt, shortNumber, type ChartLine } from './chart-lines.ts';
+import { layoutLineChart, sampleAt, shortNumber, type ChartLine, type PlacedLine } from './chart-lines.ts';
 import { pointerWithin } from '../interactions/pointer-within.ts';
 
 /** The style of a line. Lines must differ by more than colour. */
@@ -27,9 +27,17 @@ interface LineChartProps {
   readonly height: number;
   readonly fromZero?: boolean;
   readonly format?: (value: number) => string;
-  /** The right margin for labels and values. */
+  /** The width of the labels and values in the right margin. */
   readonly right?: number;
+  /**
+   * With `onRequest`, the labels show values only for a sample that the user points at. Use it where the page also shows
+   * the current value, which can be newer than the last sample.
+   */
+  readonly values?: 'always' | 'onRequest';
 }
+
+/** The length of the piece of line before each label. */
+const LINE_SAMPLE_WIDTH = 16;
 
 const SAMPLE_STEP: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, PageUp: -10, PageDown: 10 };
 
@@ -41,7 +49,8 @@ export function LineChart({
   height,
   fromZero = true,
   format = shortNumber,
-  right = 62,
+  right: labelWidth = 62,
+  values = 'always',
 }: LineChartProps) {
   const strings = usePanelStrings();
   const frame = useRef<HTMLDivElement>(null);
@@ -49,6 +58,7 @@ export function LineChart({
   const [readAtUs, setReadAtUs] = useState<number | null>(null);
   const { fromUs, toUs } = useTimeWindow();
   const width = size?.width ?? 0;
+  const right = labelWidth + LINE_SAMPLE_WIDTH + 4;
   const chart = useMemo(
     () => layoutLineChart({ timesUs, lines, window: { fromUs, toUs }, bounds: { width, height, right }, fromZero }),
     [timesUs, lines, fromUs, toUs, width, height, right, fromZero],
@@ -99,28 +109,8 @@ export function LineChart({
           {chart.lines.map((one, i) => {
             const { look, name } = lines[i] as NamedLine;
             const value = valueOf(i);
-            return (
-              <g key={one.id}>
-                <path
-                  d={one.path}
-                  fill="none"
-                  stroke={look.color}
-                  strokeWidth={look.width ?? 1.6}
-                  strokeDasharray={look.dash}
-                  strokeLinejoin="round"
-                />
-                {one.end === null || value === null ? null : (
-                  <SvgText
-                    x={width - right + 6}
-                    y={one.end.labelY + 4}
-                    text={`${name} ${format(value)}`}
-                    size={11}
-                    color={look.color}
-                    maxWidth={right - 6}
-                  />
-                )}
-              </g>
-            );
+            const legend = value === null ? null : isRead || values === 'always' ? `${name} ${format(value)}` : name;
+            return <Line key={one.id} line={one} look={look} label={legend} left={width - right} width={right} />;
           })}
           <g className="over-lines">
             {chart.ticks.map((tick) => (
@@ -139,6 +129,39 @@ export function LineChart({
         </svg>
       )}
     </div>
+  );
+}
+
+interface LineProps {
+  readonly line: PlacedLine;
+  readonly look: LineStyle;
+  readonly label: string | null;
+  /** The position and width of the right margin. */
+  readonly left: number;
+  readonly width: number;
+}
+
+/** Draws one line, and its legend entry in the right margin. */
+function Line({ line: { path, end }, look, label, left, width }: LineProps) {
+  const stroke = { fill: 'none', stroke: look.color, strokeWidth: look.width ?? 1.6, strokeDasharray: look.dash };
+  const textOffset = LINE_SAMPLE_WIDTH + 10;
+  return (
+    <g>
+      <path d={path} {...stroke} strokeLinejoin="round" />
+      {end === null || label === null ? null : (
+        <>
+          <path className="line-sample" d={`M${left + 6} ${end.labelY}h${LINE_SAMPLE_WIDTH}`} {...stroke} />
+          <SvgText
+            x={left + textOffset}
+            y={end.labelY + 4}
+            text={label}
+            size={11}
+            color={look.color}
+            maxWidth={width - textOffset}
+          />
+        </>
+      )}
+    </g>
   );
 }
 

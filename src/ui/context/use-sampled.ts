@@ -29,17 +29,6 @@ export function useSampled<T>(
   });
 }
 
-export interface SampleClock {
-  /** The current sample number of `useSampled`, or null while time is stopped. */
-  readonly second: number | null;
-  /** The number of virtual seconds per sample. */
-  readonly speed: number;
-}
-
-export function useSampleClock(): SampleClock {
-  return { second: usePlayground(secondOf), speed: usePlayground(speedOf) };
-}
-
 /** Derives the sample number from virtual time and the actual speed, which can be far below the requested one. */
 function secondOf(state: PlaygroundState): number | null {
   return isTimeAdvancing(state) ? Math.floor(state.view.nowUs / 1_000_000 / speedOf(state)) : null;

@@ -25,6 +25,7 @@ export const panelEn = {
     `Compaction removed ${gone} ${gone === 1 ? 'record' : 'records'} with a newer record for the same key; ${left} remain. Offsets do not change.`,
   openTransaction: (offset: number) =>
     `A transaction is open. Until it ends, consumers with isolation.level=read_committed cannot read offset ${offset} (the last stable offset, LSO) or beyond.`,
+  compareReplicas: 'Compare the replicas by offset',
   lensBroker: (id: number) => `broker ${id}`,
   differs: (offset: number) => `${offset} ≠ ${offset}`,
   epochs: (mine: number, theirs: number) => `epoch ${mine} / ${theirs}`,

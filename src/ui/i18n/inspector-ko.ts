@@ -28,6 +28,7 @@ export const panelKo: Dictionary['panel'] = {
     `같은 키의 더 새로운 레코드가 있어 클리너가 레코드 ${gone}개를 치웠고 ${left}개가 남았습니다. 오프셋은 그대로입니다.`,
   openTransaction: (offset) =>
     `열린 트랜잭션이 있습니다. 끝날 때까지 isolation.level=read_committed 컨슈머는 오프셋 ${offset}(LSO, 마지막 안정 오프셋)부터 읽지 못합니다.`,
+  compareReplicas: '복제본을 오프셋별로 비교',
   lensBroker: (id) => `브로커 ${id}`,
   differs: (offset) => `${offset} ≠ ${offset}`,
   epochs: (mine, theirs) => `에포크 ${mine} / ${theirs}`,

@@ -58,6 +58,7 @@ export const metricsEn = {
   offsetsOf: (key: string) => `${key}: offsets over time`,
   offsets: 'offsets',
   committed: 'commit',
+  keyMetrics: 'Key metrics',
   whose: 'Metrics for',
   owners: OWNERS,
   nobody: NOBODY,

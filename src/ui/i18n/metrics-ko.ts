@@ -5,6 +5,7 @@ export const metricsKo: PanelStrings['metrics'] = {
   offsetsOf: (key) => `${key}: 각자의 위치`,
   offsets: '오프셋',
   committed: '커밋',
+  keyMetrics: '주요 지표',
   whose: '누구의 지표',
   owners: { broker: '브로커', producer: '프로듀서', consumer: '컨슈머' },
   nobody: { broker: '브로커가 없습니다.', producer: '프로듀서가 없습니다.', consumer: '컨슈머가 없습니다.' },

@@ -1,9 +1,6 @@
 /** English strings for the Why panel. The explanations come from `src/projection/why`. */
 export const whyEn = {
   ask: 'Why?',
-  /** Used where part of the explanation is already shown. */
-  whole: 'What caused this?',
-  stood: (clock: string) => `At ${clock}: what determined the high watermark?`,
   label: 'Why?',
   close: 'Close the explanation',
   again: 'Refresh',

@@ -2,8 +2,6 @@ import type { Dictionary } from './en.ts';
 
 export const whyKo: Dictionary['why'] = {
   ask: '왜?',
-  whole: '어쩌다 이렇게 됐나요?',
-  stood: (clock) => `${clock} 당시에는 하이워터마크가 왜 그 자리에 있었나요?`,
   label: '왜?',
   close: '답 닫기',
   again: '지금 다시 묻기',

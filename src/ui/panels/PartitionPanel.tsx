@@ -1,5 +1,5 @@
-import { useMemo } from 'react';
-import { isDown, leadingReplica, offsetFallbackOf, type ReplicaRow } from '../../projection/leading-replica.ts';
+import { useMemo, useState } from 'react';
+import { leadingReplica, offsetFallbackOf, type ReplicaRow } from '../../projection/leading-replica.ts';
 import { memoize } from '../../projection/memoize.ts';
 import type { BrokerView, LossView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/format.ts';
@@ -12,24 +12,18 @@ import { CacheBar } from '../components/CacheBar.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { Term } from '../glossary/Prose.tsx';
-import { levelOf, offsetInRow, ownWindow, tankWindow, type TankWindow } from '../layout/tank-window.ts';
-import { replicaAppearance } from '../stage/appearance.ts';
 import { HoleMark } from '../stage/Holes.tsx';
 import { LostMark } from '../stage/LostMark.tsx';
-import { SvgText } from '../stage/SvgText.tsx';
 import { TrafficSection } from '../stage/TrafficSection.tsx';
-import { EpochStripes } from '../stage/Records.tsx';
-import { Tank } from '../stage/Tank.tsx';
 import { EventSteps } from '../timeline/EventSteps.tsx';
 import { DeletionNotice } from './lens/DeletionNotice.tsx';
 import { ReassignmentSection } from './lens/ReassignmentSection.tsx';
+import { ReplicaComparison } from './lens/ReplicaComparison.tsx';
 import { RackSpread } from './lens/RackSpread.tsx';
 import { IsrRings } from './why/IsrRings.tsx';
-import { HighWatermarkSection } from './why/HighWatermarkSection.tsx';
 import { WhyButton } from './why/WhyButton.tsx';
-import { LensLines, LABELS_WIDTH, LENS_HEIGHT, LENS_TOP } from './LensLines.tsx';
 
-/** Shows a partition's replicas side by side by offset, and explains its high watermark. */
+/** Shows a partition's leader, ISR and offsets, and on request its replicas side by side. */
 export function PartitionPanel() {
   const strings = useStrings();
   const partition = usePlayground(focusPartition);
@@ -46,7 +40,6 @@ function PartitionLens({ partition }: { readonly partition: PartitionView }) {
       <ReassignmentSection partition={partition} />
       <Lens partition={partition} />
       <TrafficSection />
-      <HighWatermarkExplanation partition={partition} />
       <section className="sec">
         <EventSteps of={{ kind: 'partition', key: partition.key }} name={partition.key} />
       </section>
@@ -55,10 +48,6 @@ function PartitionLens({ partition }: { readonly partition: PartitionView }) {
       <LeaderDisk partition={partition} />
     </div>
   );
-}
-
-function HighWatermarkExplanation({ partition }: { readonly partition: PartitionView }) {
-  return <HighWatermarkSection key={partition.key} partition={partition} rows={useReplicas(partition)} />;
 }
 
 /** Returns the partition's replica on each broker, memoised for all callers. */
@@ -122,7 +111,7 @@ function PartitionSummary({ partition }: { readonly partition: PartitionView }) 
         </div>
         <div>
           <dt>
-            <Term id="isr" text={strings.panel.isr} isStop={false} />
+            <Term id="replica" text={strings.details.replicas} isStop={false} />
           </dt>
           <dd className="rings">
             <IsrRings partition={partition} />
@@ -135,15 +124,16 @@ function PartitionSummary({ partition }: { readonly partition: PartitionView }) 
           <Levels partition={partition} />
         </div>
       </dl>
+      <p className="note isr-members">
+        <Term id="isr" text={strings.panel.isr} isStop={false} />
+        {`: ${partition.isr.toSorted((a, b) => a - b).join(', ') || '–'}`}
+      </p>
       <div className="actions">
-        <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'topicSettings' })}>
-          <Icon name="gear" size={13} />
-          {strings.panel.topicSettings}
-        </button>
-        <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'deleteRecords' })}>
-          <Icon name="cut" size={13} />
-          {strings.panel.deleteRecords}
-        </button>
+        <WhyButton
+          question={{ kind: 'highWatermark', key: partition.key }}
+          about={partition.key}
+          text={strings.why.water}
+        />
       </div>
     </section>
   );
@@ -160,107 +150,27 @@ function placeBelow(element: HTMLElement): { readonly x: number; readonly y: num
   return { x: box.left, y: box.bottom };
 }
 
-const LENS_ROWS = 11;
-const LENS_LEFT = 34;
-const LENS_WIDTH = 292;
-
-/** Memoised, so that a tank renders again only when its own replica changes. */
-const windowOf = memoize((_partition: PartitionView, maxEndOffset: number, water: number) =>
-  tankWindow(maxEndOffset, LENS_ROWS, water),
-);
-
+/** Shows the replicas side by side. The stage draws them too, so they start collapsed unless the stage is dense. */
 function Lens({ partition }: { readonly partition: PartitionView }) {
   const strings = useStrings();
   const rows = useReplicas(partition);
-  const maxEndOffset = rows.reduce((end, row) => Math.max(end, row.replica.logEndOffset), 0);
-  const window = windowOf(partition, maxEndOffset, Math.max(0, ...rows.map((row) => row.replica.highWatermark)));
   const leading = leadingReplica(rows, partition);
-  const step = Math.min(64, (LENS_WIDTH - LENS_LEFT - LABELS_WIDTH) / Math.max(1, rows.length));
-  const tankWidth = Math.min(52, step - 10);
-  const rowHeight = LENS_HEIGHT / LENS_ROWS;
-  const heightIn = (shown: TankWindow) => (offset: number) =>
-    LENS_TOP + LENS_HEIGHT - (levelOf(shown, offset) - shown.base) * rowHeight;
-  // After scrolling, the bottom row represents all earlier records and has no offset label.
-  const axis = Array.from({ length: Math.ceil(LENS_ROWS / 2) }, (_, i) =>
-    i === 0 && window.base > 0 ? [] : (offsetInRow(window, i * 2) ?? []),
-  ).flat();
-  const epochs = epochsOf(rows.map((row) => row.replica));
-  const right = LENS_LEFT + rows.length * step;
   const loss = usePlayground((state) => state.view.losses.find(({ key }) => key === partition.key));
+  const isDense = usePlayground((state) => state.uiState.isDense);
+  const [chosen, setChosen] = useState<boolean | null>(null);
+  const isOpen = chosen ?? isDense;
   return (
     <section className="sec lens">
-      <svg
-        width={LENS_WIDTH}
-        height={LENS_TOP + LENS_HEIGHT + 30}
-        role="img"
-        aria-label={`${partition.key}: ${rows.map((row) => `${strings.panel.lensBroker(row.broker.brokerId)} HW ${row.replica.highWatermark} LEO ${row.replica.logEndOffset}`).join(', ')}`}
+      <button
+        type="button"
+        className="metric-head lens-toggle"
+        aria-expanded={isOpen}
+        onClick={() => setChosen(!isOpen)}
       >
-        {axis.map((offset) => (
-          <SvgText
-            key={offset}
-            x={26}
-            y={heightIn(window)(offset) - rowHeight / 2 + 4}
-            text={String(offset)}
-            size={11}
-            mono
-            anchor="end"
-            color="var(--ink-3)"
-          />
-        ))}
-        {rows.map(({ broker, replica }, i) => {
-          const isDead = isDown(broker) || replica.role === 'failed';
-          const appearance = replicaAppearance(replica, partition, broker, isDead);
-          return (
-            <g key={broker.host}>
-              <SvgText
-                x={LENS_LEFT + i * step + tankWidth / 2}
-                y={14}
-                text={step < 60 ? String(broker.brokerId) : strings.panel.lensBroker(broker.brokerId)}
-                size={12}
-                bold={appearance === 'leader'}
-                anchor="middle"
-                color={isDead ? 'var(--ink-2)' : 'var(--ink)'}
-              />
-              <Tank
-                replica={replica}
-                appearance={appearance}
-                isDead={isDead}
-                window={window}
-                x={LENS_LEFT + i * step}
-                y={LENS_TOP}
-                width={tankWidth}
-                height={LENS_HEIGHT}
-                numbered={tankWidth >= 24}
-              />
-            </g>
-          );
-        })}
-        {leading === undefined ? null : (
-          <LensLines
-            leading={leading}
-            loss={loss}
-            rows={rows.map((row) => row.replica)}
-            x0={28}
-            x1={right}
-            heightOf={heightIn(ownWindow(window, leading))}
-          />
-        )}
-        {epochs.slice(-4).map((epoch, i) => (
-          <g key={epoch}>
-            <EpochStripes
-              epoch={epoch}
-              boxes={[{ x: 36 + i * 62, y: LENS_TOP + LENS_HEIGHT + 13, width: 4, height: 13 }]}
-            />
-            <SvgText
-              x={45 + i * 62}
-              y={LENS_TOP + LENS_HEIGHT + 24}
-              text={strings.stage.epoch(epoch)}
-              size={11}
-              color="var(--ink-2)"
-            />
-          </g>
-        ))}
-      </svg>
+        <Icon name={isOpen ? 'minus' : 'plus'} size={11} />
+        <span>{strings.panel.compareReplicas}</span>
+      </button>
+      {isOpen ? <ReplicaComparison partition={partition} rows={rows} loss={loss} /> : null}
       {offsetFallbackOf(rows, partition) === null ? null : <p className="note">{strings.panel.standInHint}</p>}
       {loss === undefined ? null : <LossNote loss={loss} />}
       {leading === undefined || leading.lastStableOffset >= leading.highWatermark ? null : (
@@ -296,13 +206,6 @@ function HolesNote({ replica }: { readonly replica: ReplicaView }) {
       {strings.panel.holes(replica.holes.count, replica.logEndOffset - replica.logStartOffset - replica.holes.count)}
     </p>
   );
-}
-
-function epochsOf(replicas: readonly ReplicaView[]): number[] {
-  const epochs: number[] = [];
-  for (const replica of replicas)
-    for (const span of replica.epochs) if (!epochs.includes(span.epoch)) epochs.push(span.epoch);
-  return epochs.sort((a, b) => a - b);
 }
 
 const hostsOf = memoize((_partition: PartitionView, rows: readonly ReplicaRow[]) =>

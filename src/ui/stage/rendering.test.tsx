@@ -447,7 +447,7 @@ test('shows the count and offset of lost records in the partition panel', () => 
   )
     .all('.lens text, .lens .note')
     .map((part) => part.textContent);
-  expect(said).toEqual(expect.arrayContaining(['2 lost', expect.stringContaining('The loss began at offset 12')]));
+  expect(said).toEqual([expect.stringMatching(/^2 acknowledged .*The loss began at offset 12/)]);
 });
 
 test.each([DESKTOP, PHONE])('separates the ISR members so that they do not read as one number, at $width', (size) => {

@@ -1,11 +1,13 @@
 import { useMemo } from 'react';
-import { committedSeries, lagSeries, offsetSeries } from '../../../projection/metrics/jmx.ts';
+import { committedSeries, lagSeries, offsetSeries, positionSeries } from '../../../projection/metrics/jmx.ts';
 import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { lagSamples } from '../../charts/lag-samples.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { measure } from '../../interactions/measure.ts';
 import { fitDistinctName } from '../../layout/distinct-name.ts';
-import { lineStyleOf } from '../metrics/line-styles.ts';
+import { peerStyleOf } from '../metrics/line-styles.ts';
 
 /**
  * The owner of a lag chart. A group's lag is what it has not committed, and a standalone consumer's is what it has not
@@ -20,7 +22,7 @@ const NAME_WIDTH = 52;
 
 /**
  * Charts lag per partition. For a group it is the high watermark minus the committed offset, as in Kafka's tools, and
- * for a standalone consumer it is `records-lag`.
+ * for a standalone consumer it is the high watermark minus its position, as on its card.
  */
 export function LagSection({ reader }: { readonly reader: LagOwner }) {
   const strings = usePanelStrings();
@@ -29,18 +31,20 @@ export function LagSection({ reader }: { readonly reader: LagOwner }) {
   const key = shown.join(' ');
   const group = reader.kind === 'group' ? reader.groupId : null;
   const host = reader.kind === 'consumer' ? reader.host : '';
+  const end = usePlayground(({ view }) =>
+    view.consumers.find((row) => row.host === host)?.isolation === 'read_committed' ? 'lastStable' : 'highWatermark',
+  );
   const { timesUs, series } = useSeries(
     shown.flatMap((partition) =>
       group === null
-        ? [lagSeries(partition, host)]
+        ? [offsetSeries(partition, end), positionSeries(partition, host), lagSeries(partition, host)]
         : [offsetSeries(partition, 'highWatermark'), committedSeries(partition, group)],
     ),
   );
   const lines = useMemo(
     () =>
       (key === '' ? [] : key.split(' ')).map((partition, i, all): NamedLine => {
-        const committed = group === null ? [] : (series[committedSeries(partition, group)] ?? []);
-        const ends = group === null ? [] : (series[offsetSeries(partition, 'highWatermark')] ?? []);
+        const of = (name: string): readonly number[] => series[name] ?? [];
         return {
           id: partition,
           name:
@@ -49,13 +53,17 @@ export function LagSection({ reader }: { readonly reader: LagOwner }) {
               : partition,
           values:
             group === null
-              ? (series[lagSeries(partition, host)] ?? [])
-              : ends.map((end, at) => Math.max(0, end - (committed[at] ?? Number.NaN))),
-          look: lineStyleOf('var(--fetch)', i),
+              ? lagSamples(
+                  of(offsetSeries(partition, end)),
+                  of(positionSeries(partition, host)),
+                  of(lagSeries(partition, host)),
+                )
+              : lagSamples(of(offsetSeries(partition, 'highWatermark')), of(committedSeries(partition, group))),
+          look: peerStyleOf(i),
           isStepped: true,
         };
       }),
-    [key, series, group, host],
+    [key, series, group, host, end],
   );
   const title = reader.kind === 'group' ? clients.lagOverTime : clients.unreadOverTime;
   return (
@@ -67,7 +75,7 @@ export function LagSection({ reader }: { readonly reader: LagOwner }) {
       {lines.length === 0 ? (
         <p className="dim">{strings.stage.noPosition}</p>
       ) : (
-        <LineChart label={title} timesUs={timesUs} lines={lines} height={96} right={80} />
+        <LineChart label={title} timesUs={timesUs} lines={lines} height={96} right={80} values="onRequest" />
       )}
       {reader.kind === 'group' ? <p className="note">{clients.lagNote}</p> : null}
       {reader.partitions.length > MAX_LINES ? (

@@ -8,34 +8,13 @@ import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { Icon } from '../../components/Icon.tsx';
 import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
-import { consumerName, lineStyleOf, shortName } from './line-styles.ts';
+import { consumerName, peerStyleOf, shortName } from './line-styles.ts';
+import { groupMetrics } from './metric-groups.ts';
 import { offsetLines, offsetSeriesNames, useReaders } from './offset-lines.ts';
 
 const OWNERS: readonly MetricOwner[] = ['broker', 'producer', 'consumer'];
-const COLORS: Readonly<Record<MetricOwner, string>> = {
-  broker: 'var(--ink)',
-  producer: 'var(--produce)',
-  consumer: 'var(--fetch)',
-};
 /** The number of lines that are distinguishable in a small chart. */
 const MAX_HOSTS = 5;
-
-/** Groups the metrics by MBean type, in table order. */
-function groupByMBean(metrics: readonly Metric[]): readonly MetricGroup[] {
-  const groups: { readonly name: string; readonly metrics: Metric[] }[] = [];
-  for (const metric of metrics) {
-    const name = metric.mbean.replace(/,name=.*$/, '').replace(/,client-id=[^,]*/, '');
-    const known = groups.find((group) => group.name === name);
-    if (known === undefined) groups.push({ name, metrics: [metric] });
-    else known.metrics.push(metric);
-  }
-  return groups;
-}
-
-interface MetricGroup {
-  readonly name: string;
-  readonly metrics: readonly Metric[];
-}
 
 /** Charts Kafka's JMX metrics over virtual time. */
 export function MetricsPanel() {
@@ -50,8 +29,12 @@ function Metrics() {
   const hosts = useHosts(owner);
   const readers = useReaders(focus);
   const groups = useMemo(
-    () => groupByMBean([...METRICS[owner], ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : [])]),
-    [owner, focus],
+    () =>
+      groupMetrics(
+        [...METRICS[owner], ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : [])],
+        strings.metrics.keyMetrics,
+      ),
+    [owner, focus, strings],
   );
   const first = groups[0]?.name;
   const isOpen = (name: string): boolean => (name === first) !== closed.includes(name);
@@ -83,6 +66,7 @@ function Metrics() {
             height={132}
             fromZero={false}
             right={74}
+            values="onRequest"
           />
         </section>
       )}
@@ -162,7 +146,7 @@ export function MetricChart({ metric, hosts, strings, timesUs, series }: MetricC
         id: host,
         name: metric.owner === 'consumer' ? consumerName(i) : shortName(host),
         values: series[seriesOf(host, metric.id)] ?? [],
-        look: lineStyleOf(COLORS[metric.owner], i),
+        look: peerStyleOf(i),
         isStepped: metric.unit === 'count' && metric.from.kind === 'gauge',
       })),
     [hosts, series, metric],
@@ -175,7 +159,13 @@ export function MetricChart({ metric, hosts, strings, timesUs, series }: MetricC
       <p className="metric-meaning">
         {strings.metrics.meanings[metric.id] ?? strings.metrics.meanings[metric.attribute] ?? ''}
       </p>
-      <LineChart label={name} timesUs={timesUs} lines={lines} height={hosts.length > 3 ? 66 : 50} right={66} />
+      <LineChart
+        label={name}
+        timesUs={timesUs}
+        lines={lines}
+        height={Math.max(56, 20 + hosts.length * 15)}
+        right={66}
+      />
     </div>
   );
 }

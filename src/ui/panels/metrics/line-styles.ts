@@ -8,6 +8,13 @@ export function lineStyleOf(color: string, index: number): LineStyle {
   return dash === undefined ? { color } : { color, dash };
 }
 
+const PEER_COLORS = ['fetch', 'produce', 'isr', 'control', 'stale', 'ink'];
+
+/** Returns the style of one of several lines of the same kind, which differ in both colour and dash pattern. */
+export function peerStyleOf(index: number): LineStyle {
+  return lineStyleOf(`var(--${PEER_COLORS[index % PEER_COLORS.length]})`, index);
+}
+
 /** Abbreviates `producer-1` to `P1` and leaves other names unchanged. */
 export function shortName(host: string): string {
   return host.replace(/^producer-(?=\d+$)/, 'P');
