@@ -28,10 +28,7 @@ export default defineConfig({
       origins: [
         {
           origin: `http://localhost:${port}`,
-          localStorage: [
-            { name: 'highwater.greeted', value: '1' },
-            { name: 'highwater.preferences', value: '{"level":"detailed"}' },
-          ],
+          localStorage: [{ name: 'highwater.preferences', value: '{"level":"detailed"}' }],
         },
       ],
     },

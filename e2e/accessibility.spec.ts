@@ -82,7 +82,7 @@ for (const theme of ['dark', 'light'] as const) {
       await expect(page.locator('.main').locator(filled).first()).toBeVisible();
       found[name] = await findings(page, '.main');
     }
-    await nav.getByRole('button', { name: 'More' }).click();
+    await nav.getByRole('button', { name: 'Panels' }).click();
     await expect(page.getByRole('menu')).toBeVisible();
     found['More'] = await findings(page, '.menu-list');
     expect(Object.fromEntries(Object.entries(found).filter(([, list]) => list.length > 0))).toEqual({});

@@ -9,6 +9,7 @@ import {
   sharedLink,
   openWithDelayedScript,
   waitUntilRunning,
+  chooseFromMore,
 } from './page-actions.ts';
 
 /**
@@ -126,7 +127,7 @@ test(
   async ({ page }) => {
     await openPage(page);
     await expect(page.locator('html')).toHaveCSS('color-scheme', 'light');
-    await page.getByRole('button', { name: 'Dark theme' }).click();
+    await chooseFromMore(page, 'Dark theme');
     await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
     await page.getByRole('button', { name: /switch to Korean/ }).click();
     await expect(page.locator('html')).toHaveAttribute('lang', 'ko');

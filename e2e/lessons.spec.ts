@@ -16,7 +16,7 @@ test(
   async ({ page }) => {
     test.setTimeout(180_000);
     await page.goto('/?lang=en');
-    await page.getByRole('button', { name: 'Course', exact: true }).click();
+    await openCourse(page);
     const entry = page.getByRole('button', { name: /Consumers read only committed records/ });
     await expect(entry.locator('b')).toHaveText(highWatermark.title.en);
     await page.getByRole('radio', { name: 'By question' }).click();
@@ -58,7 +58,7 @@ test(
     await panel(page).getByRole('button', { name: 'Continue in the sandbox' }).click();
     await expect(panel(page)).toBeHidden();
     await page.reload();
-    await page.getByRole('button', { name: 'Course', exact: true }).click();
+    await openCourse(page);
     await expect(page.getByRole('dialog').getByText(/^1 of \d+ done$/)).toBeVisible({ timeout: 60_000 });
   },
 );
@@ -141,7 +141,7 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
 test("lists a custom lesson's errors by location, and opens a lesson from a file", async ({ page }) => {
   test.setTimeout(240_000);
   await page.goto('/?lang=en');
-  await page.getByRole('button', { name: 'Course', exact: true }).click();
+  await openCourse(page);
   await page.getByRole('button', { name: 'Open or write your own' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Start from an example' }).click();

@@ -18,7 +18,7 @@ export async function readPartitionState(
     );
   const metadata = /leader (\d+), epoch (\d+), ISR ([\d,]*\d)/.exec(stage);
   const panel = (await page.getByRole('tabpanel').innerText()).replace(/\s+/g, ' ');
-  const highWatermark = /HW \/ end (\d+) \//.exec(panel);
+  const highWatermark = /HW \/ LEO (\d+) \//.exec(panel);
   return {
     leader: Number(metadata?.[1] ?? -1),
     epoch: Number(metadata?.[2] ?? -1),
@@ -59,14 +59,19 @@ export async function openPaused(page: Page, link: string, query = ''): Promise<
   await expect(playhead(page)).toHaveText(/[1-9]/);
 }
 
-/** Returns the playhead, which shows the time as `00:24.000`. */
+/** Returns the clock, which shows `00:24`, or `00:24.000` while the run is paused in Detailed. */
 export function playhead(page: Page): Locator {
-  return page.locator('.playhead');
+  return page.locator('.timeline .clock');
 }
 
 /** Sets the playback speed, for tests that wait for virtual time to pass. */
 export async function setSpeed(page: Page, speed: 1 | 2 | 5 | 10): Promise<void> {
-  await page.locator('.speed select').selectOption(String(speed));
+  if ((await page.locator('.app').getAttribute('data-level')) === 'detailed') {
+    await page.locator('.speed select').selectOption(String(speed));
+    return;
+  }
+  await page.locator('.timing-menu').click();
+  await page.getByRole('menuitemradio', { name: `${speed}×`, exact: true }).click();
 }
 
 /** Runs the first palette action that matches a query. */
@@ -107,10 +112,15 @@ export const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
 };
 
 /** Opens a panel and waits for its content. */
-export async function openLoadedPanel(page: Page, name: Capitalize<Exclude<PanelName, 'flow'>>): Promise<void> {
+export async function openLoadedPanel(
+  page: Page,
+  name: Capitalize<Exclude<PanelName, 'flow' | 'lens'>> | 'Partition',
+): Promise<void> {
   await openPanel(page, name);
   const panel = page.getByRole(name === 'Files' ? 'region' : 'tabpanel', { name });
-  await expect(panel.locator(LOADED_SELECTORS[name.toLowerCase() as PanelName]).first()).toBeVisible();
+  await expect(
+    panel.locator(LOADED_SELECTORS[name === 'Partition' ? 'lens' : (name.toLowerCase() as PanelName)]).first(),
+  ).toBeVisible();
 }
 
 /** Opens a panel from its tab or from the More menu. */
@@ -130,9 +140,29 @@ export async function chooseMenuItem(page: Page, machine: string, ...items: read
   for (const name of items) await page.getByRole('menuitem', { name }).click();
 }
 
-/** Asserts that all invariants hold. */
+/** Opens the header's menu and clicks an item. */
+export async function chooseFromMore(page: Page, name: string | RegExp): Promise<void> {
+  await page.locator('.more-menu').click();
+  await page.getByRole('menuitem', { name }).or(page.getByRole('menuitemradio', { name })).click();
+}
+
+/** Opens the list of lessons from the header of the wide layout. */
+export async function openCourse(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Course', exact: true }).click();
+}
+
+/** Restarts the run in slow motion or real time. */
+export async function chooseTiming(page: Page, name: 'Slow motion' | 'Real time'): Promise<void> {
+  await page.getByRole('button', { name: /^Timing:/ }).click();
+  await page.getByRole('menuitemradio', { name }).click();
+}
+
+/** Asserts that the header's menu reports that all invariants hold. */
 export async function expectAllInvariantsHold(page: Page): Promise<void> {
-  await expect(page.getByRole('button', { name: /invariants hold/ })).toHaveText(/(\d+) of \1 /);
+  await page.locator('.more-menu').click();
+  await expect(page.getByRole('menuitem', { name: /invariants hold/ })).toHaveText(/^([1-9]\d*) of \1 /);
+  await page.locator('.more-menu').click();
+  await expect(page.getByRole('menu')).toBeHidden();
 }
 
 /** Returns the link that the Share dialog copies. */

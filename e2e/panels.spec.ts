@@ -48,7 +48,7 @@ test('shows five navigation buttons on a phone, with other panels under More and
   }
   await page.getByRole('button', { name: 'consumer + 2 more' }).tap();
   await expect(page.getByRole('radio', { name: 'consumer-4' })).toBeChecked();
-  await nav.getByRole('button', { name: 'More' }).tap();
+  await nav.getByRole('button', { name: 'Panels' }).tap();
   await page.getByRole('menuitemradio', { name: 'Configs' }).tap();
   await expect(page.getByRole('heading', { name: /log\.retention\.ms/ }).first()).toBeVisible();
   await context.close();

@@ -88,7 +88,7 @@ test(
     await page.getByRole('button', { name: `${expected.futures} branches` }).click();
     await expect(page.getByRole('dialog')).toContainText(expected.branch);
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Course', exact: true }).click();
+    await openCourse(page);
     await expect(page.getByRole('dialog')).toContainText(new RegExp(`${expected.lessonsDone} of \\d+ done`));
   },
 );

@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { installTestFonts } from './fonts.ts';
 import { SCREENSHOT_SCENES, type ScreenshotScene } from './screenshot-scenes.ts';
-import { waitForMachines } from './page-actions.ts';
+import { waitForMachines, chooseFromMore } from './page-actions.ts';
 
 /**
  * Compares the stage text of each moment with its golden file, and the page with a screenshot. Together the screenshots
@@ -17,7 +17,7 @@ for (const moment of SCREENSHOT_SCENES)
     await expectTextSnapshot(page, `${moment.name}.txt`);
     if (moment.screenshot === undefined) return;
     const [language, theme, size] = moment.screenshot.split('-');
-    if (theme === 'light') await page.getByRole('button', { name: 'Light theme' }).click();
+    if (theme === 'light') await chooseFromMore(page, 'Light theme');
     if (language === 'ko') await page.getByRole('button', { name: /switch to Korean/ }).click();
     await page.mouse.move(0, 0);
     if (size === 'phone') await resize(page, moment, 'phone');

@@ -111,10 +111,10 @@ test('puts the controls and timeline in one row on a phone with undo in the menu
     await page.getByRole('slider').boundingBox(),
   ];
   expect(line?.x).toBeGreaterThanOrEqual((buttons?.x ?? Infinity) + (buttons?.width ?? 0));
-  await expect(page.locator('.playhead span')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.timeline .clock')).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', '1');
   await expect(page.locator('.standing')).toBeInViewport({ ratio: 1 });
-  await page.locator('.more > summary').click();
+  await page.locator('.more-menu').click();
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible();
 });
@@ -125,7 +125,7 @@ test("shows a usable partition picker in a small phone's header, below its menu"
   const pick = page.getByRole('radio', { name: 'orders-1' });
   await pick.click({ timeout: 5000 });
   await expect(pick).toBeChecked();
-  await page.locator('.more > summary').click();
+  await page.locator('.more-menu').click();
   await page.getByRole('button', { name: 'Legend' }).click();
   await expect(page.getByRole('list', { name: 'Legend' })).toBeVisible();
 });
@@ -286,17 +286,17 @@ test.describe('on a phone', () => {
       );
     expect(missed).toEqual([]);
     await expect(page.locator('.top .pill-short')).toBeHidden();
-    await page.locator('.more > summary').click();
+    await page.locator('.more-menu').click();
     await page.getByRole('button', { name: 'Legend' }).click();
     await expect(page.getByRole('list', { name: 'Legend' })).toContainText('committed record');
-    await page.locator('.more > summary').click();
+    await page.locator('.more-menu').click();
     await expect(page.locator('.legend-list')).toHaveCount(0);
-    await page.locator('.more > summary').click();
+    await page.locator('.more-menu').click();
     await page.getByRole('button', { name: 'Terminal' }).click();
     await page.getByRole('dialog').getByRole('combobox').fill('legend');
     await page.getByRole('option', { name: 'Legend' }).click();
     await expect(page.getByRole('list', { name: 'Legend' })).toBeInViewport({ ratio: 1 });
-    await page.locator('.more > summary').click();
+    await page.locator('.more-menu').click();
     await page.getByRole('navigation').getByRole('button', { name: 'Flow' }).click();
     expect(await clippedChildren(page.locator('.flow-legend'))).toEqual([]);
   });

@@ -131,11 +131,11 @@ test('bars that were repainted one by one are those of a stage that is painted w
   await expect(page.locator(BARS)).toHaveCount(1);
   await maxPixelDifference(page, 'keep');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(page.locator('.playhead')).toHaveText(/^(00:5[1-9]|01:)/);
+  await expect(page.locator('.timeline .clock')).toHaveText(/^(00:5[1-9]|01:)/);
   // All bars of one card change at once, followed by a few on other cards.
   await runPaletteAction(page, 'kill broker 2');
   await expect(page.getByRole('button', { name: /^Broker 2, (?!running)/ })).toBeVisible();
-  await expect(page.locator('.playhead')).toHaveText(/^(00:5[4-9]|01:)/);
+  await expect(page.locator('.timeline .clock')).toHaveText(/^(00:5[4-9]|01:)/);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page.locator(BARS)).toHaveCount(1);
   expect(await maxPixelDifference(page, 'keep')).toBeGreaterThan(100);
@@ -326,7 +326,7 @@ function textOverlaps(): string[] {
 
 test('shows whole seconds while a large cluster plays, and milliseconds when paused', async ({ page }) => {
   await openScene(page, LARGE_CLUSTER);
-  const clock = page.locator('.playhead span');
+  const clock = page.locator('.timeline .clock');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(clock).toHaveText(/^\d\d:\d\d$/);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();

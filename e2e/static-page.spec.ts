@@ -24,7 +24,7 @@ test('works from any folder and requests nothing outside it', async ({ page }) =
 
 /** Returns the playhead's time in milliseconds. */
 async function shownMs(page: Page): Promise<number> {
-  const clock = /(\d+):(\d+)\.(\d{3})/.exec(await page.locator('.playhead').innerText());
+  const clock = /(\d+):(\d+)\.(\d{3})/.exec(await page.locator('.timeline .clock').innerText());
   return Number(clock?.[1]) * 60_000 + Number(clock?.[2]) * 1000 + Number(clock?.[3]);
 }
 
@@ -50,7 +50,7 @@ test('pauses in a hidden tab and resumes where it was', async ({ page }) => {
     tab.show();
     for (let count = 1; ; count++) {
       await new Promise(requestAnimationFrame);
-      const [minutes, seconds] = (document.querySelector('.playhead')?.textContent ?? '').split(':');
+      const [minutes, seconds] = (document.querySelector('.timeline .clock')?.textContent ?? '').split(':');
       const byMs = Number(minutes) * 60_000 + Number(seconds) * 1000 - fromMs;
       if (byMs > 500) return { frames: count, movedMs: byMs };
     }

@@ -5,7 +5,7 @@ import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
 import { clippedTexts } from './clipped-texts.ts';
 import { installTestFonts } from './fonts.ts';
-import { LOADED_SELECTORS, openPaused, openPanel } from './page-actions.ts';
+import { LOADED_SELECTORS, openPaused, openPanel, switchLanguage } from './page-actions.ts';
 
 /** Tests that no panel clips text, wherever it is docked. */
 
@@ -157,7 +157,7 @@ test("fits the narrator's sentence on a 1024 by 768 projector, and keeps numbers
   await openPaused(page, 'zombie-controller?t=47s', 'projector&lang=en');
   const line = page.locator('.narrator-line');
   for (const word of ['epoch', '에포크']) {
-    if (word !== 'epoch') await page.locator('.top .language').click();
+    if (word !== 'epoch') await switchLanguage(page, 'ko');
     await expect(line).toContainText(new RegExp(`STALE_CONTROLLER_EPOCH.*${word}`));
     expect
       .soft((await clippedTexts(page)).filter((text) => /^(narrator|term|unbroken|standing)/.test(text)))

@@ -163,7 +163,7 @@ test.describe('at 200% zoom', () => {
       for (const [panel, filled] of Object.entries({ ...LOADED_SELECTORS, files: '.file-tree' })) {
         const name = panelText(words, panel as PanelName);
         const isInRow = await nav.getByRole('button', { name }).isVisible();
-        await nav.getByRole('button', { name: isInRow ? name : words.panels.more }).click();
+        await nav.getByRole('button', { name: isInRow ? name : words.panels.list }).click();
         if (!isInRow) await page.getByRole('menuitemradio', { name }).click();
         await expectWhole(panel, filled);
       }

@@ -1,6 +1,8 @@
 import { PANEL_TABS, type MainView, type PanelTab, type ShownClient } from '../../scenario/links/view-state.ts';
 import {
+  chooseLevel,
   setUiState,
+  type DetailLevel,
   type Dock,
   type FilesUiState,
   type UiState,
@@ -128,4 +130,26 @@ export function showClient(store: PlaygroundStore, host: string): void {
     group === null ? { kind: isProducer ? 'producer' : 'consumer', host } : { kind: 'group', group };
   showPanel(store, 'clients');
   setUiState(store, { clients: { shown, record: uiState.clients.record } });
+}
+
+/** Closes the side panel and whatever it shows. In Simple it also forgets the tab, so that links do not reopen it. */
+export function closeSidePanel(store: PlaygroundStore): void {
+  const { uiState } = store.getState();
+  store.setState({ why: null });
+  setUiState(store, {
+    panelOpen: false,
+    ...(openPanels(uiState).beside === 'files' ? { files: null } : {}),
+    ...(uiState.level === 'simple' ? { tab: 'lens' } : {}),
+  });
+}
+
+/** Switches the level and returns to its default layout, which in Simple is the stage alone. */
+export function switchLevel(store: PlaygroundStore, level: DetailLevel): void {
+  if (store.getState().uiState.level === level) return;
+  chooseLevel(store, level);
+  if (level === 'simple') {
+    closeSidePanel(store);
+    setUiState(store, { view: 'stage', phonePart: 'stage', lower: null, files: null });
+  }
+  setUiState(store, { panelOpen: null });
 }

@@ -85,3 +85,14 @@ export function findCommandResult(events: readonly EventView[], commandId: numbe
   }
   return null;
 }
+
+export const DETAIL_LEVELS = ['simple', 'detailed'] as const;
+
+export function isSimple({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean {
+  return uiState.level === 'simple';
+}
+
+/** Returns whether the run is the one that a first visit opens, outside a lesson. */
+export function isDefaultCluster({ view, uiState }: Pick<PlaygroundState, 'view' | 'uiState'>): boolean {
+  return view.run.scenario === 'default-cluster' && uiState.lesson === null;
+}

@@ -1,5 +1,7 @@
-import { showPanel } from '../../app/store/panels.ts';
-import { setUiState, changePreferences } from '../../app/store/playground-store.ts';
+import type { KeyboardEvent } from 'react';
+import { closeSidePanel, showPanel, switchLevel } from '../../app/store/panels.ts';
+import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
+import { DETAIL_LEVELS, isDefaultCluster, isSimple } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePaletteHandle } from '../context/palette-handles.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
@@ -7,87 +9,121 @@ import { ViewSwitch } from '../flow/ViewSwitch.tsx';
 import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
 import { useIsPanelOpen } from '../panels/frame/use-docking.ts';
 import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
-import { HelpMenu } from './HelpMenu.tsx';
-import { timingChoice } from '../context/timing-choice.ts';
+import { MoreMenu } from './MoreMenu.tsx';
 
-/** Shows the run's title, its invariant status and the global actions. */
+/** Shows the product's name, the main navigation and the global actions. */
 export function Header() {
   const strings = useStrings();
+  const isDetailed = !usePlayground(isSimple);
+  const hasTitle = !usePlayground((state) => isSimple(state) && isDefaultCluster(state));
   return (
     <header className="top">
-      <div className="logo">
-        <Logo />
-        <span className="logo-word" title={strings.header.source}>
-          {strings.appName}
-        </span>
-      </div>
-      <RunTitle />
+      <Brand />
+      <nav className="top-nav" aria-label={strings.header.navigation}>
+        <DialogLink dialog="lessons" text={strings.header.course} />
+        <DialogLink dialog="scenarios" text={strings.header.scenarios} />
+        <DialogLink dialog="newCluster" text={strings.runs.newCluster} />
+      </nav>
+      {hasTitle ? <RunTitle /> : null}
       <span className="spacer" />
       <InvariantsPill />
       <LegacyPill />
-      <ViewSwitch />
-      <AddButtons />
-      <TimingSegment />
-      <LanguageButton />
-      <ThemeButton />
-      <LessonsButton />
-      <ScenariosButton />
+      {isDetailed ? <ViewSwitch /> : null}
+      {isDetailed ? <AddButtons /> : null}
+      {isDetailed ? <PanelButton /> : null}
+      <LevelSwitch />
       <ShareButton />
-      <HelpMenu />
-      <PanelButton />
+      <MoreMenu />
     </header>
   );
 }
 
-function RunTitle() {
+export function Brand() {
+  const strings = useStrings();
+  return (
+    <div className="logo" title={strings.header.source}>
+      <Logo />
+      <span className="logo-word">{strings.appName}</span>
+    </div>
+  );
+}
+
+function DialogLink({ dialog, text }: { readonly dialog: DialogName; readonly text: string }) {
+  const { store } = usePage().playground;
+  return (
+    <button type="button" className="btn ghost" onClick={() => setUiState(store, { dialog })}>
+      {text}
+    </button>
+  );
+}
+
+/** Switches between Simple and Detailed. It is one tab stop, and the arrow keys select the other level. */
+function LevelSwitch() {
+  const { playground } = usePage();
+  const strings = useStrings().header;
+  const level = usePlayground((state) => state.uiState.level);
+  const onKeyDown = (event: KeyboardEvent<HTMLButtonElement>): void => {
+    if (!event.key.startsWith('Arrow')) return;
+    event.preventDefault();
+    const other = event.currentTarget.parentElement?.querySelector<HTMLElement>('[aria-checked=false]');
+    other?.focus();
+    other?.click();
+  };
+  return (
+    <div className="seg level-switch" role="radiogroup" aria-label={strings.level}>
+      {DETAIL_LEVELS.map((name) => (
+        <button
+          key={name}
+          type="button"
+          role="radio"
+          aria-checked={level === name}
+          tabIndex={level === name ? 0 : -1}
+          onKeyDown={onKeyDown}
+          onClick={() => switchLevel(playground.store, name)}
+        >
+          {strings.levels[name]}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+export function RunTitle() {
   const language = usePlayground((state) => state.preferences.language);
   const title = usePlayground((state) => state.view.run.title[state.preferences.language]);
   const facts = usePlayground((state) => state.view.run.facts);
-  // The invariant status can make a long title wrap, so the title is remounted instead of shifted.
-  const beside = usePlayground(
-    ({ view }) =>
-      `${view.invariants.filter((row) => row.holds).length} ${view.lostRecordCount > 0} ${view.hasLostToOldBug}`,
-  );
   return (
-    <div key={title + beside} className="crumb" lang={language}>
-      <b>{title}</b>
+    <div key={title} className="crumb" lang={language}>
+      <b title={title}>{title}</b>
       <span className="crumb-facts">{facts}</span>
     </div>
   );
 }
 
+/** Warns about a violated invariant or lost records. It renders nothing while there are none. */
 export function InvariantsPill() {
   const { playground } = usePage();
-  const strings = useStrings();
-  const invariants = usePlayground((state) => state.view.invariants);
+  const strings = useStrings().header;
+  const all = usePlayground(({ view }) => view.invariants.length);
+  const failing = usePlayground(({ view }) => view.invariants.filter((row) => !row.holds).length);
   const hasLoss = usePlayground((state) => state.view.lostRecordCount > 0);
   const isOldBug = usePlayground((state) => state.view.hasLostToOldBug);
   const keptFocus = usePreservedFocus();
-  const holding = invariants.filter((row) => row.holds).length;
-  const all = invariants.length;
-  // No invariants are checked before the cluster runs.
-  if (all === 0) return null;
-  const ok = holding === all;
-  const text = strings.header.invariantsHold(holding, all);
-  // "All checks pass" would seem to contradict lost records.
-  const showsLoss = ok && hasLoss;
-  const loss = isOldBug ? strings.header.lossByOldBug : strings.header.lossAllowed;
-  const short = showsLoss ? loss : strings.header.invariantsShort(holding, all);
-  // Voice control users say the visible label, which may be either text.
-  const name = `${text}, ${short}`;
+  if (failing === 0 && !hasLoss) return null;
+  const loss = isOldBug ? strings.lossByOldBug : strings.lossAllowed;
+  const text = failing > 0 ? strings.invariantsShort(all - failing, all) : loss;
   return (
     <button
-      key={short}
+      key={text}
       ref={keptFocus}
       type="button"
-      className={showsLoss ? 'pill with-loss' : ok ? 'pill' : 'pill bad'}
+      className={failing > 0 ? 'pill bad' : 'pill with-loss'}
       onClick={() => showPanel(playground.store, 'configs')}
-      aria-label={name}
-      title={`${text}\n${strings.header.invariantsHint}`}
+      aria-label={text}
+      title={`${text}\n${strings.invariantsHint}`}
     >
-      <Icon name={ok ? (hasLoss ? 'warning' : 'shield') : 'shieldBroken'} size={14} />
-      <span className="pill-long">{text}</span>
-      <span className="pill-short">{short}</span>
+      <Icon name={failing > 0 ? 'shieldBroken' : 'warning'} size={14} />
+      <span>{text}</span>
     </button>
   );
 }
@@ -117,104 +153,13 @@ function AddButtons() {
   );
 }
 
-function TimingSegment() {
-  const { playground } = usePage();
-  const strings = useStrings();
-  const timing = usePlayground((state) => state.view.run.timing);
-  return (
-    <div className="seg timing" role="radiogroup" aria-label={strings.header.timing}>
-      {(['classroom', 'kafka'] as const).map((name) => (
-        <button
-          key={name}
-          type="button"
-          role="radio"
-          aria-checked={timing === name}
-          disabled={timing !== name && !playground.session.can.changeTiming}
-          title={strings.header.timingHint(strings.timing[name])}
-          onClick={() =>
-            timing === name ? undefined : playground.openScenario(timingChoice(playground.store.getState(), name))
-          }
-        >
-          {strings.timing[name]}
-        </button>
-      ))}
-    </div>
-  );
-}
-
-function LanguageButton() {
-  const { playground } = usePage();
-  const strings = useStrings();
-  const language = usePlayground((state) => state.preferences.language);
-  return (
-    <button
-      type="button"
-      className="btn ghost language"
-      lang={language === 'en' ? 'ko' : 'en'}
-      aria-label={strings.language.switch}
-      onClick={() => changePreferences(playground.store, { language: language === 'en' ? 'ko' : 'en' })}
-    >
-      {strings.language.other}
-    </button>
-  );
-}
-
-function ThemeButton() {
-  const { playground } = usePage();
-  const strings = useStrings();
-  const theme = usePlayground((state) => state.preferences.theme);
-  const label = theme === 'dark' ? strings.theme.toLight : strings.theme.toDark;
-  return (
-    <button
-      type="button"
-      className="btn icon theme"
-      aria-label={label}
-      title={label}
-      onClick={() => changePreferences(playground.store, { theme: theme === 'dark' ? 'light' : 'dark' })}
-    >
-      <Icon name={theme === 'dark' ? 'sun' : 'moon'} size={16} />
-    </button>
-  );
-}
-
-function LessonsButton() {
-  const { playground } = usePage();
-  const strings = useStrings();
-  return (
-    <button
-      type="button"
-      className="btn lessons"
-      onClick={() => setUiState(playground.store, { dialog: 'lessons' })}
-      aria-label={strings.lessons.title}
-    >
-      <Icon name="cap" size={15} />
-      <span className="btn-word">{strings.lessons.title}</span>
-    </button>
-  );
-}
-
-function ScenariosButton() {
-  const { playground } = usePage();
-  const strings = useStrings();
-  return (
-    <button
-      type="button"
-      className="btn scenarios"
-      onClick={() => setUiState(playground.store, { dialog: 'scenarios' })}
-      aria-label={strings.header.scenarios}
-    >
-      <Icon name="book" size={15} />
-      <span className="btn-word">{strings.header.scenarios}</span>
-    </button>
-  );
-}
-
 /** Toggles the side panel. */
 function PanelButton() {
   const { playground } = usePage();
   const strings = useStrings();
   const isOpen = useIsPanelOpen();
-  const turn = (): void => setUiState(playground.store, { panelOpen: !isOpen });
+  const turn = (): void =>
+    isOpen ? closeSidePanel(playground.store) : setUiState(playground.store, { panelOpen: true });
   usePaletteHandle('panel', { isOn: isOpen, turn });
   return (
     <button
@@ -236,7 +181,7 @@ export function ShareButton() {
   return (
     <button
       type="button"
-      className="btn pri share"
+      className="btn share"
       onClick={() => setUiState(playground.store, { dialog: 'share' })}
       aria-label={strings.header.share}
     >

@@ -11,17 +11,18 @@ import { Stage } from '../stage/Stage.tsx';
 import { StageDefs } from '../stage/StageDefs.tsx';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
-import { Timeline } from '../timeline/Timeline.tsx';
-import { Transport } from '../timeline/Transport.tsx';
 import { useDropFiles } from './drop-files.ts';
 import { Header } from './Header.tsx';
 import { LessonPanel } from '../lessons/lazy-chunks.ts';
 import { Dialogs, StageMenu } from './lazy-chunks.ts';
 import { PhonePage } from './PhonePage.tsx';
-import { usePage, usePlayground } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { PaletteHandlesContext, type PaletteHandles } from '../context/palette-handles.ts';
 import { applyPreferences } from './preferences.ts';
 import { Failed, InvalidLink, Loading, MemoryBanner, LinkVerificationBanner } from './RunStates.tsx';
+import { TimeBar } from '../timeline/TimeBar.tsx';
+import { StatusBar } from './StatusBar.tsx';
+import { isDefaultCluster } from '../../app/store/selectors.ts';
 
 /** The media query for the phone layout. The style sheets use the same one. */
 const PHONE = '(max-width: 899px), (max-height: 559px)';
@@ -57,15 +58,17 @@ function WidePage() {
   const hasStage = usePlayground((state) => !openPanels(state.uiState).isFull);
   const hasFlow = usePlayground((state) => openPanels(state.uiState).lower === 'flow');
   const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
+  const level = usePlayground((state) => state.uiState.level);
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
   return (
-    <div className={hasLeft ? 'app with-left' : 'app'}>
+    <div className={hasLeft ? 'app with-left' : 'app'} data-level={level}>
       <Header />
       <div className={hasFlow && !hasStage ? 'middle with-flow' : 'middle'}>
         {hasLesson ? <LessonPanel /> : null}
         <main className="main">
           <MemoryBanner />
           <LinkVerificationBanner />
+          <Narrator />
           {hasStage ? (
             <div className="futures">
               <Stage />
@@ -79,11 +82,8 @@ function WidePage() {
         <Inspector />
       </div>
       <footer className="foot">
-        <Narrator />
-        <div className="time">
-          <Transport />
-          <Timeline />
-        </div>
+        <TimeBar />
+        <StatusBar />
       </footer>
     </div>
   );
@@ -93,10 +93,14 @@ function WidePage() {
 export function usePageAttributes(): void {
   const { frames } = usePage();
   const preferences = usePlayground((state) => state.preferences);
-  const title = usePlayground((state) => state.view.run.title[state.preferences.language]);
+  const { pageTitle } = useStrings().header;
+  const run = usePlayground((state) =>
+    isDefaultCluster(state) ? '' : state.view.run.title[state.preferences.language],
+  );
+  const title = run === '' ? pageTitle : `${run} · ${pageTitle}`;
   useEffect(() => {
     applyPreferences(preferences);
-    document.title = title === '' ? 'Highwater' : `${title} · Highwater`;
+    document.title = title;
     frames.wake();
   }, [frames, preferences, title]);
 }

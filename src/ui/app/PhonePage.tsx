@@ -1,14 +1,8 @@
-import { useMemo, useRef, useState } from 'react';
-import { showView } from '../../app/store/panels.ts';
-import {
-  setUiState,
-  changePreferences,
-  type PanelName,
-  type PlaygroundState,
-  type UiState,
-} from '../../app/store/playground-store.ts';
-import { focusKey } from '../../app/store/selectors.ts';
-import { Icon, Logo } from '../components/Icon.tsx';
+import { useMemo, useState } from 'react';
+import { showView, closeSidePanel, closeLower } from '../../app/store/panels.ts';
+import { setUiState, type PanelName, type PlaygroundState } from '../../app/store/playground-store.ts';
+import { focusKey, isDefaultCluster, isSimple } from '../../app/store/selectors.ts';
+import { Icon } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { MenuButton } from '../components/MenuButton.tsx';
 import { Narrator } from '../narrator/Narrator.tsx';
@@ -20,14 +14,17 @@ import { LegendPortalContext } from '../stage/Legend.tsx';
 import { Stage } from '../stage/Stage.tsx';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
-import { Timeline } from '../timeline/Timeline.tsx';
-import { Transport } from '../timeline/Transport.tsx';
-import { InvariantsPill, ShareButton } from './Header.tsx';
+import { InvariantsPill, ShareButton, Brand, RunTitle } from './Header.tsx';
 import { LessonPanel } from '../lessons/lazy-chunks.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePaletteHandle } from '../context/palette-handles.ts';
 import { MemoryBanner, LinkVerificationBanner } from './RunStates.tsx';
 import { WhyPanel } from '../panels/frame/parts.ts';
+import { ClusterHealthStatus } from '../narrator/ClusterHealthStatus.tsx';
+import { TimeBar } from '../timeline/TimeBar.tsx';
+import { MoreMenu } from './MoreMenu.tsx';
+import { useOpenDialog, dismissHandlers } from '../components/open-dialog.ts';
+import { IconButton } from '../components/IconButton.tsx';
 
 type PhonePart = PlaygroundState['uiState']['phonePart'];
 
@@ -36,17 +33,25 @@ export function PhonePage() {
   const part = usePlayground(visiblePhoneView);
   const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
+  const level = usePlayground((state) => state.uiState.level);
   const isAsked = usePlayground((state) => state.why !== null);
   const [legendPlace, setLegendPlace] = useState<HTMLElement | null>(null);
   return (
-    <div className={hasLeft ? 'app phone with-left' : part === 'files' ? 'app phone with-files' : 'app phone'}>
+    <div
+      className={hasLeft ? 'app phone with-left' : part === 'files' ? 'app phone with-files' : 'app phone'}
+      data-level={level}
+    >
       <PhoneHeader onLegendPlace={setLegendPlace} />
       {hasLesson ? <LessonPanel /> : null}
-      <PartitionPicks />
+      <Narrator>
+        <ClusterHealthStatus />
+      </Narrator>
+      {level === 'detailed' ? <PartitionPicks /> : null}
       <main className="main">
         <MemoryBanner />
         <LinkVerificationBanner />
         <PastBar />
+        {level === 'simple' && part !== 'stage' ? <PanelHeading panel={part} /> : null}
         {part === 'stage' ? (
           <PhoneStage legendPlace={legendPlace} />
         ) : part === 'flow' || part === 'files' ? (
@@ -58,12 +63,8 @@ export function PhonePage() {
         )}
         {isAsked ? <WhyPanel /> : null}
       </main>
-      <Narrator />
-      <div className="time">
-        <Transport />
-        <Timeline />
-      </div>
-      <PhoneNav />
+      <TimeBar />
+      {level === 'detailed' ? <PhoneNav /> : null}
     </div>
   );
 }
@@ -84,141 +85,65 @@ function visiblePhoneView({ uiState }: PlaygroundState): PhonePart {
   return uiState.phonePart === 'files' && uiState.files === null ? 'stage' : uiState.phonePart;
 }
 
-interface HeaderProps {
-  readonly onLegendPlace: (place: HTMLElement | null) => void;
-}
-
-function PhoneHeader({ onLegendPlace }: HeaderProps) {
-  // A lesson shows its own title below the header.
-  const title = usePlayground((state) =>
-    state.uiState.lesson === null ? state.view.run.title[state.preferences.language] : 'highwater',
-  );
-  const hasOtherRules = usePlayground((state) => Object.keys(state.view.run.features).length > 0);
+function PhoneHeader({ onLegendPlace }: { readonly onLegendPlace: (place: HTMLElement | null) => void }) {
+  const hasTitle = !usePlayground(isDefaultCluster);
+  // The stage in Simple has its own legend.
+  const hasLegend = usePlayground((state) => !isSimple(state) && visiblePhoneView(state) === 'stage');
+  const [isLegendOpen, setLegendOpen] = useState(false);
+  const legend = { isOn: isLegendOpen, turn: () => setLegendOpen(!isLegendOpen) };
+  usePaletteHandle('phone', { legend: hasLegend ? legend : null });
   return (
     <header className="top">
-      <div className="logo">
-        <Logo />
-        <span className={title.length > 30 || hasOtherRules ? 'phone-title long' : 'phone-title'}>{title}</span>
-      </div>
+      <Brand />
+      {hasTitle ? <RunTitle /> : null}
       <span className="spacer" />
       <InvariantsPill />
       <LegacyPill />
       <ShareButton />
-      <MoreMenu onLegendPlace={onLegendPlace} />
+      <MoreMenu isPhone showLegend={hasLegend ? legend.turn : undefined} />
+      {hasLegend && isLegendOpen ? <LegendDialog onPlace={onLegendPlace} onClose={() => setLegendOpen(false)} /> : null}
     </header>
   );
 }
 
-interface MoreItem {
-  readonly icon: IconName;
-  readonly text: string;
-  readonly isOff?: boolean;
-  readonly press: () => void;
+interface LegendDialogProps {
+  /** Receives the element into which the stage renders its legend. */
+  readonly onPlace: (place: HTMLElement | null) => void;
+  readonly onClose: () => void;
 }
 
-/** The menu of actions that have their own buttons in the wide layout. */
-function MoreMenu({ onLegendPlace }: HeaderProps) {
-  const { playground } = usePage();
+function LegendDialog({ onPlace, onClose }: LegendDialogProps) {
   const strings = useStrings();
-  const preferences = usePlayground((state) => state.preferences);
-  const canUndo = usePlayground((state) => state.time.canUndo);
-  const canRedo = usePlayground((state) => state.time.canRedo);
-  const branchCount = usePlayground((state) => state.time.branches.length);
-  const isBusy = usePlayground(({ phase }) => phase === 'loading' || phase === 'failed' || phase === 'branching');
-  const hasStage = usePlayground((state) => visiblePhoneView(state) === 'stage');
-  const [hasLegend, setHasLegend] = useState(false);
-  const menu = useRef<HTMLDetailsElement>(null);
-  const turn = (): void => {
-    menu.current?.toggleAttribute('open', !hasLegend);
-    setHasLegend(!hasLegend);
-  };
-  usePaletteHandle('phone', { legend: hasStage ? { isOn: hasLegend, turn } : null });
-  const { session } = playground;
-  const opens = (dialog: UiState['dialog']) => (): void => setUiState(playground.store, { dialog });
-  const ofTime: readonly MoreItem[] = [
-    { icon: 'undo', text: strings.time.undo, isOff: isBusy || !canUndo, press: () => session.undo() },
-    { icon: 'redo', text: strings.time.redo, isOff: isBusy || !canRedo, press: () => session.redo() },
-    {
-      icon: 'branch',
-      text: strings.time.branchCount(branchCount),
-      isOff: isBusy,
-      press: opens('branches'),
-    },
-  ];
-  const items: readonly MoreItem[] = [
-    ...(session.can.seek ? ofTime : []),
-    { icon: 'cap', text: strings.lessons.title, press: opens('lessons') },
-    { icon: 'book', text: strings.header.scenarios, press: opens('scenarios') },
-    { icon: 'clock', text: strings.runs.title, press: opens('recentRuns') },
-    {
-      icon: 'open',
-      text: strings.sharing.openOwn,
-      press: () => setUiState(playground.store, { dialog: 'open', given: '' }),
-    },
-    { icon: 'save', text: strings.sharing.saveInstead, press: opens('save') },
-    { icon: 'plus', text: strings.stage.topic, press: opens('createTopic') },
-    { icon: 'plus', text: strings.stage.producer, press: opens('addProducer') },
-    { icon: 'plus', text: strings.stage.consumer, press: opens('addConsumer') },
-    { icon: 'plus', text: strings.stage.brokerWord, press: opens('addBroker') },
-    { icon: 'search', text: strings.palette.title, press: opens('palette') },
-    { icon: 'book', text: strings.glossary.title, press: opens('glossary') },
-    { icon: 'layers', text: strings.codecs.title, press: opens('compareCodecs') },
-    { icon: 'antenna', text: strings.menu.send, press: opens('produce') },
-    {
-      icon: preferences.theme === 'dark' ? 'sun' : 'moon',
-      text: preferences.theme === 'dark' ? strings.theme.toLight : strings.theme.toDark,
-      press: () => changePreferences(playground.store, { theme: preferences.theme === 'dark' ? 'light' : 'dark' }),
-    },
-    {
-      icon: 'eye',
-      text: preferences.projector === true ? strings.theme.withoutProjector : strings.theme.toProjector,
-      press: () => changePreferences(playground.store, { projector: preferences.projector !== true }),
-    },
-    {
-      icon: 'info',
-      text: strings.language.other,
-      press: () => changePreferences(playground.store, { language: preferences.language === 'en' ? 'ko' : 'en' }),
-    },
-  ];
+  const dialog = useOpenDialog();
   return (
-    <details
-      ref={menu}
-      className="more"
-      onToggle={({ currentTarget }) => setHasLegend(hasLegend && currentTarget.open)}
-    >
-      <summary className="btn icon" aria-label={strings.header.more}>
-        <Icon name="dots" size={17} />
-      </summary>
-      <div className="more-items">
-        {hasStage ? (
-          <button
-            type="button"
-            className="menu-item"
-            aria-expanded={hasLegend}
-            onClick={() => setHasLegend(!hasLegend)}
-          >
-            <Icon name="info" size={15} />
-            <span>{strings.stage.legend.label}</span>
-          </button>
-        ) : null}
-        {hasLegend ? <div ref={onLegendPlace} /> : null}
-        {items.map((item) => (
-          <button
-            key={item.text}
-            type="button"
-            className="menu-item"
-            disabled={item.isOff}
-            onClick={(event) => {
-              event.currentTarget.closest('details')?.removeAttribute('open');
-              item.press();
-            }}
-          >
-            <Icon name={item.icon} size={15} />
-            <span>{item.text}</span>
-          </button>
-        ))}
-      </div>
-    </details>
+    <dialog ref={dialog} className="modal" aria-label={strings.stage.legend.label} {...dismissHandlers(onClose)}>
+      <form>
+        <header>
+          <h2>{strings.stage.legend.label}</h2>
+          <IconButton icon="cross" className="ghost" label={strings.dialog.close} onPress={onClose} />
+        </header>
+        <div ref={onPlace} className="modal-body" />
+      </form>
+    </dialog>
+  );
+}
+
+/** Names the open panel and returns to the stage. It replaces the navigation bar in Simple. */
+function PanelHeading({ panel }: { readonly panel: PanelName }) {
+  const { store } = usePage().playground;
+  const strings = useStrings();
+  const name = panelText(strings, panel);
+  const close = (): void => {
+    closeSidePanel(store);
+    closeLower(store);
+    showView(store, 'stage');
+  };
+  return (
+    <header className="lower-head">
+      <h2>{name}</h2>
+      <span className="spacer" />
+      <IconButton icon="cross" className="ghost" label={strings.panels.close(name)} onPress={close} />
+    </header>
   );
 }
 
@@ -298,8 +223,8 @@ function PhoneNav() {
         }))}
         onChoose={openPanel}
       >
-        <Icon name="dots" size={20} />
-        {strings.panels.more}
+        <Icon name="panel" size={20} />
+        {strings.panels.list}
       </MenuButton>
     </nav>
   );

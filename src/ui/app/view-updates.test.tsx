@@ -6,7 +6,7 @@ import { startPlayground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { View } from '../../projection/view.ts';
 import { loadStrings } from '../i18n/dictionary.ts';
-import { NarratorLine } from '../narrator/Narrator.tsx';
+import { Narrator } from '../narrator/Narrator.tsx';
 import { narratorInputOf, selectNarratedEvent } from '../narrator/select-event.ts';
 import { TruncatedName } from '../stage/TruncatedName.tsx';
 import { StageAnnouncer } from '../stage/StageAnnouncer.tsx';
@@ -88,7 +88,7 @@ test("throttles the stage's screen reader text and ends on the current state", a
 });
 
 test('the skipped events button keeps focus when it grows, passes it to Why? when removed, and does not take it back', async () => {
-  const { playground, change } = await show(<NarratorLine greeting={null} />);
+  const { playground, change } = await show(<Narrator />);
   act(() => playground.session.play());
   const news = selectNarratedEvent(narratorInputOf(playground.store.getState()));
   if (news === null) throw new Error('expected news in the picture');

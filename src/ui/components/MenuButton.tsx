@@ -9,6 +9,11 @@ export interface MenuChoice<Id extends string> {
   readonly icon?: IconName;
   /** Set for radio items and absent for actions. */
   readonly isChosen?: boolean;
+  readonly isOff?: boolean;
+  /** Starts a new group of items under this heading. An empty heading draws only a separator. */
+  readonly heading?: string;
+  /** The language of the text, if it differs from the page's. */
+  readonly lang?: string;
 }
 
 interface MenuButtonProps<Id extends string> {
@@ -31,7 +36,6 @@ export function MenuButton<Id extends string>({
   opens = 'down',
   children,
 }: MenuButtonProps<Id>) {
-  const chosen = choices.find(({ isChosen }) => isChosen === true)?.id ?? null;
   return (
     <Menu.Root modal={false}>
       <Menu.Trigger className={className} aria-label={label} title={label}>
@@ -40,20 +44,54 @@ export function MenuButton<Id extends string>({
       <Menu.Portal>
         <Menu.Positioner className="popup-layer" side={opens === 'up' ? 'top' : 'bottom'} align="end" sideOffset={4}>
           <Menu.Popup className="menu-list">
-            <Menu.RadioGroup value={chosen} role="presentation">
-              {choices.map(({ id, text, icon, isChosen }) => {
-                const Item = isChosen === undefined ? Menu.Item : Menu.RadioItem;
-                return (
-                  <Item key={id} value={id} className="menu-item" closeOnClick onClick={() => onChoose(id)}>
-                    {icon === undefined ? null : <Icon name={icon} size={15} />}
-                    <span>{text}</span>
-                  </Item>
-                );
-              })}
-            </Menu.RadioGroup>
+            {groupsOf(choices).map((group) => (
+              <MenuGroup key={group[0]?.id} choices={group} onChoose={onChoose} />
+            ))}
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>
     </Menu.Root>
   );
+}
+
+function groupsOf<Id extends string>(choices: readonly MenuChoice<Id>[]): readonly (readonly MenuChoice<Id>[])[] {
+  const starts = choices.flatMap(({ heading }, i) => (i === 0 || heading !== undefined ? [i] : []));
+  return starts.map((start, i) => choices.slice(start, starts[i + 1]));
+}
+
+function MenuGroup<Id extends string>({ choices, onChoose }: Pick<MenuButtonProps<Id>, 'choices' | 'onChoose'>) {
+  const chosen = choices.find(({ isChosen }) => isChosen === true)?.id ?? null;
+  const heading = choices[0]?.heading ?? '';
+  return (
+    <Menu.RadioGroup value={chosen} className="menu-group" aria-label={heading === '' ? undefined : heading}>
+      {heading === '' ? null : (
+        <div className="menu-group-heading" aria-hidden="true">
+          {heading}
+        </div>
+      )}
+      {choices.map(({ id, text, icon, isChosen, isOff = false, lang }) => {
+        const Item = isChosen === undefined ? Menu.Item : Menu.RadioItem;
+        return (
+          <Item key={id} value={id} className="menu-item" disabled={isOff} closeOnClick onClick={() => onChoose(id)}>
+            {icon === undefined ? null : <Icon name={icon} size={15} />}
+            <span lang={lang}>{text}</span>
+          </Item>
+        );
+      })}
+    </Menu.RadioGroup>
+  );
+}
+
+/** A menu item that carries its own action. */
+export interface MenuAction extends Omit<MenuChoice<string>, 'id'> {
+  readonly press: () => void;
+}
+
+/** A `MenuButton` whose items carry their own actions. */
+export function ActionMenu({
+  actions,
+  ...button
+}: Omit<MenuButtonProps<string>, 'choices' | 'onChoose'> & { readonly actions: readonly MenuAction[] }) {
+  const choices = actions.map((action, i) => ({ ...action, id: String(i) }));
+  return <MenuButton {...button} choices={choices} onChoose={(id) => actions[Number(id)]?.press()} />;
 }

@@ -1,5 +1,5 @@
 import { stageEn } from './stage-en.ts';
-import { greetingEn, narratorEn } from './narrator-en.ts';
+import { narratorEn } from './narrator-en.ts';
 import { menuEn } from './menu-en.ts';
 import { chartsEn, panelEn, panelsEn, detailsEn } from './inspector-en.ts';
 import { dialogsEn } from './dialogs-en.ts';
@@ -27,11 +27,22 @@ export const en = {
     withoutProjector: 'Exit projector mode',
   },
   header: {
+    pageTitle: 'Highwater: Apache Kafka simulator',
+    navigation: 'Main',
+    course: 'Course',
+    level: 'Level of detail',
+    levels: { simple: 'Simple', detailed: 'Detailed' },
+    open: 'Open a file or link',
+    save: 'Save or export',
+    addTopic: 'Add a topic',
+    addBroker: 'Add a broker',
+    addProducer: 'Add a producer',
+    addConsumer: 'Add a consumer',
+    eventLog: 'Event log',
+    closePanel: 'Close the side panel',
     scenarios: 'Scenarios',
     share: 'Share',
     shared: 'Link copied',
-    timing: 'Timing',
-    timingHint: (name: string) => `Restarts this scenario with “${name}” timing`,
     invariantsHold: (holding: number, all: number) => `${holding} of ${all} invariants hold`,
     invariantsShort: (holding: number, all: number) =>
       holding === all ? `${all} checks pass` : all - holding === 1 ? '1 check fails' : `${all - holding} checks fail`,
@@ -59,9 +70,12 @@ export const en = {
   palette: paletteEn,
   shortcuts: shortcutsEn,
   narrator: narratorEn,
-  greeting: greetingEn,
   timeline: {
     label: 'Timeline',
+    playback: 'Playback',
+    timing: (name: string) => `Timing: ${name}`,
+    timingHeading: 'Timing (a change starts a new run)',
+    stretched: 'Network delays are stretched so you can watch',
     play: 'Play',
     pause: 'Pause',
     next: 'Run to the next event',

@@ -1,5 +1,5 @@
 import { stageKo } from './stage-ko.ts';
-import { greetingKo, narratorKo } from './narrator-ko.ts';
+import { narratorKo } from './narrator-ko.ts';
 import { menuKo } from './menu-ko.ts';
 import { chartsKo, panelKo, panelsKo, detailsKo } from './inspector-ko.ts';
 import { dialogsKo } from './dialogs-ko.ts';
@@ -27,11 +27,22 @@ export const ko: Dictionary = {
     withoutProjector: '프로젝터 모드 끄기',
   },
   header: {
+    pageTitle: 'Highwater: Apache Kafka 시뮬레이터',
+    navigation: '주 메뉴',
+    course: '강좌',
+    level: '표시 수준',
+    levels: { simple: '간단히', detailed: '자세히' },
+    open: '파일 또는 링크 열기',
+    save: '저장 및 내보내기',
+    addTopic: '토픽 추가',
+    addBroker: '브로커 추가',
+    addProducer: '프로듀서 추가',
+    addConsumer: '컨슈머 추가',
+    eventLog: '이벤트 로그',
+    closePanel: '사이드 패널 닫기',
     scenarios: '시나리오',
     share: '공유',
     shared: '링크를 복사했습니다',
-    timing: '시간 설정',
-    timingHint: (name) => `이 시나리오를 ${name} 시간 설정으로 처음부터 시작합니다`,
     invariantsHold: (holding, all) =>
       holding === all ? `불변식 ${all}개 모두 성립` : `불변식 ${all}개 중 ${holding}개 성립`,
     invariantsShort: (holding, all) => (holding === all ? `검사 ${all}개 통과` : `검사 ${all - holding}개 실패`),
@@ -59,9 +70,12 @@ export const ko: Dictionary = {
   palette: paletteKo,
   shortcuts: shortcutsKo,
   narrator: narratorKo,
-  greeting: greetingKo,
   timeline: {
     label: '타임라인',
+    playback: '재생 제어',
+    timing: (name) => `시간 설정: ${name}`,
+    timingHeading: '시간 설정 (바꾸면 새로 실행합니다)',
+    stretched: '눈으로 볼 수 있게 네트워크 지연을 늘렸습니다',
     play: '재생',
     pause: '일시 정지',
     next: '다음 이벤트까지 실행',

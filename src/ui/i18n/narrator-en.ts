@@ -1,15 +1,4 @@
-/** English strings for the greeting, the narrator, the event log and the stage's screen reader text. */
-export const greetingEn = {
-  steps: [
-    'A Kafka cluster is simulated here. Each column is a partition replica; records turn blue once committed.',
-    'Click a broker to stop it, kill it or cut its network, and watch the leader election.',
-    'Drag the timeline to go back in time. Click Why? to see what caused any event.',
-  ] as readonly string[],
-  next: 'Next',
-  done: 'Got it',
-  skip: 'Skip the introduction',
-};
-
+/** English strings for the narrator, the event log and the stage's screen reader text. */
 export const narratorEn = {
   label: 'Narrator',
   quiet: 'Press Play. Important events are described here.',

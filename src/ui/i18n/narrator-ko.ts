@@ -1,17 +1,6 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { Dictionary } from './en.ts';
 
-export const greetingKo: Dictionary['greeting'] = {
-  steps: [
-    '카프카 클러스터 시뮬레이션입니다. 기둥 하나가 파티션 복제본이고, 커밋된 레코드는 파란색이 됩니다.',
-    '브로커를 눌러 종료하거나 네트워크를 끊어 보세요. 다음 리더가 누가 되는지 보입니다.',
-    '타임라인을 끌면 과거로 돌아갑니다. 궁금한 것이 있으면 "왜?"를 누르세요.',
-  ],
-  next: '다음',
-  done: '알겠습니다',
-  skip: '소개 건너뛰기',
-};
-
 export const narratorKo: Dictionary['narrator'] = {
   label: '해설',
   quiet: '재생을 누르세요. 이야기할 만한 일이 여기에 나옵니다.',

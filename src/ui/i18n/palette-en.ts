@@ -1,6 +1,7 @@
 /** English strings for the command palette and keyboard shortcuts. */
 export const paletteEn = {
   title: 'Terminal',
+  tabHint: 'Run kafka-topics.sh, kafka-configs.sh and more, or search all actions',
   find: 'Search actions, or type a Kafka command',
   nothingFound: 'No matching commands.',
   more: (count: string) => `${count} more →`,
@@ -35,7 +36,7 @@ export const paletteEn = {
 };
 
 export const shortcutsEn = {
-  title: 'Keyboard',
+  title: 'Keyboard shortcuts',
   does: {
     palette: 'Open the terminal: all actions and Kafka commands',
     sheet: 'Show these shortcuts',

@@ -3,6 +3,7 @@ import type { Dictionary } from './en.ts';
 /** Korean strings for the command palette and keyboard shortcuts. */
 export const paletteKo: Dictionary['palette'] = {
   title: '터미널',
+  tabHint: 'kafka-topics.sh, kafka-configs.sh 등을 실행하거나 모든 동작을 검색합니다',
   find: '할 일을 찾거나 카프카 명령을 입력하세요',
   nothingFound: '그런 이름의 명령이 없습니다.',
   more: (count) => `${count}개 더 →`,

@@ -1,18 +1,15 @@
-import { Fragment, useLayoutEffect, useMemo } from 'react';
+import { Fragment, useLayoutEffect, useMemo, type ReactNode } from 'react';
 import { plainText, type Sentence, type Tone } from '../../projection/narration/sentence.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
 import { showPanel } from '../../app/store/panels.ts';
-import { focusKey } from '../../app/store/selectors.ts';
+import { focusKey, isSimple } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
-import { clockText } from '../layout/timeline-layout.ts';
 import { markTerms } from '../glossary/mark-terms.ts';
 import { Marked } from '../glossary/Prose.tsx';
 import type { TermId } from '../i18n/terms.ts';
-import { GreetingButtons, useGreeting, type Greeting } from './Greeting.tsx';
 import { sentenceOf } from './narration-state.ts';
-import { ClusterHealthStatus } from './ClusterHealthStatus.tsx';
 import { useNarration } from './use-narration.ts';
 
 const TONES: Readonly<Record<Tone, string | undefined>> = {
@@ -85,55 +82,34 @@ function SkippedEvents({ count }: { readonly count: number }) {
   );
 }
 
-/**
- * Narrates the latest notable event in one sentence, for long enough to read it. It is also the live region for screen
- * readers.
- */
-export function Narrator() {
-  return <NarratorLine greeting={useGreeting()} />;
-}
-
-/** The greeting uses the same live region, because screen readers do not announce a newly added one. */
-export function NarratorLine({ greeting }: { readonly greeting: Greeting | null }) {
+/** Narrates the latest notable event. It is also the live region for screen readers. */
+export function Narrator({ children }: { readonly children?: ReactNode }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const reading = useNarration();
-  const { entry, alike, skipped } = reading;
-  const sentence = entry === null ? null : sentenceOf(servers, language, reading);
+  const { entry, skipped } = reading;
+  const sentence = sentenceOf(servers, language, reading);
   const focus = usePlayground(focusKey);
+  const isDetailed = !usePlayground(isSimple);
   const question: WhyQuestion | null =
     entry !== null ? { kind: 'event', id: entry.id } : focus === null ? null : { kind: 'highWatermark', key: focus };
-  const more = alike === 0 ? '' : ` ${strings.narrator.alike(alike)}`;
-  const silence = usePlayground((state) =>
-    state.phase === 'loading' ? null : state.uiState.lesson === null ? 'quiet' : 'nothingNew',
-  );
-  const whole = sentence !== null ? plainText(sentence) + more : silence === null ? '' : strings.narrator[silence];
-  const { steps } = strings.greeting;
-  const greets = greeting === null ? undefined : steps[greeting.step];
   return (
-    <div className={greeting === null ? 'narrator' : 'narrator greeting'}>
-      {greeting === null ? (
-        <span className="mono narrator-clock">{entry === null ? '' : clockText(entry.atUs, 'millis')}</span>
-      ) : (
-        <span className="mono greeting-step">{`${greeting.step + 1}/${steps.length}`}</span>
-      )}
+    <div className="narrator">
       <p
         className="narrator-line"
         role="status"
         aria-live="polite"
         aria-label={strings.narrator.label}
-        title={greets ?? whole}
+        title={plainText(sentence)}
       >
-        {/* Remount for each event to avoid layout shift. */}
-        <Fragment key={`${entry?.id} ${whole}`}>
-          {greets ?? (sentence === null ? whole : <NarratedSentence sentence={sentence} />)}
-          {greeting === null ? more : null}
+        <Fragment key={`${entry?.id} ${plainText(sentence)}`}>
+          <NarratedSentence sentence={sentence} />
         </Fragment>
       </p>
-      {skipped === 0 || greeting !== null ? null : <SkippedEvents count={skipped} />}
-      {greeting === null ? <ClusterHealthStatus /> : <GreetingButtons {...greeting} />}
+      {isDetailed && skipped > 0 ? <SkippedEvents count={skipped} /> : null}
+      {children}
       <button
         type="button"
         className="btn why-button"

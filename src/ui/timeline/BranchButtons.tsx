@@ -2,13 +2,14 @@ import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
+import { isTransportOff } from './playback-actions.ts';
 
 /** The buttons for undo, redo and the branch list. */
 export function BranchButtons() {
   const { playground } = usePage();
   const strings = useStrings();
   const { canUndo, canRedo, branches } = usePlayground((state) => state.time);
-  const isOff = usePlayground(({ phase }) => phase === 'loading' || phase === 'failed' || phase === 'branching');
+  const isOff = usePlayground(isTransportOff);
   const { session, store } = playground;
   if (!session.can.seek) return null;
   return (
@@ -18,7 +19,7 @@ export function BranchButtons() {
         label={strings.time.undo}
         isOff={isOff || !canUndo}
         onPress={() => session.undo()}
-        className="undo"
+        className="ghost undo"
         keys="Control+Z"
       />
       <IconButton
@@ -26,18 +27,19 @@ export function BranchButtons() {
         label={strings.time.redo}
         isOff={isOff || !canRedo}
         onPress={() => session.redo()}
-        className="undo"
+        className="ghost undo"
         keys="Control+Shift+Z"
       />
       <button
         type="button"
-        className={branches.length > 1 ? 'btn icon branches counted' : 'btn icon branches'}
+        className="btn ghost branches"
         disabled={isOff}
         onClick={() => setUiState(store, { dialog: 'branches' })}
         aria-label={strings.time.branchCount(branches.length)}
         title={strings.time.branchCount(branches.length)}
       >
         <Icon name="branch" size={15} />
+        <span className="btn-word">{strings.time.branches}</span>
         {branches.length > 1 ? branches.length : null}
       </button>
     </>

@@ -2,12 +2,13 @@ import type { EventFilter } from '../../engine/world/markers.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
+import { isTransportOff } from './playback-actions.ts';
 
 /** Buttons that step to the previous or next event of one item. */
 export function EventSteps({ of, name }: { readonly of: EventFilter; readonly name: string }) {
   const { playground } = usePage();
   const { time } = useStrings();
-  const isOff = usePlayground(({ phase }) => phase === 'loading' || phase === 'failed' || phase === 'branching');
+  const isOff = usePlayground(isTransportOff);
   const { session } = playground;
   if (!session.can.seek) return null;
   return (

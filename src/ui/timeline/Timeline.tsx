@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { updatesOncePerSecond, isTimeAdvancing } from '../../app/store/selectors.ts';
+import { isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { useSize } from '../interactions/use-size.ts';
@@ -9,7 +9,7 @@ import { SvgText } from '../stage/SvgText.tsx';
 import { BranchLines } from './BranchLines.tsx';
 import { Markers } from './Markers.tsx';
 import { Scrubber } from './Scrubber.tsx';
-import { HEAD_Y, labelSize, LINE_Y, padOf, xAtTime, type Span } from './span.ts';
+import { labelSize, LINE_Y, PAD_X, xAtTime, type Span } from './span.ts';
 import { TrafficWave } from './TrafficWave.tsx';
 import { useTimeWindow } from './use-time-window.ts';
 
@@ -18,12 +18,15 @@ export function Timeline() {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const strings = useStrings();
+  const isDetailed = !usePlayground(isSimple);
+  const hasBranches = usePlayground((state) => state.time.branches.length > 1);
   return (
     <div className="timeline" role="group" aria-label={strings.timeline.label}>
-      <div ref={frame} className="timeline-line">
+      <Clock />
+      <div ref={frame} className={isDetailed && hasBranches ? 'timeline-line with-branches' : 'timeline-line'}>
         {size === null || size.width < 40 ? null : <TimelineTrack width={size.width} />}
       </div>
-      <ZoomButtons />
+      {isDetailed ? <ZoomButtons /> : null}
     </div>
   );
 }
@@ -54,16 +57,17 @@ function ZoomButtons() {
 function TimelineTrack({ width }: { readonly width: number }) {
   const window = useTimeWindow();
   const size = usePlayground(labelSize);
-  const span = useMemo(() => ({ window, x0: padOf(width), x1: width - padOf(width) }), [window, width]);
-  const ticks = useMemo(() => ticksOf(span.window, span.x0, span.x1), [span]);
+  const span = useMemo(() => ({ window, x0: PAD_X, x1: width - PAD_X }), [window, width]);
+  const isDetailed = !usePlayground(isSimple);
+  const ticks = useMemo(() => (isDetailed ? ticksOf(span.window, span.x0, span.x1) : []), [span, isDetailed]);
   return (
     <>
       <Scrubber span={span}>
         <ProgressBar {...span} />
         <svg width={width} height={80}>
-          <TrafficWave {...span} y={LINE_Y} />
+          {isDetailed ? <TrafficWave {...span} y={LINE_Y} /> : null}
           {ticks.map((tick) => (
-            <g key={tick.atUs}>
+            <g key={tick.atUs} className="tick">
               <path d={`M${tick.x} ${LINE_Y + 4}v${tick.label === null ? 3 : 6}`} stroke="var(--line-2)" />
               {tick.label === null ? null : (
                 <SvgText
@@ -82,7 +86,7 @@ function TimelineTrack({ width }: { readonly width: number }) {
         </svg>
         <Playhead {...span} />
       </Scrubber>
-      <BranchLines {...span} />
+      {isDetailed ? <BranchLines {...span} /> : null}
     </>
   );
 }
@@ -99,7 +103,7 @@ function ProgressBar(span: Span) {
   useFrame((nowUs) => {
     if (bar.current !== null) bar.current.style.transform = upTo(nowUs);
   });
-  const place = { left: span.x0, top: LINE_Y - 1.5, width: span.x1 - span.x0 };
+  const place = { left: span.x0, top: LINE_Y - 2, width: span.x1 - span.x0 };
   return (
     <div className="timeline-track" style={place}>
       {headUs === null ? null : <div className="ahead" style={{ transform: upTo(headUs) }} />}
@@ -114,29 +118,18 @@ function pixelOf(span: Span, atUs: number): number {
   return Math.round(xAtTime(span, atUs) * ratio) / ratio;
 }
 
-/** The minimum interval between updates of a running clock. */
-const CLOCK_MS = 60;
-
 function Playhead(span: Span) {
-  const { store } = usePage().playground;
-  const written = useRef({ text: '', wallMs: -Infinity });
   const head = useRef<HTMLDivElement>(null);
-  const clock = useRef<HTMLSpanElement>(null);
   useFrame((nowUs) => {
     if (head.current !== null) head.current.style.transform = `translateX(${pixelOf(span, nowUs)}px)`;
-    const wallMs = performance.now();
-    const state = store.getState();
-    if (clock.current === null || (isTimeAdvancing(state) && wallMs - written.current.wallMs < CLOCK_MS)) return;
-    const text = clockText(nowUs, updatesOncePerSecond(state) ? 'seconds' : 'millis');
-    if (text === written.current.text) return;
-    written.current = { text, wallMs };
-    const node =
-      clock.current.firstChild instanceof Text ? clock.current.firstChild : clock.current.appendChild(new Text());
-    node.data = text;
   });
-  return (
-    <div ref={head} className="playhead" style={{ height: HEAD_Y + 19 }}>
-      <span ref={clock} className="mono" />
-    </div>
+  return <div ref={head} className="playhead" style={{ top: LINE_Y }} />;
+}
+
+/** Shows the displayed time in seconds. A paused run in Detailed adds milliseconds, which tell its steps apart. */
+function Clock() {
+  const text = usePlayground((state) =>
+    clockText(state.view.nowUs, isSimple(state) || isTimeAdvancing(state) ? 'seconds' : 'millis'),
   );
+  return <span className="mono clock">{text}</span>;
 }

@@ -1,73 +1,104 @@
 import { ANY_EVENT } from '../../runtime/api/time.ts';
 import { SPEEDS, type Speed } from '../../runtime/api/session.ts';
-import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { BranchButtons } from './BranchButtons.tsx';
+import { isTransportOff, restartRun } from './playback-actions.ts';
 
-/** The playback controls: play and pause, step to an event, and speed. */
+/** The playback controls. Detailed adds stepping, speed, undo and branches. */
 export function Transport() {
   const { playground } = usePage();
   const strings = useStrings();
   const phase = usePlayground((state) => state.phase);
-  const status = usePlayground((state) => state.status);
-  const playing = usePlayground(isTimeAdvancing);
-  const off = phase === 'loading' || phase === 'failed' || phase === 'branching';
+  const host = usePlayground((state) => state.status?.host);
+  const isPlaying = usePlayground(isTimeAdvancing);
+  const isOff = usePlayground(isTransportOff);
+  const isDetailed = !usePlayground(isSimple);
   const { session } = playground;
+  const label = isPlaying ? strings.timeline.pause : strings.timeline.play;
   return (
-    <div className="transport" role="group" aria-label={strings.timeline.play} data-host={status?.host}>
-      <IconButton
-        icon="previous"
-        label={strings.timeline.previous}
-        isOff={off || !session.can.seek}
-        onPress={() => session.stepToPreviousEvent(ANY_EVENT)}
-        keys="p"
-      />
+    <div className="transport" role="group" aria-label={strings.timeline.playback} data-host={host}>
       <button
         type="button"
-        className="btn pri play"
-        disabled={off}
-        onClick={() => (playing ? session.pause() : session.play())}
-        aria-label={playing ? strings.timeline.pause : strings.timeline.play}
-        title={playing ? strings.timeline.pause : phase === 'history' ? strings.time.pastHint : strings.timeline.play}
+        className="btn play"
+        disabled={isOff}
+        onClick={() => (isPlaying ? session.pause() : session.play())}
+        aria-label={label}
+        title={phase === 'history' ? strings.time.pastHint : label}
         aria-keyshortcuts="Space"
       >
-        <Icon name={playing ? 'pause' : 'play'} size={16} />
+        <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
+        <span className="btn-word">{label}</span>
       </button>
-      <IconButton
-        icon="next"
-        label={strings.timeline.next}
-        isOff={off}
-        onPress={() => session.stepToNextEvent(ANY_EVENT)}
-        keys="n"
-      />
-      <span className="pace">
-        <label className="speed">
-          <span className="sr-only">{strings.timeline.speed}</span>
-          <select
-            value={String(status?.speed ?? 1)}
-            disabled={off}
-            onChange={(event) => session.setSpeed(speedOf(event.currentTarget.value))}
-          >
-            {SPEEDS.map((speed) => (
-              <option key={speed} value={speed}>
-                {strings.timeline.speedOf(String(speed))}
-              </option>
-            ))}
-          </select>
-        </label>
-        {status === null || status.reachedSpeed === null ? null : (
-          <span
-            className="reached"
-            title={strings.timeline.slowerHint(String(status.speed), String(status.reachedSpeed))}
-          >
-            {strings.timeline.slower(String(status.reachedSpeed))}
-          </span>
-        )}
-      </span>
-      <BranchButtons />
+      <button
+        type="button"
+        className="btn ghost restart-run"
+        disabled={isOff}
+        onClick={() => restartRun(playground)}
+        aria-label={strings.time.startOver}
+        title={strings.time.startOverHint}
+      >
+        <Icon name="restart" size={14} />
+        <span className="btn-word">{strings.time.startOver}</span>
+      </button>
+      {isDetailed ? (
+        <>
+          <IconButton
+            icon="previous"
+            className="ghost"
+            label={strings.timeline.previous}
+            isOff={isOff || !session.can.seek}
+            onPress={() => session.stepToPreviousEvent(ANY_EVENT)}
+            keys="p"
+          />
+          <IconButton
+            icon="next"
+            className="ghost"
+            label={strings.timeline.next}
+            isOff={isOff}
+            onPress={() => session.stepToNextEvent(ANY_EVENT)}
+            keys="n"
+          />
+          <SpeedSelect />
+          <BranchButtons />
+        </>
+      ) : null}
     </div>
+  );
+}
+
+function SpeedSelect() {
+  const { session } = usePage().playground;
+  const strings = useStrings();
+  const status = usePlayground((state) => state.status);
+  const off = usePlayground(isTransportOff);
+  return (
+    <span className="pace">
+      <label className="speed">
+        <span className="sr-only">{strings.timeline.speed}</span>
+        <select
+          value={String(status?.speed ?? 1)}
+          disabled={off}
+          onChange={(event) => session.setSpeed(speedOf(event.currentTarget.value))}
+        >
+          {SPEEDS.map((speed) => (
+            <option key={speed} value={speed}>
+              {strings.timeline.speedOf(String(speed))}
+            </option>
+          ))}
+        </select>
+      </label>
+      {status === null || status.reachedSpeed === null ? null : (
+        <span
+          className="reached"
+          title={strings.timeline.slowerHint(String(status.speed), String(status.reachedSpeed))}
+        >
+          {strings.timeline.slower(String(status.reachedSpeed))}
+        </span>
+      )}
+    </span>
   );
 }
 

@@ -2,19 +2,14 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { TimeWindow } from '../layout/timeline-layout.ts';
 
 export const LINE_Y = 34;
-export const LABEL_Y = 13;
-export const HEAD_Y = 60;
+export const LABEL_Y = 17;
 
-/**
- * Returns the padding at each end of the timeline: half the clock's width, or half a tick label's on a short timeline.
- */
-export function padOf(width: number): number {
-  return width < 260 ? 18 : 38;
-}
+/** The padding at each end of the timeline, which is half the width of a tick label. */
+export const PAD_X = 18;
 
 /** Returns the font size of timeline labels, which is larger in projector mode. */
 export function labelSize({ preferences }: PlaygroundState): number {
-  return preferences.projector === true ? 14 : 11;
+  return preferences.projector === true ? 14 : 12;
 }
 
 /** A time range and the pixels that it spans. */

@@ -1,8 +1,8 @@
 import { Tabs } from '@base-ui/react/tabs';
 import { useMemo, useRef } from 'react';
-import { dockOf, openPanels } from '../../../app/store/panels.ts';
+import { dockOf, openPanels, closeSidePanel } from '../../../app/store/panels.ts';
 import type { PanelName } from '../../../app/store/playground-store.ts';
-import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings, usePage } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { MenuButton } from '../../components/MenuButton.tsx';
 import { measure } from '../../interactions/measure.ts';
@@ -11,6 +11,8 @@ import { DockMenu } from './DockMenu.tsx';
 import { fittingTabs } from './fitting-tabs.ts';
 import { panelText } from './panel-text.ts';
 import { PANEL_ORDER, useOpenPanel } from './use-docking.ts';
+import { isSimple } from '../../../app/store/selectors.ts';
+import { IconButton } from '../../components/IconButton.tsx';
 
 const TAB = { size: 12.5, bold: true };
 /** The total horizontal padding of a tab. */
@@ -30,6 +32,9 @@ export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
   const open = usePlayground((state) => openPanels(state.uiState).beside);
   const lower = usePlayground((state) => openPanels(state.uiState).lower);
   const openPanel = useOpenPanel();
+  const { store } = usePage().playground;
+  // Detailed has a toggle in the header instead.
+  const canClose = usePlayground(isSimple);
   const all = useMemo(() => {
     const isTab = (name: PanelName): boolean => dockOf({ docking, isShortViewport }, name) === 'right';
     return [...PANEL_ORDER.filter(isTab), ...PANEL_ORDER.filter((name) => !isTab(name))];
@@ -80,6 +85,15 @@ export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
         )}
       </div>
       <DockMenu panel={open} />
+      {canClose ? (
+        <IconButton
+          icon="cross"
+          size="small"
+          className="ghost"
+          label={strings.header.closePanel}
+          onPress={() => closeSidePanel(store)}
+        />
+      ) : null}
     </div>
   );
 }

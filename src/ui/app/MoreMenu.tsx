@@ -1,0 +1,144 @@
+import type { Playground } from '../../app/playground.ts';
+import { showPanel, switchLevel } from '../../app/store/panels.ts';
+import { changePreferences, setUiState, type DialogName, type Preferences } from '../../app/store/playground-store.ts';
+import { DETAIL_LEVELS, isSimple } from '../../app/store/selectors.ts';
+import { Icon } from '../components/Icon.tsx';
+import { ActionMenu, type MenuAction } from '../components/MenuButton.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import type { Dictionary } from '../i18n/en.ts';
+import { sendCommands } from '../menus/use-send.ts';
+import { isTransportOff, restartRun, useTimingActions } from '../timeline/playback-actions.ts';
+
+interface MoreMenuProps {
+  /** Adds the actions that have their own buttons in the wide layout. */
+  readonly isPhone?: boolean;
+  /** Opens the stage's legend, if the page has no other control for it. */
+  readonly showLegend?: (() => void) | undefined;
+}
+
+/** The header's menu of all actions that have no button of their own. */
+export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
+  const { playground } = usePage();
+  const strings = useStrings();
+  const preferences = usePlayground((state) => state.preferences);
+  const level = usePlayground((state) => state.uiState.level);
+  const hasHistoryButtons = !usePlayground(isSimple) && !isPhone;
+  const history = useHistoryActions();
+  const timing = useTimingActions();
+  const checks = useChecksAction();
+  const { store } = playground;
+  const opens = (dialog: DialogName) => (): void => setUiState(store, { dialog });
+  const { header, runs } = strings;
+  const groups: readonly (readonly MenuAction[])[] = [
+    ...(isPhone
+      ? [
+          DETAIL_LEVELS.map((name) => ({
+            text: header.levels[name],
+            isChosen: name === level,
+            press: () => switchLevel(store, name),
+          })),
+          [
+            { icon: 'cap', text: header.course, press: opens('lessons') },
+            { icon: 'book', text: header.scenarios, press: opens('scenarios') },
+            { icon: 'plus', text: runs.newCluster, press: opens('newCluster') },
+            { icon: 'terminal', text: strings.palette.title, press: opens('palette') },
+            { icon: 'restart', text: strings.time.startOver, press: () => restartRun(playground) },
+          ] as const,
+        ]
+      : []),
+    [
+      { icon: 'clock', text: runs.title, press: opens('recentRuns') },
+      { icon: 'open', text: header.open, press: () => setUiState(store, { dialog: 'open', given: '' }) },
+      { icon: 'save', text: header.save, press: opens('save') },
+    ],
+    [
+      { icon: 'plus', text: header.addTopic, press: opens('createTopic') },
+      { icon: 'plus', text: header.addBroker, press: opens('addBroker') },
+      { icon: 'plus', text: header.addProducer, press: opens('addProducer') },
+      { icon: 'plus', text: header.addConsumer, press: opens('addConsumer') },
+      {
+        icon: 'power',
+        text: runs.cutPower,
+        press: () => sendCommands(playground, [{ type: 'siteReload', flushSequences: {} }]),
+      },
+    ],
+    hasHistoryButtons ? [] : history,
+    [
+      { icon: 'list', text: header.eventLog, press: () => showPanel(store, 'events') },
+      checks,
+      { icon: 'layers', text: strings.codecs.title, press: opens('compareCodecs') },
+      ...(showLegend === undefined
+        ? []
+        : [{ icon: 'info', text: strings.stage.legend.label, press: showLegend } as const]),
+      { icon: 'book', text: strings.glossary.title, press: opens('glossary') },
+      { icon: 'info', text: strings.shortcuts.title, press: opens('shortcuts') },
+    ],
+    isPhone ? timing : [],
+    appearanceActions(playground, strings, preferences),
+  ];
+  const actions = groups.flatMap((group) => group.map((action, i) => (i === 0 ? { heading: '', ...action } : action)));
+  return (
+    <ActionMenu className="btn icon more-menu" label={header.more} actions={actions}>
+      <Icon name="dots" size={17} />
+    </ActionMenu>
+  );
+}
+
+function useHistoryActions(): readonly MenuAction[] {
+  const { session, store } = usePage().playground;
+  const strings = useStrings().time;
+  const canUndo = usePlayground((state) => state.time.canUndo);
+  const canRedo = usePlayground((state) => state.time.canRedo);
+  const branchCount = usePlayground((state) => state.time.branches.length);
+  const isOff = usePlayground(isTransportOff);
+  if (!session.can.seek) return [];
+  return [
+    { icon: 'undo', text: strings.undo, isOff: isOff || !canUndo, press: () => session.undo() },
+    { icon: 'redo', text: strings.redo, isOff: isOff || !canRedo, press: () => session.redo() },
+    {
+      icon: 'branch',
+      text: strings.branchCount(branchCount),
+      isOff,
+      press: () => setUiState(store, { dialog: 'branches' }),
+    },
+  ];
+}
+
+function useChecksAction(): MenuAction {
+  const { store } = usePage().playground;
+  const strings = useStrings().header;
+  const all = usePlayground(({ view }) => view.invariants.length);
+  const holding = usePlayground(({ view }) => view.invariants.filter((row) => row.holds).length);
+  return {
+    icon: 'shield',
+    text: strings.invariantsHold(holding, all),
+    isOff: all === 0,
+    press: () => showPanel(store, 'configs'),
+  };
+}
+
+function appearanceActions(
+  { store }: Playground,
+  strings: Dictionary,
+  { theme, language, projector }: Preferences,
+): readonly MenuAction[] {
+  const otherLanguage = language === 'en' ? 'ko' : 'en';
+  return [
+    {
+      icon: theme === 'dark' ? 'sun' : 'moon',
+      text: theme === 'dark' ? strings.theme.toLight : strings.theme.toDark,
+      press: () => changePreferences(store, { theme: theme === 'dark' ? 'light' : 'dark' }),
+    },
+    {
+      icon: 'eye',
+      text: projector === true ? strings.theme.withoutProjector : strings.theme.toProjector,
+      press: () => changePreferences(store, { projector: projector !== true }),
+    },
+    {
+      icon: 'globe',
+      text: strings.language.other,
+      lang: otherLanguage,
+      press: () => changePreferences(store, { language: otherLanguage }),
+    },
+  ];
+}

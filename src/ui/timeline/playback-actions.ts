@@ -1,0 +1,30 @@
+import type { Playground } from '../../app/playground.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import type { MenuAction } from '../components/MenuButton.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { sameChoice, timingChoice } from '../context/timing-choice.ts';
+
+/** Returns whether the run cannot take playback commands at the moment. */
+export function isTransportOff({ phase }: PlaygroundState): boolean {
+  return phase === 'loading' || phase === 'failed' || phase === 'branching';
+}
+
+/** Starts the current scenario from the beginning. */
+export function restartRun(playground: Playground): void {
+  playground.openScenario(sameChoice(playground.store.getState()));
+}
+
+/** Returns the menu items that restart the run in slow motion or real time. */
+export function useTimingActions(): readonly MenuAction[] {
+  const { playground } = usePage();
+  const strings = useStrings();
+  const timing = usePlayground((state) => state.view.run.timing);
+  return (['classroom', 'kafka'] as const).map((name, i) => ({
+    ...(i === 0 ? { heading: strings.timeline.timingHeading } : {}),
+    text: strings.timing[name],
+    isChosen: name === timing,
+    isOff: name !== timing && !playground.session.can.changeTiming,
+    press: () =>
+      name === timing ? undefined : playground.openScenario(timingChoice(playground.store.getState(), name)),
+  }));
+}
