@@ -4,7 +4,7 @@ import { whatABrokerRemembers } from '../src/lessons/course/crashes/what-a-broke
 import { twoReplicas } from '../src/lessons/course/replicas/two-replicas.ts';
 import { packJson } from '../src/scenario/links/packed-link.ts';
 import { lessonsKo } from '../src/ui/i18n/lessons-ko.ts';
-import { chooseMenuItem, setSpeed, toPrediction } from './page-actions.ts';
+import { chooseMenuItem, setSpeed, toPrediction, openCourse } from './page-actions.ts';
 
 /** Plays lessons through the UI. */
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { decodeLink } from '../src/scenario/links/link.ts';
-import { expectAllInvariantsHold, waitForMachines, playhead, sharedLink } from './page-actions.ts';
+import { expectAllInvariantsHold, waitForMachines, playhead, sharedLink, openCourse } from './page-actions.ts';
 
 /** Browser storage that a released version left behind must open in every later version. */
 
