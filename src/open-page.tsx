@@ -60,6 +60,8 @@ async function openAddress({ hash }: Location, query: URLSearchParams): Promise<
 
 interface OpenedAddress {
   readonly link: DecodedLink | null;
+  /** Whether the link is to a lesson other than the one that was open when the page unloaded. */
+  readonly isUnsavedLesson?: boolean;
   readonly begin: (playground: Playground) => void;
 }
 
@@ -95,7 +97,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   await words;
   const entry = browserAddress(window);
   // Going back to a lesson that was left starts it again, because only the open lesson's progress is saved.
-  const runId = window.location.hash.startsWith('#/1/lesson/') && !hasSavedLesson() ? null : entry.runId;
+  const runId = address.isUnsavedLesson === true ? null : entry.runId;
   const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }), preferences);
   if (runId === null) address.begin(playground);
   if ((runId !== null || address.link === null) && hasSavedLesson())

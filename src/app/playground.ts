@@ -92,6 +92,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       lifecycle.send({ type: 'opened', status });
       requestPendingExplanation(store, session);
     },
+    story: (story) => store.setState({ story }),
     view: (delta) => applyView(store, delta),
     sent: (counts) => traffic.take(counts),
     files: (files) => store.setState({ files }),

@@ -112,7 +112,10 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
       session.play();
     },
     again,
-    leave: () => setUiState(playground.store, { lesson: null, marks: [] }),
+    leave: () => {
+      setUiState(playground.store, { lesson: null, marks: [] });
+      session.clearLink();
+    },
   };
 }
 

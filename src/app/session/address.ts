@@ -1,7 +1,8 @@
 import type { BrowserEnvironment } from './live-session.ts';
 import type { RunId } from '../../runtime/storage/runs-contract.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
 
-export type Address = Pick<BrowserEnvironment, 'runId' | 'clearLink' | 'pushAddress' | 'rememberRun'>;
+export type Address = Pick<BrowserEnvironment, 'runId' | 'clearLink' | 'pushAddress' | 'fillAddress' | 'rememberRun'>;
 
 /** Returns the stored run that a history entry shows. A link that was just opened has none yet. */
 function runIdOf(state: unknown): RunId | null {
@@ -16,20 +17,24 @@ function runIdOf(state: unknown): RunId | null {
  */
 export function browserAddress({ history, location }: Window): Address {
   const withoutLink = (): string => location.pathname + location.search;
-  let latest: unknown = null;
+  let latest: SharedRun | string | null = null;
+  const showLink = (run: SharedRun): void => {
+    latest = run;
+    // The link encoder is loaded lazily. A run that is too large for a link keeps the plain address.
+    import('../../scenario/links/link.ts').then(({ encodeLink }) => {
+      const encoded = encodeLink(run);
+      if (encoded.ok && latest === run) history.replaceState(history.state, '', encoded.link);
+    }, reportError);
+  };
   return {
     runId: runIdOf(history.state),
     clearLink: () => history.replaceState(history.state, '', withoutLink()),
-    rememberRun: (runId) => history.replaceState({ runId }, ''),
+    rememberRun: (runId) => history.replaceState({ runId: runId ?? runIdOf(history.state) }, ''),
+    fillAddress: (run) => (latest === null && location.hash === '' ? showLink(run) : undefined),
     pushAddress(target) {
       latest = target;
-      history.pushState(null, '', typeof target === 'string' ? target : withoutLink());
-      if (typeof target === 'string') return;
-      // The link encoder is loaded lazily. A run that is too large for a link keeps the plain address.
-      import('../../scenario/links/link.ts').then(({ encodeLink }) => {
-        const encoded = encodeLink(target);
-        if (encoded.ok && latest === target) history.replaceState(history.state, '', encoded.link);
-      }, reportError);
+      history.pushState({ runId: null }, '', typeof target === 'string' ? target : withoutLink());
+      if (typeof target !== 'string') showLink(target);
     },
   };
 }
@@ -37,6 +42,6 @@ export function browserAddress({ history, location }: Window): Address {
 /** Reloads the page when the user goes back or forward to another run, or pastes a link into the address bar. */
 export function reloadOnNavigation(window: Window): void {
   window.addEventListener('popstate', ({ state }) => {
-    if (runIdOf(state) !== null || window.location.hash.startsWith('#/')) window.location.reload();
+    if (state !== null || window.location.hash.startsWith('#/')) window.location.reload();
   });
 }

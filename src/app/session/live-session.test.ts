@@ -20,7 +20,7 @@ const STATUS = {
 } as const;
 
 /** The page opened at an address, with a run Worker that only listens. */
-function openedAt(hash: string) {
+function openedAt(hash: string, runId: number | null = null) {
   const told: (readonly [string, unknown])[] = [];
   const asked: ToRunWorker[] = [];
   const workers: Worker[] = [];
@@ -43,6 +43,10 @@ function openedAt(hash: string) {
     link: hash === '' ? null : decodeLink(hash),
     loadScenarios: () => Promise.resolve(builtInScenarios),
     clearLink: () => told.push(['forgotLink', null]),
+    runId,
+    pushAddress: () => undefined,
+    fillAddress: () => undefined,
+    rememberRun: () => undefined,
     takeWorkers,
     frames: { request: (callback) => frames.push(callback), cancel: () => undefined },
   });
@@ -58,7 +62,15 @@ function openedAt(hash: string) {
   session.open(listener);
   const say = (message: FromRunWorker): void => void workers.at(-1)?.onmessage?.({ data: message } as MessageEvent);
   const open = (): void =>
-    say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, skipped: [] });
+    say({
+      type: 'opened',
+      status: STATUS,
+      traceHash: '1111111111111111',
+      runId: 7,
+      origin: { scenario: firstLook, seed: 1 },
+      viewedUs: null,
+      skipped: [],
+    });
   return { session, told, asked, workers, views, frames, say, open };
 }
 
@@ -69,12 +81,17 @@ describe('a link in the URL', () => {
       type: 'open',
       choice: { kind: 'given', momentUs: 9_000_000, commands: [{ atUs: 8_000_000 }] },
     });
-    expect(page.told).toEqual([
-      ['forgotLink', null],
-      ['linkUiState', { language: 'ko', selected: { kind: 'machine', host: 'b1' } }],
-    ]);
+    expect(page.told).toEqual([['linkUiState', { language: 'ko', selected: { kind: 'machine', host: 'b1' } }]]);
     const skipped = [{ atUs: 8_000_000, command: { type: 'killProcess', machine: 'b9' } as const }];
-    page.say({ type: 'opened', status: STATUS, traceHash: '1111111111111111', resumed: false, skipped });
+    page.say({
+      type: 'opened',
+      status: STATUS,
+      traceHash: '1111111111111111',
+      runId: 7,
+      origin: { scenario: firstLook, seed: 1 },
+      viewedUs: null,
+      skipped,
+    });
     expect(page.told.at(-1)).toEqual([
       'opened',
       { expectedHash: '00ff00ff12345678', actualHash: '1111111111111111', otherEngine: true, branch: null, skipped },
@@ -98,6 +115,14 @@ describe('a link in the URL', () => {
       page.say({ type: 'failed', failure });
       expect(page.told.at(-1)).toEqual(['failed', failure]);
     }
+  });
+
+  test('resumes the stored run of the history entry instead of opening the link again', () => {
+    const page = openedAt('#/1/kill-the-leader?t=9s', 7);
+    expect(page.asked[0]).toMatchObject({
+      choice: { kind: 'resume', runId: 7, otherwise: { scenario: { name: 'kill-the-leader' } } },
+    });
+    expect(page.told).toEqual([]);
   });
 
   test('reports an invalid link with its position and opens the fallback run', () => {

@@ -6,7 +6,7 @@ import { OPENING_TIME_US } from '../../scenario/built-in/opening-time.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { DecodedLink, SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
 import { toRunRequest } from '../../runtime/api/run-request.ts';
-import type { RunRequest, RunChoice, RunStatus } from '../../runtime/api/messages.ts';
+import type { RunRequest, RunChoice, RunStatus, FromRunWorker } from '../../runtime/api/messages.ts';
 import type { PageWorkers, RunWorkers } from './page-workers.ts';
 import { runChannel, type RunChannel, type RunChannelOptions } from './run-channel.ts';
 import { liveTime, type LiveTime } from './live-time.ts';
@@ -34,12 +34,14 @@ export interface BrowserEnvironment {
   readonly loadScenarios: () => Promise<readonly Scenario[]>;
   /** The stored run that this entry of the browser's history showed before a reload or Back, if any. */
   readonly runId: RunId | null;
-  /** Removes an invalid link from the URL. */
+  /** Removes the link from the URL. */
   clearLink(): void;
   /** Adds an entry for a new run to the browser's history, with the given link or else a link to the run. */
   pushAddress(target: SharedRun | string): void;
   /** Records in the current history entry which stored run it shows. */
-  rememberRun(runId: RunId): void;
+  rememberRun(runId: RunId | null): void;
+  /** Puts a link to the run into the URL if the page was opened without one. */
+  fillAddress(run: SharedRun): void;
   readonly takeWorkers: PageWorkers['take'];
   readonly frames: FrameSource;
 }
@@ -94,9 +96,12 @@ export function liveSession(environment: BrowserEnvironment): Session {
     switch (message.type) {
       case 'opened':
         isOpen = true;
-        if (message.runId !== null) environment.rememberRun(message.runId);
+        showInAddress(environment, message);
         listener?.opened(toSessionStatus(message.status), verifyLink(linked, message.traceHash, message.skipped));
+        if (message.viewedUs !== null) time.timeTravel.seekTo(message.viewedUs);
         return catalog.fill();
+      case 'story':
+        return listener?.story(message.story);
       case 'status':
         return listener?.status(toSessionStatus(message.status));
       case 'branches':
@@ -122,7 +127,13 @@ export function liveSession(environment: BrowserEnvironment): Session {
     const workers = workersFor(environment, post);
     if (workers === null) return worker.refuse();
     view.open(workers.view);
-    worker.open(workers.run, { type: 'open', choice: run, historyPort: workers.conductor, inMemory });
+    worker.open(workers.run, {
+      type: 'open',
+      choice: run,
+      historyPort: workers.conductor,
+      inMemory,
+      isEmbedded: !environment.persistsRuns,
+    });
     time.timeTravel.forget();
     frames.wake();
   };
@@ -153,10 +164,11 @@ export function liveSession(environment: BrowserEnvironment): Session {
         .take(wanted.name, ownScenario, (scenario) => begin(scenarioRequest(wanted, scenario)))
         .catch((error: unknown) => failed('page', String(error)));
     },
-    openRun: (run, link) => begin(toRunRequest(run), link),
+    openRun: (run, link) => begin({ ...toRunRequest(run), isUserMade: link === undefined }, link),
     reopenRun: ({ id, run }) => {
       environment.pushAddress(run);
-      start({ kind: 'resume', runId: id, otherwise: toRunRequest(run) }, null);
+      environment.rememberRun(id);
+      start({ kind: 'resume', runId: id, startsPaused: true, otherwise: toRunRequest(run) }, null);
     },
     recentRuns: worker.recentRuns,
     continueInMemory: () =>
@@ -166,6 +178,25 @@ export function liveSession(environment: BrowserEnvironment): Session {
       post({ type: 'close' });
     },
   };
+}
+
+/** Records the opened run in the address. The default cluster keeps the plain address. */
+function showInAddress(
+  environment: BrowserEnvironment,
+  { runId, origin }: Extract<FromRunWorker, { type: 'opened' }>,
+): void {
+  environment.rememberRun(runId);
+  if (origin.scenario.name === defaultCluster.name) return;
+  environment.fillAddress({
+    ...origin,
+    script: 'played',
+    commands: [],
+    momentUs: OPENING_TIME_US,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  });
 }
 
 function reportLink(listener: SessionListener, rejection: LinkError | null, metadata: LinkMetadata | null): void {
@@ -258,5 +289,8 @@ function choiceOf(environment: BrowserEnvironment): {
   if (link === null) return { choice: otherwise, rejection: null, metadata: null };
   if (!link.ok)
     return { choice: otherwise, rejection: { position: link.position, reason: link.reason }, metadata: null };
-  return { choice: { kind: 'given', ...toRunRequest(link.run) }, rejection: null, metadata: link.run };
+  const request = toRunRequest(link.run);
+  // A link with a title or note opens paused, so that there is time to read it.
+  const startsPaused = request.startsPaused === true || request.intro !== undefined;
+  return { choice: { kind: 'given', ...request, startsPaused }, rejection: null, metadata: link.run };
 }

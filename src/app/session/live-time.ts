@@ -33,6 +33,7 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
   let lastFrameMs: number | null = null;
   const timeTravel = new TimeTravelController({
     showTime,
+    viewed: (atUs) => post({ type: 'viewed', atUs }),
     hold: () => post({ type: 'hold' }),
     release: (resumePlayback) => post({ type: 'release', resumePlayback }),
     runTo: (atUs) => post({ type: 'runTo', atUs }),

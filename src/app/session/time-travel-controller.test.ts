@@ -19,6 +19,7 @@ function scene(): Scene {
   const [looks, machines, told]: [SeekTarget[], string[], TimeStatus[]] = [[], [], []];
   const time = new TimeTravelController({
     showTime: (at) => looks.push(at),
+    viewed: () => undefined,
     hold: () => machines.push('hold'),
     release: (resumePlayback) => machines.push(resumePlayback ? 'play on' : 'stand'),
     runTo: (atUs) => machines.push(`run to ${atUs}`),

@@ -6,6 +6,8 @@ import { INITIAL_TIME_STATUS, type BranchId, type TimeStatus } from '../../runti
 export interface TimeTravelControllerOptions {
   /** Asks the history Worker to show the cluster at another time. */
   readonly showTime: (at: SeekTarget) => void;
+  /** Reports the past time that is now displayed, or null at the head. */
+  readonly viewed: (atUs: InstantUs | null) => void;
   /** Suspends the machines at the head. */
   readonly hold: () => void;
   /** Releases the machines, optionally restoring the previous playback state. */
@@ -99,7 +101,7 @@ export class TimeTravelController {
 
   looked({ atUs, atHead, headUs, hash, kept: retained }: SeekResult): void {
     this.asked = false;
-    this.past = atHead ? null : { atUs, hash };
+    this.setPast(atHead ? null : { atUs, hash });
     if (!this.isInPast()) return;
     // A replay queues a new seek on every frame.
     if (atHead && this.status.standing === 'replaying') this.seekTargets = [];
@@ -121,7 +123,7 @@ export class TimeTravelController {
   }
 
   travelled(arrived: boolean): void {
-    if (arrived) this.past = null;
+    if (arrived) this.setPast(null);
     this.tell({ standing: arrived ? 'live' : this.leftFrom });
   }
 
@@ -143,6 +145,11 @@ export class TimeTravelController {
     if (this.status === INITIAL_TIME_STATUS) return;
     this.status = INITIAL_TIME_STATUS;
     this.options.tell(this.status);
+  }
+
+  private setPast(past: PastPosition | null): void {
+    if (past?.atUs !== this.past?.atUs) this.options.viewed(past?.atUs ?? null);
+    this.past = past;
   }
 
   private tell(change: Partial<TimeStatus>): void {

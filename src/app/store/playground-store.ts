@@ -10,7 +10,13 @@ import { EMPTY_VIEW, type EventView, type View, type ViewDelta } from '../../pro
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesView } from '../../projection/znodes/znodes-state.ts';
 import type { ResolvedTarget } from '../../lessons/target.ts';
-import type { LinkVerification, LinkError, SessionFailure, SessionStatus } from '../../runtime/api/session.ts';
+import type {
+  LinkVerification,
+  LinkError,
+  SessionFailure,
+  SessionStatus,
+  RunStory,
+} from '../../runtime/api/session.ts';
 import type { Selected, PanelTab, MainView, ShownClient } from '../../scenario/links/view-state.ts';
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
@@ -55,6 +61,8 @@ export interface PlaygroundState {
   readonly failure: SessionFailure | null;
   /** The result of verifying the opened link, if any. */
   readonly linkVerification: LinkVerification | null;
+  /** The title, note and captions of the run, or null until it is open. */
+  readonly story: RunStory | null;
   /** True from parsing the URL's link until its run is open. */
   readonly isOpeningLink: boolean;
   /** The link's parse error, until the user dismisses it. */
@@ -292,6 +300,7 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     status: null,
     failure: null,
     linkVerification: null,
+    story: null,
     isOpeningLink: false,
     linkError: null,
     preferences,
@@ -323,6 +332,7 @@ export function resetView(store: PlaygroundStore): void {
     lastEventBeforeCommand: null,
     failure: null,
     linkVerification: null,
+    story: null,
     isOpeningLink: false,
     uiState: { ...INITIAL_UI_STATE, ...uiStateAcrossRuns(state.uiState) },
   }));

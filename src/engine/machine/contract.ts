@@ -337,7 +337,7 @@ export type MachineCommand =
   | { readonly type: 'pause' }
   | { readonly type: 'resume' }
   /**
-   * With `exactDevice`, exactly that device version survives, as on a page reload. With null, the surviving data is
+   * With `exactDevice`, exactly that device version survives, as `siteReload` requests. With null, the surviving data is
    * random and pages may be torn.
    */
   | { readonly type: 'powerOff'; readonly exactDevice: number | null; readonly torn: boolean }

@@ -21,7 +21,7 @@ export interface PowerLoss {
 }
 
 /**
- * Selects the data that survives a power cut. `exactDevice` keeps exactly that device version, as on a page reload.
+ * Selects the data that survives a power cut. `exactDevice` keeps exactly that device version, as `siteReload` requests.
  * `torn` interrupts write-back in the middle of a page of each dirty file. With neither, the outcome is random and may
  * include torn pages.
  */

@@ -13,9 +13,19 @@ export interface Scenario {
   readonly commands: readonly TimedCommand[];
   /** Lesson text by language, shown with the run. */
   readonly text?: Readonly<Record<'en' | 'ko', string>>;
+  /** The story of the run in time order. It holds only for the scenario's own seed and commands. */
+  readonly captions?: readonly Caption[];
   readonly claims: readonly Claim[];
   /** The default duration for the `run` command. */
   readonly untilMs: number;
+}
+
+/** A text that is shown from its time until the next caption's. */
+export interface Caption {
+  readonly atMs: number;
+  readonly text: Readonly<Record<'en' | 'ko', string>>;
+  /** Whether playback pauses at this time. */
+  readonly pauses?: boolean;
 }
 
 export interface TimedCommand {

@@ -10,8 +10,8 @@ import type { FileContent, FilesView, FilesWatch } from '../../projection/disk/f
 import type { MetricsDelta } from '../../projection/metrics/metrics-view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesDelta } from '../../projection/znodes/znodes-view.ts';
-import type { SessionFailure, SessionStatus, Speed } from './session.ts';
-import type { SharedBranch, SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
+import type { SessionFailure, SessionStatus, Speed, RunStory } from './session.ts';
+import type { SharedBranch, SharedCommand, SharedRun, RunIntro } from '../../scenario/links/shared-run.ts';
 import type { EventView, ListDelta, MessagesWatch, ViewDelta } from '../../projection/view.ts';
 import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
 import type { BranchId, ComparedDelta, CheckpointStats, TimeStatus } from './time.ts';
@@ -22,7 +22,7 @@ import type { FocusView } from '../../projection/focus/focus-view.ts';
 /** Selects the run to open: the persisted run of an earlier page if there is one, or a requested run. */
 export type RunChoice =
   /** Opens the stored run with that id, or without an id the one that was opened last. */
-  | { readonly kind: 'resume'; readonly runId?: RunId; readonly otherwise: RunRequest }
+  | { readonly kind: 'resume'; readonly runId?: RunId; readonly startsPaused?: boolean; readonly otherwise: RunRequest }
   | ({ readonly kind: 'given' } & RunRequest);
 
 export interface RunRequest {
@@ -37,6 +37,9 @@ export interface RunRequest {
   readonly branch: SharedBranch | null;
   /** Opens the run paused. */
   readonly startsPaused?: boolean;
+  readonly intro?: RunIntro;
+  /** Whether the user created or imported the cluster. Such a run is never evicted from storage. */
+  readonly isUserMade?: boolean;
 }
 
 /**
@@ -53,6 +56,8 @@ export type ToRunWorker =
       /** The conductor's end of its channel to the history Worker. */
       readonly historyPort: MessagePort;
       readonly inMemory: boolean;
+      /** An embedded page shows no captions, so playback does not pause at them. */
+      readonly isEmbedded?: boolean;
     }
   | { readonly type: 'historyDied'; readonly message: string }
   | { readonly type: 'frame'; readonly wallMs: number }
@@ -81,6 +86,8 @@ export type ToRunWorker =
   /** Shows the given branch beside the open one. Null ends the comparison. */
   | { readonly type: 'compare'; readonly id: BranchId | null }
   | { readonly type: 'recentRuns'; readonly request: number; readonly action: RecentRunsAction }
+  /** Reports the past time that the page displays, or null at the head, so that a reload returns to it. */
+  | { readonly type: 'viewed'; readonly atUs: InstantUs | null }
   | { readonly type: 'undo' }
   | { readonly type: 'redo' }
   | { readonly type: 'close' };
@@ -92,10 +99,15 @@ export type FromRunWorker =
       readonly traceHash: string;
       /** The id under which the run is stored, or null if it is not. */
       readonly runId: RunId | null;
+      /** The request that the run was first opened with, without its commands. */
+      readonly origin: Pick<RunRequest, 'scenario' | 'seed' | 'intro'>;
+      /** The past time to display, if the previous page displayed one. */
+      readonly viewedUs: InstantUs | null;
       readonly skipped: readonly SharedCommand[];
     }
   | { readonly type: 'status'; readonly status: RunStatus }
   | { readonly type: 'branches'; readonly status: BranchesStatus }
+  | { readonly type: 'story'; readonly story: RunStory }
   /** The target time of a `runTo` has already passed. */
   | { readonly type: 'ranPast'; readonly atUs: InstantUs }
   /** A branch switch has finished, or was abandoned. */

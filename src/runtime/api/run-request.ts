@@ -15,6 +15,7 @@ export function toRunRequest({
   traceHash,
   branch,
   startsPaused = false,
+  intro,
 }: SharedRun): RunRequest {
   return {
     scenario,
@@ -25,5 +26,6 @@ export function toRunRequest({
     traceHash,
     branch,
     startsPaused,
+    ...(intro === undefined ? {} : { intro }),
   };
 }

@@ -11,9 +11,16 @@ import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesDelta } from '../../projection/znodes/znodes-view.ts';
 import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
 import type { TimeListener, TimeTravel } from './time.ts';
-import type { SharedBranch, SharedCommand, SharedUiState, SharedRun } from '../../scenario/links/shared-run.ts';
+import type {
+  SharedBranch,
+  SharedCommand,
+  SharedUiState,
+  SharedRun,
+  RunIntro,
+} from '../../scenario/links/shared-run.ts';
 import type { RecentRun, RecentRunsAction } from './recent-runs.ts';
 import type { FocusView } from '../../projection/focus/focus-view.ts';
+import type { Caption } from '../../engine/world/scenario.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
@@ -62,13 +69,13 @@ export interface Session extends TimeTravel {
   requestExplanation(question: WhyQuestion): Promise<WhyAnswer | null>;
   /** Starts a new run of a built-in scenario. The other fields of the choice override the scenario's settings. */
   openScenario(choice: ScenarioChoice): void;
-  /** Starts a run that was loaded from a file or imported from the output of Kafka's tools. */
+  /** Starts a lesson's run with the lesson's `link` as the address, or else a run that the user created or imported. */
   openRun(run: SharedRun, link?: string): void;
-  /** Opens a stored run with all its branches. */
+  /** Opens a stored run paused, with all its branches. */
   reopenRun(recent: RecentRun): void;
   /** Lists, renames or deletes stored runs, and returns the list. Returns null if the storage is unavailable. */
   recentRuns(action: RecentRunsAction): Promise<readonly RecentRun[] | null>;
-  /** Removes a rejected link from the URL, so that a reload does not open it again. */
+  /** Removes the link from the URL, because it was rejected or its lesson was closed. */
   clearLink(): void;
   /** Continues the run in memory after a storage failure. */
   continueInMemory(): void;
@@ -116,6 +123,8 @@ export interface SessionListener extends TimeListener {
   opened(status: SessionStatus, moment: LinkVerification | null): void;
   /** Reports the UI state that the link in the URL selects. */
   linkUiState(look: SharedUiState): void;
+  /** Reports the run's title, note and captions when it opens, and again after each command or branch switch. */
+  story(story: RunStory): void;
   view(delta: ViewDelta): void;
   /** Reports the open branch's message count per fixed time bucket. It is called before each view. */
   sent(counts: ListDelta<number>): void;
@@ -142,6 +151,13 @@ export interface SessionListener extends TimeListener {
    * Reports that the link in the URL is invalid. The session opens the run that it would have opened without a link.
    */
   linkRejected(rejection: LinkError): void;
+}
+
+/** The text that is shown above the stage. */
+export interface RunStory {
+  readonly intro: RunIntro | null;
+  /** The scenario's captions that are true of the open branch. */
+  readonly captions: readonly Caption[];
 }
 
 /** Describes why a link could not be parsed. */

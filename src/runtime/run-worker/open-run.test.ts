@@ -1,104 +1,12 @@
 import 'fake-indexeddb/auto';
-import { IDBFactory } from 'fake-indexeddb';
-import { beforeEach, expect, test, vi } from 'vitest';
-import { codecsFor } from '../compression/load-codecs.ts';
-import { codecs } from '../compression/loaded-codecs.ts';
+import { expect, test, vi } from 'vitest';
 import { hashOf, newPlayer, playUntil } from '../in-process/player.ts';
-import { StorageError } from '../storage/contract.ts';
-import { serveHistory } from '../workers/history.ts';
-import { loadPrograms } from '../workers/load-programs.ts';
-import { serveMachine } from '../workers/machine-host.ts';
-import type { FromHistory, FromMachine, ToHistory, ToMachine } from '../workers/messages.ts';
-import { openDevice } from '../workers/open-device.ts';
-import { portPair } from '../workers/test-ports.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
-import type { SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
-import { historyPort } from './history-port.ts';
-import type { FromRunWorker, RunRequest, RunChoice, ToRunWorker } from '../api/messages.ts';
-import { serveRun } from './serve-run.ts';
-import { spawnMachine } from './spawn-workers.ts';
+import { stubBrowserStorage, opened, linkWith, RELOAD, MOMENT_US, killOf, given } from './open-run.test-support.ts';
 
 vi.mock('./spawn-workers.ts');
 vi.mock('./history-port.ts');
-vi.stubGlobal('navigator', {
-  locks: { request: (_name: string, _options: unknown, held: () => Promise<void>) => held() },
-});
-beforeEach(() => void vi.stubGlobal('indexedDB', new IDBFactory()));
-
-const MOMENT_US = 40_000_000;
-const given: RunRequest = {
-  scenario: firstLook,
-  seed: 1,
-  script: 'replaced',
-  commands: [],
-  momentUs: MOMENT_US,
-  traceHash: null,
-  branch: null,
-};
-const killOf = (machine: string, atUs: number): SharedCommand => ({ atUs, command: { type: 'killProcess', machine } });
-const linkWith = (...commands: SharedCommand[]): RunChoice => ({ kind: 'given', ...given, commands });
-const RELOAD: RunChoice = { kind: 'resume', otherwise: given };
-
-/**
- * Opens a run with all Workers in this thread. Machines selected by `slow` boot only when released, optionally with
- * `full` storage.
- */
-async function opened(choice: RunChoice, slow: (host: string) => boolean = () => true) {
-  let letBoot: (storage?: 'full') => void = () => undefined;
-  const booting = new Promise<'full' | undefined>((resolve) => (letBoot = resolve));
-  const booted: string[] = [];
-  vi.mocked(spawnMachine).mockImplementation((host) => {
-    const [port, end] = portPair<ToMachine, FromMachine>();
-    serveMachine(end, {
-      openDevice: async (boot) => {
-        if (slow(host) && (await booting) === 'full' && boot.storage.kind !== 'memory')
-          throw new StorageError({ kind: 'quota', message: 'no room' });
-        return openDevice(boot).finally(() => booted.push(host));
-      },
-      codecsFor,
-      programsOf: loadPrograms,
-    });
-    return port;
-  });
-  const [history, historyEnd] = portPair<ToHistory, FromHistory>();
-  serveHistory(
-    historyEnd,
-    { opened: () => undefined, traced: () => undefined, advanced: () => undefined, failed: () => undefined },
-    codecs,
-  );
-  vi.mocked(historyPort).mockReturnValue({ over: () => history, died: () => undefined });
-  const [page, worker] = portPair<ToRunWorker, FromRunWorker>();
-  const told: FromRunWorker[] = [];
-  page.onMessage((message) => told.push(message));
-  serveRun(worker);
-  const unused = new MessageChannel().port1;
-  page.post({ type: 'open', choice, historyPort: unused, inMemory: false }, [unused]);
-  const heard = (is: (message: FromRunWorker) => boolean): Promise<FromRunWorker> =>
-    vi.waitUntil(() => told.findLast(is), 20_000);
-  await heard(({ type }) => type === 'opened');
-  let [wallMs, request] = [-100, 0];
-  return {
-    page,
-    told,
-    heard,
-    booted,
-    letBoot,
-    /** Sends frames 100 ms apart. The first advances no time. */
-    frames: async (count: number): Promise<void> => {
-      for (let frame = 0; frame < count; frame++) {
-        page.post({ type: 'frame', wallMs: (wallMs += 100) });
-        await new Promise((resolve) => setTimeout(resolve));
-      }
-    },
-    workersReady: () =>
-      heard((message) => message.type === 'failed' || (message.type === 'status' && message.status.host === 'workers')),
-    shared: async (past: { atUs: number; hash: string } | null = null): Promise<SharedRun | null> => {
-      page.post({ type: 'share', request: ++request, past });
-      const answer = await heard((message) => message.type === 'shared' && message.request === request);
-      return answer.type === 'shared' ? answer.run : null;
-    },
-  };
-}
+stubBrowserStorage();
 
 test('resumes at the opening time if reloaded before any disk is written', async () => {
   await opened(linkWith());
@@ -115,10 +23,7 @@ test('keeps the state of a machine whose disk was not written before a reload', 
   const untilUs = MOMENT_US + 5_000_000;
   again.page.post({ type: 'runTo', atUs: untilUs });
   while (((await again.shared())?.momentUs ?? untilUs) < untilUs) await again.frames(1);
-  const player = newPlayer(
-    { ...firstLook, commands: [{ atMs: MOMENT_US / 1000, command: { type: 'siteReload', flushSequences: {} } }] },
-    { seed: 1 },
-  );
+  const player = newPlayer(firstLook, { seed: 1 });
   playUntil(player, untilUs / 1000);
   expect(await again.shared()).toMatchObject({ momentUs: untilUs, traceHash: hashOf(player) });
 });
@@ -166,4 +71,55 @@ test('does not report reduced speed while machines boot', async () => {
   const run = await opened(linkWith(killOf('b1', MOMENT_US + 150_000)));
   await run.frames(20);
   expect(run.told.filter((message) => message.type === 'status' && message.status.reachedSpeed !== null)).toEqual([]);
+});
+
+test('resumes a paused run with the same time, commands and trace hash, and stays paused', async () => {
+  const first = await opened(linkWith(killOf('b1', 30_000_000)), () => false);
+  await first.workersReady();
+  await first.frames(5);
+  first.page.post({ type: 'pause' });
+  const before = await first.shared();
+  await first.recentRuns();
+  const again = await opened(RELOAD, () => false);
+  expect(again.told[0]).toMatchObject({ type: 'opened', status: { playing: false }, viewedUs: null });
+  expect(before?.momentUs).toBeGreaterThan(MOMENT_US);
+  expect(await again.shared()).toEqual(before);
+});
+
+test('resumes a playing run playing, unless it is reopened from the recent runs', async () => {
+  await opened(linkWith());
+  expect((await opened(RELOAD)).told[0]).toMatchObject({ status: { playing: true } });
+  expect((await opened({ kind: 'resume', otherwise: given, startsPaused: true })).told[0]).toMatchObject({
+    status: { playing: false },
+  });
+});
+
+test('reports the past time that was displayed before a reload', async () => {
+  const first = await opened(linkWith());
+  first.page.post({ type: 'hold' });
+  first.page.post({ type: 'viewed', atUs: 25_000_000 });
+  await first.recentRuns();
+  expect((await opened(RELOAD)).told[0]).toMatchObject({ status: { playing: false }, viewedUs: 25_000_000 });
+});
+
+test('boots every machine from its stored disk after a power cut of the whole cluster', async () => {
+  const run = await opened(linkWith(), () => false);
+  await run.workersReady();
+  const hosts = run.booted.toSorted();
+  run.page.post({ type: 'command', request: 1, command: { type: 'siteReload', flushSequences: {} }, pastUs: null });
+  await run.heard(({ type }) => type === 'commandDone');
+  while (run.bootedFromDisk.length < hosts.length && !run.told.some(({ type }) => type === 'failed'))
+    await run.frames(1);
+  expect(run.bootedFromDisk.toSorted()).toEqual(hosts);
+});
+
+test('pauses exactly at a caption that asks for it, and continues on Play', async () => {
+  const captions = [{ atMs: MOMENT_US / 1000 + 150, text: { en: 'Look.', ko: '보세요.' }, pauses: true }];
+  const run = await opened({ kind: 'given', ...given, scenario: { ...firstLook, captions } }, () => false);
+  await run.workersReady();
+  while (!run.told.some((message) => message.type === 'status' && !message.status.playing)) await run.frames(1);
+  expect(await run.shared()).toMatchObject({ momentUs: MOMENT_US + 150_000 });
+  run.page.post({ type: 'play' });
+  await run.frames(3);
+  expect((await run.shared())?.momentUs).toBeGreaterThan(MOMENT_US + 150_000);
 });

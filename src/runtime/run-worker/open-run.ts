@@ -33,6 +33,7 @@ export interface Opened {
   readonly live: LiveRun;
   readonly hash: string;
   readonly startsPaused: boolean;
+  readonly viewedUs: InstantUs | null;
   /** Commands that were rejected during the replay. */
   readonly skipped: readonly SharedCommand[];
   /** Resolves when every machine runs in its Worker; until then time does not advance. */
@@ -67,7 +68,7 @@ export async function openRun(
   });
   const branches = new Branches(plan.branches, plan.open.branch, plan.script);
   const live: LiveRun = { conductor, request: plan.request, branches, openingUs: plan.atUs, persistence };
-  // The run is open halfway through its boot: once it is replayed and written down, and before the machines start.
+  // The run counts as open once it is replayed and stored, before the machines start.
   const halfway = withResolvers<OpenedRun>();
   const prepare = async (replayed: OpenedRun): Promise<void> => {
     await journalReplay(persistence, plan, replayed);
@@ -82,6 +83,7 @@ export async function openRun(
     live,
     hash: replayed.hash,
     startsPaused: plan.startsPaused,
+    viewedUs: plan.viewedUs,
     skipped: withoutIssued(plan.commands, replayed.commands),
     workersReady,
   };
@@ -112,7 +114,7 @@ async function bootRun(
 
 async function journalReplay(persistence: RunPersistence, plan: Plan, replayed: OpenedRun): Promise<void> {
   await persistence.journal.appendCommands(replayed.commands.slice(plan.journalled));
-  await persistence.savePosition(plan.atUs, plan.startsPaused);
+  await persistence.savePosition(plan.atUs, { isPaused: plan.startsPaused, viewedUs: plan.viewedUs });
   await persistence.arrived();
 }
 

@@ -11,7 +11,14 @@ import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import type { BranchState } from './branches.ts';
 import type { RunRequest, RunChoice } from '../api/messages.ts';
 import { commandsOf, commandsUpToOpening, scriptOf, pendingCommands } from '../api/script.ts';
-import { loadRecentRuns, openBranchOf, storedScript, headOf, evictUnchangedRuns } from './recent-runs.ts';
+import {
+  loadRecentRuns,
+  openBranchOf,
+  storedScript,
+  headOf,
+  evictUnchangedRuns,
+  loadIntactRun,
+} from './recent-runs.ts';
 
 /** The initial state of a run, either resumed from storage or taken from a request. */
 export interface Plan {
@@ -29,24 +36,35 @@ export interface Plan {
   /** The number of commands that are already in the journal. */
   readonly journalled: number;
   readonly startsPaused: boolean;
+  /** The past time that the previous page displayed, if any. */
+  readonly viewedUs: InstantUs | null;
   /** Whether another engine version stored the run, so that it may replay differently. */
   readonly isFromOtherEngine: boolean;
 }
 
-/** Plans a run. A stored run is replayed to its latest time, exactly as a link is, so a reload has no effect on the cluster. */
+/** Plans a run. A stored run is replayed to its latest time like a link, so a reload has no effect on the cluster. */
 export async function planOf(choice: RunChoice, store: RunsStore | null): Promise<Plan> {
   if (choice.kind === 'given') return planOfRequest(choice);
   if (store === null) return planOfRequest(choice.otherwise);
   const stored =
-    choice.runId === undefined ? ((await loadRecentRuns(store))[0] ?? null) : await store.loadRun(choice.runId);
+    choice.runId === undefined ? ((await loadRecentRuns(store))[0] ?? null) : await loadIntactRun(store, choice.runId);
   if (stored === null) return planOfRequest(choice.otherwise);
-  const { id, scenario, seed, engineVersion } = stored.run;
+  const { id, scenario, seed, engineVersion, intro } = stored.run;
   await store.updateRun(id, { openedAtMs: Date.now(), engineVersion: ENGINE_VERSION });
   const branch = openBranchOf(stored);
   const script = storedScript(stored);
   const atUs = headOf(branch);
   return {
-    request: { scenario, seed, script: 'played', commands: [], momentUs: atUs, traceHash: null, branch: null },
+    request: {
+      scenario,
+      seed,
+      script: 'played',
+      commands: [],
+      momentUs: atUs,
+      traceHash: null,
+      branch: null,
+      ...(intro === undefined ? {} : { intro }),
+    },
     script,
     atUs,
     runId: id,
@@ -55,7 +73,8 @@ export async function planOf(choice: RunChoice, store: RunsStore | null): Promis
     // The machines get new disks, because the Workers of the previous page may still have the old ones open.
     open: { branch: branch.branch, disks: stored.open.disks + 1 },
     branches: stored.branches.map((each) => restoreBranch(each, script, headOf(each))),
-    startsPaused: branch.mark?.isPaused === true,
+    startsPaused: choice.startsPaused === true || branch.mark?.isPaused === true,
+    viewedUs: branch.mark?.viewedUs ?? null,
     isFromOtherEngine: engineVersion !== ENGINE_VERSION,
   };
 }
@@ -103,19 +122,22 @@ function planOfRequest(request: RunRequest): Plan {
     journalled: 0,
     // Lessons and links to an exact time open paused.
     startsPaused: request.traceHash !== null || request.startsPaused === true,
+    viewedUs: null,
     isFromOtherEngine: false,
   };
 }
 
 /** Stores a new run and returns its id. */
 export async function newRun(store: RunsStore, request: RunRequest): Promise<RunId> {
-  const { seed, scenario } = request;
+  const { seed, scenario, intro, isUserMade = false } = request;
   const { id } = await store.createRun({
     engineVersion: ENGINE_VERSION,
     seed,
     scenario,
     script: scriptOf(request),
     openedAtMs: Date.now(),
+    isUserMade,
+    ...(intro === undefined ? {} : { intro }),
   });
   await evictUnchangedRuns(store);
   return id;

@@ -30,6 +30,7 @@ export class RunPersistence {
   private readonly kept: PersistedRun;
   private branch: number;
   private disks: number;
+  private isClosed = false;
   /** Continues the run in memory from its current time. */
   private readonly moveToMemory: () => void;
 
@@ -84,16 +85,35 @@ export class RunPersistence {
   }
 
   /** Records the exact time and whether playback is paused, so that a reload restores both. */
-  savePosition(atUs: InstantUs, isPaused: boolean): Promise<void> {
+  savePosition(
+    atUs: InstantUs,
+    { isPaused, viewedUs }: { readonly isPaused: boolean; readonly viewedUs: InstantUs | null },
+  ): Promise<void> {
     return this.write((store, run) =>
-      store.putSyncPoint({ run, branch: this.branch }, { atUs, flushSequences: {}, isPaused }),
+      store.putSyncPoint(
+        { run, branch: this.branch },
+        { atUs, flushSequences: {}, isPaused, ...(viewedUs === null ? {} : { viewedUs }) },
+      ),
     );
   }
 
   /** Returns null if the runs are not stored, as in a second tab. */
   async recentRuns(action: RecentRunsAction): Promise<readonly RecentRun[] | null> {
     const { store, runId } = this.kept;
-    return store === null ? null : serveRecentRuns(store, runId, action);
+    if (store === null) return null;
+    try {
+      return await serveRecentRuns(store, runId, action);
+    } catch (error) {
+      if (!(error instanceof StorageError)) throw error;
+      this.toMemory(error.problem.kind);
+      return null;
+    }
+  }
+
+  /** Finishes the pending writes and releases the store for the next run. Later writes are ignored. */
+  async close(): Promise<void> {
+    this.isClosed = true;
+    await this.kept.store?.close();
   }
 
   get runId(): RunId | null {
@@ -113,7 +133,7 @@ export class RunPersistence {
   /** Performs a write, and falls back to memory on a storage error. */
   private async write(work: (store: RunsStore, run: BranchOfRun['run']) => Promise<void>): Promise<void> {
     const { store, runId } = this.kept;
-    if (store === null || runId === null || this.storage === 'memory') return;
+    if (store === null || runId === null || this.storage === 'memory' || this.isClosed) return;
     try {
       await work(store, runId);
     } catch (error) {

@@ -25,12 +25,14 @@ vi.mock('./open-run.ts', () => ({
     const persistence = {
       storage: 'memory',
       reason: null,
+      savePosition: () => Promise.resolve(),
       arrived: () => Promise.reject(new Error('no such branch is kept')),
     };
     return {
       live: { conductor, persistence, request: given, branches: new Branches(branches, 0, script), openingUs: null },
       hash: '',
-      resumed: false,
+      startsPaused: true,
+      viewedUs: null,
       skipped: [],
       workersReady: Promise.resolve(),
     };

@@ -7,10 +7,11 @@ import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { SessionFailure } from '../api/session.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { historyPort } from './history-port.ts';
-import type { FromRunWorker, RunStatus, ToRunWorker } from '../api/messages.ts';
+import type { FromRunWorker, RunStatus, ToRunWorker, RunRequest } from '../api/messages.ts';
 import { openRun, type LiveRun } from './open-run.ts';
 import { PlaybackClock } from './playback-clock.ts';
 import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './switch-branch.ts';
+import { captionPauseUs, captionsOf } from './captions.ts';
 
 const HORIZON_US = 120_000_000;
 const LINK_TIMEOUT_MS = 3000;
@@ -23,16 +24,21 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   /** Requests that arrived before the run was open. They are handled as soon as it is. */
   const early: CommandMessage[] = [];
   let earlyPlay: boolean | null = null;
+  let viewedUs: InstantUs | null = null;
+  let pausesAtCaptions = true;
   const history = historyPort();
   const postStatus = (): void => {
     if (live !== null) port.post({ type: 'status', status: statusOf({ run: live, pace }, host) });
   };
-  const savePosition = (): void => void live?.persistence.savePosition(live.conductor.nowUs, !pace.playing);
+  const savePosition = (): void =>
+    void live?.persistence.savePosition(live.conductor.nowUs, { isPaused: !pace.playing, viewedUs });
   const pace = new PlaybackClock({
     nowUs: () => live?.conductor.nowUs ?? 0,
     advance: async (toUs) => {
       if (live === null) return;
-      await advance(live, toUs);
+      const pauseUs = pace.playing && pausesAtCaptions ? captionPauseUs(live, live.conductor.nowUs, toUs) : null;
+      await advance(live, pauseUs ?? toUs);
+      if (pauseUs !== null) pace.play(false);
       // While the run plays, the conductor's sync points record the time.
       if (!pace.playing) savePosition();
     },
@@ -66,15 +72,19 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     });
     const { live: run, hash, startsPaused, skipped, workersReady } = opened;
     live = run;
+    viewedUs = opened.viewedUs;
+    pausesAtCaptions = message.isEmbedded !== true;
     pace.begin(earlyPlay ?? !startsPaused);
     port.post({
       type: 'opened',
       status: statusOf({ run, pace }, host),
       traceHash: hash,
       runId: run.persistence.runId,
+      origin: originOf(run),
+      viewedUs,
       skipped,
     });
-    port.post({ type: 'branches', status: run.branches.status() });
+    postBranches(port, run);
     // Queue them all at once, so that no time passes between them and no later command overtakes them.
     await Promise.all([workersReady, ...early.splice(0).map((command) => handleCommand(port, { run, pace }, command))]);
     host = 'workers';
@@ -97,6 +107,9 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
       case 'pause':
         if (live === null) earlyPlay = message.type === 'play';
         return pace.play(message.type === 'play');
+      case 'viewed':
+        viewedUs = message.atUs;
+        return savePosition();
       case 'hold':
         return pace.hold();
       case 'release':
@@ -104,7 +117,8 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
       case 'speed':
         return pace.setSpeed(message.speed);
       case 'close':
-        void (live?.conductor.close() ?? Promise.resolve()).then(() => port.post({ type: 'closed' }));
+        savePosition();
+        void closeRun(live).then(() => port.post({ type: 'closed' }));
         return;
       case 'command':
         if (live === null) return failureReported ? refuse(message) : void early.push(message);
@@ -142,6 +156,21 @@ function statusOf({ run: { persistence }, pace }: RunContext, host: RunStatus['h
   };
 }
 
+async function closeRun(run: LiveRun | null): Promise<void> {
+  await run?.conductor.close();
+  await run?.persistence.close();
+}
+
+function originOf({ request: { scenario, seed, intro } }: LiveRun): Pick<RunRequest, 'scenario' | 'seed' | 'intro'> {
+  return { scenario, seed, ...(intro === undefined ? {} : { intro }) };
+}
+
+/** Sends the branches and the story, which depends on the open branch's commands. */
+function postBranches(port: Port<FromRunWorker, ToRunWorker>, { branches, request }: LiveRun): void {
+  port.post({ type: 'branches', status: branches.status() });
+  port.post({ type: 'story', story: { intro: request.intro ?? null, captions: captionsOf(request, branches.open) } });
+}
+
 interface RunContext {
   readonly run: LiveRun;
   readonly pace: PlaybackClock;
@@ -150,7 +179,18 @@ interface RunContext {
 type OpenMessage = Exclude<
   ToRunWorker,
   {
-    type: 'open' | 'historyDied' | 'frame' | 'play' | 'pause' | 'hold' | 'release' | 'speed' | 'close' | 'command';
+    type:
+      | 'open'
+      | 'historyDied'
+      | 'frame'
+      | 'play'
+      | 'pause'
+      | 'viewed'
+      | 'hold'
+      | 'release'
+      | 'speed'
+      | 'close'
+      | 'command';
   }
 >;
 
@@ -188,10 +228,10 @@ async function serveOpen(
       return switchBranch(port, driven, { resumePlayback: false, go: () => redo(run) });
     case 'renameBranch':
       await renameBranch(run, message.id, message.name);
-      return port.post({ type: 'branches', status: run.branches.status() });
+      return postBranches(port, run);
     case 'deleteBranch':
       await deleteBranch(run, message.id);
-      return port.post({ type: 'branches', status: run.branches.status() });
+      return postBranches(port, run);
   }
 }
 
@@ -212,7 +252,7 @@ async function switchBranch(
     arrived = (await pace.travel(() => run.conductor.settled().then(go))).ok;
     if (arrived) pace.play(resumePlayback);
   } finally {
-    port.post({ type: 'branches', status: run.branches.status() });
+    postBranches(port, run);
     port.post({ type: 'travelled', arrived });
   }
 }
@@ -269,7 +309,7 @@ async function handleCommand(
   if (outcome.ok) run.branches.clearRedoStack();
   if (outcome.ok && pastUs !== null) pace.play(true);
   port.post({ type: 'commandDone', request, outcome });
-  port.post({ type: 'branches', status: run.branches.status() });
+  postBranches(port, run);
   if (pastUs !== null) port.post({ type: 'travelled', arrived: outcome.ok });
   if (outcome.ok) pace.nudgeIfPaused();
 }
@@ -302,18 +342,16 @@ async function issueToRun(run: LiveRun, command: Command): Promise<CommandDone['
 
 /** Returns a shareable run that opens at the given time and contains all issued and pending commands. */
 function runUpTo(run: LiveRun, momentUs: InstantUs, traceHash: string | null): SharedRun {
-  const { scenario, seed, branch } = run.request;
   const { open } = run.branches;
   const commands = [...open.commands.map(({ atUs, command }) => ({ atUs, command })), ...open.pending];
   return {
-    scenario,
-    seed,
+    ...originOf(run),
     script: 'replaced',
     commands,
     momentUs,
     engineVersion: ENGINE_VERSION,
     traceHash,
-    branch,
+    branch: run.request.branch,
     look: {},
   };
 }

@@ -16,7 +16,7 @@ import { onDiskCommand } from '../../engine/machine/disk-faults.ts';
 import { TestMachineDisk } from '../../engine/machine/disk.test-support.ts';
 import { describeImageDifference, openDiskWriter, writesOfTree, type SequencedChange } from './disk-writer.ts';
 import { deviceWritesOf } from './device-writes.ts';
-import { destroyDatabase, openIndexedDbDisk } from './indexed-db-disk.ts';
+import { openIndexedDbDisk } from './indexed-db-disk.ts';
 import { MemoryDisk } from './memory-disk.ts';
 
 /** A simulated device. Content that does not extend earlier content gets a new generation, as in the engine. */
@@ -225,21 +225,7 @@ describe("persisting a machine's device", () => {
   });
 });
 
-describe('resuming a persisted disk', () => {
-  test('treats a disk that is behind the journal as evicted', async () => {
-    const tree = appendToFile(emptyTree(), 'log', Uint8Array.of(1, 2));
-    const retained = await openDiskWriter(
-      { kind: 'indexeddb', database: 'left', fresh: true },
-      { files: tree, flushSequence: 7, atUs: 900 },
-    );
-    await retained.close();
-    expect(await readPersistedPosition('left', 5)).toEqual({ flushSequence: 7, atUs: 900, evicted: false });
-    await destroyDatabase('left');
-    expect(await readPersistedPosition('left', 5)).toEqual({ flushSequence: 5, atUs: 0, evicted: true });
-    // A disk that was never flushed does not count as evicted.
-    expect(await readPersistedPosition('never', 0)).toEqual({ flushSequence: 0, atUs: 0, evicted: false });
-  });
-
+describe('a persisted disk', () => {
   test('uses strict durability for fsync and relaxed durability for write-back', async () => {
     const asked: string[] = [];
     const { transaction } = IDBDatabase.prototype;

@@ -90,11 +90,11 @@ class IndexedDbRuns implements RunsStore {
     });
   }
 
-  loadRun(id: RunId): Promise<StoredRun | null> {
-    return this.serial.run(async () => {
+  async loadRun(id: RunId): Promise<StoredRun | null> {
+    const [row, branches, keys, issued, markKeys, marks] = await this.serial.run(() => {
       const transaction = this.database.transaction(STORES, 'readonly');
       const commandStore = transaction.objectStore('commands');
-      const [row, branches, keys, issued, markKeys, marks] = await Promise.all([
+      return Promise.all([
         transaction.objectStore('runs').get(id),
         transaction.objectStore('branches').getAll(startsWith(id)),
         commandStore.getAllKeys(startsWith(id)),
@@ -103,14 +103,15 @@ class IndexedDbRuns implements RunsStore {
         transaction.objectStore('marks').getAll(startsWith(id)),
         transaction.done,
       ]);
-      const commands = issued.map((one, i): CommandRow => ({ issued: one, branch: keys[i]?.[1] ?? 0 }));
-      if (row === undefined) return null;
-      const stored = branches.map(({ run: _run, ...branch }): StoredBranch => {
-        const mark = marks[markKeys.findIndex((key) => key[1] === branch.branch)] ?? null;
-        return { ...FIRST_BRANCH, ...branch, commands: commandsOf(branches, commands, branch.branch), mark };
-      });
-      return { run: recordOf(id, row), open: row.open ?? INITIAL_OPEN_BRANCH, branches: stored };
     });
+    // The rows are checked outside the queue, so that one corrupt run does not stop the storage of all others.
+    const commands = issued.map((one, i): CommandRow => ({ issued: one, branch: keys[i]?.[1] ?? 0 }));
+    if (row === undefined) return null;
+    const stored = branches.map(({ run: _run, ...branch }): StoredBranch => {
+      const mark = marks[markKeys.findIndex((key) => key[1] === branch.branch)] ?? null;
+      return { ...FIRST_BRANCH, ...branch, commands: commandsOf(branches, commands, branch.branch), mark };
+    });
+    return { run: recordOf(id, row), open: row.open ?? INITIAL_OPEN_BRANCH, branches: stored };
   }
 
   appendCommands(at: BranchOfRun, issued: readonly IssuedCommand[]): Promise<void> {

@@ -2,6 +2,7 @@ import { assert } from '../../engine/kernel/assert.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
+import type { RunIntro } from '../../scenario/links/shared-run.ts';
 
 /** A run id. Ids increase in creation order and are never reused. */
 export type RunId = number;
@@ -18,6 +19,9 @@ export interface RunRecord {
   readonly name?: string;
   /** The wall-clock time at which the run was last opened. */
   readonly openedAtMs?: number;
+  /** Whether the user created or imported the cluster. */
+  readonly isUserMade?: boolean;
+  readonly intro?: RunIntro;
 }
 
 /** A time at which all machines matched the history, with the flush that each device had reached. */
@@ -29,6 +33,8 @@ export interface SyncPoint {
   readonly hashes?: Readonly<Record<string, string>>;
   /** Whether playback was paused at this time. */
   readonly isPaused?: boolean;
+  /** The earlier time that the page displayed, if any. */
+  readonly viewedUs?: InstantUs;
 }
 
 /** A run with all its branches. */

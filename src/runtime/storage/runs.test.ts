@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { openIndexedDbDisk } from './indexed-db-disk.ts';
 import { openIndexedDbRuns } from './indexed-db-runs.ts';
 import { MemoryRuns, newMemoryRunsContent, type MemoryRunsContent } from './memory-runs.ts';
-import { destroyMachineDatabases, openRuns, openRunsOrMemory, type Locks } from './open-runs.ts';
+import { destroyOtherDisks, openRuns, openRunsOrMemory, type Locks } from './open-runs.ts';
 import { machineDatabaseName } from './runs-contract.ts';
 import { describeRunsContract, EXAMPLE_SCENARIO } from './runs-suite.ts';
 
@@ -74,15 +74,19 @@ describe('one tab at a time', () => {
     expect(await openRuns({ locks: undefined })).toMatchObject({ ok: false, problem: { kind: 'refused' } });
   });
 
-  test('deletes the disks of one run and keeps those of others', async () => {
-    for (const name of [machineDatabaseName(1, 'b1'), machineDatabaseName(1, 'zk1'), machineDatabaseName(11, 'b1')]) {
+  test('deletes the disks of other runs and generations, and keeps those in use', async () => {
+    const inUse = [machineDatabaseName(1, 'b1', 2), machineDatabaseName(1, 'zk1', 2)];
+    for (const name of [
+      ...inUse,
+      machineDatabaseName(1, 'b1'),
+      machineDatabaseName(1, 'b1', 21),
+      machineDatabaseName(11, 'b1', 2),
+    ]) {
       const opened = await openIndexedDbDisk(name);
       if (opened.ok) await opened.store.close();
     }
-    await destroyMachineDatabases(1);
+    await destroyOtherDisks(1, 2);
     const names = (await indexedDB.databases()).map((one) => one.name);
-    expect(names).toContain(machineDatabaseName(11, 'b1'));
-    expect(names).not.toContain(machineDatabaseName(1, 'b1'));
-    expect(names).not.toContain(machineDatabaseName(1, 'zk1'));
+    expect(names.filter((name) => name?.startsWith('highwater-run-'))).toEqual(inUse);
   });
 });

@@ -1,7 +1,7 @@
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { AssertionError } from '../../engine/kernel/assert.ts';
 import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
-import type { DiskState, MachineRole, Packet } from '../../engine/machine/contract.ts';
+import type { DiskState, MachineRole, Packet, MachineEvent } from '../../engine/machine/contract.ts';
 import type { Programs } from '../../engine/machine/process-kinds.ts';
 import {
   acceptEvent,
@@ -135,6 +135,15 @@ function isPoweredOff(runner: Runner): boolean {
   return runner.state.power === 'off' && !runner.heap.items.some(({ input }) => needsDevice(input));
 }
 
+/** Returns whether the machine lost power and got it back within one window, and has not read its disk since. */
+function wasPowerCycled({ state }: Runner, events: readonly MachineEvent[]): boolean {
+  return (
+    events.some(({ input }) => input.type === 'command' && input.command.type === 'powerOff') &&
+    state.process.status === 'starting' &&
+    state.disk.cache === state.disk.device
+  );
+}
+
 function toPoweredOffMachine(runner: Runner, isPersisted: boolean): PoweredOffMachine {
   const checkpoint = checkpointRunner(runner);
   if (!isPersisted) return { checkpoint, hashes: null };
@@ -164,6 +173,7 @@ async function runMachineWindow(
   if (last !== undefined) await device.commit(output.deviceChanges, window.endUs);
   const packets = outbound(output.packets);
   const poweredOff = !wasPoweredOff && isPoweredOff(runner) ? await booted.powerDown(runner) : null;
+  const powerCycled = wasPowerCycled(runner, window.events) ? await booted.powerDown(runner) : null;
   port.post(
     {
       type: 'windowDone',
@@ -172,6 +182,7 @@ async function runMachineWindow(
       stepCount: output.stepCount,
       flushSequence: last?.flushSequence ?? null,
       poweredOff,
+      powerCycled,
     },
     packets.map((one) => one.buffer),
   );

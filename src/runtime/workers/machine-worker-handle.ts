@@ -124,6 +124,7 @@ export class MachineWorkerHandle {
     this.nextUs = answer.nextUs;
     if (answer.flushSequence !== null) this.flushSequence = answer.flushSequence;
     if (answer.poweredOff !== null) await this.releaseWorker(answer.poweredOff, params);
+    if (answer.powerCycled !== null) await this.bootInNewWorker(answer.powerCycled, params);
     return answer;
   }
 
@@ -163,6 +164,11 @@ export class MachineWorkerHandle {
     const arrivalUs = this.nextUs;
     const answer = await this.ask({ type: 'checkpoint', event });
     assert(answer.type === 'checkpoint', 'a checkpoint to be answered');
+    await this.bootInNewWorker({ checkpoint: answer.checkpoint, hashes }, params);
+    this.nextUs = Math.min(this.nextUs, arrivalUs);
+  }
+
+  private async bootInNewWorker({ checkpoint, hashes }: PoweredOffMachine, params: BootParams): Promise<void> {
     this.port.close();
     this.poweredOff = null;
     this.port = this.connect(this.options.spawn(this.host, this.rank));
@@ -171,8 +177,7 @@ export class MachineWorkerHandle {
       hashes === null || retained.kind === 'memory'
         ? { kind: 'memory' }
         : { kind: 'left', database: retained.database, hashes };
-    await this.boot(answer.checkpoint, params, storage);
-    this.nextUs = Math.min(this.nextUs, arrivalUs);
+    await this.boot(checkpoint, params, storage);
   }
 
   private connect(port: Port<ToMachine, FromMachine>): Port<ToMachine, FromMachine> {

@@ -53,6 +53,8 @@ export type FromMachine =
       readonly stepCount: number;
       readonly flushSequence: number | null;
       readonly poweredOff: PoweredOffMachine | null;
+      /** Set if power returned within the window. The machine then boots from its stored disk in a new Worker. */
+      readonly powerCycled: PoweredOffMachine | null;
     }
   | { readonly type: 'checkpoint'; readonly checkpoint: RunnerCheckpoint }
   | { readonly type: 'lanes'; readonly lanes: TraceHashState; readonly stepCount: number }

@@ -242,6 +242,13 @@ describe('Worker runtime', () => {
     expect(run.ended).toEqual(['b1', 'b1']);
   });
 
+  test('starts every machine in a new Worker after a power cut of the whole cluster', async () => {
+    const run = await live(5);
+    const hosts = run.started.toSorted();
+    await expectAsInOneThread(run, 5, [[24_000_000, { type: 'siteReload', flushSequences: {} }]]);
+    expect(run.started.slice(hosts.length).toSorted()).toEqual(hosts);
+  });
+
   test("ends a removed client's Worker and starts a new one when the name is reused", async () => {
     const run = await live(7);
     const machines = run.started.length;

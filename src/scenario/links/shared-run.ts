@@ -22,6 +22,13 @@ export interface SharedRun {
   readonly look: SharedUiState;
   /** Opens the run paused. By default only a link with a hash opens paused. */
   readonly startsPaused?: boolean;
+  readonly intro?: RunIntro;
+}
+
+/** The title and note that the sender wrote for a run. Either may be empty. */
+export interface RunIntro {
+  readonly title: string;
+  readonly note: string;
 }
 
 /** The name of a branch and the time of its fork. */
@@ -74,6 +81,8 @@ export const LINK_LIMITS = {
   /** Two hours. Everything before the link's time must be replayed before the run is shown. */
   momentUs: 7_200_000_000,
   branchNameChars: 60,
+  titleChars: 100,
+  noteChars: 1000,
 } as const;
 
 /** A parse error at a position in a link. The link decoders catch it and return it as a value. */

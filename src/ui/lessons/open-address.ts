@@ -3,17 +3,21 @@ import { runOfLesson } from '../../lessons/lesson-run.ts';
 import type { Playground } from '../../app/playground.ts';
 import type { DecodedLink } from '../../scenario/links/shared-run.ts';
 import { guideOf } from './guide.ts';
+import { hasSavedLesson, readSavedLesson } from './saved-lesson.ts';
 
 /** Decodes a lesson link into the run to start and a callback that opens the lesson once the page exists. */
 export function openLessonAddress(hash: string): {
   readonly link: DecodedLink;
+  readonly isUnsavedLesson?: boolean;
   readonly begin: (playground: Playground) => void;
 } {
   const decoded = decodeLessonLink(hash);
   if (!decoded.ok) return { link: decoded, begin: () => undefined };
   const { lesson, seed } = decoded;
+  const saved = hasSavedLesson() ? readSavedLesson() : null;
   return {
     link: { ok: true, run: runOfLesson(lesson, seed) },
+    isUnsavedLesson: saved?.lesson.id !== lesson.id || saved.seed !== seed,
     begin: (playground) => guideOf(playground).open(lesson, seed, true),
   };
 }
