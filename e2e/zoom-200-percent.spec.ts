@@ -110,7 +110,6 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette'>, string>> = {
   addProducer: 'Add a producer',
   addConsumer: 'Add a consumer',
   addBroker: 'Add a broker',
-  produce: 'Send a record',
   scenarios: 'Scenarios',
   newCluster: en.runs.newCluster,
   recentRuns: en.runs.title,

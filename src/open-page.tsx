@@ -22,6 +22,8 @@ import './ui/theme/files.css';
 import './ui/theme/file-reader.css';
 import './ui/theme/bytes.css';
 import './ui/theme/cluster.css';
+import './ui/theme/simple-stage.css';
+import './ui/theme/messages.css';
 import './ui/theme/operator.css';
 import './ui/theme/why.css';
 import './ui/theme/configs.css';

@@ -44,13 +44,17 @@ describe('the replica that represents a partition', () => {
     const [first] = view.partitions;
     if (first === undefined || REPLICA === undefined) throw new Error('expected a partition in the fixture');
     const replica = { ...REPLICA, key: first.key, highWatermark: 15, lastStableOffset: 14 };
+    const running = { host: 'consumer-1', process: 'running', group: null } as const;
     const cluster = {
+      groups: [],
       partitions: [{ ...first, leader: 1 }],
       brokers: [{ ...BROKER, brokerId: 1, process: 'running' as const, replicas: [replica] }],
     };
     const at = { key: first.key, position: 13, committed: null, lag: 0, isPaused: false, highWatermark: 13, leader: 1 };
-    expect(consumerLagOf(cluster, { isolation: 'read_uncommitted', positions: [at] })).toBe(2);
-    expect(consumerLagOf(cluster, { isolation: 'read_committed', positions: [at] })).toBe(1);
-    expect(consumerLagOf(cluster, { isolation: 'read_uncommitted', positions: [{ ...at, position: null }] })).toBe(0);
+    expect(consumerLagOf(cluster, { ...running, isolation: 'read_uncommitted', positions: [at] })).toBe(2);
+    expect(consumerLagOf(cluster, { ...running, isolation: 'read_committed', positions: [at] })).toBe(1);
+    expect(
+      consumerLagOf(cluster, { ...running, isolation: 'read_uncommitted', positions: [{ ...at, position: null }] }),
+    ).toBe(0);
   });
 });

@@ -1,4 +1,4 @@
-import type { ConsumerView } from './machines-view.ts';
+import type { ConsumerView, PositionView } from './machines-view.ts';
 import { partitionsByKey, replicaOn } from './lookup.ts';
 import type { BrokerOutline, BrokerView, PartitionKey, PartitionView, ReplicaView, View } from './view.ts';
 
@@ -63,22 +63,42 @@ export function leadingReplicaOf(
 }
 
 /**
- * Returns a consumer's lag, including records committed since its last fetch. With `read_committed`, it counts only up
- * to the last stable offset.
+ * Returns where a consumer will read next in each of its partitions. For a consumer that is not running, these are its
+ * group's committed offsets in the partitions that no other member has taken over.
+ */
+export function nextOffsetsOf(
+  { groups }: Pick<View, 'groups'>,
+  consumer: Pick<ConsumerView, 'host' | 'process' | 'group' | 'positions'>,
+): readonly Pick<PositionView, 'key' | 'position' | 'lag'>[] {
+  if (!isDown(consumer)) return consumer.positions;
+  const group = groups.find(({ groupId }) => groupId === consumer.group);
+  const isTakenOver = (key: PartitionKey): boolean =>
+    group?.members.some(({ host, assignment }) => host !== consumer.host && assignment.includes(key)) === true;
+  return (group?.offsets ?? [])
+    .filter(({ key, committedOffset }) => committedOffset !== null && !isTakenOver(key))
+    .map(({ key, committedOffset }) => ({ key, position: committedOffset, lag: null }));
+}
+
+/**
+ * Returns a consumer's lag in one partition or in all of them, including records committed since its last fetch. With
+ * `read_committed`, it counts only up to the last stable offset.
  */
 export function consumerLagOf(
-  view: Pick<View, 'partitions' | 'brokers'>,
-  { isolation, positions }: Pick<ConsumerView, 'isolation' | 'positions'>,
+  view: Pick<View, 'partitions' | 'brokers' | 'groups'>,
+  consumer: Pick<ConsumerView, 'host' | 'process' | 'group' | 'positions' | 'isolation'>,
+  only: PartitionKey | null = null,
 ): number {
-  const end = isolation === 'read_committed' ? 'lastStableOffset' : 'highWatermark';
-  return positions.reduce(
+  const end = consumer.isolation === 'read_committed' ? 'lastStableOffset' : 'highWatermark';
+  return nextOffsetsOf(view, consumer).reduce(
     (sum, { key, position, lag }) =>
-      sum + (position === null ? 0 : Math.max(lag ?? 0, (leadingReplicaOf(view, key)?.[end] ?? 0) - position)),
+      position === null || (only !== null && key !== only)
+        ? sum
+        : sum + Math.max(lag ?? 0, (leadingReplicaOf(view, key)?.[end] ?? 0) - position),
     0,
   );
 }
 
-/** Returns whether the broker's process is not running. Its files still exist. */
-export function isDown(broker: BrokerOutline): boolean {
-  return broker.process === 'killed' || broker.process === 'stopped' || broker.process === 'off';
+/** Returns whether a machine's process is not running. Its files still exist. */
+export function isDown({ process }: Pick<BrokerOutline, 'process'>): boolean {
+  return process === 'killed' || process === 'stopped' || process === 'off';
 }

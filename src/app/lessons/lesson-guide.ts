@@ -18,6 +18,8 @@ import { expandTarget, resolveTarget } from '../../lessons/target.ts';
 import { renderTarget, renderLessonText, textsOf, type LessonText } from '../../lessons/texts.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { applySharedUiState } from '../sharing/shared-ui-state.ts';
+import { share } from '../../projection/share.ts';
+import { revealedBy } from '../../lessons/revealed.ts';
 
 export interface LessonsState {
   readonly open: OpenLesson | null;
@@ -59,7 +61,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
   const { session } = playground;
   const change = (to: OpenLesson): void => {
     store.setState({ open: to });
-    updateStageMarks(playground, to);
+    updateStage(playground, to);
   };
   const again = (): void => {
     const { open } = store.getState();
@@ -75,7 +77,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
   };
   followRun(playground, retained, { store, change, next, again });
   const begin = (open: OpenLesson): void => {
-    setUiState(playground.store, { lesson: open.lesson.id });
+    setUiState(playground.store, { lesson: open.lesson.id, level: 'simple' });
     change(open);
     playground.watchReadings({ expressions: expressionsOf(open.lesson), openedUs: openedUsOf(open.lesson) });
   };
@@ -113,7 +115,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
     },
     again,
     leave: () => {
-      setUiState(playground.store, { lesson: null, marks: [] });
+      setUiState(playground.store, { lesson: null, marks: [], revealed: null });
       session.clearLink();
     },
   };
@@ -201,8 +203,11 @@ function appliesToRun(open: OpenLesson, text: LessonText): boolean {
   return renderLessonText(text, 'en', valuesAt(open)) !== null;
 }
 
-/** Marks the subject of each text on the stage with the text's number, and focuses its partition. */
-function updateStageMarks(playground: Playground, open: OpenLesson): void {
+/**
+ * Marks the subject of each text on the stage with the text's number, focuses the partition of the newest mark, and
+ * reveals what the texts so far talk about.
+ */
+function updateStage(playground: Playground, open: OpenLesson): void {
   const { view, uiState } = playground.store.getState();
   const values = valuesAt(open);
   // The feedback on the answer is not a step, so its marker has the number 0, which is drawn as a plain dot.
@@ -212,5 +217,15 @@ function updateStageMarks(playground: Playground, open: OpenLesson): void {
     const target = pointed === null ? null : resolveTarget(pointed, view);
     return target === null ? [] : expandTarget(target, view).map((one) => ({ number, target: one }));
   });
-  if (JSON.stringify(marks) !== JSON.stringify(uiState.marks)) setUiState(playground.store, { marks });
+  const { lesson, steps, at } = open;
+  const seen = steps
+    .slice(0, at + 1)
+    .flatMap((step) =>
+      'text' in step ? [step.text] : step.kind === 'prediction' ? [{ words: lesson.prediction.question }] : [],
+    );
+  const revealed = share(uiState.revealed, revealedBy(lesson, seen, currentPhase(open) !== 'before'));
+  if (revealed !== uiState.revealed) setUiState(playground.store, { revealed });
+  if (JSON.stringify(marks) === JSON.stringify(uiState.marks)) return;
+  const newest = marks.at(-1)?.target;
+  setUiState(playground.store, { marks, ...(newest?.kind === 'partition' ? { chosenPartition: newest.key } : {}) });
 }

@@ -2,7 +2,7 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { NOT_STARTED } from '../../runtime/workers/not-started.ts';
 import { scenarioAsChosen } from '../../scenario/built-in/chosen-scenario.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
-import { OPENING_TIME_US } from '../../scenario/built-in/opening-time.ts';
+import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { DecodedLink, SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
 import { toRunRequest } from '../../runtime/api/run-request.ts';
@@ -191,7 +191,7 @@ function showInAddress(
     ...origin,
     script: 'played',
     commands: [],
-    momentUs: OPENING_TIME_US,
+    momentUs: openingTimeOf(origin.scenario),
     engineVersion: null,
     traceHash: null,
     branch: null,
@@ -242,7 +242,7 @@ function scenarioRequest(wanted: ScenarioChoice, own: Scenario): RunRequest {
     seed: wanted.seed ?? scenario.seed,
     script: 'played',
     commands: [],
-    momentUs: OPENING_TIME_US,
+    momentUs: openingTimeOf(scenario),
     traceHash: null,
     branch: null,
   };

@@ -21,7 +21,8 @@ import type { Selected, PanelTab, MainView, ShownClient } from '../../scenario/l
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
 import { INITIAL_TIME_STATUS, type TimeStatus } from '../../runtime/api/time.ts';
-import type { FocusView } from '../../projection/focus/focus-view.ts';
+import type { FocusView, RecordView } from '../../projection/focus/focus-view.ts';
+import type { Revealed } from '../../lessons/revealed.ts';
 
 /** The displayed run and the user's UI state. */
 export interface PlaygroundState {
@@ -139,6 +140,8 @@ export interface UiState {
   readonly lesson: string | null;
   /** The numbered markers on the stage that lesson texts refer to. */
   readonly marks: readonly StageMark[];
+  /** What the open lesson has introduced so far, or null outside a lesson. */
+  readonly revealed: Revealed | null;
 }
 
 export interface StageMark {
@@ -209,7 +212,6 @@ export type DialogName =
   | 'addProducer'
   | 'addConsumer'
   | 'addBroker'
-  | 'produce'
   | 'scenarios'
   | 'newCluster'
   | 'recentRuns'
@@ -235,8 +237,19 @@ export type DialogName =
 /** A partition menu always refers to the focused partition. */
 export type OpenMenu =
   | MachineMenuTarget
+  | RecordTarget
   | { readonly kind: 'partition'; readonly at: ViewportPoint }
   | { readonly kind: 'ensemble'; readonly at: ViewportPoint };
+
+/** The record whose details are open. It holds the replica's records as they were, because the log moves on. */
+export interface RecordTarget {
+  readonly kind: 'record';
+  readonly key: string;
+  readonly brokerId: number;
+  readonly records: readonly RecordView[];
+  readonly index: number;
+  readonly at: ViewportPoint;
+}
 
 export interface MachineMenuTarget {
   readonly kind: 'machine' | 'link';
@@ -278,6 +291,7 @@ const INITIAL_UI_STATE: UiState = {
   configsOf: 'cluster',
   lesson: null,
   marks: [],
+  revealed: null,
 };
 
 export function createPlaygroundStore(preferences: Preferences): PlaygroundStore {

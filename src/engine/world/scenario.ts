@@ -18,6 +18,8 @@ export interface Scenario {
   readonly claims: readonly Claim[];
   /** The default duration for the `run` command. */
   readonly untilMs: number;
+  /** The time at which the page opens the scenario, if the cluster needs longer than usual to start. */
+  readonly openMs?: number;
 }
 
 /** A text that is shown from its time until the next caption's. */

@@ -43,6 +43,8 @@ export interface ReadValue {
 }
 
 export interface BufferView {
+  /** The rate at which the producer generates records of its own. */
+  readonly recordsPerSecond: number;
   readonly count: number;
   /** The oldest few records, in send order. */
   readonly oldest: readonly BufferedValue[];

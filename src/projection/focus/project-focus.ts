@@ -60,6 +60,9 @@ function latestMessage(world: World, history: ClientsHistory): SentMessage | nul
     (one) => one.command.type === 'produce' && one.atUs <= world.nowUs && !isScripted(one),
   );
   if (issued?.command.type !== 'produce') return null;
+  const { items, kept } = history.steps;
+  // The history no longer says what happened to a message that is older than its first entry.
+  if (items.length >= kept && (items[0]?.id.atUs ?? 0) > issued.atUs) return null;
   const {
     atUs,
     command: { client, value },
@@ -167,6 +170,7 @@ function bufferOf(state: ProducerState, key: PartitionKey, nowUs: number, mine: 
   );
   const waitUs = DELAYED_US + state.settings.lingerMs * US_PER_MS;
   return {
+    recordsPerSecond: state.grid === null ? 0 : state.config.workload.recordsPerSecond,
     count: batches.reduce((sum, { records }) => sum + records.length, 0),
     oldest: oldest.slice(0, BUFFERED_COUNT),
     isDelayed: batches.some(({ attempts, createdUs }) => attempts > 0 || nowUs - createdUs > waitUs),

@@ -1,4 +1,4 @@
-import { OPENING_TIME_US } from '../../scenario/built-in/opening-time.ts';
+import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { RunRequest } from './messages.ts';
 
@@ -22,7 +22,7 @@ export function toRunRequest({
     seed,
     script,
     commands,
-    momentUs: momentUs === 0 && script === 'played' ? OPENING_TIME_US : momentUs,
+    momentUs: momentUs === 0 && script === 'played' ? openingTimeOf(scenario) : momentUs,
     traceHash,
     branch,
     startsPaused,

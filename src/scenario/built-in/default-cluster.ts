@@ -50,5 +50,7 @@ export const defaultCluster: Scenario = {
     { type: 'noAcknowledgedRecordLost', atMs: END_MS },
     { type: 'invariantsHold', atMs: END_MS },
   ],
+  // By then the consumer has joined its group and caught up.
+  openMs: 33_000,
   untilMs: END_MS,
 };

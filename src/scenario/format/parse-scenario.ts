@@ -134,6 +134,7 @@ export const scenarioParser: Parser<Scenario> = refine(
     text: optional(inBothLanguages(LIMITS.textChars)),
     claims: list(claimParser, 1000),
     untilMs: instantMs,
+    openMs: optional(instantMs),
   }),
   validateClaims,
 );

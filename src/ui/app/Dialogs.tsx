@@ -3,7 +3,7 @@ import { usePlayground } from '../context/playground-context.tsx';
 import { loadStrings } from '../i18n/dictionary.ts';
 import { LessonMap, WriteLesson } from '../lessons/lazy-chunks.ts';
 import { BranchesDialog } from '../dialogs/BranchesDialog.tsx';
-import { AddBrokerDialog, AddConsumerDialog, AddProducerDialog, ProduceDialog } from '../dialogs/ClientDialogs.tsx';
+import { AddBrokerDialog, AddConsumerDialog, AddProducerDialog } from '../dialogs/ClientDialogs.tsx';
 import { CompareCodecsDialog } from '../dialogs/CompareCodecsDialog.tsx';
 import { CorruptPageDialog } from '../dialogs/CorruptPageDialog.tsx';
 import { CreateTopicDialog } from '../dialogs/CreateTopicDialog.tsx';
@@ -41,8 +41,6 @@ export function Dialogs() {
       return <AddConsumerDialog />;
     case 'addBroker':
       return <AddBrokerDialog />;
-    case 'produce':
-      return <ProduceDialog />;
     case 'topicSettings':
       return <TopicSettingsDialog />;
     case 'compareCodecs':

@@ -12,7 +12,9 @@ export function readPreferences(search: string): Preferences {
     saved.theme ??
     (window.matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
   const projector = query.has('projector') ? query.get('projector') !== '0' : saved.projector === true;
-  const level = (query.get('level') ?? saved.level) === 'detailed' ? 'detailed' : 'simple';
+  // An embedded stage is for watching, and Simple's cards need more space than a small frame has.
+  const wanted = query.get('level') ?? (query.has('embed') ? 'detailed' : saved.level);
+  const level = wanted === 'detailed' ? 'detailed' : 'simple';
   return { language: language === 'ko' ? 'ko' : 'en', theme: theme === 'light' ? 'light' : 'dark', projector, level };
 }
 

@@ -112,9 +112,6 @@ export const clientsEn = {
   commit: 'Commit',
   abort: 'Abort',
 
-  byHand: 'Send one record',
-  headers: 'Headers',
-  sendAndFollow: 'Send and trace',
   oneRecord: 'A record',
   stopFollowing: 'Stop tracing',
   forgotten: 'The first steps are too old to show.',

@@ -75,9 +75,6 @@ export const clientsKo: PanelStrings['clients'] = {
   commit: '커밋',
   abort: '중단',
 
-  byHand: '직접 보내는 레코드',
-  headers: '헤더',
-  sendAndFollow: '보내고 따라가기',
   oneRecord: '레코드',
   stopFollowing: '그만 따라가기',
   forgotten: '너무 오래전 일이라 처음 부분은 남아 있지 않습니다.',

@@ -1,7 +1,7 @@
 /** English strings for the machine and network link menus. */
 export const menuEn = {
-  stop: 'Stop',
-  stopHint: 'Graceful shutdown (SIGTERM)',
+  stop: 'Graceful shutdown',
+  stopHint: 'SIGTERM',
   kill: 'Kill',
   killHint: 'SIGKILL: page cache survives',
   killHintClient: 'SIGKILL: sockets close',
@@ -28,7 +28,7 @@ export const menuEn = {
   speedDiskHint: 'back to normal',
   remove: 'Remove',
   removeHint: 'Shut down and remove',
-  start: 'Start',
+  start: 'Restart',
   startHint: 'power on and start the process',
   isolate: 'Isolate',
   isolateHint: 'cut all its network links',
@@ -42,6 +42,9 @@ export const menuEn = {
   cablesHint: 'cut a link, add delay',
   back: (title: string) => `Back to ${title}`,
   cut: 'Cut the link',
+  broker: (id: number) => `broker ${id}`,
+  cutTo: (peer: string) => `Cut link to ${peer}`,
+  healTo: (peer: string) => `Restore link to ${peer}`,
   heal: 'Restore the link',
   slowCable: 'Add network delay',
   slowCables: 'Add delay to all links',
@@ -52,6 +55,6 @@ export const menuEn = {
   corruptHint: 'flip a bit of a log on disk',
   inside: 'Inspect',
   insideHint: { producer: 'accumulator, configs', consumer: 'group, lag' },
-  send: 'Send a record…',
+  send: 'Send a message…',
   details: 'Show details',
 };

@@ -2,8 +2,8 @@ import type { Dictionary } from './en.ts';
 
 /** Korean strings for the machine and network link menus. */
 export const menuKo: Dictionary['menu'] = {
-  stop: '종료',
-  stopHint: '정상 종료 (SIGTERM)',
+  stop: '정상 종료',
+  stopHint: 'SIGTERM',
   kill: '강제 종료',
   killHint: 'SIGKILL: 페이지 캐시는 남음',
   killHintClient: 'SIGKILL: 소켓이 닫힘',
@@ -30,7 +30,7 @@ export const menuKo: Dictionary['menu'] = {
   speedDiskHint: '이전처럼',
   remove: '제거',
   removeHint: '정상적으로 닫고 완전히 사라짐',
-  start: '시작',
+  start: '재시작',
   startHint: '전원을 켜고 프로세스 시작',
   isolate: '네트워크 격리',
   isolateHint: '모든 연결 끊기',
@@ -44,6 +44,9 @@ export const menuKo: Dictionary['menu'] = {
   cablesHint: '연결 끊기, 지연 추가',
   back: (title) => `${title} 메뉴로 돌아가기`,
   cut: '연결 끊기',
+  broker: (id) => `브로커 ${id}`,
+  cutTo: (peer) => `${peer} 연결 끊기`,
+  healTo: (peer) => `${peer} 연결 복구`,
   heal: '연결 복구',
   slowCable: '네트워크 지연 추가',
   slowCables: '모든 연결에 지연 추가',
@@ -54,6 +57,6 @@ export const menuKo: Dictionary['menu'] = {
   corruptHint: '장치에서 로그의 비트 하나 뒤집기',
   inside: '내부 보기',
   insideHint: { producer: '어큐뮬레이터와 설정', consumer: '그룹과 컨슈머 랙' },
-  send: '레코드 보내기…',
+  send: '메시지 보내기…',
   details: '자세히 보기',
 };

@@ -1,6 +1,7 @@
 import { denseEn } from './dense-en.ts';
 import { dragEn, zoomEn } from './gestures-en.ts';
 import { diskFaultEn } from './files-en.ts';
+import { simpleEn, messagesEn } from './simple-en.ts';
 
 /** English strings for the stage. */
 export const stageEn = {
@@ -12,7 +13,7 @@ export const stageEn = {
   topic: 'topic',
   add: (what: string) => `Add a ${what}`,
   menuOf: (what: string) => `Menu of ${what}`,
-  startOf: (what: string) => `Start ${what}`,
+  startOf: (what: string) => `Restart ${what}`,
   more: (count: number) => `+ ${count} more`,
   quorum: (inQuorum: number, all: number, spare: number) => `${inQuorum} of ${all} up, tolerates ${spare}`,
   spare: (spare: number) =>
@@ -144,6 +145,9 @@ export const stageEn = {
   admin: 'admin client',
   /** Packet labels other than Kafka's API names. */
   tag: { empty: 'empty', refused: 'rejected', epoch: 'epoch' },
+  sessionEndsIn: (state: string, seconds: number) => `${state}, session ends in ${seconds} s`,
+  simple: simpleEn,
+  messages: messagesEn,
   crowd: denseEn,
   carry: dragEn,
   zoom: zoomEn,

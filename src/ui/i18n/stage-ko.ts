@@ -2,6 +2,7 @@ import { denseKo } from './dense-ko.ts';
 import { dragKo, zoomKo } from './gestures-ko.ts';
 import { diskFaultKo } from './files-ko.ts';
 import type { Dictionary } from './en.ts';
+import { simpleKo, messagesKo } from './simple-ko.ts';
 
 /** Korean strings for the stage. */
 export const stageKo: Dictionary['stage'] = {
@@ -132,6 +133,9 @@ export const stageKo: Dictionary['stage'] = {
   reads: { read_committed: '커밋된 것만', read_uncommitted: '미커밋 포함' },
   admin: '관리 클라이언트',
   tag: { empty: '빈 응답', refused: '거부됨', epoch: '에포크' },
+  sessionEndsIn: (state, seconds) => `${state}, ${seconds}초 뒤 세션 만료`,
+  simple: simpleKo,
+  messages: messagesKo,
   crowd: denseKo,
   carry: dragKo,
   zoom: zoomKo,

@@ -1,5 +1,6 @@
 import { clamp, type Rect } from './geometry.ts';
 import { layoutReplicaGrid, type ReplicaGrid, type TopicLoad } from './replica-grid.ts';
+import { MIN_WIDTH_FOR_VALUES } from './record-box.ts';
 
 /** The layout of a broker's card, relative to its top left corner. All cards on a stage share it. */
 export interface CardLayout {
@@ -60,6 +61,9 @@ const GROUP_GAP = 8;
 const MAX_GROUP_GAP = 32;
 const MAX_SLOT = 24;
 const WIDE_SLOT = 116;
+const MAX_VALUES_SLOT = 220;
+/** The width of a slot that is left for the offset tags beside a tank with values. */
+const TAG_WIDTH = 72;
 const TAGGED_SLOT = 98;
 const TAGLESS_SLOT = 62;
 const MIN_NUMBERED_SLOT = 14;
@@ -231,6 +235,8 @@ function layoutTankAndGrid(input: CardInput, band: Band): Slots {
 function focusSlotWidth(space: number, beside: { readonly others: number; readonly gaps: number }): number {
   if (space < 110) return beside.others === 0 ? space : Math.min(space, TAGLESS_SLOT);
   const slotWith = (width: number): number => (space - width - beside.gaps) / Math.max(1, beside.others);
+  const forValues = Math.min(MAX_VALUES_SLOT, space - beside.gaps - beside.others * MAX_SLOT);
+  if (forValues >= TAG_WIDTH + MIN_WIDTH_FOR_VALUES) return forValues;
   // Narrow the labels if that leaves space for the other tanks' numbers.
   return space < 170 || (slotWith(WIDE_SLOT) < MIN_NUMBERED_SLOT && slotWith(TAGGED_SLOT) >= MIN_NUMBERED_SLOT)
     ? TAGGED_SLOT
@@ -238,7 +244,7 @@ function focusSlotWidth(space: number, beside: { readonly others: number; readon
 }
 
 function focusSlot(partition: { key: string; partition: number }, x: number, width: number, band: Band): TankSlot {
-  const tank = width < 110 ? 34 : 40;
+  const tank = width >= TAG_WIDTH + MIN_WIDTH_FOR_VALUES ? width - TAG_WIDTH : width < 110 ? 34 : 40;
   return {
     key: partition.key,
     partition: partition.partition,

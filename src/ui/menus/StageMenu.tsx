@@ -12,12 +12,14 @@ import { PartitionMenu } from './PartitionMenu.tsx';
 import { Item, Popover } from './Popover.tsx';
 import { useSend } from './use-send.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
+import { RecordDetails } from './RecordDetails.tsx';
 
 /** Shows the menu of the item that was clicked on the stage. */
 export function StageMenu() {
   const menu = usePlayground((state) => state.uiState.menu);
   if (menu === null) return null;
   if (menu.kind === 'partition') return <PartitionMenu at={menu.at} />;
+  if (menu.kind === 'record') return <RecordDetails key={`${menu.brokerId} ${menu.index}`} target={menu} />;
   if (menu.kind === 'ensemble') return <EnsembleMenu at={menu.at} />;
   return menu.kind === 'machine' ? (
     <MachineMenu key={menu.host} menu={menu} />
@@ -93,21 +95,23 @@ function LinkChips({ host }: { readonly host: string }) {
   const strings = useStrings();
   const send = useSend();
   const view = usePlayground((state) => state.view);
+  const nameOf = (peer: string): string => {
+    const brokerId = brokerIdOf(view.run.servers, peer);
+    return brokerId === null ? peer : strings.menu.broker(brokerId);
+  };
   return (
     <div className="cables" role="presentation">
       {peersOf(view, host).map((peer) => {
         const cut = isCut(view.links, host, peer);
         return (
-          <Menu.CheckboxItem
+          <Menu.Item
             key={peer}
-            checked={!cut}
             className={cut ? 'cable-chip cut' : 'cable-chip'}
-            aria-label={strings.stage.linkAria(host, peer, cut ? strings.stage.linkCut : strings.stage.linkWhole)}
             onClick={() => send([{ type: cut ? 'healLink' : 'cutLink', from: host, to: peer }])}
           >
-            <Icon name={cut ? 'cross' : 'cable'} size={12} />
-            {peer}
-          </Menu.CheckboxItem>
+            <Icon name={cut ? 'cable' : 'cut'} size={12} />
+            {cut ? strings.menu.healTo(nameOf(peer)) : strings.menu.cutTo(nameOf(peer))}
+          </Menu.Item>
         );
       })}
     </div>

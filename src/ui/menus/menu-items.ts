@@ -9,6 +9,7 @@ import { restoreLinkCommand, isSlow, slowLinkCommand, type LinkEnds } from '../.
 import { actionText, isDiskFault, storesFiles, machineActions, peersOf } from './machine-actions.ts';
 import { ACTION_ICONS, hintOf } from './MachineActions.tsx';
 import { sendCommands } from './use-send.ts';
+import { focusControl } from '../interactions/focus-control.ts';
 
 /** An action in a menu or the command palette. */
 export interface MenuItem {
@@ -59,7 +60,10 @@ export function machineItems(
       icon: 'antenna',
       text: strings.menu.send,
       hint: '',
-      press: () => produceBy(playground, host),
+      press: () => {
+        showClient(store, host);
+        focusControl([strings.stage.messages.sendBox]);
+      },
     }),
     ...only(isClient, {
       id: 'inside',
@@ -144,10 +148,6 @@ function speedItems(
 
 function only(isThere: boolean, item: MenuItem): readonly MenuItem[] {
   return isThere ? [item] : [];
-}
-
-function produceBy({ store }: Playground, host: string): void {
-  setUiState(store, { menu: null, dialog: 'produce', selected: { kind: 'machine', host } });
 }
 
 /** Returns the menu items for a partition. Those that open a dialog focus the partition first. */

@@ -140,7 +140,6 @@ function clusterActions(playground: Playground, strings: PanelDictionary): reado
     dialogAction(playground, 'addProducer', 'plus', stage.add(stage.producer)),
     dialogAction(playground, 'addConsumer', 'plus', stage.add(stage.consumer)),
     dialogAction(playground, 'addBroker', 'plus', stage.add(stage.brokerWord)),
-    dialogAction(playground, 'produce', 'antenna', strings.menu.send),
     {
       id: 'cutPower',
       icon: 'power',

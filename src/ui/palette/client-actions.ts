@@ -8,7 +8,8 @@ import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { mayCall, TRANSACTION_CALLS } from '../panels/clients/transaction-calls.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
-import { controlAction, focusControl } from './focus-control.ts';
+import { controlAction } from './focus-control.ts';
+import { focusControl } from '../interactions/focus-control.ts';
 
 const PRODUCER_CONFIGS = [
   'linger.ms',
@@ -63,7 +64,11 @@ function controlsOf(
     });
 }
 
-function producerActions(playground: Playground, { clients }: PanelDictionary, host: string): readonly ActionDraft[] {
+function producerActions(
+  playground: Playground,
+  { clients, stage }: PanelDictionary,
+  host: string,
+): readonly ActionDraft[] {
   const control = controlsOf(playground, host);
   return [
     ...[clients.rate, clients.rhythm, clients.keys, clients.skew, clients.lines].map((label) =>
@@ -72,7 +77,7 @@ function producerActions(playground: Playground, { clients }: PanelDictionary, h
     ...[clients.burst, clients.rampTo, clients.rampOver].map((label) => control(clients.rhythm, label, clients.rhythm)),
     control(clients.workload, clients.valueSize, clients.lines),
     ...PRODUCER_CONFIGS.map((name) => control(clients.configs, name)),
-    control(clients.sendAndFollow, clients.byHand),
+    control('', stage.messages.sendBox),
   ];
 }
 

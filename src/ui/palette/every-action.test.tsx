@@ -54,7 +54,6 @@ const COMMANDS_WITH_INPUT: { readonly [Type in Command['type']]?: readonly [want
     alterPartitionReassignments: ['move its replicas', { dialog: 'reassign' }],
     electLeaders: ['elect its leader', { dialog: 'electLeader' }],
     resetOffsets: ['reset its offsets', { dialog: 'resetOffsets' }],
-    produce: ['send a record', { dialog: 'produce' }],
     corruptPage: ['corrupt a page', { dialog: 'corruptPage' }],
     alterConfig: ['change a config orders', { tab: 'configs', configsOf: 'topic orders' }],
     alterProducer: [

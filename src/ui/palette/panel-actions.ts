@@ -11,9 +11,9 @@ import { downloads } from '../panels/files/use-download.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { restartWithoutLegacy, rulesOf } from '../panels/LegacyBehaviours.tsx';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
-import { focusControl } from './focus-control.ts';
 import { zoomSteps } from './view-actions.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import { focusControl } from '../interactions/focus-control.ts';
 
 /** Returns the actions of all panels except Clients. */
 export function actionsInPanels(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {

@@ -7,7 +7,8 @@ import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
-import { controlAction, controlNamed, focusControl } from './focus-control.ts';
+import { controlAction } from './focus-control.ts';
+import { controlNamed, focusControl } from '../interactions/focus-control.ts';
 
 /** Returns the actions that change the view but not the run. */
 export function viewActions(

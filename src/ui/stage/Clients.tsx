@@ -150,12 +150,19 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   const rebalancing = isNarrow ? strings.stage.memberShort.rebalancing : strings.stage.groupStates.rebalancing;
   const line = isRebalancing ? rebalancing : rows.length === 0 && consumer.member !== null ? nothing : reading;
   const inset = isNarrow ? 8 : 12;
-  if (rows.length === 0) rows.push({ name: nothing, value: '', color: 'var(--ink-3)' });
-  rows.push(
-    word === ''
-      ? { name: strings.stage.unread, value: String(unread), color: unread > 0 ? 'var(--dirty)' : 'var(--ink-2)' }
-      : { name: word, value: '', color: STATE_COLORS[appearance] },
-  );
+  const state = { name: word, value: '', color: STATE_COLORS[appearance] };
+  const lag = {
+    name: strings.stage.unread,
+    value: String(unread),
+    color: unread > 0 ? 'var(--dirty)' : 'var(--ink-2)',
+  };
+  // A stopped consumer has no positions, but its lag keeps growing from its group's committed offsets.
+  if (rows.length === 0 && word !== '' && unread > 0) rows.push(state, lag);
+  else
+    rows.push(
+      ...(rows.length === 0 ? [{ name: nothing, value: '', color: 'var(--ink-3)' }] : []),
+      word === '' ? lag : state,
+    );
   return (
     <g>
       <Pressable

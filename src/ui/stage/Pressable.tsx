@@ -1,4 +1,4 @@
-import type { KeyboardEvent, ReactNode } from 'react';
+import type { KeyboardEvent, MouseEvent, ReactNode } from 'react';
 import { pressable, type PressPoint } from '../interactions/press.ts';
 
 interface PressableProps {
@@ -8,6 +8,8 @@ interface PressableProps {
   readonly hasMenu?: boolean;
   /** Replaces the default key handler, so it must also handle Enter and Space. */
   readonly onKeyDown?: (event: KeyboardEvent) => void;
+  /** Sees a click before `press` does, and may stop it. */
+  readonly onClickCapture?: ((event: MouseEvent) => void) | undefined;
   /** The hit area, which also shows the focus ring. It contains no text. */
   readonly hit: ReactNode;
   readonly children: ReactNode;

@@ -1,10 +1,13 @@
+import { memo, useMemo } from 'react';
 import { range } from 'd3-array';
-import { memo } from 'react';
 import type { ReplicaView } from '../../projection/view.ts';
 import type { Rect } from '../layout/geometry.ts';
 import { epochAt, type TankWindow } from '../layout/tank-window.ts';
 import { HoleMark, isHole } from './Holes.tsx';
 import { roundedBox } from './shapes.ts';
+import type { RecordView } from '../../projection/focus/focus-view.ts';
+import { RecordLabel } from './RecordLabel.tsx';
+import { MIN_WIDTH_FOR_VALUES, recordBox, type RecordBox } from '../layout/record-box.ts';
 
 interface RecordsProps {
   readonly replica: ReplicaView;
@@ -15,16 +18,37 @@ interface RecordsProps {
   readonly width: number;
   readonly rowHeight: number;
   readonly numbered: boolean;
+  /** The contents of the records, or null if they are not known. */
+  readonly contents: readonly RecordView[] | null;
+  readonly hasEpochs: boolean;
 }
 
 /**
  * Draws a tank's records as blocks, upwards from offset 0 at y = 0. Adjacent blocks that look the same share one path,
  * since a stage has hundreds.
  */
-export function Records({ replica, isDead, first, fold, ...sizes }: RecordsProps) {
+export function Records({ replica, isDead, first, fold, contents, hasEpochs, ...sizes }: RecordsProps) {
+  const byOffset = useMemo(() => new Map(contents?.map((record) => [record.offset, record])), [contents]);
   const blocks = (from: number, end: number) =>
     runsOf(replica, { first: Math.max(first, from), end: Math.min(end, replica.logEndOffset) }, isDead).map(
-      (run, i) => <Blocks key={i} {...run} {...sizes} />,
+      (run, i) => (
+        <g key={i}>
+          <Blocks {...run} {...sizes} hasEpochs={hasEpochs} />
+          {sizes.numbered && !run.isGone
+            ? range(run.first, run.end).map((offset) => (
+                <RecordLabel
+                  key={offset}
+                  offset={offset}
+                  record={byOffset.get(offset)}
+                  ink={BLOCKS[run.state].ink}
+                  isDead={isDead}
+                  width={sizes.width}
+                  rowHeight={sizes.rowHeight}
+                />
+              ))
+            : null}
+        </g>
+      ),
     );
   if (fold === null) return blocks(first, replica.logEndOffset);
   const last = Math.min(fold.end, replica.logEndOffset) - 1;
@@ -72,7 +96,9 @@ function CollapsedRow({ level, count, state, width, rowHeight, numbered }: Colla
         strokeDasharray={dash}
       />
       <text x={width / 2} y={y + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink, fontWeight: 700 }}>
-        {which.length > MAX_RANGE_LENGTH || state === 'diverged' ? `+${count}` : which}
+        {(which.length > MAX_RANGE_LENGTH && width < MIN_WIDTH_FOR_VALUES) || state === 'diverged'
+          ? `+${count}`
+          : which}
       </text>
     </>
   );
@@ -126,7 +152,7 @@ const BLOCKS = {
   deadDry: { fill: 'none', stroke: 'var(--dead)', dash: '3 2', ink: 'var(--ink-2)' },
 } as const;
 
-type BlocksProps = BlockRun & Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'>;
+type BlocksProps = BlockRun & Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered' | 'hasEpochs'>;
 
 const Blocks = memo(function Blocks({
   first,
@@ -138,6 +164,7 @@ const Blocks = memo(function Blocks({
   width,
   rowHeight,
   numbered,
+  hasEpochs,
 }: BlocksProps) {
   const appearance = BLOCKS[state];
   const offsets = range(first, end);
@@ -148,19 +175,13 @@ const Blocks = memo(function Blocks({
       : offsets.map((offset) => (
           <HoleMark key={offset} x={width / 2} y={middleOf(offset)} color={appearance.ink} dots={width > 30 ? 3 : 1} />
         ));
-  const inset = width > 14 ? 3 : width > 7 ? 1.5 : 0.5;
   const isDead = state === 'dead' || state === 'deadDry';
-  const boxes = offsets.map((offset) => ({
-    x: inset,
-    y: 1.25 - (offset + 1) * rowHeight,
-    width: Math.max(1, width - 2 * inset),
-    height: Math.max(1, rowHeight - 2.5),
-  }));
+  const boxes = offsets.map((offset) => recordBox(offset, width, rowHeight));
   const dash = isDead && isAtRisk ? '1.5 2' : appearance.dash;
-  const outlineOf = (box: Rect): string =>
+  const outlineOf = (box: RecordBox): string =>
     numbered && dash !== undefined && rowHeight < MIN_FRAMED_ROW_HEIGHT
       ? `M${box.x} ${(box.y + box.height).toFixed(2)}V${(box.y - 1.25).toFixed(2)}h${box.width}V${(box.y + box.height).toFixed(2)}`
-      : roundedBox(box, Math.min(2, inset));
+      : roundedBox(box, box.radius);
   const stripeOf = ({ x, y, height }: Rect): Rect => ({
     x: x + 0.5,
     y: y + 0.5,
@@ -177,21 +198,9 @@ const Blocks = memo(function Blocks({
         strokeWidth={state === 'diverged' ? 1.3 : 1}
         strokeDasharray={dash}
       />
-      {width > 10 ? <EpochStripes epoch={epoch} boxes={boxes.map(stripeOf)} opacity={isDead ? 0.6 : 1} /> : null}
-      {numbered
-        ? offsets.map((offset) => (
-            <text
-              key={offset}
-              x={width / 2 + 1.5}
-              y={middleOf(offset) + 3.6}
-              textAnchor="middle"
-              className="numeral"
-              style={{ fill: appearance.ink }}
-            >
-              {offset}
-            </text>
-          ))
-        : null}
+      {width > 10 && hasEpochs ? (
+        <EpochStripes epoch={epoch} boxes={boxes.map(stripeOf)} opacity={isDead ? 0.6 : 1} />
+      ) : null}
     </>
   );
 });

@@ -1,6 +1,5 @@
 import { memo } from 'react';
-import type { ConsumerView } from '../../projection/machines-view.ts';
-import type { BrokerView, LossView, PartitionView, ReplicaView } from '../../projection/view.ts';
+import type { BrokerView, LossView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
@@ -17,6 +16,8 @@ import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
 import { SvgText } from './SvgText.tsx';
 import { Tank } from './Tank.tsx';
 import { TankTags, type TankTag } from './TankTags.tsx';
+import { recordsOnBroker } from '../../projection/focus/focus-view.ts';
+import { showClickedRecord } from './use-focus-view.ts';
 
 interface ReplicasProps {
   readonly broker: BrokerView;
@@ -121,6 +122,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   // Show lost records on the authoritative log: the leader's, or the last in-sync replica's while there is no leader.
   const counts = partition !== null && brokerId === (partition.leader === -1 ? partition.isr[0] : partition.leader);
   const loss = usePlayground((state) => (counts ? state.view.losses.find((row) => row.key === slot.key) : undefined));
+  const contents = usePlayground((state) => recordsOnBroker(state.focus, slot.key, brokerId));
   const window = windowFrom(base, { maxEndOffset: end, rows: card.rows });
   const bottom = card.tankTop + card.tankHeight;
   if (partition === null) return null;
@@ -141,6 +143,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const tank = (
     <Pressable
       press={press}
+      onClickCapture={isFocus ? (event) => showClickedRecord(playground.store, brokerId, event) : undefined}
       data-partition={slot.key}
       label={loss === undefined ? label : `${label} ${strings.narrator.standing.lost(loss.recordCount)}`}
       hasMenu={isFocus}
@@ -167,6 +170,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
         width={slot.width}
         height={slot.height}
         numbered={isFocus}
+        contents={contents}
       />
       {isFocus ? (
         <FocusNotes
@@ -361,8 +365,9 @@ function FocusTags({
 }: FocusNotesProps & { readonly drawn: 'levels' | 'loss' }) {
   const strings = useStrings();
   const consumers = usePlayground((state) => state.view.consumers);
+  const groups = usePlayground((state) => state.view.groups);
   const tagBounds = tagWidthOf({ slot, card, form });
-  const tags = focusTags(strings, { replica, brokerId, isDead, consumers }).filter(
+  const tags = focusTags(strings, { replica, brokerId, isDead, consumers, groups }).filter(
     (tag) => tag.icon === undefined || tagBounds >= MIN_CONSUMER_TAG_WIDTH,
   );
   if (loss !== undefined) {
@@ -384,7 +389,7 @@ function FocusTags({
 
 function focusTags(
   strings: Dictionary,
-  input: { replica: ReplicaView; brokerId: number; isDead: boolean; consumers: readonly ConsumerView[] },
+  input: { replica: ReplicaView; brokerId: number; isDead: boolean } & Pick<View, 'consumers' | 'groups'>,
 ): TankTag[] {
   const { replica, brokerId, isDead } = input;
   const tags: TankTag[] = [
@@ -437,7 +442,7 @@ function focusTags(
       });
     return tags;
   }
-  for (const drop of consumerMarkers(input.consumers, replica.key, brokerId))
+  for (const drop of consumerMarkers(input, replica, brokerId))
     tags.push({ id: drop.name, at: drop.at, text: drop.name, short: drop.name, color: 'var(--fetch)', icon: 'drop' });
   return tags;
 }

@@ -37,28 +37,35 @@ import { useZoom, type StageZoom } from './use-zoom.ts';
 import { steppedZoom } from './zoom-target.ts';
 import { ZoomTools } from './ZoomTools.tsx';
 import { pointerWithin, zoomOf } from '../interactions/pointer-within.ts';
+import { useFocusSubscription } from './use-focus-view.ts';
+import { SimpleStage } from './simple/SimpleStage.tsx';
+import { MIN_WIDTH_FOR_COLUMNS } from '../layout/simple-layout.ts';
 
 /**
- * Draws the cluster: the ZooKeeper ensemble, the brokers with their tanks, the clients at the sides, and the messages
- * between them.
+ * Draws the cluster: the control plane, the brokers with their tanks, the clients at the sides, and the messages between
+ * them. Simple shows one partition, and Detailed shows everything.
  */
 export function Stage() {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const isLoading = usePlayground(isAwaitingFirstView);
+  const level = usePlayground((state) => state.uiState.level);
+  useFocusSubscription();
   return (
     <div ref={frame} className="stage-frame">
       <StageAnnouncer />
       {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? (
         <StageSkeleton size={size} />
+      ) : level === 'simple' ? (
+        <SimpleStage isNarrow={size.width < MIN_WIDTH_FOR_COLUMNS} />
       ) : (
-        <SizedStage frame={size} />
+        <DetailedStage frame={size} />
       )}
     </div>
   );
 }
 
-const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size }) {
+const DetailedStage = memo(function DetailedStage({ frame }: { readonly frame: Size }) {
   const { playground } = usePage();
   const strings = useStrings();
   const cast = usePlayground(useMemo(() => createNodesSelector(), []));

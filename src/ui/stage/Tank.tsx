@@ -6,6 +6,9 @@ import type { ReplicaAppearance } from './appearance.ts';
 import { Eased } from './Eased.tsx';
 import { holesBelow } from './Holes.tsx';
 import { Records } from './Records.tsx';
+import type { RecordView } from '../../projection/focus/focus-view.ts';
+import { LARGE_ROW_HEIGHT, MIN_WIDTH_FOR_VALUES } from '../layout/record-box.ts';
+import { useStrings } from '../context/playground-context.tsx';
 
 interface TankProps {
   readonly replica: ReplicaView;
@@ -18,6 +21,10 @@ interface TankProps {
   readonly height: number;
   /** Whether the blocks show their offsets. */
   readonly numbered: boolean;
+  /** The contents of the records, for a tank of the partition in focus. */
+  readonly contents?: readonly RecordView[] | null;
+  /** Omits the leader epoch stripes. */
+  readonly hidesEpochs?: boolean;
 }
 
 const RIMS = {
@@ -58,13 +65,18 @@ export const Tank = memo(function Tank({
   width,
   height,
   numbered,
+  contents = null,
+  hidesEpochs = false,
 }: TankProps) {
   const window = ownWindow(shared, replica);
   const clip = useId();
   const rowHeight = height / window.rows;
   const wide = width > 30;
   const rim = width < MIN_WIDTH_FOR_RIM ? BAR_RIMS[isDead ? 'dead' : appearance] : RIMS[isDead ? 'dead' : appearance];
-  const vessel = tankPath({ x, y, width, height }, wide ? 5 : Math.min(4, width / 3));
+  const vessel = tankPath(
+    { x, y, width, height },
+    rowHeight >= LARGE_ROW_HEIGHT && wide ? 12 : wide ? 5 : Math.min(4, width / 3),
+  );
   const below = window.base > replica.logStartOffset;
   return (
     <g>
@@ -92,6 +104,8 @@ export const Tank = memo(function Tank({
             width={width}
             rowHeight={rowHeight}
             numbered={numbered}
+            contents={contents}
+            hasEpochs={!hidesEpochs}
           />
           {wide ? <SegmentBoundaries replica={replica} window={window} width={width} rowHeight={rowHeight} /> : null}
         </Eased>
@@ -134,16 +148,18 @@ interface WaterProps {
 
 /**
  * Draws the water downwards from its surface, so that a rise is a single translation. A dead broker's tank is striped
- * up to its flushed offset, which may be above or below the surface.
+ * up to its flushed offset, which may be above or below the surface, unless the stripes would obscure values.
  */
 function Water({ replica, window, isDead, width, rowHeight, wide, depth }: WaterProps) {
   const flushedHeight =
-    isDead && replica.flushedOffset > replica.logStartOffset ? levelOf(window, replica.flushedOffset) * rowHeight : 0;
+    isDead && width < MIN_WIDTH_FOR_VALUES && replica.flushedOffset > replica.logStartOffset
+      ? levelOf(window, replica.flushedOffset) * rowHeight
+      : 0;
   const stripes = (y: number) =>
     flushedHeight > 0 ? <rect x={0} y={y} width={width} height={flushedHeight} fill="url(#dead-water)" /> : null;
   if (replica.highWatermark <= replica.logStartOffset) return stripes(-flushedHeight);
   // Only a small wave fits between two numbers.
-  const amplitude = wide ? 0.7 : 1.3;
+  const amplitude = wide && rowHeight < LARGE_ROW_HEIGHT ? 0.7 : 1.3;
   const surface = replica.highWatermark * rowHeight;
   return (
     <Eased x={0} y={-surface} scale={wide ? `${replica.key} ${rowHeight}` : null}>
@@ -226,6 +242,7 @@ function SummaryRow({ replica, base, isDead, x, y, width, height, numbered }: Su
   const isWet = replica.highWatermark >= end;
   const ink = isDead ? 'var(--ink-2)' : isWet ? 'var(--on-water)' : 'var(--on-dry)';
   const box = { x, y: y - height, width, height };
+  const isLarge = height >= LARGE_ROW_HEIGHT && width >= MIN_WIDTH_FOR_VALUES;
   // Stripes would obscure the numbers.
   const deadFill = !numbered && replica.flushedOffset >= end ? 'url(#dead-water)' : 'var(--dead-fill)';
   return (
@@ -240,12 +257,22 @@ function SummaryRow({ replica, base, isDead, x, y, width, height, numbered }: Su
         />
       )}
       {numbered ? (
-        <text x={x + width / 2} y={y - height / 2 + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink }}>
-          {rangeText(replica, end)}
+        <text
+          x={x + width / 2}
+          y={y - height / 2 + 3.6}
+          textAnchor="middle"
+          className={isLarge ? 'summary' : 'numeral'}
+          style={{ fill: ink }}
+        >
+          {isLarge ? <OffsetsText range={rangeText(replica, end)} /> : rangeText(replica, end)}
         </text>
       ) : null}
     </g>
   );
+}
+
+function OffsetsText({ range }: { readonly range: string }) {
+  return useStrings().stage.messages.offsets(range);
 }
 
 /** Returns `0–44`, or `0⋯44` if compaction has removed some of the records. */

@@ -165,10 +165,10 @@ describe('session lines and consumer positions', () => {
   });
 
   test("marks a consumer's position only on the broker that it fetches from", () => {
-    expect(consumerMarkers(FAILOVER.consumers, 'orders-0', 2)).toEqual([
+    expect(consumerMarkers(FAILOVER, { key: 'orders-0', role: 'leader' }, 2)).toEqual([
       { name: 'C1', at: 16 },
       { name: 'C3', at: 12 },
     ]);
-    expect(consumerMarkers(FAILOVER.consumers, 'orders-0', 3)).toEqual([]);
+    expect(consumerMarkers(FAILOVER, { key: 'orders-0', role: 'follower' }, 3)).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
-import type { ConsumerView } from '../../projection/machines-view.ts';
 import type { BrokerView, PartitionView, ProcessView, ReplicaView, MetadataView, View } from '../../projection/view.ts';
 import { isServing } from '../../projection/cluster-health.ts';
 import { brokerByHost, isCut } from '../../app/store/selectors.ts';
 import type { Dictionary } from '../i18n/en.ts';
+import { nextOffsetsOf } from '../../projection/leading-replica.ts';
 
 /**
  * A broker's displayed state. A `zombie` still acts as leader although it is no longer registered in ZooKeeper. An
@@ -221,15 +221,21 @@ export interface ConsumerMarker {
   readonly at: number;
 }
 
-/** Returns the consumers' positions in a partition, with names short enough for a tag. */
-export function consumerMarkers(consumers: readonly ConsumerView[], key: string, leader: number): ConsumerMarker[] {
-  const drops: ConsumerMarker[] = [];
-  consumers.forEach((consumer, i) => {
-    for (const position of consumer.positions)
-      if (position.key === key && position.position !== null && position.leader === leader)
-        drops.push({ name: `C${i + 1}`, at: position.position });
+/**
+ * Returns the consumers' positions in a broker's replica, with names short enough for a tag. A stopped consumer is
+ * marked on the leader, at its group's committed offset.
+ */
+export function consumerMarkers(
+  view: Pick<View, 'consumers' | 'groups'>,
+  replica: Pick<ReplicaView, 'key' | 'role'>,
+  brokerId: number,
+): ConsumerMarker[] {
+  return view.consumers.flatMap((consumer, i) => {
+    const at = nextOffsetsOf(view, consumer).find(({ key }) => key === replica.key)?.position ?? null;
+    const source = consumer.positions.find(({ key }) => key === replica.key)?.leader;
+    const isHere = source === undefined ? replica.role === 'leader' : source === brokerId;
+    return at !== null && isHere ? [{ name: `C${i + 1}`, at }] : [];
   });
-  return drops;
 }
 
 /** Returns the displayed state of a broker's ZooKeeper session. */

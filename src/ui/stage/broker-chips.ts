@@ -1,20 +1,52 @@
 import type { BrokerView, ProcessView } from '../../projection/view.ts';
-import { useCoarseNow, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { agoText } from '../i18n/dictionary.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { BrokerAppearance } from './appearance.ts';
 import type { Chip } from './Chips.tsx';
 import { faultColor } from './DiskBar.tsx';
 import { diskFaultOf } from '../../app/store/disk-fault.ts';
+import { clamp } from '../layout/geometry.ts';
 
-const HALF_SECOND_US = 500_000;
+const SECOND_US = 1_000_000;
 
 /** Returns the status chips shown below a broker's name, most important first. */
 export function useChips(broker: BrokerView, appearance: BrokerAppearance): readonly Chip[] {
   const strings = useStrings();
-  const links = usePlayground((state) => state.view.links);
   const metadata = usePlayground((state) => state.view.metadata);
-  const nowUs = useCoarseNow(HALF_SECOND_US);
+  const secondsLeft = useSessionSecondsLeft(broker);
+  const chips = useFaultChips(broker, appearance);
+  if (secondsLeft !== null) {
+    const text = strings.stage.sessionEndsIn(strings.stage.processes[broker.process], secondsLeft);
+    chips[0] = { text, color: 'var(--out)' };
+  }
+  if (broker.isController && appearance !== 'dead')
+    chips.push(controllerChip(strings, metadata.controller === broker.brokerId || !metadata.known));
+  if (broker.rack !== null)
+    chips.push({
+      text: strings.stage.rack(broker.rack),
+      color: appearance === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)',
+    });
+  return chips;
+}
+
+/** Returns the whole seconds until a stopped broker's session expires, or null if it has no such session. */
+export function useSessionSecondsLeft({ sessionExpiry }: BrokerView): number | null {
+  return usePlayground(({ view }) =>
+    sessionExpiry === undefined
+      ? null
+      : // ZooKeeper rounds a deadline up to its next tick, which can make it later than the timeout.
+        clamp(Math.ceil((sessionExpiry.atUs - view.nowUs) / SECOND_US), 0, Math.ceil(sessionExpiry.timeoutMs / 1000)),
+  );
+}
+
+/** Returns what is wrong with a broker, most important first. The list is empty for a healthy broker. */
+export function useFaultChips(broker: BrokerView, appearance: BrokerAppearance): Chip[] {
+  const strings = useStrings();
+  const links = usePlayground((state) => state.view.links);
+  const nowUs = usePlayground(({ view }) =>
+    appearance === 'dead' ? view.nowUs - ((view.nowUs - broker.processSinceUs) % SECOND_US) : 0,
+  );
   const chips: Chip[] = [];
   const { stage } = strings;
   if (appearance === 'dead') chips.push({ text: sinceText(strings, broker, nowUs), color: 'var(--out)' });
@@ -36,12 +68,8 @@ export function useChips(broker: BrokerView, appearance: BrokerAppearance): read
     chips.push({ text: stage.chips.starting, color: 'var(--dirty)' });
   if (broker.process === 'stopping') chips.push({ text: stage.chips.stopping, color: 'var(--dirty)' });
   if (broker.recovering) chips.push({ text: stage.chips.recovering, icon: 'disk', color: 'var(--dirty)' });
-  if (broker.isController && appearance !== 'dead')
-    chips.push(controllerChip(strings, metadata.controller === broker.brokerId || !metadata.known));
   if (links.some((link) => link.slow && (link.a === broker.host || link.b === broker.host)))
     chips.push({ text: stage.chips.slow, icon: 'clock', color: 'var(--dirty)' });
-  if (broker.rack !== null)
-    chips.push({ text: stage.rack(broker.rack), color: appearance === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)' });
   return chips;
 }
 

@@ -5,6 +5,7 @@ import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { LagSection } from './LagSection.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
+import { LastReadSection } from './LastReadSection.tsx';
 
 /** Shows a consumer that assigns its own partitions. */
 export function ConsumerSection({ host }: { readonly host: string }) {
@@ -55,9 +56,7 @@ export function ConsumerSection({ host }: { readonly host: string }) {
                       )}
                 </td>
                 <td className="num">
-                  {row.position === null
-                    ? '–'
-                    : consumerLagOf({ brokers, partitions }, { ...consumer, positions: [row] })}
+                  {row.position === null ? '–' : consumerLagOf({ brokers, partitions, groups: [] }, consumer, row.key)}
                 </td>
               </tr>
             ))}
@@ -70,6 +69,7 @@ export function ConsumerSection({ host }: { readonly host: string }) {
           </button>
         </div>
       </section>
+      <LastReadSection hosts={[host]} />
       <LagSection reader={{ kind: 'consumer', host, partitions: consumer.positions.map((row) => row.key) }} />
     </>
   );

@@ -17,6 +17,7 @@ import { MemberControls } from './MemberControls.tsx';
 import { Members } from './Members.tsx';
 import { ProtocolSection } from './ProtocolSection.tsx';
 import { RebalanceSection } from './RebalanceSection.tsx';
+import { LastReadSection } from './LastReadSection.tsx';
 
 /** Shows a consumer group's assignments, idle members, lag and last rebalance. */
 export function GroupSection({ groupId }: { readonly groupId: string }) {
@@ -50,6 +51,7 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
           </button>
         </div>
       </section>
+      <LastReadSection hosts={group?.members.map(({ host }) => host) ?? []} />
       <MemberControls groupId={groupId} />
       {group === null ? null : (
         <LagSection reader={{ kind: 'group', groupId, partitions: group.offsets.map((offset) => offset.key) }} />

@@ -1,15 +1,17 @@
 import { METRICS, seriesOf, type Metric } from '../../../projection/metrics/jmx.ts';
 import type { ProducerInternalsView } from '../../../projection/producer/producer-view.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
+import { usePlayground, usePage } from '../../context/playground-context.tsx';
 import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { useSeries } from '../../charts/use-series.ts';
 import { MetricChart } from '../metrics/MetricsPanel.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { Accumulator } from './Accumulator.tsx';
 import { ProducerControls } from './ProducerControls.tsx';
-import { SendRecord } from './SendRecord.tsx';
 import { TransactionSection } from './TransactionSection.tsx';
+import { focusPartition } from '../../../app/store/selectors.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
+import { SendBox } from '../../messages/SendBox.tsx';
 
 /** The metrics that the sliders affect. */
 const SHOWN: readonly string[] = [
@@ -22,7 +24,7 @@ const SHOWN: readonly string[] = [
 ];
 const CHARTS: readonly Metric[] = SHOWN.flatMap((id) => METRICS.producer.filter((metric) => metric.id === id));
 
-/** Shows a producer's accumulator, controls and metrics, and a form to send a record. */
+/** Shows a producer's send box, accumulator, controls and metrics. */
 export function ProducerSection({ host }: { readonly host: string }) {
   const strings = usePanelStrings();
   const inside = usePlayground((state) => (state.clients?.producer?.host === host ? state.clients.producer : null));
@@ -37,6 +39,7 @@ export function ProducerSection({ host }: { readonly host: string }) {
           <small key={identity}>{identity}</small>
           <WhyButton question={{ kind: 'machine', host }} about={host} />
         </h3>
+        <SendAndTrace host={host} />
         {inside === null ? <p className="dim">{strings.clients.notRunning}</p> : <Accumulator inside={inside} />}
       </section>
       {inside?.transaction === undefined || inside.transaction === null ? null : (
@@ -59,8 +62,21 @@ export function ProducerSection({ host }: { readonly host: string }) {
           <p className="note">{strings.clients.memory(byteSize(inside.usedBytes), byteSize(inside.memoryBytes))}</p>
         )}
       </section>
-      <SendRecord host={host} />
     </>
+  );
+}
+
+/** The producer's send box. The panel then shows the message's journey. */
+function SendAndTrace({ host }: { readonly host: string }) {
+  const { store } = usePage().playground;
+  const producer = usePlayground(({ view }) => view.producers.find((row) => row.host === host));
+  const partition = usePlayground(focusPartition);
+  const trace = (value: string, atUs: number): void =>
+    setUiState(store, {
+      clients: { shown: { kind: 'producer', host }, record: { kind: 'sent', client: host, value, atUs } },
+    });
+  return producer === undefined ? null : (
+    <SendBox producer={producer} partition={partition} hasOptions onSent={trace} />
   );
 }
 

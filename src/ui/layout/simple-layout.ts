@@ -1,0 +1,168 @@
+import { path as d3Path } from 'd3-path';
+import { clamp, rightOf, type Point, type Rect } from './geometry.ts';
+
+/** A narrower stage puts the clients above and below the brokers instead of beside them. */
+export const MIN_WIDTH_FOR_COLUMNS = 840;
+
+export interface SimpleInput {
+  readonly width: number;
+  readonly height: number;
+  readonly isNarrow: boolean;
+  readonly brokers: readonly { readonly host: string; readonly hasReplica: boolean }[];
+  /** The lines of text below each tank. */
+  readonly detailRows: number;
+}
+
+/** The geometry of the area between the producer and the consumer in Simple. */
+export interface SimpleLayout {
+  readonly width: number;
+  readonly height: number;
+  readonly cards: readonly SimpleCard[];
+  /** The tank's position within its card, and its number of record rows. */
+  readonly tank: { readonly top: number; readonly height: number; readonly rows: number };
+  /** Whether the cards are too narrow for a name and a button side by side. */
+  readonly isStacked: boolean;
+  /** The y positions of the network lanes, or null if the cards are in several rows and have no lanes. */
+  readonly lanes: { readonly replication: number; readonly clients: number } | null;
+}
+
+export interface SimpleCard extends Rect {
+  readonly host: string;
+  readonly hasReplica: boolean;
+  /** The margin at each side of the tank. */
+  readonly pad: number;
+}
+
+const MIN_CARD_HEIGHT = 270;
+const MAX_CARD_HEIGHT = 560;
+const NARROW_CARD_HEIGHT = 316;
+const MAX_CARD_WIDTH = 280;
+const MIN_WIDTH_FOR_ONE_LINE_HEADER = 176;
+const MIN_NARROW_CARD_WIDTH = 104;
+/** The width of a broker without a replica, relative to one with a replica. */
+const EMPTY_WEIGHT = 0.5;
+const MIN_EMPTY_WIDTH = 76;
+const DETAIL_ROW_HEIGHT = 18;
+const LANE = 22;
+/** The height at which a link meets a client's card. */
+const PORT_Y = 72;
+
+export function layoutSimple(input: SimpleInput): SimpleLayout {
+  const { width, isNarrow, brokers, detailRows } = input;
+  const gap = isNarrow ? 6 : brokers.length > 4 ? 8 : clamp(Math.floor(width / 38), 10, 24);
+  const columns = isNarrow ? Math.max(1, Math.floor((width + gap) / (MIN_NARROW_CARD_WIDTH + gap))) : brokers.length;
+  const rowCount = Math.max(1, Math.ceil(brokers.length / columns));
+  const lanesHeight = rowCount > 1 ? 0 : isNarrow ? LANE + 10 : 2 * LANE + 12;
+  const height = isNarrow ? NARROW_CARD_HEIGHT : clamp(input.height - lanesHeight, MIN_CARD_HEIGHT, MAX_CARD_HEIGHT);
+  const boxes =
+    rowCount === 1
+      ? oneRow(input, gap).map((box) => ({ ...box, y: 0 }))
+      : brokers.map((_, i) => ({
+          x: ((i % columns) * (width + gap)) / columns,
+          y: Math.floor(i / columns) * (height + gap),
+          width: (width + gap) / columns - gap,
+        }));
+  const cards = brokers.map((broker, i): SimpleCard => {
+    const box = boxes[i] ?? { x: 0, y: 0, width: 0 };
+    return { ...broker, ...box, height, pad: box.width < MIN_WIDTH_FOR_ONE_LINE_HEADER ? 5 : 14 };
+  });
+  const isStacked = Math.max(0, ...cards.map((card) => card.width)) < MIN_WIDTH_FOR_ONE_LINE_HEADER;
+  const top = isStacked ? (isNarrow ? 128 : 116) : 86;
+  const tankHeight = height - top - (isStacked ? 6 : 14) - detailRows * DETAIL_ROW_HEIGHT;
+  return {
+    width,
+    height: rowCount * (height + gap) - gap + lanesHeight,
+    cards,
+    tank: {
+      top,
+      height: tankHeight,
+      rows: Math.max(4, Math.floor(tankHeight / (isStacked || tankHeight < 280 ? 22.5 : 30))),
+    },
+    isStacked,
+    lanes: rowCount > 1 ? null : { replication: height + LANE, clients: height + 2 * LANE },
+  };
+}
+
+/** Spreads the cards between the gutters. The right gutter holds the label of the high watermark. */
+function oneRow(
+  { width, isNarrow, brokers }: SimpleInput,
+  gap: number,
+): { readonly x: number; readonly width: number }[] {
+  const [left, right] = isNarrow ? [0, 0] : width > 760 && brokers.length <= 4 ? [48, 124] : [28, 96];
+  const space = width - left - right - gap * (brokers.length - 1);
+  const full = brokers.filter(({ hasReplica }) => hasReplica).length;
+  const empty = brokers.length - full;
+  const share = space / (full + EMPTY_WEIGHT * empty);
+  const emptyWidth = Math.min(
+    MAX_CARD_WIDTH / 2,
+    space / brokers.length,
+    Math.max(MIN_EMPTY_WIDTH, share * EMPTY_WEIGHT),
+  );
+  const fullWidth = Math.min(MAX_CARD_WIDTH, (space - empty * emptyWidth) / Math.max(1, full));
+  let x = left + (space - full * fullWidth - empty * emptyWidth) / 2;
+  return brokers.map(({ hasReplica }) => {
+    const box = { x: Math.round(x), width: Math.floor(hasReplica ? fullWidth : emptyWidth) };
+    x += box.width + gap;
+    return box;
+  });
+}
+
+/** A network link as a line through its corners, in the direction in which records move. */
+export type LinkPath = readonly Point[];
+
+/** Returns the link from the producer at the left edge to the leader. */
+export function produceLink({ cards, lanes }: SimpleLayout, leader: SimpleCard): LinkPath {
+  const start = { x: 0, y: PORT_Y };
+  if (leader === cards[0] || lanes === null) return [start, { x: leader.x, y: PORT_Y }];
+  const x = leader.x + leader.width * 0.25;
+  return [start, { x: 14, y: PORT_Y }, { x: 14, y: lanes.clients }, { x, y: lanes.clients }, { x, y: leader.height }];
+}
+
+/** Returns the link from the leader to a follower, below the cards. */
+export function replicationLink(laneY: number, leader: SimpleCard, follower: SimpleCard): LinkPath {
+  const [from, to] = [leader.x + leader.width / 2, follower.x + follower.width / 2];
+  return [
+    { x: from, y: leader.height },
+    { x: from, y: laneY },
+    { x: to, y: laneY },
+    { x: to, y: follower.height },
+  ];
+}
+
+/** Returns the link from the leader to the consumer at the right edge. */
+export function fetchLink({ width }: SimpleLayout, laneY: number, leader: SimpleCard): LinkPath {
+  const [from, turn] = [rightOf(leader) - leader.width * 0.25, width - 14];
+  return [
+    { x: from, y: leader.height },
+    { x: from, y: laneY },
+    { x: turn, y: laneY },
+    { x: turn, y: PORT_Y },
+    { x: width, y: PORT_Y },
+  ];
+}
+
+/** Returns the point at a fraction of a link's length. */
+export function pointAlong(path: LinkPath, fraction: number): Point {
+  const legs = path.slice(1).map((to, i) => ({ from: path[i] ?? to, to }));
+  const lengthOf = ({ from, to }: (typeof legs)[number]): number => Math.hypot(to.x - from.x, to.y - from.y);
+  let left = clamp(fraction, 0, 1) * legs.reduce((sum, leg) => sum + lengthOf(leg), 0);
+  for (const leg of legs) {
+    const share = left / lengthOf(leg);
+    if (share <= 1)
+      return { x: leg.from.x + (leg.to.x - leg.from.x) * share, y: leg.from.y + (leg.to.y - leg.from.y) * share };
+    left -= lengthOf(leg);
+  }
+  return path.at(-1) ?? { x: 0, y: 0 };
+}
+
+/** Returns the SVG path of a link with rounded corners. */
+export function linkOutline(points: LinkPath): string {
+  const path = d3Path();
+  points.forEach(({ x, y }, i) => {
+    const next = points[i + 1];
+    if (i === 0) path.moveTo(x, y);
+    else if (next === undefined) path.lineTo(x, y);
+    else path.arcTo(x, y, next.x, next.y, 7);
+  });
+  return path.toString();
+}

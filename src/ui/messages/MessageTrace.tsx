@@ -1,0 +1,76 @@
+import { useState } from 'react';
+import { useStrings, usePlayground } from '../context/playground-context.tsx';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { messageSteps } from './message-steps.ts';
+import { Icon } from '../components/Icon.tsx';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { recordsOnBroker } from '../../projection/focus/focus-view.ts';
+
+/** Traces the user's latest message from the producer to the consumer. */
+export function MessageTrace() {
+  const { messages } = useStrings().stage;
+  const message = usePlayground(({ focus }) => focus?.message ?? null);
+  const isrSize = usePlayground(
+    ({ view }) => view.partitions.find(({ key }) => key === message?.journey.key)?.isr.length ?? Infinity,
+  );
+  const isSlowMotion = usePlayground(({ view }) => view.run.timing === 'classroom');
+  const isPaused = usePlayground((state) => !isTimeAdvancing(state));
+  const isLost = usePlayground(isMessageLost);
+  const [dismissedUs, setDismissedUs] = useState<number | null>(null);
+  if (message === null || message.atUs === dismissedUs) return null;
+  const steps = messageSteps(message, isrSize);
+  const failure = message.journey.steps.find((step) => step.type === 'failed');
+  const problem = failure === undefined ? (isLost ? messages.lost : null) : messages.failed(failure.error);
+  const isWaiting = isPaused && steps.some(({ name, afterUs }) => name === 'committed' && afterUs === null);
+  return (
+    <section className="simple-card message-trace" aria-label={messages.yourMessage}>
+      <p className="list-head">
+        <b>{messages.yourMessage}</b>
+        <button
+          type="button"
+          className="btn icon ghost small"
+          aria-label={messages.close}
+          onClick={() => setDismissedUs(message.atUs)}
+        >
+          <Icon name="cross" size={12} />
+        </button>
+      </p>
+      <ul className="values">
+        <li className="mine">
+          <code>{message.journey.offset}</code>
+          <span>{message.value ?? messages.tombstone}</span>
+        </li>
+      </ul>
+      <ol aria-live="polite">
+        {steps.map(({ name, afterUs }) => (
+          <li key={name} className={afterUs === null ? undefined : 'done'}>
+            <i>{afterUs === null ? null : <Icon name="check" size={11} />}</i>
+            <span>{messages.steps[name]}</span>
+            <small>
+              {afterUs === null
+                ? ''
+                : isSlowMotion || afterUs >= 1e6
+                  ? messages.seconds((afterUs / 1e6).toFixed(1))
+                  : `${(afterUs / 1000).toFixed(1)} ms`}
+            </small>
+          </li>
+        ))}
+      </ol>
+      {problem !== null ? (
+        <p className="note bad">{problem}</p>
+      ) : isWaiting || isSlowMotion ? (
+        <p className="note">{isWaiting ? messages.paused : messages.slowMotion}</p>
+      ) : null}
+    </section>
+  );
+}
+
+/** Returns whether the leader's log lacks a message that an earlier leader had appended. */
+function isMessageLost({ focus, view }: PlaygroundState): boolean {
+  const journey = focus?.message?.journey;
+  if (focus === null || journey?.key !== focus.key || journey.offset === null) return false;
+  const { offset } = journey;
+  const leader = view.partitions.find(({ key }) => key === focus.key)?.leader ?? -1;
+  const records = recordsOnBroker(focus, focus.key, leader) ?? [];
+  return !records.some(({ isMine }) => isMine) && records.some((record) => record.offset === offset);
+}

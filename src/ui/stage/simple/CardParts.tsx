@@ -1,0 +1,73 @@
+import { type MouseEvent } from 'react';
+import type { PressPoint } from '../../interactions/press.ts';
+import type { ResolvedTarget } from '../../../lessons/target.ts';
+import { usePlayground, usePage, useStrings } from '../../context/playground-context.tsx';
+import { setUiState } from '../../../app/store/playground-store.ts';
+import { Icon } from '../../components/Icon.tsx';
+import type { ProcessView } from '../../../projection/view.ts';
+import { useSend } from '../../menus/use-send.ts';
+import { isDown } from '../../../projection/leading-replica.ts';
+
+/** Returns the point below a clicked button, where its menu opens. */
+export function below({ currentTarget }: MouseEvent): PressPoint {
+  const { left, bottom } = currentTarget.getBoundingClientRect();
+  return { x: left, y: bottom };
+}
+
+/** Shows the numbers of the lesson texts that refer to a part of the stage. */
+export function LessonMarks({ isAt }: { readonly isAt: (target: ResolvedTarget) => boolean }) {
+  const marks = usePlayground((state) => state.uiState.marks);
+  const numbers = [...new Set(marks.filter(({ target }) => isAt(target)).map(({ number }) => number))];
+  return numbers.length === 0 ? null : (
+    <span className="lesson-marks" aria-hidden="true">
+      {numbers.map((number) => (
+        <span key={number} className="stage-mark">
+          {number}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+/** A machine's name as a button that opens its menu. */
+export function MachineButton({ host, name }: { readonly host: string; readonly name: string }) {
+  const { store } = usePage().playground;
+  const open = (event: MouseEvent): void =>
+    setUiState(store, {
+      menu: { kind: 'machine', host, peer: null, at: below(event) },
+      selected: { kind: 'machine', host },
+    });
+  return (
+    <button type="button" className="machine-button" aria-haspopup="menu" onClick={open}>
+      <span>{name}</span>
+      <Icon name="chevronDown" size={11} />
+    </button>
+  );
+}
+
+interface ProcessButtonProps {
+  readonly machine: { readonly host: string; readonly process: ProcessView };
+  readonly name: string;
+  /** How the button ends a running process. */
+  readonly ends: 'kill' | 'stop';
+}
+
+const COMMAND_TYPES = { kill: 'killProcess', stop: 'stopProcess', start: 'start', resume: 'resumeProcess' } as const;
+
+/** Ends a running process, restarts one that is down, or resumes a paused one. */
+export function ProcessButton({ machine, name, ends }: ProcessButtonProps) {
+  const { simple } = useStrings().stage;
+  const send = useSend();
+  const action = isDown(machine) ? 'start' : machine.process === 'paused' ? 'resume' : ends;
+  return (
+    <button
+      type="button"
+      className={action === ends ? 'btn process-button' : 'btn process-button go'}
+      aria-label={simple.actionOn(simple.actions[action], name)}
+      onClick={() => send([{ type: COMMAND_TYPES[action], machine: machine.host }])}
+    >
+      <Icon name={action === ends ? 'power' : action === 'start' ? 'undo' : 'play'} size={13} />
+      {simple.actions[action]}
+    </button>
+  );
+}

@@ -1,0 +1,100 @@
+import type { PartitionView } from '../../../projection/view.ts';
+import { useStrings, usePlayground } from '../../context/playground-context.tsx';
+import { readerOf, nextOffsetIn } from './partition-clients.ts';
+import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
+import { Icon } from '../../components/Icon.tsx';
+import { LastRead } from '../../messages/LastRead.tsx';
+import type { ConsumerView } from '../../../projection/machines-view.ts';
+import { consumerLagOf, nextOffsetsOf } from '../../../projection/leading-replica.ts';
+import { rebalances, partitionTexts } from '../client-status.ts';
+import { obstacleToLeader } from './replica-role.ts';
+
+/** Shows what the consumer of the partition in focus last read and its lag, and lists all consumers if there are several. */
+export function ConsumerCard({ partition }: { readonly partition: PartitionView | null }) {
+  const { simple } = useStrings().stage;
+  const key = partition?.key ?? '';
+  const reader = usePlayground(({ view }) => readerOf(view, key));
+  const consumers = usePlayground((state) => state.view.consumers);
+  const isInLesson = usePlayground((state) => state.uiState.revealed !== null);
+  if (reader === undefined) return null;
+  const isAlone = consumers.length === 1;
+  return (
+    <section className="simple-card simple-client consumer" aria-label={simple.consumer}>
+      {isAlone ? <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === reader.host} /> : null}
+      <header>
+        <span className="glyph">
+          <Icon name="drop" size={14} />
+        </span>
+        <h2>
+          {!isAlone ? (
+            simple.consumers
+          ) : isInLesson ? (
+            <MachineButton host={reader.host} name={reader.name} />
+          ) : (
+            simple.consumer
+          )}
+        </h2>
+        {isAlone && !isInLesson ? <ProcessButton machine={reader} name={simple.consumer} ends="stop" /> : null}
+      </header>
+      {isAlone ? null : consumers.map((consumer) => <ConsumerRow key={consumer.host} consumer={consumer} />)}
+      <p className="list-head">
+        <b>{isAlone ? simple.lastRead : simple.lastReadBy(reader.name)}</b>
+        {isAlone && reader.group !== null ? <span className="note">{simple.group(reader.group)}</span> : null}
+      </p>
+      <LastRead host={reader.host} />
+      {partition === null ? null : <Lag consumer={reader} partition={partition} />}
+    </section>
+  );
+}
+
+function ConsumerRow({ consumer }: { readonly consumer: ConsumerView }) {
+  const { stage } = useStrings();
+  const lag = usePlayground(({ view }) => consumerLagOf(view, consumer));
+  const isRebalancing = usePlayground(({ view }) => rebalances(view, consumer.group));
+  const [partitions] = partitionTexts(consumer.positions);
+  const working =
+    partitions === undefined
+      ? isRebalancing
+        ? stage.groupStates.rebalancing
+        : stage.idle
+      : `${partitions} · ${stage.unread} ${lag}`;
+  return (
+    <div className="other-client marked">
+      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === consumer.host} />
+      <MachineButton host={consumer.host} name={consumer.name} />
+      <span className="note">{consumer.process === 'running' ? working : stage.processes[consumer.process]}</span>
+    </div>
+  );
+}
+
+function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonly partition: PartitionView }) {
+  const { stage } = useStrings();
+  const { simple } = stage;
+  const next = usePlayground(({ view }) => nextOffsetIn(view, consumer, partition.key));
+  const lag = usePlayground(({ view }) => consumerLagOf(view, consumer, partition.key));
+  const obstacle = usePlayground(({ view }) => obstacleToLeader(view, partition, consumer.host));
+  const hasOthers = usePlayground(({ view }) => nextOffsetsOf(view, consumer).length > 1);
+  const isRunning = consumer.process === 'running';
+  if (next === null) {
+    const waiting =
+      consumer.member !== null && consumer.member.state !== 'STABLE'
+        ? simple.joining
+        : simple.notReading(partition.key);
+    return <p className="lag note">{isRunning ? waiting : simple.consumerIs(stage.processes[consumer.process])}</p>;
+  }
+  const problem = isRunning
+    ? obstacle === null
+      ? null
+      : simple.stalled[obstacle]
+    : simple.resumesAt(stage.processes[consumer.process], next);
+  return (
+    <div className="lag">
+      <p className="figure-line">
+        <b>{hasOthers ? simple.lagIn(partition.key) : simple.lag}</b>
+        <strong>{lag}</strong>
+        <span className="note">{simple.nextOffset(next)}</span>
+      </p>
+      <p className={problem === null ? 'note' : 'note bad'}>{problem ?? simple.leftToRead(lag)}</p>
+    </div>
+  );
+}

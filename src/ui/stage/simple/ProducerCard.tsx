@@ -1,0 +1,81 @@
+import type { PartitionView } from '../../../projection/view.ts';
+import { useStrings, usePlayground } from '../../context/playground-context.tsx';
+import { useSampled } from '../../context/use-sampled.ts';
+import { writerOf } from './partition-clients.ts';
+import { recentProduceError } from '../client-status.ts';
+import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
+import { Icon } from '../../components/Icon.tsx';
+import { SendBox } from '../../messages/SendBox.tsx';
+import type { ProducerView } from '../../../projection/machines-view.ts';
+import { obstacleToLeader } from './replica-role.ts';
+import { MessageTrace } from '../../messages/MessageTrace.tsx';
+
+/** Shows the producer of the partition in focus with the send box, and lists any other producers. */
+export function ProducerCard({ partition }: { readonly partition: PartitionView | null }) {
+  const { stage } = useStrings();
+  const producers = useSampled((state) => state.view.producers);
+  const producer = usePlayground(({ view }) => writerOf(view, partition?.topic));
+  const isNamed = usePlayground((state) => state.uiState.revealed !== null) || producers.length > 1;
+  const rate = usePlayground(({ focus }) => focus?.buffers[producer?.host ?? '']?.recordsPerSecond ?? 0);
+  const error = usePlayground(({ view }) => recentProduceError(view, producer?.name ?? ''));
+  if (producer === undefined) return null;
+  const isRunning = producer.process === 'running';
+  return (
+    <section className="simple-card simple-client producer" aria-label={stage.simple.producer}>
+      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === producer.host} />
+      <header>
+        <span className="glyph">
+          <Icon name="antenna" size={15} />
+        </span>
+        <h2>{isNamed ? <MachineButton host={producer.host} name={producer.name} /> : stage.simple.producer}</h2>
+        <span className="note">{acksSetting(producer)}</span>
+      </header>
+      <SendBox producer={producer} partition={partition} />
+      {error === null ? null : <p className="note bad">{stage.simple.rejected(error)}</p>}
+      {isRunning ? null : <ProcessButton machine={producer} name={producer.name} ends="stop" />}
+      {error === null && isRunning && rate > 0 ? <p className="note rate">{stage.simple.alsoSends(rate)}</p> : null}
+      {producers
+        .filter(({ host }) => host !== producer.host)
+        .map((other) => (
+          <div key={other.host} className="other-client marked">
+            <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === other.host} />
+            <MachineButton host={other.host} name={other.name} />
+            <span className="note">
+              {other.process === 'running' ? `${other.topic} · ${acksSetting(other)}` : stage.processes[other.process]}
+            </span>
+          </div>
+        ))}
+    </section>
+  );
+}
+
+function acksSetting({ acks }: ProducerView): string {
+  return `acks=${acks === -1 ? 'all' : acks}`;
+}
+
+/** Shows the records that the producer cannot deliver, or else the progress of the user's message. */
+export function ProducerProgress({ partition }: { readonly partition: PartitionView | null }) {
+  const { simple } = useStrings().stage;
+  const host = usePlayground(({ view }) => writerOf(view, partition?.topic)?.host ?? '');
+  const buffer = usePlayground(({ focus }) => (focus?.key === partition?.key ? focus?.buffers[host] : undefined));
+  const obstacle = usePlayground(({ view }) => (partition === null ? null : obstacleToLeader(view, partition, host)));
+  if (buffer === undefined || buffer.count === 0 || (obstacle === null && !buffer.isDelayed)) return <MessageTrace />;
+  return (
+    <section className="simple-card buffered" aria-label={simple.buffered}>
+      <p className="figure-line">
+        <b>{simple.buffered}</b>
+        <strong>{buffer.count}</strong>
+        <span className="note">{simple.notAcknowledged}</span>
+      </p>
+      <ul className="values">
+        {buffer.oldest.map(({ value, state, isMine }, i) => (
+          <li key={`${i} ${value}`} className={isMine ? 'mine' : undefined}>
+            <span>{value}</span>
+            <small className={state}>{simple.bufferStates[state]}</small>
+          </li>
+        ))}
+      </ul>
+      <p className="note">{obstacle === 'noLeader' ? simple.holdsForNextLeader : simple.holdsUntilAcknowledged}</p>
+    </section>
+  );
+}

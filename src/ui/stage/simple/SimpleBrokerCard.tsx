@@ -1,0 +1,197 @@
+import { memo, useMemo, type MouseEvent } from 'react';
+import type { SimpleCard, SimpleLayout } from '../../layout/simple-layout.ts';
+import type { PartitionView, BrokerView, ReplicaView } from '../../../projection/view.ts';
+import { usePlayground, useStrings, usePage } from '../../context/playground-context.tsx';
+import { brokerByHost } from '../../../app/store/selectors.ts';
+import { appearanceOfHost, type BrokerAppearance, replicaAppearance } from '../appearance.ts';
+import { useFaultChips, useSessionSecondsLeft } from '../broker-chips.ts';
+import { LessonMarks, MachineButton, ProcessButton, below } from './CardParts.tsx';
+import { Icon } from '../../components/Icon.tsx';
+import { recordsOnBroker } from '../../../projection/focus/focus-view.ts';
+import { obstacleToLeader, replicaRoleOf } from './replica-role.ts';
+import { minIsrOf } from '../../../projection/min-isr.ts';
+import { useSharedWindow } from './use-shared-window.ts';
+import { isDown } from '../../../projection/leading-replica.ts';
+import { showRecord, showClickedRecord } from '../use-focus-view.ts';
+import { Tank } from '../Tank.tsx';
+import type { Revealed } from '../../../lessons/revealed.ts';
+
+interface CardProps {
+  readonly card: SimpleCard;
+  readonly layout: SimpleLayout;
+  readonly partition: PartitionView | null;
+}
+
+/** Draws a broker with its replica of the partition in focus. */
+export const SimpleBrokerCard = memo(function SimpleBrokerCard(props: CardProps) {
+  const broker = usePlayground((state) => brokerByHost(state.view, props.card.host));
+  const appearance = usePlayground((state) => appearanceOfHost(state.view, props.card.host));
+  return broker === null || appearance === null ? null : <Card {...props} broker={broker} appearance={appearance} />;
+});
+
+function Card({
+  card,
+  layout,
+  partition,
+  broker,
+  appearance,
+}: CardProps & { readonly broker: BrokerView; readonly appearance: BrokerAppearance }) {
+  const { stage } = useStrings();
+  const revealed = usePlayground((state) => state.uiState.revealed);
+  const fault = useFaultChips(broker, appearance)[0]?.text;
+  const name = stage.broker(broker.brokerId);
+  const replica = card.hasReplica ? broker.replicas.find(({ key }) => key === partition?.key) : undefined;
+  const isStacked = layout.isStacked || (!card.hasReplica && card.width < 176);
+  const isController = broker.isController && appearance !== 'dead' && revealed?.controlPlane === true;
+  return (
+    <section
+      className={`simple-card simple-broker ${appearance}${isStacked ? ' stacked' : ''}`}
+      style={{ left: card.x, top: card.y, width: card.width, height: card.height }}
+      aria-label={name}
+    >
+      <LessonMarks
+        isAt={(target) =>
+          'host' in target && target.host === card.host && (target.kind === 'machine' || target.key === partition?.key)
+        }
+      />
+      {isController ? <span className="controller-tag">{stage.chips.controller}</span> : null}
+      <header>
+        <h2>
+          {appearance === 'live' ? <i className="dot" /> : <Icon name={STATE_ICONS[appearance]} size={13} />}
+          {revealed === null ? name : <MachineButton host={card.host} name={name} />}
+        </h2>
+        <ProcessButton machine={broker} name={name} ends="kill" />
+      </header>
+      {replica === undefined || partition === null ? (
+        <p className="role">{fault ?? stage.simple.noReplica}</p>
+      ) : (
+        <Replica card={card} layout={layout} partition={partition} broker={broker} replica={replica} fault={fault} />
+      )}
+      <SessionCountdown broker={broker} top={layout.tank.top} />
+    </section>
+  );
+}
+
+const STATE_ICONS = {
+  dead: 'cross',
+  zombie: 'ghost',
+  isolated: 'cut',
+  paused: 'pause',
+  starting: 'clock',
+  recovering: 'disk',
+} as const;
+
+interface ReplicaProps extends CardProps {
+  readonly partition: PartitionView;
+  readonly broker: BrokerView;
+  readonly replica: ReplicaView;
+  /** What is wrong with the broker. It takes the place of the replica's status. */
+  readonly fault: string | undefined;
+}
+
+function Replica({ card, layout: { tank }, partition, broker, replica, fault }: ReplicaProps) {
+  const { store } = usePage().playground;
+  const { stage } = useStrings();
+  const { brokerId } = broker;
+  const revealed = usePlayground((state) => state.uiState.revealed);
+  const contents = usePlayground((state) => recordsOnBroker(state.focus, partition.key, brokerId));
+  const obstacle = usePlayground(({ view }) => obstacleToLeader(view, partition, card.host));
+  const isBelowMinIsr = usePlayground(
+    ({ view }) => partition.isr.length < Math.min(minIsrOf(view, partition), partition.replicas.length),
+  );
+  const { window, highWatermark } = useSharedWindow(partition.key, tank.rows);
+  const isDead = isDown(broker) || replica.role === 'failed';
+  const appearance = replicaAppearance(replica, partition, broker, isDead);
+  const role = replicaRoleOf(stage.simple, { appearance, replica, isDown: isDead, obstacle, isBelowMinIsr });
+  const shown = useMemo(() => simplified(replica, highWatermark, revealed), [replica, highWatermark, revealed]);
+  const width = card.width - 2 * card.pad - 2;
+  const open = (event: MouseEvent): void => void showRecord(store, { brokerId, offset: null }, below(event));
+  return (
+    <>
+      <p className="role">
+        <span className={`role-chip ${role.style}`}>
+          <Icon name={role.icon} size={12} />
+          {role.name}
+        </span>
+        <span>{fault ?? role.status}</span>
+      </p>
+      <div
+        className="tank"
+        style={{ left: card.pad, top: tank.top }}
+        role="presentation"
+        onClickCapture={(event) => showClickedRecord(store, brokerId, event)}
+      >
+        <svg width={width} height={tank.height} aria-hidden="true">
+          <Tank
+            replica={shown}
+            appearance={appearance}
+            isDead={isDead}
+            window={window}
+            x={0}
+            y={0}
+            width={width}
+            height={tank.height}
+            numbered
+            contents={contents}
+            hidesEpochs={revealed?.epochs !== true}
+          />
+        </svg>
+        <button
+          type="button"
+          aria-haspopup="dialog"
+          aria-label={stage.simple.recordsOf(brokerId, replica.logEndOffset)}
+          onClick={open}
+        />
+      </div>
+      {revealed === null ? null : (
+        <p className="replica-details" style={{ top: tank.top + tank.height + 3 }}>
+          {revealed.offsets ? (
+            <span>{`${stage.logEnd(replica.logEndOffset)} · ${stage.highWatermark(replica.highWatermark)}`}</span>
+          ) : null}
+          {revealed.epochs ? <span>{stage.simple.leaderEpoch(replica.leaderEpoch)}</span> : null}
+          {revealed.disk ? (
+            <span>
+              {stage.simple.notFlushed(replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset))}
+            </span>
+          ) : null}
+        </p>
+      )}
+    </>
+  );
+}
+
+/**
+ * Returns a replica without the details that have not been introduced. A follower learns the high watermark one fetch
+ * late, so it is drawn with the leader's, which is what decides whether its records are committed.
+ */
+function simplified(replica: ReplicaView, highWatermark: number, revealed: Revealed | null): ReplicaView {
+  const committed = Math.min(highWatermark, replica.divergedFrom ?? replica.logEndOffset);
+  const hasOpenTransaction = replica.lastStableOffset < replica.highWatermark;
+  return {
+    ...replica,
+    ...(revealed?.offsets === true
+      ? {}
+      : { highWatermark: committed, lastStableOffset: hasOpenTransaction ? replica.lastStableOffset : committed }),
+    ...(revealed?.disk === true ? {} : { flushedOffset: replica.logEndOffset, rolledAt: [] }),
+  };
+}
+
+function SessionCountdown({ broker, top }: { readonly broker: BrokerView; readonly top: number }) {
+  const { simple } = useStrings().stage;
+  const secondsLeft = useSessionSecondsLeft(broker);
+  if (secondsLeft === null || broker.sessionExpiry === undefined) return null;
+  const timeout = Math.ceil(broker.sessionExpiry.timeoutMs / 1000);
+  return (
+    <div className="countdown" role="timer" style={{ top }}>
+      <b
+        style={{ backgroundImage: `conic-gradient(var(--control) ${(360 * secondsLeft) / timeout}deg, var(--line) 0)` }}
+      >
+        <span>{simple.seconds(secondsLeft)}</span>
+      </b>
+      <p>
+        {simple.untilExpiry}
+        <small>{simple.timeout(timeout)}</small>
+      </p>
+    </div>
+  );
+}

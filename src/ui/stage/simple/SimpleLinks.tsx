@@ -1,0 +1,156 @@
+import { memo, useMemo, useRef } from 'react';
+import {
+  type LinkPath,
+  type SimpleLayout,
+  replicationLink,
+  produceLink,
+  fetchLink,
+  linkOutline,
+  pointAlong,
+} from '../../layout/simple-layout.ts';
+import type { PartitionView } from '../../../projection/view.ts';
+import { useStrings, usePlayground, usePage, useFrame } from '../../context/playground-context.tsx';
+import { readerOf } from './partition-clients.ts';
+import type { Point } from '../../layout/geometry.ts';
+import { isCut } from '../../../app/store/selectors.ts';
+import { isServing } from '../../../projection/cluster-health.ts';
+import { useMedia } from '../../interactions/use-media.ts';
+
+interface Link {
+  readonly kind: 'produce' | 'replication' | 'fetch';
+  readonly from: string;
+  readonly to: string;
+  readonly path: LinkPath;
+}
+
+interface LinksProps {
+  readonly layout: SimpleLayout;
+  readonly partition: PartitionView;
+  readonly hasProducer: boolean;
+  readonly hasConsumer: boolean;
+}
+
+/** Draws the network links that carry the partition's records, and the records in flight on them. */
+export const SimpleLinks = memo(function SimpleLinks({ layout, partition, hasProducer, hasConsumer }: LinksProps) {
+  const { simple } = useStrings().stage;
+  const leaderHost = usePlayground(
+    ({ view }) => view.brokers.find(({ brokerId }) => brokerId === partition.leader)?.host,
+  );
+  const producer = usePlayground(
+    ({ view }) => view.producers.find(({ topic }) => hasProducer && topic === partition.topic)?.host,
+  );
+  const consumer = usePlayground(({ view }) => (hasConsumer ? readerOf(view, partition.key)?.host : undefined));
+  const links = useMemo(
+    () => linksOf(layout, { leaderHost, producer, consumer }),
+    [layout, leaderHost, producer, consumer],
+  );
+  const labelOf = (kind: Link['kind']) => {
+    // The label of the replication lane goes on its shortest link, where no other link turns off.
+    const corners = links.filter((link) => link.kind === kind).map(({ path }) => path.slice(1, 3));
+    const [from, to] = corners.toSorted((a, b) => spanOf(a) - spanOf(b))[0] ?? [];
+    if (from === undefined || to === undefined || spanOf([from, to]) < 110) return null;
+    const x = kind === 'fetch' ? to.x - 44 : (from.x + to.x) / 2;
+    return (
+      <text x={x} y={to.y + 4} className="link-label">
+        {simple.links[kind]}
+      </text>
+    );
+  };
+  return (
+    <>
+      {links.map((link) => (
+        <LinkLine key={`${link.from} ${link.to}`} link={link} />
+      ))}
+      <Packets links={links} />
+      {labelOf('replication')}
+      {labelOf('fetch')}
+    </>
+  );
+});
+
+function spanOf([from, to]: readonly Point[]): number {
+  return Math.abs((to?.x ?? 0) - (from?.x ?? 0));
+}
+
+function linksOf(
+  layout: SimpleLayout,
+  hosts: Readonly<Record<'leaderHost' | 'producer' | 'consumer', string | undefined>>,
+): Link[] {
+  const { cards, lanes } = layout;
+  const leader = cards.find(({ host }) => host === hosts.leaderHost);
+  if (leader === undefined || lanes === null) return [];
+  const links = cards
+    .filter((card) => card.hasReplica && card !== leader)
+    .map((card): Link => ({
+      kind: 'replication',
+      from: leader.host,
+      to: card.host,
+      path: replicationLink(lanes.replication, leader, card),
+    }));
+  if (hosts.producer !== undefined)
+    links.push({ kind: 'produce', from: hosts.producer, to: leader.host, path: produceLink(layout, leader) });
+  if (hosts.consumer !== undefined)
+    links.push({
+      kind: 'fetch',
+      from: leader.host,
+      to: hosts.consumer,
+      path: fetchLink(layout, lanes.clients, leader),
+    });
+  return links;
+}
+
+/** Draws a link with an arrow, or dashed with a cross while nothing gets through. */
+function LinkLine({ link: { kind, from, to, path } }: { readonly link: Link }) {
+  const isBroken = usePlayground(
+    ({ view }) =>
+      isCut(view.links, from, to) ||
+      [view.brokers, view.producers, view.consumers].some((rows) =>
+        rows.some(({ host, process }) => (host === from || host === to) && !isServing(process)),
+      ),
+  );
+  const [before = { x: 0, y: 0 }, end = before] = path.slice(-2);
+  const middle = { x: (before.x + end.x) / 2, y: (before.y + end.y) / 2 };
+  const angle = (Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI;
+  return (
+    <g className={`simple-link ${isBroken ? 'broken' : kind}`}>
+      <path d={linkOutline(path)} />
+      {isBroken ? (
+        <path className="cross" d={`M${middle.x - 4} ${middle.y - 4}l8 8m0 -8l-8 8`} />
+      ) : (
+        <path d="M-7 -4.5L-1 0L-7 4.5" transform={`translate(${end.x} ${end.y}) rotate(${angle})`} />
+      )}
+    </g>
+  );
+}
+
+/** More dots than this on one link could not be told apart. */
+const MAX_PACKETS = 40;
+
+/** Draws the requests and responses that carry records. Their positions are a function of virtual time. */
+function Packets({ links }: { readonly links: readonly Link[] }) {
+  const { store } = usePage().playground;
+  const paths = { produce: useRef<SVGPathElement>(null), data: useRef<SVGPathElement>(null) };
+  const isStill = useMedia('(prefers-reduced-motion: reduce)');
+  useFrame((nowUs) => {
+    const dots = { produce: '', data: '' };
+    const carrying = store
+      .getState()
+      .view.messages.filter(({ kind, answer, held }) => !held && (kind === 'data' || (kind === 'produce' && !answer)));
+    for (const { kind, from, to, sentUs, arrivesUs } of carrying.slice(0, MAX_PACKETS)) {
+      const link = links.find((one) => one.from === from && one.to === to);
+      if (link === undefined || nowUs > arrivesUs) continue;
+      const { x, y } = pointAlong(link.path, isStill ? 0.5 : (nowUs - sentUs) / Math.max(1, arrivesUs - sentUs));
+      dots[kind === 'produce' ? 'produce' : 'data'] += `M${x.toFixed(1)} ${y.toFixed(1)}h0`;
+    }
+    for (const kind of ['produce', 'data'] as const) {
+      const path = paths[kind].current;
+      if (path !== null && path.getAttribute('d') !== dots[kind]) path.setAttribute('d', dots[kind]);
+    }
+  });
+  return (
+    <>
+      <path ref={paths.produce} className="packets produce" />
+      <path ref={paths.data} className="packets" />
+    </>
+  );
+}

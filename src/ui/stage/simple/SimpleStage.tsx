@@ -1,0 +1,97 @@
+import { memo, useMemo, useRef } from 'react';
+import { useStrings, usePlayground } from '../../context/playground-context.tsx';
+import { focusPartition, brokerOutlines, focusKey } from '../../../app/store/selectors.ts';
+import { TopicLine } from './TopicLine.tsx';
+import { ProducerCard, ProducerProgress } from './ProducerCard.tsx';
+import { ConsumerCard } from './ConsumerCard.tsx';
+import type { PartitionView } from '../../../projection/view.ts';
+import { useSize } from '../../interactions/use-size.ts';
+import { layoutSimple } from '../../layout/simple-layout.ts';
+import { SimpleBrokerCard } from './SimpleBrokerCard.tsx';
+import { SimpleLinks } from './SimpleLinks.tsx';
+import { WatermarkLine } from './WatermarkLine.tsx';
+import { leadingReplicaOf } from '../../../projection/leading-replica.ts';
+
+/** Draws one partition: its producer, its replica on each broker, and its consumer. */
+export const SimpleStage = memo(function SimpleStage({ isNarrow }: { readonly isNarrow: boolean }) {
+  const strings = useStrings();
+  const partition = usePlayground(focusPartition);
+  const revealed = usePlayground((state) => state.uiState.revealed);
+  const hasProducer = usePlayground(({ view }) => view.producers.length > 0) && revealed?.producers !== false;
+  const hasConsumer = usePlayground(({ view }) => view.consumers.length > 0) && revealed?.consumers !== false;
+  return (
+    <section className={isNarrow ? 'simple-stage narrow' : 'simple-stage'} aria-label={strings.stage.label}>
+      <TopicLine partition={partition} />
+      <div className="simple-producer">{hasProducer ? <ProducerCard partition={partition} /> : null}</div>
+      <Brokers partition={partition} isNarrow={isNarrow} hasProducer={hasProducer} hasConsumer={hasConsumer} />
+      <div className="simple-progress">{hasProducer ? <ProducerProgress partition={partition} /> : null}</div>
+      <div className="simple-consumer">{hasConsumer ? <ConsumerCard partition={partition} /> : null}</div>
+      <Legend />
+    </section>
+  );
+});
+
+/** A larger cluster shows only the brokers that have a replica of the partition. */
+const MAX_BROKERS = 7;
+
+interface BrokersProps {
+  readonly partition: PartitionView | null;
+  readonly isNarrow: boolean;
+  readonly hasProducer: boolean;
+  readonly hasConsumer: boolean;
+}
+
+function Brokers({ partition, isNarrow, ...clients }: BrokersProps) {
+  const area = useRef<HTMLDivElement>(null);
+  const size = useSize(area);
+  const all = usePlayground(brokerOutlines);
+  const detailRows = usePlayground(
+    ({ uiState: { revealed } }) => [revealed?.offsets, revealed?.epochs, revealed?.disk].filter(Boolean).length,
+  );
+  const replicas = partition?.replicas;
+  const layout = useMemo(() => {
+    const brokers = all.map(({ host, brokerId }) => ({ host, hasReplica: replicas?.includes(brokerId) === true }));
+    const hosting = brokers.filter(({ hasReplica }) => hasReplica);
+    const shown =
+      brokers.length <= MAX_BROKERS ? brokers : (hosting.length > 0 ? hosting : brokers).slice(0, MAX_BROKERS);
+    return size === null ? null : layoutSimple({ ...size, isNarrow, brokers: shown, detailRows });
+  }, [all, replicas, size, isNarrow, detailRows]);
+  return (
+    <div ref={area} className="simple-brokers" style={isNarrow ? { height: layout?.height } : undefined}>
+      {layout?.cards.map((card) => (
+        <SimpleBrokerCard key={card.host} card={card} layout={layout} partition={partition} />
+      ))}
+      {layout === null || layout.lanes === null || partition === null ? null : (
+        <svg className="simple-overlay" width={layout.width} height={layout.height} aria-hidden="true">
+          <SimpleLinks
+            layout={layout}
+            partition={partition}
+            hasProducer={clients.hasProducer && !isNarrow}
+            hasConsumer={clients.hasConsumer && !isNarrow}
+          />
+          <WatermarkLine layout={layout} partition={partition} hasLabels={!isNarrow} />
+        </svg>
+      )}
+    </div>
+  );
+}
+
+function Legend() {
+  const { simple } = useStrings().stage;
+  const highWatermark = usePlayground((state) => leadingReplicaOf(state.view, focusKey(state) ?? '')?.highWatermark);
+  const hiddenCount = usePlayground((state) =>
+    state.view.brokers.length <= MAX_BROKERS
+      ? 0
+      : state.view.brokers.length - Math.min(MAX_BROKERS, focusPartition(state)?.replicas.length ?? MAX_BROKERS),
+  );
+  return (
+    <p className="simple-legend">
+      {highWatermark === undefined ? null : (
+        <span className="watermark">{`${simple.highWatermark}: ${simple.offset(highWatermark)}`}</span>
+      )}
+      <span className="committed">{simple.committed}</span>
+      <span className="uncommitted">{simple.uncommitted}</span>
+      {hiddenCount === 0 ? null : <span>{simple.moreBrokers(hiddenCount)}</span>}
+    </p>
+  );
+}

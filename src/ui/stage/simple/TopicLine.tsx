@@ -1,0 +1,105 @@
+import { useMemo } from 'react';
+import type { PartitionView } from '../../../projection/view.ts';
+import { usePage, useStrings, usePlayground } from '../../context/playground-context.tsx';
+import { setUiState } from '../../../app/store/playground-store.ts';
+import { below, LessonMarks } from './CardParts.tsx';
+import { Icon } from '../../components/Icon.tsx';
+import { shownPartitions } from '../stage-nodes.ts';
+
+const ADD_LABELS = {
+  createTopic: 'topic',
+  addBroker: 'brokerWord',
+  addProducer: 'producer',
+  addConsumer: 'consumer',
+} as const;
+
+/** Names the partition on the stage, lets the user pick another, and shows the control plane. */
+export function TopicLine({ partition }: { readonly partition: PartitionView | null }) {
+  const { store } = usePage().playground;
+  const { stage } = useStrings();
+  const revealed = usePlayground((state) => state.uiState.revealed);
+  const dialogs = revealed?.dialogs ?? (partition === null ? (['createTopic'] as const) : []);
+  return (
+    <div className="simple-topic">
+      {partition === null ? <span>{stage.simple.noTopic}</span> : <PartitionPicker partition={partition} />}
+      {partition === null || revealed === null ? null : (
+        <button
+          type="button"
+          className="btn icon"
+          aria-label={stage.menuOf(partition.key)}
+          aria-haspopup="menu"
+          onClick={(event) => setUiState(store, { menu: { kind: 'partition', at: below(event) } })}
+        >
+          <Icon name="dots" size={14} />
+        </button>
+      )}
+      {dialogs.map((dialog) => (
+        <button
+          key={dialog}
+          type="button"
+          className="btn"
+          aria-label={stage.add(stage[ADD_LABELS[dialog]])}
+          onClick={() => setUiState(store, { dialog })}
+        >
+          <Icon name="plus" size={12} />
+          {stage[ADD_LABELS[dialog]]}
+        </button>
+      ))}
+      <span className="spacer" />
+      {revealed?.controlPlane === false ? null : <ControlPlanePill />}
+    </div>
+  );
+}
+
+function PartitionPicker({ partition: { key, topic, partition, replicas } }: { readonly partition: PartitionView }) {
+  const { store } = usePage().playground;
+  const { simple } = useStrings().stage;
+  const all = usePlayground((state) => state.view.partitions);
+  const choices = useMemo(() => shownPartitions(all, key), [all, key]);
+  if (choices.length === 1)
+    return (
+      <span>
+        {simple.topic} <b>{topic}</b> · {simple.partition(partition)} · {simple.replicas(replicas.length)}
+      </span>
+    );
+  return (
+    <span>
+      <label>
+        {simple.pick}{' '}
+        <select value={key} onChange={(event) => setUiState(store, { chosenPartition: event.currentTarget.value })}>
+          {choices.map((row) => (
+            <option key={row.key}>{row.key}</option>
+          ))}
+        </select>
+      </label>{' '}
+      {simple.oneOf(choices.length)} · {simple.replicas(replicas.length)}
+    </span>
+  );
+}
+
+function ControlPlanePill() {
+  const { store } = usePage().playground;
+  const { stage } = useStrings();
+  const { servers, inQuorumCount } = usePlayground((state) => state.view.quorum);
+  const hasQuorum = inQuorumCount > servers.length / 2;
+  return (
+    <span className="marked">
+      <LessonMarks
+        isAt={(target) =>
+          target.kind === 'zookeeper' || (target.kind === 'machine' && servers.some(({ host }) => host === target.host))
+        }
+      />
+      <button
+        type="button"
+        className={hasQuorum ? 'control-pill' : 'control-pill bad'}
+        aria-haspopup="menu"
+        onClick={(event) => setUiState(store, { menu: { kind: 'ensemble', at: below(event) } })}
+      >
+        <Icon name={hasQuorum ? 'hexagon' : 'warning'} size={13} />
+        <b>ZooKeeper {hasQuorum ? `${inQuorumCount}/${servers.length}` : stage.noQuorum}</b>
+        <span>· Kafka 3.9</span>
+        <Icon name="chevronDown" size={12} />
+      </button>
+    </span>
+  );
+}
