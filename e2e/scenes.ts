@@ -34,7 +34,7 @@ export function clusterLink({
     brokers: Array.from({ length: brokerCount }, (_, i) => ({ brokerId: i + 1 })),
     // With the default of 10, creating many partitions takes minutes in classroom timing.
     brokerConfigs: { ...firstLook.cluster.brokerConfigs, 'zookeeper.max.in.flight.requests': '200' },
-    topics: [{ topic: 'orders', partitionCount, replicationFactor: 3 }],
+    topics: [{ topic: 'orders', partitionCount, replicationFactor: Math.min(3, brokerCount) }],
     producers: [
       {
         name: 'producer-1',

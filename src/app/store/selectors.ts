@@ -9,6 +9,7 @@ import {
   type View,
 } from '../../projection/view.ts';
 import type { PlaygroundState } from './playground-store.ts';
+import { leadingReplicaOf } from '../../projection/leading-replica.ts';
 
 /**
  * Returns the focused partition's key. Selectors return values that already exist in the state, so unchanged data
@@ -95,4 +96,15 @@ export function isSimple({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean
 /** Returns whether the run is the one that a first visit opens, outside a lesson. */
 export function isDefaultCluster({ view, uiState }: Pick<PlaygroundState, 'view' | 'uiState'>): boolean {
   return view.run.scenario === 'default-cluster' && uiState.lesson === null;
+}
+
+/**
+ * Returns the offset below which a partition's records are committed. Followers learn the high watermark one fetch late,
+ * so during a failover the old leader's still counts, as far as the next leader has its records.
+ */
+export function committedOffsetOf({ view, focus }: Pick<PlaygroundState, 'view' | 'focus'>, key: string): number {
+  const replica = leadingReplicaOf(view, key);
+  if (replica === undefined) return 0;
+  const inherited = replica.role === 'leader' ? (replica.epochs.at(-1)?.startOffset ?? 0) : replica.logEndOffset;
+  return Math.max(replica.highWatermark, focus?.key === key ? Math.min(focus.lastHighWatermark, inherited) : 0);
 }

@@ -45,6 +45,7 @@ export function projectFocus(
   const view = {
     key,
     replicas: replicasOf(world, key, mine),
+    lastHighWatermark: lastHighWatermarkOf(history, key),
     lastRead: lastReadOf(history, key, message),
     buffers,
     message,
@@ -130,6 +131,14 @@ const shownRecords = memoize(
     return [around, newest].flatMap((range) => recordsBetween(parts, range, { codecs, mine: { value, timestampMs } }));
   },
 );
+
+function lastHighWatermarkOf({ steps }: ClientsHistory, key: PartitionKey): number {
+  const last = steps.items.findLast(
+    ({ event }) =>
+      event.type === 'HighWatermarkAdvanced' && event.role === 'leader' && `${event.topic}-${event.partition}` === key,
+  )?.event;
+  return last?.type === 'HighWatermarkAdvanced' ? last.highWatermark : 0;
+}
 
 function lastReadOf({ steps }: ClientsHistory, key: PartitionKey, message: SentMessage | null): FocusView['lastRead'] {
   const lastRead: Record<string, ReadValue[]> = {};

@@ -125,7 +125,11 @@ function ImageExport({ name }: { readonly name: string }) {
   const shown = usePlayground((state) => state.preferences.theme);
   const [theme, setTheme] = useState(shown);
   const draw = (): ExportedImage => {
-    const picture = exportStageImage({ theme, caption: captionOf(playground.store.getState()), packets });
+    const picture = exportStageImage(playground.store, {
+      theme,
+      caption: captionOf(playground.store.getState()),
+      packets,
+    });
     if (picture === null) throw new Error(strings.sharing.noStage);
     return picture;
   };

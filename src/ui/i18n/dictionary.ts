@@ -30,7 +30,7 @@ const MINUTE_S = 60;
 /** Formats an elapsed time compactly, such as `4.1 s`, `12 s` or `3 min`. */
 export function agoText(words: Dictionary, elapsedUs: number): string {
   const seconds = Math.max(0, elapsedUs) / SECOND_US;
-  if (seconds < 10) return words.ago.seconds(seconds.toFixed(1));
+  if (seconds < 10) return words.ago.seconds(String(Number(seconds.toFixed(1))));
   if (seconds < 2 * MINUTE_S) return words.ago.seconds(String(Math.floor(seconds)));
   return words.ago.minutes(String(Math.floor(seconds / MINUTE_S)));
 }

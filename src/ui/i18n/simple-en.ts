@@ -16,7 +16,7 @@ export const simpleEn = {
   links: { produce: 'Produce', replication: 'Replication', fetch: 'Fetch' },
   actions: { kill: 'Kill', stop: 'Stop', start: 'Restart', resume: 'Resume' },
   actionOn: (action: string, name: string) => `${action} ${name.toLowerCase()}`,
-  roles: { leader: 'Leader', follower: 'Follower', staleLeader: 'Stale leader' },
+  roles: { leader: 'Leader', follower: 'Follower', offline: 'Offline', staleLeader: 'Stale leader' },
   statuses: {
     takesWrites: 'takes writes',
     belowMinIsr: 'under min ISR',

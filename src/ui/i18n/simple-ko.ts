@@ -16,7 +16,7 @@ export const simpleKo: typeof simpleEn = {
   links: { produce: 'Produce 요청', replication: '복제', fetch: 'Fetch 요청' },
   actions: { kill: '강제 종료', stop: '정지', start: '재시작', resume: '재개' },
   actionOn: (action, name) => `${name} ${action}`,
-  roles: { leader: '리더', follower: '팔로워', staleLeader: '이전 리더' },
+  roles: { leader: '리더', follower: '팔로워', offline: '오프라인', staleLeader: '이전 리더' },
   statuses: {
     takesWrites: '쓰기 처리 중',
     belowMinIsr: '최소 ISR 미달',

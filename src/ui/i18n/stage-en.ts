@@ -89,7 +89,10 @@ export const stageEn = {
     dirOffline: 'log dir offline',
     diskLeads: (epoch: number) => `was leader in epoch ${epoch}`,
     diskKept: (epoch: number) => `log ends in epoch ${epoch}`,
-    agrees: 'metadata is current',
+    leader: 'Leader',
+    follower: 'Follower',
+    takesWrites: 'takes writes',
+    leaderIs: (leader: number) => `leader: broker ${leader}`,
     leaderSilent: 'leader is not responding',
     sessionless: 'no ZooKeeper session',
     cluster: (leader: number, epoch: number) => `stale: leader is ${leader}, epoch ${epoch}`,
@@ -100,7 +103,6 @@ export const stageEn = {
     empty: 'no records stored',
     truthUnknown: 'ZooKeeper unavailable',
     short: {
-      believed: (what: string) => `role: ${what}`,
       leaderSilent: 'no response',
       diverged: (offset: number) => `diverges at ${offset}`,
       keeps: (offset: number) => `up to offset ${offset}`,
@@ -111,7 +113,7 @@ export const stageEn = {
     least: {
       leads: (epoch: number) => `leader, epoch ${epoch}`,
       follows: (leader: number, epoch: number) =>
-        leader < 0 ? `no leader, epoch ${epoch}` : `follows ${leader}, epoch ${epoch}`,
+        leader < 0 ? `no leader, epoch ${epoch}` : `follows broker ${leader}, epoch ${epoch}`,
       nothing: 'no replica',
       untold: 'no metadata',
       empty: 'no records',

@@ -1,5 +1,5 @@
 import { path as d3Path } from 'd3-path';
-import { clamp, rightOf, type Point, type Rect } from './geometry.ts';
+import { clamp, type Point, type Rect } from './geometry.ts';
 
 /** A narrower stage puts the clients above and below the brokers instead of beside them. */
 export const MIN_WIDTH_FOR_COLUMNS = 840;
@@ -18,6 +18,8 @@ export interface SimpleLayout {
   readonly width: number;
   readonly height: number;
   readonly cards: readonly SimpleCard[];
+  /** The space beside the cards for links. The right gutter also holds the label of the high watermark. */
+  readonly gutters: { readonly left: number; readonly right: number };
   /** The tank's position within its card, and its number of record rows. */
   readonly tank: { readonly top: number; readonly height: number; readonly rows: number };
   /** Whether the cards are too narrow for a name and a button side by side. */
@@ -73,6 +75,7 @@ export function layoutSimple(input: SimpleInput): SimpleLayout {
     width,
     height: rowCount * (height + gap) - gap + lanesHeight,
     cards,
+    gutters: guttersOf(input),
     tank: {
       top,
       height: tankHeight,
@@ -83,12 +86,15 @@ export function layoutSimple(input: SimpleInput): SimpleLayout {
   };
 }
 
-/** Spreads the cards between the gutters. The right gutter holds the label of the high watermark. */
-function oneRow(
-  { width, isNarrow, brokers }: SimpleInput,
-  gap: number,
-): { readonly x: number; readonly width: number }[] {
-  const [left, right] = isNarrow ? [0, 0] : width > 760 && brokers.length <= 4 ? [48, 124] : [28, 96];
+function guttersOf({ width, isNarrow, brokers }: SimpleInput): SimpleLayout['gutters'] {
+  if (isNarrow) return { left: 0, right: 0 };
+  return width > 760 && brokers.length <= 4 ? { left: 48, right: 128 } : { left: 28, right: 96 };
+}
+
+/** Spreads the cards between the gutters. */
+function oneRow(input: SimpleInput, gap: number): { readonly x: number; readonly width: number }[] {
+  const { width, brokers } = input;
+  const { left, right } = guttersOf(input);
   const space = width - left - right - gap * (brokers.length - 1);
   const full = brokers.filter(({ hasReplica }) => hasReplica).length;
   const empty = brokers.length - full;
@@ -110,11 +116,23 @@ function oneRow(
 /** A network link as a line through its corners, in the direction in which records move. */
 export type LinkPath = readonly Point[];
 
+/** Returns where the clients' links meet the leader: on a side without followers, so that they cross no other link. */
+function clientPortsOf(
+  { cards }: SimpleLayout,
+  leader: SimpleCard,
+): { readonly produce: number; readonly fetch: number } {
+  const hasFollower = (side: -1 | 1): boolean =>
+    cards.some(({ x, hasReplica }) => hasReplica && Math.sign(x - leader.x) === side);
+  const [produce, fetch] = !hasFollower(-1) ? [0.18, 0.34] : hasFollower(1) ? [0.25, 0.75] : [0.66, 0.82];
+  return { produce: leader.x + leader.width * produce, fetch: leader.x + leader.width * fetch };
+}
+
 /** Returns the link from the producer at the left edge to the leader. */
-export function produceLink({ cards, lanes }: SimpleLayout, leader: SimpleCard): LinkPath {
+export function produceLink(layout: SimpleLayout, leader: SimpleCard): LinkPath {
+  const { cards, lanes } = layout;
   const start = { x: 0, y: PORT_Y };
   if (leader === cards[0] || lanes === null) return [start, { x: leader.x, y: PORT_Y }];
-  const x = leader.x + leader.width * 0.25;
+  const x = clientPortsOf(layout, leader).produce;
   return [start, { x: 14, y: PORT_Y }, { x: 14, y: lanes.clients }, { x, y: lanes.clients }, { x, y: leader.height }];
 }
 
@@ -130,8 +148,9 @@ export function replicationLink(laneY: number, leader: SimpleCard, follower: Sim
 }
 
 /** Returns the link from the leader to the consumer at the right edge. */
-export function fetchLink({ width }: SimpleLayout, laneY: number, leader: SimpleCard): LinkPath {
-  const [from, turn] = [rightOf(leader) - leader.width * 0.25, width - 14];
+export function fetchLink(layout: SimpleLayout, laneY: number, leader: SimpleCard): LinkPath {
+  const { width } = layout;
+  const [from, turn] = [clientPortsOf(layout, leader).fetch, width - 14];
   return [
     { x: from, y: leader.height },
     { x: from, y: laneY },

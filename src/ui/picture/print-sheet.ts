@@ -8,7 +8,11 @@ import { captionOf, exportStageImage } from './stage-image.ts';
 export function printAsSheet({ playground, packets }: Pick<PageTools, 'playground' | 'packets'>): () => void {
   const sheet = Object.assign(document.createElement('div'), { className: 'print-sheet' });
   const before = (): void => {
-    const picture = exportStageImage({ theme: 'light', caption: captionOf(playground.store.getState()), packets });
+    const picture = exportStageImage(playground.store, {
+      theme: 'light',
+      caption: captionOf(playground.store.getState()),
+      packets,
+    });
     if (picture === null) return;
     const narration = Array.from(document.querySelectorAll('.narrator-line, .standing'), ({ textContent }) =>
       Object.assign(document.createElement('p'), { textContent }),

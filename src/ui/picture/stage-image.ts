@@ -1,4 +1,5 @@
-import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { flushSync } from 'react-dom';
+import { type PlaygroundState, type PlaygroundStore, setUiState } from '../../app/store/playground-store.ts';
 import type { StagePainter } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { plainAttributes, plainStyle } from './plain-style.ts';
@@ -25,7 +26,18 @@ const INTERACTIVE_ATTRIBUTES = /^(class|style|role|tabindex|focusable|aria-.*|da
  * Exports the main view as a standalone SVG with all styles inlined as attributes. Returns null if neither the stage
  * nor the flow is shown.
  */
-export function exportStageImage({ theme, caption, packets }: ImageOptions): ExportedImage | null {
+export function exportStageImage(store: PlaygroundStore, options: ImageOptions): ExportedImage | null {
+  const { level } = store.getState().uiState;
+  // Simple's cards are HTML, so the image is always of Detailed. The page is not painted in between.
+  flushSync(() => setUiState(store, { level: 'detailed' }));
+  try {
+    return exportShownImage(options);
+  } finally {
+    flushSync(() => setUiState(store, { level }));
+  }
+}
+
+function exportShownImage({ theme, caption, packets }: ImageOptions): ExportedImage | null {
   const marks = document.querySelector('svg defs')?.closest('svg') ?? null;
   const parts = shownParts();
   const first = parts[0];

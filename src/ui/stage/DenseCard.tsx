@@ -18,6 +18,7 @@ import { ReplicaGridOverlay } from './ReplicaGridOverlay.tsx';
 import { LostMark } from './LostMark.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
+import { shownPartitions } from './stage-nodes.ts';
 
 interface DenseCardProps {
   readonly placed: PlacedCard;
@@ -39,7 +40,10 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   );
   const differs = usePlayground((state) => state.compared?.hosts.has(host) === true);
   const partitions = usePlayground((state) => state.view.partitions);
-  const counts = useMemo(() => countReplicas(brokerId, partitions), [brokerId, partitions]);
+  const counts = useMemo(
+    () => countReplicas(brokerId, shownPartitions(partitions, focus)),
+    [brokerId, partitions, focus],
+  );
   const losses = usePlayground((state) => state.view.losses);
   const { playground } = usePage();
   const strings = useStrings();

@@ -18,6 +18,7 @@ import { Tank } from './Tank.tsx';
 import { TankTags, type TankTag } from './TankTags.tsx';
 import { recordsOnBroker } from '../../projection/focus/focus-view.ts';
 import { showClickedRecord } from './use-focus-view.ts';
+import { MIN_WIDTH_FOR_VALUES } from '../layout/record-box.ts';
 
 interface ReplicasProps {
   readonly broker: BrokerView;
@@ -312,11 +313,12 @@ function FocusNotes(props: FocusNotesProps) {
   const bottom = card.tankTop + card.tankHeight;
   const stale = partition.leaderEpoch !== replica.leaderEpoch;
   const epoch = strings.stage.epoch(replica.leaderEpoch);
+  const nameX = slot.width < MIN_WIDTH_FOR_VALUES ? slot.hit.x + slot.hit.width / 2 - 2 : slot.x + slot.width / 2;
   return (
     <g>
       {form === 'phone' ? null : (
         <SvgText
-          x={slot.hit.x + slot.hit.width / 2 - 2}
+          x={nameX}
           y={bottom + 17}
           text={slot.key}
           isName
@@ -337,7 +339,7 @@ function FocusNotes(props: FocusNotesProps) {
         />
       ) : card.density === 'full' ? (
         <SvgText
-          x={slot.hit.x + slot.hit.width / 2 - 2}
+          x={nameX}
           y={bottom + 31}
           text={epoch}
           term="leaderEpoch"

@@ -65,9 +65,9 @@ export function RoleBox({ belief, card, form, appearance, strings }: RoleBoxProp
     // Move both lines up to fit a third.
     const y = top + (isHollow ? 15 : 20);
     const text = belief.least.replace(LAST_EPOCH, '');
-    // A broker without the replica, or without metadata for it, has no role.
-    const isBlank = belief.least === captions.nothing || belief.least === captions.untold;
-    const caption = belief.kind === 'disk' ? captions.disk : isBlank ? captions.role : captions.believes;
+    // Only a role that needs a comment is captioned as the broker's metadata.
+    const isPlain = belief.kind === 'agrees' || belief.least === captions.nothing || belief.least === captions.untold;
+    const caption = belief.kind === 'disk' ? captions.disk : isPlain ? captions.role : captions.believes;
     return (
       <g>
         {frame}

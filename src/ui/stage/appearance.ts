@@ -109,7 +109,7 @@ export interface RoleSummary {
   readonly detail: string;
   /** A shorter detail for narrow cards. */
   readonly shortDetail?: string;
-  /** A shorter title that keeps the "believes" or "on disk" prefix. */
+  /** A shorter title. It keeps the "on disk" prefix. */
   readonly short: string;
   /** The shortest title, for use below a caption or on a narrow card. */
   readonly least: string;
@@ -163,15 +163,26 @@ export function summarizeRole(
   const min = leads
     ? belief.least.leads(replica.leaderEpoch)
     : belief.least.follows(replica.leader, replica.leaderEpoch);
+  // Metadata that agrees with the controller's needs no comment.
+  if (agrees && but === null && replica.leader >= 0) {
+    const title = leads ? belief.leader : belief.follower;
+    return {
+      kind: 'agrees',
+      title,
+      detail: leads ? belief.takesWrites : belief.leaderIs(replica.leader),
+      short: title,
+      least: title,
+    };
+  }
   return {
-    kind: agrees ? (but === null ? 'agrees' : 'hollow') : metadata.known ? 'stale' : 'untold',
+    kind: agrees ? 'hollow' : metadata.known ? 'stale' : 'untold',
     title: leads
       ? belief.leads(replica.leaderEpoch)
       : replica.leader < 0
         ? belief.leaderless(replica.leaderEpoch)
         : belief.follows(replica.leader, replica.leaderEpoch),
-    ...(agrees ? (but ?? { detail: belief.agrees }) : committedDetail(strings, partition, metadata)),
-    short: belief.short.believed(min),
+    ...(agrees ? (but ?? { detail: '' }) : committedDetail(strings, partition, metadata)),
+    short: min,
     least: min,
   };
 }

@@ -112,7 +112,7 @@ export const highWatermark: Lesson = {
         ko: '브로커 3은 그대로 두고 리더와의 연결만 끊으면 됩니다.',
       },
       {
-        en: 'Click broker 3, open “Network” and choose broker 1. Then wait a few seconds.',
+        en: 'Click broker 3, open “Network” and cut the link to broker 1. Then wait a few seconds.',
         ko: '브로커 3을 누르고 ‘네트워크’에서 브로커 1을 고른 다음 몇 초 기다리세요.',
       },
     ],

@@ -120,7 +120,7 @@ export const acks: Lesson = {
         ko: '브로커 1이 다운되는 순간 브로커 2에 빠진 레코드가 있어야 합니다. 리더가 브로커 2를 ISR에서 빼기까지 30초가 있습니다.',
       },
       {
-        en: 'Click broker 1, open “Network” and choose broker 2. Wait three seconds, then click broker 1 again and choose “Kill”.',
+        en: 'Click broker 1, open “Network” and cut the link to broker 2. Wait three seconds, then click broker 1 again and choose “Kill”.',
         ko: '브로커 1을 누르고 ‘네트워크’에서 브로커 2를 고르세요. 3초쯤 기다렸다가 다시 브로커 1을 누르고 ‘강제 종료’를 고르세요.',
       },
     ],

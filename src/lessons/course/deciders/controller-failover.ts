@@ -112,8 +112,8 @@ export const controllerFailover: Lesson = {
         ko: '컨트롤러가 죽어도 복제본이 남도록 새 토픽은 복제 계수가 2여야 합니다. 순서는 바꿔도 됩니다. 브로커를 모두 켜고 큰 토픽을 삭제하면 파티션이 다시 적어집니다.',
       },
       {
-        en: `Click the controller and choose “Kill”. Click “+ topic” at the top (on a phone, in the ⋯ menu) and enter any name, ${MANY - FEW} partitions and replication factor 2. Once the topic exists, kill the new controller.`,
-        ko: `컨트롤러를 누르고 ‘강제 종료’를 고르세요. 위쪽의 ‘+ 토픽’을 눌러(휴대폰에서는 ⋯ 메뉴에 있습니다) 이름은 아무거나, 파티션 ${MANY - FEW}개, 복제 계수 2로 만드세요. 만들어지면 새 컨트롤러를 강제 종료하세요.`,
+        en: `Click the controller and choose “Kill”. Click “+ topic” above the brokers and enter any name, ${MANY - FEW} partitions and replication factor 2. Once the topic exists, kill the new controller.`,
+        ko: `컨트롤러를 누르고 ‘강제 종료’를 고르세요. 위쪽의 ‘+ 토픽’을 눌러 이름은 아무거나, 파티션 ${MANY - FEW}개, 복제 계수 2로 만드세요. 만들어지면 새 컨트롤러를 강제 종료하세요.`,
       },
     ],
   },

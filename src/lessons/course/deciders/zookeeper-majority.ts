@@ -114,8 +114,8 @@ export const zookeeperMajority: Lesson = {
         ko: '주키퍼 상태 표시에 쿼럼이 있는지 나옵니다. 단계마다 몇 초씩 걸립니다.',
       },
       {
-        en: 'Click zk1 and choose “Kill”, then do the same for zk2. After a few more records, kill broker 1. Ten seconds later, click zk1 and choose “Restart”.',
-        ko: 'zk1을 누르고 ‘강제 종료’를 고르고, zk2도 똑같이 하세요. 레코드가 몇 개 더 들어온 뒤 브로커 1을 강제 종료하고, 10초 뒤 zk1을 누르고 ‘재시작’을 고르세요.',
+        en: 'Click “ZooKeeper”, then zk1, and choose “Kill”. Do the same for zk2. After a few more records, kill broker 1. Ten seconds later, restart zk1 the same way.',
+        ko: '‘ZooKeeper’에서 zk1을 누르고 ‘강제 종료’를 고르고, zk2도 똑같이 하세요. 레코드가 몇 개 더 들어온 뒤 브로커 1을 강제 종료하고, 10초 뒤 zk1을 누르고 ‘재시작’을 고르세요.',
       },
     ],
   },

@@ -103,7 +103,7 @@ export const growing: Lesson = {
         ko: '파티션 수는 토픽의 속성입니다. 파티션 메뉴에서 바꿀 수 있습니다.',
       },
       {
-        en: 'Click a replica of orders-0, choose “Add partitions…” and set the total to 2. Then try a total of 1.',
+        en: 'Click ⋯ beside the partition’s name, choose “Add partitions…” and set the total to 2. Then try a total of 1.',
         ko: 'orders-0의 복제본을 눌러 ‘파티션 늘리기…’를 고르고 전체를 2로 하세요. 나중에 1로도 해 보세요.',
       },
     ],

@@ -126,7 +126,7 @@ export const howMany: Lesson = {
         ko: '초당 들어오는 수를 컨슈머 하나가 처리하는 수로 나누고 올림하세요.',
       },
       {
-        en: 'Click a replica of orders-0, choose “Add partitions…” and set the total to 3. Then wait for the lag to fall.',
+        en: 'Click ⋯ beside the partition’s name, choose “Add partitions…” and set the total to 3. Then wait for the lag to fall.',
         ko: 'orders-0의 복제본을 눌러 ‘파티션 늘리기…’를 고르고 전체를 3으로 하세요. 그다음 랙이 줄어들 때까지 기다리세요.',
       },
     ],

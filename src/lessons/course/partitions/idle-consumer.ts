@@ -98,8 +98,8 @@ export const idleConsumer: Lesson = {
         ko: '컨슈머는 group.id에 적힌 그룹에 들어갑니다.',
       },
       {
-        en: 'Click “+ consumer” after the last consumer (on a phone, in the ⋯ menu). Leave the group as billing and click “Add”. Do this twice.',
-        ko: '마지막 컨슈머 다음에 있는 ‘+ 컨슈머’를 누르고(휴대폰에서는 위쪽 ⋯ 메뉴에 있습니다), 그룹은 billing 그대로 둔 채 ‘추가’를 고르세요. 두 번 하세요.',
+        en: 'Click “+ consumer” above the broker. Leave the group as billing and click “Add”. Do this twice.',
+        ko: '브로커 위쪽의 ‘+ 컨슈머’를 누르고, 그룹은 billing 그대로 둔 채 ‘추가’를 고르세요. 두 번 하세요.',
       },
     ],
   },

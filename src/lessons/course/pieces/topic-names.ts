@@ -91,8 +91,8 @@ export const topicNames: Lesson = {
         ko: '이름은 요청을 받은 카프카가 검사합니다. 일단 만들어 보세요.',
       },
       {
-        en: 'Click “+ topic” at the top (on a phone, in the ⋯ menu). Enter the name and the number of partitions, then click “Create”.',
-        ko: '위쪽의 ‘+ 토픽’을 누르고(휴대폰에서는 ⋯ 메뉴에 있습니다), 이름과 파티션 수를 쓴 뒤 ‘만들기’를 고르세요.',
+        en: 'Click “+ topic” above the brokers. Enter the name and the number of partitions, then click “Create”.',
+        ko: '브로커 위쪽의 ‘+ 토픽’을 누르고, 이름과 파티션 수를 쓴 뒤 ‘만들기’를 고르세요.',
       },
     ],
   },

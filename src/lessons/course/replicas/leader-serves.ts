@@ -97,7 +97,7 @@ export const leaderServes: Lesson = {
         ko: '두 브로커 사이의 네트워크 연결은 그대로 두세요.',
       },
       {
-        en: 'Click broker 2, open “Network” and choose producer-1 and consumer-1.',
+        en: 'Click broker 2, open “Network” and cut the link to producer-1. Do the same for consumer-1.',
         ko: '브로커 2를 누르고, ‘네트워크’에서 producer-1과 consumer-1을 누르세요.',
       },
     ],

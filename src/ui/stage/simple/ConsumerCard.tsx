@@ -8,6 +8,7 @@ import type { ConsumerView } from '../../../projection/machines-view.ts';
 import { consumerLagOf, nextOffsetsOf } from '../../../projection/leading-replica.ts';
 import { rebalances, partitionTexts } from '../client-status.ts';
 import { obstacleToLeader } from './replica-role.ts';
+import { committedOffsetOf } from '../../../app/store/selectors.ts';
 
 /** Shows what the consumer of the partition in focus last read and its lag, and lists all consumers if there are several. */
 export function ConsumerCard({ partition }: { readonly partition: PartitionView | null }) {
@@ -71,7 +72,11 @@ function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonl
   const { stage } = useStrings();
   const { simple } = stage;
   const next = usePlayground(({ view }) => nextOffsetIn(view, consumer, partition.key));
-  const lag = usePlayground(({ view }) => consumerLagOf(view, consumer, partition.key));
+  const lag = usePlayground((state) =>
+    consumer.isolation === 'read_committed'
+      ? consumerLagOf(state.view, consumer, partition.key)
+      : Math.max(0, committedOffsetOf(state, partition.key) - (next ?? 0)),
+  );
   const obstacle = usePlayground(({ view }) => obstacleToLeader(view, partition, consumer.host));
   const hasOthers = usePlayground(({ view }) => nextOffsetsOf(view, consumer).length > 1);
   const isRunning = consumer.process === 'running';

@@ -1,6 +1,6 @@
 import { memo, useMemo, useRef } from 'react';
 import { useStrings, usePlayground } from '../../context/playground-context.tsx';
-import { focusPartition, brokerOutlines, focusKey } from '../../../app/store/selectors.ts';
+import { focusPartition, brokerOutlines, focusKey, committedOffsetOf } from '../../../app/store/selectors.ts';
 import { TopicLine } from './TopicLine.tsx';
 import { ProducerCard, ProducerProgress } from './ProducerCard.tsx';
 import { ConsumerCard } from './ConsumerCard.tsx';
@@ -10,7 +10,6 @@ import { layoutSimple } from '../../layout/simple-layout.ts';
 import { SimpleBrokerCard } from './SimpleBrokerCard.tsx';
 import { SimpleLinks } from './SimpleLinks.tsx';
 import { WatermarkLine } from './WatermarkLine.tsx';
-import { leadingReplicaOf } from '../../../projection/leading-replica.ts';
 
 /** Draws one partition: its producer, its replica on each broker, and its consumer. */
 export const SimpleStage = memo(function SimpleStage({ isNarrow }: { readonly isNarrow: boolean }) {
@@ -21,7 +20,6 @@ export const SimpleStage = memo(function SimpleStage({ isNarrow }: { readonly is
   const hasConsumer = usePlayground(({ view }) => view.consumers.length > 0) && revealed?.consumers !== false;
   return (
     <section className={isNarrow ? 'simple-stage narrow' : 'simple-stage'} aria-label={strings.stage.label}>
-      <TopicLine partition={partition} />
       <div className="simple-producer">{hasProducer ? <ProducerCard partition={partition} /> : null}</div>
       <Brokers partition={partition} isNarrow={isNarrow} hasProducer={hasProducer} hasConsumer={hasConsumer} />
       <div className="simple-progress">{hasProducer ? <ProducerProgress partition={partition} /> : null}</div>
@@ -57,28 +55,31 @@ function Brokers({ partition, isNarrow, ...clients }: BrokersProps) {
     return size === null ? null : layoutSimple({ ...size, isNarrow, brokers: shown, detailRows });
   }, [all, replicas, size, isNarrow, detailRows]);
   return (
-    <div ref={area} className="simple-brokers" style={isNarrow ? { height: layout?.height } : undefined}>
-      {layout?.cards.map((card) => (
-        <SimpleBrokerCard key={card.host} card={card} layout={layout} partition={partition} />
-      ))}
-      {layout === null || layout.lanes === null || partition === null ? null : (
-        <svg className="simple-overlay" width={layout.width} height={layout.height} aria-hidden="true">
-          <SimpleLinks
-            layout={layout}
-            partition={partition}
-            hasProducer={clients.hasProducer && !isNarrow}
-            hasConsumer={clients.hasConsumer && !isNarrow}
-          />
-          <WatermarkLine layout={layout} partition={partition} hasLabels={!isNarrow} />
-        </svg>
-      )}
-    </div>
+    <>
+      <TopicLine partition={partition} gutters={layout?.gutters} />
+      <div ref={area} className="simple-brokers" style={isNarrow ? { height: layout?.height } : undefined}>
+        {layout?.cards.map((card) => (
+          <SimpleBrokerCard key={card.host} card={card} layout={layout} partition={partition} />
+        ))}
+        {layout === null || layout.lanes === null || partition === null ? null : (
+          <svg className="simple-overlay" width={layout.width} height={layout.height} aria-hidden="true">
+            <SimpleLinks
+              layout={layout}
+              partition={partition}
+              hasProducer={clients.hasProducer && !isNarrow}
+              hasConsumer={clients.hasConsumer && !isNarrow}
+            />
+            <WatermarkLine layout={layout} partition={partition} hasLabels={!isNarrow} />
+          </svg>
+        )}
+      </div>
+    </>
   );
 }
 
 function Legend() {
   const { simple } = useStrings().stage;
-  const highWatermark = usePlayground((state) => leadingReplicaOf(state.view, focusKey(state) ?? '')?.highWatermark);
+  const highWatermark = usePlayground((state) => committedOffsetOf(state, focusKey(state) ?? ''));
   const hiddenCount = usePlayground((state) =>
     state.view.brokers.length <= MAX_BROKERS
       ? 0
@@ -86,9 +87,7 @@ function Legend() {
   );
   return (
     <p className="simple-legend">
-      {highWatermark === undefined ? null : (
-        <span className="watermark">{`${simple.highWatermark}: ${simple.offset(highWatermark)}`}</span>
-      )}
+      <span className="watermark">{`${simple.highWatermark}: ${simple.offset(highWatermark)}`}</span>
       <span className="committed">{simple.committed}</span>
       <span className="uncommitted">{simple.uncommitted}</span>
       {hiddenCount === 0 ? null : <span>{simple.moreBrokers(hiddenCount)}</span>}

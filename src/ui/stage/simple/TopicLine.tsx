@@ -5,6 +5,7 @@ import { setUiState } from '../../../app/store/playground-store.ts';
 import { below, LessonMarks } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { shownPartitions } from '../stage-nodes.ts';
+import type { SimpleLayout } from '../../layout/simple-layout.ts';
 
 const ADD_LABELS = {
   createTopic: 'topic',
@@ -14,13 +15,19 @@ const ADD_LABELS = {
 } as const;
 
 /** Names the partition on the stage, lets the user pick another, and shows the control plane. */
-export function TopicLine({ partition }: { readonly partition: PartitionView | null }) {
+export function TopicLine({
+  partition,
+  gutters,
+}: {
+  readonly partition: PartitionView | null;
+  readonly gutters: SimpleLayout['gutters'] | undefined;
+}) {
   const { store } = usePage().playground;
   const { stage } = useStrings();
   const revealed = usePlayground((state) => state.uiState.revealed);
   const dialogs = revealed?.dialogs ?? (partition === null ? (['createTopic'] as const) : []);
   return (
-    <div className="simple-topic">
+    <div className="simple-topic" style={{ paddingLeft: gutters?.left, paddingRight: gutters?.right }}>
       {partition === null ? <span>{stage.simple.noTopic}</span> : <PartitionPicker partition={partition} />}
       {partition === null || revealed === null ? null : (
         <button

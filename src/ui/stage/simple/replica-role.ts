@@ -49,7 +49,7 @@ export function replicaRoleOf({ roles, statuses }: Dictionary['stage']['simple']
       return {
         style: 'out',
         icon: 'slash',
-        name: roles.follower,
+        name: input.isDown ? roles.offline : roles.follower,
         status: replica.divergedFrom === null ? statuses.outOfIsr : statuses.diverged(replica.divergedFrom),
       };
     case 'coming':

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { type TankWindow, tankWindow } from '../../layout/tank-window.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { maxReplicaOffset } from '../Replicas.tsx';
-import { leadingReplicaOf } from '../../../projection/leading-replica.ts';
+import { committedOffsetOf } from '../../../app/store/selectors.ts';
 
 /** Returns the range of offsets that all tanks of a partition show, and the high watermark that is drawn across them. */
 export function useSharedWindow(
@@ -10,6 +10,6 @@ export function useSharedWindow(
   rows: number,
 ): { readonly window: TankWindow; readonly highWatermark: number } {
   const end = usePlayground(({ view }) => maxReplicaOffset(view.brokers, key, 'logEndOffset'));
-  const highWatermark = usePlayground(({ view }) => leadingReplicaOf(view, key)?.highWatermark ?? 0);
+  const highWatermark = usePlayground((state) => committedOffsetOf(state, key));
   return useMemo(() => ({ window: tankWindow(end, rows, highWatermark), highWatermark }), [end, rows, highWatermark]);
 }
