@@ -33,6 +33,7 @@ import './ui/theme/flow.css';
 import './ui/theme/lessons.css';
 import './ui/theme/glossary.css';
 import './ui/theme/low.css';
+import './ui/theme/narrator.css';
 import './ui/theme/projector.css';
 import './ui/theme/states.css';
 import { type Address, reloadOnNavigation, browserAddress } from './app/session/address.ts';

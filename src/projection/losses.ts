@@ -8,13 +8,14 @@ const NO_LOSSES: readonly LossView[] = [];
 export function lossesOf(lost: readonly PermittedLoss[], events: readonly EventView[]): readonly LossView[] {
   if (lost.length === 0) return NO_LOSSES;
   const rows = new Map<string, LossView>();
-  for (const { partition, fromOffset, recordCount } of withoutDeletedTopics(lost, events)) {
+  for (const { at, partition, fromOffset, recordCount } of withoutDeletedTopics(lost, events)) {
     const key = plainName(partition);
-    const before = rows.get(key) ?? { fromOffset, recordCount: 0 };
+    const before = rows.get(key) ?? { fromOffset, recordCount: 0, atUs: 0 };
     rows.set(key, {
       key,
       fromOffset: Math.min(before.fromOffset, fromOffset),
       recordCount: before.recordCount + recordCount,
+      atUs: Math.max(before.atUs, at.atUs),
     });
   }
   return [...rows.values()];

@@ -114,6 +114,8 @@ export interface LossView {
   /** The lowest offset of a lost record. A different record may have that offset now. */
   readonly fromOffset: Offset;
   readonly recordCount: number;
+  /** The time of the partition's latest loss. */
+  readonly atUs: InstantUs;
 }
 
 export interface BrokerView {

@@ -176,9 +176,9 @@ test('ends the comparison when switching to the compared branch', () => {
   const [first] = INITIAL_TIME_STATUS.branches;
   if (first === undefined) throw new Error('a run has a branch');
   const branches = [first, { ...first, id: 1, parent: 0 }];
-  page.say({ type: 'branches', status: { openBranch: 1, branches, canUndo: false, canRedo: false } });
+  page.say({ type: 'branches', status: { openBranch: 1, branches, userCommands: [], canUndo: false, canRedo: false } });
   page.session.compareWith(0);
-  page.say({ type: 'branches', status: { openBranch: 0, branches, canUndo: false, canRedo: false } });
+  page.say({ type: 'branches', status: { openBranch: 0, branches, userCommands: [], canUndo: false, canRedo: false } });
   expect(page.asked.slice(-2)).toEqual([
     { type: 'compare', id: 0 },
     { type: 'compare', id: null },

@@ -57,6 +57,8 @@ export interface PlaygroundState {
    * The id of the last event before the user's latest command: -1 if there was no event, null if there was no command.
    */
   readonly lastEventBeforeCommand: number | null;
+  /** The time at which the page first showed the run. It is infinite while the run loads. */
+  readonly arrivedUs: number;
   readonly phase: Phase;
   readonly status: SessionStatus | null;
   readonly failure: SessionFailure | null;
@@ -310,6 +312,7 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     readings: null,
     why: null,
     lastEventBeforeCommand: null,
+    arrivedUs: Infinity,
     phase: 'loading',
     status: null,
     failure: null,
@@ -344,6 +347,7 @@ export function resetView(store: PlaygroundStore): void {
     readings: null,
     why: null,
     lastEventBeforeCommand: null,
+    arrivedUs: Infinity,
     failure: null,
     linkVerification: null,
     story: null,

@@ -16,7 +16,7 @@ describe('differences between two branches', () => {
     if (part === undefined) throw new Error('a partition expected');
     const there = {
       ...here,
-      losses: [{ key: part.key, fromOffset: 16, recordCount: 1 }],
+      losses: [{ key: part.key, fromOffset: 16, recordCount: 1, atUs: 0 }],
       metadata: { ...here.metadata, controller: 9 },
       partitions: here.partitions.map((one) => (one.key === part.key ? { ...one, leader: 3, isr: [3] } : one)),
       brokers: here.brokers.map((one) => ({

@@ -63,3 +63,12 @@ export function narrateSimilarIsrChanges(language: Language, { event }: EventVie
     return isEnglish ? say` The ISR for ${names} is also unchanged.` : say` ${names}의 ISR도 바뀌지 않습니다.`;
   return isEnglish ? say` The ISR for ${names} also changed.` : say` ${names}의 ISR도 바뀌었습니다.`;
 }
+
+/** Returns a short sentence about a command's result, without the tool's output. Other events return null. */
+export function narrateCommandResult(language: Language, { event }: EventView): Sentence | null {
+  const isEnglish = language === 'en';
+  if (event.type === 'CommandDone') return isEnglish ? say`The command succeeded.` : say`명령이 성공했습니다.`;
+  if (event.type !== 'CommandRefused') return null;
+  const error = span('out', event.error);
+  return isEnglish ? say`The command was rejected: ${error}.` : say`명령이 거절되었습니다: ${error}.`;
+}

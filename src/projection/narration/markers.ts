@@ -54,10 +54,10 @@ function markerSpec(event: DisplayEvent, who: MachineName): MarkerSpec | null {
     case 'PoweredOff':
       return faultMarker({ en: `${who.en} lost power`, ko: `${who.ko} 전원 끔` });
     case 'SiteReloaded':
-      return { ...faultMarker({ en: 'cluster lost power', ko: '클러스터 전체 정전' }), weight: 11 };
+      return { ...faultMarker({ en: 'Cluster lost power', ko: '클러스터 전체 정전' }), weight: 11 };
     case 'LinkCut':
       return faultMarker({
-        en: `link ${who.host} – ${event.to} cut`,
+        en: `Link ${who.host} – ${event.to} cut`,
         ko: `${who.host} – ${event.to} 연결 끊김`,
       });
     case 'LinksCut':
@@ -76,7 +76,7 @@ function markerSpec(event: DisplayEvent, who: MachineName): MarkerSpec | null {
     case 'DiskSlowed':
       return event.factor === 1 ? null : faultMarker({ en: `${who.en} disk slow`, ko: `${who.ko} 느린 디스크` });
     case 'PageCorrupted':
-      return faultMarker({ en: `bit rot on ${who.en}`, ko: `${who.ko} 비트 손상` });
+      return faultMarker({ en: `${who.en} bit rot`, ko: `${who.ko} 비트 손상` });
     case 'DiskFreed':
     case 'DiskHealed':
       return {
@@ -97,7 +97,7 @@ function markerSpec(event: DisplayEvent, who: MachineName): MarkerSpec | null {
         tone: 'isr',
         weight: 7,
         words: {
-          en: `link ${who.host} – ${event.to} restored`,
+          en: `Link ${who.host} – ${event.to} restored`,
           ko: `${who.host} – ${event.to} 연결 복구`,
         },
       };
@@ -133,7 +133,7 @@ function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null
         shape: 'diamond',
         tone: 'control',
         weight: 6,
-        words: { en: `controller: broker ${event.brokerId}`, ko: `컨트롤러: 브로커 ${event.brokerId}` },
+        words: { en: `Controller: broker ${event.brokerId}`, ko: `컨트롤러: 브로커 ${event.brokerId}` },
       };
     case 'ControlRequestRefused':
       return {
@@ -141,7 +141,7 @@ function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null
         tone: 'out',
         weight: 6,
         words: {
-          en: `stale controller ${event.controllerId} rejected`,
+          en: `Stale controller ${event.controllerId} rejected`,
           ko: `이전 컨트롤러 ${event.controllerId} 거절`,
         },
       };
@@ -159,7 +159,7 @@ function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null
             tone: 'out',
             weight: 7,
             words: {
-              en: `broker ${registeredBroker(event)} session expired`,
+              en: `Broker ${registeredBroker(event)} session expired`,
               ko: `브로커 ${registeredBroker(event)} 세션 만료`,
             },
           }
@@ -177,7 +177,7 @@ function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null
         tone: 'out',
         weight: 5,
         words: {
-          en: `broker ${idList(event.brokerIds, '?')} offline`,
+          en: `Broker ${idList(event.brokerIds, '?')} offline`,
           ko: `브로커 ${idList(event.brokerIds, '?')} 오프라인`,
         },
       };
@@ -196,9 +196,9 @@ function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null
         words: { en: `${who.en} truncated to ${event.to}`, ko: `${who.ko}: ${event.to}부터 잘라냄` },
       };
     case 'SegmentsDeleted':
-      return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'old records deleted', ko: '오래된 레코드 삭제' } };
+      return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'Old records deleted', ko: '오래된 레코드 삭제' } };
     case 'LogCleaned':
-      return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'log compacted', ko: '로그 컴팩션' } };
+      return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'Log compacted', ko: '로그 컴팩션' } };
     default:
       return topicOrClientMarker(event);
   }
@@ -211,7 +211,7 @@ function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
         shape: 'plus',
         tone: 'plain',
         weight: 6,
-        words: { en: `topic ${event.topic}`, ko: `토픽 ${event.topic}` },
+        words: { en: `Topic ${event.topic}`, ko: `토픽 ${event.topic}` },
       };
     case 'PartitionsAdded':
       return {
@@ -225,10 +225,10 @@ function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
         shape: 'minus',
         tone: 'out',
         weight: 6,
-        words: { en: `delete ${event.topic}`, ko: `${event.topic} 삭제` },
+        words: { en: `Delete ${event.topic}`, ko: `${event.topic} 삭제` },
       };
     case 'TopicDeletionHalted':
-      return { shape: 'dot', tone: 'out', weight: 5, words: { en: 'deletion waiting', ko: '삭제 대기' } };
+      return { shape: 'dot', tone: 'out', weight: 5, words: { en: 'Deletion waiting', ko: '삭제 대기' } };
     case 'TopicDeleted':
       return {
         shape: 'cross',
@@ -241,7 +241,7 @@ function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
         shape: 'diamond',
         tone: 'control',
         weight: 6,
-        words: { en: `reassigning ${partitionName(event)}`, ko: `${partitionName(event)} 재할당` },
+        words: { en: `Reassigning ${partitionName(event)}`, ko: `${partitionName(event)} 재할당` },
       };
     case 'ReassignmentCompleted':
       return {
@@ -261,12 +261,12 @@ function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
         words: { en: `${event.groupId} rebalancing`, ko: `${event.groupId} 리밸런스` },
       };
     case 'TransactionAborted':
-      return { shape: 'cross', tone: 'plain', weight: 4, words: { en: 'transaction aborted', ko: '트랜잭션 중단' } };
+      return { shape: 'cross', tone: 'plain', weight: 4, words: { en: 'Transaction aborted', ko: '트랜잭션 중단' } };
     case 'RecordsFailed':
       if (event.error === 'TransactionAbortedException') return null;
       return { shape: 'cross', tone: 'out', weight: 6, words: { en: event.error, ko: event.error } };
     case 'CommandRefused':
-      return { shape: 'cross', tone: 'out', weight: 6, words: { en: 'rejected', ko: '거절됨' } };
+      return { shape: 'cross', tone: 'out', weight: 6, words: { en: 'Rejected', ko: '거절됨' } };
     default:
       return null;
   }
@@ -282,7 +282,7 @@ function isrMarker(change: {
       tone: 'out',
       weight: 5,
       words: {
-        en: `broker ${idList(change.removed, '?')} left ISR`,
+        en: `Broker ${idList(change.removed, '?')} left ISR`,
         ko: `브로커 ${idList(change.removed, '?')} ISR 제외`,
       },
     };
@@ -290,9 +290,10 @@ function isrMarker(change: {
     return {
       shape: 'plus',
       tone: 'isr',
-      weight: 5,
+      // A broker often rejoins right after it starts or resumes, and the merged marker shows the outcome.
+      weight: 9,
       words: {
-        en: `broker ${idList(change.added, '?')} joined ISR`,
+        en: `Broker ${idList(change.added, '?')} joined ISR`,
         ko: `브로커 ${idList(change.added, '?')} ISR 합류`,
       },
     };
@@ -307,10 +308,10 @@ interface MachineName extends LocalizedText {
   readonly host: string;
 }
 
-/** Returns a machine's name in both languages: "broker 1" for a broker, and the host name for any other machine. */
+/** Returns a machine's name in both languages: "Broker 1" for a broker, and the host name for any other machine. */
 function machineName(servers: Servers, host: string): MachineName {
   const brokerId = brokerIdOf(servers, host);
   return brokerId === null
     ? { host, en: host, ko: host }
-    : { host, en: `broker ${brokerId}`, ko: `브로커 ${brokerId}` };
+    : { host, en: `Broker ${brokerId}`, ko: `브로커 ${brokerId}` };
 }

@@ -131,7 +131,7 @@ export type RunStatus = Pick<
   readonly needsFrames: boolean;
 };
 
-export type BranchesStatus = Pick<TimeStatus, 'openBranch' | 'branches' | 'canUndo' | 'canRedo'>;
+export type BranchesStatus = Pick<TimeStatus, 'openBranch' | 'branches' | 'userCommands' | 'canUndo' | 'canRedo'>;
 
 /**
  * A message from the page to the history Worker. The page polls once per frame and gets a response when something has

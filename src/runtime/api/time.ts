@@ -36,6 +36,11 @@ export interface CheckpointStats {
   readonly longestGapUs: number;
 }
 
+export interface UserCommand {
+  readonly type: Command['type'];
+  readonly atUs: InstantUs;
+}
+
 export interface TimeStatus {
   readonly standing: TimeMode;
   /** The last reported head of the open branch. In live mode the head advances with the view. */
@@ -43,6 +48,8 @@ export interface TimeStatus {
   readonly openBranch: BranchId;
   /** The branches in creation order. */
   readonly branches: readonly Branch[];
+  /** The commands of the open branch that the user issued, as opposed to the scenario's script. */
+  readonly userCommands: readonly UserCommand[];
   readonly canUndo: boolean;
   readonly canRedo: boolean;
   /** The branch shown beside the open one at the same virtual time, if any. */
@@ -55,6 +62,7 @@ export const INITIAL_TIME_STATUS: TimeStatus = {
   headUs: 0,
   openBranch: 0,
   branches: [{ id: 0, parent: null, forkUs: 0, headUs: 0, name: '', firstCommand: null }],
+  userCommands: [],
   canUndo: false,
   canRedo: false,
   comparedWith: null,

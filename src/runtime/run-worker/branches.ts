@@ -160,13 +160,16 @@ export class Branches {
     }
   }
 
-  status(): Pick<TimeStatus, 'openBranch' | 'branches' | 'canUndo' | 'canRedo'> {
+  status(): Pick<TimeStatus, 'openBranch' | 'branches' | 'userCommands' | 'canUndo' | 'canRedo'> {
     return {
       openBranch: this.openId,
       branches: this.lines.map((line) => {
         const { id, parent, forkUs, headUs, name } = line;
         return { id, parent, forkUs, headUs, name, firstCommand: parent === null ? null : this.firstUserCommand(line) };
       }),
+      userCommands: this.open.commands
+        .filter((issued) => !includesCommand(this.script, issued))
+        .map(({ atUs, command }) => ({ type: command.type, atUs })),
       canUndo: this.lastUserCommand() !== null,
       canRedo: this.undone.length > 0,
     };

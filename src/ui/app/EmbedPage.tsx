@@ -31,7 +31,7 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
         <main className="main">{view === 'flow' ? <Flow /> : <Stage />}</main>
         <footer className="embed-foot">
           {controls === 'minimal' ? <PlayButton /> : null}
-          <Narrator />
+          <Narrator isEmbedded />
           {controls === 'minimal' ? <OpenFullPage /> : null}
         </footer>
       </div>

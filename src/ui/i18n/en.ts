@@ -72,6 +72,7 @@ export const en = {
   narrator: narratorEn,
   timeline: {
     label: 'Timeline',
+    yourMessage: 'Your message',
     playback: 'Playback',
     timing: (name: string) => `Timing: ${name}`,
     timingHeading: 'Timing (a change starts a new run)',

@@ -72,6 +72,7 @@ export const ko: Dictionary = {
   narrator: narratorKo,
   timeline: {
     label: '타임라인',
+    yourMessage: '내 메시지',
     playback: '재생 제어',
     timing: (name) => `시간 설정: ${name}`,
     timingHeading: '시간 설정 (바꾸면 새로 실행합니다)',

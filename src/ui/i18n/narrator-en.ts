@@ -1,10 +1,18 @@
+import { situationEn } from './situation-en.ts';
+
 /** English strings for the narrator, the event log and the stage's screen reader text. */
 export const narratorEn = {
   label: 'Narrator',
-  quiet: 'Press Play. Important events are described here.',
-  nothingNew: 'No new events. Earlier ones are under Events.',
   why: 'Why?',
-  alike: (count: number) => (count === 1 ? 'There was one similar event.' : `There were ${count} similar events.`),
+  welcome: {
+    headline: 'See how Apache Kafka works, then break it',
+    detail: 'A working model of a Kafka cluster runs in this tab. Send a message, then kill the leader.',
+  },
+  killLeader: 'Kill the leader',
+  startCourse: 'Start the course',
+  courseFailed: 'The course could not be loaded. Check your connection and try again.',
+  electPreferred: 'Run preferred leader election',
+  situation: situationEn,
   /** The line break applies where space is short. */
   passedOver: (count: number) => `${count} more\n${count === 1 ? 'event' : 'events'}`,
   passedOverHint: 'Open the event log',

@@ -1,12 +1,19 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { Dictionary } from './en.ts';
+import { situationKo } from './situation-ko.ts';
 
 export const narratorKo: Dictionary['narrator'] = {
   label: '해설',
-  quiet: '재생을 누르세요. 이야기할 만한 일이 여기에 나옵니다.',
-  nothingNew: '지금은 새 소식이 없습니다. 앞서 있었던 일은 ‘이벤트’에서 볼 수 있습니다.',
   why: '왜?',
-  alike: (count) => `비슷한 일이 ${count}건 더 있습니다.`,
+  welcome: {
+    headline: 'Apache Kafka의 동작을 보고, 직접 망가뜨려 보세요',
+    detail: '이 탭에서 카프카 클러스터 모델이 실행 중입니다. 메시지를 보낸 다음 리더를 강제 종료해 보세요.',
+  },
+  killLeader: '리더 강제 종료',
+  startCourse: '강좌 시작',
+  courseFailed: '강좌를 불러오지 못했습니다. 연결을 확인하고 다시 시도하세요.',
+  electPreferred: '선호 리더 선출 실행',
+  situation: situationKo,
   passedOver: (count) => `이벤트\n${count}건 더`,
   passedOverHint: '보기: 읽는 동안 지나간 일입니다',
   logSubject: '종류',
@@ -34,11 +41,11 @@ export const narratorKo: Dictionary['narrator'] = {
   standing: {
     whole: '모든 복제본이 동기화되어 있습니다.',
     lost: (count) => `ack를 받은 레코드 ${count}개를 잃었습니다.`,
-    undecidable: 'ZooKeeper 과반수가 없어 아무것도 결정할 수 없습니다.',
+    undecidable: '주키퍼에 쿼럼이 없어 메타데이터를 바꿀 수 없습니다.',
     leaderless: (key, isDecidable) =>
-      `${key}: ${isDecidable ? '응답하는 리더가 없습니다.' : '리더가 없고, 뽑을 수도 없습니다.'}`,
+      `${key}: ${isDecidable ? '리더가 다운되어 사용 불가' : '리더를 선출할 수 없어 사용 불가'}`,
     manyLeaderless: (count, isDecidable) =>
-      `파티션 ${count}개: ${isDecidable ? '응답하는 리더가 없습니다.' : '리더가 없고, 뽑을 수도 없습니다.'}`,
+      `파티션 ${count}개: ${isDecidable ? '리더가 다운되어 사용 불가' : '리더를 선출할 수 없어 사용 불가'}`,
     belowMinIsr: (what, inSync, wanted) => `${what}: 동기화 ${inSync}개, acks=all에는 ${wanted}개가 필요합니다.`,
     waiting: (what, ids) => `${what}: 브로커 ${ids.length === 1 ? ids[0] : `${ids.length}대`} 때문에 커밋 대기 중`,
     underReplicated: (what, inSync, wanted) => `${what}: 복제본 ${wanted}개 중 ${inSync}개만 동기화됨`,

@@ -1,16 +1,18 @@
 import { Fragment, useLayoutEffect, useMemo, type ReactNode } from 'react';
-import { plainText, type Sentence, type Tone } from '../../projection/narration/sentence.ts';
-import type { WhyQuestion } from '../../projection/why/why-view.ts';
+import type { Report } from './describe-situation.ts';
+import { span, plainText, type Sentence, type Tone, say } from '../../projection/narration/sentence.ts';
 import { showPanel } from '../../app/store/panels.ts';
-import { focusKey, isSimple } from '../../app/store/selectors.ts';
+import { isSimple, isDefaultCluster } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { Icon } from '../components/Icon.tsx';
 import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
 import { markTerms } from '../glossary/mark-terms.ts';
 import { Marked } from '../glossary/Prose.tsx';
 import type { TermId } from '../i18n/terms.ts';
-import { sentenceOf } from './narration-state.ts';
-import { useNarration } from './use-narration.ts';
+import { letterCount } from './narration-state.ts';
+import { isFault } from '../../projection/narration/faults.ts';
+import { useReport } from './use-report.ts';
+import { NarratorButtons } from './NarratorButtons.tsx';
+import { NoWrapNames } from '../components/NoWrapNames.tsx';
 
 const TONES: Readonly<Record<Tone, string | undefined>> = {
   plain: undefined,
@@ -62,7 +64,8 @@ function SkippedEvents({ count }: { readonly count: number }) {
   const keptFocus = usePreservedFocus();
   // On unmount, move focus to the Why? button.
   useLayoutEffect(
-    () => () => document.querySelector<HTMLElement>('.passed-over:focus ~ .why-button')?.focus({ preventScroll: true }),
+    () => () =>
+      document.querySelector<HTMLElement>('.passed-over:focus ~ * .why-button')?.focus({ preventScroll: true }),
     [],
   );
   const text = strings.passedOver(count);
@@ -82,43 +85,70 @@ function SkippedEvents({ count }: { readonly count: number }) {
   );
 }
 
-/** Narrates the latest notable event. It is also the live region for screen readers. */
-export function Narrator({ children }: { readonly children?: ReactNode }) {
-  const servers = usePlayground((state) => state.view.run.servers);
-  const { playground } = usePage();
-  const strings = useStrings();
-  const language = usePlayground((state) => state.preferences.language);
-  const reading = useNarration();
-  const { entry, skipped } = reading;
-  const sentence = sentenceOf(servers, language, reading);
-  const focus = usePlayground(focusKey);
-  const isDetailed = !usePlayground(isSimple);
-  const question: WhyQuestion | null =
-    entry !== null ? { kind: 'event', id: entry.id } : focus === null ? null : { kind: 'highWatermark', key: focus };
+interface NarratorProps {
+  /** Shows only the sentence, on one line in both levels. */
+  readonly isEmbedded?: boolean;
+  readonly children?: ReactNode;
+}
+
+/**
+ * Reports what matters most now, as a headline in Simple and as one line in Detailed. It is also the live region for
+ * screen readers.
+ */
+export function Narrator({ isEmbedded = false, children }: NarratorProps) {
+  const strings = useStrings().narrator;
+  const isLarge = usePlayground(isSimple) && !isEmbedded;
+  const isWelcome = usePlayground(isDefaultCluster) && isLarge;
+  const events = usePlayground((state) => state.view.events);
+  const showsWelcome = useMemo(() => isWelcome && !events.some(isFault), [isWelcome, events]);
+  const report = useReport(isLarge ? 'simple' : 'detailed');
+  const text = showsWelcome ? strings.welcome : report.event === null ? report : splitEvent(report.event, report);
+  const line = report.event === null ? `${report.headline} ${report.detail}` : plainText(report.event);
   return (
-    <div className="narrator">
-      <p
+    <div className={isLarge ? (showsWelcome ? 'narrator large welcome' : 'narrator large') : 'narrator'}>
+      <div
         className="narrator-line"
         role="status"
         aria-live="polite"
-        aria-label={strings.narrator.label}
-        title={plainText(sentence)}
+        aria-label={strings.label}
+        title={isLarge ? undefined : line}
       >
-        <Fragment key={`${entry?.id} ${plainText(sentence)}`}>
-          <NarratedSentence sentence={sentence} />
+        {/* Remount for each sentence to avoid layout shift. */}
+        <Fragment key={isLarge ? text.headline + text.detail : line}>
+          {isLarge ? (
+            <Headline {...text} />
+          ) : (
+            <NarratedSentence sentence={report.event ?? say`${span('strong', report.headline)} ${report.detail}`} />
+          )}
         </Fragment>
-      </p>
-      {isDetailed && skipped > 0 ? <SkippedEvents count={skipped} /> : null}
+      </div>
+      {!isLarge && report.skipped > 0 ? <SkippedEvents count={report.skipped} /> : null}
       {children}
-      <button
-        type="button"
-        className="btn why-button"
-        disabled={question === null}
-        onClick={() => playground.requestExplanation(question)}
-      >
-        <Icon name="search" size={13} />
-        {strings.narrator.why}
-      </button>
+      {isEmbedded ? null : <NarratorButtons isWelcome={showsWelcome} report={report} />}
     </div>
+  );
+}
+
+/** Uses an event's first sentence as the headline, and the rest of it or else the situation as the second line. */
+function splitEvent(event: Sentence, situation: Report): Report {
+  const [headline = '', ...rest] = plainText(event).split(/(?<=\.) /);
+  return { headline, detail: rest.length === 0 ? situation.headline : rest.join(' ') };
+}
+
+/** A longer headline gets a smaller font. */
+const MAX_LARGE_LETTERS = 88;
+
+function Headline({ headline, detail }: Report) {
+  const sentence = useMemo(() => say`${detail}`, [detail]);
+  if (headline === '') return null;
+  return (
+    <>
+      <h1 className={letterCount(headline) > MAX_LARGE_LETTERS ? 'long' : undefined}>
+        <NoWrapNames text={headline} />
+      </h1>{' '}
+      <p>
+        <NarratedSentence sentence={sentence} />
+      </p>
+    </>
   );
 }

@@ -247,7 +247,6 @@ describe('narration accuracy', () => {
       expect(textOf(reading)).toContain(
         `Broker ${partition + 1} was killed (SIGKILL): orders-${partition} lost its leader.`,
       );
-      expect(reading.alike).toBe(2);
     }
   });
 });

@@ -1,5 +1,10 @@
 import { partitionOf } from '../../projection/narration/event-subject.ts';
-import { narrateSimilarIsrChanges, narrateLeaderLoss, type LostLeader } from '../../projection/narration/for-focus.ts';
+import {
+  narrateSimilarIsrChanges,
+  narrateLeaderLoss,
+  type LostLeader,
+  narrateCommandResult,
+} from '../../projection/narration/for-focus.ts';
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Language, type Sentence } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
@@ -11,8 +16,6 @@ import type { Servers } from '../../engine/metadata/hosts.ts';
 /** An event and the related events narrated with it. */
 interface NarratedEvent {
   readonly entry: EventView | null;
-  /** The number of other simultaneous events of the same type. */
-  readonly alike: number;
   /** The other partitions with the same ISR change, which are named instead of counted. */
   readonly others: readonly string[];
   readonly lost: LostLeader | null;
@@ -30,7 +33,6 @@ export interface NarrationState extends NarratedEvent {
 
 export const NO_NARRATION: NarrationState = {
   entry: null,
-  alike: 0,
   others: [],
   lost: null,
   skipped: 0,
@@ -46,13 +48,20 @@ const MIN_READING_MS = 1500;
 export function sentenceOf(servers: Servers, language: Language, { entry, lost, others }: NarratedEvent): Sentence {
   if (entry === null) return [];
   return lost === null
-    ? [...narrate(servers, language, entry), ...narrateSimilarIsrChanges(language, entry, others)]
+    ? (narrateCommandResult(language, entry) ?? [
+        ...narrate(servers, language, entry),
+        ...narrateSimilarIsrChanges(language, entry, others),
+      ])
     : narrateLeaderLoss(servers, language, entry, lost);
 }
 
 export function readingMs(servers: Servers, language: Language, telling: NarratedEvent): number {
-  const text = plainText(sentenceOf(servers, language, telling));
-  return Math.max(MIN_READING_MS, (text.length + (text.match(SYLLABLES)?.length ?? 0)) * MS_PER_LETTER);
+  return Math.max(MIN_READING_MS, letterCount(plainText(sentenceOf(servers, language, telling))) * MS_PER_LETTER);
+}
+
+/** Returns the length of a text in Latin letters. */
+export function letterCount(text: string): number {
+  return text.length + (text.match(SYLLABLES)?.length ?? 0);
 }
 
 interface NarrationContext extends NarratorInput {
@@ -107,15 +116,14 @@ export function nextNarration(before: NarrationState, now: NarrationContext): Na
 }
 
 function narratedEventOf(entry: EventView, now: NarratorInput): NarratedEvent {
+  if (entry.event.type !== 'IsrChanged') return { entry, others: [], lost: lostLeaderOf(entry, now) };
   const alike = now.events.filter((other) => other !== entry && isAlike(other, entry));
-  if (entry.event.type !== 'IsrChanged')
-    return { entry, alike: alike.length, others: [], lost: lostLeaderOf(entry, now) };
   const keys = new Set(alike.flatMap((other) => partitionOf(other) ?? []));
-  return { entry, alike: 0, others: [...keys].filter((key) => key !== partitionOf(entry)).toSorted(), lost: null };
+  return { entry, others: [...keys].filter((key) => key !== partitionOf(entry)).toSorted(), lost: null };
 }
 
 /**
- * Updates the sentence for the same event if more partitions or brokers are affected, the focus changed, or a producer
+ * Updates the sentence for the same event if more partitions are affected, the focus changed, or a producer
  * started retrying.
  */
 function refreshNarration(
@@ -123,9 +131,8 @@ function refreshNarration(
   telling: NarratedEvent,
   { cluster, language, nowMs }: NarrationContext,
 ): NarrationState {
-  const { others, lost, alike } = telling;
-  const hasGrown =
-    lost !== null && (alike !== before.alike || (lost.producer !== null && before.lost?.producer === null));
+  const { others, lost } = telling;
+  const hasGrown = lost !== null && lost.producer !== null && before.lost?.producer === null;
   if (others.length === before.others.length && lost?.key === before.lost?.key && !hasGrown) return before;
   return { ...before, ...telling, untilMs: nowMs + readingMs(cluster.run.servers, language, telling) };
 }

@@ -1,7 +1,8 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import type { EventView, DisplayEvent, View } from '../../projection/view.ts';
+import type { EventView, DisplayEvent, View, ProcessView } from '../../projection/view.ts';
 import { headlineOf } from './headline.ts';
+import { partitionOf } from '../../projection/narration/event-subject.ts';
 
 /** The input from which the narrator selects an event. */
 export interface NarratorInput {
@@ -15,11 +16,8 @@ export interface NarratorInput {
   readonly oldestUs: number;
 }
 
-/**
- * In a lesson, only events this recent are narrated, because the cluster was set up long before. It is longer than the
- * `classroom` session timeout.
- */
-const FRESH_IN_LESSON_US = 8_000_000;
+/** Only events this recent are narrated. It is longer than the session timeout in slow motion. */
+const FRESH_US = 10_000_000;
 
 /** The only events that some commands produce. */
 const COMMAND_RESULTS: ReadonlySet<DisplayEvent['type']> = new Set(['CommandDone', 'LinkChanged']);
@@ -34,13 +32,15 @@ const MINOR_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
 ]);
 
 export function narratorInputOf(state: PlaygroundState): NarratorInput {
-  const { view, uiState, lastEventBeforeCommand } = state;
+  const { view, lastEventBeforeCommand, linkVerification, arrivedUs } = state;
+  // A link to a moment is about what just happened, and so is a seek to before the arrival.
+  const hasArrivalLimit = linkVerification === null && view.nowUs >= arrivedUs;
   return {
     events: view.events,
     cluster: view,
     focus: focusKey(state),
     lastEventBeforeCommand,
-    oldestUs: uiState.lesson === null ? 0 : view.nowUs - FRESH_IN_LESSON_US,
+    oldestUs: Math.max(view.nowUs - FRESH_US, hasArrivalLimit ? arrivedUs : 0),
   };
 }
 
@@ -70,3 +70,24 @@ export function selectNarratedEvent({
 export function isCommandResult(entry: EventView): boolean {
   return COMMAND_RESULTS.has(entry.event.type);
 }
+
+/** Returns false if the state that an event reports has changed since, so that its sentence would mislead. */
+export function isStillTrue(entry: EventView, { brokers, partitions }: Pick<View, 'brokers' | 'partitions'>): boolean {
+  const { event, host } = entry;
+  const broker = brokers.find((row) => row.host === host);
+  const partition = partitions.find(({ key }) => key === partitionOf(entry));
+  if (event.type === 'LeaderElected') return partition?.leader === event.leader;
+  if (event.type === 'IsrChanged') return partition?.isr.join() === event.isr.join();
+  if (broker === undefined) return true;
+  if (event.type === 'ZooKeeperSessionLost') return broker.session !== 'connected';
+  const process = REPORTED_STATES[event.type];
+  return process === undefined || process === broker.process;
+}
+
+const REPORTED_STATES: Readonly<Partial<Record<DisplayEvent['type'], ProcessView>>> = {
+  ProcessKilled: 'killed',
+  PoweredOff: 'off',
+  ProcessPaused: 'paused',
+  ProcessStopping: 'stopping',
+  ProcessStarting: 'starting',
+};

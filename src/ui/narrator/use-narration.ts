@@ -10,6 +10,7 @@ export function useNarration(): NarrationState {
   const { store } = usePage().playground;
   const latest = usePlayground((state) => selectNarratedEvent(narratorInputOf(state)));
   const eventCount = usePlayground((state) => state.view.events.length);
+  const arrivedUs = usePlayground((state) => state.arrivedUs);
   const focus = usePlayground(focusKey);
   const isPlaying = usePlayground(isTimeAdvancing);
   const [reading, setReading] = useState(() => currentNarration(store, NO_NARRATION));
@@ -18,12 +19,13 @@ export function useNarration(): NarrationState {
     read();
     const timer = setTimeout(read, Math.max(0, reading.untilMs - performance.now()) + 1);
     return () => clearTimeout(timer);
-  }, [store, latest, eventCount, focus, isPlaying, reading]);
+  }, [store, arrivedUs, latest, eventCount, focus, isPlaying, reading]);
   return reading;
 }
 
 function currentNarration(store: PlaygroundStore, before: NarrationState): NarrationState {
   const state = store.getState();
+  if (state.phase === 'loading') return NO_NARRATION;
   const { language } = state.preferences;
   return nextNarration(before, {
     ...narratorInputOf(state),

@@ -343,7 +343,7 @@ test('draws no link of a dead broker in a live colour, even before its failure i
 });
 
 const withLosses = (): Partial<View> => ({
-  losses: ['orders-0', 'orders-1'].map((key) => ({ key, fromOffset: 12, recordCount: 2 })),
+  losses: ['orders-0', 'orders-1'].map((key) => ({ key, fromOffset: 12, recordCount: 2, atUs: 0 })),
 });
 
 test.each([DESKTOP, PHONE])(
@@ -370,7 +370,7 @@ test.each(['en', 'ko'] as const)('keeps the count in a shortened lost-records ta
     const { all } = draw(
       { ...PHONE, width },
       cardsAndStrip,
-      () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
+      () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18, atUs: 0 }] }),
       language,
     );
     expect(all('.lost-mark')[0]?.parentElement?.nextElementSibling?.textContent).toMatch(/^18/);
@@ -386,7 +386,7 @@ test.each([50, 84, 160])(
         cards.map((placed) => (
           <DenseCard key={placed.host} placed={placed} card={{ ...card, width }} focus={null} hasButton={false} />
         )),
-      () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
+      () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18, atUs: 0 }] }),
     );
     expect(all('.lost-mark').map((mark) => mark.parentElement?.querySelector('text')?.textContent)).toEqual(['18']);
     expect(

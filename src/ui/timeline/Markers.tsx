@@ -1,12 +1,14 @@
 import { memo, useMemo } from 'react';
-import { FAULT_WEIGHT, type MarkerTone } from '../../projection/narration/markers.ts';
-import { usePlayground } from '../context/playground-context.tsx';
+import { FAULT_WEIGHT, type MarkerTone, type MarkerShape } from '../../projection/narration/markers.ts';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { clockText, separatorsOf, placeMarkLabels } from '../layout/timeline-layout.ts';
 import { SvgText } from '../stage/SvgText.tsx';
-import { mergeMarkers, type PlacedMarker } from './merge-markers.ts';
-import { LABEL_Y, labelSize, LINE_Y, type Span } from './span.ts';
+import { mergeMarkers, type PlacedMarker, eventsForSimple } from './merge-markers.ts';
+import { LABEL_Y, labelSize, LINE_Y, type Span, xAtTime } from './span.ts';
+import { isSimple } from '../../app/store/selectors.ts';
+import type { UserCommand } from '../../runtime/api/time.ts';
 
 const TONES: Readonly<Record<MarkerTone, string>> = {
   out: 'var(--out)',
@@ -16,22 +18,37 @@ const TONES: Readonly<Record<MarkerTone, string>> = {
   plain: 'var(--ink-2)',
 };
 
-/** The timeline's event markers. While viewing the past, they include later events. */
+/** A marker as it is drawn. */
+interface DrawnMarker {
+  readonly key: string;
+  readonly x: number;
+  readonly label: string;
+  readonly tooltip: string;
+  readonly shape: MarkerShape | 'message';
+  readonly color: string;
+  readonly weight: number;
+}
+
+/** The timeline's markers for events and for the user's messages. While viewing the past, they include later ones. */
 export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   const events = usePlayground((state) => state.course ?? state.view.events);
+  const commands = usePlayground((state) => state.time.userCommands);
   const language = usePlayground((state) => state.preferences.language);
   const servers = usePlayground((state) => state.view.run.servers);
+  const hasAll = !usePlayground(isSimple);
   const size = usePlayground(labelSize);
-  const marks = useMemo(
-    () => mergeMarkers(servers, events, language, { window, x0, x1 }),
-    [servers, events, language, window, x0, x1],
-  );
+  const { yourMessage } = useStrings().timeline;
+  const marks = useMemo(() => {
+    const span = { window, x0, x1 };
+    const ofEvents = mergeMarkers(servers, hasAll ? events : eventsForSimple(events), language, span);
+    return [...messageMarkers(commands, yourMessage, span), ...ofEvents.map(eventMarker)];
+  }, [servers, events, commands, hasAll, language, yourMessage, window, x0, x1]);
   const { labels, partings } = useMemo(() => {
-    const preferredPositions = marks.map((mark) => ({
-      x: mark.x,
-      width: measure(mark.label, { size }),
-      weight: mark.marker.weight,
-      canShift: mark.marker.weight >= FAULT_WEIGHT,
+    const preferredPositions = marks.map(({ x, label, weight }) => ({
+      x,
+      width: measure(label, { size }),
+      weight,
+      canShift: weight >= FAULT_WEIGHT - 2,
     }));
     const spots = placeMarkLabels(preferredPositions, 2, x1 + x0 - 2);
     return { labels: spots, partings: separatorsOf(preferredPositions, spots) };
@@ -39,38 +56,63 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   return (
     <g>
       {marks.map((mark, i) => (
-        <TimelineMarker key={mark.event.id} mark={mark} labelX={labels[i]?.x ?? null} size={size} />
+        <TimelineMarker key={mark.key} mark={mark} labelX={labels[i]?.x ?? null} size={size} />
       ))}
       <path d={partings.map((x) => `M${x} ${LABEL_Y + 3}v${-size - 3}`).join('')} stroke="var(--ink-3)" />
     </g>
   );
 });
 
+function eventMarker({ event, marker, x, label, told }: PlacedMarker): DrawnMarker {
+  const tooltip = told.map((one) => `${clockText(one.event.atUs, 'millis')} ${one.marker.label}`).join('\n');
+  return {
+    key: `event ${event.id}`,
+    x,
+    label,
+    tooltip,
+    shape: marker.shape,
+    color: TONES[marker.tone],
+    weight: marker.weight,
+  };
+}
+
+function messageMarkers(commands: readonly UserCommand[], label: string, span: Span): readonly DrawnMarker[] {
+  return commands
+    .filter(({ type, atUs }) => type === 'produce' && atUs >= span.window.fromUs && atUs <= span.window.toUs)
+    .map(({ atUs }, i) => ({
+      key: `message ${i}`,
+      x: xAtTime(span, atUs),
+      label,
+      tooltip: `${clockText(atUs, 'millis')} ${label}`,
+      shape: 'message',
+      color: 'var(--mine)',
+      weight: FAULT_WEIGHT - 1,
+    }));
+}
+
 function TimelineMarker({
   mark,
   labelX,
   size,
 }: {
-  readonly mark: PlacedMarker;
+  readonly mark: DrawnMarker;
   readonly labelX: number | null;
   readonly size: number;
 }) {
-  const color = TONES[mark.marker.tone];
+  const { color } = mark;
   return (
     <g>
-      <title>
-        {mark.told.map(({ event, marker }) => `${clockText(event.atUs, 'millis')} ${marker.label}`).join('\n')}
-      </title>
+      <title>{mark.tooltip}</title>
       {labelX === null ? null : <path d={`M${mark.x} ${LINE_Y}V${LABEL_Y + 5}`} stroke={color} strokeWidth={1.3} />}
-      <MarkerIcon mark={mark} color={color} />
+      <MarkerIcon mark={mark} />
       {labelX === null ? null : <SvgText x={labelX} y={LABEL_Y} text={mark.label} size={size} color={color} />}
     </g>
   );
 }
 
-function MarkerIcon({ mark, color }: { readonly mark: PlacedMarker; readonly color: string }) {
-  const { x } = mark;
-  switch (mark.marker.shape) {
+function MarkerIcon({ mark }: { readonly mark: DrawnMarker }) {
+  const { x, color } = mark;
+  switch (mark.shape) {
     case 'cross':
       return (
         <g>
@@ -87,6 +129,8 @@ function MarkerIcon({ mark, color }: { readonly mark: PlacedMarker; readonly col
       );
     case 'diamond':
       return <path d={`M${x} ${LINE_Y - 6}l6 6-6 6-6-6z`} fill="var(--bg-2)" stroke={color} strokeWidth={1.5} />;
+    case 'message':
+      return <circle cx={x} cy={LINE_Y} r={6} fill={color} stroke="var(--bg-2)" strokeWidth={2} />;
     case 'dot':
       return <circle cx={x} cy={LINE_Y} r={4} fill="var(--bg-2)" stroke={color} strokeWidth={1.5} />;
     default:
@@ -94,7 +138,7 @@ function MarkerIcon({ mark, color }: { readonly mark: PlacedMarker; readonly col
         <g>
           <circle cx={x} cy={LINE_Y} r={6} fill="var(--bg-2)" stroke={color} strokeWidth={1.5} />
           <path
-            d={`M${x - 3} ${LINE_Y}h6${mark.marker.shape === 'plus' ? `M${x} ${LINE_Y - 3}v6` : ''}`}
+            d={`M${x - 3} ${LINE_Y}h6${mark.shape === 'plus' ? `M${x} ${LINE_Y - 3}v6` : ''}`}
             stroke={color}
             strokeWidth={1.8}
           />

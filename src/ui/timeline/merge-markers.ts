@@ -1,8 +1,9 @@
 import { FAULT_WEIGHT, markerOf, type Marker } from '../../projection/narration/markers.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
-import type { EventView } from '../../projection/view.ts';
+import type { EventView, DisplayEvent } from '../../projection/view.ts';
 import { xAtTime, type Span } from './span.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
+import { isFault } from '../../projection/narration/faults.ts';
 
 /** The width of the largest marker. Closer markers are merged. */
 const MERGE_PIXELS = 16;
@@ -67,4 +68,20 @@ function labelOf({ label, weight }: Marker, all: readonly MarkedEvent[], maxName
     if (marker.weight === weight && !names.has(key)) names.set(key, marker.label);
   }
   return names.size > maxNames ? `${label} (+${names.size - 1})` : [...names.values()].join(', ');
+}
+
+const SETUP_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
+  'ZooKeeperLeaderEstablished',
+  'ControllerElected',
+  'TopicCreated',
+  'GroupRebalanceStarted',
+]);
+
+/** Returns the events that Simple marks. It omits internal topics, and the cluster's setup before the first fault. */
+export function eventsForSimple(events: readonly EventView[]): readonly EventView[] {
+  const firstFaultId = events.find(isFault)?.id ?? Infinity;
+  return events.filter(
+    ({ id, event }) =>
+      !(id < firstFaultId && SETUP_EVENTS.has(event.type)) && !('topic' in event && event.topic.startsWith('__')),
+  );
 }

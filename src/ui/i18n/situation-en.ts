@@ -1,0 +1,66 @@
+/** Formats ids as `broker 1` or `brokers 1, 2 and 3`. */
+function brokers(ids: readonly number[], noun = 'broker'): string {
+  return ids.length === 1 ? `${noun} ${ids.join()}` : `${noun}s ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
+}
+
+function are(ids: readonly number[]): string {
+  return `${brokers(ids, 'Broker')} ${ids.length === 1 ? 'is' : 'are'}`;
+}
+
+/** English strings for the narrator's reports on the current state of a partition. */
+export const situationEn = {
+  empty: 'No partition has a leader yet.',
+  lost: (key: string, count: number) => `${key} lost ${count} acknowledged ${count === 1 ? 'record' : 'records'}.`,
+  lostDetail: (count: number) =>
+    `The producer received an acknowledgment, but the leader’s log no longer contains ${count === 1 ? 'that record' : 'those records'}.`,
+  leaderIs: {
+    killedByUser: (id: number) => `You killed broker ${id}.`,
+    killed: (id: number) => `Broker ${id} was killed.`,
+    paused: (id: number) => `Broker ${id} is paused.`,
+    starting: (id: number) => `Broker ${id} is starting.`,
+    down: (id: number) => `Broker ${id} is down.`,
+  },
+  untilElection: 'The partition is unavailable until a new leader is elected.',
+  unavailable: 'The partition is unavailable.',
+  noLeader: (key: string) => `${key} has no leader and is unavailable.`,
+  awaitsExpiry: (id: number) =>
+    `The controller waits for broker ${id}’s session to expire, then elects an in-sync follower.`,
+  electing: 'The controller is about to elect an in-sync follower.',
+  safeOn: (ids: readonly number[]) => `Every committed record is safe on ${brokers(ids)}.`,
+  noCandidate: 'No in-sync replica is available to take over. Electing any other replica could lose committed records.',
+  noElection: 'ZooKeeper has no quorum, so the controller cannot elect a new leader.',
+  noQuorum: 'ZooKeeper has no quorum.',
+  noQuorumDetail: 'Current leaders keep working, but no leader can be elected and no ISR can change.',
+  diverged: (id: number, offset: number) => `Broker ${id}’s log diverges from the leader’s at offset ${offset}.`,
+  divergedDetail: (key: string) => `Two replicas of ${key} do not have the same records from that offset on.`,
+  waiting: (ids: readonly number[]) => `New records cannot be committed without ${brokers(ids)}.`,
+  waitingForDown: (ids: readonly number[]) => `${are(ids)} down, so new records cannot be committed yet.`,
+  waitingDetail:
+    'A record is committed once every in-sync replica (ISR) has it. A follower that stops fetching is removed from the ISR after a timeout.',
+  catchingUp: (id: number) => `Broker ${id} is back and has to catch up.`,
+  catchingUpDetail:
+    'It returns as a follower, fetches the records that it missed, and then rejoins the in-sync replicas (ISR).',
+  rejoined: (id: number) => `Broker ${id} caught up and joined the ISR.`,
+  rejoinedDetail: 'As an in-sync replica, it has every committed record and can be elected leader.',
+  preferredDetail: (id: number) =>
+    `Broker ${id} is the preferred leader, but it stays a follower until a preferred leader election runs.`,
+  elected: (key: string, id: number) => `Broker ${id} is the new leader of ${key}.`,
+  electedDetail: {
+    fromIsr: 'The controller elected it from the in-sync replicas (ISR), and clients switch to it by themselves.',
+    preferred: 'It is the preferred leader: the first broker in the partition’s replica list.',
+    unclean: 'This was an unclean election: the broker was not in sync, so committed records may be missing.',
+  },
+  nothingLost: 'No acknowledged record was lost.',
+  belowMinIsr: (key: string) => `${key} rejects writes with acks=all.`,
+  belowMinIsrDetail: (inSync: number, wanted: number) =>
+    `Only ${inSync} ${inSync === 1 ? 'replica is' : 'replicas are'} in sync, and min.insync.replicas requires ${wanted}.`,
+  underReplicated: (key: string, inSync: number, wanted: number) =>
+    `${key} is under-replicated: ${inSync} of ${wanted} replicas ${inSync === 1 ? 'is' : 'are'} in sync.`,
+  underReplicatedDetail: (leader: number, missing: readonly number[]) =>
+    `Broker ${leader} is the leader. ${are(missing)} out of the ISR, so commits do not wait for ${missing.length === 1 ? 'it' : 'them'}.`,
+  healthy: (key: string, leader: number, count: number) =>
+    count === 1
+      ? `Broker ${leader} is the leader and only replica of ${key}.`
+      : `Broker ${leader} is the leader of ${key}, and ${count === 2 ? 'both' : `all ${count}`} replicas are in sync.`,
+  healthyDetail: 'Consumers can read a record once every in-sync replica has it.',
+};

@@ -1,0 +1,61 @@
+import { withParticle } from '../../projection/narration/particles.ts';
+import type { Dictionary } from './en.ts';
+
+/** Formats ids as `브로커 1, 2`, followed by the correct form of a particle. */
+function brokers(ids: number | readonly number[], particle = ''): string {
+  return withParticle(`브로커 ${[ids].flat().join(', ')}`, particle);
+}
+
+export const situationKo: Dictionary['narrator']['situation'] = {
+  empty: '아직 리더가 있는 파티션이 없습니다.',
+  lost: (key, count) => `${key}에서 ack를 받은 레코드 ${count}개가 유실되었습니다.`,
+  lostDetail: () => '프로듀서는 ack를 받았지만, 지금 리더의 로그에는 그 레코드가 없습니다.',
+  leaderIs: {
+    killedByUser: (id) => `${brokers(id, '(을)를')} 강제 종료했습니다.`,
+    killed: (id) => `${brokers(id, '(이)가')} 강제 종료되었습니다.`,
+    paused: (id) => `${brokers(id, '(이)가')} 일시 정지되었습니다.`,
+    starting: (id) => `${brokers(id, '(이)가')} 시작하는 중입니다.`,
+    down: (id) => `${brokers(id, '(이)가')} 다운되었습니다.`,
+  },
+  untilElection: '새 리더가 선출될 때까지 파티션을 쓸 수 없습니다.',
+  unavailable: '파티션을 쓸 수 없습니다.',
+  noLeader: (key) => `${withParticle(key, '(은)는')} 리더가 없어 쓸 수 없습니다.`,
+  awaitsExpiry: (id) => `컨트롤러는 브로커 ${id}의 세션이 만료되면 동기화된 팔로워를 리더로 선출합니다.`,
+  electing: '컨트롤러가 곧 동기화된 팔로워를 리더로 선출합니다.',
+  safeOn: (ids) => `커밋된 레코드는 모두 ${brokers(ids)}에 있습니다.`,
+  noCandidate: '리더를 맡을 동기화된 복제본이 없습니다. 다른 복제본을 선출하면 커밋된 레코드가 유실될 수 있습니다.',
+  noElection: '주키퍼에 쿼럼이 없어 컨트롤러가 새 리더를 선출할 수 없습니다.',
+  noQuorum: '주키퍼에 쿼럼이 없습니다.',
+  noQuorumDetail: '현재 리더는 계속 동작하지만, 리더를 선출하거나 ISR을 바꿀 수 없습니다.',
+  diverged: (id, offset) => `브로커 ${id}의 로그가 오프셋 ${offset}부터 리더와 불일치합니다.`,
+  divergedDetail: (key) => `${key}의 두 복제본이 그 오프셋부터 서로 다른 내용을 갖고 있습니다.`,
+  waiting: (ids) => `${brokers(ids)} 없이는 새 레코드를 커밋할 수 없습니다.`,
+  waitingForDown: (ids) => `${brokers(ids, '(이)가')} 다운되어 새 레코드를 아직 커밋할 수 없습니다.`,
+  waitingDetail:
+    '레코드는 동기화된 복제본(ISR)이 모두 받아야 커밋됩니다. Fetch 요청을 멈춘 팔로워는 제한 시간이 지나면 ISR에서 빠집니다.',
+  catchingUp: (id) => `${brokers(id, '(이)가')} 돌아왔고, 이제 리더를 따라잡아야 합니다.`,
+  catchingUpDetail: '팔로워로 돌아와 놓친 레코드를 가져온 다음, 동기화된 복제본(ISR)에 다시 합류합니다.',
+  rejoined: (id) => `${brokers(id, '(이)가')} 리더를 따라잡아 ISR에 합류했습니다.`,
+  rejoinedDetail: '동기화된 복제본이므로 커밋된 레코드를 모두 갖고 있고, 리더로 선출될 수 있습니다.',
+  preferredDetail: (id) =>
+    `${brokers(id, '(은)는')} 선호 리더이지만, 선호 리더 선출이 실행될 때까지는 팔로워로 남습니다.`,
+  elected: (key, id) => `${brokers(id, '(이)가')} ${key}의 새 리더입니다.`,
+  electedDetail: {
+    fromIsr: '컨트롤러가 동기화된 복제본(ISR) 중에서 선출했고, 클라이언트는 스스로 새 리더를 찾아갑니다.',
+    preferred: '파티션의 복제본 목록에서 첫 번째인 선호 리더입니다.',
+    unclean: '언클린 선출입니다. 동기화되지 않은 브로커라서 커밋된 레코드가 빠져 있을 수 있습니다.',
+  },
+  nothingLost: 'ack를 받은 레코드는 유실되지 않았습니다.',
+  belowMinIsr: (key) => `${withParticle(key, '(이)가')} acks=all 쓰기를 거절합니다.`,
+  belowMinIsrDetail: (inSync, wanted) =>
+    `동기화된 복제본은 ${inSync}개뿐인데, min.insync.replicas는 ${wanted}개를 요구합니다.`,
+  underReplicated: (key, inSync, wanted) =>
+    `${key} 복제 부족: 복제본 ${wanted}개 중 ${inSync}개만 동기화되어 있습니다.`,
+  underReplicatedDetail: (leader, missing) =>
+    `리더는 브로커 ${leader}입니다. ${brokers(missing, '(은)는')} ISR에서 빠져 있어 커밋할 때 기다리지 않습니다.`,
+  healthy: (key, leader, count) =>
+    count === 1
+      ? `${brokers(leader, '(이)가')} ${key}의 리더이자 유일한 복제본입니다.`
+      : `${key}의 리더는 브로커 ${leader}이고, 복제본 ${count}개가 모두 동기화되어 있습니다.`,
+  healthyDetail: '동기화된 복제본이 모두 받은 레코드만 컨슈머가 읽을 수 있습니다.',
+};
