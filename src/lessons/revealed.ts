@@ -28,7 +28,8 @@ const SUBJECTS = {
   producers: /produc/i,
   consumers: /consum|group/i,
   controlPlane: /zookeeper|\bzk\d|controller/i,
-  offsets: /log end offset|\bLEO\b|(own|its|follower[’']s|broker \S+[’']s) high watermark/i,
+  offsets:
+    /log end offset|\bLEO\b|(own|its|follower[’']s|broker \S+[’']s) high watermark|which replica[^.]*high watermark/i,
   epochs: /epoch/i,
   disk: /page cache|flush|segment|checkpoint/i,
 } as const;

@@ -50,7 +50,7 @@ export interface BufferView {
   readonly count: number;
   /** The oldest few records, in send order. */
   readonly oldest: readonly BufferedValue[];
-  /** Whether a record was retried or has waited much longer than a round trip. */
+  /** Whether a record was retried or has waited much longer than a round trip while nothing was committed. */
   readonly isDelayed: boolean;
 }
 

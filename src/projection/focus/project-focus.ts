@@ -37,15 +37,17 @@ export function projectFocus(
     message === null
       ? null
       : { value: message.value, timestampMs: world.scenario.cluster.epochMs + Math.floor(message.atUs / US_PER_MS) };
+  const lastCommit = lastCommitOf(history, key);
+  const times = { nowUs: world.nowUs, committedUs: lastCommit.atUs };
   const buffers: Record<string, BufferView> = {};
   for (const { environment, state } of world.runners) {
     const process = state.process.state;
-    if (process?.kind === 'producer') buffers[environment.spec.host] = bufferOf(process.state, key, world.nowUs, mine);
+    if (process?.kind === 'producer') buffers[environment.spec.host] = bufferOf(process.state, key, times, mine);
   }
   const view = {
     key,
     replicas: replicasOf(world, key, mine),
-    lastHighWatermark: lastHighWatermarkOf(history, key),
+    lastHighWatermark: lastCommit.highWatermark,
     lastRead: lastReadOf(history, key, message),
     buffers,
     message,
@@ -132,12 +134,18 @@ const shownRecords = memoize(
   },
 );
 
-function lastHighWatermarkOf({ steps }: ClientsHistory, key: PartitionKey): number {
+/** Returns the high watermark that a leader of the partition last reached, and when. */
+function lastCommitOf(
+  { steps }: ClientsHistory,
+  key: PartitionKey,
+): { readonly highWatermark: number; readonly atUs: number } {
   const last = steps.items.findLast(
     ({ event }) =>
       event.type === 'HighWatermarkAdvanced' && event.role === 'leader' && `${event.topic}-${event.partition}` === key,
-  )?.event;
-  return last?.type === 'HighWatermarkAdvanced' ? last.highWatermark : 0;
+  );
+  return last?.event.type === 'HighWatermarkAdvanced'
+    ? { highWatermark: last.event.highWatermark, atUs: last.id.atUs }
+    : { highWatermark: 0, atUs: 0 };
 }
 
 function lastReadOf({ steps }: ClientsHistory, key: PartitionKey, message: SentMessage | null): FocusView['lastRead'] {
@@ -161,7 +169,12 @@ function lastReadOf({ steps }: ClientsHistory, key: PartitionKey, message: SentM
   return lastRead;
 }
 
-function bufferOf(state: ProducerState, key: PartitionKey, nowUs: number, mine: MessageIdentity | null): BufferView {
+function bufferOf(
+  state: ProducerState,
+  key: PartitionKey,
+  { nowUs, committedUs }: { readonly nowUs: number; readonly committedUs: number },
+  mine: MessageIdentity | null,
+): BufferView {
   const inFlight = mapValues(state.requests)
     .flatMap(({ batches }) => batches)
     .filter(({ topic, partition }) => `${topic}-${partition}` === key);
@@ -182,6 +195,8 @@ function bufferOf(state: ProducerState, key: PartitionKey, nowUs: number, mine: 
     recordsPerSecond: state.grid === null ? 0 : state.config.workload.recordsPerSecond,
     count: batches.reduce((sum, { records }) => sum + records.length, 0),
     oldest: oldest.slice(0, BUFFERED_COUNT),
-    isDelayed: batches.some(({ attempts, createdUs }) => attempts > 0 || nowUs - createdUs > waitUs),
+    isDelayed: batches.some(
+      ({ attempts, createdUs }) => attempts > 0 || nowUs - Math.max(createdUs, committedUs) > waitUs,
+    ),
   };
 }

@@ -50,6 +50,11 @@ export function steadyProducer(recordsPerSecond: number): ProducerSpec {
   return { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond, keyCount: 12, valueBytes: 24 };
 }
 
+/** Like `steadyProducer`, with readable values such as `order #1042`. */
+export function orderProducer(recordsPerSecond: number): ProducerSpec {
+  return { ...steadyProducer(recordsPerSecond), valueLabel: 'order' };
+}
+
 /** Returns a producer that sends only on command, without lingering. */
 export function manualProducer(topic: string, configs: Readonly<Record<string, string>>): ProducerSpec {
   return { configs: { 'linger.ms': '0', ...configs }, topic, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };

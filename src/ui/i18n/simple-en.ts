@@ -38,7 +38,7 @@ export const simpleEn = {
   untilExpiry: 'until its session expires',
   timeout: (seconds: number) => `timeout: ${seconds} s`,
   producer: 'Producer',
-  alsoSends: (rate: number) => `Also sends ${pluralize(rate, 'sample record')} per second`,
+  alsoSends: (rate: number) => `Also sends ${pluralize(rate, 'record')} per second`,
   rejected: (error: string) => `Rejected: ${error}`,
   buffered: 'Buffered',
   notAcknowledged: 'not acknowledged',

@@ -1,5 +1,5 @@
 import { path as d3Path } from 'd3-path';
-import { clamp, type Point, type Rect } from './geometry.ts';
+import { clamp, type Point, type Rect, bottomOf } from './geometry.ts';
 
 /** A narrower stage puts the clients above and below the brokers instead of beside them. */
 export const MIN_WIDTH_FOR_COLUMNS = 840;
@@ -38,6 +38,7 @@ export interface SimpleCard extends Rect {
 const MIN_CARD_HEIGHT = 270;
 const MAX_CARD_HEIGHT = 560;
 const NARROW_CARD_HEIGHT = 316;
+const EMPTY_CARD_HEIGHT = 168;
 const MAX_CARD_WIDTH = 280;
 const MIN_WIDTH_FOR_ONE_LINE_HEADER = 176;
 const MIN_NARROW_CARD_WIDTH = 104;
@@ -57,23 +58,17 @@ export function layoutSimple(input: SimpleInput): SimpleLayout {
   const lanesHeight = rowCount > 1 ? 0 : isNarrow ? LANE + 10 : 2 * LANE + 12;
   const height = isNarrow ? NARROW_CARD_HEIGHT : clamp(input.height - lanesHeight, MIN_CARD_HEIGHT, MAX_CARD_HEIGHT);
   const boxes =
-    rowCount === 1
-      ? oneRow(input, gap).map((box) => ({ ...box, y: 0 }))
-      : brokers.map((_, i) => ({
-          x: ((i % columns) * (width + gap)) / columns,
-          y: Math.floor(i / columns) * (height + gap),
-          width: (width + gap) / columns - gap,
-        }));
+    rowCount === 1 ? oneRow(input, gap).map((box) => ({ ...box, y: 0, height })) : severalRows(input, columns, gap);
   const cards = brokers.map((broker, i): SimpleCard => {
-    const box = boxes[i] ?? { x: 0, y: 0, width: 0 };
-    return { ...broker, ...box, height, pad: box.width < MIN_WIDTH_FOR_ONE_LINE_HEADER ? 5 : 14 };
+    const box = boxes[i] ?? { x: 0, y: 0, width: 0, height: 0 };
+    return { ...broker, ...box, pad: box.width < MIN_WIDTH_FOR_ONE_LINE_HEADER ? 5 : 14 };
   });
   const isStacked = Math.max(0, ...cards.map((card) => card.width)) < MIN_WIDTH_FOR_ONE_LINE_HEADER;
   const top = isStacked ? (isNarrow ? 128 : 116) : 86;
   const tankHeight = height - top - (isStacked ? 6 : 14) - detailRows * DETAIL_ROW_HEIGHT;
   return {
     width,
-    height: rowCount * (height + gap) - gap + lanesHeight,
+    height: Math.max(0, ...cards.map(bottomOf)) + lanesHeight,
     cards,
     gutters: guttersOf(input),
     tank: {
@@ -110,6 +105,24 @@ function oneRow(input: SimpleInput, gap: number): { readonly x: number; readonly
     const box = { x: Math.round(x), width: Math.floor(hasReplica ? fullWidth : emptyWidth) };
     x += box.width + gap;
     return box;
+  });
+}
+
+/** Puts the brokers with a replica in the first rows, and the others in short rows below them. */
+function severalRows({ width, brokers }: SimpleInput, columns: number, gap: number): Rect[] {
+  const hosting = brokers.filter(({ hasReplica }) => hasReplica);
+  const others = brokers.filter(({ hasReplica }) => !hasReplica);
+  return brokers.map((broker) => {
+    const [group, top, height] = broker.hasReplica
+      ? [hosting, 0, NARROW_CARD_HEIGHT]
+      : [others, Math.ceil(hosting.length / columns) * (NARROW_CARD_HEIGHT + gap), EMPTY_CARD_HEIGHT];
+    const i = group.indexOf(broker);
+    return {
+      x: ((i % columns) * (width + gap)) / columns,
+      y: top + Math.floor(i / columns) * (height + gap),
+      width: (width + gap) / columns - gap,
+      height,
+    };
   });
 }
 

@@ -81,7 +81,7 @@ function OffsetAndValue({
         {offset}
       </text>
       <text x={valueX} y={y} style={{ fill, fontSize: size, fontWeight: bold ? 700 : 400 }}>
-        {fitText(value.slice(0, MAX_VALUE_CHARS), { size, bold }, { width: space, measure })}
+        {fitText(value.slice(0, MAX_VALUE_CHARS).trimEnd(), { size, bold }, { width: space, measure })}
       </text>
       {yours === '' ? null : (
         <text x={box.x + box.width - pad} y={y} textAnchor="end" style={{ fill, fontSize: 11 }}>

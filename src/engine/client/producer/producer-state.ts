@@ -38,7 +38,7 @@ export interface Workload {
   readonly keySkew?: number;
   /** If set, value sizes are uniformly distributed between `valueBytes` and this. */
   readonly maxValueBytes?: number;
-  /** Generates readable values such as `order #1001` from this label. They are padded to `valueBytes` after a space. */
+  /** Generates readable values such as `order #1042` from this label, padded to `valueBytes` with spaces. */
   readonly valueLabel?: string;
   /** The values to send once each, in order, instead of generated ones. */
   readonly lines?: readonly string[];

@@ -110,18 +110,16 @@ function sizeOf(work: Work, { valueBytes, maxValueBytes }: Workload): number {
 }
 
 /**
- * Returns a value such as `v-17`, or `v2-17` after a restart, padded with letters. With a label it is `order #1052`, or
- * `order #2-1052`. Values are unique per producer and compress like text.
+ * Returns a value that is unique per producer: `v-17` padded with letters, so that it compresses like text, or with a
+ * label `order #1052` padded with spaces. After a restart they are `v2-17` and `order #2-1052`.
  */
 function valueText({ config, incarnation, generated }: Work['state'], sizeBytes: number): string {
   const { valueLabel } = config.workload;
-  if (valueLabel === undefined)
-    return padded(incarnation === 1 ? `v-${generated}` : `v${incarnation}-${generated}`, sizeBytes);
-  const name = `${valueLabel} #${incarnation === 1 ? '' : `${incarnation}-`}${FIRST_LABEL_NUMBER + generated}`;
-  return name.length < sizeBytes ? padded(`${name} `, sizeBytes) : name;
-}
-
-function padded(name: string, sizeBytes: number): string {
+  if (valueLabel !== undefined)
+    return `${valueLabel} #${incarnation === 1 ? '' : `${incarnation}-`}${FIRST_LABEL_NUMBER + generated}`.padEnd(
+      sizeBytes,
+    );
+  const name = incarnation === 1 ? `v-${generated}` : `v${incarnation}-${generated}`;
   return name.length < sizeBytes ? name + lettersOf(sizeBytes - name.length) : name;
 }
 

@@ -25,7 +25,14 @@ export const batches: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { configs: { 'linger.ms': '0' }, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 24 },
+          config: {
+            configs: { 'linger.ms': '0' },
+            topic: 'orders',
+            recordsPerSecond: 2,
+            keyCount: 0,
+            valueBytes: 24,
+            valueLabel: 'order',
+          },
         },
       ],
       consumers: [],

@@ -1,4 +1,4 @@
-import { consumerOf, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const TO_ORDER = 'seconds("BrokerRegistered brokerId=3", "ReassignmentStarted topic=orders")';
@@ -26,7 +26,7 @@ export const newBroker: Lesson = {
           assignment: { 0: [1, 2], 1: [2, 1] },
         },
       ],
-      producers: [{ name: 'producer-1', config: steadyProducer(4) }],
+      producers: [{ name: 'producer-1', config: orderProducer(4) }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],

@@ -1,4 +1,4 @@
-import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson, Move } from '../../format/lesson.ts';
 
 const BROKERS = [1, 2, 3] as const;
@@ -42,7 +42,7 @@ export const rollingUpgrade: Lesson = {
     cluster: threeBrokers({
       brokers: [{ brokerId: 1, startMs: 400 }, { brokerId: 2, startMs: 800 }, { brokerId: 3 }],
       topics: [ordersTopic(1)],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],

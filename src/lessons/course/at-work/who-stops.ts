@@ -1,5 +1,5 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
-import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
+import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { keptRunning } from '../../format/kept-running.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
@@ -48,7 +48,7 @@ export const whoStops: Lesson = {
     seed: 29,
     cluster: oneBroker({
       topics: [{ topic: 'orders', partitionCount: 4, replicationFactor: 1 }],
-      producers: [{ name: 'producer-1', config: steadyProducer(3) }],
+      producers: [{ name: 'producer-1', config: orderProducer(3) }],
       consumers: [...membersOf('eager'), ...membersOf('coop')],
     }),
     commands: [...thirdOf('eager'), ...thirdOf('coop')],

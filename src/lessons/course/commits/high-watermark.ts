@@ -2,7 +2,7 @@ import {
   consumerOf,
   controllerFirst,
   ordersTopic,
-  steadyProducer,
+  orderProducer,
   threeBrokers,
 } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
@@ -23,7 +23,7 @@ export const highWatermark: Lesson = {
       brokers: controllerFirst(2, 1, 3),
       topics: [ordersTopic(1)],
       // With acks=all the leader would wait on the first request, and no follower would visibly fall behind.
-      producers: [{ name: 'producer-1', config: { ...steadyProducer(2), configs: { acks: '1' } } }],
+      producers: [{ name: 'producer-1', config: { ...orderProducer(2), configs: { acks: '1' } } }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],

@@ -1,9 +1,4 @@
-import {
-  controllerFirst,
-  ordersTopic,
-  steadyProducer,
-  threeBrokers,
-} from '../../../scenario/format/building-blocks.ts';
+import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const IN_AND_UP_TO_DATE = 'has(isr("orders-0"), 3) && logEndOffset("orders-0", 3) >= highWatermark("orders-0")';
@@ -20,7 +15,7 @@ export const inSyncReplicas: Lesson = {
       brokerConfigs: { 'zookeeper.session.timeout.ms': '18000' },
       topics: [ordersTopic(1)],
       // With acks=all the leader would wait on the first request, and no follower would visibly fall behind.
-      producers: [{ name: 'producer-1', config: { ...steadyProducer(2), configs: { acks: '1' } } }],
+      producers: [{ name: 'producer-1', config: { ...orderProducer(2), configs: { acks: '1' } } }],
       consumers: [],
     }),
     commands: [],

@@ -1,4 +1,4 @@
-import { consumerOf, controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const END = 'logEndOffset("orders-0")';
@@ -22,7 +22,7 @@ export const pullNotPush: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(1, 2),
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
-      producers: [{ name: 'producer-1', config: steadyProducer(3) }],
+      producers: [{ name: 'producer-1', config: orderProducer(3) }],
       consumers: [
         { name: 'consumer-1', config: consumerOf('orders') },
         { name: 'consumer-2', config: consumerOf('orders') },

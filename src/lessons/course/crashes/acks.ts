@@ -7,7 +7,10 @@ function topic(name: string): ClusterSpec['topics'][number] {
 }
 
 function producer(name: string, acks: string, to: string): ClusterSpec['producers'][number] {
-  return { name, config: { configs: { acks }, topic: to, recordsPerSecond: 1, keyCount: 0, valueBytes: 12 } };
+  return {
+    name,
+    config: { configs: { acks }, topic: to, recordsPerSecond: 1, keyCount: 0, valueBytes: 12, valueLabel: 'event' },
+  };
 }
 
 export const acks: Lesson = {

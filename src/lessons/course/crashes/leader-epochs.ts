@@ -37,6 +37,7 @@ function runBy(features: Partial<Features>): LessonRun {
             recordsPerSecond: 1 / 15,
             keyCount: 0,
             valueBytes: 12,
+            valueLabel: 'pay',
           },
         },
       ],

@@ -30,6 +30,7 @@ export const pageCache: Lesson = {
             recordsPerSecond: 2,
             keyCount: 0,
             valueBytes: 8000,
+            valueLabel: 'order',
           },
         },
       ],

@@ -1,4 +1,4 @@
-import { controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const HIGH_WATERMARK = 'checkpoint("orders-0", 2, "replication-offset-checkpoint")';
@@ -19,7 +19,7 @@ export const whatABrokerRemembers: Lesson = {
       brokers: controllerFirst(1, 2),
       brokerConfigs: { 'replica.high.watermark.checkpoint.interval.ms': '10000' },
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [],
     }),
     commands: [{ atMs: 35_500, command: { type: 'killProcess', machine: 'b2' } }],

@@ -19,7 +19,14 @@ export const controller: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 12 },
+          config: {
+            configs: { acks: 'all' },
+            topic: 'orders',
+            recordsPerSecond: 2,
+            keyCount: 0,
+            valueBytes: 12,
+            valueLabel: 'order',
+          },
         },
       ],
       consumers: [],

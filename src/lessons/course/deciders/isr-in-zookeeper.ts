@@ -18,7 +18,14 @@ export const isrInZookeeper: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 12 },
+          config: {
+            configs: { acks: 'all' },
+            topic: 'orders',
+            recordsPerSecond: 1,
+            keyCount: 0,
+            valueBytes: 12,
+            valueLabel: 'order',
+          },
         },
       ],
       consumers: [],

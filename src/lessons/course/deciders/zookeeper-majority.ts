@@ -19,7 +19,14 @@ export const zookeeperMajority: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond: 1, keyCount: 0, valueBytes: 12 },
+          config: {
+            configs: { acks: 'all' },
+            topic: 'orders',
+            recordsPerSecond: 1,
+            keyCount: 0,
+            valueBytes: 12,
+            valueLabel: 'order',
+          },
         },
       ],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],

@@ -1,4 +1,4 @@
-import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const FILLED_MS = 30_000;
@@ -18,7 +18,7 @@ export const diskFull: Lesson = {
     cluster: threeBrokers({
       brokers: [{ brokerId: 1, startMs: 400 }, { brokerId: 2, startMs: 800 }, { brokerId: 3 }],
       topics: [ordersTopic(1)],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [{ atMs: FILLED_MS, command: { type: 'fillDisk', machine: 'b3' } }],

@@ -1,4 +1,4 @@
-import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
+import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
@@ -30,7 +30,7 @@ export const lagAfterDeploy: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { ...steadyProducer(4), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
+          config: { ...orderProducer(4), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
         },
       ],
       consumers: [1, 2].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),

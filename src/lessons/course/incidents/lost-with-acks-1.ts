@@ -28,7 +28,14 @@ export const lostWithAcks1: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { configs: { acks: '1' }, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 12 },
+          config: {
+            configs: { acks: '1' },
+            topic: 'orders',
+            recordsPerSecond: 2,
+            keyCount: 0,
+            valueBytes: 12,
+            valueLabel: 'order',
+          },
         },
       ],
       consumers: [],

@@ -1,9 +1,4 @@
-import {
-  controllerFirst,
-  ordersTopic,
-  steadyProducer,
-  threeBrokers,
-} from '../../../scenario/format/building-blocks.ts';
+import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const REFUSED = 'ProduceRetried topic=orders error=NOT_ENOUGH_REPLICAS';
@@ -27,7 +22,7 @@ export const notEnoughReplicas: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { ...steadyProducer(2), configs: { acks: 'all', 'delivery.timeout.ms': '120000' } },
+          config: { ...orderProducer(2), configs: { acks: 'all', 'delivery.timeout.ms': '120000' } },
         },
       ],
       consumers: [],

@@ -1,4 +1,4 @@
-import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
+import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
@@ -28,7 +28,7 @@ export const rebalanceStorm: Lesson = {
     seed: 32,
     cluster: oneBroker({
       topics: [{ topic: 'orders', partitionCount: 2, replicationFactor: 1 }],
-      producers: [{ name: 'producer-1', config: { ...steadyProducer(4), keyCount: 200 } }],
+      producers: [{ name: 'producer-1', config: { ...orderProducer(4), keyCount: 200 } }],
       consumers: [1, 2].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
     }),
     commands: [],

@@ -1,9 +1,4 @@
-import {
-  controllerFirst,
-  ordersTopic,
-  steadyProducer,
-  threeBrokers,
-} from '../../../scenario/format/building-blocks.ts';
+import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 /** Broker 3 still cannot fetch from the leader of orders-0. */
@@ -22,7 +17,7 @@ export const underReplicated: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(2, 1, 3),
       topics: [ordersTopic(2)],
-      producers: [{ name: 'producer-1', config: steadyProducer(4) }],
+      producers: [{ name: 'producer-1', config: orderProducer(4) }],
       consumers: [],
     }),
     commands: [

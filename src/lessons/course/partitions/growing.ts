@@ -1,4 +1,4 @@
-import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
+import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const NOW_IN = 'latest("RecordsAppended topic=orders role=leader", "partition")';
@@ -19,7 +19,7 @@ export const growing: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { ...steadyProducer(2), keyCount: 1, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
+          config: { ...orderProducer(2), keyCount: 1, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
         },
       ],
       consumers: [],

@@ -1,4 +1,4 @@
-import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
+import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
@@ -35,7 +35,7 @@ export const howMany: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { ...steadyProducer(1), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
+          config: { ...orderProducer(1), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
         },
       ],
       consumers: [1, 2, 3, 4].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),

@@ -1,4 +1,4 @@
-import { consumerOf, oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
@@ -16,7 +16,7 @@ export const idleConsumer: Lesson = {
     seed: 6,
     cluster: oneBroker({
       topics: [{ topic: 'orders', partitionCount: 2, replicationFactor: 1 }],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [{ name: 'consumer-1', config: MEMBER }],
     }),
     commands: [],

@@ -1,4 +1,4 @@
-import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const WRITTEN = 'logEndOffset("orders-0") - opening(logEndOffset("orders-0"))';
@@ -16,7 +16,7 @@ export const theCast: Lesson = {
     cluster: threeBrokers({
       brokers: [{ brokerId: 1 }, { brokerId: 2, startMs: 400 }, { brokerId: 3, startMs: 800 }],
       topics: [ordersTopic(1)],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [{ name: 'consumer-1', config: { ...consumerOf('orders'), group: 'billing' } }],
     }),
     commands: [],

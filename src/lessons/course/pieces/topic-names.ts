@@ -1,4 +1,4 @@
-import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
+import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const REFUSED = 'count("CommandRefused error=TopicExistsException") > 0';
@@ -13,7 +13,7 @@ export const topicNames: Lesson = {
     seed: 2,
     cluster: oneBroker({
       topics: [{ topic: 'orders', partitionCount: 2, replicationFactor: 1 }],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [],
     }),
     commands: [],

@@ -1,4 +1,4 @@
-import { consumerOf, controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const READ = 'quiet("RecordsConsumed client=consumer-1") < 2';
@@ -14,7 +14,7 @@ export const leaderServes: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(1, 2),
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],

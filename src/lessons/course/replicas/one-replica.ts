@@ -1,4 +1,4 @@
-import { consumerOf, controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const FIRST_IS_THERE = 'value("orders-0", 0) == opening(value("orders-0", 0))';
@@ -14,7 +14,7 @@ export const oneReplica: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(2, 1),
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1, assignment: { 0: [1] } }],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],

@@ -1,9 +1,4 @@
-import {
-  controllerFirst,
-  ordersTopic,
-  steadyProducer,
-  threeBrokers,
-} from '../../../scenario/format/building-blocks.ts';
+import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const BYTES = 'bytes("orders-0", leader("orders-0"))';
@@ -21,7 +16,7 @@ export const threeReplicas: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(1, 2, 3),
       topics: [ordersTopic(1)],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [],
     }),
     commands: [],

@@ -1,4 +1,4 @@
-import { controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 export const twoReplicas: Lesson = {
@@ -14,7 +14,7 @@ export const twoReplicas: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(3, 1, 2),
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
-      producers: [{ name: 'producer-1', config: steadyProducer(2) }],
+      producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [],
     }),
     commands: [],

@@ -16,10 +16,21 @@ export const SimpleStage = memo(function SimpleStage({ isNarrow }: { readonly is
   const strings = useStrings();
   const partition = usePlayground(focusPartition);
   const revealed = usePlayground((state) => state.uiState.revealed);
-  const hasProducer = usePlayground(({ view }) => view.producers.length > 0) && revealed?.producers !== false;
-  const hasConsumer = usePlayground(({ view }) => view.consumers.length > 0) && revealed?.consumers !== false;
+  const anyProducer = usePlayground(({ view }) => view.producers.length > 0);
+  const anyConsumer = usePlayground(({ view }) => view.consumers.length > 0);
+  const [hasProducer, hasConsumer] = [
+    anyProducer && revealed?.producers !== false,
+    anyConsumer && revealed?.consumers !== false,
+  ];
+  // A client that a lesson has not introduced yet keeps its column, so that the brokers do not move when it appears.
+  const classes = [
+    'simple-stage',
+    isNarrow && 'narrow',
+    anyProducer && 'with-producer',
+    anyConsumer && 'with-consumer',
+  ];
   return (
-    <section className={isNarrow ? 'simple-stage narrow' : 'simple-stage'} aria-label={strings.stage.label}>
+    <section className={classes.filter(Boolean).join(' ')} aria-label={strings.stage.label}>
       <div className="simple-producer">{hasProducer ? <ProducerCard partition={partition} /> : null}</div>
       <Brokers partition={partition} isNarrow={isNarrow} hasProducer={hasProducer} hasConsumer={hasConsumer} />
       <div className="simple-progress">{hasProducer ? <ProducerProgress partition={partition} /> : null}</div>

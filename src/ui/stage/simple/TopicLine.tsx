@@ -27,7 +27,10 @@ export function TopicLine({
   const revealed = usePlayground((state) => state.uiState.revealed);
   const dialogs = revealed?.dialogs ?? (partition === null ? (['createTopic'] as const) : []);
   return (
-    <div className="simple-topic" style={{ paddingLeft: gutters?.left, paddingRight: gutters?.right }}>
+    <div
+      className="simple-topic"
+      style={{ paddingLeft: gutters?.left, paddingRight: revealed === null ? gutters?.right : 0 }}
+    >
       {partition === null ? <span>{stage.simple.noTopic}</span> : <PartitionPicker partition={partition} />}
       {partition === null || revealed === null ? null : (
         <button
