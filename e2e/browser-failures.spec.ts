@@ -16,7 +16,7 @@ async function expectProgress(page: Page): Promise<void> {
 }
 
 async function expectMemoryNotice(page: Page, reason: string): Promise<void> {
-  await expect(page.locator('.banner')).toHaveText(new RegExp(`This run lives in memory only: ${reason}`), {
+  await expect(page.locator('.banner')).toHaveText(new RegExp(`This run is in memory only: ${reason}`), {
     timeout: 60_000,
   });
 }
@@ -58,7 +58,7 @@ async function arm(page: Page): Promise<void> {
 test('shows a notice and runs in memory if the browser blocks storage', { tag: '@journey' }, async ({ page }) => {
   await withWorkerFaults({ 'run-worker': THROWING }, page, async () => {
     await waitUntilRunning(page);
-    await expectMemoryNotice(page, 'this browser does not let the page store anything');
+    await expectMemoryNotice(page, 'this browser blocks storage');
     await expectProgress(page);
   });
 });
@@ -66,7 +66,7 @@ test('shows a notice and runs in memory if the browser blocks storage', { tag: '
 test('times out, shows a notice and runs in memory if storage never responds', async ({ page }) => {
   await withWorkerFaults({ 'run-worker': SILENT }, page, async () => {
     await waitUntilRunning(page);
-    await expectMemoryNotice(page, 'this browser does not let the page store anything');
+    await expectMemoryNotice(page, 'this browser blocks storage');
     await expectProgress(page);
   });
 });
@@ -74,7 +74,7 @@ test('times out, shows a notice and runs in memory if storage never responds', a
 test('shows a notice and runs in memory if a disk cannot be opened', async ({ page }) => {
   await withWorkerFaults({ 'machine-worker': THROWING }, page, async () => {
     await waitUntilRunning(page);
-    await expectMemoryNotice(page, 'this browser does not let the page store anything');
+    await expectMemoryNotice(page, 'this browser blocks storage');
     await expectProgress(page);
   });
 });
@@ -88,7 +88,7 @@ test('shows a notice and continues in memory without losing state if storage fil
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
     const reached = await highWatermark(page);
     await arm(page);
-    await expectMemoryNotice(page, 'the browser has no room left');
+    await expectMemoryNotice(page, 'the browser’s storage is full');
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
     expect(await highWatermark(page)).toBeGreaterThanOrEqual(reached);
     // Nothing is committed until the dead broker has left the ISR.
@@ -100,7 +100,7 @@ test('shows a notice and continues in memory without losing state if storage fil
 test('accepts commands in memory if the run store is full', async ({ page }) => {
   await withWorkerFaults({ 'run-worker': fullAfter(12) }, page, async () => {
     await waitUntilRunning(page);
-    await expectMemoryNotice(page, 'the browser has no room left');
+    await expectMemoryNotice(page, 'the browser’s storage is full');
     await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
     await page.getByRole('menuitem', { name: /^Kill/ }).click();
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
@@ -115,7 +115,7 @@ test('runs a second tab in memory and says that another tab holds the run', asyn
   await waitUntilRunning(first);
   await second.goto('/');
   await waitUntilRunning(second);
-  await expectMemoryNotice(second, 'another tab holds the stored run');
+  await expectMemoryNotice(second, 'another tab is using the stored run');
   await expectProgress(second);
   await expect(first.locator('.banner')).toHaveCount(0);
 });
@@ -207,12 +207,14 @@ const AGE_THE_RUN = `new Promise((done) => {
   };
 })`;
 
-test('shows a notice and does not resume a run saved by another engine version', async ({ page }) => {
+test('resumes a run saved by another engine version and shows a notice', async ({ page }) => {
   await openPaused(page, 'kill-the-leader?t=1s');
   await page.evaluate(AGE_THE_RUN);
   await page.reload();
-  await expect(page.locator('.banner')).toContainText('made by another version of the engine', { timeout: 60_000 });
-  await expect(page.getByRole('banner')).toContainText('Default cluster');
+  await expect(page.locator('.banner')).toContainText('Another version of Highwater stored this run', {
+    timeout: 60_000,
+  });
+  await expect(page).toHaveTitle(/Kill the leader/);
 });
 
 test('stops the run with an error if the history Worker crashes, and can still open another scenario', async ({

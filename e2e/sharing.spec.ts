@@ -47,13 +47,15 @@ test("restores the sender's UI state and language from a link", async ({ page, b
   await other.goto(link.replace('lang=en', 'lang=ko'));
   await expect(other.getByRole('tab', { name: 'Znodes', selected: true })).toBeVisible({ timeout: 60_000 });
   await expect(other.locator('html')).toHaveAttribute('lang', 'ko');
-  await expect(other.getByText(/똑같은 상태에 이르렀습니다/)).toBeVisible({ timeout: 60_000 });
+  await expect(other.getByText(/재생을 누르면 계속됩니다/)).toBeVisible({ timeout: 60_000 });
   await context.close();
 });
 
 test('warns about a link from another engine version and still plays it', async ({ page }) => {
   await openPaused(page, 'first-look?t=24s&v=1&hash=0123456789abcdef');
-  await expect(page.getByText(/not the same state.*Another version of the engine made the link/)).toBeVisible();
+  await expect(
+    page.getByText(/differs from the one that was shared.*0123456789abcdef.*different engine version/),
+  ).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(async () => (await playhead(page).innerText()) > '00:24.500').toBe(true);
 });

@@ -29,6 +29,7 @@ import './ui/theme/why.css';
 import './ui/theme/configs.css';
 import './ui/theme/clients.css';
 import './ui/theme/sharing.css';
+import './ui/theme/runs.css';
 import './ui/theme/flow.css';
 import './ui/theme/lessons.css';
 import './ui/theme/glossary.css';

@@ -51,6 +51,7 @@ export interface ConsumerView {
   readonly host: HostName;
   readonly name: string;
   readonly process: ProcessView;
+  readonly topic: string;
   /** Null if partitions are assigned manually. */
   readonly group: string | null;
   /** The consumer's own view of its membership. Null if it has no group or is not running. */

@@ -1,8 +1,9 @@
+import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
 import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
 import type { Session } from '../../runtime/api/session.ts';
 import type { PlaygroundStore } from '../store/playground-store.ts';
 import { branchOf, toSharedUiState } from './shared-ui-state.ts';
-import { validateFork, type SharedRun } from '../../scenario/links/shared-run.ts';
+import { validateFork, type SharedRun, type RunIntro } from '../../scenario/links/shared-run.ts';
 
 /** Returns the run up to the displayed time, with its branch and UI state, for a link. */
 export async function requestCurrentRun({
@@ -27,4 +28,18 @@ export function omitScriptedCommands(run: SharedRun): SharedRun {
   return run.script === 'replaced' && JSON.stringify(run.commands) === JSON.stringify(own)
     ? { ...run, script: 'played', commands: [] }
     : run;
+}
+
+/** Returns the same run opened at its beginning, from where its commands are issued at their original times. */
+export function fromBeginning(run: SharedRun): SharedRun {
+  // A selection or a question may refer to something that has not happened yet.
+  const { language, partition } = run.look;
+  const look = { ...(language === undefined ? {} : { language }), ...(partition === undefined ? {} : { partition }) };
+  return { ...run, momentUs: Math.min(run.momentUs, openingTimeOf(run.scenario)), traceHash: null, branch: null, look };
+}
+
+/** Returns the run with this title and note, or with neither if both are blank. */
+export function withIntro({ intro: _, ...run }: SharedRun, { title, note }: RunIntro): SharedRun {
+  const intro = { title: title.trim(), note: note.trim() };
+  return intro.title === '' && intro.note === '' ? run : { ...run, intro };
 }

@@ -101,6 +101,7 @@ export function consumerOf(runner: Runner, process: ProcessView): ConsumerView[]
       host: spec.host,
       name: spec.host,
       process,
+      topic: program.config.topic,
       group: program.config.group ?? null,
       member: state === null ? null : memberOf(state),
       application: applicationOf(state, program.config),

@@ -1,6 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const FOLLOWER_STOPS_MS = 32_000;
 const KILLED_MS = FOLLOWER_STOPS_MS + 2000;
@@ -22,7 +23,7 @@ function send(atMs: number, value: string): TimedCommand {
 export const acks1LosesData: Scenario = {
   format: 1,
   name: 'acks1-loses-data',
-  title: { en: 'acks=1 loses data', ko: 'acks=1은 데이터를 잃습니다' },
+  title: { en: 'acks=1 loses data', ko: 'acks=1에서의 데이터 유실' },
   seed: 4,
   cluster: threeBrokers({
     topics: [
@@ -51,20 +52,50 @@ export const acks1LosesData: Scenario = {
     send(FOLLOWER_STOPS_MS + 16_000, 'b0'),
     { atMs: BACK_MS, command: { type: 'start', machine: 'b1' } },
   ],
-  text: {
-    en: [
-      'The topic "payments" has two replicas: broker 1 is the leader and broker 2 is a follower. The producer waits only for the leader’s acknowledgment (acks=1).',
-      'Broker 2 is paused for two seconds. Broker 1 appends and acknowledges two more records. Then it is killed, while broker 2 is still in the ISR.',
-      'Broker 2 is elected, because it is in the ISR. Its pending fetch returned the first of the two records; the second never left broker 1.',
-      'A new record takes the lost record’s offset. When broker 1 returns, it learns that leader epoch 0 ended there and truncates its log. An acknowledged record is lost, which acks=1 allows.',
-    ].join('\n\n'),
-    ko: [
-      '토픽 "payments"에는 복제본이 둘 있습니다. 브로커 1이 이끌고 브로커 2가 따릅니다. 프로듀서는 리더 하나로 만족합니다(acks=1).',
-      '브로커 2가 2초 동안 멈춥니다. 브로커 1은 레코드 두 개를 더 받고 둘 다 승인합니다. 그러고는 브로커 2가 아직 동기화된 것으로 여겨지는 동안 브로커 1이 죽습니다.',
-      '다음 리더는 브로커 2이고, 그럴 자격이 있습니다. ISR에 있으니까요. 브로커 1에서 기다리던 페치가 두 레코드 중 첫째를 실어 왔지만, 둘째는 브로커 1을 떠난 적이 없습니다.',
-      '새 레코드가 잃어버린 레코드의 자리를 차지합니다. 브로커 1이 돌아오면 에포크 0이 거기서 끝났음을 알고 자기 레코드를 잘라 냅니다. 승인된 레코드가 사라졌지만 어긴 규칙은 없습니다. acks=1은 그 이상을 약속하지 않습니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'The leader acknowledges a record and is killed before its follower has fetched it.',
+      ko: '리더가 레코드에 ack를 보낸 뒤, 팔로워가 가져가기 전에 강제 종료됩니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'Broker 1 is the leader of payments-0, and broker 2 is its follower. The producer waits only for the leader’s acknowledgment (acks=1).',
+          ko: 'payments-0의 리더는 브로커 1, 팔로워는 브로커 2입니다. 프로듀서는 리더의 ack만 기다립니다(acks=1).',
+        },
+      },
+      {
+        atMs: 34_100,
+        text: {
+          en: 'While broker 2 was paused for two seconds, broker 1 acknowledged “lost0” and “lost1”. Now broker 1 is killed, and “lost1” has not been replicated.',
+          ko: '브로커 2가 2초간 일시 정지된 사이에 브로커 1이 “lost0”과 “lost1”에 ack를 보냈습니다. “lost1”이 복제되기 전에 브로커 1이 강제 종료되었습니다.',
+        },
+      },
+      {
+        atMs: 43_000,
+        pauses: true,
+        text: {
+          en: 'Broker 2 is the new leader, because it is an in-sync replica. It has “lost0” but not “lost1”: an acknowledged record is lost, which acks=1 allows.',
+          ko: '동기화된 복제본인 브로커 2가 새 리더가 되었습니다. “lost0”은 있지만 “lost1”은 없습니다. ack를 받은 레코드가 유실되었으며, acks=1에서는 일어날 수 있는 일입니다.',
+        },
+      },
+      {
+        atMs: 52_000,
+        text: {
+          en: 'A new record, “b0”, takes offset 4, which “lost1” had.',
+          ko: '새 레코드 “b0”이 “lost1”이 있던 오프셋 4에 기록됩니다.',
+        },
+      },
+      {
+        atMs: 64_500,
+        text: {
+          en: 'Broker 1 is back as a follower. Its log diverges from the leader’s at offset 4, so it truncates “lost1”. With acks=all, that record would not have been acknowledged.',
+          ko: '브로커 1이 팔로워로 돌아왔습니다. 로그가 오프셋 4부터 리더와 불일치하므로 “lost1”을 잘라냅니다. acks=all이었다면 이 레코드는 ack를 받지 못했을 것입니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     // Five records are acknowledged, while the follower is still in the ISR and lacks two.
     { type: 'acknowledged', atMs: KILLED_MS, ...payments0, acks: 1, atLeast: 5, atMost: 5 },

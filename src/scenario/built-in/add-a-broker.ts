@@ -1,5 +1,6 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const ADDED_MS = 24_000;
 const FIRST_MS = 36_000;
@@ -17,7 +18,7 @@ const orders1 = { topic: 'orders', partition: 1 } as const;
 export const addABroker: Scenario = {
   format: 1,
   name: 'add-a-broker',
-  title: { en: 'Add a broker', ko: '브로커 추가하기' },
+  title: { en: 'Add a broker', ko: '브로커 추가' },
   seed: 9,
   cluster: threeBrokers({
     topics: [ordersTopic(2)],
@@ -30,20 +31,64 @@ export const addABroker: Scenario = {
     { atMs: SECOND_MS, command: { type: 'alterPartitionReassignments', ...orders1, replicas: [3, 1, 4] } },
     { atMs: PREFERRED_MS, command: { type: 'electLeaders', electionType: 'PREFERRED', ...orders0 } },
   ],
-  text: {
-    en: [
-      'Broker 4 joins while records flow. It registers, hears who leads what, and then has nothing to do: Kafka moves no partition by itself.',
-      'So orders-0 is told to live on brokers 4, 2 and 1 instead of 1, 2 and 3. In leader epoch 1 everybody hears of four replicas, and broker 4 copies from the first record on. When it is in the ISR, epoch 2 says that these three are all there is; in epoch 3 broker 3 leaves the ISR and deletes its log. There were never fewer copies than before.',
-      'orders-1 moves next, and its leader, broker 2, is one of those that go. Epoch 2 is an election this time: broker 3 is the first of the new replicas.',
-      'Broker 4 stands first among the replicas of orders-0 now, but broker 1 led well enough, so it still does. A preferred election in epoch 4 makes broker 4 the leader.',
-    ].join('\n\n'),
-    ko: [
-      '레코드가 흐르는 가운데 브로커 4가 들어옵니다. 등록을 마치고 누가 무엇을 이끄는지 듣고 나면 할 일이 없습니다. 카프카는 파티션을 스스로 옮기지 않습니다.',
-      '그래서 orders-0의 복제본을 브로커 1, 2, 3 대신 4, 2, 1에 두라고 합니다. 리더에포크 1에서 모두가 복제본이 넷이라는 소식을 듣고, 브로커 4가 첫 레코드부터 복사합니다. 브로커 4가 ISR에 들어오면 에포크 2는 새로 정한 셋이 전부라고 알립니다. 에포크 3에서 브로커 3이 ISR을 떠나고 자기 로그를 지웁니다. 그동안 복제본이 전보다 적었던 적은 없습니다.',
-      '다음으로 orders-1이 옮겨 갑니다. 이번에는 리더인 브로커 2가 떠나는 쪽입니다. 그래서 에포크 2에서 새 복제본 가운데 첫째인 브로커 3이 리더로 뽑힙니다.',
-      '이제 orders-0의 복제본 목록에서 맨 앞은 브로커 4입니다. 하지만 브로커 1이 잘 이끌고 있었으니 여전히 리더입니다. 에포크 4의 선호 리더 선출로 브로커 4가 리더가 됩니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'A new broker gets no data until partitions are reassigned to it.',
+      ko: '새 브로커는 파티션을 재할당하기 전까지 데이터를 받지 않습니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'A fourth broker joins while records are being written.',
+          ko: '레코드가 기록되는 동안 네 번째 브로커가 추가됩니다.',
+        },
+      },
+      {
+        atMs: 31_500,
+        pauses: true,
+        text: {
+          en: 'Broker 4 has registered, but it has no replicas. Kafka does not move partitions to a new broker by itself.',
+          ko: '브로커 4가 등록되었지만 복제본이 하나도 없습니다. 카프카는 새 브로커로 파티션을 자동으로 옮기지 않습니다.',
+        },
+      },
+      {
+        atMs: 37_000,
+        text: {
+          en: 'A reassignment moves one replica of orders-0 from broker 3 to broker 4. Broker 4 first replicates the whole log.',
+          ko: '재할당으로 orders-0의 복제본 하나를 브로커 3에서 브로커 4로 옮깁니다. 브로커 4가 먼저 로그 전체를 복제합니다.',
+        },
+      },
+      {
+        atMs: 47_000,
+        text: {
+          en: 'Broker 4 is in sync, so broker 3 deletes its replica. There were never fewer than three replicas.',
+          ko: '브로커 4가 동기화되어 브로커 3이 자신의 복제본을 삭제합니다. 복제본이 3개보다 적었던 적은 없습니다.',
+        },
+      },
+      {
+        atMs: 53_000,
+        text: {
+          en: 'orders-1 moves next. This time the replica that is removed is the leader, on broker 2.',
+          ko: '다음은 orders-1입니다. 이번에 제거되는 복제본은 브로커 2에 있는 리더입니다.',
+        },
+      },
+      {
+        atMs: 61_000,
+        text: {
+          en: 'Broker 3, the first of the new replicas, becomes the leader of orders-1.',
+          ko: '새 복제본 목록의 첫 번째인 브로커 3이 orders-1의 리더가 됩니다.',
+        },
+      },
+      {
+        atMs: 70_000,
+        text: {
+          en: 'Broker 4 is first in the replica list of orders-0, so a preferred leader election makes it the leader.',
+          ko: '브로커 4가 orders-0 복제본 목록의 첫 번째이므로, 선호 리더 선출로 리더가 됩니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     // The new broker is registered but has no replicas.
     { type: 'liveBrokers', atMs: FIRST_MS, brokerIds: [1, 2, 3, 4] },

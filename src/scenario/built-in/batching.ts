@@ -1,5 +1,6 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const LINGERS_MS = 45_000;
 const SMALL_MS = 75_000;
@@ -45,7 +46,7 @@ function requests(
 export const batching: Scenario = {
   format: 1,
   name: 'batching',
-  title: { en: 'Batches: wait a little, send less', ko: '배치: 조금 기다리고 덜 보내기' },
+  title: { en: 'Batching with linger.ms and batch.size', ko: 'linger.ms와 batch.size를 이용한 배치' },
   seed: 7,
   cluster: threeBrokers({
     topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 3, assignment: { 0: [1, 2, 3] } }],
@@ -62,20 +63,50 @@ export const batching: Scenario = {
     alter(SMALL_MS, { configs: { 'linger.ms': '4000', 'batch.size': '250' } }),
     alter(BUSY_MS, { configs: { 'linger.ms': '0', 'batch.size': '16384' }, recordsPerSecond: 40 }),
   ],
-  text: {
-    en: [
-      'The producer makes one record a second, and sends each at once: linger.ms is 0. Every record travels alone, with the header of its own batch and an answer of its own.',
-      'At 45 seconds linger.ms becomes 4000. A KafkaProducer keeps the configs that it was made with, so the application closes it and makes a new one. Now a batch waits up to four seconds for more records: about four travel together, and a request comes every four seconds.',
-      'At 75 seconds batch.size becomes 250 bytes. A batch that has no room left does not linger: it leaves with its three records or so, however long it might still wait.',
-      'At 105 seconds nothing lingers any more, but forty records a second come. Only five requests may be under way, so records pile up behind them and travel together all the same: a busy producer makes its own batches.',
-    ].join('\n\n'),
-    ko: [
-      '프로듀서는 1초에 레코드 하나를 만들고 바로 보냅니다. linger.ms가 0이기 때문입니다. 레코드마다 배치 헤더가 따로 붙고 응답도 따로 받습니다.',
-      '45초에 linger.ms가 4000이 됩니다. KafkaProducer는 만들 때의 설정을 그대로 쓰므로, 애플리케이션은 프로듀서를 닫고 새로 만듭니다. 이제 배치는 레코드가 더 모이도록 최대 4초를 기다립니다. 네 개쯤이 함께 가고, 요청은 4초에 한 번 나갑니다.',
-      '75초에 batch.size가 250바이트가 됩니다. 자리가 없는 배치는 기다리지 않습니다. linger.ms가 남아 있어도 레코드 세 개쯤을 싣고 바로 떠납니다.',
-      '105초부터는 기다리는 시간이 없지만 1초에 마흔 개가 들어옵니다. 동시에 보낼 수 있는 요청은 다섯 개뿐이라 레코드는 그 뒤에 쌓였다가 함께 갑니다. 바쁜 프로듀서는 저절로 배치를 만듭니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'A producer that waits a little sends fewer, larger requests.',
+      ko: '프로듀서가 조금 기다리면 요청이 더 적고 커집니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'The producer sends one record per second with linger.ms=0. Each record is a batch of its own, with its own request.',
+          ko: '프로듀서가 linger.ms=0으로 초당 레코드 1개를 보냅니다. 레코드마다 배치와 요청이 하나씩 생깁니다.',
+        },
+      },
+      {
+        atMs: 46_000,
+        text: {
+          en: 'The application replaces its producer with one that has linger.ms=4000. A batch now waits up to four seconds for more records.',
+          ko: '애플리케이션이 프로듀서를 linger.ms=4000인 것으로 교체합니다. 이제 배치는 다른 레코드를 최대 4초 기다립니다.',
+        },
+      },
+      {
+        atMs: 63_500,
+        pauses: true,
+        text: {
+          en: 'Five records were sent in one batch. There are fewer requests, but each record waits longer.',
+          ko: '레코드 5개가 배치 하나로 전송되었습니다. 요청은 줄지만 레코드는 더 오래 기다립니다.',
+        },
+      },
+      {
+        atMs: 77_000,
+        text: {
+          en: 'Now batch.size is 250 bytes. A full batch is sent at once, with about three records, before linger.ms is over.',
+          ko: '이제 batch.size가 250바이트입니다. 가득 찬 배치는 linger.ms가 지나기 전에 레코드 3개 정도를 담고 바로 전송됩니다.',
+        },
+      },
+      {
+        atMs: 107_000,
+        text: {
+          en: 'Now linger.ms is 0 again, at 40 records per second. Only five requests may be in flight, so records queue up and form batches anyway.',
+          ko: '이제 linger.ms는 다시 0이고 초당 레코드는 40개입니다. 동시에 보낼 수 있는 요청이 5개뿐이라 레코드가 쌓여 자연스럽게 배치가 만들어집니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     // One record per second, each in its own request.
     requests(30_000, LINGERS_MS, { atLeast: 13, atMost: 17 }),

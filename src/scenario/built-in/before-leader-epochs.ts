@@ -1,6 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const SENT_MS = 30_000;
 /** The record is acknowledged, but the followers do not yet know that it is committed. */
@@ -24,7 +25,7 @@ function send(atMs: number, value: string): TimedCommand {
 export const beforeLeaderEpochs: Scenario = {
   format: 1,
   name: 'before-leader-epochs',
-  title: { en: 'Before leader epochs', ko: '리더에포크가 없던 때' },
+  title: { en: 'Before leader epochs', ko: '리더에포크 도입 이전' },
   seed: 3,
   cluster: threeBrokers({
     features: { truncation: 'highWatermark', fencesLeaderEpochs: false, holdsBelowMinIsr: false },
@@ -53,22 +54,50 @@ export const beforeLeaderEpochs: Scenario = {
     { atMs: BACK_MS, command: { type: 'start', machine: 'b3' } },
     send(LAST_SENT_MS, 'm3'),
   ],
-  text: {
-    en: [
-      'This cluster goes by the rules of Kafka 0.10, before records knew the epoch of their leader. Two payments are sent with acks=all, and all three brokers have both.',
-      'Broker 3 acknowledges the second one and is killed. Brokers 1 and 2 hold the record, but have not heard yet that it is committed: a high watermark reaches the followers one fetch later.',
-      'Broker 1 becomes the leader, and broker 2 follows it. Broker 2 cannot check whether the new leader has its last record, so it truncates to its high watermark and tries to fetch the rest again. A one-way network failure blocks that fetch, but broker 2 stays in the ISR.',
-      'Broker 1 is killed, too. Broker 2 is elected, and rightly so. A record that three brokers had, that was acknowledged with acks=all and read by a consumer, is gone; when the other two return they cut it off as well.',
-      "Since 0.11 a follower compares leader epochs and cuts only what its leader does not have (KIP-101). By today's rules the very same faults lose nothing.",
-    ].join('\n\n'),
-    ko: [
-      '이 클러스터는 레코드가 리더에포크를 모르던 Kafka 0.10의 규칙을 따릅니다. 결제 두 건을 acks=all로 보내고, 브로커 셋이 모두 두 건을 갖습니다.',
-      '브로커 3이 두 번째 레코드를 승인한 직후 죽습니다. 브로커 1과 2에도 그 레코드가 있지만, 커밋되었다는 말은 아직 듣지 못했습니다. 하이워터마크는 팔로워에게 한 번의 페치만큼 늦게 전해집니다.',
-      '다음 리더는 브로커 1이고 브로커 2가 따릅니다. 자기의 마지막 레코드가 새 리더의 로그에도 있는지 물어볼 방법이 없습니다. 그래서 하이워터마크까지 로그를 잘라 내고 나머지를 다시 가져오려 합니다. 한쪽 방향만 끊긴 케이블 때문에 그러지 못하는데도, 브로커 2는 여전히 ISR에 있습니다.',
-      '브로커 1마저 죽습니다. 브로커 2가 리더로 뽑히고, 그럴 자격이 있습니다. 브로커 셋이 갖고 있었고 acks=all로 승인되어 컨슈머까지 읽은 레코드가 사라졌습니다. 나머지 둘도 돌아오면 그 레코드를 잘라 냅니다.',
-      '0.11부터 팔로워는 리더에포크를 견주어 리더에게 없는 것만 잘라 냅니다(KIP-101). 오늘의 규칙으로는 똑같은 장애에도 잃는 것이 없습니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'In Kafka 0.10, two failures in a row could lose a record that was acknowledged with acks=all.',
+      ko: 'Kafka 0.10에서는 장애가 연달아 두 번 나면 acks=all로 ack를 받은 레코드도 유실될 수 있었습니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'This cluster behaves like Kafka 0.10, before leader epochs. Two records are sent with acks=all, and all three brokers store both.',
+          ko: '이 클러스터는 리더에포크가 도입되기 전인 Kafka 0.10처럼 동작합니다. 레코드 2개를 acks=all로 보내고, 브로커 3대가 모두 저장합니다.',
+        },
+      },
+      {
+        atMs: 32_200,
+        text: {
+          en: 'Broker 3 acknowledged “m2” and is killed. The followers have the record, but have not yet learned that it is committed.',
+          ko: '브로커 3이 “m2”에 ack를 보낸 뒤 강제 종료되었습니다. 팔로워들은 이 레코드를 저장했지만 커밋되었다는 것은 아직 모릅니다.',
+        },
+      },
+      {
+        atMs: 41_000,
+        text: {
+          en: 'Broker 1 is the new leader. Broker 2 truncates to its own high watermark, which removes “m2”. A network failure stops it from fetching the record again, and then broker 1 is killed.',
+          ko: '브로커 1이 새 리더입니다. 브로커 2는 자신의 하이워터마크까지 로그를 잘라내 “m2”를 지웁니다. 네트워크 장애로 다시 가져오지 못하는 사이에 브로커 1도 강제 종료됩니다.',
+        },
+      },
+      {
+        atMs: 51_500,
+        pauses: true,
+        text: {
+          en: 'Broker 2 is still an in-sync replica, so it becomes the leader. “m2” is lost, although it was acknowledged with acks=all and a consumer has read it.',
+          ko: '브로커 2는 여전히 동기화된 복제본이므로 리더가 됩니다. “m2”는 acks=all로 ack를 받았고 컨슈머가 읽기까지 했지만 유실되었습니다.',
+        },
+      },
+      {
+        atMs: 63_500,
+        text: {
+          en: 'Brokers 1 and 3 return and truncate “m2” too. Since Kafka 0.11 (KIP-101), followers compare leader epochs and truncate only what diverges, so the same failures lose nothing.',
+          ko: '브로커 1과 브로커 3도 돌아와 “m2”를 잘라냅니다. Kafka 0.11(KIP-101)부터는 팔로워가 리더에포크를 비교해 불일치하는 부분만 잘라내므로, 같은 장애에도 유실이 없습니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     { type: 'acknowledged', atMs: LEADER_DIES_MS, ...payments0, acks: -1, atLeast: 2, atMost: 2 },
     {

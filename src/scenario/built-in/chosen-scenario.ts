@@ -16,8 +16,16 @@ export interface ClusterChoice {
   readonly groupProtocol?: 'consumer';
 }
 
-/** Applies the overrides to a scenario. Commands for servers that a smaller ensemble lacks are removed. */
-export function scenarioAsChosen(
+/** Applies the overrides to a scenario. If they change the cluster, its captions no longer hold and are removed. */
+export function scenarioAsChosen(chosen: Scenario, choice: ClusterChoice): Scenario {
+  const scenario = withOverrides(chosen, choice);
+  if (JSON.stringify(scenario.cluster) === JSON.stringify(chosen.cluster)) return scenario;
+  const { captions: _, ...rest } = scenario;
+  return rest;
+}
+
+/** Commands for servers that a smaller ensemble lacks are removed. */
+function withOverrides(
   chosen: Scenario,
   { timing, zookeeperServers, disableLegacyBehaviour, groupProtocol }: ClusterChoice,
 ): Scenario {

@@ -1,5 +1,6 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const TOMBSTONE_MS = 31_000;
 const END_MS = 100_000;
@@ -22,7 +23,7 @@ function prices(): readonly TimedCommand[] {
 export const compaction: Scenario = {
   format: 1,
   name: 'compaction',
-  title: { en: 'Old records go', ko: '오래된 레코드는 사라집니다' },
+  title: { en: 'Retention and compaction', ko: '보존 기간과 컴팩션' },
   seed: 6,
   cluster: threeBrokers({
     topics: [
@@ -56,20 +57,50 @@ export const compaction: Scenario = {
     consumers: [{ name: 'consumer-1', config: consumerOf('clicks') }],
   }),
   commands: prices(),
-  text: {
-    en: [
-      'A log is cut into segments, and only whole segments are ever thrown away; the one that is written to stays. What "old" means is the topic’s choice.',
-      '"clicks" keeps records for 15 seconds (retention.ms). Once the newest record of a segment is older, its files are renamed to .deleted and the log starts later. A consumer that has read them does not notice.',
-      '"prices" is compacted: a record goes once its key has a newer one. Each broker’s cleaner copies what is left into .cleaned files and swaps them in. Offsets stay, so there are gaps.',
-      'A null value is a tombstone: "relic" is deleted. The tombstone itself stays for delete.retention.ms after its first cleaning, so that slow readers learn of it, and goes with a later one. Open a broker’s files and watch.',
-    ].join('\n\n'),
-    ko: [
-      '로그는 세그먼트로 나뉘고, 버릴 때는 늘 세그먼트째 버립니다. 지금 쓰고 있는 세그먼트는 남습니다. 무엇이 "오래된" 것인지는 토픽이 정합니다.',
-      '"clicks"는 레코드를 15초 동안 둡니다(retention.ms). 세그먼트의 가장 새로운 레코드까지 그보다 오래되면 파일 이름이 .deleted로 바뀌고 로그의 시작이 뒤로 옮겨 갑니다. 이미 읽은 컨슈머는 눈치채지 못합니다.',
-      '"prices"는 압축(compact)됩니다. 같은 키의 더 새로운 레코드가 생기면 앞의 것은 사라집니다. 브로커마다 클리너가 남은 것을 .cleaned 파일로 옮겨 적고 바꿔 넣습니다. 오프셋은 그대로라서 빈자리가 생깁니다.',
-      '값이 null인 레코드는 툼스톤입니다. "relic"이 지워집니다. 툼스톤은 느린 컨슈머도 알 수 있도록 처음 정리된 뒤 delete.retention.ms 동안 남았다가 나중에 사라집니다. 브로커의 파일을 열어 지켜보세요.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'One topic deletes old segments, and another keeps only the latest record of each key.',
+      ko: '한 토픽은 오래된 세그먼트를 삭제하고, 다른 토픽은 키마다 최신 레코드만 남깁니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'A log is stored in files called segments. The topic “clicks” keeps records for 15 seconds (retention.ms), and “prices” is compacted.',
+          ko: '로그는 세그먼트라는 파일에 저장됩니다. 토픽 “clicks”는 레코드를 15초 동안 보존하고(retention.ms), “prices”는 컴팩션을 사용합니다.',
+        },
+      },
+      {
+        atMs: 32_500,
+        pauses: true,
+        text: {
+          en: 'The log cleaner has compacted a segment of “prices”: it removed 3 of 9 records, because their keys have newer ones. Offsets never change, so the log now has gaps.',
+          ko: '로그 클리너가 “prices”의 세그먼트를 컴팩션했습니다. 같은 키에 더 새로운 레코드가 있는 3개를 9개 중에서 제거했습니다. 오프셋은 바뀌지 않으므로 로그에 빈 구간이 생깁니다.',
+        },
+      },
+      {
+        atMs: 40_500,
+        text: {
+          en: 'A record with a null value is a tombstone. It has deleted the key “relic”, and stays for delete.retention.ms so that slow consumers see it.',
+          ko: '값이 null인 레코드는 툼스톤입니다. 툼스톤이 키 “relic”을 삭제했고, 느린 컨슈머도 볼 수 있도록 delete.retention.ms 동안 남습니다.',
+        },
+      },
+      {
+        atMs: 48_500,
+        text: {
+          en: 'Every record in the first segment of “clicks” is older than 15 seconds, so the whole segment is deleted. The log now starts at offset 16.',
+          ko: '“clicks” 첫 세그먼트의 레코드가 모두 15초보다 오래되어 세그먼트 전체가 삭제됩니다. 로그는 이제 오프셋 16에서 시작합니다.',
+        },
+      },
+      {
+        atMs: 57_000,
+        text: {
+          en: 'A later compaction removes the tombstone too. To see the segments, open a broker’s files in Detailed.',
+          ko: '이후의 컴팩션에서 툼스톤도 제거됩니다. 세그먼트를 보려면 자세히 보기에서 브로커의 파일을 여세요.',
+        },
+      },
+    ],
+  }),
   claims: [
     { type: 'acknowledged', atMs: 30_000, topic: 'prices', acks: -1, atLeast: 8 },
     { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: { ...prices0, brokerId: 1 }, atLeast: 3 },

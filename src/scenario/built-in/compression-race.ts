@@ -1,5 +1,6 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const END_MS = 90_000;
 const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
@@ -22,7 +23,7 @@ const LINES = logLines();
 export const compressionRace: Scenario = {
   format: 1,
   name: 'compression-race',
-  title: { en: 'A race of codecs', ko: '압축 코덱 경주' },
+  title: { en: 'Comparing compression codecs', ko: '압축 코덱 비교' },
   seed: 5,
   cluster: threeBrokers({
     topics: CODECS.map((codec) => ({
@@ -47,20 +48,43 @@ export const compressionRace: Scenario = {
     consumers: [],
   }),
   commands: [],
-  text: {
-    en: [
-      'Five producers send the same lines of a web server’s log, twenty a second, each to a topic of its own. One sends them as they are; the others compress by gzip, snappy, lz4 and zstd.',
-      'A codec works on a whole batch, so it finds what one line has in common with the next. The longer a batch lingers, the more there is to find: here two seconds.',
-      'Brokers store the compressed bytes unchanged, and followers and consumers fetch them that way, so compressing once saves network and disk everywhere. A segment here holds 16 KiB, so the number of files in each log shows which codec is ahead.',
-      'Open a producer: it tells what its codec made of the bytes, and what that costs a processor. gzip and zstd make the least of them, gzip with the most work.',
-    ].join('\n\n'),
-    ko: [
-      '프로듀서 다섯이 같은 웹 서버 로그를 1초에 스무 줄씩 각자의 토픽으로 보냅니다. 하나는 그대로 보내고, 나머지는 gzip, snappy, lz4, zstd로 압축합니다.',
-      '압축은 배치 단위로 합니다. 그래서 한 줄과 다음 줄에 겹치는 부분을 찾아낼 수 있습니다. 배치가 오래 기다릴수록 겹치는 것이 많아집니다. 여기서는 2초를 기다립니다.',
-      '브로커는 받은 바이트를 그대로 저장하고, 팔로워도 그대로 복제하고, 컨슈머도 그대로 받습니다. 프로듀서가 한 번 들인 수고로 모든 네트워크와 모든 디스크에서 아낍니다. 여기서는 세그먼트가 16KiB라 로그의 파일 수만 봐도 누가 앞서는지 보입니다.',
-      '프로듀서를 열어 보세요. 코덱이 바이트를 얼마나 줄였고 CPU를 얼마나 쓰는지 보여 줍니다. gzip과 zstd가 가장 작게 만들고, 일은 gzip이 가장 많이 합니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'Five producers send the same data uncompressed and with gzip, snappy, lz4 and zstd.',
+      ko: '프로듀서 5개가 같은 데이터를 압축 없이, 그리고 gzip, snappy, lz4, zstd로 보냅니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'Five producers send the same web server log, each to its own topic. One does not compress it; the others use gzip, snappy, lz4 and zstd.',
+          ko: '프로듀서 5개가 같은 웹 서버 로그를 각자의 토픽으로 보냅니다. 하나는 압축하지 않고, 나머지는 gzip, snappy, lz4, zstd를 사용합니다.',
+        },
+      },
+      {
+        atMs: 31_500,
+        text: {
+          en: 'The uncompressed topic has filled a 16 KiB segment with 151 records. A codec compresses a whole batch, and brokers store the compressed bytes unchanged.',
+          ko: '압축하지 않은 토픽은 레코드 151개로 16KiB 세그먼트를 채웠습니다. 코덱은 배치 전체를 압축하고, 브로커는 압축된 바이트를 그대로 저장합니다.',
+        },
+      },
+      {
+        atMs: 58_500,
+        text: {
+          en: 'With snappy and lz4, 451 records fit in the first segment.',
+          ko: 'snappy와 lz4에서는 첫 세그먼트에 레코드 451개가 들어갑니다.',
+        },
+      },
+      {
+        atMs: 70_000,
+        pauses: true,
+        text: {
+          en: 'gzip fits 656 records in a segment, and zstd 725: almost five times as many as without compression. Select a producer in Detailed to see its ratio and CPU cost.',
+          ko: 'gzip은 세그먼트 하나에 레코드 656개, zstd는 725개를 담습니다. 압축하지 않을 때의 5배에 가깝습니다. 자세히 보기에서 프로듀서를 선택하면 압축률과 CPU 비용을 볼 수 있습니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     ...CODECS.map((codec) => ({ type: 'acknowledged', atMs: END_MS, client: codec, acks: -1, atLeast: 900 }) as const),
     {

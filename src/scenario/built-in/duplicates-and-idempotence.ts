@@ -1,5 +1,6 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const LOST_RESPONSE_MS = 32_000;
 const HEALED_MS = LOST_RESPONSE_MS + 14_000;
@@ -28,7 +29,7 @@ function both(atMs: number, command: (client: string) => TimedCommand['command']
 export const duplicatesAndIdempotence: Scenario = {
   format: 1,
   name: 'duplicates-and-idempotence',
-  title: { en: 'Duplicates, and how idempotence stops them', ko: '중복과, 그것을 막는 멱등성' },
+  title: { en: 'Duplicates and idempotence', ko: '중복과 멱등성' },
   seed: 6,
   cluster: threeBrokers({
     topics: SENDERS.map((topic) => ({
@@ -72,20 +73,57 @@ export const duplicatesAndIdempotence: Scenario = {
     })),
     ...sendBoth(FIXED_MS, 'cancelled'),
   ],
-  text: {
-    en: [
-      'Two producers send the same records, each to a topic of its own. "careless" has enable.idempotence=false, which was the default before Kafka 3.0; "careful" has it on, as every producer has now unless told otherwise.',
-      'At 32 seconds the way back from broker 1 is cut: records arrive, answers do not. Both producers send "paid", broker 1 writes it, and nobody hears of that. After request.timeout.ms they give up the connection, and later send it again. The careless log now says "paid" twice. The careful producer’s batch carries its id and a sequence number: broker 1 knows it, writes nothing, and answers with the old offset.',
-      'Then broker 3 is down, and somebody sets min.insync.replicas=3: broker 1 refuses "ordered". The mistake is mended at once, and "cancelled", sent while the refusal was still on its way, is taken. The careless producer now sends "ordered" again, and it stands behind "cancelled". The careful one’s "cancelled" had a sequence number too high: broker 1 refused it as well, and both came again in their order.',
-      'Idempotence covers what one producer does by itself, as long as it lives. An application that sends a record twice, or is started again and does its work again, needs transactions.',
-    ].join('\n\n'),
-    ko: [
-      '프로듀서 둘이 같은 레코드를 각자의 토픽으로 보냅니다. "careless"는 enable.idempotence=false이고, Kafka 3.0 전에는 이것이 기본값이었습니다. "careful"은 켜져 있고, 지금은 따로 끄지 않는 한 모든 프로듀서가 그렇습니다.',
-      '32초에 브로커 1에서 돌아오는 길이 끊깁니다. 레코드는 도착하지만 응답은 오지 못합니다. 두 프로듀서가 "paid"를 보내고 브로커 1은 기록하지만 아무도 그 사실을 모릅니다. request.timeout.ms가 지나면 연결을 포기하고 나중에 다시 보냅니다. careless의 로그에는 "paid"가 두 번 남습니다. careful의 배치에는 프로듀서 ID와 시퀀스 번호가 있어 브로커 1이 알아보고, 다시 쓰지 않고 원래 오프셋으로 응답합니다.',
-      '그다음 브로커 3이 죽어 있는데 누군가 min.insync.replicas=3으로 설정해 브로커 1이 "ordered"를 거절합니다. 실수는 금방 바로잡히고, 거절 응답이 오는 동안 보낸 "cancelled"는 받아들여집니다. careless는 "ordered"를 다시 보내고, 그것은 "cancelled" 뒤에 놓입니다. careful의 "cancelled"는 시퀀스 번호가 앞서 있어 함께 거절되고, 둘 다 원래 순서대로 다시 들어갑니다.',
-      '멱등성은 프로듀서 하나가 살아 있는 동안 스스로 하는 재시도까지만 책임집니다. 애플리케이션이 같은 레코드를 두 번 보내거나 재시작해서 일을 되풀이하는 경우에는 트랜잭션이 필요합니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'Retries can duplicate and reorder records, unless the producer is idempotent.',
+      ko: '프로듀서가 멱등성을 사용하지 않으면 재시도로 레코드가 중복되거나 순서가 바뀔 수 있습니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'Two producers send the same records, each to its own topic. “careless” has enable.idempotence=false. “careful” is idempotent, the default since Kafka 3.0.',
+          ko: '프로듀서 2개가 같은 레코드를 각자의 토픽으로 보냅니다. “careless”는 enable.idempotence=false이고, “careful”은 Kafka 3.0부터 기본값인 멱등성을 사용합니다.',
+        },
+      },
+      {
+        atMs: 33_000,
+        text: {
+          en: 'Broker 1 appends “paid” for both, but a network failure blocks its responses. Both producers will time out and retry.',
+          ko: '브로커 1이 두 프로듀서의 “paid”를 기록했지만 네트워크 장애로 응답이 전달되지 않습니다. 두 프로듀서 모두 타임아웃 후 재시도합니다.',
+        },
+      },
+      {
+        atMs: 48_700,
+        pauses: true,
+        text: {
+          en: 'The topic “careless” now has “paid” twice. The other retry had the same producer id and sequence number as the first attempt, so the broker did not append it again.',
+          ko: '토픽 “careless”에는 “paid”가 두 번 기록되었습니다. “careful”의 재시도는 프로듀서 ID와 시퀀스 번호가 첫 시도와 같아서 브로커가 다시 기록하지 않았습니다.',
+        },
+      },
+      {
+        atMs: 73_500,
+        text: {
+          en: 'Broker 3 is down, and min.insync.replicas is briefly 3, so “ordered” is rejected. The producers send “cancelled” before they retry it.',
+          ko: '브로커 3이 다운된 상태에서 min.insync.replicas가 잠시 3이 되어 “ordered”가 거부됩니다. 프로듀서들은 재시도하기 전에 “cancelled”를 보냅니다.',
+        },
+      },
+      {
+        atMs: 81_500,
+        text: {
+          en: 'In “careless”, “cancelled” is now before “ordered”. In “careful”, the broker rejected “cancelled” because its sequence number was too high, so the order is preserved.',
+          ko: '“careless”에서는 “cancelled”가 “ordered”보다 먼저 기록되었습니다. “careful”에서는 시퀀스 번호가 맞지 않는 “cancelled”를 브로커가 거부해 순서가 유지됩니다.',
+        },
+      },
+      {
+        atMs: 92_000,
+        text: {
+          en: 'Idempotence covers only the retries of one producer instance. An application that restarts and repeats its work needs transactions.',
+          ko: '멱등성은 프로듀서 인스턴스 하나의 재시도에만 적용됩니다. 애플리케이션이 재시작해 같은 작업을 반복하는 경우에는 트랜잭션이 필요합니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     { type: 'logEquals', atMs: LOST_RESPONSE_MS + 6000, topic: 'careless', partition: 0, records: ['first', 'paid'] },
     { type: 'logEquals', atMs: LOST_RESPONSE_MS + 6000, topic: 'careful', partition: 0, records: ['first', 'paid'] },

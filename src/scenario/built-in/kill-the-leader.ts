@@ -1,5 +1,6 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const KILLED_MS = 26_000;
 const BACK_MS = 46_000;
@@ -12,7 +13,7 @@ const orders0 = { topic: 'orders', partition: 0 } as const;
 export const killTheLeader: Scenario = {
   format: 1,
   name: 'kill-the-leader',
-  title: { en: 'Kill the leader', ko: '리더를 죽이면' },
+  title: { en: 'Kill the leader', ko: '리더 강제 종료' },
   seed: 2,
   cluster: threeBrokers({
     topics: [ordersTopic(3)],
@@ -24,20 +25,57 @@ export const killTheLeader: Scenario = {
     { atMs: BACK_MS, command: { type: 'start', machine: 'b1' } },
     { atMs: PREFERRED_MS, command: { type: 'electLeaders', electionType: 'PREFERRED', topic: 'orders', partition: 0 } },
   ],
-  text: {
-    en: [
-      'Broker 1 is the leader of orders-0. At 26 seconds it is killed (SIGKILL), with no graceful shutdown.',
-      'The controller finds out only when ZooKeeper expires broker 1’s session and deletes its znode under /brokers/ids. Until then, records for orders-0 wait in the producer, and records for other partitions wait at their leaders, because acks=all needs the whole ISR and broker 1 is still in it.',
-      'Then broker 2, next in the ISR, becomes the leader in leader epoch 1. No acknowledged record is lost, because every in-sync replica had it.',
-      'Broker 1 returns as a follower. It compares leader epochs with the new leader, and would truncate any records that diverge. It catches up and rejoins the ISR, but becomes the leader again only after a preferred leader election.',
-    ].join('\n\n'),
-    ko: [
-      '브로커 1이 orders-0의 리더입니다. 26초에 프로세스가 강제로 종료됩니다. 작별 인사를 할 틈도 없습니다.',
-      '아무도 소식을 듣지 못합니다. ZooKeeper가 브로커 1의 세션을 만료시켜 /brokers/ids 아래의 노드가 사라져야 컨트롤러가 알게 됩니다. 그때까지 orders-0으로 갈 레코드는 프로듀서 안에서 기다리고, 다른 파티션의 레코드도 리더에서 승인을 기다립니다. 브로커 1이 아직 ISR에 있고, acks=all은 ISR 전체를 뜻하기 때문입니다.',
-      '그 뒤 ISR의 다음 차례인 브로커 2가 리더에포크 1로 이끕니다. 승인된 레코드는 그대로 있습니다. 동기화된 모든 복제본이 가지고 있었으니까요.',
-      '브로커 1은 팔로워로 돌아와 자기 로그가 어느 에포크에서 끝났는지 알립니다. 에포크 0의 레코드가 새 리더보다 많았다면 그만큼 잘라 내야 했을 것입니다. 따라잡은 뒤 다시 ISR에 들어오고, 선호 리더 선출이 있어야 다시 리더가 됩니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'A leader is killed, a follower takes over, and no acknowledged record is lost.',
+      ko: '리더를 강제 종료하면 팔로워가 리더가 되고, ack를 받은 레코드는 유실되지 않습니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'Broker 1 is the leader of orders-0. It is about to be killed.',
+          ko: '브로커 1이 orders-0의 리더입니다. 곧 강제 종료됩니다.',
+        },
+      },
+      {
+        atMs: 26_100,
+        text: {
+          en: 'Broker 1 is killed (SIGKILL). The controller finds out only when broker 1’s ZooKeeper session expires. Until then, records for orders-0 wait in the producer.',
+          ko: '브로커 1이 강제 종료되었습니다(SIGKILL). 컨트롤러는 브로커 1의 주키퍼 세션이 만료되어야 이를 알게 됩니다. 그때까지 orders-0으로 보낼 레코드는 프로듀서에서 대기합니다.',
+        },
+      },
+      {
+        atMs: 36_500,
+        pauses: true,
+        text: {
+          en: 'The session has expired, and broker 2, the next in-sync replica, is the new leader. No acknowledged record is lost: with acks=all, every in-sync replica had it.',
+          ko: '세션이 만료되어, 동기화된 복제본(ISR) 중 다음 순서인 브로커 2가 새 리더가 되었습니다. acks=all에서는 ISR의 모든 복제본에 레코드가 있으므로 ack를 받은 레코드는 유실되지 않습니다.',
+        },
+      },
+      {
+        atMs: 46_100,
+        text: {
+          en: 'Broker 1 restarts. It returns as a follower and fetches the records that it missed.',
+          ko: '브로커 1이 재시작합니다. 팔로워로 돌아와 그동안 놓친 레코드를 가져옵니다.',
+        },
+      },
+      {
+        atMs: 58_000,
+        text: {
+          en: 'Broker 1 has caught up and rejoined the in-sync replicas (ISR). Broker 2 is still the leader.',
+          ko: '브로커 1이 리더를 따라잡아 ISR에 다시 들어왔습니다. 리더는 여전히 브로커 2입니다.',
+        },
+      },
+      {
+        atMs: 68_000,
+        text: {
+          en: 'A preferred leader election makes broker 1 the leader again.',
+          ko: '선호 리더 선출로 브로커 1이 다시 리더가 되었습니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     // The scenario needs the controller to survive. If broker 1 ever becomes the controller, choose another seed.
     { type: 'controller', atMs: END_MS, epoch: 1 },

@@ -1,5 +1,6 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, manualProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const FIRST_STOPS_MS = 28_000;
 const SECOND_STOPS_MS = 38_000;
@@ -17,7 +18,7 @@ function send(atMs: number, client: string, value: string): TimedCommand {
 export const minIsrRefusal: Scenario = {
   format: 1,
   name: 'min-isr-refusal',
-  title: { en: 'Too few in sync', ko: '동기화된 복제본이 모자랄 때' },
+  title: { en: 'Too few in-sync replicas', ko: '동기화된 복제본 부족' },
   seed: 5,
   cluster: threeBrokers({
     topics: [ordersTopic(1)],
@@ -46,20 +47,64 @@ export const minIsrRefusal: Scenario = {
     { atMs: BACK_MS, command: { type: 'start', machine: 'b3' } },
     send(BACK_MS + 21_000, 'producer-all', 'c0'),
   ],
-  text: {
-    en: [
-      'orders-0 has three replicas and min.insync.replicas=2. Brokers 2 and 3 shut down gracefully (SIGTERM), one after the other, and each leaves the ISR first.',
-      'Only broker 1 is in sync. A write with acks=all is rejected with NOT_ENOUGH_REPLICAS, and nothing is written.',
-      'A write with acks=1 is accepted. But the high watermark does not advance while too few replicas are in sync, so the record is not committed and consumers cannot read it.',
-      'The other brokers return, catch up and join the ISR. The record is committed, and acks=all works again.',
-    ].join('\n\n'),
-    ko: [
-      'orders-0에는 복제본이 셋 있고 min.insync.replicas=2입니다. 브로커 2와 3이 차례로 질서 있게(SIGTERM) 멈춥니다. 둘 다 떠나기 전에 ISR에서 빠집니다.',
-      '브로커 1만 남았습니다. acks=all 프로듀서는 지킬 수 없는 약속을 청하고, 거절당합니다(NOT_ENOUGH_REPLICAS). 아무것도 쓰이지 않습니다.',
-      'acks=1 프로듀서의 쓰기는 받아들여집니다. 하지만 동기화된 복제본이 모자라는 동안 하이워터마크는 멈춰 있습니다. 레코드는 커밋 전이라 어떤 컨슈머도 읽을 수 없습니다.',
-      '나머지가 돌아와 따라잡고 ISR에 들어옵니다. 레코드가 커밋되고, acks=all도 다시 통합니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'With fewer in-sync replicas than min.insync.replicas, writes with acks=all are rejected.',
+      ko: '동기화된 복제본이 min.insync.replicas보다 적으면 acks=all 쓰기가 거부됩니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'orders-0 has three replicas and min.insync.replicas=2. Brokers 2 and 3 are about to shut down, one after the other.',
+          ko: 'orders-0은 복제본이 3개이고 min.insync.replicas=2입니다. 곧 브로커 2와 브로커 3이 차례로 정상 종료됩니다.',
+        },
+      },
+      {
+        atMs: 31_000,
+        text: {
+          en: 'Broker 2 has left the in-sync replicas (ISR). Two remain, which is enough.',
+          ko: '브로커 2가 동기화된 복제본(ISR)에서 빠졌습니다. 2개가 남아 있어 아직 충분합니다.',
+        },
+      },
+      {
+        atMs: 41_000,
+        text: {
+          en: 'Broker 3 has left too. Only the leader is in sync, which is fewer than min.insync.replicas.',
+          ko: '브로커 3도 빠졌습니다. ISR에 리더만 남아 min.insync.replicas보다 적습니다.',
+        },
+      },
+      {
+        atMs: 54_000,
+        pauses: true,
+        text: {
+          en: 'A write with acks=all is rejected with NOT_ENOUGH_REPLICAS. A write with acks=1 is accepted, but it is not committed, so consumers cannot read it.',
+          ko: 'acks=all 쓰기는 NOT_ENOUGH_REPLICAS로 거부됩니다. acks=1 쓰기는 기록되지만 커밋되지 않아 컨슈머가 읽을 수 없습니다.',
+        },
+      },
+      {
+        atMs: 66_100,
+        text: {
+          en: 'Brokers 2 and 3 restart and catch up with the leader.',
+          ko: '브로커 2와 브로커 3이 재시작해 리더를 따라잡습니다.',
+        },
+      },
+      {
+        atMs: 77_500,
+        text: {
+          en: 'The ISR has two replicas again, so the waiting record is committed and read.',
+          ko: 'ISR이 다시 2개가 되어, 대기하던 레코드가 커밋되고 컨슈머가 읽습니다.',
+        },
+      },
+      {
+        atMs: 89_000,
+        text: {
+          en: 'Writes with acks=all succeed again.',
+          ko: 'acks=all 쓰기가 다시 성공합니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     { type: 'acknowledged', atMs: FIRST_STOPS_MS, ...orders0, client: 'producer-all', atLeast: 1, atMost: 1 },
     { type: 'isr', atMs: SECOND_STOPS_MS, ...orders0, isr: [1, 3] },

@@ -2,6 +2,7 @@ import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
+import { story } from './story.ts';
 
 const FOURTH_JOINS_MS = 32_000;
 const KILL_MS = 54_000;
@@ -36,7 +37,7 @@ function assignmentClaims(
 export const oneConsumerTooMany: Scenario = {
   format: 1,
   name: 'one-consumer-too-many',
-  title: { en: 'One consumer too many', ko: '컨슈머가 하나 남는다' },
+  title: { en: 'More consumers than partitions', ko: '파티션보다 많은 컨슈머' },
   seed: 12,
   cluster: threeBrokers({
     topics: [ordersTopic(3)],
@@ -49,20 +50,71 @@ export const oneConsumerTooMany: Scenario = {
     { atMs: BACK_MS, command: { type: 'start', machine: 'consumer-1' } },
     { atMs: GROW_MS, command: { type: 'createPartitions', topic: 'orders', totalCount: 4 } },
   ],
-  text: {
-    en: [
-      'Three consumers share the topic "orders" as the group "billing". It has three partitions, so each consumer reads one. Records come faster now, and somebody starts a fourth consumer to help.',
-      'All members join again, and the one that leads the group hands out the partitions. A partition belongs to one member alone, or its order would be lost: three partitions make work for three. The fourth consumer has joined, sends its heartbeats, and reads nothing.',
-      'It is not useless. Consumer 1 is killed and can tell nobody. For ten seconds (session.timeout.ms, 45 in production) nobody reads its partition and the lag grows. Then the coordinator counts it out, the group rebalances, and the idle one takes over from the last committed offset.',
-      'Consumer 1 comes back, and once more there is one too many. What helps is another partition: the topic gets a fourth, and everybody has work. The price: a key may now go to another partition than before.',
-    ].join('\n\n'),
-    ko: [
-      '컨슈머 셋이 그룹 "billing"으로 토픽 "orders"를 나누어 읽습니다. 파티션이 셋이니 하나씩 맡습니다. 레코드가 늘어나자 누군가 거들 컨슈머를 하나 더 띄웁니다.',
-      '모든 멤버가 다시 참여하고, 그룹을 이끄는 멤버가 파티션을 나눕니다. 파티션 하나는 멤버 하나만 맡습니다. 그러지 않으면 순서가 깨집니다. 파티션이 셋이면 일할 멤버도 셋입니다. 네 번째 컨슈머는 그룹에 들어와 하트비트를 보내지만 아무것도 읽지 않습니다.',
-      '그래도 쓸모가 있습니다. 컨슈머 1이 강제 종료되어 아무에게도 알리지 못합니다. 10초 동안(session.timeout.ms, 기본값은 45초) 그 파티션은 아무도 읽지 않고 랙이 쌓입니다. 그러다 코디네이터가 그 멤버를 빼고 그룹이 리밸런싱하면, 놀던 컨슈머가 마지막으로 커밋된 오프셋부터 이어 읽습니다.',
-      '컨슈머 1이 돌아오면 다시 하나가 남습니다. 도움이 되는 것은 파티션입니다. 토픽에 네 번째 파티션을 더하면 모두에게 일이 생깁니다. 대신 같은 키가 전과 다른 파티션으로 갈 수 있습니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'A fourth consumer on three partitions is idle until another one fails or a partition is added.',
+      ko: '파티션이 3개일 때 네 번째 컨슈머는 다른 컨슈머에 장애가 나거나 파티션이 추가될 때까지 유휴 상태입니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'Three consumers in the group “billing” share the three partitions of “orders”, one each.',
+          ko: '그룹 “billing”의 컨슈머 3개가 “orders”의 파티션 3개를 하나씩 나누어 맡습니다.',
+        },
+      },
+      {
+        atMs: 37_000,
+        text: {
+          en: 'A fourth consumer joins, so the group rebalances: all members rejoin, and the partitions are assigned again.',
+          ko: '네 번째 컨슈머가 참여해 그룹이 리밸런싱합니다. 모든 멤버가 다시 참여하고 파티션이 재할당됩니다.',
+        },
+      },
+      {
+        atMs: 46_000,
+        pauses: true,
+        text: {
+          en: 'consumer-4 gets no partition. Within a group, each partition is read by only one consumer, so three partitions keep only three consumers busy.',
+          ko: 'consumer-4는 파티션을 받지 못합니다. 그룹 안에서 파티션 하나는 컨슈머 하나만 읽으므로, 파티션이 3개면 컨슈머 3개만 일합니다.',
+        },
+      },
+      {
+        atMs: 54_100,
+        text: {
+          en: 'consumer-1 is killed. Its partition is not read until its session expires (session.timeout.ms) and the group rebalances, so the lag grows.',
+          ko: 'consumer-1이 강제 종료되었습니다. 세션이 만료되고(session.timeout.ms) 그룹이 리밸런싱할 때까지 그 파티션을 읽는 컨슈머가 없어 랙이 늘어납니다.',
+        },
+      },
+      {
+        atMs: 70_000,
+        text: {
+          en: 'The group has rebalanced, and consumer-4 now has a partition. Reading continues from the committed offsets.',
+          ko: '리밸런싱이 끝나 consumer-4도 파티션을 맡았습니다. 커밋된 오프셋부터 이어서 읽습니다.',
+        },
+      },
+      {
+        atMs: 85_500,
+        text: {
+          en: 'consumer-1 returns, so one of the four consumers will be idle again.',
+          ko: 'consumer-1이 돌아와, 컨슈머 4개 중 하나는 다시 유휴 상태가 됩니다.',
+        },
+      },
+      {
+        atMs: 98_500,
+        text: {
+          en: 'The topic gets a fourth partition. A key may now map to a different partition than before.',
+          ko: '토픽에 네 번째 파티션이 추가됩니다. 이제 같은 키가 이전과 다른 파티션으로 갈 수 있습니다.',
+        },
+      },
+      {
+        atMs: 113_000,
+        text: {
+          en: 'After another rebalance, every consumer has a partition.',
+          ko: '리밸런싱을 한 번 더 거쳐 모든 컨슈머가 파티션을 맡았습니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     ...assignmentClaims(0, FOURTH_JOINS_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'] }),
     ...assignmentClaims(FOURTH_JOINS_MS, KILL_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'], 4: [] }),

@@ -1,5 +1,6 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { consumerOf, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const FAILED_MS = 26_000;
 const NEW_TOPIC_MS = 41_000;
@@ -20,7 +21,7 @@ const onSecond = { topic: 'orders', partition: 1 } as const;
 export const oneDiskOfTwo: Scenario = {
   format: 1,
   name: 'one-disk-of-two',
-  title: { en: 'One disk of two', ko: '디스크 둘 중 하나가 고장 나면' },
+  title: { en: 'One of two disks fails', ko: '디스크 2개 중 1개 장애' },
   seed: 2,
   cluster: threeBrokers({
     brokerConfigs: { 'log.dirs': '/data-1,/data-2' },
@@ -43,22 +44,57 @@ export const oneDiskOfTwo: Scenario = {
     { atMs: STOPPED_MS, command: { type: 'stopProcess', machine: 'b1' } },
     { atMs: STOPPED_MS + 6000, command: { type: 'start', machine: 'b1' } },
   ],
-  text: {
-    en: [
-      'Every broker has two disks here, each with a log directory: log.dirs=/data-1,/data-2. A new partition goes to the one with the fewest logs.',
-      'Open the files of broker 1: orders-0 and orders-2 lie in one, orders-1 and orders-3 in the other.',
-      'At 26 seconds the disk under /data-2 of broker 1 fails. With only one log directory the broker would halt. Now it takes the directory offline and writes a node under /log_dir_event_notification in ZooKeeper. The controller reads it, sends broker 1 LeaderAndIsr for everything it hosts, and learns from KAFKA_STORAGE_ERROR which replicas are gone: orders-1 gets another leader, and broker 1 leaves the ISR of orders-1 and orders-3.',
-      'orders-0 never notices: broker 1 leads it on. A new topic comes to lie in /data-1.',
-      'A disk that is healed is not looked at again before a restart. Then broker 1 finds what it had, catches up, and is back in every ISR.',
-    ].join('\n\n'),
-    ko: [
-      '여기서는 브로커마다 디스크가 둘이고, 디스크마다 로그 디렉터리가 하나씩 있습니다: log.dirs=/data-1,/data-2. 새 파티션은 로그가 가장 적은 디렉터리로 갑니다.',
-      '브로커 1의 파일을 열어 보세요. orders-0과 orders-2가 한쪽에, orders-1과 orders-3이 다른 쪽에 있습니다.',
-      '26초에 브로커 1의 /data-2 아래 디스크가 고장 납니다. 로그 디렉터리가 하나뿐이었다면 브로커가 멈췄을 것입니다. 지금은 그 디렉터리만 오프라인으로 돌리고 ZooKeeper의 /log_dir_event_notification 아래에 노드를 만듭니다. 컨트롤러는 그것을 읽고 브로커 1이 맡은 모든 복제본에 대해 LeaderAndIsr를 보내, KAFKA_STORAGE_ERROR 응답으로 어느 복제본을 잃었는지 알아냅니다. orders-1은 새 리더를 얻고, 브로커 1은 orders-1과 orders-3의 ISR에서 빠집니다.',
-      'orders-0은 아무 일도 겪지 않습니다. 계속 브로커 1이 리더입니다. 새 토픽은 /data-1에 놓입니다.',
-      '고친 디스크는 브로커가 다시 시작하기 전까지는 다시 쓰이지 않습니다. 다시 시작하면 브로커 1은 남아 있던 로그를 찾아 따라잡고 모든 ISR로 돌아옵니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'A broker with two log directories loses one and keeps running.',
+      ko: '로그 디렉터리가 2개인 브로커가 하나를 잃고도 계속 동작합니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'Each broker has two disks: log.dirs=/data-1,/data-2.',
+          ko: '브로커마다 디스크가 2개 있습니다(log.dirs=/data-1,/data-2).',
+        },
+      },
+      {
+        atMs: 26_200,
+        text: {
+          en: '/data-2 fails on broker 1. The broker takes it offline and notifies the controller.',
+          ko: '브로커 1의 /data-2에 장애가 났습니다. 브로커는 이를 오프라인으로 전환하고 컨트롤러에 알립니다.',
+        },
+      },
+      {
+        atMs: 31_000,
+        pauses: true,
+        text: {
+          en: 'Only the replicas on that disk are affected: orders-1 has a new leader, and broker 1 is out of sync for orders-1 and orders-3. It is still the leader of orders-0. With one disk, it would have halted.',
+          ko: '그 디스크의 복제본만 영향을 받습니다. orders-1의 리더가 바뀌고, 브로커 1은 orders-1과 orders-3의 ISR에서 빠집니다. orders-0의 리더는 그대로입니다. 디스크가 하나였다면 브로커가 중단되었을 것입니다.',
+        },
+      },
+      {
+        atMs: 44_000,
+        text: {
+          en: 'A new topic is created. Broker 1 stores its replica in /data-1.',
+          ko: '새 토픽을 만듭니다. 브로커 1은 그 복제본을 /data-1에 저장합니다.',
+        },
+      },
+      {
+        atMs: 51_100,
+        text: {
+          en: 'The disk is repaired. A broker uses it again only after a restart, so broker 1 is restarted.',
+          ko: '디스크가 복구되었습니다. 브로커는 재시작해야 이 디스크를 다시 사용하므로 브로커 1을 재시작합니다.',
+        },
+      },
+      {
+        atMs: 73_000,
+        text: {
+          en: 'Broker 1 has caught up, and all its replicas are in sync again.',
+          ko: '브로커 1이 리더를 따라잡아 모든 복제본이 다시 동기화되었습니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     { type: 'leader', atMs: FAILED_MS, ...onSecond, leader: 1, leaderEpoch: 0 },
     { type: 'isr', atMs: FAILED_MS, ...onSecond, isr: [1, 3, 2] },

@@ -2,6 +2,7 @@ import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { steadyProducer, threeBrokers } from '../format/building-blocks.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
+import { story } from './story.ts';
 
 const JOIN_MS = 44_000;
 const END_MS = 100_000;
@@ -39,7 +40,7 @@ function membersOf(group: Group): { name: string; config: ConsumerSpec }[] {
 export const rebalance: Scenario = {
   format: 1,
   name: 'rebalance',
-  title: { en: 'A rebalance, eager and cooperative', ko: '리밸런싱: eager와 cooperative' },
+  title: { en: 'Eager and cooperative rebalancing', ko: 'eager 리밸런싱과 cooperative 리밸런싱' },
   seed: 13,
   cluster: threeBrokers({
     topics: [{ topic: 'orders', partitionCount: 4, replicationFactor: 3, configs: { 'min.insync.replicas': '2' } }],
@@ -50,20 +51,57 @@ export const rebalance: Scenario = {
     { atMs: JOIN_MS, command: { type: 'addConsumer', name: 'eager-3', config: member('eager') } },
     { atMs: JOIN_MS, command: { type: 'addConsumer', name: 'coop-3', config: member('cooperative') } },
   ],
-  text: {
-    en: [
-      'Two groups read the topic "orders", each with two members and two partitions for each of them. They differ in one setting, partition.assignment.strategy. The second member of each group is slow: it polls only when it has processed what the last poll gave it.',
-      'Now a third member joins each group. The coordinator tells the others with the answers to their heartbeats: REBALANCE_IN_PROGRESS. All have to join again, and a slow member does so only at its next poll.',
-      'The eager group gives up all partitions first, as RangeAssignor wants it. Its first member has nothing to read while it waits for the slow one. The leader, a consumer like the others, then assigns everything anew, and all begin at their committed offsets.',
-      'In the cooperative group (CooperativeStickyAssignor, KIP-429) everybody keeps reading meanwhile. The leader leaves everything where it is but for one partition. Its owner gives up that one, all join once more, and the new member gets it. Two rounds, but nobody stood still.',
-    ].join('\n\n'),
-    ko: [
-      '두 그룹이 토픽 "orders"를 읽습니다. 그룹마다 멤버가 둘이고 파티션을 둘씩 맡습니다. 다른 것은 설정 하나, partition.assignment.strategy뿐입니다. 두 그룹 모두 두 번째 멤버가 느립니다. 지난번 poll에서 받은 레코드를 다 처리해야 다시 poll을 부릅니다.',
-      '이제 각 그룹에 세 번째 멤버가 들어옵니다. 코디네이터는 다른 멤버들의 하트비트에 REBALANCE_IN_PROGRESS로 답해 이를 알립니다. 모두 다시 참여해야 하는데, 느린 멤버는 다음 poll 때에야 참여합니다.',
-      '한꺼번에 바꾸는(eager) 그룹은 RangeAssignor의 방식대로 모든 파티션을 먼저 내놓습니다. 첫 번째 멤버는 느린 멤버를 기다리는 동안 읽을 것이 없습니다. 그다음 리더(다른 멤버와 같은 컨슈머입니다)가 모든 파티션을 새로 나누고, 모두 커밋된 오프셋부터 다시 읽습니다.',
-      '협력적(cooperative) 그룹(CooperativeStickyAssignor, KIP-429)은 그동안에도 계속 읽습니다. 리더는 파티션 하나만 빼고 모두 제자리에 둡니다. 그 파티션을 맡던 멤버가 내놓으면 모두 한 번 더 참여하고, 새 멤버가 그것을 받습니다. 두 차례를 거치지만 아무도 멈추지 않습니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'A member joins two groups: one stops reading while it rebalances, and the other does not.',
+      ko: '두 그룹에 멤버가 참여합니다. 한 그룹은 리밸런싱하는 동안 읽기를 멈추고, 다른 그룹은 멈추지 않습니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'Two groups with two members each read “orders”. They differ only in partition.assignment.strategy. In each group, the second member polls slowly.',
+          ko: '멤버가 2개씩인 두 그룹이 “orders”를 읽습니다. 두 그룹은 partition.assignment.strategy만 다릅니다. 각 그룹의 두 번째 멤버는 poll이 느립니다.',
+        },
+      },
+      {
+        atMs: 44_100,
+        text: {
+          en: 'A third member joins each group, which starts a rebalance. All members must rejoin, and a slow member does so only at its next poll.',
+          ko: '각 그룹에 세 번째 멤버가 참여해 리밸런싱이 시작됩니다. 모든 멤버가 다시 참여해야 하며, 느린 멤버는 다음 poll 때에야 참여합니다.',
+        },
+      },
+      {
+        atMs: 53_500,
+        pauses: true,
+        text: {
+          en: 'The eager group (RangeAssignor) has revoked all its partitions and reads nothing. The cooperative group (CooperativeStickyAssignor) keeps reading.',
+          ko: 'eager 그룹(RangeAssignor)은 파티션을 모두 반납해 아무것도 읽지 못합니다. cooperative 그룹(CooperativeStickyAssignor)은 계속 읽습니다.',
+        },
+      },
+      {
+        atMs: 55_500,
+        text: {
+          en: 'The eager group has new assignments and continues from its committed offsets. The cooperative group keeps its partitions while it waits for its slow member.',
+          ko: 'eager 그룹은 파티션을 새로 할당받아 커밋된 오프셋부터 이어서 읽습니다. cooperative 그룹은 느린 멤버를 기다리는 동안에도 파티션을 유지합니다.',
+        },
+      },
+      {
+        atMs: 75_500,
+        text: {
+          en: 'In the cooperative group, only orders-3 is revoked. Assigning it takes a second rebalance.',
+          ko: 'cooperative 그룹에서는 orders-3만 반납됩니다. 이를 할당하려면 리밸런싱이 한 번 더 필요합니다.',
+        },
+      },
+      {
+        atMs: 90_500,
+        text: {
+          en: 'The new member gets orders-3. It took two rebalances, but the other three partitions never changed owner.',
+          ko: '새 멤버가 orders-3을 맡습니다. 리밸런싱은 두 번 일어났지만 나머지 세 파티션의 담당은 바뀌지 않았습니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     ...movedBy('eager', { revocations: { atLeast: 2, atMost: 2 }, generations: 2 }),
     // Only one partition is revoked, at the cost of two new generations instead of one.

@@ -1,6 +1,7 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const BROKERS = [1, 2, 3] as const;
 const FIRST_MS = 24_000;
@@ -75,20 +76,64 @@ export const rollingRestart: Scenario = {
     ...BROKERS.flatMap(turnOf),
     { atMs: PREFERRED_MS, command: { type: 'electLeaders', electionType: 'PREFERRED', topic: 'orders', partition: 2 } },
   ],
-  text: {
-    en: [
-      'Every broker gets a new version of its software tonight, one after another, while records keep coming with acks=all. Not one of them may be refused.',
-      'A broker that is told to stop (SIGTERM) asks the controller first: ControlledShutdown. The controller moves its leaderships to others in the ISR and takes it out of every ISR. Only then does it go, and nobody has to notice a death. A producer that still asks the old leader hears NOT_LEADER_OR_FOLLOWER, asks the new one, and its application never knows.',
-      'Back again, it follows, catches up, and is in every ISR once more. Only now is it the next one’s turn: with min.insync.replicas=2 of 3, one may be missing, two may not. When the controller’s own broker has its turn, another is elected and the epoch rises.',
-      'Leadership does not come back by itself: the broker restarted last leads nothing. A preferred election gives it its share again.',
-    ].join('\n\n'),
-    ko: [
-      '오늘 밤 모든 브로커를 하나씩 새 버전으로 바꿉니다. 그동안에도 레코드는 acks=all로 계속 들어오고, 단 하나도 거절되어서는 안 됩니다.',
-      '종료하라는 신호(SIGTERM)를 받은 브로커는 먼저 컨트롤러에 알립니다(ControlledShutdown). 컨트롤러는 그 브로커가 맡던 리더 자리를 ISR의 다른 브로커로 옮기고, 모든 ISR에서 그 브로커를 뺍니다. 그런 다음에야 브로커가 내려가므로 누구도 장애를 겪지 않습니다. 아직 옛 리더에게 보내는 프로듀서는 NOT_LEADER_OR_FOLLOWER를 듣고 새 리더에게 다시 보냅니다. 애플리케이션은 알지도 못합니다.',
-      '다시 올라온 브로커는 팔로워가 되어 따라잡고 모든 ISR에 돌아옵니다. 그제야 다음 브로커 차례입니다. min.insync.replicas=2이고 복제본이 셋이면 하나는 빠져도 되지만 둘은 안 되기 때문입니다. 컨트롤러인 브로커의 차례가 되면 다른 브로커가 컨트롤러로 뽑히고 에포크가 올라갑니다.',
-      '리더 자리는 저절로 돌아오지 않습니다. 마지막으로 재시작한 브로커는 아무것도 이끌지 않습니다. 선호 리더 선출을 하면 제 몫을 되찾습니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'Each broker is restarted in turn, and no write fails.',
+      ko: '브로커를 한 대씩 재시작하며, 쓰기는 하나도 실패하지 않습니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'The brokers are about to restart one at a time, while the producer writes with acks=all.',
+          ko: '프로듀서가 acks=all로 쓰는 동안 브로커를 한 대씩 재시작합니다.',
+        },
+      },
+      {
+        atMs: 27_000,
+        pauses: true,
+        text: {
+          en: 'Broker 1 is shutting down gracefully (SIGTERM). It asked the controller to move its leadership first, so there is no session timeout to wait for. The producer retries at the new leader.',
+          ko: '브로커 1이 정상 종료 중입니다(SIGTERM). 먼저 컨트롤러에 리더 이전을 요청했으므로 세션 타임아웃을 기다릴 필요가 없습니다. 프로듀서는 새 리더에 재시도합니다.',
+        },
+      },
+      {
+        atMs: 32_100,
+        text: {
+          en: 'Broker 1 restarts. With min.insync.replicas=2, only one of three replicas may be missing, so the next broker waits until broker 1 is in sync again.',
+          ko: '브로커 1이 재시작합니다. min.insync.replicas=2에서는 복제본 3개 중 1개만 빠질 수 있으므로, 다음 브로커는 브로커 1이 다시 동기화될 때까지 기다립니다.',
+        },
+      },
+      {
+        atMs: 48_100,
+        text: {
+          en: 'Broker 1 is in sync again. Now broker 2 shuts down and restarts.',
+          ko: '브로커 1이 다시 동기화되었습니다. 이제 브로커 2를 정상 종료하고 재시작합니다.',
+        },
+      },
+      {
+        atMs: 72_100,
+        text: {
+          en: 'Broker 3 is last. It is also the controller, so another broker takes over that role.',
+          ko: '마지막은 브로커 3입니다. 컨트롤러이기도 하므로 다른 브로커가 그 역할을 이어받습니다.',
+        },
+      },
+      {
+        atMs: 93_500,
+        text: {
+          en: 'All replicas are in sync again, but broker 3 is not the leader of any partition.',
+          ko: '모든 복제본이 다시 동기화되었지만, 브로커 3이 리더인 파티션은 없습니다.',
+        },
+      },
+      {
+        atMs: 103_000,
+        text: {
+          en: 'A preferred leader election makes broker 3 the leader of orders-2 again. No write has failed.',
+          ko: '선호 리더 선출로 브로커 3이 다시 orders-2의 리더가 되었습니다. 실패한 쓰기는 없습니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     ...BROKERS.flatMap(claimsOf),
     // Every election was a controlled handover, not the result of a failure.

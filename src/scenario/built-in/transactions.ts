@@ -1,5 +1,6 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const FIRST_MS = 32_000;
 const ABORTED_MS = 58_000;
@@ -27,7 +28,7 @@ function transfer(atMs: number, name: string, client = 'transfer'): readonly Tim
 export const transactions: Scenario = {
   format: 1,
   name: 'transactions',
-  title: { en: 'Transactions: all or nothing', ko: '트랜잭션: 전부 아니면 전무' },
+  title: { en: 'Transactions: all or nothing', ko: '트랜잭션의 원자성' },
   seed: 8,
   cluster: threeBrokers({
     topics: [
@@ -64,22 +65,64 @@ export const transactions: Scenario = {
     ...transfer(ZOMBIE_MS + 22_500, 'transfer-4', 'successor'),
     { atMs: ZOMBIE_MS + 34_000, command: { type: 'commitTransaction', client: 'successor' } },
   ],
-  text: {
-    en: [
-      'A transfer takes money from one account and gives it to another: a record in "debits" and one in "credits", on different brokers. Either both count, or neither.',
-      'The producer has a transactional.id, and that has a coordinator: the leader of one partition of __transaction_state. Before it sends to a partition the producer tells the coordinator. The records stand in the logs at once, and the consumer "uncommitted" reads them. "committed" has isolation.level=read_committed and waits: the last stable offset stays where the transaction began.',
-      'At 48 seconds the producer commits. The coordinator writes down the decision, and that moment is the commit. Then each partition gets a marker, the last stable offset moves on, and "committed" reads the record. A marker takes an offset of its own.',
-      'The second transfer is aborted. Its records stay in the log as long as any others; "uncommitted" has read them, "committed" passes over them.',
-      'The third is still open when the application is started a second time, under the same transactional.id. The coordinator raises the epoch, aborts what was open, and the new producer goes on. When the old one wakes up and wants to commit, it is fenced: there is one producer of that name, and it is no longer this one.',
-    ].join('\n\n'),
-    ko: [
-      '이체는 한 계좌에서 돈을 빼서 다른 계좌에 넣습니다. 서로 다른 브로커에 있는 "debits"와 "credits"에 레코드가 하나씩 남습니다. 둘 다 유효하거나 둘 다 무효여야 합니다.',
-      '프로듀서에는 transactional.id가 있고, 그 ID를 맡는 코디네이터가 있습니다. __transaction_state의 한 파티션 리더입니다. 프로듀서는 어떤 파티션에 보내기 전에 코디네이터에게 먼저 알립니다. 레코드는 곧바로 로그에 들어가고 컨슈머 "uncommitted"는 바로 읽습니다. "committed"는 isolation.level=read_committed라서 기다립니다. LSO(마지막 안정 오프셋)가 트랜잭션이 시작된 자리에 머물기 때문입니다.',
-      '48초에 프로듀서가 커밋합니다. 코디네이터가 결정을 기록하는 순간이 곧 커밋입니다. 그다음 파티션마다 마커가 기록되고, LSO가 나아가고, "committed"가 레코드를 읽습니다. 마커도 오프셋을 하나 차지합니다.',
-      '두 번째 이체는 중단됩니다. 레코드는 로그에 그대로 남습니다. "uncommitted"는 이미 읽었고, "committed"는 건너뜁니다.',
-      '세 번째 이체가 열린 채로 애플리케이션이 같은 transactional.id로 하나 더 시작됩니다. 코디네이터는 에포크를 올리고, 열려 있던 트랜잭션을 중단하고, 새 프로듀서가 일을 이어 갑니다. 옛 프로듀서가 깨어나 커밋하려 하면 펜싱됩니다. 그 이름의 프로듀서는 하나뿐이고, 이제 자신이 아닙니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'One transaction is committed, one is aborted, and a replaced producer is fenced.',
+      ko: '트랜잭션 하나는 커밋되고 하나는 중단되며, 교체된 프로듀서는 펜싱됩니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'A transfer writes one record to “debits” and one to “credits”. A transaction ensures that either both count or neither does.',
+          ko: '이체 한 건은 “debits”와 “credits”에 레코드를 하나씩 기록합니다. 트랜잭션은 둘 다 반영되거나 둘 다 반영되지 않도록 보장합니다.',
+        },
+      },
+      {
+        atMs: 41_500,
+        pauses: true,
+        text: {
+          en: 'The transaction is open, and its records are already in the logs. The consumer “uncommitted” reads them. “committed” has isolation.level=read_committed, so it waits.',
+          ko: '트랜잭션이 열려 있고 레코드는 이미 로그에 있습니다. 컨슈머 “uncommitted”는 이를 읽습니다. “committed”는 isolation.level=read_committed이므로 기다립니다.',
+        },
+      },
+      {
+        atMs: 52_000,
+        text: {
+          en: 'The producer has committed. The transaction coordinator wrote a commit marker to each partition, and “committed” reads the record.',
+          ko: '프로듀서가 커밋했습니다. 트랜잭션 코디네이터가 각 파티션에 커밋 마커를 기록했고, “committed”가 레코드를 읽습니다.',
+        },
+      },
+      {
+        atMs: 76_000,
+        text: {
+          en: 'The second transfer is aborted. Its records stay in the logs: “uncommitted” has read them, and “committed” skips them.',
+          ko: '두 번째 이체는 중단되었습니다. 레코드는 로그에 남습니다. “uncommitted”는 이미 읽었고 “committed”는 건너뜁니다.',
+        },
+      },
+      {
+        atMs: 84_100,
+        text: {
+          en: 'A third transfer begins and stays open.',
+          ko: '세 번째 이체가 시작되어 열린 채로 남습니다.',
+        },
+      },
+      {
+        atMs: 110_000,
+        text: {
+          en: 'A second producer has started with the same transactional.id. The coordinator raises the producer epoch and aborts the open transaction.',
+          ko: '같은 transactional.id로 두 번째 프로듀서가 시작되었습니다. 코디네이터가 프로듀서 에포크를 올리고 열려 있던 트랜잭션을 중단합니다.',
+        },
+      },
+      {
+        atMs: 123_000,
+        text: {
+          en: 'The old producer tries to commit and is fenced (PRODUCER_FENCED). Only the new producer can write now.',
+          ko: '이전 프로듀서가 커밋을 시도하지만 펜싱됩니다(PRODUCER_FENCED). 이제 새 프로듀서만 쓸 수 있습니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     // The open transaction is in the log, but only one of the two consumers reads it.
     { type: 'logEquals', atMs: FIRST_MS + 15_000, ...debits0, records: ['transfer-1'] },

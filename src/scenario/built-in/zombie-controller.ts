@@ -1,5 +1,6 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const CREATED_MS = 24_000;
 /**
@@ -38,20 +39,57 @@ export const zombieController: Scenario = {
     { atMs: THAWED_MS, command: { type: 'resumeProcess', machine: 'b1' } },
     { atMs: HEALED_MS, command: { type: 'healLink', from: 'b1', to: 'zk1' } },
   ],
-  text: {
-    en: [
-      'Broker 1 was the first to start, so it is the controller. A topic is created, and it is just telling the others when its process freezes: a long garbage collection, a virtual machine that is moved.',
-      'ZooKeeper hears nothing more of broker 1 and ends its session; /controller goes with it. Another broker takes the place and raises the controller epoch to 2. It finds the new topic in ZooKeeper, tells everybody, and elects new leaders where broker 1 led.',
-      'Then broker 1 resumes, but its network link to ZooKeeper is cut, so it cannot learn what happened. It still acts as the controller and as the leader of orders-0. The other brokers see controller epoch 1 in its requests and respond with STALE_CONTROLLER_EPOCH. Two brokers act as the controller, but only one is accepted.',
-      'The network link is restored. Broker 1 learns that its session expired, so it resigns, registers again and becomes a follower. The records it appended as a stale leader were never acknowledged, and are truncated.',
-    ].join('\n\n'),
-    ko: [
-      '브로커 1이 가장 먼저 시작했으므로 컨트롤러입니다. 토픽을 하나 만들고 다른 브로커들에게 막 알리던 참에 프로세스가 얼어붙습니다. 긴 가비지 컬렉션이나 가상 머신 이동 때 생기는 일입니다.',
-      '브로커 1에게서 아무 소식이 없자 ZooKeeper가 세션을 끝내고, /controller도 함께 사라집니다. 다른 브로커가 그 자리를 차지하고 컨트롤러 에포크를 2로 올립니다. 새 컨트롤러는 ZooKeeper에서 새 토픽을 찾아 모두에게 알리고, 브로커 1이 이끌던 파티션의 리더를 새로 뽑습니다.',
-      '그때 브로커 1이 깨어납니다. 하지만 ZooKeeper로 가는 케이블이 끊겨 있어 무슨 일이 있었는지 알 길이 없습니다. 브로커 1에게는 시간이 흐르지 않았습니다. 자기가 컨트롤러이고, orders-0의 리더이며, 하던 말을 마저 합니다. 다른 브로커들은 그 말에 붙은 에포크가 1인 것을 보고 STALE_CONTROLLER_EPOCH라고 답합니다. 컨트롤러라고 여기는 브로커는 둘이지만 모두가 따르는 것은 하나뿐입니다.',
-      '케이블이 다시 이어집니다. ZooKeeper가 세션이 만료되었다고 알리면 브로커 1은 컨트롤러에서 물러나 새로 등록하고 팔로워가 됩니다. 지난 시대의 리더로서 받은 레코드는 승인된 적이 없고, 잘려 나갑니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'A paused controller resumes after it was replaced, and the controller epoch stops it.',
+      ko: '일시 정지된 사이에 교체된 컨트롤러가 재개되지만, 컨트롤러 에포크가 이를 막습니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'Broker 1 is the controller, which elects partition leaders.',
+          ko: '브로커 1이 파티션 리더를 선출하는 컨트롤러입니다.',
+        },
+      },
+      {
+        atMs: 26_800,
+        text: {
+          en: 'While it announces a new topic, broker 1 pauses, as in a long garbage collection.',
+          ko: '새 토픽을 알리던 중에 브로커 1이 긴 가비지 컬렉션처럼 일시 정지됩니다.',
+        },
+      },
+      {
+        atMs: 33_500,
+        text: {
+          en: 'Broker 1’s ZooKeeper session has expired. Broker 3 becomes the controller, raises the controller epoch to 2 and elects a new leader for orders-0.',
+          ko: '브로커 1의 주키퍼 세션이 만료되었습니다. 브로커 3이 컨트롤러가 되어 컨트롤러 에포크를 2로 올리고 orders-0의 새 리더를 선출합니다.',
+        },
+      },
+      {
+        atMs: 45_000,
+        pauses: true,
+        text: {
+          en: 'Broker 1 resumes, cut off from ZooKeeper, and still acts as the controller. Its requests carry controller epoch 1, so the other brokers reject them with STALE_CONTROLLER_EPOCH.',
+          ko: '브로커 1이 주키퍼와 연결이 끊긴 채 재개되어 여전히 컨트롤러처럼 동작합니다. 요청의 컨트롤러 에포크가 1이므로 다른 브로커들이 STALE_CONTROLLER_EPOCH로 거부합니다.',
+        },
+      },
+      {
+        atMs: 58_500,
+        text: {
+          en: 'The network link is restored. Broker 1 learns that its session expired, and resigns.',
+          ko: '네트워크 연결이 복구되었습니다. 브로커 1은 세션이 만료된 것을 알고 컨트롤러에서 물러납니다.',
+        },
+      },
+      {
+        atMs: 63_500,
+        text: {
+          en: 'Broker 1 is now a follower. It truncates the records that it appended as a stale leader; they were never acknowledged.',
+          ko: '브로커 1은 이제 팔로워입니다. 이전 리더로서 기록했던 레코드를 잘라냅니다. 이 레코드들은 ack를 받은 적이 없습니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     { type: 'controller', atMs: FROZEN_MS, brokerId: 1, epoch: 1 },
     { type: 'activeControllers', atMs: FROZEN_MS, count: 1, brokerId: 1 },

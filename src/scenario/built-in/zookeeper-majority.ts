@@ -1,5 +1,6 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, manualProducer, threeBrokers } from '../format/building-blocks.ts';
+import { story } from './story.ts';
 
 const LOST_MS = 30_000;
 const BROKER_KILLED_MS = 42_000;
@@ -20,7 +21,7 @@ function send(atMs: number, partition: number, value: string): TimedCommand {
 export const zookeeperMajority: Scenario = {
   format: 1,
   name: 'zookeeper-majority',
-  title: { en: 'ZooKeeper without a majority', ko: '과반수를 잃은 ZooKeeper' },
+  title: { en: 'Losing ZooKeeper quorum', ko: '주키퍼 쿼럼 상실' },
   seed: 4,
   cluster: threeBrokers({
     topics: [ordersTopic(2)],
@@ -39,20 +40,57 @@ export const zookeeperMajority: Scenario = {
     send(MAJORITY_MS + 23_000, 0, 'after-quorum'),
     { atMs: BROKER_BACK_MS, command: { type: 'start', machine: 'b1' } },
   ],
-  text: {
-    en: [
-      'Two of the three ZooKeeper servers are killed. The remaining one has no quorum and stops serving clients.',
-      'Records keep flowing, because brokers already know the leaders and do not contact ZooKeeper for each record. A record sent now is committed and read.',
-      'But metadata cannot change. When broker 1 is killed too, orders-0 has no live leader and none can be elected. Sessions cannot even expire.',
-      'The quorum is restored. Broker 1’s session expires, the controller elects broker 2, and no acknowledged record is lost.',
-    ].join('\n\n'),
-    ko: [
-      'ZooKeeper 서버 셋 가운데 둘이 죽습니다. 남은 하나는 과반수가 아니므로 아무에게도 응답하지 않습니다.',
-      '그래도 레코드는 계속 흐릅니다. 브로커는 누가 리더인지 알고 있고, 레코드마다 ZooKeeper에 묻지 않습니다. 지금 보낸 레코드도 커밋되고 읽힙니다.',
-      '하지만 아무것도 결정할 수 없습니다. 브로커 1까지 죽으면 orders-0에는 살아 있는 리더가 없고, 아무도 새 리더를 뽑지 못합니다. 세션이 만료되지도 못합니다.',
-      '과반수가 돌아옵니다. 브로커 1의 세션이 끝나고, 컨트롤러가 브로커 2를 리더로 뽑습니다. 승인된 레코드는 모두 그대로 있습니다.',
-    ].join('\n\n'),
-  },
+  ...story({
+    summary: {
+      en: 'Without a quorum, records still flow, but no leader can be elected.',
+      ko: '쿼럼이 없어도 레코드는 계속 처리되지만 리더는 선출할 수 없습니다.',
+    },
+    captions: [
+      {
+        atMs: 0,
+        text: {
+          en: 'Three ZooKeeper servers store the cluster’s metadata. They need a quorum: a majority of two.',
+          ko: '주키퍼 서버 3대가 클러스터의 메타데이터를 저장합니다. 동작하려면 과반수인 2대, 즉 쿼럼이 필요합니다.',
+        },
+      },
+      {
+        atMs: 30_500,
+        text: {
+          en: 'Two servers are killed. The third has no quorum and stops serving brokers.',
+          ko: '서버 2대가 강제 종료되었습니다. 남은 1대는 쿼럼이 없어 브로커의 요청을 처리하지 않습니다.',
+        },
+      },
+      {
+        atMs: 35_500,
+        text: {
+          en: 'A record is still committed and read, because brokers do not contact ZooKeeper for each record.',
+          ko: '브로커는 레코드마다 주키퍼에 접속하지 않으므로, 레코드는 여전히 커밋되고 읽힙니다.',
+        },
+      },
+      {
+        atMs: 43_000,
+        pauses: true,
+        text: {
+          en: 'Broker 1, the leader of orders-0, is killed too. Without a quorum its session cannot expire and no leader can be elected, so orders-0 stays unavailable.',
+          ko: 'orders-0의 리더인 브로커 1도 강제 종료되었습니다. 쿼럼이 없으면 세션이 만료되지도, 리더가 선출되지도 않으므로 orders-0은 계속 사용 불가 상태입니다.',
+        },
+      },
+      {
+        atMs: 67_000,
+        text: {
+          en: 'The two servers have restarted, and the quorum is restored. Broker 1’s session can now expire.',
+          ko: '서버 2대가 재시작해 쿼럼이 복구되었습니다. 이제 브로커 1의 세션이 만료될 수 있습니다.',
+        },
+      },
+      {
+        atMs: 76_000,
+        text: {
+          en: 'The controller elects broker 2 as the leader. No acknowledged record is lost.',
+          ko: '컨트롤러가 브로커 2를 리더로 선출합니다. ack를 받은 레코드는 유실되지 않았습니다.',
+        },
+      },
+    ],
+  }),
   claims: [
     { type: 'zooKeeperQuorum', atMs: LOST_MS, holds: true },
     { type: 'zooKeeperQuorum', atMs: LOST_MS + 4000, holds: false },

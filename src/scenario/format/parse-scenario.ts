@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { validateProgramConfigs } from '../../engine/world/validate-config.ts';
-import type { ClusterSpec, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
+import type { ClusterSpec, Scenario, TimedCommand, Caption } from '../../engine/world/scenario.ts';
 import { timingProfile } from '../../engine/world/timing-profile.ts';
 import { validateClaims } from './validate-claims.ts';
 import { findJsonSyntaxError } from './json-syntax-error.ts';
@@ -20,6 +20,7 @@ import {
   type Parser,
   parseWith,
   expected,
+  flag,
 } from './schema.ts';
 import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
 import {
@@ -112,6 +113,14 @@ function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: s
   return null;
 }
 
+const captionsParser: Parser<readonly Caption[]> = refine(
+  list(object({ atMs: instantMs, text: inBothLanguages(1000), pauses: optional(flag) }), 200),
+  (captions) => {
+    const early = captions.findIndex(({ atMs }, i) => atMs <= (captions[i - 1]?.atMs ?? -1));
+    return early < 0 ? null : { path: `[${early}].atMs`, reason: 'must be later than the caption before it' };
+  },
+);
+
 /** A new format gets the next number, and every older format stays readable. */
 const format: Parser<1> = v.literal(1, ({ input }) =>
   typeof input === 'number' && Number.isInteger(input) && input > 1
@@ -132,6 +141,7 @@ export const scenarioParser: Parser<Scenario> = refine(
     cluster: clusterParser,
     commands: list(timedCommand, MAX_COMMANDS),
     text: optional(inBothLanguages(LIMITS.textChars)),
+    captions: optional(captionsParser),
     claims: list(claimParser, 1000),
     untilMs: instantMs,
     openMs: optional(instantMs),

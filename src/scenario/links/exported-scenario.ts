@@ -13,15 +13,25 @@ export function commandsOfRun({ scenario, script, commands }: SharedRun): readon
 }
 
 /**
- * Converts a run to a scenario with the same trace. The claims are kept only if the commands and seed are unchanged.
+ * Converts a run to a scenario with the same trace. The claims and captions are kept only if the commands and seed are unchanged.
  */
 export function scenarioOfRun(run: SharedRun): Scenario {
+  const { title = '', note = '' } = run.intro ?? {};
+  return {
+    ...withCommandsOfRun(run),
+    ...(title === '' ? {} : { title: { en: title, ko: title } }),
+    ...(note === '' ? {} : { text: { en: note, ko: note } }),
+  };
+}
+
+function withCommandsOfRun(run: SharedRun): Scenario {
   const { scenario, seed, momentUs } = run;
   const commands = commandsOfRun(run).map(({ atUs, command }): TimedCommand => ({ atMs: atUs / 1000, command }));
   if (seed === scenario.seed && JSON.stringify(commands) === JSON.stringify(scenario.commands)) return scenario;
+  const { captions: _, ...rest } = scenario;
   const { name, title } = scenario;
   return {
-    ...scenario,
+    ...rest,
     name: name.endsWith('-run') ? name : `${name.slice(0, 56).replace(/-$/, '')}-run`,
     title: name.endsWith('-run') ? title : { en: `${title.en}, as it was played`, ko: `${title.ko}, 실행한 그대로` },
     seed,

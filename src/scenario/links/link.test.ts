@@ -140,7 +140,7 @@ describe('readable links', () => {
     ['first-look', 0, /expected a link/],
     ['#/2/first-look', 2, /newer version/],
     ['#/0/first-look', 2, /no link format 0/],
-    ['#/1/last-look', 4, /no scenario named "last-look"; there are first-look, /],
+    ['#/1/last-look', 4, /no scenario named "last-look"; there are default-cluster, first-look, /],
     ['#/1/__proto__', 4, /no scenario/],
     ['#/1/first-look?', 15, /expected seed=/],
     ['#/1/first-look?speed=2', 15, /got "speed=2"/],

@@ -64,6 +64,9 @@ const packedRun = refine(
     traceHash: nullable(hash),
     branch: optional(object({ name: text({ min: 1, max: LINK_LIMITS.branchNameChars }), forkUs: instantUs })),
     look: optional(uiStateParser),
+    intro: optional(
+      object({ title: text({ max: LINK_LIMITS.titleChars }), note: text({ max: LINK_LIMITS.noteChars }) }),
+    ),
   }),
   (run) => {
     const late = indexOutOfOrder(run.commands);
@@ -77,8 +80,12 @@ const packedRun = refine(
 
 /** Encodes the part after `#/1/~`: the JSON's CRC-32 followed by the deflated JSON, in base64url. */
 export function writePacked(run: SharedRun, scenario: Scenario | string): string {
-  const { seed, script, commands, momentUs, engineVersion, traceHash, branch, look } = run;
-  const extras = { ...(branch === null ? {} : { branch }), ...(Object.keys(look).length === 0 ? {} : { look }) };
+  const { seed, script, commands, momentUs, engineVersion, traceHash, branch, look, intro } = run;
+  const extras = {
+    ...(branch === null ? {} : { branch }),
+    ...(Object.keys(look).length === 0 ? {} : { look }),
+    ...(intro === undefined ? {} : { intro }),
+  };
   return packJson({ scenario, seed, script, commands, momentUs, engineVersion, traceHash, ...extras });
 }
 

@@ -13,6 +13,7 @@ import {
   type SharedBranch,
   type SharedCommand,
   type SharedRun,
+  type RunIntro,
 } from './shared-run.ts';
 
 const US_PER_SECOND = 1_000_000;
@@ -54,6 +55,11 @@ export function writeReadable(run: SharedRun): string | null {
   const branch = run.branch === null ? null : escapeText(run.branch.name);
   if (look === null || (run.branch !== null && branch === null)) return null;
   if (run.branch !== null) fields.push(`branch=${branch}@${writeTime(run.branch.forkUs)}`);
+  for (const name of INTRO_FIELDS) {
+    const text = escapeText(run.intro?.[name] ?? '');
+    if (text === null) return null;
+    if (text !== '') fields.push(`${name}=${text}`);
+  }
   fields.push(...look, `t=${writeTime(run.momentUs)}`);
   if (run.engineVersion !== null) fields.push(`v=${run.engineVersion}`);
   if (run.traceHash !== null) fields.push(`hash=${run.traceHash}`);
@@ -101,10 +107,24 @@ export function readReadable(source: string, start: number): SharedRun {
     traceHash: readOptional(single.get('hash'), readHash),
     branch,
     look: readUiState(single),
+    ...(INTRO_FIELDS.some((field) => single.has(field)) ? { intro: readIntro(single) } : {}),
   };
 }
 
-const FIELD_NAMES = ['seed', 'script', 'do', 'branch', ...UI_STATE_FIELDS, 't', 'v', 'hash'];
+function readIntro(fields: ReadonlyMap<string, Field>): RunIntro {
+  const read = (name: string, maxChars: number): string => {
+    const field = fields.get(name);
+    if (field === undefined) return '';
+    const text = unescapeText(field.value, field.position);
+    if (text.length > maxChars)
+      throw new LinkParseError(field.position, `a ${name} has at most ${maxChars} characters`);
+    return text;
+  };
+  return { title: read('title', LINK_LIMITS.titleChars), note: read('note', LINK_LIMITS.noteChars) };
+}
+
+const INTRO_FIELDS = ['title', 'note'] as const;
+const FIELD_NAMES = ['seed', 'script', 'do', 'branch', ...INTRO_FIELDS, ...UI_STATE_FIELDS, 't', 'v', 'hash'];
 
 function splitFields(source: string, start: number): Field[] {
   const fields: Field[] = [];

@@ -5,10 +5,9 @@ import { INITIAL_TIME_STATUS } from '../../runtime/api/time.ts';
 import { showPanel, showView } from '../../app/store/panels.ts';
 import { setUiState, createPlaygroundStore } from '../../app/store/playground-store.ts';
 import { killTheLeader } from '../built-in/kill-the-leader.ts';
-import { contentsOf } from './describe-link.ts';
-import { encodeLink } from './link.ts';
+import { encodeLink, decodeLink } from './link.ts';
 import { toSharedUiState, applySharedUiState } from '../../app/sharing/shared-ui-state.ts';
-import { omitScriptedCommands, requestCurrentRun } from '../../app/sharing/current-run.ts';
+import { omitScriptedCommands, requestCurrentRun, withIntro, fromBeginning } from '../../app/sharing/current-run.ts';
 import type { SharedRun } from './shared-run.ts';
 
 test("restores the sender's UI state and language", () => {
@@ -63,7 +62,7 @@ test('carries a question and asks it again once the run is open', async () => {
   expect(recipient.getState().why).toEqual({ question, isAnswered: true, answer: null });
 });
 
-test('omits unchanged scripted commands from the link but lists them in its preview', () => {
+test('omits unchanged scripted commands from the link', () => {
   const script = killTheLeader.commands.map(({ atMs, command }) => ({ atUs: atMs * 1000, command }));
   const run: SharedRun = {
     scenario: killTheLeader,
@@ -77,12 +76,6 @@ test('omits unchanged scripted commands from the link but lists them in its prev
     look: {},
   };
   expect(encodeLink(omitScriptedCommands(run))).toEqual({ ok: true, link: '#/1/kill-the-leader?seed=2&t=30s' });
-  expect(contentsOf(omitScriptedCommands(run))).toEqual({
-    isBuiltIn: true,
-    given: 1,
-    toCome: 2,
-    last: { atUs: 26_000_000, text: 'killProcess(b1)' },
-  });
   const changed = { ...run, commands: script.slice(1) };
   expect(omitScriptedCommands(changed)).toBe(changed);
 });
@@ -109,4 +102,43 @@ test('omits the branch when sharing a time before its fork', async () => {
   };
   expect(await branchAt(10_000_000)).toBeNull();
   expect(await branchAt(35_000_000)).toMatchObject({ forkUs: 30_000_000 });
+});
+
+const SHARED: SharedRun = {
+  scenario: killTheLeader,
+  seed: 2,
+  script: 'played',
+  commands: [{ atUs: 30_000_000, command: { type: 'start', machine: 'b1' } }],
+  momentUs: 40_000_000,
+  engineVersion: 40,
+  traceHash: '0123456789abcdef',
+  branch: { name: 'what if', forkUs: 30_000_000 },
+  look: { language: 'ko', why: { kind: 'event', id: 70 } },
+};
+
+test.each([
+  ['readable', 'Watch & learn: 100% #1\n리더'],
+  ['compressed', '리더를 지켜보세요. '.repeat(60).trim()],
+])('a %s link carries its title and note', (form, note) => {
+  const run = withIntro(SHARED, { title: ' Week 3 ', note });
+  const encoded = encodeLink(run);
+  if (!encoded.ok) throw new Error(encoded.reason);
+  expect(encoded.link.includes('/~')).toBe(form === 'compressed');
+  expect(decodeLink(encoded.link)).toEqual({ ok: true, run: { ...SHARED, intro: { title: 'Week 3', note } } });
+  expect(withIntro(run, { title: '', note: ' ' })).toEqual(SHARED);
+});
+
+test('rejects a link whose title is too long', () => {
+  expect(decodeLink(`#/1/first-look?title=${'a'.repeat(101)}`)).toEqual({
+    ok: false,
+    position: 21,
+    reason: 'a title has at most 100 characters',
+  });
+});
+
+test('a link from the beginning keeps the commands, and nothing that describes a later time', () => {
+  expect(encodeLink(fromBeginning(SHARED))).toEqual({
+    ok: true,
+    link: '#/1/kill-the-leader?seed=2&do=30s:start(b1)&lang=ko&t=22s&v=40',
+  });
 });

@@ -17,6 +17,7 @@ import { ShareDialog } from '../dialogs/ShareDialog.tsx';
 import { AddPartitionsDialog, DeleteTopicDialog } from '../dialogs/TopicDialogs.tsx';
 import { DeleteRecordsDialog, TopicSettingsDialog } from '../dialogs/TopicSettingsDialog.tsx';
 import { RecentRunsDialog } from '../dialogs/RecentRunsDialog.tsx';
+import { NewClusterDialog } from '../dialogs/NewClusterDialog.tsx';
 
 const GlossaryDialog = lazy(async () => ({ default: (await import('../glossary/GlossaryDialog.tsx')).GlossaryDialog }));
 /** The palette also searches the actions' English names. */
@@ -78,6 +79,7 @@ export function Dialogs() {
     case 'share':
       return <ShareDialog />;
     case 'newCluster':
+      return <NewClusterDialog />;
     case 'recentRuns':
       return <RecentRunsDialog />;
     case 'save':

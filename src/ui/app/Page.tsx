@@ -19,10 +19,11 @@ import { PhonePage } from './PhonePage.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { PaletteHandlesContext, type PaletteHandles } from '../context/palette-handles.ts';
 import { applyPreferences } from './preferences.ts';
-import { Failed, InvalidLink, Loading, MemoryBanner, LinkVerificationBanner } from './RunStates.tsx';
+import { Failed, InvalidLink, Loading, MemoryBanner } from './RunStates.tsx';
 import { TimeBar } from '../timeline/TimeBar.tsx';
 import { StatusBar } from './StatusBar.tsx';
 import { isDefaultCluster } from '../../app/store/selectors.ts';
+import { StoryBanner } from './StoryBanner.tsx';
 
 /** The media query for the phone layout. The style sheets use the same one. */
 const PHONE = '(max-width: 899px), (max-height: 559px)';
@@ -67,7 +68,7 @@ function WidePage() {
         {hasLesson ? <LessonPanel /> : null}
         <main className="main">
           <MemoryBanner />
-          <LinkVerificationBanner />
+          <StoryBanner />
           <Narrator />
           {hasStage ? (
             <div className="futures">

@@ -18,13 +18,14 @@ import { InvariantsPill, ShareButton, Brand, RunTitle } from './Header.tsx';
 import { LessonPanel } from '../lessons/lazy-chunks.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePaletteHandle } from '../context/palette-handles.ts';
-import { MemoryBanner, LinkVerificationBanner } from './RunStates.tsx';
+import { MemoryBanner } from './RunStates.tsx';
 import { WhyPanel } from '../panels/frame/parts.ts';
 import { ClusterHealthStatus } from '../narrator/ClusterHealthStatus.tsx';
 import { TimeBar } from '../timeline/TimeBar.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { useOpenDialog, dismissHandlers } from '../components/open-dialog.ts';
 import { IconButton } from '../components/IconButton.tsx';
+import { StoryBanner } from './StoryBanner.tsx';
 
 type PhonePart = PlaygroundState['uiState']['phonePart'];
 
@@ -49,7 +50,7 @@ export function PhonePage() {
       {level === 'detailed' ? <PartitionPicks /> : null}
       <main className="main">
         <MemoryBanner />
-        <LinkVerificationBanner />
+        <StoryBanner />
         <PastBar />
         {level === 'simple' && part !== 'stage' ? <PanelHeading panel={part} /> : null}
         {part === 'stage' ? (

@@ -1,10 +1,8 @@
-import { useEffect, useState, type ReactNode } from 'react';
-import type { LinkVerification, LinkError, SessionFailure } from '../../runtime/api/session.ts';
+import { useState, type ReactNode } from 'react';
+import type { LinkError, SessionFailure } from '../../runtime/api/session.ts';
 import { isAwaitingFirstView } from '../../app/store/selectors.ts';
-import { commandText } from '../../scenario/links/write-command.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon, Logo } from '../components/Icon.tsx';
-import type { Dictionary } from '../i18n/en.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { sameChoice } from '../context/timing-choice.ts';
 
@@ -123,50 +121,6 @@ export function InvalidLink({ refusal: rejection }: { readonly refusal: LinkErro
       </div>
     </div>
   );
-}
-
-/** Shows whether the run matches the link's trace hash. A match is dismissed when playback starts. */
-export function LinkVerificationBanner() {
-  const strings = useStrings();
-  const moment = usePlayground((state) => state.linkVerification);
-  const isPlaying = usePlayground((state) => state.phase === 'playing');
-  const [dismissed, setDismissed] = useState<LinkVerification | null>(null);
-  const isSeen =
-    isPlaying && moment !== null && moment.expectedHash === moment.actualHash && moment.skipped.length === 0;
-  useEffect(() => (isSeen ? setDismissed(moment) : undefined), [isSeen, moment]);
-  if (moment === null || moment === dismissed || isSeen) return null;
-  const isEqual = moment.expectedHash === moment.actualHash;
-  const texts = verificationTexts(moment, strings);
-  if (texts.length === 0) return null;
-  return (
-    <div className="banner" role="status">
-      <Icon name={isEqual && moment.skipped.length === 0 ? 'check' : 'warning'} size={15} />
-      <span>{texts.join(' ')}</span>
-      <button
-        type="button"
-        className="btn icon ghost small"
-        onClick={() => setDismissed(moment)}
-        aria-label={strings.states.dismiss}
-      >
-        <Icon name="cross" size={12} />
-      </button>
-    </div>
-  );
-}
-
-/** Returns the messages about an opened link. */
-function verificationTexts(
-  { expectedHash: said, actualHash: came, otherEngine, branch, skipped }: LinkVerification,
-  { states }: Dictionary,
-): string[] {
-  const texts = branch === null ? [] : [states.momentBranch(branch.name, clockText(branch.forkUs, 'tenths'))];
-  if (said !== null)
-    texts.push(said === came ? states.momentEqual(came) : states.momentDiffers({ said, came, otherEngine }));
-  else if (otherEngine) texts.push(states.momentUnknown);
-  const [first] = skipped;
-  if (first !== undefined)
-    texts.push(states.passedOver(skipped.length, commandText(first.command), clockText(first.atUs, 'tenths')));
-  return texts;
 }
 
 /** Explains why the run is not persisted, and after a reload, what was lost. */

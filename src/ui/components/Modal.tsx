@@ -13,10 +13,14 @@ interface ModalProps {
   readonly dismiss?: string;
   readonly disabled?: boolean;
   readonly onSubmit?: () => void;
+  /** A remark beside the buttons. */
+  readonly footnote?: string;
+  /** A second column beside the form. */
+  readonly aside?: ReactNode;
 }
 
 /** A native modal dialog, which traps focus and closes on Escape. */
-export function Modal({ title, children, submit, dismiss, disabled = false, onSubmit }: ModalProps) {
+export function Modal({ title, children, submit, dismiss, disabled = false, onSubmit, footnote, aside }: ModalProps) {
   const { playground } = usePage();
   const strings = useStrings();
   const dialog = useOpenDialog();
@@ -37,6 +41,7 @@ export function Modal({ title, children, submit, dismiss, disabled = false, onSu
         <div className="modal-body">{children}</div>
         {submit === undefined ? null : (
           <footer>
+            {footnote === undefined ? null : <small>{footnote}</small>}
             <button type="button" className="btn" onClick={close}>
               {dismiss ?? strings.dialog.cancel}
             </button>
@@ -46,6 +51,7 @@ export function Modal({ title, children, submit, dismiss, disabled = false, onSu
           </footer>
         )}
       </form>
+      {aside === undefined ? null : <div className="modal-aside">{aside}</div>}
     </dialog>
   );
 }

@@ -2,21 +2,17 @@ import { useState } from 'react';
 import type { Branch, BranchId } from '../../runtime/api/time.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { sameChoice } from '../context/timing-choice.ts';
 import { Icon } from '../components/Icon.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { branchName } from '../timeline/branch-text.ts';
 import { Modal } from '../components/Modal.tsx';
 import { MAX_NAME_CHARS, NameField } from './NameField.tsx';
 
-/**
- * Lists the run's branches as a tree with actions to switch, compare, rename and delete, and shows checkpoint
- * statistics.
- */
+/** Lists the run's branches as a tree with actions to switch, compare, rename and delete. */
 export function BranchesDialog() {
   const { playground } = usePage();
   const strings = useStrings();
-  const { branches, kept: retained } = usePlayground((state) => state.time);
+  const branches = usePlayground((state) => state.time.branches);
   const close = (): void => setUiState(playground.store, { dialog: null });
   const ordered = flattenTree(branches, null, 0);
   return (
@@ -27,29 +23,6 @@ export function BranchesDialog() {
           <BranchRow key={branch.id} branch={branch} depth={depth} close={close} />
         ))}
       </ul>
-      {retained.checkpointCount === 0 ? null : (
-        <p className="note">
-          {strings.time.kept({
-            moments: retained.checkpointCount,
-            megabytes: (retained.bytes / 1e6).toFixed(1),
-            gap: strings.ago.seconds((retained.longestGapUs / 1e6).toFixed(0)),
-          })}
-        </p>
-      )}
-      <div className="start-over">
-        <button
-          type="button"
-          className="btn"
-          onClick={() => {
-            close();
-            playground.openScenario(sameChoice(playground.store.getState()));
-          }}
-        >
-          <Icon name="previous" size={13} />
-          {strings.time.startOver}
-        </button>
-        <small>{strings.time.startOverHint}</small>
-      </div>
     </Modal>
   );
 }

@@ -126,9 +126,15 @@ function defaultGroup({ uiState, view }: PlaygroundState): string {
     : (view.consumers.findLast((row) => row.group !== null)?.group ?? 'readers');
 }
 
+/** Returns the topic of the consumer that was added last, or else the first topic. */
+function defaultTopic({ view }: PlaygroundState): string {
+  const topics = view.topics.filter((row) => !row.internal).map((row) => row.topic);
+  const latest = view.consumers.at(-1)?.topic;
+  return topics.find((topic) => topic === latest) ?? topics[0] ?? '';
+}
+
 export function AddConsumerDialog() {
   const strings = useStrings();
-  const topics = usePlayground((state) => state.view.topics);
   const consumers = usePlayground((state) => state.view.consumers);
   const { progress, give } = useCommand('byWorld');
   const [name, setName] = useState(() =>
@@ -137,7 +143,7 @@ export function AddConsumerDialog() {
       consumers.map((row) => row.host),
     ),
   );
-  const [topic, setTopic] = useState(topics.find((row) => !row.internal)?.topic ?? '');
+  const [topic, setTopic] = useState(usePlayground(defaultTopic));
   const [reset, setReset] = useState('earliest');
   const [isolation, setIsolation] = useState('read_uncommitted');
   const lookedAt = usePlayground(defaultGroup);

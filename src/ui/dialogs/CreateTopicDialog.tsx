@@ -4,6 +4,7 @@ import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
+import { Icon } from '../components/Icon.tsx';
 
 /** The raw form values, which Kafka validates. */
 interface TopicForm {
@@ -16,6 +17,12 @@ interface TopicForm {
 export function CreateTopicDialog() {
   const strings = useStrings();
   const brokerCount = usePlayground((state) => state.view.brokers.length);
+  const unregistered = usePlayground(({ view }) =>
+    view.brokers
+      .map(({ brokerId }) => brokerId)
+      .filter((brokerId) => !view.metadata.liveBrokers.includes(brokerId))
+      .join(', '),
+  );
   const { progress, give } = useCommand('byKafka');
   const [form, setForm] = useState<TopicForm>({
     topic: '',
@@ -64,6 +71,12 @@ export function CreateTopicDialog() {
           onChange={(event) => set({ minInsync: event.currentTarget.value })}
         />
       </Field>
+      {unregistered === '' ? null : (
+        <p className="settings-summary risky" role="status">
+          <Icon name="warning" size={15} />
+          {strings.dialog.unregistered(unregistered)}
+        </p>
+      )}
       <Progress progress={progress} />
     </Modal>
   );

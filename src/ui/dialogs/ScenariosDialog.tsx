@@ -1,5 +1,3 @@
-import { useState } from 'react';
-import { ENSEMBLE_SIZES, type EnsembleSize } from '../../runtime/api/session.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
@@ -12,10 +10,9 @@ export function ScenariosDialog() {
   const language = usePlayground((state) => state.preferences.language);
   const scenarios = usePlayground((state) => state.status?.scenarios ?? null);
   const current = usePlayground((state) => state.view.run.scenario);
-  const [servers, setServers] = useState<EnsembleSize | null>(null);
   const open = (name: string): void => {
     setUiState(playground.store, { dialog: null });
-    playground.openScenario({ name, ...(servers === null ? {} : { zookeeperServers: servers }) });
+    playground.openScenario({ name });
   };
   return (
     <Modal title={strings.dialog.scenarios}>
@@ -24,27 +21,6 @@ export function ScenariosDialog() {
         <Icon name="open" size={14} />
         {strings.sharing.openOwn}
       </button>
-      <div className="field">
-        <span id="ensemble-size">{strings.dialog.ensemble}</span>
-        <div className="seg" role="radiogroup" aria-labelledby="ensemble-size">
-          {[null, ...ENSEMBLE_SIZES].map((size) => (
-            <button
-              key={size ?? 0}
-              type="button"
-              role="radio"
-              aria-checked={size === servers}
-              onClick={() => setServers(size)}
-            >
-              {size ?? strings.dialog.ensembleAsIs}
-            </button>
-          ))}
-        </div>
-        <small>
-          {servers === null
-            ? strings.dialog.ensembleHint
-            : strings.dialog.ensembleMayLose(servers, Math.floor(servers / 2))}
-        </small>
-      </div>
       <ul className="scenario-list">
         {(scenarios ?? []).map((scenario) => (
           <li key={scenario.name}>

@@ -1,72 +1,83 @@
 import { useEffect, useMemo, useState } from 'react';
-import { contentsOf } from '../../scenario/links/describe-link.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
-import { requestCurrentRun } from '../../app/sharing/current-run.ts';
-import { validateLinkTime, type SharedUiState, type SharedRun } from '../../scenario/links/shared-run.ts';
+import { requestCurrentRun, withIntro, fromBeginning } from '../../app/sharing/current-run.ts';
+import { validateLinkTime, type SharedRun, type RunIntro } from '../../scenario/links/shared-run.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import type { Dictionary } from '../i18n/en.ts';
 import { copyText } from '../interactions/copy-text.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Modal } from '../components/Modal.tsx';
 import { ExportError } from './ExportError.tsx';
+import { ChoiceField, IntroFields } from './FormFields.tsx';
 
 type Form = 'link' | 'embed';
 
-/** Shows the link to the displayed time and its content, and copies it as a URL or as embed HTML. */
+const NO_INTRO: RunIntro = { title: '', note: '' };
+
+/** Creates a link to the run, from the displayed time or from the beginning, and copies it as a URL or as embed HTML. */
 export function ShareDialog() {
   const { playground } = usePage();
   const strings = useStrings().sharing;
+  const defaultTitle = usePlayground(({ view, preferences }) => view.run.title[preferences.language]);
   const { run, error } = useSharedRun();
+  const [start, setStart] = useState<'beginning' | 'moment'>('moment');
   const [form, setForm] = useState<Form>('link');
-  const [copyState, setCopyState] = useState<'nothing' | 'copied' | 'notCopied'>('nothing');
-  const encoded = useMemo(() => (run === null ? null : encodeLink(run)), [run]);
+  const [typedIntro, setTypedIntro] = useState<RunIntro | null>(null);
+  const [lastCopy, setLastCopy] = useState<{ readonly text: string; readonly succeeded: boolean } | null>(null);
+  const intro = typedIntro ?? run?.intro ?? NO_INTRO;
+  const shared = useMemo(
+    () => (run === null ? null : withIntro(start === 'moment' ? run : fromBeginning(run), intro)),
+    [run, start, intro],
+  );
+  const encoded = useMemo(() => (shared === null ? null : encodeLink(shared)), [shared]);
   const text =
     encoded === null || !encoded.ok ? '' : form === 'link' ? pageAddress() + encoded.link : embedding(encoded.link);
-  const isTooLate = run !== null && validateLinkTime(run.momentUs) !== null;
+  const isTooLate = shared !== null && validateLinkTime(shared.momentUs) !== null;
   const problem = isTooLate ? strings.tooLate : encoded?.ok === false ? encoded.reason : error;
-  const copy = async (): Promise<void> => setCopyState((await copyText(text)) ? 'copied' : 'notCopied');
+  const isCopied = lastCopy?.text === text ? lastCopy.succeeded : null;
+  const copy = async (): Promise<void> => setLastCopy({ text, succeeded: await copyText(text) });
   return (
     <Modal
       title={strings.title}
-      submit={copyState === 'copied' ? strings.copied : form === 'link' ? strings.copyLink : strings.copyEmbed}
+      submit={isCopied === true ? strings.copied : form === 'link' ? strings.copyLink : strings.copyEmbed}
       disabled={text === ''}
       onSubmit={() => void copy()}
     >
+      <ChoiceField
+        label={strings.start}
+        value={start}
+        options={['beginning', 'moment'] as const}
+        textOf={(one) => strings.starts[one]}
+        onChange={setStart}
+      />
+      <p className="note">
+        {start === 'beginning' ? strings.beginningHint : strings.momentHint(clockText(run?.momentUs ?? 0, 'seconds'))}
+      </p>
+      <IntroFields intro={intro} defaultTitle={defaultTitle} onChange={setTypedIntro} />
       {problem !== null ? (
         <ExportError problem={problem} />
       ) : (
         <>
-          <div className="seg" role="radiogroup" aria-label={strings.what}>
-            {(['link', 'embed'] as const).map((name) => (
-              <button
-                key={name}
-                type="button"
-                role="radio"
-                aria-checked={name === form}
-                onClick={() => {
-                  setForm(name);
-                  setCopyState('nothing');
-                }}
-              >
-                {strings[name]}
-              </button>
-            ))}
-          </div>
+          <ChoiceField
+            label={strings.what}
+            value={form}
+            options={['link', 'embed'] as const}
+            textOf={(one) => strings[one]}
+            onChange={setForm}
+          />
           <textarea
             className="shared-text mono"
             aria-label={strings[form]}
-            rows={5}
+            rows={3}
             readOnly
             value={text === '' ? strings.preparing : text}
             onFocus={(event) => event.currentTarget.select()}
           />
         </>
       )}
-      {copyState === 'notCopied' ? <p role="status">{strings.notCopied}</p> : null}
-      {run === null ? null : <LinkSummary run={run} length={encoded?.ok === true ? encoded.link : null} />}
+      {isCopied === false ? <p role="status">{strings.notCopied}</p> : null}
       <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'save' })}>
         <Icon name="save" size={14} />
         {strings.saveInstead}
@@ -92,78 +103,4 @@ function useSharedRun(): { readonly run: SharedRun | null; readonly error: unkno
 
 function embedding(link: string): string {
   return `<iframe src="${pageAddress()}?embed=minimal${link.replaceAll('&', '&amp;')}" width="600" height="400" title="Highwater" style="border:0"></iframe>`;
-}
-
-/** Lists what the link contains. */
-function LinkSummary({ run, length }: { readonly run: SharedRun; readonly length: string | null }) {
-  const strings = useStrings();
-  const { sharing } = strings;
-  const language = usePlayground((state) => state.preferences.language);
-  const contents = contentsOf(run);
-  const rows: readonly (readonly [string, string | null])[] = [
-    [sharing.scenario, sharing.scenarioSeed(run.scenario.title[language], run.seed)],
-    [sharing.commands, commandsText(run, strings)],
-    [sharing.moment, clockText(run.momentUs, 'millis')],
-    [
-      sharing.branch,
-      run.branch === null ? null : sharing.branchFrom(run.branch.name, clockText(run.branch.forkUs, 'millis')),
-    ],
-    [sharing.looksAt, uiStateText(run.look, strings)],
-    [sharing.language, sharing.languageName],
-    [
-      sharing.engine,
-      run.engineVersion === null || run.traceHash === null
-        ? null
-        : sharing.engineHash(run.engineVersion, run.traceHash),
-    ],
-    [
-      sharing.size,
-      length === null
-        ? null
-        : length.includes('/~')
-          ? sharing.compressed(length.length)
-          : sharing.readable(length.length),
-    ],
-  ];
-  return (
-    <section className="carried">
-      <h3>{sharing.carries}</h3>
-      <dl className="pairs">
-        {rows.map(([name, value]) =>
-          value === null ? null : (
-            <div key={name}>
-              <dt>{name}</dt>
-              <dd>{value}</dd>
-            </div>
-          ),
-        )}
-      </dl>
-      {contents.isBuiltIn ? null : <small>{sharing.ownScenario}</small>}
-    </section>
-  );
-}
-
-function commandsText(run: SharedRun, { sharing }: Dictionary): string {
-  const { given, toCome, last } = contentsOf(run);
-  const done =
-    last === null ? sharing.commandsNone : sharing.commandsLast(given, last.text, clockText(last.atUs, 'tenths'));
-  return toCome === 0 ? done : done + sharing.commandsToCome(toCome);
-}
-
-function uiStateText(look: SharedUiState, { sharing, panel, files, narrator }: Dictionary): string {
-  const { selected } = look;
-  const parts = [
-    look.partition ?? null,
-    selected === undefined
-      ? null
-      : selected.kind === 'machine'
-        ? selected.host
-        : selected.kind === 'link'
-          ? `${selected.a} – ${selected.b}`
-          : `#${selected.id}`,
-    look.file === undefined ? null : `${files.open} ${look.file.host}`,
-    look.panel === undefined ? null : panel.tabs[look.panel],
-    look.why === undefined ? null : narrator.why,
-  ].filter((part) => part !== null);
-  return parts.length === 0 ? sharing.looksAtStage : parts.join(', ');
 }

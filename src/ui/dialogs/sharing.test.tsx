@@ -63,20 +63,20 @@ async function show(work: () => void): Promise<string> {
   return document.body.textContent ?? '';
 }
 
-test("previews a link's content as plain text before it is copied", async () => {
+test('Share puts the branch and the focused partition into the link', async () => {
   const { playground } = await pageWith({
     branch: { name: EVIL, forkUs: 2_000_000 },
     commands: [{ atUs: 5, command: { type: 'killProcess', machine: EVIL } }],
     script: 'replaced',
   });
   const text = await show(() => setUiState(playground.store, { dialog: 'share', chosenPartition: EVIL }));
-  expect(text).toContain(`${EVIL}, from 00:02.000`);
-  const [area] = document.querySelectorAll('textarea');
+  expect(text).not.toContain('trace hash');
+  const area = document.querySelector<HTMLTextAreaElement>('.shared-text');
   const link = decodeLink(area?.value.slice(area.value.indexOf('#')) ?? '');
   expect(link).toMatchObject({ ok: true, run: { branch: { name: EVIL }, look: { language: 'en', partition: EVIL } } });
 });
 
-test('shows link errors and hash mismatches as plain text', async () => {
+test('shows a link’s errors, title, note and skipped commands as plain text', async () => {
   const { listener } = await pageWith({});
   const command = { type: 'killProcess', machine: EVIL } as const;
   const skipped = [{ atUs: 1, command }];
@@ -91,6 +91,7 @@ test('shows link errors and hash mismatches as plain text', async () => {
     storageReason: null,
     scenarios: [],
   } as const;
+  await show(() => listener.story({ intro: { title: EVIL, note: `Note ${EVIL}` }, captions: [] }));
   const entry = await show(() =>
     listener.opened(status, {
       expectedHash: null,
@@ -100,9 +101,10 @@ test('shows link errors and hash mismatches as plain text', async () => {
       skipped,
     }),
   );
+  expect(entry).toContain(`Note ${EVIL}`);
   expect(entry).toContain(`Branch “${EVIL}”`);
   expect(entry).toMatch(
-    /Another version of the engine made this link.*A command of the link made no sense here and was passed over: killProcess\(%3Cimg/,
+    /created with a different engine version.*One command in the link could not be applied and was skipped: killProcess\(%3Cimg/,
   );
 });
 
@@ -119,7 +121,7 @@ test('explains that a link from another engine version cannot be played', async 
 test('Share produces a 600 by 400 iframe for the same link', async () => {
   const { playground } = await pageWith({});
   await show(() => setUiState(playground.store, { dialog: 'share' }));
-  const written = (): string => document.querySelector('textarea')?.value ?? '';
+  const written = (): string => document.querySelector<HTMLTextAreaElement>('.shared-text')?.value ?? '';
   const link = written().slice(written().indexOf('#'));
   await show(() =>
     [...document.querySelectorAll<HTMLElement>('dialog [role=radio]')]

@@ -12,6 +12,8 @@ export const dialogsEn = {
   heldUp: (api: string, peer: string) =>
     `${api} is blocked: the network link to ${peer} is cut. The admin client will time out and try another broker.`,
   createTopic: 'Create a topic',
+  unregistered: (brokerIds: string) =>
+    `${brokerIds.includes(',') ? `Brokers ${brokerIds} are` : `Broker ${brokerIds} is`} not registered yet. A topic that you create now gets no replicas there, and Kafka does not move any later.`,
   topicName: 'Name',
   partitions: 'Partitions',
   replicationFactor: 'Replication factor',
@@ -45,13 +47,6 @@ export const dialogsEn = {
   scenarios: 'Scenarios',
   scenariosHint: 'Each scenario starts a new run. The current one stays in Recent runs.',
   current: 'current',
-  ensemble: 'ZooKeeper servers in the new run',
-  ensembleAsIs: 'scenario default',
-  ensembleHint: 'A quorum is a majority: 1 of 1, 2 of 3, 3 of 5.',
-  ensembleMayLose: (servers: number, spare: number) =>
-    spare === 0
-      ? 'One server: if it fails, no leader can be elected and no topic created.'
-      : `${servers} servers: the quorum survives losing ${spare}.`,
   settingsOf: (topic: string) => `Settings of topic ${topic}`,
   settingsNote: 'Empty fields use the broker’s or Kafka’s default, shown in grey. Changes apply immediately.',
   settingHints: {

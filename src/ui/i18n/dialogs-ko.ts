@@ -14,6 +14,8 @@ export const dialogsKo: Dictionary['dialog'] = {
   heldUp: (api, peer) =>
     `${api} 메시지가 ${peer} 쪽 네트워크 연결이 끊겨 막혀 있습니다. 관리 클라이언트는 타임아웃 뒤 다른 브로커에 요청합니다.`,
   createTopic: '토픽 만들기',
+  unregistered: (brokerIds) =>
+    `아직 등록되지 않은 브로커가 있습니다(브로커 ${brokerIds}). 지금 토픽을 만들면 이 브로커에는 복제본이 배치되지 않고, 나중에 자동으로 옮겨지지도 않습니다.`,
   topicName: '이름',
   partitions: '파티션 수',
   replicationFactor: '복제 계수',
@@ -46,14 +48,7 @@ export const dialogsKo: Dictionary['dialog'] = {
   offsetReset: 'auto.offset.reset',
   scenarios: '시나리오',
   scenariosHint: '시나리오를 고르면 새 실행이 시작됩니다. 현재 실행은 최근 실행에 남습니다.',
-  current: '지금 보는 것',
-  ensemble: '새 실행의 ZooKeeper 서버 수',
-  ensembleAsIs: '시나리오대로',
-  ensembleHint: '과반이 살아 있어야 합니다: 1대 중 1, 3대 중 2, 5대 중 3.',
-  ensembleMayLose: (servers, spare) =>
-    spare === 0
-      ? '한 대뿐이라 그것을 잃으면 선출도 생성도 못 합니다.'
-      : `${servers}대 중 ${spare}대까지 잃어도 그대로 돌아갑니다.`,
+  current: '현재',
   settingsOf: (topic) => `토픽 ${topic} 설정`,
   settingsNote: '빈 칸은 브로커 설정이나 회색으로 보이는 카프카 기본값을 따릅니다. 바꾸면 브로커가 바로 적용합니다.',
   settingHints: {

@@ -15,6 +15,7 @@ import { sharingEn } from './sharing-en.ts';
 import { whyEn } from './why-en.ts';
 import { timeEn } from './time-en.ts';
 import { runsEn } from './runs-en.ts';
+import { newClusterEn } from './new-cluster-en.ts';
 
 /** The English strings, except those loaded with lazy panels. They define the shape of every dictionary. */
 export const en = {
@@ -96,6 +97,7 @@ export const en = {
   dialog: dialogsEn,
   sharing: sharingEn,
   runs: runsEn,
+  newCluster: newClusterEn,
   states: runStatesEn,
   ago: { seconds: (seconds: string) => `${seconds} s`, minutes: (minutes: string) => `${minutes} min` },
 };

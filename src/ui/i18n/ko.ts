@@ -16,6 +16,7 @@ import { whyKo } from './why-ko.ts';
 import { timeKo } from './time-ko.ts';
 import type { Dictionary } from './en.ts';
 import { runsKo } from './runs-ko.ts';
+import { newClusterKo } from './new-cluster-ko.ts';
 
 export const ko: Dictionary = {
   appName: 'highwater',
@@ -96,6 +97,7 @@ export const ko: Dictionary = {
   dialog: dialogsKo,
   sharing: sharingKo,
   runs: runsKo,
+  newCluster: newClusterKo,
   states: runStatesKo,
   ago: { seconds: (seconds) => `${seconds}초`, minutes: (minutes) => `${minutes}분` },
 };

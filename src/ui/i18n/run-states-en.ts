@@ -12,10 +12,13 @@ export const runStatesEn = {
     failed: 'storage failed',
   },
   memoryLost: (since: string) =>
-    `Storage had failed at ${since}, and what came after that was in memory only: the run goes on from what had been stored before.`,
-  momentEqual: (hash: string) => `Paused at the shared moment (trace hash ${hash}). Press Play to continue.`,
-  momentDiffers: (moment: { said: string; came: string; otherEngine: boolean }) =>
-    `This run differs from the one that was shared: the link has trace hash ${moment.said}, but the replay produced ${moment.came}.${moment.otherEngine ? ' The link was created with a different engine version.' : ''} You can still continue from here.`,
+    `Storage failed at ${since}, so later events were not saved. The run continues from the last saved state.`,
+  story: 'About this run',
+  pausedAt: (time: string) => `Paused at ${time}. Press Play to continue.`,
+  keyEvent: 'Paused at the key event.',
+  continue: 'Continue',
+  momentDiffers: (moment: { expectedHash: string; actualHash: string; otherEngine: boolean }) =>
+    `This run differs from the one that was shared: the link has trace hash ${moment.expectedHash}, but the replay produced ${moment.actualHash}.${moment.otherEngine ? ' The link was created with a different engine version.' : ''} You can still continue from here.`,
   momentUnknown:
     'This link was created with a different engine version and has no trace hash, so this run may differ from the original.',
   momentBranch: (name: string, fork: string) => `Branch “${name}”, created at ${fork}.`,

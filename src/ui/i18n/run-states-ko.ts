@@ -3,7 +3,7 @@ import type { Dictionary } from './en.ts';
 /** Korean strings for the loading and failure states. */
 export const runStatesKo: Dictionary['states'] = {
   loading: '클러스터를 시작하는 중…',
-  loadingHint: '머신마다 Worker 하나에서 시작합니다.',
+  loadingHint: '모든 것이 브라우저 안에서 실행됩니다.',
   wasHidden: '탭이 가려진 동안 클러스터가 멈춰 있었습니다. 그 시점부터 이어집니다.',
   offline: '지금은 네트워크가 없습니다. 클러스터 전체가 이 탭에서 실행되므로 그대로 계속됩니다.',
   memory: '이 실행은 메모리에만 있습니다',
@@ -14,32 +14,33 @@ export const runStatesKo: Dictionary['states'] = {
     failed: '저장에 실패했습니다',
   },
   memoryLost: (since) =>
-    `${since}에 저장이 실패해 그 뒤의 일은 메모리에만 있었습니다. 그 전에 저장된 데서부터 이어 갑니다.`,
-  momentEqual: (hash) =>
-    `링크가 가리키는 순간입니다. 이 엔진도 똑같은 상태에 이르렀습니다(트레이스 해시 ${hash}). 재생을 누르면 이어집니다.`,
+    `${since}에 저장이 실패해 이후의 이벤트는 저장되지 않았습니다. 마지막으로 저장된 상태에서 계속합니다.`,
+  story: '이 실행에 대한 설명',
+  pausedAt: (time) => `${time}에서 일시 정지했습니다. 재생을 누르면 계속됩니다.`,
+  keyEvent: '핵심 장면에서 일시 정지했습니다.',
+  continue: '계속',
   momentDiffers: (moment) =>
-    `링크가 가리키는 순간이지만 상태가 다릅니다. 링크의 트레이스 해시는 ${moment.said}, 이 엔진의 결과는 ${moment.came}입니다.${moment.otherEngine ? ' 이 링크는 다른 버전의 엔진에서 만들어졌습니다.' : ''} 여기서부터 별개의 실행으로 이어 볼 수 있습니다.`,
-  momentUnknown:
-    '다른 버전의 엔진에서 만든 링크인데 어떤 상태였는지는 적혀 있지 않습니다. 원래와 다른 실행일 수 있습니다.',
+    `공유된 실행과 결과가 다릅니다. 링크의 트레이스 해시는 ${moment.expectedHash}, 이 엔진의 결과는 ${moment.actualHash}입니다.${moment.otherEngine ? ' 이 링크는 다른 버전의 엔진에서 만들어졌습니다.' : ''} 여기서부터 계속 실행할 수는 있습니다.`,
+  momentUnknown: '다른 버전의 엔진에서 만든 링크이고 트레이스 해시가 없어, 원래 실행과 다를 수 있습니다.',
   momentBranch: (name, fork) => `분기 “${name}”입니다. ${fork}에 원래 실행에서 갈라졌습니다.`,
   passedOver: (count, first, at) =>
     count === 1
-      ? `링크의 명령 하나가 여기서는 말이 되지 않아 건너뛰었습니다: ${at}의 ${first}.`
-      : `링크의 명령 ${count}개가 여기서는 말이 되지 않아 건너뛰었습니다. 첫 번째는 ${at}의 ${first}입니다.`,
+      ? `링크의 명령 하나를 적용할 수 없어 건너뛰었습니다: ${at}의 ${first}.`
+      : `링크의 명령 ${count}개를 적용할 수 없어 건너뛰었습니다. 첫 번째는 ${at}의 ${first}입니다.`,
   failedTitle: '실행이 멈췄습니다',
   failedKinds: {
-    assertion: '엔진이 자신의 잘못을 발견했습니다.',
+    assertion: '엔진 내부 오류가 발생했습니다.',
     storage: '디스크를 담는 저장소에 문제가 생겼습니다. 카프카와는 관계없습니다.',
-    divergence: '머신과 그 재현이 서로 다릅니다.',
+    divergence: '머신의 상태가 재생 결과와 다릅니다.',
     otherEngine: '다른 버전의 엔진에서 만든 링크이고, 이 엔진은 그 실행을 재생할 수 없습니다.',
     worker: 'Highwater의 일부를 불러오지 못했거나, 이 브라우저가 실행을 막았습니다.',
   },
-  failedWhere: '어디서',
-  failedWhen: '언제',
+  failedWhere: '위치',
+  failedWhen: '시각',
   linkRefused: '이 링크는 열 수 없습니다',
   linkRefusedAt: (place) =>
-    `${place}번째 글자부터 읽을 수 없습니다. 뒤에 있는 실행은 그대로입니다. 기술적인 세부 내용(영문):`,
-  runBehind: '뒤에 있는 실행으로',
+    `${place}번째 글자부터 읽을 수 없습니다. 현재 실행에는 영향이 없습니다. 기술적인 세부 내용(영문):`,
+  runBehind: '현재 실행으로 돌아가기',
   replay: '이 실행 다시 보기',
   newRun: '새로 시작',
   inMemory: '메모리에서 이어 가기',

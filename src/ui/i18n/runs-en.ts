@@ -1,16 +1,27 @@
 export const runsEn = {
   newCluster: 'New cluster',
   title: 'Recent runs',
-  hint: 'These runs are stored in this browser. A run that you changed or named stays until you delete it.',
+  hint: 'Saved in this browser. A run reopens paused, where you left it. Runs that you created, changed or named stay until you delete them.',
   loading: 'Loading…',
   unavailable: 'The stored runs are not available. Another tab may be using them, or the browser may block storage.',
-  details: (time: string, commands: number, branches: number) =>
+  details: ({
+    brokers,
+    time,
+    commands,
+    branches,
+  }: {
+    brokers: number;
+    time: string;
+    commands: number;
+    branches: number;
+  }) =>
     [
+      brokers === 1 ? '1 broker' : `${brokers} brokers`,
       `at ${time}`,
       ...(commands === 0 ? [] : [commands === 1 ? '1 action' : `${commands} actions`]),
       ...(branches === 1 ? [] : [`${branches} branches`]),
     ].join(' · '),
-  isOpen: 'open now',
+  isOpen: 'Open now',
   open: 'Open',
   name: 'Name of the run',
   rename: 'Rename',

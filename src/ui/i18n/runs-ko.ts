@@ -3,11 +3,12 @@ import type { runsEn } from './runs-en.ts';
 export const runsKo: typeof runsEn = {
   newCluster: '새 클러스터',
   title: '최근 실행',
-  hint: '이 브라우저에 저장된 실행입니다. 직접 변경하거나 이름을 붙인 실행은 삭제할 때까지 남습니다.',
+  hint: '이 브라우저에 저장됩니다. 다시 열면 마지막 시점에서 일시 정지된 상태로 열립니다. 직접 만들거나 변경하거나 이름을 붙인 실행은 삭제할 때까지 남습니다.',
   loading: '불러오는 중…',
   unavailable: '저장된 실행을 사용할 수 없습니다. 다른 탭에서 사용 중이거나 브라우저가 저장소를 차단했을 수 있습니다.',
-  details: (time, commands, branches) =>
+  details: ({ brokers, time, commands, branches }) =>
     [
+      `브로커 ${brokers}대`,
       `${time} 시점`,
       ...(commands === 0 ? [] : [`조작 ${commands}회`]),
       ...(branches === 1 ? [] : [`분기 ${branches}개`]),

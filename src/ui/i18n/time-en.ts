@@ -33,8 +33,6 @@ export const timeEn = {
   redo: 'Redo',
   startOver: 'Restart run',
   startOverHint: 'Restarts this scenario from the beginning. If you changed the current run, it stays in Recent runs.',
-  kept: ({ moments, megabytes, gap }: { readonly moments: number; readonly megabytes: string; readonly gap: string }) =>
-    `${moments} checkpoints are stored (about ${megabytes} MB). The time between them, at most ${gap}, is replayed when you view it.`,
   differs: 'Differs in the other branch',
   hereIs: (name: string) => `Here: ${name}`,
   thereIs: (name: string) => `There: ${name}`,

@@ -34,8 +34,6 @@ export const timeKo: typeof timeEn = {
   redo: '다시 하기',
   startOver: '처음부터 다시',
   startOverHint: '이 시나리오를 처음부터 다시 시작합니다. 직접 바꾼 실행은 최근 실행에 남습니다.',
-  kept: ({ moments, megabytes, gap }) =>
-    `과거 가운데 ${moments}개 시점을 통째로 보관합니다(약 ${megabytes} MB). 그 사이(최대 ${gap})는 볼 때 다시 계산합니다.`,
   differs: '다른 분기에서는 다릅니다',
   hereIs: (name) => `이쪽: ${name}`,
   thereIs: (name) => `저쪽: ${name}`,

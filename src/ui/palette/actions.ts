@@ -1,5 +1,5 @@
 import type { Playground } from '../../app/playground.ts';
-import { ENSEMBLE_SIZES, SPEEDS } from '../../runtime/api/session.ts';
+import { SPEEDS } from '../../runtime/api/session.ts';
 import { openPanels, showPanel, showView } from '../../app/store/panels.ts';
 import { setUiState, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
@@ -258,24 +258,15 @@ function scenarioActions(playground: Playground, strings: PanelDictionary): read
   };
   return [
     ...(playground.session.can.changeTiming ? [restart] : []),
-    ...(status?.scenarios ?? []).flatMap(({ name, title }) => [
-      {
-        id: name,
-        icon: 'play',
-        text: title[preferences.language],
-        press: () => playground.openScenario({ name }),
-      } as const,
-      ...ENSEMBLE_SIZES.map(
-        (size) =>
-          ({
-            id: `${name} ${size}`,
-            icon: 'play',
-            text: title[preferences.language],
-            hint: `${strings.dialog.ensemble}: ${size}`,
-            press: () => playground.openScenario({ name, zookeeperServers: size }),
-          }) as const,
-      ),
-    ]),
+    ...(status?.scenarios ?? []).map(
+      ({ name, title }) =>
+        ({
+          id: name,
+          icon: 'play',
+          text: title[preferences.language],
+          press: () => playground.openScenario({ name }),
+        }) as const,
+    ),
   ];
 }
 

@@ -1,0 +1,108 @@
+import { validateTopicName } from '../../engine/broker/metadata/topic-name.ts';
+import type { RunIntro } from '../links/shared-run.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { threeBrokers, consumerOf } from '../format/building-blocks.ts';
+
+/** The settings of the New cluster form. */
+export interface ClusterSettings {
+  readonly zookeeperServers: number;
+  readonly brokers: number;
+  readonly topic: string;
+  readonly partitions: number;
+  readonly replicationFactor: number;
+  readonly minIsr: number;
+  readonly acks: '0' | '1' | 'all';
+  readonly consumers: number;
+}
+
+export const DEFAULT_SETTINGS: ClusterSettings = {
+  zookeeperServers: 3,
+  brokers: 3,
+  topic: 'orders',
+  partitions: 3,
+  replicationFactor: 3,
+  minIsr: 2,
+  acks: 'all',
+  consumers: 1,
+};
+
+/** The inclusive range of each count. */
+export const COUNT_RANGES = {
+  brokers: { min: 1, max: 7 },
+  partitions: { min: 1, max: 24 },
+  replicationFactor: { min: 1, max: 7 },
+  minIsr: { min: 1, max: 7 },
+  consumers: { min: 0, max: 8 },
+} as const;
+export type CountName = keyof typeof COUNT_RANGES;
+
+export type SettingsError =
+  | { readonly kind: 'range'; readonly field: CountName }
+  | { readonly kind: 'topicName' | 'internalTopic'; readonly field: 'topic' }
+  | { readonly kind: 'tooFewBrokers'; readonly field: 'replicationFactor' }
+  | { readonly kind: 'tooFewReplicas'; readonly field: 'minIsr' };
+
+/** Returns the first reason why these settings cannot make a working cluster, or null. */
+export function validateSettings(settings: ClusterSettings): SettingsError | null {
+  for (const field of Object.keys(COUNT_RANGES) as CountName[]) {
+    const count = settings[field];
+    const { min, max } = COUNT_RANGES[field];
+    if (!Number.isInteger(count) || count < min || count > max) return { kind: 'range', field };
+  }
+  if (validateTopicName(settings.topic) !== null) return { kind: 'topicName', field: 'topic' };
+  if (settings.topic.startsWith('__')) return { kind: 'internalTopic', field: 'topic' };
+  if (settings.replicationFactor > settings.brokers) return { kind: 'tooFewBrokers', field: 'replicationFactor' };
+  return settings.minIsr > settings.replicationFactor ? { kind: 'tooFewReplicas', field: 'minIsr' } : null;
+}
+
+/** Returns a scenario with one topic, one producer of readable values and one consumer group. */
+export function newClusterScenario(settings: ClusterSettings, { title, note }: RunIntro): Scenario {
+  const { zookeeperServers, brokers, topic, partitions, replicationFactor, minIsr, acks, consumers } = settings;
+  const numbersUpTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
+  return {
+    format: 1,
+    name: 'my-cluster',
+    title: { en: title, ko: title },
+    seed: 1,
+    cluster: threeBrokers({
+      zookeeperServers,
+      brokers: numbersUpTo(brokers).map((brokerId) => ({ brokerId })),
+      // The internal topics have three replicas by default, so a smaller cluster could not create them.
+      brokerConfigs:
+        brokers >= 3
+          ? {}
+          : {
+              'offsets.topic.replication.factor': String(brokers),
+              'transaction.state.log.replication.factor': String(brokers),
+              'transaction.state.log.min.isr': '1',
+            },
+      topics: [
+        { topic, partitionCount: partitions, replicationFactor, configs: { 'min.insync.replicas': String(minIsr) } },
+      ],
+      producers: [
+        {
+          name: 'producer-1',
+          config: {
+            configs: acks === 'all' ? { acks } : { acks, 'enable.idempotence': 'false' },
+            topic,
+            recordsPerSecond: Math.min(partitions, 4),
+            // Keys spread the records over all partitions. Without keys they would stay on one for a long time.
+            keyCount: partitions === 1 ? 0 : partitions * 8,
+            valueBytes: 0,
+            valueLabel: 'order',
+          },
+        },
+      ],
+      consumers: numbersUpTo(consumers).map((n) => ({
+        name: `consumer-${n}`,
+        config: { ...consumerOf(topic), group: 'readers' },
+      })),
+    }),
+    commands: [],
+    ...(note === '' ? {} : { text: { en: note, ko: note } }),
+    claims: [],
+    // The consumer group has its assignments by this time.
+    openMs: 32_000,
+    untilMs: 60_000,
+  };
+}

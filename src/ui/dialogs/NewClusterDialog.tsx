@@ -1,0 +1,161 @@
+import { useState } from 'react';
+import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
+import type { Dictionary } from '../i18n/en.ts';
+import { Field, Modal } from '../components/Modal.tsx';
+import { usePage, useStrings } from '../context/playground-context.tsx';
+import {
+  DEFAULT_SETTINGS,
+  type ClusterSettings,
+  validateSettings,
+  newClusterScenario,
+  type CountName,
+  COUNT_RANGES,
+  type SettingsError,
+} from '../../scenario/built-in/new-cluster.ts';
+import type { RunIntro } from '../../scenario/links/shared-run.ts';
+import { CountField, ChoiceField, IntroFields } from './FormFields.tsx';
+import { RecentRuns } from './RecentRunsDialog.tsx';
+import { ENSEMBLE_SIZES } from '../../runtime/api/session.ts';
+import { Icon } from '../components/Icon.tsx';
+
+/** Creates a cluster from a form, with the recent runs beside it. */
+export function NewClusterDialog() {
+  const { playground } = usePage();
+  const { newCluster: strings, runs } = useStrings();
+  const [settings, setSettings] = useState(DEFAULT_SETTINGS);
+  const [intro, setIntro] = useState<RunIntro>({ title: '', note: '' });
+  const set = (change: Partial<ClusterSettings>): void => setSettings({ ...settings, ...change });
+  const error = validateSettings(settings);
+  const create = (): void => {
+    const written = { title: intro.title.trim() || strings.defaultTitle, note: intro.note.trim() };
+    const scenario = newClusterScenario(settings, written);
+    playground.openRun({
+      scenario,
+      seed: scenario.seed,
+      script: 'played',
+      commands: [],
+      momentUs: openingTimeOf(scenario),
+      engineVersion: null,
+      traceHash: null,
+      branch: null,
+      look: {},
+      ...(written.note === '' ? {} : { intro: written }),
+    });
+  };
+  const count = (name: CountName) => (
+    <CountField
+      label={strings.fields[name]}
+      value={settings[name]}
+      range={COUNT_RANGES[name]}
+      isInvalid={error?.field === name}
+      onChange={(value) => set({ [name]: value })}
+    />
+  );
+  return (
+    <Modal
+      title={runs.newCluster}
+      submit={strings.create}
+      disabled={error !== null}
+      onSubmit={create}
+      footnote={strings.footnote}
+      aside={
+        <>
+          <h2>{runs.title}</h2>
+          <RecentRuns />
+        </>
+      }
+    >
+      <div className="cluster-form">
+        <p className="cluster-version">
+          <b>{strings.version}</b>
+          <small>{strings.ensemble(settings.zookeeperServers, Math.floor(settings.zookeeperServers / 2))}</small>
+        </p>
+        <ChoiceField
+          label={strings.fields.zookeeperServers}
+          value={settings.zookeeperServers}
+          options={ENSEMBLE_SIZES}
+          onChange={(zookeeperServers) => set({ zookeeperServers })}
+        />
+        {count('brokers')}
+        <div className="two-columns">
+          <Field label={strings.fields.topic}>
+            <input
+              value={settings.topic}
+              spellCheck={false}
+              autoComplete="off"
+              aria-invalid={error?.field === 'topic'}
+              onChange={(event) => set({ topic: event.currentTarget.value })}
+            />
+          </Field>
+        </div>
+        {count('partitions')}
+        {count('replicationFactor')}
+        {count('minIsr')}
+        <div className="two-columns">
+          <ChoiceField
+            label={strings.fields.acks}
+            value={settings.acks}
+            options={['0', '1', 'all'] as const}
+            onChange={(acks) => set({ acks })}
+          />
+        </div>
+        {count('consumers')}
+      </div>
+      <SettingsSummary settings={settings} error={error} />
+      <IntroFields intro={intro} defaultTitle={strings.defaultTitle} onChange={setIntro} />
+    </Modal>
+  );
+}
+
+/** Says what the settings mean, or why they are impossible. */
+function SettingsSummary({
+  settings,
+  error,
+}: {
+  readonly settings: ClusterSettings;
+  readonly error: SettingsError | null;
+}) {
+  const strings = useStrings().newCluster;
+  const { acks, minIsr, replicationFactor } = settings;
+  const tone =
+    error !== null ? 'invalid' : acks === 'all' && minIsr > 1 && minIsr < replicationFactor ? 'safe' : 'risky';
+  return (
+    <p className={`settings-summary ${tone}`} role="status">
+      <Icon name={tone === 'safe' ? 'shield' : 'warning'} size={15} />
+      {error === null
+        ? `${writesText(settings, strings)} ${consumersText(settings, strings)}`
+        : errorText(error, settings, strings)}
+    </p>
+  );
+}
+
+type Strings = Dictionary['newCluster'];
+
+function writesText({ acks, minIsr, replicationFactor }: ClusterSettings, { writes }: Strings): string {
+  if (acks === '0') return writes.acks0;
+  if (replicationFactor === 1) return writes.oneReplica;
+  if (acks === '1') return writes.acks1;
+  if (minIsr === replicationFactor) return writes.noFailure;
+  return minIsr === 1 ? writes.minIsr1(replicationFactor - 1) : writes.tolerates(replicationFactor - minIsr);
+}
+
+function consumersText({ consumers, partitions }: ClusterSettings, { reads }: Strings): string {
+  if (consumers === 0) return reads.none;
+  if (consumers > partitions) return reads.idle(consumers - partitions);
+  if (consumers === 1) return reads.one;
+  const share = Math.floor(partitions / consumers);
+  return partitions % consumers === 0 ? reads.even(share) : reads.uneven(share);
+}
+
+function errorText(error: SettingsError, settings: ClusterSettings, { errors, fields }: Strings): string {
+  switch (error.kind) {
+    case 'range':
+      return errors.range(fields[error.field], COUNT_RANGES[error.field].min, COUNT_RANGES[error.field].max);
+    case 'tooFewBrokers':
+      return errors.tooFewBrokers(settings.replicationFactor, settings.brokers);
+    case 'tooFewReplicas':
+      return errors.tooFewReplicas(settings.minIsr, settings.replicationFactor);
+    default:
+      return errors[error.kind];
+  }
+}
