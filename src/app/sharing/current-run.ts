@@ -39,7 +39,8 @@ export function fromBeginning(run: SharedRun): SharedRun {
 }
 
 /** Returns the run with this title and note, or with neither if both are blank. */
-export function withIntro({ intro: _, ...run }: SharedRun, { title, note }: RunIntro): SharedRun {
+export function withIntro(shared: SharedRun, { title, note }: RunIntro): SharedRun {
+  const { intro: _, ...run } = shared;
   const intro = { title: title.trim(), note: note.trim() };
   return intro.title === '' && intro.note === '' ? run : { ...run, intro };
 }

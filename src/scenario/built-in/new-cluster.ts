@@ -102,7 +102,7 @@ export function newClusterScenario(settings: ClusterSettings, { title, note }: R
     ...(note === '' ? {} : { text: { en: note, ko: note } }),
     claims: [],
     // The consumer group has its assignments by this time.
-    openMs: 32_000,
+    openMs: 33_000,
     untilMs: 60_000,
   };
 }

@@ -44,6 +44,7 @@ function RunRow({ recent, act }: { readonly recent: RecentRun; readonly act: (ac
   const strings = useStrings().runs;
   const language = usePlayground((state) => state.preferences.language);
   const [draft, setDraft] = useState<string | null>(null);
+  const [nowMs] = useState(Date.now);
   const [isConfirming, setConfirming] = useState(false);
   const { id, run, isOpen, openedAtMs, commandCount, branchCount } = recent;
   const ownName = recent.name || run.intro?.title;
@@ -84,7 +85,7 @@ function RunRow({ recent, act }: { readonly recent: RecentRun; readonly act: (ac
         <NameField label={strings.name} draft={draft} setDraft={setDraft} done={rename} />
       )}
       <small className="run-age">
-        {isOpen ? strings.isOpen : openedAtMs === null ? '' : ageText(Date.now() - openedAtMs, language)}
+        {isOpen ? strings.isOpen : openedAtMs === null ? '' : ageText(nowMs - openedAtMs, language)}
       </small>
       <small>{details}</small>
       <span className="run-actions">
