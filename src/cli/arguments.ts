@@ -41,13 +41,13 @@ export function parseDuration(text: string): number {
   const ms =
     found === null ? Number.NaN : Math.round(Number(found[1]) * (UNITS_MS[found[2] ?? ''] ?? Number.NaN) * 1000) / 1000;
   if (!Number.isFinite(ms)) throw new InvalidArgumentError('Expected a time such as 60s, 1500ms or 2m.');
-  if (ms > MAX_DURATION_MS) throw new InvalidArgumentError('The time is longer than a day.');
+  if (ms > MAX_DURATION_MS) throw new InvalidArgumentError('The time must be at most one day.');
   return ms;
 }
 
 export function parseSeed(text: string): number {
   const seed = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
-  if (!(seed <= MAX_SEED)) throw new InvalidArgumentError(`A seed is a whole number from 0 to ${MAX_SEED}.`);
+  if (!(seed <= MAX_SEED)) throw new InvalidArgumentError(`Expected an integer from 0 to ${MAX_SEED}.`);
   return seed;
 }
 
@@ -56,7 +56,7 @@ export function parseSeedRange(text: string): Pick<SeedArguments, 'seed' | 'last
   const dots = text.indexOf('..');
   if (dots < 0) return { seed: parseSeed(text), last: null };
   const [seed, last] = [parseSeed(text.slice(0, dots)), parseSeed(text.slice(dots + 2))];
-  if (last < seed) throw new InvalidArgumentError('The range ends before it begins.');
+  if (last < seed) throw new InvalidArgumentError('The end of the range must not be less than its start.');
   return { seed, last };
 }
 
@@ -66,6 +66,6 @@ export function parseSeedCount(text: string): number {
 }
 
 export function parseName(text: string): string {
-  if (text === '') throw new InvalidArgumentError('The value is empty.');
+  if (text === '') throw new InvalidArgumentError('The value must not be empty.');
   return text;
 }

@@ -39,9 +39,9 @@ describe('run', () => {
   test('prints the narration, claims and hash, and exits with 0 if the claims hold', () => {
     const { status, out, err } = run('run', file('short.json', short));
     expect({ status, err }).toEqual({ status: 0, err: [] });
-    expect(out).toContain('Default cluster (first-look)');
+    expect(out).toContain(`${short.title.en} (first-look)`);
     expect(out).toContainEqual(expect.stringMatching(/^ +\d\.\d{3} s {2}zk3 leads the ensemble in epoch 1/));
-    expect(out).toContain('  holds  At 3 s, a ZooKeeper server leads a majority.');
+    expect(out).toContain('  holds  At 3 s, ZooKeeper has a quorum.');
     expect(out.at(-2)).toMatch(/^trace hash [0-9a-f]{16} \(engine version \d+, \d+ steps\)$/);
     expect(out.at(-1)).toBe('1 claims hold, 0 fail');
   });
@@ -49,8 +49,8 @@ describe('run', () => {
   test('prints in Korean with --lang ko', () => {
     const { status, out } = run('run', file('short.json', short), '--lang', 'ko');
     expect(status).toBe(0);
-    expect(out).toContain('  맞음  3초에 과반수를 이끄는 ZooKeeper 서버가 있습니다.');
-    expect(out.at(-1)).toBe('주장 1개가 맞고 0개가 틀립니다');
+    expect(out).toContain('  통과  3초에 주키퍼에 쿼럼이 있습니다.');
+    expect(out.at(-1)).toBe('검증 항목 1개 통과, 0개 실패');
   });
 
   test('prints the actual state for a false claim and exits with 1', () => {
@@ -59,8 +59,8 @@ describe('run', () => {
       file('false.json', { ...short, claims: [{ type: 'zooKeeperQuorum', atMs: 3000, holds: true, leader: 1 }] }),
     );
     expect(status).toBe(1);
-    expect(out).toContain('  FAILS  At 3 s, zk1 leads a majority.');
-    expect(out).toContain('         found: zk3 leads a majority');
+    expect(out).toContain('  FAILS  At 3 s, ZooKeeper has a quorum with zk1 as its leader.');
+    expect(out).toContain('         found: a quorum with zk3 as its leader');
     expect(out.at(-1)).toBe('0 claims hold, 1 fail');
   });
 
@@ -70,13 +70,13 @@ describe('run', () => {
       file('refused.json', { ...short, commands: [{ atMs: 1000, command: { type: 'resumeProcess', machine: 'b1' } }] }),
     );
     expect(status).toBe(1);
-    expect(out.at(-1)).toBe('1 claims hold, 0 fail; 1 command was refused that no claim speaks of');
+    expect(out.at(-1)).toBe('1 claims hold, 0 fail; 1 command was rejected unexpectedly');
   });
 
   test('reports claims after --until as not evaluated and exits with 1', () => {
     const { status, out } = run('run', 'first-look', '--until=1500ms');
     expect(status).toBe(1);
-    expect(out.at(-1)).toMatch(/^0 claims hold, 0 fail, \d+ lie beyond the end/);
+    expect(out.at(-1)).toMatch(/^0 claims hold, 0 fail, \d+ not evaluated because the run ended first/);
   });
 
   test('--seed changes the run and --trace prints every event as JSON', () => {
@@ -103,14 +103,10 @@ describe('run', () => {
   });
 
   test.each([
-    ['no JSON', '{"format": 1,\n oops}', /line 2, column 2: this is no JSON: unexpected text/],
-    ['an empty file', '', /line 1, column 1: this is no JSON: expected a value, got the end/],
-    ['an unknown field', { ...short, speed: 3 }, /bad\.json: speed is not a known field/],
-    [
-      'a newer format',
-      { ...short, format: 2 },
-      /bad\.json: format .*format 2, which a newer version of Highwater wrote/,
-    ],
+    ['no JSON', '{"format": 1,\n oops}', /line 2, column 2: invalid JSON: unexpected text/],
+    ['an empty file', '', /line 1, column 1: invalid JSON: expected a value, got the end/],
+    ['an unknown field', { ...short, speed: 3 }, /bad\.json: speed is not a valid field/],
+    ['a newer format', { ...short, format: 2 }, /bad\.json: format is 2, which needs a newer version of Highwater/],
     [
       'a wrong command',
       { ...short, commands: [{ atMs: 1, command: { type: 'killProcess', machine: 7 } }] },
@@ -121,7 +117,7 @@ describe('run', () => {
       { ...short, claims: [{ type: 'traceCount', atMs: 1, event: 'Boom', atLeast: 1 }] },
       /claims\[0\]\.event there is no event named "Boom"/,
     ],
-    ['no text at all', new Uint8Array([0xff, 0xfe, 0]), /this is no UTF-8 text/],
+    ['no text at all', new Uint8Array([0xff, 0xfe, 0]), /not valid UTF-8 text/],
   ])('rejects a file with %s, giving the location and reason, and exits with 2', (_, content, sentence) => {
     const { status, out, err } = run('run', file('bad.json', content));
     expect({ status, out }).toEqual({ status: 2, out: [] });
@@ -134,23 +130,23 @@ describe('invalid usage', () => {
     [['play'], /unknown command 'play'/],
     [['run'], /missing required argument 'scenario'/],
     [['run', 'first-look', 'min-isr-refusal'], /too many arguments/],
-    [['run', 'last-look'], /neither a file nor a shipped scenario "last-look"; shipped are first-look, /],
+    [['run', 'last-look'], /no file or built-in scenario named "last-look"; built-in scenarios: .*first-look, /],
     [['run', 'first-look', '--fast'], /unknown option '--fast'/],
     [['run', 'first-look', '--until'], /'--until <time>' argument missing/],
     [['run', 'first-look', '--until', 'later'], /'later' is invalid. Expected a time such as 60s/],
     [['run', 'first-look', '--until', '60'], /'60' is invalid/],
-    [['run', 'first-look', '--until', '25h'], /longer than a day/],
-    [['run', 'first-look', '--seed', '1.5'], /whole number from 0/],
-    [['run', 'first-look', '--seed', '4294967296'], /whole number from 0/],
-    [['run', 'first-look', '--seed', '1', '--seed', '2'], /--seed is given twice/],
+    [['run', 'first-look', '--until', '25h'], /at most one day/],
+    [['run', 'first-look', '--seed', '1.5'], /an integer from 0/],
+    [['run', 'first-look', '--seed', '4294967296'], /an integer from 0/],
+    [['run', 'first-look', '--seed', '1', '--seed', '2'], /--seed was specified more than once/],
     [['run', 'first-look', '--lang', 'de'], /choices are en, ko/],
     [['run', 'first-look', '--trace=yes'], /unknown option '--trace=yes'/],
     [['conformance'], /missing required argument 'folder'/],
     [['conformance', 'a', 'b'], /too many arguments/],
     [['seed'], /missing required argument 'seeds'/],
-    [['seed', 'x'], /whole number/],
+    [['seed', 'x'], /an integer/],
     [['seed', '1..x'], /'1..x' is invalid/],
-    [['seed', '3..2'], /ends before it begins/],
+    [['seed', '3..2'], /must not be less than its start/],
   ])('exits with 2 and an empty stdout for %j', (args, sentence) => {
     const { status, out, err } = run(...args);
     expect({ status, out }).toEqual({ status: 2, out: [] });
@@ -214,7 +210,7 @@ describe('other commands', () => {
     const { status, out } = run('seed', '1..2');
     expect(status).toBe(0);
     expect(out.slice(0, -1).map((line) => line.replace(/[0-9a-f]{16}$/, 'HASH'))).toEqual(
-      [1, 2].map((seed) => `seed ${seed}: healed, trace hash HASH`),
+      [1, 2].map((seed) => `seed ${seed}: recovered, trace hash HASH`),
     );
     expect(out.at(-1)).toBe('2 passed, 0 failed');
   });
@@ -224,7 +220,7 @@ describe('other commands', () => {
     expect(status).toBe(0);
     expect(out).toContainEqual(expect.stringMatching(/SIGKILL|SIGSTOP|SIGTERM|lost power|is cut/));
     expect(out.at(-2)).toMatch(/^trace hash [0-9a-f]{16}$/);
-    expect(out.at(-1)).toBe('seed 1: healed, and no invariant was broken');
+    expect(out.at(-1)).toBe('seed 1: recovered, and no invariant was violated');
   });
 });
 
@@ -313,12 +309,12 @@ describe('--disk-out', () => {
     expect(again).toMatchObject({
       status: 2,
       out: [],
-      err: [expect.stringMatching(/the folder is not empty, and nothing in it is overwritten/)],
+      err: [expect.stringMatching(/the folder must be new or empty/)],
     });
     expect(run('run', scenario, '--disk-out', scenario)).toMatchObject({
       status: 2,
       out: [],
-      err: [expect.stringMatching(/this is no folder/)],
+      err: [expect.stringMatching(/not a folder/)],
     });
   });
 });

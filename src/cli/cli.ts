@@ -12,11 +12,13 @@ export function runCli(args: readonly string[], io: Io): ExitStatus {
     // Commander has already printed the help or the usage error.
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
     if (error instanceof UsageError) {
-      io.err(`highwater: ${printable(error.message)}. (--help tells more.)`);
+      io.err(`highwater: ${printable(error.message)}. See --help for usage.`);
       return 2;
     }
     // An assertion in the engine failed.
-    io.err(`highwater: the engine stopped: ${printable(error instanceof Error ? error.message : String(error))}`);
+    io.err(
+      `highwater: internal error in the engine: ${printable(error instanceof Error ? error.message : String(error))}`,
+    );
     return 1;
   }
 }

@@ -69,7 +69,7 @@ describe('conformance', () => {
     expect(passed).toBe(1);
     expect(failures).toEqual([
       'FAIL cli/topics.txt line 1 (kafka-topics.sh --create --topic a): printed line 1: expected "Created topic b.", got "Created topic a."',
-      'FAIL cli/topics.txt line 7 (kafka-acls.sh --list): this tool is not known here',
+      'FAIL cli/topics.txt line 7 (kafka-acls.sh --list): this tool is not supported',
     ]);
   });
 
@@ -195,7 +195,7 @@ describe('conformance', () => {
     const { failures } = run(folder);
     expect(failures).toEqual([
       expect.stringContaining(
-        'g-lz4-0.00000000000000000000.dump.txt file: segments/g-lz4-0/00000000000000000000.log, of which this is the dump, is not there',
+        'g-lz4-0.00000000000000000000.dump.txt file: segments/g-lz4-0/00000000000000000000.log, which this dump describes, is missing',
       ),
       expect.stringContaining('g-none-0/00000000000000000000.index rebuilt from the .log alone'),
       expect.stringContaining('00000000000000000000.log batch 0 at 0: CORRUPT_MESSAGE'),
@@ -242,17 +242,17 @@ describe('conformance', () => {
     expect(run(folder)).toMatchObject({
       passed: 211,
       failed: 1,
-      failures: ['FAIL vectors/partitioner.json [1]: key is not a text'],
+      failures: ['FAIL vectors/partitioner.json [1]: key is not a string'],
     });
   });
 
   test('reports one failure for a missing folder, a plain file or nothing to check', () => {
-    expect(run(join(folder, 'nowhere')).failures).toEqual([expect.stringContaining('there is no such folder')]);
+    expect(run(join(folder, 'nowhere')).failures).toEqual([expect.stringContaining('no such folder')]);
     writeFileSync(join(folder, 'notes.txt'), '');
-    expect(run(join(folder, 'notes.txt')).failures).toEqual([expect.stringContaining('this is not a folder')]);
-    expect(run('').failures).toEqual(['FAIL no folder was given']);
+    expect(run(join(folder, 'notes.txt')).failures).toEqual([expect.stringContaining('not a folder')]);
+    expect(run('').failures).toEqual(['FAIL no folder was specified']);
     const nothing = run(folder);
-    expect(nothing.failures).toEqual([expect.stringContaining('nothing in it could be checked')]);
+    expect(nothing.failures).toEqual([expect.stringContaining('contains no files that can be checked')]);
     expect(nothing.lines).toContain('not checked yet: notes.txt');
   });
 });

@@ -78,7 +78,7 @@ export function runConformance(
   }
   for (const line of summarize(unknown)) print(`not checked yet: ${line}`);
   if (total.passed + total.failed === 0) {
-    print(`FAIL ${folder}: nothing in it could be checked`);
+    print(`FAIL ${folder}: contains no files that can be checked`);
     total.failed += 1;
   }
   print(`${total.passed} passed, ${total.failed} failed`);
@@ -164,13 +164,13 @@ function listFiles(folder: string): Listing {
         const path = below === '' ? entry.name : `${below}/${entry.name}`;
         if (entry.isDirectory()) visit(path);
         else if (entry.isFile() || isLinkToFile(join(folder, path))) paths.push(path);
-        else problems.push(`${path}: neither a file nor a folder`);
+        else problems.push(`${path}: not a file or folder`);
       }
     } catch (error) {
       problems.push(`${below === '' ? folder : below}: ${validateFolder(join(folder, below)) ?? messageOf(error)}`);
     }
   };
-  if (folder === '') return { paths, problems: ['no folder was given'] };
+  if (folder === '') return { paths, problems: ['no folder was specified'] };
   visit('');
   return { paths: paths.sort(compareStrings), problems };
 }
@@ -182,8 +182,8 @@ function isLinkToFile(path: string): boolean {
 
 function validateFolder(path: string): string | null {
   const stats = statSync(path, { throwIfNoEntry: false });
-  if (stats === undefined) return 'there is no such folder';
-  return stats.isDirectory() ? null : 'this is not a folder';
+  if (stats === undefined) return 'no such folder';
+  return stats.isDirectory() ? null : 'not a folder';
 }
 
 /** Returns one line per folder that lists its files. */

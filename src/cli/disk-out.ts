@@ -10,9 +10,8 @@ import { UsageError, type Io } from '../kafka-tools/output.ts';
 export function checkDiskOut(folder: string): void {
   const stats = statSync(folder, { throwIfNoEntry: false });
   if (stats === undefined) return;
-  if (!stats.isDirectory()) throw new UsageError(`--disk-out ${folder}: this is no folder`);
-  if (readdirSync(folder).length > 0)
-    throw new UsageError(`--disk-out ${folder}: the folder is not empty, and nothing in it is overwritten`);
+  if (!stats.isDirectory()) throw new UsageError(`--disk-out ${folder}: not a folder`);
+  if (readdirSync(folder).length > 0) throw new UsageError(`--disk-out ${folder}: the folder must be new or empty`);
 }
 
 /**
@@ -36,7 +35,7 @@ function writeMachine(cache: World['runners'][number]['state']['disk']['cache'],
   let sizeBytes = 0;
   for (const path of paths) {
     const target = join(folder, path);
-    if (!target.startsWith(folder + sep)) throw new Error(`${path} lies outside of its machine`);
+    if (!target.startsWith(folder + sep)) throw new Error(`${path} is outside its machine's folder`);
     const file = required(mapGet(cache, path), 'a file that is listed');
     writeFile(target, readFile(cache, path) ?? new Uint8Array(), file.sizeBytes);
     utimesSync(target, file.modifiedMs / 1000, file.modifiedMs / 1000);

@@ -28,6 +28,6 @@ describe('the CLI as a process', () => {
   test('prints one line without a stack trace to stderr and exits with 2 on invalid usage', () => {
     const { status, out, err } = highwater('run', 'no-such-lesson');
     expect({ status, out }).toEqual({ status: 2, out: '' });
-    expect(err).toMatch(/^highwater: there is neither a file nor a shipped scenario "no-such-lesson".*\n$/);
+    expect(err).toMatch(/^highwater: there is no file or built-in scenario named "no-such-lesson".*\n$/);
   });
 });

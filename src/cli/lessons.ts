@@ -40,9 +40,7 @@ function checkLessons(args: LessonsArguments, io: Io): ExitStatus {
       const { problems, solvedS } = checkLesson(lesson, seed);
       if (problems.length > 0) failed += 1;
       io.out(
-        printable(
-          `${lesson.id}, seed ${seed}: ${problems.length === 0 ? `true, solved after ${solvedS} s` : 'NOT TRUE'}`,
-        ),
+        printable(`${lesson.id}, seed ${seed}: ${problems.length === 0 ? `passed, solved in ${solvedS} s` : 'FAILED'}`),
       );
       for (const { place, reason } of problems) io.out(printable(`  ${place}: ${reason}`));
     }
@@ -74,7 +72,7 @@ function readLessonFile(path: string): string {
     return readFileSync(path, 'utf8');
   } catch (error) {
     throw new UsageError(
-      `${path} is neither a shipped lesson nor a file that can be read: ${error instanceof Error ? error.message : String(error)}`,
+      `${path} is not a built-in lesson or a readable file: ${error instanceof Error ? error.message : String(error)}`,
       {
         cause: error,
       },

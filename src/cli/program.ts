@@ -42,10 +42,10 @@ interface LessonsOptions {
 /** Declares the commands and options of `highwater`. The command that runs passes its exit status to `finish`. */
 export function createProgram(io: Io, finish: (status: ExitStatus) => void): Command {
   const program = new Command('highwater')
-    .description('Runs a simulated Apache Kafka cluster in the terminal.')
+    .description('Simulates a Kafka cluster in the terminal. Highwater is an independent model of Apache Kafka.')
     .addHelpText(
       'after',
-      '\nExit status: 0 if every check holds, 1 if one does not, 2 for an invalid command or scenario.',
+      '\nExit status: 0 if all checks pass, 1 if a check fails, 2 for an invalid command or scenario.',
     )
     .exitOverride()
     .configureOutput({
@@ -56,10 +56,10 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
 
   program
     .command('run')
-    .description('play a scenario, and print its events, its claims and the trace hash')
+    .description('run a scenario, then print its events, the results of its claims (checks) and the trace hash')
     .argument('<scenario>', `a file, or one of: ${builtInScenarios.map(({ name }) => name).join(', ')}`)
-    .option('--until <time>', 'stop at this virtual time, such as 60s; later claims count as failed', parseDuration)
-    .option('--seed <n>', "use another seed; the claims were written for the scenario's own", parseSeed)
+    .option('--until <time>', 'stop at this simulated time, such as 60s; later claims count as failed', parseDuration)
+    .option('--seed <n>', "use another random seed; claims may hold only with the scenario's own", parseSeed)
     .option('--trace', 'also print every trace event')
     .addOption(languageOption())
     .option(
@@ -99,13 +99,13 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
 
   program
     .command('conformance')
-    .description('compare the engine with recordings of real Kafka (see docs/cli.md for the formats)')
+    .description('compare the engine with recordings of Apache Kafka (see docs/cli.md for the formats)')
     .argument('<folder>')
     .action((folder: string) => finish(runConformance(folder, (line) => io.out(printable(line))).failed === 0 ? 0 : 1));
 
   program
     .command('seed')
-    .description('inject random faults, heal the cluster and check the invariants')
+    .description('inject random faults, repair them, then check recovery and the invariants')
     .argument('<seeds>', 'a seed such as 7, or a range such as 1..20', parseSeedRange)
     .addOption(languageOption())
     .action((seeds: ReturnType<typeof parseSeedRange>, { lang }: { readonly lang: Language }) =>
@@ -138,7 +138,7 @@ function rejectRepeatedOptions(command: Command): void {
   for (const option of command.options) {
     let count = 0;
     command.on(`option:${option.name()}`, () => {
-      if (++count > 1) command.error(`error: --${option.name()} is given twice`);
+      if (++count > 1) command.error(`error: --${option.name()} was specified more than once`);
     });
   }
 }

@@ -22,18 +22,18 @@ function readScenarioFile(path: string): string {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined)
     throw new UsageError(
-      `there is neither a file nor a shipped scenario ${JSON.stringify(path)}; shipped are ${builtInScenarios.map((scenario) => scenario.name).join(', ')}`,
+      `there is no file or built-in scenario named ${JSON.stringify(path)}; built-in scenarios: ${builtInScenarios.map((scenario) => scenario.name).join(', ')}`,
     );
-  if (!stats.isFile()) throw new UsageError(`${path}: this is no file`);
+  if (!stats.isFile()) throw new UsageError(`${path}: not a regular file`);
   if (stats.size > MAX_BYTES)
-    throw new UsageError(`${path}: the file has ${stats.size} bytes, too many for a scenario`);
+    throw new UsageError(`${path}: the file has ${stats.size} bytes, which is too large for a scenario`);
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(path));
   } catch (error) {
     throw new UsageError(
       error instanceof TypeError
-        ? `${path}: this is no UTF-8 text`
-        : `${path}: it cannot be read: ${error instanceof Error ? error.message : String(error)}`,
+        ? `${path}: not valid UTF-8 text`
+        : `${path}: cannot be read: ${error instanceof Error ? error.message : String(error)}`,
       { cause: error },
     );
   }

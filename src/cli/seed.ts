@@ -8,7 +8,7 @@ function runSeeds(first: number, last: number, io: Io): ExitStatus {
   let failed = 0;
   for (let seed = first; seed <= last; seed++) {
     const { problems, hash } = playSeed(seed);
-    io.out(`seed ${seed}: ${problems.length === 0 ? 'healed' : 'NOT HEALED'}, trace hash ${hash}`);
+    io.out(`seed ${seed}: ${problems.length === 0 ? 'recovered' : 'FAILED'}, trace hash ${hash}`);
     for (const error of problems) io.out(`  PROBLEM ${printable(error)}`);
     if (problems.length > 0) failed += 1;
   }
@@ -26,16 +26,16 @@ export function runSeed(args: SeedArguments, io: Io): ExitStatus {
   });
   io.out('');
   for (const error of report.problems) io.out(`PROBLEM ${printable(error)}`);
-  for (const loss of report.losses) io.out(`Lost, as faults voided the promise: ${loss}`);
+  for (const loss of report.losses) io.out(`Data loss (expected with these faults): ${loss}`);
   if (report.problems.length > 0) {
-    io.out('The last events:');
+    io.out('Most recent events:');
     for (const line of report.lastLines) io.out(`  ${printable(line)}`);
   }
   io.out(`trace hash ${report.hash}`);
   io.out(
     report.problems.length === 0
-      ? `seed ${args.seed}: healed, and no invariant was broken`
-      : `seed ${args.seed}: ${report.problems.length} problems; npm run -s highwater -- seed ${args.seed} plays it again`,
+      ? `seed ${args.seed}: recovered, and no invariant was violated`
+      : `seed ${args.seed}: ${report.problems.length} problems. To reproduce: npm run -s highwater -- seed ${args.seed}`,
   );
   return report.problems.length === 0 ? 0 : 1;
 }

@@ -38,18 +38,18 @@ export function splitArguments(
     }
     const equals = word.indexOf('=');
     const name = equals < 0 ? word : word.slice(0, equals);
-    if (options.has(name)) throw new UsageError(`${name} is given twice`);
+    if (options.has(name)) throw new UsageError(`${name} was specified more than once`);
     if (known.without.includes(name)) {
       if (equals >= 0) throw new UsageError(`${name} takes no value`);
       options.set(name, '');
     } else if (known.withValue.includes(name)) {
       const value = equals < 0 ? args[++i] : word.slice(equals + 1);
-      if (value === undefined || value === '') throw new UsageError(`${name} needs a value after it`);
+      if (value === undefined || value === '') throw new UsageError(`${name} requires a value`);
       options.set(name, value);
     } else {
       const all = [...known.withValue, ...known.without];
       throw new UsageError(
-        `there is no option ${quoted(name)} here${all.length === 0 ? '' : `; there are ${all.join(', ')}`}`,
+        `unknown option ${quoted(name)}${all.length === 0 ? '' : `; valid options: ${all.join(', ')}`}`,
       );
     }
   }

@@ -86,7 +86,7 @@ export function solve(lesson: Lesson, player: LessonPlayer, lateS = 0): Reached 
 }
 
 function missedGoals(reached: Reached): readonly LessonError[] {
-  const reason = `the solution does not reach it within ${MAX_SOLUTION_S} seconds of the learner's`;
+  const reason = `the solution does not reach it within ${MAX_SOLUTION_S} seconds of playback`;
   return reached.flatMap((one, i) => (one === null ? [{ place: `task.goals[${i}]`, reason }] : []));
 }
 
@@ -95,7 +95,7 @@ function checkSlowLearner(lesson: Lesson, player: LessonPlayer, expected: readon
   if (problems.length === 0) {
     problems.push(...checkTexts(textsOf(lesson), player, 'end'));
     if (trueAnswers(lesson, player).join() !== expected.join())
-      problems.push({ place: 'prediction.answers', reason: 'not the same one comes true' });
+      problems.push({ place: 'prediction.answers', reason: 'a different answer is correct' });
   }
   return problems.map(({ place, reason }) => ({
     place,
@@ -118,7 +118,7 @@ function checkOutages(lesson: Lesson, opened: LessonPlayer, expected: readonly n
       : [
           {
             place: 'task.goals',
-            reason: `are reached when ${outage.name}, and then the right answer or its reply is not true`,
+            reason: `are reached when ${outage.name}, but then the correct answer or its reply does not hold`,
           },
         ];
   });
@@ -127,7 +127,7 @@ function checkOutages(lesson: Lesson, opened: LessonPlayer, expected: readonly n
 function rejectionErrors({ rejections: given }: LessonPlayer, place: string): LessonError[] {
   return given
     .splice(0)
-    .map(({ command, reason }) => ({ place, reason: `${JSON.stringify(command)} is refused: ${reason}` }));
+    .map(({ command, reason }) => ({ place, reason: `${JSON.stringify(command)} is rejected: ${reason}` }));
 }
 
 /** Returns errors for the texts of one phase that are false or refer to something missing. */
@@ -145,10 +145,10 @@ function checkText(text: LessonText, values: Readonly<Record<string, Value>>, vi
   const unknown = textExpressions(text).filter((source) => values[source] === null);
   const target = renderTarget(text, values);
   return [
-    ...unknown.map((source) => ({ place, reason: `says something that the run does not know: ${source}` })),
+    ...unknown.map((source) => ({ place, reason: `has an expression with no value in this run: ${source}` })),
     ...(['en', 'ko'] as const).flatMap((language) => {
       const left = UNFILLED.exec(renderLessonText(text, language, values) ?? '')?.[0];
-      return left === undefined ? [] : [{ place: `${place}.${language}`, reason: `is said with ${left} in it` }];
+      return left === undefined ? [] : [{ place: `${place}.${language}`, reason: `contains ${left} after rendering` }];
     }),
     ...(target === null || isOnStage(target, view) ? [] : [{ place: `${place}.at`, reason: `there is no ${target}` }]),
   ];
@@ -166,7 +166,10 @@ function checkAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonErro
   return [
     {
       place: 'prediction.answers',
-      reason: came.length === 0 ? 'none of them comes true' : `more than one comes true: ${came.join(', ')} (from 0)`,
+      reason:
+        came.length === 0
+          ? 'no answer is correct'
+          : `more than one answer is correct: ${came.join(', ')} (counting from 0)`,
     },
   ];
 }
@@ -175,7 +178,7 @@ function checkAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonError
   const loose = (place: string, shown: Lesson): readonly LessonError[] => {
     if (shown.anchor === undefined) return [];
     if (realAnchorOf(shown) === undefined)
-      return [{ place: `${place}.real`, reason: 'is no deed of the recorded timeline' }];
+      return [{ place: `${place}.real`, reason: 'is not an action in the recorded timeline' }];
     return anchorIn(shown, player.view().events) === undefined
       ? [{ place: `${place}.here`, reason: 'does not happen in the solution' }]
       : [];

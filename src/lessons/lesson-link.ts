@@ -47,6 +47,6 @@ function seedIn(query: string, start: number): number | null {
   if (query === '') return null;
   const digits = /^seed=(\d{1,10})$/.exec(query)?.[1];
   if (digits === undefined || Number(digits) > MAX_SEED)
-    throw new LinkParseError(start, `expected seed= and a number up to ${MAX_SEED}`);
+    throw new LinkParseError(start, `expected seed= followed by an integer up to ${MAX_SEED}`);
   return Number(digits);
 }

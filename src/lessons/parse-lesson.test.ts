@@ -39,6 +39,6 @@ test('round-trips a custom lesson and seed in a link, and rejects an invalid one
   expect(decodeLessonLink(encodeLessonLink(lesson, 3))).toEqual({ ok: true, lesson, seed: 3 });
   expect(decodeLessonLink(encodeLessonLink({ ...lesson, situation: [] }, 3))).toMatchObject({
     ok: false,
-    reason: 'situation has 0 items, at least 1 are needed',
+    reason: 'situation has 0 items; at least 1 are needed',
   });
 });

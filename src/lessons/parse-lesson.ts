@@ -46,7 +46,9 @@ const templateText: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (s
 );
 /** A text without expressions. */
 const plain: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) =>
-  /[{}]/.test(source) ? { path: '', reason: 'may have no expressions: it is read before there is a run' } : null,
+  /[{}]/.test(source)
+    ? { path: '', reason: 'must not contain expressions, because it is shown before the lesson runs' }
+    : null,
 );
 const expression: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) => {
   const parsed = parseExpression(source);
@@ -100,7 +102,7 @@ export const LESSON_FIELDS: {
   id: refine(text({ min: 1, max: 60 }), (id) =>
     /^[a-z0-9]+(-[a-z0-9]+)*$/.test(id)
       ? null
-      : { path: '', reason: 'has small letters, digits and single hyphens between them' },
+      : { path: '', reason: 'must consist of lowercase letters and digits, separated by single hyphens' },
   ),
   title: plainLocalized,
   question: plainLocalized,
@@ -124,10 +126,10 @@ export type ParsedLesson =
 
 /** Parses an untrusted lesson without playing it, and reports the first error in each field. */
 export function parseLesson(value: unknown): ParsedLesson {
-  if (!isObject(value)) return { ok: false, problems: [{ place: '', reason: 'a lesson is an object' }] };
+  if (!isObject(value)) return { ok: false, problems: [{ place: '', reason: 'a lesson must be a JSON object' }] };
   const problems: LessonError[] = Object.keys(value)
     .filter((name) => name !== '$schema' && !Object.hasOwn(LESSON_FIELDS, name))
-    .map((name) => ({ place: fieldPath('', name), reason: 'is no field of a lesson' }));
+    .map((name) => ({ place: fieldPath('', name), reason: 'is not a valid lesson field' }));
   const entries: [string, unknown][] = [];
   for (const [name, field] of Object.entries(LESSON_FIELDS) as [string, Parser<unknown>][]) {
     const isOptional = field.type === 'exact_optional';
@@ -149,13 +151,13 @@ export function parseLessonText(source: string): ParsedLesson {
   if (source.length > MAX_SCENARIO_CHARS)
     return {
       ok: false,
-      problems: [{ place: '', reason: `has ${source.length} characters, at most ${MAX_SCENARIO_CHARS} are allowed` }],
+      problems: [{ place: '', reason: `has ${source.length} characters; at most ${MAX_SCENARIO_CHARS} are allowed` }],
     };
   const error = findJsonSyntaxError(source);
   if (error !== null)
     return {
       ok: false,
-      problems: [{ place: `line ${error.line}, column ${error.column}`, reason: `this is no JSON: ${error.reason}` }],
+      problems: [{ place: `line ${error.line}, column ${error.column}`, reason: `invalid JSON: ${error.reason}` }],
     };
   return parseLesson(JSON.parse(source));
 }

@@ -210,7 +210,7 @@ function transactionLivenessFailures(
   )
     return [];
   return isTransactional(world.scenario.seed) && last.committedUs < world.nowUs - RECENT_US
-    ? [`${TRANSACTIONAL_PRODUCER} commits no transaction any more after healing`]
+    ? [`${TRANSACTIONAL_PRODUCER} no longer commits transactions after healing`]
     : [];
 }
 
@@ -229,11 +229,11 @@ function partitionLivenessFailures(player: Player, last: Progress, part: Partiti
     if (!able.every((id) => isr.includes(id)))
       problems.push(`${key} has ISR ${isr.join(' ')} of ${replicas.join(' ')} after healing`);
     if (part.topic === STABLE_TOPIC && (last.written.get(key) ?? 0) < since)
-      problems.push(`${key} is not written any more after healing`);
+      problems.push(`${key} receives no writes after healing`);
     if (part.topic === STABLE_TOPIC && (last.read.get(key) ?? 0) < since)
-      problems.push(`${key} is not read any more after healing`);
+      problems.push(`${key} is no longer read after healing`);
     if (part.topic === STABLE_TOPIC && (last.readInGroup.get(key) ?? 0) < since)
-      problems.push(`${key} is not read any more by group ${GROUP} after healing`);
+      problems.push(`${key} is no longer read by group ${GROUP} after healing`);
   }
   return [
     ...problems,
@@ -315,7 +315,7 @@ function compactionDifferences(player: Player, part: PartitionView): string[] {
   });
   return newest.every((one) => one === newest[0])
     ? []
-    : [`the replicas of ${key} hold other newest records after healing: ${newest.join(' | ')}`];
+    : [`the replicas of ${key} have different latest records after healing: ${newest.join(' | ')}`];
 }
 
 /** Returns the committed batches in a broker's log. */

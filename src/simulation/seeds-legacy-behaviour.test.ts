@@ -13,7 +13,7 @@ const RULES: readonly (readonly [string, FeatureSwitches])[] = [
 ];
 
 /** Under legacy rules, diverging logs and lost records are expected, and the checker explains them. */
-const EXPECTED_FAILURES = /differ after healing|lacks the acknowledged record|hold other newest records/;
+const EXPECTED_FAILURES = /differ after healing|lacks the acknowledged record|have different latest records/;
 
 test.each(sampleOfTier(RULES, 2))(
   'recovers from faults and explains all losses under the rules of %s',

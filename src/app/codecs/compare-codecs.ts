@@ -81,7 +81,7 @@ function measureCodec(
   compressed.forEach((batch, i) => {
     const [read, plain] = [readRecords(batch, codecs), readRecords(batches[i] ?? batch, codecs)];
     if (!read.ok || !plain.ok || read.records.length !== plain.records.length)
-      throw new Error(`${codec} does not give back what it was given`);
+      throw new Error(`${codec} did not restore the original data`);
   });
   const bytes = compressed.reduce((sum, batch) => sum + batch.length, 0);
   if (codec === 'none') return { codec, bytes, batchCount: batches.length, compressMs: null, openMs: null };

@@ -76,7 +76,7 @@ export function runChannel({ onMessage: told, died }: RunChannelOptions): RunCha
       worker = next;
       worker.onmessage = (event: MessageEvent) => onMessage(event.data as FromRunWorker);
       worker.onerror = (event) => {
-        commands.end({ ok: false, reason: 'The cluster does not run any more.' });
+        commands.end({ ok: false, reason: 'The cluster is no longer running.' });
         endShares('died');
         died(crashMessageOf(event));
       };

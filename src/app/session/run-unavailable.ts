@@ -6,7 +6,7 @@ export class RunUnavailableError extends Error {
   readonly reason: UnavailableReason;
 
   constructor(reason: UnavailableReason) {
-    super(`The run is gone: ${reason}.`);
+    super(`The run is no longer available: ${reason}.`);
     this.reason = reason;
   }
 }

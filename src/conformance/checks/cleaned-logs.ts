@@ -48,7 +48,7 @@ function folderBefore(file: GoldenFile, folder: string): FileTree {
   for (const path of file.beside()) {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const bytes = file.other(`${folder}/${name}`);
-    if (bytes === null) throw new BadInput(`${folder}/${name} is not there`);
+    if (bytes === null) throw new BadInput(`${folder}/${name} is missing`);
     files = replaceFile(files, `${DIR}/${name}`, bytes);
   }
   return files;
@@ -64,7 +64,7 @@ function cleaningMs(file: GoldenFile, logs: readonly string[]): number {
       position += batch.length;
     }
   }
-  throw new BadInput('no tombstone tells when it was cleaned');
+  throw new BadInput('no tombstone shows when it was compacted');
 }
 
 function cleanedFolder(before: FileTree, nowMs: number): FileTree {

@@ -42,7 +42,7 @@ export const configCallsChecker: Checker = {
   check(file, report) {
     const [first = '{}', ...lines] = new TextDecoder().decode(file.bytes).trim().split('\n');
     const { server } = JSON.parse(first) as { readonly server?: ConfigTexts };
-    if (server === undefined) throw new BadInput('the first line must tell the "server" of the recording');
+    if (server === undefined) throw new BadInput('the first line must have the "server" properties of the recording');
     const broker = new ConfiguredBroker(server);
     lines.forEach((line, i) => {
       runCheck(report, `line ${i + 2}`, () => {

@@ -23,7 +23,7 @@ export const configDefinitionsChecker: Checker = {
       runCheck(report, `line ${i + 1}`, () => {
         const recorded = JSON.parse(line) as Definition;
         if (!['broker', 'topic', 'producer', 'consumer'].includes(recorded.of))
-          throw new BadInput(`"of" is none of broker, topic, producer, consumer`);
+          throw new BadInput(`"of" must be one of broker, topic, producer, consumer`);
         const ours = findConfig(recorded.of, recorded.name);
         if (ours === undefined) return `there is no ${recorded.of} config ${recorded.name}`;
         return firstDifference([

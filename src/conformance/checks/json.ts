@@ -26,7 +26,7 @@ export function asRow(value: unknown): Row {
 
 export function textField(row: Row, name: string): string {
   const value = row[name];
-  if (typeof value !== 'string') throw new BadInput(`${name} is not a text`);
+  if (typeof value !== 'string') throw new BadInput(`${name} is not a string`);
   return value;
 }
 

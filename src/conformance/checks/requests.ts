@@ -13,7 +13,7 @@ export const requestsChecker: Checker = {
   check: (file, report) => {
     const schemas = schemasOf(file);
     if (schemas === null)
-      report.note('messages.json is not there or not readable, so the fields were not compared with their texts');
+      report.note('messages.json is missing or unreadable, so the fields were not compared with their texts');
     for (const [i, value] of rowsOf(file).entries())
       runCheck(report, `[${i}]`, () => checkRequest(asRow(value), schemas));
   },
@@ -35,7 +35,7 @@ function schemasOf(file: GoldenFile): readonly MessageSchema[] | null {
 function checkRequest(row: Row, schemas: readonly MessageSchema[] | null): string | null {
   const name = textField(row, 'api');
   const api = (Object.keys(API_KEYS) as ApiName[]).find((known) => known === name);
-  if (api === undefined) throw new BadInput(`no API ${name} is spoken here`);
+  if (api === undefined) throw new BadInput(`the API ${name} is not supported`);
   const content = hexField(row, 'hex');
   const bytes = new Uint8Array(LENGTH_PREFIX_BYTES + content.length);
   new DataView(bytes.buffer).setInt32(0, content.length);

@@ -40,7 +40,7 @@ export const segmentLogChecker: Checker = {
     const [, topicPartition, base] = LOG_FILE.exec(file.path) ?? [];
     const dump = file.other(`segments/${topicPartition}.${base}.dump.txt`);
     const expected = dump === null ? null : groupByBatch(utf8Decode(dump).split('\n'));
-    if (expected === null) report.note('there is no dump of it: sizes and checksums only');
+    if (expected === null) report.note('it has no dump, so only sizes and checksums were checked');
     let position = 0;
     let index = 0;
     while (position < file.bytes.length) {
@@ -103,7 +103,7 @@ export const segmentDumpChecker: Checker = {
   knows: (path) => DUMP_FILE.test(path),
   check: (file, report) => {
     const log = file.path.replace(/\.(\d{20})\.dump\.txt$/, '/$1.log');
-    if (file.other(log) === null) report.fail('file', `${log}, of which this is the dump, is not there`);
+    if (file.other(log) === null) report.fail('file', `${log}, which this dump describes, is missing`);
   },
 };
 

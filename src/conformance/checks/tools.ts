@@ -17,7 +17,7 @@ export const toolsChecker: Checker = {
     for (const command of commands) {
       runCheck(report, `line ${command.line} (${command.typed[0]})`, () => {
         const lines = terminal.run(command);
-        return lines === null ? 'this tool is not known here' : differenceOf(command.printed, lines);
+        return lines === null ? 'this tool is not supported' : differenceOf(command.printed, lines);
       });
     }
   },

@@ -115,10 +115,10 @@ function checkEncoding(name: string, expected: Uint8Array, encoding: Encoding): 
 /** Checks that a value beyond 2^53, the engine's limit, is rejected rather than rounded. */
 function checkUnsafeInteger(text: string, varlong: Uint8Array, report: Report): string | null {
   try {
-    return `${text} lies beyond 2^53 and was read as ${readVarlong({ bytes: varlong, at: 0 })}`;
+    return `${text} exceeds 2^53 and was read as ${readVarlong({ bytes: varlong, at: 0 })}`;
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    report.note(`${text} lies beyond 2^53: checked that it is refused`);
+    report.note(`${text} exceeds 2^53: checked that it is rejected`);
     return null;
   }
 }
@@ -132,7 +132,8 @@ export const replicaPlacementChecker: Checker = {
 
 function checkPlacement(row: Row): string | null {
   const brokers = arrayField(row, 'brokers').map(brokerPlace);
-  if (new Set(brokers.map((broker) => broker.id)).size !== brokers.length) throw new BadInput('a broker stands twice');
+  if (new Set(brokers.map((broker) => broker.id)).size !== brokers.length)
+    throw new BadInput('a broker is listed twice');
   const partitionCount = integerField(row, 'partitions');
   const startIndex = integerField(row, 'fixedStartIndex');
   const startPartitionId = integerField(row, 'startPartitionId');

@@ -52,7 +52,7 @@ export function compareCheckpoint(line: TimelineLine, versions: readonly Checkpo
     (version) =>
       version.file === file && version.broker === numberField(line, 'broker') && version.ms <= line.ms + intervalMs,
   );
-  if (ours.length === 0) return `${file} is not there`;
+  if (ours.length === 0) return `${file} is missing`;
   const recorded = offsetsOf(line.fields['entries'] as readonly string[]);
   const said = ours.map(({ text }) => offsetsOf(text.split('\n').slice(2, -1)));
   const around = said.filter((_, i) => (ours[i + 1]?.ms ?? Infinity) >= line.ms - intervalMs);

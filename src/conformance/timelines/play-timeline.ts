@@ -77,7 +77,7 @@ class TimelinePlayer {
     if (this.checkpoints.length > 0) for (let ms = 0; ms < MAX_INTERVAL_MS; ms += 1000) this.cluster.run(1000);
     for (const line of this.checkpoints) this.check(line, compareCheckpoint(line, this.cluster.checkpoints));
     if (this.notes.size > 0)
-      this.report.note(`lines that tell no cause and were not compared: ${[...this.notes].join(', ')}`);
+      this.report.note(`informational lines that were not compared: ${[...this.notes].join(', ')}`);
   }
 
   private playLine(line: TimelineLine, gapMs: number): void {
@@ -350,7 +350,7 @@ class TimelinePlayer {
   /** Compares the admin client's topic descriptions, one per field. */
   private describe(line: TimelineLine): void {
     for (const [topic, description] of Object.entries(line.fields)) {
-      if (typeof description !== 'string') throw new BadInput(`line ${line.line}: "${topic}" must be a text`);
+      if (typeof description !== 'string') throw new BadInput(`line ${line.line}: "${topic}" must be a string`);
       const provided = this.cluster.command({ type: 'describeTopics', topics: [topic] });
       const answer = () =>
         this.cluster.traced('CommandDone').find((event) => provided.ok && event.commandId === provided.id);

@@ -32,7 +32,7 @@ export function parseTimeline(name: string, text: string): Timeline {
       throw new BadInput(`line ${line}: not an object`);
     const { ms, event, ...fields } = value as Record<string, unknown>;
     if (typeof ms !== 'number' || typeof event !== 'string')
-      throw new BadInput(`line ${line}: "ms" must be a number and "event" a text`);
+      throw new BadInput(`line ${line}: "ms" must be a number and "event" a string`);
     lines.push({ line, ms, event, fields });
   }
   return { name, lines };
@@ -48,7 +48,7 @@ function parseJsonLine(row: string, line: number): unknown {
 
 export function stringField(line: TimelineLine, field: string): string {
   const value = line.fields[field];
-  if (typeof value !== 'string') throw new BadInput(`line ${line.line}: "${field}" must be a text`);
+  if (typeof value !== 'string') throw new BadInput(`line ${line.line}: "${field}" must be a string`);
   return value;
 }
 

@@ -25,7 +25,7 @@ export function checkAddition(world: World, command: Addition): string | null {
   if (runner !== undefined && !isRemoved(runner))
     return runner.state.isRetired
       ? `${command.name} is still closing.`
-      : `A machine named ${command.name} exists already.`;
+      : `A machine named ${command.name} already exists.`;
   const program = command.type === 'addProducer' ? 'producer' : 'consumer';
   return validateProgramConfigs(program, command.config.configs, world.profile[`${program}Configs`])?.reason ?? null;
 }
@@ -33,7 +33,7 @@ export function checkAddition(world: World, command: Addition): string | null {
 export function checkRemoval(world: World, client: string): string | null {
   const kind = programAt(world, client)?.kind;
   if (kind !== 'producer' && kind !== 'consumer') return `There is no producer or consumer named ${client}.`;
-  return runnerOf(world, client)?.state.isRetired === true ? `${client} is closing already.` : null;
+  return runnerOf(world, client)?.state.isRetired === true ? `${client} is already closing.` : null;
 }
 
 /** Returns the program that a machine runs or would run on its next start, or null if there is no such machine. */

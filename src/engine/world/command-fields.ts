@@ -111,9 +111,10 @@ export const CONSUMER_SPEC: Field<ConsumerSpec> = object(
   },
   ({ group, partitions, commit }) => {
     if (group !== undefined && partitions !== undefined)
-      return { path: 'partitions', reason: 'are given out by the group: leave out one of the two' };
-    return commit !== undefined && group === undefined
-      ? { path: 'commit', reason: 'needs a "group" to commit for' }
-      : null;
+      return {
+        path: 'partitions',
+        reason: 'cannot be combined with "group", because the group assigns the partitions',
+      };
+    return commit !== undefined && group === undefined ? { path: 'commit', reason: 'requires a "group"' } : null;
   },
 );

@@ -32,7 +32,7 @@ const configResource = { topic: optional(TOPIC), broker: optional(numberOr(BROKE
 
 const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
   (resource.topic === undefined) === (resource.broker === undefined)
-    ? { path: '', reason: 'names whose configs: either a "topic" or a "broker" (its id, or "default" for all)' }
+    ? { path: '', reason: 'needs either a "topic" or a "broker" (its id, or "default" for all)' }
     : null;
 
 /** What a command acts on. `commands.ts` checks and delivers commands by their target. */

@@ -32,7 +32,7 @@ export function checkCommand(world: World, command: Command): string | null {
   if (hasTarget(command, 'topology')) return checkTopologyCommand(world, command);
   const isAboutConfigs = command.type === 'alterConfig' || command.type === 'describeConfigs';
   return isAboutConfigs && (command.topic === undefined) === (command.broker === undefined)
-    ? 'Configs are those of one topic or of one broker.'
+    ? 'Specify either a topic or a broker.'
     : null;
 }
 
@@ -41,14 +41,14 @@ function checkTopologyCommand(world: World, command: CommandFor<'topology'>): st
   if (command.type !== 'addBroker') return checkAddition(world, command);
   return runnerOf(world, brokerHost(command.brokerId)) === undefined
     ? checkBrokerId(command.brokerId)
-    : `Broker ${command.brokerId} exists already.`;
+    : `Broker ${command.brokerId} already exists.`;
 }
 
 function checkConsumerCommand(world: World, command: ConsumerCommand): string | null {
   if (command.type === 'alterConsumer') return validateConsumerAlteration(world, command);
   return runningProcess(world, command.client)?.kind === 'consumer'
     ? null
-    : `There is no consumer named ${command.client} that runs.`;
+    : `There is no running consumer named ${command.client}.`;
 }
 
 function runningProcess(world: World, host: string): ProcessState | null {
@@ -58,7 +58,7 @@ function runningProcess(world: World, host: string): ProcessState | null {
 function checkBrokerId(brokerId: number): string | null {
   return Number.isInteger(brokerId) && brokerId >= 0 && brokerId <= 1000
     ? null
-    : `A broker id is an integer from 0 to 1000 (reserved.broker.max.id), got ${brokerId}.`;
+    : `A broker id must be an integer from 0 to 1000 (reserved.broker.max.id), got ${brokerId}.`;
 }
 
 function checkProcessCommand(world: World, command: ProcessCommand): string | null {
@@ -78,16 +78,18 @@ function checkProcessCommand(world: World, command: ProcessCommand): string | nu
     case 'resumeProcess':
       return status === 'paused' ? null : `${statusText}: only a paused process can be resumed.`;
     case 'powerOff':
-      return runner.state.power === 'on' ? null : `${command.machine} is switched off already.`;
+      return runner.state.power === 'on' ? null : `${command.machine} is already powered off.`;
     case 'start':
-      return status === 'off' || status === 'exited' || status === 'killed' ? null : `${statusText} already.`;
+      return status === 'off' || status === 'exited' || status === 'killed'
+        ? null
+        : `${statusText}: only a stopped process can be started.`;
     default:
       return unreachable(command);
   }
 }
 
 function describeStatus(runner: Runner, status: ProcessStatus): string {
-  if (runner.state.power === 'off') return 'is switched off';
+  if (runner.state.power === 'off') return 'is powered off';
   switch (status) {
     case 'off':
       return 'has not been started';
@@ -111,13 +113,13 @@ function checkLinkCommand(world: World, command: LinkCommand): string | null {
   const to = runnerOf(world, command.to);
   if (from === undefined || isRemoved(from)) return `There is no machine named ${command.from}.`;
   if (to === undefined || isRemoved(to)) return `There is no machine named ${command.to}.`;
-  if (from === to) return `${command.from} has no link to itself.`;
-  if (command.type === 'slowLink') return command.latencyMs > 0 ? null : 'A link has a latency above zero.';
+  if (from === to) return `${command.from} has no network link to itself.`;
+  if (command.type === 'slowLink') return command.latencyMs > 0 ? null : 'The latency must be greater than zero.';
   const oneWay = command.oneWay === true;
   const cutNow = isCut(from, to) && (oneWay || isCut(to, from));
   const healedNow = !isCut(from, to) && (oneWay || !isCut(to, from));
-  if (command.type === 'cutLink' && cutNow) return `The link between ${command.from} and ${command.to} is cut already.`;
-  if (command.type === 'healLink' && healedNow) return `The link between ${command.from} and ${command.to} is whole.`;
+  if (command.type === 'cutLink' && cutNow) return `The link between ${command.from} and ${command.to} is already cut.`;
+  if (command.type === 'healLink' && healedNow) return `The link between ${command.from} and ${command.to} is not cut.`;
   return null;
 }
 

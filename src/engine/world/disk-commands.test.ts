@@ -70,11 +70,11 @@ class Cluster {
 
 describe('disk commands', () => {
   test.each<[Command, RegExp]>([
-    [{ type: 'fillDisk', machine: 'p' }, /p keeps nothing on a disk/],
+    [{ type: 'fillDisk', machine: 'p' }, /p has no disk/],
     [{ type: 'fillDisk', machine: 'b7' }, /no machine named b7/],
-    [{ type: 'freeDisk', machine: 'b1' }, /room enough/],
-    [{ type: 'healDisk', machine: 'b1' }, /is sound/],
-    [{ type: 'slowDisk', machine: 'b1', factor: 0 }, /factor of 1 or more/],
+    [{ type: 'freeDisk', machine: 'b1' }, /is not full/],
+    [{ type: 'healDisk', machine: 'b1' }, /has not failed/],
+    [{ type: 'slowDisk', machine: 'b1', factor: 0 }, /must be at least 1/],
     [{ type: 'corruptPage', machine: 'b1', path: 'orders-9/x.log', page: 0 }, /has no file/],
     [{ type: 'corruptPage', machine: 'b1', path: LOG, page: 400 }, /there is no page 400/],
     [{ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 4096 }, /there is no byte 4096/],
@@ -112,7 +112,7 @@ describe('disk commands', () => {
     const cluster = new Cluster();
     expect(cluster.give({ type: 'failDisk', machine: 'b1' })).toBeNull();
     cluster.run(20_000_100);
-    expect(cluster.give({ type: 'failDisk', machine: 'b1' })).toMatch(/fails already/);
+    expect(cluster.give({ type: 'failDisk', machine: 'b1' })).toMatch(/has already failed/);
     cluster.run(30_000_000);
     expect(cluster.saw('LogDirFailed', 'b1')).toMatchObject([{ error: 'EIO' }]);
     expect(cluster.saw('ProcessExited', 'b1').length).toBeGreaterThan(1);

@@ -14,21 +14,21 @@ export function checkDiskCommand(world: World, command: DiskCommand): string | n
   const runner = runnerOf(world, machine);
   if (runner === undefined) return `There is no machine named ${machine}.`;
   const { kind } = runner.environment.spec.process;
-  if (kind !== 'kafka' && kind !== 'zooKeeper') return `${machine} keeps nothing on a disk.`;
+  if (kind !== 'kafka' && kind !== 'zooKeeper') return `${machine} has no disk.`;
   const { disk } = runner.state;
   const { faults } = disk;
   switch (command.type) {
     case 'fillDisk':
       return command.freeBytes === undefined || command.freeBytes >= 0
         ? null
-        : `A disk has 0 bytes free or more, got ${command.freeBytes}.`;
+        : `The free space must be at least 0 bytes, got ${command.freeBytes}.`;
     case 'freeDisk':
-      return (faults?.freeBytes ?? null) === null ? `The disk of ${machine} has room enough.` : null;
+      return (faults?.freeBytes ?? null) === null ? `The disk of ${machine} is not full.` : null;
     case 'failDisk':
     case 'healDisk':
       return checkFailure(runner.environment.spec.process, faults?.failedDirs ?? [], command);
     case 'slowDisk':
-      return command.factor >= 1 ? null : `A disk is made slower by a factor of 1 or more, got ${command.factor}.`;
+      return command.factor >= 1 ? null : `The slowdown factor must be at least 1, got ${command.factor}.`;
     case 'corruptPage':
       return checkPage(disk, command);
     default:
@@ -46,8 +46,8 @@ function checkFailure(
   if (dir !== undefined && (dirs.length < 2 || !dirs.some((one) => one.prefix === `${folderOf(command)}/`)))
     return `${machine} has no log directory ${dir}; ${dirs.length === 0 ? 'it has none' : `it has ${namesOf(dirs)}`}.`;
   const fails = failedDirs.includes(folderOf(command));
-  if (command.type === 'failDisk') return fails ? `${diskName(command)} fails already.` : null;
-  return fails ? null : `${diskName(command)} is sound.`;
+  if (command.type === 'failDisk') return fails ? `${diskName(command)} has already failed.` : null;
+  return fails ? null : `${diskName(command)} has not failed.`;
 }
 
 /** Returns a log dir's directory on the machine's disk, or an empty string for the entire disk. */
@@ -70,7 +70,7 @@ function checkPage(disk: DiskState, command: Extract<DiskCommand, { type: 'corru
     return `${path} has ${pageCount} ${pageCount === 1 ? 'page' : 'pages'} of data: there is no page ${page}.`;
   const end = corruptibleEnd(disk, path, page);
   if (end === null)
-    return `Page ${page} of ${path} is dirty: write-back would put it right again. Only what is on the device can rot.`;
+    return `Page ${page} of ${path} is dirty, so write-back would overwrite the damage. Only a page that is on disk can be corrupted.`;
   if (byte === undefined || (byte >= 0 && page * PAGE_BYTES + byte < end)) return null;
   return `Page ${page} of ${path} holds ${end - page * PAGE_BYTES} bytes: there is no byte ${byte}.`;
 }

@@ -282,7 +282,7 @@ describe('multiple log dirs', () => {
       'zk1 has no log directory /data-1; it has none.',
     );
     expect(cluster.refusalOf({ type: 'healDisk', machine: 'b1', dir: '/data-1' })).toBe(
-      'The disk under /data-1 of b1 is sound.',
+      'The disk under /data-1 of b1 has not failed.',
     );
   });
 

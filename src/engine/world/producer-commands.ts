@@ -21,7 +21,7 @@ export function checkProducerCommand(
     command.consumer !== undefined &&
     memberOf(world, command.consumer)?.settings.groupId !== command.group
   )
-    return `There is no consumer named ${command.consumer} that runs in group ${command.group}.`;
+    return `There is no running consumer named ${command.consumer} in group ${command.group}.`;
   if (command.type !== 'alterProducer') return null;
   const altered = alteredProducer(world, command);
   if (altered === null) return null;

@@ -68,7 +68,7 @@ describe('startup config validation', () => {
 
   test('rejects a broker identity setting in the shared configs', () => {
     expect(validateProgramConfigs('broker', { 'broker.id': '9' })?.reason).toBe(
-      "broker.id is told by the cluster's machines, not by a config for all brokers",
+      'broker.id is set for each broker and cannot be set for all brokers',
     );
   });
 

@@ -36,7 +36,7 @@ export function validateProgramConfigs(
   if (perBroker !== undefined)
     return {
       name: perBroker,
-      reason: `${perBroker} is told by the cluster's machines, not by a config for all brokers`,
+      reason: `${perBroker} is set for each broker and cannot be set for all brokers`,
     };
   const texts = { ...base, ...explicit };
   return brokerConflict(texts) ?? logDirConflict(texts);

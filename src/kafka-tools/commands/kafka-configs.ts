@@ -67,7 +67,7 @@ function parseEntityType(options: ToolOptions): 'topics' | 'brokers' {
   if (type !== 'topics' && type !== 'brokers')
     throw new ToolError(
       'IllegalArgumentException',
-      `Highwater knows configs of topics and brokers only, not of ${type}`,
+      `Highwater supports configs only for topics and brokers, not for ${type}`,
     );
   return type;
 }

@@ -12,7 +12,7 @@ const COLLISION =
 const ALTER_CONFIG_MESSAGE =
   'Option combination "[bootstrap-server],[config]" can\'t be used with option "[alter]" (the kafka-configs CLI supports altering topic configs with a --bootstrap-server option)';
 const ALTER_ASSIGNMENT_MESSAGE =
-  'Highwater lets Kafka place new partitions: add them without --replica-assignment, then move them with kafka-reassign-partitions.';
+  'Highwater does not support --replica-assignment with --alter. Add the partitions without --replica-assignment, then move them with kafka-reassign-partitions.';
 /** The actions that each option can be combined with. */
 const ALLOWED_ACTIONS: Readonly<Record<string, readonly string[]>> = {
   config: ['create'],

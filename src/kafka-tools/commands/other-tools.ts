@@ -12,7 +12,7 @@ export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolContext): T
   const time = options.one('time') ?? 'latest';
   const isEarliest = time === 'earliest' || time === '-2';
   if (!isEarliest && time !== 'latest' && time !== '-1')
-    throw new UsageError(`Highwater's tool takes -1 or latest / -2 or earliest for --time, not ${time}`);
+    throw new UsageError(`Highwater supports only latest (-1) and earliest (-2) for --time, not ${time}`);
   const wanted = options.one('partitions')?.split(',');
   if (wanted?.some((partition) => !/^\d+$/.test(partition)) === true)
     throw new UsageError(
@@ -37,7 +37,7 @@ export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolContext): T
         `Skip getting offsets for topic-partition ${name} due to error: ${new ToolError(response.error, response.message).text}`,
       );
     else if (isEarliest && log === null)
-      skipped.push(`Skip getting offsets for topic-partition ${name} due to error: its leader has changed meanwhile`);
+      skipped.push(`Skip getting offsets for topic-partition ${name} due to error: its leader has changed`);
     else lines.push(response.text);
   }
   return [...skipped, ...lines];
@@ -94,7 +94,7 @@ export function* kafkaConsoleProducer(options: ToolOptions, { view }: ToolContex
   const topic = options.one('topic') ?? '';
   const running = view.producers.filter((producer) => producer.process === 'running');
   const client = (running.find((producer) => producer.topic === topic) ?? running[0])?.host;
-  if (client === undefined) return ['No producer is running here that could send it: add one first.'];
+  if (client === undefined) return ['No producer is running. Add a producer first.'];
   const properties = new Map(
     options.all('property').map((text) => [text.split('=')[0], text.slice(text.indexOf('=') + 1)]),
   );

@@ -127,22 +127,22 @@ describe("Kafka's tools", () => {
     ['kafka-reassign-partitions --list --throttle 5', 'Option "[throttle]" can\'t be used with action "[list]"'],
     [
       'kafka-reassign-partitions --timeout 5',
-      "Kafka's tool has --timeout, but Highwater's has not; --help lists what it has.",
+      'Highwater does not support --timeout. Use --help to list the supported options.',
     ],
     ...['batch-size', 'max-partition-memory-bytes', 'timeout', 'max-block-ms', 'line-reader', 'reader-config'].map(
       (name): [string, string] => [
         `kafka-console-producer --topic a --${name} 5`,
-        `Kafka's tool has --${name}, but Highwater's has not; --help lists what it has.`,
+        `Highwater does not support --${name}. Use --help to list the supported options.`,
       ],
     ),
-    ['kafka-topics --version', "Kafka's tool has --version, but Highwater's has not; --help lists what it has."],
+    ['kafka-topics --version', 'Highwater does not support --version. Use --help to list the supported options.'],
     [
       'kafka-topics --list --command-config x',
-      "Kafka's tool has --command-config, but Highwater's has not; --help lists what it has.",
+      'Highwater does not support --command-config. Use --help to list the supported options.',
     ],
     [
       'kafka-leader-election --admin.config x',
-      "Kafka's tool has --admin.config, but Highwater's has not; --help lists what it has.",
+      'Highwater does not support --admin.config. Use --help to list the supported options.',
     ],
     ['kafka-console-producer --command-config x', 'command-config is not a recognized option'],
     [
@@ -169,7 +169,7 @@ describe("Kafka's tools", () => {
     ['kafka-topics --describe --if-exists', '--topic or --topic-id is required to describe a topic'],
     [
       'kafka-topics --alter --topic a --partitions 2 --replica-assignment 1,2',
-      'Highwater lets Kafka place new partitions: add them without --replica-assignment, then move them with kafka-reassign-partitions.',
+      'Highwater does not support --replica-assignment with --alter. Add the partitions without --replica-assignment, then move them with kafka-reassign-partitions.',
     ],
     ['kafka-configs --describe', 'At least one entity type must be specified'],
     ['kafka-configs --topic a', 'Command must include exactly one action: --describe, --alter'],

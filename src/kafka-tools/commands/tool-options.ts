@@ -184,7 +184,7 @@ export class ToolOptions {
       if (name === '') continue;
       const value = Object.hasOwn(known, name) ? known[name] : undefined;
       if ([...UNSUPPORTED_OPTIONS[tool], ...UNSUPPORTED_COMMON_OPTIONS].includes(name))
-        throw new UsageError(`Kafka's tool has --${name}, but Highwater's has not; --help lists what it has.`);
+        throw new UsageError(`Highwater does not support --${name}. Use --help to list the supported options.`);
       if (value === undefined) throw new UsageError(`${name} is not a recognized option`);
       const list = this.values.get(name) ?? [];
       this.values.set(name, list);

@@ -56,7 +56,7 @@ describe('zookeeper-shell', () => {
     'reports the ZooKeeper command %s as unsupported',
     (command) => {
       expect(printed(`${command} /controller`)).toEqual([
-        `ZooKeeper's shell has ${command}, but Highwater's has not; it has get, ls, stat.`,
+        `Highwater does not support ${command}. Supported commands: get, ls, stat.`,
       ]);
     },
   );

@@ -41,7 +41,7 @@ export function zookeeperShell(args: readonly string[], znodes: ZnodesView): rea
   const [server = '', typed = '', ...rest] = args;
   const head = [`Connecting to ${server}`, ''];
   if (UNSUPPORTED_COMMANDS.includes(typed))
-    return [...head, `ZooKeeper's shell has ${typed}, but Highwater's has not; it has ${COMMANDS.join(', ')}.`];
+    return [...head, `Highwater does not support ${typed}. Supported commands: ${COMMANDS.join(', ')}.`];
   if (!znodes.head.isServing) return [...head, 'KeeperErrorCode = ConnectionLoss'];
   const command = COMMANDS.find((name) => name === typed);
   const path = rest.find((word) => word.startsWith('/'));

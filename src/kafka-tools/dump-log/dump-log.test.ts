@@ -184,15 +184,15 @@ describe('bad input', () => {
 
   test.each([
     [[], /needs a file/],
-    [['no-such.log'], /no-such\.log: there is no such file/],
-    [[tmpdir()], /this is no file/],
+    [['no-such.log'], /no-such\.log: no such file/],
+    [[tmpdir()], /not a regular file/],
     [
       ['a.log', '--value-decoder-class', 'com.example.Mine'],
-      /names a Java class, of which only org\.apache\.kafka\.tools\.api\.StringDecoder is known/,
+      /supports only org\.apache\.kafka\.tools\.api\.StringDecoder/,
     ],
-    [['a.log', '--offsets-decoder'], /--offsets-decoder is not offered here/],
-    [['a.log', '--max-bytes', 'many'], /--max-bytes is a number of bytes/],
-    [['a.log', '--quick'], /no option "--quick" here/],
+    [['a.log', '--offsets-decoder'], /--offsets-decoder is not supported/],
+    [['a.log', '--max-bytes', 'many'], /--max-bytes must be a number of bytes/],
+    [['a.log', '--quick'], /unknown option "--quick"/],
   ])('rejects %j with a one-line error and exits with 2', (args, sentence) => {
     const { status, out, err } = dump(...args);
     expect({ status, out }).toEqual({ status: 2, out: [] });
@@ -204,7 +204,7 @@ describe('bad input', () => {
     writeFileSync(lonely, new Uint8Array(8));
     expect(dump(lonely)).toMatchObject({
       status: 2,
-      err: [expect.stringMatching(/00000000000000000009\.log: there is no such file/)],
+      err: [expect.stringMatching(/00000000000000000009\.log: no such file/)],
     });
     const large = join(folder, '00000000000000000001.log');
     writeFileSync(large, '');

@@ -85,8 +85,8 @@ function readIndex(path: string, entryBytes: number): IndexFile {
 
 function checkFile(path: string): void {
   const stats = statSync(path, { throwIfNoEntry: false });
-  if (stats === undefined) throw new UsageError(`${path}: there is no such file`);
-  if (!stats.isFile()) throw new UsageError(`${path}: this is no file`);
+  if (stats === undefined) throw new UsageError(`${path}: no such file`);
+  if (!stats.isFile()) throw new UsageError(`${path}: not a regular file`);
   if (stats.size > MAX_FILE_BYTES)
     throw new UsageError(`${path}: the file has ${stats.size} bytes; files over 100 MB are not read`);
 }
@@ -95,7 +95,7 @@ function read(path: string): Uint8Array {
   try {
     return new Uint8Array(readFileSync(path));
   } catch (error) {
-    throw new UsageError(`${path}: it cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new UsageError(`${path}: cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
       cause: error,
     });
   }

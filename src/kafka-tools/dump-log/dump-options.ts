@@ -42,14 +42,12 @@ export function parseDumpOptions(args: readonly string[]): DumpOptions {
   });
   for (const name of DECODERS) {
     if (options.has(name))
-      throw new UsageError(`${name} is not offered here: --print-data-log prints keys and values as text`);
+      throw new UsageError(`${name} is not supported; --print-data-log prints keys and values as text`);
   }
   for (const name of DECODER_CLASSES) {
     const given = options.get(name);
     if (given !== undefined && given !== STRING_DECODER)
-      throw new UsageError(
-        `${name} names a Java class, of which only ${STRING_DECODER} is known here, not ${JSON.stringify(given)}`,
-      );
+      throw new UsageError(`${name} supports only ${STRING_DECODER}, not ${JSON.stringify(given)}`);
   }
   const files = [...(options.get('--files')?.split(',') ?? []), ...plain];
   if (files.length === 0) throw new UsageError('dump-log needs a file, such as 00000000000000000000.log');
@@ -70,6 +68,6 @@ function parseSize(text: string | undefined, name: string): number | null {
   if (text === undefined) return null;
   const size = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
   if (!(size <= MAX_INT))
-    throw new UsageError(`${name} is a number of bytes from 0 to ${MAX_INT}, not ${JSON.stringify(text)}`);
+    throw new UsageError(`${name} must be a number of bytes from 0 to ${MAX_INT}, not ${JSON.stringify(text)}`);
   return size;
 }

@@ -57,7 +57,7 @@ export function batchAt(log: LogFile, position: number, end: number): BatchHeade
   if (magic < 2)
     throw new JavaException(
       'org.apache.kafka.common.errors.UnsupportedForMessageFormatException',
-      `Magic v${magic}, of before Kafka 0.11, is not read here`,
+      `Magic v${magic} (before Kafka 0.11) is not supported`,
     );
   if (position + HEADER_BYTES > log.bytes.length)
     throw new JavaException(

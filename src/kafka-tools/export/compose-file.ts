@@ -48,19 +48,19 @@ export function composeFile(cluster: RealCluster): string {
     ...clients.map(({ name, command }) => client(uniqueServiceName(name, taken), command, commands.length > 0)),
   ];
   const header = [
-    `${oneLine(cluster.title)}: Apache Kafka 3.9 with ZooKeeper, as it stood in Highwater.`,
+    `${oneLine(cluster.title)}: Apache Kafka 3.9 with ZooKeeper, exported from Highwater.`,
     '',
-    '  docker compose up -d         starts it, makes the topics, then starts the clients',
+    '  docker compose up -d         starts the cluster, creates the topics, then starts the clients',
     '  docker compose logs -f topics',
-    '  docker compose kill b1       what "Kill" does there; "docker compose start b1" brings it back',
-    '  docker compose down -v       ends it and deletes its disks',
+    '  docker compose kill b1       kills broker 1; "docker compose start b1" restarts it',
+    '  docker compose down -v       stops the cluster and deletes its data',
     '',
     `From this computer the brokers are at ${brokers.map(({ brokerId }) => `localhost:${FIRST_HOST_PORT + brokerId}`).join(', ')}.`,
-    'Times are Kafka’s own, not those of a classroom. Records are not taken along.',
+    'Timeouts are Kafka’s defaults, not Highwater’s slow motion. Records are not exported.',
     ...cluster.dynamicConfigs.flatMap(({ broker, configs }) =>
       Object.keys(configs)
         .filter((name) => RESERVED_CONFIGS.has(name))
-        .map((name) => `Left out, as the containers decide it: ${name} of broker ${broker}.`),
+        .map((name) => `Omitted, because the containers set it: ${name} of broker ${broker}.`),
     ),
   ];
   const document = new Document(

@@ -133,7 +133,7 @@ describe('exporting a cluster for Docker Compose', () => {
       dynamicConfigs: [{ broker: 2, configs: { 'advertised.listeners': 'PLAINTEXT://x:1' } }],
     });
     expect(calls(moved)).toEqual([]);
-    expect(moved).toContain('# Left out, as the containers decide it: advertised.listeners of broker 2.');
+    expect(moved).toContain('# Omitted, because the containers set it: advertised.listeners of broker 2.');
   });
 
   test('escapes user input so that it cannot inject YAML or shell code', () => {

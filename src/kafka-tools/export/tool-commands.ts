@@ -70,7 +70,7 @@ export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCo
         ['--producer-props', `bootstrap.servers=${bootstrap}`],
         Object.entries(others).map(([name, value]) => `${name}=${value}`),
       ),
-      notes: keyCount > 0 ? [`this tool sends no keys; here there are ${keyCount}`] : [],
+      notes: keyCount > 0 ? [`this tool sends no keys; the simulated producer uses ${keyCount}`] : [],
     };
   }
   const properties = Object.entries(others).flatMap(([name, value]) => ['--producer-property', `${name}=${value}`]);
@@ -82,7 +82,7 @@ export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCo
       : `${loop({ key: keyCount > 0 ? keyCount : null, valueBytes, everySeconds: 1 / recordsPerSecond })} | `,
     tool: 'kafka-console-producer.sh',
     words: ['--bootstrap-server', bootstrap, '--topic', topic, ...keyed, ...properties],
-    notes: byHand ? ['sends only by hand: docker compose exec, then kafka-console-producer.sh'] : [],
+    notes: byHand ? ['sends only manually: run docker compose exec, then kafka-console-producer.sh'] : [],
   };
 }
 
@@ -129,12 +129,14 @@ export function consumerCommand(config: ConsumerSpec, bootstrap: string): ToolCo
     ],
     notes: [
       ...(group === undefined && one === undefined
-        ? ['the tool joins a group of its own; here it assigns itself its partitions']
+        ? ['this tool joins its own group; the simulated consumer assigns its own partitions']
         : []),
       ...(processingMs === undefined || processingMs === 0
         ? []
-        : [`the tool works no time; here ${processingMs} ms for each record`]),
-      ...(commit === undefined ? [] : ['the tool commits each auto.commit.interval.ms; here the application does it']),
+        : [`this tool has no processing time; the simulated consumer takes ${processingMs} ms per record`]),
+      ...(commit === undefined
+        ? []
+        : ['this tool commits every auto.commit.interval.ms; the simulated consumer commits explicitly']),
     ],
   };
 }

@@ -80,7 +80,7 @@ Topic: pay TopicId: x1 PartitionCount: 3 ReplicationFactor: 2 Configs: cleanup.p
       { type: 'configLeftOut', topic: 'pay', name: 'no.such.config', reason: null },
       { type: 'dead', brokerIds: [3] },
     ]);
-    expect(cluster.scenario.text?.en).toMatch(/dead: 3/);
+    expect(cluster.scenario.text?.en).toMatch(/down: 3/);
   });
 
   test('cuts the link of a live replica missing from all of a leader’s ISRs, and adds a note if it is missing from only some', () => {
@@ -133,19 +133,23 @@ Topic: __consumer_offsets Partition: 0 Leader: 1003 Replicas: 1003 Isr: 1003`);
   });
 
   test.each<[string, number, RegExp]>([
-    ['hello', 1, /expected what kafka-topics.sh --describe/],
-    ['Topic: a Partition: x Leader: 1 Replicas: 1 Isr: 1', 1, /a partition's number, got "x"/],
+    ['hello', 1, /expected the output of kafka-topics.sh --describe/],
+    ['Topic: a Partition: x Leader: 1 Replicas: 1 Isr: 1', 1, /a partition number, got "x"/],
     ['\n\nTopic: a Partition: 0 Leader: 1 Replicas: 1,1 Isr: 1', 3, /brokers such as 1,2,3 after "Replicas:"/],
-    ['Topic: a Partition: 0 Leader: one Replicas: 1 Isr: 1', 1, /a broker's id or none/],
+    ['Topic: a Partition: 0 Leader: one Replicas: 1 Isr: 1', 1, /a broker id or none/],
     [
       'Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\nTopic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1',
       2,
       /described twice/,
     ],
-    ['Topic: a Partition: 0 Leader: 2 Replicas: 1 Isr: 1', 1, /the leader 2 is none of the replicas/],
-    ['{"version":1,\n"partitions":[}', 2, /column 15: this is no JSON/],
-    ['{"version":1,"topics":[{"topic":"a"}]}', 1, /topics is not a known field/],
-    ['{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[]}]}', 1, /the replicas of a-0 are none/],
+    ['Topic: a Partition: 0 Leader: 2 Replicas: 1 Isr: 1', 1, /the leader 2 is not one of the replicas/],
+    ['{"version":1,\n"partitions":[}', 2, /column 15: invalid JSON/],
+    ['{"version":1,"topics":[{"topic":"a"}]}', 1, /topics is not a valid field/],
+    [
+      '{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[]}]}',
+      1,
+      /the replicas of a-0 must not be empty/,
+    ],
   ])('rejects %j at line %i', (text, line, reason) => {
     expect(readToolOutput(text)).toEqual({ ok: false, line, reason: expect.stringMatching(reason) });
   });

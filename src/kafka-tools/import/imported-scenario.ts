@@ -79,7 +79,7 @@ function buildScenario(parts: {
   const parsed = parseScenario({
     format: 1,
     name: 'described-cluster',
-    title: { en: 'A described cluster', ko: '설명대로 만든 클러스터' },
+    title: { en: 'Imported cluster', ko: '가져온 클러스터' },
     seed: 1,
     cluster: spec,
     commands,

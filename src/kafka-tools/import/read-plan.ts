@@ -24,9 +24,9 @@ export function readPlan(source: string, line: number): readonly Move[] {
   const seen = new Set<string>();
   for (const { topic, partition, replicas } of moves) {
     const key = `${topic}-${partition}`;
-    if (seen.has(key)) throw new DescriptionError(line, `the plan has ${key} twice`);
+    if (seen.has(key)) throw new DescriptionError(line, `the plan lists ${key} more than once`);
     if (replicas.length === 0 || new Set(replicas).size < replicas.length)
-      throw new DescriptionError(line, `the replicas of ${key} are none, or one of them stands there twice`);
+      throw new DescriptionError(line, `the replicas of ${key} must not be empty or contain duplicates`);
     seen.add(key);
   }
   return moves;
@@ -36,7 +36,7 @@ export function readPlan(source: string, line: number): readonly Move[] {
 export function readMoves(source: string, line: number): readonly Move[] {
   const error = findJsonSyntaxError(source);
   if (error !== null)
-    throw new DescriptionError(line + error.line - 1, `column ${error.column}: this is no JSON: ${error.reason}`);
+    throw new DescriptionError(line + error.line - 1, `column ${error.column}: invalid JSON: ${error.reason}`);
   const parsed = parseWith(planParser, JSON.parse(source));
   if (!parsed.ok) throw new DescriptionError(line, `${parsed.path === '' ? 'the plan' : parsed.path} ${parsed.reason}`);
   return parsed.value.partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));

@@ -25,13 +25,13 @@ export function readToolOutput(source: string): DescriptionResult {
     if (source.length > MAX_DESCRIPTION_CHARS)
       throw new DescriptionError(
         1,
-        `the text has ${source.length} characters, at most ${MAX_DESCRIPTION_CHARS} are allowed`,
+        `the text has ${source.length} characters; at most ${MAX_DESCRIPTION_CHARS} are allowed`,
       );
     const cluster = read(source);
     if (cluster.topics.length === 0 && cluster.groups.length === 0)
       throw new DescriptionError(
         1,
-        'expected what kafka-topics.sh --describe or kafka-consumer-groups.sh --describe prints, or a plan of kafka-reassign-partitions.sh',
+        'expected the output of kafka-topics.sh --describe or kafka-consumer-groups.sh --describe, or a plan for kafka-reassign-partitions.sh',
       );
     return { ok: true, cluster };
   } catch (error) {

@@ -74,16 +74,16 @@ function parseFields(line: string): Map<string, string> {
 function parsePartition(fields: ReadonlyMap<string, string>, line: number): DescribedPartition {
   const partition = parseNonNegativeInt(fields.get('Partition') ?? '');
   if (partition === null)
-    throw new DescriptionError(line, `expected a partition's number, got "${truncate(fields.get('Partition') ?? '')}"`);
+    throw new DescriptionError(line, `expected a partition number, got "${truncate(fields.get('Partition') ?? '')}"`);
   const replicas = parseBrokerIds(fields.get('Replicas'), 'Replicas', line);
   if (replicas.length === 0)
     throw new DescriptionError(line, 'expected the replicas of the partition, as "Replicas: 1,2,3"');
   const led = fields.get('Leader') ?? '';
   const leader = led === 'none' || led === '-1' ? null : parseNonNegativeInt(led);
   if (leader === null && led !== 'none' && led !== '-1')
-    throw new DescriptionError(line, `expected a broker's id or none after "Leader:", got "${truncate(led)}"`);
+    throw new DescriptionError(line, `expected a broker id or none after "Leader:", got "${truncate(led)}"`);
   if (leader !== null && !replicas.includes(leader))
-    throw new DescriptionError(line, `the leader ${leader} is none of the replicas`);
+    throw new DescriptionError(line, `the leader ${leader} is not one of the replicas`);
   const isr = parseBrokerIds(fields.get('Isr'), 'Isr', line);
   const [adding = [], removing = []] = ['Adding Replicas', 'Removing Replicas'].map((field) =>
     parseBrokerIds(fields.get(field) ?? '', field, line),
@@ -100,7 +100,7 @@ function parsePartition(fields: ReadonlyMap<string, string>, line: number): Desc
 }
 
 function parseBrokerIds(text: string | undefined, field: string, line: number): number[] {
-  if (text === undefined) throw new DescriptionError(line, `expected "${field}:" in the line of a partition`);
+  if (text === undefined) throw new DescriptionError(line, `expected "${field}:" in a partition's line`);
   if (text === '') return [];
   const ids = text.split(',').map((one) => parseNonNegativeInt(one.trim()));
   if (ids.some((id) => id === null) || new Set(ids).size < ids.length)

@@ -56,7 +56,7 @@ describe('admin commands that a broker rejects, explained after the cluster has 
       'The controller began to delete topic orders.',
       'A command deleted topic orders.',
     ]);
-    expect(why(run, 27, 'ko')).toEqual(['브로커 3이 DeleteTopics 요청을 거절했습니다.', '토픽 nothing이 없었습니다.']);
+    expect(why(run, 27, 'ko')).toEqual(['브로커 3이 DeleteTopics 요청을 거부했습니다.', '토픽 nothing이 없었습니다.']);
   });
 
   test('blames a stopped broker only if it would have satisfied the replication factor', () => {

@@ -74,7 +74,7 @@ describe('the explanation of a rejection blames only real causes', () => {
       run.askEvent('RequestRefused', { error: 'NOT_LEADER_OR_FOLLOWER', brokerId });
     expect(sentencesOf(why(1))[0]).toBe('p had stale metadata about the leader.');
     expect(sentencesOf(why(2))[0]).toBe('Broker 2 had not yet been notified that it is the leader (LeaderAndIsr).');
-    expect(sentencesOf(why(2), 'ko')[0]).toBe('브로커 2는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).');
+    expect(sentencesOf(why(2), 'ko')[0]).toBe('브로커 2는 자신이 리더라는 통보를 아직 받지 못했습니다(LeaderAndIsr).');
   });
 
   test('does not blame an election for an offset that no log ever reached', () => {

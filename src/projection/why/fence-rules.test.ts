@@ -24,8 +24,8 @@ test("explains STALE_CONTROLLER_EPOCH by the event that ended the old controller
     'Broker 1 was paused (SIGSTOP).',
   ]);
   expect(sentencesOf(explanation, 'ko').slice(0, 2)).toEqual([
-    '브로커 1이 에포크 1의 컨트롤러로서 보낸 요청입니다.',
-    '브로커 2는 이미 에포크 2의 컨트롤러에게 지시를 받아, 이전 컨트롤러는 따르지 않습니다.',
+    '브로커 1이 컨트롤러 에포크 1로 보낸 요청입니다.',
+    '브로커 2는 이미 컨트롤러 에포크 2를 받았으므로 그보다 오래된 요청을 거부합니다.',
   ]);
   expect(linkedApis(run, explanation)[0]).toBe('UpdateMetadata');
   expect(explanation.steps.slice(0, 2).map(({ message }) => message?.from)).toEqual(['b1', 'b3']);
@@ -53,7 +53,7 @@ test('explains STALE_BROKER_EPOCH by the event that ended the earlier registrati
     'Broker 1 was killed (SIGKILL).',
   ]);
   expect(sentencesOf(explanation, 'ko')[1]).toMatch(
-    new RegExp(`^브로커 1은 그사이 ZooKeeper에 다시 등록해 브로커 에포크 ${after}[을를] 받았습니다.$`),
+    new RegExp(`^브로커 1은 그사이 주키퍼에 다시 등록해 브로커 에포크 ${after}[을를] 받았습니다.$`),
   );
   expect(explanation.steps[0]?.message?.from).toBe('b3');
   expect(linkedApis(run, explanation)).not.toEqual([]);
@@ -79,7 +79,7 @@ test.each([{}, { isrWriter: 'leader' }] as const)(
       'Broker 1 was paused (SIGSTOP).',
     ]);
     expect(plainText(formatSubject(servers, 'en', explanation.subject))).toMatch(
-      /^The ISR that broker 1 asked for on orders-0 is refused/,
+      /^Broker 1’s ISR change for orders-0 was rejected/,
     );
     expect(sentencesOf(explanation, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더에포크로 요청했습니다.');
   },
@@ -119,8 +119,8 @@ describe('a fenced producer', () => {
     const explanation = run.askEvent('ProducerFailed', { error: 'PRODUCER_FENCED' });
     expect([sentencesOf(explanation), linkedApis(run, explanation)]).toEqual([TAKEN, ['EndTxn', 'InitProducerId']]);
     expect(sentencesOf(explanation, 'ko').slice(0, 2)).toEqual([
-      'first는 아직 payments의 에포크 0을 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.',
-      'second도 payments를 요청해(InitProducerId), 코디네이터가 에포크를 올렸습니다.',
+      'first는 아직 payments의 프로듀서 에포크 0을 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.',
+      'second도 payments를 요청해(InitProducerId), 코디네이터가 프로듀서 에포크를 올렸습니다.',
     ]);
     expect(sentencesOf(run.askEvent('CommandRefused'))).toEqual(TAKEN);
     expect(sentencesOf(run.askEvent('RecordsFailed')).slice(1)).toEqual(TAKEN);
@@ -168,7 +168,7 @@ describe('leader election after the leader is killed', () => {
     ]);
     expect(sentencesOf(explanation).at(-1)).toBe('Broker 1 was killed (SIGKILL).');
     expect(sentencesOf(explanation, 'ko')[2]).toBe(
-      '새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 1을 썼습니다.',
+      '새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 리더에포크 1을 썼습니다.',
     );
     const { subject } = run.askEvent('LeaderElected', { leader: -1 });
     expect(plainText(formatSubject(servers, 'en', subject))).toContain(

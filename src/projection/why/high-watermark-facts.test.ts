@@ -31,7 +31,9 @@ describe('high watermark facts', () => {
       'The high watermark is the lowest log end offset in the ISR {2, 3}, as known to the leader: 16.',
       'Broker 3 has not fetched from broker 2 in leader epoch 4 yet.',
     ]);
-    expect(told(VIEW, PARTITION, 'ko')[1]).toBe('브로커 3은 에포크 4에서 아직 브로커 2에게 페치하지 않았습니다.');
+    expect(told(VIEW, PARTITION, 'ko')[1]).toBe(
+      '브로커 3은 리더에포크 4에서 아직 브로커 2에 Fetch 요청을 보내지 않았습니다.',
+    );
   });
 
   test("use the leader's ISR, not a newer one in ZooKeeper", () => {

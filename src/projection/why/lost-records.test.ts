@@ -34,7 +34,7 @@ test('explains a lost record before any replica has truncated it', () => {
     'producer-1 used acks=1, so only broker 1 acknowledged that offset 4 was written.',
     'Broker 2 was paused (SIGSTOP).',
   ]);
-  expect(sentencesOf(explanation, 'ko')[1]).toContain('브로커 2에는 오프셋 4의 사본이 없었');
+  expect(sentencesOf(explanation, 'ko')[1]).toContain('브로커 2에는 오프셋 4의 레코드가 없었');
   expect(explanation.steps.every(({ event }) => event !== null && run.hasStep(event))).toBe(true);
 });
 
@@ -147,7 +147,7 @@ test('reports all records acknowledged by a deposed leader as one loss', () => {
   expect(explanation.losses).toMatchObject([{ recordCount }]);
   expect(explanation.subject).toMatchObject({ offset: fromOffset, end: fromOffset + recordCount });
   expect(sentencesOf(explanation)).toContain(
-    `p used acks=1, so only broker 1 acknowledged that offsets ${fromOffset}–${fromOffset + recordCount - 1} were kept.`,
+    `p used acks=1, so only broker 1 acknowledged that offsets ${fromOffset}–${fromOffset + recordCount - 1} were written.`,
   );
 });
 

@@ -49,7 +49,7 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
     ]);
     expect(why(run, OUT_OF_ORDER, 'ko').slice(0, 2)).toEqual([
       '브로커 1은 careful의 배치를 순서대로만 받는데, 앞선 배치가 로그에 없었습니다.',
-      '브로커 1이 앞선 배치를 거절했습니다: NOT_ENOUGH_REPLICAS.',
+      '브로커 1이 앞선 배치를 거부했습니다: NOT_ENOUGH_REPLICAS.',
     ]);
   });
 
@@ -108,7 +108,7 @@ describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
     expect(why(run, 'UNKNOWN_TOPIC_OR_PARTITION')).toEqual(unknown);
     expect(why(run, 'UNKNOWN_TOPIC_OR_PARTITION', 'ko').slice(0, 2)).toEqual([
       '브로커 1은 컨트롤러에게서 아직 orders-0의 메타데이터를 받지 못했습니다(UpdateMetadata).',
-      '브로커는 메타데이터를 메모리에만 두므로, 시작할 때는 아무것도 모릅니다.',
+      '브로커는 메타데이터를 메모리에만 두므로, 메타데이터 없이 시작합니다.',
     ]);
     expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
       'Broker 1 had rejected an earlier batch: UNKNOWN_TOPIC_OR_PARTITION.',

@@ -31,17 +31,17 @@ const REBALANCE_REASONS = {
   protocolsChanged: '구독이나 할당 방식을 바꿔',
   partitionsRevoked: '파티션을 내놓아',
   memberLeft: '떠나',
-  sessionExpired: '너무 오래 소식이 없어',
+  sessionExpired: '세션 타임아웃을 넘겨',
   syncExpired: '할당을 받아 가지 않아',
   assignmentNotStored: '할당을 받지 못해',
-  overCapacity: '정원을 넘어',
+  overCapacity: 'group.max.size를 넘어',
 } as const;
 
 export const whyKorean = (servers: Servers): WhyTemplates => ({
   subjects: {
     waterStands: highWatermarkKorean.waterStands,
     leads: ({ key, leader: id, leaderEpoch }) =>
-      koreanSentence`왜 ${leader(id)}(이)가 ${span('leader', `에포크 ${leaderEpoch}`)}에서 ${key}의 리더인가요?`,
+      koreanSentence`왜 ${leader(id)}(이)가 ${span('leader', `리더에포크 ${leaderEpoch}`)}에서 ${key}의 리더인가요?`,
     nobodyLeads: ({ key }) => koreanSentence`${key}에 왜 리더가 없나요?`,
     inIsr: ({ key, brokerId }) => koreanSentence`브로커 ${brokerId}(은)는 왜 ${key}의 ISR에 있나요?`,
     outOfIsr: ({ key, brokerId }) =>
@@ -52,12 +52,12 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     consumerIdle: ({ host }) => koreanSentence`${host}(은)는 왜 읽을 것이 없나요?`,
     consumerStands: ({ host }) => koreanSentence`${host}(은)는 왜 아무것도 읽지 않나요?`,
     consumerLags: ({ host, lag }) => koreanSentence`${host}(은)는 왜 레코드 ${lag}개만큼 뒤처졌나요?`,
-    machineUp: ({ host }) => koreanSentence`${machine(servers, host)}(은)는 어떻게 일하게 되었나요?`,
+    machineUp: ({ host }) => koreanSentence`${machine(servers, host)}(은)는 왜 실행 중인가요?`,
     machineDown: ({ host }) => koreanSentence`${machine(servers, host)}(은)는 왜 응답이 없나요?`,
     controller: ({ brokerId }) => koreanSentence`왜 ${span('control', `브로커 ${brokerId}`)}(이)가 컨트롤러인가요?`,
     noController: () => koreanSentence`왜 컨트롤러가 없나요?`,
-    quorum: () => koreanSentence`ZooKeeper는 어떻게 결정을 내릴 수 있나요?`,
-    noQuorum: () => koreanSentence`ZooKeeper는 왜 아무에게도 응답하지 않나요?`,
+    quorum: () => koreanSentence`주키퍼에 왜 쿼럼이 있나요?`,
+    noQuorum: () => koreanSentence`주키퍼를 왜 사용할 수 없나요?`,
     message: ({ from, to, api, answer: explanation }) =>
       koreanSentence`${machine(servers, from)}(은)는 왜 ${machine(servers, to)}에게 ${api} ${explanation ? '응답을' : '요청을'} 보내나요?`,
     recordLost: ({ key, offset, end }) =>
@@ -78,8 +78,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     answers: (fact) => koreanSentence`${fact.api} 요청에 대한 응답입니다.`,
     saysAgain: (fact) =>
       koreanSentence`${machine(servers, fact.from)}(이)가 늘 주고받는 메시지이며, 특별한 원인은 없습니다.`,
-    isLeader: (fact) =>
-      koreanSentence`${leader(fact.brokerId)}(이)가 리더이고, 다른 복제본은 그 로그를 기준으로 잽니다.`,
+    isLeader: (fact) => koreanSentence`${leader(fact.brokerId)}(이)가 리더이며, 리더는 항상 동기화된 복제본입니다.`,
     starts: (fact) => koreanSentence`브로커 ${fact.brokerId}(이)가 시작하면서 로그를 읽고 있습니다.`,
     askedIn: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(이)가 따라잡아, ${leader(fact.leader)}(이)가 지금 ISR에 넣는 중입니다.`,
@@ -89,14 +88,14 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
         : koreanSentence`${leader(fact.leader)}(은)는 지금 ISR을 바꿀 수 없고, 컨트롤러도 아직 바꾸지 않았습니다.`,
     lastToCopy: (fact) =>
       koreanSentence`ISR에서 브로커 ${fact.brokerId}(이)가 마지막으로 오프셋 ${fact.offset}(을)를 복제했습니다.`,
-    outOfDate: (fact) => koreanSentence`${sender(fact.from)}(은)는 이전 리더에 대한 정보로 요청했습니다.`,
+    outOfDate: (fact) => koreanSentence`${sender(fact.from)}(은)는 리더에 대한 오래된 메타데이터로 요청했습니다.`,
     ahead: (fact) =>
-      koreanSentence`${sender(fact.from)}(은)는 브로커 ${fact.brokerId}(이)가 아직 듣지 못한 새 에포크로 요청했습니다.`,
+      koreanSentence`${sender(fact.from)}(은)는 브로커 ${fact.brokerId}(이)가 아직 받지 못한 새 리더에포크로 요청했습니다.`,
     timedOut: () => koreanSentence`레코드가 커밋되기 전에 요청의 제한 시간이 지났습니다(acks=all).`,
     sequenceGap: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 ${fact.client}의 배치를 순서대로만 받는데, 앞선 배치가 로그에 없었습니다.`,
     batchRefused: (fact) =>
-      koreanSentence`브로커 ${fact.brokerId}(이)가 앞선 배치를 거절했습니다: ${span('out', fact.error)}.`,
+      koreanSentence`브로커 ${fact.brokerId}(이)가 앞선 배치를 거부했습니다: ${span('out', fact.error)}.`,
     lacksBatch: (fact) =>
       fact.writer === fact.brokerId
         ? koreanSentence`브로커 ${fact.writer}(은)는 그 배치를 썼지만 그 뒤에 잃었습니다.`
@@ -107,40 +106,39 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       koreanSentence`브로커 ${fact.brokerId}의 메타데이터에는 파티션 ${fact.key}(이)가 없었습니다.`,
     waterHeld: () => koreanSentence`동기화된 복제본이 모자라는 동안에는 하이워터마크가 오르지 않습니다.`,
     leadsUnawares: (fact) =>
-      koreanSentence`브로커 ${fact.brokerId}(은)는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 자신이 리더라는 통보를 아직 받지 못했습니다(LeaderAndIsr).`,
     followsBehind: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 팔로워였고, 아직 거기까지 복제하지 못했습니다.`,
-    startsBlank: () => koreanSentence`브로커는 메타데이터를 메모리에만 두므로, 시작할 때는 아무것도 모릅니다.`,
+    startsBlank: () => koreanSentence`브로커는 메타데이터를 메모리에만 두므로, 메타데이터 없이 시작합니다.`,
     deposed: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 리더가 ${leader(fact.leader)}(으)로 바뀐 것을 모르고 있었습니다.`,
     outOfRange: (fact) =>
       koreanSentence`${sender(fact.from)}(은)는 오프셋 ${fact.offset}(을)를 요청했지만, 브로커 ${fact.brokerId}의 로그는 ${fact.bound}에서 ${fact.offset > fact.bound ? '끝났습니다' : '시작했습니다'}.`,
     removedFirst: (fact) =>
-      koreanSentence`새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 ${fact.leaderEpoch}(을)를 썼습니다.`,
+      koreanSentence`새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 리더에포크 ${fact.leaderEpoch}(을)를 썼습니다.`,
     oldController: (fact) =>
-      koreanSentence`브로커 ${fact.brokerId}(이)가 에포크 ${fact.controllerEpoch}의 컨트롤러로서 보낸 요청입니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(이)가 컨트롤러 에포크 ${fact.controllerEpoch}(으)로 보낸 요청입니다.`,
     newerController: (fact) =>
-      koreanSentence`브로커 ${fact.brokerId}(은)는 이미 에포크 ${fact.controllerEpoch}의 컨트롤러에게 지시를 받아, 이전 컨트롤러는 따르지 않습니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 이미 컨트롤러 에포크 ${fact.controllerEpoch}(을)를 받았으므로 그보다 오래된 요청을 거부합니다.`,
     oldRegistration: (fact) =>
       koreanSentence`브로커 ${fact.controllerId}(이)가 브로커 ${fact.brokerId}의 브로커 에포크를 ${fact.brokerEpoch}(으)로 알고 보낸 요청입니다.`,
     registeredAgain: (fact) =>
-      koreanSentence`브로커 ${fact.brokerId}(은)는 그사이 ZooKeeper에 다시 등록해 브로커 에포크 ${fact.brokerEpoch}(을)를 받았습니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 그사이 주키퍼에 다시 등록해 브로커 에포크 ${fact.brokerEpoch}(을)를 받았습니다.`,
     oldLeader: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 이미 끝난 ${fact.key}의 리더에포크로 요청했습니다.`,
     ineligible: (fact) =>
       koreanSentence`컨트롤러가 보기에 브로커 ${fact.brokerId}(은)는 ${fact.isStopping ? '종료하는 중이었고' : '등록되어 있지 않았고'}, 그런 브로커가 든 ISR은 받아 주지 않습니다.`,
     oldProducer: (fact) =>
-      koreanSentence`${fact.client}(은)는 아직 ${fact.transactionalId}의 에포크 ${fact.producerEpoch}(을)를 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.`,
+      koreanSentence`${fact.client}(은)는 아직 ${fact.transactionalId}의 프로듀서 에포크 ${fact.producerEpoch}(을)를 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.`,
     idTaken: (fact) =>
-      koreanSentence`${fact.client}도 ${fact.transactionalId}(을)를 요청해(InitProducerId), 코디네이터가 에포크를 올렸습니다.`,
-    turnedDown: (fact) => koreanSentence`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 거절했습니다.`,
+      koreanSentence`${fact.client}도 ${fact.transactionalId}(을)를 요청해(InitProducerId), 코디네이터가 프로듀서 에포크를 올렸습니다.`,
+    turnedDown: (fact) => koreanSentence`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 거부했습니다.`,
     answeredLate: (fact) =>
       koreanSentence`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 제한 시간 안에 끝내지 못했습니다.`,
     stoppedAt: (fact) => koreanSentence`${machine(servers, fact.host)}의 ${fact.api} 응답을 보고 명령을 멈췄습니다.`,
     gaveUp: (fact) =>
       koreanSentence`어드민 클라이언트가 ${secondsKo(fact.waitedMs)} 만에 포기했습니다(default.api.timeout.ms).`,
-    commandGiven: (fact) =>
-      koreanSentence`누군가 ${clock(fact.atUs)}에 ${span('strong', fact.name)} 명령을 내렸습니다.`,
+    commandGiven: (fact) => koreanSentence`${clock(fact.atUs)}에 ${span('strong', fact.name)} 명령이 실행되었습니다.`,
     noSuchTopic: (fact) => koreanSentence`토픽 ${fact.topic}(이)가 없었습니다.`,
     tooFewBrokers: (fact) =>
       koreanSentence`복제본 ${fact.replicationFactor}개는 저마다 다른 브로커에 있어야 하는데, 등록된 브로커는 ${fact.count}대였습니다.`,
@@ -156,17 +154,17 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     lagged: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(이)가 ${secondsKo(fact.maxLagMs)} 동안 ${leader(fact.leader)}(을)를 따라잡지 못했습니다(replica.lag.time.max.ms).`,
     sessionExpired: (fact) =>
-      koreanSentence`ZooKeeper가 ${secondsKo(fact.timeoutMs)} 동안 브로커 ${fact.brokerId}의 소식을 듣지 못해 세션을 끝냈습니다.`,
+      koreanSentence`주키퍼가 ${secondsKo(fact.timeoutMs)} 동안 브로커 ${fact.brokerId}의 하트비트를 받지 못해 세션을 만료시켰습니다.`,
     sessionLasts: (fact) =>
-      koreanSentence`ZooKeeper는 ${secondsKo(fact.timeoutMs)} 동안 소식을 기다리고, 그 뒤에야 다른 리더를 뽑을 수 있습니다.`,
+      koreanSentence`${secondsKo(fact.timeoutMs)} 동안 하트비트가 없으면 주키퍼 세션이 만료되고, 그 뒤에야 다른 리더를 뽑을 수 있습니다.`,
     needsHighWatermark: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 마지막으로 오프셋 ${fact.offset}(을)를 요청했고, 하이워터마크 ${watermarkSpan(fact.highWatermark)}에 이르면 ISR에 들어갑니다.`,
     caughtUp: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 리더가 가진 것을 오프셋 ${fact.offset} 앞까지 모두 가지고 있습니다.`,
     quorum: (fact) =>
       fact.running < fact.needed
-        ? koreanSentence`ZooKeeper 서버 ${fact.servers}대 가운데 ${fact.running}대까지만 모일 수 있는데, 과반수는 ${fact.needed}대입니다.`
-        : koreanSentence`ZooKeeper 서버 ${fact.servers}대 가운데 ${fact.running}대가 서로 이어져 있지만, 아직 리더를 정하지 못했습니다.`,
+        ? koreanSentence`주키퍼 서버 ${fact.servers}대 가운데 ${fact.running}대까지만 모일 수 있는데, 과반수는 ${fact.needed}대입니다.`
+        : koreanSentence`주키퍼 서버 ${fact.servers}대 가운데 ${fact.running}대가 서로 이어져 있지만, 아직 리더를 정하지 못했습니다.`,
     epochEnded: (fact) =>
       koreanSentence`리더인 ${leader(fact.leader)}의 로그에는 오프셋 ${fact.offset}부터 이 레코드들이 없습니다.`,
     cutsToWater: () =>
@@ -193,8 +191,8 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
         ? koreanSentence`아직 아무것도 보내지 않았습니다.`
         : koreanSentence`기다리는 레코드는 없고, 지금까지 ${fact.count}개가 ack를 받았습니다.`,
     membersAndPartitions: (fact) =>
-      koreanSentence`그룹 ${fact.group}에는 멤버가 ${fact.members}명인데 파티션은 ${fact.partitions}개입니다.`,
-    assigned: (fact) => koreanSentence`${fact.partitions.join(', ')}(을)를 배정받았고, 곧 그 소식을 듣습니다.`,
+      koreanSentence`그룹 ${fact.group}에는 멤버가 ${fact.members}개인데 파티션은 ${fact.partitions}개입니다.`,
+    assigned: (fact) => koreanSentence`${fact.partitions.join(', ')}(을)를 할당받았고, 곧 할당 결과를 받습니다.`,
     oneMemberEach: () => koreanSentence`순서를 지키려고 파티션 하나는 멤버 하나만 읽습니다.`,
     readAll: (fact) =>
       fact.position === 0
@@ -220,10 +218,10 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
   events: {
     ProcessKilled: (_, host) =>
       koreanSentence`${machine(servers, host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL).`,
-    ProcessStopping: (_, host) => koreanSentence`${machine(servers, host)}에 종료를 요청했습니다(SIGTERM).`,
+    ProcessStopping: (_, host) => koreanSentence`${machine(servers, host)}에 정상 종료를 요청했습니다(SIGTERM).`,
     ProcessPaused: (_, host) =>
-      koreanSentence`${machine(servers, host)}(이)가 ${span('out', '멈춰 섰습니다')}(SIGSTOP).`,
-    ProcessResumed: (_, host) => koreanSentence`${machine(servers, host)}(이)가 다시 움직였습니다(SIGCONT).`,
+      koreanSentence`${machine(servers, host)}(이)가 ${span('out', '일시 정지되었습니다')}(SIGSTOP).`,
+    ProcessResumed: (_, host) => koreanSentence`${machine(servers, host)}(이)가 재개되었습니다(SIGCONT).`,
     ProcessStarting: (_, host) => koreanSentence`${machine(servers, host)}(이)가 시작되었습니다.`,
     PoweredOff: (_, host) => koreanSentence`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}.`,
     LinkCut: (event, host) =>
@@ -233,14 +231,14 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     BrokerFailureHandled: (event, host) =>
       koreanSentence`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}의 이탈을 감지했습니다.`,
     BrokerStartupHandled: (event, host) =>
-      koreanSentence`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}(이)가 온 것을 보았습니다.`,
+      koreanSentence`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}의 등록을 감지했습니다.`,
     TopicCreated: (event) => koreanSentence`토픽 ${event.topic}(이)가 만들어졌습니다.`,
     TopicDeletionQueued: (event) => koreanSentence`컨트롤러가 토픽 ${event.topic}의 삭제를 시작했습니다.`,
-    BrokerRegistered: (event) => koreanSentence`브로커 ${event.brokerId}(이)가 ZooKeeper에 등록했습니다.`,
+    BrokerRegistered: (event) => koreanSentence`브로커 ${event.brokerId}(이)가 주키퍼에 등록했습니다.`,
     LeaderElected: (event) =>
       event.leader < 0
         ? koreanSentence`컨트롤러가 ${partitionName(event)}의 리더 자리를 비웠고, ISR은 ${isr(event.isr)}입니다.`
-        : koreanSentence`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 ${event.strategy === 'unclean' ? '언클린 선출' : '선출'}했습니다(에포크 ${event.leaderEpoch}).`,
+        : koreanSentence`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 ${event.strategy === 'unclean' ? '언클린 선출' : '선출'}했습니다(리더에포크 ${event.leaderEpoch}).`,
     IsrChanged: (event) => {
       const { removed, added } = isrChange(event);
       if (removed.length > 0)
@@ -254,16 +252,16 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
         ? koreanSentence`브로커 ${idList(event.replicas, '?')}(이)가 따라잡아, ${leader(event.brokerId)}(이)가 ISR에 넣어 달라고 했습니다.`
         : koreanSentence`${leader(event.brokerId)}(이)가 브로커 ${idList(event.replicas, '?')}(을)를 ISR에서 빼 달라고 했습니다.`,
     BecameLeader: (event) =>
-      koreanSentence`${leader(event.brokerId)}(이)가 에포크 ${event.leaderEpoch}의 리더를 맡으라는 지시를 받았습니다.`,
+      koreanSentence`${leader(event.brokerId)}(이)가 리더에포크 ${event.leaderEpoch}의 리더가 되었습니다.`,
     BecameFollower: (event) =>
-      koreanSentence`브로커 ${event.brokerId}(은)는 ${leader(event.leader)}(을)를 따르라는 지시를 받았습니다.`,
+      koreanSentence`브로커 ${event.brokerId}(은)는 ${leader(event.leader)}의 팔로워가 되었습니다.`,
     LeaderEpochRaised: (event) =>
-      koreanSentence`${partitionName(event)}(이)가 같은 리더로 에포크 ${event.leaderEpoch}(을)를 시작했습니다.`,
+      koreanSentence`${partitionName(event)}(이)가 같은 리더로 리더에포크 ${event.leaderEpoch}(을)를 시작했습니다.`,
     ReassignmentStarted: (event) =>
-      koreanSentence`${partitionName(event)} 이동이 시작되었습니다${event.adding.length === 0 ? '' : `(들어옴: ${brokers(event.adding)})`}${event.removing.length === 0 ? '' : `(나감: ${brokers(event.removing)})`}.`,
+      koreanSentence`${partitionName(event)} 재할당이 시작되었습니다${event.adding.length === 0 ? '' : `(들어옴: ${brokers(event.adding)})`}${event.removing.length === 0 ? '' : `(나감: ${brokers(event.removing)})`}.`,
     LogDirFailed: (event) =>
       koreanSentence`브로커 ${event.brokerId}(이)가 로그 디렉터리 ${event.dir}(을)를 ${span('out', '오프라인')}으로 돌렸습니다(${event.error}).`,
-    LogDirFailureHandled: () => koreanSentence`컨트롤러가 로그 디렉터리 고장 소식을 들었습니다.`,
+    LogDirFailureHandled: () => koreanSentence`컨트롤러가 로그 디렉터리 고장을 통보받았습니다.`,
     DiskBroken: (_, host) => koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '고장')} 났습니다.`,
     DiskFilled: (_, host) => koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '가득 찼습니다')}.`,
     PageCorrupted: (event, host) =>
@@ -278,12 +276,12 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     HighWatermarkAdvanced: (event) =>
       koreanSentence`하이워터마크가 ${event.previous}에서 ${watermarkSpan(event.highWatermark)}(으)로 올랐습니다.`,
     RequestRefused: (event) =>
-      koreanSentence`브로커 ${event.brokerId}(이)가 거절했습니다: ${span('out', event.error)}.`,
+      koreanSentence`브로커 ${event.brokerId}(이)가 거부했습니다: ${span('out', event.error)}.`,
     RecordsFailed: (event) => koreanSentence`${event.client}(이)가 레코드 ${event.recordCount}개를 포기했습니다.`,
     ControllerElected: (event) =>
       koreanSentence`${span('control', `브로커 ${event.brokerId}`)}(이)가 /controller를 가장 먼저 만들었습니다.`,
     ZooKeeperSessionClosed: (event) =>
-      koreanSentence`${registeredBroker(event) === null ? '클라이언트' : `브로커 ${registeredBroker(event)}`}(이)가 ZooKeeper 세션을 닫았습니다.`,
+      koreanSentence`${registeredBroker(event) === null ? '클라이언트' : `브로커 ${registeredBroker(event)}`}(이)가 주키퍼 세션을 닫았습니다.`,
     ZooKeeperQuorumLost: (event) => koreanSentence`zk${event.server}(이)가 ${span('out', '쿼럼에서 빠졌습니다')}.`,
     ZooKeeperLeaderEstablished: (event) =>
       event.followers.length === 0
@@ -294,7 +292,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     GroupMemberRemoved: (event) =>
       event.reason === 'left'
         ? koreanSentence`${event.clientId}(이)가 그룹 ${event.groupId}(을)를 떠났습니다.`
-        : koreanSentence`코디네이터가 ${event.clientId}(을)를 기다렸지만 소식이 없었습니다.`,
+        : koreanSentence`코디네이터가 ${event.clientId}(을)를 기다리다 제한 시간이 지났습니다.`,
   },
   command: (command) => commandInKorean(servers, command),
 });
@@ -302,54 +300,54 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
 function commandInKorean(servers: Servers, command: Command): Sentence {
   switch (command.type) {
     case 'killProcess':
-      return koreanSentence`누군가 ${machine(servers, command.machine)}(을)를 강제 종료했습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.machine)}(을)를 강제 종료했습니다.`;
     case 'stopProcess':
-      return koreanSentence`누군가 ${machine(servers, command.machine)}에 종료를 요청했습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.machine)}에 정상 종료를 요청했습니다.`;
     case 'pauseProcess':
-      return koreanSentence`누군가 ${machine(servers, command.machine)}(을)를 멈춰 세웠습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.machine)}(을)를 일시 정지했습니다.`;
     case 'resumeProcess':
-      return koreanSentence`누군가 ${machine(servers, command.machine)}(을)를 다시 움직이게 했습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.machine)}(을)를 재개했습니다.`;
     case 'powerOff':
-      return koreanSentence`누군가 ${machine(servers, command.machine)}의 전원을 껐습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.machine)}의 전원을 껐습니다.`;
     case 'start':
-      return koreanSentence`누군가 ${machine(servers, command.machine)}(을)를 시작했습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.machine)}(을)를 시작했습니다.`;
     case 'cutLink':
-      return koreanSentence`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 네트워크 연결을 끊었습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 네트워크 연결을 끊었습니다.`;
     case 'healLink':
-      return koreanSentence`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 네트워크 연결을 복구했습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 네트워크 연결을 복구했습니다.`;
     case 'siteReload':
       return koreanSentence`클러스터 전체의 전원이 나갔습니다.`;
     case 'failDisk':
-      return koreanSentence`누군가 ${machine(servers, command.machine)}의 디스크를 고장 냈습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.machine)}의 디스크를 고장 냈습니다.`;
     case 'fillDisk':
-      return koreanSentence`누군가 ${machine(servers, command.machine)}의 디스크를 가득 채웠습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.machine)}의 디스크를 가득 채웠습니다.`;
     case 'healDisk':
     case 'freeDisk':
-      return koreanSentence`누군가 ${machine(servers, command.machine)}의 디스크를 되살렸습니다.`;
+      return koreanSentence`명령으로 ${machine(servers, command.machine)}의 디스크를 복구했습니다.`;
     case 'electLeaders':
       return command.electionType === 'PREFERRED'
-        ? koreanSentence`누군가 선호 리더 선출을 요청했습니다.`
-        : koreanSentence`누군가 언클린 리더 선출을 요청했습니다.`;
+        ? koreanSentence`명령으로 선호 리더 선출을 요청했습니다.`
+        : koreanSentence`명령으로 언클린 리더 선출을 요청했습니다.`;
     case 'createTopic':
-      return koreanSentence`누군가 토픽 ${command.topic}(을)를 만들었습니다.`;
+      return koreanSentence`명령으로 토픽 ${command.topic}(을)를 만들었습니다.`;
     case 'createPartitions':
-      return koreanSentence`누군가 토픽 ${command.topic}의 파티션을 늘렸습니다.`;
+      return koreanSentence`명령으로 토픽 ${command.topic}의 파티션을 늘렸습니다.`;
     case 'deleteTopic':
-      return koreanSentence`누군가 토픽 ${command.topic}(을)를 삭제했습니다.`;
+      return koreanSentence`명령으로 토픽 ${command.topic}(을)를 삭제했습니다.`;
     case 'alterPartitionReassignments':
-      return koreanSentence`누군가 ${partitionName(command)}의 복제본을 옮겼습니다.`;
+      return koreanSentence`명령으로 ${partitionName(command)}의 복제본을 재할당했습니다.`;
     case 'produce':
-      return koreanSentence`누군가 ${command.client}에게 레코드를 보내게 했습니다.`;
+      return koreanSentence`명령으로 ${command.client}에게 레코드를 보내게 했습니다.`;
     case 'beginTransaction':
-      return koreanSentence`누군가 ${command.client}의 트랜잭션을 시작했습니다.`;
+      return koreanSentence`명령으로 ${command.client}의 트랜잭션을 시작했습니다.`;
     case 'commitTransaction':
-      return koreanSentence`누군가 ${command.client}의 트랜잭션을 커밋했습니다.`;
+      return koreanSentence`명령으로 ${command.client}의 트랜잭션을 커밋했습니다.`;
     case 'abortTransaction':
-      return koreanSentence`누군가 ${command.client}의 트랜잭션을 중단했습니다.`;
+      return koreanSentence`명령으로 ${command.client}의 트랜잭션을 중단했습니다.`;
     case 'addProducer':
     case 'addConsumer':
-      return koreanSentence`누군가 ${command.name}(을)를 추가했습니다.`;
+      return koreanSentence`명령으로 ${command.name}(을)를 추가했습니다.`;
     default:
-      return koreanSentence`누군가 ${span('strong', command.type)} 명령을 내렸습니다.`;
+      return koreanSentence`${span('strong', command.type)} 명령이 실행되었습니다.`;
   }
 }

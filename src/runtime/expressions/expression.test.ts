@@ -66,7 +66,7 @@ describe('invalid expressions are rejected with a reason', () => {
     ['leader()', /takes 1/],
     ['count("NoSuchEvent")', /no event named/],
     ['count("IsrShrunk topik=orders")', /topik/],
-    ['1 === 1', /means nothing here/],
+    ['1 === 1', /is not supported/],
     ['x'.repeat(501), /501 characters/],
   ])('%s', (source, reason) => {
     const parsed = parseExpression(source);

@@ -23,7 +23,7 @@ const MAX_CHARS = 500;
 /** Parses an untrusted expression and validates its function names, argument counts, event types and event fields. */
 export function parseExpression(source: string): ParsedExpression {
   if (source.length > MAX_CHARS)
-    return { ok: false, reason: `is ${source.length} characters long, at most ${MAX_CHARS} are allowed` };
+    return { ok: false, reason: `is ${source.length} characters long; at most ${MAX_CHARS} are allowed` };
   try {
     return { ok: true, expression: toExpression(jsep(source) as jsep.CoreExpression) };
   } catch (error) {
@@ -56,35 +56,37 @@ function toExpression(node: jsep.CoreExpression): Expression {
       return { kind: 'list', items: node.elements.map((item) => toOperand(item)) };
     case 'UnaryExpression':
       if (node.operator !== '-' && node.operator !== '!')
-        throw new InvalidExpressionError(`${node.operator} means nothing here`);
+        throw new InvalidExpressionError(`${node.operator} is not supported`);
       return { kind: 'unary', operator: node.operator, of: toOperand(node.argument) };
     case 'BinaryExpression': {
       const operator = OPERATORS.find((one) => one === node.operator);
       if (operator === undefined)
-        throw new InvalidExpressionError(`${node.operator} means nothing here; known are ${OPERATORS.join(' ')}`);
+        throw new InvalidExpressionError(`${node.operator} is not supported; valid operators: ${OPERATORS.join(' ')}`);
       return { kind: 'binary', operator, left: toOperand(node.left), right: toOperand(node.right) };
     }
     case 'CallExpression':
       return call(node);
     case 'Identifier':
-      throw new InvalidExpressionError(`${node.name} is no value; texts stand in quotes, functions have parentheses`);
+      throw new InvalidExpressionError(
+        `${node.name} is not a value; put strings in quotes and call functions with parentheses`,
+      );
     case 'Compound':
       throw new InvalidExpressionError(
-        node.body.length === 0 ? 'nothing stands here' : 'this is more than one expression',
+        node.body.length === 0 ? 'the expression is empty' : 'expected a single expression',
       );
     default:
-      throw new InvalidExpressionError('only values, lists, functions and operators may stand here');
+      throw new InvalidExpressionError('only values, lists, function calls and operators are allowed');
   }
 }
 
 function toOperand(node: jsep.Expression | null): Expression {
-  if (node === null) throw new InvalidExpressionError('something is missing between commas');
+  if (node === null) throw new InvalidExpressionError('a value is missing between commas');
   return toExpression(node as jsep.CoreExpression);
 }
 
 function scalar(value: unknown): Scalar {
   if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return value;
-  throw new InvalidExpressionError('null is what no comparison holds with; ask otherwise');
+  throw new InvalidExpressionError('null is not allowed, because every comparison with it is false');
 }
 
 function call(node: jsep.CallExpression): Expression {
@@ -93,21 +95,22 @@ function call(node: jsep.CallExpression): Expression {
   const given = node.arguments.map(toOperand);
   if (name === 'opening') {
     const [of] = given;
-    if (of === undefined || given.length !== 1) throw new InvalidExpressionError('opening(x) is given one thing');
+    if (of === undefined || given.length !== 1)
+      throw new InvalidExpressionError('opening() takes exactly one argument');
     return { kind: 'opening', of };
   }
   if (!isFunctionName(name))
     throw new InvalidExpressionError(
-      `there is no function ${name}; known are ${Object.keys(FUNCTIONS).join(', ')}, opening`,
+      `there is no function ${name}; valid functions: ${Object.keys(FUNCTIONS).join(', ')}, opening`,
     );
   const { min, max, pattern } = functionOf(name);
   if (given.length < min || given.length > max)
     throw new InvalidExpressionError(
-      `${name}() is given ${given.length} things; it takes ${min === max ? min : `${min} to ${max}`}`,
+      `${name}() has ${given.length} arguments but takes ${min === max ? min : `${min} to ${max}`}`,
     );
   for (const one of given.slice(0, pattern ?? 0)) {
     if (one.kind !== 'value' || typeof one.value !== 'string')
-      throw new InvalidExpressionError(`${name}() is given an event as text in quotes`);
+      throw new InvalidExpressionError(`${name}() needs an event pattern in quotes`);
     const error = parseEventPattern(one.value);
     if (typeof error === 'string') throw new InvalidExpressionError(error);
   }

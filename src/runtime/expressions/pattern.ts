@@ -13,7 +13,7 @@ export function parseEventPattern(source: string): EventPattern | string {
   const where: Record<string, PatternValue> = {};
   for (const field of fields) {
     const at = field.indexOf('=');
-    if (at < 1) return `${JSON.stringify(field)} is no field with a value, as topic=orders is`;
+    if (at < 1) return `${JSON.stringify(field)} must have the form field=value, such as topic=orders`;
     const name = field.slice(0, at);
     const text = field.slice(at + 1);
     const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;

@@ -13,7 +13,7 @@ const WITH_PARTICLE = /\{([^{}]*)\}(\([가-힣]+\)[가-힣])?/g;
 
 /** Validates the braces and expressions in a template. Returns an error message or null. */
 export function validateTemplate(text: string): string | null {
-  if (/[{}]/.test(text.replace(BRACES, ''))) return 'has a brace that stands alone';
+  if (/[{}]/.test(text.replace(BRACES, ''))) return 'has an unmatched brace';
   for (const source of expressionsIn(text)) {
     const parsed = parseExpression(source);
     if (!parsed.ok) return parsed.reason;
@@ -30,13 +30,14 @@ export function renderTemplate(text: string, language: Language, read: (expressi
 }
 
 const UNKNOWN = '–';
+const LAST_SEPARATOR: Readonly<Record<Language, string>> = { en: ' and ', ko: ', ' };
 
 function formatValue(value: Value, language: Language): string {
   if (value === null) return UNKNOWN;
   if (!isList(value)) return formatScalar(value);
   const words = value.map(formatScalar);
-  if (language === 'ko' || words.length < 2) return words.length === 0 ? UNKNOWN : words.join(', ');
-  return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
+  if (words.length < 2) return words[0] ?? UNKNOWN;
+  return `${words.slice(0, -1).join(', ')}${LAST_SEPARATOR[language]}${words.at(-1)}`;
 }
 
 /** Formats a scalar. Numbers have no thousands separators, because they are usually offsets or ids. */

@@ -15,7 +15,7 @@ export async function beginBranch(run: LiveRun, atUs: InstantUs, trial: Command 
 /** Switches to the head of an existing branch. */
 export async function openBranch(run: LiveRun, id: BranchId): Promise<Outcome> {
   const { branches } = run;
-  if (id === branches.open.id || !branches.has(id)) return { ok: false, reason: 'There is no such branch to go to.' };
+  if (id === branches.open.id || !branches.has(id)) return { ok: false, reason: 'That branch does not exist.' };
   saveHead(run);
   const outcome = await goTo(run, branches.line(id), { isNew: false, trial: null });
   if (outcome.ok) branches.goTo(id);
@@ -39,7 +39,7 @@ export async function undo(run: LiveRun): Promise<Outcome> {
 export async function redo(run: LiveRun): Promise<Outcome> {
   const { branches } = run;
   const undone = branches.redo();
-  if (undone === null) return { ok: false, reason: 'There is nothing to do again.' };
+  if (undone === null) return { ok: false, reason: 'There is nothing to redo.' };
   const { from, made } = undone;
   const outcome = await openBranch(run, from);
   // Delete the branch that undo created if it was never used.

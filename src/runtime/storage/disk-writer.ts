@@ -111,12 +111,12 @@ export function describeImageDifference(
   model: Pick<ModelDevice, 'files' | 'flushSequence'>,
 ): string | null {
   if (image.flushSequence !== model.flushSequence)
-    return `it stands at flush ${image.flushSequence}, the run at ${model.flushSequence}`;
+    return `it is at flush ${image.flushSequence}, the run at ${model.flushSequence}`;
   const expected = mapEntries(model.files);
   if (expected.length !== image.files.length) return `it has ${image.files.length} files, the run ${expected.length}`;
   for (const [i, [path, file]] of expected.entries()) {
     const stored = image.files[i];
-    if (stored?.path !== path) return `${stored?.path ?? 'no file'} stands where ${path} should be`;
+    if (stored?.path !== path) return `${stored?.path ?? 'no file'} was found instead of ${path}`;
     if (stored.sizeBytes !== file.sizeBytes)
       return `${path} has ${stored.sizeBytes} bytes instead of ${file.sizeBytes}`;
     if (!bytesEqual(stored.bytes, readFile(model.files, path) ?? EMPTY_BYTES)) return `the content of ${path} differs`;

@@ -254,7 +254,7 @@ function countAfter(table: InodeTable | null, plan: BatchPlan): number {
 /** Builds a file from its extents, which are in offset order. */
 function fileOf(row: InodeRow, extents: readonly unknown[]): DeviceFile {
   for (const extent of extents)
-    if (!(extent instanceof Uint8Array)) throw corrupt(`an extent of ${row.path} is no bytes`);
+    if (!(extent instanceof Uint8Array)) throw corrupt(`an extent of ${row.path} is not binary data`);
   const parts = extents as readonly Uint8Array[];
   const [only] = parts;
   const bytes = parts.length === 1 && only !== undefined ? only : concatBytes(parts);
@@ -271,7 +271,7 @@ function checkState(state: StateRow, files: readonly DeviceFile[]): void {
 }
 
 function corrupt(what: string): StorageError {
-  return new StorageError({ kind: 'corrupt', message: `The stored disk contradicts itself: ${what}.` });
+  return new StorageError({ kind: 'corrupt', message: `The stored disk is inconsistent: ${what}.` });
 }
 
 /** Waits for both promises and throws the root cause in preference to an `AbortError`. */

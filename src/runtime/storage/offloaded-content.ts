@@ -28,7 +28,7 @@ export function withoutContent(disk: DiskState): { readonly disk: DiskState; rea
  */
 export function withContent(disk: DiskState, hashes: ContentHashes, image: DeviceImage): DiskState {
   if (image.flushSequence !== disk.flushSequence)
-    throw corrupt(`it stands at flush ${image.flushSequence}, the machine left it at ${disk.flushSequence}`);
+    throw corrupt(`it is at flush ${image.flushSequence}, the machine left it at ${disk.flushSequence}`);
   if (image.files.length !== disk.device.size)
     throw corrupt(`it has ${image.files.length} files, the machine left ${disk.device.size}`);
   const stored = new Map(image.files.map((file) => [file.path, file]));
@@ -64,5 +64,8 @@ function contentHash(bytes: Uint8Array): number {
 }
 
 function corrupt(what: string): StorageError {
-  return new StorageError({ kind: 'corrupt', message: `The stored disk is not the one that was left: ${what}.` });
+  return new StorageError({
+    kind: 'corrupt',
+    message: `The stored disk does not match the machine’s last state: ${what}.`,
+  });
 }

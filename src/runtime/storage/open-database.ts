@@ -21,7 +21,7 @@ export function openDatabase<Schema>(
   if (typeof indexedDB === 'undefined')
     return Promise.resolve({
       ok: false,
-      problem: { kind: 'refused', message: 'This browser offers no IndexedDB here.' },
+      problem: { kind: 'refused', message: 'IndexedDB is not available in this browser.' },
     });
   return new Promise((resolve) => {
     let settled = false;
@@ -29,7 +29,7 @@ export function openDatabase<Schema>(
       settled = true;
       resolve({
         ok: false,
-        problem: { kind: 'blocked', message: 'The browser does not answer when asked for its storage.' },
+        problem: { kind: 'blocked', message: 'The browser’s storage is not responding.' },
       });
     }, OPEN_TIMEOUT_MS);
     let database: IDBPDatabase<Schema> | null = null;

@@ -26,12 +26,12 @@ const DEFAULT_GRACE_MS = 500;
 export async function openRuns(options: OpenRunsOptions): Promise<OpenResult<RunsStore>> {
   const database = options.database ?? RUNS_DATABASE;
   if (options.locks === undefined)
-    return storageDenied('This page is not in a secure context, so it cannot keep other tabs from its storage.');
+    return storageDenied('This page is not in a secure context, so it cannot lock its storage against other tabs.');
   const release = await takeLock(options.locks, database, options.graceMs ?? DEFAULT_GRACE_MS);
   if (release === null)
     return {
       ok: false,
-      problem: { kind: 'otherTab', message: 'Another tab is running Highwater and keeps its runs.' },
+      problem: { kind: 'otherTab', message: 'Another Highwater tab is using the stored runs.' },
     };
   const opened = await openIndexedDbRuns(database);
   if (!opened.ok) {

@@ -7,7 +7,7 @@ export function toStorageFailure(error: unknown): StorageFailure {
   const message = error instanceof Error && error.message !== '' ? error.message : name;
   switch (name) {
     case 'QuotaExceededError':
-      return { kind: 'quota', message: `The browser has no room left for this run: ${message}` };
+      return { kind: 'quota', message: `The browser has no storage space left for this run: ${message}` };
     case 'SecurityError':
     case 'InvalidAccessError':
     case 'NotAllowedError':

@@ -67,10 +67,10 @@ describe('a false claim', () => {
     [{ type: 'highWatermarkUnchanged', fromMs: KILLED_MS, ...ended, ...payments0 }, /from 3 to 5/],
     [
       { type: 'logEquals', ...ended, ...payments0, records: ['a0', 'a1', 'a2', 'lost0', 'lost1'] },
-      /broker 1 holds a0, a1, a2, lost0, b0; broker 2/,
+      /broker 1 has a0, a1, a2, lost0, b0; broker 2/,
     ],
     [{ type: 'logEquals', ...ended, ...payments0, brokerId: 3, records: [] }, /broker 3 has no such log/],
-    [{ type: 'logsAgree', atMs: KILLED_MS + 2000, ...payments0 }, /broker 1 does not run/],
+    [{ type: 'logsAgree', atMs: KILLED_MS + 2000, ...payments0 }, /broker 1 is not running/],
     [{ type: 'recordLost', ...ended, ...payments0, value: 'lost0' }, /broker 1, 2 has it/],
     [{ type: 'recordLost', ...ended, ...payments0, value: 'z9' }, /never acknowledged/],
     [{ type: 'acknowledged', ...ended, topic: 'payments', atMost: 5 }, /6 acknowledged/],
@@ -81,7 +81,7 @@ describe('a false claim', () => {
     [{ type: 'controller', ...ended, epochAtLeast: 9 }, /controller epoch 1/],
     [{ type: 'activeControllers', ...ended, count: 2 }, /ActiveControllerCount 1 \(\d\)/],
     [{ type: 'liveBrokers', ...ended, brokerIds: [2, 3] }, /1, 2, 3/],
-    [{ type: 'zooKeeperQuorum', ...ended, holds: false }, /zk3 leads a majority/],
+    [{ type: 'zooKeeperQuorum', ...ended, holds: false }, /a quorum with zk3 as its leader/],
     [{ type: 'zooKeeperQuorum', ...ended, holds: true, leader: 1 }, /zk3/],
     [{ type: 'process', ...ended, machine: 'b1', is: 'killed' }, /running/],
     [{ type: 'traceCount', ...ended, event: 'LogTruncated', where: { brokerId: 1 }, atMost: 0 }, /1 times/],
@@ -90,15 +90,15 @@ describe('a false claim', () => {
       { type: 'inOrder', ...ended, events: [{ event: 'LogTruncated' }, { event: 'ProcessKilled' }] },
       /the first 1, then no ProcessKilled/,
     ],
-    [{ type: 'refused', ...ended, error: 'NOT_ENOUGH_REPLICAS' }, /no error at all/],
+    [{ type: 'refused', ...ended, error: 'NOT_ENOUGH_REPLICAS' }, /no errors/],
     [
       { type: 'inOrder', sinceMs: KILLED_MS, ...ended, events: [{ event: 'LogTruncated' }, { event: 'LogTruncated' }] },
       /the first 1/,
     ],
-    [{ type: 'commandRefused', ...ended, command: 'killProcess' }, /no such command was refused/],
+    [{ type: 'commandRefused', ...ended, command: 'killProcess' }, /no such command was rejected/],
     [{ type: 'noAcknowledgedRecordLost', ...ended }, /lost \(payments-0, 4: lost1\)/],
     [{ type: 'noAcknowledgedRecordLost', ...ended, acks: -1 }, /nothing was acknowledged/],
-    [{ type: 'promiseVoided', ...ended, ...payments0, kind: 'unclean election' }, /no promise was voided/],
+    [{ type: 'promiseVoided', ...ended, ...payments0, kind: 'unclean election' }, /no durability guarantee was lost/],
   ];
   let run: ScenarioRun;
   beforeAll(() => {

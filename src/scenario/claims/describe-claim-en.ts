@@ -1,14 +1,25 @@
-import type { Bounds, Claim, EventPattern } from '../../engine/world/claim.ts';
+import type { Bounds, Claim, EventPattern, ClaimOf } from '../../engine/world/claim.ts';
 import { unreachable } from '../../engine/kernel/assert.ts';
 import { keyOf } from './claim-context.ts';
 import { listOf, patternText } from './values.ts';
+
+export type LossCause = ClaimOf<'promiseVoided'>['kind'];
+
+/** The faults after which Kafka may lose acknowledged records. */
+export const LOSS_CAUSES_EN: Readonly<Record<LossCause, string>> = {
+  'unclean election': 'an unclean leader election',
+  'power cut of every in-sync copy': 'a power cut on every in-sync replica',
+  'power cut of a replica counted in sync': 'a power cut on an in-sync replica',
+  'corruption on disk': 'disk corruption',
+  'truncation by an older rule': 'legacy log truncation',
+};
 
 /** Describes a claim in one English sentence. */
 export function claimInEnglish(claim: Claim): string {
   const at = `At ${seconds(claim.atMs)}`;
   switch (claim.type) {
     case 'leader':
-      return `${at}, ${claim.leader < 0 ? 'nobody' : `broker ${claim.leader}`} leads ${keyOf(claim)}${claim.leaderEpoch === undefined ? '' : ` in leader epoch ${claim.leaderEpoch}`}.`;
+      return `${at}, ${claim.leader < 0 ? `${keyOf(claim)} has no leader` : `broker ${claim.leader} is the leader of ${keyOf(claim)}`}${claim.leaderEpoch === undefined ? '' : ` in leader epoch ${claim.leaderEpoch}`}.`;
     case 'isr':
       return `${at}, the ISR of ${keyOf(claim)} is ${listOf(claim.isr)}${claim.anyOrder === true ? ', in any order' : ''}.`;
     case 'replica': {
@@ -19,18 +30,18 @@ export function claimInEnglish(claim: Claim): string {
         claim.highWatermark === undefined ? '' : `high watermark ${claim.highWatermark}`,
         claim.logEndOffset === undefined ? '' : `log end offset ${claim.logEndOffset}`,
       ];
-      return `${at}, broker ${claim.brokerId} by itself has ${keyOf(claim)} with ${fields.filter((field) => field !== '').join(', ')}.`;
+      return `${at}, the replica of ${keyOf(claim)} on broker ${claim.brokerId} has ${fields.filter((field) => field !== '').join(', ')}.`;
     }
     case 'highWatermark':
       return `${at}, the high watermark of ${keyOf(claim)}${onBroker(claim)} is ${bounds(claim)}.`;
     case 'highWatermarkUnchanged':
-      return `From ${seconds(claim.fromMs)} to ${seconds(claim.atMs)}, the high watermark of ${keyOf(claim)}${onBroker(claim)} stands still.`;
+      return `From ${seconds(claim.fromMs)} to ${seconds(claim.atMs)}, the high watermark of ${keyOf(claim)}${onBroker(claim)} does not change.`;
     case 'logEquals':
-      return `${at}, ${claim.brokerId === undefined ? `every replica of ${keyOf(claim)}` : `the log of ${keyOf(claim)} on broker ${claim.brokerId}`} holds exactly ${listOf(claim.records)}.`;
+      return `${at}, ${claim.brokerId === undefined ? `every replica of ${keyOf(claim)}` : `the log of ${keyOf(claim)} on broker ${claim.brokerId}`} contains exactly ${listOf(claim.records)}.`;
     case 'logsAgree':
-      return `${at}, all replicas of ${keyOf(claim)} run, have what is committed, and differ nowhere.`;
+      return `${at}, all replicas of ${keyOf(claim)} are running, have every committed record and do not diverge.`;
     case 'recordLost':
-      return `By ${seconds(claim.atMs)}, the record ${claim.value} of ${keyOf(claim)} was acknowledged and is in no log any more.`;
+      return `By ${seconds(claim.atMs)}, the record ${claim.value} of ${keyOf(claim)} was acknowledged and has been lost from every replica.`;
     case 'acknowledged':
       return `${during(claim)}, ${bounds(claim)} ${isOne(claim) ? 'record' : 'records'}${ofPartition(claim)} ${isOne(claim) ? 'is' : 'are'} acknowledged${claim.client === undefined ? '' : ` to ${claim.client}`}${acks(claim.acks)}.`;
     case 'consumed':
@@ -43,28 +54,28 @@ export function claimInEnglish(claim: Claim): string {
             : `at least ${claim.epochAtLeast}`
           : String(claim.epoch);
       if (claim.brokerId === undefined) return `${at}, the controller epoch is ${epoch}.`;
-      return `${at}, ${claim.brokerId < 0 ? 'nobody' : `broker ${claim.brokerId}`} is the controller${epoch === '' ? '' : `, in controller epoch ${epoch}`}.`;
+      return `${at}, ${claim.brokerId < 0 ? 'there is no controller' : `broker ${claim.brokerId} is the controller`}${epoch === '' ? '' : `, in controller epoch ${epoch}`}.`;
     }
     case 'activeControllers':
-      return `${at}, ${claim.count} ${claim.count === 1 ? 'broker takes itself' : 'brokers take themselves'} for the controller${claim.brokerId === undefined ? '' : `, broker ${claim.brokerId} among them`} (ActiveControllerCount).`;
+      return `${at}, ${claim.count} ${claim.count === 1 ? 'broker acts' : 'brokers act'} as the controller${claim.brokerId === undefined ? '' : `, including broker ${claim.brokerId}`} (ActiveControllerCount).`;
     case 'liveBrokers':
       return `${at}, the brokers registered in ZooKeeper are ${listOf(claim.brokerIds)}.`;
     case 'zooKeeperQuorum':
-      return `${at}, ${claim.leader === undefined ? (claim.holds ? 'a ZooKeeper server' : 'no ZooKeeper server') : `zk${claim.leader}`} leads a majority.`;
+      return `${at}, ZooKeeper has ${claim.leader === undefined ? (claim.holds ? 'a quorum' : 'no quorum') : `a quorum with zk${claim.leader} as its leader`}.`;
     case 'process':
       return `${at}, the process of ${claim.machine} is ${claim.is}.`;
     case 'traceCount':
       return `${during(claim)}, ${patternText(claim)} ${times(claim)}.`;
     case 'inOrder':
-      return `${during(claim)}, in this order: ${claim.events.map((one: EventPattern) => patternText(one)).join(', then ')}.`;
+      return `${during(claim)}, these events occur in order: ${claim.events.map((one: EventPattern) => patternText(one)).join(', then ')}.`;
     case 'refused':
-      return `${during(claim)}, ${claim.client ?? 'a client'} is told ${claim.error}.`;
+      return `${during(claim)}, ${claim.client ?? 'a client'} receives ${claim.error}.`;
     case 'commandRefused':
-      return `${during(claim)}, the command ${claim.command} is refused${claim.because === undefined ? '' : ` (“${claim.because}”)`}.`;
+      return `${during(claim)}, the command ${claim.command} is rejected${claim.because === undefined ? '' : ` (“${claim.because}”)`}.`;
     case 'noAcknowledgedRecordLost':
       return `${at}, no acknowledged record${claim.topic === undefined ? '' : ` of ${claim.topic}`} is lost${acks(claim.acks)}.`;
     case 'promiseVoided':
-      return `By ${seconds(claim.atMs)}, the promise for ${keyOf(claim)} is void: ${claim.kind}.`;
+      return `By ${seconds(claim.atMs)}, ${keyOf(claim)} has lost its durability guarantee after ${LOSS_CAUSES_EN[claim.kind]}.`;
     case 'invariantsHold':
       return `Up to ${seconds(claim.atMs)}, every invariant holds.`;
     default:

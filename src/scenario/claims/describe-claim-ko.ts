@@ -3,18 +3,20 @@ import { unreachable } from '../../engine/kernel/assert.ts';
 import { withParticle } from '../../projection/narration/particles.ts';
 import { keyOf } from './claim-context.ts';
 import { listOf, patternText } from './values.ts';
+import type { LossCause } from './describe-claim-en.ts';
 
-const KINDS = {
-  'unclean election': '비정상 선출(unclean election)',
+/** The faults after which Kafka may lose acknowledged records. */
+export const LOSS_CAUSES_KO: Readonly<Record<LossCause, string>> = {
+  'unclean election': '언클린 리더 선출',
   'power cut of every in-sync copy': '동기화된 모든 복제본의 전원 차단',
   'power cut of a replica counted in sync': 'ISR에 들어 있던 복제본의 전원 차단',
   'corruption on disk': '디스크 데이터 손상',
-  'truncation by an older rule': '옛 규칙에 따른 로그 절단',
-} as const;
+  'truncation by an older rule': '이전 버전 방식의 잘라내기(truncate)',
+};
 const PROCESSES = {
   starting: '시작하는 중입니다',
-  running: '돌고 있습니다',
-  paused: '멈춰 서 있습니다',
+  running: '실행 중입니다',
+  paused: '일시 정지되어 있습니다',
   stopping: '종료하는 중입니다',
   stopped: '종료되어 있습니다',
   killed: '강제 종료되어 있습니다',
@@ -41,20 +43,20 @@ export function claimInKorean(claim: Claim): string {
         claim.highWatermark === undefined ? '' : `하이워터마크 ${claim.highWatermark}`,
         claim.logEndOffset === undefined ? '' : `로그 끝 오프셋 ${claim.logEndOffset}`,
       ];
-      return `${at} 브로커 ${claim.brokerId} 자신이 아는 ${keyOf(claim)}: ${fields.filter((field) => field !== '').join(', ')}.`;
+      return `${at} 브로커 ${claim.brokerId}에 있는 ${keyOf(claim)} 복제본의 상태: ${fields.filter((field) => field !== '').join(', ')}.`;
     }
     case 'highWatermark':
       return `${at} ${onBroker(claim)}${keyOf(claim)}의 하이워터마크는 ${bounds(claim)}입니다.`;
     case 'highWatermarkUnchanged':
-      return `${seconds(claim.fromMs)}부터 ${seconds(claim.atMs)}까지 ${onBroker(claim)}${keyOf(claim)}의 하이워터마크는 움직이지 않습니다.`;
+      return `${seconds(claim.fromMs)}부터 ${seconds(claim.atMs)}까지 ${onBroker(claim)}${keyOf(claim)}의 하이워터마크는 바뀌지 않습니다.`;
     case 'logEquals':
       return `${at} ${claim.brokerId === undefined ? `${keyOf(claim)}의 모든 복제본` : `브로커 ${claim.brokerId}의 ${keyOf(claim)} 로그`}에는 정확히 ${withParticle(listOf(claim.records), '(이)가')} 있습니다.`;
     case 'logsAgree':
-      return `${at} ${keyOf(claim)}의 모든 복제본이 돌고 있고, 커밋된 레코드를 모두 가지며, 서로 다른 데가 없습니다.`;
+      return `${at} ${keyOf(claim)}의 모든 복제본이 실행 중이고, 커밋된 레코드를 모두 가지며, 불일치가 없습니다.`;
     case 'recordLost':
-      return `${seconds(claim.atMs)}까지 승인된 ${keyOf(claim)}의 레코드 ${withParticle(claim.value, '(이)가')} 이제 어느 로그에도 없습니다.`;
+      return `${seconds(claim.atMs)}까지 ack를 받은 ${keyOf(claim)}의 레코드 ${withParticle(claim.value, '(이)가')} 이제 어느 로그에도 없습니다.`;
     case 'acknowledged':
-      return `${during(claim)} ${claim.client === undefined ? '' : `${claim.client}에게 `}승인된 ${ofPartition(claim)}레코드는 ${bounds(claim)}개입니다${acks(claim.acks)}.`;
+      return `${during(claim)} ${claim.client === undefined ? '' : `${withParticle(claim.client, '(이)가')} `}ack를 받은 ${ofPartition(claim)}레코드는 ${bounds(claim)}개입니다${acks(claim.acks)}.`;
     case 'consumed':
       return `${at} ${withParticle(claim.client, '(이)가')} ${withParticle(keyOf(claim), '(을)를')} 읽은 위치는 ${bounds(claim)}입니다.`;
     case 'controller': {
@@ -68,11 +70,11 @@ export function claimInKorean(claim: Claim): string {
       return `${at} ${claim.brokerId < 0 ? '컨트롤러가 없습니다' : `컨트롤러는 브로커 ${claim.brokerId}입니다`}${epoch === '' ? '' : `(컨트롤러 에포크 ${epoch})`}.`;
     }
     case 'activeControllers':
-      return `${at} 자기가 컨트롤러라고 여기는 브로커(ActiveControllerCount)는 ${claim.brokerId === undefined ? '' : `${withParticle(`브로커 ${claim.brokerId}`, '(을)를')} 포함해 `}${claim.count}개입니다.`;
+      return `${at} 컨트롤러로 동작하는 브로커(ActiveControllerCount)는 ${claim.brokerId === undefined ? '' : `${withParticle(`브로커 ${claim.brokerId}`, '(을)를')} 포함해 `}${claim.count}개입니다.`;
     case 'liveBrokers':
-      return `${at} ZooKeeper에 등록된 브로커는 ${listOf(claim.brokerIds)}입니다.`;
+      return `${at} 주키퍼에 등록된 브로커는 ${listOf(claim.brokerIds)}입니다.`;
     case 'zooKeeperQuorum':
-      return `${at} ${claim.leader === undefined ? (claim.holds ? '과반수를 이끄는 ZooKeeper 서버가 있습니다' : '과반수를 이끄는 ZooKeeper 서버가 없습니다') : `${withParticle(`zk${claim.leader}`, '(이)가')} 과반수를 이끕니다`}.`;
+      return `${at} ${claim.leader === undefined ? (claim.holds ? '주키퍼에 쿼럼이 있습니다' : '주키퍼에 쿼럼이 없습니다') : `${withParticle(`zk${claim.leader}`, '(이)가')} 주키퍼 쿼럼의 리더입니다`}.`;
     case 'process':
       return `${at} ${claim.machine}의 프로세스는 ${PROCESSES[claim.is]}.`;
     case 'traceCount':
@@ -80,13 +82,13 @@ export function claimInKorean(claim: Claim): string {
     case 'inOrder':
       return `${during(claim)} 다음 순서로 일어납니다: ${claim.events.map((one) => patternText(one)).join(' → ')}.`;
     case 'refused':
-      return `${during(claim)} ${claim.client ?? '클라이언트'}에게 ${withParticle(claim.error, '(이)라')}는 오류가 전해집니다.`;
+      return `${during(claim)} ${claim.client ?? '클라이언트'}에게 ${withParticle(claim.error, '(이)라')}는 오류가 반환됩니다.`;
     case 'commandRefused':
-      return `${during(claim)} ${claim.command} 명령이 거절됩니다${claim.because === undefined ? '' : `(“${claim.because}”)`}.`;
+      return `${during(claim)} ${claim.command} 명령이 거부됩니다${claim.because === undefined ? '' : `(“${claim.because}”)`}.`;
     case 'noAcknowledgedRecordLost':
-      return `${at} 승인된 ${claim.topic === undefined ? '' : `${claim.topic} `}레코드${acks(claim.acks)} 가운데 잃은 것이 없습니다.`;
+      return `${at} ack를 받은 ${claim.topic === undefined ? '' : `${claim.topic} `}레코드${acks(claim.acks)} 가운데 유실된 것이 없습니다.`;
     case 'promiseVoided':
-      return `${seconds(claim.atMs)}까지 ${keyOf(claim)}의 약속이 무효가 됩니다: ${KINDS[claim.kind]}.`;
+      return `${seconds(claim.atMs)}까지 ${keyOf(claim)}의 내구성 보장이 깨집니다: ${LOSS_CAUSES_KO[claim.kind]}.`;
     case 'invariantsHold':
       return `${seconds(claim.atMs)}까지 모든 불변식이 성립합니다.`;
     default:

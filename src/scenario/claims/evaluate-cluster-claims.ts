@@ -30,8 +30,11 @@ export function evaluateClusterClaim(claim: ClusterClaim, { view }: ClaimContext
         holds,
         found:
           leader === null
-            ? bilingual('nobody leads a majority', '과반수를 이끄는 서버가 없습니다')
-            : bilingual(`zk${leader} leads a majority`, `${withParticle(`zk${leader}`, '(이)가')} 과반수를 이끕니다`),
+            ? bilingual('no quorum', '쿼럼 없음')
+            : bilingual(
+                `a quorum with zk${leader} as its leader`,
+                `${withParticle(`zk${leader}`, '(이)가')} 쿼럼의 리더입니다`,
+              ),
       };
     }
     case 'process': {

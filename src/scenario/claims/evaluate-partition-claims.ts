@@ -47,9 +47,9 @@ export function noPartition(claim: { readonly topic: string; readonly partition:
 }
 
 function leaderText(leader: number | null, leaderEpoch: number): Bilingual {
-  if (leader === null) return bilingual('no leader was chosen yet', '아직 리더를 뽑지 않았습니다');
+  if (leader === null) return bilingual('no leader has been elected yet', '아직 리더가 선출되지 않았습니다');
   return leader < 0
-    ? bilingual(`nobody leads, leader epoch ${leaderEpoch}`, `리더 없음, 리더에포크 ${leaderEpoch}`)
+    ? bilingual(`no leader, leader epoch ${leaderEpoch}`, `리더 없음, 리더에포크 ${leaderEpoch}`)
     : bilingual(`leader ${leader}, leader epoch ${leaderEpoch}`, `리더 ${leader}, 리더에포크 ${leaderEpoch}`);
 }
 
@@ -59,7 +59,7 @@ function noReplica(claim: {
   readonly brokerId?: number;
 }): Bilingual {
   const { brokerId } = claim;
-  if (brokerId === undefined) return bilingual('nobody leads', '리더 없음');
+  if (brokerId === undefined) return bilingual('no leader', '리더 없음');
   return bilingual(
     `broker ${brokerId} has no replica of ${keyOf(claim)}`,
     `브로커 ${brokerId}에 ${keyOf(claim)} 복제본이 없습니다`,

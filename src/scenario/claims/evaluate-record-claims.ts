@@ -28,7 +28,10 @@ export function evaluateRecordClaim(claim: RecordClaim, evidence: ClaimContext):
           (acks === undefined || event.acks === acks),
       );
       const count = acknowledged.reduce((sum, event) => sum + event.recordCount, 0);
-      return { holds: inBounds(count, claim), found: bilingual(`${count} acknowledged`, `승인된 레코드 ${count}개`) };
+      return {
+        holds: inBounds(count, claim),
+        found: bilingual(`${count} acknowledged`, `ack를 받은 레코드 ${count}개`),
+      };
     }
     case 'consumed': {
       const position =
@@ -73,7 +76,7 @@ function logText(brokerId: number, records: readonly StoredRecord[] | null): Bil
     return bilingual(`broker ${brokerId} has no such log`, `브로커 ${brokerId}에는 그 로그가 없습니다`);
   const values = records.slice(-MAX_SHOWN).map((record) => record.value ?? 'null');
   const shown = values.length === 0 ? '–' : `${records.length > MAX_SHOWN ? '…, ' : ''}${values.join(', ')}`;
-  return bilingual(`broker ${brokerId} holds ${shown}`, `브로커 ${brokerId}: ${shown}`);
+  return bilingual(`broker ${brokerId} has ${shown}`, `브로커 ${brokerId}: ${shown}`);
 }
 
 function evaluateLogsAgree(claim: ClaimOf<'logsAgree'>, evidence: ClaimContext): ClaimResult {
@@ -90,19 +93,19 @@ function lacksCommitted(part: PartitionView, brokerId: number, { view }: ClaimCo
   if (view.brokers.find((broker) => broker.brokerId === brokerId)?.process !== 'running')
     return [
       bilingual(
-        `broker ${brokerId} does not run`,
-        `${withParticle(`브로커 ${brokerId}`, '(이)가')} 돌고 있지 않습니다`,
+        `broker ${brokerId} is not running`,
+        `${withParticle(`브로커 ${brokerId}`, '(이)가')} 실행 중이 아닙니다`,
       ),
     ];
   const committed = replicaOf(view, part.leader ?? -1, part.key)?.highWatermark;
-  if (committed === undefined) return [bilingual('nobody leads', '리더 없음')];
+  if (committed === undefined) return [bilingual('no leader', '리더 없음')];
   const end = replicaOf(view, brokerId, part.key)?.logEndOffset ?? 0;
   return end >= committed
     ? []
     : [
         bilingual(
-          `broker ${brokerId} ends at ${end}, committed is up to ${committed}`,
-          `브로커 ${brokerId}의 로그 끝 ${end}, 커밋 ${committed}`,
+          `broker ${brokerId} has log end offset ${end}, but the high watermark is ${committed}`,
+          `브로커 ${brokerId}의 로그 끝 오프셋 ${end}, 하이워터마크 ${committed}`,
         ),
       ];
 }
@@ -115,7 +118,7 @@ function firstDifference(part: PartitionView, { world }: ClaimContext): Bilingua
       if (other === undefined) seen.set(record.offset, { brokerId, record });
       else if (other.record.value !== record.value || other.record.leaderEpoch !== record.leaderEpoch)
         return bilingual(
-          `brokers ${other.brokerId} and ${brokerId} differ at offset ${record.offset}`,
+          `brokers ${other.brokerId} and ${brokerId} diverge at offset ${record.offset}`,
           `브로커 ${other.brokerId}, ${brokerId}의 ${withParticle(`오프셋 ${record.offset}`, '(이)가')} 다릅니다`,
         );
     }
@@ -133,7 +136,7 @@ function evaluateRecordLost(claim: ClaimOf<'recordLost'>, evidence: ClaimContext
       event.partition === claim.partition &&
       event.values.includes(claim.value),
   );
-  if (!acknowledged) return { holds: false, found: bilingual('it was never acknowledged', '승인된 적이 없습니다') };
+  if (!acknowledged) return { holds: false, found: bilingual('it was never acknowledged', 'ack를 받은 적이 없습니다') };
   const holders = part.replicas.filter(
     (brokerId) =>
       recordsOfReplica(evidence.world, brokerId, part.key)?.some((record) => record.value === claim.value) === true,

@@ -17,7 +17,10 @@ export function evaluateSafetyClaim(claim: SafetyClaim, evidence: ClaimContext):
       const found = losses.map((loss) => `${loss.partition}: ${loss.kind}`).join('; ');
       return {
         holds: losses.some((loss) => loss.partition === keyOf(claim) && loss.kind === claim.kind),
-        found: found === '' ? bilingual('no promise was voided', '무효가 된 약속이 없습니다') : untranslated(found),
+        found:
+          found === ''
+            ? bilingual('no durability guarantee was lost', '깨진 내구성 보장이 없습니다')
+            : untranslated(found),
       };
     }
     case 'invariantsHold': {
@@ -52,13 +55,13 @@ function evaluateNothingLost(claim: ClaimOf<'noAcknowledgedRecordLost'>, evidenc
     const lost = event.values.findIndex((value, i) => isLost(log, event.baseOffset + i, value));
     if (lost >= 0) {
       const what = `${key}, ${event.baseOffset + lost}: ${event.values[lost] ?? ''}`;
-      return { holds: false, found: bilingual(`lost (${what})`, `잃음 (${what})`) };
+      return { holds: false, found: bilingual(`lost (${what})`, `유실 (${what})`) };
     }
   }
   // The claim must not hold vacuously.
   return acknowledged.length === 0
-    ? { holds: false, found: bilingual('nothing was acknowledged', '승인된 레코드가 없습니다') }
-    : { holds: true, found: bilingual('all are there', '모두 있습니다') };
+    ? { holds: false, found: bilingual('nothing was acknowledged', 'ack를 받은 레코드가 없습니다') }
+    : { holds: true, found: bilingual('all are present', '모두 있습니다') };
 }
 
 /**
@@ -83,7 +86,7 @@ function authoritativeLog(
   const holder = holderOf(view, where);
   const records = holder === null ? null : recordsOfReplica(world, holder, keyOf(where));
   if (holder === null || records === null)
-    return bilingual(`nobody leads ${keyOf(where)}`, `${keyOf(where)}의 리더가 없습니다`);
+    return bilingual(`${keyOf(where)} has no leader`, `${keyOf(where)}의 리더가 없습니다`);
   return {
     startOffset: replicaOf(view, holder, keyOf(where))?.logStartOffset ?? 0,
     cleanedBelow: cleanedBelow(checkerState, keyOf(where)),

@@ -23,8 +23,8 @@ export function evaluateTraceClaim(claim: TraceClaim, evidence: ClaimContext): C
         holds: errors.includes(claim.error),
         found:
           found === ''
-            ? bilingual('no error at all', '오류가 없었습니다')
-            : bilingual(`told were ${found}`, `들은 오류: ${found}`),
+            ? bilingual('no errors', '오류가 없었습니다')
+            : bilingual(`errors received: ${found}`, `받은 오류: ${found}`),
       };
     }
     case 'commandRefused': {
@@ -37,7 +37,7 @@ export function evaluateTraceClaim(claim: TraceClaim, evidence: ClaimContext): C
         holds,
         found:
           refused.length === 0
-            ? bilingual('no such command was refused', '거절된 그런 명령이 없습니다')
+            ? bilingual('no such command was rejected', '해당 명령은 거부되지 않았습니다')
             : bilingual(refused.map((one) => one.reason).join('; '), refused.map((one) => one.reason).join('; ')),
       };
     }

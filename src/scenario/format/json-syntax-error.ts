@@ -23,7 +23,7 @@ const REASONS: Readonly<Partial<Record<ReturnType<typeof printParseErrorCode>, s
   CloseBracketExpected: 'expected ]',
   EndOfFileExpected: 'expected the end',
   InvalidCommentToken: 'comments are not allowed',
-  UnexpectedEndOfString: 'a string is not closed on its line',
+  UnexpectedEndOfString: 'unterminated string',
   InvalidUnicode: 'invalid escape in a string',
   InvalidEscapeCharacter: 'invalid escape in a string',
   InvalidCharacter: 'control character in a string',

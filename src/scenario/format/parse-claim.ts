@@ -24,7 +24,7 @@ const span = { atMs, sinceMs: optional(instantMs) } as const;
 const errorName = text({ min: 1, max: LIMITS.nameChars });
 const event = text({ min: 1, max: 100 });
 
-const always: Parser<true> = v.literal(true, 'expected true, or nothing');
+const always: Parser<true> = v.literal(true, 'must be true or omitted');
 
 const patternValue: Parser<PatternValue> = v.union(
   [
@@ -34,7 +34,7 @@ const patternValue: Parser<PatternValue> = v.union(
     list(v.string(), MAX_RECORDS),
     list(v.number(), MAX_RECORDS),
   ],
-  'expected text, a number, true, false, or a list of texts or of numbers',
+  'expected a string, a number, a boolean, or a list of strings or numbers',
 );
 
 const where = optional(record(patternValue, MAX_FIELDS));
@@ -57,7 +57,7 @@ const CLAIM_PARSERS = {
     }),
     (claim) =>
       (claim.role ?? claim.leader ?? claim.leaderEpoch ?? claim.highWatermark ?? claim.logEndOffset) === undefined
-        ? { path: '', reason: 'says nothing: it needs role, leader, leaderEpoch, highWatermark or logEndOffset' }
+        ? { path: '', reason: 'needs at least one of role, leader, leaderEpoch, highWatermark or logEndOffset' }
         : null,
   ),
   highWatermark: bounded(
@@ -99,7 +99,7 @@ const CLAIM_PARSERS = {
     }),
     (claim) =>
       (claim.brokerId ?? claim.epoch ?? claim.epochAtLeast) === undefined
-        ? { path: '', reason: 'says nothing: it needs brokerId, epoch or epochAtLeast' }
+        ? { path: '', reason: 'needs at least one of brokerId, epoch or epochAtLeast' }
         : null,
   ),
   activeControllers: object({ type: oneOf('activeControllers'), atMs, count, brokerId: optional(brokerId) }),
@@ -118,7 +118,7 @@ const CLAIM_PARSERS = {
   }),
   traceCount: bounded(refine(object({ type: oneOf('traceCount'), ...span, ...bounds, event, where }), validatePattern)),
   inOrder: refine(object({ type: oneOf('inOrder'), ...span, events: list(pattern, MAX_EVENTS) }), (claim) =>
-    claim.events.length < 2 ? { path: 'events', reason: 'an order has at least two events' } : null,
+    claim.events.length < 2 ? { path: 'events', reason: 'needs at least two events' } : null,
   ),
   refused: object({ type: oneOf('refused'), ...span, error: errorName, client: optional(machineName) }),
   commandRefused: refine(
@@ -161,11 +161,11 @@ export const claimParser: Parser<Claim> = tagged('a claim', CLAIM_PARSERS);
 
 function bounded<T extends { readonly atLeast?: number; readonly atMost?: number }>(parser: Parser<T>): Parser<T> {
   return refine(parser, ({ atLeast, atMost }) => {
-    if (atLeast === undefined && atMost === undefined)
-      return { path: '', reason: 'says nothing: it needs atLeast or atMost' };
-    if (atLeast === 0 && atMost === undefined) return { path: 'atLeast', reason: 'at least 0 is always so' };
+    if (atLeast === undefined && atMost === undefined) return { path: '', reason: 'needs atLeast or atMost' };
+    if (atLeast === 0 && atMost === undefined)
+      return { path: 'atLeast', reason: 'must be greater than 0, because at least 0 is always true' };
     return atLeast !== undefined && atMost !== undefined && atLeast > atMost
-      ? { path: 'atLeast', reason: `is above atMost, so that nothing can fulfil it` }
+      ? { path: 'atLeast', reason: `must not be greater than atMost` }
       : null;
   });
 }
@@ -178,7 +178,7 @@ export function validatePattern(asked: EventPattern): { path: string; reason: st
     if (field === undefined)
       return {
         path: `where.${name}`,
-        reason: `${asked.event} has no such field; it has ${Object.keys(fields).join(', ')}`,
+        reason: `${asked.event} has no such field; valid fields: ${Object.keys(fields).join(', ')}`,
       };
     const expected = validateField(field, value);
     if (expected !== null)
@@ -201,9 +201,9 @@ function validateField(field: TraceField, value: PatternValue): string | null {
     case 'numbers':
       return every('number') ? null : 'a number or a list of numbers';
     case 'texts':
-      return every('string') ? null : 'text or a list of texts';
+      return every('string') ? null : 'a string or a list of strings';
     case 'structure':
-      return 'nothing: this field cannot be claimed';
+      return 'no value (claims cannot check this field)';
     default:
       return typeof value === 'string' && field.includes(value)
         ? null

@@ -49,12 +49,12 @@ describe('parsing commands', () => {
     [[], '', /a list/],
     [{ type: 'killProcess' }, 'machine', /missing/],
     [{ type: 'killProcess', machine: '' }, 'machine', /empty/],
-    [{ type: 'killProcess', machine: 'b1', hard: true }, 'hard', /not a known field/],
+    [{ type: 'killProcess', machine: 'b1', hard: true }, 'hard', /not a valid field/],
     [{ type: 'killProcess', machine: 7 }, 'machine', /expected text, got 7/],
     [{ type: 'cutLink', from: 'b1', to: 'b2', oneWay: 'yes' }, 'oneWay', /true or false, got "yes"/],
     [{ type: 'slowLink', from: 'b1', to: 'b2', latencyMs: 0 }, 'latencyMs', /0.001 to 60000, got 0/],
     [{ type: 'slowLink', from: 'b1', to: 'b2', latencyMs: NaN }, 'latencyMs', /expected a number/],
-    [{ type: 'addBroker', brokerId: 1.5 }, 'brokerId', /whole number, got 1.5/],
+    [{ type: 'addBroker', brokerId: 1.5 }, 'brokerId', /an integer, got 1.5/],
     [
       { type: 'electLeaders', electionType: 'CLEAN', topic: 'orders', partition: 0 },
       'electionType',
@@ -142,14 +142,14 @@ describe('parsing scenarios', () => {
   });
 
   test.each<[string, (scenario: Record<string, unknown>) => void, string, RegExp]>([
-    ['a newer format', (s) => (s['format'] = 2), 'format', /format 2, which a newer version/],
+    ['a newer format', (s) => (s['format'] = 2), 'format', /is 2, which needs a newer version/],
     ['no format at all', (s) => (s['format'] = '1'), 'format', /expected 1, got "1"/],
-    ['an unknown field', (s) => (s['speed'] = 2), 'speed', /not a known field/],
+    ['an unknown field', (s) => (s['speed'] = 2), 'speed', /not a valid field/],
     [
       'an old rule that nobody knows',
       (s) => (s['cluster'] = { ...(s['cluster'] as object), features: { epochs: false } }),
       'cluster.features.epochs',
-      /known are truncation/,
+      /valid fields: truncation/,
     ],
     [
       'old rules that contradict each other',
@@ -158,7 +158,7 @@ describe('parsing scenarios', () => {
       'cluster.features.truncation',
       /needs fencesLeaderEpochs/,
     ],
-    ['a name with spaces', (s) => (s['name'] = 'My run'), 'name', /small letters/],
+    ['a name with spaces', (s) => (s['name'] = 'My run'), 'name', /lowercase letters/],
     ['a missing language', (s) => (s['title'] = { en: 'x' }), 'title.ko', /missing/],
     [
       'a wrong command',
@@ -187,7 +187,7 @@ describe('parsing scenarios', () => {
       'a claim of a span without length',
       (s) => (s['claims'] = [{ type: 'refused', sinceMs: 5000, atMs: 5000, error: 'X' }]),
       'claims[0].sinceMs',
-      /not before atMs/,
+      /must be less than atMs/,
     ],
     [
       'a claim that asks for nothing',
@@ -199,13 +199,13 @@ describe('parsing scenarios', () => {
       'a claim that is always so',
       (s) => (s['claims'] = [{ type: 'acknowledged', atMs: 1, atLeast: 0 }]),
       'claims[0].atLeast',
-      /always so/,
+      /always true/,
     ],
     [
       'a claim that nothing can fulfil',
       (s) => (s['claims'] = [{ type: 'acknowledged', atMs: 1, atLeast: 2, atMost: 1 }]),
       'claims[0].atLeast',
-      /above atMost/,
+      /must not be greater than atMost/,
     ],
     [
       'a claim of an event that no machine tells',
@@ -217,7 +217,7 @@ describe('parsing scenarios', () => {
       'a field that the event has not',
       (s) => (s['claims'] = [{ type: 'traceCount', atMs: 1, event: 'LogTruncated', where: { broker: 1 }, atMost: 0 }]),
       'claims[0].where.broker',
-      /no such field; it has host, brokerId/,
+      /no such field; valid fields: host, brokerId/,
     ],
     [
       'a value that the field cannot have',
@@ -240,7 +240,7 @@ describe('parsing scenarios', () => {
       (s) =>
         (s['claims'] = [{ type: 'traceCount', atMs: 1, event: 'LogTruncated', where: { topic: 'order' }, atMost: 0 }]),
       'claims[0].where.topic',
-      /nothing creates a topic named "order"/,
+      /the scenario does not create a topic named "order"/,
     ],
     [
       'a claim of a broker that is not there',
@@ -296,14 +296,14 @@ describe('parsing scenarios', () => {
       'a broker twice',
       (s) => (s['cluster'] = { ...firstLook.cluster, brokers: [{ brokerId: 1 }, { brokerId: 1 }] }),
       'cluster.brokers[1].brokerId',
-      /two brokers 1/,
+      /duplicate broker id 1/,
     ],
     [
       'a client named as a server',
       (s) =>
         (s['cluster'] = { ...firstLook.cluster, consumers: [{ name: 'zk1', config: { configs: {}, topic: 't' } }] }),
       'cluster.consumers[0].name',
-      /another machine/,
+      /duplicate machine name/,
     ],
   ])('rejects %s with its path', (_, spoil, path, reason) => {
     const scenario: Record<string, unknown> = { ...structuredClone(firstLook) };
@@ -312,7 +312,10 @@ describe('parsing scenarios', () => {
   });
 
   test('rejects invalid, oversized or deeply nested JSON', () => {
-    expect(parseScenarioText('{"format": 1,')).toMatchObject({ ok: false, reason: expect.stringContaining('no JSON') });
+    expect(parseScenarioText('{"format": 1,')).toMatchObject({
+      ok: false,
+      reason: expect.stringContaining('invalid JSON'),
+    });
     expect(parseScenarioText(' '.repeat(2_000_001))).toMatchObject({
       ok: false,
       reason: expect.stringContaining('at most'),

@@ -72,7 +72,7 @@ export const clusterParser: Parser<ClusterSpec> = refine(
   }),
   (cluster) =>
     cluster.brokers.length === 0
-      ? { path: 'brokers', reason: 'a cluster has at least one broker' }
+      ? { path: 'brokers', reason: 'a cluster needs at least one broker' }
       : (validateMachineNames(cluster) ?? validateClusterConfigs(cluster)),
 );
 
@@ -82,13 +82,13 @@ function validateMachineNames(cluster: ClusterSpec): { path: string; reason: str
   for (let myid = 1; myid <= cluster.zookeeperServers; myid++) taken.add(zooKeeperHost(myid));
   for (const [i, broker] of cluster.brokers.entries()) {
     if (taken.has(brokerHost(broker.brokerId)))
-      return { path: `brokers[${i}].brokerId`, reason: `there are two brokers ${broker.brokerId}` };
+      return { path: `brokers[${i}].brokerId`, reason: `duplicate broker id ${broker.brokerId}` };
     taken.add(brokerHost(broker.brokerId));
   }
   for (const kind of ['producers', 'consumers'] as const) {
     for (const [i, client] of cluster[kind].entries()) {
       if (taken.has(client.name))
-        return { path: `${kind}[${i}].name`, reason: `there is another machine named ${JSON.stringify(client.name)}` };
+        return { path: `${kind}[${i}].name`, reason: `duplicate machine name ${JSON.stringify(client.name)}` };
       taken.add(client.name);
     }
   }
@@ -124,7 +124,7 @@ const captionsParser: Parser<readonly Caption[]> = refine(
 /** A new format gets the next number, and every older format stays readable. */
 const format: Parser<1> = v.literal(1, ({ input }) =>
   typeof input === 'number' && Number.isInteger(input) && input > 1
-    ? `this scenario is of format ${input}, which a newer version of Highwater wrote; this one knows format 1`
+    ? `is ${input}, which needs a newer version of Highwater; this version supports format 1`
     : expected('1')({ input }),
 );
 
@@ -134,7 +134,7 @@ export const scenarioParser: Parser<Scenario> = refine(
     name: refine(text({ min: 1, max: 60 }), (name) =>
       /^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)
         ? null
-        : { path: '', reason: 'a name has small letters, digits and single hyphens between them' },
+        : { path: '', reason: 'must consist of lowercase letters and digits, separated by single hyphens' },
     ),
     title: inBothLanguages(200),
     seed: integer({ min: 0, max: 4_294_967_295 }),
@@ -157,15 +157,15 @@ export function parseScenario(value: unknown): Parsed<Scenario> {
 /** Parses the text of a scenario file. */
 export function parseScenarioText(source: string): Parsed<Scenario> {
   if (source.length > MAX_SCENARIO_CHARS)
-    return parseFailure('', `the file has ${source.length} characters, at most ${MAX_SCENARIO_CHARS} are allowed`);
+    return parseFailure('', `the file has ${source.length} characters; at most ${MAX_SCENARIO_CHARS} are allowed`);
   const problem = findJsonSyntaxError(source);
   if (problem !== null)
-    return parseFailure('', `line ${problem.line}, column ${problem.column}: this is no JSON: ${problem.reason}`);
+    return parseFailure('', `line ${problem.line}, column ${problem.column}: invalid JSON: ${problem.reason}`);
   let value: unknown;
   try {
     value = JSON.parse(source);
   } catch (error) {
-    return parseFailure('', `this is no JSON: ${error instanceof Error ? error.message : 'it cannot be read'}`);
+    return parseFailure('', `invalid JSON: ${error instanceof Error ? error.message : 'unknown error'}`);
   }
   return parseScenario(value);
 }

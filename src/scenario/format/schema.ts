@@ -42,8 +42,8 @@ export function expected(what: string): (issue: { readonly input: unknown }) => 
 export function text({ min = 0, max }: { readonly min?: number; readonly max: number }): Parser<string> {
   return v.pipe(
     v.string(expected('text')),
-    v.minLength(min, 'is empty'),
-    v.maxLength(max, ({ input }) => `is ${input.length} characters long, at most ${max} are allowed`),
+    v.minLength(min, 'must not be empty'),
+    v.maxLength(max, ({ input }) => `is ${input.length} characters long; at most ${max} are allowed`),
   );
 }
 
@@ -53,7 +53,7 @@ interface NumberLimits {
 }
 
 export function integer({ min, max }: NumberLimits): Parser<number> {
-  const [notInteger, outOfRange] = [expected('a whole number'), expected(`${min} to ${max}`)];
+  const [notInteger, outOfRange] = [expected('an integer'), expected(`${min} to ${max}`)];
   return v.pipe(v.number(notInteger), v.integer(notInteger), v.minValue(min, outOfRange), v.maxValue(max, outOfRange));
 }
 
@@ -81,8 +81,8 @@ export function optional<T>(parser: Parser<T>): Optional<T> {
 export function list<T>(parser: Parser<T>, maxItems: number, minItems = 0): Parser<readonly T[]> {
   return v.pipe(
     v.array(parser, expected('a list')),
-    v.minLength(minItems, ({ input }) => `has ${input.length} items, at least ${minItems} are needed`),
-    v.maxLength(maxItems, ({ input }) => `has ${input.length} items, at most ${maxItems} are allowed`),
+    v.minLength(minItems, ({ input }) => `has ${input.length} items; at least ${minItems} are needed`),
+    v.maxLength(maxItems, ({ input }) => `has ${input.length} items; at most ${maxItems} are allowed`),
   );
 }
 
@@ -94,7 +94,7 @@ export function record<T>(parser: Parser<T>, maxEntries: number): Parser<Readonl
   const isValidKey = (key: string): boolean => key.length > 0 && key.length <= 300;
   return v.pipe(
     anyObject,
-    v.maxEntries(maxEntries, ({ received }) => `has ${received} entries, at most ${maxEntries} are allowed`),
+    v.maxEntries(maxEntries, ({ received }) => `has ${received} entries; at most ${maxEntries} are allowed`),
     v.check((value) => Object.keys(value).every(isValidKey), 'has a name that is empty or longer than 300 characters'),
     v.transform((value) => new Map(Object.entries(value))),
     v.map(v.string(), parser),
@@ -111,7 +111,7 @@ export function object<Entries extends v.ObjectEntries>(
     if (unknown === undefined) return null;
     return {
       path: fieldPath('', unknown),
-      reason: `is not a known field; known are ${Object.keys(entries).join(', ')}`,
+      reason: `is not a valid field; valid fields: ${Object.keys(entries).join(', ')}`,
     };
   });
   return v.pipe(

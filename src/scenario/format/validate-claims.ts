@@ -50,9 +50,9 @@ function validateTime(known: KnownNames, claim: Claim): ValidationResult {
   if (claim.atMs > known.untilMs)
     return { path: 'atMs', reason: `is ${claim.atMs}, but the scenario ends at ${known.untilMs}` };
   if ('sinceMs' in claim && claim.sinceMs !== undefined && claim.sinceMs >= claim.atMs)
-    return { path: 'sinceMs', reason: `is not before atMs, ${claim.atMs}` };
+    return { path: 'sinceMs', reason: `must be less than atMs (${claim.atMs})` };
   return claim.type === 'highWatermarkUnchanged' && claim.fromMs >= claim.atMs
-    ? { path: 'fromMs', reason: `is not before atMs, ${claim.atMs}` }
+    ? { path: 'fromMs', reason: `must be less than atMs (${claim.atMs})` }
     : null;
 }
 
@@ -92,7 +92,7 @@ function validateNames(
 ): ValidationResult {
   const { topic, brokerId, client, machine, host } = fields;
   if (typeof topic === 'string' && !known.topics.has(topic))
-    return { path: `${path}topic`, reason: `nothing creates a topic named ${JSON.stringify(topic)}` };
+    return { path: `${path}topic`, reason: `the scenario does not create a topic named ${JSON.stringify(topic)}` };
   if (typeof brokerId === 'number' && brokerId >= 0 && !known.brokers.has(brokerId))
     return { path: `${path}brokerId`, reason: `there is no broker ${brokerId}` };
   if (typeof client === 'string' && !known.clients.has(client))

@@ -16,7 +16,7 @@ export function toBase64Url(bytes: Uint8Array): string {
 
 /** Decodes canonical base64url and throws on anything else. `start` is the text's position in the link. */
 export function fromBase64Url(encoded: string, start: number): Uint8Array {
-  if (encoded.length % 4 === 1) throw new LinkParseError(start + encoded.length, 'the link has been cut off');
+  if (encoded.length % 4 === 1) throw new LinkParseError(start + encoded.length, 'the link is incomplete');
   const bytes = new Uint8Array(Math.floor((encoded.length * 3) / 4));
   let bits = 0;
   let bitCount = 0;
@@ -24,7 +24,10 @@ export function fromBase64Url(encoded: string, start: number): Uint8Array {
   for (let i = 0; i < encoded.length; i++) {
     const value = ALPHABET.indexOf(encoded.charAt(i));
     if (value < 0)
-      throw new LinkParseError(start + i, `${JSON.stringify(encoded.charAt(i))} cannot stand in a compressed link`);
+      throw new LinkParseError(
+        start + i,
+        `${JSON.stringify(encoded.charAt(i))} is not a valid character in a compressed link`,
+      );
     bits = ((bits << 6) | value) & 0xffff;
     bitCount += 6;
     if (bitCount < 8) continue;
@@ -32,6 +35,6 @@ export function fromBase64Url(encoded: string, start: number): Uint8Array {
     bytes[at++] = (bits >> bitCount) & 0xff;
   }
   if ((bits & ((1 << bitCount) - 1)) !== 0)
-    throw new LinkParseError(start + encoded.length - 1, 'the last character is damaged');
+    throw new LinkParseError(start + encoded.length - 1, 'the last character is invalid');
   return bytes;
 }

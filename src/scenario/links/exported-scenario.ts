@@ -33,7 +33,7 @@ function withCommandsOfRun(run: SharedRun): Scenario {
   return {
     ...rest,
     name: name.endsWith('-run') ? name : `${name.slice(0, 56).replace(/-$/, '')}-run`,
-    title: name.endsWith('-run') ? title : { en: `${title.en}, as it was played`, ko: `${title.ko}, 실행한 그대로` },
+    title: name.endsWith('-run') ? title : { en: `${title.en} (recorded run)`, ko: `${title.ko} (실행 기록)` },
     seed,
     commands,
     claims: [],

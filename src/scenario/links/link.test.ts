@@ -139,29 +139,29 @@ describe('readable links', () => {
     ['', 0, /such as #\/1\/first-look/],
     ['first-look', 0, /expected a link/],
     ['#/2/first-look', 2, /newer version/],
-    ['#/0/first-look', 2, /no link format 0/],
-    ['#/1/last-look', 4, /no scenario named "last-look"; there are default-cluster, first-look, /],
+    ['#/0/first-look', 2, /unknown link format 0/],
+    ['#/1/last-look', 4, /no scenario named "last-look"; built-in scenarios: .*first-look, /],
     ['#/1/__proto__', 4, /no scenario/],
     ['#/1/first-look?', 15, /expected seed=/],
     ['#/1/first-look?speed=2', 15, /got "speed=2"/],
-    ['#/1/first-look?seed=7&seed=8', 27, /twice/],
-    ['#/1/first-look?seed=-7', 20, /whole number/],
+    ['#/1/first-look?seed=7&seed=8', 27, /more than once/],
+    ['#/1/first-look?seed=-7', 20, /an integer/],
     ['#/1/first-look?seed=4294967296', 20, /up to 4294967295/],
     ['#/1/first-look?t=soon', 17, /a time such as/],
-    ['#/1/first-look?t=1.5us', 17, /finer than a microsecond/],
-    ['#/1/first-look?t=86401s', 17, /past the end of a day/],
-    ['#/1/first-look?seed=7&t=7200.000001s', 24, /past the first two hours/],
+    ['#/1/first-look?t=1.5us', 17, /more precise than a microsecond/],
+    ['#/1/first-look?t=86401s', 17, /longer than one day/],
+    ['#/1/first-look?seed=7&t=7200.000001s', 24, /more than two hours/],
     ['#/1/first-look?hash=XYZ', 20, /16 hexadecimal/],
     ['#/1/first-look?script=on', 22, /can only be off/],
     ['#/1/first-look?do=killProcess(b1)', 18, /a time and a command/],
     ['#/1/first-look?do=1s:explode(b1)', 21, /no command named "explode"/],
     ['#/1/first-look?do=1s:killProcess()', 21, /machine is missing/],
     ['#/1/first-look?do=1s:killProcess(b1', 21, /such as killProcess\(b1\)/],
-    ['#/1/first-look?do=1s:cutLink(from=b1;to=b2;hard=true)', 43, /is none of from, to, oneWay/],
-    ['#/1/first-look?do=1s:cutLink(from=b1;from=b2)', 37, /from is given twice/],
+    ['#/1/first-look?do=1s:cutLink(from=b1;to=b2;hard=true)', 43, /is not one of from, to, oneWay/],
+    ['#/1/first-look?do=1s:cutLink(from=b1;from=b2)', 37, /from appears more than once/],
     ['#/1/first-look?do=1s:cutLink(from=b1;to=b2;oneWay=yes)', 50, /true or false/],
     ['#/1/first-look?do=1s:addBroker(brokerId=four)', 40, /expected a number/],
-    ['#/1/first-look?do=1s:killProcess(%E0%A4%A)', 33, /percent-encoded/],
+    ['#/1/first-look?do=1s:killProcess(%E0%A4%A)', 33, /invalid percent-encoding/],
     ['#/1/first-look?do=2s:start(b1)&do=1s:start(b2)', 34, /earlier than the one before/],
     [
       '#/1/first-look?do=1s:electLeaders(electionType=CLEAN;topic=orders;partition=0)',
@@ -177,14 +177,14 @@ describe('readable links', () => {
     ['#/1/first-look?client=billing', 22, /producer:producer-1 or group:billing/],
     ['#/1/first-look?client=broker:b1', 22, /no a client named "broker"/],
     ['#/1/first-look?znode=/brokers', 21, /a machine and a path/],
-    ['#/1/first-look?file=b1:x@-1', 25, /a whole number/],
-    ['#/1/first-look?select=', 22, /is empty/],
+    ['#/1/first-look?file=b1:x@-1', 25, /an integer/],
+    ['#/1/first-look?select=', 22, /must not be empty/],
     ['#/1/first-look?why=controller:1', 29, /such as controller, leader:orders-0/],
     ['#/1/first-look?why=replica:orders-0', 35, /such as controller/],
-    ['#/1/first-look?why=lost:orders-0:last', 33, /a whole number/],
+    ['#/1/first-look?why=lost:orders-0:last', 33, /an integer/],
     ['#/1/first-look?why=god:orders-0', 19, /no a question named "god"/],
     ['#/1/first-look?branch=what-if&t=9s', 22, /such as what-if@12.5s/],
-    ['#/1/first-look?branch=what-if@10s&t=9s', 22, /begins after the moment/],
+    ['#/1/first-look?branch=what-if@10s&t=9s', 22, /starts after the time/],
   ])('rejects %s at %i', (link, position, reason) => {
     expect(decodeLink(link)).toEqual({ ok: false, position, reason: expect.stringMatching(reason) });
   });
@@ -305,7 +305,7 @@ describe('compressed links', () => {
   test("limits the link's time to two hours but allows later commands", () => {
     expect(decodeLink('#/1/first-look?do=86400s:killProcess(b1)&t=7200s')).toMatchObject({ ok: true });
     const late = { ...RUN, momentUs: LINK_LIMITS.momentUs + 1 };
-    const reason = expect.stringMatching(/past the first two hours/);
+    const reason = expect.stringMatching(/more than two hours/);
     expect(encodeLink(late)).toEqual({ ok: false, reason });
     expect(decodeLink(`#/1/~${writePacked(late, 'first-look')}`)).toEqual({ ok: false, position: 5, reason });
   });

@@ -46,7 +46,7 @@ export function decodeLink(link: string): DecodedLink {
     if (link.length > LINK_LIMITS.chars)
       throw new LinkParseError(
         LINK_LIMITS.chars,
-        `the link has ${link.length} characters, at most ${LINK_LIMITS.chars} are allowed`,
+        `the link has ${link.length} characters; at most ${LINK_LIMITS.chars} are allowed`,
       );
     const head = /^#\/(\d{1,9})\//.exec(link);
     if (head === null)
@@ -70,8 +70,8 @@ function readVersion(version: number, link: string, start: number): SharedRun {
       throw new LinkParseError(
         2,
         version > LINK_VERSION
-          ? `the link has format ${version}, which a newer version of this page made`
-          : `there is no link format ${version}`,
+          ? `the link has format ${version}, which needs a newer version of Highwater`
+          : `unknown link format ${version}`,
       );
   }
 }

@@ -106,11 +106,11 @@ export function readPacked(source: string, start: number): SharedRun {
 /** Decodes the output of `packJson` and throws if it is invalid. */
 export function unpackJson(source: string, start: number): unknown {
   const bytes = fromBase64Url(source, start);
-  if (bytes.length <= CHECKSUM_BYTES) throw new LinkParseError(start + source.length, 'the link has been cut off');
+  if (bytes.length <= CHECKSUM_BYTES) throw new LinkParseError(start + source.length, 'the link is incomplete');
   const json = inflate(bytes.subarray(CHECKSUM_BYTES), start);
   const checksum = checksumOf(json);
   if (checksum.some((byte, i) => byte !== bytes[i]))
-    throw new LinkParseError(start, 'the link has been damaged on its way: its checksum is wrong');
+    throw new LinkParseError(start, 'the link is corrupt: its checksum is wrong');
   return parseJson(json, start);
 }
 
@@ -128,12 +128,12 @@ function inflate(deflated: Uint8Array, start: number): Uint8Array {
     try {
       inflater.push(deflated.slice(at, end), end === deflated.length);
     } catch {
-      throw new LinkParseError(start, 'the link has been damaged on its way: it cannot be decompressed');
+      throw new LinkParseError(start, 'the link is corrupt: it cannot be decompressed');
     }
     if (sizeBytes > LINK_LIMITS.jsonBytes)
-      throw new LinkParseError(start, `the link holds more than ${LINK_LIMITS.jsonBytes} bytes`);
+      throw new LinkParseError(start, `the link contains more than ${LINK_LIMITS.jsonBytes} bytes`);
   }
-  if (!ended) throw new LinkParseError(start, 'the link has been cut off');
+  if (!ended) throw new LinkParseError(start, 'the link is incomplete');
   return concatBytes(parts);
 }
 
@@ -141,7 +141,7 @@ function parseJson(json: Uint8Array, start: number): unknown {
   try {
     return JSON.parse(utf8Decode(json));
   } catch {
-    throw new LinkParseError(start, 'the link does not hold a run');
+    throw new LinkParseError(start, 'the link does not contain a run');
   }
 }
 

@@ -23,7 +23,7 @@ export function readCommand(source: string, start: number): Command {
   const type = source.slice(0, open);
   const fields = fieldsOf(type);
   if (fields === undefined)
-    throw new LinkParseError(start, `there is no command named ${quoted(type)} that can be written in words`);
+    throw new LinkParseError(start, `there is no command named ${quoted(type)} that a readable link supports`);
   const values = readArguments(fields, source.slice(open + 1, -1), start + open + 1);
   for (const [name, { isNullable }] of Object.entries(fields))
     if (!values.has(name) && isNullable) values.set(name, null);
@@ -41,8 +41,8 @@ function readArguments(fields: Fields, source: string, start: number): Map<strin
     const name = equals < 0 && takesOnlyMachine(fields) ? 'machine' : argument.slice(0, Math.max(0, equals));
     const syntax = Object.hasOwn(fields, name) ? fields[name]?.syntax : undefined;
     if (syntax === undefined)
-      throw new LinkParseError(at, `${quoted(argument)} is none of ${Object.keys(fields).join(', ')}`);
-    if (values.has(name)) throw new LinkParseError(at, `${name} is given twice`);
+      throw new LinkParseError(at, `${quoted(argument)} is not one of ${Object.keys(fields).join(', ')}`);
+    if (values.has(name)) throw new LinkParseError(at, `${name} appears more than once`);
     values.set(name, readValue(syntax, argument.slice(equals + 1), at + equals + 1));
     at += argument.length + 1;
   }
@@ -87,7 +87,7 @@ export function unescapeText(value: string, position: number): string {
   try {
     return decodeURIComponent(value);
   } catch {
-    throw new LinkParseError(position, `${quoted(value)} is not percent-encoded text`);
+    throw new LinkParseError(position, `${quoted(value)} has invalid percent-encoding`);
   }
 }
 

@@ -35,10 +35,10 @@ export function readTime(source: string, position: number): InstantUs {
   if (whole === undefined || unit === undefined)
     throw new LinkParseError(position, `expected a time such as 12.5s, got ${quoted(source)}`);
   const decimals = DECIMALS[unit as keyof typeof DECIMALS];
-  if (fraction.length > decimals) throw new LinkParseError(position, `${quoted(source)} is finer than a microsecond`);
+  if (fraction.length > decimals)
+    throw new LinkParseError(position, `${quoted(source)} is more precise than a microsecond`);
   const instantUs = Number(whole + fraction.padEnd(decimals, '0'));
-  if (instantUs > LINK_LIMITS.instantUs)
-    throw new LinkParseError(position, `${quoted(source)} is past the end of a day`);
+  if (instantUs > LINK_LIMITS.instantUs) throw new LinkParseError(position, `${quoted(source)} is longer than one day`);
   return instantUs;
 }
 
@@ -76,7 +76,7 @@ export function readReadable(source: string, start: number): SharedRun {
   if (scenario === undefined)
     throw new LinkParseError(
       start,
-      `there is no scenario named ${quoted(name)}; there are ${builtInScenarios.map((one) => one.name).join(', ')}`,
+      `there is no scenario named ${quoted(name)}; built-in scenarios: ${builtInScenarios.map((one) => one.name).join(', ')}`,
     );
   const fields = question < 0 ? [] : splitFields(source.slice(question + 1), start + question + 1);
   const single = new Map<string, Field>();
@@ -88,7 +88,7 @@ export function readReadable(source: string, start: number): SharedRun {
       commands.push(readTimedCommand(field));
       if (commands.length > MAX_COMMANDS)
         throw new LinkParseError(field.position, `more than ${MAX_COMMANDS} commands`);
-    } else if (single.has(field.name)) throw new LinkParseError(field.position, `${field.name} is given twice`);
+    } else if (single.has(field.name)) throw new LinkParseError(field.position, `${field.name} appears more than once`);
     else single.set(field.name, field);
   }
   const late = indexOutOfOrder(commands);
@@ -170,7 +170,7 @@ function readBranch(value: string, position: number): SharedBranch {
   const name = unescapeText(value.slice(0, Math.max(0, at)), position);
   if (name === '') throw new LinkParseError(position, `expected a branch such as what-if@12.5s, got ${quoted(value)}`);
   if (name.length > LINK_LIMITS.branchNameChars)
-    throw new LinkParseError(position, `a branch has a name of at most ${LINK_LIMITS.branchNameChars} characters`);
+    throw new LinkParseError(position, `a branch name must have at most ${LINK_LIMITS.branchNameChars} characters`);
   return { name, forkUs: readTime(value.slice(at + 1), position + at + 1) };
 }
 
@@ -190,7 +190,7 @@ function readVersion(value: string, position: number): number {
 function readInteger(source: { readonly value: string; readonly position: number; readonly max: number }): number {
   const { value, position, max } = source;
   if (!/^(0|[1-9]\d{0,9})$/.test(value) || Number(value) > max)
-    throw new LinkParseError(position, `expected a whole number up to ${max}, got ${quoted(value)}`);
+    throw new LinkParseError(position, `expected an integer up to ${max}, got ${quoted(value)}`);
   return Number(value);
 }
 

@@ -193,6 +193,6 @@ function joined(by: string, first: string, second: string): string | null {
 
 function readInteger(value: string, position: number): number {
   if (!/^(0|[1-9]\d{0,15})$/.test(value))
-    throw new LinkParseError(position, `expected a whole number, got ${quoted(value)}`);
+    throw new LinkParseError(position, `expected an integer, got ${quoted(value)}`);
   return Number(value);
 }

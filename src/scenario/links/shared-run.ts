@@ -104,11 +104,11 @@ export function indexOutOfOrder(commands: readonly SharedCommand[]): number {
 /** Returns an error if the time is too late for a link, otherwise null. */
 export function validateLinkTime(momentUs: InstantUs): string | null {
   return momentUs > LINK_LIMITS.momentUs
-    ? 'the moment is past the first two hours of the run, and all before it would have to be played first'
+    ? 'the time is more than two hours into the run, which would take too long to replay'
     : null;
 }
 
 /** Returns an error if the branch forks after the link's time, otherwise null. */
 export function validateFork(branch: SharedBranch | null, momentUs: InstantUs): string | null {
-  return branch !== null && branch.forkUs > momentUs ? 'the branch begins after the moment' : null;
+  return branch !== null && branch.forkUs > momentUs ? 'the branch starts after the time that the link opens at' : null;
 }

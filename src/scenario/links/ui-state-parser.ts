@@ -8,7 +8,7 @@ const path = text({ min: 1, max: 2000 });
 
 const machine = object({ kind: oneOf('machine'), host: name });
 const selected = tagged(
-  'a thing on the stage',
+  'a selection type',
   {
     machine,
     link: object({ kind: oneOf('link'), a: name, b: name }),

@@ -71,12 +71,10 @@ export function TermCard({ id, term, word, onStay, onLeave, onClose }: TermCardP
 }
 
 function useExplanation(term: TermId): Explanation {
-  return usePlayground((state) => explanationsIn(state.preferences.language)[term]);
+  return usePlayground((state) => GLOSSARIES[state.preferences.language][term]);
 }
 
-export function explanationsIn(language: Language): Explanations {
-  return language === 'ko' ? glossaryKo : glossaryEn;
-}
+export const GLOSSARIES: Readonly<Record<Language, Explanations>> = { en: glossaryEn, ko: glossaryKo };
 
 /** Renders a term's definition. `onLeave` is called before navigating to a panel. */
 export function Definition({

@@ -27,7 +27,7 @@ export const flowEn = {
     paused: 'paused',
     resumed: 'resumed',
     starts: 'starts',
-    sessionExpired: (brokerId: string) => `session of ${brokerId} expired`,
+    sessionExpired: (brokerId: string) => `broker ${brokerId} session expired`,
     leads: (key: string, epoch: number) => `leader of ${key}, epoch ${epoch}`,
   },
   fates: {

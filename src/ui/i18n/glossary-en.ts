@@ -24,7 +24,7 @@ export const glossaryEn: Explanations = {
   },
   replica: {
     name: 'Replica',
-    text: 'A copy of a partition on one broker. One replica is the leader, and the followers replicate from it.',
+    text: 'A partition’s log as stored on one broker. One replica is the leader, and the followers replicate from it.',
   },
   leader: {
     name: 'Leader',

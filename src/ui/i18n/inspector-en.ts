@@ -14,7 +14,7 @@ export const panelEn = {
     states: 'States',
   },
   leader: 'Leader',
-  epoch: 'Epoch',
+  epoch: 'Leader epoch',
   isr: 'ISR',
   highWatermarkAndEnd: 'HW / LEO',
   standIn: { follower: 'leader down: followers’ HW', checkpoint: 'leader down: checkpointed HW' },

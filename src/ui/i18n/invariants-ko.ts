@@ -13,7 +13,7 @@ export const invariantsKo: typeof invariantsEn = {
   'one-owner-a-generation': '그룹의 한 세대에서 한 파티션을 두 멤버가 맡지 않습니다.',
   'delivery-as-configured': '컨슈머는 설정한 대로 처리하고 커밋합니다.',
   'consumed-in-order': '컨슈머는 로그의 순서대로, 빠뜨리지 않고 읽습니다.',
-  'zookeeper-agreement': 'ZooKeeper 서버들은 커밋된 내용이 모두 같습니다.',
+  'zookeeper-agreement': '주키퍼 서버들은 커밋된 내용이 모두 같습니다.',
   'znodes-keep-their-rules': '임시 znode는 세션과 함께 사라지고, 버전은 바뀐 횟수와 같습니다.',
   'sequences-without-gaps': '멱등 프로듀서의 시퀀스 번호는 빠지거나 겹치지 않습니다.',
   'produced-in-order': '멱등 프로듀서의 레코드는 순서가 지켜집니다.',

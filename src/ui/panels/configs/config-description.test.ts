@@ -49,7 +49,7 @@ describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => 
     const caveats = [
       ['topic', 'segment.ms', { en: 'next append', ko: '다음에 쓸 때' }],
       ['topic', 'retention.bytes', { en: 'at least', ko: '적어도' }],
-      ['topic', 'max.compaction.lag.ms', { en: 'due for cleaning', ko: '클리닝 대상' }],
+      ['topic', 'max.compaction.lag.ms', { en: 'may run later', ko: '더 늦게' }],
       ['broker', 'replica.fetch.max.bytes', firstBatch],
       ['consumer', 'fetch.max.bytes', firstBatch],
       ['consumer', 'max.partition.fetch.bytes', firstBatch],

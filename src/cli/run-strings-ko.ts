@@ -1,0 +1,21 @@
+import { LOSS_CAUSES_KO } from '../scenario/claims/describe-claim-ko.ts';
+import type { RunStrings } from './run-strings-en.ts';
+
+export const runStringsKo: RunStrings = {
+  heading: ({ seed, timing, untilMs }) => `시드 ${seed}, ${timing} 타이밍, ${untilMs / 1000}초까지`,
+  claims: '검증 항목',
+  noClaims: '이 시나리오에는 검증 항목이 없습니다.',
+  holds: '통과',
+  fails: '실패',
+  later: '미평가',
+  found: (text) => `실제: ${text}`,
+  invariantsHold: '위반된 불변식이 없습니다.',
+  broken: (invariant, detail) => `불변식 위반 ${invariant}: ${detail}`,
+  lost: ({ kind, partition, fromOffset }) =>
+    `예상된 데이터 유실(${LOSS_CAUSES_KO[kind]}): ${partition}, 오프셋 ${fromOffset}부터`,
+  refused: (command, reason) => `거부된 명령 ${command}: ${reason}`,
+  hash: ({ hash, engineVersion, stepCount }) => `트레이스 해시 ${hash} (엔진 버전 ${engineVersion}, ${stepCount}단계)`,
+  total: ({ holding, failing, later }) =>
+    `검증 항목 ${holding}개 통과, ${failing}개 실패${later === 0 ? '' : `. ${later}개는 실행이 먼저 끝나 평가하지 않았습니다`}`,
+  unexpected: (count) => `명령 ${count}개가 예상과 달리 거부되었습니다`,
+};
