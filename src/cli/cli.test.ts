@@ -40,7 +40,7 @@ describe('run', () => {
     const { status, out, err } = run('run', file('short.json', short));
     expect({ status, err }).toEqual({ status: 0, err: [] });
     expect(out).toContain(`${short.title.en} (first-look)`);
-    expect(out).toContainEqual(expect.stringMatching(/^ +\d\.\d{3} s {2}zk3 leads the ensemble in epoch 1/));
+    expect(out).toContainEqual(expect.stringMatching(/^ +\d\.\d{3} s {2}zk3 became the ZooKeeper leader in epoch 1/));
     expect(out).toContain('  holds  At 3 s, ZooKeeper has a quorum.');
     expect(out.at(-2)).toMatch(/^trace hash [0-9a-f]{16} \(engine version \d+, \d+ steps\)$/);
     expect(out.at(-1)).toBe('1 claims hold, 0 fail');

@@ -95,7 +95,7 @@ test('explains acknowledged records that the last ISR member lost in a power fai
   run.playTo(70_000);
   expect(run.view().lostRecordCount).toBeGreaterThan(0);
   expect(told(run.askEvent('LogTruncated'))).toMatch(
-    /Broker 1 was in the ISR, but had lost offsets \d+–\d+\ from its log. Broker 1 lost power\./,
+    /Broker 1 was in the ISR, but had lost offsets \d+–\d+ from its log. Broker 1 lost power\./,
   );
 });
 

@@ -70,7 +70,7 @@ export const zombieController: Scenario = {
         atMs: 45_000,
         pauses: true,
         text: {
-          en: 'Broker 1 resumes, cut off from ZooKeeper, and still acts as the controller. Its requests carry controller epoch 1, so the other brokers reject them with STALE_CONTROLLER_EPOCH.',
+          en: 'Broker 1 resumes, isolated from ZooKeeper, and still acts as the controller. Its requests carry controller epoch 1, so the other brokers reject them with STALE_CONTROLLER_EPOCH.',
           ko: '브로커 1이 주키퍼와 연결이 끊긴 채 재개되어 여전히 컨트롤러처럼 동작합니다. 요청의 컨트롤러 에포크가 1이므로 다른 브로커들이 STALE_CONTROLLER_EPOCH로 거부합니다.',
         },
       },

@@ -109,7 +109,7 @@ export function LineChart({
           {chart.lines.map((one, i) => {
             const { look, name } = lines[i] as NamedLine;
             const value = valueOf(i);
-            const legend = value === null ? null : isRead || values === 'always' ? `${name} ${format(value)}` : name;
+            const legend = value === null ? null : isRead || values === 'always' ? `${name}: ${format(value)}` : name;
             return <Line key={one.id} line={one} look={look} label={legend} left={width - right} width={right} />;
           })}
           <g className="over-lines">

@@ -139,7 +139,7 @@ interface MetricChartProps {
 }
 
 export function MetricChart({ metric, hosts, strings, timesUs, series }: MetricChartProps) {
-  const name = /name=(.*)$/.exec(metric.mbean)?.[1] ?? metric.attribute;
+  const name = /name=(.*?)(?:,clientId=.*)?$/.exec(metric.mbean)?.[1] ?? metric.attribute;
   const lines = useMemo(
     () =>
       hosts.map((host, i): NamedLine => ({

@@ -86,7 +86,7 @@ export function offsetLines(
       id: host,
       name,
       values: of(positionSeries(key, host)),
-      look: lineStyleOf('var(--fetch)', i),
+      look: lineStyleOf('var(--isr)', i),
       isStepped: true,
     })),
     ...readers.groups.map((group, i): NamedLine => ({
