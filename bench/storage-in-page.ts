@@ -119,10 +119,7 @@ function rowsOf(transactions: readonly Transaction[]): Rows[] {
 }
 
 async function persist(database: string, transactions: readonly Transaction[]): Promise<number> {
-  const kept = await openDiskWriter(
-    { kind: 'indexeddb', database, fresh: true },
-    { files: emptyTree(), flushSequence: 0, atUs: 0 },
-  );
+  const kept = await openDiskWriter({ kind: 'indexeddb', database }, { files: emptyTree(), flushSequence: 0, atUs: 0 });
   const startMs = performance.now();
   for (const { atUs, changes } of transactions) await kept.commit(changes, atUs);
   const tookMs = performance.now() - startMs;

@@ -1,13 +1,11 @@
 import { expect, test, type Page } from '@playwright/test';
 import { startPageServer } from './page-server.ts';
-import { openPaused, waitUntilRunning, setSpeed } from './page-actions.ts';
+import { openPaused, waitUntilRunning, setSpeed, readPartitionState } from './page-actions.ts';
 
 /** Browser failures: missing or full storage, a second tab, and errors in a Worker. */
 
-/** Returns the high watermark of orders-0 from the partition panel, or -1. */
 async function highWatermark(page: Page): Promise<number> {
-  const panel = (await page.getByRole('tabpanel').innerText()).replace(/\s+/g, ' ');
-  return Number(/HW \/ end (\d+) \//.exec(panel)?.[1] ?? -1);
+  return (await readPartitionState(page)).highWatermark;
 }
 
 async function expectProgress(page: Page): Promise<void> {
@@ -146,7 +144,7 @@ test('stops the run on an assertion in a Worker, shows the error and offers a re
     await expect(alert).toContainText('b2');
     await expect(alert).toContainText('time to go forward');
     const href = (await alert.getByRole('link', { name: 'Replay this run' }).getAttribute('href')) ?? '';
-    expect(href).toMatch(/^#\/1\/first-look/);
+    expect(href).toMatch(/^#\/1\/default-cluster/);
     // Without the injected fault, the link opens just before the failure and plays past it.
     const context = await browser.newContext();
     const other = await context.newPage();
@@ -195,7 +193,10 @@ test('reports a hash mismatch between a machine and its replay, with a link', as
   await withWorkerFaults({ 'machine-worker': WRONG_HASH }, page, async () => {
     const alert = page.getByRole('alert');
     await expect(alert).toContainText(/A machine’s state differs from its replay.*b2/, { timeout: 60_000 });
-    await expect(alert.getByRole('link', { name: 'Replay this run' })).toHaveAttribute('href', /^#\/1\/first-look.*t=/);
+    await expect(alert.getByRole('link', { name: 'Replay this run' })).toHaveAttribute(
+      'href',
+      /^#\/1\/default-cluster.*t=/,
+    );
   });
 });
 

@@ -48,7 +48,7 @@ export async function playLive(run: HostRun, frames: number): Promise<LiveReport
       counts.workersStarted += 1;
       return spawnMachine(host, counts);
     },
-    storageOf: (host) => ({ kind: 'indexeddb', database: databaseOf(host), fresh: true }),
+    storageOf: (host) => ({ kind: 'indexeddb', database: databaseOf(host) }),
     journal: { appendCommands: async () => undefined, mark: async () => undefined },
     syncPointIntervalUs: 1_000_000,
     failed: (failure) => failures.push(failure),

@@ -48,7 +48,7 @@ test('announces a new version while a run is open and keeps the run on the old o
     server.change('/sw.js', (code) => code.replace(/"[0-9a-f]{16}"/, '"0123456789abcdef"'));
     // A busy tab delays the update check, so open an idle one to trigger it.
     await (await context.newPage()).goto(`${server.address}?handout`);
-    await expect(page.getByText(/A newer Highwater is here/)).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByText(/A new version of Highwater is available/)).toBeVisible({ timeout: 60_000 });
     // Both versions are cached, and the open page keeps using its own.
     expect(await version()).toContain(first);
     expect(await version()).toContain('0123456789abcdef');

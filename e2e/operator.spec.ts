@@ -17,7 +17,7 @@ async function isrSize(page: Page): Promise<number> {
 
 test('adds a broker, a topic, a producer and a consumer to a running cluster', async ({ page }) => {
   test.setTimeout(180_000);
-  await openPage(page);
+  await openPage(page, '/#/1/first-look');
   await setSpeed(page, 5);
   // However a dialog is closed, focus returns to its opener.
   const opener = page.getByRole('button', { name: 'Add a broker' });
@@ -63,7 +63,7 @@ test('adds a broker, a topic, a producer and a consumer to a running cluster', a
 
 test('elects no leader without a ZooKeeper quorum, and elects one when it returns', async ({ page }) => {
   test.setTimeout(180_000);
-  await openPage(page);
+  await openPage(page, '/#/1/first-look');
   await setSpeed(page, 5);
   for (const server of ['zk1', 'zk2']) {
     await page.getByRole('button', { name: new RegExp(`^${server},`) }).click();
@@ -82,30 +82,30 @@ test('elects no leader without a ZooKeeper quorum, and elects one when it return
   const shownMs = async (): Promise<number> =>
     Number(await page.getByRole('slider', { name: 'Displayed time' }).getAttribute('aria-valuenow'));
   await expect.poll(shownMs, { timeout: 60_000 }).toBeGreaterThan((await shownMs()) + 15_000);
-  await expect(
-    page.getByRole('button', { name: /^Broker [23], running\. Follower (leader: broker 1), epoch 0/ }),
-  ).toHaveCount(2);
+  await expect(page.getByRole('button', { name: /^Broker [23], running\. Follower \(leader: broker 1\)/ })).toHaveCount(
+    2,
+  );
   await page.getByRole('button', { name: /^zk1,/ }).click();
-  await page.getByRole('menuitem', { name: /^Start/ }).click();
+  await page.getByRole('menuitem', { name: /^Restart/ }).click();
   await expect.poll(async () => (await readPartitionState(page)).leader, { timeout: 90_000 }).toBe(2);
   await expectAllInvariantsHold(page);
 });
 
 test('removes a follower with cut links from the ISR, and adds it back when they are healed', async ({ page }) => {
   test.setTimeout(180_000);
-  await openPage(page);
+  await openPage(page, '/#/1/first-look');
   await setSpeed(page, 5);
-  const cable = page.getByRole('button', { name: /^Network link Broker 1 – Broker 3/ });
-  await cable.press('Enter');
+  const link = page.getByRole('button', { name: /^Network link Broker 1 – Broker 3/ });
+  await link.press('Enter');
   await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
-  await expect(cable).toHaveAccessibleName(/: cut/);
+  await expect(link).toHaveAccessibleName(/: cut/);
   await expect.poll(() => isrSize(page), { timeout: 90_000 }).toBe(2);
   const shrunk = await readPartitionState(page);
   await expect
     .poll(async () => (await readPartitionState(page)).highWatermark, { timeout: 60_000 })
     .toBeGreaterThan(shrunk.highWatermark);
-  await chooseMenuItem(page, 'Menu of Broker 3', /^Heal all cables/);
-  await expect(cable).toHaveAccessibleName(/: whole/);
+  await chooseMenuItem(page, 'Menu of Broker 3', /^Restore all links/);
+  await expect(link).toHaveAccessibleName(/: connected/);
   await expect.poll(() => isrSize(page), { timeout: 90_000 }).toBe(3);
 });
 
@@ -115,10 +115,10 @@ test('slows down and restores one link or all links of a machine', { tag: '@jour
   await page.getByRole('button', { name: /^Network link Broker 1 – Broker 3/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Add network delay/ }).click();
   await expect(slow).toHaveCount(2);
-  await runPaletteAction(page, 'b1 b3 full speed');
+  await runPaletteAction(page, 'b1 b3 remove network delay');
   await expect(slow).toHaveCount(0);
-  await chooseMenuItem(page, 'Menu of Broker 2', /^Cables/, /^Slow all cables/);
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Network/, /^Add delay to all links/);
   await expect(slow).toHaveCount(3);
-  await chooseMenuItem(page, 'Menu of Broker 2', /^All cables at full speed/);
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Remove all delays/);
   await expect(slow).toHaveCount(0);
 });

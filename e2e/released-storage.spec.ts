@@ -2,8 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { decodeLink } from '../src/scenario/links/link.ts';
 import { expectAllInvariantsHold, waitForMachines, playhead, sharedLink, openCourse } from './page-actions.ts';
+import { ENGINE_VERSION } from '../src/scenario/engine-version.ts';
 
-/** Browser storage that a released version left behind must open in every later version. */
+/** The browser storage and the links of a released version must open in every later version. */
 
 interface SavedStore {
   readonly name: string;
@@ -92,3 +93,27 @@ test(
     await expect(page.getByRole('dialog')).toContainText(new RegExp(`${expected.lessonsDone} of \\d+ done`));
   },
 );
+
+const { links } = JSON.parse(
+  readFileSync(new URL('../src/testing/released/c74dcc64/links.json', import.meta.url), 'utf8'),
+) as {
+  links: readonly {
+    name: string;
+    query?: string;
+    link: string;
+    shows: { language: string; moment?: string; engineVersion: number; texts: readonly string[] };
+  }[];
+};
+
+for (const { name, query = '', link, shows } of links) {
+  test(`the link "${name}" of release c74dcc64 opens at its time with its texts`, async ({ page }) => {
+    await page.goto(`/${query}${link}`);
+    await expect(page.getByRole('button', { name: /^(Play|재생)$/ })).toBeEnabled();
+    await expect(page.locator('html')).toHaveAttribute('lang', shows.language);
+    if (shows.moment !== undefined) await expect(playhead(page)).toContainText(shows.moment.slice(0, 5));
+    // The title of a built-in lesson is the page's own wording, which may change.
+    for (const text of name === 'lesson' ? [] : shows.texts) await expect(page.getByText(text).first()).toBeVisible();
+    if (shows.engineVersion === ENGINE_VERSION) await expect(page.locator('.story-warning')).toHaveCount(0);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  });
+}

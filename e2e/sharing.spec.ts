@@ -69,7 +69,7 @@ test(
     await page.getByRole('button', { name: 'Share' }).click();
     await page.getByRole('button', { name: 'Save as a file…' }).click();
     const scenario = await saved(page, 'JSON');
-    expect(JSON.parse(scenario.text)).toMatchObject({ format: 1, name: 'first-look' });
+    expect(JSON.parse(scenario.text)).toMatchObject({ format: 1, name: 'default-cluster' });
     const trace = await saved(page, 'JSON Lines');
     expect(
       trace.text
@@ -83,7 +83,7 @@ test(
     expect(picture.text).not.toMatch(/var\(| class=| style=|https?:\/\/(?!www\.w3\.org)|<script/);
     expect(picture.text).toMatch(/>Broker 1<[\s\S]*>orders-0</);
     const png = await saved(page, 'PNG');
-    expect([png.name, png.bytes.toString('hex', 0, 8)]).toEqual(['first-look.png', '89504e470d0a1a0a']);
+    expect([png.name, png.bytes.toString('hex', 0, 8)]).toEqual(['default-cluster.png', '89504e470d0a1a0a']);
     const { size, drawnShare } = await inspectPng(page, png.bytes);
     expect(size).toEqual(
       ['width', 'height'].map((side) =>

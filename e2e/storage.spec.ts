@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { build } from 'vite';
-import { playhead, waitUntilRunning, setSpeed } from './page-actions.ts';
+import { openPaused, sharedLink, waitForMachines } from './page-actions.ts';
 import type * as StoragePage from './storage-page.ts';
 
 /** Tests storage in a real browser: the contract suite, closing the page during writes, and two tabs. */
@@ -95,17 +95,12 @@ test('reports a disk that an older tab blocks instead of waiting, and opens it o
   await expect.poll(() => page.evaluate(() => highwaterStorage.inspect('older'))).toEqual({ batches: 0, wrong: null });
 });
 
-test('rewrites a disk that the browser deleted between visits, and shows a notice', async ({ page }) => {
-  test.setTimeout(120_000);
-  await page.goto('/');
-  await waitUntilRunning(page);
-  // The cluster plays before its disks exist. By this time the run has recorded their progress.
-  await expect.poll(async () => (await playhead(page).innerText()) > '00:28.000', { timeout: 60_000 }).toBe(true);
+test('resumes a run unchanged after the browser deleted one of its disks', async ({ page }) => {
+  await openPaused(page, 'kill-the-leader?t=40s');
+  const before = await sharedLink(page);
   await open(page);
   const deleted = await page.evaluate(async () => {
-    const names = (await indexedDB.databases()).flatMap(({ name }) =>
-      name !== undefined && name.endsWith('b1') ? [name] : [],
-    );
+    const names = (await indexedDB.databases()).flatMap(({ name }) => (name?.endsWith('b2') === true ? [name] : []));
     for (const name of names)
       await new Promise((resolve, reject) => {
         const request = indexedDB.deleteDatabase(name);
@@ -116,7 +111,7 @@ test('rewrites a disk that the browser deleted between visits, and shows a notic
   });
   expect(deleted).toBe(1);
   await page.goto('/');
-  await expect(page.getByText('The browser had deleted disks of this run.')).toBeVisible({ timeout: 60_000 });
-  await setSpeed(page, 10);
-  await page.getByRole('button', { name: /^Broker 1, running/ }).waitFor({ timeout: 60_000 });
+  await waitForMachines(page);
+  expect(await sharedLink(page)).toBe(before);
+  await expect(page.locator('.banner')).toHaveCount(0);
 });

@@ -257,7 +257,7 @@ export interface MessageView {
 
 export type TraceEvent = MachineTrace | ProcessTrace;
 
-/** A tab reload, which power-cycles all machines. It replaces their individual events. */
+/** A power cut of the whole cluster. It replaces their individual events. */
 export interface SiteReloaded {
   readonly type: 'SiteReloaded';
   /** The total bytes lost from the page caches of all machines. */

@@ -58,7 +58,7 @@ export class RunPersistence {
   storageOf(host: string): MachineStorage {
     const { runId } = this.kept;
     if (this.storage === 'memory' || runId === null) return { kind: 'memory' };
-    return { kind: 'indexeddb', database: machineDatabaseName(runId, host, this.disks), fresh: true };
+    return { kind: 'indexeddb', database: machineDatabaseName(runId, host, this.disks) };
   }
 
   /** Switches the journal to another branch and gives the machines new disks. */

@@ -10,14 +10,17 @@ import {
   resizeFile,
   writeIntoFile,
   type FileTree,
+  readFile,
 } from '../../engine/kernel/files.ts';
-import { mapGet, mapSet } from '../../engine/kernel/persistent-map.ts';
+import { mapGet, mapSet, mapEntries } from '../../engine/kernel/persistent-map.ts';
 import { onDiskCommand } from '../../engine/machine/disk-faults.ts';
 import { TestMachineDisk } from '../../engine/machine/disk.test-support.ts';
-import { describeImageDifference, openDiskWriter, writesOfTree, type SequencedChange } from './disk-writer.ts';
+import { openDiskWriter, writesOfTree, type SequencedChange } from './disk-writer.ts';
 import { deviceWritesOf } from './device-writes.ts';
 import { openIndexedDbDisk } from './indexed-db-disk.ts';
 import { MemoryDisk } from './memory-disk.ts';
+import type { DeviceImage } from './contract.ts';
+import { bytesEqual, EMPTY_BYTES } from '../../engine/kernel/bytes.ts';
 
 /** A simulated device. Content that does not extend earlier content gets a new generation, as in the engine. */
 class ModelDevice {
@@ -155,22 +158,17 @@ function written(files: FileTree, step: { op: string; path: string; n: number },
 }
 
 describe("persisting a machine's device", () => {
-  test('initialises a new database from the model and restores it after a reload', async () => {
+  test('initialises a new database from the model and stores later changes', async () => {
     const device = new ModelDevice();
     device.write('meta.properties', replaceFile(device.files, 'meta.properties', Uint8Array.of(1, 2)));
     device.takeChanges();
     const retained = await openDiskWriter(
-      { kind: 'indexeddb', database: 'b1', fresh: true },
+      { kind: 'indexeddb', database: 'b1' },
       { files: device.files, flushSequence: 1, atUs: 10 },
     );
     device.write('log', resizeFile(appendToFile(device.files, 'log', Uint8Array.of(7)), 'log', 4096));
     await retained.commit(device.takeChanges(), 20);
     await retained.close();
-    const again = await openDiskWriter(
-      { kind: 'indexeddb', database: 'b1', fresh: false },
-      { files: device.files, flushSequence: device.flushSequence, atUs: 20 },
-    );
-    await again.close();
     const opened = await openIndexedDbDisk('b1');
     expect(
       opened.ok && (await opened.store.load()).files.map((file) => [file.path, file.bytes.length, file.sizeBytes]),
@@ -178,31 +176,6 @@ describe("persisting a machine's device", () => {
       ['log', 1, 4096],
       ['meta.properties', 2, 2],
     ]);
-  });
-
-  test('rejects a database that differs from the model and names the difference', async () => {
-    const device = new ModelDevice();
-    device.write('log', appendToFile(device.files, 'log', Uint8Array.of(1)));
-    const retained = await openDiskWriter(
-      { kind: 'indexeddb', database: 'b2', fresh: true },
-      { files: device.files, flushSequence: 1, atUs: 0 },
-    );
-    await retained.close();
-    const other = appendToFile(emptyTree(), 'log', Uint8Array.of(2));
-    await expect(
-      openDiskWriter({ kind: 'indexeddb', database: 'b2', fresh: false }, { files: other, flushSequence: 1, atUs: 0 }),
-    ).rejects.toMatchObject({
-      name: 'StorageError',
-      problem: { kind: 'corrupt', message: expect.stringContaining('the content of log differs') },
-    });
-    await expect(
-      openDiskWriter(
-        { kind: 'indexeddb', database: 'b2', fresh: false },
-        { files: device.files, flushSequence: 4, atUs: 0 },
-      ),
-    ).rejects.toMatchObject({
-      problem: { message: expect.stringContaining('flush 1') },
-    });
   });
 
   test('discards the data of an earlier run', async () => {
@@ -216,7 +189,7 @@ describe("persisting a machine's device", () => {
     });
     await opened.store.close();
     const retained = await openDiskWriter(
-      { kind: 'indexeddb', database: 'b3', fresh: true },
+      { kind: 'indexeddb', database: 'b3' },
       { files: emptyTree(), flushSequence: 0, atUs: 0 },
     );
     await retained.close();
@@ -234,7 +207,7 @@ describe('a persisted disk', () => {
       return transaction.call(this, stores, mode, options);
     };
     const retained = await openDiskWriter(
-      { kind: 'indexeddb', database: 'durability', fresh: true },
+      { kind: 'indexeddb', database: 'durability' },
       { files: emptyTree(), flushSequence: 0, atUs: 0 },
     );
     const device = new ModelDevice();
@@ -259,7 +232,7 @@ describe("a machine's disk", () => {
         const disk = new TestMachineDisk(seed);
         const database = `model ${seed} ${steps.length}`;
         const retained = await openDiskWriter(
-          { kind: 'indexeddb', database, fresh: true },
+          { kind: 'indexeddb', database },
           { files: emptyTree(), flushSequence: 0, atUs: 0 },
         );
         for (const one of steps) {
@@ -293,4 +266,23 @@ function actOn(
   else if (what === 9) disk.wait(disk.nowUs + size * 200);
   else if (what === 10) disk.cutPower({ torn: (size & 1) === 0 });
   else disk.step((draft) => onDiskCommand(draft, { type: 'corruptPage', path, page: size >> 12, byte: null }));
+}
+
+/** Describes how a stored image differs from the model, or returns null if they match. */
+function describeImageDifference(
+  image: DeviceImage,
+  model: Pick<Pick<ModelDevice, 'files' | 'flushSequence'>, 'files' | 'flushSequence'>,
+): string | null {
+  if (image.flushSequence !== model.flushSequence)
+    return `it stands at flush ${image.flushSequence}, the run at ${model.flushSequence}`;
+  const expected = mapEntries(model.files);
+  if (expected.length !== image.files.length) return `it has ${image.files.length} files, the run ${expected.length}`;
+  for (const [i, [path, file]] of expected.entries()) {
+    const stored = image.files[i];
+    if (stored?.path !== path) return `${stored?.path ?? 'no file'} stands where ${path} should be`;
+    if (stored.sizeBytes !== file.sizeBytes)
+      return `${path} has ${stored.sizeBytes} bytes instead of ${file.sizeBytes}`;
+    if (!bytesEqual(stored.bytes, readFile(model.files, path) ?? EMPTY_BYTES)) return `the content of ${path} differs`;
+  }
+  return null;
 }

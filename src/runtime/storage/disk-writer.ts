@@ -1,5 +1,4 @@
-import { bytesEqual, EMPTY_BYTES } from '../../engine/kernel/bytes.ts';
-import { readFile, type FileTree } from '../../engine/kernel/files.ts';
+import type { FileTree } from '../../engine/kernel/files.ts';
 import { mapEntries } from '../../engine/kernel/persistent-map.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import {
@@ -28,10 +27,7 @@ export interface ModelDevice {
   readonly atUs: InstantUs;
 }
 
-export type DeviceLocation =
-  | { readonly kind: 'memory' }
-  /** With `fresh`, the database is overwritten with the simulated device. Otherwise it must already match it. */
-  | { readonly kind: 'indexeddb'; readonly database: string; readonly fresh: boolean };
+export type DeviceLocation = { readonly kind: 'memory' } | { readonly kind: 'indexeddb'; readonly database: string };
 
 /** Persists the changes to a machine's simulated device. */
 export interface DiskWriter {
@@ -40,29 +36,16 @@ export interface DiskWriter {
   close(): Promise<void>;
 }
 
-/**
- * Opens a machine's device store and ensures that it matches the simulated device. Rejects with a `StorageError`, of
- * kind `corrupt` if an existing device differs.
- */
+/** Opens a machine's device store and overwrites it with the simulated device. Rejects with a `StorageError`. */
 export async function openDiskWriter(at: DeviceLocation, model: ModelDevice): Promise<DiskWriter> {
-  const store = at.kind === 'memory' ? new MemoryDisk() : await openDeviceStore(at);
-  if (at.kind === 'memory' || at.fresh)
-    await store.commit({
-      writes: writesOfTree(model.files),
-      flushSequence: model.flushSequence,
-      atUs: model.atUs,
-      durability: 'relaxed',
-    });
-  else {
-    const difference = describeImageDifference(await store.load(), model);
-    if (difference !== null) {
-      await store.close();
-      throw new StorageError({
-        kind: 'corrupt',
-        message: `${at.database} does not hold the disk of this run: ${difference}.`,
-      });
-    }
-  }
+  if (at.kind === 'indexeddb') await destroyDatabase(at.database);
+  const store = at.kind === 'memory' ? new MemoryDisk() : await openDeviceStore(at.database);
+  await store.commit({
+    writes: writesOfTree(model.files),
+    flushSequence: model.flushSequence,
+    atUs: model.atUs,
+    durability: 'relaxed',
+  });
   return createDiskWriter(store);
 }
 
@@ -70,7 +53,7 @@ export async function openDiskWriter(at: DeviceLocation, model: ModelDevice): Pr
 export async function reopenDevice(
   database: string,
 ): Promise<{ readonly kept: DiskWriter; readonly image: DeviceImage }> {
-  const store = await openDeviceStore({ kind: 'indexeddb', database, fresh: false });
+  const store = await openDeviceStore(database);
   return { kept: createDiskWriter(store), image: await store.load() };
 }
 
@@ -93,9 +76,8 @@ function createDiskWriter(store: DeviceStore): DiskWriter {
   };
 }
 
-async function openDeviceStore(at: Extract<DeviceLocation, { kind: 'indexeddb' }>): Promise<DeviceStore> {
-  if (at.fresh) await destroyDatabase(at.database);
-  const opened: OpenResult<DeviceStore> = await openIndexedDbDisk(at.database);
+async function openDeviceStore(database: string): Promise<DeviceStore> {
+  const opened: OpenResult<DeviceStore> = await openIndexedDbDisk(database);
   if (!opened.ok) throw new StorageError(opened.problem);
   return opened.store;
 }
@@ -103,23 +85,4 @@ async function openDeviceStore(at: Extract<DeviceLocation, { kind: 'indexeddb' }
 /** Returns the writes that create `files` on an empty device. */
 export function writesOfTree(files: FileTree): DeviceWrite[] {
   return deviceWritesOf(mapEntries(files).map(([path, after]) => ({ path, before: null, after })));
-}
-
-/** Describes how a stored image differs from the model, or returns null if they match. */
-export function describeImageDifference(
-  image: DeviceImage,
-  model: Pick<ModelDevice, 'files' | 'flushSequence'>,
-): string | null {
-  if (image.flushSequence !== model.flushSequence)
-    return `it is at flush ${image.flushSequence}, the run at ${model.flushSequence}`;
-  const expected = mapEntries(model.files);
-  if (expected.length !== image.files.length) return `it has ${image.files.length} files, the run ${expected.length}`;
-  for (const [i, [path, file]] of expected.entries()) {
-    const stored = image.files[i];
-    if (stored?.path !== path) return `${stored?.path ?? 'no file'} was found instead of ${path}`;
-    if (stored.sizeBytes !== file.sizeBytes)
-      return `${path} has ${stored.sizeBytes} bytes instead of ${file.sizeBytes}`;
-    if (!bytesEqual(stored.bytes, readFile(model.files, path) ?? EMPTY_BYTES)) return `the content of ${path} differs`;
-  }
-  return null;
 }

@@ -15,9 +15,7 @@ const left = { ...newMachine(files).disk, flushSequence: 7 };
 
 describe('the disk of a powered-off machine', () => {
   test('restores its content from the database on the next boot', async () => {
-    await (
-      await openDiskWriter({ kind: 'indexeddb', database: 'dark', fresh: true }, { files, flushSequence: 7, atUs: 5 })
-    ).close();
+    await (await openDiskWriter({ kind: 'indexeddb', database: 'dark' }, { files, flushSequence: 7, atUs: 5 })).close();
     const { disk, hashes } = withoutContent(left);
     expect(readFile(disk.device, 'log')).toHaveLength(0);
     const { kept: retained, image } = await reopenDevice('dark');

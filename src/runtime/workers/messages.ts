@@ -40,7 +40,7 @@ export type ToMachine =
 export type MachineStorage =
   | { readonly kind: 'memory' }
   /** The database is overwritten with the checkpoint's device. */
-  | { readonly kind: 'indexeddb'; readonly database: string; readonly fresh: true }
+  | { readonly kind: 'indexeddb'; readonly database: string }
   /** The machine was powered off, so its content is read from the database and verified against these hashes. */
   | { readonly kind: 'left'; readonly database: string; readonly hashes: ContentHashes };
 
