@@ -62,7 +62,7 @@ test('adding a consumer offers the topic of the consumer that was added last', a
   await expect(topic).toHaveValue('orders');
   await topic.selectOption('payments');
   await page.getByRole('dialog').getByRole('button', { name: 'Add', exact: true }).click();
-  await expect(page.getByRole('button', { name: /^consumer-2/ }).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: /consumer-2/ }).first()).toBeVisible();
   await runPaletteAction(page, 'Add a consumer');
   await expect(topic).toHaveValue('payments');
 });

@@ -30,7 +30,7 @@ test(
     await openPaused(page, 'first-look?do=24s:killProcess(b3)&t=30s');
     await page.getByRole('button', { name: 'Share' }).click();
     const dialog = page.getByRole('dialog');
-    const link = dialog.getByRole('textbox', { name: 'Link' });
+    const link = dialog.getByRole('textbox', { name: 'Link', exact: true });
     await dialog.getByRole('textbox', { name: 'Title' }).fill('Week <b>3</b>');
     await dialog.getByRole('textbox', { name: 'Note' }).fill('Watch the ISR.');
     await expect(link).toHaveValue(/note=Watch.*hash=/);

@@ -37,7 +37,7 @@ import './ui/theme/low.css';
 import './ui/theme/narrator.css';
 import './ui/theme/projector.css';
 import './ui/theme/states.css';
-import { type Address, reloadOnNavigation, browserAddress } from './app/session/address.ts';
+import { type Address, browserAddress } from './app/session/address.ts';
 
 function sessionOf(query: URLSearchParams, link: DecodedLink | null, address: Address): Session {
   return liveSession({
@@ -69,7 +69,7 @@ interface OpenedAddress {
   readonly begin: (playground: Playground) => void;
 }
 
-reloadOnNavigation(window);
+const entry = browserAddress(window);
 
 /** Resolves when the page is idle. */
 function idle(): Promise<void> {
@@ -99,7 +99,6 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   const words = loadStrings(preferences.language);
   const address = await openAddress(window.location, query);
   await words;
-  const entry = browserAddress(window);
   // Going back to a lesson that was left starts it again, because only the open lesson's progress is saved.
   const runId = address.isUnsavedLesson === true ? null : entry.runId;
   const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }), preferences);

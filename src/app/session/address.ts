@@ -14,8 +14,19 @@ function runIdOf(state: unknown): RunId | null {
 /**
  * Keeps the address bar in step with the open run. The URL holds a link, which makes bookmarks work. The history entry
  * holds the id of the stored run, so that a reload or Back returns to that run with everything the user did in it.
+ * The page reloads when the user goes back or forward to another run, or pastes a link into the address bar.
  */
-export function browserAddress({ history, location }: Window): Address {
+export function browserAddress(window: Window): Address {
+  const { history, location } = window;
+  let isReloading = false;
+  window.addEventListener('popstate', ({ state }) => {
+    if (state === null && !location.hash.startsWith('#/')) return;
+    isReloading = true;
+    location.reload();
+  });
+  // Until the reload happens, the current entry belongs to the next run and must not be changed.
+  const replace = (state: unknown, url?: string): void =>
+    isReloading ? undefined : history.replaceState(state, '', url);
   const withoutLink = (): string => location.pathname + location.search;
   let latest: SharedRun | string | null = null;
   const showLink = (run: SharedRun): void => {
@@ -23,13 +34,13 @@ export function browserAddress({ history, location }: Window): Address {
     // The link encoder is loaded lazily. A run that is too large for a link keeps the plain address.
     import('../../scenario/links/link.ts').then(({ encodeLink }) => {
       const encoded = encodeLink(run);
-      if (encoded.ok && latest === run) history.replaceState(history.state, '', encoded.link);
+      if (encoded.ok && latest === run) replace(history.state, encoded.link);
     }, reportError);
   };
   return {
     runId: runIdOf(history.state),
-    clearLink: () => history.replaceState(history.state, '', withoutLink()),
-    rememberRun: (runId) => history.replaceState({ runId: runId ?? runIdOf(history.state) }, ''),
+    clearLink: () => replace(history.state, withoutLink()),
+    rememberRun: (runId) => replace({ runId: runId ?? runIdOf(history.state) }),
     fillAddress: (run) => (latest === null && location.hash === '' ? showLink(run) : undefined),
     pushAddress(target) {
       latest = target;
@@ -37,11 +48,4 @@ export function browserAddress({ history, location }: Window): Address {
       if (typeof target !== 'string') showLink(target);
     },
   };
-}
-
-/** Reloads the page when the user goes back or forward to another run, or pastes a link into the address bar. */
-export function reloadOnNavigation(window: Window): void {
-  window.addEventListener('popstate', ({ state }) => {
-    if (state !== null || window.location.hash.startsWith('#/')) window.location.reload();
-  });
 }
