@@ -1,46 +1,8 @@
 import { expect, test } from '@playwright/test';
-import {
-  chooseMenuItem,
-  openPaused,
-  openPanel,
-  waitUntilRunning,
-  waitForMachines,
-  openLoading,
-} from './page-actions.ts';
+import { openPaused, openPanel, openLoading } from './page-actions.ts';
 import { clusterLink, FAILOVER } from './scenes.ts';
 
-/** Tests empty, first-visit and error states. Storage and Worker failures are in browser-failures.spec.ts. */
-
-test.describe('a first-time visitor', () => {
-  test.use({ storageState: { cookies: [], origins: [] } });
-
-  test('sees a three-step tour in the narrator only once', async ({ page }) => {
-    await page.goto('/?lang=en');
-    await expect(page.getByText(/^A Kafka cluster is simulated here/)).toBeVisible();
-    await page.getByRole('button', { name: 'Next', exact: true }).click();
-    await page.getByRole('button', { name: 'Next', exact: true }).click();
-    await page.getByRole('button', { name: 'Got it' }).click();
-    await expect(page.locator('.narrator .standing')).toBeVisible();
-    await page.reload();
-    await waitForMachines(page);
-    await expect(page.locator('.narrator .standing')).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeHidden();
-  });
-
-  test('sees the narration instead of the tour after a first command or from a link', async ({ page }) => {
-    const line = page.getByRole('status', { name: 'Narrator' });
-    await page.goto('/?lang=en');
-    await waitUntilRunning(page);
-    await expect(line).toContainText('Records land in the tanks dry');
-    const region = await line.elementHandle();
-    await chooseMenuItem(page, 'Menu of Broker 2', /^Kill/);
-    await expect(line).toContainText(/broker 2/i);
-    expect(await region.evaluate((element) => element.isConnected)).toBe(true);
-    await page.evaluate(() => localStorage.removeItem('highwater.greeted'));
-    await openPaused(page, 'kill-the-leader?t=42s');
-    await expect(line).toContainText(/broker \d/i);
-  });
-});
+/** Tests empty and error states. Storage and Worker failures are in browser-failures.spec.ts. */
 
 test('offers to create a topic if there is none, and counts clients that do not fit', async ({ page }) => {
   await openPaused(page, 'first-look?t=12s');
@@ -61,7 +23,7 @@ test('searches and filters the event log, and offers a reset if nothing matches'
   const lines = panel.getByRole('listitem');
   await expect(lines.nth(8)).toBeVisible();
   const all = await lines.count();
-  await panel.getByRole('searchbox').fill('to lead');
+  await panel.getByRole('searchbox').fill('as the leader');
   await expect(lines.filter({ hasNotText: 'lead' })).toHaveCount(0);
   await expect(lines.filter({ hasText: 'orders-1' })).not.toHaveCount(0);
   await panel.getByRole('combobox').last().selectOption('orders-0');

@@ -44,12 +44,13 @@ test('the cluster is shown while the machines start, and a command waits until t
   await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible({ timeout: 60_000 });
   await setSpeed(page, 10);
   // By then their hashes have been compared many times.
-  await expect.poll(async () => (await playhead(page).innerText()) > '00:28.000').toBe(true);
+  const killedAt = await playhead(page).innerText();
+  await expect.poll(async () => seconds(await playhead(page).innerText()) - seconds(killedAt)).toBeGreaterThan(6);
   await expectAllInvariantsHold(page);
 });
 
 test(
-  'fails over after the leader is killed, treats a reload as a power cut, and replays the run from its link',
+  'fails over after the leader is killed, replays the run from its link, and recovers from a power cut',
   { tag: '@journey' },
   async ({ page, browser }) => {
     test.setTimeout(240_000);
@@ -66,13 +67,13 @@ test(
 
     await page.getByRole('button', { name: 'Pause' }).click();
     const shared = await sharedLink(page);
-    expect(shared).toMatch(/#\/1\/first-look\?seed=1.*killProcess\(b1\)/);
+    expect(shared).toMatch(/#\/1\/default-cluster\?seed=1.*killProcess\(b1\)/);
     const atShare = await readPartitionState(page);
-    const elsewhere = await browser.newContext();
+    const elsewhere = await browser.newContext({ storageState: await page.context().storageState() });
     const other = await elsewhere.newPage();
     await other.goto(shared);
     await expect(other.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible({ timeout: 60_000 });
-    await expect(other.getByText(/came to the same state \(trace hash [0-9a-f]{16}\)/)).toBeVisible();
+    await expect(other.getByText(/trace hash/)).toBeHidden();
     await expect.poll(() => readPartitionState(other)).toEqual(atShare);
     await other.getByRole('button', { name: 'Play' }).click();
     await expect
@@ -80,15 +81,13 @@ test(
       .toBeGreaterThan(atShare.highWatermark);
     await other.goto('about:blank');
     await other.goto(shared.replace(/hash=[0-9a-f]{16}/, 'hash=0123456789abcdef'));
-    await expect(
-      other.getByText(/differs from the one that was shared: the link has trace hash 0123456789abcdef/),
-    ).toBeVisible({
+    await expect(other.getByText(/trace hash 0123456789abcdef/)).toBeVisible({
       timeout: 60_000,
     });
     await elsewhere.close();
 
     await page.getByRole('button', { name: 'Play' }).click();
-    await page.reload();
+    await chooseFromMore(page, 'Cut power to the whole cluster');
     await expect(page.getByRole('button', { name: /^Broker 1, (starting|running)/ })).toBeVisible({ timeout: 60_000 });
     await setSpeed(page, 10);
     await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
@@ -129,7 +128,7 @@ test(
     await expect(page.locator('html')).toHaveCSS('color-scheme', 'light');
     await chooseFromMore(page, 'Dark theme');
     await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
-    await page.getByRole('button', { name: /switch to Korean/ }).click();
+    await chooseFromMore(page, '한국어');
     await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
     await expect(page.getByText('커밋').first()).toBeVisible();
     await page.goto('/?#/1/no-such-scenario?t=1s');
@@ -141,3 +140,7 @@ test(
     expect(new URL(page.url()).hash).toBe('');
   },
 );
+
+function seconds(clock: string): number {
+  return Number(clock.slice(0, 2)) * 60 + Number(clock.slice(3));
+}

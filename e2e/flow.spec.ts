@@ -26,7 +26,7 @@ test(
 
     const link = await sharedLink(page);
     expect(link).toContain('view=flow');
-    const context = await browser.newContext();
+    const context = await browser.newContext({ storageState: await page.context().storageState() });
     const other = await context.newPage();
     await other.goto(link);
     await expect(other.getByRole('radio', { name: 'Flow' })).toBeChecked({ timeout: 60_000 });

@@ -16,7 +16,7 @@ async function run(page: Page, line: string): Promise<void> {
 
 test('runs Kafka command lines with completion, history and undo', { tag: '@journey' }, async ({ page }) => {
   await openPage(page);
-  const printed = page.getByRole('log', { name: 'What was printed' });
+  const printed = page.getByRole('log', { name: 'Output' });
   await openPalette(page);
   await run(page, 'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic orders');
   await expect(printed).toContainText("Topic 'orders' already exists.", { timeout: 60_000 });
@@ -35,7 +35,7 @@ test('runs Kafka command lines with completion, history and undo', { tag: '@jour
   await page.keyboard.press('Enter');
   await expect(printed).toContainText('Created topic t.', { timeout: 60_000 });
   await page.keyboard.press('ArrowUp');
-  await expect(page.getByRole('combobox', { name: /^Find an action/ })).toHaveValue(
+  await expect(page.getByRole('combobox', { name: /^Search actions/ })).toHaveValue(
     /--partitions 3 --replication-factor 3$/,
   );
   await run(page, 'kafka-topics --describe --topic t');
@@ -58,19 +58,18 @@ test('runs Kafka command lines with completion, history and undo', { tag: '@jour
 test('finds and runs an action by name in either language', async ({ page }) => {
   await openPaused(page, FAILOVER, 'lang=ko');
   await expect(page.getByRole('button', { name: /^브로커 2, 실행 중/ })).toBeVisible();
-  const stage = await page.locator('.stage-frame').boundingBox();
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
-  // The stage is neither covered nor moved.
-  expect(await page.locator('.stage-frame').boundingBox()).toEqual(stage);
+  // The palette opens below the timeline and covers nothing.
+  const time = await page.locator('.time').boundingBox();
   expect((await page.getByRole('dialog').boundingBox())?.y).toBeGreaterThanOrEqual(
-    (stage?.y ?? 0) + (stage?.height ?? Infinity),
+    (time?.y ?? 0) + (time?.height ?? Infinity),
   );
   await page.keyboard.type('dark theme');
   await expect(page.getByRole('dialog').getByRole('option').first()).toContainText(/테마/);
   await page.keyboard.press('Enter');
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
-  await runPaletteAction(page, 'lessons');
+  await runPaletteAction(page, 'course');
   await expect(page.getByRole('dialog').getByRole('button', { name: /ISR/ }).first()).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
@@ -123,7 +122,7 @@ test(
       const troubles = await page.evaluate(() => {
         const controls = [
           ...document.querySelectorAll<HTMLElement>(
-            '.top button, .top summary, .transport button, .transport select, .nav button, .why-button',
+            '.top button, .transport button, .transport select, .nav button, .why-button',
           ),
         ];
         const shown = controls.filter((control) => control.checkVisibility());

@@ -1,6 +1,14 @@
 import { expect, test } from '@playwright/test';
 import { installTestFonts } from './fonts.ts';
-import { openLoadedPanel, openPaused, openPage, openPanel, waitUntilRunning, setSpeed } from './page-actions.ts';
+import {
+  openLoadedPanel,
+  openPaused,
+  openPage,
+  openPanel,
+  waitUntilRunning,
+  setSpeed,
+  chooseFromMore,
+} from './page-actions.ts';
 import { clusterLink, FAILOVER, HEALTHY } from './scenes.ts';
 
 test(
@@ -14,7 +22,7 @@ test(
       .evaluateAll((tabs) => tabs.map((tab) => Math.round(tab.getBoundingClientRect().top)));
     expect(new Set(tops).size).toBe(1);
     await openPanel(page, 'Metrics');
-    await side.getByRole('button', { name: 'Where Metrics stands' }).click();
+    await side.getByRole('button', { name: 'Position of Metrics' }).click();
     await page.getByRole('menuitemradio', { name: 'Below the stage' }).click();
     const lower = page.getByRole('region', { name: 'Metrics' });
     const stage = page.locator('.stage-frame');
@@ -30,13 +38,13 @@ test(
   },
 );
 
-test('shows five navigation buttons on a phone, with other panels under More and hidden clients under "+ 2 more"', async ({
+test('shows five navigation buttons on a phone, with the rest under Panels and hidden clients under "+ 2 more"', async ({
   browser,
 }) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const page = await context.newPage();
   await openPaused(page, clusterLink({ consumerCount: 5 }));
-  const nav = page.getByRole('navigation', { name: 'Parts of the page' });
+  const nav = page.getByRole('navigation', { name: 'Page sections' });
   const buttons = nav.getByRole('button');
   await expect(buttons).toHaveCount(5);
   for (const box of await buttons.evaluateAll((all) =>
@@ -105,14 +113,14 @@ test('shows the whole header at the narrowest desktop width, and gives a file th
     .toBeGreaterThan(280);
 });
 
-test('opens the translated list of invariants from the header', async ({ page }) => {
+test('opens the translated list of invariants from the menu', async ({ page }) => {
   await openPaused(page, 'first-look?t=24s');
-  await page.getByRole('button', { name: /invariants hold/ }).click();
+  await chooseFromMore(page, /invariants hold/);
   await page.getByRole('heading', { name: /^Invariants/ }).click();
   await expect(page.getByRole('listitem').filter({ hasText: 'at most one leader in each leader epoch' })).toContainText(
     'holds',
   );
-  await page.getByRole('button', { name: /switch to Korean/ }).click();
+  await chooseFromMore(page, '한국어');
   await expect(page.getByText('파티션의 리더는 많아야 하나입니다')).toBeVisible();
 });
 

@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { startPageServer } from './page-server.ts';
-import { expectAllInvariantsHold, waitUntilRunning } from './page-actions.ts';
+import { expectAllInvariantsHold, waitUntilRunning, playhead } from './page-actions.ts';
 
 /** Tests static hosting: the page works from any folder, makes no external requests, and is idle while hidden. */
 
@@ -11,9 +11,9 @@ test('works from any folder and requests nothing outside it', async ({ page }) =
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
   try {
-    await page.goto(server.address);
+    await page.goto(`${server.address}?level=detailed`);
     await waitUntilRunning(page);
-    await expect(page.getByRole('button', { name: /invariants hold/ })).toBeVisible();
+    await expectAllInvariantsHold(page);
     expect(requested.length).toBeGreaterThan(3);
     expect(requested.filter((url) => !url.startsWith(server.address) && !url.startsWith('blob:'))).toEqual([]);
   } finally {
@@ -22,10 +22,10 @@ test('works from any folder and requests nothing outside it', async ({ page }) =
   }
 });
 
-/** Returns the playhead's time in milliseconds. */
+/** Returns the time on the clock, which counts whole seconds, in milliseconds. */
 async function shownMs(page: Page): Promise<number> {
-  const clock = /(\d+):(\d+)\.(\d{3})/.exec(await page.locator('.timeline .clock').innerText());
-  return Number(clock?.[1]) * 60_000 + Number(clock?.[2]) * 1000 + Number(clock?.[3]);
+  const [minutes, seconds] = (await playhead(page).innerText()).split(':');
+  return Number(minutes) * 60_000 + Number(seconds) * 1000;
 }
 
 test('pauses in a hidden tab and resumes where it was', async ({ page }) => {

@@ -46,8 +46,8 @@ test('seeks by dragging the timeline, steps between events, and returns to the p
   await expect(page.getByText('You are viewing the past.')).toBeVisible();
   await expect(page.getByText('There is no topic yet. Create one.')).toBeVisible();
   await page.getByRole('button', { name: 'Run to the next event' }).click();
-  await expect(page.getByText(/Broker 1 is the controller/)).toBeVisible();
-  const atElection = await page.locator('.narrator-clock').innerText();
+  await expect(page.getByText(/Broker 1 became the controller/)).toBeVisible();
+  const atElection = await clock(page);
   await expect(slider(page)).toHaveAttribute('aria-valuetext', atElection);
   await page.getByRole('button', { name: 'Run to the next event' }).click();
   await expect.poll(() => clock(page)).not.toBe(atElection);
@@ -56,9 +56,9 @@ test('seeks by dragging the timeline, steps between events, and returns to the p
   await page.getByRole('combobox').selectOption({ label: '0.1×' });
   await page.getByRole('button', { name: 'Replay' }).click();
   await page.locator('.past-bar').getByRole('button', { name: 'Pause' }).click();
-  await expect(page.getByText('This is the past. The cluster waits.')).toBeVisible();
-  await runPaletteAction(page, 'watch again');
-  await expect(page.getByText('Watching the past again.')).toBeVisible();
+  await expect(page.getByText('You are viewing the past.')).toBeVisible();
+  await runPaletteAction(page, 'time replay');
+  await expect(page.getByText('Replaying the past.')).toBeVisible();
   await page.getByRole('button', { name: /^Back to the present/ }).click();
   await expect(page.getByText('Replaying the past.')).toBeHidden();
   await expect(page.getByText('You are viewing the past.')).toBeHidden();
@@ -73,7 +73,7 @@ test(
     test.setTimeout(240_000);
     await openPaused(page, 'first-look?do=24s:killProcess(b1)&t=40s');
     await expect.poll(async () => (await readPartitionState(page)).leader).toBe(2);
-    while ((await clock(page)) >= '00:24.000') await step(page, 'Back to the event before');
+    while ((await clock(page)) >= '00:24.000') await step(page, 'Back to the previous event');
     await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
     await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
@@ -93,23 +93,23 @@ test(
     await page.getByRole('button', { name: 'Redo' }).click();
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
     // Until the branch's machines have started, a reload would resume the previous state.
-    await expect(page.getByRole('button', { name: '2 futures' })).toBeEnabled({ timeout: 30_000 });
+    await expect(page.getByRole('button', { name: '2 branches' })).toBeEnabled({ timeout: 30_000 });
 
     await page.reload();
-    await page.getByRole('button', { name: '2 futures' }).click({ timeout: 60_000 });
-    await page.getByRole('dialog').getByRole('button', { name: 'Go on there' }).click();
+    await page.getByRole('button', { name: '2 branches' }).click({ timeout: 60_000 });
+    await page.getByRole('dialog').getByRole('button', { name: 'Switch' }).click();
     await expect.poll(async () => (await readPartitionState(page)).leader, { timeout: 60_000 }).toBe(2);
   },
 );
 
 test("steps to a truncation, a rejection and an ISR change, or through one broker's events", async ({ page }) => {
   await openPaused(page, 'acks1-loses-data?t=66s&panel=events');
-  await stepBackTo(page, /Broker 1 cuts payments-0/);
+  await stepBackTo(page, /Broker 1 truncated payments-0/);
   await openPaused(page, 'min-isr-refusal?t=54s&panel=events');
-  await stepBackTo(page, /refuses Produce/);
-  await stepBackTo(page, /Broker 3 is out of the ISR/);
+  await stepBackTo(page, /rejected a Produce/);
+  await stepBackTo(page, /broker 3 was removed/);
   await chooseMenuItem(page, 'Broker 2, stopped', /^Show details/);
-  while ((await clock(page)) >= '00:28.000') await step(page, 'Back to the last event of Broker 2');
+  while ((await clock(page)) >= '00:28.000') await step(page, 'Previous event in Broker 2');
   // Step back past the topic's creation, its election and its consumer, to where the scenario stops this broker.
   await expect(page.getByRole('button', { name: /^orders-0: / })).toHaveCount(0);
   await press(page, 'Next event in Broker 2');
@@ -118,7 +118,7 @@ test("steps to a truncation, a rejection and an ISR change, or through one broke
 
 test("skips unrelated events when stepping through a partition's events", async ({ page }) => {
   await openPaused(page, 'first-look?do=24s:killProcess(b1)&do=40s:killProcess(consumer-1)&t=42s');
-  await step(page, 'Back to the event before');
+  await step(page, 'Back to the previous event');
   await expect(playhead(page)).toHaveText('00:40.000');
   await page.getByRole('button', { name: /^Back to the present/ }).click();
   await expect(playhead(page)).toHaveText('00:42.000');
@@ -172,7 +172,7 @@ test('shows a past time exactly as it was live, also after a reload', async ({ p
     await expect.poll(stage).toBe(live);
   };
   await press(page, 'Play');
-  await expect.poll(async () => (await clock(page)) > '00:25.500').toBe(true);
+  await expect.poll(async () => (await clock(page)) >= '00:26').toBe(true);
   await lookBack();
   // The run was playing before the reload, so it plays on past the time on the button.
   const back = page.getByRole('button', { name: /^Back to the present/ });
@@ -189,7 +189,7 @@ test('starts a branch on Play in the past, which can be renamed, shared and dele
   context,
 }) => {
   await openPaused(page, 'first-look?t=24s');
-  await step(page, 'Back to the event before');
+  await step(page, 'Back to the previous event');
   await press(page, 'Play');
   await press(page, 'Pause');
   await press(page, '2 branches');
@@ -215,15 +215,14 @@ test('starts a branch on Play in the past, which can be renamed, shared and dele
   await expect(dialog.getByRole('listitem')).toHaveText([/^the original run/]);
 });
 
-test('drops the commands but keeps the chosen seed when starting over', async ({ page }) => {
+test('drops the commands but keeps the chosen seed when the run restarts', async ({ page }) => {
   await openPaused(page, 'first-look?seed=7&do=1s:killProcess(b2)&t=2s');
-  await press(page, 'Futures: only this one');
-  await press(page, 'Start over');
+  await press(page, 'Restart run');
   await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible({ timeout: 60_000 });
   await press(page, 'Pause');
   await chooseMenuItem(page, 'Menu of Broker 2', /^Kill/);
   await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible();
-  await runPaletteAction(page, 'start over');
+  await runPaletteAction(page, 'restart run');
   await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible({ timeout: 60_000 });
   expect(await sharedLink(page)).toContain('first-look?seed=7&');
 });

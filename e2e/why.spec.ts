@@ -61,7 +61,7 @@ test('traces a rejected record to a stopped broker, and a high watermark to the 
   await page.getByRole('button', { name: 'Close the explanation' }).click();
   await openPanel(page, 'Events');
   await page
-    .getByRole('button', { name: /^Why\? producer-all gives up/ })
+    .getByRole('button', { name: /^Why\? producer-all (gave up|failed)/ })
     .first()
     .click();
   await expect(answer(page).getByRole('heading')).toContainText('NOT_ENOUGH_REPLICAS');

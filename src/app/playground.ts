@@ -88,7 +88,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   const watchMessages = throttleDenseStage(store, session);
   session.open({
     opened: (status, linkVerification) => {
-      store.setState(({ view }) => ({ linkVerification, isOpeningLink: false, arrivedUs: view.nowUs }));
+      store.setState({ linkVerification, isOpeningLink: false });
       lifecycle.send({ type: 'opened', status });
       requestPendingExplanation(store, session);
     },

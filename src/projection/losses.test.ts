@@ -17,6 +17,6 @@ const deletedAt = (atUs: number): EventView => ({
 
 test('reports the losses of a recreated topic under its plain name until it is deleted again', () => {
   const lost = [lostAt(1, 'my-orders-0', 2), lostAt(3, 'my-orders#2-0', 7), lostAt(4, 'my-orders#2-0', 5)];
-  expect(lossesOf(lost, [deletedAt(2)])).toEqual([{ key: 'my-orders-0', fromOffset: 5, recordCount: 2 }]);
+  expect(lossesOf(lost, [deletedAt(2)])).toEqual([{ key: 'my-orders-0', fromOffset: 5, recordCount: 2, atUs: 4 }]);
   expect(lossesOf(lost, [deletedAt(2), deletedAt(5)])).toEqual([]);
 });

@@ -57,7 +57,7 @@ export interface PlaygroundState {
    * The id of the last event before the user's latest command: -1 if there was no event, null if there was no command.
    */
   readonly lastEventBeforeCommand: number | null;
-  /** The time at which the page first showed the run. It is infinite while the run loads. */
+  /** The time at which the page first showed the run. It is infinite before the first view. */
   readonly arrivedUs: number;
   readonly phase: Phase;
   readonly status: SessionStatus | null;
@@ -327,7 +327,10 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
 
 /** Applies a delta. No other function updates the view. */
 export function applyView(store: PlaygroundStore, delta: ViewDelta): void {
-  store.setState((state) => ({ view: applyDelta(state.view, delta) }));
+  store.setState(({ view, phase, arrivedUs }) => ({
+    view: applyDelta(view, delta),
+    arrivedUs: phase === 'loading' || view === EMPTY_VIEW ? delta.nowUs : arrivedUs,
+  }));
 }
 
 /** Resets the store for another run. */

@@ -173,7 +173,7 @@ describe('event importance and markers', () => {
     expect(plainText(narrate(servers, 'ko', { host: 'zk1', event: registered }))).toMatch(
       /^브로커 1의 ZooKeeper 세션이 만료/,
     );
-    expect(markerOf(servers, 'en', { host: 'zk1', event: registered })?.label).toBe('broker 1 session expired');
+    expect(markerOf(servers, 'en', { host: 'zk1', event: registered })?.label).toBe('Broker 1 session expired');
   });
 
   test('narrates an ISR change once and names the brokers that left or joined', () => {
@@ -204,7 +204,7 @@ describe('event importance and markers', () => {
     );
     expect(markerOf(servers, 'en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' })).toMatchObject({
       shape: 'minus',
-      label: 'broker 3 left ISR',
+      label: 'Broker 3 left ISR',
     });
     expect(markerOf(servers, 'en', { event: changed([2, 1], [1, 2]), host: 'b1' })).toBeNull();
     expect(

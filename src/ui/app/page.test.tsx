@@ -30,7 +30,6 @@ await preloadChunks();
 beforeEach(() => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   localStorage.clear();
-  localStorage.setItem('highwater.greeted', '1');
   Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
   Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => 712 });
 });
@@ -57,7 +56,9 @@ async function show(scene: FixtureScene, language: 'en' | 'ko' = 'en', own: Part
   };
   const container = document.createElement('div');
   document.body.append(container);
-  const playground = startPlayground(session, { language, theme: 'dark' });
+  const playground = startPlayground(session, { language, theme: 'dark', level: 'detailed' });
+  // The user has watched the fixture's events happen.
+  playground.store.setState({ arrivedUs: 0 });
   await act(async () => {
     unmount = mountPage(container, playground);
     await Promise.resolve();
@@ -76,23 +77,24 @@ describe('a run with legacy behaviour', () => {
       });
       await Promise.resolve();
     });
-    await press(labelled(/Differences from Kafka 3.9: 2 other rules/));
+    await press(labelled(/Differences from Kafka 3.9: 2 rules differ/));
     const rules = Array.from(document.querySelectorAll('.old-rules li')).map((row) => row.textContent);
     expect(rules).toEqual([
-      expect.stringMatching(/cuts its log.*KIP-101/),
+      expect.stringMatching(/truncates its log.*KIP-101/),
       expect.stringMatching(/write the ISR to ZooKeeper.*KIP-497/),
     ]);
   });
 
   test('keeps legacy behaviour disabled when the timing changes', async () => {
     const { opened } = await show('failover');
-    await press(document.querySelector('.timing [aria-checked=false]') ?? document.body);
+    await press(labelled(/^Timing: /));
+    await press(document.querySelector('[role=menuitemradio][aria-checked=false]') ?? document.body);
     expect(opened).toEqual([expect.objectContaining({ disableLegacyBehaviour: true })]);
   });
 });
 
 test.each([
-  ['en', 'reaches 6×', 'You chose 10×, but this computer only reaches 6×'],
+  ['en', 'actual 6×', 'You chose 10×, but this computer only reaches 6×'],
   ['ko', '실제 6×', '10×를 요청했지만 이 컴퓨터에서는 6×로 실행됩니다'],
 ] as const)('shows the actual speed when it is below the requested one (%s)', async (language, text, hint) => {
   const { playground } = await show('failover', language);
@@ -121,7 +123,7 @@ test.each([
     act(async () =>
       store.setState({
         phase: 'playing',
-        view: { ...view, events: ids.map((id) => ({ ...headline, id, atUs: id * 4_000_000 })) },
+        view: { ...view, events: ids.map((id) => ({ ...headline, id, atUs: view.nowUs + id * 4_000_000 })) },
       }),
     );
   await tell([1]);
@@ -186,7 +188,7 @@ describe('the page', () => {
       /^zk1, leader/,
       /^producer producer-1/,
       /^consumer consumer-1/,
-      /^Cable Broker 2 – Broker 3: whole/,
+      /^Network link Broker 2 – Broker 3: connected/,
       /^orders-1: leader/,
     ]) {
       expect(labelled(label).getAttribute('tabindex'), String(label)).toBe('0');
@@ -204,7 +206,7 @@ describe('the page', () => {
     expect(document.querySelector('[role="menu"]')).toBeNull();
   });
 
-  test('keeps focus on the Details buttons and the invariant count when they are replaced', async () => {
+  test('keeps focus on the Details buttons and the failed checks when they are replaced', async () => {
     const { playground } = await show('failover');
     act(() => setUiState(playground.store, { tab: 'details', selected: { kind: 'machine', host: 'b2' } }));
     const button = (text: string) =>
@@ -216,10 +218,16 @@ describe('the page', () => {
     await act(() => playground.session.send({ type: 'killProcess', machine: 'b2' }));
     expect(document.activeElement).toBe(button(en.files.open));
 
-    labelled(/invariants hold/).focus();
-    const { view } = playground.store.getState();
-    act(() => playground.store.setState({ view: { ...view, invariants: view.invariants.slice(1) } }));
-    expect(document.activeElement).toBe(labelled(/invariants hold/));
+    const failing = (count: number): void =>
+      act(() =>
+        playground.store.setState(({ view }) => ({
+          view: { ...view, invariants: view.invariants.map((row, i) => ({ ...row, holds: i >= count })) },
+        })),
+      );
+    failing(1);
+    labelled(/^1 check fails/).focus();
+    failing(2);
+    expect(document.activeElement).toBe(labelled(/^2 checks fail/));
   });
 
   test("updates the stage's screen reader text", async () => {
@@ -256,9 +264,9 @@ describe('the page', () => {
 
   test('cuts and restores a network link with the keyboard', async () => {
     const { commands } = await show('failover');
-    await press(labelled(/^Cable Broker 2 – Broker 3: whole/), 'Enter');
+    await press(labelled(/^Network link Broker 2 – Broker 3: connected/), 'Enter');
     await press(menuItem('Cut the link'));
-    await press(labelled(/^Cable Broker 2 – Broker 3: cut/), ' ');
+    await press(labelled(/^Network link Broker 2 – Broker 3: cut/), ' ');
     await press(menuItem('Restore the link'));
     expect(commands.map((command) => command.type)).toEqual(['cutLink', 'healLink']);
   });
@@ -284,7 +292,7 @@ describe('the page', () => {
   test('reassigns the focused partition with the keyboard', async () => {
     const { commands } = await show('failover');
     await press(labelled(/^orders-0: leader/), 'Enter');
-    await press(menuItem('Move its replicas'));
+    await press(menuItem(en.operator.reassign));
     const brokers = Array.from(document.querySelectorAll('dialog [role="checkbox"]'));
     expect(brokers.map((pick) => pick.getAttribute('aria-checked'))).toEqual(['true', 'true', 'true']);
     await press(brokers[0] ?? document.body);
@@ -319,7 +327,7 @@ describe('the page', () => {
     expect(watched).toEqual([]);
     await act(async () => setUiState(playground.store, { tab: 'znodes', znodes: { host: 'zk2', path: null } }));
     expect(watched.at(-1)).toBe('zk2');
-    expect(document.querySelector('.znode-about')?.textContent).toContain('The leader has version 7 already');
+    expect(document.querySelector('.znode-about')?.textContent).toContain('The leader already has version 7');
     expect(document.querySelector('[role=treeitem].stale')?.textContent).toMatch(/^state\s*stale/);
     await act(async () => setUiState(playground.store, { tab: 'controller' }));
     expect(watched.slice(-2)).toEqual([null, 'controller']);
@@ -400,7 +408,7 @@ describe('the page', () => {
       Array.from(document.querySelectorAll('.config')).find((row) => row.querySelector('h4')?.textContent === name)
         ?.textContent ?? '';
     expect(rowOf('replica.lag.time.max.ms')).toMatch(
-      /6000.*leaves the ISR.*from the timing profile.*Kafka: 30000.*Only read at a start/,
+      /6000.*the ISR.*from the timing profile.*Kafka: 30000.*Read only at startup/,
     );
     expect(rowOf('log.retention.ms')).toMatch(/600000.*set for all brokers/);
     expect(rowOf('num.io.threads')).toBe('');
@@ -458,19 +466,19 @@ test('draws the latest branches on the timeline and links the rest to the branch
     parent: 0,
     forkUs: view.nowUs - id * 100_000,
     headUs: view.nowUs,
-    name: `future ${id}`,
+    name: `branch ${id}`,
     firstCommand: null,
   });
   const drawn = (): HTMLElement[] => Array.from(document.querySelectorAll('.branch-end'));
   const having = (ids: readonly number[]): void =>
     act(() => store.setState({ time: { ...time, branches: [...time.branches, ...ids.map(branch)] } }));
   having([1, 2]);
-  expect(drawn().map((one) => one.textContent)).toEqual(['future 1', 'future 2']);
+  expect(drawn().map((one) => one.textContent)).toEqual(['branch 1', 'branch 2']);
   having([1, 2, 3, 4, 5]);
-  expect(drawn().map((one) => one.textContent)).toEqual(['future 4', 'future 5', '+3']);
+  expect(drawn().map((one) => one.textContent)).toEqual(['branch 4', 'branch 5', '+3']);
   await press(drawn()[0] ?? document.body);
   expect(gone).toEqual([4]);
-  await press(labelled(/3 branches not drawn/));
+  await press(labelled(/3 more branches/));
   expect(document.querySelectorAll('.branch-list li')).toHaveLength(6);
 });
 

@@ -34,8 +34,9 @@ afterEach(() => {
 async function show(part: ReactNode) {
   const playground = startPlayground(
     fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
-    { language: 'en', theme: 'dark' },
+    { language: 'en', theme: 'dark', level: 'detailed' },
   );
+  playground.store.setState({ arrivedUs: 0 });
   const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
   root = createRoot(document.body.appendChild(document.createElement('div')));
   act(() =>
@@ -126,16 +127,16 @@ test('shows an expected data loss in the header and explains it in the checks', 
       <ConfigsPanel />
     </>,
   );
-  expect(document.querySelector('.pill-short')?.textContent).toMatch(/checks pass$/);
+  expect(document.querySelector('.pill')).toBeNull();
   expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
   change(() => ({ lostRecordCount: 18 }));
-  expect(document.querySelector('.pill-short')?.textContent).toBe('Data loss (expected)');
+  expect(document.querySelector('.pill')?.textContent).toBe('Data loss (expected)');
   expect(document.querySelector('.invariants')?.textContent).toMatch(
     /acks=1.*unclean leader election.*power fails.*corrupt replica/,
   );
   expect(document.querySelector('.invariants')?.textContent).not.toContain('older');
   change(({ invariants }) => ({ invariants: invariants.map((row, i) => ({ ...row, holds: i > 0 })) }));
-  expect(document.querySelector('.pill-short')?.textContent).toBe('1 check fails');
+  expect(document.querySelector('.pill')?.textContent).toBe('1 check fails');
   expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
 });
 
@@ -147,7 +148,7 @@ test('does not describe a loss from a legacy Kafka bug as expected', async () =>
     </>,
   );
   change(() => ({ lostRecordCount: 1, hasLostToOldBug: true }));
-  expect(document.querySelector('.pill-short')?.textContent).toBe('Data loss (old bug)');
+  expect(document.querySelector('.pill')?.textContent).toBe('Data loss (old bug)');
   expect(document.querySelector('.invariants .note')?.textContent).toMatch(/had guaranteed.*KIP-101.*bug/);
 });
 

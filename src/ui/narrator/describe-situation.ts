@@ -25,11 +25,14 @@ export function describeSituation(
   switch (situation.kind) {
     case 'empty':
       return { headline: strings.empty, detail: '' };
-    case 'lost':
-      return {
-        headline: strings.lost(situation.key, situation.recordCount),
-        detail: strings.lostDetail(situation.recordCount),
-      };
+    case 'lost': {
+      const { key, recordCount, divergence } = situation;
+      const detail =
+        divergence === null
+          ? strings.lostDetail(recordCount)
+          : strings.diverged(divergence.brokerId, divergence.offset);
+      return { headline: strings.lost(key, recordCount), detail };
+    }
     case 'leaderDown':
       return describeLeaderDown(situation, userKillsUs, strings);
     case 'noQuorum':

@@ -15,10 +15,11 @@ export type Situation =
       readonly recordCount: number;
       readonly atUs: number;
       readonly isRecent: boolean;
+      readonly divergence: Divergence | null;
     }
   | LeaderDown
   | { readonly kind: 'noQuorum' }
-  | { readonly kind: 'diverged'; readonly key: string; readonly brokerId: number; readonly offset: number }
+  | Divergence
   | { readonly kind: 'waiting'; readonly key: string; readonly brokerIds: readonly number[]; readonly areDown: boolean }
   | { readonly kind: 'catchingUp' | 'rejoined'; readonly key: string; readonly brokerId: number }
   | {
@@ -38,6 +39,13 @@ export type Situation =
       readonly missing: readonly number[];
     }
   | { readonly kind: 'healthy'; readonly key: string; readonly leader: number; readonly replicaCount: number };
+
+interface Divergence {
+  readonly kind: 'diverged';
+  readonly key: string;
+  readonly brokerId: number;
+  readonly offset: number;
+}
 
 export interface LeaderDown {
   readonly kind: 'leaderDown';
@@ -66,9 +74,12 @@ const CATCH_UP_US = 15_000_000;
 
 export function situationOf(input: SituationInput): Situation {
   const { view, partition } = input;
+  const divergence = partition === null ? null : divergenceOf(input, partition);
   const loss = view.losses.toSorted((a, b) => a.atUs - b.atUs).at(-1);
   const lost =
-    loss === undefined ? null : ({ kind: 'lost', ...loss, isRecent: view.nowUs - loss.atUs < LOSS_NEWS_US } as const);
+    loss === undefined
+      ? null
+      : ({ kind: 'lost', ...loss, divergence, isRecent: view.nowUs - loss.atUs < LOSS_NEWS_US } as const);
   if (lost?.isRecent === true) return lost;
   if (partition === null || partition.leader === null) return { kind: 'empty' };
   const { key, leader, replicas, isr } = partition;
@@ -79,7 +90,7 @@ export function situationOf(input: SituationInput): Situation {
     const areDown = health.brokerIds.every((id) => isDown(brokerOf(view, id)?.process));
     return { kind: 'waiting', key, brokerIds: health.brokerIds, areDown };
   }
-  const urgent = divergence(input, partition) ?? catchingUp(view, partition);
+  const urgent = divergence ?? catchingUp(view, partition);
   if (urgent !== null) return urgent;
   if (health.kind === 'belowMinIsr') return { kind: 'belowMinIsr', key, inSync: health.inSync, wanted: health.wanted };
   const change = recentChange(input, partition);
@@ -114,7 +125,7 @@ function leaderDown(
   return { kind: 'leaderDown', key, leader: brokerOf(view, leader) ?? null, candidates, next };
 }
 
-function divergence({ view, isPlaying }: SituationInput, { key }: PartitionView): Situation | null {
+function divergenceOf({ view, isPlaying }: SituationInput, { key }: PartitionView): Divergence | null {
   for (const { brokerId, process, processSinceUs, replicas } of view.brokers) {
     const offset = replicas.find((replica) => replica.key === key)?.divergedFrom ?? null;
     if (offset === null || (process !== 'running' && process !== 'starting')) continue;

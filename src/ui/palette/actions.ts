@@ -1,8 +1,8 @@
 import type { Playground } from '../../app/playground.ts';
 import { SPEEDS } from '../../runtime/api/session.ts';
-import { openPanels, showPanel, showView } from '../../app/store/panels.ts';
+import { openPanels, showPanel, showView, switchLevel } from '../../app/store/panels.ts';
 import { setUiState, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
-import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
 import { LINE_TOOLS } from '../../kafka-tools/commands/complete-line.ts';
 import type { View } from '../../projection/view.ts';
 import { PANEL_TABS, type PanelTab } from '../../scenario/links/view-state.ts';
@@ -14,13 +14,14 @@ import { peersOf } from '../menus/machine-actions.ts';
 import { linkItems, machineItems, partitionItems, topicItems } from '../menus/menu-items.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
-import { sameChoice, timingChoice } from '../context/timing-choice.ts';
+import { timingChoice } from '../context/timing-choice.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
 import { clientActions } from './client-actions.ts';
 import { actionsInPanels } from './panel-actions.ts';
 import { viewActions } from './view-actions.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { sendCommands } from '../menus/use-send.ts';
+import { restartRun } from '../timeline/playback-actions.ts';
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -99,9 +100,9 @@ function timeActions(playground: Playground, strings: PanelDictionary): readonly
   };
   const startOver: ActionDraft = {
     id: 'startOver',
-    icon: 'previous',
+    icon: 'restart',
     text: strings.time.startOver,
-    press: () => playground.openScenario(sameChoice(store.getState())),
+    press: () => restartRun(playground),
   };
   return [
     keyed(
@@ -159,6 +160,7 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
   const { store } = playground;
   const { theme, language, projector } = store.getState().preferences;
   const toLight = theme === 'dark';
+  const otherLevel = isSimple(store.getState()) ? 'detailed' : 'simple';
   return [
     dialogAction(playground, 'lessons', 'cap', strings.lessons.title),
     dialogAction(playground, 'newCluster', 'plus', strings.runs.newCluster),
@@ -166,6 +168,13 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
     dialogAction(playground, 'scenarios', 'book', strings.header.scenarios),
     dialogAction(playground, 'glossary', 'book', strings.glossary.title, 'glossary'),
     dialogAction(playground, 'shortcuts', 'info', strings.shortcuts.title, 'sheet'),
+    {
+      id: 'level',
+      icon: 'layers',
+      text: strings.header.levels[otherLevel],
+      hint: strings.header.level,
+      press: () => switchLevel(store, otherLevel),
+    },
     {
       id: 'theme',
       icon: toLight ? 'sun' : 'moon',

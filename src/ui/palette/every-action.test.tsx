@@ -48,16 +48,20 @@ const COMMANDS_WITH_INPUT: { readonly [Type in Command['type']]?: readonly [want
     addProducer: ['add a producer', { dialog: 'addProducer' }],
     addConsumer: ['add a consumer', { dialog: 'addConsumer' }],
     createTopic: ['add a topic', { dialog: 'createTopic' }],
-    createPartitions: ['more partitions', { dialog: 'addPartitions' }],
+    createPartitions: ['add partitions', { dialog: 'addPartitions' }],
     deleteTopic: ['delete the topic', { dialog: 'deleteTopic' }],
     deleteRecords: ['delete records', { dialog: 'deleteRecords' }],
-    alterPartitionReassignments: ['move its replicas', { dialog: 'reassign' }],
-    electLeaders: ['elect its leader', { dialog: 'electLeader' }],
-    resetOffsets: ['reset its offsets', { dialog: 'resetOffsets' }],
+    alterPartitionReassignments: [en.operator.reassign, { dialog: 'reassign' }],
+    electLeaders: [en.operator.elect, { dialog: 'electLeader' }],
+    resetOffsets: ['reset offsets', { dialog: 'resetOffsets' }],
     corruptPage: ['corrupt a page', { dialog: 'corruptPage' }],
     alterConfig: ['change a config orders', { tab: 'configs', configsOf: 'topic orders' }],
     alterProducer: [
       'producer-1 linger',
+      { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
+    ],
+    produce: [
+      `producer-1 ${en.stage.messages.sendBox}`,
       { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
     ],
     sendOffsetsToTransaction: [
@@ -297,7 +301,7 @@ describe('view actions', () => {
 
   test.each([
     ['configs invariants', 'summary'],
-    ['configs that do nothing', '.configs [aria-expanded]'],
+    ['configs not simulated', '.configs [aria-expanded]'],
     ['clients producer, group or consumer', '[role=radio]'],
   ])('“%s” focuses its control', async (wanted, control) => {
     await (await renderPage()).byPalette(wanted);
@@ -307,9 +311,9 @@ describe('view actions', () => {
   test.each<[string, object]>([
     ['show less time', { timelineZoom: 0.5 }],
     ['show more time', { timelineZoom: 2 }],
-    ['draw time larger', { lower: 'flow', flow: { zoom: 2 } }],
+    ['zoom in on time', { lower: 'flow', flow: { zoom: 2 } }],
     ['znodes zk3', { tab: 'znodes', znodes: { host: 'zk3' } }],
-    ['close the files', { files: null }],
+    ['close files', { files: null }],
   ])('“%s” takes effect immediately', (wanted, uiState) => {
     const playground = openFixture();
     setUiState(playground.store, { docking: { places: { files: 'right' }, width: null, height: null } });

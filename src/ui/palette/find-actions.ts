@@ -28,7 +28,10 @@ export function findActions(
         .toLowerCase();
     const text = textBy((one) => `${one.about} ${one.text} ${one.hint}`);
     const also = textBy((one) => one.also ?? '');
-    const ranks = strings.map((word) => rankOf(text, word) ?? (rankOf(also, word) === null ? null : KEYWORD_RANK));
+    const ranks = strings.map((word) => {
+      const keywordRank = rankOf(also, word);
+      return rankOf(text, word) ?? (keywordRank === null ? null : KEYWORD_RANK + keywordRank);
+    });
     return ranks.includes(null) ? [] : [{ action, rank: ranks.reduce<number>((sum, rank) => sum + (rank ?? 0), 0) }];
   });
   return ranked

@@ -33,7 +33,7 @@ function withFaults(view: View): View {
 export function openFixture(sent: Command[] = []): Playground {
   const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const send = (command: Command): Promise<never> => (sent.push(command), new Promise(() => undefined));
-  const playground = startPlayground({ ...inner, send }, { language: 'en', theme: 'dark' });
+  const playground = startPlayground({ ...inner, send }, { language: 'en', theme: 'dark', level: 'detailed' });
   playground.store.setState(({ view }) => ({ view: withFaults(view) }));
   return playground;
 }
@@ -55,7 +55,6 @@ export function typeInto(selector: string, text: string): void {
  */
 export async function renderPage(stageHeight = 712) {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-  localStorage.setItem('highwater.greeted', '1');
   Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
   Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => stageHeight });
   const playground = openFixture();

@@ -37,7 +37,7 @@ describe('command palette', () => {
     const korean = paletteActions(playground, ko);
     const english = paletteActions(playground, en);
     expect(findActions(english, [], 'kill 2')[0]).toMatchObject({ about: 'Broker 2', text: 'Kill' });
-    expect(findActions(korean, english, 'broker 2 killed')[0]).toMatchObject({ about: '브로커 2', text: ko.menu.kill });
+    expect(findActions(korean, english, 'broker 2 kill')[0]).toMatchObject({ about: '브로커 2', text: ko.menu.kill });
     expect(findActions(korean, english, '강제 3')[0]).toMatchObject({ about: '브로커 3', text: ko.menu.kill });
     for (const wanted of ['delete records', en.panel.deleteRecords])
       expect(findActions(english, [], wanted)[0]?.text).toBe(en.panel.deleteRecords);

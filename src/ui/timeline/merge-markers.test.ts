@@ -16,8 +16,8 @@ function marksOf(width: number, ...events: readonly (readonly [atUs: number, hos
 
 test('merges overlapping markers at the time of the most important one', () => {
   expect(marksOf(900, [10, 'b1', RESUMED], [22, 'b2', KILLED], [34, 'b3', RESUMED], [46, 'b4', RESUMED])).toEqual([
-    [22, 'broker 2 killed'],
-    [46, 'broker 4 resumed'],
+    [22, 'Broker 2 killed'],
+    [46, 'Broker 4 resumed'],
   ]);
 });
 
@@ -25,6 +25,6 @@ test('names all faults of a marker, or counts them on a short timeline, and list
   expect(marksOf(900, [10, 'zk1', KILLED], [10, 'zk2', KILLED])).toEqual([[10, 'zk1 killed, zk2 killed']]);
   expect(marksOf(150, [10, 'zk1', KILLED], [10, 'zk2', KILLED])).toEqual([[10, 'zk1 killed (+1)']]);
   expect(marksOf(900, [10, 'b1', { type: 'LinkCut', to: 'b3' }], [10, 'b3', { type: 'LinkCut', to: 'b1' }])).toEqual([
-    [10, 'link b1 – b3 cut'],
+    [10, 'Link b1 – b3 cut'],
   ]);
 });

@@ -1,0 +1,86 @@
+// @vitest-environment happy-dom
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { expect, onTestFinished, test } from 'vitest';
+import { startPlayground } from '../../app/playground.ts';
+import type { DetailLevel } from '../../app/store/playground-store.ts';
+import type { DisplayEvent, View } from '../../projection/view.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import { PageContext, StringsProvider, type PageTools } from '../context/playground-context.tsx';
+import { loadStrings } from '../i18n/dictionary.ts';
+import { Narrator } from './Narrator.tsx';
+
+await loadStrings('en');
+
+/** Renders the narrator on a paused run that has had no events since the user arrived. */
+async function renderNarrator(level: DetailLevel) {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const playground = startPlayground(session, { language: 'en', theme: 'dark', level });
+  const { store } = playground;
+  const container = document.createElement('div');
+  const root = createRoot(container);
+  onTestFinished(() => act(() => root.unmount()));
+  await act(async () =>
+    root.render(
+      <PageContext value={{ playground } as PageTools}>
+        <StringsProvider>
+          <Narrator />
+        </StringsProvider>
+      </PageContext>,
+    ),
+  );
+  const change = (how: (view: View) => Partial<View>): void =>
+    act(() => store.setState(({ view }) => ({ view: { ...view, ...how(view) } })));
+  const happen = (host: string, event: DisplayEvent): void =>
+    change(({ events, nowUs }) => ({ events: [...events, { id: 1000 + events.length, atUs: nowUs, host, event }] }));
+  return { store, change, happen, text: () => container.querySelector('.narrator-line')?.textContent };
+}
+
+const STATUS = /^orders-0 is under-replicated: 2 of 3 replicas are in sync\./;
+
+test.each(['simple', 'detailed'] as const)(
+  'reports the current state instead of events from before the arrival (%s)',
+  async (level) => {
+    const { store, text } = await renderNarrator(level);
+    expect(text()).toMatch(STATUS);
+    act(() => store.setState({ arrivedUs: 0 }));
+    expect(text()).not.toMatch(STATUS);
+  },
+);
+
+test('returns to the current state once an event is ten seconds old', async () => {
+  const { change, happen, text } = await renderNarrator('detailed');
+  happen('b3', { type: 'DiskSlowed', factor: 10 });
+  expect(text()).toContain('10 times slower');
+  change(({ nowUs }) => ({ nowUs: nowUs + 10_000_001 }));
+  expect(text()).toMatch(STATUS);
+});
+
+test('does not report a pause of a broker that is running again', async () => {
+  const { happen, text } = await renderNarrator('detailed');
+  happen('b3', { type: 'ProcessPaused' });
+  expect(text()).toMatch(STATUS);
+});
+
+test("does not show a tool's output", async () => {
+  const { happen, text } = await renderNarrator('detailed');
+  happen('admin', { type: 'CommandDone', client: 'admin', commandId: 1, text: 'Topic: orders\tPartitionCount: 3' });
+  expect(text()).toBe('The command succeeded.');
+});
+
+test('shows the headline only in the default cluster, outside lessons, until the first fault', async () => {
+  const { store, change, happen, text } = await renderNarrator('simple');
+  const isWelcome = (): boolean | undefined => text()?.startsWith('See how Apache Kafka works');
+  const setLesson = (lesson: string | null): void =>
+    act(() => store.setState(({ uiState }) => ({ uiState: { ...uiState, lesson } })));
+  change(() => ({ events: [] }));
+  expect(isWelcome()).toBe(false);
+  change(({ run }) => ({ run: { ...run, scenario: 'default-cluster' } }));
+  expect(isWelcome()).toBe(true);
+  setLesson('the-cast');
+  expect(isWelcome()).toBe(false);
+  setLesson(null);
+  happen('b3', { type: 'DiskSlowed', factor: 10 });
+  expect(isWelcome()).toBe(false);
+});

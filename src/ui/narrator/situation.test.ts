@@ -1,0 +1,128 @@
+import { describe, expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
+import { solve } from '../../lessons/check-lesson.ts';
+import { lessonOf } from '../../lessons/course/course.ts';
+import { LessonPlayer } from '../../lessons/play-lesson.ts';
+import type { View } from '../../projection/view.ts';
+import { builtInScenario } from '../../scenario/built-in/built-in-scenarios.ts';
+import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
+import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
+import { situationEn } from '../i18n/situation-en.ts';
+import { situationKo } from '../i18n/situation-ko.ts';
+import { mergeMarkers } from '../timeline/merge-markers.ts';
+import { describeSituation, type Report } from './describe-situation.ts';
+import { headlineOf } from './headline.ts';
+import { outranksEvent, questionAbout, situationOf, waitingPreferredLeader, type Situation } from './situation.ts';
+
+const focusOf = (view: View) => view.partitions.find(({ topic }) => !topic.startsWith('__')) ?? null;
+
+function situationIn(view: View): Situation {
+  return situationOf({ view, partition: focusOf(view), oldestUs: view.nowUs - 10_000_000, isPlaying: false });
+}
+
+function reportOn(view: View, strings = situationEn, userKillsUs: readonly number[] = []): Report {
+  return describeSituation(
+    situationIn(view),
+    { preferred: waitingPreferredLeader(view, focusOf(view)), userKillsUs },
+    strings,
+  );
+}
+
+function runWith(...commands: readonly (readonly [seconds: number, command: Command])[]): WhyRun {
+  return createWhyRun({
+    ...defaultCluster,
+    untilMs: 120_000,
+    commands: commands.map(([seconds, command]) => ({ atMs: seconds * 1000, command })),
+  });
+}
+
+function viewAt(run: WhyRun, seconds: number): View {
+  run.playTo(seconds * 1000);
+  return run.view();
+}
+
+const kill = (machine: string): Command => ({ type: 'killProcess', machine });
+
+describe('a failover in the default cluster', () => {
+  const run = runWith(
+    [30, kill('b1')],
+    [55, { type: 'start', machine: 'b1' }],
+    [85, { type: 'electLeaders', electionType: 'PREFERRED', topic: 'orders', partition: 0 }],
+  );
+  const views = new Map([29, 32, 42, 54, 57, 72, 84, 90].map((seconds) => [seconds, viewAt(run, seconds)]));
+  const at = (seconds: number): View => views.get(seconds) ?? expect.unreachable();
+
+  test('reports each step while it is true', () => {
+    expect([...views.values()].map((view) => reportOn(view).headline)).toEqual([
+      'Broker 1 is the leader of orders-0, and all 3 replicas are in sync.',
+      'Broker 1 was killed. The partition is unavailable until a new leader is elected.',
+      'Broker 2 is the new leader of orders-0.',
+      'orders-0 is under-replicated: 2 of 3 replicas are in sync.',
+      'Broker 1 is back and has to catch up.',
+      'Broker 1 caught up and joined the ISR.',
+      'Broker 2 is the leader of orders-0, and all 3 replicas are in sync.',
+      'Broker 1 is the new leader of orders-0.',
+    ]);
+  });
+
+  test('addresses the user only for their own kill, and names the brokers that have the records', () => {
+    expect(reportOn(at(32), situationEn, [30_000_000])).toEqual({
+      headline: 'You killed broker 1. The partition is unavailable until a new leader is elected.',
+      detail:
+        'The controller waits for broker 1’s session to expire, then elects an in-sync follower. Every committed record is safe on brokers 2 and 3.',
+    });
+    expect(reportOn(at(32), situationKo, [30_000_000]).headline).toMatch(/^브로커 1을 강제 종료했습니다/);
+  });
+
+  test('offers a preferred leader election only while the preferred leader is an in-sync follower', () => {
+    const offered = [...views].filter(([, view]) => waitingPreferredLeader(view, focusOf(view)) === 1);
+    expect(offered.map(([seconds]) => seconds)).toEqual([72, 84]);
+  });
+});
+
+test.each([
+  ['a killed follower', [kill('b2')], /^Broker 2 is down, so new records cannot be committed yet/],
+  ['a paused leader', [{ type: 'pauseProcess', machine: 'b1' }], /^Broker 1 is paused\./],
+  ['three killed brokers', ['b1', 'b2', 'b3'].map(kill), /unavailable\. No in-sync replica is available/],
+  ['a lost quorum', ['zk1', 'zk2'].map(kill), /^ZooKeeper has no quorum/],
+] as const)('describes %s, and Why? has an answer', (_, commands, text) => {
+  const run = runWith(...commands.map((command) => [30, command] as const));
+  const view = viewAt(run, 33);
+  const { headline, detail } = reportOn(view);
+  expect(`${headline} ${detail}`).toMatch(text);
+  expect(run.ask(questionAbout(situationIn(view)) ?? expect.unreachable())).toBeTruthy();
+});
+
+test('reports a loss instead of the election that caused it, in both levels', () => {
+  const scenario = builtInScenario('acks1-loses-data') ?? expect.unreachable();
+  const view = viewAt(createWhyRun(scenario), 47);
+  const election = view.events.findLast(({ event }) => event.type === 'LeaderElected') ?? expect.unreachable();
+  expect(reportOn(view).headline).toBe('payments-0 lost 1 acknowledged record.');
+  expect(outranksEvent(situationIn(view), election, 'simple')).toBe(true);
+  expect(outranksEvent(situationIn(view), election, 'detailed')).toBe(true);
+});
+
+function endOfLesson(id: string): View {
+  const lesson = lessonOf(id) ?? expect.unreachable();
+  const player = LessonPlayer.open(lesson, lesson.run.seed);
+  solve(lesson, player);
+  return player.view();
+}
+
+test('reports and marks the return to the ISR at the end of the ISR lesson', () => {
+  const view = endOfLesson('in-sync-replicas');
+  expect(reportOn(view).headline).toMatch(/^Broker \d caught up and joined the ISR\.$/);
+  const span = { window: { fromUs: view.nowUs - 35_000_000, toUs: view.nowUs + 5_000_000 }, x0: 0, x1: 400 };
+  expect(mergeMarkers(view.run.servers, view.events, 'en', span).at(-1)?.label).toMatch(/^Broker \d joined ISR$/);
+});
+
+test('reports diverged logs instead of the last start at the end of the lesson before leader epochs', () => {
+  const view = endOfLesson('before-leader-epochs');
+  const diverged = /^Broker \d’s log diverges from the leader’s at offset \d+\.$/;
+  expect(reportOn(view).detail).toMatch(diverged);
+  // Once the loss is no longer news, the divergence becomes the headline.
+  expect(reportOn({ ...view, nowUs: view.nowUs + 20_000_000 }).headline).toMatch(diverged);
+  expect(outranksEvent(situationIn(view), headlineOf(view.events, null) ?? expect.unreachable(), 'detailed')).toBe(
+    true,
+  );
+});
