@@ -92,7 +92,6 @@ export const RESOURCE_DIALOGS = [
   'Delete the topic',
   'Add a producer',
   'Add a consumer',
-  'Send a record',
   'Corrupt a page',
 ] as const;
 

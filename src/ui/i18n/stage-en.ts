@@ -113,7 +113,7 @@ export const stageEn = {
     least: {
       leads: (epoch: number) => `leader, epoch ${epoch}`,
       follows: (leader: number, epoch: number) =>
-        leader < 0 ? `no leader, epoch ${epoch}` : `follows broker ${leader}, epoch ${epoch}`,
+        leader < 0 ? `no leader, epoch ${epoch}` : `leader: broker ${leader}, epoch ${epoch}`,
       nothing: 'no replica',
       untold: 'no metadata',
       empty: 'no records',

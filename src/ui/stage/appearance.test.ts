@@ -81,7 +81,7 @@ describe("a broker's role summary", () => {
   };
 
   test("distinguishes current metadata, stale metadata and a dead broker's disk state", () => {
-    expect(believe(FAILOVER, 2)).toMatchObject({ kind: 'agrees', title: 'Leader, epoch 4' });
+    expect(believe(FAILOVER, 2)).toMatchObject({ kind: 'agrees', title: 'Leader', detail: 'takes writes' });
     expect(believe(FAILOVER, 3)).toMatchObject({
       kind: 'stale',
       title: 'Follower (leader: broker 1), epoch 3',
@@ -137,11 +137,8 @@ describe("a broker's role summary", () => {
     });
   });
 
-  test('keeps the "role" and "on disk" prefixes in the short form', () => {
-    expect([2, 3].map((id) => believe(FAILOVER, id).short)).toEqual([
-      'role: leader, epoch 4',
-      'role: follows 1, epoch 3',
-    ]);
+  test('names a stale leader and keeps the "on disk" prefix in the short form', () => {
+    expect([2, 3].map((id) => believe(FAILOVER, id).short)).toEqual(['Leader', 'leader: broker 1, epoch 3']);
     expect(believe(FAILOVER, 1).short).toMatch(/^on disk: /);
   });
 

@@ -30,6 +30,7 @@ function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
   const playground = startPlayground(fixtureSession(scene, { nowMs: () => 0, everyFrame: () => () => undefined }), {
     language: 'en',
     theme: 'dark',
+    level: 'detailed',
   });
   const queue: (() => void)[] = [];
   const frames = createFrameLoop({

@@ -94,7 +94,7 @@ test.each([
   );
   expect(layout.card.density).toBe(density);
   expect(all('[data-button]').map((button) => button.getAttribute('aria-label'))).toEqual([
-    'Start Broker 1',
+    'Restart Broker 1',
     'Menu of Broker 2',
     'Menu of Broker 3',
   ]);
@@ -185,13 +185,15 @@ test.each([DESKTOP, PHONE])(
     expect(all('[data-host=b1] [data-partition="orders-0"]')[0]?.innerHTML).not.toMatch(/stale|--leader/);
     const [three] = all('[data-host=b3]');
     expect(three?.innerHTML).not.toContain('--stale');
-    expect(three?.textContent).toMatch(/follows 1.*no(t responding| response)/);
+    expect(three?.textContent).toMatch(
+      size === PHONE ? /leader: broker 1no response$/ : /leader: broker 1.*leader is not responding/,
+    );
   },
 );
 
 test('spells out the epoch on a phone instead of "e4"', () => {
   const text = draw(PHONE, cardsAndStrip).all('[data-host=b2]')[0]?.textContent;
-  expect(text).toMatch(/epoch 4.*leader$/);
+  expect(text).toMatch(/epoch 4.*Leader$/);
 });
 
 test('distinguishes a stale controller from the active one on a phone', () => {
@@ -410,8 +412,8 @@ test('draws the lost-records block on a narrow tank, and lists it in the legend 
 });
 
 test.each([
-  [{ width: 1000, height: 712 }, 'role: follows 1'],
-  [{ width: 1000, height: 489 }, 'follows 1, epoch 3'],
+  [{ width: 1000, height: 712 }, 'leader: broker 1'],
+  [{ width: 1000, height: 489 }, 'leader: broker 1, epoch 3'],
 ])('spells out the epoch on a narrow card or leaves it to the line below the tank: %o', (size, said) => {
   const texts = draw(size, cardsAndStrip, ({ partitions }) => ({ partitions: partitions.slice(0, 1) })).all(
     '[data-host=b3] text',

@@ -148,3 +148,8 @@ describe('altering a producer', () => {
     expect(TOPIC).toBe('orders');
   });
 });
+
+test('a value label generates readable values, padded with spaces to the value size', () => {
+  expect(play({ valueLabel: 'order', valueBytes: 0 }, 2000).values.slice(0, 2)).toEqual(['order #1035', 'order #1036']);
+  expect(play({ valueLabel: 'order', valueBytes: 14 }, 2000).values[0]).toBe('order #1035   ');
+});

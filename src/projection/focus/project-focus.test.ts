@@ -1,0 +1,160 @@
+import { describe, expect, test } from 'vitest';
+import { sessionExpiryOf } from '../../engine/world/cluster-image.ts';
+import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { acks1LosesData } from '../../scenario/built-in/acks1-loses-data.ts';
+import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
+import { transactions } from '../../scenario/built-in/transactions.ts';
+import { newClientsHistory, recordClientPackets, recordClientTrace } from '../clients/clients-history.ts';
+import { projectView } from '../cluster/project.ts';
+import { consumerLagOf, nextOffsetsOf } from '../leading-replica.ts';
+import { projectFocus } from './project-focus.ts';
+
+function playing(scenario = defaultCluster) {
+  const history = newClientsHistory();
+  const player = newPlayer(scenario, {
+    onTrace: (record) => recordClientTrace(history, record),
+    sink: { packets: (packets) => recordClientPackets(history, player.world, packets) },
+  });
+  const { world } = player;
+  const key = `${scenario.cluster.topics[0]?.topic}-0`;
+  const send = (value: string | null, more = {}) =>
+    issueCommandNow(player, {
+      type: 'produce',
+      client: 'producer-1',
+      topic: 'orders',
+      partition: 0,
+      key: null,
+      value,
+      ...more,
+    });
+  const at = (ms: number) => {
+    playUntil(player, ms);
+    return projectFocus(world, history, key, null);
+  };
+  const view = () =>
+    projectView({ world, checkerState: { violations: [], losses: [], permittedLosses: [] }, events: [] });
+  return { player, history, send, at, view };
+}
+
+describe("the user's message", () => {
+  test('is marked in every replica and in the consumer, with its key and headers', () => {
+    const { send, at } = playing();
+    at(33_000);
+    send('hello', { key: 'k', headers: [{ key: 'trace', value: '7f' }] });
+    const { replicas, lastRead, message } = at(36_000);
+    const mine = {
+      offset: message?.journey.offset,
+      key: 'k',
+      value: 'hello',
+      headers: [{ key: 'trace', value: '7f' }],
+      leaderEpoch: 0,
+    };
+    expect(replicas.map(({ records }) => records.filter(({ isMine }) => isMine))).toMatchObject([
+      [mine],
+      [mine],
+      [mine],
+    ]);
+    expect(lastRead['consumer-1']?.filter(({ isMine }) => isMine)).toEqual([
+      { offset: mine.offset, value: 'hello', isMine: true },
+    ]);
+  });
+
+  test('is only the latest one when the same text is sent twice', () => {
+    const { send, at } = playing();
+    at(33_000);
+    send('again');
+    at(35_000);
+    send('again');
+    const records = at(38_000).replicas[0]?.records.filter(({ value }) => value === 'again');
+    expect(records?.map(({ isMine }) => isMine)).toEqual([false, true]);
+  });
+
+  test("is never a record that the scenario's script sends", () => {
+    const { at } = playing(acks1LosesData);
+    expect(acks1LosesData.commands.some(({ command }) => command.type === 'produce')).toBe(true);
+    expect(at(acks1LosesData.untilMs).message).toBeNull();
+  });
+
+  test('is truncated if it is long, and written in hexadecimal if it is not text', () => {
+    const { send, at } = playing();
+    at(33_000);
+    send('\u0000\u0001');
+    send('가'.repeat(600));
+    const records = at(36_000).replicas[0]?.records ?? [];
+    expect(records.map(({ value }) => value)).toContain('0x0001');
+    expect(records.find(({ isMine }) => isMine)?.value).toBe(`${'가'.repeat(500)}…`);
+  });
+});
+
+describe('a killed leader', () => {
+  function killed() {
+    const run = playing();
+    const before = run.at(36_000);
+    issueCommandNow(run.player, { type: 'killProcess', machine: 'b1' });
+    return { ...run, before };
+  }
+
+  test('keeps its records and the high watermark that it reached', () => {
+    const { before, at } = killed();
+    const after = at(39_000);
+    expect(after.replicas[0]?.records).toEqual(before.replicas[0]?.records);
+    expect(after.lastHighWatermark).toBe(before.lastHighWatermark);
+    expect(after.lastHighWatermark).toBeGreaterThan(5);
+  });
+
+  test('makes the producer buffer its records in order', () => {
+    const { before, at } = killed();
+    expect(before.buffers['producer-1']?.isDelayed).toBe(false);
+    const buffer = at(41_000).buffers['producer-1'];
+    expect(buffer).toMatchObject({ isDelayed: true });
+    expect(buffer?.count).toBeGreaterThanOrEqual(5);
+    const values = buffer?.oldest.map(({ value }) => value) ?? [];
+    expect(values).toHaveLength(4);
+    expect(values).toEqual(values.toSorted());
+  });
+
+  test('has a session deadline at which it is unregistered', () => {
+    const { player, at, view } = killed();
+    at(38_000);
+    const { atUs = 0, timeoutMs } = sessionExpiryOf(player.world, 1) ?? {};
+    expect(timeoutMs).toBe(6000);
+    expect(view().brokers.map(({ sessionExpiry }) => sessionExpiry?.atUs)).toEqual([atUs, undefined, undefined]);
+    at(atUs / 1000 - 100);
+    expect(view().metadata.liveBrokers).toEqual([1, 2, 3]);
+    at(atUs / 1000 + 1000);
+    expect(view().metadata.liveBrokers).toEqual([2, 3]);
+  });
+});
+
+test('a stopped consumer keeps its committed offset while its lag grows', () => {
+  const { player, at, view } = playing();
+  at(36_000);
+  issueCommandNow(player, { type: 'stopProcess', machine: 'consumer-1' });
+  const [early, late] = [42_000, 52_000].map((ms) => {
+    at(ms);
+    const now = view();
+    return now.consumers.map((one) => ({
+      next: nextOffsetsOf(now, one)[0]?.position,
+      lag: consumerLagOf(now, one),
+    }))[0];
+  });
+  expect(early?.next).toBeGreaterThan(5);
+  expect(late?.next).toBe(early?.next);
+  expect((late?.lag ?? 0) - (early?.lag ?? 0)).toBeGreaterThanOrEqual(9);
+});
+
+test('transaction markers are named instead of decoded as text', () => {
+  const records = playing(transactions)
+    .at(44_000)
+    .replicas.flatMap((replica) => replica.records);
+  expect(records.find(({ control }) => control !== null)).toMatchObject({
+    control: expect.stringMatching(/^(COMMIT|ABORT)$/),
+    value: null,
+  });
+});
+
+test('the view keeps its identity while nothing changes', () => {
+  const { player, history, at } = playing();
+  const first = at(33_000);
+  expect(projectFocus(player.world, history, 'orders-0', first)).toBe(first);
+});
