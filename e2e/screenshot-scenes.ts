@@ -16,12 +16,28 @@ export interface ScreenshotScene {
   readonly reach?: (page: Page) => Promise<void>;
 }
 
+const MESSAGE = '#/1/default-cluster?do=33s:produce(client=producer-1;topic=orders;partition=0;key=null;value=hello)';
+
 /**
  * The states that screenshot tests cover. Each is a fixture or a prefix of a deterministic run, so it always looks the
  * same.
  */
 export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
-  { name: 'first-look', screenshot: 'en-light-phone', hash: '#/1/first-look?t=24s' },
+  {
+    name: 'simple-message',
+    screenshot: 'en-light-desk',
+    query: 'level=simple',
+    hash: `${MESSAGE}&t=36500ms`,
+    filled: '.record.mine',
+  },
+  {
+    name: 'simple-failover',
+    screenshot: 'ko-dark-phone',
+    query: 'level=simple',
+    hash: `${MESSAGE}&do=37s:killProcess(b1)&t=40s`,
+    filled: '.record.mine',
+  },
+  { name: 'first-look', hash: '#/1/first-look?t=24s' },
   { name: 'leader-killed', screenshot: 'en-dark-desk', hash: '#/1/kill-the-leader?t=28s' },
   { name: 'new-leader', screenshot: 'ko-light-desk', hash: '#/1/kill-the-leader?t=45500ms&panel=events&view=stage' },
   { name: 'why-it-stands', screenshot: 'ko-dark-phone', hash: '#/1/kill-the-leader?t=30s&why=highWatermark:orders-0' },
@@ -60,7 +76,7 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
     name: 'cut-cable',
     screenshot: 'en-light-desk',
     hash: '#/1/first-look?do=20s:cutLink(from=b1;to=b3)&do=21s:pauseProcess(b2)&do=32s:cutLink(from=b2;to=b3)&t=33s&select=b1,b3',
-    reach: expectStageText('cut off'),
+    reach: expectStageText('isolated'),
   },
   {
     name: 'bytes',
@@ -101,7 +117,7 @@ async function toOutcome(page: Page): Promise<void> {
   await toPrediction(page);
   await page.locator('.lesson-answers input').nth(1).check();
   // Click both in one task, so that no frame passes between them.
-  const start = await page.getByRole('button', { name: 'Start Broker 2' }).elementHandle();
+  const start = await page.getByRole('button', { name: 'Restart broker 2' }).elementHandle();
   await page.getByRole('button', { name: 'Try it' }).evaluate((run, then) => {
     for (const button of [run, then]) button?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
   }, start);

@@ -44,12 +44,12 @@ test(
   async ({ page }) => {
     await openScene(page, HEALTHY);
     await dragOver(page, broker(page, 1), broker(page, 2));
-    await expect(page.getByText('Cut the cable Broker 1 – Broker 2')).toBeVisible();
+    await expect(page.getByText('Cut the link Broker 1 – Broker 2')).toBeVisible();
     await page.mouse.up();
     await expect(cable(page, 'cut')).toBeVisible();
     await expect(page.getByRole('menu')).toBeHidden();
     await dragOver(page, broker(page, 2), broker(page, 1));
-    await expect(page.getByText('Heal the cable Broker 2 – Broker 1')).toBeVisible();
+    await expect(page.getByText('Restore the link Broker 2 – Broker 1')).toBeVisible();
     await page.mouse.up();
     await expect(cable(page, 'connected')).toBeVisible();
     await broker(page, 1).click();
@@ -61,11 +61,11 @@ test("draws a cut link's label above the packets and keeps it on the link when z
   await openScene(page, HEALTHY);
   await broker(page, 1).click();
   await page.getByRole('menuitem', { name: /^Network/ }).click();
-  await page.getByRole('menuitemcheckbox', { name: /b3/ }).click();
+  await page.getByRole('menuitem', { name: 'Cut link to broker 3' }).click();
   // With this, a click reaches only what is drawn above the packets.
   await page.locator('.sprites').evaluate((layer) => layer.style.setProperty('pointer-events', 'auto'));
   await page.getByText('b1 ↔ b3', { exact: true }).click();
-  await expect(page.getByRole('menuitem', { name: /^Heal/ })).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: /^Restore the link/ })).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('group', { name: 'Cluster' }).press('+');
   await expect(page.locator('.cable-labels .world')).toHaveAttribute('transform', /scale\(1\.5\)/);

@@ -145,7 +145,7 @@ test('a stopped consumer keeps its committed offset while its lag grows', () => 
 
 test('transaction markers are named instead of decoded as text', () => {
   const records = playing(transactions)
-    .at(44_000)
+    .at(transactions.untilMs)
     .replicas.flatMap((replica) => replica.records);
   expect(records.find(({ control }) => control !== null)).toMatchObject({
     control: expect.stringMatching(/^(COMMIT|ABORT)$/),

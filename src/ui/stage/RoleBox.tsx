@@ -19,16 +19,16 @@ const ROLE_STYLES = {
 const NARROW_CARD = 150;
 
 /** The trailing epoch can be omitted, because it is also shown under the tank. */
-const LAST_EPOCH = /, (?:epoch|에포크) (\d+)$/;
+const LAST_EPOCH = /, (?:epoch|에포크) \d+$/;
 
-/** Returns the first text that fits, or else the last with its epoch abbreviated as `e4`. */
+/** Returns the first text that fits, or else the last without its epoch. */
 function fitting(texts: readonly string[], style: TextStyle, space: number): string {
-  return texts.find((text) => measure(text, style) <= space) ?? (texts.at(-1) ?? '').replace(LAST_EPOCH, ', e$1');
+  return texts.find((text) => measure(text, style) <= space) ?? (texts.at(-1) ?? '').replace(LAST_EPOCH, '');
 }
 
-/** Returns the glossary term for a text that mentions the leader epoch, including as `e4`. */
+/** Returns the glossary term for a text that mentions the leader epoch. */
 function termIn(text: string): 'leaderEpoch' | undefined {
-  return /epoch|에포크|\be\d/.test(text) ? 'leaderEpoch' : undefined;
+  return /epoch|에포크/.test(text) ? 'leaderEpoch' : undefined;
 }
 
 interface RoleBoxProps {
@@ -99,8 +99,7 @@ export function RoleBox({ belief, card, form, appearance, strings }: RoleBoxProp
   const indent = card.width < NARROW_CARD ? 23 : 29;
   const space = width - indent - 5;
   const detail = fitting([belief.detail, belief.shortDetail ?? belief.detail], { size: 11 }, space);
-  const withoutEpoch = card.density === 'full' ? [belief.short.replace(LAST_EPOCH, '')] : [];
-  const title = fitting([belief.title, belief.short, ...withoutEpoch, belief.least], { size: 12, bold: true }, space);
+  const title = fitting([belief.title, belief.short, belief.least], { size: 12, bold: true }, space);
   return (
     <g>
       {frame}
