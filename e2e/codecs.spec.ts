@@ -6,7 +6,7 @@ import { chooseMenuItem, openPage } from './page-actions.ts';
 
 test("shows a producer's codec, savings and CPU cost, and stores its batches compressed", async ({ page }, info) => {
   test.setTimeout(240_000);
-  await openPage(page);
+  await openPage(page, '/#/1/first-look');
   await page.getByRole('button', { name: 'Add a producer' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('compression.type').selectOption('zstd');
@@ -42,7 +42,7 @@ test(
   "compares all codecs on the user's text, with exact sizes and measured times",
   { tag: '@journey' },
   async ({ page }) => {
-    await openPage(page);
+    await openPage(page, '/#/1/first-look');
     await page.getByRole('button', { name: 'Add a producer' }).click();
     await page.getByRole('button', { name: /Compare all codecs/ }).click();
     const dialog = page.getByRole('dialog', { name: 'Compare codecs' });

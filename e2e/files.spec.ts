@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, type Download, type Page, type TestInfo } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { chooseMenuItem, openPaused, openPage, setSpeed } from './page-actions.ts';
+import { chooseMenuItem, openPaused, openPage, setSpeed, switchLanguage } from './page-actions.ts';
 
 /**
  * Tests the Files panel: bytes and decoded fields, unflushed data, import and export, and the effects of time and
@@ -58,9 +58,9 @@ test(
     await openFiles(page);
     const reading = page.locator('#byte-read');
     await page.locator('.hex-cells [data-at="17"]').hover();
-    await expect(page.locator('.meaning-row.lit')).toHaveText(/crc \d+, right/);
+    await expect(page.locator('.meaning-row.lit')).toHaveText(/crc \d+, valid/);
     expect(await highlightedBytes(page)).toEqual([17, 18, 19, 20]);
-    await expect(reading).toHaveText(/crc \d+, right bytes 17–20Checksum of everything behind it/);
+    await expect(reading).toHaveText(/crc \d+, valid bytes 17–20The CRC-32C checksum of the rest of the batch/);
     await field(page, 'baseTimestamp').hover();
     await expect.poll(() => highlightedBytes(page)).toEqual([27, 28, 29, 30, 31, 32, 33, 34]);
     await meaning(page).focus();
@@ -68,7 +68,7 @@ test(
     await page.keyboard.press('ArrowDown');
     await page.mouse.move(5, 5);
     await expect.poll(() => highlightedBytes(page)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
-    await expect(reading).toHaveText(/baseOffset 0 bytes 0–7Offset of the first record/);
+    await expect(reading).toHaveText(/baseOffset 0 bytes 0–7The offset of the first record/);
     // Clicking a byte inside a record expands the rows that contain it.
     await page.locator('.hex-cells [data-at="61"]').click();
     await expect(page.locator('.meaning-row[aria-selected="true"]')).toHaveText(/^length/);
@@ -91,11 +91,11 @@ test(
       .getByRole('treeitem', { name: /\.index/ })
       .first()
       .click();
-    await expect(page.getByText(/set 10 MiB aside for this index/)).toBeVisible();
+    await expect(page.getByText(/preallocated 10 MiB for this index/)).toBeVisible();
     await tree.getByRole('treeitem', { name: /\.log/ }).first().click();
-    await page.getByRole('button', { name: /switch to Korean/ }).click();
+    await switchLanguage(page, 'ko');
     await page.locator('.hex-cells [data-at="17"]').hover();
-    await expect(reading).toHaveText(/crc \d+, 맞음 바이트 17–20이 뒤에 오는 모든 것의 체크섬입니다/);
+    await expect(reading).toHaveText(/crc \d+, 맞음 바이트 17–20배치의 나머지 부분에 대한 CRC-32C 체크섬입니다/);
     await page.locator('.hex').press('Escape');
     await expect(page.locator('.files-panel')).toBeHidden();
   },
@@ -138,7 +138,7 @@ test('shows write-back, no loss on a kill, per-file loss on a power cut, and rec
   await openFiles(page);
   const pages = page.locator('.file-pages');
   const diskEvents = page.locator('.disk-events');
-  await expect(pages.getByText(/a power cut loses them/)).toBeVisible({ timeout: 60_000 });
+  await expect(pages.getByText(/survives a kill but not a power cut/)).toBeVisible({ timeout: 60_000 });
   expect(await page.locator('.hex i.unwritten').count()).toBeGreaterThan(0);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   // Write-back recurs for as long as the broker writes.
@@ -147,7 +147,7 @@ test('shows write-back, no loss on a kill, per-file loss on a power cut, and rec
     timeout: 90_000,
   });
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
-  await expect(diskEvents.getByText(/what it wrote stays in the page cache/)).toBeVisible();
+  await expect(diskEvents.getByText(/its writes are still in the page cache/)).toBeVisible();
   await setSpeed(page, 5);
   await expect(pages.getByText(/survives a kill or a power cut/)).toBeVisible({ timeout: 60_000 });
   await setSpeed(page, 1);
@@ -156,20 +156,20 @@ test('shows write-back, no loss on a kill, per-file loss on a power cut, and rec
   await page.locator('.hex-cells [data-at="70"]').click();
   await page.getByRole('button', { name: 'Corrupt byte 70' }).click();
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeVisible();
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect(diskEvents.getByText(/has recovered orders-0 up to offset 0; what came next .* are gone/)).toBeVisible({
+  await page.getByRole('button', { name: 'Restart', exact: true }).click();
+  await expect(diskEvents.getByText(/recovered orders-0 up to offset 0; the next batch .* was discarded/)).toBeVisible({
     timeout: 90_000,
   });
   await expect(
-    diskEvents.getByText(/batch by batch, checked each checksum, and wrote the indexes anew/).first(),
+    diskEvents.getByText(/batch by batch, verified each checksum and rebuilt the indexes/).first(),
   ).toBeVisible();
   await expect(page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' })).toBeHidden();
   // Once the broker follows again, fetched data goes to the page cache first. The run is paused, so it stays there
   // until the power cut.
   await openFiles(page, 'first-look?do=24s:powerOff(machine=b1)&do=32s:start(b1)&t=44s');
-  await expect(diskEvents.getByText(/batch by batch, checked each checksum/).first()).toBeVisible();
-  await expect(page.getByRole('tabpanel', { name: 'Lens' })).toContainText(/Leader\s*2/);
-  await expect(pages.getByText(/a power cut loses them/)).toBeVisible();
+  await expect(diskEvents.getByText(/batch by batch, verified each checksum/).first()).toBeVisible();
+  await expect(page.getByRole('tabpanel', { name: 'Partition' })).toContainText(/Leader\s*2/);
+  await expect(pages.getByText(/survives a kill but not a power cut/)).toBeVisible();
   await page.getByRole('button', { name: 'Power off mid-write' }).click();
   await expect(page.getByRole('list', { name: 'Lost with the page cache' }).first()).toHaveText(
     /\.log−\d.*last page torn/,
@@ -199,7 +199,7 @@ test('decodes a dropped Kafka file and rejects other files with a message', asyn
   await drop('holiday.txt', [
     ...Buffer.from('not a log at all, but long enough to have the header of a batch if it were one, which it is not'),
   ]);
-  await expect(page.getByText(/holiday\.txt is not a log/)).toBeVisible();
+  await expect(page.getByText(/holiday\.txt is not a Kafka file/)).toBeVisible();
   await drop('huge.log', 101 * 1024 * 1024);
   await expect(page.getByText(/huge\.log is 101 MiB\. Files over 100 MB cannot be opened/)).toBeVisible();
   for (const codec of ['none', 'zstd']) {
@@ -235,7 +235,7 @@ test('switches between bytes and decoded fields on a phone, and keeps the explan
   await expect(page.locator('.hex-8 .hex-line').first()).toBeVisible();
   await expect(meaning(page)).toBeHidden();
   await page.locator('.hex-cells [data-at="17"]').tap();
-  await expect(page.getByText(/Checksum of everything behind it/)).toBeInViewport();
+  await expect(page.getByText(/The CRC-32C checksum of the rest of the batch/)).toBeInViewport();
   const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
   expect(overflow).toBe(0);
   await context.close();
@@ -245,10 +245,10 @@ test('shows segment rolling, retention and compaction in the tanks and the Files
   page,
 }) => {
   test.setTimeout(240_000);
-  await openPage(page);
+  await openPage(page, '/#/1/first-look');
   const dialog = page.getByRole('dialog');
   const apply = async (settings: Readonly<Record<string, string>>): Promise<void> => {
-    await page.getByRole('button', { name: 'Topic settings…' }).click();
+    await chooseMenuItem(page, 'Menu of orders-0', /^Topic settings/);
     for (const [name, value] of Object.entries(settings)) {
       const input = dialog.getByLabel(new RegExp(`^${name.replaceAll('.', '\\.')}`));
       if (name === 'cleanup.policy') await input.selectOption(value);
@@ -261,8 +261,8 @@ test('shows segment rolling, retention and compaction in the tanks and the Files
   await apply({ 'segment.bytes': '400', 'retention.ms': '8000' });
   await chooseMenuItem(page, 'Menu of Broker 1', /^Files/);
   const diskEvents = page.locator('.disk-events');
-  await expect(diskEvents).toContainText(/opens a new segment of orders-\d/, { timeout: 60_000 });
-  await expect(diskEvents).toContainText(/deletes \d+ segments? of orders-\d, older than retention\.ms/, {
+  await expect(diskEvents).toContainText(/rolled a new segment of orders-\d/, { timeout: 60_000 });
+  await expect(diskEvents).toContainText(/deleted \d+ segments? of orders-\d, .*retention\.ms/, {
     timeout: 60_000,
   });
   await page.getByRole('button', { name: 'Close Files' }).click();
@@ -270,22 +270,22 @@ test('shows segment rolling, retention and compaction in the tanks and the Files
   await expect(
     page.getByRole('tabpanel').getByText(/Compaction removed \d+ records with a newer record for the same key/),
   ).toBeVisible({ timeout: 90_000 });
-  await expect(page.getByRole('group', { name: 'Legend' })).toContainText('cleaned');
+  await expect(page.getByRole('group', { name: 'Legend' })).toContainText(/compact/);
 });
 
 test("shows a full disk and its effect on the broker's card, and marks its files without hiding them", async ({
   page,
 }) => {
-  await openPage(page);
+  await openPage(page, '/#/1/first-look');
   await setSpeed(page, 5);
   await chooseMenuItem(page, 'Menu of Broker 1', /^Disk/, /^Fill the disk/);
   const stage = page.getByRole('group', { name: 'Cluster' });
   await expect(stage.getByText('disk full')).toBeVisible();
   await expect(stage.getByText('all 3 replicas are down')).toBeVisible({ timeout: 60_000 });
-  await chooseMenuItem(page, 'Menu of Broker 2', /^Disk/, /^Break the disk/);
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Disk/, /^Fail the disk/);
   // The broker goes down shortly, but its name still opens the menu.
   await page.getByRole('button', { name: /^Broker 2,/ }).click();
   await page.getByRole('menuitem', { name: /^Files/ }).click();
-  await expect(page.getByText(/The disk fails\. The files are still on it/)).toBeVisible();
+  await expect(page.getByText(/The disk has failed\. The files are still on it/)).toBeVisible();
   await expect(page.getByRole('treeitem', { name: /^0+\.log.*every access fails with EIO/ }).first()).toBeVisible();
 });

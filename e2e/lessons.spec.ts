@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { highWatermark } from '../src/lessons/course/commits/high-watermark.ts';
-import { whatABrokerRemembers } from '../src/lessons/course/crashes/what-a-broker-remembers.ts';
+import { inSyncReplicas } from '../src/lessons/course/commits/in-sync-replicas.ts';
 import { twoReplicas } from '../src/lessons/course/replicas/two-replicas.ts';
 import { packJson } from '../src/scenario/links/packed-link.ts';
 import { lessonsKo } from '../src/ui/i18n/lessons-ko.ts';
@@ -43,14 +43,18 @@ test(
       .getByLabel(/Nothing until broker 3 reconnects/)
       .check();
     await run.click();
-    await page.getByRole('button', { name: /^Network link Broker 1 – Broker 3/ }).press('Enter');
-    await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
+    await chooseMenuItem(page, 'Menu of Broker 3', /^Network/, /Broker 1/i);
     await setSpeed(page, 5);
     await expect(panel(page).getByText('Not quite')).toBeVisible({ timeout: 90_000 });
     await expect(panel(page).getByRole('definition')).toHaveText([
       /^Nothing until broker 3/,
       /^Nothing at first, then everything/,
     ]);
+    // The feedback on the answer is part of the verdict, and the numbered steps start after it.
+    await expect(panel(page).locator('.lesson-verdict')).toContainText('Kafka waits only for members of the ISR.');
+    await expect(panel(page).getByRole('listitem')).toHaveCount(0);
+    await next.click();
+    await expect(panel(page).getByRole('listitem')).toHaveText([/^1The leader kept appending records/]);
     // The run pauses at the time that the text describes.
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
     for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight');
@@ -73,7 +77,10 @@ test('plays a lesson from a link with a custom seed, in Korean', async ({ page }
   await lesson.getByRole('button', { name: '해 보기', exact: true }).click();
   await chooseMenuItem(page, '브로커 1 메뉴', /강제 종료|kill/i);
   await expect(lesson.locator('.goal-reached')).toHaveCount(1, { timeout: 90_000 });
-  await page.getByRole('button', { name: '브로커 1 시작' }).click();
+  await page
+    .getByRole('button', { name: /재시작/ })
+    .first()
+    .click();
   await setSpeed(page, 5);
   await expect(lesson.getByText('예측한 대로입니다')).toBeVisible({ timeout: 90_000 });
   for (let step = 0; step < 4; step++) await page.keyboard.press('ArrowRight');
@@ -94,19 +101,19 @@ test('gives three hints, the last of which does the task, survives a reload, and
   await panel(page).getByRole('button', { name: 'Give me a hint' }).click();
   await panel(page).getByRole('button', { name: 'Tell me what to press' }).click();
   await panel(page).getByRole('button', { name: 'Show me the next step' }).click();
-  await expect(page.getByRole('button', { name: /^Cable Broker 1 – Broker 3.*: cut/ })).toBeVisible();
+  const cutLink = page.getByText('link to leader cut');
+  await expect(cutLink).toBeVisible();
   // A reload keeps both the run and the lesson's progress.
   await page.reload();
   await expect(panel(page).getByRole('button', { name: 'Restart the task' })).toBeVisible({ timeout: 60_000 });
-  await expect(page.getByRole('button', { name: /^Network link Broker 1 – Broker 3.*: cut/ })).toBeVisible();
+  await expect(cutLink).toBeVisible();
   await setSpeed(page, 5);
-  // In a lesson a reload is not a power cut, so the outcome is unchanged.
   await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText(/whole cluster lost power/i)).toHaveCount(0);
   await panel(page).getByRole('button', { name: 'Back', exact: true }).click();
   await panel(page).getByRole('button', { name: 'Restart the task' }).click();
   await expect(panel(page).getByRole('button', { name: 'Try it' })).toBeVisible();
-  await expect(page.getByRole('button', { name: /^Network link Broker 1 – Broker 3.*: connected/ })).toBeVisible();
+  await expect(cutLink).toBeHidden();
 });
 
 test('opens a custom lesson from a link, completes it by keyboard, and shares it with another seed', async ({
@@ -115,12 +122,12 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
 }) => {
   test.setTimeout(180_000);
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const own = { ...whatABrokerRemembers, title: { en: 'For my class', ko: '우리 반 레슨' } };
+  const own = { ...inSyncReplicas, title: { en: 'For my class', ko: '우리 반 레슨' } };
   const link = `#/1/lesson/~${packJson(own)}`;
   await page.goto(`/?lang=en${link}`);
-  await expect(panel(page).getByText(/Broker 2 was killed/)).toBeVisible({ timeout: 60_000 });
+  await expect(panel(page).getByText(/The ISR of orders-0 lists/)).toBeVisible({ timeout: 60_000 });
   await expect(panel(page).getByRole('heading', { name: own.title.en })).toBeVisible();
-  for (let step = 0; step < 3; step++) await page.keyboard.press('ArrowRight');
+  for (let step = 0; step < 2; step++) await page.keyboard.press('ArrowRight');
   for (let answer = 0; answer < 3; answer++) {
     await expect(panel(page).getByRole('radio').nth(answer)).not.toBeChecked();
     await page.keyboard.press('ArrowDown');
@@ -129,10 +136,19 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
   await page.keyboard.press('ArrowRight');
   await expect(panel(page).getByText('Your turn')).toBeVisible();
   await page.keyboard.press('ArrowRight');
-  await setSpeed(page, 5);
+  await expect(panel(page).locator('.goal-reached')).toHaveCount(1, { timeout: 90_000 });
+  await page.keyboard.press('ArrowRight');
   await expect(panel(page).getByText('As you predicted')).toBeVisible({ timeout: 90_000 });
   for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
-  await expect(panel(page).locator('.recorded .deed', { hasText: '+0.0 s' })).toHaveText([/Broker 1 started/, /start/]);
+  await panel(page)
+    .getByText(/^Compare with a recording/)
+    .click();
+  await expect(panel(page).locator('.recorded .deed', { hasText: '+0.0 s' })).toHaveText([
+    /Broker 3 paused/,
+    /SIGSTOP/,
+  ]);
+  await expect(panel(page).getByLabel(/^Seed/)).toBeHidden();
+  await panel(page).getByText('For teachers').click();
   await panel(page).getByLabel(/^Seed/).selectOption('3');
   await panel(page).getByRole('button', { name: 'Copy a link to this lesson' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~.+\?seed=3$/);
@@ -180,9 +196,7 @@ test('includes every lesson with its link and a 50-minute plan in the handout', 
   await expect(page.getByText(twoReplicas.title.en)).toHaveCount(0);
 });
 
-test('keeps new hints, the cluster health, the consumers and the add button visible during a lesson on a phone', async ({
-  page,
-}) => {
+test('keeps the task, new hints and the cluster health visible during a lesson on a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?paused&lang=en#/1/lesson/idle-consumer');
   await expect(page.locator('.transport .play')).toBeEnabled({ timeout: 60_000 });
@@ -192,11 +206,29 @@ test('keeps new hints, the cluster health, the consumers and the add button visi
   for (const name of ['Give me a hint', 'Tell me what to press']) {
     await panel(page).getByRole('button', { name }).click();
     await expect(page.locator('.lesson-hint').last()).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.lesson-turn')).toBeInViewport({ ratio: 1 });
   }
-  await expect(page.getByRole('button', { name: 'consumer consumer-1' })).toBeInViewport();
   await page.setViewportSize({ width: 375, height: 667 });
   await expect(page.getByText('All replicas are in sync.')).toBeInViewport({ ratio: 1 });
   await expect.poll(async () => (await page.locator('.stage-frame').boundingBox())?.height).toBeGreaterThanOrEqual(282);
   await page.getByRole('button', { name: 'Add a consumer' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
+});
+
+test('keeps the hint button in place, and opens a glossary card only after the pointer moves', async ({ page }) => {
+  await page.goto('/?paused&lang=en#/1/lesson/one-replica');
+  await toPrediction(page);
+  await panel(page).getByRole('radio').first().check();
+  await panel(page).getByRole('button', { name: 'Try it' }).click();
+  const hint = panel(page).getByRole('button', { name: 'Give me a hint' });
+  const top = (await hint.boundingBox())?.y;
+  await hint.click();
+  expect((await panel(page).getByRole('button', { name: 'Tell me what to press' }).boundingBox())?.y).toBe(top);
+  // The browser sends these events, but no pointermove, when a term appears under a resting pointer.
+  const term = page.locator('.lesson-hint .term').first();
+  await term.dispatchEvent('pointerover', { pointerType: 'mouse' });
+  await page.waitForTimeout(700);
+  await expect(page.locator('.term-card')).toBeHidden();
+  await term.hover();
+  await expect(page.locator('.term-card')).toBeVisible();
 });
