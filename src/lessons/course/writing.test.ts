@@ -3,6 +3,7 @@ import { seedsOf } from '../check-lesson.ts';
 import { CLASS_SEEDS } from '../lesson-link.ts';
 import { expressionsIn, renderTemplate } from '../../runtime/expressions/template.ts';
 import { RECORDED_NAMES } from '../recorded/recorded.ts';
+import { revealedBy } from '../revealed.ts';
 import { textsOf } from '../texts.ts';
 import { ALL_LESSONS } from './course.ts';
 
@@ -32,13 +33,12 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
     expect(sentences.filter((one) => /[!！]/.test(one) || one.split(' ').length > MAX_WORDS)).toEqual([]);
   });
 
-  test('mentions the ⋯ menu for buttons that phones show there', () => {
-    const texts = textsOf(lesson).flatMap(({ words }) => [words.en, words.ko]);
-    expect(
-      texts.filter(
-        (text) => /\+ (topic|broker|producer|consumer|토픽|브로커|프로듀서|컨슈머)/.test(text) && !text.includes('⋯'),
-      ),
-    ).toEqual([]);
+  test('names only the add buttons that the stage shows during its task', () => {
+    const dialogs = { topic: 'createTopic', broker: 'addBroker', producer: 'addProducer', consumer: 'addConsumer' };
+    const named = Object.entries(dialogs).flatMap(([label, dialog]) =>
+      textsOf(lesson).some(({ words }) => words.en.includes(`+ ${label}`)) ? [dialog] : [],
+    );
+    expect(revealedBy(lesson, [], true).dialogs).toEqual(expect.arrayContaining(named));
   });
 
   test('lists its simplifications, cites documentation without URLs, and has three levels of hints', () => {

@@ -10,7 +10,7 @@ const REBALANCE_REASONS = {
   protocolsChanged: '구독이나 할당 방식을 바꿨습니다',
   partitionsRevoked: '다른 멤버에게 갈 파티션을 내놓아 모두 한 번 더 참여합니다',
   memberLeft: '그룹을 떠났습니다',
-  sessionExpired: '세션 타임아웃 동안 소식이 없었습니다',
+  sessionExpired: '세션 타임아웃 동안 하트비트가 없었습니다',
   syncExpired: '할당을 받아 가지 않았습니다',
   assignmentNotStored: '할당했지만 기록하지 못했습니다',
 } as const;
@@ -38,7 +38,7 @@ export const groupsInKorean = {
       return koreanSentence`파티션을 제때 내놓지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
     if (event.reason === 'left') return koreanSentence`${member}(이)가 그룹 ${event.groupId}에서 나갑니다.`;
     if (event.reason === 'sessionExpired')
-      return koreanSentence`세션 타임아웃 동안 소식이 없어 그룹 ${event.groupId}에서 ${span('out', member)}(을)를 뺍니다.`;
+      return koreanSentence`세션 타임아웃 동안 하트비트가 없어 그룹 ${event.groupId}에서 ${span('out', member)}(을)를 뺍니다.`;
     if (event.reason === 'joinExpired')
       return koreanSentence`제때 다시 들어오지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
     return koreanSentence`제때 할당을 받아 가지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
@@ -52,7 +52,7 @@ export const groupsInKorean = {
   GroupLoaded: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 로그에 남은 대로 그룹 ${event.groupId}(을)를 이어받습니다. ${event.generationId}세대, 멤버 ${event.memberCount}명, 오프셋은 파티션 ${Object.keys(event.offsets).length}개.`,
   ConsumerGroupCreated: (event) =>
-    koreanSentence`그룹 ${event.groupId}(은)는 ${span('control', '차세대 프로토콜')}(KIP-848)을 씁니다. 할당은 코디네이터가 합니다. Kafka 3.9에서는 KRaft 클러스터에서만 쓸 수 있지만, 이번 실행에서는 ZooKeeper로도 쓸 수 있습니다.`,
+    koreanSentence`그룹 ${event.groupId}(은)는 ${span('control', '컨슈머 프로토콜')}(KIP-848)을 씁니다. 할당은 코디네이터가 합니다. Kafka 3.9에서는 KRaft 클러스터에서만 쓸 수 있지만, 이번 실행에서는 ZooKeeper 모드에서도 쓸 수 있습니다.`,
   GroupTargetAssigned: (event) =>
     event.assignment.length > MAX_NAMED_ITEMS
       ? koreanSentence`그룹 ${event.groupId}(을)를 에포크 ${event.groupEpoch}에서 ${event.assignor} 방식으로 멤버 ${event.assignment.length}명에게 새로 할당했습니다. 아무도 멈추지 않습니다.`

@@ -142,7 +142,7 @@ function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null
         weight: 6,
         words: {
           en: `Stale controller ${event.controllerId} rejected`,
-          ko: `이전 컨트롤러 ${event.controllerId} 거절`,
+          ko: `이전 컨트롤러 ${event.controllerId} 거부`,
         },
       };
     case 'ZooKeeperLeaderEstablished':
@@ -266,7 +266,7 @@ function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
       if (event.error === 'TransactionAbortedException') return null;
       return { shape: 'cross', tone: 'out', weight: 6, words: { en: event.error, ko: event.error } };
     case 'CommandRefused':
-      return { shape: 'cross', tone: 'out', weight: 6, words: { en: 'Rejected', ko: '거절됨' } };
+      return { shape: 'cross', tone: 'out', weight: 6, words: { en: 'Rejected', ko: '거부됨' } };
     default:
       return null;
   }

@@ -81,7 +81,7 @@ export const korean = (servers: Servers): Templates => ({
   ProcessExited: (event, host) =>
     koreanSentence`${machine(servers, host)}의 프로세스가 코드 ${event.code}(으)로 끝났습니다${event.reason === '' ? '' : `: ${event.reason}`}.`,
   ProcessPaused: (_, host) =>
-    koreanSentence`${machine(servers, host)}(이)가 ${span('out', '멈춰 섰습니다')}(SIGSTOP). 소켓은 열린 채 버퍼가 차오릅니다.`,
+    koreanSentence`${machine(servers, host)}(이)가 ${span('out', '일시 정지되었습니다')}(SIGSTOP). 소켓은 열린 채 버퍼가 차오릅니다.`,
   ProcessResumed: (event, host) =>
     koreanSentence`${machine(servers, host)}(이)가 다시 움직입니다(SIGCONT). ${event.waitingInputs === 0 ? '기다리던 메시지는 없습니다' : `메시지 ${event.waitingInputs}개가 기다리고 있었습니다`}.`,
   PoweredOff: (event, host) =>
@@ -126,15 +126,15 @@ export const korean = (servers: Servers): Templates => ({
       ? koreanSentence`브로커 ${event.brokerId}(이)가 로그 없이 시작합니다.`
       : koreanSentence`브로커 ${event.brokerId}(이)가 로그 ${event.logCount}개를 읽어 들입니다. ${event.cleanShutdownFound ? '지난번에 정상 종료했습니다' : '정상 종료하지 못했으므로 로그를 복구합니다'}.`,
   BrokerRegistered: (event) =>
-    koreanSentence`브로커 ${event.brokerId}(이)가 ZooKeeper에 등록되었습니다(브로커 에포크 ${event.brokerEpoch}).`,
+    koreanSentence`브로커 ${event.brokerId}(이)가 주키퍼에 등록되었습니다(브로커 에포크 ${event.brokerEpoch}).`,
   ZooKeeperSessionLost: (event) =>
     event.state === 'expired'
       ? koreanSentence`브로커 ${event.brokerId}(이)가 자기 ZooKeeper 세션이 ${span('out', '만료')}된 것을 알았습니다.`
-      : koreanSentence`브로커 ${event.brokerId}(과)와 ZooKeeper의 연결이 ${span('out', '끊겼습니다')}. 다시 연결을 시도합니다.`,
+      : koreanSentence`브로커 ${event.brokerId}(과)와 주키퍼의 연결이 ${span('out', '끊겼습니다')}. 다시 연결을 시도합니다.`,
   ZooKeeperSessionBack: (event) =>
     event.state === 'established'
       ? koreanSentence`브로커 ${event.brokerId}(이)가 새 ZooKeeper 세션을 얻었습니다.`
-      : koreanSentence`브로커 ${event.brokerId}(이)가 같은 세션으로 ZooKeeper에 다시 연결되었습니다.`,
+      : koreanSentence`브로커 ${event.brokerId}(이)가 같은 세션으로 주키퍼에 다시 연결되었습니다.`,
   ControlledShutdownStarted: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 멈추기 전에 리더를 옮겨 달라고 컨트롤러에 요청합니다.`,
   BrokerStopped: (event) =>
@@ -180,17 +180,17 @@ export const korean = (servers: Servers): Templates => ({
       ? koreanSentence`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에서 ${brokers(event.replicas)}(을)를 빼 달라고 컨트롤러에 요청합니다.`
       : koreanSentence`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에 ${brokers(event.replicas)}(을)를 넣어 달라고 컨트롤러에 요청합니다.`,
   IsrChangeRefused: (event) =>
-    koreanSentence`브로커 ${event.brokerId}의 ${partitionName(event)} ISR 변경 요청이 거절되었습니다: ${span('out', event.error)}.`,
+    koreanSentence`브로커 ${event.brokerId}의 ${partitionName(event)} ISR 변경 요청이 거부되었습니다: ${span('out', event.error)}.`,
   IsrShrunk: (event) =>
     koreanSentence`리더인 브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에서 ${brokers(event.removed)}(이)가 빠진 것을 확인했습니다: ${span('isr', idList(event.isr, '없음'))}.`,
   IsrExpanded: (event) =>
     koreanSentence`리더인 브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에 ${brokers(event.added)}(이)가 들어온 것을 확인했습니다: ${span('isr', idList(event.isr, '없음'))}.`,
   RequestRefused: (event) =>
-    koreanSentence`브로커 ${event.brokerId}(이)가 ${event.from}의 ${event.topic === '' ? '아직 모르는 토픽에 대한' : partitionName(event)} ${event.api} 요청을 거절했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko', event.api)}.`,
+    koreanSentence`브로커 ${event.brokerId}(이)가 ${event.from}의 ${event.topic === '' ? '아직 모르는 토픽에 대한' : partitionName(event)} ${event.api} 요청을 거부했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko', event.api)}.`,
   ControlRequestRefused: (event) =>
     event.error === 'STALE_CONTROLLER_EPOCH'
-      ? koreanSentence`브로커 ${event.brokerId}(이)가 브로커 ${event.controllerId}의 ${event.api} 요청을 거절합니다: ${span('out', event.error)}(에포크 ${event.controllerEpoch}, 현재 ${event.latestControllerEpoch}).`
-      : koreanSentence`브로커 ${event.brokerId}(이)가 컨트롤러 ${event.controllerId}의 ${event.api} 요청을 거절했습니다: ${span('out', event.error)}. 이전에 등록했을 때의 브로커에게 보낸 것입니다.`,
+      ? koreanSentence`브로커 ${event.brokerId}(이)가 브로커 ${event.controllerId}의 ${event.api} 요청을 거부합니다: ${span('out', event.error)}(에포크 ${event.controllerEpoch}, 현재 ${event.latestControllerEpoch}).`
+      : koreanSentence`브로커 ${event.brokerId}(이)가 컨트롤러 ${event.controllerId}의 ${event.api} 요청을 거부했습니다: ${span('out', event.error)}. 이전에 등록했을 때의 브로커에게 보낸 것입니다.`,
   BrokerConfigChanged: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 ${event.forAll ? '클러스터 전체' : '이 브로커만의'} 새 설정 ${event.changes.join(', ')}(을)를 적용합니다.`,
   TopicConfigChanged: (event) =>
@@ -209,7 +209,7 @@ export const korean = (servers: Servers): Templates => ({
   BrokerStartupHandled: (event) =>
     koreanSentence`컨트롤러가 ${brokers(event.brokerIds)}(을)를 발견하고 맡을 복제본을 알려 줍니다.`,
   LogDirFailureHandled: (event) =>
-    koreanSentence`컨트롤러가 ${brokers(event.brokerIds)}의 로그 디렉터리가 고장 났다는 소식을 듣고 어느 복제본이 ${span('out', '오프라인')}인지 묻습니다.`,
+    koreanSentence`컨트롤러가 ${brokers(event.brokerIds)}의 로그 디렉터리가 고장 났다는 통보를 받고 어느 복제본이 ${span('out', '오프라인')}인지 묻습니다.`,
   LeaderElected: (event) =>
     event.leader < 0
       ? koreanSentence`에포크 ${event.leaderEpoch}에서 ${span('out', `${partitionName(event)}에 리더가 없습니다`)}. ISR은 ${idList(event.isr, '비어 있음')}입니다. 에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.`
@@ -237,7 +237,7 @@ export const korean = (servers: Servers): Templates => ({
       ? koreanSentence`토픽 ${span('strong', event.topic)}의 삭제는 재할당이 끝날 때까지 ${span('out', '기다립니다')}.`
       : koreanSentence`토픽 ${span('strong', event.topic)}의 삭제는 ${brokers(event.waitsFor)}(을)를 ${span('out', '기다립니다')}.`,
   TopicDeleted: (event) =>
-    koreanSentence`토픽 ${span('strong', event.topic)}(이)가 ${span('out', '사라졌습니다')}. 모든 복제본이 로그를 지웠고 ZooKeeper에서도 삭제되었습니다.`,
+    koreanSentence`토픽 ${span('strong', event.topic)}(이)가 ${span('out', '사라졌습니다')}. 모든 복제본이 로그를 지웠고 주키퍼에서도 삭제되었습니다.`,
   ReassignmentStarted: (event) =>
     event.adding.length + event.removing.length === 0
       ? koreanSentence`컨트롤러가 ${partitionName(event)}의 이동을 취소합니다. 복제본은 전처럼 ${span('strong', idList(event.replicas, '없음'))}입니다.`
@@ -255,14 +255,13 @@ export const korean = (servers: Servers): Templates => ({
   ZooKeeperFollowing: (event) =>
     koreanSentence`zk${event.server}(이)가 에포크 ${event.epoch}에서 ${`zk${event.leader}`}(을)를 따릅니다.`,
   ZooKeeperQuorumLost: (event) =>
-    koreanSentence`zk${event.server}(이)가 ${span('out', '쿼럼에서 빠져')} 아무에게도 답하지 않습니다. ZooKeeper는 서버 과반수가 서로 이어져 있을 때만 동작합니다.`,
+    koreanSentence`zk${event.server}(이)가 ${span('out', '쿼럼에서 빠져')} 요청에 응답하지 않습니다. 주키퍼는 서버 과반수가 서로 이어져 있을 때만 동작합니다.`,
   ZooKeeperDiskRefused: (event) =>
     koreanSentence`zk${event.server}의 디스크가 ${span('out', '쓰기를 거부합니다')}(${event.error}). 디스크가 다시 쓰기를 받을 때까지 이 서버는 아무에게도 답하지 않습니다. 나머지는 과반수인 동안 계속합니다.`,
   ZooKeeperTransactionApplied: (event) =>
     koreanSentence`zk${event.server}(이)가 ${event.kind}${event.path === null ? '' : ` ${event.path}`}(을)를 적용합니다.`,
   ZooKeeperSessionCreated: (event) => koreanSentence`타임아웃이 ${event.timeoutMs}ms인 ZooKeeper 세션이 시작됩니다.`,
-  ZooKeeperSessionExpiring: () =>
-    koreanSentence`ZooKeeper가 너무 오래 소식이 없는 세션을 ${span('out', '만료')}시킵니다.`,
+  ZooKeeperSessionExpiring: () => koreanSentence`주키퍼가 하트비트가 끊긴 세션을 ${span('out', '만료')}시킵니다.`,
   ZooKeeperSessionClosed: (event) =>
     koreanSentence`${registeredBroker(event) === null ? '' : `브로커 ${registeredBroker(event)}의 `}ZooKeeper 세션이 ${event.expired ? span('out', '만료되었습니다') : '닫혔습니다'}.${event.ephemerals.length === 0 ? '' : ` 함께 사라진 노드: ${event.ephemerals.join(', ')}.`}`,
 
@@ -271,7 +270,7 @@ export const korean = (servers: Servers): Templates => ({
   ...membersInKorean(servers),
   MetadataUpdated: (event) => koreanSentence`${event.client}(이)가 메타데이터를 새로 받았습니다.`,
   CommandDone: (event) => koreanSentence`${event.text}`,
-  CommandRefused: (event) => koreanSentence`거절됨: ${span('out', event.error)}. ${event.message}`,
+  CommandRefused: (event) => koreanSentence`거부됨: ${span('out', event.error)}. ${event.message}`,
 });
 
 function under(dir: string): string {

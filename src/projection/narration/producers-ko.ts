@@ -36,8 +36,8 @@ export const producersInKorean = {
     koreanSentence`${event.client}(이)가 프로듀서를 닫고 새로 만들었습니다. 프로듀서 설정은 만들 때 정해지고 나중에 바꿀 수 없습니다.`,
   BatchSplit: (event) =>
     event.pieceCount === 1
-      ? koreanSentence`${partitionName(event)}(은)는 ${event.client}의 레코드 ${event.recordCount}개짜리 배치를 너무 크다고 거절했지만 batch.size 기준으로는 더 나눌 수 없어 똑같은 배치를 다시 보냅니다.`
-      : koreanSentence`${partitionName(event)}(은)는 ${event.client}의 레코드 ${event.recordCount}개짜리 배치를 너무 크다고 거절했습니다. 배치 ${event.pieceCount}개로 나눠 다시 보냅니다.`,
+      ? koreanSentence`${partitionName(event)}(은)는 ${event.client}의 레코드 ${event.recordCount}개짜리 배치를 너무 크다고 거부했지만 batch.size 기준으로는 더 나눌 수 없어 똑같은 배치를 다시 보냅니다.`
+      : koreanSentence`${partitionName(event)}(은)는 ${event.client}의 레코드 ${event.recordCount}개짜리 배치를 너무 크다고 거부했습니다. 배치 ${event.pieceCount}개로 나눠 다시 보냅니다.`,
   ProducerIdAssigned: (event) =>
     event.transactionalId === null
       ? koreanSentence`${event.client}(이)가 프로듀서 ID ${event.producerId}(을)를 받았습니다. 이제 배치마다 이 ID와 시퀀스 번호가 붙어 브로커가 중복을 알아봅니다.`

@@ -199,7 +199,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
         ? koreanSentence`${fact.key}에는 아직 커밋된 것이 없습니다.`
         : koreanSentence`${fact.key}에서 커밋된 것은 ${watermarkSpan(fact.position)}까지 모두 읽었습니다.`,
     dryRecords: (fact) => koreanSentence`그 위의 레코드 ${fact.count}개는 커밋되지 않아 아직 아무도 읽을 수 없습니다.`,
-    paused: () => koreanSentence`애플리케이션이 멈춰 두어, 그룹에는 남아 있지만 가져오지 않습니다.`,
+    paused: () => koreanSentence`애플리케이션이 일시 정지해, 그룹에는 남아 있지만 가져오지 않습니다.`,
     processing: (fact) =>
       koreanSentence`애플리케이션이 레코드 하나에 ${fact.processingMs} ms를 쓰고, ${fact.waiting}개가 그 안에서 기다립니다.`,
     behind: (fact) =>

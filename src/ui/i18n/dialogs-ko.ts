@@ -35,7 +35,7 @@ export const dialogsKo: Dictionary['dialog'] = {
   rack: '랙',
   partition: '파티션',
   optional: '선택',
-  refused: '거절됨',
+  refused: '거부됨',
   group: '컨슈머 그룹',
   groupHint: '비우면 그룹 없이 모든 파티션을 혼자 읽습니다',
   processing: '레코드당 처리 시간, ms',

@@ -30,7 +30,7 @@ export const legacyKo: LegacyStrings = {
   uncleanByDefault: ['unclean.leader.election.enable을 정하지 않으면 true입니다.', '0.10.2까지'],
   consumerGroupProtocol: [
     '그룹이 컨슈머 프로토콜(KIP-848)을 쓸 수 있습니다. 코디네이터가 할당하고, 그룹은 계속 읽습니다.',
-    '3.9에서는 KRaft에서만 가능. 여기서는 ZooKeeper로도',
+    '3.9에서는 KRaft에서만 가능. 여기서는 ZooKeeper 모드에서도',
   ],
   holdsBelowMinIsr: ['ISR이 min.insync.replicas보다 작아도 하이워터마크가 올라갑니다.', '3.6까지'],
 };

@@ -23,7 +23,7 @@ export const metricsKo: PanelStrings['metrics'] = {
     'PurgatorySize.Produce': 'ISR을 기다리는 acks=all 요청',
     'PurgatorySize.Fetch': '레코드를 기다리는 Fetch 요청',
     UnderReplicatedPartitions: '이 브로커가 리더인 복제 부족 파티션. 가장 먼저 경보를 걸 지표',
-    UnderMinIsrPartitionCount: 'acks=all 쓰기가 거절되는 파티션',
+    UnderMinIsrPartitionCount: 'acks=all 쓰기가 거부되는 파티션',
     OfflineReplicaCount: '로그 디렉터리가 고장 난 복제본',
     MaxLag: '가장 큰 팔로워 랙(레코드 수)',
     ActiveControllerCount: '클러스터 전체에서 하나',

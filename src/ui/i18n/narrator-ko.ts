@@ -6,7 +6,7 @@ export const narratorKo: Dictionary['narrator'] = {
   label: '해설',
   why: '왜?',
   welcome: {
-    headline: 'Apache Kafka의 동작을 보고, 직접 망가뜨려 보세요',
+    headline: '아파치 카프카의 동작을 보고, 직접 망가뜨려 보세요',
     detail: '이 탭에서 카프카 클러스터 모델이 실행 중입니다. 메시지를 보낸 다음 리더를 강제 종료해 보세요.',
   },
   killLeader: '리더 강제 종료',

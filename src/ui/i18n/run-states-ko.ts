@@ -48,7 +48,7 @@ export const runStatesKo: Dictionary['states'] = {
   crashed: '페이지에 문제가 생겼습니다',
   crashedHint: '실행은 남아 있습니다. 새로 고치면 이어집니다.',
   reload: '새로 고침',
-  refusedCommand: '거절됨',
+  refusedCommand: '거부됨',
   dismiss: '닫기',
   newerVersion:
     '새 버전의 Highwater가 준비됐습니다. 열려 있는 탭을 모두 닫은 뒤에 바뀌며, 그때까지 지금 실행은 그대로입니다.',

@@ -48,10 +48,10 @@ export const sharingKo: Dictionary['sharing'] = {
   traceHint: '지금까지 엔진에서 일어난 모든 이벤트를 한 줄에 하나씩 담습니다. 처음부터 다시 실행해서 만듭니다.',
   traceReached: (at, end) => `다시 실행하는 중: ${end} 중 ${at}…`,
   picture: '이미지',
-  pictureHint: '지금 보이는 무대 그대로입니다.',
+  pictureHint: '지금 보이는 클러스터 화면 그대로입니다.',
   pictureTheme: '이미지 테마',
   themes: { dark: '어둡게', light: '밝게' },
-  noStage: '지금은 무대가 보이지 않습니다. 먼저 무대로 돌아가세요.',
+  noStage: '지금은 클러스터 화면이 보이지 않습니다. 먼저 클러스터 화면으로 돌아가세요.',
   compose: 'Docker Compose 파일',
   composeHint:
     'docker compose용 파일입니다. 브로커, 토픽, 복제본, 클라이언트가 똑같은 ZooKeeper 모드의 Apache Kafka 3.9입니다.',

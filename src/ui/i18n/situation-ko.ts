@@ -46,7 +46,7 @@ export const situationKo: Dictionary['narrator']['situation'] = {
     unclean: '언클린 선출입니다. 동기화되지 않은 브로커라서 커밋된 레코드가 빠져 있을 수 있습니다.',
   },
   nothingLost: 'ack를 받은 레코드는 유실되지 않았습니다.',
-  belowMinIsr: (key) => `${withParticle(key, '(이)가')} acks=all 쓰기를 거절합니다.`,
+  belowMinIsr: (key) => `${withParticle(key, '(이)가')} acks=all 쓰기를 거부합니다.`,
   belowMinIsrDetail: (inSync, wanted) =>
     `동기화된 복제본은 ${inSync}개뿐인데, min.insync.replicas는 ${wanted}개를 요구합니다.`,
   underReplicated: (key, inSync, wanted) =>

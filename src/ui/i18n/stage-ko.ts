@@ -17,7 +17,7 @@ export const stageKo: Dictionary['stage'] = {
   startOf: (what) => `${what} 시작`,
   more: (count) => `+ ${count}개 더`,
   quorum: (inQuorum, all, spare) => `${inQuorum}/${all}, 여유 ${spare}대`,
-  spare: (spare) => (spare === 0 ? '한 대만 더 잃으면 ZooKeeper가 멈춥니다.' : `${spare}대까지 더 잃어도 됩니다.`),
+  spare: (spare) => (spare === 0 ? '한 대만 더 잃으면 주키퍼가 멈춥니다.' : `${spare}대까지 더 잃어도 됩니다.`),
   noQuorum: '쿼럼 없음',
   unknown: '알 수 없음',
   nobody: '없음',
@@ -94,7 +94,7 @@ export const stageKo: Dictionary['stage'] = {
     keeps: (offset) => `마지막 레코드: 오프셋 ${offset}`,
     cachedOnly: (offsets) => `${offsets}: 페이지 캐시에만 있음`,
     empty: '보관한 레코드 없음',
-    truthUnknown: 'ZooKeeper가 응답하지 않음',
+    truthUnknown: '주키퍼가 응답하지 않음',
     short: {
       leaderSilent: '리더 무응답',
       diverged: (offset) => `${offset}부터 어긋남`,

@@ -63,6 +63,8 @@ test.each([
   ['Partition panel', /\blens\b|렌즈/i],
   ['Slow motion', /\bclassroom\b/i],
   ['Restart run', /\bstart over\b/i],
+  ['Fetch 요청', /페치/],
+  ['카프카 or 주키퍼 before a particle', /(Kafka|ZooKeeper)[가-힣]/],
   ['the standard term', /\b(anew|under way|whoever|to spare|next generation)\b/i],
   ['Apache Kafka or model', /\ba real Kafka\b/i],
 ])('user text says "%s" instead of %s', (_, avoided) => {

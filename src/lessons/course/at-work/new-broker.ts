@@ -105,7 +105,7 @@ export const newBroker: Lesson = {
       },
       {
         en: 'Click “+ broker” above the brokers. Once broker 3 is running, pick orders-0, click ⋯ beside it, choose “Reassign replicas…” and select only brokers 2 and 3.',
-        ko: '브로커 위쪽의 ‘+ 브로커’를 누르세요. 브로커 3이 뜨면 파티션 이름 옆의 ⋯ 메뉴를 열고 ‘복제본 옮기기…’에서 브로커 2와 3만 고르세요.',
+        ko: '브로커 위쪽의 ‘+ 브로커’를 누르세요. 브로커 3이 뜨면 파티션 이름 옆의 ⋯ 메뉴를 열고 ‘복제본 재할당…’에서 브로커 2와 3만 고르세요.',
       },
     ],
   },

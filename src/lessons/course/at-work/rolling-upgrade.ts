@@ -92,7 +92,7 @@ export const rollingUpgrade: Lesson = {
         holds: `first("${ELECTED}", "strategy") != "offline"`,
         reply: {
           en: 'Correct. The controller moved the leadership while broker 1 was still running.',
-          ko: '맞습니다. 컨트롤러는 브로커 1이 아직 돌고 있을 때 리더를 옮겼습니다.',
+          ko: '맞습니다. 컨트롤러는 브로커 1이 아직 실행 중일 때 리더를 옮겼습니다.',
           holds: HANDED_OVER,
           at: 'orders-0',
         },

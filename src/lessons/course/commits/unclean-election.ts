@@ -109,7 +109,7 @@ export const uncleanElection: Lesson = {
       },
       {
         en: 'Click ⋯ beside the partition’s name, choose “Elect a leader…” and pick the unclean election. Then click broker 1 and choose “Restart”.',
-        ko: 'orders-0 메뉴에서 ‘리더 선출’을 열고 언클린 선출을 고르세요. 나중에 브로커 1을 눌러 ‘재시작’을 고르세요.',
+        ko: 'orders-0 메뉴에서 ‘리더 선출…’을 열고 언클린 선출을 고르세요. 나중에 브로커 1을 눌러 ‘재시작’을 고르세요.',
       },
     ],
   },

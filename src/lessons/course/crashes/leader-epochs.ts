@@ -128,7 +128,7 @@ export const beforeLeaderEpochs: Lesson = {
     },
     {
       en: 'The high watermark is {highWatermark("payments-0", 3)} on the leader, broker 3. Broker 2 has all those records, but its high watermark is only {highWatermark("payments-0", 2)}, because followers learn of commits later.',
-      ko: '브로커 3은 레코드를 {highWatermark("payments-0", 3)}개 커밋했습니다. 브로커 2에도 모두 있지만, 커밋된 줄 아는 것은 {highWatermark("payments-0", 2)}개뿐입니다. 커밋 소식은 팔로워에 늦게 전해지기 때문입니다.',
+      ko: '브로커 3은 레코드를 {highWatermark("payments-0", 3)}개 커밋했습니다. 브로커 2에도 모두 있지만, 커밋된 줄 아는 것은 {highWatermark("payments-0", 2)}개뿐입니다. 커밋 사실은 팔로워에 늦게 전해지기 때문입니다.',
       holds:
         'highWatermark("payments-0", 2) < highWatermark("payments-0", 3) && logEndOffset("payments-0", 2) >= highWatermark("payments-0", 3)',
       at: 'payments-0@b2',

@@ -76,7 +76,7 @@ export const pageCache: Lesson = {
         holds: `lost() > 0 && ${KILL_TOOK_NONE}`,
         reply: {
           en: 'Correct. The page cache survives a process crash but not a power failure.',
-          ko: '맞습니다. 페이지 캐시는 프로세스가 죽어도 남지만, 머신의 전원이 나가면 사라집니다.',
+          ko: '맞습니다. 페이지 캐시는 프로세스가 강제 종료되어도 남지만, 머신의 전원이 나가면 사라집니다.',
           holds: `lost() > 0 && ${KILL_TOOK_NONE}`,
           at: 'b1',
         },
@@ -150,7 +150,7 @@ export const pageCache: Lesson = {
   ],
   remember: {
     en: 'The page cache survives a process crash but not a power failure. Replication is what protects records from that.',
-    ko: '페이지 캐시는 프로세스가 죽어도 남지만 전원이 나가면 사라집니다. 그때 레코드를 지켜 주는 것은 복제입니다.',
+    ko: '페이지 캐시는 프로세스가 강제 종료되어도 남지만 전원이 나가면 사라집니다. 그때 레코드를 지켜 주는 것은 복제입니다.',
   },
   simplified: {
     en: 'Records stay unflushed for about 6 seconds here. The Linux default is 30.',

@@ -109,7 +109,7 @@ export const controllerFailover: Lesson = {
     hints: [
       {
         en: 'The new topic needs two replicas so that one survives the kill. If you created it first, restart all brokers and delete it to measure the small cluster.',
-        ko: '컨트롤러가 죽어도 복제본이 남도록 새 토픽은 복제 계수가 2여야 합니다. 순서는 바꿔도 됩니다. 브로커를 모두 켜고 큰 토픽을 삭제하면 파티션이 다시 적어집니다.',
+        ko: '컨트롤러가 다운되어도 복제본이 남도록 새 토픽은 복제 계수가 2여야 합니다. 순서는 바꿔도 됩니다. 브로커를 모두 켜고 큰 토픽을 삭제하면 파티션이 다시 적어집니다.',
       },
       {
         en: `Click the controller and choose “Kill”. Click “+ topic” above the brokers and enter any name, ${MANY - FEW} partitions and replication factor 2. Once the topic exists, kill the new controller.`,

@@ -110,8 +110,8 @@ export const lagAfterDeploy: Lesson = {
         ko: '초당 들어오는 수와 컨슈머가 처리하는 수를 비교해 보세요. consumer-1의 ‘내부 보기’도 열어 보세요.',
       },
       {
-        en: 'In the “Clients” panel, choose the group billing and set its processing time per record back to 100 ms.',
-        ko: '클라이언트 패널에서 그룹 billing을 고르고, 레코드당 처리 시간을 100ms로 되돌리세요.',
+        en: 'Click consumer-1, choose “Inspect” and set the group’s processing time per record back to 100 ms.',
+        ko: 'consumer-1을 누르고 ‘내부 보기’에서 그룹의 레코드당 처리 시간을 100ms로 되돌리세요.',
       },
     ],
   },

@@ -103,8 +103,8 @@ export const rebalanceStorm: Lesson = {
         ko: '컨슈머는 제때 poll()을 다시 불러야 합니다. 그 사이에 할 일을 줄여 주세요.',
       },
       {
-        en: 'In the “Clients” panel, choose the group billing and set its processing time per record to 300 ms. Alternatively, lower max.poll.records in its configs.',
-        ko: '클라이언트 패널에서 그룹 billing을 고르고, 레코드당 처리 시간을 300ms로 줄이세요. 컨슈머 설정에서 max.poll.records를 줄여도 됩니다.',
+        en: 'Click consumer-1, choose “Inspect” and set the group’s processing time per record to 300 ms. Alternatively, lower max.poll.records in its configs.',
+        ko: 'consumer-1을 누르고 ‘내부 보기’에서 그룹의 레코드당 처리 시간을 300ms로 줄이세요. 컨슈머 설정에서 max.poll.records를 줄여도 됩니다.',
       },
     ],
   },

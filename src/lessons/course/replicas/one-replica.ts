@@ -69,7 +69,7 @@ export const oneReplica: Lesson = {
         holds: `leader("orders-0") != 2 && !(${FIRST_IS_THERE})`,
         reply: {
           en: 'Files outlive the process, so broker 1 still has the record at offset {logStartOffset("orders-0")}. If the disk had failed, there would have been no other replica.',
-          ko: '프로세스가 죽어도 디스크에 있는 것은 남아서, 브로커 1에는 오프셋 {logStartOffset("orders-0")}의 레코드가 그대로 있습니다. 디스크가 망가졌다면 다른 복제본은 어디에도 없었을 것입니다.',
+          ko: '프로세스가 강제 종료되어도 디스크에 있는 것은 남아서, 브로커 1에는 오프셋 {logStartOffset("orders-0")}의 레코드가 그대로 있습니다. 디스크가 망가졌다면 다른 복제본은 어디에도 없었을 것입니다.',
           holds: FIRST_IS_THERE,
           at: 'orders-0@b1',
         },
@@ -112,7 +112,7 @@ export const oneReplica: Lesson = {
     },
     {
       en: 'Broker 1 is back, and {lost()} acknowledged records were lost. Killing the process loses none, but a power failure loses those not yet flushed to disk.',
-      ko: '브로커 1이 돌아왔고, ack를 받은 레코드 가운데 잃은 것은 {lost()}개입니다. 프로세스만 죽으면 잃지 않지만, 전원이 나가면 아직 디스크에 쓰이지 않은 레코드는 사라집니다.',
+      ko: '브로커 1이 돌아왔고, ack를 받은 레코드 가운데 잃은 것은 {lost()}개입니다. 프로세스만 강제 종료되면 잃지 않지만, 전원이 나가면 아직 디스크에 쓰이지 않은 레코드는 사라집니다.',
       holds: 'lost() == 0 || count("PoweredOff host=b1") > 0',
       at: 'b1',
     },
