@@ -14,7 +14,7 @@ test(
   async ({ page }) => {
     const server = await startPageServer({ beside: 'e2e/embedding.html' });
     try {
-      await page.goto(embeddingUrl(server, '?embed=minimal&lang=en&level=detailed#/1/first-look?select=b1&t=22s'));
+      await page.goto(embeddingUrl(server, '?embed=minimal&lang=en#/1/first-look?select=b1&t=22s'));
       const frame = page.frameLocator('#highwater');
       await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
       await expect(page.locator('#clock')).toHaveText(/^2[2-9]\.\d s$/);
@@ -51,7 +51,7 @@ test(
 test('exchanges no messages with an embedding page that is not the configured origin', async ({ page }) => {
   const server = await startPageServer({ beside: 'e2e/embedding.html' });
   try {
-    await page.goto(embeddingUrl(server, '?embed&lang=en&level=detailed&origin=https://lessons.example'));
+    await page.goto(embeddingUrl(server, '?embed&lang=en&origin=https://lessons.example'));
     const frame = page.frameLocator('#highwater');
     await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
     const tank = frame.getByRole('button', { name: /^orders-0: leader/ });

@@ -121,8 +121,9 @@ test('the narrator and the menus have no serious accessibility violations in eit
     ['dark', 'default-cluster?do=30s:killProcess(b1)&t=32s', '.timing-menu'],
   ] as const) {
     await openPaused(page, link, `theme=${theme}`);
+    expect(await findings(page, '.app')).toEqual([]);
     await page.locator(menu).click();
     await expect(page.getByRole('menu')).toBeVisible();
-    expect(await findings(page, 'body')).toEqual([]);
+    expect(await findings(page, '.menu-list')).toEqual([]);
   }
 });

@@ -90,7 +90,7 @@ export const english = (servers: Servers): Templates => ({
   ProcessPaused: (_, host) =>
     say`${Machine(servers, host)} was ${span('out', 'paused')} (SIGSTOP). Its sockets stay open.`,
   ProcessResumed: (event, host) =>
-    say`${Machine(servers, host)} resumed (SIGCONT) with ${event.waitingInputs === 0 ? 'no network messages' : `${pluralize(event.waitingInputs, 'network message')}`} queued.`,
+    say`${Machine(servers, host)} resumed (SIGCONT) with ${event.waitingInputs === 0 ? 'no network messages' : pluralize(event.waitingInputs, 'network message')} queued.`,
   PoweredOff: (event, host) =>
     event.lostBytes === 0
       ? say`${Machine(servers, host)} ${span('out', 'lost power')}. All its data was already on disk.`

@@ -81,7 +81,7 @@ describe('a run with legacy behaviour', () => {
     const rules = Array.from(document.querySelectorAll('.old-rules li')).map((row) => row.textContent);
     expect(rules).toEqual([
       expect.stringMatching(/truncates its log.*KIP-101/),
-      expect.stringMatching(/write the ISR to ZooKeeper.*KIP-497/),
+      expect.stringMatching(/write the ISR directly to ZooKeeper.*KIP-497/),
     ]);
   });
 
@@ -297,7 +297,7 @@ describe('the page', () => {
     expect(brokers.map((pick) => pick.getAttribute('aria-checked'))).toEqual(['true', 'true', 'true']);
     await press(brokers[0] ?? document.body);
     expect(document.querySelector('dialog .plan')?.textContent).toContain(
-      'Broker 1 leaves when the others are in sync',
+      'Broker 1 is removed once the others are in sync',
     );
     await act(async () => {
       document.querySelector('dialog form')?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true }));
@@ -389,10 +389,10 @@ describe('the page', () => {
       client: 'producer-1',
       workload: { lines: ['one', '', 'three'] },
     });
-    await submit(document.querySelector<HTMLElement>('.by-hand input') ?? document.body, 'a-key');
-    expect(commands.at(-1)).toMatchObject({ type: 'produce', client: 'producer-1', key: 'a-key', value: 'hello' });
+    await submit(document.querySelector<HTMLElement>('.send-box input') ?? document.body, 'hello');
+    expect(commands.at(-1)).toMatchObject({ type: 'produce', client: 'producer-1', key: null, value: 'hello' });
     expect(document.querySelector('.journey')?.textContent).toMatch(
-      /producer-1 is given it.*Broker 2, the leader, appends it/,
+      /send\(\) called on producer-1.*appended by the leader, Broker 2/,
     );
     await press(document.querySelector('[role=tab]') ?? document.body);
     expect(playground.store.getState().clients).toBeNull();

@@ -139,7 +139,6 @@ function splitEvent(event: Sentence, situation: Report): Report {
 const MAX_LARGE_LETTERS = 88;
 
 function Headline({ headline, detail }: Report) {
-  const sentence = useMemo(() => say`${detail}`, [detail]);
   if (headline === '') return null;
   return (
     <>
@@ -147,7 +146,7 @@ function Headline({ headline, detail }: Report) {
         <NoWrapNames text={headline} />
       </h1>{' '}
       <p>
-        <NarratedSentence sentence={sentence} />
+        <NarratedSentence sentence={[span('plain', detail)]} />
       </p>
     </>
   );

@@ -207,8 +207,15 @@ const FAILOVER_STEPS: ReadonlySet<EventView['event']['type']> = new Set([
 
 /** Returns whether the narrator reports the situation instead of the given event. */
 export function outranksEvent(situation: Situation, entry: EventView, level: 'simple' | 'detailed'): boolean {
-  if (situation.kind === 'lost' && situation.isRecent) return !isIntervention(entry) || entry.atUs <= situation.atUs;
+  if (situation.kind === 'lost' && situation.isRecent)
+    return (
+      !isIntervention(entry) ||
+      entry.atUs <= situation.atUs ||
+      (situation.divergence !== null && entry.event.type === 'ProcessStarting')
+    );
   if (situation.kind === 'diverged') return !isIntervention(entry) || entry.event.type === 'ProcessStarting';
+  // A new partition's first leader is part of the setup, and the situation names it too.
+  if (entry.event.type === 'LeaderElected' && entry.event.strategy === 'newPartition') return true;
   if (level === 'detailed' || situation.kind === 'empty') return false;
   const { type } = entry.event;
   if (situation.kind === 'healthy' || situation.kind === 'lost')

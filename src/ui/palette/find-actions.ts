@@ -6,7 +6,7 @@ export const MAX_RESULTS = 60;
 const KEYWORD_RANK = 1.5;
 
 /**
- * Returns the actions that contain every word of the query, with prefix matches first and otherwise in their original
+ * Returns the actions that contain every word of the query, with exact and prefix matches first and otherwise in their original
  * order. `others` holds the same actions in another language, so that `kill` matches on a Korean page.
  */
 export function findActions(
@@ -32,6 +32,7 @@ export function findActions(
       const keywordRank = rankOf(also, word);
       return rankOf(text, word) ?? (keywordRank === null ? null : KEYWORD_RANK + keywordRank);
     });
+    if (action.text.toLowerCase() === strings.join(' ')) return [{ action, rank: -1 }];
     return ranks.includes(null) ? [] : [{ action, rank: ranks.reduce<number>((sum, rank) => sum + (rank ?? 0), 0) }];
   });
   return ranked
