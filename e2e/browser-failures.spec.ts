@@ -26,7 +26,7 @@ async function withWorkerFaults(
 ): Promise<void> {
   const server = await startPageServer({ spoil });
   try {
-    await page.goto(server.address);
+    await page.goto(`${server.address}?level=detailed`);
     await story(server.address);
   } finally {
     await page.goto('about:blank');

@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { openPaused, runPaletteAction, waitForMachines } from './page-actions.ts';
+import { findings } from './axe-findings.ts';
 
 /** Tests the New cluster form, and the dialogs that add to a cluster. */
 
@@ -29,6 +30,7 @@ test(
     );
     await dialog.getByRole('textbox', { name: 'Title' }).fill('Payments on five brokers');
     await dialog.getByRole('textbox', { name: 'Note' }).fill('Kill any broker.');
+    expect(await findings(page, 'dialog')).toEqual([]);
     await create.click();
 
     await expect(page.getByRole('button', { name: /^Broker 5, running/ })).toBeVisible();

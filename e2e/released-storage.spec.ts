@@ -86,6 +86,7 @@ test(
     if (!link.ok) throw new Error(link.reason);
     for (const word of expected.commands) expect(JSON.stringify(link.run.commands)).toContain(word);
 
+    await page.getByRole('radio', { name: 'Detailed' }).click();
     await page.getByRole('button', { name: `${expected.futures} branches` }).click();
     await expect(page.getByRole('dialog')).toContainText(expected.branch);
     await page.keyboard.press('Escape');
@@ -112,7 +113,8 @@ for (const { name, query = '', link, shows } of links) {
     await expect(page.locator('html')).toHaveAttribute('lang', shows.language);
     if (shows.moment !== undefined) await expect(playhead(page)).toContainText(shows.moment.slice(0, 5));
     // The title of a built-in lesson is the page's own wording, which may change.
-    for (const text of name === 'lesson' ? [] : shows.texts) await expect(page.getByText(text).first()).toBeVisible();
+    for (const text of name === 'lesson' ? [] : shows.texts)
+      await expect(page.getByText(text).filter({ visible: true }).first()).toBeVisible();
     if (shows.engineVersion === ENGINE_VERSION) await expect(page.locator('.story-warning')).toHaveCount(0);
     await expect(page.getByRole('alert')).toHaveCount(0);
   });

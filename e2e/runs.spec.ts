@@ -149,3 +149,19 @@ test('a reload while a link loads keeps the link', async ({ page }) => {
   await page.reload();
   await expect(killedBroker(page)).toBeVisible();
 });
+
+test('a lesson has its own address, and after leaving it a reload resumes the run without it', async ({ page }) => {
+  const lesson = page.getByRole('complementary', { name: 'Lesson', exact: true });
+  await openPaused(page, 'lesson/high-watermark');
+  await openScenario(page, 'Kill the leader');
+  await expect(lesson).toBeHidden();
+  await page.goBack();
+  await expect(lesson).toBeVisible();
+  await waitForMachines(page);
+  const title = await page.title();
+  await page.getByRole('button', { name: 'Leave the lesson' }).click();
+  await page.reload();
+  await waitForMachines(page);
+  await expect(page).toHaveTitle(title);
+  await expect(lesson).toBeHidden();
+});

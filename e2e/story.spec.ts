@@ -1,5 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { chooseMenuItem, openPaused, setSpeed, waitForMachines } from './page-actions.ts';
+import { findings } from './axe-findings.ts';
 
 /** Tests what a class sees: the title and note of a shared link, and the captions of a scenario. */
 
@@ -12,6 +13,7 @@ test('a scenario shows its captions, pauses at its key event and continues', { t
   await setSpeed(page, 10);
   await play(page);
   await expect(banner(page)).toContainText(/Paused at the key event.*an acknowledged record is lost/);
+  expect(await findings(page, '.story')).toEqual([]);
   await banner(page).getByRole('button', { name: 'Continue' }).click();
   await expect(banner(page)).toContainText('it truncates “lost1”');
 });
