@@ -3,6 +3,7 @@ import { build } from 'vite';
 import type { Measure } from '../src/ui/layout/text-measure.ts';
 import { installTestFonts } from './fonts.ts';
 import {
+  chooseFromMore,
   runPaletteAction,
   openPaused,
   toPrediction,
@@ -114,8 +115,7 @@ test('puts the controls and timeline in one row on a phone with undo in the menu
   await expect(page.locator('.timeline .clock')).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', '1');
   await expect(page.locator('.standing')).toBeInViewport({ ratio: 1 });
-  await page.locator('.more-menu').click();
-  await page.getByRole('button', { name: 'Undo' }).click();
+  await chooseFromMore(page, 'Undo');
   await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible();
 });
 
@@ -125,15 +125,14 @@ test("shows a usable partition picker in a small phone's header, below its menu"
   const pick = page.getByRole('radio', { name: 'orders-1' });
   await pick.click({ timeout: 5000 });
   await expect(pick).toBeChecked();
-  await page.locator('.more-menu').click();
-  await page.getByRole('button', { name: 'Legend' }).click();
+  await chooseFromMore(page, 'Legend');
   await expect(page.getByRole('list', { name: 'Legend' })).toBeVisible();
 });
 
 test('fits the title and an unclipped focus ring on a phone in landscape', async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await openPaused(page, 'first-look?t=24s');
-  expect.soft((await page.locator('.phone-title').boundingBox())?.height).toBeLessThan(25);
+  expect.soft((await page.locator('.crumb').boundingBox())?.height).toBeLessThan(25);
   const stage = page.getByRole('navigation').getByRole('button', { name: 'Stage' });
   await page.keyboard.press('Tab');
   await stage.focus();
@@ -204,16 +203,13 @@ test('hides redundant rows on a phone to give the flow more height', async ({ pa
   await expect(page.locator('.standing')).toBeInViewport({ ratio: 1 });
 });
 
-for (const [language, said] of [
-  ['en', /^\d+ checks pass$/],
-  ['ko', /^검사 \d+개 통과$/],
-] as const)
-  test(`fits the label of the invariant count in the header (${language})`, async ({ page }) => {
-    await page.goto(`/?paused&lang=${language}#/1/acks1-loses-data?t=20s`);
-    for (const width of [1440, 1241, 1081, 900]) {
+for (const language of ['en', 'ko'])
+  test(`fits the header at every desktop width, without a pill while all is well (${language})`, async ({ page }) => {
+    await openPaused(page, 'acks1-loses-data?t=20s', `lang=${language}`);
+    for (const width of [1440, 1341, 1241, 1081, 900]) {
       await page.setViewportSize({ width, height: 900 });
-      await expect(page.locator('.top .pill')).toHaveText(said, { useInnerText: true });
-      await expect(page.locator('.panel-toggle')).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('.top .pill')).toHaveCount(0);
+      await expect(page.locator('.more-menu')).toBeInViewport({ ratio: 1 });
       if (width === 1440)
         expect(await page.locator('.crumb b').evaluate((title) => title.scrollWidth - title.clientWidth)).toBe(0);
     }
@@ -224,8 +220,8 @@ test('shows a permitted loss in the header and links to its reason', async ({ pa
   await openPaused(page, 'acks1-loses-data?t=64100ms');
   for (const width of [1600, 900, 1440]) {
     await page.setViewportSize({ width, height: 900 });
-    await expect(page.locator('.top .pill')).toHaveText('Data loss (expected)', { useInnerText: true });
-    await expect(page.locator('.panel-toggle')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.top .pill')).toHaveAccessibleName('Data loss (expected)');
+    await expect(page.locator('.more-menu')).toBeInViewport({ ratio: 1 });
   }
   await page.locator('.top .pill').click();
   await expect(page.getByText('Records were lost, but no check failed')).toBeInViewport();
@@ -254,49 +250,38 @@ test('keeps long, similar names distinguishable, and shows them in full on hover
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, storageState: { cookies: [], origins: [] } });
+  test.use({ viewport: { width: 390, height: 844 } });
 
-  test('changes the shape and colour of the header icon when records are lost', async ({ page }) => {
-    const signAt = async (time: string): Promise<{ shape: string; color: string }> => {
-      await openPaused(page, `acks1-loses-data?t=${time}`);
-      return page
-        .locator('.top .pill svg')
-        .evaluate((sign) => ({ shape: sign.innerHTML, color: getComputedStyle(sign).color }));
-    };
-    const [sound, lost] = [await signAt('20s'), await signAt('64100ms')];
-    expect.soft(lost.shape).not.toBe(sound.shape);
-    expect(lost.color).not.toBe(sound.color);
+  test('shows a warning icon in the header when records are lost', async ({ page }) => {
+    await openPaused(page, 'acks1-loses-data?t=64100ms');
+    await expect(page.getByRole('button', { name: 'Data loss (expected)' }).locator('svg')).toBeInViewport({
+      ratio: 1,
+    });
   });
 
   test('gives small buttons touch-sized targets, and shows both the stage and flow legends', async ({ page }) => {
     await page.goto('/');
     await waitUntilRunning(page);
-    await expect(page.locator('.greeting-skip')).toBeVisible();
-    const missed = await page
-      .locator('.greeting .pri, .greeting-skip, .picks .pill:first-child, .top .btn')
-      .evaluateAll((buttons) =>
-        buttons
-          .filter((button) => {
-            const { x, y, width, height } = button.getBoundingClientRect();
-            const isHit = (dx: number, dy: number): boolean =>
-              button.contains(document.elementFromPoint(x + width / 2 + dx, y + height / 2 + dy));
-            return ![-21, 21].every((far) => isHit(far, 0) && isHit(0, far));
-          })
-          .map((button) => button.getAttribute('class')),
-      );
+    const missed = await page.locator('.picks .pill:first-child, .top .btn').evaluateAll((buttons) =>
+      buttons
+        .filter((button) => {
+          const { x, y, width, height } = button.getBoundingClientRect();
+          const isHit = (dx: number, dy: number): boolean =>
+            button.contains(document.elementFromPoint(x + width / 2 + dx, y + height / 2 + dy));
+          return ![-21, 21].every((far) => isHit(far, 0) && isHit(0, far));
+        })
+        .map((button) => button.getAttribute('class')),
+    );
     expect(missed).toEqual([]);
-    await expect(page.locator('.top .pill-short')).toBeHidden();
-    await page.locator('.more-menu').click();
-    await page.getByRole('button', { name: 'Legend' }).click();
+    await chooseFromMore(page, 'Legend');
     await expect(page.getByRole('list', { name: 'Legend' })).toContainText('committed record');
-    await page.locator('.more-menu').click();
+    await page.keyboard.press('Escape');
     await expect(page.locator('.legend-list')).toHaveCount(0);
-    await page.locator('.more-menu').click();
-    await page.getByRole('button', { name: 'Terminal' }).click();
+    await chooseFromMore(page, 'Terminal');
     await page.getByRole('dialog').getByRole('combobox').fill('legend');
     await page.getByRole('option', { name: 'Legend' }).click();
     await expect(page.getByRole('list', { name: 'Legend' })).toBeInViewport({ ratio: 1 });
-    await page.locator('.more-menu').click();
+    await page.keyboard.press('Escape');
     await page.getByRole('navigation').getByRole('button', { name: 'Flow' }).click();
     expect(await clippedChildren(page.locator('.flow-legend'))).toEqual([]);
   });

@@ -55,9 +55,11 @@ function clicksToDock(
   dock: keyof Dictionary['panels']['docks'],
 ): readonly Press[] {
   return [
-    [':is(.tabs, .nav) button', panels.more],
+    ['.tabs button', panels.more],
+    ['.nav button', panels.list],
     [':is(.tabs, .nav) button, .menu-item', name],
-    [':is(.tabs, .nav) [aria-expanded=true]', panels.more],
+    ['.tabs [aria-expanded=true]', panels.more],
+    ['.nav [aria-expanded=true]', panels.list],
     ['button', panels.dock(name)],
     ['.menu-item', panels.docks[dock]],
   ];
@@ -93,11 +95,11 @@ for (const link of ['duplicates-and-idempotence?t=1s', 'before-leader-epochs?t=4
     await openPaused(page, link);
     for (const width of [1440, 1431, 1280, 1181, 1081, 1024, 900, 390]) {
       await page.setViewportSize({ width, height: 800 });
-      await expect(page.locator(width < 900 ? '.phone-title' : '.crumb')).toBeVisible();
+      await expect(page.locator('.crumb')).toBeVisible();
       await expect.soft(page.locator('svg.stage text', { hasText: / .*…/ }), `at ${width}`).toHaveCount(0);
       expect
         .soft(
-          (await clippedTexts(page)).filter((text) => /^(crumb|phone-title)/.test(text)),
+          (await clippedTexts(page)).filter((text) => /^crumb/.test(text)),
           `at ${width}`,
         )
         .toEqual([]);
