@@ -11,16 +11,17 @@ const FAST_POLL = { ...LONG_TIMEOUT, intervals: [70] };
 
 test('follows a manually sent record from the accumulator to the consumer', { tag: '@journey' }, async ({ page }) => {
   test.setTimeout(240_000);
-  await openPage(page);
+  await openPage(page, '/#/1/first-look');
   await openPanel(page, 'Clients');
   const panel = page.getByRole('tabpanel');
-  await expect(panel.getByRole('listitem', { name: /^orders-0: \d+ records wait/ })).toBeVisible();
-  await panel.getByRole('textbox', { name: 'Value' }).fill('follow me');
+  await expect(panel.getByRole('listitem', { name: /^orders-0: \d+ records waiting/ })).toBeVisible();
+  await panel.getByRole('textbox', { name: 'Message' }).fill('follow me');
+  await panel.getByText('Key, headers and partition').click();
   await panel.getByRole('combobox', { name: 'Partition' }).selectOption('1');
-  await panel.getByRole('button', { name: 'Send and follow it' }).click();
-  await expect(panel.getByText('producer-1 is given it')).toBeVisible();
+  await panel.getByRole('button', { name: 'Send', exact: true }).click();
+  await expect(panel.getByText('send() called on producer-1')).toBeVisible();
   await expect(panel.getByText(/committed: the high watermark is \d+/)).toBeVisible(LONG_TIMEOUT);
-  await expect(panel.getByText('consumer-1 reads it')).toBeVisible(LONG_TIMEOUT);
+  await expect(panel.getByText('read by consumer-1')).toBeVisible(LONG_TIMEOUT);
   await expect(panel.getByRole('heading', { name: /“follow me” → orders-1 @ \d+/ })).toBeVisible();
 });
 
@@ -28,7 +29,7 @@ test('assigns a new consumer every partition, keeps it in the group while paused
   page,
 }) => {
   test.setTimeout(240_000);
-  await openPage(page);
+  await openPage(page, '/#/1/first-look');
   await page.getByRole('combobox').first().selectOption({ label: '5×' });
   await page.getByRole('button', { name: 'Add a consumer' }).click();
   const dialog = page.getByRole('dialog');
@@ -40,7 +41,7 @@ test('assigns a new consumer every partition, keeps it in the group while paused
   await panel.getByRole('radio', { name: 'readers' }).click();
   const member = panel.getByRole('list', { name: 'Members' }).getByRole('listitem');
   await expect(member.getByText(/^orders-\d/)).toHaveCount(3, { timeout: 120_000 });
-  await expect(panel.getByText('consumer-2 came.')).toBeVisible();
+  await expect(panel.getByText('consumer-2 joined.')).toBeVisible();
   const sequence = panel.getByRole('img', { name: /^A rebalance of 1 members that took [1-9]\d* ms$/ });
   await expect(sequence.locator('text')).toHaveText(['all joined', /./, 'consumer-2']);
   await expect
@@ -63,11 +64,11 @@ test('assigns a new consumer every partition, keeps it in the group while paused
   await panel.getByRole('button', { name: 'Kill consumer-2' }).click();
   await expect(member.getByText('down; session not expired yet')).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(panel.getByText('consumer-2 was not heard of for session.timeout.ms.')).toBeVisible(LONG_TIMEOUT);
+  await expect(panel.getByText('consumer-2 sent no heartbeat within session.timeout.ms.')).toBeVisible(LONG_TIMEOUT);
 });
 
 test('closes a removed consumer cleanly and takes it off the stage', async ({ page }) => {
-  await openPage(page);
+  await openPage(page, '/#/1/first-look');
   await chooseMenuItem(page, 'consumer consumer-1', /^Remove/);
   await expect(page.getByRole('button', { name: 'consumer consumer-1' })).toHaveCount(0, LONG_TIMEOUT);
   await openPanel(page, 'Events');
@@ -75,7 +76,7 @@ test('closes a removed consumer cleanly and takes it off the stage', async ({ pa
 });
 
 test('charts metrics under their JMX names and reads values by keyboard', { tag: '@journey' }, async ({ page }) => {
-  await openPage(page);
+  await openPage(page, '/#/1/first-look');
   await openPanel(page, 'Metrics');
   const panel = page.getByRole('tabpanel');
   const messages = panel.getByRole('slider', { name: 'MessagesInPerSec' });
@@ -118,7 +119,7 @@ test('applies a new assignor to a group, including a restarted member and a new 
     .getByRole('cell')
     .first();
   await expect(spread).toHaveText('2 1 1', LONG_TIMEOUT);
-  await panel.getByRole('button', { name: 'Start consumer-1' }).click();
+  await panel.getByRole('button', { name: 'Restart consumer-1' }).click();
   await expect(spread).toHaveText('1 1 1 1', LONG_TIMEOUT);
   await panel.getByRole('button', { name: 'consumer', exact: true }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Add', exact: true }).click();
@@ -136,7 +137,7 @@ test("resets a stopped group's offsets, after which its consumers read everythin
   await expect(dialog.getByRole('button', { name: /^Stop its/ })).toBeHidden(LONG_TIMEOUT);
   await dialog.getByRole('button', { name: 'Reset', exact: true }).click();
   await expect(
-    page.getByText('Offsets of billing are reset in 4 partitions, and its consumers start again.'),
+    page.getByText('Offsets of billing were reset in 4 partitions, and its consumers are restarting.'),
   ).toBeVisible(LONG_TIMEOUT);
   await expect.poll(repeated, LONG_TIMEOUT).toBeGreaterThan(300);
 });
@@ -161,7 +162,7 @@ test('applies client settings, even if the user selects another client immediate
   await panel.getByRole('slider', { name: 'linger.ms' }).press('End');
   await panel.getByRole('radio', { name: 'billing' }).click();
   await panel.getByRole('radio', { name: 'before', exact: true }).click();
-  await expect(panel.getByText(/at most once/)).toBeVisible();
+  await expect(panel.getByText(/at-most-once/)).toBeVisible();
   await panel.getByRole('slider', { name: 'max.poll.records' }).press('Home');
   await expect(panel.getByRole('slider', { name: 'Failures' })).toHaveAttribute('aria-valuetext', 'none');
   await slideTo(panel, 'Failures', 6, '1 in 2');
@@ -170,12 +171,12 @@ test('applies client settings, even if the user selects another client immediate
   await expect(panel.getByRole('slider', { name: 'linger.ms' })).toHaveAttribute('aria-valuetext', '5000 ms');
   await panel.getByRole('radio', { name: 'billing' }).click();
   await expect(panel.getByRole('slider', { name: 'max.poll.records' })).toHaveAttribute('aria-valuetext', '1');
-  await expect(panel.getByText(/^Failed and read again since they were started: \d+$/)).toBeVisible(LONG_TIMEOUT);
+  await expect(panel.getByText(/^Records retried since the consumers started: \d+$/)).toBeVisible(LONG_TIMEOUT);
   await expectAllInvariantsHold(page);
 });
 
 /** Reads the waiting or in-flight record count of each partition from the accumulator diagram, largest first. */
-async function queued(panel: Locator, where: 'records wait' | 'are in flight'): Promise<number[]> {
+async function queued(panel: Locator, where: 'records waiting' | 'in flight'): Promise<number[]> {
   const rows = await panel
     .locator('.accumulator li')
     .evaluateAll((items) => items.map((item) => item.getAttribute('aria-label') ?? ''));
@@ -192,18 +193,18 @@ test('shows the effect of rate, keys, skew, value size, batch size and in-flight
   ): Promise<void> => expect.poll(async () => holds(await queued(panel, where)), FAST_POLL).toBe(true);
   // With a linger of five seconds, 20 records accumulate at the scenario's rate and 250 at this one.
   await slideTo(panel, 'linger.ms', 7, '5000 ms');
-  await slideTo(panel, 'Records', 8, '50 a second');
-  await slideTo(panel, 'Different keys', 1, '1');
+  await slideTo(panel, 'Records', 8, '50 per second');
+  await slideTo(panel, 'Distinct keys', 1, '1');
   // A partition without a batch since the producer restarted has no row.
-  await expectQueued('records wait', ([most = 0, next = 0]) => most > 150 && next === 0);
-  await slideTo(panel, 'Different keys', 6, '1000');
-  await expectQueued('records wait', ([most = 0, , , least = 0]) => least > 25 && most < 2 * least);
-  await slideTo(panel, 'Skew of keys', 5, '3');
-  await expectQueued('records wait', ([most = 0, next = 0]) => most > 150 && next > 0);
+  await expectQueued('records waiting', ([most = 0, next = 0]) => most > 150 && next === 0);
+  await slideTo(panel, 'Distinct keys', 6, '1000');
+  await expectQueued('records waiting', ([most = 0, , , least = 0]) => least > 25 && most < 2 * least);
+  await slideTo(panel, 'Key skew', 5, '3');
+  await expectQueued('records waiting', ([most = 0, next = 0]) => most > 150 && next > 0);
 
   const batch = (title: RegExp): Promise<void> =>
     expect.poll(() => panel.getByTitle(title).count(), FAST_POLL).toBeGreaterThan(0);
-  await slideTo(panel, 'Records', 6, '20 a second');
+  await slideTo(panel, 'Records', 6, '20 per second');
   await slideTo(panel, 'batch.size', 2, '1000 B');
   await slideTo(panel, 'max.in.flight.requests.per.connection', 5, '10');
   await expect(panel.getByRole('heading', { name: 'not idempotent' })).toBeVisible(LONG_TIMEOUT);
@@ -211,7 +212,7 @@ test('shows the effect of rate, keys, skew, value size, batch size and in-flight
   // Now each record fills a batch, and batches outpace responses, so more are in flight than the default of 5 allows.
   await slideTo(panel, 'Value', 3, '500 B');
   await batch(/^1 record, 5\d\d B of 1000 B$/);
-  await expectQueued('are in flight', ([most = 0]) => most > 5);
+  await expectQueued('in flight', ([most = 0]) => most > 5);
 });
 
 test('produces pasted lines and the lines of a dropped file in order, as seen by a consumer and in the log', async ({
@@ -224,10 +225,11 @@ test('produces pasted lines and the lines of a dropped file in order, as seen by
   const panel = await playFrom(page, 'one-consumer-too-many?t=120s&focus=orders-1&client=producer:producer-1');
   await slideTo(panel, 'Distinct keys', 1, '1');
   await slideTo(panel, 'Records', 0, 'manual only');
-  await panel.getByRole('textbox', { name: 'Value' }).fill('before');
+  await panel.getByRole('textbox', { name: 'Message' }).fill('before');
+  await panel.getByText('Key, headers and partition').click();
   await panel.getByRole('combobox', { name: 'Partition' }).selectOption('1');
   const followed = panel.locator('.journey');
-  await panel.getByRole('button', { name: 'Send and follow it' }).click();
+  await panel.getByRole('button', { name: 'Send', exact: true }).click();
   await expect(followed).toContainText(/“before” → orders-1 @ \d+/, LONG_TIMEOUT);
   let lastOffset = Number(/@ (\d+)/.exec(await followed.innerText())?.[1]);
   const replay = async (lineCount: number): Promise<void> => {
@@ -236,8 +238,8 @@ test('produces pasted lines and the lines of a dropped file in order, as seen by
     await expect(panel.getByText(`The producer sends the ${lineCount} lines`)).toBeVisible();
     lastOffset += lineCount;
     await panel.getByLabel('Record of orders-1 at offset').fill(String(lastOffset));
-    await panel.getByRole('button', { name: 'Follow it', exact: true }).click();
-    await expect(followed).toContainText(new RegExp(`@ ${lastOffset}.*reads it`), LONG_TIMEOUT);
+    await panel.getByRole('button', { name: 'Trace it', exact: true }).click();
+    await expect(followed).toContainText(new RegExp(`@ ${lastOffset}.*read by`), LONG_TIMEOUT);
   };
   const text = panel.getByRole('textbox', { name: 'Lines to replay' });
   await text.fill('pasted one\npasted two');
