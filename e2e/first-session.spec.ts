@@ -134,7 +134,7 @@ test(
     await page.goto('/?#/1/no-such-scenario?t=1s');
     const refusal = page.getByRole('alert');
     await expect(refusal.getByText(/no-such-scenario/)).toBeVisible({ timeout: 60_000 });
-    await refusal.getByRole('button', { name: '뒤에 있는 실행으로' }).click();
+    await refusal.getByRole('button', { name: '현재 실행으로 돌아가기' }).click();
     await expect(refusal).toBeHidden();
     await expect(page.getByRole('button', { name: /^브로커 1, / })).toBeVisible({ timeout: 60_000 });
     expect(new URL(page.url()).hash).toBe('');

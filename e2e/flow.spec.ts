@@ -20,7 +20,7 @@ test(
     const panel = page.getByRole('tabpanel');
     const field = panel.getByRole('treeitem', { name: /CorrelationId/ });
     await field.click({ timeout: 60_000 });
-    await expect(panel.getByText('CorrelationId is marked')).toBeVisible();
+    await expect(panel.getByText('CorrelationId is highlighted')).toBeVisible();
     await expect(panel.getByRole('slider', { name: 'Bytes' })).toBeVisible();
     const told = await field.innerText();
 

@@ -65,15 +65,15 @@ test('traces a rejected record to a stopped broker, and a high watermark to the 
     .first()
     .click();
   await expect(answer(page).getByRole('heading')).toContainText('NOT_ENOUGH_REPLICAS');
-  await expect(answer(page).getByRole('listitem').last()).toContainText(/broker 3.*stop/i);
+  await expect(answer(page).getByRole('listitem').last()).toContainText('Broker 3 began a graceful shutdown');
 });
 
 test('explains a lost record while its broker is still down, and includes the question in a link', async ({ page }) => {
   await openPaused(page, 'acks1-loses-data?t=47s');
   await page.getByRole('button', { name: /^payments-0: leader, high watermark/ }).click();
   await page.getByRole('menuitem', { name: 'Why were records lost?' }).click();
-  await expect(answer(page).getByRole('heading')).toHaveText('Why is the record at offset 4 of payments-0 lost?');
-  await expect(answer(page).getByRole('list')).toContainText('asked for acks=1');
+  await expect(answer(page).getByRole('heading')).toHaveText('Why was the record at offset 4 of payments-0 lost?');
+  await expect(answer(page).getByRole('list')).toContainText('used acks=1');
   expect(await sharedLink(page)).toContain('&why=lost:payments-0&');
 });
 
@@ -92,7 +92,7 @@ test('opens Why? from the lost-records marker on the stage and in the partition 
     () => panel.getByRole('button', { name: 'Why? payments-0, 1 lost' }).press('Enter'),
   ]) {
     await ask();
-    await expect(answer(page).getByRole('heading')).toHaveText('Why is the record at offset 4 of payments-0 lost?');
+    await expect(answer(page).getByRole('heading')).toHaveText('Why was the record at offset 4 of payments-0 lost?');
     await expect(page.getByRole('menu')).toHaveCount(0);
     await page.keyboard.press('Escape');
     await expect(answer(page)).toBeHidden();
@@ -120,7 +120,7 @@ test('explains an idle consumer by member and partition counts, and links to the
 }) => {
   await openPaused(page, 'one-consumer-too-many?t=50s');
   await chooseMenuItem(page, 'consumer consumer-4', /^Why\?/);
-  await expect(answer(page).getByRole('heading')).toHaveText('Why has consumer-4 nothing to read?');
+  await expect(answer(page).getByRole('heading')).toHaveText('Why does consumer-4 have nothing to read?');
   await expect(answer(page)).toContainText('4 members for 3 partitions');
   await answer(page)
     .getByRole('button', { name: /^JoinGroup consumer-4/ })
@@ -130,15 +130,10 @@ test('explains an idle consumer by member and partition counts, and links to the
   await expect(page.getByRole('heading', { name: /JoinGroup.*request, version 9, \d+ bytes/ })).toBeVisible();
 });
 
-test('titles the high watermark explanation with its time during playback, and follows the shown time when paused', async ({
-  page,
-}) => {
-  await page.goto('/?lang=en&paused#/1/first-look?t=30s');
-  const title = page.getByRole('tabpanel').getByRole('heading', { name: /high watermark/ });
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(title).toHaveText(/^At 00:3[3-9]: what determined \D+$/);
-  const held = await title.boundingBox();
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect(title).toHaveText(/^Why is .* at \d+\?$/);
-  expect((await title.boundingBox())?.height).toBe(held?.height);
+test('explains the high watermark in the partition panel only on request', async ({ page }) => {
+  await openPaused(page, 'first-look?t=30s');
+  const panel = page.getByRole('tabpanel');
+  await expect(panel.getByRole('heading', { name: /high watermark/ })).toHaveCount(0);
+  await panel.getByRole('button', { name: /Why is the high watermark here/ }).click();
+  await expect(answer(page).getByRole('heading')).toHaveText(/^Why is the high watermark of orders-0 at \d+\?$/);
 });

@@ -13,7 +13,7 @@ import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
 import { useDropFiles } from './drop-files.ts';
 import { Header } from './Header.tsx';
-import { LessonPanel } from '../lessons/lazy-chunks.ts';
+import { LessonPanel, useStartCourse } from '../lessons/lazy-chunks.ts';
 import { Dialogs, StageMenu } from './lazy-chunks.ts';
 import { PhonePage } from './PhonePage.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -60,6 +60,7 @@ function WidePage() {
   const hasFlow = usePlayground((state) => openPanels(state.uiState).lower === 'flow');
   const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
   const level = usePlayground((state) => state.uiState.level);
+  const startCourse = useStartCourse();
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
   return (
     <div className={hasLeft ? 'app with-left' : 'app'} data-level={level}>
@@ -69,7 +70,7 @@ function WidePage() {
         <main className="main">
           <MemoryBanner />
           <StoryBanner />
-          <Narrator />
+          <Narrator onStartCourse={startCourse} />
           {hasStage ? (
             <div className="futures">
               <Stage />

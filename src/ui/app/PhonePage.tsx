@@ -15,7 +15,7 @@ import { Stage } from '../stage/Stage.tsx';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
 import { InvariantsPill, ShareButton, Brand, RunTitle } from './Header.tsx';
-import { LessonPanel } from '../lessons/lazy-chunks.ts';
+import { LessonPanel, useStartCourse } from '../lessons/lazy-chunks.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePaletteHandle } from '../context/palette-handles.ts';
 import { MemoryBanner } from './RunStates.tsx';
@@ -33,6 +33,7 @@ type PhonePart = PlaygroundState['uiState']['phonePart'];
 export function PhonePage() {
   const part = usePlayground(visiblePhoneView);
   const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
+  const startCourse = useStartCourse();
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
   const level = usePlayground((state) => state.uiState.level);
   const isAsked = usePlayground((state) => state.why !== null);
@@ -44,7 +45,7 @@ export function PhonePage() {
     >
       <PhoneHeader onLegendPlace={setLegendPlace} />
       {hasLesson ? <LessonPanel /> : null}
-      <Narrator>
+      <Narrator onStartCourse={startCourse}>
         <ClusterHealthStatus />
       </Narrator>
       {level === 'detailed' ? <PartitionPicks /> : null}

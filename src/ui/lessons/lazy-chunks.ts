@@ -1,6 +1,19 @@
+import { showNotice } from '../components/notices.ts';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { lazyComponent } from '../components/lazy-component.tsx';
 
 /** The lesson components are lazy chunks. */
 export const LessonPanel = lazyComponent(async () => (await import('./LessonPanel.tsx')).LessonPanel);
 export const LessonMap = lazyComponent(async () => (await import('./LessonMap.tsx')).LessonMap);
 export const WriteLesson = lazyComponent(async () => (await import('./WriteLesson.tsx')).WriteLesson);
+
+/** Returns a function that loads the course and opens its first lesson. */
+export function useStartCourse(): () => void {
+  const { playground } = usePage();
+  const { courseFailed } = useStrings().narrator;
+  return () =>
+    void import('./start-course.ts').then(
+      ({ openFirstLesson }) => openFirstLesson(playground),
+      () => showNotice({ kind: 'refused', text: courseFailed }),
+    );
+}

@@ -88,6 +88,8 @@ function SkippedEvents({ count }: { readonly count: number }) {
 interface NarratorProps {
   /** Shows only the sentence, on one line in both levels. */
   readonly isEmbedded?: boolean;
+  /** Opens the first lesson from the welcome headline. */
+  readonly onStartCourse?: () => void;
   readonly children?: ReactNode;
 }
 
@@ -95,7 +97,7 @@ interface NarratorProps {
  * Reports what matters most now, as a headline in Simple and as one line in Detailed. It is also the live region for
  * screen readers.
  */
-export function Narrator({ isEmbedded = false, children }: NarratorProps) {
+export function Narrator({ isEmbedded = false, onStartCourse, children }: NarratorProps) {
   const strings = useStrings().narrator;
   const isLarge = usePlayground(isSimple) && !isEmbedded;
   const isWelcome = usePlayground(isDefaultCluster) && isLarge;
@@ -124,7 +126,7 @@ export function Narrator({ isEmbedded = false, children }: NarratorProps) {
       </div>
       {!isLarge && report.skipped > 0 ? <SkippedEvents count={report.skipped} /> : null}
       {children}
-      {isEmbedded ? null : <NarratorButtons isWelcome={showsWelcome} report={report} />}
+      {isEmbedded ? null : <NarratorButtons onStartCourse={showsWelcome ? onStartCourse : undefined} report={report} />}
     </div>
   );
 }

@@ -1,23 +1,23 @@
 import { useRef, type MouseEvent } from 'react';
-import type { Playground } from '../../app/playground.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { Icon } from '../components/Icon.tsx';
-import { showNotice } from '../components/notices.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { sendCommands } from '../menus/use-send.ts';
 import { waitingPreferredLeader } from './situation.ts';
 import type { NarratorReport } from './use-report.ts';
 
 interface NarratorButtonsProps {
-  readonly isWelcome: boolean;
+  /** Set while the welcome headline is shown. */
+  readonly onStartCourse: (() => void) | undefined;
   readonly report: Pick<NarratorReport, 'canExplain' | 'explain'>;
 }
 
 /** The suggested next action, if there is one, and Why? or the start of the course. */
-export function NarratorButtons({ isWelcome, report }: NarratorButtonsProps) {
+export function NarratorButtons({ onStartCourse, report }: NarratorButtonsProps) {
   const { playground } = usePage();
   const strings = useStrings().narrator;
+  const isWelcome = onStartCourse !== undefined;
   const last = useRef<HTMLButtonElement>(null);
   const partition = usePlayground(focusPartition);
   const leader = usePlayground(({ view }) => view.brokers.find(({ brokerId }) => brokerId === partition?.leader)?.host);
@@ -64,18 +64,11 @@ export function NarratorButtons({ isWelcome, report }: NarratorButtonsProps) {
         type="button"
         className={isWelcome ? 'btn start-course' : 'btn why-button'}
         disabled={!isWelcome && !report.canExplain}
-        onClick={() => (isWelcome ? startCourse(playground, strings.courseFailed) : report.explain())}
+        onClick={() => (isWelcome ? onStartCourse() : report.explain())}
       >
         <Icon name={isWelcome ? 'book' : 'search'} size={14} />
         {isWelcome ? strings.startCourse : strings.why}
       </button>
     </div>
-  );
-}
-
-function startCourse(playground: Playground, failureText: string): void {
-  import('../lessons/start-course.ts').then(
-    ({ openFirstLesson }) => openFirstLesson(playground),
-    () => showNotice({ kind: 'refused', text: failureText }),
   );
 }
