@@ -1,5 +1,4 @@
 import { validateTopicName } from '../../engine/broker/metadata/topic-name.ts';
-import type { RunIntro } from '../links/shared-run.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { threeBrokers, consumerOf } from '../format/building-blocks.ts';
 
@@ -56,7 +55,10 @@ export function validateSettings(settings: ClusterSettings): SettingsError | nul
 }
 
 /** Returns a scenario with one topic, one producer of readable values and one consumer group. */
-export function newClusterScenario(settings: ClusterSettings, { title, note }: RunIntro): Scenario {
+export function newClusterScenario(
+  settings: ClusterSettings,
+  { title, note }: { readonly title: string; readonly note: string },
+): Scenario {
   const { zookeeperServers, brokers, topic, partitions, replicationFactor, minIsr, acks, consumers } = settings;
   const numbersUpTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
   return {
