@@ -4,7 +4,7 @@ import { inSyncReplicas } from '../src/lessons/course/commits/in-sync-replicas.t
 import { twoReplicas } from '../src/lessons/course/replicas/two-replicas.ts';
 import { packJson } from '../src/scenario/links/packed-link.ts';
 import { lessonsKo } from '../src/ui/i18n/lessons-ko.ts';
-import { chooseMenuItem, setSpeed, toPrediction, openCourse } from './page-actions.ts';
+import { setSpeed, toPrediction, openCourse } from './page-actions.ts';
 
 /** Plays lessons through the UI. */
 
@@ -43,7 +43,8 @@ test(
       .getByLabel(/Nothing until broker 3 reconnects/)
       .check();
     await run.click();
-    await chooseMenuItem(page, 'Menu of Broker 3', /^Network/, /Broker 1/i);
+    await page.getByRole('button', { name: 'Broker 3', exact: true }).click();
+    for (const name of [/^Network/, /Broker 1/i]) await page.getByRole('menuitem', { name }).click();
     await setSpeed(page, 5);
     await expect(panel(page).getByText('Not quite')).toBeVisible({ timeout: 90_000 });
     await expect(panel(page).getByRole('definition')).toHaveText([
@@ -75,12 +76,9 @@ test('plays a lesson from a link with a custom seed, in Korean', async ({ page }
   for (let step = 0; step < 2; step++) await lesson.getByRole('button', { name: '다음' }).click();
   await lesson.getByLabel(/브로커 1이 돌아올 때까지/).check();
   await lesson.getByRole('button', { name: '해 보기', exact: true }).click();
-  await chooseMenuItem(page, '브로커 1 메뉴', /강제 종료|kill/i);
+  await page.getByRole('button', { name: '브로커 1 강제 종료' }).click();
   await expect(lesson.locator('.goal-reached')).toHaveCount(1, { timeout: 90_000 });
-  await page
-    .getByRole('button', { name: /재시작/ })
-    .first()
-    .click();
+  await page.getByRole('button', { name: '브로커 1 재시작' }).click();
   await setSpeed(page, 5);
   await expect(lesson.getByText('예측한 대로입니다')).toBeVisible({ timeout: 90_000 });
   for (let step = 0; step < 4; step++) await page.keyboard.press('ArrowRight');
