@@ -85,7 +85,7 @@ describe('cluster health', () => {
     playUntil(player, 47_000);
     const input = { world: player.world, checkerState: player.checker.checkerState };
     expect(projectView({ ...input, events: [] }).losses).toEqual([
-      { key: 'payments-0', fromOffset: 4, recordCount: 1 },
+      { key: 'payments-0', fromOffset: 4, recordCount: 1, atUs: expect.any(Number) as number },
     ]);
     const event = { type: 'TopicDeleted', topic: 'payments', controllerEpoch: 1 } as const;
     expect(projectView({ ...input, events: [{ id: 1, atUs: 47_000_000, host: 'b3', event }] }).losses).toEqual([]);

@@ -73,7 +73,7 @@ describe('exporting a run as a scenario', () => {
       script: 'played',
       commands: [],
     };
-    expect(scenarioOfRun(untouched)).toBe(killTheLeader);
+    expect(scenarioOfRun(untouched)).toStrictEqual(killTheLeader);
     expect(scenarioOfRun({ ...untouched, seed: 9 }).claims).toEqual([]);
   });
 });

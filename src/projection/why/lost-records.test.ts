@@ -98,7 +98,9 @@ test('explains two losses at the same offsets by their separate causes', () => {
     ],
     { topics: [PAIR], producers: [{ name: 'p', config: manualProducer('orders', ACKS_1) }] },
   );
-  expect(run.view().losses).toMatchObject([{ key: 'orders-0', fromOffset: 0, recordCount: 3 }]);
+  expect(run.view().losses).toEqual([
+    { key: 'orders-0', fromOffset: 0, recordCount: 3, atUs: expect.any(Number) as number },
+  ]);
   const [first, second] = [run.ask(LOST), run.ask({ ...LOST, nth: 2 })];
   expect(first.losses?.map(({ recordCount }) => recordCount)).toEqual([1, 2]);
   expect(second.losses).toEqual(first.losses);

@@ -74,11 +74,6 @@ export function useStrings(): Dictionary {
   return strings;
 }
 
-/** Returns the virtual time rounded down to a step, so that texts such as "4 s ago" render once per step. */
-export function useCoarseNow(stepUs: number): number {
-  return usePlayground((state) => Math.floor(state.view.nowUs / stepUs) * stepUs);
-}
-
 /** Calls the latest `work` closure on every drawn frame. */
 export function useFrame(work: FrameWork): void {
   const { frames } = usePage();
