@@ -1,5 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import {
+  chooseFromMore,
   runPaletteAction,
   readPartitionState,
   openPaused,
@@ -141,10 +142,10 @@ test('bars that were repainted one by one are those of a stage that is painted w
   expect(await maxPixelDifference(page, 'keep')).toBeGreaterThan(100);
   // The last view arrives a few frames after the pause.
   await expect.poll(() => maxPixelDifference(page, 'keep'), { intervals: [500] }).toBe(0);
-  const theme = page.getByRole('button', { name: /^(Light|Dark) theme/ });
-  await theme.click();
+  const switchTheme = (): Promise<void> => chooseFromMore(page, /^(Light|Dark) theme/);
+  await switchTheme();
   await expect.poll(() => maxPixelDifference(page, 'compare')).toBeGreaterThan(100);
-  await theme.click();
+  await switchTheme();
   await expect.poll(() => maxPixelDifference(page, 'compare'), { timeout: 5000 }).toBeLessThanOrEqual(ROUNDING);
 });
 
@@ -204,10 +205,10 @@ test('truncates no name of the default scenario at 1280 by 720, and frames consu
   const cut = page.locator('svg.stage text', { hasText: '…' });
   await expect(page.locator('svg.stage')).toContainText('admin client');
   await expect(cut).toHaveCount(0);
-  await page.getByRole('button', { name: '한국어' }).click();
+  await switchLanguage(page, 'ko');
   await expect(page.locator('svg.stage')).toContainText('관리 클라이언트');
   await expect(cut).toHaveCount(0);
-  await page.getByRole('button', { name: 'English' }).click();
+  await switchLanguage(page, 'en');
   await openPaused(page, 'rebalance?t=50s');
   // Click the name, because a glossary term in the centre would take the click.
   await page
@@ -260,6 +261,7 @@ test("enlarges the stage's text in projector mode, also beside a lesson, and map
   expect(Math.abs((await centreOf(broker(page, 3))).x - at.x)).toBeLessThan(20);
   await page.goto('/?lang=en&projector#/1/lesson/high-watermark?seed=7');
   await expect(page.getByText(/Broker 1 is the leader of orders-0/)).toBeVisible({ timeout: 60_000 });
+  await page.getByRole('radio', { name: 'Detailed' }).click();
   await expect(page.locator('svg.stage')).toHaveAttribute('data-form', 'wide');
   expect(await nameWidth()).toBeGreaterThan(usual * 1.08);
 });

@@ -6,6 +6,7 @@ const ISOLATED = [
   'src/runtime/{compression,storage,workers}/**/*.test.ts',
   'src/runtime/{run-worker,history-worker}/*.test.ts',
   'src/app/lessons/*.test.ts',
+  'src/testing/released/next-engine.test.ts',
   'src/ui/{app,palette,shortcuts,panels/files}/*.test.ts',
   'src/**/*.test.tsx',
 ];

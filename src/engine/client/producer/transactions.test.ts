@@ -95,7 +95,7 @@ test('requires an abort when the consumer that read the offsets has left its gro
     offsets: [{ topic: 'in', partition: 0, offset: 5 }],
   };
   expect(issueCommandNow(player, { ...send, consumer: 'nobody' })?.reason).toBe(
-    'There is no consumer named nobody that runs in group copiers.',
+    'There is no running consumer named nobody in group copiers.',
   );
   issue({ type: 'beginTransaction', client: 'copier' });
   issue(send);
