@@ -17,6 +17,8 @@ export const LIMITS = {
   pages: 1_000_000,
   /** One day of virtual time. */
   timeMs: 86_400_000,
+  /** The end of the year 9999. */
+  timestampMs: 253_402_300_799_999,
 } as const;
 
 /** The fields that several commands and the scenario format share. */
@@ -79,7 +81,10 @@ export interface ConsumerSpec {
   readonly moreTopics?: readonly string[];
   /** The group to join. Without one, the consumer assigns partitions itself and commits nothing. */
   readonly group?: string;
-  /** The partitions to read without a group. The default is all partitions of its topics. */
+  /**
+   * The partitions to read with assign(). With a `group`, the consumer commits under that id without joining it. Without
+   * either, it reads all partitions of its topics.
+   */
   readonly partitions?: readonly number[];
   /** The processing time per record. The default is zero. */
   readonly processingMs?: number;
@@ -109,12 +114,7 @@ export const CONSUMER_SPEC: Field<ConsumerSpec> = object(
     failEvery: optional(integer(1, 1_000_000)),
     commit: optional(choice('beforeProcessing', 'afterProcessing')),
   },
-  ({ group, partitions, commit }) => {
-    if (group !== undefined && partitions !== undefined)
-      return {
-        path: 'partitions',
-        reason: 'cannot be combined with "group", because the group assigns the partitions',
-      };
+  ({ group, commit }) => {
     return commit !== undefined && group === undefined ? { path: 'commit', reason: 'requires a "group"' } : null;
   },
 );

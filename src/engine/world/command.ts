@@ -243,7 +243,7 @@ export const COMMANDS = {
   produce: {
     target: 'producer',
     summary:
-      'Sends one record. A null partition leaves the choice to the partitioner, and a null value is a tombstone.',
+      'Sends one record. A null partition leaves the choice to the partitioner, and a null value is a tombstone. The timestamp defaults to the current time.',
     fields: {
       client,
       topic,
@@ -251,6 +251,7 @@ export const COMMANDS = {
       key: nullable(TEXT),
       value: nullable(TEXT),
       headers: optional(list(object({ key: text(0, LIMITS.nameChars), value: TEXT }), LIMITS.configEntries)),
+      timestampMs: optional(integer(0, LIMITS.timestampMs)),
     },
   },
   pauseConsumer: {

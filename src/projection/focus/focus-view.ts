@@ -65,6 +65,8 @@ export interface SentMessage {
   /** Null for a tombstone. */
   readonly value: string | null;
   readonly atUs: InstantUs;
+  /** The record's timestamp is at least this. */
+  readonly timestampMs: number;
   readonly journey: JourneyView;
 }
 

@@ -33,10 +33,7 @@ export function projectFocus(
   before: FocusView | null,
 ): FocusView {
   const message = latestMessage(world, history);
-  const mine =
-    message === null
-      ? null
-      : { value: message.value, timestampMs: world.scenario.cluster.epochMs + Math.floor(message.atUs / US_PER_MS) };
+  const mine = message === null ? null : { value: message.value, timestampMs: message.timestampMs };
   const lastCommit = lastCommitOf(history, key);
   const times = { nowUs: world.nowUs, committedUs: lastCommit.atUs };
   const buffers: Record<string, BufferView> = {};
@@ -68,12 +65,13 @@ function latestMessage(world: World, history: ClientsHistory): SentMessage | nul
   if (items.length >= kept && (items[0]?.id.atUs ?? 0) > issued.atUs) return null;
   const {
     atUs,
-    command: { client, value },
+    command: { client, value, timestampMs },
   } = issued;
   return {
     client,
     value: value === null ? null : shortened(value),
     atUs,
+    timestampMs: timestampMs ?? world.scenario.cluster.epochMs + Math.floor(atUs / US_PER_MS),
     journey: journeyOf(history, world, { kind: 'sent', client, value: value ?? '', atUs }),
   };
 }

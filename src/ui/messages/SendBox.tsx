@@ -8,7 +8,7 @@ interface SendBoxProps {
   readonly producer: ProducerView;
   /** The partition in focus. The message goes there if it belongs to the producer's topic, so that it can be seen. */
   readonly partition: PartitionView | null;
-  /** Offers a key, headers, the partition and a null value. */
+  /** Offers a key, headers, a timestamp, the partition and a null value. */
   readonly hasOptions?: boolean;
   readonly onSent?: (value: string, atUs: number) => void;
 }
@@ -32,6 +32,7 @@ export function SendBox({ producer: { host, topic }, partition, hasOptions = fal
       field('partition') ?? focused,
       parseHeaders(field('headers') ?? ''),
     ];
+    const time = field('timestamp') ?? '';
     const atUs = playground.session.presentUs();
     const outcome = await playground.session.send({
       type: 'produce',
@@ -41,6 +42,7 @@ export function SendBox({ producer: { host, topic }, partition, hasOptions = fal
       key: key === '' ? null : key,
       value: isTombstone ? null : text,
       ...(headers.length === 0 ? {} : { headers }),
+      ...(time === '' ? {} : { timestampMs: Date.parse(`${time}Z`) }),
     });
     if (!outcome.ok) return showNotice({ kind: 'refused', text: outcome.reason });
     // The user may already be typing the next message.
@@ -93,6 +95,10 @@ function OptionFields({ topic, partition }: { readonly topic: string; readonly p
       <label className="field">
         <span>{messages.fields.headers}</span>
         <input name="headers" placeholder="trace=7f, from=page" spellCheck={false} autoComplete="off" />
+      </label>
+      <label className="field">
+        <span>{messages.fields.timestamp} (UTC)</span>
+        <input name="timestamp" type="datetime-local" min="1970-01-01T00:00" max="9999-12-31T23:59" />
       </label>
       <label className="field">
         <span>{messages.fields.partition}</span>

@@ -79,7 +79,10 @@ interface PartitionResponse {
   readonly deferred: DeferredWork;
 }
 
-/** Processes one partition's data, unless its fetch offset has changed or it is no longer ready to fetch. */
+/**
+ * Processes one partition's data, unless its fetch offset or leader epoch (KAFKA-18723) has changed since the request,
+ * or it is no longer ready to fetch.
+ */
 function onPartitionData(
   state: BrokerState,
   owner: string,
@@ -92,6 +95,7 @@ function onPartitionData(
   if (
     fetchState === null ||
     fetchState.fetchOffset !== requested.fetch.fetchOffset ||
+    fetchState.currentLeaderEpoch !== requested.fetch.currentLeaderEpoch ||
     !isReadyForFetch(fetchState, scope.context.nowUs)
   )
     return state;

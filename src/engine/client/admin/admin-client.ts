@@ -10,6 +10,7 @@ import {
   onNetworkInput,
   queueRequest,
   type NetworkClientState,
+  isReady,
 } from '../../network-client/network-client.ts';
 import { exponentialBackoffMs } from '../../network-client/exponential-backoff.ts';
 import { isRetriable } from '../../protocol/errors.ts';
@@ -161,6 +162,7 @@ function addCall(work: Work, command: AdminCommand): void {
 /** Sends the ready calls, fails the expired ones and schedules the next poll. */
 function run(work: Work): void {
   setUp(work);
+  maybeRebootstrap(work);
   keepMetadataFresh(work);
   for (const call of work.state.calls) advance(work, call);
   const waits = work.state.calls.filter((call) => !call.sent).length > 0 || !work.state.setUpDone;
@@ -176,6 +178,17 @@ function run(work: Work): void {
       name: 'run',
       atUs: Math.max(atUs, work.scope.context.nowUs + 1000),
     });
+}
+
+/**
+ * Forgets the known brokers once none of them can be reached. One admin client stands for all of Kafka's tools, each of
+ * which is a new process that starts from `--bootstrap-server`.
+ */
+function maybeRebootstrap(work: Work): void {
+  const { metadata, net } = work.state;
+  if (metadata.failures === 0 || metadata.brokers.length === 0) return;
+  if (!metadata.brokers.some(({ nodeId }) => isReady(net, nodeId)))
+    work.state = { ...work.state, metadata: { ...metadata, brokers: [], controllerId: -1 } };
 }
 
 function setUp(work: Work): void {

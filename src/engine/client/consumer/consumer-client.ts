@@ -217,10 +217,10 @@ function onNewMetadata(work: Work): void {
     for (const { partition } of topicOf(metadata, name)?.partitions ?? []) {
       const known = mapGet(work.state.partitions, `${name}-${partition}`);
       if (known !== undefined) maybeRequireValidation(work, known);
-      else if (!isMember(work) && config.partitions?.includes(partition) !== false)
+      else if (config.partitions?.includes(partition) ?? !isMember(work))
         putPartition(
           work,
-          assignFields(newPartition({ topic: name, partition }, 'needsOffset'), {
+          assignFields(newPartition({ topic: name, partition }, isMember(work) ? 'needsCommitted' : 'needsOffset'), {
             paused: work.state.application.isPaused,
           }),
         );

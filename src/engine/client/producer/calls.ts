@@ -80,7 +80,7 @@ function reportException(work: Work, { commandId }: ProducerCall, exception: Pro
 function recordOf(work: Work, command: ProduceCommand): OutgoingRecord {
   const { topic, partition, key, value } = command;
   const record = {
-    timestamp: work.scope.context.nowMs,
+    timestamp: command.timestampMs ?? work.scope.context.nowMs,
     key: key === null ? null : utf8Encode(key),
     value: value === null ? null : utf8Encode(value),
     headers: (command.headers ?? []).map((header) => ({ key: header.key, value: utf8Encode(header.value) })),

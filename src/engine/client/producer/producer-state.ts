@@ -71,6 +71,8 @@ export interface ProduceCommand {
   /** Null sends a tombstone. */
   readonly value: string | null;
   readonly headers?: readonly { readonly key: string; readonly value: string }[];
+  /** The record's CreateTime. The default is the current time. */
+  readonly timestampMs?: number;
   readonly commandId: number;
 }
 

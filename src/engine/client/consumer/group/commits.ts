@@ -45,7 +45,7 @@ export function sendCommit(
 ): 'sent' | 'nothingToCommit' | 'noGeneration' | 'noCoordinator' {
   const { settings, generation, state, coordinator, commits } = work.state.group;
   if (offsets.length === 0) return 'nothingToCommit';
-  if (state !== 'STABLE') {
+  if (state !== 'STABLE' && !settings.isManual) {
     // This is the exception that commitSync() throws and that an auto-commit logs.
     traceMember(work, {
       type: 'CommitFailed',
@@ -125,8 +125,8 @@ function onCommitRejected(work: MemberWork, commit: Commit, error: ErrorName): v
   const isPresent = isSameGeneration(commit.generation, generation);
   if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR' || error === 'REQUEST_TIMED_OUT')
     loseCoordinator(work, error);
-  // Under KIP-848 only heartbeats change the membership (CommitRequestManager).
-  if (next !== null)
+  // Under KIP-848 only heartbeats change the membership (CommitRequestManager), and assign() involves none.
+  if (next !== null || work.state.group.settings.isManual)
     return failCommit(work, commit, error, isCommitFailed(error, commit) ? 'CommitFailedException' : error);
   if (error === 'REBALANCE_IN_PROGRESS') requestRejoin(work, 'offset commit failed since group is already rebalancing');
   const isOut = error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION';

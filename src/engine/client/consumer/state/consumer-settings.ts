@@ -23,6 +23,8 @@ export interface ConsumerSettings {
 /** The group configs of GroupRebalanceConfig and ConsumerCoordinator. */
 export interface GroupSettings {
   readonly groupId: string;
+  /** Whether the consumer uses assign(). It then commits under the group id without joining the group. */
+  readonly isManual: boolean;
   /** This is null for a dynamic member. */
   readonly instanceId: string | null;
   /** The value of `group.protocol`. */
@@ -60,13 +62,14 @@ export function consumerSettings({ configs }: ConsumerConfig): ConsumerSettings 
   };
 }
 
-export function groupSettings({ configs, commit }: ConsumerConfig, groupId: string): GroupSettings {
+export function groupSettings({ configs, commit, partitions }: ConsumerConfig, groupId: string): GroupSettings {
   const value = (name: string): number => configNumber(configs, CONSUMER_DEFAULTS, name);
   const assignors = assignorsOf(configText(configs, CONSUMER_DEFAULTS, 'partition.assignment.strategy'));
   const isAutomatic = commit === undefined && configText(configs, CONSUMER_DEFAULTS, 'enable.auto.commit') === 'true';
   return {
     groupId,
-    instanceId: configs['group.instance.id'] ?? null,
+    isManual: partitions !== undefined,
+    instanceId: partitions === undefined ? (configs['group.instance.id'] ?? null) : null,
     groupProtocol:
       configText(configs, CONSUMER_DEFAULTS, 'group.protocol').toLowerCase() === 'consumer' ? 'consumer' : 'classic',
     remoteAssignor: configs['group.remote.assignor'] ?? null,

@@ -109,15 +109,15 @@ export function newGroupMember(settings: GroupSettings): GroupMember {
     state: MEMBER_TRANSITIONS.initial,
     generation: NO_GENERATION,
     isLeader: false,
-    rejoinReason: settings.groupProtocol === 'consumer' ? null : '',
+    rejoinReason: settings.groupProtocol === 'consumer' || settings.isManual ? null : '',
     step: { type: 'idle' },
     notBeforeUs: 0,
     heartbeats: { nextUs: Infinity, sessionEndUs: Infinity, failures: 0 },
-    nextAutoCommitUs: Infinity,
+    nextAutoCommitUs: settings.isManual ? 0 : Infinity,
     commits: [],
     lastAssignment: null,
     assignedCounts: null,
-    next: settings.groupProtocol === 'consumer' ? NEW_CONSUMER_MEMBERSHIP : null,
+    next: settings.groupProtocol === 'consumer' && !settings.isManual ? NEW_CONSUMER_MEMBERSHIP : null,
   };
 }
 
