@@ -44,7 +44,7 @@ test('omits columns without messages on a phone, and does not clip the narrator'
   await expect(page.locator('.flow-heads rect')).toHaveCount(5);
   await expect(page.locator('.flow-heads')).not.toContainText(/…|admin/);
   await openPaused(page, 'one-consumer-too-many?t=50s');
-  await expect(page.locator('.narrator-line')).toContainText('consumer-4 none.');
+  await expect(page.locator('.narrator-line')).toContainText('consumer-4 has no partitions.');
   const isCut = (element: Element): boolean => element.scrollHeight > element.clientHeight + 4;
   expect(await page.locator('.narrator-line').evaluate(isCut)).toBe(false);
 });

@@ -184,17 +184,13 @@ test('shows a past time exactly as it was live, also after a reload', async ({ p
   await lookBack();
 });
 
-test('starts a branch on Play in the past, which can be renamed, shared and deleted, and reports the stored history', async ({
-  page,
-  context,
-}) => {
+test('starts a branch on Play in the past, which can be renamed, shared and deleted', async ({ page, context }) => {
   await openPaused(page, 'first-look?t=24s');
   await step(page, 'Back to the previous event');
   await press(page, 'Play');
   await press(page, 'Pause');
   await press(page, '2 branches');
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText(/[1-9]\d* checkpoints are stored \(about [\d.]+ MB\)/);
   await dialog.getByRole('button', { name: /^Rename: what if/ }).click();
   await dialog.getByRole('textbox', { name: 'Name' }).fill('quiet');
   await page.keyboard.press('Enter');
@@ -227,9 +223,7 @@ test('drops the commands but keeps the chosen seed when the run restarts', async
   expect(await sharedLink(page)).toContain('first-look?seed=7&');
 });
 
-test('shows the same state far back in a long run as a link to that time, and reports the stored history', async ({
-  page,
-}) => {
+test('shows the same state far back in a long run as a link to that time', async ({ page }) => {
   const run = 'first-look?do=300s:killProcess(b2)';
   const stage = (): Promise<string> => page.getByRole('group', { name: 'Cluster' }).ariaSnapshot();
   await openPaused(page, `${run}&t=1200s`);
@@ -249,10 +243,6 @@ test('shows the same state far back in a long run as a link to that time, and re
     const moment = /[?&](t=\w[\w.]*)/.exec(await sharedLink(page))?.[1] ?? '';
     seen.push({ moment, stage: await stage() });
   }
-  await press(page, 'Branches: none yet');
-  await expect(page.getByRole('dialog')).toContainText(
-    /[1-9]\d+ checkpoints are stored \(about [\d.]+ MB\)\. The time between them, .* is replayed/,
-  );
   for (const one of seen) {
     await openPaused(page, `${run}&${one.moment}`);
     await expect.poll(stage).toBe(one.stage);

@@ -109,7 +109,7 @@ export function Narrator({ isEmbedded = false, onStartCourse, children }: Narrat
   return (
     <div className={isLarge ? (showsWelcome ? 'narrator large welcome' : 'narrator large') : 'narrator'}>
       <div
-        className="narrator-line"
+        className={!isLarge && letterCount(line) > MAX_PHONE_LETTERS ? 'narrator-line long' : 'narrator-line'}
         role="status"
         aria-live="polite"
         aria-label={strings.label}
@@ -136,6 +136,9 @@ function splitEvent(event: Sentence, situation: Report): Report {
   const [headline = '', ...rest] = plainText(event).split(/(?<=\.) /);
   return { headline, detail: rest.length === 0 ? situation.headline : rest.join(' ') };
 }
+
+/** On a phone, a longer line gets a smaller font and a fourth row. */
+const MAX_PHONE_LETTERS = 135;
 
 /** A longer headline gets a smaller font. */
 const MAX_LARGE_LETTERS = 88;
