@@ -58,7 +58,7 @@ test('adds a broker, a topic, a producer and a consumer to a running cluster', a
     .first()
     .click();
   await expect.poll(async () => (await readPartitionState(page)).highWatermark, { timeout: 90_000 }).toBeGreaterThan(2);
-  await expect(page.getByRole('tabpanel').getByRole('img', { name: /^payments-0: .*broker 4 HW \d+/ })).toBeVisible();
+  await expect(page.getByRole('tabpanel').getByRole('button', { name: 'Why? Broker 4, in ISR' })).toBeVisible();
 });
 
 test('elects no leader without a ZooKeeper quorum, and elects one when it returns', async ({ page }) => {
