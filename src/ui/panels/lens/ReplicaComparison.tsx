@@ -7,7 +7,7 @@ import { replicaAppearance } from '../../stage/appearance.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
 import { EpochStripes } from '../../stage/Records.tsx';
 import { Tank } from '../../stage/Tank.tsx';
-import { LensLines, LABELS_WIDTH, LENS_HEIGHT, LENS_TOP } from '../LensLines.tsx';
+import { LensLines, LABELS_WIDTH, LENS_HEIGHT, LENS_TOP } from './LensLines.tsx';
 
 const LENS_ROWS = 11;
 
