@@ -13,6 +13,7 @@ export default defineConfig(({ mode }) => ({
   build: {
     target: 'es2022',
     chunkSizeWarningLimit: 700,
+    license: { fileName: 'third-party-licenses.md' },
     // Read by .ci/check-size.mjs.
     manifest: true,
     rolldownOptions: {

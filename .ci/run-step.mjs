@@ -27,7 +27,14 @@ export function run(command, args, options = {}) {
       console.error(`${command}: ${error.message}`);
       resolve(1);
     });
-    child.on(output === undefined ? 'exit' : 'close', (code) => resolve(code ?? 1));
+    // A server must end with the script that started it.
+    const forward = () => child.kill('SIGTERM');
+    process.once('SIGTERM', forward);
+    child.on(output === undefined ? 'exit' : 'close', (code) => {
+      if (!process.listeners('SIGTERM').includes(forward)) process.exit(143);
+      process.off('SIGTERM', forward);
+      resolve(code ?? 1);
+    });
   });
 }
 
@@ -53,7 +60,23 @@ export const programs = {
   depcruise: 'dependency-cruiser/bin/dependency-cruise.mjs',
 };
 
-/** Writes the generated code of protocol and configs. */
-export function generate() {
-  return runPackage(programs.tsx, ['src/engine/protocol/generate/generate.ts']);
+/**
+ * Writes the generated code of protocol and configs.
+ * @param {{ output?: Buffer[] }} [options]
+ */
+export function generate(options = {}) {
+  return runPackage(programs.tsx, ['src/engine/protocol/generate/generate.ts'], options);
+}
+
+/**
+ * Runs a set-up step without output. If it fails, this prints its output and exits.
+ * @param {(options: { output: Buffer[] }) => Promise<number>} step
+ */
+export async function quietly(step) {
+  /** @type {Buffer[]} */
+  const output = [];
+  const status = await step({ output });
+  if (status === 0) return;
+  process.stderr.write(Buffer.concat(output));
+  process.exit(status);
 }

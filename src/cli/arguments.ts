@@ -69,3 +69,11 @@ export function parseName(text: string): string {
   if (text === '') throw new InvalidArgumentError('The value must not be empty.');
   return text;
 }
+
+/** The browser stores saved runs by origin, so the page is served on the same port every time. */
+export const DEFAULT_PORT = 4173;
+
+export function parsePort(text: string): number {
+  if (!/^\d+$/.test(text) || Number(text) > 65_535) throw new InvalidArgumentError('Expected a port from 0 to 65535.');
+  return Number(text);
+}

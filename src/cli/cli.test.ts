@@ -19,10 +19,10 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Runs the CLI in-process and returns its output and exit status. */
-function run(...args: readonly string[]): { status: number; out: string[]; err: string[] } {
+async function run(...args: readonly string[]): Promise<{ status: number; out: string[]; err: string[] }> {
   const out: string[] = [];
   const err: string[] = [];
-  const status = runCli(args, { out: (line) => out.push(line), err: (line) => err.push(line) });
+  const status = await runCli(args, { out: (line) => out.push(line), err: (line) => err.push(line) });
   return { status, out, err };
 }
 
@@ -35,9 +35,27 @@ function file(name: string, content: unknown): string {
 /** A short scenario in which three machines start, enough to exercise the CLI. */
 const short: Scenario = { ...firstLook, untilMs: 3000, claims: [{ type: 'zooKeeperQuorum', atMs: 3000, holds: true }] };
 
+describe('a share link', () => {
+  test('is played with its seed and commands, up to its time', async () => {
+    const { status, out } = await run(
+      'run',
+      'https://example.org/?paused#/1/first-look?seed=7&do=26s:killProcess(b1)&t=28s',
+    );
+    expect(status).toBe(0);
+    expect(out.join('\n')).toMatch(/seed 7, .* until 38 s[^]*26\.000 s {2}Broker 1 was killed/);
+  });
+
+  test('is rejected with the position of its error', async () => {
+    expect(await run('run', '#/1/first-look?seed=x')).toMatchObject({
+      status: 2,
+      err: [expect.stringMatching(/invalid at character \d+: /)],
+    });
+  });
+});
+
 describe('run', () => {
-  test('prints the narration, claims and hash, and exits with 0 if the claims hold', () => {
-    const { status, out, err } = run('run', file('short.json', short));
+  test('prints the narration, claims and hash, and exits with 0 if the claims hold', async () => {
+    const { status, out, err } = await run('run', file('short.json', short));
     expect({ status, err }).toEqual({ status: 0, err: [] });
     expect(out).toContain(`${short.title.en} (first-look)`);
     expect(out).toContainEqual(expect.stringMatching(/^ +\d\.\d{3} s {2}zk3 became the ZooKeeper leader in epoch 1/));
@@ -46,15 +64,15 @@ describe('run', () => {
     expect(out.at(-1)).toBe('1 claims hold, 0 fail');
   });
 
-  test('prints in Korean with --lang ko', () => {
-    const { status, out } = run('run', file('short.json', short), '--lang', 'ko');
+  test('prints in Korean with --lang ko', async () => {
+    const { status, out } = await run('run', file('short.json', short), '--lang', 'ko');
     expect(status).toBe(0);
     expect(out).toContain('  통과  3초에 주키퍼에 쿼럼이 있습니다.');
     expect(out.at(-1)).toBe('검증 항목 1개 통과, 0개 실패');
   });
 
-  test('prints the actual state for a false claim and exits with 1', () => {
-    const { status, out } = run(
+  test('prints the actual state for a false claim and exits with 1', async () => {
+    const { status, out } = await run(
       'run',
       file('false.json', { ...short, claims: [{ type: 'zooKeeperQuorum', atMs: 3000, holds: true, leader: 1 }] }),
     );
@@ -64,8 +82,8 @@ describe('run', () => {
     expect(out.at(-1)).toBe('0 claims hold, 1 fail');
   });
 
-  test('exits with 1 if a command is rejected unexpectedly', () => {
-    const { status, out } = run(
+  test('exits with 1 if a command is rejected unexpectedly', async () => {
+    const { status, out } = await run(
       'run',
       file('refused.json', { ...short, commands: [{ atMs: 1000, command: { type: 'resumeProcess', machine: 'b1' } }] }),
     );
@@ -73,22 +91,22 @@ describe('run', () => {
     expect(out.at(-1)).toBe('1 claims hold, 0 fail; 1 command was rejected unexpectedly');
   });
 
-  test('reports claims after --until as not evaluated and exits with 1', () => {
-    const { status, out } = run('run', 'first-look', '--until=1500ms');
+  test('reports claims after --until as not evaluated and exits with 1', async () => {
+    const { status, out } = await run('run', 'first-look', '--until=1500ms');
     expect(status).toBe(1);
     expect(out.at(-1)).toMatch(/^0 claims hold, 0 fail, \d+ not evaluated because the run ended first/);
   });
 
-  test('--seed changes the run and --trace prints every event as JSON', () => {
-    const plain = run('run', file('short.json', short));
-    const traced = run('run', '--trace', '--seed', '1', file('short.json', short));
+  test('--seed changes the run and --trace prints every event as JSON', async () => {
+    const plain = await run('run', file('short.json', short));
+    const traced = await run('run', '--trace', '--seed', '1', file('short.json', short));
     expect(traced.out.at(-2)).toBe(plain.out.at(-2));
     expect(traced.out.filter((line) => / zk1 \{"type":"ZooKeeperVoted"/.test(line)).length).toBeGreaterThan(0);
-    expect(run('run', '--seed=2', file('short.json', short)).out.at(-2)).not.toBe(plain.out.at(-2));
+    expect((await run('run', '--seed=2', file('short.json', short))).out.at(-2)).not.toBe(plain.out.at(-2));
   });
 
-  test('removes control characters from scenario text', () => {
-    const { out } = run(
+  test('removes control characters from scenario text', async () => {
+    const { out } = await run(
       'run',
       file('escape.json', {
         ...short,
@@ -118,8 +136,8 @@ describe('run', () => {
       /claims\[0\]\.event there is no event named "Boom"/,
     ],
     ['no text at all', new Uint8Array([0xff, 0xfe, 0]), /not valid UTF-8 text/],
-  ])('rejects a file with %s, giving the location and reason, and exits with 2', (_, content, sentence) => {
-    const { status, out, err } = run('run', file('bad.json', content));
+  ])('rejects a file with %s, giving the location and reason, and exits with 2', async (_, content, sentence) => {
+    const { status, out, err } = await run('run', file('bad.json', content));
     expect({ status, out }).toEqual({ status: 2, out: [] });
     expect(err.join('\n')).toMatch(sentence);
   });
@@ -147,8 +165,8 @@ describe('invalid usage', () => {
     [['seed', 'x'], /an integer/],
     [['seed', '1..x'], /'1..x' is invalid/],
     [['seed', '3..2'], /must not be less than its start/],
-  ])('exits with 2 and an empty stdout for %j', (args, sentence) => {
-    const { status, out, err } = run(...args);
+  ])('exits with 2 and an empty stdout for %j', async (args, sentence) => {
+    const { status, out, err } = await run(...args);
     expect({ status, out }).toEqual({ status: 2, out: [] });
     expect(err).toEqual([expect.stringMatching(sentence)]);
   });
@@ -166,26 +184,28 @@ describe('invalid usage', () => {
 });
 
 describe('other commands', () => {
-  test('prints the usage and exits with 2 when no command is given', () => {
-    const { status, out, err } = run();
-    expect({ status, out }).toEqual({ status: 2, out: [] });
-    expect(err.join('\n')).toContain('Usage: highwater');
+  test('rejects a port that is not a number', async () => {
+    expect(await run('--port', 'http')).toMatchObject({
+      status: 2,
+      out: [],
+      err: [expect.stringContaining('Expected a port')],
+    });
   });
 
-  test('--help names every released command, and the help of a command names each of its released flags', () => {
-    const { status, out, err } = run('--help');
+  test('--help names every released command, and the help of a command names each of its released flags', async () => {
+    const { status, out, err } = await run('--help');
     expect({ status, err }).toEqual({ status: 0, err: [] });
     for (const [usage, flags] of Object.entries(interfaces.cli.commands)) {
       const [command = ''] = usage.split(' ');
       expect(out.join('\n')).toContain(command);
-      const help = run(command, '--help').out.join('\n');
+      const help = (await run(command, '--help')).out.join('\n');
       for (const flag of flags as string[]) expect(help).toContain(flag.split(' ')[0]);
     }
-    for (const { name } of builtInScenarios) expect(run('run', '--help').out.join('\n')).toContain(name);
+    for (const { name } of builtInScenarios) expect((await run('run', '--help')).out.join('\n')).toContain(name);
   });
 
-  test.each(['en', 'ko'] as const)('lessons --claims --lang %s prints each lesson and its claims', (language) => {
-    const { status, out } = run('lessons', '--claims', '--lang', language);
+  test.each(['en', 'ko'] as const)('lessons --claims --lang %s prints each lesson and its claims', async (language) => {
+    const { status, out } = await run('lessons', '--claims', '--lang', language);
     expect(status).toBe(0);
     const printed = out.join('\n').split('\n');
     for (const { id, title, situation, task } of ALL_LESSONS) {
@@ -198,16 +218,16 @@ describe('other commands', () => {
     }
   });
 
-  test('conformance passes on the recordings and fails on a folder with nothing to check', () => {
-    const goldens = run('conformance', new URL('../testing/goldens', import.meta.url).pathname);
+  test('conformance passes on the recordings and fails on a folder with nothing to check', async () => {
+    const goldens = await run('conformance', new URL('../testing/goldens', import.meta.url).pathname);
     expect(goldens.status).toBe(0);
     expect(goldens.out.at(-1)).toMatch(/^[1-9]\d* passed, 0 failed$/);
-    expect(run('conformance', folder).status).toBe(1);
-    expect(run('conformance', folder).out.at(-1)).toBe('0 passed, 1 failed');
+    expect((await run('conformance', folder)).status).toBe(1);
+    expect((await run('conformance', folder)).out.at(-1)).toBe('0 passed, 1 failed');
   });
 
-  test('seed FROM..TO prints one line per seed and a total', () => {
-    const { status, out } = run('seed', '1..2');
+  test('seed FROM..TO prints one line per seed and a total', async () => {
+    const { status, out } = await run('seed', '1..2');
     expect(status).toBe(0);
     expect(out.slice(0, -1).map((line) => line.replace(/[0-9a-f]{16}$/, 'HASH'))).toEqual(
       [1, 2].map((seed) => `seed ${seed}: recovered, trace hash HASH`),
@@ -215,8 +235,8 @@ describe('other commands', () => {
     expect(out.at(-1)).toBe('2 passed, 0 failed');
   });
 
-  test('seed narrates the faults and reports whether the cluster recovered', () => {
-    const { status, out } = run('seed', '1');
+  test('seed narrates the faults and reports whether the cluster recovered', async () => {
+    const { status, out } = await run('seed', '1');
     expect(status).toBe(0);
     expect(out).toContainEqual(expect.stringMatching(/SIGKILL|SIGSTOP|SIGTERM|lost power|is cut/));
     expect(out.at(-2)).toMatch(/^trace hash [0-9a-f]{16}$/);
@@ -225,12 +245,12 @@ describe('other commands', () => {
 });
 
 describe('--describe-group', () => {
-  test('reports an unknown group like Kafka’s tool', () => {
-    const { out } = run('run', 'first-look', '--until', '1s', '--describe-group', 'nobody');
+  test('reports an unknown group like Kafka’s tool', async () => {
+    const { out } = await run('run', 'first-look', '--until', '1s', '--describe-group', 'nobody');
     expect(out).toContain("Error: Consumer group 'nobody' does not exist.");
   });
 
-  test("prints an active group's committed offsets and lag in the columns of Kafka’s tool", () => {
+  test("prints an active group's committed offsets and lag in the columns of Kafka’s tool", async () => {
     const scenario = file('group.json', {
       ...oneConsumerTooMany,
       untilMs: 45_000,
@@ -238,7 +258,7 @@ describe('--describe-group', () => {
       claims: [],
     });
     const traced = join(folder, 'group.jsonl');
-    const { status, out } = run('run', scenario, '--describe-group', 'billing', '--trace-out', traced);
+    const { status, out } = await run('run', scenario, '--describe-group', 'billing', '--trace-out', traced);
     expect(status).toBe(0);
     const tablesOf = (lines: readonly string[]): string[][] =>
       lines.filter((line) => /^(GROUP|billing) /.test(line)).map((line) => line.trim().split(/ +/));
@@ -285,10 +305,10 @@ describe('--describe-group', () => {
 });
 
 describe('--disk-out', () => {
-  test('writes every machine’s files at full size, readable by dump-log, and overwrites nothing', () => {
+  test('writes every machine’s files at full size, readable by dump-log, and overwrites nothing', async () => {
     const target = join(folder, 'disks');
     const scenario = file('disks.json', { ...firstLook, claims: [] });
-    const { status, out } = run('run', scenario, '--disk-out', target);
+    const { status, out } = await run('run', scenario, '--disk-out', target);
     expect(status).toBe(0);
     expect(out).toContainEqual(expect.stringMatching(/disks\/b1: \d+ files, \d+ bytes$/));
     expect(readdirSync(target).sort()).toEqual(['b1', 'b2', 'b3', 'zk1', 'zk2', 'zk3']);
@@ -298,20 +318,20 @@ describe('--disk-out', () => {
     );
     expect(logs.length).toBeGreaterThan(0);
     for (const log of logs)
-      expect(run('dump-log', join(target, 'b1', log), '--print-data-log').out.join('\n')).not.toMatch(
+      expect((await run('dump-log', join(target, 'b1', log), '--print-data-log')).out.join('\n')).not.toMatch(
         /invalid|isvalid: false/,
       );
     expect(statSync(join(target, 'b1', (logs[0] ?? '').replace('.log', '.index'))).size).toBe(10 * 1024 * 1024);
     const writtenMs = statSync(join(target, 'b1', logs[0] ?? '')).mtimeMs - firstLook.cluster.epochMs;
     expect(writtenMs).toBeGreaterThan(0);
     expect(writtenMs).toBeLessThanOrEqual(firstLook.untilMs);
-    const again = run('run', scenario, '--disk-out', target);
+    const again = await run('run', scenario, '--disk-out', target);
     expect(again).toMatchObject({
       status: 2,
       out: [],
       err: [expect.stringMatching(/the folder must be new or empty/)],
     });
-    expect(run('run', scenario, '--disk-out', scenario)).toMatchObject({
+    expect(await run('run', scenario, '--disk-out', scenario)).toMatchObject({
       status: 2,
       out: [],
       err: [expect.stringMatching(/not a folder/)],
@@ -320,9 +340,9 @@ describe('--disk-out', () => {
 });
 
 describe('--trace-out', () => {
-  test('writes each event as a line of JSON, and overwrites nothing', () => {
+  test('writes each event as a line of JSON, and overwrites nothing', async () => {
     const target = join(folder, 'trace.jsonl');
-    expect(run('run', 'first-look', '--until', '5s', '--trace-out', target).out).not.toEqual([]);
+    expect((await run('run', 'first-look', '--until', '5s', '--trace-out', target)).out).not.toEqual([]);
     const lines = readFileSync(target, 'utf8').trimEnd().split('\n');
     expect(lines.length).toBeGreaterThan(50);
     expect(JSON.parse(lines[0] ?? '')).toEqual({
@@ -331,7 +351,7 @@ describe('--trace-out', () => {
       step: expect.any(Number),
       event: expect.objectContaining({ type: expect.any(String) }),
     });
-    expect(run('run', 'first-look', '--until', '5s', '--trace-out', target)).toMatchObject({
+    expect(await run('run', 'first-look', '--until', '5s', '--trace-out', target)).toMatchObject({
       status: 2,
       err: [expect.stringMatching(/EEXIST/)],
     });

@@ -3,10 +3,10 @@ import { type Io, type ExitStatus, UsageError, printable } from '../kafka-tools/
 import { createProgram } from './program.ts';
 
 /** Runs the command line and returns its exit status. */
-export function runCli(args: readonly string[], io: Io): ExitStatus {
+export async function runCli(args: readonly string[], io: Io): Promise<ExitStatus> {
   let status: ExitStatus = 0;
   try {
-    createProgram(io, (result) => (status = result)).parse(args, { from: 'user' });
+    await createProgram(io, (result) => (status = result)).parseAsync(args, { from: 'user' });
     return status;
   } catch (error) {
     // Commander has already printed the help or the usage error.

@@ -2,14 +2,16 @@ import { Command, Option } from 'commander';
 import type { Language } from '../projection/narration/sentence.ts';
 import { type Io, type ExitStatus, printable } from '../kafka-tools/output.ts';
 import { builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
-import { parseDuration, parseSeed, parseName, parseSeedRange, parseSeedCount } from './arguments.ts';
-import { runScenario } from './run-scenario.ts';
-import { runDumpLog } from '../kafka-tools/dump-log/dump-log.ts';
-import { parseDumpOptions } from '../kafka-tools/dump-log/dump-options.ts';
-import { runConformance } from './conformance.ts';
-import { runSeed } from './seed.ts';
-import { runLessons } from './lessons.ts';
-import { codecs } from '../runtime/compression/loaded-codecs.ts';
+import manifest from '../../package.json' with { type: 'json' };
+import {
+  parsePort,
+  parseDuration,
+  parseSeed,
+  parseName,
+  parseSeedRange,
+  parseSeedCount,
+  DEFAULT_PORT,
+} from './arguments.ts';
 
 const DUMP_LOG_HELP = `
 Options, as in kafka-dump-log.sh:
@@ -21,6 +23,8 @@ Options, as in kafka-dump-log.sh:
   --index-sanity-check      run only the check that a broker runs at start-up
   --max-bytes <n>           read at most this many bytes
   --max-message-size <n>    the size of the largest batch`;
+
+const SCENARIO_HELP = `a file, a share link, or one of: ${builtInScenarios.map(({ name }) => name).join(', ')}`;
 
 interface RunOptions {
   readonly until?: number;
@@ -39,10 +43,18 @@ interface LessonsOptions {
   readonly lang: Language;
 }
 
-/** Declares the commands and options of `highwater`. The command that runs passes its exit status to `finish`. */
+/**
+ * Declares the commands and options of `highwater`. The command that runs passes its exit status to `finish`. Each one
+ * loads its own code, so that `--help` does not wait for the engine.
+ */
 export function createProgram(io: Io, finish: (status: ExitStatus) => void): Command {
   const program = new Command('highwater')
-    .description('Simulates a Kafka cluster in the terminal. Highwater is an independent model of Apache Kafka.')
+    .description('Highwater is an independent model of Apache Kafka. Without a command, it serves the playground.')
+    .version(manifest.version)
+    .option('--port <n>', `serve on this port instead of ${DEFAULT_PORT}`, parsePort)
+    .option('--no-open', 'do not open a browser')
+    .enablePositionalOptions()
+    .helpCommand(true)
     .addHelpText(
       'after',
       '\nExit status: 0 if all checks pass, 1 if a check fails, 2 for an invalid command or scenario.',
@@ -54,10 +66,16 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
       outputError: (text, write) => write(text.replace(/^error:/, 'highwater:')),
     });
 
+  program.action(async ({ port, open }: { readonly port?: number; readonly open: boolean }) => {
+    const [unknown] = program.args;
+    if (unknown !== undefined) program.error(`error: unknown command '${unknown}'`);
+    await (await import('./serve-page.ts')).servePage({ port: port ?? null, opensBrowser: open }, io);
+  });
+
   program
     .command('run')
     .description('run a scenario, then print its events, the results of its claims (checks) and the trace hash')
-    .argument('<scenario>', `a file, or one of: ${builtInScenarios.map(({ name }) => name).join(', ')}`)
+    .argument('<scenario>', SCENARIO_HELP)
     .option('--until <time>', 'stop at this simulated time, such as 60s; later claims count as failed', parseDuration)
     .option('--seed <n>', "use another random seed; claims may hold only with the scenario's own", parseSeed)
     .option('--trace', 'also print every trace event')
@@ -73,7 +91,8 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
       'describe a consumer group at the end, as kafka-consumer-groups.sh does',
       parseName,
     )
-    .action((scenario: string, options: RunOptions) => {
+    .action(async (scenario: string, options: RunOptions) => {
+      const { runScenario } = await import('./run-scenario.ts');
       const {
         until = null,
         seed = null,
@@ -95,21 +114,29 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
     .argument('[file...]')
     .allowUnknownOption()
     .addHelpText('after', DUMP_LOG_HELP)
-    .action((args: string[]) => finish(runDumpLog(parseDumpOptions(args), io, codecs)));
+    .action(async (args: string[]) => {
+      const { runDumpLog } = await import('../kafka-tools/dump-log/dump-log.ts');
+      const { parseDumpOptions } = await import('../kafka-tools/dump-log/dump-options.ts');
+      const { codecs } = await import('../runtime/compression/loaded-codecs.ts');
+      finish(runDumpLog(parseDumpOptions(args), io, codecs));
+    });
 
   program
     .command('conformance')
     .description('compare the engine with recordings of Apache Kafka (see docs/cli.md for the formats)')
     .argument('<folder>')
-    .action((folder: string) => finish(runConformance(folder, (line) => io.out(printable(line))).failed === 0 ? 0 : 1));
+    .action(async (folder: string) => {
+      const { runConformance } = await import('./conformance.ts');
+      finish(runConformance(folder, (line) => io.out(printable(line))).failed === 0 ? 0 : 1);
+    });
 
   program
     .command('seed')
     .description('inject random faults, repair them, then check recovery and the invariants')
     .argument('<seeds>', 'a seed such as 7, or a range such as 1..20', parseSeedRange)
     .addOption(languageOption())
-    .action((seeds: ReturnType<typeof parseSeedRange>, { lang }: { readonly lang: Language }) =>
-      finish(runSeed({ ...seeds, language: lang }, io)),
+    .action(async (seeds: ReturnType<typeof parseSeedRange>, { lang }: { readonly lang: Language }) =>
+      finish((await import('./seed.ts')).runSeed({ ...seeds, language: lang }, io)),
     );
 
   program
@@ -120,12 +147,15 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
     .option('--check', 'play the solutions and report every false statement')
     .option('--seeds <n>', 'the number of seeds to check', parseSeedCount, 5)
     .addOption(languageOption())
-    .action((lessons: string[], { claims, check, seeds, lang }: LessonsOptions) => {
+    .action(async (lessons: string[], { claims, check, seeds, lang }: LessonsOptions) => {
+      const { runLessons } = await import('./lessons.ts');
       const what = check ? 'check' : claims ? 'claims' : 'list';
       finish(runLessons({ lessons, what, seedCount: seeds, language: lang }, io));
     });
 
-  for (const command of program.commands) rejectRepeatedOptions(command);
+  // Set last, so that the commands do not inherit it.
+  program.allowExcessArguments();
+  for (const command of [program, ...program.commands]) rejectRepeatedOptions(command);
   return program;
 }
 

@@ -1,15 +1,34 @@
-import { readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { builtInScenario, builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
 import { MAX_SCENARIO_CHARS, parseScenarioText } from '../scenario/format/parse-scenario.ts';
 import { UsageError } from '../kafka-tools/output.ts';
+import { decodeLessonLink } from '../lessons/lesson-link.ts';
+import { decodeLink } from '../scenario/links/link.ts';
+import { runOfLesson } from '../lessons/lesson-run.ts';
+import { scenarioOfRun } from '../scenario/links/exported-scenario.ts';
+import { toRunRequest } from '../runtime/api/run-request.ts';
 
 /** A UTF-8 character takes at most four bytes. */
 const MAX_BYTES = 4 * MAX_SCENARIO_CHARS;
 
-/** Returns the built-in scenario with this name, or else loads the file at this path. */
-export function findScenario(nameOrPath: string): Scenario {
-  return builtInScenario(nameOrPath) ?? readScenario(nameOrPath);
+/** Returns the built-in scenario with this name, the run of this share link, or else the file at this path. */
+export function findScenario(argument: string): Scenario {
+  const start = argument.search(/#\/\d+\//);
+  if (start >= 0 && !existsSync(argument)) return scenarioOfLink(argument, start);
+  return builtInScenario(argument) ?? readScenario(argument);
+}
+
+/** Returns a link's run as a scenario that opens at the link's time and lasts at least that long. */
+function scenarioOfLink(address: string, start: number): Scenario {
+  const link = address.slice(start).trim();
+  const decoded = link.startsWith('#/1/lesson/') ? decodeLessonLink(link) : decodeLink(link);
+  if (!decoded.ok)
+    throw new UsageError(`the link is invalid at character ${start + decoded.position + 1}: ${decoded.reason}`);
+  const run = 'run' in decoded ? decoded.run : runOfLesson(decoded.lesson, decoded.seed);
+  const scenario = scenarioOfRun(run);
+  const openMs = toRunRequest(run).momentUs / 1000;
+  return { ...scenario, openMs, untilMs: Math.max(scenario.untilMs, openMs) };
 }
 
 function readScenario(path: string): Scenario {

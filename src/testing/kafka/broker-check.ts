@@ -50,8 +50,9 @@ export async function checkBroker(
   const disks = join(folder, 'disks');
   // A single log dir is the root of the disk.
   const logDirs = run.logDirs.length === 1 ? [join(disks, 'b1')] : run.logDirs.map((dir) => join(disks, 'b1', dir));
-  checks.check('a run of ours writes its disks', playHandover(run, disks));
-  for (const codec of ALL_CODECS) checks.check(`its producers compressed with ${codec}`, codecError(logDirs, codec));
+  checks.check('a run of ours writes its disks', await playHandover(run, disks));
+  for (const codec of ALL_CODECS)
+    checks.check(`its producers compressed with ${codec}`, await codecError(logDirs, codec));
   const zooKeeperPort = await freePort();
   const brokerPort = await freePort();
   const site: BrokerSetup = { classPath, disks, logDirs, folder, address: `127.0.0.1:${brokerPort}` };
@@ -88,14 +89,14 @@ export async function checkBroker(
   }
 }
 
-function playHandover(
+async function playHandover(
   { folder, logDirs }: { readonly folder: string; readonly logDirs: readonly string[] },
   disks: string,
-): string | null {
+): Promise<string | null> {
   const path = join(folder, 'handover.json');
   writeFileSync(path, JSON.stringify(handoverScenario(Date.now(), logDirs)));
   const output: string[] = [];
-  const status = runCli(['run', path, '--disk-out', disks], {
+  const status = await runCli(['run', path, '--disk-out', disks], {
     out: (line) => output.push(line),
     err: (line) => output.push(line),
   });
@@ -103,10 +104,10 @@ function playHandover(
 }
 
 /** Checks with our dump-log that every batch of the codec's topic uses that codec. Returns the error, or null. */
-function codecError(logDirs: readonly string[], codec: AnyCodec): string | null {
+async function codecError(logDirs: readonly string[], codec: AnyCodec): Promise<string | null> {
   const files = logDirs.flatMap((dir) => logsOf(dir, topicOf(codec)));
   const lines: string[] = [];
-  runCli(['dump-log', ...files], { out: (line) => lines.push(line), err: (line) => lines.push(line) });
+  await runCli(['dump-log', ...files], { out: (line) => lines.push(line), err: (line) => lines.push(line) });
   const batches = lines.filter((line) => line.startsWith('baseOffset: '));
   const others = batches.filter((line) => !line.includes(` compresscodec: ${codec} `));
   if (batches.length === 0) return 'there are no batches';

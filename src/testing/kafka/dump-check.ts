@@ -1,10 +1,12 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runCli } from '../../cli/cli.ts';
 import { runProgram } from './java-process.ts';
 import { difference, type Checks } from './report.ts';
 import { ALL_CODECS, writeSegments } from './written-segments.ts';
+import { runDumpLog } from '../../kafka-tools/dump-log/dump-log.ts';
+import { parseDumpOptions } from '../../kafka-tools/dump-log/dump-options.ts';
+import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 
 const GOLDENS = fileURLToPath(new URL('../goldens/segments/', import.meta.url));
 const DUMP_MS = 120_000;
@@ -77,10 +79,14 @@ function theirDump({ classPath, files, options }: Dump): { readonly out: string;
 function ourDump({ files, options }: Dump): { readonly out: string; readonly err: string } {
   const out: string[] = [];
   const err: string[] = [];
-  runCli(['dump-log', '--files', files.join(','), ...options], {
-    out: (line) => out.push(line),
-    err: (line) => err.push(line),
-  });
+  runDumpLog(
+    parseDumpOptions(['--files', files.join(','), ...options]),
+    {
+      out: (line) => out.push(line),
+      err: (line) => err.push(line),
+    },
+    codecs,
+  );
   return { out: out.map((line) => `${line}\n`).join(''), err: err.join('\n') };
 }
 

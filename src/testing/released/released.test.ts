@@ -18,9 +18,9 @@ import { parseLessonText } from '../../lessons/parse-lesson.ts';
 /** Everything that a release offered or stored must keep working. The files beside this test never change. */
 const pathOf = (name: string): string => fileURLToPath(new URL(`./c74dcc64/${name}`, import.meta.url));
 
-function cli(...words: string[]) {
+async function cli(...words: string[]) {
   const lines: string[] = [];
-  const status = runCli(words, { out: (line) => lines.push(line), err: (line) => lines.push(line) });
+  const status = await runCli(words, { out: (line) => lines.push(line), err: (line) => lines.push(line) });
   return { status, output: lines.join('\n') };
 }
 
@@ -33,8 +33,8 @@ describe('release c74dcc64', () => {
 
   test.each(Object.entries(scenarios))(
     '%s plays to its end, with the same hash on the same engine version',
-    (name, was) => {
-      const { status, output } = cli('run', pathOf(name));
+    async (name, was) => {
+      const { status, output } = await cli('run', pathOf(name));
       expect(status).toBe(was.exitStatus);
       if (was.engineVersion === ENGINE_VERSION) expect(output).toContain(was.traceHash);
     },
@@ -57,10 +57,10 @@ describe('release c74dcc64', () => {
     expect(decodeLessonLink(link)).toMatchObject({ ok: true });
   });
 
-  test('the lesson file is accepted unchanged, and its statements are true', () => {
+  test('the lesson file is accepted unchanged, and its statements are true', async () => {
     const source = readFileSync(pathOf('lesson.json'), 'utf8');
     const { $schema: _, ...lesson } = JSON.parse(source) as Record<string, unknown>;
     expect(parseLessonText(source)).toEqual({ ok: true, lesson });
-    expect(cli('lessons', '--check', pathOf('lesson.json'), '--seeds', '1').status).toBe(0);
+    expect((await cli('lessons', '--check', pathOf('lesson.json'), '--seeds', '1')).status).toBe(0);
   });
 });

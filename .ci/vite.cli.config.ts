@@ -1,0 +1,22 @@
+import { defineConfig } from 'vite';
+
+/** Bundles the command with the libraries that it uses, so that the installed package needs no dependencies. */
+export default defineConfig({
+  publicDir: false,
+  ssr: { noExternal: true },
+  build: {
+    ssr: 'src/cli/highwater.ts',
+    outDir: 'lib/cli',
+    target: 'node20',
+    minify: true,
+    license: { fileName: 'third-party-licenses.md' },
+    rolldownOptions: {
+      output: {
+        chunkFileNames: '[name]-[hash].js',
+        banner: ({ isEntry }) => (isEntry ? '#!/usr/bin/env node' : ''),
+        // Keep top-level constants as `const`, so that the JIT compiler can inline the engine's tables.
+        topLevelVar: false,
+      },
+    },
+  },
+});

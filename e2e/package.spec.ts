@@ -1,0 +1,57 @@
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join, resolve } from 'node:path';
+import { expect, test } from '@playwright/test';
+import manifest from '../package.json' with { type: 'json' };
+import { waitForMachines } from './page-actions.ts';
+
+const NOT_SOURCE = ['.git', 'node_modules', 'dist', 'lib', 'generated', 'test-results'];
+
+/** Packs a copy of the sources, installs the tarball in an empty project, and returns that project's folder. */
+function installTarball(folder: string): string {
+  const [clone, project] = [join(folder, 'clone'), join(folder, 'project')];
+  cpSync('.', clone, { recursive: true, filter: (path) => !NOT_SOURCE.includes(basename(path)) });
+  symlinkSync(resolve('node_modules'), join(clone, 'node_modules'));
+  execFileSync('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: clone });
+  rmSync(clone, { recursive: true });
+  mkdirSync(project);
+  writeFileSync(join(project, 'package.json'), '{}');
+  execFileSync('npm', ['install', '--silent', '--offline', join(folder, `highwater-${manifest.version}.tgz`)], {
+    cwd: project,
+  });
+  return project;
+}
+
+test('the installed package runs scenarios and serves the page, without any dependency', async ({ page }) => {
+  test.setTimeout(300_000);
+  const folder = mkdtempSync(join(tmpdir(), 'highwater-package-'));
+  const project = installTarball(folder);
+  const command = join(project, 'node_modules/.bin/highwater');
+  const run = (...args: readonly string[]) => spawnSync(command, args, { cwd: project, encoding: 'utf8' });
+  const server = spawn(command, ['--port', '0', '--no-open'], { cwd: project });
+  try {
+    const [greeting] = (await once(server.stdout, 'data')) as [Buffer];
+    const modules = readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'));
+    expect(modules).toEqual(['highwater']);
+    const files = readdirSync(join(project, 'node_modules/highwater'), { recursive: true, encoding: 'utf8' });
+    expect(files.filter((name) => /\.tsx?$|\.test\.|screenshots/.test(name))).toEqual([]);
+
+    expect(run('--version').stdout).toBe(`${manifest.version}\n`);
+    expect(run('run', 'compression-race')).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining('claims hold, 0 fail'),
+    });
+    expect(run('fly')).toMatchObject({ status: 2, stderr: expect.stringContaining("unknown command 'fly'") });
+
+    const address = new URL(/http:\S+/.exec(greeting.toString())?.[0] ?? '');
+    expect(run('--port', address.port)).toMatchObject({ status: 2, stderr: expect.stringContaining('EADDRINUSE') });
+    await page.goto(address.href);
+    await waitForMachines(page);
+    await expect(page.getByRole('button', { name: 'Kill the leader' })).toBeVisible();
+  } finally {
+    server.kill();
+    rmSync(folder, { recursive: true });
+  }
+});

@@ -1,0 +1,61 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { createServer, type Server } from 'node:http';
+import { fileURLToPath } from 'node:url';
+import sirv from 'sirv';
+import { UsageError, type Io } from '../kafka-tools/output.ts';
+import { DEFAULT_PORT } from './arguments.ts';
+
+/** This module is two folders below the package root, both as source and compiled. */
+const PAGE_PATH = '../../dist/';
+
+interface ServeOptions {
+  /** Null selects the default port, or any free one if that is taken. */
+  readonly port: number | null;
+  readonly opensBrowser: boolean;
+}
+
+/** Serves the built page on loopback until the process ends. */
+export async function servePage({ port, opensBrowser }: ServeOptions, io: Io): Promise<void> {
+  const page = new URL(PAGE_PATH, import.meta.url);
+  if (!existsSync(new URL('index.html', page)))
+    throw new UsageError('the page has not been built; run `npm run build`');
+  // `dev` looks files up on each request, so that a rebuilt page is served at once.
+  const server = createServer(sirv(fileURLToPath(page), { dev: true, etag: true }));
+  const error = await listen(server, port ?? DEFAULT_PORT);
+  if (error !== null) {
+    if (port !== null || (await listen(server, 0)) !== null)
+      throw new UsageError(`cannot listen on port ${port ?? DEFAULT_PORT}: ${error}`);
+    io.err(
+      `Port ${DEFAULT_PORT} is not available (${error}). Runs that were saved there do not appear on another port.`,
+    );
+  }
+  const address = server.address();
+  const url = `http://localhost:${typeof address === 'object' ? address?.port : ''}/`;
+  io.out(`Highwater runs at ${url} (Ctrl+C ends it)`);
+  if (opensBrowser && process.env['CI'] === undefined && process.env['BROWSER'] !== 'none') openBrowser(url, io);
+}
+
+/** Starts listening on loopback, and returns the error code if that fails. */
+async function listen(server: Server, port: number): Promise<string | null> {
+  try {
+    await once(server.listen(port, 'localhost'), 'listening');
+    return null;
+  } catch (error) {
+    if (error instanceof Error && 'code' in error) return String(error.code);
+    throw error;
+  }
+}
+
+function openBrowser(url: string, io: Io): void {
+  const [command, ...args]: readonly [string, ...string[]] =
+    process.platform === 'darwin'
+      ? ['open', url]
+      : process.platform === 'win32'
+        ? ['cmd', '/c', 'start', '""', url]
+        : ['xdg-open', url];
+  spawn(command, args, { stdio: 'ignore', detached: true })
+    .on('error', () => io.out('Open that address in a browser.'))
+    .unref();
+}
