@@ -31,6 +31,25 @@ const LAYERS = [
 ];
 
 /** The folders whose code can run in the page. */
+const PAGE_LIBRARIES = [
+  '@base-ui',
+  '@hpcc-js',
+  '@xstate',
+  'd3-[a-z]+',
+  'fflate',
+  'fzstd',
+  'idb',
+  'jsep',
+  'jsonc-parser',
+  'react',
+  'react-dom',
+  'shell-quote',
+  'snappyjs',
+  'valibot',
+  'xstate',
+  'yaml',
+  'zustand',
+];
 const IN_PAGE = '^src/(engine|projection|scenario|runtime|simulation|lessons|kafka-tools|app|ui)/';
 
 /** These read files or generate code, and run only in Node. */
@@ -125,10 +144,15 @@ module.exports = {
       to: { dependencyTypes: ['npm-no-pkg', 'npm-unknown'] },
     },
     {
-      name: 'no-development-packages-in-the-page',
+      name: 'only-page-libraries-in-the-page',
       severity: 'error',
       from: { path: IN_PAGE, pathNot: [TEST, ...NODE_ONLY] },
-      to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'], pathNot: 'node_modules/@types/' },
+      // Everything is bundled, so package.json lists these libraries and the test tools alike as development packages.
+      to: {
+        dependencyTypes: ['npm-dev'],
+        dependencyTypesNot: ['type-only'],
+        pathNot: `node_modules/(@types|${PAGE_LIBRARIES.join('|')})/`,
+      },
     },
   ],
   options: {

@@ -4,7 +4,7 @@ import { Icon, Logo } from '../components/Icon.tsx';
 import { pageAddress } from '../interactions/page-address.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
-import { Stage } from '../stage/Stage.tsx';
+import { Stage } from '../stage/frame/Stage.tsx';
 import { StageDefs } from '../stage/StageDefs.tsx';
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
 import { usePageAttributes } from './Page.tsx';

@@ -7,7 +7,7 @@ import { LowerPanel } from '../panels/frame/LowerPanel.tsx';
 import { useShortViewport } from '../panels/frame/use-docking.ts';
 import { Inspector } from '../panels/frame/Inspector.tsx';
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
-import { Stage } from '../stage/Stage.tsx';
+import { Stage } from '../stage/frame/Stage.tsx';
 import { StageDefs } from '../stage/StageDefs.tsx';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';

@@ -11,7 +11,7 @@ import { panelText } from '../panels/frame/panel-text.ts';
 import { PANEL_ORDER, useOpenPanel } from '../panels/frame/use-docking.ts';
 import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
 import { LegendPortalContext } from '../stage/Legend.tsx';
-import { Stage } from '../stage/Stage.tsx';
+import { Stage } from '../stage/frame/Stage.tsx';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
 import { InvariantsPill, ShareButton, Brand, RunTitle } from './Header.tsx';

@@ -3,7 +3,7 @@ import { focusPartition } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { partitionItems, topicItems } from './menu-items.ts';
 import { Item, Popover } from './Popover.tsx';
-import { showRecord } from '../stage/use-focus-view.ts';
+import { showRecord } from './show-record.ts';
 
 /** The menu of the focused partition and its topic. */
 export function PartitionMenu({ at }: { readonly at: ViewportPoint }) {

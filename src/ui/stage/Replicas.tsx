@@ -17,8 +17,8 @@ import { SvgText } from './SvgText.tsx';
 import { Tank } from './Tank.tsx';
 import { TankTags, type TankTag } from './TankTags.tsx';
 import { recordsOnBroker } from '../../projection/focus/focus-view.ts';
-import { showClickedRecord } from './use-focus-view.ts';
 import { MIN_WIDTH_FOR_VALUES } from '../layout/record-box.ts';
+import { showClickedRecord } from '../menus/show-record.ts';
 
 interface ReplicasProps {
   readonly broker: BrokerView;

@@ -11,7 +11,7 @@ import { layoutStage } from '../layout/stage-layout.ts';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { createNodesSelector } from './stage-nodes.ts';
 import { PacketLayer, type PacketHitTest } from './PacketLayer.tsx';
-import { Stage } from './Stage.tsx';
+import { Stage } from './frame/Stage.tsx';
 
 const SIZE = { width: 1120, height: 712 };
 

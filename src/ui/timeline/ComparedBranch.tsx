@@ -4,7 +4,7 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { emptyStagePainter, PageContext, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { PaletteHandlesContext, usePaletteHandle } from '../context/palette-handles.ts';
 import { Icon } from '../components/Icon.tsx';
-import { Stage } from '../stage/Stage.tsx';
+import { Stage } from '../stage/frame/Stage.tsx';
 import { branchName, differenceText } from './branch-text.ts';
 
 const MAX_DIFFERENCES = 8;

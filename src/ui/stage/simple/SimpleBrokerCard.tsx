@@ -12,9 +12,9 @@ import { obstacleToLeader, replicaRoleOf } from './replica-role.ts';
 import { minIsrOf } from '../../../projection/min-isr.ts';
 import { useSharedWindow } from './use-shared-window.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
-import { showRecord, showClickedRecord } from '../use-focus-view.ts';
 import { Tank } from '../Tank.tsx';
 import type { Revealed } from '../../../lessons/revealed.ts';
+import { showRecord, showClickedRecord } from '../../menus/show-record.ts';
 
 interface CardProps {
   readonly card: SimpleCard;

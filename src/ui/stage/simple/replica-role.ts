@@ -2,7 +2,6 @@ import type { IconName } from '../../components/icons.ts';
 import type { ReplicaAppearance } from '../appearance.ts';
 import type { ReplicaView, View, PartitionView } from '../../../projection/view.ts';
 import type { Dictionary } from '../../i18n/en.ts';
-import { unreachable } from '../../../engine/kernel/assert.ts';
 import { isServing } from '../../../projection/cluster-health.ts';
 import { isCut } from '../../../app/store/selectors.ts';
 
@@ -60,8 +59,6 @@ export function replicaRoleOf({ roles, statuses }: Dictionary['stage']['simple']
         name: replica.role === 'leader' ? roles.leader : roles.follower,
         status: statuses[appearance],
       };
-    default:
-      return unreachable(appearance);
   }
 }
 

@@ -10,10 +10,10 @@ import {
 } from 'react';
 import { selectMessage } from '../../app/show-message.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { focusKey, isAwaitingFirstView } from '../../app/store/selectors.ts';
+import { focusKey } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { SvgTerms } from '../glossary/Prose.tsx';
-import { useSize, type Size } from '../interactions/use-size.ts';
+import type { Size } from '../interactions/use-size.ts';
 import type { Point, Rect } from '../layout/geometry.ts';
 import { fitStage, layoutStage } from '../layout/stage-layout.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
@@ -29,43 +29,15 @@ import { Legend } from './Legend.tsx';
 import { dragItemAt } from './drag-item.ts';
 import { PacketLayer, type PacketHitTest } from './PacketLayer.tsx';
 import { StageMarks } from './StageMarks.tsx';
-import { StageAnnouncer } from './StageAnnouncer.tsx';
-import { StageSkeleton } from './StageSkeleton.tsx';
 import { CaptionedMatrix } from './TrafficMatrix.tsx';
 import { useDrag } from './use-drag.ts';
 import { useZoom, type StageZoom } from './use-zoom.ts';
 import { steppedZoom } from './zoom-target.ts';
 import { ZoomTools } from './ZoomTools.tsx';
 import { pointerWithin, zoomOf } from '../interactions/pointer-within.ts';
-import { useFocusSubscription } from './use-focus-view.ts';
-import { SimpleStage } from './simple/SimpleStage.tsx';
-import { MIN_WIDTH_FOR_COLUMNS } from '../layout/simple-layout.ts';
 
-/**
- * Draws the cluster: the control plane, the brokers with their tanks, the clients at the sides, and the messages between
- * them. Simple shows one partition, and Detailed shows everything.
- */
-export function Stage() {
-  const frame = useRef<HTMLDivElement>(null);
-  const size = useSize(frame);
-  const isLoading = usePlayground(isAwaitingFirstView);
-  const level = usePlayground((state) => state.uiState.level);
-  useFocusSubscription();
-  return (
-    <div ref={frame} className="stage-frame">
-      <StageAnnouncer />
-      {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? (
-        <StageSkeleton size={size} />
-      ) : level === 'simple' ? (
-        <SimpleStage isNarrow={size.width < MIN_WIDTH_FOR_COLUMNS} />
-      ) : (
-        <DetailedStage frame={size} />
-      )}
-    </div>
-  );
-}
-
-const DetailedStage = memo(function DetailedStage({ frame }: { readonly frame: Size }) {
+/** Draws every machine, partition and message as SVG, with zooming and dragging. */
+export const DetailedStage = memo(function DetailedStage({ frame }: { readonly frame: Size }) {
   const { playground } = usePage();
   const strings = useStrings();
   const cast = usePlayground(useMemo(() => createNodesSelector(), []));
