@@ -30,7 +30,7 @@ const LAYERS = [
   ['ui', 'cli'],
 ];
 
-/** The folders whose code can run in the page. */
+/** The libraries that may be bundled into the page. */
 const PAGE_LIBRARIES = [
   '@base-ui',
   '@hpcc-js',
@@ -50,6 +50,7 @@ const PAGE_LIBRARIES = [
   'yaml',
   'zustand',
 ];
+/** The folders whose code can run in the page. */
 const IN_PAGE = '^src/(engine|projection|scenario|runtime|simulation|lessons|kafka-tools|app|ui)/';
 
 /** These read files or generate code, and run only in Node. */

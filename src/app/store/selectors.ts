@@ -20,7 +20,7 @@ export function focusKey(state: PlaygroundState): string | null {
   const { partitions } = state.view;
   const chosen = state.uiState.chosenPartition;
   if (chosen !== null && partitions.some((partition) => partition.key === chosen)) return chosen;
-  return partitions.find((partition) => !partition.topic.startsWith('__'))?.key ?? partitions[0]?.key ?? null;
+  return partitions.find((partition) => !partition.topic.startsWith('__'))?.key ?? null;
 }
 
 export function focusPartition(state: PlaygroundState): PartitionView | null {

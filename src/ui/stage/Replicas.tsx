@@ -6,7 +6,6 @@ import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import type { PressPoint } from '../interactions/press.ts';
 import type { CardLayout, TankSlot } from '../layout/broker-card.ts';
-import { spreadOver } from '../layout/spread.ts';
 import { ownWindow, windowBase, windowFrom, type TankWindow } from '../layout/tank-window.ts';
 import { consumerMarkers, replicaAppearance, type BrokerAppearance, type ReplicaAppearance } from './appearance.ts';
 import { ReplicaGridOverlay } from './ReplicaGridOverlay.tsx';
@@ -19,6 +18,7 @@ import { TankTags, type TankTag } from './TankTags.tsx';
 import { recordsOnBroker } from '../../projection/focus/focus-view.ts';
 import { MIN_WIDTH_FOR_VALUES } from '../layout/record-box.ts';
 import { showClickedRecord } from '../menus/show-record.ts';
+import { TopicBrackets, TOPIC_GAP } from './TopicBrackets.tsx';
 
 interface ReplicasProps {
   readonly broker: BrokerView;
@@ -46,48 +46,6 @@ export const Replicas = memo(function Replicas({ broker, appearance, card, focus
         />
       ))}
       {card.field === null ? null : <ReplicaGridOverlay brokerId={broker.brokerId} field={card.field} focus={focus} />}
-    </g>
-  );
-});
-
-/** Wider than a space, so that two names do not read as one. */
-const TOPIC_GAP = 5;
-
-/** Topic names above their tanks, shifted or truncated so that they do not touch. */
-const TopicBrackets = memo(function TopicBrackets({ card, y }: { readonly card: CardLayout; readonly y: number }) {
-  const line = { from: 2, to: card.width - 2, gap: Math.max(TOPIC_GAP, card.groupGap / 3) };
-  const widthOf = (name: string): number => measure(name, { size: 11 });
-  const named = card.groups.map((group) => ({ ...group, textWidth: widthOf(group.topic) }));
-  const whole = spreadOver(named, line);
-  // A truncated name shows only its last segment, so it needs only that much width.
-  const places = spreadOver(
-    named.map((group, i) =>
-      whole[i]?.width === group.textWidth ? group : { ...group, textWidth: widthOf(group.topic.replace(/.*-/, '')) },
-    ),
-    line,
-  );
-  return (
-    <g>
-      {card.groups.map((group, i) => {
-        const place = places[i];
-        return (
-          <g key={group.topic}>
-            {place === undefined || place.width < 14 ? null : (
-              <SvgText
-                x={place.centre}
-                y={y}
-                text={group.topic}
-                size={11}
-                isName
-                color="var(--ink-2)"
-                anchor="middle"
-                maxWidth={place.width + 0.5}
-              />
-            )}
-            <path d={`M${group.x} ${y + 9}v-4h${group.width}v4`} fill="none" stroke="var(--line-2)" />
-          </g>
-        );
-      })}
     </g>
   );
 });

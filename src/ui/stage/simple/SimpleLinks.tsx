@@ -129,7 +129,8 @@ const MAX_PACKETS = 40;
 /** Draws the requests and responses that carry records. Their positions are a function of virtual time. */
 function Packets({ links }: { readonly links: readonly Link[] }) {
   const { store } = usePage().playground;
-  const paths = { produce: useRef<SVGPathElement>(null), data: useRef<SVGPathElement>(null) };
+  const producePath = useRef<SVGPathElement>(null);
+  const dataPath = useRef<SVGPathElement>(null);
   const isStill = useMedia('(prefers-reduced-motion: reduce)');
   useFrame((nowUs) => {
     const dots = { produce: '', data: '' };
@@ -143,14 +144,14 @@ function Packets({ links }: { readonly links: readonly Link[] }) {
       dots[kind === 'produce' ? 'produce' : 'data'] += `M${x.toFixed(1)} ${y.toFixed(1)}h0`;
     }
     for (const kind of ['produce', 'data'] as const) {
-      const path = paths[kind].current;
+      const path = (kind === 'produce' ? producePath : dataPath).current;
       if (path !== null && path.getAttribute('d') !== dots[kind]) path.setAttribute('d', dots[kind]);
     }
   });
   return (
     <>
-      <path ref={paths.produce} className="packets produce" />
-      <path ref={paths.data} className="packets" />
+      <path ref={producePath} className="packets produce" />
+      <path ref={dataPath} className="packets" />
     </>
   );
 }
