@@ -71,7 +71,7 @@ export async function measureMemory(
 async function play(page: Page, minute: number): Promise<void> {
   const until = (wanted: number): Promise<unknown> =>
     page.waitForFunction(
-      (least) => Number(document.querySelector('.playhead span')?.textContent.split(':')[0]) >= least,
+      (least) => Number(document.querySelector('.timeline .clock')?.textContent.split(':')[0]) >= least,
       wanted,
       {
         timeout: 600_000,

@@ -27,6 +27,9 @@ const ROUNDS = 3;
 /** Page loads of each kind per round. */
 const LOADS_PER_ROUND = 5;
 const BRANCHES = 7;
+const DETAILED = '?level=detailed';
+/** Three partitions with every panel and control available. */
+const DETAILED_RUN = `${DETAILED}#/1/first-look`;
 /** By then all 800 partitions are being written and read. */
 const LARGE_CLUSTER_READY_US = 50_000_000;
 
@@ -43,17 +46,25 @@ export function measurePage(print: (text: string) => void): Promise<Measurement[
         rounds.map(({ crowd }) => crowd),
       ),
       largeClusterMessages(),
-      await measureInput(browser, url, print),
-      ...(await measureMemory(browser, { url, speed: '10×' }, print)),
-      await measureBranch(browser, url, print),
+      await measureInput(browser, url + DETAILED_RUN, print),
+      ...(await measureMemory(browser, { url: url + DETAILED_RUN, speed: '10×' }, print)),
+      await measureBranch(browser, url + DETAILED_RUN, print),
     ]);
   });
+}
+
+/** Measures only a first visit: its load times and its frames. */
+export function measureFirstScreen(): Promise<Measurement[]> {
+  return withBuiltPage(async (executablePath, url) => [
+    ...loadMeasurements([{ ...(await measureColdLoads(executablePath, url)), pastedMs: [] }]).slice(0, 3),
+    ...frameMeasurements('page', [await inBrowser(executablePath, (browser) => watchFrames(browser, url))]),
+  ]);
 }
 
 /** Measures the page's memory over 30 real minutes at 1×. */
 export function soakPage(print: (text: string) => void): Promise<Measurement[]> {
   return withBuiltPage((executablePath, url) =>
-    inBrowser(executablePath, (browser) => measureMemory(browser, { url, speed: '1×' }, print)),
+    inBrowser(executablePath, (browser) => measureMemory(browser, { url: url + DETAILED_RUN, speed: '1×' }, print)),
   );
 }
 
@@ -96,7 +107,7 @@ async function takeRound(executablePath: string, url: string, print: (text: stri
   const { first, linked } = await measureColdLoads(executablePath, url);
   const { pastedMs, crowd } = await inBrowser(executablePath, async (browser) => ({
     pastedMs: await pasteLink(browser, url),
-    crowd: await watchFrames(browser, url + largeClusterLink()),
+    crowd: await watchFrames(browser, url + DETAILED + largeClusterLink()),
   }));
   const list = (times: readonly number[]): string => `${times.map(formatNumber).join(', ')} ms`;
   print(
@@ -149,7 +160,7 @@ function largeClusterMessages(): Measurement {
 const WATCH_START = `(function look() {
   const seen = (window.seen ??= {});
   const now = performance.now();
-  if (document.querySelector('[aria-label^="Broker 1, running"]') !== null) seen.picture ??= now;
+  if (document.querySelector('.record') !== null) seen.picture ??= now;
   const play = document.querySelector('.transport .play');
   if (seen.picture !== undefined && play !== null && !play.disabled) seen.live ??= now;
   if (seen.live !== undefined && document.querySelector('.transport[data-host=workers]') !== null) seen.workersReady ??= now;
@@ -186,7 +197,7 @@ async function measureColdLoads(executablePath: string, url: string): Promise<Pi
   return { first, linked };
 }
 
-function loadMeasurements(rounds: readonly Round[]): Measurement[] {
+function loadMeasurements(rounds: readonly Omit<Round, 'crowd'>[]): Measurement[] {
   const [first, linked] = [rounds.flatMap((round) => round.first), rounds.flatMap((round) => round.linked)];
   const [pictures, lives, checkpoints] = [
     first.map((seen) => seen.picture),
@@ -235,7 +246,7 @@ async function openPage(page: Page, url: string): Promise<void> {
 const OPEN_PASTED = `(async () => {
   const startMs = performance.now();
   document.querySelector('dialog button[type=submit]').click();
-  while (!document.querySelector('.playhead span')?.textContent.startsWith('10:0')) await new Promise(requestAnimationFrame);
+  while (!document.querySelector('.timeline .clock')?.textContent.startsWith('10:0')) await new Promise(requestAnimationFrame);
   await new Promise((drawn) => setTimeout(drawn));
   return performance.now() - startMs;
 })()`;
@@ -248,7 +259,7 @@ async function pasteLink(browser: Browser, url: string): Promise<number[]> {
     await openPage(page, url);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.getByRole('button', { name: 'Scenarios' }).click();
-    await page.getByRole('button', { name: /described cluster/ }).click();
+    await page.getByRole('button', { name: /cluster description/ }).click();
     await page
       .getByRole('dialog')
       .getByRole('textbox')
@@ -267,18 +278,18 @@ async function measureBranch(browser: Browser, url: string, print: (text: string
   await page.waitForTimeout(SETTLE_MS);
   const taken: number[] = [];
   for (let i = 0; i < BRANCHES; i++) {
-    await page.getByRole('slider', { name: 'The moment that is shown' }).press('ArrowLeft');
-    await page.getByText('This is the past.').waitFor();
+    await page.getByRole('slider', { name: 'Displayed time' }).press('ArrowLeft');
+    await page.getByText('You are viewing the past.').waitFor();
     // Wait for the clock to go back, so that this is not mistaken for the branch starting.
     await page.waitForTimeout(500);
     taken.push(
       await page.evaluate(async () => {
         const startMs = performance.now();
         document.querySelector<HTMLButtonElement>('.transport .play')?.click();
-        const clock = document.querySelector('.playhead span');
+        const scrubber = document.querySelector('.scrubber');
         // The clock does not move while the branch starts.
-        const before = clock?.textContent;
-        while (clock?.textContent === before) await new Promise(requestAnimationFrame);
+        const before = scrubber?.ariaValueNow;
+        while (scrubber?.ariaValueNow === before) await new Promise(requestAnimationFrame);
         return performance.now() - startMs;
       }),
     );
@@ -315,7 +326,7 @@ async function measureInput(browser: Browser, url: string, print: (text: string)
       await page.keyboard.press('Escape');
       await page.waitForTimeout(150);
     }
-    for (const name of ['Events', 'Clients', 'Lens']) {
+    for (const name of ['Events', 'Clients', 'Partition']) {
       await page.getByRole('tab', { name }).click();
       await page.waitForTimeout(200);
     }

@@ -1,13 +1,14 @@
 import { buildForNode, IN_NODE, measureInNode } from './node-runner.ts';
 import { measureLiveHost } from './live-host.ts';
 import { tableOf, type Measurement } from './measure.ts';
-import { measurePage, soakPage } from './page.ts';
+import { measurePage, soakPage, measureFirstScreen } from './page.ts';
 import { measureStorageInBrowser } from './storage-in-browser.ts';
 
-const USAGE = `npm run bench [-- --engine | --page | --log | --soak]
+const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen]
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
+  --first-screen  only the load time and frames of a first visit
   --soak     the page's memory over half an hour of real time; done only when asked for`;
 
 function print(text: string): void {
@@ -15,7 +16,9 @@ function print(text: string): void {
 }
 
 async function main(options: readonly string[]): Promise<number> {
-  const unknown = options.filter((option) => !['--engine', '--page', '--log', '--soak'].includes(option));
+  const unknown = options.filter(
+    (option) => !['--engine', '--page', '--log', '--soak', '--first-screen'].includes(option),
+  );
   if (unknown.length > 0) {
     print(`Unknown option ${unknown.join(' ')}\n${USAGE}`);
     return 2;
@@ -32,6 +35,7 @@ async function main(options: readonly string[]): Promise<number> {
     for (const name of ['batches', 'crc']) lines.push(...measureInNode(name, print));
   }
   if (isSelected('--log')) lines.push(...(await measureStorageInBrowser(print)));
+  if (options.includes('--first-screen')) lines.push(...(await measureFirstScreen()));
   if (options.includes('--soak')) lines.push(...(await soakPage(print)));
   print(`\n${tableOf(lines)}\n`);
   return 0;
