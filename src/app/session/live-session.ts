@@ -138,10 +138,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
     frames.wake();
   };
 
-  const begin = (run: RunRequest, link?: string): void => {
-    environment.pushAddress(link ?? { ...run, engineVersion: null, traceHash: null, look: {} });
-    start({ kind: 'given', ...run }, null);
-  };
+  const { begin, openRun, reopenRun } = runOpeners(environment, (run) => start(run, null));
 
   return {
     can: { seek: true, changeTiming: true },
@@ -164,12 +161,8 @@ export function liveSession(environment: BrowserEnvironment): Session {
         .take(wanted.name, ownScenario, (scenario) => begin(scenarioRequest(wanted, scenario)))
         .catch((error: unknown) => failed('page', String(error)));
     },
-    openRun: (run, link) => begin({ ...toRunRequest(run), isUserMade: link === undefined }, link),
-    reopenRun: ({ id, run }) => {
-      environment.pushAddress(run);
-      environment.rememberRun(id);
-      start({ kind: 'resume', runId: id, startsPaused: true, otherwise: toRunRequest(run) }, null);
-    },
+    openRun,
+    reopenRun,
     recentRuns: worker.recentRuns,
     continueInMemory: () =>
       choice === null ? undefined : start({ kind: 'given', ...choice }, linked, { inMemory: true }),
@@ -178,6 +171,22 @@ export function liveSession(environment: BrowserEnvironment): Session {
       post({ type: 'close' });
     },
   };
+}
+
+/** Returns the functions that start another run and give it an entry in the browser's history. */
+function runOpeners(environment: BrowserEnvironment, start: (choice: RunChoice) => void) {
+  const begin = (run: RunRequest, link?: string): void => {
+    environment.pushAddress(link ?? { ...run, engineVersion: null, traceHash: null, look: {} });
+    start({ kind: 'given', ...run });
+  };
+  const openRun: Session['openRun'] = (run, link) =>
+    begin({ ...toRunRequest(run), isUserMade: link === undefined }, link);
+  const reopenRun: Session['reopenRun'] = ({ id, run }) => {
+    environment.pushAddress(run);
+    environment.rememberRun(id);
+    start({ kind: 'resume', runId: id, startsPaused: true, otherwise: toRunRequest(run) });
+  };
+  return { begin, openRun, reopenRun };
 }
 
 /** Records the opened run in the address. The default cluster keeps the plain address. */
