@@ -200,7 +200,7 @@ test('starts a branch on Play in the past, which can be renamed, shared and dele
   const link = await sharedLink(page);
   const other = await context.newPage();
   await other.goto(link);
-  await expect(other.getByText(/Branch “quiet”.*Paused at the shared moment/)).toBeVisible({ timeout: 60_000 });
+  await expect(other.getByText(/Branch “quiet”, created at/)).toBeVisible({ timeout: 60_000 });
   await expect(other.getByRole('group', { name: 'Events of Broker 2' })).toBeVisible();
   await other.close();
 

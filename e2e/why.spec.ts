@@ -88,7 +88,10 @@ test('opens Why? from the lost-records marker on the stage and in the partition 
   for (const ask of [
     () => mark.click(),
     () => mark.press('Enter'),
-    () => panel.getByText('1 lost', { exact: true }).click(),
+    async () => {
+      await panel.getByText('Compare the replicas by offset').click();
+      await panel.getByText('1 lost', { exact: true }).click();
+    },
     () => panel.getByRole('button', { name: 'Why? payments-0, 1 lost' }).press('Enter'),
   ]) {
     await ask();
