@@ -159,7 +159,7 @@ test('has no serious violations in the glossary, shortcuts, Save, Open, projecto
 test('has no serious violations in the partition, topic and client dialogs or the handout', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPaused(page, 'rebalance?t=50s');
-  for (const wanted of [...RESOURCE_DIALOGS, 'Reset its offsets']) {
+  for (const wanted of [...RESOURCE_DIALOGS, 'Reset offsets']) {
     await runPaletteAction(page, wanted);
     await expectNothingSerious(page, { part: 'dialog.modal', filled: 'header' });
     await page.keyboard.press('Escape');

@@ -84,8 +84,8 @@ export async function runPaletteAction(page: Page, wanted: string): Promise<void
 
 /** The palette queries for the partition, topic and client dialogs. */
 export const RESOURCE_DIALOGS = [
-  'Move its replicas',
-  'Elect its leader',
+  'Reassign replicas',
+  'Elect a leader',
   'Delete records',
   'Add partitions',
   'Topic settings',

@@ -47,7 +47,7 @@ test.describe('on a phone', () => {
 
       // None of those gestures cut a link. When not zoomed, one finger drags, here from one broker's header to the
       // next.
-      const cable = page.getByRole('button', { name: /^Cable Broker 2 – Broker 3/ });
+      const cable = page.getByRole('button', { name: /^Network link Broker 2 – Broker 3/ });
       await expect(cable).not.toHaveAccessibleName(/cut/);
       y = whole.y + 20;
       await slide([0, whole.width]);
