@@ -106,7 +106,7 @@ function expectStageText(word: string): (page: Page) => Promise<void> {
 }
 
 function expectLoss(page: Page): Promise<void> {
-  return expect(page.locator('.standing')).toContainText('1 acknowledged record is lost.');
+  return expect(page.locator('.standing')).toContainText('1 acknowledged record was lost.');
 }
 
 /**
@@ -126,7 +126,7 @@ async function toOutcome(page: Page): Promise<void> {
     await page.keyboard.press('n');
     return page.locator('.scrubber').textContent();
   };
-  await expect.poll(stepOn, { intervals: [1300], timeout: 60_000 }).toContain('broker 2 joined ISR');
+  await expect.poll(stepOn, { intervals: [1300], timeout: 60_000 }).toContain('Broker 2 joined ISR');
   await expect(page.locator('.lesson-verdict.wrong')).toBeVisible();
   await expect(page.locator('.narrator-line')).toContainText('caught up');
 }

@@ -18,8 +18,9 @@ for (const moment of SCREENSHOT_SCENES)
     if (moment.screenshot === undefined) return;
     const [language, theme, size] = moment.screenshot.split('-');
     if (theme === 'light') await chooseFromMore(page, 'Light theme');
-    if (language === 'ko') await page.getByRole('button', { name: /switch to Korean/ }).click();
+    if (language === 'ko') await chooseFromMore(page, /한국어/);
     await page.mouse.move(0, 0);
+    await page.locator('.more-menu').blur();
     if (size === 'phone') await resize(page, moment, 'phone');
     await expectScreenshot(page, `${moment.name}-${moment.screenshot}.png`);
   });
@@ -42,7 +43,7 @@ async function resize(page: Page, { filled = 'main' }: ScreenshotScene, size: ke
 async function expectTextSnapshot(page: Page, file: string): Promise<void> {
   // Packet and flow labels are excluded, because which ones are shown depends on glyph widths.
   const texts = await page
-    .locator('.stage-layers > svg text, svg[data-picture=heads] text')
+    .locator('.stage-layers > svg text, svg[data-picture=heads] text, .simple-stage :is(text, h2, p, li)')
     .evaluateAll((all) => all.map((text) => (text.querySelector('title') ?? text).textContent));
   expect(texts).not.toEqual([]);
   expect.soft(`${texts.join('\n')}\n`).toMatchSnapshot(file);

@@ -290,7 +290,7 @@ test.describe('on a phone', () => {
 test('wraps a long narrator sentence to a second line', async ({ page }) => {
   await openPaused(page, 'zombie-controller?t=47s');
   const line = page.locator('.narrator-line');
-  await expect(line).toContainText('STALE_CONTROLLER_EPOCH');
+  await expect(line).toContainText('diverges');
   const hidden = await line.evaluate((one) => ({
     pixelsBeside: one.scrollWidth - one.clientWidth,
     linesBelow: Math.round((one.scrollHeight - one.clientHeight) / Number.parseFloat(getComputedStyle(one).lineHeight)),

@@ -158,9 +158,9 @@ test("fits the narrator's sentence on a 1024 by 768 projector, and keeps numbers
   await installTestFonts(page);
   await openPaused(page, 'zombie-controller?t=47s', 'projector&lang=en');
   const line = page.locator('.narrator-line');
-  for (const word of ['epoch', '에포크']) {
-    if (word !== 'epoch') await switchLanguage(page, 'ko');
-    await expect(line).toContainText(new RegExp(`STALE_CONTROLLER_EPOCH.*${word}`));
+  for (const word of ['diverges', '오프셋']) {
+    if (word !== 'diverges') await switchLanguage(page, 'ko');
+    await expect(line).toContainText(word);
     expect
       .soft((await clippedTexts(page)).filter((text) => /^(narrator|term|unbroken|standing)/.test(text)))
       .toEqual([]);
@@ -171,16 +171,17 @@ test("fits the narrator's sentence on a 1024 by 768 projector, and keeps numbers
   }
 });
 
-test('keeps names unbroken and numbers with their terms in the partition panel and the event log', async ({ page }) => {
+test('keeps names unbroken and numbers with their terms in Why? and the event log', async ({ page }) => {
   for (const link of ['kill-the-leader?t=40s', 'add-a-broker?t=45s']) {
     await openPaused(page, link);
     const panel = page.getByRole('tabpanel');
-    await expect(panel.locator('.why li').first()).toBeVisible();
-    const inLens = await narrowest(panel.locator('p, .why li, .event-steps > span'));
+    await page.getByRole('button', { name: /^Why is the high watermark/ }).click();
+    await expect(page.locator('.why-panel li').first()).toBeVisible();
+    const inWhy = await narrowest(page.locator('.why-panel :is(h3, li)'));
     await openPanel(page, 'Events');
     await expect(panel.locator('.event-told').first()).toBeVisible();
     const inLog = await narrowest(panel.locator('.event-told'));
-    for (const lines of [inLens, inLog]) {
+    for (const lines of [inWhy, inLog]) {
       expect.soft(lines).toMatch(/orders-\d/);
       expect.soft(lines).toMatch(/broker\d/i);
       expect.soft(lines).not.toMatch(BROKEN);

@@ -1,6 +1,7 @@
 /** English strings for the lesson UI. Lessons contain their own texts. */
 export const lessonsEn = {
   title: 'Course',
+  all: 'all lessons',
   lesson: 'Lesson',
   hint: 'Each lesson takes a few minutes on a simulated cluster. Predict what will happen, then try it.',
   byOrder: 'In order',

@@ -2,6 +2,7 @@ import type { lessonsEn } from './lessons-en.ts';
 
 export const lessonsKo: typeof lessonsEn = {
   title: '강좌',
+  all: '모든 레슨',
   lesson: '레슨',
   hint: '시뮬레이션 클러스터에서 몇 분이면 끝납니다. 먼저 예측하고, 직접 해 보고, 결과를 확인하세요.',
   byOrder: '순서대로',

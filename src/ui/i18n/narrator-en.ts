@@ -51,7 +51,7 @@ export const narratorEn = {
     waiting: (what: string, ids: readonly number[]) =>
       `${what}: commits are waiting for ${ids.length === 1 ? `broker ${ids[0]}` : `${ids.length} brokers`}.`,
     underReplicated: (what: string, inSync: number, wanted: number) =>
-      `${what}: under-replicated (${inSync} of ${wanted} replicas in sync).`,
+      `${what}: under-replicated, ISR ${inSync}/${wanted}.`,
     partitions: (count: number) => `${count} partitions`,
   },
   stageLabel: 'Partition summary',

@@ -15,7 +15,7 @@ export const stageEn = {
   menuOf: (what: string) => `Menu of ${what}`,
   startOf: (what: string) => `Restart ${what}`,
   more: (count: number) => `+ ${count} more`,
-  quorum: (inQuorum: number, all: number, spare: number) => `${inQuorum} of ${all} up, tolerates ${spare}`,
+  quorum: (inQuorum: number, all: number, spare: number) => `${inQuorum}/${all}, tolerates ${spare}`,
   spare: (spare: number) =>
     spare === 0 ? 'One more failure would lose the quorum.' : `Further failures tolerated: ${spare}.`,
   noQuorum: 'no quorum',

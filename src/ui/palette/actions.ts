@@ -162,7 +162,7 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
   const toLight = theme === 'dark';
   const otherLevel = isSimple(store.getState()) ? 'detailed' : 'simple';
   return [
-    dialogAction(playground, 'lessons', 'cap', strings.lessons.title),
+    { ...dialogAction(playground, 'lessons', 'cap', strings.lessons.title), hint: strings.lessons.all },
     dialogAction(playground, 'newCluster', 'plus', strings.runs.newCluster),
     dialogAction(playground, 'recentRuns', 'clock', strings.runs.title),
     dialogAction(playground, 'scenarios', 'book', strings.header.scenarios),
