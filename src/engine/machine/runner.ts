@@ -18,6 +18,7 @@ import { newContext, type MachineEnvironment } from './draft.ts';
 import { newEventHeap, peekEvent, popEvent, pushEvent, type EventHeap } from './event-heap.ts';
 import { newMachine, stepMachine } from './machine.ts';
 import type { ProcessSpec, Programs } from './process-kinds.ts';
+import { LIMITS } from '../kernel/limits.ts';
 
 /** Runs one machine in any host. It holds the immutable state and the mutable heap of pending events. */
 export interface Runner {
@@ -26,6 +27,8 @@ export interface Runner {
   state: MachineState;
   /** Time of the last event handled. */
   lastUs: InstantUs;
+  /** The number of events handled at that time. */
+  sameInstantCount: number;
 }
 
 /** A snapshot of a runner, which shares the state and copies the events. */
@@ -60,7 +63,7 @@ export interface RunnerOptions {
 }
 
 export function newRunner(options: RunnerOptions, files?: FileTree): Runner {
-  return { environment: newEnvironment(options), heap: newEventHeap(), state: newMachine(files), lastUs: 0 };
+  return { environment: newEnvironment(options), heap: newEventHeap(), state: newMachine(files), lastUs: 0, sameInstantCount: 0 };
 }
 
 function newEnvironment(options: RunnerOptions): MachineEnvironment {
@@ -86,7 +89,7 @@ export function restoreRunner(options: Omit<RunnerOptions, 'spec'>, checkpoint: 
     environment: newEnvironment({ ...options, spec: checkpoint.spec }),
     heap: newEventHeap(checkpoint.events),
     state: checkpoint.state,
-    lastUs: 0,
+    lastUs: 0, sameInstantCount: 0,
   };
 }
 
@@ -124,11 +127,18 @@ export function runEvent(runner: Runner, output: Output): void {
   const event = popEvent(runner.heap);
   assert(event !== undefined, 'an event to handle');
   assert(event.atUs >= runner.lastUs, 'time to go forward');
+  runner.sameInstantCount = event.atUs === runner.lastUs ? runner.sameInstantCount + 1 : 1;
+  if (runner.sameInstantCount > LIMITS.eventsAtOneInstant) throw new Error(stallMessage(runner, event));
   runner.lastUs = event.atUs;
   const step = stepMachine(runner.environment, runner.state, event.input, event.atUs);
   runner.state = step.state;
   output.stepCount += 1;
   for (const effect of step.effects) take(runner, effect, output);
+}
+
+function stallMessage({ environment }: Runner, { input }: MachineEvent): string {
+  const what = 'owner' in input && 'name' in input ? `its timer "${input.owner} ${input.name}"` : `${input.type} events`;
+  return `Virtual time has stopped: ${environment.spec.host} keeps handling ${what} without waiting. Check its configs for an interval or backoff of 0.`;
 }
 
 function take(runner: Runner, effect: MachineEffect, output: Output): void {

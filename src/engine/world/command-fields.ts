@@ -1,25 +1,8 @@
 import { field, type Field } from './fields.ts';
 import type { Workload } from '../client/producer/producer-state.ts';
+import { LIMITS } from '../kernel/limits.ts';
 
 const { text, integer, number, choice, numberOr, list, table, nullable, optional, object, variant } = field;
-
-/** Limits that keep the page responsive. What Kafka itself rejects, such as an invalid topic name, is left to Kafka. */
-export const LIMITS = {
-  nameChars: 300,
-  textChars: 20_000,
-  configEntries: 200,
-  partitions: 5000,
-  replicas: 50,
-  brokerId: 1000,
-  recordsPerSecond: 10_000,
-  valueBytes: 1_048_576,
-  latencyMs: 60_000,
-  pages: 1_000_000,
-  /** One day of virtual time. */
-  timeMs: 86_400_000,
-  /** The end of the year 9999. */
-  timestampMs: 253_402_300_799_999,
-} as const;
 
 /** The fields that several commands and the scenario format share. */
 export const MACHINE = text(1, 60);
@@ -37,7 +20,8 @@ export const CONFIG_CHANGES = table(nullable(TEXT), LIMITS.configEntries);
 export const REPLICAS = list(BROKER_ID, LIMITS.replicas);
 export const ASSIGNMENT = table(REPLICAS, LIMITS.partitions);
 export const PARTITION_COUNT = integer(-1, LIMITS.partitions);
-export const REPLICATION_FACTOR = integer(-1, LIMITS.replicas);
+/** Any value that fits the protocol's 16 bits. Kafka rejects one that exceeds the number of brokers. */
+export const REPLICATION_FACTOR = integer(-1, 32_767);
 
 const RATE = number(0, LIMITS.recordsPerSecond);
 const KEY_COUNT = integer(0, 1_000_000);

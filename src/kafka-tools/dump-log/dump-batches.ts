@@ -1,20 +1,10 @@
 import type { Codecs } from '../../engine/protocol/compression.ts';
 import { MAX_INT, type DumpOptions } from './dump-options.ts';
 import { invalidRecord, JavaException } from './java-exception.ts';
-import {
-  batchAt,
-  codecOf,
-  hasDeleteHorizon,
-  incrementSequence,
-  isControlBatch,
-  isLogAppendTime,
-  isTransactional,
-  isValid,
-  type BatchHeader,
-  type LogFile,
-} from './log-file.ts';
+import { batchAt, codecOf, hasDeleteHorizon, incrementSequence, isControlBatch, isLogAppendTime, isTransactional, isValid, type LogFile } from './log-file.ts';
 import { readRecords, decodeUtf8, type DumpRecord } from './read-records.ts';
 import { fileName, startOffsetOf, type DumpReport } from './report.ts';
+import type { BatchHeader } from './batch-header.ts';
 
 /** Prints one line per batch and, with deep iteration, one per record (DumpLogSegments.dumpLog). */
 export function dumpLog(
@@ -45,18 +35,26 @@ export function dumpLog(
 }
 
 function batchLine(log: LogFile, batch: BatchHeader): string {
-  const lastSequence = batch.baseSequence === -1 ? -1 : incrementSequence(batch.baseSequence, batch.lastOffsetDelta);
   return (
-    `baseOffset: ${batch.baseOffset} lastOffset: ${batch.lastOffset} count: ${batch.count} baseSequence: ${batch.baseSequence} lastSequence: ${lastSequence}` +
-    ` producerId: ${batch.producerId} producerEpoch: ${batch.producerEpoch} partitionLeaderEpoch: ${batch.partitionLeaderEpoch}` +
-    ` isTransactional: ${isTransactional(batch)} isControl: ${isControlBatch(batch)}` +
-    ` deleteHorizonMs: ${hasDeleteHorizon(batch) ? `OptionalLong[${batch.baseTimestamp}]` : 'OptionalLong.empty'}` +
+    (batch.magic < 2 ? `offset: ${batch.lastOffset}` : producerFields(batch)) +
     ` position: ${batch.position} ${timestampType(batch)}: ${batch.maxTimestamp} size: ${batch.sizeBytes} magic: ${batch.magic}` +
     ` compresscodec: ${codecOf(batch)} crc: ${batch.crc} isvalid: ${isValid(log, batch)}`
   );
 }
 
+/** Formats the fields that only a v2 batch has. */
+function producerFields(batch: BatchHeader): string {
+  const lastSequence = batch.baseSequence === -1 ? -1 : incrementSequence(batch.baseSequence, batch.lastOffsetDelta);
+  return (
+    `baseOffset: ${batch.baseOffset} lastOffset: ${batch.lastOffset} count: ${batch.count} baseSequence: ${batch.baseSequence} lastSequence: ${lastSequence}` +
+    ` producerId: ${batch.producerId} producerEpoch: ${batch.producerEpoch} partitionLeaderEpoch: ${batch.partitionLeaderEpoch}` +
+    ` isTransactional: ${isTransactional(batch)} isControl: ${isControlBatch(batch)}` +
+    ` deleteHorizonMs: ${hasDeleteHorizon(batch) ? `OptionalLong[${batch.baseTimestamp}]` : 'OptionalLong.empty'}`
+  );
+}
+
 function timestampType(batch: BatchHeader): string {
+  if (batch.magic < 1) return 'NoTimestampType';
   return isLogAppendTime(batch) ? 'LogAppendTime' : 'CreateTime';
 }
 
@@ -66,7 +64,10 @@ function recordLine(batch: BatchHeader, record: DumpRecord, options: DumpOptions
   if (!options.skipRecordMetadata) {
     line =
       `${prefix}offset: ${record.offset} ${timestampType(batch)}: ${record.timestamp} keySize: ${record.key?.length ?? -1} valueSize: ${record.value?.length ?? -1}` +
-      ` sequence: ${record.sequence} headerKeys: [${record.headerKeys.join(',')}]`;
+      (record.checksum === undefined
+        ? ` sequence: ${record.sequence} headerKeys: [${record.headerKeys.join(',')}]`
+        : // Kafka prints this stray brace.
+          ` isValid: ${record.checksum.isValid} crc: ${record.checksum.crc}}`);
     prefix = ' ';
     if (isControlBatch(batch)) line += controlText(record);
   }

@@ -3,9 +3,10 @@ import type { Codecs } from '../../engine/protocol/compression.ts';
 import type { DumpOptions } from './dump-options.ts';
 import { lookUp, offsetEntry, OFFSET_ENTRY_BYTES, timeEntry, TIME_ENTRY_BYTES, type IndexFile } from './index-file.ts';
 import { corruptIndex, JavaException } from './java-exception.ts';
-import { batchAt, type BatchHeader, type LogFile } from './log-file.ts';
+import { batchAt, type LogFile } from './log-file.ts';
 import { readRecords } from './read-records.ts';
 import type { DumpReport } from './report.ts';
+import type { BatchHeader } from './batch-header.ts';
 
 const NO_TIMESTAMP = -1n;
 

@@ -1,24 +1,7 @@
 import { crc32c } from '../../engine/protocol/crc32c.ts';
 import { corruptRecord, JavaException } from './java-exception.ts';
-
-/** The raw, unvalidated fields of a batch header, with full 64-bit numbers (DefaultRecordBatch). */
-export interface BatchHeader {
-  readonly position: number;
-  readonly sizeBytes: number;
-  readonly baseOffset: bigint;
-  readonly lastOffset: bigint;
-  readonly partitionLeaderEpoch: number;
-  readonly magic: number;
-  readonly crc: number;
-  readonly attributes: number;
-  readonly lastOffsetDelta: number;
-  readonly baseTimestamp: bigint;
-  readonly maxTimestamp: bigint;
-  readonly producerId: bigint;
-  readonly producerEpoch: number;
-  readonly baseSequence: number;
-  readonly count: number;
-}
+import type { BatchHeader } from './batch-header.ts';
+import { legacyHeader, hasValidCrc } from './legacy-records.ts';
 
 /** The contents of a `.log` file and its path as the user specified it. */
 export interface LogFile {
@@ -54,11 +37,7 @@ export function batchAt(log: LogFile, position: number, end: number): BatchHeade
     );
   if (position > end - LOG_OVERHEAD_BYTES - size) return null;
   const magic = view.getInt8(position + 16);
-  if (magic < 2)
-    throw new JavaException(
-      'org.apache.kafka.common.errors.UnsupportedForMessageFormatException',
-      `Magic v${magic} (before Kafka 0.11) is not supported`,
-    );
+  if (magic < 2) return legacyHeader(view, position, LOG_OVERHEAD_BYTES + size);
   if (position + HEADER_BYTES > log.bytes.length)
     throw new JavaException(
       'org.apache.kafka.common.KafkaException',
@@ -87,6 +66,7 @@ export function batchAt(log: LogFile, position: number, end: number): BatchHeade
 
 /** Checks a batch's size and CRC (DefaultRecordBatch.isValid). */
 export function isValid(log: LogFile, batch: BatchHeader): boolean {
+  if (batch.magic < 2) return hasValidCrc(log.bytes.subarray(batch.position, batch.position + batch.sizeBytes));
   return (
     batch.sizeBytes >= HEADER_BYTES &&
     crc32c(log.bytes, batch.position + 21, batch.position + batch.sizeBytes) === batch.crc

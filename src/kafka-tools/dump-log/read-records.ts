@@ -1,13 +1,8 @@
 import type { Codecs } from '../../engine/protocol/compression.ts';
 import { invalidRecord, JavaException } from './java-exception.ts';
-import {
-  codecOf,
-  HEADER_BYTES,
-  incrementSequence,
-  isLogAppendTime,
-  type BatchHeader,
-  type LogFile,
-} from './log-file.ts';
+import { codecOf, HEADER_BYTES, incrementSequence, isLogAppendTime, type LogFile, type DumpCodec } from './log-file.ts';
+import type { BatchHeader } from './batch-header.ts';
+import { readMessages } from './legacy-records.ts';
 
 /** A record as Kafka's tool reads it (DefaultRecord). */
 export interface DumpRecord {
@@ -17,9 +12,11 @@ export interface DumpRecord {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headerKeys: readonly string[];
+  /** The checksum of a v0 or v1 message. In v2 only the batch has one. */
+  readonly checksum?: { readonly crc: number; readonly isValid: boolean };
 }
 
-/** A batch that decompresses to more than this is treated as corrupt. */
+/** Larger batches are not decoded, which bounds the memory that a small file can take. */
 const MAX_DECOMPRESSED_BYTES = 256 * 1024 * 1024;
 const PREMATURE_END = 'Incorrect declared batch size, premature EOF reached';
 const INVALID_STRUCTURE = 'Found invalid record structure';
@@ -37,20 +34,38 @@ interface Cursor {
  * still yielded.
  */
 export function* readRecords(log: LogFile, batch: BatchHeader, codecs: Codecs): Generator<DumpRecord> {
+  if (batch.magic < 2) return yield* readLegacyRecords(log, batch, codecs);
   if (batch.sizeBytes < HEADER_BYTES) throw new JavaException('java.lang.IndexOutOfBoundsException', null);
   if (batch.count === 0) return;
   const area = log.bytes.subarray(batch.position + HEADER_BYTES, batch.position + batch.sizeBytes);
   const codec = codecOf(batch);
   if (codec === 'none') yield* walk(area, batch, false);
   else {
-    const decompressed = codecs.decompress(codec, area, MAX_DECOMPRESSED_BYTES);
-    if (decompressed === null)
-      throw new JavaException(
-        'org.apache.kafka.common.KafkaException',
-        `Failed to decompress record stream (${codec})`,
-      );
-    yield* Array.from(walk(decompressed, batch, true));
+    const decompressed = decompress(codec, area, codecs);
+    // Parse twice instead of keeping the records, of which a small batch can have millions.
+    for (const _ of walk(decompressed, batch, true));
+    yield* walk(decompressed, batch, true);
   }
+}
+
+function decompress(codec: Exclude<DumpCodec, 'none'>, bytes: Uint8Array, codecs: Codecs): Uint8Array {
+  const decompressed = codecs.decompress(codec, bytes, MAX_DECOMPRESSED_BYTES);
+  if (decompressed !== null) return decompressed;
+  throw new JavaException('org.apache.kafka.common.KafkaException', `Failed to decompress record stream (${codec})`);
+}
+
+/** Returns a v0 or v1 message, or those that it wraps. In v1 their offsets are relative, and end at the wrapper's. */
+function readLegacyRecords(log: LogFile, batch: BatchHeader, codecs: Codecs): DumpRecord[] {
+  const outer = readMessages(log.bytes.subarray(batch.position, batch.position + batch.sizeBytes));
+  const codec = codecOf(batch);
+  const messages = codec === 'none' ? outer : readMessages(decompress(codec, outer[0]?.value ?? new Uint8Array(), codecs));
+  const isRelative = codec !== 'none' && batch.magic === 1 && batch.lastOffset !== 0n;
+  const shift = isRelative ? batch.lastOffset - (messages.at(-1)?.offset ?? 0n) : 0n;
+  return messages.map(({ offset, timestamp, key, value, ...checksum }) => ({
+    offset: offset + shift,
+    timestamp: isLogAppendTime(batch) ? batch.maxTimestamp : timestamp,
+    sequence: -1, key, value, headerKeys: [], checksum,
+  }));
 }
 
 function* walk(bytes: Uint8Array, batch: BatchHeader, wasCompressed: boolean): Generator<DumpRecord> {
@@ -140,7 +155,20 @@ function readVarint(cursor: Cursor, maxBytes: 5 | 10, error: string): bigint {
   return (raw >> 1n) ^ -(raw & 1n);
 }
 
-/** Decodes like Java's `new String(bytes, UTF_8)`: invalid bytes become U+FFFD and a byte order mark is preserved. */
+const UTF8 = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/**
+ * Decodes like Java's `new String(bytes, UTF_8)`: invalid bytes become U+FFFD and a byte order mark is preserved. Java
+ * replaces an encoded surrogate (ED A0..BF xx) once, where TextDecoder replaces each of its bytes.
+ */
 export function decodeUtf8(bytes: Uint8Array): string {
-  return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+  let text = '';
+  let from = 0;
+  for (let at = bytes.indexOf(0xed); at >= 0; at = bytes.indexOf(0xed, at + 1)) {
+    if ((bytes[at + 1] ?? 0) >> 5 !== 0b101) continue;
+    text += `${UTF8.decode(bytes.subarray(from, at))}\uFFFD`;
+    from = at + ((bytes[at + 2] ?? 0) >> 6 === 0b10 ? 3 : 2);
+  }
+  return text + UTF8.decode(bytes.subarray(from));
 }
+

@@ -5,13 +5,14 @@ const MAGIC = [0x28, 0xb5, 0x2f, 0xfd] as const;
 /** The default window size limit of zstd decoders, which Kafka also uses. */
 const MAX_WINDOW_BYTES = 128 * 1024 * 1024;
 
+const SKIPPABLE_MAGIC = 0x184d2a50;
+
 class TooLarge extends Error {}
 
 /** Decompresses a zstd frame. Returns null if it is invalid or truncated, or the output exceeds `maxBytes`. */
 export function decompressZstd(bytes: Uint8Array, maxBytes: number): Uint8Array | null {
   if (MAGIC.some((byte, i) => bytes[i] !== byte)) return null;
-  const window = windowBytes(bytes);
-  if (window === null || window > MAX_WINDOW_BYTES) return null;
+  if (!hasAllowedWindows(bytes)) return null;
   const parts: Uint8Array[] = [];
   let total = 0;
   let complete = false;
@@ -34,6 +35,34 @@ export function decompressZstd(bytes: Uint8Array, maxBytes: number): Uint8Array 
     at += part.length;
   }
   return whole;
+}
+
+/** Checks every frame's window before decoding, because the decoder allocates it as soon as it sees the header. */
+function hasAllowedWindows(bytes: Uint8Array): boolean {
+  for (let at = 0; at < bytes.length; ) {
+    const frame = bytes.subarray(at);
+    if (frame.length < 8) return false;
+    const view = new DataView(frame.buffer, frame.byteOffset, frame.length);
+    const isSkippable = view.getUint32(0, true) >>> 4 === SKIPPABLE_MAGIC >>> 4;
+    if (!isSkippable && (windowBytes(frame) ?? Infinity) > MAX_WINDOW_BYTES) return false;
+    at += isSkippable ? 8 + view.getUint32(4, true) : frameBytes(frame);
+  }
+  return true;
+}
+
+/** Returns a frame's length from its header and block headers (RFC 8878), or Infinity if it is truncated. */
+function frameBytes(frame: Uint8Array): number {
+  const descriptor = frame[4] ?? 0;
+  const isSingleSegment = (descriptor & 0x20) !== 0;
+  const contentSizeBytes = [isSingleSegment ? 1 : 0, 2, 4, 8][descriptor >> 6] ?? 0;
+  let at = 5 + (isSingleSegment ? 0 : 1) + ([0, 1, 2, 4][descriptor & 3] ?? 0) + contentSizeBytes;
+  while (at + 3 <= frame.length) {
+    const header = (frame[at] ?? 0) | ((frame[at + 1] ?? 0) << 8) | ((frame[at + 2] ?? 0) << 16);
+    const isRunLength = ((header >> 1) & 3) === 1;
+    at += 3 + (isRunLength ? 1 : header >> 3);
+    if ((header & 1) === 1) return at + ((descriptor & 4) === 0 ? 0 : 4);
+  }
+  return Infinity;
 }
 
 /** Returns the first frame's window size, or its content size if it is a single segment. */

@@ -12,6 +12,7 @@ import { openRun, type LiveRun } from './open-run.ts';
 import { PlaybackClock } from './playback-clock.ts';
 import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './switch-branch.ts';
 import { captionPauseUs, captionsOf } from './captions.ts';
+import { parseCommand } from '../../scenario/format/parse-command.ts';
 
 const HORIZON_US = 120_000_000;
 const LINK_TIMEOUT_MS = 3000;
@@ -299,6 +300,9 @@ async function handleCommand(
   { request, command, pastUs }: CommandMessage,
 ): Promise<void> {
   const issue = async (): Promise<CommandDone['outcome']> => {
+    // Forms, the terminal and embedding pages get the limits of links and files, so that every run can be saved.
+    const parsed = parseCommand(command);
+    if (!parsed.ok) return { ok: false, reason: `${parsed.path} ${parsed.reason}` };
     const begun = pastUs === null ? { ok: true as const } : await beginBranch(run, pastUs, command);
     return begun.ok ? issueToRun(run, command) : begun;
   };

@@ -4,7 +4,7 @@ import { traceFieldsOf, type TraceField } from '../../projection/trace-fields.ts
 import { instantMs, machineName } from './parse-command.ts';
 import { refine, flag, integer, list, object, oneOf, optional, record, tagged, text, type Parser } from './schema.ts';
 import { COMMANDS } from '../../engine/world/command.ts';
-import { LIMITS } from '../../engine/world/command-fields.ts';
+import { LIMITS } from '../../engine/kernel/limits.ts';
 
 const MAX_RECORDS = 100_000;
 const MAX_EVENTS = 100;

@@ -19,7 +19,8 @@ import {
 import type { Field, FieldSpec, FieldSpecs, Check } from '../../engine/world/fields.ts';
 import { unreachable } from '../../engine/kernel/assert.ts';
 import { type CommandSpec, COMMANDS, type Command } from '../../engine/world/command.ts';
-import { LIMITS, MACHINE } from '../../engine/world/command-fields.ts';
+import { MACHINE } from '../../engine/world/command-fields.ts';
+import { LIMITS } from '../../engine/kernel/limits.ts';
 
 /** Returns the schema that validates a field of the command table. */
 export function parserOf<T>(field: Field<T>): Parser<T> {

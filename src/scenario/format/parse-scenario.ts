@@ -23,15 +23,8 @@ import {
   flag,
 } from './schema.ts';
 import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
-import {
-  LIMITS,
-  PARTITION_COUNT,
-  REPLICATION_FACTOR,
-  CONFIGS,
-  ASSIGNMENT,
-  PRODUCER_SPEC,
-  CONSUMER_SPEC,
-} from '../../engine/world/command-fields.ts';
+import { PARTITION_COUNT, REPLICATION_FACTOR, CONFIGS, ASSIGNMENT, PRODUCER_SPEC, CONSUMER_SPEC } from '../../engine/world/command-fields.ts';
+import { LIMITS } from '../../engine/kernel/limits.ts';
 
 const MAX_MACHINES = 50;
 export const MAX_COMMANDS = 10_000;

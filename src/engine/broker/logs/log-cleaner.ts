@@ -28,7 +28,14 @@ const THREAD = 'kafka-log-cleaner-thread-0';
 
 /** Schedules the cleaner's first run if it is enabled (LogCleaner.startup). */
 export function startLogCleaner(state: BrokerState, scope: BrokerScope): void {
-  if (state.config.cleaner.enable) wakeAfter(state.config.cleaner.backoffMs, scope);
+  if (state.config.cleaner.enable) backOff(state, scope);
+}
+
+/** Simplified: with a backoff of 0 Kafka's cleaner spins, which would take no virtual time. */
+const MIN_BACKOFF_MS = 10;
+
+function backOff(state: BrokerState, scope: BrokerScope): void {
+  wakeAfter(Math.max(MIN_BACKOFF_MS, state.config.cleaner.backoffMs), scope);
 }
 
 function wakeAfter(waitMs: number, scope: BrokerScope): void {
@@ -49,7 +56,7 @@ export function onCleanerTimer(state: BrokerState, scope: BrokerScope): BrokerSt
   const current = resetCheckpoints(state, scope);
   const filthiest = filthiestLog(current, scope);
   if (filthiest !== null) return beginCleaning(current, filthiest, scope);
-  wakeAfter(state.config.cleaner.backoffMs, scope);
+  backOff(state, scope);
   return applyRetentionToCompactedLogs(current, scope);
 }
 
@@ -214,7 +221,7 @@ export function abortCleaning(state: BrokerState, key: string, scope: BrokerScop
       type: 'trace',
       event: { type: 'LogCleaningAborted', ...replicaTraceFields(partition, state.identity.brokerId) },
     });
-  wakeAfter(state.config.cleaner.backoffMs, scope);
+  backOff(state, scope);
   return withCleaner(state, { ongoing: null });
 }
 
@@ -263,7 +270,7 @@ export function removeFailedDirFromCleaner(
   for (const key of keys) checkpoints = mapDelete(checkpoints, key);
   if (ongoing !== null && keys.includes(ongoing.key)) {
     ongoing = null;
-    wakeAfter(state.config.cleaner.backoffMs, scope);
+    backOff(state, scope);
   }
   return withCleaner(state, { checkpoints, ongoing });
 }

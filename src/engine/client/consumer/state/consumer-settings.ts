@@ -62,6 +62,9 @@ export function consumerSettings({ configs }: ConsumerConfig): ConsumerSettings 
   };
 }
 
+/** The application's poll() timeout. A consumer commits at most once per poll(), however short its interval is. */
+const POLL_TIMEOUT_MS = 100;
+
 export function groupSettings({ configs, commit, partitions }: ConsumerConfig, groupId: string): GroupSettings {
   const value = (name: string): number => configNumber(configs, CONSUMER_DEFAULTS, name);
   const assignors = assignorsOf(configText(configs, CONSUMER_DEFAULTS, 'partition.assignment.strategy'));
@@ -79,6 +82,6 @@ export function groupSettings({ configs, commit, partitions }: ConsumerConfig, g
     sessionTimeoutMs: value('session.timeout.ms'),
     heartbeatIntervalMs: value('heartbeat.interval.ms'),
     maxPollIntervalMs: value('max.poll.interval.ms'),
-    autoCommitIntervalMs: isAutomatic ? value('auto.commit.interval.ms') : null,
+    autoCommitIntervalMs: isAutomatic ? Math.max(POLL_TIMEOUT_MS, value('auto.commit.interval.ms')) : null,
   };
 }

@@ -45,3 +45,8 @@ export function addText(crc: number, text: string): number {
 export function finishCrc(crc: number): number {
   return ~crc >>> 0;
 }
+
+/** Returns the checksum of some bytes, as message formats v0 and v1 use it. */
+export function crc32(bytes: Uint8Array): number {
+  return finishCrc(bytes.reduce((crc, byte) => addByte(crc, byte), CRC_START));
+}

@@ -1,0 +1,20 @@
+
+/** Limits that keep the page responsive. What Kafka itself rejects, such as an invalid topic name, is left to Kafka. */
+export const LIMITS = {
+  nameChars: 300,
+  textChars: 20_000,
+  configEntries: 200,
+  partitions: 5000,
+  replicas: 50,
+  brokerId: 1000,
+  recordsPerSecond: 10_000,
+  valueBytes: 1_048_576,
+  latencyMs: 60_000,
+  /** A machine that handles more events than this without time passing is in an endless loop. */
+  eventsAtOneInstant: 200_000,
+  pages: 1_000_000,
+  /** One day of virtual time. */
+  timeMs: 86_400_000,
+  /** The end of the year 9999. */
+  timestampMs: 253_402_300_799_999,
+} as const;

@@ -1,0 +1,20 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { codecs } from '../../runtime/compression/loaded-codecs.ts';
+import { runDumpLog } from './dump-log.ts';
+import { parseDumpOptions } from './dump-options.ts';
+import { decodeUtf8 } from './read-records.ts';
+
+const CASES = fileURLToPath(new URL('../../testing/cases/segments/', import.meta.url));
+
+test.each(readdirSync(CASES))("prints %s as Kafka's tool does", (name) => {
+  const lines: string[] = [];
+  const print = (line: string): void => void lines.push(line);
+  runDumpLog(parseDumpOptions([`${CASES}${name}/00000000000000000000.log`, '--print-data-log']), { out: print, err: print }, codecs);
+  expect(lines.slice(1)).toEqual(readFileSync(`${CASES}${name}/expected.txt`, 'utf8').trimEnd().split('\n').slice(1));
+});
+
+test('replaces a truncated surrogate once, and keeps the Hangul that also starts with ED', () => {
+  expect(decodeUtf8(Uint8Array.of(0xed, 0xa0, 0x7a, 0xed, 0x95, 0x9c))).toBe('\uFFFDz한');
+});
