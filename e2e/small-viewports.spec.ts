@@ -156,7 +156,7 @@ test("shows one amount per line in a broker's details, with equal space around t
   for (const gap of room) expect(gap).toBeLessThan(15);
 });
 
-test('shows all three answers of a lesson on a phone, and keeps the stage size on the smallest', async ({ page }) => {
+test('shows all three answers of a lesson on a phone, and the marked broker on the smallest', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?paused&lang=en#/1/lesson/what-a-broker-remembers');
   await toPrediction(page);
@@ -164,8 +164,7 @@ test('shows all three answers of a lesson on a phone, and keeps the stage size o
     await expect(page.locator(`.lesson-answers ${part}`)).toBeInViewport({ ratio: 1 });
   await page.setViewportSize({ width: 375, height: 553 });
   await page.locator('.lesson-answers').evaluate((answers) => answers.scrollIntoView());
-  await expect.poll(async () => (await page.locator('.stage-fit').boundingBox())?.height).toBeLessThan(300);
-  await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', '1');
+  await expect(page.getByRole('button', { name: 'Restart broker 2' })).toBeInViewport();
   await expect(page.getByRole('radio').first()).toBeInViewport({ ratio: 1 });
   await page.getByRole('radio').first().check();
   await page.getByRole('button', { name: 'Try it' }).click();
@@ -177,9 +176,7 @@ for (const [language, lesson] of [
   ['en', 'unclean-election'],
   ['ko', 'what-a-broker-remembers'],
 ])
-  test(`shows a question, all its answers and the whole stage on the smallest phone (${language})`, async ({
-    page,
-  }) => {
+  test(`shows a question, all its answers and the brokers on the smallest phone (${language})`, async ({ page }) => {
     await page.setViewportSize({ width: 375, height: 553 });
     await page.goto(`/?paused&lang=${language}#/1/lesson/${lesson}`);
     await expect(page.locator('.lesson-texts li').first()).toBeVisible({ timeout: 60_000 });
@@ -189,7 +186,7 @@ for (const [language, lesson] of [
       await expect(part).toBeInViewport({ ratio: 1 });
     for (const answer of answers) expect((await answer.boundingBox())?.height).toBeGreaterThanOrEqual(44);
     await expect(page.locator('.stage-frame')).toBeInViewport({ ratio: 1 });
-    expect(Number(await page.locator('.stage-fit').getAttribute('data-scale'))).toBeGreaterThan(0.9);
+    await expect(page.locator('.simple-broker').first()).toBeInViewport({ ratio: 0.5 });
   });
 
 test('hides redundant rows on a phone to give the flow more height', async ({ page }) => {

@@ -1,4 +1,3 @@
-
 /** Limits that keep the page responsive. What Kafka itself rejects, such as an invalid topic name, is left to Kafka. */
 export const LIMITS = {
   nameChars: 300,

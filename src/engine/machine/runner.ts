@@ -63,7 +63,13 @@ export interface RunnerOptions {
 }
 
 export function newRunner(options: RunnerOptions, files?: FileTree): Runner {
-  return { environment: newEnvironment(options), heap: newEventHeap(), state: newMachine(files), lastUs: 0, sameInstantCount: 0 };
+  return {
+    environment: newEnvironment(options),
+    heap: newEventHeap(),
+    state: newMachine(files),
+    lastUs: 0,
+    sameInstantCount: 0,
+  };
 }
 
 function newEnvironment(options: RunnerOptions): MachineEnvironment {
@@ -89,7 +95,8 @@ export function restoreRunner(options: Omit<RunnerOptions, 'spec'>, checkpoint: 
     environment: newEnvironment({ ...options, spec: checkpoint.spec }),
     heap: newEventHeap(checkpoint.events),
     state: checkpoint.state,
-    lastUs: 0, sameInstantCount: 0,
+    lastUs: 0,
+    sameInstantCount: 0,
   };
 }
 
@@ -137,7 +144,8 @@ export function runEvent(runner: Runner, output: Output): void {
 }
 
 function stallMessage({ environment }: Runner, { input }: MachineEvent): string {
-  const what = 'owner' in input && 'name' in input ? `its timer "${input.owner} ${input.name}"` : `${input.type} events`;
+  const what =
+    'owner' in input && 'name' in input ? `its timer "${input.owner} ${input.name}"` : `${input.type} events`;
   return `Virtual time has stopped: ${environment.spec.host} keeps handling ${what} without waiting. Check its configs for an interval or backoff of 0.`;
 }
 

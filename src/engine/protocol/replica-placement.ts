@@ -40,7 +40,10 @@ export function validatePlacement(
     return { error: 'INVALID_PARTITIONS', message: 'Number of partitions must be larger than 0.' };
   // Simplified: Kafka has no such limit. It also applies to counts that come from `num.partitions` and its like.
   if (partitionCount > LIMITS.partitions)
-    return { error: 'INVALID_PARTITIONS', message: `Number of partitions: ${partitionCount} is more than Highwater's limit of ${LIMITS.partitions} for a topic.` };
+    return {
+      error: 'INVALID_PARTITIONS',
+      message: `Number of partitions: ${partitionCount} is more than Highwater's limit of ${LIMITS.partitions} for a topic.`,
+    };
   if (replicationFactor <= 0)
     return { error: 'INVALID_REPLICATION_FACTOR', message: 'Replication factor must be larger than 0.' };
   if (replicationFactor > brokers.length)

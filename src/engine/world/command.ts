@@ -1,5 +1,23 @@
 import { field, type ObjectOf, type Check, type FieldSpecs } from './fields.ts';
-import { MACHINE, TOPIC, ANY_PARTITION, PARTITION, BROKER_ID, PRODUCER_SPEC, CONSUMER_SPEC, PARTITION_COUNT, REPLICATION_FACTOR, ASSIGNMENT, CONFIGS, GROUP, POSITION, REPLICAS, WORKLOAD_CHANGE, CONFIG_CHANGES, TEXT } from './command-fields.ts';
+import {
+  MACHINE,
+  TOPIC,
+  ANY_PARTITION,
+  PARTITION,
+  BROKER_ID,
+  PRODUCER_SPEC,
+  CONSUMER_SPEC,
+  PARTITION_COUNT,
+  REPLICATION_FACTOR,
+  ASSIGNMENT,
+  CONFIGS,
+  GROUP,
+  POSITION,
+  REPLICAS,
+  WORKLOAD_CHANGE,
+  CONFIG_CHANGES,
+  TEXT,
+} from './command-fields.ts';
 import { LIMITS } from '../kernel/limits.ts';
 
 const { text, integer, number, boolean, choice, numberOr, list, table, nullable, optional, object } = field;

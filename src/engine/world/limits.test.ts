@@ -10,7 +10,9 @@ import { newWorld, runUntil } from './world.ts';
 
 /** Plays a scenario file to its end and returns its trace events. */
 function eventsOf(name: string) {
-  const parsed = parseScenarioText(readFileSync(new URL(`../../testing/cases/limits/${name}.json`, import.meta.url), 'utf8'));
+  const parsed = parseScenarioText(
+    readFileSync(new URL(`../../testing/cases/limits/${name}.json`, import.meta.url), 'utf8'),
+  );
   if (!parsed.ok) throw new Error(parsed.reason);
   const events: object[] = [];
   playScenario(parsed.value, { onTrace: ({ event }) => events.push(event) });
@@ -31,7 +33,9 @@ test('the partition limit also applies to num.partitions', () => {
 });
 
 test('a replication factor above the number of brokers is left for Kafka to reject', () => {
-  expect(eventsOf('own-file-refused-rf60')).toContainEqual(expect.objectContaining({ error: 'InvalidReplicationFactorException' }));
+  expect(eventsOf('own-file-refused-rf60')).toContainEqual(
+    expect.objectContaining({ error: 'InvalidReplicationFactorException' }),
+  );
 });
 
 test('a machine that keeps handling events at one instant halts the run with a message', () => {
@@ -39,7 +43,13 @@ test('a machine that keeps handling events at one instant halts the run with a m
   const [runner] = world.runners;
   if (runner === undefined) throw new Error('expected a machine');
   for (let sequence = 0; sequence <= LIMITS.eventsAtOneInstant; sequence++)
-    acceptEvent(runner, { atUs: 5, class: 0, source: -1, sequence, input: { type: 'command', command: { type: 'resume' } } });
+    acceptEvent(runner, {
+      atUs: 5,
+      class: 0,
+      source: -1,
+      sequence,
+      input: { type: 'command', command: { type: 'resume' } },
+    });
   expect(() => runUntil(world, 10)).toThrow(/Virtual time has stopped: zk1 /);
 });
 

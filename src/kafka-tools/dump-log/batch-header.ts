@@ -1,4 +1,3 @@
-
 /** The raw, unvalidated fields of a batch header, with full 64-bit numbers (DefaultRecordBatch). */
 export interface BatchHeader {
   readonly position: number;

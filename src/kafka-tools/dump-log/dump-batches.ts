@@ -1,7 +1,17 @@
 import type { Codecs } from '../../engine/protocol/compression.ts';
 import { MAX_INT, type DumpOptions } from './dump-options.ts';
 import { invalidRecord, JavaException } from './java-exception.ts';
-import { batchAt, codecOf, hasDeleteHorizon, incrementSequence, isControlBatch, isLogAppendTime, isTransactional, isValid, type LogFile } from './log-file.ts';
+import {
+  batchAt,
+  codecOf,
+  hasDeleteHorizon,
+  incrementSequence,
+  isControlBatch,
+  isLogAppendTime,
+  isTransactional,
+  isValid,
+  type LogFile,
+} from './log-file.ts';
 import { readRecords, decodeUtf8, type DumpRecord } from './read-records.ts';
 import { fileName, startOffsetOf, type DumpReport } from './report.ts';
 import type { BatchHeader } from './batch-header.ts';

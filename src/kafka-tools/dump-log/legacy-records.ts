@@ -21,14 +21,22 @@ export function legacyHeader(view: DataView, position: number, sizeBytes: number
   const offset = view.getBigInt64(position);
   const timestamp = magic < 1 ? -1n : view.getBigInt64(position + MAGIC_POSITION + 2);
   return {
-    position, sizeBytes, magic,
-    baseOffset: offset, lastOffset: offset, lastOffsetDelta: 0,
+    position,
+    sizeBytes,
+    magic,
+    baseOffset: offset,
+    lastOffset: offset,
+    lastOffsetDelta: 0,
     partitionLeaderEpoch: -1,
     crc: view.getUint32(position + LOG_OVERHEAD_BYTES),
     // The codec and the timestamp type. The higher bits have a meaning only from v2 on.
     attributes: view.getInt8(position + MAGIC_POSITION + 1) & (magic < 1 ? 0x07 : 0x0f),
-    baseTimestamp: timestamp, maxTimestamp: timestamp,
-    producerId: -1n, producerEpoch: -1, baseSequence: -1, count: -1,
+    baseTimestamp: timestamp,
+    maxTimestamp: timestamp,
+    producerId: -1n,
+    producerEpoch: -1,
+    baseSequence: -1,
+    count: -1,
   };
 }
 
@@ -42,7 +50,7 @@ export function hasValidCrc(entry: Uint8Array): boolean {
 export function readMessages(bytes: Uint8Array): LegacyMessage[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const messages: LegacyMessage[] = [];
-  for (let at = 0; at + MAGIC_POSITION + 2 <= bytes.length; ) {
+  for (let at = 0; at + MAGIC_POSITION + 2 <= bytes.length;) {
     const end = at + LOG_OVERHEAD_BYTES + view.getInt32(at + 8);
     let cursor = at + MAGIC_POSITION + 2 + (view.getInt8(at + MAGIC_POSITION) < 1 ? 0 : 8);
     const readField = (): Uint8Array | null => {

@@ -58,13 +58,18 @@ function decompress(codec: Exclude<DumpCodec, 'none'>, bytes: Uint8Array, codecs
 function readLegacyRecords(log: LogFile, batch: BatchHeader, codecs: Codecs): DumpRecord[] {
   const outer = readMessages(log.bytes.subarray(batch.position, batch.position + batch.sizeBytes));
   const codec = codecOf(batch);
-  const messages = codec === 'none' ? outer : readMessages(decompress(codec, outer[0]?.value ?? new Uint8Array(), codecs));
+  const messages =
+    codec === 'none' ? outer : readMessages(decompress(codec, outer[0]?.value ?? new Uint8Array(), codecs));
   const isRelative = codec !== 'none' && batch.magic === 1 && batch.lastOffset !== 0n;
   const shift = isRelative ? batch.lastOffset - (messages.at(-1)?.offset ?? 0n) : 0n;
   return messages.map(({ offset, timestamp, key, value, ...checksum }) => ({
     offset: offset + shift,
     timestamp: isLogAppendTime(batch) ? batch.maxTimestamp : timestamp,
-    sequence: -1, key, value, headerKeys: [], checksum,
+    sequence: -1,
+    key,
+    value,
+    headerKeys: [],
+    checksum,
   }));
 }
 
@@ -171,4 +176,3 @@ export function decodeUtf8(bytes: Uint8Array): string {
   }
   return text + UTF8.decode(bytes.subarray(from));
 }
-

@@ -11,7 +11,11 @@ const CASES = fileURLToPath(new URL('../../testing/cases/segments/', import.meta
 test.each(readdirSync(CASES))("prints %s as Kafka's tool does", (name) => {
   const lines: string[] = [];
   const print = (line: string): void => void lines.push(line);
-  runDumpLog(parseDumpOptions([`${CASES}${name}/00000000000000000000.log`, '--print-data-log']), { out: print, err: print }, codecs);
+  runDumpLog(
+    parseDumpOptions([`${CASES}${name}/00000000000000000000.log`, '--print-data-log']),
+    { out: print, err: print },
+    codecs,
+  );
   expect(lines.slice(1)).toEqual(readFileSync(`${CASES}${name}/expected.txt`, 'utf8').trimEnd().split('\n').slice(1));
 });
 

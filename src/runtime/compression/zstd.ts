@@ -39,7 +39,7 @@ export function decompressZstd(bytes: Uint8Array, maxBytes: number): Uint8Array 
 
 /** Checks every frame's window before decoding, because the decoder allocates it as soon as it sees the header. */
 function hasAllowedWindows(bytes: Uint8Array): boolean {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const frame = bytes.subarray(at);
     if (frame.length < 8) return false;
     const view = new DataView(frame.buffer, frame.byteOffset, frame.length);

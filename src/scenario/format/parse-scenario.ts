@@ -23,7 +23,14 @@ import {
   flag,
 } from './schema.ts';
 import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
-import { PARTITION_COUNT, REPLICATION_FACTOR, CONFIGS, ASSIGNMENT, PRODUCER_SPEC, CONSUMER_SPEC } from '../../engine/world/command-fields.ts';
+import {
+  PARTITION_COUNT,
+  REPLICATION_FACTOR,
+  CONFIGS,
+  ASSIGNMENT,
+  PRODUCER_SPEC,
+  CONSUMER_SPEC,
+} from '../../engine/world/command-fields.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
 
 const MAX_MACHINES = 50;

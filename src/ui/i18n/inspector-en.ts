@@ -87,7 +87,7 @@ export const detailsEn = {
   diskWritesText: (flushed: string, writtenBack: string) => `${flushed} flushed\n${writtenBack} by write-back`,
   diskReads: 'read',
   diskReadsText: (cached: string, device: string, sendfile: string) =>
-    `${cached} from the cache ${device} from disk ${sendfile} of it by sendfile`,
+    `${cached} from the cache\n${device} from disk\n${sendfile} of it by sendfile`,
   role: 'role',
   zabEpoch: 'epoch',
   zxid: 'last zxid',

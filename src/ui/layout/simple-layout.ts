@@ -40,7 +40,7 @@ const MAX_CARD_HEIGHT = 560;
 const NARROW_CARD_HEIGHT = 316;
 const EMPTY_CARD_HEIGHT = 168;
 const MAX_CARD_WIDTH = 280;
-const MIN_WIDTH_FOR_ONE_LINE_HEADER = 176;
+const MIN_WIDTH_FOR_ONE_LINE_HEADER = 200;
 const MIN_NARROW_CARD_WIDTH = 104;
 /** The width of a broker without a replica, relative to one with a replica. */
 const EMPTY_WEIGHT = 0.5;
@@ -63,7 +63,8 @@ export function layoutSimple(input: SimpleInput): SimpleLayout {
     const box = boxes[i] ?? { x: 0, y: 0, width: 0, height: 0 };
     return { ...broker, ...box, pad: box.width < MIN_WIDTH_FOR_ONE_LINE_HEADER ? 5 : 14 };
   });
-  const isStacked = Math.max(0, ...cards.map((card) => card.width)) < MIN_WIDTH_FOR_ONE_LINE_HEADER;
+  // A phone's buttons are too tall for a one-line header.
+  const isStacked = isNarrow || Math.max(0, ...cards.map((card) => card.width)) < MIN_WIDTH_FOR_ONE_LINE_HEADER;
   const top = isStacked ? (isNarrow ? 128 : 116) : 86;
   const tankHeight = height - top - (isStacked ? 6 : 14) - detailRows * DETAIL_ROW_HEIGHT;
   return {

@@ -1,4 +1,4 @@
-import { type MouseEvent } from 'react';
+import { type MouseEvent, useEffect, useRef } from 'react';
 import type { PressPoint } from '../../interactions/press.ts';
 import type { ResolvedTarget } from '../../../lessons/target.ts';
 import { usePlayground, usePage, useStrings } from '../../context/playground-context.tsx';
@@ -18,8 +18,15 @@ export function below({ currentTarget }: MouseEvent): PressPoint {
 export function LessonMarks({ isAt }: { readonly isAt: (target: ResolvedTarget) => boolean }) {
   const marks = usePlayground((state) => state.uiState.marks);
   const numbers = [...new Set(marks.filter(({ target }) => isAt(target)).map(({ number }) => number))];
+  const element = useRef<HTMLSpanElement>(null);
+  const newest = marks.at(-1)?.number;
+  const hasNewest = newest !== undefined && numbers.includes(newest);
+  // A small stage scrolls, so bring the part that the newest text talks about into view.
+  useEffect(() => {
+    if (hasNewest) element.current?.parentElement?.scrollIntoView({ block: 'nearest' });
+  }, [hasNewest, newest]);
   return numbers.length === 0 ? null : (
-    <span className="lesson-marks" aria-hidden="true">
+    <span ref={element} className="lesson-marks" aria-hidden="true">
       {numbers.map((number) => (
         <span key={number} className="stage-mark">
           {number}

@@ -41,7 +41,7 @@ function Card({
   const fault = useFaultChips(broker, appearance)[0]?.text;
   const name = stage.broker(broker.brokerId);
   const replica = card.hasReplica ? broker.replicas.find(({ key }) => key === partition?.key) : undefined;
-  const isStacked = layout.isStacked || (!card.hasReplica && card.width < 176);
+  const isStacked = layout.isStacked || !card.hasReplica;
   const isController = broker.isController && appearance !== 'dead' && revealed?.controlPlane === true;
   return (
     <section
