@@ -99,7 +99,7 @@ for (const link of ['duplicates-and-idempotence?t=1s', 'before-leader-epochs?t=4
       await expect.soft(page.locator('svg.stage text', { hasText: / .*…/ }), `at ${width}`).toHaveCount(0);
       expect
         .soft(
-          (await clippedTexts(page)).filter((text) => /^crumb/.test(text)),
+          (await clippedTexts(page)).filter((text) => text.startsWith('crumb')),
           `at ${width}`,
         )
         .toEqual([]);

@@ -29,6 +29,7 @@ import {
 } from './store/playground-store.ts';
 import type { RecentRun } from '../runtime/api/recent-runs.ts';
 import { share } from '../projection/share.ts';
+import { watchMemoryBudget } from './session/memory-budget.ts';
 
 /** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {
@@ -85,6 +86,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   lifecycle.start();
   // Subscribe first, because a link may open the Files panel immediately.
   const unsubscribeFiles = syncFilesSubscription(store, session);
+  const unsubscribeBudget = watchMemoryBudget(store, session);
   const watchMessages = throttleDenseStage(store, session);
   session.open({
     opened: (status, linkVerification) => {
@@ -154,6 +156,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     },
     close: () => {
       unsubscribeFiles();
+      unsubscribeBudget();
       session.close();
       lifecycle.stop();
     },

@@ -59,6 +59,8 @@ export interface PlaygroundState {
   readonly lastEventBeforeCommand: number | null;
   /** The time at which the page first showed the run. It is infinite before the first view. */
   readonly arrivedUs: number;
+  /** The bytes that the brokers had written when the memory budget last paused the run, or null if it has not. */
+  readonly pausedAtBytes: number | null;
   readonly phase: Phase;
   readonly status: SessionStatus | null;
   readonly failure: SessionFailure | null;
@@ -308,6 +310,7 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     clients: null,
     metrics: null,
     focus: null,
+    pausedAtBytes: null,
     flow: null,
     readings: null,
     why: null,
@@ -346,6 +349,7 @@ export function resetView(store: PlaygroundStore): void {
     clients: null,
     metrics: null,
     focus: null,
+    pausedAtBytes: null,
     flow: null,
     readings: null,
     why: null,

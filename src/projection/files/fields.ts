@@ -158,6 +158,7 @@ export interface ReasonValues {
   readonly wrongCrc: Checksum;
   readonly behindWrongCrc: null;
   readonly unknownCodec: { readonly codec: number };
+  readonly tooManyRecords: { readonly count: number };
   readonly notDecompressed: { readonly codec: string };
   readonly bytesAfterLast: { readonly leftBytes: number };
   readonly recordSize: { readonly sizeBytes: number; readonly at: number };

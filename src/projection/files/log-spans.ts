@@ -17,6 +17,8 @@ const CODEC_NAMES = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const MIN_BATCH_BYTES = BATCH_OVERHEAD_BYTES;
 /** The decompression limit. No valid batch is larger. */
 const MAX_DECOMPRESSED_BYTES = 64 * 1024 * 1024;
+/** Each record becomes a dozen spans, and a small compressed batch can hold millions. */
+const MAX_DECODED_RECORDS = 20_000;
 const MAGIC_AT = 16;
 const CRC_FROM = 21;
 
@@ -137,6 +139,11 @@ function contentSpans(batch: Uint8Array, origin: number, codecs: Codecs): Decode
     problem: corrupt(reason, place.from),
   });
   if (codec === null) return broken({ reason: 'unknownCodec', values: { codec: (batch[22] ?? 0) & 0x07 } });
+  if (recordCount(batch) > MAX_DECODED_RECORDS)
+    return {
+      spans: brokenRecords(batch, origin, { reason: 'tooManyRecords', values: { count: recordCount(batch) } }),
+      problem: null,
+    };
   if (codec === 'none') {
     const read = recordSpans(batch, { bytes: batch, at: BATCH_OVERHEAD_BYTES }, { origin });
     return read.ok ? { spans: read.spans, problem: null } : broken(read.reason);

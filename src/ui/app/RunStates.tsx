@@ -5,6 +5,9 @@ import { usePage, usePlayground, useStrings } from '../context/playground-contex
 import { Icon, Logo } from '../components/Icon.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { sameChoice } from '../context/timing-choice.ts';
+import { sendCommands } from '../menus/use-send.ts';
+import { byteSize } from '../../projection/narration/format.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 
 export function Loading() {
   const strings = useStrings();
@@ -131,6 +134,7 @@ export function MemoryBanner() {
   const lost = memoryOnlySinceUs === null ? null : clockText(memoryOnlySinceUs, 'millis');
   return (
     <>
+      <MemoryBudgetBanner />
       {lost === null ? null : <Banner>{strings.states.memoryLost(lost)}</Banner>}
       {reason === null ? null : (
         <Banner key={reason}>
@@ -144,6 +148,33 @@ export function MemoryBanner() {
         </Banner>
       )}
     </>
+  );
+}
+
+/** Says that the memory budget has paused the run, and offers ways to go on. */
+function MemoryBudgetBanner() {
+  const { playground } = usePage();
+  const { states, sharing } = useStrings();
+  const bytes = usePlayground(({ phase, pausedAtBytes }) => (phase === 'paused' ? pausedAtBytes : null));
+  if (bytes === null) return null;
+  const stopProducers = (): void => {
+    const { producers } = playground.store.getState().view;
+    sendCommands(
+      playground,
+      producers.map(({ host }) => ({ type: 'alterProducer', client: host, workload: { recordsPerSecond: 0 } })),
+    );
+    playground.session.play();
+  };
+  return (
+    <Banner key={bytes}>
+      {states.memoryBudget(byteSize(bytes))}{' '}
+      <button type="button" className="btn" onClick={stopProducers}>
+        {states.stopProducers}
+      </button>{' '}
+      <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'save' })}>
+        {sharing.saveInstead}
+      </button>
+    </Banner>
   );
 }
 

@@ -176,7 +176,8 @@ export const fieldsEn: FieldStrings = {
       `The stored checksum is ${stored}, but the computed checksum is ${computed}, so the data is corrupt.`,
     behindWrongCrc: () => 'The checksum is wrong, so these bytes may be corrupt.',
     unknownCodec: ({ codec }) => `The compression codec ${codec} is unknown.`,
-    notDecompressed: ({ codec }) => `The records cannot be decompressed with ${codec}.`,
+    tooManyRecords: ({ count }) => `This batch is too large to show: it has ${count} records.`,
+    notDecompressed: ({ codec }) => `The records are too large to show (over 64 MiB), or are not valid ${codec} data.`,
     bytesAfterLast: ({ leftBytes }) => `The batch has ${plural(leftBytes, 'extra byte')} after its last record.`,
     recordSize: ({ sizeBytes, at }) =>
       `The record at byte ${at} of the batch declares ${sizeBytes} bytes, which does not match its contents.`,

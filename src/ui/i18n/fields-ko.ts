@@ -164,7 +164,8 @@ export const fieldsKo: FieldStrings = {
       `파일에 적힌 체크섬은 ${stored}인데 바이트로 계산하면 ${computed}입니다. 적어도 비트 하나가 바뀌었습니다.`,
     behindWrongCrc: () => '체크섬이 틀리므로 이 바이트는 손상되었을 수 있습니다.',
     unknownCodec: ({ codec }) => `번호가 ${codec}인 코덱은 없습니다.`,
-    notDecompressed: ({ codec }) => `${codec}의 형식이 아니어서 압축을 풀 수 없습니다.`,
+    tooManyRecords: ({ count }) => `레코드가 ${count}개여서 표시하기에는 너무 큰 배치입니다.`,
+    notDecompressed: ({ codec }) => `레코드가 너무 크거나(64 MiB 초과) 올바른 ${codec} 데이터가 아닙니다.`,
     bytesAfterLast: ({ leftBytes }) => `마지막 레코드 뒤에 ${leftBytes}바이트가 더 있습니다.`,
     recordSize: ({ sizeBytes, at }) =>
       `배치의 바이트 ${at}에 있는 레코드는 ${sizeBytes}바이트라고 하는데 실제와 다릅니다.`,

@@ -13,6 +13,9 @@ export const runStatesEn = {
   },
   memoryLost: (since: string) =>
     `Storage failed at ${since}, so later events were not saved. The run continues from the last saved state.`,
+  memoryBudget: (size: string) =>
+    `Paused: the brokers have written ${size}, and logs stay in memory. Playing on at this rate may crash the tab.`,
+  stopProducers: 'Stop generating records',
   story: 'About this run',
   pausedAt: (time: string) => `Paused at ${time}. Press Play to continue.`,
   keyEvent: 'Paused at the key event.',

@@ -15,6 +15,9 @@ export const runStatesKo: Dictionary['states'] = {
   },
   memoryLost: (since) =>
     `${since}에 저장이 실패해 이후의 이벤트는 저장되지 않았습니다. 마지막으로 저장된 상태에서 계속합니다.`,
+  memoryBudget: (size) =>
+    `일시 정지했습니다. 브로커가 쓴 데이터가 ${size}에 이르렀고, 로그는 메모리에 남습니다. 이 속도로 계속하면 탭이 멈출 수 있습니다.`,
+  stopProducers: '레코드 생성 중지',
   story: '이 실행에 대한 설명',
   pausedAt: (time) => `${time}에서 일시 정지했습니다. 재생을 누르면 계속됩니다.`,
   keyEvent: '핵심 장면에서 일시 정지했습니다.',
