@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import type { Language } from '../projection/narration/sentence.ts';
 import { checkLesson, seedsOf } from '../lessons/check-lesson.ts';
 import { claimsOfLesson } from '../lessons/claims-of-lesson.ts';
@@ -6,6 +6,7 @@ import { ALL_LESSONS, COURSE, INCIDENTS, lessonOf } from '../lessons/course/cour
 import type { Lesson } from '../lessons/format/lesson.ts';
 import { parseLessonText } from '../lessons/parse-lesson.ts';
 import type { LessonsArguments } from './arguments.ts';
+import { readTextFile } from './text-file.ts';
 import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 
 /** Lists lessons or their claims, or runs them and reports false claims. Returns 0 if all claims hold. */
@@ -68,14 +69,6 @@ function loadLessons(args: LessonsArguments, io: Io): readonly Lesson[] | null {
 }
 
 function readLessonFile(path: string): string {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch (error) {
-    throw new UsageError(
-      `${path} is not a built-in lesson or a readable file: ${error instanceof Error ? error.message : String(error)}`,
-      {
-        cause: error,
-      },
-    );
-  }
+  if (!existsSync(path)) throw new UsageError(`${path} is not a built-in lesson or a readable file`);
+  return readTextFile(path);
 }

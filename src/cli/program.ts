@@ -2,6 +2,7 @@ import { Command, Option } from 'commander';
 import type { Language } from '../projection/narration/sentence.ts';
 import { type Io, type ExitStatus, printable } from '../kafka-tools/output.ts';
 import { builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
+import type { ImportOptions } from './import-file.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import {
   parsePort,
@@ -107,6 +108,8 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
       );
     });
 
+  addImportAndExport(program, io, finish);
+
   // The options are parsed by the emulation of Kafka's own tool.
   program
     .command('dump-log')
@@ -157,6 +160,22 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
   program.allowExcessArguments();
   for (const command of [program, ...program.commands]) rejectRepeatedOptions(command);
   return program;
+}
+
+function addImportAndExport(program: Command, io: Io, finish: (status: ExitStatus) => void): void {
+  program
+    .command('import')
+    .description("convert the output of Kafka's tools to a scenario, and print it")
+    .argument(
+      '<file>',
+      'the output of kafka-topics.sh or kafka-consumer-groups.sh --describe, kafka-reassign-partitions.sh or kcat -L; - reads standard input',
+    )
+    .option('-o, --output <file>', 'write the scenario to this file instead of printing it', parseName)
+    .option('--json', 'play the scenario and print the resulting cluster as JSON')
+    .addOption(languageOption())
+    .action(async (file: string, options: ImportOptions) =>
+      finish((await import('./import-file.ts')).importFile(file, options, io)),
+    );
 }
 
 function languageOption(): Option {

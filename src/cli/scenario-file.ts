@@ -1,16 +1,14 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { builtInScenario, builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
-import { MAX_SCENARIO_CHARS, parseScenarioText } from '../scenario/format/parse-scenario.ts';
+import { parseScenarioText } from '../scenario/format/parse-scenario.ts';
 import { UsageError } from '../kafka-tools/output.ts';
 import { decodeLessonLink } from '../lessons/lesson-link.ts';
 import { decodeLink } from '../scenario/links/link.ts';
 import { runOfLesson } from '../lessons/lesson-run.ts';
 import { scenarioOfRun } from '../scenario/links/exported-scenario.ts';
+import { readTextFile } from './text-file.ts';
 import { toRunRequest } from '../runtime/api/run-request.ts';
-
-/** A UTF-8 character takes at most four bytes. */
-const MAX_BYTES = 4 * MAX_SCENARIO_CHARS;
 
 /** Returns the built-in scenario with this name, the run of this share link, or else the file at this path. */
 export function findScenario(argument: string): Scenario {
@@ -44,16 +42,5 @@ function readScenarioFile(path: string): string {
       `there is no file or built-in scenario named ${JSON.stringify(path)}; built-in scenarios: ${builtInScenarios.map((scenario) => scenario.name).join(', ')}`,
     );
   if (!stats.isFile()) throw new UsageError(`${path}: not a regular file`);
-  if (stats.size > MAX_BYTES)
-    throw new UsageError(`${path}: the file has ${stats.size} bytes, which is too large for a scenario`);
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(path));
-  } catch (error) {
-    throw new UsageError(
-      error instanceof TypeError
-        ? `${path}: not valid UTF-8 text`
-        : `${path}: cannot be read: ${error instanceof Error ? error.message : String(error)}`,
-      { cause: error },
-    );
-  }
+  return readTextFile(path);
 }

@@ -1,5 +1,6 @@
 import { SPEEDS, type Speed } from '../runtime/api/session.ts';
 import { findJsonSyntaxError } from '../scenario/format/json-syntax-error.ts';
+import { unwrapJson } from '../scenario/format/saved-text.ts';
 import { commandParser, instantMs } from '../scenario/format/parse-command.ts';
 import { clusterParser, MAX_COMMANDS, MAX_SCENARIO_CHARS, timedCommand } from '../scenario/format/parse-scenario.ts';
 import {
@@ -153,13 +154,14 @@ export function parseLessonText(source: string): ParsedLesson {
       ok: false,
       problems: [{ place: '', reason: `has ${source.length} characters; at most ${MAX_SCENARIO_CHARS} are allowed` }],
     };
-  const error = findJsonSyntaxError(source);
+  const json = unwrapJson(source);
+  const error = findJsonSyntaxError(json);
   if (error !== null)
     return {
       ok: false,
       problems: [{ place: `line ${error.line}, column ${error.column}`, reason: `invalid JSON: ${error.reason}` }],
     };
-  return parseLesson(JSON.parse(source));
+  return parseLesson(JSON.parse(json));
 }
 
 function rootError(reason: string | null): { readonly path: string; readonly reason: string } | null {

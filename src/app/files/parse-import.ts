@@ -1,11 +1,12 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { InputFile } from './dropped-file.ts';
 import { MAX_SCENARIO_CHARS, parseScenarioText } from '../../scenario/format/parse-scenario.ts';
+import { decodeText, unwrapJson } from '../../scenario/format/saved-text.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { ImportNote } from '../../kafka-tools/import/import-notes.ts';
 import { importCluster } from '../../kafka-tools/import/imported-scenario.ts';
-import { readToolOutput } from '../../kafka-tools/import/read-tool-output.ts';
+import { NOT_TOOL_OUTPUT, readToolOutput } from '../../kafka-tools/import/read-tool-output.ts';
 
 /** The result of parsing pasted text or a file that the user wants to open. */
 export type ImportResult =
@@ -25,7 +26,7 @@ export type ImportErrorLocation =
 
 /** Parses a link, a scenario or the output of Kafka's tools, detecting the format from the text. */
 export function parseImport(source: string, options: { readonly withProducers: boolean }): ImportResult {
-  const text = source.trim();
+  const text = source.length > MAX_SCENARIO_CHARS ? source : unwrapJson(source).trim();
   const link = /^\S*(#\/\d+\/\S*)$/.exec(text)?.[1];
   if (link !== undefined) {
     const decoded = decodeLink(link);
@@ -38,7 +39,7 @@ export function parseImport(source: string, options: { readonly withProducers: b
         };
   }
   // A reassignment plan is JSON too, but only a scenario has a `format` field.
-  const isPlan = /"(partitions|topics)"\s*:/.test(text.slice(0, 200)) && !/"format"\s*:/.test(text);
+  const isPlan = /"(version|partitions|topics)"\s*:/.test(text.slice(0, 200)) && !/"format"\s*:/.test(text);
   if (text.startsWith('{') && !isPlan) {
     const parsed = parseScenarioText(source);
     if (parsed.ok) return { ok: true, kind: 'scenario', run: runOf(parsed.value, 0), notes: [] };
@@ -54,6 +55,12 @@ export function parseImport(source: string, options: { readonly withProducers: b
   return imported.ok
     ? { ok: true, kind: 'cluster', run: runOf(imported.scenario, imported.openAtMs * 1000), notes: imported.notes }
     : { ok: false, place: null, reason: imported.reason };
+}
+
+/** Returns whether the text is in a format that can be imported, even if it has errors. */
+export function isImportFormat(source: string): boolean {
+  const result = parseImport(source, { withProducers: false });
+  return result.ok || result.reason !== NOT_TOOL_OUTPUT;
 }
 
 /** Wraps a scenario as a run. A time of 0 selects the default opening time. */
@@ -75,10 +82,9 @@ function runOf(scenario: Scenario, momentUs: number): SharedRun {
 export async function readImportText(file: InputFile): Promise<string | null> {
   if (file.size > 4 * MAX_SCENARIO_CHARS) return null;
   try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(await file.arrayBuffer());
-    return text.includes('\0') ? null : text;
+    return decodeText(new Uint8Array(await file.arrayBuffer()));
   } catch {
-    // The bytes are not text, it is a folder, or the file has been removed.
+    // It is a folder, or the file has been removed.
     return null;
   }
 }

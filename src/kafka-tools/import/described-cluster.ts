@@ -4,6 +4,8 @@ export interface DescribedCluster {
   readonly groups: readonly DescribedGroup[];
   /** The target replicas that a kafka-reassign-partitions plan specifies for partitions of these topics. */
   readonly moves: readonly Move[];
+  /** The brokers that the output shows to be running, whether or not they are in an ISR. */
+  readonly liveBrokers: readonly number[];
   /** Lines that were not recognized as the output of any tool. */
   readonly unread: readonly { readonly line: number; readonly text: string }[];
 }
@@ -11,7 +13,10 @@ export interface DescribedCluster {
 export interface DescribedTopic {
   readonly topic: string;
   readonly configs: Readonly<Record<string, string>>;
-  /** Sorted by partition number. A plan may omit some partitions. */
+  /** The values of the topic's summary line, if there is one. */
+  readonly partitionCount?: number;
+  readonly replicationFactor?: number;
+  /** Sorted by partition number. Any or all partitions may be missing. */
   readonly partitions: readonly DescribedPartition[];
 }
 
@@ -24,10 +29,14 @@ export interface DescribedPartition {
   readonly isr: readonly number[];
   /** The target replicas of a running reassignment. `replicas` then holds the original ones. */
   readonly target?: readonly number[];
+  /** Whether Confluent's observers were counted as members of `isr`. */
+  readonly hasObservers?: boolean;
 }
 
 export interface DescribedGroup {
   readonly group: string;
+  /** False if the output does not name the group, so that `group` is made up. */
+  readonly isNamed: boolean;
   /** The assignor as `--state` prints it, such as range or cooperative-sticky. */
   readonly assignor: string | null;
   readonly members: readonly DescribedMember[];
@@ -66,4 +75,14 @@ export class DescriptionError extends Error {
     this.name = 'DescriptionProblem';
     this.line = line;
   }
+}
+
+/** Returns the ids of all brokers that a description mentions, in ascending order. */
+export function brokerIdsOf({ topics, moves, liveBrokers }: DescribedCluster): readonly number[] {
+  const placed = [...topics.flatMap((topic) => topic.partitions), ...moves].flatMap((row) => row.replicas);
+  return [...new Set([...placed, ...liveBrokers])].sort((a, b) => a - b);
+}
+
+export function isInternalTopic(topic: string): boolean {
+  return topic === '__consumer_offsets' || topic === '__transaction_state';
 }

@@ -144,7 +144,7 @@ Topic: __consumer_offsets Partition: 0 Leader: 1003 Replicas: 1003 Isr: 1003`);
     ],
     ['Topic: a Partition: 0 Leader: 2 Replicas: 1 Isr: 1', 1, /the leader 2 is not one of the replicas/],
     ['{"version":1,\n"partitions":[}', 2, /column 15: invalid JSON/],
-    ['{"version":1,"topics":[{"topic":"a"}]}', 1, /topics is not a valid field/],
+    ['{"version":1,"topics":[{"topic":"a"}]}', 1, /or a plan for kafka-reassign-partitions/],
     [
       '{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[]}]}',
       1,

@@ -3,15 +3,17 @@ import { steadyProducer } from '../../scenario/format/building-blocks.ts';
 import type { DescribedGroup } from './described-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
 
-const MAX_PRODUCERS = 4;
+export const MAX_PRODUCERS = 4;
 
 /** Assignor classes, keyed by the names that `--state` prints. */
-const ASSIGNORS: Readonly<Record<string, string>> = {
-  range: 'org.apache.kafka.clients.consumer.RangeAssignor',
-  roundrobin: 'org.apache.kafka.clients.consumer.RoundRobinAssignor',
-  sticky: 'org.apache.kafka.clients.consumer.StickyAssignor',
-  'cooperative-sticky': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
-};
+const ASSIGNORS = new Map(
+  Object.entries({
+    range: 'org.apache.kafka.clients.consumer.RangeAssignor',
+    roundrobin: 'org.apache.kafka.clients.consumer.RoundRobinAssignor',
+    sticky: 'org.apache.kafka.clients.consumer.StickyAssignor',
+    'cooperative-sticky': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
+  }),
+);
 
 /** Creates one producer for each of the first few topics. */
 export function producersFor(topics: readonly string[]): ClusterSpec['producers'] {
@@ -26,7 +28,7 @@ export function consumersOf(
   note: (one: ImportNote) => void,
 ): ClusterSpec['consumers'] {
   const taken = new Set(Array.from({ length: MAX_PRODUCERS }, (_, i) => `producer-${i + 1}`));
-  return groups.flatMap(({ group, assignor, isActive, members, topics }) => {
+  return groups.flatMap(({ group, isNamed, assignor, isActive, members, topics }) => {
     const [first, ...more] = topics.map(({ topic }) => topic);
     if (members.length === 0 || first === undefined) {
       note({
@@ -35,7 +37,8 @@ export function consumersOf(
       });
       return [];
     }
-    const strategy = assignor === null ? undefined : ASSIGNORS[assignor];
+    if (!isNamed) note({ type: 'groupNotNamed', group });
+    const strategy = assignor === null ? undefined : ASSIGNORS.get(assignor);
     if (assignor !== null && strategy === undefined) note({ type: 'assignorUnknown', group, assignor });
     return members.map(({ clientId, instanceId }) => ({
       name: uniqueMachineName(instanceId ?? clientId, taken),

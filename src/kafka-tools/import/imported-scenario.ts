@@ -1,10 +1,10 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
-import { threeBrokers } from '../../scenario/format/building-blocks.ts';
+import { controllerFirst, threeBrokers } from '../../scenario/format/building-blocks.ts';
 import { parseScenario } from '../../scenario/format/parse-scenario.ts';
-import { inferFailures, type InferredFailures } from './infer-failures.ts';
-import type { DescribedCluster, DescribedTopic } from './described-cluster.ts';
-import { consumersOf, producersFor } from './imported-clients.ts';
+import { inferFailures, type InferredFailures, type Row } from './infer-failures.ts';
+import { brokerIdsOf, isInternalTopic, type DescribedCluster, type DescribedTopic } from './described-cluster.ts';
+import { consumersOf, MAX_PRODUCERS, producersFor } from './imported-clients.ts';
 import { minReplicaCount, leaderFirst, topicsFor } from './imported-topics.ts';
 import { noteStrings, type ImportNote } from './import-notes.ts';
 import { renumberBrokers } from './renumber.ts';
@@ -14,10 +14,13 @@ import { brokerHost } from '../../engine/metadata/hosts.ts';
 const OPENING_MS = 22_000;
 /** The delay between setup steps, long enough for each to take effect. */
 const STEP_INTERVAL_MS = 14_000;
+/** The delay after brokers stop or start. It includes a controller election, and replicas rejoining the ISR. */
+const FAILOVER_MS = 28_000;
 /**
  * The time for the last step to take effect: a new replica joins the ISR, or a follower that cannot fetch leaves it.
  */
 const FINAL_WAIT_MS = 18_000;
+const MAX_NOTES_OF_A_KIND = 20;
 
 export type ImportResult =
   | { readonly ok: true; readonly scenario: Scenario; readonly notes: readonly ImportNote[]; readonly openAtMs: number }
@@ -28,37 +31,48 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   const notes: ImportNote[] = [];
   const note = (one: ImportNote): void => void notes.push(one);
   const cluster = renumberBrokers(described, note);
-  const own = cluster.topics.filter((topic) => !isInternal(topic.topic));
-  for (const { topic } of cluster.topics) if (isInternal(topic)) note({ type: 'internalTopic', topic });
-  const brokerIds = brokersOf(cluster);
-  if (cluster.topics.length === 0) note({ type: 'brokersUnknown', brokerIds });
+  const own = cluster.topics.filter(({ topic }) => !isInternalTopic(topic));
+  const failures = inferFailures(cluster);
+  const brokerIds = brokersOf(cluster, failures, note);
+  for (const { topic, partitions } of cluster.topics)
+    if (isInternalTopic(topic)) note({ type: 'internalTopic', topic });
+    else if (partitions.some((row) => row.hasObservers === true)) note({ type: 'observers', topic });
   const brokerConfigs = configsFor(brokerIds.length, note);
-  const failures = inferFailures(own);
   const topics = topicsFor(own, cluster.groups, { brokerCount: brokerIds.length, note });
   const commands = setupCommands(own, failures);
-  const settledMs = commands.length === 0 ? OPENING_MS : (commands.at(-1)?.atMs ?? 0) + FINAL_WAIT_MS;
+  const last = commands.at(-1);
+  const settledMs =
+    last === undefined ? OPENING_MS : last.atMs + ('machine' in last.command ? FAILOVER_MS : FINAL_WAIT_MS);
   const movedMs = settledMs + FINAL_WAIT_MS;
   const moves = cluster.moves.map(({ topic, partition, replicas }): TimedCommand => ({
     atMs: movedMs,
     command: { type: 'alterPartitionReassignments', topic, partition, replicas },
   }));
   // An isolated follower stays in the ISR until it misses a record, so these topics need a producer.
-  const cutOff = own.filter((topic) =>
-    topic.partitions.some((row) =>
-      failures.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from)),
-    ),
+  const cutOff = own.flatMap(({ topic, partitions }) =>
+    partitions
+      .filter((row) => failures.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from)))
+      .map((row) => ({ ...row, topic })),
   );
-  const written = options.withProducers ? [...cutOff, ...topics] : cutOff;
-  const producers = producersFor([...new Set(written.map(({ topic }) => topic))]);
+  const written = [...new Set([...cutOff, ...(options.withProducers ? topics : [])].map(({ topic }) => topic))];
+  const producers = producersFor(written);
+  const controller = cutOff.length === 0 ? undefined : findReachableBroker(brokerIds, failures);
+  const uncertain = cutOff.filter(({ topic }) => controller === undefined || written.indexOf(topic) >= MAX_PRODUCERS);
   const consumers = consumersOf(cluster.groups, note);
-  noteFailures(failures, note);
+  noteFailures({ ...failures, otherIsr: [...failures.otherIsr, ...uncertain] }, note);
   if (producers.length > 0) note({ type: 'producersAdded', count: producers.length });
   if (moves.length > 0) note({ type: 'planAsCommands', count: moves.length, atMs: movedMs });
   if (cluster.groups.some((group) => group.hasOffsets)) note({ type: 'recordsNotTaken' });
-  for (const { line, text } of cluster.unread.slice(0, 20)) note({ type: 'unread', line, text: text.slice(0, 120) });
+  noteSome(
+    cluster.unread.map(({ line, text }) => ({ type: 'unread', line, text: text.slice(0, 120) })),
+    note,
+  );
   const spec: ClusterSpec = {
     ...threeBrokers({ topics, producers, consumers, brokerConfigs }),
-    brokers: brokerIds.map((brokerId) => ({ brokerId })),
+    brokers:
+      controller === undefined
+        ? brokerIds.map((brokerId) => ({ brokerId }))
+        : controllerFirst(controller, ...brokerIds.filter((id) => id !== controller)),
   };
   return buildScenario({ spec, commands: [...commands, ...moves], notes, openAtMs: settledMs });
 }
@@ -86,14 +100,11 @@ function buildScenario(parts: {
     ...(args.length === 0 ? {} : { text: { en: inLanguage('en'), ko: inLanguage('ko') } }),
     claims: [],
     untilMs: openAtMs + 60_000,
+    openMs: openAtMs,
   });
   return parsed.ok
     ? { ok: true, scenario: parsed.value, notes, openAtMs }
     : { ok: false, reason: `${parsed.path} ${parsed.reason}` };
-}
-
-function isInternal(topic: string): boolean {
-  return topic === '__consumer_offsets' || topic === '__transaction_state';
 }
 
 /**
@@ -111,15 +122,6 @@ function configsFor(count: number, note: (one: ImportNote) => void): ClusterSpec
   return Object.fromEntries(names.map((name) => [name, String(count)]));
 }
 
-/** Returns the broker ids mentioned in the description, or 1, 2 and 3 if there are none. */
-function brokersOf({ topics, moves }: DescribedCluster): readonly number[] {
-  const named = new Set([
-    ...topics.flatMap((topic) => topic.partitions.flatMap((row) => row.replicas)),
-    ...moves.flatMap((move) => move.replicas),
-  ]);
-  return named.size === 0 ? [1, 2, 3] : [...named].sort((a, b) => a - b);
-}
-
 /**
  * Returns the commands that lead to the described state. Each topic is created with its leader as the first replica and
  * with the smallest replica count of its partitions, since Kafka requires equal counts. The commands then add the other
@@ -129,8 +131,9 @@ function setupCommands(topics: readonly DescribedTopic[], failures: InferredFail
   const rows = topics.flatMap(({ topic, partitions }) =>
     partitions.map((row) => ({ topic, fewest: minReplicaCount(partitions), ...row })),
   );
-  const { dead, temporarilyDown, cuts } = failures;
-  const lastOfOffline = new Set(rows.flatMap((row) => (row.leader === null ? row.isr : [])));
+  const { dead, lastLeaders, temporarilyDown, cuts } = failures;
+  const lastOfOffline = new Set(lastLeaders.flat());
+  const displaced = rows.filter((row) => row.leader !== null && temporarilyDown.includes(row.leader));
   const steps: readonly (readonly Command[])[] = [
     rows
       .filter((row) => row.replicas.length > row.fewest)
@@ -144,23 +147,75 @@ function setupCommands(topics: readonly DescribedTopic[], failures: InferredFail
       type: 'stopProcess',
       machine: brokerHost(id),
     })),
-    dead.filter((id) => lastOfOffline.has(id)).map((id) => ({ type: 'killProcess', machine: brokerHost(id) })),
+    ...lastLeaders.map((ids) => ids.map((id): Command => ({ type: 'killProcess', machine: brokerHost(id) }))),
     temporarilyDown.map((id) => ({ type: 'start', machine: brokerHost(id) })),
-    rows
-      .filter((row) => row.leader !== null && temporarilyDown.includes(row.leader))
-      .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition })),
+    // These partitions went offline too, because their leadership passed to a broker that then failed.
+    displaced
+      .filter(
+        (row) =>
+          row.replicas.some((id) => lastOfOffline.has(id)) && row.isr.every((id) => temporarilyDown.includes(id)),
+      )
+      .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'UNCLEAN', topic, partition })),
+    displaced.map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition })),
     rows
       .filter((row) => leaderFirst(row)[0] !== row.replicas[0])
       .map(({ topic, partition, replicas }) => ({ type: 'alterPartitionReassignments', topic, partition, replicas })),
     cuts.map(({ from, to }) => ({ type: 'cutLink', from: brokerHost(from), to: brokerHost(to) })),
   ];
-  return steps
-    .filter((step) => step.length > 0)
-    .flatMap((step, i) => step.map((command) => ({ atMs: OPENING_MS + 2000 + i * STEP_INTERVAL_MS, command })));
+  // With cuts, the other brokers start after the controller.
+  let nextMs = OPENING_MS + (cuts.length === 0 ? 2000 : 8000);
+  return steps.flatMap((step) => {
+    const atMs = nextMs;
+    if (step.length > 0) nextMs += step.some((command) => 'machine' in command) ? FAILOVER_MS : STEP_INTERVAL_MS;
+    return step.map((command) => ({ atMs, command }));
+  });
+}
+
+/** Returns the described brokers, or 1, 2 and 3 if there are none. At least one of them stays up. */
+function brokersOf(
+  cluster: DescribedCluster,
+  { dead }: InferredFailures,
+  note: (one: ImportNote) => void,
+): readonly number[] {
+  const described = brokerIdsOf(cluster);
+  if (described.length === 0) {
+    note({ type: 'brokersUnknown', brokerIds: [1, 2, 3] });
+    return [1, 2, 3];
+  }
+  if (dead.length < described.length) return described;
+  let brokerId = 1;
+  while (described.includes(brokerId)) brokerId++;
+  note({ type: 'brokerAdded', brokerId });
+  return [...described, brokerId].sort((a, b) => a - b);
+}
+
+/** Returns a broker that stays up and that every leader can reach. A leader needs the controller to shrink its ISR. */
+function findReachableBroker(
+  brokerIds: readonly number[],
+  { dead, temporarilyDown, cuts }: InferredFailures,
+): number | undefined {
+  return brokerIds.find(
+    (id) => !dead.includes(id) && !temporarilyDown.includes(id) && !cuts.some(({ from }) => from === id),
+  );
 }
 
 function noteFailures(failures: InferredFailures, note: (one: ImportNote) => void): void {
+  const nameOf = ({ topic, partition }: Row): string => `${topic}-${partition}`;
   if (failures.dead.length > 0) note({ type: 'dead', brokerIds: failures.dead });
   for (const cut of failures.cuts) note({ type: 'cut', ...cut });
-  for (const one of failures.otherwise.slice(0, 20)) note({ type: 'isrNotTaken', ...one });
+  const isrs = new Map(failures.otherIsr.map((row) => [nameOf(row), row.isr]));
+  noteSome(
+    [...isrs].map(([partition, isr]) => ({ type: 'isrNotTaken', partition, isr })),
+    note,
+  );
+  noteSome(
+    failures.notOffline.map((row) => ({ type: 'offlineNotTaken', partition: nameOf(row) })),
+    note,
+  );
+}
+
+/** Adds the first notes of one kind, and counts the rest. */
+function noteSome(notes: readonly ImportNote[], note: (one: ImportNote) => void): void {
+  for (const one of notes.slice(0, MAX_NOTES_OF_A_KIND)) note(one);
+  if (notes.length > MAX_NOTES_OF_A_KIND) note({ type: 'moreNotes', count: notes.length - MAX_NOTES_OF_A_KIND });
 }

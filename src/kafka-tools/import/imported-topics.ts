@@ -1,7 +1,12 @@
 import { findConfig } from '../../engine/configs/config-tables.ts';
 import { validateConfigValue } from '../../engine/configs/validate-config-value.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
-import type { DescribedGroup, DescribedPartition, DescribedTopic } from './described-cluster.ts';
+import {
+  isInternalTopic,
+  type DescribedGroup,
+  type DescribedPartition,
+  type DescribedTopic,
+} from './described-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
 
 type TopicSpec = ClusterSpec['topics'][number];
@@ -12,40 +17,48 @@ interface TopicImportOptions {
 }
 
 /**
- * Returns the described topics with each partition's leader first. Topics that only groups mention are placed by Kafka.
+ * Returns the described topics with each partition's leader first, and the topics that only groups mention. A topic
+ * without described partitions is placed by Kafka.
  */
 export function topicsFor(
   topics: readonly DescribedTopic[],
   groups: readonly DescribedGroup[],
-  { brokerCount, note }: TopicImportOptions,
+  options: TopicImportOptions,
 ): TopicSpec[] {
-  const known = new Set(topics.map(({ topic }) => topic));
-  const counts = new Map<string, number>();
-  for (const { topic, partitionCount } of groups.flatMap((group) => group.topics))
-    if (!known.has(topic)) counts.set(topic, Math.max(partitionCount, counts.get(topic) ?? 1));
-  for (const topic of counts.keys()) note({ type: 'placedByKafka', topic });
-  return [
-    ...topics.map((topic) => toTopicSpec(topic, note)),
-    ...[...counts].map(([topic, partitionCount]) => ({
-      topic,
-      partitionCount,
-      replicationFactor: Math.min(3, brokerCount),
-    })),
-  ];
+  const all = new Map(topics.map((topic) => [topic.topic, topic]));
+  for (const { topic, partitionCount } of groups.flatMap((group) => group.topics)) {
+    if (isInternalTopic(topic)) continue;
+    const known = all.get(topic) ?? { topic, configs: {}, partitions: [] };
+    all.set(topic, { ...known, partitionCount: Math.max(partitionCount, known.partitionCount ?? 0) });
+  }
+  return [...all.values()].map((topic) => ({
+    topic: topic.topic,
+    ...placementOf(topic, options),
+    ...supportedConfigs(topic, options.note),
+  }));
 }
 
-function toTopicSpec({ topic, configs, partitions }: DescribedTopic, note: (one: ImportNote) => void): TopicSpec {
-  const partitionCount = (partitions.at(-1)?.partition ?? 0) + 1;
+function placementOf(described: DescribedTopic, { brokerCount, note }: TopicImportOptions): Omit<TopicSpec, 'topic'> {
+  const { topic, partitions, replicationFactor = 3 } = described;
+  const partitionCount = Math.max(described.partitionCount ?? 0, (partitions.at(-1)?.partition ?? 0) + 1);
+  const [first] = partitions;
+  if (first === undefined) {
+    note({ type: 'placedByKafka', topic });
+    return { partitionCount, replicationFactor: Math.max(1, Math.min(replicationFactor, brokerCount)) };
+  }
   const fewest = minReplicaCount(partitions);
   const rows = new Map(partitions.map((row) => [row.partition, row]));
-  const assignment: Record<string, readonly number[]> = {};
-  const added: number[] = [];
-  for (let partition = 0; partition < partitionCount; partition++) {
-    const row = rows.get(partition) ?? partitions[0];
-    if (!rows.has(partition)) added.push(partition);
-    if (row !== undefined) assignment[partition] = leaderFirst(row).slice(0, fewest);
-  }
+  const numbers = Array.from({ length: partitionCount }, (_, partition) => partition);
+  const added = numbers.filter((partition) => !rows.has(partition));
   if (added.length > 0) note({ type: 'partitionsAdded', topic, partitions: added });
+  const replicas = numbers.map((partition) => leaderFirst(rows.get(partition) ?? first).slice(0, fewest));
+  return { partitionCount, replicationFactor: fewest, assignment: Object.fromEntries(replicas.entries()) };
+}
+
+function supportedConfigs(
+  { topic, configs }: DescribedTopic,
+  note: (one: ImportNote) => void,
+): Pick<TopicSpec, 'configs'> {
   const retained = Object.entries(configs).filter(([name, value]) => {
     const definition = findConfig('topic', name);
     const reason = definition === undefined ? null : validateConfigValue(definition, value);
@@ -53,13 +66,7 @@ function toTopicSpec({ topic, configs, partitions }: DescribedTopic, note: (one:
     if (!isTaken) note({ type: 'configLeftOut', topic, name, reason });
     return isTaken;
   });
-  return {
-    topic,
-    partitionCount,
-    replicationFactor: fewest,
-    assignment,
-    ...(retained.length === 0 ? {} : { configs: Object.fromEntries(retained) }),
-  };
+  return retained.length === 0 ? {} : { configs: Object.fromEntries(retained) };
 }
 
 /** Returns the smallest replica count, since a new topic needs the same count for every partition. */

@@ -66,7 +66,7 @@ describe('importing text into the page', () => {
       arrayBuffer: () => Promise.resolve(bytes.buffer),
     });
     expect(await readImportText(file(new TextEncoder().encode('Topic: a')))).toBe('Topic: a');
-    expect(await readImportText(file(Uint8Array.of(0x89, 0x50)))).toBeNull();
+    expect(await readImportText(file(Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a)))).toBeNull();
     expect(await readImportText(file(Uint8Array.of(65), 10_000_000))).toBeNull();
   });
 });

@@ -1,6 +1,7 @@
 import { findJsonSyntaxError } from '../../scenario/format/json-syntax-error.ts';
 import { integer, list, object, oneOf, optional, text, parseWith } from '../../scenario/format/schema.ts';
 import { DescriptionError, type Move } from './described-cluster.ts';
+import { parseTopicName } from './read-topics.ts';
 
 const planParser = object({
   version: optional(oneOf(1)),
@@ -9,6 +10,7 @@ const planParser = object({
       topic: text({ min: 1, max: 249 }),
       partition: integer({ min: 0, max: 5000 }),
       replicas: list(integer({ min: 0, max: 1_000_000_000 }), 50),
+      observers: optional(list(integer({ min: 0, max: 1_000_000_000 }), 50)),
       log_dirs: optional(list(text({ max: 500 }), 50)),
     }),
     5000,
@@ -23,7 +25,7 @@ export function readPlan(source: string, line: number): readonly Move[] {
   const moves = readMoves(source, line);
   const seen = new Set<string>();
   for (const { topic, partition, replicas } of moves) {
-    const key = `${topic}-${partition}`;
+    const key = `${parseTopicName(topic, line)}-${partition}`;
     if (seen.has(key)) throw new DescriptionError(line, `the plan lists ${key} more than once`);
     if (replicas.length === 0 || new Set(replicas).size < replicas.length)
       throw new DescriptionError(line, `the replicas of ${key} must not be empty or contain duplicates`);

@@ -5,18 +5,24 @@ import {
   type DescribedTopic,
   type Move,
 } from './described-cluster.ts';
+import { findJsonSyntaxError } from '../../scenario/format/json-syntax-error.ts';
 import { createGroupOutputParser } from './read-groups.ts';
 import { readPlan } from './read-plan.ts';
-import { createTopicOutputParser } from './read-topics.ts';
+import { pastedLines, type PastedLine } from './pasted-lines.ts';
+import { createTopicOutputParser, joinWrappedTopicLine } from './read-topics.ts';
 
 const MAX_DESCRIPTION_CHARS = 2_000_000;
+
+/** The reason for rejecting a text in which nothing was recognized. */
+export const NOT_TOOL_OUTPUT =
+  'expected the output of kafka-topics.sh --describe, kafka-consumer-groups.sh --describe or kcat -L, or a plan for kafka-reassign-partitions.sh';
 
 export type DescriptionResult =
   | { readonly ok: true; readonly cluster: DescribedCluster }
   | { readonly ok: false; readonly line: number; readonly reason: string };
 
 /**
- * Parses the output of `kafka-topics.sh --describe` and `kafka-consumer-groups.sh --describe`, and
+ * Parses the output of `kafka-topics.sh --describe`, `kafka-consumer-groups.sh --describe` and `kcat -L`, and
  * `kafka-reassign-partitions.sh` plans, in any number and order and mixed with the command lines. A plan for described
  * topics becomes a reassignment. A plan on its own is treated as the current assignment.
  */
@@ -28,11 +34,7 @@ export function readToolOutput(source: string): DescriptionResult {
         `the text has ${source.length} characters; at most ${MAX_DESCRIPTION_CHARS} are allowed`,
       );
     const cluster = read(source);
-    if (cluster.topics.length === 0 && cluster.groups.length === 0)
-      throw new DescriptionError(
-        1,
-        'expected the output of kafka-topics.sh --describe or kafka-consumer-groups.sh --describe, or a plan for kafka-reassign-partitions.sh',
-      );
+    if (cluster.topics.length === 0 && cluster.groups.length === 0) throw new DescriptionError(1, NOT_TOOL_OUTPUT);
     return { ok: true, cluster };
   } catch (error) {
     if (error instanceof DescriptionError) return { ok: false, line: error.line, reason: error.message };
@@ -46,22 +48,30 @@ function read(source: string): DescribedCluster {
   const unread: { line: number; text: string }[] = [];
   const current: Move[] = [];
   const proposed: Move[] = [];
-  const lines = source.split(/\r\n|\r|\n/);
+  const lines = pastedLines(source);
   let isCurrent = false;
-  for (let i = 0; i < lines.length; i++) {
-    const line = lines[i] ?? '';
-    if (line.trim() === '' || /^\s*[$#>] /.test(line)) continue;
-    if (/^(Current partition replica assignment|Proposed partition reassignment configuration)/.test(line))
-      isCurrent = line.startsWith('Current');
-    else if (line.trimStart().startsWith('{')) {
-      const end = endOfPlan(lines, i);
-      (isCurrent ? current : proposed).push(...readPlan(lines.slice(i, end).join('\n'), i + 1));
+  let next = 0;
+  for (const [i, { number, text, isMarked }] of lines.entries()) {
+    if (i < next || text.trim() === '') continue;
+    const heading = /(Current) partition replica assignment|Proposed partition reassignment configuration/.exec(text);
+    if (heading !== null) isCurrent = heading[1] !== undefined;
+    const json = findJson(lines, i);
+    if (json !== null) {
+      next = json.end;
+      if (isPlan(json.source)) (isCurrent ? current : proposed).push(...readPlan(json.source, number));
+      // The list of topics that --generate takes adds nothing to its output.
+      else if (!/"topics"\s*:\s*\[\s*\{\s*"topic"\s*:\s*"[^"]*"\s*\}/.test(json.source))
+        unread.push({ line: number, text: text.trim() });
       isCurrent = false;
-      i = end - 1;
-    } else if (!topicLines.take(line, i + 1) && !groupLines.take(line)) unread.push({ line: i + 1, text: line.trim() });
+    } else if (heading === null) {
+      const line = unwrapTopicLine(lines, i);
+      next = line.end;
+      if (!topicLines.take(line.source, number) && !groupLines.take(line.source, number) && !isMarked)
+        unread.push({ line: number, text: text.trim() });
+    }
   }
-  const described = topicLines.topics().filter((topic) => topic.partitions.length > 0);
-  const underWay = described.flatMap(({ topic, partitions }) =>
+  const described = topicLines.topics();
+  const inProgress = described.flatMap(({ topic, partitions }) =>
     partitions.flatMap(({ partition, target }) =>
       target === undefined ? [] : [{ topic, partition, replicas: target }],
     ),
@@ -71,35 +81,65 @@ function read(source: string): DescribedCluster {
     present.flatMap(({ topic, partitions }) => partitions.map(({ partition }) => keyOf({ topic, partition }))),
   );
   const moves = new Map(
-    [...underWay, ...proposed].filter((move) => keys.has(keyOf(move))).map((move) => [keyOf(move), move]),
+    [...inProgress, ...proposed].filter((move) => keys.has(keyOf(move))).map((move) => [keyOf(move), move]),
   );
   // For a partition that is not described elsewhere, the plan is its current assignment.
-  return { topics: withPartitions(present, proposed), groups: groupLines.groups(), moves: [...moves.values()], unread };
+  return {
+    topics: withPartitions(present, proposed),
+    groups: groupLines.groups(),
+    moves: [...moves.values()],
+    liveBrokers: topicLines.liveBrokers(),
+    unread,
+  };
 }
 
 function keyOf({ topic, partition }: Pick<Move, 'topic' | 'partition'>): string {
   return `${topic}-${partition}`;
 }
 
-/**
- * Returns the index after a plan's last line. Kafka prints a plan on one line, but it may span lines until its braces
- * close.
- */
-function endOfPlan(lines: readonly string[], from: number): number {
-  let depth = 0;
-  for (let i = from; i < lines.length; i++) {
-    for (const character of lines[i] ?? '') depth += character === '{' ? 1 : character === '}' ? -1 : 0;
-    if (depth <= 0) return i + 1;
+/** Text that spans one or more lines, and the index after its last line. */
+interface Span {
+  readonly source: string;
+  readonly end: number;
+}
+
+function unwrapTopicLine(lines: readonly PastedLine[], from: number): Span {
+  let source = lines[from]?.text ?? '';
+  for (let end = from + 1; ; end++) {
+    const joined = joinWrappedTopicLine(source, lines[end]?.text ?? '');
+    if (joined === null) return { source, end };
+    source = joined;
   }
-  return lines.length;
+}
+
+/** Returns the JSON object that starts on a line, up to its closing brace, or null if none starts there. */
+function findJson(lines: readonly PastedLine[], from: number): Span | null {
+  const first = lines[from]?.text ?? '';
+  const start = /Configs:/.test(first) ? -1 : first.search(/^\s*\{\s*("|$)|\{\s*"(version|partitions)"/);
+  if (start < 0) return null;
+  const parts: string[] = [];
+  let depth = 0;
+  do {
+    const text = lines[from + parts.length]?.text.slice(parts.length === 0 ? start : 0) ?? '';
+    const closing = [...text.matchAll(/[{}]/g)].find(([brace]) => (depth += brace === '{' ? 1 : -1) === 0);
+    parts.push(closing === undefined ? text : text.slice(0, closing.index + 1));
+  } while (depth > 0 && from + parts.length < lines.length);
+  // A terminal wraps a long line anywhere, even within a name or a number.
+  const unwrapped = parts.map((part) => part.trim()).join('');
+  return { source: findJsonSyntaxError(unwrapped) === null ? unwrapped : parts.join('\n'), end: from + parts.length };
+}
+
+/** Invalid JSON counts as a plan, so that its error is reported. */
+function isPlan(json: string): boolean {
+  return findJsonSyntaxError(json) !== null || Object.hasOwn(JSON.parse(json) as object, 'partitions');
 }
 
 /** Adds the plan's partitions that the topics do not have yet. */
 function withPartitions(topics: readonly DescribedTopic[], plan: readonly Move[]): readonly DescribedTopic[] {
   const known = new Map(
-    topics.map(({ topic, configs, partitions }) => [
+    topics.map(({ topic, partitions, ...summary }) => [
       topic,
-      { configs, rows: new Map(partitions.map((row) => [row.partition, row])) },
+      { ...summary, rows: new Map(partitions.map((row) => [row.partition, row])) },
     ]),
   );
   for (const { topic, partition, replicas } of plan) {
@@ -108,9 +148,9 @@ function withPartitions(topics: readonly DescribedTopic[], plan: readonly Move[]
     if (!one.rows.has(partition))
       one.rows.set(partition, { partition, replicas, leader: replicas[0] ?? null, isr: replicas });
   }
-  return [...known].map(([topic, { configs, rows }]) => ({
+  return [...known].map(([topic, { rows, ...summary }]) => ({
     topic,
-    configs,
+    ...summary,
     partitions: [...rows.values()].sort((a, b) => a.partition - b.partition),
   }));
 }

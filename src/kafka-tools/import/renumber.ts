@@ -1,4 +1,4 @@
-import type { DescribedCluster } from './described-cluster.ts';
+import { brokerIdsOf, type DescribedCluster } from './described-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
 
@@ -8,11 +8,7 @@ import { LIMITS } from '../../engine/kernel/limits.ts';
  */
 export function renumberBrokers(described: DescribedCluster, note: (one: ImportNote) => void): DescribedCluster {
   const { topics, moves } = described;
-  const ids = new Set([
-    ...topics.flatMap(({ partitions }) => partitions.flatMap((row) => row.replicas)),
-    ...moves.flatMap((move) => move.replicas),
-  ]);
-  const from = [...ids].sort((a, b) => a - b);
+  const from = brokerIdsOf(described);
   if (from.every((id) => id <= LIMITS.brokerId)) return described;
   const to = from.map((_, i) => i + 1);
   note({ type: 'brokersRenumbered', from, to });
@@ -28,6 +24,7 @@ export function renumberBrokers(described: DescribedCluster, note: (one: ImportN
         leader: row.leader === null ? null : renamed(row.leader),
       })),
     })),
+    liveBrokers: described.liveBrokers.map(renamed),
     moves: moves.map((move) => ({ ...move, replicas: move.replicas.map(renamed) })),
   };
 }

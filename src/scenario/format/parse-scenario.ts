@@ -4,6 +4,7 @@ import type { ClusterSpec, Scenario, TimedCommand, Caption } from '../../engine/
 import { timingProfile } from '../../engine/world/timing-profile.ts';
 import { validateClaims } from './validate-claims.ts';
 import { findJsonSyntaxError } from './json-syntax-error.ts';
+import { unwrapJson } from './saved-text.ts';
 import { featuresParser } from './parse-features.ts';
 import { claimParser } from './parse-claim.ts';
 import { commandParser, instantMs, machineName, parserOf } from './parse-command.ts';
@@ -158,12 +159,13 @@ export function parseScenario(value: unknown): Parsed<Scenario> {
 export function parseScenarioText(source: string): Parsed<Scenario> {
   if (source.length > MAX_SCENARIO_CHARS)
     return parseFailure('', `the file has ${source.length} characters; at most ${MAX_SCENARIO_CHARS} are allowed`);
-  const problem = findJsonSyntaxError(source);
+  const json = unwrapJson(source);
+  const problem = findJsonSyntaxError(json);
   if (problem !== null)
     return parseFailure('', `line ${problem.line}, column ${problem.column}: invalid JSON: ${problem.reason}`);
   let value: unknown;
   try {
-    value = JSON.parse(source);
+    value = JSON.parse(json);
   } catch (error) {
     return parseFailure('', `invalid JSON: ${error instanceof Error ? error.message : 'unknown error'}`);
   }

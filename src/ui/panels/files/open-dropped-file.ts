@@ -1,9 +1,10 @@
 import { readDroppedFile, type InputFile } from '../../../app/files/dropped-file.ts';
-import { parseImport, readImportText } from '../../../app/files/parse-import.ts';
+import { isImportFormat, readImportText } from '../../../app/files/parse-import.ts';
 import type { Playground } from '../../../app/playground.ts';
 import { showFiles } from '../../../app/store/panels.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
+import { unwrapJson } from '../../../scenario/format/saved-text.ts';
 import { showNotice } from '../../components/notices.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 
@@ -18,7 +19,7 @@ export async function openDroppedFile(given: InputFile, { store }: Playground, s
     setUiState(store, { menu: null, dialog: 'writeLesson', given: text });
     return;
   }
-  if (text !== null && (/\.json$/i.test(given.name) || parseImport(text, { withProducers: true }).ok)) {
+  if (text !== null && (/\.json$/i.test(given.name) || isImportFormat(text))) {
     setUiState(store, { menu: null, dialog: 'open', given: text });
     return;
   }
@@ -32,7 +33,7 @@ export async function openDroppedFile(given: InputFile, { store }: Playground, s
 /** Returns whether the text looks like a lesson. The lesson editor reports any errors. */
 function isLesson(text: string): boolean {
   try {
-    const value: unknown = JSON.parse(text);
+    const value: unknown = JSON.parse(unwrapJson(text));
     return typeof value === 'object' && value !== null && 'prediction' in value && 'task' in value;
   } catch {
     return false;

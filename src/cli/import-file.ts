@@ -1,0 +1,61 @@
+import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { parseImport, type ImportErrorLocation } from '../app/files/parse-import.ts';
+import { noteStrings } from '../kafka-tools/import/import-notes.ts';
+import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
+import type { Language } from '../projection/narration/sentence.ts';
+import { toRunRequest } from '../runtime/api/run-request.ts';
+import { scenarioOfRun, scenarioText } from '../scenario/links/exported-scenario.ts';
+import { reportCluster } from './cluster-report.ts';
+import { readTextFile } from './text-file.ts';
+
+export interface ImportOptions {
+  /** The file to write the scenario to. */
+  readonly output?: string;
+  readonly json?: true;
+  readonly lang: Language;
+}
+
+/** Converts a file to a scenario as the page's import dialog does, and writes, prints or plays that scenario. */
+export function importFile(path: string, { output, json, lang }: ImportOptions, io: Io): ExitStatus {
+  const result = parseImport(readTextFile(path), { withProducers: true });
+  if (!result.ok) {
+    io.err(printable(`highwater: ${path}: ${describePlace(result.place)}${result.reason}`));
+    return 2;
+  }
+  const { run, kind, notes } = result;
+  const scenario = { ...scenarioOfRun(run), ...(kind === 'link' ? { openMs: toRunRequest(run).momentUs / 1000 } : {}) };
+  const texts = notes.map((note) => noteStrings(note)[lang]);
+  if (output !== undefined) {
+    if (resolve(output) === resolve(path)) throw new UsageError(`--output ${output}: this is the input file`);
+    writeScenario(output, scenarioText(scenario));
+  }
+  if (json) printJson({ ...reportCluster(scenario, notes), notes: texts }, io);
+  else {
+    if (output === undefined) printJson(scenario, io);
+    for (const text of texts) io.err(printable(text));
+  }
+  return 0;
+}
+
+function describePlace(place: ImportErrorLocation | null): string {
+  if (place === null) return '';
+  if (place.kind === 'field') return `${place.path} `;
+  return place.kind === 'line' ? `line ${place.line}: ` : `character ${place.character}: `;
+}
+
+function writeScenario(path: string, text: string): void {
+  try {
+    writeFileSync(path, text);
+  } catch (error) {
+    throw new UsageError(`--output ${path}: ${error instanceof Error ? error.message : String(error)}`, {
+      cause: error,
+    });
+  }
+}
+
+/** Prints JSON. It also escapes the control characters that `JSON.stringify` leaves, which terminals interpret. */
+function printJson(value: unknown, io: Io): void {
+  const escape = (character: string): string => `\\u00${character.charCodeAt(0).toString(16)}`;
+  io.out(JSON.stringify(value, null, 2).replaceAll(/[\u007F-\u009F]/g, escape));
+}

@@ -1,0 +1,36 @@
+import { closeSync, openSync, readSync } from 'node:fs';
+import { UsageError } from '../kafka-tools/output.ts';
+import { MAX_SCENARIO_CHARS } from '../scenario/format/parse-scenario.ts';
+import { decodeText } from '../scenario/format/saved-text.ts';
+
+/** A character takes at most four bytes. */
+const MAX_BYTES = 4 * MAX_SCENARIO_CHARS;
+const STANDARD_INPUT = 0;
+
+/** Reads a text file as the page does. The path `-` means standard input. */
+export function readTextFile(path: string): string {
+  const bytes = readStart(path, MAX_BYTES + 1);
+  if (bytes.length > MAX_BYTES) throw new UsageError(`${path}: the file is too large; the limit is ${MAX_BYTES} bytes`);
+  const text = decodeText(bytes);
+  if (text === null) throw new UsageError(`${path}: not valid UTF-8 text or UTF-16 text`);
+  return text;
+}
+
+function readStart(path: string, maxBytes: number): Uint8Array {
+  const buffer = new Uint8Array(maxBytes);
+  let length = 0;
+  try {
+    const file = path === '-' ? STANDARD_INPUT : openSync(path, 'r');
+    try {
+      for (let count = -1; count !== 0 && length < maxBytes; length += count)
+        count = readSync(file, buffer, length, maxBytes - length, null);
+    } finally {
+      if (file !== STANDARD_INPUT) closeSync(file);
+    }
+  } catch (error) {
+    throw new UsageError(`${path}: cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
+      cause: error,
+    });
+  }
+  return buffer.subarray(0, length);
+}
