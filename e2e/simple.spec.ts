@@ -77,14 +77,14 @@ test(
 );
 
 test('the first screen has a headline and at most 25 controls', { tag: '@journey' }, async ({ page }) => {
-  await openSimple(page, '/?paused');
+  await openSimple(page, '/?paused#/1/default-cluster?t=33s');
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Apache Kafka');
   const controls = page.locator('button, a[href], input, select, textarea, summary, [tabindex]:not([tabindex="-1"])');
   expect((await controls.filter({ visible: true }).allTextContents()).slice(25)).toEqual([]);
 });
 
 test('switching levels keeps the run, and a click on a record shows its fields in both', async ({ page }) => {
-  await openSimple(page, '/?paused');
+  await openSimple(page, '/?paused#/1/default-cluster?t=33s');
   const records = await recordsOn(page, 1);
   for (const level of ['Detailed', 'Simple']) {
     await page.getByRole('radio', { name: level }).click();
@@ -122,7 +122,7 @@ test('a message goes to the partition that the user picked', async ({ page }) =>
 });
 
 test('an image can be saved from Simple', async ({ page }) => {
-  await openSimple(page, '/?paused');
+  await openSimple(page, '/?paused#/1/default-cluster?t=33s');
   await chooseFromMore(page, /^Save/);
   const download = page.waitForEvent('download');
   await page.getByRole('dialog').getByRole('button', { name: 'SVG' }).click();

@@ -210,6 +210,8 @@ test('truncates no name of the default scenario at 1280 by 720, and frames consu
   await expect(cut).toHaveCount(0);
   await switchLanguage(page, 'en');
   await openPaused(page, 'rebalance?t=50s');
+  // The caption takes the space of two consumers.
+  await page.getByRole('region', { name: 'About this run' }).getByRole('button').click();
   // Click the name, because a glossary term in the centre would take the click.
   await page
     .getByRole('button', { name: 'group cooperative: rebalancing, gen 1' })

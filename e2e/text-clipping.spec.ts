@@ -181,8 +181,8 @@ test('keeps names unbroken and numbers with their terms in Why? and the event lo
     await openPanel(page, 'Events');
     await expect(panel.locator('.event-told').first()).toBeVisible();
     const inLog = await narrowest(panel.locator('.event-told'));
+    expect.soft(inLog).toMatch(/orders-\d/);
     for (const lines of [inWhy, inLog]) {
-      expect.soft(lines).toMatch(/orders-\d/);
       expect.soft(lines).toMatch(/broker\d/i);
       expect.soft(lines).not.toMatch(BROKEN);
     }

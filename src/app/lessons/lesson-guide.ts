@@ -142,8 +142,8 @@ function followRun(
   /** Play acts as "Try it" once a prediction is chosen. Before that it jumps to the question. */
   const playedEarly = (open: OpenLesson): void => {
     change(atPrediction(open));
-    if (open.chosen === null) session.pause();
-    else next();
+    if (canAdvance(atPrediction(open))) next();
+    else session.pause();
   };
   playground.store.subscribe(({ readings, view, uiState, phase }, before) => {
     // Opening another run closes the lesson, because its goals do not apply there.
@@ -177,10 +177,13 @@ function moveStep(open: OpenLesson, by: 1 | -1): OpenLesson {
   return step?.kind === 'explanation' && !appliesToRun(moved, step.text) ? moveStep(moved, by) : moved;
 }
 
-/** Returns whether the user can advance. The prediction needs an answer and the task needs its goals reached. */
+/**
+ * Returns whether the user can advance. The task needs its goals reached. The prediction needs an answer and the first
+ * readings, which would otherwise arrive afterwards and reset the lesson.
+ */
 export function canAdvance(open: OpenLesson): boolean {
   const step = open.steps[open.at];
-  if (step?.kind === 'prediction') return open.chosen !== null;
+  if (step?.kind === 'prediction') return open.chosen !== null && Object.keys(open.values).length > 0;
   if (step?.kind === 'task') return open.end !== null;
   return open.at < open.steps.length - 1;
 }

@@ -108,3 +108,8 @@ export function committedOffsetOf({ view, focus }: Pick<PlaygroundState, 'view' 
   const inherited = replica.role === 'leader' ? (replica.epochs.at(-1)?.startOffset ?? 0) : replica.logEndOffset;
   return Math.max(replica.highWatermark, focus?.key === key ? Math.min(focus.lastHighWatermark, inherited) : 0);
 }
+
+/** Returns whether the open run stays in Recent runs when another one is opened. */
+export function isRunStored({ status }: PlaygroundState): boolean {
+  return status?.storage !== 'memory';
+}

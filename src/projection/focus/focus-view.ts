@@ -48,7 +48,7 @@ export interface BufferView {
   /** The rate at which the producer generates records of its own. */
   readonly recordsPerSecond: number;
   readonly count: number;
-  /** The oldest few records, in send order. */
+  /** The oldest few records, in send order. The user's message takes the last place if it is further back. */
   readonly oldest: readonly BufferedValue[];
   /** Whether a record was retried or has waited much longer than a round trip while nothing was committed. */
   readonly isDelayed: boolean;

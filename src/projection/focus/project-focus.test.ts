@@ -59,6 +59,17 @@ describe("the user's message", () => {
     ]);
   });
 
+  test('is listed in the buffer although many records wait before it', () => {
+    const { player, send, at } = playing();
+    at(33_000);
+    for (const machine of ['b1', 'b2', 'b3']) issueCommandNow(player, { type: 'killProcess', machine });
+    at(50_000);
+    send('hello');
+    const buffer = at(55_000).buffers['producer-1'];
+    expect(buffer?.count).toBeGreaterThan(10);
+    expect(buffer?.oldest.map(({ isMine }) => isMine)).toEqual([false, false, false, true]);
+  });
+
   test('is only the latest one when the same text is sent twice', () => {
     const { send, at } = playing();
     at(33_000);

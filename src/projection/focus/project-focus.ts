@@ -35,7 +35,7 @@ export function projectFocus(
   const message = latestMessage(world, history);
   const mine = message === null ? null : { value: message.value, timestampMs: message.timestampMs };
   const lastCommit = lastCommitOf(history, key);
-  const times = { nowUs: world.nowUs, committedUs: lastCommit.atUs };
+  const times = { nowUs: world.nowUs, committedUs: lastCommit.atUs, sentUs: message?.atUs ?? 0 };
   const buffers: Record<string, BufferView> = {};
   for (const { environment, state } of world.runners) {
     const process = state.process.state;
@@ -170,7 +170,7 @@ function lastReadOf({ steps }: ClientsHistory, key: PartitionKey, message: SentM
 function bufferOf(
   state: ProducerState,
   key: PartitionKey,
-  { nowUs, committedUs }: { readonly nowUs: number; readonly committedUs: number },
+  { nowUs, committedUs, sentUs }: Readonly<Record<'nowUs' | 'committedUs' | 'sentUs', number>>,
   mine: MessageIdentity | null,
 ): BufferView {
   const inFlight = mapValues(state.requests)
@@ -179,20 +179,30 @@ function bufferOf(
   const batches = [...inFlight, ...(mapGet(state.queues, key) ?? [])].sort((a, b) => a.id - b.id);
   const stateOf = (batch: ProducerBatch): BufferedValue['state'] =>
     inFlight.includes(batch) ? 'inFlight' : batch.attempts > 0 ? 'retrying' : 'waiting';
-  const oldest = batches.slice(0, BUFFERED_COUNT).flatMap((batch) =>
+  const valuesOf = (batch: ProducerBatch, count?: number): BufferedValue[] =>
     arrayToList(batch.records)
-      .slice(0, BUFFERED_COUNT)
+      .slice(0, count)
       .map(({ value, record }) => ({
         value: shortened(value),
         state: stateOf(batch),
         isMine: isMessage(mine, shortened(value), record.timestamp),
-      })),
-  );
+      }));
+  const oldest = batches
+    .slice(0, BUFFERED_COUNT)
+    .flatMap((batch) => valuesOf(batch, BUFFERED_COUNT))
+    .slice(0, BUFFERED_COUNT);
+  // Batches are in order of creation, so the user's message is in the last one that existed when it was sent or in the next.
+  const next = batches.findIndex(({ createdUs }) => createdUs >= sentUs);
+  const around = next < 0 ? batches.slice(-1) : batches.slice(Math.max(0, next - 1), next + 1);
+  const later =
+    mine === null || oldest.some(({ isMine }) => isMine)
+      ? undefined
+      : around.flatMap((batch) => valuesOf(batch)).find(({ isMine }) => isMine);
   const waitUs = DELAYED_US + state.settings.lingerMs * US_PER_MS;
   return {
     recordsPerSecond: state.grid === null ? 0 : state.config.workload.recordsPerSecond,
     count: batches.reduce((sum, { records }) => sum + records.length, 0),
-    oldest: oldest.slice(0, BUFFERED_COUNT),
+    oldest: later === undefined ? oldest : [...oldest.slice(0, -1), later],
     isDelayed: batches.some(
       ({ attempts, createdUs }) => attempts > 0 || nowUs - Math.max(createdUs, committedUs) > waitUs,
     ),

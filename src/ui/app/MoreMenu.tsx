@@ -42,7 +42,7 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
             { icon: 'book', text: header.scenarios, press: opens('scenarios') },
             { icon: 'plus', text: runs.newCluster, press: opens('newCluster') },
             { icon: 'terminal', text: strings.palette.title, press: opens('palette') },
-            { icon: 'restart', text: strings.time.startOver, press: () => restartRun(playground) },
+            { icon: 'restart', text: strings.time.startOver, press: () => restartRun(playground, strings) },
           ] as const,
         ]
       : []),

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { Field, Modal } from '../components/Modal.tsx';
-import { usePage, useStrings } from '../context/playground-context.tsx';
+import { usePage, useStrings, usePlayground } from '../context/playground-context.tsx';
 import {
   DEFAULT_SETTINGS,
   type ClusterSettings,
@@ -17,6 +17,7 @@ import { CountField, ChoiceField, IntroFields } from './FormFields.tsx';
 import { RecentRuns } from './RecentRunsDialog.tsx';
 import { ENSEMBLE_SIZES } from '../../runtime/api/session.ts';
 import { Icon } from '../components/Icon.tsx';
+import { isRunStored } from '../../app/store/selectors.ts';
 
 /** Creates a cluster from a form, with the recent runs beside it. */
 export function NewClusterDialog() {
@@ -25,6 +26,7 @@ export function NewClusterDialog() {
   const [settings, setSettings] = useState(DEFAULT_SETTINGS);
   const [intro, setIntro] = useState<RunIntro>({ title: '', note: '' });
   const set = (change: Partial<ClusterSettings>): void => setSettings({ ...settings, ...change });
+  const isStored = usePlayground(isRunStored);
   const error = validateSettings(settings);
   const create = (): void => {
     const written = { title: intro.title.trim() || strings.defaultTitle, note: intro.note.trim() };
@@ -57,7 +59,7 @@ export function NewClusterDialog() {
       submit={strings.create}
       disabled={error !== null}
       onSubmit={create}
-      footnote={strings.footnote}
+      footnote={isStored ? strings.footnote : runs.notStored}
       aside={
         <>
           <h2>{runs.title}</h2>

@@ -2,6 +2,7 @@ import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
+import { isRunStored } from '../../app/store/selectors.ts';
 
 /** Lists the scenarios. Choosing one starts a new run. */
 export function ScenariosDialog() {
@@ -14,9 +15,10 @@ export function ScenariosDialog() {
     setUiState(playground.store, { dialog: null });
     playground.openScenario({ name });
   };
+  const isStored = usePlayground(isRunStored);
   return (
     <Modal title={strings.dialog.scenarios}>
-      <p className="note">{strings.dialog.scenariosHint}</p>
+      <p className="note">{isStored ? strings.dialog.scenariosHint : strings.runs.notStored}</p>
       <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'open', given: '' })}>
         <Icon name="open" size={14} />
         {strings.sharing.openOwn}

@@ -6,7 +6,7 @@ export type Rule = readonly [text: string, versions: string];
 /** Strings for runs that use behaviour from before Kafka 3.9. */
 export interface LegacyStrings {
   readonly pill: (count: number) => string;
-  readonly pillShort: (count: number) => string;
+  readonly pillShort: string;
   readonly title: string;
   readonly note: string;
   readonly playToday: string;
@@ -21,7 +21,7 @@ export interface LegacyStrings {
 
 export const legacyEn: LegacyStrings = {
   pill: (count: number) => (count === 1 ? '1 rule differs' : `${count} rules differ`),
-  pillShort: (count: number) => `${count} differ`,
+  pillShort: 'Old rules',
   title: 'Differences from Kafka 3.9',
   note: 'This scenario uses behavior that differs from Kafka 3.9.',
   playToday: 'Replay with Kafka 3.9 behavior',

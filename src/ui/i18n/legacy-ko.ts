@@ -3,7 +3,7 @@ import type { LegacyStrings } from './legacy-en.ts';
 /** The Korean translation of the English strings of the same name. */
 export const legacyKo: LegacyStrings = {
   pill: (count) => `다른 규칙 ${count}개`,
-  pillShort: (count) => `다름 ${count}`,
+  pillShort: '옛 규칙',
   title: 'Kafka 3.9와 다른 동작',
   note: 'Kafka 3.9는 이렇게 하지 않습니다. 시나리오가 정한 동작입니다.',
   playToday: '3.9의 규칙으로 똑같이 재생',

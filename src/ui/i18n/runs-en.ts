@@ -2,6 +2,9 @@ export const runsEn = {
   newCluster: 'New cluster',
   title: 'Recent runs',
   hint: 'Saved in this browser. A run reopens paused, where you left it. Runs that you created, changed or named stay until you delete them.',
+  notStored:
+    'The current run is in memory only, so opening another one discards it. Share it or save it as a file first.',
+  kept: 'Your previous run is under More ▸ Recent runs.',
   loading: 'Loading…',
   unavailable: 'The stored runs are not available. Another tab may be using them, or the browser may block storage.',
   details: ({

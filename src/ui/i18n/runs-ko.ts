@@ -4,6 +4,8 @@ export const runsKo: typeof runsEn = {
   newCluster: '새 클러스터',
   title: '최근 실행',
   hint: '이 브라우저에 저장됩니다. 다시 열면 마지막 시점에서 일시 정지된 상태로 열립니다. 직접 만들거나 변경하거나 이름을 붙인 실행은 삭제할 때까지 남습니다.',
+  notStored: '현재 실행은 메모리에만 있어서 다른 실행을 열면 사라집니다. 먼저 공유하거나 파일로 저장하세요.',
+  kept: '이전 실행은 더 보기 ▸ 최근 실행에 있습니다.',
   loading: '불러오는 중…',
   unavailable: '저장된 실행을 사용할 수 없습니다. 다른 탭에서 사용 중이거나 브라우저가 저장소를 차단했을 수 있습니다.',
   details: ({ brokers, time, commands, branches }) =>

@@ -45,6 +45,8 @@ export const simpleEn = {
   bufferStates: { inFlight: 'sent', retrying: 'retrying', waiting: 'waiting' },
   holdsForNextLeader: 'The producer holds these records and sends them to the next leader.',
   holdsUntilAcknowledged: 'The producer holds these records until the leader acknowledges them.',
+  gaveUp: (count: number, includesMine: boolean) =>
+    `It has given up on ${pluralize(count, 'record')}${includesMine ? ', including your message' : ''}. It stops retrying after delivery.timeout.ms.`,
   consumer: 'Consumer',
   consumers: 'Consumers',
   group: (group: string) => `group ${group}`,
@@ -55,6 +57,7 @@ export const simpleEn = {
   nextOffset: (offset: number) => `next offset ${offset}`,
   leftToRead: (lag: number) =>
     lag === 0 ? 'Has read every committed record' : `${pluralize(lag, 'committed record')} left to read`,
+  pastLogEnd: 'It has read records that the leader no longer has.',
   stalled: { noLeader: 'Stalled: no leader to fetch from', linkCut: 'Stalled: its link to the leader is cut' },
   resumesAt: (state: string, offset: number) => `The consumer is ${state}. It will resume at offset ${offset}.`,
   consumerIs: (state: string) => `The consumer is ${state}.`,

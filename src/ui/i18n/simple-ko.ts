@@ -45,6 +45,8 @@ export const simpleKo: typeof simpleEn = {
   bufferStates: { inFlight: '전송됨', retrying: '재시도', waiting: '대기' },
   holdsForNextLeader: '프로듀서는 이 레코드를 가지고 있다가 다음 리더에게 보냅니다.',
   holdsUntilAcknowledged: '프로듀서는 리더의 ack를 받을 때까지 이 레코드를 가지고 있습니다.',
+  gaveUp: (count, includesMine) =>
+    `${includesMine ? '내 메시지를 포함해 ' : ''}레코드 ${count}개의 전송을 포기했습니다. delivery.timeout.ms가 지나면 재시도를 멈춥니다.`,
   consumer: '컨슈머',
   consumers: '컨슈머',
   group: (group) => `그룹 ${group}`,
@@ -54,6 +56,7 @@ export const simpleKo: typeof simpleEn = {
   lagIn: (key) => `${key} 랙`,
   nextOffset: (offset) => `다음 오프셋 ${offset}`,
   leftToRead: (lag) => (lag === 0 ? '커밋된 레코드를 모두 읽었습니다' : `읽을 레코드가 ${lag}개 남았습니다`),
+  pastLogEnd: '리더에는 이제 없는 레코드까지 읽었습니다.',
   stalled: { noLeader: '멈춤: 리더가 없습니다', linkCut: '멈춤: 리더와 연결이 끊겼습니다' },
   resumesAt: (state, offset) => `컨슈머 상태: ${state}. 오프셋 ${offset}부터 다시 읽습니다.`,
   consumerIs: (state) => `컨슈머 상태: ${state}.`,

@@ -23,7 +23,11 @@ export const situationKo: Dictionary['narrator']['situation'] = {
   awaitsExpiry: (id) => `컨트롤러는 브로커 ${id}의 세션이 만료되면 동기화된 팔로워를 리더로 선출합니다.`,
   electing: '컨트롤러가 곧 동기화된 팔로워를 리더로 선출합니다.',
   safeOn: (ids) => `커밋된 레코드는 모두 ${brokers(ids)}에 있습니다.`,
-  noCandidate: '리더를 맡을 동기화된 복제본이 없습니다. 다른 복제본을 선출하면 커밋된 레코드가 유실될 수 있습니다.',
+  areDown: (ids) => `${brokers(ids, '(이)가')} 다운되었습니다.`,
+  noCandidate: '리더를 맡을 동기화된 복제본이 없습니다. 다른 복제본에는 커밋된 레코드가 빠져 있을 수 있습니다.',
+  onlyReplica: '복제본이 하나뿐이어서 리더를 맡을 다른 브로커가 없습니다.',
+  restart: (ids) =>
+    ids.length === 1 ? `${brokers(ids, '(을)를')} 재시작하세요.` : `${brokers(ids)} 중 하나를 재시작하세요.`,
   noElection: '주키퍼에 쿼럼이 없어 컨트롤러가 새 리더를 선출할 수 없습니다.',
   noQuorum: '주키퍼에 쿼럼이 없습니다.',
   noQuorumDetail: '현재 리더는 계속 동작하지만, 리더를 선출하거나 ISR을 바꿀 수 없습니다.',

@@ -32,7 +32,7 @@ export const timeEn = {
   undo: 'Undo',
   redo: 'Redo',
   startOver: 'Restart run',
-  startOverHint: 'Restarts this scenario from the beginning. If you changed the current run, it stays in Recent runs.',
+  startOverHint: 'Restarts this scenario from the beginning.',
   differs: 'Differs in the other branch',
   hereIs: (name: string) => `Here: ${name}`,
   thereIs: (name: string) => `There: ${name}`,

@@ -33,7 +33,7 @@ export const timeKo: typeof timeEn = {
   undo: '마지막으로 한 일 되돌리기',
   redo: '다시 하기',
   startOver: '처음부터 다시',
-  startOverHint: '이 시나리오를 처음부터 다시 시작합니다. 직접 바꾼 실행은 최근 실행에 남습니다.',
+  startOverHint: '이 시나리오를 처음부터 다시 시작합니다.',
   differs: '다른 분기에서는 다릅니다',
   hereIs: (name) => `이쪽: ${name}`,
   thereIs: (name) => `저쪽: ${name}`,

@@ -10,9 +10,7 @@ import { recordsOnBroker } from '../../projection/focus/focus-view.ts';
 export function MessageTrace() {
   const { messages } = useStrings().stage;
   const message = usePlayground(({ focus }) => focus?.message ?? null);
-  const isrSize = usePlayground(
-    ({ view }) => view.partitions.find(({ key }) => key === message?.journey.key)?.isr.length ?? Infinity,
-  );
+  const isrSize = usePlayground(isrSizeOf);
   const isSlowMotion = usePlayground(({ view }) => view.run.timing === 'classroom');
   const isPaused = usePlayground((state) => !isTimeAdvancing(state));
   const isLost = usePlayground(isMessageLost);
@@ -63,6 +61,25 @@ export function MessageTrace() {
       ) : null}
     </section>
   );
+}
+
+/** Names the last step that the user's message has reached, for a narrow stage on which the trace is out of view. */
+export function MessageStatus() {
+  const { messages } = useStrings().stage;
+  const status = usePlayground((state) => {
+    const message = state.focus?.message ?? null;
+    if (message === null) return '';
+    const failure = message.journey.steps.find((step) => step.type === 'failed');
+    if (failure !== undefined) return messages.failed(failure.error);
+    if (isMessageLost(state)) return messages.lost;
+    const step = messageSteps(message, isrSizeOf(state)).findLast(({ afterUs }) => afterUs !== null);
+    return `${messages.yourMessage}: ${messages.steps[step?.name ?? 'sent']}`;
+  });
+  return status === '' ? null : <p className="note message-status">{status}</p>;
+}
+
+function isrSizeOf({ focus, view }: PlaygroundState): number {
+  return view.partitions.find(({ key }) => key === focus?.message?.journey.key)?.isr.length ?? Infinity;
 }
 
 /** Returns whether the leader's log lacks a message that an earlier leader had appended. */

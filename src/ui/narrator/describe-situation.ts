@@ -78,17 +78,22 @@ export function describeSituation(
 }
 
 function describeLeaderDown(
-  { key, leader, candidates, next }: LeaderDown,
+  { key, leader, candidates, downInSync, replicaCount, next }: LeaderDown,
   userKillsUs: readonly number[],
   strings: Strings,
 ): Report {
   const safe = strings.safeOn(candidates);
   const detail = {
     noQuorum: strings.noElection,
-    noCandidate: strings.noCandidate,
+    noCandidate: [
+      replicaCount === 1 ? strings.onlyReplica : strings.noCandidate,
+      ...(downInSync.length === 0 ? [] : [strings.restart(downInSync)]),
+    ].join(' '),
     election: `${strings.electing} ${safe}`,
     sessionExpiry: `${strings.awaitsExpiry(leader?.brokerId ?? -1)} ${safe}`,
   }[next];
+  if (next === 'noCandidate' && downInSync.length > 1)
+    return { headline: `${strings.areDown(downInSync)} ${strings.unavailable}`, detail };
   if (leader === null) return { headline: strings.noLeader(key), detail };
   const { brokerId, process, processSinceUs } = leader;
   const state = process === 'killed' || process === 'paused' || process === 'starting' ? process : 'down';

@@ -83,7 +83,11 @@ describe('a failover in the default cluster', () => {
 test.each([
   ['a killed follower', [kill('b2')], /^Broker 2 is down, so new records cannot be committed yet/],
   ['a paused leader', [{ type: 'pauseProcess', machine: 'b1' }], /^Broker 1 is paused\./],
-  ['three killed brokers', ['b1', 'b2', 'b3'].map(kill), /unavailable\. No in-sync replica is available/],
+  [
+    'three killed brokers',
+    ['b1', 'b2', 'b3'].map(kill),
+    /^Brokers 1, 2 and 3 are down\..* Restart broker 1 or 2 or 3\.$/,
+  ],
   ['a lost quorum', ['zk1', 'zk2'].map(kill), /^ZooKeeper has no quorum/],
 ] as const)('describes %s, and Why? has an answer', (_, commands, text) => {
   const run = runWith(...commands.map((command) => [30, command] as const));

@@ -54,6 +54,9 @@ export interface LeaderDown {
   readonly leader: Pick<BrokerView, 'brokerId' | 'process' | 'processSinceUs'> | null;
   /** The running in-sync replicas, one of which can take over. */
   readonly candidates: readonly number[];
+  /** The in-sync replicas that are down. The partition recovers when one of them returns. */
+  readonly downInSync: readonly number[];
+  readonly replicaCount: number;
   readonly next: 'sessionExpiry' | 'election' | 'noCandidate' | 'noQuorum';
 }
 
@@ -110,7 +113,7 @@ function isDown(process: ProcessView | undefined): boolean {
 
 function leaderDown(
   view: View,
-  { key, leader, isr }: PartitionView,
+  { key, leader, isr, replicas }: PartitionView,
   { isDecidable }: { readonly isDecidable: boolean },
 ): LeaderDown {
   const { liveBrokers } = view.metadata;
@@ -122,7 +125,16 @@ function leaderDown(
     .map(({ brokerId }) => brokerId);
   const step = liveBrokers.some((id) => id === leader) ? 'sessionExpiry' : 'election';
   const next = isDecidable ? (candidates.length === 0 ? 'noCandidate' : step) : 'noQuorum';
-  return { kind: 'leaderDown', key, leader: brokerOf(view, leader) ?? null, candidates, next };
+  const downInSync = isr.filter((id) => isDown(brokerOf(view, id)?.process)).toSorted((a, b) => a - b);
+  return {
+    kind: 'leaderDown',
+    key,
+    leader: brokerOf(view, leader) ?? null,
+    candidates,
+    downInSync,
+    replicaCount: replicas.length,
+    next,
+  };
 }
 
 function divergenceOf({ view, isPlaying }: SituationInput, { key }: PartitionView): Divergence | null {

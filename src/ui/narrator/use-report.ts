@@ -40,7 +40,10 @@ export function useReport(level: 'simple' | 'detailed'): NarratorReport {
     useShallow((state: PlaygroundState) => {
       if (state.phase === 'loading') return LOADING;
       const situation = currentSituation(state);
-      const hasEvent = entry !== null && isStillTrue(entry, state.view) && !outranksEvent(situation, entry, level);
+      // Events may concern clients that a lesson has not introduced yet.
+      const isIntroduced = state.uiState.revealed?.consumers !== false;
+      const hasEvent =
+        isIntroduced && entry !== null && isStillTrue(entry, state.view) && !outranksEvent(situation, entry, level);
       const context = {
         preferred: waitingPreferredLeader(state.view, focusPartition(state)),
         userKillsUs: userKillsUs(state),

@@ -102,7 +102,7 @@ function timeActions(playground: Playground, strings: PanelDictionary): readonly
     id: 'startOver',
     icon: 'restart',
     text: strings.time.startOver,
-    press: () => restartRun(playground),
+    press: () => restartRun(playground, strings),
   };
   return [
     keyed(

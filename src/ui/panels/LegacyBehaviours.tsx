@@ -52,7 +52,7 @@ export function LegacyPill() {
     >
       <Icon name="clock" size={14} />
       <span className="pill-long">{strings.oldRules.pill(count)}</span>
-      <span className="pill-short">{strings.oldRules.pillShort(count)}</span>
+      <span className="pill-short">{strings.oldRules.pillShort}</span>
     </button>
   );
 }

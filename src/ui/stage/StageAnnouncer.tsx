@@ -3,7 +3,7 @@ import { leadingReplica, replicaRows } from '../../projection/leading-replica.ts
 import { idList } from '../../projection/narration/format.ts';
 import type { BrokerView, PartitionView } from '../../projection/view.ts';
 import { isServing } from '../../projection/cluster-health.ts';
-import { focusPartition } from '../../app/store/selectors.ts';
+import { focusPartition, isTimeAdvancing } from '../../app/store/selectors.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useSampled } from '../context/use-sampled.ts';
 import type { Dictionary } from '../i18n/en.ts';
@@ -21,9 +21,11 @@ export function StageAnnouncer() {
     partition === null ? '' : describeLeadership(partition, brokers, strings),
     LEADERSHIP_INTERVAL_MS,
   );
+  // A paused run can be explored at leisure, so the text must then agree with the stage.
+  const isAdvancing = usePlayground(isTimeAdvancing);
   const water = useThrottledText(
     partition === null ? '' : describeHighWatermark(partition, brokers, strings),
-    WATERMARK_INTERVAL_MS,
+    isAdvancing ? WATERMARK_INTERVAL_MS : LEADERSHIP_INTERVAL_MS,
   );
   return (
     <div className="sr-only" role="status" aria-label={strings.narrator.stageLabel}>

@@ -36,7 +36,7 @@ export function Transport() {
         type="button"
         className="btn ghost restart-run"
         disabled={isOff}
-        onClick={() => restartRun(playground)}
+        onClick={() => restartRun(playground, strings)}
         aria-label={strings.time.startOver}
         title={strings.time.startOverHint}
       >

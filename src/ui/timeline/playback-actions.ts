@@ -2,6 +2,9 @@ import type { Playground } from '../../app/playground.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { MenuAction } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { isRunStored } from '../../app/store/selectors.ts';
+import { showNotice } from '../components/notices.ts';
+import type { Dictionary } from '../i18n/en.ts';
 import { sameChoice, timingChoice } from '../context/timing-choice.ts';
 
 /** Returns whether the run cannot take playback commands at the moment. */
@@ -10,8 +13,12 @@ export function isTransportOff({ phase }: PlaygroundState): boolean {
 }
 
 /** Starts the current scenario from the beginning. */
-export function restartRun(playground: Playground): void {
-  playground.openScenario(sameChoice(playground.store.getState()));
+export function restartRun(playground: Playground, { runs }: Dictionary): void {
+  const state = playground.store.getState();
+  const isChanged = state.time.userCommands.length > 0;
+  if (isChanged && !isRunStored(state) && !window.confirm(runs.notStored)) return;
+  playground.openScenario(sameChoice(state));
+  if (isChanged && isRunStored(state)) showNotice({ kind: 'done', text: runs.kept });
 }
 
 /** Returns the menu items that restart the run in slow motion or real time. */

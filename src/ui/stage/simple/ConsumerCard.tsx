@@ -5,7 +5,7 @@ import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { LastRead } from '../../messages/LastRead.tsx';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
-import { consumerLagOf, nextOffsetsOf } from '../../../projection/leading-replica.ts';
+import { consumerLagOf, leadingReplica, nextOffsetsOf, replicaRows } from '../../../projection/leading-replica.ts';
 import { rebalances, partitionTexts } from '../client-status.ts';
 import { obstacleToLeader } from './replica-role.ts';
 import { committedOffsetOf } from '../../../app/store/selectors.ts';
@@ -35,7 +35,7 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
             simple.consumer
           )}
         </h2>
-        {isAlone && !isInLesson ? <ProcessButton machine={reader} name={simple.consumer} ends="stop" /> : null}
+        {isAlone ? <ProcessButton machine={reader} name={simple.consumer} ends="stop" /> : null}
       </header>
       {isAlone ? null : consumers.map((consumer) => <ConsumerRow key={consumer.host} consumer={consumer} />)}
       <p className="list-head">
@@ -78,6 +78,9 @@ function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonl
       : Math.max(0, committedOffsetOf(state, partition.key) - (next ?? 0)),
   );
   const obstacle = usePlayground(({ view }) => obstacleToLeader(view, partition, consumer.host));
+  const leaderEnd = usePlayground(
+    ({ view }) => leadingReplica(replicaRows(view.brokers, partition.key), partition)?.logEndOffset ?? Infinity,
+  );
   const hasOthers = usePlayground(({ view }) => nextOffsetsOf(view, consumer).length > 1);
   const isRunning = consumer.process === 'running';
   if (next === null) {
@@ -87,11 +90,8 @@ function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonl
         : simple.notReading(partition.key);
     return <p className="lag note">{isRunning ? waiting : simple.consumerIs(stage.processes[consumer.process])}</p>;
   }
-  const problem = isRunning
-    ? obstacle === null
-      ? null
-      : simple.stalled[obstacle]
-    : simple.resumesAt(stage.processes[consumer.process], next);
+  const reading = obstacle === null ? (next > leaderEnd ? simple.pastLogEnd : null) : simple.stalled[obstacle];
+  const problem = isRunning ? reading : simple.resumesAt(stage.processes[consumer.process], next);
   return (
     <div className="lag">
       <p className="figure-line">

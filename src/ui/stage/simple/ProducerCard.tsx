@@ -8,7 +8,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { SendBox } from '../../messages/SendBox.tsx';
 import type { ProducerView } from '../../../projection/machines-view.ts';
 import { obstacleToLeader } from './replica-role.ts';
-import { MessageTrace } from '../../messages/MessageTrace.tsx';
+import { MessageStatus, MessageTrace } from '../../messages/MessageTrace.tsx';
 
 /** Shows the producer of the partition in focus with the send box, and lists any other producers. */
 export function ProducerCard({ partition }: { readonly partition: PartitionView | null }) {
@@ -31,6 +31,7 @@ export function ProducerCard({ partition }: { readonly partition: PartitionView 
         <span className="note">{acksSetting(producer)}</span>
       </header>
       <SendBox producer={producer} partition={partition} />
+      <MessageStatus />
       {error === null ? null : <p className="note bad">{stage.simple.rejected(error)}</p>}
       {isRunning ? null : <ProcessButton machine={producer} name={producer.name} ends="stop" />}
       {error === null && isRunning && rate > 0 ? <p className="note rate">{stage.simple.alsoSends(rate)}</p> : null}
@@ -59,6 +60,8 @@ export function ProducerProgress({ partition }: { readonly partition: PartitionV
   const host = usePlayground(({ view }) => writerOf(view, partition?.topic)?.host ?? '');
   const buffer = usePlayground(({ focus }) => (focus?.key === partition?.key ? focus?.buffers[host] : undefined));
   const obstacle = usePlayground(({ view }) => (partition === null ? null : obstacleToLeader(view, partition, host)));
+  const failedCount = usePlayground(({ view }) => writerOf(view, partition?.topic)?.failedCount ?? 0);
+  const isMineFailed = usePlayground(({ focus }) => focus?.message?.journey.steps.at(-1)?.type === 'failed');
   if (buffer === undefined || buffer.count === 0 || (obstacle === null && !buffer.isDelayed)) return <MessageTrace />;
   return (
     <section className="simple-card buffered" aria-label={simple.buffered}>
@@ -76,6 +79,7 @@ export function ProducerProgress({ partition }: { readonly partition: PartitionV
         ))}
       </ul>
       <p className="note">{obstacle === 'noLeader' ? simple.holdsForNextLeader : simple.holdsUntilAcknowledged}</p>
+      {failedCount === 0 ? null : <p className="note bad">{simple.gaveUp(failedCount, isMineFailed)}</p>}
     </section>
   );
 }

@@ -67,7 +67,10 @@ function Card({
       ) : (
         <Replica card={card} layout={layout} partition={partition} broker={broker} replica={replica} fault={fault} />
       )}
-      <SessionCountdown broker={broker} top={layout.tank.top} />
+      <SessionCountdown
+        broker={broker}
+        top={layout.tank.top + (layout.isStacked && card.hasReplica ? layout.tank.height : 0)}
+      />
     </section>
   );
 }
@@ -176,6 +179,7 @@ function simplified(replica: ReplicaView, highWatermark: number, revealed: Revea
   };
 }
 
+/** A stacked card has no room above the newest record, so there the countdown covers the oldest rows. */
 function SessionCountdown({ broker, top }: { readonly broker: BrokerView; readonly top: number }) {
   const { simple } = useStrings().stage;
   const secondsLeft = useSessionSecondsLeft(broker);
