@@ -357,3 +357,18 @@ describe('--trace-out', () => {
     });
   });
 });
+
+test('--disk-out keeps a log directory named ../../up inside the target folder', async () => {
+  const scenario = new URL('../testing/cases/export/zip-dotdot-1.json', import.meta.url);
+  const target = join(folder, 'contained');
+  const { status } = await run(
+    'run',
+    file('dots.json', readFileSync(scenario)),
+    '--until',
+    '20s',
+    '--disk-out',
+    target,
+  );
+  expect(status).toBe(0);
+  expect(readdirSync(join(target, 'b1/%2E%2E/%2E%2E/up'))).toContain('meta.properties');
+});

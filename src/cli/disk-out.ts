@@ -1,5 +1,6 @@
 import { closeSync, ftruncateSync, mkdirSync, openSync, readdirSync, statSync, utimesSync, writeSync } from 'node:fs';
-import { dirname, join, sep } from 'node:path';
+import { dirname, join } from 'node:path';
+import { safeRelativePath } from '../app/files/relative-path.ts';
 import { required } from '../engine/kernel/assert.ts';
 import { readFile } from '../engine/kernel/files.ts';
 import { mapGet, mapKeys } from '../engine/kernel/persistent-map.ts';
@@ -21,7 +22,7 @@ export function checkDiskOut(folder: string): void {
 export function writeDisks(world: World, folder: string, io: Io): void {
   try {
     for (const runner of world.runners)
-      writeMachine(runner.state.disk.cache, join(folder, runner.environment.spec.host), io);
+      writeMachine(runner.state.disk.cache, join(folder, safeRelativePath(runner.environment.spec.host)), io);
   } catch (error) {
     throw new UsageError(`--disk-out ${folder}: ${error instanceof Error ? error.message : String(error)}`, {
       cause: error,
@@ -34,8 +35,7 @@ function writeMachine(cache: World['runners'][number]['state']['disk']['cache'],
   if (paths.length === 0) return;
   let sizeBytes = 0;
   for (const path of paths) {
-    const target = join(folder, path);
-    if (!target.startsWith(folder + sep)) throw new Error(`${path} is outside its machine's folder`);
+    const target = join(folder, safeRelativePath(path));
     const file = required(mapGet(cache, path), 'a file that is listed');
     writeFile(target, readFile(cache, path) ?? new Uint8Array(), file.sizeBytes);
     utimesSync(target, file.modifiedMs / 1000, file.modifiedMs / 1000);

@@ -176,6 +176,20 @@ function addImportAndExport(program: Command, io: Io, finish: (status: ExitStatu
     .action(async (file: string, options: ImportOptions) =>
       finish((await import('./import-file.ts')).importFile(file, options, io)),
     );
+
+  program
+    .command('export')
+    .description("print a Docker Compose file that runs a scenario's cluster on Apache Kafka")
+    .argument('<scenario>', SCENARIO_HELP)
+    .requiredOption('--compose', 'export a Docker Compose file')
+    .option(
+      '--at <time>',
+      'export the cluster at this simulated time, such as 60s, instead of when it opens',
+      parseDuration,
+    )
+    .action(async (scenario: string, { at }: { readonly at?: number }) =>
+      finish((await import('./export-compose.ts')).exportCompose(scenario, at, io)),
+    );
 }
 
 function languageOption(): Option {

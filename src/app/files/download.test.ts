@@ -1,6 +1,9 @@
+import { posix, win32 } from 'node:path';
+import fc from 'fast-check';
 import { unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import type { Session } from '../../runtime/api/session.ts';
+import { userText } from '../../testing/user-text.ts';
 import { fileDownload, folderDownload } from './download.ts';
 
 const FILES = [
@@ -28,4 +31,22 @@ describe('downloads', () => {
       Object.fromEntries(FILES.map((file) => [file.path, file.bytes])),
     ]);
   });
+});
+
+test('every entry of a zip stays inside the folder that it is extracted to, whatever log.dirs is', async () => {
+  await fc.assert(
+    fc.asyncProperty(userText, async (dir) => {
+      const files = FILES.map(({ path, bytes }) => ({ path: `${dir}/${path}`, bytes }));
+      const disk = { readFiles: () => Promise.resolve(files) } as unknown as Session;
+      const { name, bytes } = await folderDownload(disk, 'b1', `${dir}/orders-0`);
+      const entries = unzipSync(bytes);
+      expect(name).not.toMatch(/[/\\\p{Cc}]/u);
+      expect(Object.values(entries)).toEqual(FILES.map((file) => file.bytes));
+      for (const entry of Object.keys(entries)) {
+        expect(posix.resolve('/target', entry)).toBe(`/target/${entry}`);
+        expect(win32.resolve('D:/target', entry)).toBe(`D:/target/${entry}`.replaceAll('/', '\\'));
+      }
+    }),
+    { seed: 33, numRuns: 200, examples: [['../../up'], ['/data']] },
+  );
 });

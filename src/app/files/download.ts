@@ -1,6 +1,7 @@
 import { zipSync } from 'fflate';
 import type { FileContent } from '../../projection/disk/files-view.ts';
 import type { Session } from '../../runtime/api/session.ts';
+import { safeRelativePath } from './relative-path.ts';
 
 /** The file name and content of a download. */
 export interface Download {
@@ -17,9 +18,10 @@ export async function fileDownload(session: Session, host: string, path: string)
 /** Returns all files in a folder as a zip. An empty path selects the entire disk. */
 export async function folderDownload(session: Session, host: string, folder: string): Promise<Download> {
   const files = await session.readFiles(host, folder);
-  return { name: `${host}${folder === '' ? '' : `-${folder}`}.zip`, bytes: zipped(files) };
+  const name = safeRelativePath(folder === '' ? host : `${host}-${folder}`).replaceAll('/', '-');
+  return { name: `${name}.zip`, bytes: zipped(files) };
 }
 
 function zipped(files: readonly FileContent[]): Uint8Array {
-  return zipSync(Object.fromEntries(files.map(({ path, bytes }) => [path, bytes])));
+  return zipSync(Object.fromEntries(files.map(({ path, bytes }) => [safeRelativePath(path), bytes])));
 }

@@ -42,7 +42,7 @@ export function parseImport(source: string, options: { readonly withProducers: b
   const isPlan = /"(version|partitions|topics)"\s*:/.test(text.slice(0, 200)) && !/"format"\s*:/.test(text);
   if (text.startsWith('{') && !isPlan) {
     const parsed = parseScenarioText(source);
-    if (parsed.ok) return { ok: true, kind: 'scenario', run: runOf(parsed.value, 0), notes: [] };
+    if (parsed.ok) return { ok: true, kind: 'scenario', run: runOfScenario(parsed.value, 0), notes: [] };
     return {
       ok: false,
       place: parsed.path === '' ? null : { kind: 'field', path: parsed.path },
@@ -53,7 +53,12 @@ export function parseImport(source: string, options: { readonly withProducers: b
   if (!read.ok) return { ok: false, place: { kind: 'line', line: read.line }, reason: read.reason };
   const imported = importCluster(read.cluster, options);
   return imported.ok
-    ? { ok: true, kind: 'cluster', run: runOf(imported.scenario, imported.openAtMs * 1000), notes: imported.notes }
+    ? {
+        ok: true,
+        kind: 'cluster',
+        run: runOfScenario(imported.scenario, imported.openAtMs * 1000),
+        notes: imported.notes,
+      }
     : { ok: false, place: null, reason: imported.reason };
 }
 
@@ -64,7 +69,7 @@ export function isImportFormat(source: string): boolean {
 }
 
 /** Wraps a scenario as a run. A time of 0 selects the default opening time. */
-function runOf(scenario: Scenario, momentUs: number): SharedRun {
+export function runOfScenario(scenario: Scenario, momentUs: number): SharedRun {
   return {
     scenario,
     seed: scenario.seed,

@@ -1,5 +1,6 @@
 import { Document, Scalar } from 'yaml';
 import { configsCommand, consumerCommand, producerCommand, topicCommand, type ToolCommand } from './tool-commands.ts';
+import { comment, escapeDollars, shellQuote, toArgument, yamlText } from './quoting.ts';
 import type { RealCluster } from './real-cluster.ts';
 import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
 
@@ -16,6 +17,11 @@ const RESERVED_CONFIGS = new Set([
   'zookeeper.connect',
   'listeners',
   'advertised.listeners',
+  'listener.security.protocol.map',
+  'inter.broker.listener.name',
+  'security.inter.broker.protocol',
+  'control.plane.listener.name',
+  'metadata.log.dir',
   'log.dirs',
   'log.dir',
 ]);
@@ -29,7 +35,10 @@ export function composeFile(cluster: RealCluster): string {
   const { brokers } = cluster;
   const servers = Array.from({ length: cluster.zookeeperServers }, (_, i) => zooKeeperHost(i + 1));
   const bootstrap = brokers.map(({ brokerId }) => `${brokerHost(brokerId)}:9092`).join(',');
-  const altered = cluster.dynamicConfigs.map(({ broker, configs }) => ({ broker, configs: withoutReserved(configs) }));
+  const altered = cluster.dynamicConfigs.map(({ broker, configs }) => ({
+    broker,
+    configs: Object.fromEntries(Object.entries(withoutReserved(configs)).filter(([, value]) => !hasBrackets(value))),
+  }));
   const commands = [
     ...altered.filter(({ configs }) => Object.keys(configs).length > 0).map((one) => configsCommand(one, bootstrap)),
     ...cluster.topics.map((topic) => topicCommand(topic, bootstrap)),
@@ -42,13 +51,22 @@ export function composeFile(cluster: RealCluster): string {
   const services = [
     ...servers.map((name, i) => zookeeper(name, i + 1, servers)),
     ...brokers.map((broker) =>
-      kafka({ ...broker, servers, configs: cluster.brokerConfigs, hasTopics: cluster.topics.length > 0 }),
+      kafka({
+        ...broker,
+        servers,
+        brokerCount: brokers.length,
+        configs: cluster.brokerConfigs,
+        hasTopics: cluster.topics.length > 0,
+      }),
     ),
     ...(commands.length === 0 ? [] : [topics(commands, brokers)]),
     ...clients.map(({ name, command }) => client(uniqueServiceName(name, taken), command, commands.length > 0)),
   ];
+  const replaced =
+    JSON.stringify(cluster, (_, value: unknown) => (typeof value === 'string' ? toArgument(value) : value)) !==
+    JSON.stringify(cluster);
   const header = [
-    `${oneLine(cluster.title)}: Apache Kafka 3.9 with ZooKeeper, exported from Highwater.`,
+    `${cluster.title}: Apache Kafka 3.9 with ZooKeeper, exported from Highwater.`,
     '',
     '  docker compose up -d         starts the cluster, creates the topics, then starts the clients',
     '  docker compose logs -f topics',
@@ -57,18 +75,40 @@ export function composeFile(cluster: RealCluster): string {
     '',
     `From this computer the brokers are at ${brokers.map(({ brokerId }) => `localhost:${FIRST_HOST_PORT + brokerId}`).join(', ')}.`,
     'Timeouts are Kafka’s defaults, not Highwater’s slow motion. Records are not exported.',
-    ...cluster.dynamicConfigs.flatMap(({ broker, configs }) =>
-      Object.keys(configs)
-        .filter((name) => RESERVED_CONFIGS.has(name))
-        .map((name) => `Omitted, because the containers set it: ${name} of broker ${broker}.`),
-    ),
+    ...(replaced ? ['NUL characters and unpaired surrogates were replaced with U+FFFD.'] : []),
+    ...omittedConfigs(cluster),
+    ...(cluster.omissions ?? []),
   ];
   const document = new Document(
     { name: 'highwater', services: Object.fromEntries(services) },
     { aliasDuplicateObjects: false, compat: 'yaml-1.1' },
   );
   document.commentBefore = comment(header);
-  return document.toString({ lineWidth: 0 });
+  return yamlText(document);
+}
+
+/** Returns a note for each broker config that the file does not carry over. */
+function omittedConfigs({ brokerConfigs, dynamicConfigs }: RealCluster): readonly string[] {
+  const reserved = (configs: RealCluster['brokerConfigs'], owner: string): string[] =>
+    Object.keys(configs)
+      .filter((name) => RESERVED_CONFIGS.has(name))
+      .map((name) => `Omitted, because the containers set it: ${name} of ${owner}.`);
+  return [
+    ...reserved(brokerConfigs, 'all brokers'),
+    ...dynamicConfigs.flatMap(({ broker, configs }) => {
+      const owner = broker === 'default' ? 'all brokers' : `broker ${broker}`;
+      const bracketed = Object.entries(withoutReserved(configs)).filter(([, value]) => hasBrackets(value));
+      return [
+        ...reserved(configs, owner),
+        ...bracketed.map(([name]) => `Omitted, because kafka-configs.sh cannot take its value: ${name} of ${owner}.`),
+      ];
+    }),
+  ];
+}
+
+/** kafka-configs.sh uses square brackets to group a value and has no way to escape them. */
+function hasBrackets(value: string): boolean {
+  return /[[\]]/.test(value);
 }
 
 /** A service's name and its definition. */
@@ -86,6 +126,7 @@ interface BrokerService {
   readonly brokerId: number;
   readonly rack: string | null;
   readonly servers: readonly string[];
+  readonly brokerCount: number;
   readonly configs: Readonly<Record<string, string>>;
   /** True if the file creates topics, in which case clients that start early must not auto-create them. */
   readonly hasTopics: boolean;
@@ -96,6 +137,7 @@ export function brokerProperties({
   brokerId,
   rack,
   servers,
+  brokerCount,
   configs,
   hasTopics,
 }: BrokerService): Readonly<Record<string, string>> {
@@ -109,10 +151,10 @@ export function brokerProperties({
     'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,HOST:PLAINTEXT',
     'inter.broker.listener.name': 'PLAINTEXT',
     'log.dirs': logDirs(configs),
-    // The file that ships with Kafka is tuned for a single broker, so restore Kafka's defaults.
-    'offsets.topic.replication.factor': '3',
-    'transaction.state.log.replication.factor': '3',
-    'transaction.state.log.min.isr': '2',
+    // The file that ships with Kafka is tuned for a single broker, so restore Kafka's defaults where they fit.
+    'offsets.topic.replication.factor': String(Math.min(3, brokerCount)),
+    'transaction.state.log.replication.factor': String(Math.min(3, brokerCount)),
+    'transaction.state.log.min.isr': String(Math.min(2, brokerCount)),
     'group.initial.rebalance.delay.ms': '3000',
     ...(hasTopics ? { 'auto.create.topics.enable': 'false' } : {}),
     ...withoutReserved(configs),
@@ -129,7 +171,7 @@ function kafka(broker: BrokerService): Service {
   const port = FIRST_HOST_PORT + broker.brokerId;
   const overrides = Object.entries(brokerProperties(broker)).flatMap(([name, value]) => [
     '--override',
-    escapeDollars(`${name}=${value}`),
+    escapeDollars(toArgument(`${name}=${value}`)),
   ]);
   return [
     host,
@@ -138,7 +180,7 @@ function kafka(broker: BrokerService): Service {
       hostname: host,
       depends_on: broker.servers,
       restart: 'on-failure',
-      ports: [`${port}:${port}`],
+      ports: [`127.0.0.1:${port}:${port}`],
       command: [`${BIN}/kafka-server-start.sh`, '/opt/kafka/config/server.properties', ...overrides],
       healthcheck: {
         test: ['CMD', `${BIN}/kafka-broker-api-versions.sh`, '--bootstrap-server', `${host}:9092`],
@@ -150,9 +192,10 @@ function kafka(broker: BrokerService): Service {
   ];
 }
 
+/** Returns as many log directories as the configs name, all within the container's data folder. */
 function logDirs(configs: Readonly<Record<string, string>>): string {
   const dirs = (configs['log.dirs'] ?? configs['log.dir'] ?? '').split(',').filter((dir) => dir !== '');
-  return dirs.length < 2 ? DATA : dirs.map((dir) => `${DATA}/${dir.replace(/^.*\//, '')}`).join(',');
+  return dirs.length < 2 ? DATA : dirs.map((_, i) => `${DATA}/disk-${i + 1}`).join(',');
 }
 
 function topics(commands: readonly ToolCommand[], brokers: RealCluster['brokers']): Service {
@@ -181,7 +224,10 @@ function client(name: string, command: ToolCommand, afterTopics: boolean): Servi
 
 /** Returns a unique service name made of lower-case letters, digits, `_` and `-`. */
 function uniqueServiceName(wanted: string, taken: Set<string>): string {
-  const base = wanted.toLowerCase().replace(/[^a-z0-9_-]/g, '-');
+  const base = wanted
+    .toLowerCase()
+    .replace(/[^a-z0-9_-]/g, '-')
+    .replace(/^(?![a-z0-9])/, 'client');
   let name = base;
   for (let n = 2; taken.has(name); n++) name = `${base}-${n}`;
   taken.add(name);
@@ -199,21 +245,4 @@ function script(lines: readonly string[], notes: readonly string[]): readonly un
 /** Formats a tool command as a shell line, with the tool's full path. */
 function shellLine({ before, tool, words: args }: ToolCommand): string {
   return `${before}${BIN}/${tool} ${args.map(shellQuote).join(' ')}`;
-}
-
-function shellQuote(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
-}
-
-/** Compose substitutes `$NAME` in every value, so a literal dollar sign is doubled. */
-function escapeDollars(text: string): string {
-  return text.replaceAll('$', '$$$$');
-}
-
-function comment(lines: readonly string[]): string {
-  return lines.map((line) => ` ${line}`).join('\n');
-}
-
-function oneLine(text: string): string {
-  return text.replaceAll(/\s+/g, ' ');
 }

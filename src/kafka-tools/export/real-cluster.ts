@@ -1,3 +1,4 @@
+import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import type { View } from '../../projection/view.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
@@ -15,6 +16,8 @@ export interface RealCluster {
   readonly topics: readonly RealTopic[];
   readonly producers: ClusterSpec['producers'];
   readonly consumers: ClusterSpec['consumers'];
+  /** Sentences about the parts of the run that real Kafka cannot be given. */
+  readonly omissions?: readonly string[];
 }
 
 export interface DynamicConfigs {
@@ -28,6 +31,21 @@ export interface RealTopic {
   /** The replicas of each partition, indexed by partition number. */
   readonly assignment: readonly (readonly number[])[];
 }
+
+/** The commands whose effect is part of the exported cluster once they have run. */
+const EXPORTED_COMMANDS: ReadonlySet<Command['type']> = new Set([
+  'addBroker',
+  'addProducer',
+  'addConsumer',
+  'removeClient',
+  'alterProducer',
+  'alterConsumer',
+  'createTopic',
+  'createPartitions',
+  'deleteTopic',
+  'alterConfig',
+  'alterPartitionReassignments',
+]);
 
 /**
  * Returns the current cluster: brokers, topics and replicas as the page shows them, and clients with their latest
@@ -47,7 +65,31 @@ export function realClusterOf(run: SharedRun, view: View): RealCluster {
       .map(({ topic, configs }) => ({ topic, configs, assignment: assignmentOf(view, topic) })),
     producers,
     consumers,
+    omissions: omissionsOf(run, view),
   };
+}
+
+function omissionsOf(run: SharedRun, view: View): readonly string[] {
+  const { features = {}, brokers, topics } = run.scenario.cluster;
+  const commandTypes = new Set(
+    commandsOfRun(run)
+      .filter(({ atUs, command }) => atUs > run.momentUs || !EXPORTED_COMMANDS.has(command.type))
+      .map(({ command }) => command.type),
+  );
+  return [
+    ...Object.entries(features).map(
+      ([name, value]) => `Omitted, because Kafka 3.9 has no such switch: the feature ${name}=${String(value)}.`,
+    ),
+    ...brokers
+      .filter(({ startMs = 0 }) => startMs > 0)
+      .map(({ brokerId }) => `Omitted, because all brokers start together: startMs of broker ${brokerId}.`),
+    ...topics
+      .filter(({ topic }) => !view.topics.some((row) => row.topic === topic))
+      .map(({ topic }) => `Omitted, because it does not exist at the time of the export: topic ${topic}.`),
+    ...(commandTypes.size === 0
+      ? []
+      : [`Omitted, because the file replays no commands: ${[...commandTypes].join(', ')}.`]),
+  ];
 }
 
 /**
@@ -76,6 +118,8 @@ function currentClients(run: SharedRun): Pick<RealCluster, 'producers' | 'consum
     if (atUs > run.momentUs) break;
     if (command.type === 'addProducer') producers.set(command.name, command.config);
     else if (command.type === 'addConsumer') consumers.set(command.name, command.config);
+    else if (command.type === 'removeClient')
+      for (const clients of [producers, consumers]) clients.delete(command.client);
     else if (command.type === 'alterProducer') {
       const before = producers.get(command.client);
       if (before !== undefined)
@@ -86,13 +130,25 @@ function currentClients(run: SharedRun): Pick<RealCluster, 'producers' | 'consum
         });
     } else if (command.type === 'alterConsumer') {
       const before = consumers.get(command.client);
-      if (before !== undefined)
-        consumers.set(command.client, { ...before, configs: applyConfigChange(before, command.configs) });
+      if (before !== undefined) consumers.set(command.client, alteredConsumer(before, command));
     }
   }
   const listed = <T>(clients: ReadonlyMap<string, T>): { name: string; config: T }[] =>
     [...clients].map(([name, config]) => ({ name, config }));
   return { producers: listed(producers), consumers: listed(consumers) };
+}
+
+function alteredConsumer(before: ConsumerSpec, change: Extract<Command, { type: 'alterConsumer' }>): ConsumerSpec {
+  const { commit: previous, ...rest } = before;
+  const { commit = previous, processingMs = before.processingMs ?? 0, failEvery = before.failEvery ?? 0 } = change;
+  const configs = applyConfigChange(before, change.configs);
+  return {
+    ...rest,
+    processingMs,
+    failEvery,
+    configs: commit === 'never' ? { ...configs, 'enable.auto.commit': 'false' } : configs,
+    ...(commit === 'beforeProcessing' || commit === 'afterProcessing' ? { commit } : {}),
+  };
 }
 
 /** Applies a config change. A null value resets the config to its default. */

@@ -57,7 +57,17 @@ const MAX_SHELL_LOOP_RATE = 20;
  */
 export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCommand {
   const { topic, recordsPerSecond, keyCount, valueBytes, configs } = config;
-  const { 'transactional.id': transactionalId, ...others } = configs;
+  const { 'transactional.id': transactionalId, ...others } = withoutBootstrap(configs);
+  const omitted = omissionNotes(config, [
+    'recordCount',
+    'arrivals',
+    'keySkew',
+    'maxValueBytes',
+    'valueLabel',
+    'lines',
+    'transaction',
+  ]);
+
   if (transactionalId !== undefined || recordsPerSecond > MAX_SHELL_LOOP_RATE) {
     const transactions =
       transactionalId === undefined ? [] : ['--transactional-id', transactionalId, '--transaction-duration-ms', '1000'];
@@ -70,7 +80,13 @@ export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCo
         ['--producer-props', `bootstrap.servers=${bootstrap}`],
         Object.entries(others).map(([name, value]) => `${name}=${value}`),
       ),
-      notes: keyCount > 0 ? [`this tool sends no keys; the simulated producer uses ${keyCount}`] : [],
+      notes: [
+        ...(keyCount > 0 ? [`this tool sends no keys; the simulated producer uses ${keyCount}`] : []),
+        ...(Number.isInteger(recordsPerSecond) && recordsPerSecond > 0
+          ? []
+          : [`this tool needs a positive integer rate; the simulated recordsPerSecond is ${recordsPerSecond}`]),
+        ...omitted,
+      ],
     };
   }
   const properties = Object.entries(others).flatMap(([name, value]) => ['--producer-property', `${name}=${value}`]);
@@ -82,7 +98,10 @@ export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCo
       : `${loop({ key: keyCount > 0 ? keyCount : null, valueBytes, everySeconds: 1 / recordsPerSecond })} | `,
     tool: 'kafka-console-producer.sh',
     words: ['--bootstrap-server', bootstrap, '--topic', topic, ...keyed, ...properties],
-    notes: byHand ? ['sends only manually: run docker compose exec, then kafka-console-producer.sh'] : [],
+    notes: [
+      ...(byHand ? ['sends only manually: run docker compose exec, then kafka-console-producer.sh'] : []),
+      ...omitted,
+    ],
   };
 }
 
@@ -102,7 +121,10 @@ function loop({
 
 export function consumerCommand(config: ConsumerSpec, bootstrap: string): ToolCommand {
   const { topic, moreTopics = [], group, partitions, configs, processingMs, commit } = config;
-  const properties = Object.entries(configs).flatMap(([name, value]) => ['--consumer-property', `${name}=${value}`]);
+  const properties = Object.entries(withoutBootstrap(configs)).flatMap(([name, value]) => [
+    '--consumer-property',
+    `${name}=${value}`,
+  ]);
   const one = group === undefined && partitions?.length === 1 ? partitions[0] : undefined;
   const what =
     one !== undefined
@@ -116,7 +138,7 @@ export function consumerCommand(config: ConsumerSpec, bootstrap: string): ToolCo
         ]
       : moreTopics.length === 0
         ? ['--topic', topic]
-        : ['--include', [topic, ...moreTopics].map((name) => name.replaceAll('.', '\\.')).join('|')];
+        : ['--include', [topic, ...moreTopics].map((name) => name.replaceAll(/[\\^$.|?*+()[\]{}]/g, '\\$&')).join('|')];
   return {
     before: '',
     tool: 'kafka-console-consumer.sh',
@@ -137,6 +159,24 @@ export function consumerCommand(config: ConsumerSpec, bootstrap: string): ToolCo
       ...(commit === undefined
         ? []
         : ['this tool commits every auto.commit.interval.ms; the simulated consumer commits explicitly']),
+      ...omissionNotes(config, one === undefined ? ['failEvery', 'partitions'] : ['failEvery', 'moreTopics']),
     ],
   };
+}
+
+/** Returns a note for each of these settings that a client has, and for its own `bootstrap.servers`. */
+function omissionNotes<Spec extends ProducerSpec | ConsumerSpec>(
+  spec: Spec,
+  names: readonly (keyof Spec & string)[],
+): readonly string[] {
+  return [
+    ...names
+      .filter((name) => Boolean(spec[name]))
+      .map((name) => `omitted, because this tool has no such setting: ${name}`),
+    ...('bootstrap.servers' in spec.configs ? ['omitted, because the containers set it: bootstrap.servers'] : []),
+  ];
+}
+
+function withoutBootstrap(configs: ProducerSpec['configs']): ProducerSpec['configs'] {
+  return Object.fromEntries(Object.entries(configs).filter(([name]) => name !== 'bootstrap.servers'));
 }

@@ -1,4 +1,4 @@
-import { LIMITS } from '../../engine/world/command-fields.ts';
+import { LIMITS } from '../../engine/kernel/limits.ts';
 import { DescriptionError, type DescribedPartition, type DescribedTopic } from './described-cluster.ts';
 
 /**

@@ -57,7 +57,13 @@ function callsOf(cluster: (typeof builtInScenarios)[number]['cluster']): string[
   return [
     ...tools.map(({ tool, words: args }) => [tool, ...args]),
     ...brokers.map((broker) => {
-      const properties = brokerProperties({ ...broker, servers, configs: cluster.brokerConfigs, hasTopics: true });
+      const properties = brokerProperties({
+        ...broker,
+        servers,
+        brokerCount: brokers.length,
+        configs: cluster.brokerConfigs,
+        hasTopics: true,
+      });
       return ['server.properties', ...Object.entries(properties).map(([name, value]) => `${name}=${value}`)];
     }),
   ];

@@ -3,7 +3,7 @@ import { type PlaygroundState, type PlaygroundStore, setUiState } from '../../ap
 import type { StagePainter } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { plainAttributes, plainStyle } from './plain-style.ts';
-import { escapeXml, svgTextOf } from './svg-text.ts';
+import { escapeXml, svgTextOf, svgTextOfNode } from './svg-text.ts';
 
 export interface ExportedImage {
   readonly svg: string;
@@ -161,10 +161,7 @@ function plainContent(svg: SVGSVGElement): string {
     for (const [name, value] of plainAttributes(looks.get(element) ?? {}, above ?? null))
       element.setAttribute(name, value);
   }
-  const written = new XMLSerializer();
-  return [...svg.childNodes]
-    .map((node) => written.serializeToString(node).replaceAll(' xmlns="http://www.w3.org/2000/svg"', ''))
-    .join('');
+  return [...svg.childNodes].map(svgTextOfNode).join('');
 }
 
 /** Renders the image as a PNG at twice the size, for high-density screens. */

@@ -1,6 +1,9 @@
+// @vitest-environment happy-dom
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainPaint } from './plain-style.ts';
-import { svgTextOf } from './svg-text.ts';
+import { userText } from '../../testing/user-text.ts';
+import { escapeXml, svgTextOf, svgTextOfNode } from './svg-text.ts';
 
 test('converts canvas drawing to SVG paths, two-arc circles and escaped text', () => {
   const text = svgTextOf((drawing) => {
@@ -34,4 +37,26 @@ test.each([
   ['none', 'none', 1],
 ])('converts the colour %s to %s with opacity %d', (value, paint, alpha) => {
   expect(plainPaint(value)).toEqual({ paint, alpha });
+});
+
+test('any text in an image parses back as text, with U+FFFD for the characters that XML forbids', () => {
+  const SVG = 'http://www.w3.org/2000/svg';
+  fc.assert(
+    fc.property(userText, (text) => {
+      const element = Object.assign(document.createElementNS(SVG, 'text'), { textContent: text });
+      const parts = [
+        svgTextOfNode(element),
+        svgTextOf((drawing) => drawing.fillText(text, 0, 0)),
+        `<text>${escapeXml(text)}</text>`,
+      ];
+      const image = new DOMParser().parseFromString(`<svg xmlns="${SVG}">${parts.join('')}</svg>`, 'image/svg+xml');
+      const expected = text.replaceAll(/(?![\t\n\r\u007F-\u009F])[\p{Cc}\p{Cs}\uFFFF]/gu, '\uFFFD');
+      expect(Array.from(image.documentElement.children, ({ textContent }) => textContent)).toEqual([
+        expected,
+        expected,
+        expected,
+      ]);
+    }),
+    { seed: 33, numRuns: 200, examples: [['a\bb'], ['p\u0001q']] },
+  );
 });
