@@ -54,7 +54,7 @@ const PAGE_LIBRARIES = [
 const IN_PAGE = '^src/(engine|projection|scenario|runtime|simulation|lessons|kafka-tools|app|ui)/';
 
 /** These read files or generate code, and run only in Node. */
-const NODE_ONLY = ['^src/engine/protocol/generate/', '^src/kafka-tools/dump-log/', 'json-schema\\.ts$'];
+const NODE_ONLY = ['^src/engine/protocol/generate/', 'json-schema\\.ts$'];
 
 /**
  * @param {string} parent

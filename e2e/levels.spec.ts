@@ -23,8 +23,8 @@ test('the first screen says what it is, has at most 25 controls, and starts the 
   await expect(sidePanel(page)).toBeHidden();
   await expect(playhead(page)).toHaveText(/^\d\d:\d\d$/);
   await page.getByRole('button', { name: 'Terminal' }).click();
-  const terminal = page.getByRole('dialog', { name: 'Terminal' });
-  await expect(terminal.getByRole('combobox')).toBeFocused();
+  const terminal = page.getByRole('region', { name: 'Terminal' });
+  await expect(terminal.getByRole('textbox')).toBeFocused();
   const [time, opened] = [await page.locator('.time').boundingBox(), await terminal.boundingBox()];
   expect(opened?.y).toBeGreaterThanOrEqual((time?.y ?? Infinity) + (time?.height ?? 0));
   await page.keyboard.press('Escape');

@@ -1,59 +1,8 @@
-import { expect, test, type Page } from '@playwright/test';
-import { runPaletteAction, openPaused, openPage, switchLanguage, nextFrames } from './page-actions.ts';
+import { expect, test } from '@playwright/test';
+import { runPaletteAction, openPaused, switchLanguage, nextFrames } from './page-actions.ts';
 import { FAILOVER, HEALTHY } from './scenes.ts';
 
-/** Tests the command palette, Kafka's command-line tools and the glossary. */
-
-async function openPalette(page: Page): Promise<void> {
-  await page.keyboard.press('Control+k');
-  await expect(page.getByRole('dialog', { name: 'Terminal' }).getByRole('combobox')).toBeFocused();
-}
-
-async function run(page: Page, line: string): Promise<void> {
-  await page.getByRole('dialog', { name: 'Terminal' }).getByRole('combobox').fill(line);
-  await page.keyboard.press('Enter');
-}
-
-test('runs Kafka command lines with completion, history and undo', { tag: '@journey' }, async ({ page }) => {
-  await openPage(page);
-  const printed = page.getByRole('log', { name: 'Output' });
-  await openPalette(page);
-  await run(page, 'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic orders');
-  await expect(printed).toContainText("Topic 'orders' already exists.", { timeout: 60_000 });
-  // The palette must not cover or dim the stage, where the commands take effect.
-  const [stage, palette] = [
-    await page.locator('.stage-frame').boundingBox(),
-    await page.getByRole('dialog').boundingBox(),
-  ];
-  expect(palette?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? Infinity));
-  expect(
-    await page.getByRole('dialog').evaluate((dialog) => getComputedStyle(dialog, '::backdrop').backgroundColor),
-  ).toBe('rgba(0, 0, 0, 0)');
-  await page.keyboard.type('kafka-top');
-  await page.keyboard.press('Tab');
-  await page.keyboard.type('--create --topic t --partitions 3 --replication-factor 3');
-  await page.keyboard.press('Enter');
-  await expect(printed).toContainText('Created topic t.', { timeout: 60_000 });
-  await page.keyboard.press('ArrowUp');
-  await expect(page.getByRole('combobox', { name: /^Search actions/ })).toHaveValue(
-    /--partitions 3 --replication-factor 3$/,
-  );
-  await run(page, 'kafka-topics --describe --topic t');
-  await expect(printed).toContainText(/Topic: t\tTopicId: \S+\tPartitionCount: 3\tReplicationFactor: 3/, {
-    timeout: 60_000,
-  });
-  await run(page, 'zookeeper-shell zk1:2181 ls /brokers/ids');
-  await expect(printed).toContainText('[1, 2, 3]');
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog')).toBeHidden();
-  await page.keyboard.press('Control+z');
-  await openPalette(page);
-  await run(page, 'kafka-topics --list');
-  // Undo leaves the run paused.
-  await printed.getByRole('button', { name: 'Play' }).click();
-  await expect(printed.locator('section').first()).toContainText('orders', { timeout: 60_000 });
-  await expect(printed.locator('section').first()).not.toContainText(/^t$/m);
-});
+/** Tests the command palette and the glossary. */
 
 test('finds and runs an action by name in either language', async ({ page }) => {
   await openPaused(page, FAILOVER, 'lang=ko');

@@ -274,7 +274,7 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('list', { name: 'Legend' })).toContainText('committed record');
     await page.keyboard.press('Escape');
     await expect(page.locator('.legend-list')).toHaveCount(0);
-    await chooseFromMore(page, 'Terminal');
+    await chooseFromMore(page, 'Search actions');
     await page.getByRole('dialog').getByRole('combobox').fill('legend');
     await page.getByRole('option', { name: 'Legend' }).click();
     await expect(page.getByRole('list', { name: 'Legend' })).toBeInViewport({ ratio: 1 });

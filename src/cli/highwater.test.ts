@@ -21,6 +21,20 @@ describe('the CLI as a process', () => {
     expect(out).toMatch(/trace hash [0-9a-f]{16} .*\n\d+ claims hold, 0 fail\n$/);
   });
 
+  test('runs piped lines in the shell without a prompt, and exits with 2 if the last one is rejected', () => {
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      ['--import', 'tsx', PROGRAM, 'shell', 'first-look'],
+      {
+        encoding: 'utf8',
+        input: '\u{FEFF}$ bin/kafka-topics.sh --list\r\nkcat -L\r\n',
+        timeout: 60_000,
+      },
+    );
+    expect({ status, stdout }).toEqual({ status: 2, stdout: 'orders\n' });
+    expect(stderr).toMatch(/^kcat: command not found/);
+  });
+
   test('exits with 1 if claims were not reached', () => {
     expect(highwater('run', 'first-look', '--until', '1s').status).toBe(1);
   });

@@ -19,6 +19,8 @@ Options, as in kafka-dump-log.sh:
   --files <a,b>             the same as naming the files
   --print-data-log          print keys and values (implies --deep-iteration)
   --deep-iteration          print each record, not only each batch
+  --offsets-decoder         decode the records of __consumer_offsets
+  --transaction-log-decoder decode the records of __transaction_state
   --skip-record-metadata    leave out the metadata of each record
   --verify-index-only       compare an index with its .log and print only mismatches
   --index-sanity-check      run only the check that a broker runs at start-up
@@ -109,6 +111,11 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
     });
 
   addImportAndExport(program, io, finish);
+  program
+    .command('shell')
+    .description("run Kafka's command-line tools on a simulated cluster, one line of standard input at a time")
+    .argument('[scenario]', SCENARIO_HELP, 'default-cluster')
+    .action(async (scenario: string) => finish(await (await import('./shell.ts')).runShell(scenario, io)));
 
   // The options are parsed by the emulation of Kafka's own tool.
   program
@@ -121,7 +128,8 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
       const { runDumpLog } = await import('../kafka-tools/dump-log/dump-log.ts');
       const { parseDumpOptions } = await import('../kafka-tools/dump-log/dump-options.ts');
       const { codecs } = await import('../runtime/compression/loaded-codecs.ts');
-      finish(runDumpLog(parseDumpOptions(args), io, codecs));
+      const { localFiles } = await import('./local-files.ts');
+      finish(runDumpLog(parseDumpOptions(args), io, codecs, localFiles));
     });
 
   program

@@ -349,6 +349,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
     highWatermark: 'number',
     values: 'texts',
     isolation: ['read_uncommitted', 'read_committed'],
+    records: 'structure',
   },
   ReadReplicaChanged: {
     ...byClient,

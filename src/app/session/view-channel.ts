@@ -8,7 +8,7 @@ import type { MessagesWatch } from '../../projection/view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ReadingsWatch } from '../../runtime/expressions/readings.ts';
 import type { FromViewPort, SeekTarget, ToViewPort } from '../../runtime/api/messages.ts';
-import type { SessionListener } from '../../runtime/api/session.ts';
+import type { SessionListener, ClientTraceRange } from '../../runtime/api/session.ts';
 import { newRequests } from './requests.ts';
 
 /** The page's end of the channel to the history Worker, which provides views and panel data. */
@@ -37,6 +37,7 @@ interface ViewRequests {
   readonly watchReadings: (watch: ReadingsWatch | null) => void;
   readonly openMessage: (id: number) => Promise<OpenedMessage | null>;
   readonly readFiles: (host: string, prefix: string) => Promise<readonly FileContent[]>;
+  readonly readClientTrace: (fromUs: InstantUs) => Promise<ClientTraceRange>;
   readonly requestExplanation: (question: WhyQuestion) => Promise<WhyAnswer | null>;
 }
 
@@ -50,6 +51,7 @@ interface ViewChannelOptions {
 
 export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions): ViewChannel {
   const readings = newRequests<readonly FileContent[]>();
+  const traces = newRequests<ClientTraceRange>();
   const whys = newRequests<WhyAnswer | null>();
   const messages = newRequests<OpenedMessage | null>();
   let port: MessagePort | null = null;
@@ -76,6 +78,8 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
         return messages.answer(message.request, message.opened);
       case 'fileContents':
         return readings.answer(message.request, message.contents);
+      case 'clientTrace':
+        return traces.answer(message.request, message.range);
       case 'whyAnswered':
         return whys.answer(message.request, message.answer);
       default:
@@ -86,6 +90,8 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
     if (port !== null) port.onmessage = null;
     port?.close();
     port = null;
+    traces.end({ records: [], untilUs: nowUs });
+    readings.end([]);
   };
   return {
     leave,
@@ -110,6 +116,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
       watchReadings: (readingsWatch) => watch({ type: 'watchReadings', watch: readingsWatch }),
       openMessage: (id) => messages.ask((request) => ask({ type: 'openMessage', request, id })),
       readFiles: (host, prefix) => readings.ask((request) => ask({ type: 'readFiles', request, host, prefix })),
+      readClientTrace: (fromUs) => traces.ask((request) => ask({ type: 'readClientTrace', request, fromUs })),
       requestExplanation: (question) => whys.ask((request) => ask({ type: 'askWhy', request, question })),
     },
   };

@@ -123,6 +123,7 @@ export interface UiState {
   readonly timelineZoom: number;
   /** Whether the side panel is open. Null opens it if there is enough space. */
   readonly panelOpen: boolean | null;
+  readonly isTerminalOpen: boolean;
   /** Whether a panel is shown to the left of the stage. */
   readonly hasLeft: boolean;
   /** Whether the viewport is too short for a panel below the stage. */
@@ -284,6 +285,7 @@ const INITIAL_UI_STATE: UiState = {
   phonePart: 'stage',
   timelineZoom: 1,
   panelOpen: null,
+  isTerminalOpen: false,
   hasLeft: false,
   isShortViewport: false,
   isDense: false,
@@ -371,12 +373,25 @@ function uiStateAcrossRuns({
   view,
   timelineZoom,
   panelOpen,
+  isTerminalOpen,
   hasLeft,
   isShortViewport,
   isDense,
   docking,
 }: UiState): Partial<UiState> {
-  return { level, tab, lower, view, timelineZoom, panelOpen, hasLeft, isShortViewport, isDense, docking };
+  return {
+    level,
+    tab,
+    lower,
+    view,
+    timelineZoom,
+    panelOpen,
+    isTerminalOpen,
+    hasLeft,
+    isShortViewport,
+    isDense,
+    docking,
+  };
 }
 
 export function setUiState(store: PlaygroundStore, change: Partial<UiState>): void {

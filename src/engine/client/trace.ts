@@ -153,6 +153,8 @@ export type ClientTrace =
       readonly highWatermark: Offset;
       readonly values: readonly string[];
       readonly isolation: 'read_uncommitted' | 'read_committed';
+      /** Only a console consumer reports the complete records. */
+      readonly records?: readonly ConsumedRecord[];
     }
   | {
       readonly type: 'PositionReset';
@@ -205,4 +207,13 @@ export interface ClientTransaction {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly partitions: readonly string[];
+}
+
+export interface ConsumedRecord {
+  readonly offset: Offset;
+  readonly timestampMs: number;
+  readonly timestampType: 'CreateTime' | 'LogAppendTime';
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly headers: readonly { readonly key: string; readonly value: string | null }[];
 }

@@ -76,6 +76,8 @@ export interface ConsumerSpec {
   readonly failEvery?: number;
   /** Makes the application commit before or after processing each poll. By default `enable.auto.commit` applies. */
   readonly commit?: 'beforeProcessing' | 'afterProcessing';
+  /** Makes it a console consumer. It stops after `maxRecords`, and reads its `partitions` from `startOffset`. */
+  readonly console?: { readonly maxRecords?: number; readonly startOffset?: number };
 }
 
 export const PRODUCER_SPEC: Field<ProducerSpec> = object({
@@ -97,6 +99,7 @@ export const CONSUMER_SPEC: Field<ConsumerSpec> = object(
     processingMs: optional(integer(0, LIMITS.timeMs)),
     failEvery: optional(integer(1, 1_000_000)),
     commit: optional(choice('beforeProcessing', 'afterProcessing')),
+    console: optional(object({ maxRecords: optional(integer(0)), startOffset: optional(integer(0)) })),
   },
   ({ group, commit }) => {
     return commit !== undefined && group === undefined ? { path: 'commit', reason: 'requires a "group"' } : null;

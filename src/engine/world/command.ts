@@ -190,8 +190,14 @@ export const COMMANDS = {
   listTopics: { target: 'admin', summary: 'Lists the topics.', fields: {} },
   listOffsets: {
     target: 'admin',
-    summary: 'Shows where the committed records of a partition end.',
-    fields: { topic, partition },
+    summary:
+      'Shows where the committed records of a partition end, or with `timestampMs` the first offset from that time on (-1 if there is none).',
+    fields: { topic, partition, timestampMs: optional(integer(0)) },
+  },
+  deleteGroup: {
+    target: 'admin',
+    summary: 'Deletes a group that has no members, together with its offsets.',
+    fields: { group: GROUP },
   },
   deleteRecords: {
     target: 'admin',

@@ -3,7 +3,8 @@ import type { GroupView } from '../../projection/groups-view.ts';
 import { isServing } from '../../projection/cluster-health.ts';
 import type { ReplicaView } from '../../projection/view.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
+import { ToolError, type ToolStep, type ToolRun, type ToolContext, expectSuccess } from './tool.ts';
+import { resetTimeOf } from './reset-time.ts';
 
 const PORT = 9092;
 const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';
@@ -17,7 +18,7 @@ const NO_TOPIC = `${FAILED_WAITING} org.apache.kafka.common.errors.UnknownTopicO
 /** Implements kafka-consumer-groups.sh (ConsumerGroupCommand). */
 export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): ToolRun {
   const action = options.action(
-    ['list', 'describe', 'reset-offsets'],
+    ['list', 'describe', 'delete', 'reset-offsets'],
     '--list, --describe, --delete, --reset-offsets, --delete-offsets',
   );
   if (action === 'reset-offsets' && options.has('execute') && options.has('dry-run'))
@@ -26,10 +27,13 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
     throw new UsageError(`Option [${action}] takes one of these options: [group], [all-groups]`);
   options.forbid('group', ['all-groups', 'list']);
   options.forbid('topic', ['list', 'describe']);
+  if (action === 'delete' && options.has('topic'))
+    throw new UsageError('The consumer does not support topic-specific offset deletion from a consumer group.');
   // Validate the arguments before sending any request.
   if (action === 'list') filterByState([], options.one('state') ?? '');
   else if (action === 'describe') parseReport(options);
-  else {
+  else if (action === 'reset-offsets') {
+    resetTimeOf(options, site);
     resetTargetResolver(options, null, site);
     partitionsToReset(options, null, site);
   }
@@ -43,6 +47,7 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
     ? site.view.groups.map((group) => group.groupId)
     : [...new Set(options.all('group'))];
   if (action === 'describe') return ids.toSorted().flatMap((id) => describe(id, options, site));
+  if (action === 'delete') return yield* deleteGroups(ids);
   const lines: string[] = options.has('execute') || options.has('dry-run') ? [] : [NO_EXECUTE];
   const rows: Row[] = [];
   for (const id of ids) {
@@ -58,7 +63,9 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
  * Returns the tool's output when no broker responds to its first call, or null if one does. `Simplified:` the admin
  * client has no group calls, so this lists topics instead, which any broker can also serve.
  */
-function* connectionFailure(first: 'list' | 'describe' | 'reset-offsets'): ToolStep<readonly string[] | null> {
+function* connectionFailure(
+  first: 'list' | 'describe' | 'delete' | 'reset-offsets',
+): ToolStep<readonly string[] | null> {
   const response = yield { type: 'listTopics' };
   if (response.ok) return null;
   const call = first === 'list' ? 'findAllBrokers' : 'describeConsumerGroups(api=FIND_COORDINATOR)';
@@ -82,6 +89,26 @@ function filterByState(groups: readonly GroupView[], list: string): readonly Gro
   if (wanted.includes(undefined))
     throw new UsageError(`Invalid state list '${list}'. Valid states are: ${STATES.join(', ')}`);
   return groups.filter(({ state }) => wanted.includes(state));
+}
+
+function* deleteGroups(ids: readonly string[]): ToolRun {
+  const deleted: string[] = [];
+  const failures: string[] = [];
+  for (const group of ids) {
+    const response = yield { type: 'deleteGroup', group };
+    if (response.ok) deleted.push(`'${group}'`);
+    else
+      failures.push(
+        `* Group '${group}' could not be deleted due to: java.util.concurrent.ExecutionException: ${new ToolError(response.error, response.message).text}`,
+      );
+  }
+  if (failures.length === 0) return [`Deletion of requested consumer groups (${deleted.join(', ')}) was successful.`];
+  return [
+    '',
+    'Error: Deletion of some consumer groups failed:',
+    ...failures,
+    ...(deleted.length === 0 ? [] : ['', `These consumer groups were deleted successfully: ${deleted.join(', ')}`]),
+  ];
 }
 
 function formatStateTable(groups: readonly GroupView[]): readonly string[] {
@@ -152,11 +179,14 @@ function* reset(id: string, options: ToolOptions, site: ToolContext): ToolStep<R
     !options.has('all-topics')
   )
     return 'unknownTopic';
-  const planned = inPrintedOrder(places).map(({ topic, partition }) => ({
-    topic,
-    partition,
-    ...targetFor({ topic, partition }),
-  }));
+  const timestampMs = resetTimeOf(options, site);
+  const planned: (ResetPartition & Target)[] = [];
+  for (const { topic, partition } of inPrintedOrder(places)) {
+    const response = timestampMs === null ? null : yield { type: 'listOffsets', topic, partition, timestampMs };
+    const offset = response === null ? -1 : Number(expectSuccess(response).split(':').at(-1));
+    // Without a record from that time on, the target is the end of the log.
+    planned.push({ topic, partition, ...(offset < 0 ? targetFor({ topic, partition }) : { offset, to: offset }) });
+  }
   const warnings = planned.flatMap(({ warning }) =>
     warning === undefined ? [] : [`[${site.time}] WARN ${warning} (${LOGGER})`],
   );
@@ -191,11 +221,19 @@ function resetTargetResolver(
   group: GroupView | null,
   { view }: ToolContext,
 ): (place: ResetPartition) => Target {
-  const specs = ['to-earliest', 'to-latest', 'to-current', 'to-offset', 'shift-by'] as const;
+  const specs = [
+    'to-earliest',
+    'to-latest',
+    'to-current',
+    'to-offset',
+    'shift-by',
+    'to-datetime',
+    'by-duration',
+  ] as const;
   const [spec, another] = specs.filter((name) => options.has(name));
   if (spec === undefined)
     throw new UsageError(
-      'Option [reset-offsets] requires one of: [to-earliest], [to-latest], [to-current], [to-offset], [shift-by]',
+      'Option [reset-offsets] requires one of: [to-earliest], [to-latest], [to-current], [to-offset], [shift-by], [to-datetime], [by-duration]',
     );
   if (another !== undefined) throw new UsageError(`Option "[${spec}]" can't be used with option "[${another}]"`);
   return (place) => {
@@ -213,7 +251,7 @@ function resetTargetResolver(
       );
     const { logStartOffset: start, highWatermark: end } = log;
     if (spec === 'to-earliest') return { offset: start, to: 'earliest' };
-    if (spec === 'to-latest' || spec === 'to-current') return { offset: end, to: 'latest' };
+    if (spec !== 'to-offset' && spec !== 'shift-by') return { offset: end, to: 'latest' };
     const wanted =
       spec === 'to-offset'
         ? (options.number('to-offset') ?? start)

@@ -2,7 +2,9 @@ import { describeAssignment } from './describe-assignment.ts';
 import { leaderLog } from './kafka-consumer-groups.ts';
 import { matchingTopics } from './kafka-topics.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { expectSuccess, ToolError, type ToolRun, type ToolContext } from './tool.ts';
+import * as v from 'valibot';
+import { ToolError, type ToolRun, type ToolContext, findDuplicates } from './tool.ts';
+import { partitionName } from './reassignment-plan.ts';
 
 /**
  * Implements kafka-get-offsets.sh (GetOffsetShell). Prints the high watermark or log start offset of each partition of
@@ -88,20 +90,41 @@ export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolContext
   ];
 }
 
-/** Implements kafka-console-producer.sh for one record, read from `input`. Prints nothing on success. */
-export function* kafkaConsoleProducer(options: ToolOptions, { view }: ToolContext, input: string): ToolRun {
-  options.require('topic');
-  const topic = options.one('topic') ?? '';
-  const running = view.producers.filter((producer) => producer.process === 'running');
-  const client = (running.find((producer) => producer.topic === topic) ?? running[0])?.host;
-  if (client === undefined) return ['No producer is running. Add a producer first.'];
-  const properties = new Map(
-    options.all('property').map((text) => [text.split('=')[0], text.slice(text.indexOf('=') + 1)]),
-  );
-  const separator = properties.get('key.separator') ?? '\t';
-  const at = properties.get('parse.key') === 'true' ? input.indexOf(separator) : null;
-  if (at === -1) return [`org.apache.kafka.common.KafkaException: No key separator found on line number 1: '${input}'`];
-  const [key, value] = at === null ? [null, input] : [input.slice(0, at), input.slice(at + separator.length)];
-  expectSuccess(yield { type: 'produce', client, topic, partition: null, key, value });
-  return [];
+const OFFSETS_FILE = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    version: v.optional(v.literal(1)),
+    partitions: v.array(v.object({ topic: v.string(), partition: v.number(), offset: v.number() })),
+  }),
+);
+
+/** Implements kafka-delete-records.sh (DeleteRecordsCommand). */
+export function* kafkaDeleteRecords(options: ToolOptions): ToolRun {
+  options.require('offset-json-file');
+  const parsed = v.safeParse(OFFSETS_FILE, options.one('offset-json-file'));
+  if (!parsed.success) {
+    const [issue] = parsed.issues;
+    throw new ToolError(
+      'AdminOperationException',
+      `Invalid offset json file at ${v.getDotPath(issue) ?? 'its top level'}: ${issue.message}`,
+    );
+  }
+  const { partitions } = parsed.output;
+  const duplicates = findDuplicates(partitions.map(partitionName));
+  if (duplicates.length > 0)
+    throw new ToolError(
+      'AdminCommandFailedException',
+      `Offset json file contains duplicate topic partitions: ${duplicates.join(',')}`,
+    );
+  const lines = ['Executing records delete operation', 'Records delete operation completed:'];
+  for (const { topic, partition, offset } of partitions) {
+    const response = yield { type: 'deleteRecords', topic, partition, beforeOffset: offset };
+    lines.push(
+      response.ok
+        ? response.text
+        : `partition: ${topic}-${partition}\terror: ${new ToolError(response.error, response.message).text}`,
+    );
+  }
+  return lines;
 }

@@ -9,10 +9,10 @@ export type ReassignmentPlan = readonly {
   readonly replicas: readonly number[];
 }[];
 
-/** Throws unless the argument is inline JSON. There is no file system, so the JSON replaces the file name. */
+/** Throws unless the argument is a JSON object. The shell has already replaced a file's name with its content. */
 export function requireInlineJson(text: string): void {
   if (!text.trimStart().startsWith('{'))
-    throw new UsageError(`${text} (No such file or directory). Put the JSON itself here, in single quotes.`);
+    throw new UsageError(`Expected a JSON object, but found: ${text.slice(0, 60)}`);
 }
 
 /** Sorts by topic and partition, the order in which the tool prints them. */

@@ -2,64 +2,61 @@ import { kafkaConfigs } from './kafka-configs.ts';
 import { kafkaConsumerGroups } from './kafka-consumer-groups.ts';
 import { kafkaReassignPartitions } from './kafka-reassign-partitions.ts';
 import { kafkaTopics } from './kafka-topics.ts';
-import { kafkaConsoleProducer, kafkaGetOffsets, kafkaLeaderElection } from './other-tools.ts';
-import {
-  optionsOf,
-  parseCommandLine,
-  TOOL_NAMES,
-  ToolOptions,
-  UsageError,
-  type CommandLine,
-  type ToolName,
-} from './tool-options.ts';
+import { kafkaDeleteRecords, kafkaGetOffsets, kafkaLeaderElection } from './other-tools.ts';
+import { splitWords } from './split-words.ts';
+import { optionsOf, ToolOptions, UsageError, type ToolName } from './tool-options.ts';
 import { ToolError, type ToolRun, type ToolContext } from './tool.ts';
 
-/**
- * Starts a command line such as `kafka-topics.sh --list`, or returns null for an unknown tool. The last argument is the
- * tool's standard input, unless the line pipes in its own.
- */
-export function runTool(line: string, site: ToolContext, typed: string | null = null): ToolRun | null {
-  const read = parseCommandLine(line);
-  const command = { ...read, input: read.input ?? typed };
-  const tool = TOOL_NAMES.find((name) => name === command.tool);
-  return tool === undefined ? null : run(tool, command, site);
-}
+const TOOLS = {
+  'kafka-topics': kafkaTopics,
+  'kafka-consumer-groups': kafkaConsumerGroups,
+  'kafka-configs': (options, site) => kafkaConfigs(options, site, options.args.join(' ')),
+  'kafka-reassign-partitions': kafkaReassignPartitions,
+  'kafka-leader-election': kafkaLeaderElection,
+  'kafka-get-offsets': kafkaGetOffsets,
+  'kafka-delete-records': kafkaDeleteRecords,
+} satisfies Partial<Record<ToolName, (options: ToolOptions, site: ToolContext) => ToolRun>>;
 
-/** Runs a tool, and turns usage errors and uncaught tool errors into its output. */
-function* run(tool: ToolName, { words: args, input }: CommandLine, site: ToolContext): ToolRun {
-  if (args.length === 0 || args.includes('--help')) return usage(tool);
+/** The tools that only send requests through the admin client. */
+export type AdminTool = keyof typeof TOOLS;
+export const ADMIN_TOOLS = Object.keys(TOOLS) as readonly AdminTool[];
+
+/** Starts a tool, and turns its uncaught errors into output. It throws `UsageError` for invalid options. */
+export function* startTool(tool: AdminTool, options: ToolOptions, site: ToolContext): ToolRun {
   try {
-    return yield* start(new ToolOptions(tool, args), site, args, input);
+    return yield* TOOLS[tool](options, site);
   } catch (error) {
-    if (error instanceof UsageError) return [error.message];
     if (error instanceof ToolError) return [error.text];
     throw error;
   }
 }
 
-function start(options: ToolOptions, site: ToolContext, args: readonly string[], input: string | null): ToolRun {
-  switch (options.tool) {
-    case 'kafka-topics':
-      return kafkaTopics(options, site);
-    case 'kafka-consumer-groups':
-      return kafkaConsumerGroups(options, site);
-    case 'kafka-configs':
-      return kafkaConfigs(options, site, args.join(' '));
-    case 'kafka-reassign-partitions':
-      return kafkaReassignPartitions(options, site);
-    case 'kafka-leader-election':
-      return kafkaLeaderElection(options, site);
-    case 'kafka-get-offsets':
-      return kafkaGetOffsets(options, site);
-    case 'kafka-console-producer':
-      return kafkaConsoleProducer(options, site, input ?? '');
+/** Starts a recorded command line such as `kafka-topics.sh --list`, or returns null for an unknown tool. */
+export function runTool(line: string, site: ToolContext): ToolRun | null {
+  const [path = '', ...args] = splitWords(line).map((word) => (typeof word === 'string' ? word : word.op));
+  const tool = ADMIN_TOOLS.find((name) => name === toolNameOf(path));
+  return tool === undefined ? null : withUsage(tool, args, site);
+}
+
+/** Returns a program's name without its folder and extension. */
+export function toolNameOf(path: string): string {
+  return path.replace(/^.*\//, '').replace(/\.(sh|bat)$/, '');
+}
+
+function* withUsage(tool: AdminTool, args: readonly string[], site: ToolContext): ToolRun {
+  if (args.length === 0 || args.includes('--help')) return usageOf(tool);
+  try {
+    return yield* startTool(tool, new ToolOptions(tool, args), site);
+  } catch (error) {
+    if (error instanceof UsageError) return [error.message];
+    throw error;
   }
 }
 
 /** Returns the `--help` output: each option and its argument. */
-function usage(tool: ToolName): readonly string[] {
+export function usageOf(tool: ToolName): readonly string[] {
   return Object.entries(optionsOf(tool)).map(([name, value]) => {
-    const taken = typeof value === 'string' ? value.replace('topicConfig', 'name=value') : value.join('|');
+    const taken = typeof value === 'string' ? value.replace(/topicConfig|properties/, 'name=value') : value.join('|');
     if (value === 'optionalText') return `--${name} [text]`;
     return value === 'nothing' ? `--${name}` : `--${name} <${taken}>`;
   });

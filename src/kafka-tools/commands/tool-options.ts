@@ -1,5 +1,3 @@
-import { splitWords } from './split-words.ts';
-
 /**
  * The argument of an option: none, optional text, a number, a kind of text (which determines completion), or one of a
  * list of values.
@@ -13,6 +11,8 @@ export type OptionValue =
   | 'group'
   | 'broker'
   | 'topicConfig'
+  | 'properties'
+  | 'json'
   | 'plan'
   | 'topicsJson'
   | 'brokers'
@@ -46,6 +46,7 @@ export const TOOL_OPTIONS = {
   'kafka-consumer-groups': {
     describe: 'nothing',
     list: 'nothing',
+    delete: 'nothing',
     'reset-offsets': 'nothing',
     group: 'group',
     'all-groups': 'nothing',
@@ -60,6 +61,8 @@ export const TOOL_OPTIONS = {
     'to-current': 'nothing',
     'to-offset': 'number',
     'shift-by': 'number',
+    'to-datetime': 'text',
+    'by-duration': 'text',
     'dry-run': 'nothing',
     execute: 'nothing',
     ...COMMON_OPTIONS,
@@ -101,7 +104,80 @@ export const TOOL_OPTIONS = {
     ...COMMON_OPTIONS,
   },
   'kafka-get-offsets': { topic: 'topic', partitions: 'text', time: ['latest', 'earliest'], ...COMMON_OPTIONS },
-  'kafka-console-producer': { topic: 'topic', property: ['parse.key=true', 'key.separator=:'], ...COMMON_OPTIONS },
+  'kafka-delete-records': { 'offset-json-file': 'json', ...COMMON_OPTIONS },
+  'kafka-log-dirs': { describe: 'nothing', 'broker-list': 'brokers', 'topic-list': 'topic', ...COMMON_OPTIONS },
+  'kafka-dump-log': {
+    files: 'text',
+    'print-data-log': 'nothing',
+    'deep-iteration': 'nothing',
+    'offsets-decoder': 'nothing',
+    'transaction-log-decoder': 'nothing',
+    'skip-record-metadata': 'nothing',
+    'verify-index-only': 'nothing',
+    'index-sanity-check': 'nothing',
+    'max-bytes': 'number',
+    'max-message-size': 'number',
+    'key-decoder-class': 'text',
+    'value-decoder-class': 'text',
+    help: 'nothing',
+  },
+  'kafka-console-producer': {
+    topic: 'topic',
+    property: ['parse.key=true', 'key.separator=:', 'parse.headers=true', 'null.marker=NULL'],
+    'producer-property': 'text',
+    'producer.config': 'text',
+    'reader-config': 'text',
+    'request-required-acks': ['all', '1', '0'],
+    'compression-codec': 'optionalText',
+    sync: 'nothing',
+    'batch-size': 'number',
+    'max-partition-memory-bytes': 'number',
+    'max-memory-bytes': 'number',
+    timeout: 'number',
+    'max-block-ms': 'number',
+    'message-send-max-retries': 'number',
+    'retry-backoff-ms': 'number',
+    'request-timeout-ms': 'number',
+    'metadata-expiry-ms': 'number',
+    ...COMMON_OPTIONS,
+    'broker-list': 'server',
+  },
+  'kafka-console-consumer': {
+    topic: 'topic',
+    'from-beginning': 'nothing',
+    group: 'group',
+    partition: 'number',
+    offset: ['earliest', 'latest'],
+    'max-messages': 'number',
+    'timeout-ms': 'number',
+    property: [
+      'print.key=true',
+      'print.partition=true',
+      'print.offset=true',
+      'print.timestamp=true',
+      'print.headers=true',
+      'key.separator=:',
+    ],
+    'isolation-level': ['read_committed', 'read_uncommitted'],
+    include: 'text',
+    whitelist: 'text',
+    'consumer-property': 'text',
+    'consumer.config': 'text',
+    formatter: 'text',
+    'formatter-config': 'text',
+    'key-deserializer': 'text',
+    'value-deserializer': 'text',
+    ...COMMON_OPTIONS,
+  },
+  'kafka-producer-perf-test': {
+    topic: 'topic',
+    'num-records': 'number',
+    'record-size': 'number',
+    throughput: 'number',
+    'producer-props': 'properties',
+    'producer.config': 'text',
+    ...COMMON_OPTIONS,
+  },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, OptionValue>>>>;
 
 export type ToolName = keyof typeof TOOL_OPTIONS;
@@ -112,40 +188,23 @@ export type ToolName = keyof typeof TOOL_OPTIONS;
  */
 const UNSUPPORTED_OPTIONS: Readonly<Record<ToolName, readonly string[]>> = {
   'kafka-topics': ['topic-id', 'topics-with-overrides', 'delete-config', 'command-config'],
-  'kafka-consumer-groups': [
-    'delete',
-    'delete-offsets',
-    'to-datetime',
-    'by-duration',
-    'from-file',
-    'export',
-    'type',
-    'timeout',
-    'command-config',
-  ],
+  'kafka-consumer-groups': ['delete-offsets', 'from-file', 'export', 'type', 'timeout', 'command-config'],
   'kafka-configs': ['add-config-file', 'zookeeper', 'client', 'user', 'ip', 'broker-logger', 'command-config'],
   'kafka-reassign-partitions': ['replica-alter-log-dirs-throttle', 'timeout', 'command-config'],
   'kafka-leader-election': ['path-to-json-file', 'admin.config'],
   'kafka-get-offsets': ['topic-partitions', 'exclude-internal-topics', 'broker-list', 'command-config'],
-  'kafka-console-producer': [
-    'producer-property',
-    'producer.config',
-    'request-required-acks',
-    'compression-codec',
-    'sync',
-    'broker-list',
-    'batch-size',
-    'max-partition-memory-bytes',
-    'max-memory-bytes',
-    'timeout',
-    'max-block-ms',
-    'message-send-max-retries',
-    'retry-backoff-ms',
-    'request-timeout-ms',
-    'metadata-expiry-ms',
-    'socket-buffer-size',
-    'line-reader',
-    'reader-config',
+  'kafka-delete-records': ['command-config'],
+  'kafka-log-dirs': ['command-config'],
+  'kafka-dump-log': ['cluster-metadata-decoder', 'remote-log-metadata-decoder'],
+  'kafka-console-producer': ['socket-buffer-size', 'line-reader'],
+  'kafka-console-consumer': ['skip-message-on-error', 'enable-systest-events'],
+  'kafka-producer-perf-test': [
+    'payload-file',
+    'payload-delimiter',
+    'payload-monotonic',
+    'print-metrics',
+    'transactional-id',
+    'transaction-duration-ms',
   ],
 };
 
@@ -172,16 +231,21 @@ function isNumberFor(name: string, text: string): boolean {
 
 /** The parsed options of a command line, such as `--topic shop --if-exists`. A repeated option has several values. */
 export class ToolOptions {
-  readonly tool: ToolName;
+  readonly args: readonly string[];
+  /** The arguments that belong to no option. */
+  readonly positionals: string[] = [];
   private readonly values = new Map<string, string[]>();
 
-  /** Throws `UsageError` for an unknown option. Positional arguments are ignored, as in Kafka's tools. */
+  /** Throws `UsageError` for an unknown option. */
   constructor(tool: ToolName, args: readonly string[]) {
-    this.tool = tool;
+    this.args = args;
     const known = optionsOf(tool);
     for (let i = 0; i < args.length; i++) {
       const [, name = '', inlineValue] = /^--([^=]*)(?:=(.*))?$/s.exec(args[i] ?? '') ?? [];
-      if (name === '') continue;
+      if (name === '') {
+        this.positionals.push(args[i] ?? '');
+        continue;
+      }
       const value = Object.hasOwn(known, name) ? known[name] : undefined;
       if ([...UNSUPPORTED_OPTIONS[tool], ...UNSUPPORTED_COMMON_OPTIONS].includes(name))
         throw new UsageError(`Highwater does not support --${name}. Use --help to list the supported options.`);
@@ -196,7 +260,18 @@ export class ToolOptions {
       if (value === 'number' && !isNumberFor(name, text))
         throw new UsageError(`Cannot parse argument '${text}' of option ${name}`);
       list.push(text);
+      while (value === 'properties' && /^[^-].*=/.test(args[i + 1] ?? '')) list.push(args[++i] ?? '');
     }
+  }
+
+  /** Replaces the name of each JSON file with its content. An argument that is JSON itself stays. */
+  resolveFiles(read: (path: string) => string): void {
+    for (const [name, texts] of this.values)
+      if (name.endsWith('-json-file'))
+        this.values.set(
+          name,
+          texts.map((text) => (text.trimStart().startsWith('{') ? text : read(text))),
+        );
   }
 
   has(name: string): boolean {
@@ -246,24 +321,4 @@ export class ToolOptions {
   require(...names: readonly string[]): void {
     for (const name of names) if (!this.has(name)) throw new UsageError(`Missing required argument "[${name}]"`);
   }
-}
-
-/** A parsed command line. */
-export interface CommandLine {
-  /** The tool name without directory or extension, such as `kafka-topics`. */
-  readonly tool: string;
-  readonly words: readonly string[];
-  /** The text piped in with `echo`, or null. */
-  readonly input: string | null;
-}
-
-/** Parses a line such as `bin/kafka-topics.sh --list` or `echo hello | kafka-console-producer --topic orders`. */
-export function parseCommandLine(line: string): CommandLine {
-  const [, echoed, rest] = /^\s*echo\s+((?:'[^']*'|"[^"]*"|[^|'"])*)\|(.*)$/s.exec(line) ?? [];
-  const [typed = '', ...args] = splitWords(rest ?? line);
-  return {
-    tool: typed.replace(/^.*\//, '').replace(/\.sh$/, ''),
-    words: args,
-    input: echoed === undefined ? null : splitWords(echoed).join(' '),
-  };
 }

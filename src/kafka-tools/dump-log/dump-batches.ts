@@ -15,6 +15,7 @@ import {
 import { readRecords, decodeUtf8, type DumpRecord } from './read-records.ts';
 import { fileName, startOffsetOf, type DumpReport } from './report.ts';
 import type { BatchHeader } from './batch-header.ts';
+import { decodeCoordinatorRecord } from './coordinator-records.ts';
 
 /** Prints one line per batch and, with deep iteration, one per record (DumpLogSegments.dumpLog). */
 export function dumpLog(
@@ -82,6 +83,10 @@ function recordLine(batch: BatchHeader, record: DumpRecord, options: DumpOptions
     if (isControlBatch(batch)) line += controlText(record);
   }
   if (!options.printDataLog || isControlBatch(batch)) return line;
+  if (options.decoder !== null) {
+    const { key, payload } = decodeCoordinatorRecord(options.decoder, record);
+    return `${line}${prefix}key: ${key}${payload === null ? '' : ` payload: ${payload}`}`;
+  }
   if (record.key !== null) line += `${prefix}key: ${decodeUtf8(record.key)}`;
   if (record.value !== null) line += ` payload: ${decodeUtf8(record.value)}`;
   return line;

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import type { Codecs } from '../../engine/protocol/compression.ts';
 import type { DumpOptions } from './dump-options.ts';
 import { lookUp, offsetEntry, OFFSET_ENTRY_BYTES, timeEntry, TIME_ENTRY_BYTES, type IndexFile } from './index-file.ts';
@@ -22,7 +21,7 @@ export function dumpIndex(
     return;
   }
   if (options.indexSanityCheck) {
-    checkOffsetIndex(index);
+    checkOffsetIndex(index, report);
     report.out(`${index.path} passed sanity check.`);
     return;
   }
@@ -48,7 +47,7 @@ export function dumpTimeIndex(
 ): void {
   const { options, report } = to;
   if (options.indexSanityCheck) {
-    checkTimeIndex(timeIndex);
+    checkTimeIndex(timeIndex, report);
     report.out(`${timeIndex.path} passed sanity check.`);
     return;
   }
@@ -98,8 +97,8 @@ function sliceEnd(log: LogFile, position: number, sizeBytes: number): number {
 }
 
 /** Validates an offset index (OffsetIndex.sanityCheck). */
-function checkOffsetIndex(index: IndexFile): void {
-  const path = resolve(index.path);
+function checkOffsetIndex(index: IndexFile, report: DumpReport): void {
+  const path = report.resolve(index.path);
   const lastOffset = index.entries === 0 ? index.baseOffset : offsetEntry(index, index.entries - 1).offset;
   if (lastOffset < index.baseOffset)
     throw corruptIndex(
@@ -112,8 +111,8 @@ function checkOffsetIndex(index: IndexFile): void {
 }
 
 /** Validates a time index (TimeIndex.sanityCheck). */
-function checkTimeIndex(index: IndexFile): void {
-  const path = resolve(index.path);
+function checkTimeIndex(index: IndexFile, report: DumpReport): void {
+  const path = report.resolve(index.path);
   if (index.entries > 0) {
     const last = timeEntry(index, index.entries - 1);
     const first = timeEntry(index, 0);

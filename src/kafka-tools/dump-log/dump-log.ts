@@ -1,6 +1,5 @@
-import { readFileSync, statSync } from 'node:fs';
 import type { Codecs } from '../../engine/protocol/compression.ts';
-import { UsageError, type ExitStatus, type Io } from '../output.ts';
+import { type ExitStatus, type Io } from '../output.ts';
 import { dumpLog } from './dump-batches.ts';
 import { dumpIndex, dumpTimeIndex } from './dump-indexes.ts';
 import type { DumpOptions } from './dump-options.ts';
@@ -10,20 +9,27 @@ import { JavaException } from './java-exception.ts';
 import { logFile, type LogFile } from './log-file.ts';
 import { DumpReport, fileName, startOffsetOf } from './report.ts';
 
-const MAX_FILE_BYTES = 100 * 1024 * 1024;
+/** The file system that is dumped: the computer's, or a simulated broker's. */
+export interface FileSource {
+  /** Throws if the file cannot be dumped. */
+  readonly check: (path: string) => void;
+  readonly read: (path: string) => Uint8Array;
+  /** Returns the absolute path. */
+  readonly resolve: (path: string) => string;
+}
 
 /**
  * Dumps the files of a partition directory like Kafka's DumpLogSegments. Returns 0 if nothing is wrong. Returns 1 if an
  * index does not match its log, a snapshot is corrupt, a file type is unknown, or Kafka's tool would throw.
  */
-export function runDumpLog(options: DumpOptions, io: Io, codecs: Codecs): ExitStatus {
-  for (const path of options.files) checkFile(path);
-  const report = new DumpReport(io);
+export function runDumpLog(options: DumpOptions, io: Io, codecs: Codecs, source: FileSource): ExitStatus {
+  for (const path of options.files) source.check(path);
+  const report = new DumpReport(io, source.resolve);
   let allValid = true;
   try {
     for (const path of options.files) {
       report.out(`Dumping ${path}`);
-      allValid = dumpFile(path, { options, report, codecs }) && allValid;
+      allValid = dumpFile(path, { options, report, codecs, source }) && allValid;
     }
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
@@ -37,21 +43,32 @@ interface Dump {
   readonly options: DumpOptions;
   readonly report: DumpReport;
   readonly codecs: Codecs;
+  readonly source: FileSource;
 }
 
 function dumpFile(path: string, dump: Dump): boolean {
   const name = fileName(path);
+  const { read, check } = dump.source;
+  const readLog = (file: string): LogFile => logFile(file, read(file));
+  const readIndex = (file: string, entryBytes: number): IndexFile =>
+    indexFile({ path: file, bytes: read(file), baseOffset: startOffsetOf(file) }, entryBytes);
+  // Returns the path of the same segment's file with another extension.
+  const sibling = (suffix: string): string => {
+    const other = `${path.slice(0, path.length - name.length)}${name.split('.')[0] ?? ''}${suffix}`;
+    check(other);
+    return other;
+  };
   switch (name.slice(Math.max(0, name.lastIndexOf('.')))) {
     case '.log':
       dumpLog(readLog(path), dump.options, dump);
       return true;
     case '.index':
-      dumpIndex(readIndex(path, OFFSET_ENTRY_BYTES), readLog(sibling(path, '.log')), dump);
+      dumpIndex(readIndex(path, OFFSET_ENTRY_BYTES), readLog(sibling('.log')), dump);
       return true;
     case '.timeindex': {
       const files = {
-        log: readLog(sibling(path, '.log')),
-        index: readIndex(sibling(path, '.index'), OFFSET_ENTRY_BYTES),
+        log: readLog(sibling('.log')),
+        index: readIndex(sibling('.index'), OFFSET_ENTRY_BYTES),
       };
       dumpTimeIndex(readIndex(path, TIME_ENTRY_BYTES), files, dump);
       return true;
@@ -64,39 +81,5 @@ function dumpFile(path: string, dump: Dump): boolean {
     default:
       dump.report.err(`Ignoring unknown file ${path}`);
       return false;
-  }
-}
-
-/** Returns the path of the same segment's file with another extension. */
-function sibling(path: string, suffix: string): string {
-  const folder = path.slice(0, path.length - fileName(path).length);
-  const other = `${folder}${fileName(path).split('.')[0] ?? ''}${suffix}`;
-  checkFile(other);
-  return other;
-}
-
-function readLog(path: string): LogFile {
-  return logFile(path, read(path));
-}
-
-function readIndex(path: string, entryBytes: number): IndexFile {
-  return indexFile({ path, bytes: read(path), baseOffset: startOffsetOf(path) }, entryBytes);
-}
-
-function checkFile(path: string): void {
-  const stats = statSync(path, { throwIfNoEntry: false });
-  if (stats === undefined) throw new UsageError(`${path}: no such file`);
-  if (!stats.isFile()) throw new UsageError(`${path}: not a regular file`);
-  if (stats.size > MAX_FILE_BYTES)
-    throw new UsageError(`${path}: the file has ${stats.size} bytes; files over 100 MB are not read`);
-}
-
-function read(path: string): Uint8Array {
-  try {
-    return new Uint8Array(readFileSync(path));
-  } catch (error) {
-    throw new UsageError(`${path}: cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
-      cause: error,
-    });
   }
 }

@@ -4,6 +4,8 @@ import { UsageError, splitArguments } from '../output.ts';
 export interface DumpOptions {
   readonly files: readonly string[];
   readonly printDataLog: boolean;
+  /** The internal topic whose records are decoded, or null to print keys and values as text. */
+  readonly decoder: 'offsets' | 'transaction-log' | null;
   readonly deepIteration: boolean;
   readonly skipRecordMetadata: boolean;
   readonly verifyIndexOnly: boolean;
@@ -14,12 +16,7 @@ export interface DumpOptions {
 
 export const MAX_INT = 2_147_483_647;
 const DEFAULT_MAX_MESSAGE_SIZE = 5 * 1024 * 1024;
-const DECODERS = [
-  '--offsets-decoder',
-  '--transaction-log-decoder',
-  '--cluster-metadata-decoder',
-  '--remote-log-metadata-decoder',
-];
+const UNSUPPORTED_DECODERS = ['--cluster-metadata-decoder', '--remote-log-metadata-decoder'];
 const DECODER_CLASSES = ['--key-decoder-class', '--value-decoder-class'];
 /** Kafka's default decoder class. */
 const STRING_DECODER = 'org.apache.kafka.tools.api.StringDecoder';
@@ -37,10 +34,12 @@ export function parseDumpOptions(args: readonly string[]): DumpOptions {
       '--skip-record-metadata',
       '--verify-index-only',
       '--index-sanity-check',
-      ...DECODERS,
+      '--offsets-decoder',
+      '--transaction-log-decoder',
+      ...UNSUPPORTED_DECODERS,
     ],
   });
-  for (const name of DECODERS) {
+  for (const name of UNSUPPORTED_DECODERS) {
     if (options.has(name))
       throw new UsageError(`${name} is not supported; --print-data-log prints keys and values as text`);
   }
@@ -51,10 +50,13 @@ export function parseDumpOptions(args: readonly string[]): DumpOptions {
   }
   const files = [...(options.get('--files')?.split(',') ?? []), ...plain];
   if (files.length === 0) throw new UsageError('dump-log needs a file, such as 00000000000000000000.log');
-  const printDataLog = options.has('--print-data-log') || DECODER_CLASSES.some((name) => options.has(name));
+  const decoder = (['offsets', 'transaction-log'] as const).find((name) => options.has(`--${name}-decoder`)) ?? null;
+  const printDataLog =
+    options.has('--print-data-log') || decoder !== null || DECODER_CLASSES.some((name) => options.has(name));
   return {
     files,
     printDataLog,
+    decoder,
     deepIteration: printDataLog || options.has('--deep-iteration'),
     skipRecordMetadata: options.has('--skip-record-metadata'),
     verifyIndexOnly: options.has('--verify-index-only'),

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import { crc32c } from '../../engine/protocol/crc32c.ts';
 import { JavaException } from './java-exception.ts';
 import { decrementSequence } from './log-file.ts';
@@ -18,7 +17,7 @@ export function dumpTxnIndex(path: string, bytes: Uint8Array, report: DumpReport
   for (let at = 0; at + ABORTED_TXN_BYTES <= bytes.length; at += ABORTED_TXN_BYTES) {
     const version = view.getInt8(at);
     if (version > 0) {
-      const message = `Unexpected aborted transaction version ${version} in transaction index ${resolve(path)}, current version is 0`;
+      const message = `Unexpected aborted transaction version ${version} in transaction index ${report.resolve(path)}, current version is 0`;
       throw new JavaException('org.apache.kafka.common.KafkaException', message);
     }
     lines.push(

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import { printable, type Io } from '../output.ts';
 import { JavaException } from './java-exception.ts';
 
@@ -18,6 +17,8 @@ export function startOffsetOf(path: string): bigint {
 
 /** Writes a dump's output and collects the errors to print at the end. */
 export class DumpReport {
+  /** Returns a file's absolute path. */
+  readonly resolve: (path: string) => string;
   private readonly io: Io;
   private readonly mismatches = new Map<string, Pair[]>();
   private readonly gaps = new Map<string, Pair[]>();
@@ -25,7 +26,8 @@ export class DumpReport {
   private readonly outOfOrderTimestamps = new Map<string, Pair[]>();
   private readonly notFound = new Map<string, Pair[]>();
 
-  constructor(io: Io) {
+  constructor(io: Io, resolve: (path: string) => string) {
+    this.resolve = resolve;
     this.io = io;
   }
 
@@ -41,24 +43,24 @@ export class DumpReport {
    * Records an offset index entry that points to a batch with a different last offset. These are printed newest first.
    */
   mismatch(path: string, indexOffset: bigint, logOffset: bigint): void {
-    listOf(this.mismatches, path).unshift([indexOffset, logOffset]);
+    listOf(this.mismatches, this.resolve(path)).unshift([indexOffset, logOffset]);
   }
 
   /** Records a gap between offsets, as compaction leaves them. These are printed newest first. */
   nonConsecutive(path: string, first: bigint, second: bigint): void {
-    listOf(this.gaps, path).unshift([first, second]);
+    listOf(this.gaps, this.resolve(path)).unshift([first, second]);
   }
 
   timestampMismatch(path: string, indexTimestamp: bigint, logTimestamp: bigint): void {
-    listOf(this.timestampMismatches, path).push([indexTimestamp, logTimestamp]);
+    listOf(this.timestampMismatches, this.resolve(path)).push([indexTimestamp, logTimestamp]);
   }
 
   outOfOrderTimestamp(path: string, indexTimestamp: bigint, previous: bigint): void {
-    listOf(this.outOfOrderTimestamps, path).push([indexTimestamp, previous]);
+    listOf(this.outOfOrderTimestamps, this.resolve(path)).push([indexTimestamp, previous]);
   }
 
   offsetNotFound(path: string, indexOffset: bigint, logOffset: bigint): void {
-    listOf(this.notFound, path).push([indexOffset, logOffset]);
+    listOf(this.notFound, this.resolve(path)).push([indexOffset, logOffset]);
   }
 
   /** Prints the collected errors in the same order as Kafka's tool. Returns true if there were any. */
@@ -92,8 +94,7 @@ export class DumpReport {
   }
 }
 
-function listOf(map: Map<string, Pair[]>, path: string): Pair[] {
-  const key = resolve(path);
+function listOf(map: Map<string, Pair[]>, key: string): Pair[] {
   const list = map.get(key) ?? [];
   map.set(key, list);
   return list;

@@ -5,6 +5,7 @@ import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 import { runDumpLog } from './dump-log.ts';
 import { parseDumpOptions } from './dump-options.ts';
 import { decodeUtf8 } from './read-records.ts';
+import { localFiles } from '../../cli/local-files.ts';
 
 const CASES = fileURLToPath(new URL('../../testing/cases/segments/', import.meta.url));
 
@@ -15,6 +16,7 @@ test.each(readdirSync(CASES))("prints %s as Kafka's tool does", (name) => {
     parseDumpOptions([`${CASES}${name}/00000000000000000000.log`, '--print-data-log']),
     { out: print, err: print },
     codecs,
+    localFiles,
   );
   expect(lines.slice(1)).toEqual(readFileSync(`${CASES}${name}/expected.txt`, 'utf8').trimEnd().split('\n').slice(1));
 });

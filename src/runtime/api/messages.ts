@@ -10,7 +10,7 @@ import type { FileContent, FilesView, FilesWatch } from '../../projection/disk/f
 import type { MetricsDelta } from '../../projection/metrics/metrics-view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesDelta } from '../../projection/znodes/znodes-view.ts';
-import type { SessionFailure, SessionStatus, Speed, RunStory } from './session.ts';
+import type { SessionFailure, SessionStatus, Speed, RunStory, ClientTraceRange } from './session.ts';
 import type { SharedBranch, SharedCommand, SharedRun, RunIntro } from '../../scenario/links/shared-run.ts';
 import type { EventView, ListDelta, MessagesWatch, ViewDelta } from '../../projection/view.ts';
 import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
@@ -155,6 +155,7 @@ export type ToViewPort =
   | { readonly type: 'watchReadings'; readonly watch: ReadingsWatch | null }
   | { readonly type: 'openMessage'; readonly request: number; readonly id: number }
   | { readonly type: 'readFiles'; readonly request: number; readonly host: string; readonly prefix: string }
+  | { readonly type: 'readClientTrace'; readonly request: number; readonly fromUs: InstantUs }
   | { readonly type: 'askWhy'; readonly request: number; readonly question: WhyQuestion };
 /** A seek target: a time, the head, or the instant just after the previous or next event. */
 export type SeekTarget =
@@ -189,4 +190,5 @@ export type FromViewPort =
   | { readonly type: 'readings'; readonly readings: Readings }
   | { readonly type: 'messageOpened'; readonly request: number; readonly opened: OpenedMessage | null }
   | { readonly type: 'fileContents'; readonly request: number; readonly contents: readonly FileContent[] }
+  | { readonly type: 'clientTrace'; readonly request: number; readonly range: ClientTraceRange }
   | { readonly type: 'whyAnswered'; readonly request: number; readonly answer: WhyAnswer | null };

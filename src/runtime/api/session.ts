@@ -21,6 +21,7 @@ import type {
 import type { RecentRun, RecentRunsAction } from './recent-runs.ts';
 import type { FocusView } from '../../projection/focus/focus-view.ts';
 import type { Caption } from '../../engine/world/scenario.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
@@ -65,6 +66,8 @@ export interface Session extends TimeTravel {
   openMessage(id: number): Promise<OpenedMessage | null>;
   /** Returns the contents of a machine's file at this path, or of all files in this folder. */
   readFiles(host: string, prefix: string): Promise<readonly FileContent[]>;
+  /** Returns the clients' trace events from the given time to the displayed time. */
+  readClientTrace(fromUs: InstantUs): Promise<ClientTraceRange>;
   /** Explains something at the displayed time. Returns null if the subject no longer exists. */
   requestExplanation(question: WhyQuestion): Promise<WhyAnswer | null>;
   /** Starts a new run of a built-in scenario. The other fields of the choice override the scenario's settings. */
@@ -81,6 +84,12 @@ export interface Session extends TimeTravel {
   continueInMemory(): void;
   /** Stops the run and releases its resources. */
   close(): void;
+}
+
+export interface ClientTraceRange {
+  readonly records: readonly TraceRecord[];
+  /** The exclusive end of the range. */
+  readonly untilUs: InstantUs;
 }
 
 export interface SessionCapabilities {

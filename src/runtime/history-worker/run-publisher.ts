@@ -115,6 +115,12 @@ export class RunPublisher implements HistoryObserver {
           request: message.request,
           answer: shown?.explain(message.question) ?? null,
         });
+      case 'readClientTrace': {
+        const untilUs = shown?.world().nowUs ?? message.fromUs;
+        const all = untilUs > message.fromUs ? (shown?.recorded.recordsBetween(message.fromUs, untilUs) ?? []) : [];
+        const range = { records: all.filter(({ event }) => 'client' in event), untilUs };
+        return this.port.post({ type: 'clientTrace', request: message.request, range });
+      }
       case 'watchReadings':
         this.readings = message.watch === null ? null : new WatchedReadings(message.watch);
         return shown === null || this.readings === null ? undefined : this.read(shown, shown.project());

@@ -16,7 +16,10 @@ import { projectFocus } from '../../projection/focus/project-focus.ts';
 export interface WatchedPanels {
   /** Handles a panel's message. */
   readonly take: (
-    message: Exclude<ToViewPort, { type: 'want' | 'look' | 'askWhy' | 'watchReadings' | 'watchMessages' }>,
+    message: Exclude<
+      ToViewPort,
+      { type: 'want' | 'look' | 'askWhy' | 'readClientTrace' | 'watchReadings' | 'watchMessages' }
+    >,
     world: World | null,
   ) => void;
   readonly show: (world: World) => void;

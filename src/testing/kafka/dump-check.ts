@@ -7,6 +7,7 @@ import { ALL_CODECS, writeSegments } from './written-segments.ts';
 import { runDumpLog } from '../../kafka-tools/dump-log/dump-log.ts';
 import { parseDumpOptions } from '../../kafka-tools/dump-log/dump-options.ts';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';
+import { localFiles } from '../../cli/local-files.ts';
 
 const GOLDENS = fileURLToPath(new URL('../goldens/segments/', import.meta.url));
 const DUMP_MS = 120_000;
@@ -86,6 +87,7 @@ function ourDump({ files, options }: Dump): { readonly out: string; readonly err
       err: (line) => err.push(line),
     },
     codecs,
+    localFiles,
   );
   return { out: out.map((line) => `${line}\n`).join(''), err: err.join('\n') };
 }

@@ -41,7 +41,11 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
             { icon: 'cap', text: header.course, press: opens('lessons') },
             { icon: 'book', text: header.scenarios, press: opens('scenarios') },
             { icon: 'plus', text: runs.newCluster, press: opens('newCluster') },
-            { icon: 'terminal', text: strings.palette.title, press: opens('palette') },
+            {
+              icon: 'terminal',
+              text: strings.terminal.title,
+              press: () => setUiState(store, { isTerminalOpen: true }),
+            },
             { icon: 'restart', text: strings.time.startOver, press: () => restartRun(playground, strings) },
           ] as const,
         ]
@@ -70,6 +74,7 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
       ...(showLegend === undefined
         ? []
         : [{ icon: 'info', text: strings.stage.legend.label, press: showLegend } as const]),
+      { icon: 'search', text: strings.palette.title, press: opens('palette') },
       { icon: 'book', text: strings.glossary.title, press: opens('glossary') },
       { icon: 'info', text: strings.shortcuts.title, press: opens('shortcuts') },
     ],

@@ -17,6 +17,7 @@ import { PastBar } from '../timeline/PastBar.tsx';
 import { InvariantsPill, ShareButton, Brand, RunTitle } from './Header.tsx';
 import { LessonPanel, useStartCourse } from '../lessons/lazy-chunks.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { TerminalPanel } from './lazy-chunks.ts';
 import { usePaletteHandle } from '../context/palette-handles.ts';
 import { MemoryBanner } from './RunStates.tsx';
 import { WhyPanel } from '../panels/frame/parts.ts';
@@ -36,6 +37,7 @@ export function PhonePage() {
   const startCourse = useStartCourse();
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
   const level = usePlayground((state) => state.uiState.level);
+  const isTerminalOpen = usePlayground((state) => state.uiState.isTerminalOpen);
   const isAsked = usePlayground((state) => state.why !== null);
   const [legendPlace, setLegendPlace] = useState<HTMLElement | null>(null);
   return (
@@ -67,6 +69,7 @@ export function PhonePage() {
       </main>
       <TimeBar />
       {level === 'detailed' ? <PhoneNav /> : null}
+      {isTerminalOpen ? <TerminalPanel /> : null}
     </div>
   );
 }

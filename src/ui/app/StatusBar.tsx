@@ -3,20 +3,22 @@ import { isSimple } from '../../app/store/selectors.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { ClusterHealthStatus } from '../narrator/ClusterHealthStatus.tsx';
+import { TerminalPanel } from './lazy-chunks.ts';
 
-/** The page's last row, with the Terminal tab and, in Detailed, the cluster's health. */
+/** The page's last row, with the terminal or its tab and, in Detailed, the cluster's health. */
 export function StatusBar() {
   const { store } = usePage().playground;
-  const strings = useStrings().palette;
+  const strings = useStrings().terminal;
   const isDetailed = !usePlayground(isSimple);
+  const isOpen = usePlayground((state) => state.uiState.isTerminalOpen);
+  if (isOpen) return <TerminalPanel>{isDetailed ? <ClusterHealthStatus /> : null}</TerminalPanel>;
   return (
     <div className="status-bar">
       <button
         type="button"
         className="btn ghost terminal-tab"
-        aria-haspopup="dialog"
-        aria-keyshortcuts="Control+K"
-        onClick={() => setUiState(store, { dialog: 'palette' })}
+        aria-expanded={false}
+        onClick={() => setUiState(store, { isTerminalOpen: true })}
       >
         <Icon name="terminal" size={14} />
         {strings.title}

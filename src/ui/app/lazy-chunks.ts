@@ -17,6 +17,7 @@ import { lazyComponent } from '../components/lazy-component.tsx';
 
 export const StageMenu = lazyComponent(async () => (await import('../menus/StageMenu.tsx')).StageMenu);
 export const Dialogs = lazyComponent(async () => (await import('./Dialogs.tsx')).Dialogs);
+export const TerminalPanel = lazyComponent(async () => (await import('../terminal/TerminalPanel.tsx')).TerminalPanel);
 
 const PRELOAD_ORDER = [
   StageMenu,
@@ -35,6 +36,7 @@ const PRELOAD_ORDER = [
   LessonPanel,
   WriteLesson,
   StatesPanel,
+  TerminalPanel,
 ];
 
 /** Preloads the lazy chunks one at a time, each after `rest` resolves. */

@@ -16,6 +16,7 @@ import { whyEn } from './why-en.ts';
 import { timeEn } from './time-en.ts';
 import { runsEn } from './runs-en.ts';
 import { newClusterEn } from './new-cluster-en.ts';
+import { terminalEn } from './terminal-en.ts';
 
 /** The English strings, except those loaded with lazy panels. They define the shape of every dictionary. */
 export const en = {
@@ -68,6 +69,7 @@ export const en = {
   operator: operatorEn,
   codecs: codecsEn,
   glossary: glossaryUiEn,
+  terminal: terminalEn,
   palette: paletteEn,
   shortcuts: shortcutsEn,
   narrator: narratorEn,

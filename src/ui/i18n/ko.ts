@@ -17,6 +17,7 @@ import { timeKo } from './time-ko.ts';
 import type { Dictionary } from './en.ts';
 import { runsKo } from './runs-ko.ts';
 import { newClusterKo } from './new-cluster-ko.ts';
+import { terminalKo } from './terminal-ko.ts';
 
 export const ko: Dictionary = {
   appName: 'highwater',
@@ -68,6 +69,7 @@ export const ko: Dictionary = {
   operator: operatorKo,
   codecs: codecsKo,
   glossary: glossaryUiKo,
+  terminal: terminalKo,
   palette: paletteKo,
   shortcuts: shortcutsKo,
   narrator: narratorKo,

@@ -1,18 +1,11 @@
 /** English strings for the command palette and keyboard shortcuts. */
 export const paletteEn = {
-  title: 'Terminal',
-  tabHint: 'Run kafka-topics.sh, kafka-configs.sh and more, or search all actions',
-  find: 'Search actions, or type a Kafka command',
+  title: 'Search actions',
+  find: 'Search actions',
   nothingFound: 'No matching commands.',
   more: (count: string) => `${count} more →`,
-  completions: 'Completions',
-  printed: 'Output',
-  record: 'The record to send',
-  lineHint: 'Enter runs the command, Tab completes it, ↑ recalls earlier commands.',
-  actionHint: 'Enter runs the action, ↑ and ↓ select. Lines that start with kafka- run as commands.',
+  actionHint: 'Enter runs the action, ↑ and ↓ select.',
   inPast: 'You are viewing the past. Any action starts a new branch.',
-  done: 'done',
-  commandLine: 'Command line',
   cluster: 'Cluster',
   page: 'Page',
   time: 'Time',
@@ -38,7 +31,7 @@ export const paletteEn = {
 export const shortcutsEn = {
   title: 'Keyboard shortcuts',
   does: {
-    palette: 'Open the terminal: all actions and Kafka commands',
+    palette: 'Search all actions',
     sheet: 'Show these shortcuts',
     glossary: 'Open the glossary',
     play: 'Play or pause',

@@ -2,19 +2,12 @@ import type { Dictionary } from './en.ts';
 
 /** Korean strings for the command palette and keyboard shortcuts. */
 export const paletteKo: Dictionary['palette'] = {
-  title: '터미널',
-  tabHint: 'kafka-topics.sh, kafka-configs.sh 등을 실행하거나 모든 동작을 검색합니다',
-  find: '할 일을 찾거나 카프카 명령을 입력하세요',
+  title: '동작 검색',
+  find: '동작 검색',
   nothingFound: '그런 이름의 명령이 없습니다.',
   more: (count) => `${count}개 더 →`,
-  completions: '이어서 쓸 수 있는 말',
-  printed: '출력',
-  record: '보낼 레코드',
-  lineHint: 'Enter로 실행, Tab으로 자동 완성, ↑로 이전 명령을 불러옵니다.',
-  actionHint: 'Enter로 실행, ↑와 ↓로 고릅니다. kafka-로 시작하면 터미널처럼 실행됩니다.',
+  actionHint: 'Enter로 실행, ↑와 ↓로 고릅니다.',
   inPast: '지금은 과거를 보고 있습니다. 여기서 조작하면 새 분기가 시작됩니다.',
-  done: '완료',
-  commandLine: '명령줄',
   cluster: '클러스터',
   page: '화면',
   time: '시간',
@@ -39,7 +32,7 @@ export const paletteKo: Dictionary['palette'] = {
 export const shortcutsKo: Dictionary['shortcuts'] = {
   title: '키보드 단축키',
   does: {
-    palette: '모든 명령과 카프카 명령줄',
+    palette: '모든 동작 검색',
     sheet: '단축키 목록',
     glossary: '용어 설명',
     play: '재생 / 일시 정지',

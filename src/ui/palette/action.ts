@@ -6,8 +6,6 @@ export interface PaletteAction extends MenuItem {
   /** The action's subject, such as `Broker 1`, `orders-0` or `Panels`. */
   readonly about: string;
   readonly keys: readonly string[];
-  /** The command line that the action starts typing, if it does not run directly. */
-  readonly line?: string;
   /** Hidden search keywords. */
   readonly also?: string;
 }

@@ -3,7 +3,6 @@ import { SPEEDS } from '../../runtime/api/session.ts';
 import { openPanels, showPanel, showView, switchLevel } from '../../app/store/panels.ts';
 import { setUiState, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
 import { isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
-import { LINE_TOOLS } from '../../kafka-tools/commands/complete-line.ts';
 import type { View } from '../../projection/view.ts';
 import { PANEL_TABS, type PanelTab } from '../../scenario/links/view-state.ts';
 import type { PaletteHandles } from '../context/palette-handles.ts';
@@ -34,10 +33,14 @@ export function paletteActions(
   return [
     ...withSubject(strings.palette.time, timeActions(playground, strings)),
     ...withSubject(strings.palette.cluster, clusterActions(playground, strings)),
-    ...withSubject(
-      strings.palette.commandLine,
-      LINE_TOOLS.map((tool) => ({ id: tool, icon: 'list', text: tool, line: `${tool} `, press: () => undefined })),
-    ),
+    ...withSubject(strings.palette.page, [
+      {
+        id: 'terminal',
+        icon: 'terminal',
+        text: strings.terminal.title,
+        press: () => setUiState(playground.store, { isTerminalOpen: true }),
+      },
+    ]),
     ...withSubject(strings.palette.page, pageActions(playground, strings)),
     ...withSubject(strings.palette.panels, panelActions(playground, strings)),
     ...machineActionsOf(playground, strings, view),

@@ -7,7 +7,6 @@ import { en } from '../i18n/en.ts';
 import { ko } from '../i18n/ko.ts';
 import { paletteActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
-import { enterLine, terminal } from './terminal.ts';
 
 async function opened(): Promise<{ readonly playground: Playground; readonly commands: readonly Command[] }> {
   const commands: Command[] = [];
@@ -48,12 +47,5 @@ describe('command palette', () => {
     const { playground, commands } = await opened();
     findActions(paletteActions(playground, en), [], 'broker 2 kill')[0]?.press();
     expect(commands).toEqual([{ type: 'killProcess', machine: 'b2' }]);
-  });
-
-  test('prints the error of a failed command line and stops waiting', async () => {
-    const { playground } = await opened();
-    const session = { ...playground.session, send: () => Promise.reject(new Error('no run')) };
-    await enterLine({ ...playground, session }, 'kafka-topics --create --topic t');
-    expect(terminal.getState().ran[0]?.printed).toEqual(['Error: no run']);
   });
 });

@@ -49,7 +49,7 @@ import {
   type ConfiguredEntity,
 } from './config-calls.ts';
 import type { TopicReport } from './describe.ts';
-import { resetRequest, type ResetOffsets } from './reset-offsets.ts';
+import { resetRequest, type ResetOffsets, deleteGroupRequest } from './reset-offsets.ts';
 
 export interface TopicToCreate {
   readonly topic: string;
@@ -95,8 +95,15 @@ export type AdminCommand =
   | ({ readonly type: 'describeConfigs'; readonly commandId: number; readonly all?: boolean } & ConfiguredEntity)
   | ResetOffsets
   | { readonly type: 'listTopics'; readonly commandId: number }
-  /** Returns the offset of the next record to be committed. */
-  | { readonly type: 'listOffsets'; readonly commandId: number; readonly topic: string; readonly partition: number }
+  | { readonly type: 'deleteGroup'; readonly commandId: number; readonly group: string }
+  /** Returns the offset of the next record to be committed, or of the first record from a time on. */
+  | {
+      readonly type: 'listOffsets';
+      readonly commandId: number;
+      readonly topic: string;
+      readonly partition: number;
+      readonly timestampMs?: number;
+    }
   /** Deletes all records below an offset. -1 means the high watermark. */
   | {
       readonly type: 'deleteRecords';
@@ -202,6 +209,8 @@ export function requestOf(
     }
     case 'resetOffsets':
       return resetRequest(command, common, how.responses);
+    case 'deleteGroup':
+      return deleteGroupRequest(command.group, common, how.responses);
     case 'listTopics':
       return {
         ...common,
@@ -211,7 +220,10 @@ export function requestOf(
       };
     case 'listOffsets': {
       const partitions = [
-        listOffsetsRequestListOffsetsPartition({ partitionIndex: command.partition, timestamp: LATEST_TIMESTAMP }),
+        listOffsetsRequestListOffsetsPartition({
+          partitionIndex: command.partition,
+          timestamp: command.timestampMs ?? LATEST_TIMESTAMP,
+        }),
       ];
       const topics = [listOffsetsRequestListOffsetsTopic({ name: command.topic, partitions })];
       return {
@@ -328,6 +340,8 @@ export function responseError(frame: ResponseFrame): { readonly error: ErrorName
       };
     case 'DescribeGroups':
       return { error: errorName(frame.body.groups[0]?.errorCode ?? -1), message: null };
+    case 'DeleteGroups':
+      return { error: errorName(frame.body.results[0]?.errorCode ?? -1), message: null };
     case 'OffsetCommit':
       return { error: errorName(frame.body.topics[0]?.partitions[0]?.errorCode ?? -1), message: null };
     case 'Metadata':
@@ -368,6 +382,8 @@ export function successText(command: AdminCommand, response: ResponseFrame): str
         response.api === 'DeleteRecords' ? response.body.topics[0]?.partitions[0]?.lowWatermark : undefined;
       return `partition: ${command.topic}-${command.partition}\tlow_watermark: ${lowWatermark ?? -1}`;
     }
+    case 'deleteGroup':
+      return `Deletion of requested consumer groups ('${command.group}') was successful.`;
     case 'deleteTopic':
       return `Topic ${command.topic} is marked for deletion.`;
     case 'alterPartitionReassignments':

@@ -255,6 +255,9 @@ function nodeFor(work: Work, { command, responses }: AdminCall): NodeAddress | n
       return responses.length === 0 ? leastLoadedNode(work.state, work.scope) : byId(controllerId);
     case 'listTopics':
       return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
+    case 'deleteGroup':
+      if (responses.length > 0) return byId(coordinatorOf(responses));
+      return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
     case 'resetOffsets': {
       const step = resetStep(command, responses);
       if (step === 'findCoordinator') return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
@@ -323,6 +326,7 @@ function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[
 /** Returns the output of a completed call, or null if it needs another request. */
 function textOf(work: Work, call: AdminCall, frame: ResponseFrame): string | null {
   const { command } = call;
+  if (frame.api === 'FindCoordinator') return null;
   if (command.type !== 'describeTopics') return successText(command, frame);
   const [configs] = call.responses;
   if (configs?.api !== 'DescribeConfigs' || frame.api !== 'ListPartitionReassignments') return null;
@@ -373,7 +377,7 @@ function onResponse(work: Work, tag: string, frame: ResponseFrame): void {
   )
     return retry(work, call);
   // Rediscover a coordinator that has moved or is still loading.
-  if (call.command.type === 'resetOffsets' && isRetriable(result.error))
+  if ((call.command.type === 'resetOffsets' || call.command.type === 'deleteGroup') && isRetriable(result.error))
     return retry(work, { ...call, responses: [] }, 1, call);
   if (call.command.type === 'resetOffsets' && result.error === 'NONE') {
     const outcome = resetOutcome(call.command, call.responses, frame);

@@ -4,6 +4,8 @@ const IRREGULAR: Readonly<Partial<Record<ErrorName, string>>> = {
   TOPIC_ALREADY_EXISTS: 'TopicExistsException',
   INVALID_TOPIC_EXCEPTION: 'InvalidTopicException',
   INVALID_CONFIG: 'InvalidConfigurationException',
+  MESSAGE_TOO_LARGE: 'RecordTooLargeException',
+  NON_EMPTY_GROUP: 'GroupNotEmptyException',
   REQUEST_TIMED_OUT: 'TimeoutException',
   UNKNOWN_SERVER_ERROR: 'UnknownServerException',
   KAFKA_STORAGE_ERROR: 'KafkaStorageException',

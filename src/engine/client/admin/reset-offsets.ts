@@ -13,6 +13,7 @@ import {
   offsetCommitRequestOffsetCommitRequestTopic,
 } from '../../protocol/generated/offset-commit-request.ts';
 import type { ResponseFrame } from '../../protocol/wire.ts';
+import { deleteGroupsRequest } from '../../protocol/generated/delete-groups-request.ts';
 
 /**
  * The equivalent of `kafka-consumer-groups --reset-offsets --execute` for one partition
@@ -58,6 +59,18 @@ export function coordinatorOf([found]: readonly ResponseFrame[]): number {
 
 type Common = Pick<QueuedRequest, 'tag' | 'expectsResponse'> & { readonly node: NodeAddress };
 
+function coordinatorRequest(group: string, common: Common): QueuedRequest {
+  const body = findCoordinatorRequest({ keyType: CONSUMER_GROUP, coordinatorKeys: [group] });
+  return { ...common, api: 'FindCoordinator', version: LATEST_VERSIONS.FindCoordinator, body };
+}
+
+/** Returns the next request that deletes a group: FindCoordinator, and then DeleteGroups. */
+export function deleteGroupRequest(group: string, common: Common, responses: readonly ResponseFrame[]): QueuedRequest {
+  if (responses.length === 0) return coordinatorRequest(group, common);
+  const body = deleteGroupsRequest({ groupsNames: [group] });
+  return { ...common, api: 'DeleteGroups', version: LATEST_VERSIONS.DeleteGroups, body };
+}
+
 export function resetRequest(
   command: ResetOffsets,
   common: Common,
@@ -65,10 +78,8 @@ export function resetRequest(
 ): QueuedRequest {
   const { group, topic, partition, to } = command;
   switch (resetStep(command, responses)) {
-    case 'findCoordinator': {
-      const body = findCoordinatorRequest({ keyType: CONSUMER_GROUP, coordinatorKeys: [group] });
-      return { ...common, api: 'FindCoordinator', version: LATEST_VERSIONS.FindCoordinator, body };
-    }
+    case 'findCoordinator':
+      return coordinatorRequest(group, common);
     case 'describe':
       return {
         ...common,

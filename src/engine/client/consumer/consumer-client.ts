@@ -33,7 +33,7 @@ import { runHeartbeats } from './group/heartbeats.ts';
 import { checkPartitionCounts, pollCoordinator } from './group/poll-coordinator.ts';
 import { subscribedTopics } from './state/subscription.ts';
 import { pollRecords } from './take-records.ts';
-import { maybeRequireValidation, putPartition } from './state/put-partition.ts';
+import { maybeRequireValidation, putPartition, seekTo } from './state/put-partition.ts';
 import { onEpochEndOffsets, onListedOffsets, sendOffsetRequests } from './state/positions.ts';
 
 export type { ConsumerConfig, ConsumerState };
@@ -139,7 +139,7 @@ function poll(work: Work): boolean {
   if (isPendingRevocation(work.state)) return false;
   const records = pollRecords(work, hasWork(work) ? work.state.settings.maxPollRecords : Infinity);
   applyNetworkResult(work, sendFetches(work), onRequest);
-  if (records.length === 0) return false;
+  if (records.length === 0 || !hasWork(work)) return false;
   beginWork(work, records);
   return true;
 }
@@ -217,14 +217,16 @@ function onNewMetadata(work: Work): void {
     for (const { partition } of topicOf(metadata, name)?.partitions ?? []) {
       const known = mapGet(work.state.partitions, `${name}-${partition}`);
       if (known !== undefined) maybeRequireValidation(work, known);
-      else if (config.partitions?.includes(partition) ?? !isMember(work))
-        putPartition(
-          work,
-          assignFields(newPartition({ topic: name, partition }, isMember(work) ? 'needsCommitted' : 'needsOffset'), {
-            paused: work.state.application.isPaused,
-          }),
-        );
+      else if (config.partitions?.includes(partition) ?? !isMember(work)) assign(work, { topic: name, partition });
     }
   }
   if (isMember(work)) checkPartitionCounts(work);
+}
+
+function assign(work: Work, place: { readonly topic: string; readonly partition: number }): void {
+  const part = newPartition(place, isMember(work) ? 'needsCommitted' : 'needsOffset');
+  part.paused = work.state.application.isPaused;
+  const startOffset = work.state.config.console?.startOffset;
+  if (startOffset === undefined) putPartition(work, part);
+  else seekTo(work, part, startOffset);
 }

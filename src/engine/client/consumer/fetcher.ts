@@ -29,7 +29,7 @@ import { applyLeaderHints } from '../shared/client-network.ts';
 import { partitionOf, requestUpdate, topicOf, type LeaderHint } from '../shared/metadata.ts';
 import { hasWork } from './application.ts';
 import { isPendingRevocation } from './state/group-member.ts';
-import { takeRecords } from './take-records.ts';
+import { takeRecords, remainingRecords } from './take-records.ts';
 import { maybeRequireValidation, putPartition, stopPartition } from './state/put-partition.ts';
 import { switchReadReplica, returnToLeader, selectReadReplica } from './read-replica.ts';
 
@@ -253,7 +253,7 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
     batches,
     aborted: data.abortedTransactions ?? NONE_ABORTED,
   };
-  if (!part.paused && !hasWork(work) && !isPendingRevocation(work.state)) {
+  if (!part.paused && !hasWork(work) && remainingRecords(work) === Infinity && !isPendingRevocation(work.state)) {
     takeRecords(work, told, fetched, Infinity);
     return;
   }

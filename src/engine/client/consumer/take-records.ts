@@ -12,13 +12,17 @@ import {
   partitionLeaderEpoch,
   producerId,
   readRecords,
+  type BatchRecord,
+  isLogAppendTime,
 } from '../../protocol/record-batch.ts';
 import type { PolledRecord } from './state/application-state.ts';
 import { copyConsumed, type ConsumedPartition, type CompletedFetch, type Work } from './state/consumer-state.ts';
 import { putPartition, stopPartition } from './state/put-partition.ts';
+import type { ConsumedRecord } from '../trace.ts';
 
 /** Returns up to `limit` buffered records in arrival order (FetchCollector.collectFetch). */
-export function pollRecords(work: Work, limit: number): PolledRecord[] {
+export function pollRecords(work: Work, maxPollRecords: number): PolledRecord[] {
+  const limit = Math.min(maxPollRecords, remainingRecords(work));
   const records: PolledRecord[] = [];
   while (records.length < limit) {
     const part = firstFetched(work);
@@ -31,6 +35,13 @@ export function pollRecords(work: Work, limit: number): PolledRecord[] {
         records.push(record);
   }
   return records;
+}
+
+/** Returns how many more records the application takes, which only a console consumer limits. */
+export function remainingRecords({ state }: Work): number {
+  const maxRecords = state.config.console?.maxRecords;
+  if (maxRecords === undefined) return Infinity;
+  return mapValues(state.partitions).reduce((left, part) => left - part.consumed, maxRecords - state.consumedBefore);
 }
 
 function firstFetched(work: Work): ConsumedPartition | null {
@@ -49,10 +60,12 @@ export function takeRecords(
   limit: number,
 ): PolledRecord[] {
   const { topic, partition, position: baseOffset } = part;
+  const records = work.state.config.console === undefined ? null : [];
   const read = readBatches(part, fetched, {
     codecs: work.scope.context.codecs,
     isolation: work.state.settings.isolation,
     limit,
+    records,
   });
   part.position = read.nextOffset;
   part.positionEpoch = read.epoch;
@@ -74,6 +87,7 @@ export function takeRecords(
       highWatermark: part.highWatermark,
       values: read.values,
       isolation: work.state.settings.isolation,
+      ...(records === null ? {} : { records }),
     },
   });
   return limit === Infinity
@@ -85,6 +99,8 @@ interface Reading {
   readonly codecs: Codecs;
   readonly isolation: 'read_uncommitted' | 'read_committed';
   readonly limit: number;
+  /** Receives the complete records, unless it is null. */
+  readonly records: ConsumedRecord[] | null;
 }
 
 interface ReadBatches {
@@ -101,7 +117,7 @@ interface ReadBatches {
 function readBatches(
   part: ConsumedPartition,
   fetched: CompletedFetch,
-  { codecs, isolation, limit }: Reading,
+  { codecs, isolation, limit, records }: Reading,
 ): ReadBatches {
   const values: string[] = [];
   const offsets: number[] = [];
@@ -126,11 +142,13 @@ function readBatches(
     if (!isSkipped && !isControlBatch(batch)) {
       const read = readRecords(batch, codecs);
       if (!read.ok) return end(true);
-      for (const { offset, value } of read.records) {
+      for (const record of read.records) {
+        const { offset, value } = record;
         if (offset < nextOffset) continue;
         if (values.length >= limit) return end(false, true);
         values.push(value === null ? '' : utf8Decode(value));
         offsets.push(offset);
+        records?.push(consumedRecord(record, batch));
         nextOffset = offset + 1;
         epoch = partitionLeaderEpoch(batch);
       }
@@ -163,5 +181,17 @@ function abortedFilter({ aborted }: CompletedFetch): (batch: Uint8Array) => bool
     const control = readControlRecord(batch);
     if ('type' in control && control.type === 'ABORT') producers.delete(producerId(batch));
     return false;
+  };
+}
+
+function consumedRecord({ offset, timestamp, key, value, headers }: BatchRecord, batch: Uint8Array): ConsumedRecord {
+  const text = (bytes: Uint8Array | null): string | null => (bytes === null ? null : utf8Decode(bytes));
+  return {
+    offset,
+    timestampMs: timestamp,
+    timestampType: isLogAppendTime(batch) ? 'LogAppendTime' : 'CreateTime',
+    key: text(key),
+    value: text(value),
+    headers: headers.map((header) => ({ key: header.key, value: text(header.value) })),
   };
 }

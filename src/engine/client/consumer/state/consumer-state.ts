@@ -32,6 +32,15 @@ export interface ConsumerConfig {
   readonly failEvery?: number;
   /** When the application calls `commitSync` for each poll. By default `enable.auto.commit` applies. */
   readonly commit?: 'beforeProcessing' | 'afterProcessing';
+  readonly console?: ConsoleConfig;
+}
+
+/** Makes the application a console consumer, whose trace contains each complete record so that it can be printed. */
+export interface ConsoleConfig {
+  /** The application takes no more records than this, so it commits only what it has printed. */
+  readonly maxRecords?: number;
+  /** The offset at which manually assigned partitions start. */
+  readonly startOffset?: number;
 }
 
 /** The state of an assigned partition (SubscriptionState.TopicPartitionState). */

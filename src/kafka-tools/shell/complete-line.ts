@@ -1,20 +1,20 @@
 import { CONFIG_TABLES } from '../../engine/configs/config-tables.ts';
 import type { View } from '../../projection/view.ts';
-import { optionsOf, parseCommandLine, TOOL_NAMES, type OptionValue, type ToolName } from './tool-options.ts';
+import { optionsOf, TOOL_NAMES, type OptionValue, type ToolName } from '../commands/tool-options.ts';
+import { PROGRAM_NAMES } from './programs.ts';
+import { toolNameOf } from '../commands/run-tool.ts';
+import { machinesOf } from './faults.ts';
 
-type CompletionContext = Pick<View, 'topics' | 'groups' | 'brokers' | 'partitions' | 'quorum'>;
+type CompletionContext = Pick<
+  View,
+  'topics' | 'groups' | 'brokers' | 'partitions' | 'quorum' | 'producers' | 'consumers'
+>;
 
 const SHELL = 'zookeeper-shell';
 /** Options that may appear more than once in a command line. */
 const REPEATABLE_OPTIONS: ReadonlySet<string> = new Set(['config', 'topic', 'group', 'property']);
 
-/** The tools that a command line can start with. */
-export const LINE_TOOLS: readonly string[] = [...TOOL_NAMES, SHELL];
-
-/** Returns true if the text is a command line rather than the name of an action. */
-export function isCommandLine(text: string): boolean {
-  return /^\s*(\S*\/)?(kafka-|zookeeper-shell)/.test(text) || /^\s*echo\s/.test(text);
-}
+const FAULT_VERBS: ReadonlySet<string> = new Set(['kill', 'stop', 'start', 'pause', 'resume']);
 
 /** Returns completions for the last word of a line: tools, unused options, topics, groups, brokers or configs. */
 export function completeLine(line: string, view: CompletionContext): readonly string[] {
@@ -28,12 +28,23 @@ export function applyCompletion(line: string, word: string): string {
   return `${line.replace(/[^\s|]*$/, '')}${word}${word.endsWith('=') ? '' : ' '}`;
 }
 
+/** Returns the line with its last word extended as far as all the completions agree. */
+export function applyCommonPrefix(line: string, words: readonly string[]): string {
+  let [prefix = ''] = words;
+  while (!words.every((word) => word.startsWith(prefix))) prefix = prefix.slice(0, -1);
+  return line.replace(/[^\s|]*$/, '') + prefix;
+}
+
 function candidatesFor(before: string, part: string, view: CompletionContext): readonly string[] {
   if (before.trim() === '') {
     const folder = /^.*\//.exec(part)?.[0] ?? '';
-    return LINE_TOOLS.map((tool) => folder + tool);
+    return PROGRAM_NAMES.map((tool) => folder + tool);
   }
-  const { tool, words: args } = parseCommandLine(before);
+  // The line is incomplete, so it is not parsed. The program is the first known name after any prompt or wrapper.
+  const words = before.trim().split(/\s+/);
+  const at = words.findIndex((word) => PROGRAM_NAMES.includes(toolNameOf(word)));
+  const [tool, args] = [toolNameOf(words[at] ?? ''), words.slice(at + 1)];
+  if (FAULT_VERBS.has(tool)) return machinesOf(view);
   if (tool === SHELL) return shellCandidates(args, view);
   const known = TOOL_NAMES.find((name) => name === tool);
   if (known === undefined) return [];
@@ -80,6 +91,8 @@ function valueCandidates(value: OptionValue, args: readonly string[], view: Comp
     case 'optionalText':
     case 'number':
     case 'text':
+    case 'json':
+    case 'properties':
       return [];
     default:
       return value;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
-import { completeLine, isCommandLine, applyCompletion } from './complete-line.ts';
+import { completeLine, applyCompletion } from './complete-line.ts';
 
 const VIEW = fixtureView('failover', 0);
 
@@ -14,7 +14,12 @@ describe('command line completion', () => {
     ['kafka-leader-election --election-type ', ['preferred', 'unclean']],
     ['kafka-configs --entity-type brokers --entity-name ', ['1', '2', '3']],
     ['zookeeper-shell zk1:2181 get /controller_', ['/controller_epoch']],
-    ['echo hello | kafka-con', ['kafka-consumer-groups', 'kafka-configs', 'kafka-console-producer']],
+    [
+      'echo hello | kafka-con',
+      ['kafka-consumer-groups', 'kafka-configs', 'kafka-console-producer', 'kafka-console-consumer'],
+    ],
+    ['kill b', ['b1', 'b2', 'b3']],
+    ['$ docker exec kafka kafka-topics.sh --li', ['--list']],
     ['kafka-reassign-partitions --generate --broker-list ', ['1,2,3']],
     [
       'kafka-reassign-partitions --generate --topics-to-move-json-file ',
@@ -37,12 +42,5 @@ describe('command line completion', () => {
     expect(applyCompletion('kafka-topics --config min', 'min.insync.replicas=')).toBe(
       'kafka-topics --config min.insync.replicas=',
     );
-  });
-
-  test('does not treat action names as command lines', () => {
-    expect(['kafka-topics', 'bin/kafka-topics.sh --list', 'echo a | x', 'zookeeper-shell'].every(isCommandLine)).toBe(
-      true,
-    );
-    expect(['kafka', 'kill', 'topics', 'Broker 1'].some(isCommandLine)).toBe(false);
   });
 });

@@ -1,0 +1,74 @@
+import type { Command } from '../../engine/world/command.ts';
+import { EPOCH_MS } from '../../scenario/format/building-blocks.ts';
+import { startTool, type AdminTool } from '../commands/run-tool.ts';
+import { UsageError, type ToolOptions } from '../commands/tool-options.ts';
+import type { ToolContext, ToolResponse } from '../commands/tool.ts';
+import { zookeeperShell } from '../commands/zookeeper-shell.ts';
+import type { ExitStatus } from '../output.ts';
+import { followTrace, type ShellHost } from './host.ts';
+import { advance, issue, readFile, type Process } from './process.ts';
+
+const PORT = 9092;
+
+/** Runs a tool that uses the admin client. Its requests are ordinary commands, so they are recorded and can be undone. */
+export async function runAdminTool(name: AdminTool, options: ToolOptions, process: Process): Promise<ExitStatus> {
+  options.resolveFiles((path) => readFile(process, path).join('\n'));
+  const run = startTool(name, options, contextOf(process.host));
+  let step = run.next();
+  while (step.done !== true) step = run.next(await request(process, step.value));
+  const lines = step.value.flatMap((text) => text.split('\n'));
+  // Kafka's tools log their failures to standard error, so a pipe does not hide them.
+  const hasFailed = lines.some((line) => /^(Error\b|(java|org\.apache)\.\S+Exception)/.test(line));
+  for (const line of lines) process[hasFailed ? 'err' : 'out'](line);
+  return hasFailed ? 1 : 0;
+}
+
+/** Issues a command to the admin client and waits for its response. */
+export async function request(process: Process, command: Command): Promise<ToolResponse> {
+  const newEvents = followTrace(process.host);
+  const commandId = await issue(process, command);
+  for (;;) {
+    await advance(process);
+    for (const { event } of await newEvents()) {
+      if (event.type === 'CommandDone' && event.commandId === commandId) return { ok: true, text: event.text };
+      if (event.type === 'CommandRefused' && event.commandId === commandId)
+        return { ok: false, error: event.error, message: event.message };
+    }
+  }
+}
+
+/** Formats the current time as Kafka's loggers do. */
+export function logTime(host: ShellHost): string {
+  return new Date(epochMsOf(host)).toISOString().replace('T', ' ').replace('.', ',').slice(0, -1);
+}
+
+function epochMsOf(host: ShellHost): number {
+  return EPOCH_MS + Math.floor(host.nowUs() / 1000);
+}
+
+/** Returns a tool's context. Its view is a getter, because a response may take a minute. */
+function contextOf(host: ShellHost): ToolContext {
+  const { brokers, metadata } = host.view();
+  return {
+    bootstrapServer: `${brokers[0]?.host ?? 'localhost'}:${PORT}`,
+    brokerIds: metadata.liveBrokers,
+    time: logTime(host),
+    get view() {
+      return host.view();
+    },
+  };
+}
+
+/** Runs zookeeper-shell on the named server. The usual names from tutorials lead to the first one. */
+export async function runZooKeeperShell(process: Process): Promise<ExitStatus> {
+  const { servers } = process.host.view().quorum;
+  const name = process.args[0]?.split(':')[0] ?? '';
+  if (name === '' || name === '--help')
+    throw new UsageError('USAGE: zookeeper-shell zookeeper_host:port[/path] [args...]');
+  const server = ['localhost', '127.0.0.1', 'zookeeper'].includes(name)
+    ? servers[0]
+    : servers.find(({ host }) => host === name);
+  if (server === undefined) throw new UsageError(`java.net.UnknownHostException: ${name}`);
+  for (const line of zookeeperShell(process.args, await process.host.readZnodes(server.host))) process.out(line);
+  return 0;
+}

@@ -1,0 +1,111 @@
+import { isServing } from '../../projection/cluster-health.ts';
+import type { FileContent } from '../../projection/disk/files-view.ts';
+import type { BrokerView } from '../../projection/view.ts';
+import { UsageError, type ToolOptions } from '../commands/tool-options.ts';
+import { ToolError } from '../commands/tool.ts';
+import { runDumpLog } from '../dump-log/dump-log.ts';
+import { parseDumpOptions } from '../dump-log/dump-options.ts';
+import type { ExitStatus } from '../output.ts';
+import { request } from './admin-tools.ts';
+import { findMachine } from './faults.ts';
+import { ShellError, type Process } from './process.ts';
+import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
+
+/** Returns the files of a partition in one of a broker's log directories. */
+function readPartition(
+  { host }: Process,
+  broker: BrokerView,
+  dir: string,
+  key: string,
+): Promise<readonly FileContent[]> {
+  const prefix = resolveLogDirs({ 'log.dirs': broker.logDirs.join(',') }).find(({ path }) => path === dir)?.prefix;
+  return host.readFiles(broker.host, `${prefix ?? ''}${key}/`);
+}
+
+/** Implements kafka-log-dirs.sh (LogDirsCommand). `Simplified:` it reads the disks instead of sending DescribeLogDirs. */
+export async function logDirs(options: ToolOptions, process: Process): Promise<ExitStatus> {
+  options.require('describe');
+  const probe = await request(process, { type: 'listTopics' });
+  if (!probe.ok) throw new UsageError(new ToolError(probe.error, probe.message).text);
+  const listed = (name: string): readonly string[] => (options.one(name) ?? '').split(',').filter((one) => one !== '');
+  const [ids, topics] = [listed('broker-list'), listed('topic-list')];
+  const view = process.host.view();
+  const live = view.brokers.filter((one) => view.metadata.liveBrokers.includes(one.brokerId) && isServing(one.process));
+  const missing = ids.filter((id) => !live.some(({ brokerId }) => String(brokerId) === id));
+  if (missing.length > 0)
+    throw new UsageError(
+      `ERROR: The given brokers do not exist from --broker-list: ${missing.join(',')}. Current existent brokers: ${live.map(({ brokerId }) => brokerId).join(',')}`,
+    );
+  const brokers = [];
+  for (const broker of live.filter(({ brokerId }) => ids.length === 0 || ids.includes(String(brokerId)))) {
+    const replicas = broker.replicas.filter(
+      ({ key }) => topics.length === 0 || topics.includes(key.replace(/-\d+$/, '')),
+    );
+    const dirs = [];
+    for (const dir of broker.logDirs) {
+      const isOffline = broker.offlineLogDirs.includes(dir);
+      const sizes = await Promise.all(
+        (isOffline ? [] : replicas).map(async ({ key }) => {
+          const segments = (await readPartition(process, broker, dir, key)).filter(({ path }) => path.endsWith('.log'));
+          const size = segments.reduce((sum, { bytes }) => sum + bytes.length, 0);
+          return segments.length === 0 ? [] : [{ partition: key, size, offsetLag: 0, isFuture: false }];
+        }),
+      );
+      const error = isOffline ? 'org.apache.kafka.common.errors.KafkaStorageException' : null;
+      dirs.push({ partitions: sizes.flat(), error, logDir: dir });
+    }
+    brokers.push({ broker: broker.brokerId, logDirs: dirs });
+  }
+  process.out('Querying brokers for log directories information');
+  process.out(`Received log directory information from brokers ${brokers.map(({ broker }) => broker).join(',')}`);
+  process.out(JSON.stringify({ brokers, version: 1 }));
+  return 0;
+}
+
+/** Implements kafka-dump-log.sh on the brokers' simulated disks. */
+export async function dumpLog(_options: ToolOptions, process: Process): Promise<ExitStatus> {
+  const options = parseDumpOptions(process.args);
+  const contents = new Map<string, Uint8Array>();
+  const files: string[] = [];
+  for (const path of options.files) {
+    const [, folder = '', name = ''] = /^(.*\/)?([^/]*)$/.exec(path) ?? [];
+    const found = await readFolder(process, folder);
+    const names = found.map((file) => file.path.replace(/^.*\//, ''));
+    for (const [i, { bytes }] of found.entries()) contents.set(`${folder}${names[i]}`, bytes);
+    const pattern = new RegExp(`^${name.replaceAll(/[^\w*]/g, '\\$&').replaceAll(/\*+/g, '.*')}$`);
+    const matches = names.filter((one) => pattern.test(one));
+    if (matches.length === 0) throw new ShellError(`${path}: no such file. The folder has ${names.join(', ')}.`);
+    files.push(...matches.map((one) => folder + one));
+  }
+  const read = (path: string): Uint8Array => {
+    const bytes = contents.get(path);
+    if (bytes === undefined) throw new ShellError(`${path}: no such file`);
+    return bytes;
+  };
+  const source = { read, check: read, resolve: (path: string) => path };
+  return runDumpLog({ ...options, files }, process, await process.host.loadCodecs(), source);
+}
+
+/**
+ * Returns the files of the partition that a folder is named after. The broker is the one in a prefix such as `b2:`, or
+ * the one that `docker exec` named, or else the partition's leader.
+ */
+async function readFolder(process: Process, folder: string): Promise<readonly FileContent[]> {
+  const view = process.host.view();
+  const [, prefix, key = ''] = /^(?:([\w-]+):)?(?:.*\/)?([^/]+)\/$/.exec(folder) ?? [];
+  const named = findMachine(view, prefix ?? process.container ?? '');
+  if (prefix !== undefined && named === null) throw new ShellError(`${folder}: there is no broker named ${prefix}`);
+  const leader = view.partitions.find((row) => row.key === key)?.leader;
+  const brokers = view.brokers
+    .filter(({ host }) => named === null || host === named)
+    .toSorted((a, b) => Number(b.brokerId === leader) - Number(a.brokerId === leader));
+  for (const broker of key === '' ? [] : brokers) {
+    for (const dir of broker.logDirs) {
+      const files = await readPartition(process, broker, dir, key);
+      if (files.length > 0) return files;
+    }
+  }
+  throw new ShellError(
+    `${folder === '' ? '.' : folder}: no such partition folder on ${named ?? 'any broker'}. A path looks like b1:orders-0/00000000000000000000.log.`,
+  );
+}

@@ -1,0 +1,62 @@
+import type { View } from '../../projection/view.ts';
+import type { ExitStatus } from '../output.ts';
+import { advance, issue, ShellError, type Process, type Program } from './process.ts';
+
+type FaultType = 'killProcess' | 'stopProcess' | 'start' | 'pauseProcess' | 'resumeProcess';
+
+const SIGNALS: Readonly<Record<string, FaultType>> = {
+  '9': 'killProcess',
+  KILL: 'killProcess',
+  '15': 'stopProcess',
+  TERM: 'stopProcess',
+  STOP: 'pauseProcess',
+  CONT: 'resumeProcess',
+};
+const SECONDS: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, h: 3600 };
+const MAX_SLEEP_SECONDS = 3600;
+
+/** Returns a program that applies a fault to the named machines. `kill` also takes a signal, such as `-STOP`. */
+export function faultProgram(defaultType: FaultType): Program {
+  return async (process): Promise<ExitStatus> => {
+    const { name, args, host } = process;
+    const signal = name === 'kill' ? /^-(?:SIG)?(\w+)$/.exec(args[0] ?? '')?.[1] : undefined;
+    const type = signal === undefined ? defaultType : Object.hasOwn(SIGNALS, signal) ? SIGNALS[signal] : undefined;
+    if (type === undefined)
+      throw new ShellError(`kill: ${args[0]} is not supported. Use -KILL, -TERM, -STOP or -CONT.`);
+    const targets = args.slice(signal === undefined ? 0 : 1).filter((word) => word !== 'broker');
+    const view = host.view();
+    const known = `The machines are ${machinesOf(view).join(', ')}.`;
+    if (targets.length === 0) throw new ShellError(`${name}: name a machine or a broker id. ${known}`);
+    const machines = targets.map((word) => {
+      const machine = findMachine(view, word);
+      if (machine === null) throw new ShellError(`${name}: there is no machine named ${word}. ${known}`);
+      return machine;
+    });
+    for (const machine of machines) await issue(process, { type, machine });
+    // The next command must find the machines in their new state.
+    await advance(process);
+    return 0;
+  };
+}
+
+export function machinesOf(view: Pick<View, 'brokers' | 'quorum' | 'producers' | 'consumers'>): readonly string[] {
+  return [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers].map(({ host }) => host);
+}
+
+/** Returns the machine with this name, or the broker that `2`, `broker-2` or `kafka2` refers to, or null. */
+export function findMachine(view: View, word: string): string | null {
+  if (machinesOf(view).includes(word)) return word;
+  const id = /^(?:(?:broker|kafka)[-_]?)?(\d+)$/.exec(word)?.[1];
+  return view.brokers.find(({ brokerId }) => String(brokerId) === id)?.host ?? null;
+}
+
+/** Waits for an amount of virtual time, such as `5`, `500ms` or `2m`. */
+export async function sleep(process: Process): Promise<ExitStatus> {
+  const [, amount, unit = 's'] = /^(\d+\.?\d*|\.\d+)(ms|s|m|h)?$/.exec(process.args.join(' ')) ?? [];
+  const seconds = Number(amount) * (SECONDS[unit] ?? 1);
+  if (!(seconds <= MAX_SLEEP_SECONDS))
+    throw new ShellError(`sleep: expected a time of up to 1h, such as 5, 500ms or 2m, not '${process.args.join(' ')}'`);
+  const untilUs = process.host.nowUs() + Math.round(seconds * 1_000_000);
+  while (process.host.nowUs() < untilUs) await advance(process);
+  return 0;
+}

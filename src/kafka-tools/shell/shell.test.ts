@@ -1,0 +1,93 @@
+import { describe, expect, test } from 'vitest';
+import { testShell } from './test-shell.ts';
+
+const { run, host } = testShell();
+const LIST = '--bootstrap-server localhost:9092 --list';
+
+describe('lines as tutorials print them', () => {
+  test.each([
+    [`$ bin/kafka-topics.sh ${LIST}`],
+    [`kubectl -n shop exec kafka-0 -- bin/kafka-topics.sh ${LIST}`],
+    [`kubectl exec -it kafka-0 -c kafka -n shop -- kafka-topics.sh ${LIST}`],
+    ['sh ./bin/kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --list'],
+    [String.raw`.\bin\windows\kafka-topics.bat ${LIST}`],
+    [String.raw`C:\kafka> bin\windows\kafka-topics.bat ${LIST}`],
+    [`me@host:~/kafka$ $KAFKA_HOME/bin/kafka-topics.sh ${LIST} # all topics`],
+    [`[root@kafka bin]# ./kafka-topics.sh ${LIST}`],
+    [`> sudo docker exec -it -u root broker /opt/kafka/bin/kafka-topics.sh ${LIST}`],
+    [`docker compose -f a.yml exec -T kafka kafka-topics ${LIST}`],
+    [`docker-compose exec kafka bash -c "kafka-topics ${LIST} | sort"`],
+    ['kafka-topics.sh \\', '  --bootstrap-server localhost:9092 \\', '>  --list'],
+    ['kafka-topics.bat ^', '  --list'],
+    ['kafka-topics.sh --list |', 'grep orders'],
+  ])('lists the topics with %s', async (...lines) => {
+    expect(await run(...lines)).toContain('orders');
+  });
+
+  test('prints one line through head -1', async () => {
+    expect(await run('kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic orders | head -1')).toEqual([
+      expect.stringMatching(/^Topic: orders\t.*PartitionCount: 3/),
+    ]);
+  });
+});
+
+describe('text commands', () => {
+  test.each([
+    [String.raw`echo "{\"sku\": 7}" 'a  $b' c\ d e#f`, ['{"sku": 7} a  $b c d e#f']],
+    ['seq 12 | grep 1 | wc -l', ['4']],
+    [String.raw`seq 12 | grep -v '1\|2' | tail -n 2`, ['8', '9']],
+    ['seq 12 | grep -E "^(2|12)$"', ['2', '12']],
+    ['seq 9 11 | sort', ['10', '11', '9']],
+    ['seq 9 11 | sort -rn | tail -n +2', ['10', '9']],
+    [String.raw`echo -e 'a:2\nb:1' | sort -t: -k2n`, ['b:1', 'a:2']],
+    ['seq 5 | grep -A1 3', ['3', '4']],
+    ['wc <<< "a b"', ['      1       2       4']],
+  ])('%s', async (line, printed) => {
+    expect(await run(line)).toEqual(printed);
+  });
+
+  test('writes, appends to and reads files', async () => {
+    expect(await run("cat > a.txt <<'EOF'", 'one', 'EOF', 'echo two >> ./a.txt', 'sort -r < a.txt')).toEqual([
+      'two',
+      'one',
+    ]);
+  });
+});
+
+describe('unsupported input', () => {
+  test.each([
+    ['kcat -L', 'kcat: command not found'],
+    ['kafka-topics --create --topic never | awk 1', 'awk: command not found'],
+    ['kafka-topics --create --topic never && echo done', '&& is not supported'],
+    ['kafka-topics --create --topic never &', '& is not supported'],
+    ['kafka-topics --create --topic never 2>/dev/null', '2> is not supported'],
+    ['kafka-topics --create --topic $TOPIC', '${TOPIC}: variables are not supported'],
+    ['kafka-topics --create --topic "$(date)"', 'command substitution with $('],
+    ['kafka-topics --create --topic never –partitions 3', "unexpected argument '–partitions'"],
+    ['TOPIC=a', 'TOPIC=: variables are not supported'],
+    ['echo "open', 'unexpected end of input'],
+    ['seq 3 | grep -P 1', 'grep: -P is not supported'],
+    ['docker compose up -d', 'docker up is not supported'],
+    ['cat plan.json', 'plan.json: No such file or directory'],
+    ['kill b9', 'there is no machine named b9'],
+    ['sleep forever', 'sleep: expected a time'],
+    ['kafka-console-consumer --topic orders --property colour=red', 'does not support the property colour'],
+    ['kafka-console-producer --topic orders --line-reader x', 'does not support --line-reader'],
+    ['kafka-producer-perf-test --topic orders --num-records 50000000 --record-size 100 --throughput -1', 'at most'],
+  ])('rejects %s by name', async (line, message) => {
+    expect(await run(line)).toEqual([expect.stringContaining(message)]);
+    expect(host.view().topics.map(({ topic }) => topic)).not.toContain('never');
+  });
+});
+
+test('applies faults by machine name or broker id, and sleep lets time pass', async () => {
+  const shell = testShell();
+  const states = (): readonly string[] => shell.host.view().brokers.map(({ process }) => process);
+  expect(await shell.run('kill b1', 'pause broker 2')).toEqual([]);
+  expect(states()).toEqual(['killed', 'paused', 'running']);
+  const beforeUs = shell.host.nowUs();
+  await shell.run('resume 2', 'sleep 20');
+  expect(shell.host.nowUs() - beforeUs).toBeGreaterThanOrEqual(20_000_000);
+  await shell.run('start 1', 'sleep 20s', 'stop b3', 'sleep 0.5m');
+  expect(states()).toEqual(['running', 'running', 'stopped']);
+});
