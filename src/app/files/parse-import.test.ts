@@ -10,3 +10,9 @@ test('a minified scenario that begins with its topics is not mistaken for a reas
   const source = JSON.stringify({ cluster: { topics, ...cluster }, ...rest });
   expect(parseImport(source, { withProducers: false })).toMatchObject({ ok: true, kind: 'scenario' });
 });
+
+test('a scenario after a comment is rejected as invalid JSON, not as unknown tool output', () => {
+  expect(parseImport(`// mine\n${JSON.stringify(firstLook)}`, { withProducers: false })).toMatchObject({
+    reason: expect.stringMatching(/^line 1, column 1: invalid JSON: comments are not allowed/),
+  });
+});

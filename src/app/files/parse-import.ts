@@ -27,7 +27,7 @@ export type ImportErrorLocation =
 /** Parses a link, a scenario or the output of Kafka's tools, detecting the format from the text. */
 export function parseImport(source: string, options: { readonly withProducers: boolean }): ImportResult {
   const text = source.length > MAX_SCENARIO_CHARS ? source : unwrapJson(source).trim();
-  const link = /^\S*(#\/\d+\/\S*)$/.exec(text)?.[1];
+  const link = /\s/.test(text) ? undefined : /#\/\d+\/.*/.exec(text)?.[0];
   if (link !== undefined) {
     const decoded = decodeLink(link);
     return decoded.ok
@@ -40,7 +40,8 @@ export function parseImport(source: string, options: { readonly withProducers: b
   }
   // A reassignment plan is JSON too, but only a scenario has a `format` field.
   const isPlan = /"(version|partitions|topics)"\s*:/.test(text.slice(0, 200)) && !/"format"\s*:/.test(text);
-  if (text.startsWith('{') && !isPlan) {
+  const hasScenarioFields = /"format"\s*:/.test(text) && /"cluster"\s*:/.test(text);
+  if (hasScenarioFields || (text.startsWith('{') && !isPlan)) {
     const parsed = parseScenarioText(source);
     if (parsed.ok) return { ok: true, kind: 'scenario', run: runOfScenario(parsed.value, 0), notes: [] };
     return {

@@ -30,8 +30,11 @@ export function inferFailures({ topics, liveBrokers }: DescribedCluster): Inferr
     ...liveBrokers,
     ...all.flatMap((row) => (row.leader === null ? [] : [row.leader, ...row.isr])),
   ]);
-  // Some broker answered the tool. Only those in the ISR of an offline partition are certainly down.
-  if (alive.size === 0) for (const id of hosts) if (!all.some((row) => row.isr.includes(id))) alive.add(id);
+  // Some broker answered the tool. Only the last leaders of the offline partitions must be down.
+  if (alive.size === 0) {
+    const down = new Set(all.flatMap(({ isr, replicas }) => (isr.length > 0 ? isr : replicas.slice(0, 1))));
+    for (const id of hosts) if (!down.has(id)) alive.add(id);
+  }
   // Internal topics show which brokers run, but Kafka places them itself.
   const rows = all.filter((row) => !isInternalTopic(row.topic));
   const led = rows.filter((row) => row.leader !== null);

@@ -62,7 +62,7 @@ describe('decorated tool output', () => {
     ['comment markers', (text) => text.replaceAll(/^/gm, '# ')],
     ['the prefix of Docker Compose logs', (text) => text.replaceAll(/^/gm, 'kafka-1  | ')],
     ['colour codes', (text) => text.replaceAll('pay', '\u001B[01;31m\u001B[Kpay\u001B[m')],
-    ['remarks', (text) => text.replaceAll(/(N\/A|000)$/gm, '$1  <- expected Leader: 13')],
+    ['remarks', (text) => text.replaceAll(/(N\/A|000)$/gm, '$1  <- expected Offline: none')],
     ['a prompt after the plan', (text) => `${text.trimEnd()}user@host:~$ `],
   ])('reads the same with %s', (_, decorate) => {
     expect(read(decorate(TOPICS + GROUPS + PLAN))).toEqual(read(TOPICS + GROUPS + PLAN));
@@ -120,3 +120,20 @@ test('every partition of a random description is reproduced or named in a note',
     { seed: 33, numRuns: 20 },
   );
 }, 60_000);
+
+test('a partition without a leader and with an empty ISR stays offline', () => {
+  const result = parseImport('Topic: a\tPartition: 0\tLeader: -1\tReplicas: 1001\tIsr: ', { withProducers: false });
+  if (!result.ok) throw new Error(result.reason);
+  expect(reportCluster(result.run.scenario, result.notes).topics).toMatchObject({
+    a: { partitions: [{ leader: -1, replicas: [1001] }] },
+  });
+  expect(result.notes.map(({ type }) => type)).toEqual(expect.arrayContaining(['brokerAdded', 'isrNotTaken']));
+});
+
+test.each(['1,2, 3 is missing', '1, 2 (3 is down)', '1,2 3번이 빠짐'])(
+  'reads the ISR "%s" as brokers 1 and 2',
+  (isr) => {
+    const { topics } = read(`Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: ${isr}`);
+    expect(topics).toMatchObject([{ partitions: [{ isr: [1, 2] }] }]);
+  },
+);

@@ -96,7 +96,7 @@ export function joinWrappedTopicLine(line: string, next: string): string | null 
 function parseFields(text: string): Fields | null {
   const start = text.search(TOPIC_LINE);
   if (start < 0) return null;
-  const line = text.slice(start);
+  const [line = ''] = text.slice(start).split(/\s(?:#|<|←|\/\/|\()/, 1);
   const marks = [...line.matchAll(FIELD)];
   const entries = marks.map((mark, i): [string, string] => [
     (mark[1] ?? '').toLowerCase(),
@@ -170,9 +170,9 @@ function parseLeader(text: string, line: number): number | null {
 function parseBrokerIds(fields: Fields, field: string, line: number): number[] {
   const text = fields.get(field.toLowerCase()) ?? '';
   if (/^(?:$|N\/A|[^\w[-]|-[->\s])/.test(text)) return [];
-  const [, list, rest = ''] = /^\[?(\d{1,10}(?:, ?\d{1,10})*)\]?(.*)/.exec(text) ?? [];
+  const [, list, rest = ''] = /^\[?(\d{1,10}(?:(?:,\d{1,10})+|(?:, \d{1,10})*))\]?(.*)/.exec(text) ?? [];
   const ids = list?.split(',').map(Number) ?? [];
-  if (list === undefined || /^(?:[\w,]|[.;\s]+\d[\d\s]*$)/.test(rest) || new Set(ids).size < ids.length)
+  if (list === undefined || /^(?:\w|,\S|,$|[.,;\s]+\d[\d,\s]*$)/.test(rest) || new Set(ids).size < ids.length)
     throw new DescriptionError(line, `expected brokers such as 1,2,3 after "${field}:", got "${truncate(text)}"`);
   return ids;
 }
