@@ -96,7 +96,8 @@ export function joinWrappedTopicLine(line: string, next: string): string | null 
 function parseFields(text: string): Fields | null {
   const start = text.search(TOPIC_LINE);
   if (start < 0) return null;
-  const [line = ''] = text.slice(start).split(/\s(?:#|<|←|\/\/|\()/, 1);
+  // A remark after a comment marker or an arrow may mention any field.
+  const [line = ''] = text.slice(start).split(/\s(?:# |<[-=]|←|\/\/)/, 1);
   const marks = [...line.matchAll(FIELD)];
   const entries = marks.map((mark, i): [string, string] => [
     (mark[1] ?? '').toLowerCase(),
