@@ -1,4 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
+import { findings } from './axe-findings.ts';
 import { openPage } from './page-actions.ts';
 
 /** Tests the terminal below the timeline. */
@@ -37,6 +38,7 @@ test('runs a producer and a consumer in two sessions until Ctrl-C', { tag: '@jou
   await terminal.getByRole('tab', { name: /kafka-console-consumer running/ }).click();
   await expect(output).toContainText('hello there', SLOW);
   await expect(page.locator('[data-host=console-consumer]')).toBeVisible();
+  expect(await findings(page, '.terminal')).toEqual([]);
   await page.keyboard.press('Control+c');
   await expect(output).toContainText('Processed a total of 1 messages');
   await page.keyboard.press('Escape');

@@ -9,7 +9,7 @@ import { logTime } from './admin-tools.ts';
 
 type Addition = Extract<Command, { type: 'addProducer' | 'addConsumer' }>;
 
-export function findClient({ host }: Process, name: string): ProducerView | ConsumerView | undefined {
+function findClient({ host }: Process, name: string): ProducerView | ConsumerView | undefined {
   const { producers, consumers } = host.view();
   return [...producers, ...consumers].find((client) => client.host === name);
 }

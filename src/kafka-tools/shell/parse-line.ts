@@ -38,9 +38,12 @@ export function withoutPrompt(line: string): string {
 
 /** Returns the text to which the next line must be appended, or null if the command is complete. */
 export function continuedText(text: string): string | null {
-  const bare = text.replaceAll(QUOTED, '_').replace(/(^|\s)#.*/, '');
+  const bare = text
+    .trimEnd()
+    .replaceAll(QUOTED, '_')
+    .replace(/(^|\s)#.*/, '');
   if (/['"]/.test(bare)) return `${text}\n`;
-  if (CONTINUATION.test(text)) return text.replace(CONTINUATION, '');
+  if (CONTINUATION.test(bare)) return text.replace(CONTINUATION, '');
   return /(?<!\|)\|\s*$/.test(bare) ? `${text} ` : null;
 }
 

@@ -18,6 +18,7 @@ describe('lines as tutorials print them', () => {
     [`docker compose -f a.yml exec -T kafka kafka-topics ${LIST}`],
     [`docker-compose exec kafka bash -c "kafka-topics ${LIST} | sort"`],
     ['kafka-topics.sh \\', '  --bootstrap-server localhost:9092 \\', '>  --list'],
+    ["# a comment isn't continued \\", 'kafka-topics.sh --list'],
     ['kafka-topics.bat ^', '  --list'],
     ['kafka-topics.sh --list |', 'grep orders'],
   ])('lists the topics with %s', async (...lines) => {

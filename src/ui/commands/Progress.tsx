@@ -21,7 +21,7 @@ export function Progress({ progress }: { readonly progress: CommandProgress }) {
   );
 }
 
-export function Waiting() {
+function Waiting() {
   const servers = usePlayground((state) => state.view.run.servers);
   const strings = useStrings();
   const message = usePlayground((state) => awaitedMessage(state.view));

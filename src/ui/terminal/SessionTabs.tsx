@@ -13,6 +13,7 @@ export function SessionTabs({ terminal, panelId }: { readonly terminal: Terminal
         {sessions.map(({ id, status }) => (
           <button
             key={id}
+            ref={id === activeId ? scrollIntoView : undefined}
             type="button"
             role="tab"
             aria-selected={id === activeId}
@@ -46,4 +47,8 @@ export function SessionTabs({ terminal, panelId }: { readonly terminal: Terminal
       )}
     </>
   );
+}
+
+function scrollIntoView(tab: HTMLElement | null): void {
+  tab?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 }
