@@ -3,6 +3,7 @@ import type { Preferences } from './app/store/playground-store.ts';
 import type { Session } from './runtime/api/session.ts';
 import { liveSession } from './app/session/live-session.ts';
 import type { DecodedLink } from './scenario/links/shared-run.ts';
+import { watchForCrash } from './app/session/crash-marker.ts';
 import { browserFrames } from './app/session/frame-scheduler.ts';
 import { pageWorkers } from './app/session/page-workers.ts';
 import { mountPage } from './ui/app/mount.tsx';
@@ -42,6 +43,7 @@ import { type Address, browserAddress } from './app/session/address.ts';
 function sessionOf(query: URLSearchParams, link: DecodedLink | null, address: Address): Session {
   return liveSession({
     persistsRuns: !query.has('embed'),
+    hasCrashed: !query.has('embed') && watchForCrash(window),
     link,
     loadScenarios: async () => (await import('./scenario/built-in/built-in-scenarios.ts')).builtInScenarios,
     ...address,

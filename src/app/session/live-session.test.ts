@@ -20,7 +20,7 @@ const STATUS = {
 } as const;
 
 /** The page opened at an address, with a run Worker that only listens. */
-function openedAt(hash: string, runId: number | null = null) {
+function openedAt(hash: string, runId: number | null = null, hasCrashed = false) {
   const told: (readonly [string, unknown])[] = [];
   const asked: ToRunWorker[] = [];
   const workers: Worker[] = [];
@@ -40,6 +40,7 @@ function openedAt(hash: string, runId: number | null = null) {
   };
   const session = liveSession({
     persistsRuns: true,
+    hasCrashed,
     link: hash === '' ? null : decodeLink(hash),
     loadScenarios: () => Promise.resolve(builtInScenarios),
     clearLink: () => told.push(['forgotLink', null]),
@@ -123,6 +124,11 @@ describe('a link in the URL', () => {
       choice: { kind: 'resume', runId: 7, otherwise: { scenario: { name: 'kill-the-leader' } } },
     });
     expect(page.told).toEqual([]);
+  });
+
+  test.each([7, null])('resumes stored run %s paused only after a crash', (runId) => {
+    expect(openedAt('', runId, true).asked[0]).toMatchObject({ choice: { kind: 'resume', startsPaused: true } });
+    expect(openedAt('', runId).asked[0]).not.toHaveProperty('choice.startsPaused');
   });
 
   test('reports an invalid link with its position and opens the fallback run', () => {

@@ -28,6 +28,8 @@ import type { RunId } from '../../runtime/storage/runs-contract.ts';
 export interface BrowserEnvironment {
   /** False when embedded. The run then stays in memory and no persisted run is resumed. */
   readonly persistsRuns: boolean;
+  /** Whether the previous page crashed. Its run then opens paused, so that it cannot crash this one too. */
+  readonly hasCrashed?: boolean;
   /** The decoded link from the URL, if any. */
   readonly link: DecodedLink | null;
   /** Loads all built-in scenarios. Only the default one is needed before the cluster runs. */
@@ -287,12 +289,11 @@ function choiceOf(environment: BrowserEnvironment): {
   readonly metadata: LinkMetadata | null;
 } {
   const first = scenarioRequest({ name: defaultCluster.name }, defaultCluster);
-  const otherwise: RunChoice = environment.persistsRuns
-    ? { kind: 'resume', otherwise: first }
-    : { kind: 'given', ...first };
+  const resume = { kind: 'resume', ...(environment.hasCrashed === true ? { startsPaused: true } : {}) } as const;
+  const otherwise: RunChoice = environment.persistsRuns ? { ...resume, otherwise: first } : { kind: 'given', ...first };
   const { link, runId } = environment;
   if (runId !== null) {
-    const choice = { kind: 'resume', runId, otherwise: link?.ok === true ? toRunRequest(link.run) : first } as const;
+    const choice = { ...resume, runId, otherwise: link?.ok === true ? toRunRequest(link.run) : first };
     return { choice, rejection: null, metadata: null };
   }
   if (link === null) return { choice: otherwise, rejection: null, metadata: null };

@@ -51,7 +51,19 @@ export function* readRecords(log: LogFile, batch: BatchHeader, codecs: Codecs): 
 function decompress(codec: Exclude<DumpCodec, 'none'>, bytes: Uint8Array, codecs: Codecs): Uint8Array {
   const decompressed = codecs.decompress(codec, bytes, MAX_DECOMPRESSED_BYTES);
   if (decompressed !== null) return decompressed;
-  throw new JavaException('org.apache.kafka.common.KafkaException', `Failed to decompress record stream (${codec})`);
+  const limit = `${MAX_DECOMPRESSED_BYTES / 2 ** 20} MiB`;
+  // A gzip stream ends with its decompressed size. The other codecs do not always state theirs.
+  const isTooLarge =
+    codec === 'gzip' &&
+    bytes.length >= 4 &&
+    new DataView(bytes.buffer, bytes.byteOffset).getUint32(bytes.length - 4, true) > MAX_DECOMPRESSED_BYTES;
+  const reason = isTooLarge
+    ? `: the batch is too large. It declares more than the ${limit} that Highwater decodes.`
+    : '';
+  throw new JavaException(
+    'org.apache.kafka.common.KafkaException',
+    `Failed to decompress record stream (${codec})${reason}`,
+  );
 }
 
 /** Returns a v0 or v1 message, or those that it wraps. In v1 their offsets are relative, and end at the wrapper's. */

@@ -1,10 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 import { runDumpLog } from './dump-log.ts';
 import { parseDumpOptions } from './dump-options.ts';
-import { decodeUtf8 } from './read-records.ts';
+import { batchAt, HEADER_BYTES, logFile } from './log-file.ts';
+import { decodeUtf8, readRecords } from './read-records.ts';
 import { localFiles } from '../../cli/local-files.ts';
 
 const CASES = fileURLToPath(new URL('../../testing/cases/segments/', import.meta.url));
@@ -23,4 +25,17 @@ test.each(readdirSync(CASES))("prints %s as Kafka's tool does", (name) => {
 
 test('replaces a truncated surrogate once, and keeps the Hangul that also starts with ED', () => {
   expect(decodeUtf8(Uint8Array.of(0xed, 0xa0, 0x7a, 0xed, 0x95, 0x9c))).toBe('\uFFFDz한');
+});
+
+test('calls a gzip batch of 300 MB too large instead of corrupt', () => {
+  const bytes = Buffer.concat([Buffer.alloc(HEADER_BYTES), gzipSync('records')]);
+  bytes.writeInt32BE(bytes.length - 12, 8);
+  // These are the magic byte, the codec in the attributes, the record count and gzip's decompressed size.
+  bytes[16] = 2;
+  bytes[22] = 1;
+  bytes.writeInt32BE(1, 57);
+  bytes.writeUInt32LE(300_000_000, bytes.length - 4);
+  const log = logFile('0.log', bytes);
+  const batch = batchAt(log, 0, bytes.length) ?? expect.unreachable();
+  expect(() => [...readRecords(log, batch, codecs)]).toThrow(/too large.*256 MiB/);
 });
