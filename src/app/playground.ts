@@ -29,7 +29,7 @@ import {
 } from './store/playground-store.ts';
 import type { RecentRun } from '../runtime/api/recent-runs.ts';
 import { share } from '../projection/share.ts';
-import { watchMemoryBudget } from './session/memory-budget.ts';
+import { watchMemoryBudget } from './memory-budget.ts';
 
 /** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {

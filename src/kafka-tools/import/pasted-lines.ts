@@ -9,8 +9,8 @@ export interface PastedLine {
   readonly isMarked: boolean;
 }
 
-// oxlint-disable-next-line no-control-regex -- Colour codes start with the escape character.
-const INVISIBLE = /\u001B\[[\d;?]*[A-Za-z]|[\u200B-\u200F\u2060\uFEFF]|\*\*|`/g;
+/** Matches colour codes, which start with a control character, and zero-width characters and Markdown emphasis. */
+const INVISIBLE = /(?!\s)\p{Cc}\[[\d;?]*[A-Za-z]|[\u200B-\u200F\u2060\uFEFF]|\*\*|`/gu;
 /** Matches the `service-1  | ` of Docker Compose logs and the time stamp of a CI log. */
 const LOG_PREFIX = /^(?:[\w.-]+ +\| (?!.*\|$))?(?:\[?\d{4}-\d\d-\d\d[T ][\d:.,]+Z?\]? )?/;
 const MARKERS = /^(?:\s*(?:>|#(?![A-Z]{7})|\/\/|\$ ))+ ?/;

@@ -1,6 +1,6 @@
-import type { Session } from '../../runtime/api/session.ts';
-import type { View } from '../../projection/view.ts';
-import type { PlaygroundStore } from '../store/playground-store.ts';
+import type { Session } from '../runtime/api/session.ts';
+import type { View } from '../projection/view.ts';
+import type { PlaygroundStore } from './store/playground-store.ts';
 
 /**
  * The bytes that the brokers may write before the run pauses. A tab needs several times as much, because the machines

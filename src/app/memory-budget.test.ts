@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
-import { startPlayground } from '../playground.ts';
+import { fixtureSession } from '../testing/fixtures/fixture-session.ts';
+import { startPlayground } from './playground.ts';
 import { WRITE_BUDGET_BYTES } from './memory-budget.ts';
 
 test('pauses at the memory budget, and again only after the run has grown by half', () => {
