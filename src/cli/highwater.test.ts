@@ -35,6 +35,14 @@ describe('the CLI as a process', () => {
     expect(stderr).toMatch(/^kcat: command not found/);
   });
 
+  test('reads a piped script that was saved as UTF-16', () => {
+    const { stdout } = spawnSync(process.execPath, ['--import', 'tsx', PROGRAM, 'shell', 'first-look'], {
+      input: Buffer.from('\u{FEFF}echo 주문\r\n', 'utf16le'),
+      timeout: 60_000,
+    });
+    expect(stdout.toString()).toBe('주문\n');
+  });
+
   test('exits with 1 if claims were not reached', () => {
     expect(highwater('run', 'first-look', '--until', '1s').status).toBe(1);
   });

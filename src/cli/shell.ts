@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline';
+import { Transform } from 'node:stream';
 import { isatty } from 'node:tty';
 import { type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import { completeLine } from '../kafka-tools/shell/complete-line.ts';
@@ -16,7 +17,7 @@ export async function runShell(argument: string, io: Io): Promise<ExitStatus> {
     /[^\s|]*$/.exec(line)?.[0] ?? '',
   ];
   const lines = createInterface({
-    input: process.stdin,
+    input: isInteractive ? process.stdin : process.stdin.pipe(scriptDecoder()),
     crlfDelay: Infinity,
     ...(isInteractive ? { output: process.stdout, completer } : {}),
   });
@@ -53,7 +54,22 @@ export async function runShell(argument: string, io: Io): Promise<ExitStatus> {
     return await shell.run();
   } finally {
     lines.close();
+    // After `exit`, a pipe that is still open must not keep the process alive.
+    if (!isInteractive) process.stdin.destroy();
   }
+}
+
+/** Returns a stream that decodes piped input: UTF-8, or UTF-16 with a byte order mark, as PowerShell saves it. */
+function scriptDecoder(): Transform {
+  let decoder: TextDecoder | null = null;
+  return new Transform({
+    transform: (chunk: Uint8Array, _encoding, done) => {
+      // Neither byte occurs in UTF-8.
+      decoder ??= new TextDecoder(chunk[0] === 0xff ? 'utf-16le' : chunk[0] === 0xfe ? 'utf-16be' : 'utf-8');
+      done(null, decoder.decode(chunk, { stream: true }));
+    },
+    flush: (done) => done(null, decoder?.decode()),
+  });
 }
 
 /** Replaces control characters other than tabs, so that a record cannot inject terminal escape sequences. */

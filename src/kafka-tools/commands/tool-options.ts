@@ -103,7 +103,13 @@ export const TOOL_OPTIONS = {
     'all-topic-partitions': 'nothing',
     ...COMMON_OPTIONS,
   },
-  'kafka-get-offsets': { topic: 'topic', partitions: 'text', time: ['latest', 'earliest'], ...COMMON_OPTIONS },
+  'kafka-get-offsets': {
+    topic: 'topic',
+    partitions: 'text',
+    time: ['latest', 'earliest'],
+    'broker-list': 'server',
+    ...COMMON_OPTIONS,
+  },
   'kafka-delete-records': { 'offset-json-file': 'json', ...COMMON_OPTIONS },
   'kafka-log-dirs': { describe: 'nothing', 'broker-list': 'brokers', 'topic-list': 'topic', ...COMMON_OPTIONS },
   'kafka-dump-log': {
@@ -192,7 +198,7 @@ const UNSUPPORTED_OPTIONS: Readonly<Record<ToolName, readonly string[]>> = {
   'kafka-configs': ['add-config-file', 'zookeeper', 'client', 'user', 'ip', 'broker-logger', 'command-config'],
   'kafka-reassign-partitions': ['replica-alter-log-dirs-throttle', 'timeout', 'command-config'],
   'kafka-leader-election': ['path-to-json-file', 'admin.config'],
-  'kafka-get-offsets': ['topic-partitions', 'exclude-internal-topics', 'broker-list', 'command-config'],
+  'kafka-get-offsets': ['topic-partitions', 'exclude-internal-topics', 'command-config'],
   'kafka-delete-records': ['command-config'],
   'kafka-log-dirs': ['command-config'],
   'kafka-dump-log': ['cluster-metadata-decoder', 'remote-log-metadata-decoder'],

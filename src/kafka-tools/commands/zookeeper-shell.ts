@@ -39,7 +39,7 @@ const UNSUPPORTED_COMMANDS: readonly string[] = [
  */
 export function zookeeperShell(args: readonly string[], znodes: ZnodesView): readonly string[] {
   const [server = '', typed = '', ...rest] = args;
-  const head = [`Connecting to ${server}`, ''];
+  const head = greetingOf(server);
   if (UNSUPPORTED_COMMANDS.includes(typed))
     return [...head, `Highwater does not support ${typed}. Supported commands: ${COMMANDS.join(', ')}.`];
   if (!znodes.head.isServing) return [...head, 'KeeperErrorCode = ConnectionLoss'];
@@ -62,6 +62,11 @@ export function zookeeperShell(args: readonly string[], znodes: ZnodesView): rea
   if (command === 'stat') return [...head, ...stat];
   if (rest.includes('-R')) return [...head, path, ...listDescendants(path, children)];
   return [...head, `[${children(path).join(', ')}]`, ...stat];
+}
+
+/** Returns the lines that precede the output of the first command. */
+export function greetingOf(server: string): readonly string[] {
+  return [`Connecting to ${server}`, ''];
 }
 
 function childPath(parent: string, name: string): string {

@@ -25,6 +25,10 @@ function read(text: string): DescribedCluster {
   return result.cluster;
 }
 
+test('a description that lost its line breaks keeps all its partitions and configs', () => {
+  expect(read(TOPICS.replaceAll(/\s+/g, ' '))).toEqual(read(TOPICS));
+});
+
 const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
 const SAVED: Readonly<Record<string, (text: string) => Buffer>> = {
   'UTF-8 with a byte order mark': (text) => Buffer.from(`\uFEFF${text}`),

@@ -9,7 +9,7 @@ import { findJsonSyntaxError } from '../../scenario/format/json-syntax-error.ts'
 import { createGroupOutputParser } from './read-groups.ts';
 import { readPlan } from './read-plan.ts';
 import { pastedLines, type PastedLine } from './pasted-lines.ts';
-import { createTopicOutputParser, joinWrappedTopicLine } from './read-topics.ts';
+import { createTopicOutputParser, joinWrappedTopicLine, splitJoinedTopicLines } from './read-topics.ts';
 
 const MAX_DESCRIPTION_CHARS = 2_000_000;
 
@@ -48,7 +48,9 @@ function read(source: string): DescribedCluster {
   const unread: { line: number; text: string }[] = [];
   const current: Move[] = [];
   const proposed: Move[] = [];
-  const lines = pastedLines(source);
+  const lines = pastedLines(source).flatMap((line) =>
+    splitJoinedTopicLines(line.text).map((text) => ({ ...line, text })),
+  );
   let isCurrent = false;
   let next = 0;
   for (const [i, { number, text, isMarked }] of lines.entries()) {

@@ -8,6 +8,8 @@ import { DescriptionError, type DescribedPartition, type DescribedTopic } from '
 const FIELD =
   /(?<![\w.-])(Topic|TopicId|PartitionCount|ReplicationFactor|Configs|Partition|Leader|Replicas|Isr|Elr|LastKnownElr|Adding Replicas|Removing Replicas|Offline|Observers|LiveObservers|MarkedForDeletion) ?:/gi;
 const TOPIC_LINE = /(?<![\w.-])Topic ?:\s*(?:[^\s:]+\s+)?(?:TopicId|PartitionCount|Partition) ?:/i;
+/** Matches the start of a complete row, unlike a remark that only names a partition. */
+const ROW_START = /(?<![\w.-])Topic ?:\s*[\w.-]+\s+(?:TopicId ?:|PartitionCount ?:|Partition ?:\s*\d+\s+Leader ?:)/gi;
 
 /** The lines of `kcat -L`. */
 const KCAT_HEADING = /^\s*(?:Metadata for .+ \(from broker |\d+ (?:brokers|topics):)/;
@@ -77,6 +79,12 @@ export function createTopicOutputParser(): TopicOutputParser {
         })),
     liveBrokers: () => [...live],
   };
+}
+
+/** Splits a line that holds several rows, as text does that was posted outside a code block and lost its line breaks. */
+export function splitJoinedTopicLines(text: string): readonly string[] {
+  const starts = [...text.matchAll(ROW_START)].slice(1).map(({ index }) => index);
+  return [0, ...starts].map((start, i) => text.slice(start, starts[i]));
 }
 
 /** Returns a topic's line joined with the next one if that is its wrapped remainder, or else null. */

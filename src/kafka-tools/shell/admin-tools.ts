@@ -3,24 +3,49 @@ import { EPOCH_MS } from '../../scenario/format/building-blocks.ts';
 import { startTool, type AdminTool } from '../commands/run-tool.ts';
 import { UsageError, type ToolOptions } from '../commands/tool-options.ts';
 import type { ToolContext, ToolResponse } from '../commands/tool.ts';
-import { zookeeperShell } from '../commands/zookeeper-shell.ts';
+import { greetingOf, zookeeperShell } from '../commands/zookeeper-shell.ts';
 import type { ExitStatus } from '../output.ts';
 import { followTrace, type ShellHost } from './host.ts';
 import { advance, issue, readFile, type Process } from './process.ts';
 
 const PORT = 9092;
+/** The time in which a change reaches every broker, even in slow motion. */
+const PROPAGATION_US = 3_000_000;
+/** Deleting a topic takes several round trips, and its name cannot be used again until then. */
+const DELETION_US = 8_000_000;
 
 /** Runs a tool that uses the admin client. Its requests are ordinary commands, so they are recorded and can be undone. */
 export async function runAdminTool(name: AdminTool, options: ToolOptions, process: Process): Promise<ExitStatus> {
   options.resolveFiles((path) => readFile(process, path).join('\n'));
+  await waitForPropagation(process);
   const run = startTool(name, options, contextOf(process.host));
   let step = run.next();
-  while (step.done !== true) step = run.next(await request(process, step.value));
+  while (step.done !== true) {
+    const response = await request(process, step.value);
+    if (response.ok) recordChange(process, step.value);
+    step = run.next(response);
+  }
   const lines = step.value.flatMap((text) => text.split('\n'));
   // Kafka's tools log their failures to standard error, so a pipe does not hide them.
   const hasFailed = lines.some((line) => /^(Error\b|(java|org\.apache)\.\S+Exception)/.test(line));
   for (const line of lines) process[hasFailed ? 'err' : 'out'](line);
   return hasFailed ? 1 : 0;
+}
+
+/**
+ * Waits until the previous tool's change has had time to reach every broker. With Kafka, that happens while the next
+ * tool's JVM starts.
+ */
+async function waitForPropagation(process: Process): Promise<void> {
+  const { host, lastChange } = process;
+  // The change lies in the future after a rewind or in another run.
+  while (host.nowUs() >= lastChange.atUs && host.nowUs() < lastChange.appliedUs) await advance(process);
+}
+
+function recordChange({ host, lastChange }: Process, { type }: Command): void {
+  if (/^(list|describe)/.test(type)) return;
+  lastChange.atUs = host.nowUs();
+  lastChange.appliedUs = host.nowUs() + (type === 'deleteTopic' ? DELETION_US : PROPAGATION_US);
 }
 
 /** Issues a command to the admin client and waits for its response. */
@@ -59,7 +84,10 @@ function contextOf(host: ShellHost): ToolContext {
   };
 }
 
-/** Runs zookeeper-shell on the named server. The usual names from tutorials lead to the first one. */
+/**
+ * Runs zookeeper-shell on the named server. The usual names from tutorials lead to the first one. Without a command, it
+ * reads commands from standard input until `quit`.
+ */
 export async function runZooKeeperShell(process: Process): Promise<ExitStatus> {
   const { servers } = process.host.view().quorum;
   const name = process.args[0]?.split(':')[0] ?? '';
@@ -69,6 +97,18 @@ export async function runZooKeeperShell(process: Process): Promise<ExitStatus> {
     ? servers[0]
     : servers.find(({ host }) => host === name);
   if (server === undefined) throw new UsageError(`java.net.UnknownHostException: ${name}`);
-  for (const line of zookeeperShell(process.args, await process.host.readZnodes(server.host))) process.out(line);
+  const [address = '', ...command] = process.args;
+  const outputOf = async (words: readonly string[]): Promise<readonly string[]> =>
+    zookeeperShell([address, ...words], await process.host.readZnodes(server.host));
+  if (command.length > 0) {
+    for (const line of await outputOf(command)) process.out(line);
+    return 0;
+  }
+  const greeting = greetingOf(address);
+  for (const line of greeting) process.out(line);
+  for (let typed = await process.read(); typed !== null && typed.trim() !== 'quit'; typed = await process.read()) {
+    const words = typed.match(/\S+/g);
+    if (words !== null) for (const line of (await outputOf(words)).slice(greeting.length)) process.out(line);
+  }
   return 0;
 }

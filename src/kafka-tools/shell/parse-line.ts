@@ -24,13 +24,22 @@ export interface Pipeline {
   readonly output: { readonly path: string; readonly appends: boolean } | null;
 }
 
-/** Matches prompts such as `$`, `me@host:~$`, `[root@host kafka]#`, `bash-5.1$` and `PS C:\kafka>`. */
+/**
+ * Matches prompts such as `$`, `me@host:~$`, `[root@host kafka]#`, `bash-5.1$` and `PS C:\kafka>`, and those of Oh My
+ * Zsh and Bitnami's containers.
+ */
 const PROMPT =
-  /^\s*(?:\(\w+\) )?(?:[$%❯]\s+|\$$|>\s*|(?:\[[^\]]*\]|[\w.-]+@[\w.-]+(?:[: ][^\s$#%]*)? ?|(?:ba|z)?sh-[\d.]+|[~/][^\s$#]* ?)[$#%]\s+|(?:PS )?[A-Za-z]:\\[^>]*>\s*)/;
+  /^\s*(?:\(\w+\) )?(?:[$%❯]\s+|➜ {2}\S+ (?:git:\(\S+\) (?:✗ )?)?(?!\s*-)|➜\s+|\$$|>\s*|(?:\[[^\]]*\]|(?:[\w.-]+|I have no name!)@[\w.-]+(?:[: ][^\s$#%]*)? ?|(?:ba|z)?sh-[\d.]+|[~/][^\s$#]* ?)[$#%]\s+|(?:PS )?[A-Za-z]:\\[^>]*>\s*)/;
 
 /** Matches `\` (sh), `^` (cmd) or a backtick (PowerShell) at the end of a line. */
 const CONTINUATION = /(?:(?<!\\)\\|(?<=\s)[\^`])\s*$/;
 const QUOTED = /\\[^]|\$'(?:\\[^]|[^'\\])*'|'[^']*'|"(?:\\[^]|[^"\\])*"/g;
+
+/** The tools that tutorials start by class name with kafka-run-class.sh. */
+const SCRIPTS_BY_CLASS: ReadonlyMap<string, string> = new Map([
+  ['GetOffsetShell', 'kafka-get-offsets'],
+  ['DumpLogSegments', 'kafka-dump-log'],
+]);
 
 export function withoutPrompt(line: string): string {
   return line.replace(PROMPT, '');
@@ -123,6 +132,16 @@ function parseCommand(words: readonly string[]): Pipeline {
       throw new ShellError(`${name} supports only a tool's script or -c 'command'. Type Kafka's commands directly.`);
     const nested = parsePipeline(script);
     return { ...nested, stages: nested.stages.map((stage) => ({ ...stage, container })) };
+  }
+  if (name === 'kafka-run-class') {
+    const [className = '', ...options] = rest;
+    const script = SCRIPTS_BY_CLASS.get(className.replace(/^.*\./, ''));
+    if (script === undefined)
+      throw new ShellError(
+        `${[name, ...rest.slice(0, 1)].join(' ')} is not supported. Type help to list the commands.`,
+      );
+    const { stages } = parseCommand([script, ...options]);
+    return { stages: stages.map((stage) => ({ ...stage, container })), input: null, output: null };
   }
   // Every address leads to the simulated cluster, so a variable may stand for one.
   const args = rest.map((word, i) =>

@@ -10,10 +10,12 @@ export interface ShellEnvironment {
   readonly files: Map<string, readonly string[]>;
   /** The names of the clients that running commands have added or are about to add. */
   readonly clientNames: Set<string>;
+  /** The virtual time at which a tool last changed the cluster, and by which every broker should have applied it. */
+  readonly lastChange: { atUs: number; appliedUs: number };
 }
 
 export function newEnvironment(host: ShellHost): ShellEnvironment {
-  return { host, files: new Map(), clientNames: new Set() };
+  return { host, files: new Map(), clientNames: new Set(), lastChange: { atUs: 0, appliedUs: 0 } };
 }
 
 /** One running command of a pipeline. */

@@ -17,12 +17,30 @@ describe('lines as tutorials print them', () => {
     [`> sudo docker exec -it -u root broker /opt/kafka/bin/kafka-topics.sh ${LIST}`],
     [`docker compose -f a.yml exec -T kafka kafka-topics ${LIST}`],
     [`docker-compose exec kafka bash -c "kafka-topics ${LIST} | sort"`],
+    [`sudo -u kafka /opt/kafka/bin/kafka-topics.sh ${LIST}`],
+    [`winpty docker exec -it kafka kafka-topics.sh ${LIST}`],
+    [`kubectl -n kafka run tools -ti --image=strimzi/kafka --rm=true -- bin/kafka-topics.sh ${LIST}`],
+    [`I have no name!@kafka-client:/$ kafka-topics.sh ${LIST}`],
+    [`➜  kafka git:(trunk) ✗ bin/kafka-topics.sh ${LIST}`],
+    [`➜  kafka-topics.sh ${LIST}`],
     ['kafka-topics.sh \\', '  --bootstrap-server localhost:9092 \\', '>  --list'],
     ["# a comment isn't continued \\", 'kafka-topics.sh --list'],
     ['kafka-topics.bat ^', '  --list'],
     ['kafka-topics.sh --list |', 'grep orders'],
   ])('lists the topics with %s', async (...lines) => {
     expect(await run(...lines)).toContain('orders');
+  });
+
+  test('runs a tool that kafka-run-class names by its class', async () => {
+    const line = 'kafka-run-class.sh kafka.tools.GetOffsetShell --broker-list localhost:9092 --topic orders --time -2';
+    expect(await run(line)).toEqual(['orders:0:0', 'orders:1:0', 'orders:2:0']);
+  });
+
+  test.each([
+    ['zookeeper-shell.sh localhost:2181 <<< "ls /brokers/ids"'],
+    ['zookeeper-shell.sh localhost:2181', '', 'ls /brokers/ids', 'quit'],
+  ])('reads commands from standard input with %s', async (...lines) => {
+    expect(await run(...lines, 'echo end')).toEqual(['Connecting to localhost:2181', '', '[1, 2, 3]', 'end']);
   });
 
   test('prints one line through head -1', async () => {
@@ -65,6 +83,7 @@ describe('unsupported input', () => {
     ['kafka-topics --create --topic $TOPIC', '${TOPIC}: variables are not supported'],
     ['kafka-topics --create --topic "$(date)"', 'command substitution with $('],
     ['kafka-topics --create --topic never –partitions 3', "unexpected argument '–partitions'"],
+    ['kafka-run-class.sh kafka.tools.JmxTool', 'kafka.tools.JmxTool is not supported'],
     ['TOPIC=a', 'TOPIC=: variables are not supported'],
     ['echo "open', 'unexpected end of input'],
     ['seq 3 | grep -P 1', 'grep: -P is not supported'],

@@ -3,8 +3,8 @@ import { testShell } from './test-shell.ts';
 
 const SERVER = '--bootstrap-server localhost:9092';
 
-test("runs Kafka's quick start pasted line by line", async () => {
-  const { run, host } = testShell();
+test.each(['default-cluster', 'first-look'])("runs Kafka's quick start pasted line by line on %s", async (name) => {
+  const { run, host } = testShell(name);
   const printed = await run(
     `$ bin/kafka-topics.sh --create --topic quickstart-events ${SERVER}`,
     `$ bin/kafka-topics.sh --describe --topic quickstart-events ${SERVER}`,
@@ -23,6 +23,14 @@ test("runs Kafka's quick start pasted line by line", async () => {
   ]);
   const { producers, consumers } = host.view();
   expect([...producers, ...consumers].filter((client) => client.host.startsWith('console'))).toEqual([]);
+});
+
+test('creates a topic again directly after deleting it', async () => {
+  const create = 'kafka-topics --create --topic a --partitions 5 --replication-factor 3';
+  expect(await testShell('default-cluster').run(create, 'kafka-topics --delete --topic a', create)).toEqual([
+    'Created topic a.',
+    'Created topic a.',
+  ]);
 });
 
 describe('the console clients', () => {
