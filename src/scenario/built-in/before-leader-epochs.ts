@@ -75,17 +75,10 @@ export const beforeLeaderEpochs: Scenario = {
         },
       },
       {
-        atMs: 41_000,
-        text: {
-          en: 'Broker 1 is the new leader. Broker 2 truncates to its own high watermark, which removes “m2”. A network failure stops it from fetching the record again.',
-          ko: '브로커 1이 새 리더입니다. 브로커 2는 자신의 하이워터마크까지 로그를 잘라내 “m2”를 지웁니다. 네트워크 장애 때문에 이 레코드를 다시 가져오지 못합니다.',
-        },
-      },
-      {
         atMs: NEXT_DIES_MS + 100,
         text: {
-          en: 'Broker 2 has truncated “m2” and could not fetch it again. Now broker 1 is killed too, so no running broker has the record.',
-          ko: '브로커 2는 “m2”를 잘라낸 뒤 다시 가져오지 못했습니다. 이제 브로커 1도 강제 종료되어, 실행 중인 브로커 어디에도 이 레코드가 없습니다.',
+          en: 'When broker 1 became the leader, broker 2 truncated to its own high watermark, which removed “m2”. A network failure kept it from fetching the record again. Now broker 1 is killed too.',
+          ko: '브로커 1이 리더가 되자 브로커 2는 자신의 하이워터마크까지 로그를 잘라내 “m2”를 지웠고, 네트워크 장애로 다시 가져오지 못했습니다. 이제 브로커 1도 강제 종료되었습니다.',
         },
       },
       {

@@ -64,7 +64,7 @@ const EVENTS: Readonly<Record<string, readonly object[]>> = {
   ],
   'before-leader-epochs': [
     { type: 'ProcessKilled' },
-    { type: 'LogTruncated', brokerId: 2, reason: 'highWatermark' },
+    { type: 'ProcessKilled' },
     { type: 'LeaderElected', leader: 2 },
     { type: 'LogTruncated', brokerId: 3 },
   ],

@@ -57,7 +57,8 @@ function wait(ms: number): void {
 }
 
 test("throttles the stage's screen reader text and ends on the current state", async () => {
-  const { change } = await show(<StageAnnouncer />);
+  const { playground, change } = await show(<StageAnnouncer />);
+  act(() => playground.session.play());
   const lines = [...document.querySelectorAll('[role=status] p')].map((line) => ({
     line,
     text: line.textContent,
@@ -86,6 +87,12 @@ test("throttles the stage's screen reader text and ends on the current state", a
   expect(Math.abs((waterMs ?? 0) - 20_000)).toBeLessThanOrEqual(100);
   wait(2000);
   expect(lines[0]?.line.textContent).toContain('epoch 454');
+  act(() => playground.session.pause());
+  change(({ brokers }) => ({
+    brokers: brokers.map((row) => ({ ...row, replicas: row.replicas.map((one) => ({ ...one, logEndOffset: 999 })) })),
+  }));
+  wait(2000);
+  expect(lines[1]?.line.textContent).toContain('999');
 });
 
 test('the skipped events button keeps focus when it grows, passes it to Why? when removed, and does not take it back', async () => {
