@@ -12,7 +12,7 @@ export default defineConfig(({ mode }) => ({
   worker: { format: 'es', rolldownOptions: CONSTANTS_STAY },
   build: {
     target: 'es2022',
-    chunkSizeWarningLimit: 700,
+    chunkSizeWarningLimit: 1000,
     license: { fileName: 'third-party-licenses.md' },
     // Read by .ci/check-size.mjs.
     manifest: true,

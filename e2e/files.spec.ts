@@ -208,7 +208,6 @@ test('decodes a dropped Kafka file and rejects other files with a message', asyn
     await expect(field(page, 'attributes')).toHaveText(new RegExp(`codec ${codec}, CreateTime`));
     if (codec !== 'none') {
       const records = await rowOf(page, new RegExp(`^.?records ${codec}`));
-      // The row cannot be expanded until its codec has loaded.
       await expect(records).toHaveAttribute('aria-expanded', 'false');
       await records.click();
     }

@@ -64,3 +64,8 @@ test('import -o writes a scenario that run accepts, and prints the notes on stan
   });
   expect(await run('run', target, '--until', '1s')).toMatchObject({ status: 0 });
 });
+
+test('import takes a share link in place of a file', async () => {
+  const { status, out } = await run('import', 'http://localhost:4173/#/1/first-look?t=28s');
+  expect([status, JSON.parse(out)]).toMatchObject([0, { openMs: 28_000 }]);
+});

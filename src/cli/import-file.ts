@@ -7,6 +7,7 @@ import type { Language } from '../projection/narration/sentence.ts';
 import { toRunRequest } from '../runtime/api/run-request.ts';
 import { scenarioOfRun, scenarioText } from '../scenario/links/exported-scenario.ts';
 import { reportCluster } from './cluster-report.ts';
+import { isLink } from './scenario-file.ts';
 import { readTextFile } from './text-file.ts';
 
 export interface ImportOptions {
@@ -18,7 +19,7 @@ export interface ImportOptions {
 
 /** Converts a file to a scenario as the page's import dialog does, and writes, prints or plays that scenario. */
 export function importFile(path: string, { output, json, lang }: ImportOptions, io: Io): ExitStatus {
-  const result = parseImport(readTextFile(path), { withProducers: true });
+  const result = parseImport(isLink(path) ? path : readTextFile(path), { withProducers: true });
   if (!result.ok) {
     io.err(printable(`highwater: ${path}: ${describePlace(result.place)}${result.reason}`));
     return 2;

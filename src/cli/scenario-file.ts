@@ -10,11 +10,17 @@ import { scenarioOfRun } from '../scenario/links/exported-scenario.ts';
 import { readTextFile } from './text-file.ts';
 import { toRunRequest } from '../runtime/api/run-request.ts';
 
+const LINK_START = /#\/\d+\//;
+
 /** Returns the built-in scenario with this name, the run of this share link, or else the file at this path. */
 export function findScenario(argument: string): Scenario {
-  const start = argument.search(/#\/\d+\//);
-  if (start >= 0 && !existsSync(argument)) return scenarioOfLink(argument, start);
+  if (isLink(argument)) return scenarioOfLink(argument, argument.search(LINK_START));
   return builtInScenario(argument) ?? readScenario(argument);
+}
+
+/** Returns whether an argument is a share link rather than the name of a file. */
+export function isLink(argument: string): boolean {
+  return LINK_START.test(argument) && !existsSync(argument);
 }
 
 /** Returns a link's run as a scenario that opens at the link's time and lasts at least that long. */

@@ -13,3 +13,10 @@ test('calls a batch with very many records too large instead of decoding it or c
   expect(problem).toBeNull();
   expect(spans[0]?.children.at(-1)).toMatchObject({ value: { reason: 'tooManyRecords' } });
 });
+
+test('bounds the records of all batches together', () => {
+  const records = Array.from({ length: 12_000 }, () => ({ timestamp: 0, key: null, value: null, headers: [] }));
+  const batch = buildBatch(records, {}, (size) => new Uint8Array(size));
+  const { spans } = logSpans(Buffer.concat([batch, batch]), 0, NO_CODECS);
+  expect(spans.map(({ children }) => children.at(-1)?.field)).toEqual(['record', 'broken']);
+});

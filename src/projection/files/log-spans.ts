@@ -17,7 +17,7 @@ const CODEC_NAMES = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const MIN_BATCH_BYTES = BATCH_OVERHEAD_BYTES;
 /** The decompression limit. No valid batch is larger. */
 const MAX_DECOMPRESSED_BYTES = 64 * 1024 * 1024;
-/** Each record becomes a dozen spans, and a small compressed batch can hold millions. */
+/** The limit for one call. Each record becomes a dozen spans, and a few compressed kilobytes can hold millions. */
 const MAX_DECODED_RECORDS = 20_000;
 const MAGIC_AT = 16;
 const CRC_FROM = 21;
@@ -27,6 +27,7 @@ export function logSpans(bytes: Uint8Array, origin: number, codecs: Codecs): Dec
   const spans: FileSpan[] = [];
   let error: FileDecodeError | null = null;
   let at = 0;
+  let recordsLeft = MAX_DECODED_RECORDS;
   while (at < bytes.length) {
     const whole = readBatchSize(bytes, at);
     if (!whole.ok) {
@@ -34,7 +35,10 @@ export function logSpans(bytes: Uint8Array, origin: number, codecs: Codecs): Dec
       spans.push(brokenSpan({ from: origin + at, to: origin + bytes.length }, whole.reason));
       break;
     }
-    const batch = batchSpan(bytes.subarray(at, at + whole.sizeBytes), origin + at, codecs);
+    const batchBytes = bytes.subarray(at, at + whole.sizeBytes);
+    const fits = recordCount(batchBytes) <= recordsLeft;
+    if (fits) recordsLeft -= Math.max(0, recordCount(batchBytes));
+    const batch = batchSpan(batchBytes, origin + at, codecs, fits);
     spans.push(batch.span);
     error ??= batch.problem;
     at += whole.sizeBytes;
@@ -69,13 +73,14 @@ function batchSpan(
   batch: Uint8Array,
   origin: number,
   codecs: Codecs,
+  decodesRecords: boolean,
 ): { readonly span: FileSpan; readonly problem: FileDecodeError | null } {
   const crc = { stored: storedCrc(batch), computed: crc32c(batch, CRC_FROM) >>> 0 };
   const isSound = crc.stored === crc.computed;
   const header = headerFields(batch, origin, crc);
   const error = isSound ? null : corrupt({ reason: 'wrongCrc', values: crc }, origin);
   const records = isSound
-    ? contentSpans(batch, origin, codecs)
+    ? contentSpans(batch, origin, codecs, decodesRecords)
     : { spans: brokenRecords(batch, origin, { reason: 'behindWrongCrc', values: null }), problem: null };
   const value = {
     first: header.baseOffset,
@@ -131,7 +136,7 @@ function brokenRecords(batch: Uint8Array, origin: number, reason: Reason): reado
 }
 
 /** Decodes what follows the batch header: plain records, or one compressed span that contains them. */
-function contentSpans(batch: Uint8Array, origin: number, codecs: Codecs): Decoded {
+function contentSpans(batch: Uint8Array, origin: number, codecs: Codecs, decodesRecords: boolean): Decoded {
   const codec = codecOf(batch);
   const place = { from: origin + BATCH_OVERHEAD_BYTES, to: origin + batch.length };
   const broken = (reason: Reason): Decoded => ({
@@ -139,7 +144,7 @@ function contentSpans(batch: Uint8Array, origin: number, codecs: Codecs): Decode
     problem: corrupt(reason, place.from),
   });
   if (codec === null) return broken({ reason: 'unknownCodec', values: { codec: (batch[22] ?? 0) & 0x07 } });
-  if (recordCount(batch) > MAX_DECODED_RECORDS)
+  if (!decodesRecords)
     return {
       spans: brokenRecords(batch, origin, { reason: 'tooManyRecords', values: { count: recordCount(batch) } }),
       problem: null,

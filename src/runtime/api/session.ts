@@ -207,8 +207,9 @@ export interface SessionStatus {
   /**
    * Why the run is stored only in memory; null if it is persisted or memory was requested. The value
    * `other-engine` applies to a persisted run: another engine version stored it, so it may have replayed differently.
+   * `past-limit` does too: one of its commands exceeds a limit that did not exist when it was stored.
    */
-  readonly storageReason: 'refused' | 'second-tab' | 'full' | 'failed' | 'other-engine' | null;
+  readonly storageReason: 'refused' | 'second-tab' | 'full' | 'failed' | 'other-engine' | 'past-limit' | null;
   readonly scenarios: readonly ScenarioTitle[];
 }
 

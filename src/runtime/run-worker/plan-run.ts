@@ -7,6 +7,7 @@ import {
   type StoredBranch,
 } from '../storage/runs-contract.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
+import { parseCommand } from '../../scenario/format/parse-command.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import type { BranchState } from './branches.ts';
 import type { RunRequest, RunChoice } from '../api/messages.ts';
@@ -38,8 +39,8 @@ export interface Plan {
   readonly startsPaused: boolean;
   /** The past time that the previous page displayed, if any. */
   readonly viewedUs: InstantUs | null;
-  /** Whether another engine version stored the run, so that it may replay differently. */
-  readonly isFromOtherEngine: boolean;
+  /** What the user must know about a stored run. */
+  readonly warning: 'other-engine' | 'past-limit' | null;
 }
 
 /** Plans a run. A stored run is replayed to its latest time like a link, so a reload has no effect on the cluster. */
@@ -54,6 +55,8 @@ export async function planOf(choice: RunChoice, store: RunsStore | null): Promis
   const branch = openBranchOf(stored);
   const script = storedScript(stored);
   const atUs = headOf(branch);
+  // Earlier releases did not apply the limits of files and links to forms.
+  const isPastLimit = branch.commands.some(({ command }) => !parseCommand(command).ok);
   return {
     request: {
       scenario,
@@ -73,9 +76,9 @@ export async function planOf(choice: RunChoice, store: RunsStore | null): Promis
     // The machines get new disks, because the Workers of the previous page may still have the old ones open.
     open: { branch: branch.branch, disks: stored.open.disks + 1 },
     branches: stored.branches.map((each) => restoreBranch(each, script, headOf(each))),
-    startsPaused: choice.startsPaused === true || branch.mark?.isPaused === true,
+    startsPaused: isPastLimit || choice.startsPaused === true || branch.mark?.isPaused === true,
     viewedUs: branch.mark?.viewedUs ?? null,
-    isFromOtherEngine: engineVersion !== ENGINE_VERSION,
+    warning: isPastLimit ? 'past-limit' : engineVersion === ENGINE_VERSION ? null : 'other-engine',
   };
 }
 
@@ -123,7 +126,7 @@ function planOfRequest(request: RunRequest): Plan {
     // Lessons and links to an exact time open paused.
     startsPaused: request.traceHash !== null || request.startsPaused === true,
     viewedUs: null,
-    isFromOtherEngine: false,
+    warning: null,
   };
 }
 

@@ -53,3 +53,13 @@ test('keeps storing and listing runs when the rows of one are corrupt', async ()
   const next = await newRun(store, given);
   expect(await listedIds()).toEqual([next]);
 });
+
+test('opens a stored run paused and with a warning if a command exceeds a limit, and keeps the command', async () => {
+  const runId = await newRun(store, given);
+  const resume = () => planOf({ kind: 'resume', runId, otherwise: given }, store);
+  await store.appendCommands({ run: runId, branch: 0 }, [KILL]);
+  expect(await resume()).toMatchObject({ startsPaused: false, warning: null });
+  const command = { type: 'createTopic', topic: 'big', partitionCount: 1_000_000 } as const;
+  await store.appendCommands({ run: runId, branch: 0 }, [{ id: 1, atUs: 6, command }]);
+  expect(await resume()).toMatchObject({ startsPaused: true, warning: 'past-limit', commands: [KILL, { command }] });
+});

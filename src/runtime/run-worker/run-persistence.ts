@@ -38,8 +38,7 @@ export class RunPersistence {
     this.kept = retained;
     this.moveToMemory = moveToMemory;
     this.storage = retained.store === null ? 'memory' : 'indexeddb';
-    this.reason =
-      retained.problem !== null ? reasonOf(retained.problem) : retained.plan.isFromOtherEngine ? 'other-engine' : null;
+    this.reason = retained.problem !== null ? reasonOf(retained.problem) : retained.plan.warning;
     ({ branch: this.branch, disks: this.disks } = retained.plan.open);
     this.journal = {
       appendCommands: (issued) =>

@@ -140,6 +140,8 @@ export function MemoryBanner() {
         <Banner key={reason}>
           {reason === 'other-engine' ? (
             strings.runs.otherEngine
+          ) : reason === 'past-limit' ? (
+            strings.runs.pastLimit
           ) : (
             <>
               <b>{strings.states.memory}</b>: {strings.states.memoryReasons[reason]}

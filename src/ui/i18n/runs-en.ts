@@ -31,6 +31,8 @@ export const runsEn = {
   save: 'Save as a file',
   remove: 'Delete',
   confirmRemove: 'Delete permanently',
+  pastLimit:
+    'This run opened paused, because one of its commands exceeds a limit of this version of Highwater. You can save it as a file.',
   otherEngine:
     'Another version of Highwater stored this run. It has all its commands and branches, but events may have happened at other times.',
   cutPower: 'Cut power to the whole cluster',

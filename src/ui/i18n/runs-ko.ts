@@ -22,6 +22,7 @@ export const runsKo: typeof runsEn = {
   save: '파일로 저장',
   remove: '삭제',
   confirmRemove: '영구 삭제',
+  pastLimit: '명령 하나가 이 버전의 Highwater 한도를 넘어서 일시 정지 상태로 열었습니다. 파일로 저장할 수 있습니다.',
   otherEngine:
     '다른 버전의 Highwater에서 저장한 실행입니다. 명령과 분기는 모두 그대로지만, 이벤트가 일어난 시각은 다를 수 있습니다.',
   cutPower: '클러스터 전체 전원 차단',

@@ -1,10 +1,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Codecs } from '../../../engine/protocol/compression.ts';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { PLACEHOLDER_CODECS, fileCodecs } from '../../../app/files/file-codecs.ts';
 import { setUiState, type FilesUiState } from '../../../app/store/playground-store.ts';
 import { cutPart, type FilePart } from '../../../projection/disk/files-view.ts';
-import { decodeFile, fileKindOf } from '../../../projection/files/decode-file.ts';
+import { fileKindOf } from '../../../projection/files/decode-file.ts';
 import type { FileDecodeError, FileSpan } from '../../../projection/files/span.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
 import { usePage } from '../../context/playground-context.tsx';
@@ -17,6 +15,7 @@ import { FileHeader } from './FileHeader.tsx';
 import { HexView } from './HexView.tsx';
 import { DecodedView } from './DecodedView.tsx';
 import { nameOf, reasonText, valueOf } from './span-text.ts';
+import { useDecodedFile } from './use-decoded-file.ts';
 import { useHighlightedSpans } from './use-highlighted-spans.ts';
 
 interface FileReaderProps {
@@ -38,7 +37,6 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const reader = useRef<HTMLDivElement>(null);
   const isNarrow = (useSize(reader)?.width ?? 0) < MIN_WIDTH_FOR_16_COLUMNS;
   const strings = usePanelStrings();
-  const codecs = useCodecs();
   const { dropped } = look;
   const shown: ReadPart | null = useMemo(
     () => (dropped === null ? part : cutPart(dropped.name, dropped.bytes, look.from)),
@@ -47,10 +45,8 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const name = dropped?.name ?? look.path ?? '';
   const bytes = shown?.bytes ?? null;
   const origin = shown?.from ?? 0;
-  const decoded = useMemo(
-    () => (bytes === null ? null : decodeFile(name, bytes, codecs, origin)),
-    [name, bytes, codecs, origin],
-  );
+  const request = useMemo(() => (bytes === null ? null : { name, bytes, origin }), [name, bytes, origin]);
+  const decoded = useDecodedFile(request, dropped !== null);
   const reading = useHighlightedSpans(decoded?.spans ?? []);
   usePaletteHandle('meaningRows', reading.collapseAll);
   // A link may point to any byte, but a part starts at a batch boundary.
@@ -71,13 +67,13 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
     <div ref={reader} className="file-reader">
       <FileHeader look={look} status={status} name={name} totalBytes={totalBytes} picked={reading.cursor} />
       {decoded === null || decoded.problem === null ? null : <FileErrorNote problem={decoded.problem} />}
-      {shown === null ? (
+      {shown === null ? null : <PartBar look={look} part={shown} totalBytes={totalBytes} />}
+      {shown === null || decoded === null ? (
         <p className="empty">{strings.files.reading}</p>
       ) : totalBytes === 0 ? (
         <p className="empty">{whyEmpty(strings, name)}</p>
       ) : (
         <>
-          <PartBar look={look} part={shown} totalBytes={totalBytes} />
           {isPhone ? (
             <div
               className="seg file-sides"
@@ -97,7 +93,7 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
               <HexView
                 bytes={shown.bytes}
                 origin={origin}
-                spans={decoded?.spans ?? []}
+                spans={decoded.spans}
                 file={status}
                 lit={reading.lit}
                 cursor={reading.cursor}
@@ -134,18 +130,6 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
 function whyEmpty({ files }: Dictionary, name: string): string {
   const kind = fileKindOf(name);
   return kind === 'log' || kind === 'index' || kind === 'timeindex' ? files.whyEmpty[kind] : files.noBytes;
-}
-
-function useCodecs(): Codecs {
-  const [codecs, setCodecs] = useState<Codecs>(PLACEHOLDER_CODECS);
-  useEffect(() => {
-    let isWanted = true;
-    void fileCodecs().then((loaded) => (isWanted ? setCodecs(loaded) : undefined));
-    return () => {
-      isWanted = false;
-    };
-  }, []);
-  return codecs;
 }
 
 /** Shows a file's error with Kafka's name for it, the reason and Kafka's log message. */
