@@ -11,7 +11,7 @@ import { lessonGuide, replyAt, textsAt } from '../app/lessons/lesson-guide.ts';
 import { expressionsOf, type OpenLesson } from './open-lesson.ts';
 
 /** Opens a lesson on a fake session whose readings the test controls. */
-function opened() {
+function opened({ hasReadings = true } = {}) {
   const watched: (ReadingsWatch | null)[] = [];
   const finished: (readonly string[])[] = [];
   /** The playback calls. A number is a seek target. */
@@ -34,6 +34,11 @@ function opened() {
   const playground = startPlayground(session, { language: 'en', theme: 'dark' });
   const guide = lessonGuide(playground, { read: () => [], write: (ids) => finished.push(ids) });
   guide.open(highWatermark);
+  const readAtOpening = (): void => {
+    const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, false]));
+    listener?.readings({ values, atUs: openedUsOf(highWatermark) });
+  };
+  if (hasReadings) readAtOpening();
   /** Reports all of the lesson's expressions as true, except `untrue`. */
   const reachAll = (untrue?: string): void => {
     const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, source !== untrue]));
@@ -41,7 +46,7 @@ function opened() {
   };
   const predict = (): void => {
     guide.choose(1);
-    while (step() !== 'task') guide.next();
+    for (const _ of open().steps) if (step() !== 'task') guide.next();
   };
   const open = (): OpenLesson => {
     const now = guide.store.getState().open;
@@ -54,7 +59,7 @@ function opened() {
     playground.store.setState({ phase: 'paused' });
     playground.store.setState({ phase: 'playing' });
   };
-  return { playground, guide, watched, finished, asked, runs, reachAll, predict, open, step, pressPlay };
+  return { playground, guide, watched, finished, asked, runs, readAtOpening, reachAll, predict, open, step, pressPlay };
 }
 
 test('finishes a lesson and saves the progress once its goals are reached', () => {
@@ -92,6 +97,15 @@ test('skips an explanation that does not hold, without a gap in the numbering', 
   expect(replyAt(open())?.place).toBe('prediction.answers[1].reply');
   guide.previous();
   expect(step()).toBe('reply');
+});
+
+test('does not pass the prediction before the first readings, which would reset it', () => {
+  const { predict, readAtOpening, step } = opened({ hasReadings: false });
+  predict();
+  expect(step()).toBe('prediction');
+  readAtOpening();
+  predict();
+  expect(step()).toBe('task');
 });
 
 const OPENED_US = openedUsOf(highWatermark);
