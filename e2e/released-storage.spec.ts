@@ -76,7 +76,8 @@ test(
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
 
     await expect(page.getByRole('banner')).toContainText(expected.title);
-    await expect(page.locator('.banner')).toHaveCount(0);
+    // The engine version has risen since that release, which is the only thing to report.
+    await expect(page.locator('.banner')).toHaveText([/^Another version of Highwater stored this run/]);
     await expect(page.locator('html')).toHaveAttribute('lang', expected.settings.language);
     await expect(page.locator('html')).toHaveAttribute('data-theme', expected.settings.theme);
     expect((await playhead(page).innerText()) >= expected.notBefore).toBe(true);
