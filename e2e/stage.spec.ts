@@ -262,7 +262,7 @@ test("enlarges the stage's text in projector mode, also beside a lesson, and map
   await expect(page.locator('.stage-layers')).toHaveClass(/zoomed/);
   expect(Math.abs((await centreOf(broker(page, 3))).x - at.x)).toBeLessThan(20);
   await page.goto('/?lang=en&projector#/1/lesson/high-watermark?seed=7');
-  await expect(page.getByText(/Broker 1 is the leader of orders-0/)).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/so every write goes to it first/)).toBeVisible({ timeout: 60_000 });
   await page.getByRole('radio', { name: 'Detailed' }).click();
   await expect(page.locator('svg.stage')).toHaveAttribute('data-form', 'wide');
   expect(await nameWidth()).toBeGreaterThan(usual * 1.08);
