@@ -21,7 +21,7 @@ export interface LegacyStrings {
 
 export const legacyEn: LegacyStrings = {
   pill: (count: number) => (count === 1 ? '1 rule differs' : `${count} rules differ`),
-  pillShort: 'Old rules',
+  pillShort: 'Legacy',
   title: 'Differences from Kafka 3.9',
   note: 'This scenario uses behavior that differs from Kafka 3.9.',
   playToday: 'Replay with Kafka 3.9 behavior',
