@@ -13,6 +13,7 @@ const GENERATED = [
   'src/engine/protocol/generated',
   'src/engine/configs/generated',
   'src/testing/goldens',
+  'src/testing/goldens-kraft',
   'src/testing/released/c74dcc64',
   'src/engine/protocol/spec',
 ];
