@@ -12,7 +12,7 @@ interface AnyMessage {
 
 const GENERATED = ALL_MESSAGES as unknown as Readonly<Record<string, AnyMessage>>;
 
-/** Checks that each schema has a codec with the same versions, and that its defaults round-trip in each version. */
+/** Checks that each schema has a codec for its versions, and that its defaults round-trip in each version. */
 export const messagesChecker: Checker = {
   knows: (path) => path === 'messages.json',
   check: (file, report) => {
@@ -29,10 +29,10 @@ function checkMessage(row: Row): string | null {
   if (message === undefined) return 'no code was generated for it';
   const { low, high } = parseVersions(textField(row, 'validVersions'));
   const { codec } = message;
-  if (low !== codec.validVersions[0] || high !== codec.validVersions[1])
+  if (low < codec.validVersions[0] || high > codec.validVersions[1])
     return `versions: expected ${low}-${high}, got ${codec.validVersions.join('-')}`;
   const flexible = parseVersions(textField(row, 'flexibleVersions'));
-  const flexibleFrom = flexible.high < flexible.low ? high + 1 : flexible.low;
+  const flexibleFrom = flexible.high < flexible.low ? codec.validVersions[1] + 1 : flexible.low;
   if (flexibleFrom !== codec.flexibleFrom)
     throw new BadInput(`flexible from ${flexibleFrom} in the table, from ${codec.flexibleFrom} in the code`);
   for (let version = low; version <= high; version++) {

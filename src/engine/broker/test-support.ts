@@ -42,6 +42,7 @@ import {
   type AdapterInput,
 } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 import { stepZkBroker } from '../control-plane/zookeeper/broker-adapter/adapter.ts';
+import { ZERO_UUID } from '../protocol/codec.ts';
 
 /** A broker whose inputs and clock are driven by the test. */
 export interface TestBroker {
@@ -354,7 +355,7 @@ export function produce(
       transactionalId: null,
       acks,
       timeoutMs,
-      topicData: [{ name: TOPIC, partitionData: [{ index: 0, records: [testBatch(values)] }] }],
+      topicData: [{ name: TOPIC, topicId: ZERO_UUID, partitionData: [{ index: 0, records: [testBatch(values)] }] }],
     },
     'producer',
   );

@@ -35,6 +35,16 @@ export interface ClusterChange {
   readonly controllerId: BrokerId;
   readonly brokers: readonly LiveBroker[];
   readonly topics: readonly TopicChange[];
+  /** All registered brokers that are fenced. Only KRaft has them. */
+  readonly fencedBrokers?: readonly LiveBroker[];
+  /** The cluster's feature levels. When this is absent, they are unchanged. */
+  readonly finalizedFeatures?: FinalizedFeatures;
+}
+
+/** The level of each feature, such as `metadata.version`, and the metadata offset at which the levels were read. */
+export interface FinalizedFeatures {
+  readonly epoch: number;
+  readonly levels: Readonly<Record<string, number>>;
 }
 
 export interface TopicChange {
@@ -80,6 +90,9 @@ export interface PartitionMetadata {
   readonly partitionEpoch: PartitionEpoch;
   readonly replicas: readonly BrokerId[];
   readonly offlineReplicas: readonly BrokerId[];
+  /** The eligible leader replicas (KIP-966). Only KRaft has them. */
+  readonly elr?: readonly BrokerId[];
+  readonly lastKnownElr?: readonly BrokerId[];
 }
 
 export interface LiveBroker {

@@ -81,6 +81,8 @@ function begin(work: Work, accepted: AcceptedConnection, frame: RequestFrame): v
       return enqueueForTopicAdmin(work, { type: 'request', requestId, frame });
     case 'controller':
       return enqueueForController(work, { type: 'request', requestId, frame });
+    case 'raft':
+    case 'quorumController':
     case 'unserved':
       return closeAccepted(work, requestId);
     default:

@@ -23,6 +23,7 @@ import { apiVersionsRequest } from '../protocol/generated/api-versions-request.t
 import { API_KEYS } from '../protocol/generated/apis.ts';
 import { metadataRequest } from '../protocol/generated/metadata-request.ts';
 import { testBatch } from '../broker/test-support.ts';
+import { ZERO_UUID } from '../protocol/codec.ts';
 
 const CONFIGS = { 'replica.lag.time.max.ms': '10000' };
 
@@ -54,7 +55,7 @@ function send(kafka: TestKafka, broker: number, value: string, acks = -1): strin
     transactionalId: null,
     acks,
     timeoutMs: 30_000,
-    topicData: [{ name: 'orders', partitionData: [{ index: 0, records: [testBatch([value])] }] }],
+    topicData: [{ name: 'orders', topicId: ZERO_UUID, partitionData: [{ index: 0, records: [testBatch([value])] }] }],
   });
 }
 
@@ -202,7 +203,7 @@ describe('connections', () => {
       transactionalId: null,
       acks: 0,
       timeoutMs: 1000,
-      topicData: [{ name: 'orders', partitionData: [{ index: 0, records: [testBatch(['x'])] }] }],
+      topicData: [{ name: 'orders', topicId: ZERO_UUID, partitionData: [{ index: 0, records: [testBatch(['x'])] }] }],
     });
     const behind = sendRequest(kafka, 2, 'Metadata', metadataRequest({ topics: null }));
     run(kafka, 1);

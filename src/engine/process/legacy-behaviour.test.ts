@@ -21,6 +21,7 @@ import {
   znode,
   type TestKafka,
 } from './kafka-cluster.test-support.ts';
+import { ZERO_UUID } from '../protocol/codec.ts';
 
 const OLDEST: FeatureSwitches = { truncation: 'highWatermark', fencesLeaderEpochs: false };
 
@@ -49,7 +50,9 @@ function startedKafka(
 }
 
 function send(kafka: TestKafka, broker: number, acks: number, value = 'm'): string {
-  const topicData = [{ name: 'orders', partitionData: [{ index: 0, records: [testBatch([value])] }] }];
+  const topicData = [
+    { name: 'orders', topicId: ZERO_UUID, partitionData: [{ index: 0, records: [testBatch([value])] }] },
+  ];
   return sendRequest(kafka, broker, 'Produce', { transactionalId: null, acks, timeoutMs: 30_000, topicData });
 }
 

@@ -81,6 +81,12 @@ export function writeUint16(writer: Writer, value: number): void {
 export function readUint16(reader: Reader): number {
   return reader.view.getUint16(take(reader, 2));
 }
+export function writeUint32(writer: Writer, value: number): void {
+  writeInt32(writer, value | 0);
+}
+export function readUint32(reader: Reader): number {
+  return readInt32(reader) >>> 0;
+}
 export function writeInt32(writer: Writer, value: number): void {
   writer.view.setInt32(writer.at, value);
   writer.at += 4;

@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DecodeError, ZERO_UUID, type MessageCodec } from './codec.ts';
 import { ALL_MESSAGES } from './generated/all-messages.ts';
+import { mergedSchemas, readSchemas } from './generate/merge-schemas.ts';
 import { parseVersions, type FieldSchema, type MessageSchema } from './generate/schema.ts';
 import { MAX_LONG } from '../kernel/units.ts';
 
@@ -12,7 +12,7 @@ interface AnyMessage {
   readonly create: (fields?: object) => object;
 }
 
-const schemas = JSON.parse(readFileSync(new URL('./spec/messages.json', import.meta.url), 'utf8')) as MessageSchema[];
+const schemas = mergedSchemas();
 const generated = ALL_MESSAGES as unknown as Readonly<Record<string, AnyMessage>>;
 
 function messageOf(name: string): AnyMessage {
@@ -64,6 +64,8 @@ function primitive(type: string): fc.Arbitrary<unknown> | null {
       return fc.integer({ min: 0, max: 65535 });
     case 'int32':
       return fc.integer();
+    case 'uint32':
+      return fc.integer({ min: 0, max: 2 ** 32 - 1 });
     case 'int64':
       return fc.oneof({ weight: 5, arbitrary: fc.maxSafeInteger() }, { weight: 1, arbitrary: fc.constant(MAX_LONG) });
     case 'float64':
@@ -144,7 +146,30 @@ function defaultOf(field: FieldSchema, structs: Structs): unknown {
   return Number(field.default ?? 0);
 }
 
+/** Lists the untagged fields of one version in wire order. */
+function layoutOf(fields: readonly FieldSchema[], structs: Structs, version: number): unknown[] {
+  return fields
+    .filter((field) => field.tag === undefined && contains(parseVersions(field.versions), version))
+    .map((field) => {
+      const inner = structs.get(field.type.replace('[]', ''));
+      return [field.name, field.type, inner === undefined ? null : layoutOf(inner, structs, version)];
+    });
+}
+
 describe('generated codecs', () => {
+  test.each(['3.9', '4.4'] as const)('have the field layout of Kafka %s in each of its versions', (release) => {
+    const own = readSchemas(release).filter(({ name, type }) => !name.includes('Share') && type !== 'coordinator-key');
+    for (const schema of own) {
+      const merged = schemas.filter(({ name }) => name === schema.name);
+      const { low, high } = parseVersions(schema.validVersions);
+      for (let version = low; version <= high; version++)
+        expect(
+          merged.map((one) => layoutOf(one.fields, structsOf(one), version)),
+          `${schema.name} v${version}`,
+        ).toEqual([layoutOf(schema.fields, structsOf(schema), version)]);
+    }
+  });
+
   test('cover every message in the schema, with its version range', () => {
     expect(Object.keys(generated)).toEqual(schemas.map((schema) => schema.name));
     for (const schema of schemas) {

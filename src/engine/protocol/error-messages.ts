@@ -103,6 +103,17 @@ const MESSAGES: Readonly<Record<ErrorName, string>> = {
   TRANSACTIONAL_ID_NOT_FOUND: 'The coordinator knows no such transactional id.',
   FETCH_SESSION_TOPIC_ID_ERROR: 'The fetch session mixes requests with topic ids and without.',
   OFFSET_MOVED_TO_TIERED_STORAGE: 'The offset is kept in remote storage only.',
+  FEATURE_UPDATE_FAILED: 'The finalized features could not be updated.',
+  POSITION_OUT_OF_RANGE: 'The requested position is outside the snapshot.',
+  MISMATCHED_ENDPOINT_TYPE: 'The request was sent to an endpoint of the wrong type.',
+  UNSUPPORTED_ENDPOINT_TYPE: 'This endpoint type is not supported.',
+  UNKNOWN_CONTROLLER_ID: 'This controller id is not known.',
+  INVALID_REGISTRATION: 'The controller considers the broker registration invalid.',
+  INVALID_VOTER_KEY: 'The voter key does not match the key of the receiving replica.',
+  DUPLICATE_VOTER: 'The voter is already part of the set of voters.',
+  VOTER_NOT_FOUND: 'The voter is not part of the set of voters.',
+  INVALID_REGULAR_EXPRESSION: 'The regular expression is not valid.',
+  REBOOTSTRAP_REQUIRED: 'The metadata of the client is stale, so it must bootstrap again.',
 };
 
 /** Returns an error's default message (Errors.message), which is empty for NONE. */

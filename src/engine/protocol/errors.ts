@@ -99,6 +99,17 @@ const TABLE = {
   TRANSACTIONAL_ID_NOT_FOUND: [105, false],
   FETCH_SESSION_TOPIC_ID_ERROR: [106, true],
   OFFSET_MOVED_TO_TIERED_STORAGE: [109, false],
+  FEATURE_UPDATE_FAILED: [96, false],
+  POSITION_OUT_OF_RANGE: [99, false],
+  MISMATCHED_ENDPOINT_TYPE: [114, false],
+  UNSUPPORTED_ENDPOINT_TYPE: [115, false],
+  UNKNOWN_CONTROLLER_ID: [116, false],
+  INVALID_REGISTRATION: [119, false],
+  INVALID_VOTER_KEY: [125, false],
+  DUPLICATE_VOTER: [126, false],
+  VOTER_NOT_FOUND: [127, false],
+  INVALID_REGULAR_EXPRESSION: [128, false],
+  REBOOTSTRAP_REQUIRED: [129, false],
 } as const satisfies Readonly<Record<string, readonly [number, boolean]>>;
 
 export type ErrorName = keyof typeof TABLE;

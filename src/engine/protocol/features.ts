@@ -3,6 +3,8 @@
  * inter.broker.protocol.version). They are resolved when the run is created. Code checks a switch, never a version.
  */
 export interface Features {
+  /** Selects the tables of API versions and config definitions. Behaviour is selected by the other fields. */
+  readonly release: Release;
   readonly truncation: TruncationRule;
   /** Requests carry the sender's leader epoch and are rejected on a mismatch (KIP-320, 2.1). */
   readonly fencesLeaderEpochs: boolean;
@@ -22,7 +24,17 @@ export interface Features {
    * mode.
    */
   readonly consumerGroupProtocol: boolean;
+  /** The controller tracks replicas that left the ISR but have every committed record, and may elect them (KIP-966). */
+  readonly eligibleLeaderReplicas: boolean;
+  /**
+   * Kafka's `transaction.version`. With version 2 (KIP-890), every transaction ends with a new producer epoch, and
+   * brokers add partitions to a transaction when they receive its records.
+   */
+  readonly transactionVersion: 0 | 2;
 }
+
+/** A Kafka release that the engine implements. */
+export type Release = '3.9' | '4.4';
 
 /**
  * How a follower finds where its log diverges from a new leader's.
@@ -33,10 +45,12 @@ export interface Features {
  */
 export type TruncationRule = 'highWatermark' | 'epochEnd' | 'commonEpoch' | 'fetch';
 
-/** A scenario's overrides. Omitted switches behave as in Kafka 3.9. */
-export type FeatureSwitches = Partial<Features>;
+/** A scenario's overrides. Omitted switches have the default of the cluster's release. */
+export type FeatureSwitches = Partial<Omit<Features, 'release' | 'transactionVersion'>>;
 
+/** The defaults of Kafka 3.9 in ZooKeeper mode. */
 export const FEATURES: Features = {
+  release: '3.9',
   truncation: 'fetch',
   fencesLeaderEpochs: true,
   isrWriter: 'controller',
@@ -44,15 +58,32 @@ export const FEATURES: Features = {
   uncleanByDefault: false,
   holdsBelowMinIsr: true,
   consumerGroupProtocol: false,
+  eligibleLeaderReplicas: false,
+  transactionVersion: 0,
 };
+
+/** The defaults of Kafka 4.4, which has only KRaft mode. */
+export const KRAFT_FEATURES: Features = {
+  ...FEATURES,
+  release: '4.4',
+  consumerGroupProtocol: true,
+  eligibleLeaderReplicas: true,
+  transactionVersion: 2,
+};
+
+const DEFAULTS: Readonly<Record<Release, Features>> = { '3.9': FEATURES, '4.4': KRAFT_FEATURES };
 
 /**
  * Fills in the defaults. Without leader epoch fencing, truncation defaults to `commonEpoch`, because `fetch` needs
  * epochs in the request.
  */
-export function resolveFeatures(switches: FeatureSwitches): Features {
+export function resolveFeatures(switches: FeatureSwitches, mode: 'zookeeper' | 'kraft' = 'zookeeper'): Features {
   const asks = switches.fencesLeaderEpochs === false && switches.truncation === undefined;
-  return { ...FEATURES, ...switches, ...(asks ? { truncation: 'commonEpoch' } : {}) };
+  return {
+    ...(mode === 'kraft' ? KRAFT_FEATURES : FEATURES),
+    ...switches,
+    ...(asks ? { truncation: 'commonEpoch' } : {}),
+  };
 }
 
 /** Returns the error for an incompatible combination of switches, or null. */
@@ -65,9 +96,9 @@ export function validateFeatures(
     : null;
 }
 
-/** Returns the switches that differ from Kafka 3.9, in the order of `Features`. */
+/** Returns the switches that differ from the release's defaults, in the order of `Features`. */
 export function legacySwitches(features: Features): FeatureSwitches {
   return Object.fromEntries(
-    Object.entries(features).filter(([name, value]) => value !== FEATURES[name as keyof Features]),
+    Object.entries(features).filter(([name, value]) => value !== DEFAULTS[features.release][name as keyof Features]),
   );
 }

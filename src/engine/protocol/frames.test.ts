@@ -129,7 +129,7 @@ describe('messageText', () => {
       topicData: [produceRequestTopicProduceData({ name: 'orders', partitionData: [partition] })],
     });
     expect(messageText('Produce', 'request', body)).toBe(
-      "ProduceRequest(transactionalId=null, acks=-1, timeoutMs=30000, topicData=[(name='orders', partitionData=[(index=2, records=[2 batches, 150 bytes])])])",
+      "ProduceRequest(transactionalId=null, acks=-1, timeoutMs=30000, topicData=[(name='orders', topicId='00000000000000000000000000000000', partitionData=[(index=2, records=[2 batches, 150 bytes])])])",
     );
   });
 

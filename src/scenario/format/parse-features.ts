@@ -11,6 +11,7 @@ export const featuresParser: Parser<FeatureSwitches> = refine(
     uncleanByDefault: optional(flag),
     holdsBelowMinIsr: optional(flag),
     consumerGroupProtocol: optional(flag),
+    eligibleLeaderReplicas: optional(flag),
   }),
   (switches) => {
     const error = validateFeatures(switches);

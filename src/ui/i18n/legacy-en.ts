@@ -17,6 +17,7 @@ export interface LegacyStrings {
   readonly uncleanByDefault: Rule;
   readonly holdsBelowMinIsr: Rule;
   readonly consumerGroupProtocol: Rule;
+  readonly eligibleLeaderReplicas: Rule;
 }
 
 export const legacyEn: LegacyStrings = {
@@ -53,6 +54,7 @@ export const legacyEn: LegacyStrings = {
     'Groups can use the consumer protocol (KIP-848): the coordinator assigns partitions and the group keeps reading.',
     '3.9 with KRaft only; here with ZooKeeper',
   ],
+  eligibleLeaderReplicas: ['The controller does not track eligible leader replicas.', 'up to 4.0, before KIP-966'],
   holdsBelowMinIsr: [
     'The high watermark advances even while the ISR is smaller than min.insync.replicas.',
     'up to 3.6',

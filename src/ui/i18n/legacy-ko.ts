@@ -32,5 +32,6 @@ export const legacyKo: LegacyStrings = {
     '그룹이 컨슈머 프로토콜(KIP-848)을 쓸 수 있습니다. 코디네이터가 할당하고, 그룹은 계속 읽습니다.',
     '3.9에서는 KRaft에서만 가능. 여기서는 ZooKeeper 모드에서도',
   ],
+  eligibleLeaderReplicas: ['컨트롤러가 리더 후보 복제본(ELR)을 추적하지 않습니다.', '4.0까지, KIP-966 이전'],
   holdsBelowMinIsr: ['ISR이 min.insync.replicas보다 작아도 하이워터마크가 올라갑니다.', '3.6까지'],
 };

@@ -3,6 +3,7 @@ import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { appendRecords } from '../requests/produce.ts';
 import type { CoordinatorWrite } from '../state/inbox.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 export interface CoordinatorAppend {
   readonly entries: readonly { readonly topic: string; readonly partition: PartitionId; readonly batch: Uint8Array }[];
@@ -19,6 +20,7 @@ export interface CoordinatorAppend {
 export function appendAsCoordinator(state: BrokerState, append: CoordinatorAppend, scope: BrokerScope): BrokerState {
   const topicData = append.entries.map(({ topic, partition, batch }) => ({
     name: topic,
+    topicId: ZERO_UUID,
     partitionData: [{ index: partition, records: [batch] }],
   }));
   return appendRecords(
@@ -34,7 +36,9 @@ export function appendWithoutAcks(
   entry: CoordinatorAppend['entries'][number],
   scope: BrokerScope,
 ): BrokerState {
-  const topicData = [{ name: entry.topic, partitionData: [{ index: entry.partition, records: [entry.batch] }] }];
+  const topicData = [
+    { name: entry.topic, topicId: ZERO_UUID, partitionData: [{ index: entry.partition, records: [entry.batch] }] },
+  ];
   return appendRecords(
     state,
     { requester: { kind: 'coordinator', write: null }, acks: 0, timeoutMs: 0, topicData },

@@ -1,6 +1,6 @@
 import { assignFields } from '../../kernel/mutable.ts';
 import type { SystemInput } from '../../kernel/system.ts';
-import { msToUs, NO_EPOCH, type Offset } from '../../kernel/units.ts';
+import { msToUs, NO_EPOCH, type Offset, MAX_LONG } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import { buildFetch, renewSession, type SessionPartition } from '../../network-client/fetch-session-handler.ts';
 import { removeNode, onNetworkInput, queueRequest } from '../../network-client/network-client.ts';
@@ -184,6 +184,7 @@ function buildSessionEntry(
     logStartOffset,
     partitionMaxBytes: config.replicaFetchMaxBytes,
     replicaDirectoryId: ZERO_UUID,
+    highWatermark: MAX_LONG,
   };
   return { key, topic, topicId, fetch };
 }

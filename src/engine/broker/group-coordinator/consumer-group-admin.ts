@@ -53,6 +53,7 @@ function describe(group: ConsumerGroup): ConsumerGroupDescribeResponseDescribedG
     clientHost: member.clientHost,
     subscribedTopicNames: member.subscribedTopics,
     subscribedTopicRegex: '',
+    memberType: 1,
     assignment: { topicPartitions: withNames(group, member.assigned) },
     targetAssignment: { topicPartitions: withNames(group, mapGet(targetAssignment, member.memberId) ?? []) },
   }));

@@ -107,7 +107,7 @@ export function recordOf(
         value:
           change.epoch === null
             ? null
-            : encodeStored(consumerGroupMetadataValueCodec, { epoch: change.epoch }, VALUE_VERSION),
+            : encodeStored(consumerGroupMetadataValueCodec, { epoch: change.epoch, metadataHash: 0 }, VALUE_VERSION),
       };
     case 'topics':
       return {
@@ -127,7 +127,7 @@ export function recordOf(
             ? null
             : encodeStored(
                 consumerGroupTargetAssignmentMetadataValueCodec,
-                { assignmentEpoch: change.epoch },
+                { assignmentEpoch: change.epoch, assignmentTimestamp: 0 },
                 VALUE_VERSION,
               ),
       };
@@ -186,8 +186,8 @@ function currentValue({ memberEpoch, previousMemberEpoch, state, assigned, revok
     memberEpoch,
     previousMemberEpoch,
     state: STATES.indexOf(state),
-    assignedPartitions: byTopicId(assigned),
-    partitionsPendingRevocation: byTopicId(revoking),
+    assignedPartitions: byTopicId(assigned).map((topic) => ({ ...topic, assignmentEpochs: null })),
+    partitionsPendingRevocation: byTopicId(revoking).map((topic) => ({ ...topic, assignmentEpochs: null })),
   };
   return encodeStored(consumerGroupCurrentMemberAssignmentValueCodec, value, VALUE_VERSION);
 }

@@ -124,10 +124,10 @@ export function onDeleteGroups(
     const error =
       groupError(next, groupId, true) ??
       (modern === null ? deletionError(group) : modern.members.size > 0 ? 'NON_EMPTY_GROUP' : null);
-    if (error !== null) return { groupId, errorCode: errorCode(error) };
+    if (error !== null) return { groupId, errorCode: errorCode(error), errorMessage: null };
     if (modern !== null) next = deleteConsumerGroup(next, modern, scope);
     if (group !== null) next = deleteGroup(next, group, scope);
-    return { groupId, errorCode: 0 };
+    return { groupId, errorCode: 0, errorMessage: null };
   });
   scope.effects.push({ type: 'respond', requestId, api: 'DeleteGroups', body: { throttleTimeMs: 0, results } });
   return next;

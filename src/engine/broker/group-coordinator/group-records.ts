@@ -17,6 +17,7 @@ import {
   type Group,
 } from '../groups/group.ts';
 import { subscribedTopics } from './subscriptions.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 /** The record versions that Kafka 3.9 writes. The key version distinguishes offsets (0, 1) from groups (2). */
 const OFFSET_KEY_VERSION = 1;
@@ -62,7 +63,7 @@ export function offsetRecord(group: string, committed: CommittedOffset, nowMs: E
   const version = expireTimestamp === NO_TIMESTAMP ? OFFSET_VALUE_VERSION : EXPIRING_OFFSET_VALUE_VERSION;
   const value = encodeStored(
     offsetCommitValueCodec,
-    { offset, leaderEpoch, metadata, commitTimestamp, expireTimestamp },
+    { offset, topicId: ZERO_UUID, leaderEpoch, metadata, commitTimestamp, expireTimestamp },
     version,
   );
   return { timestamp: nowMs, key: offsetRecordKey(group, committed), value, headers: [] };

@@ -17,6 +17,7 @@ import { findConsumerGroup } from './consumer-group-work.ts';
 import { generationError, type MemberIdentity } from './member-checks.ts';
 import { appendForGroup, storeOffsetsError } from './store-group.ts';
 import { discardTxnOffsets, onTxnOffsetsAppended } from './txn-offsets.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 const UNSET = -1;
 const NO_OFFSETS: PersistentMap<StoredOffset> = emptyMap();
@@ -181,10 +182,10 @@ export function respondToCommit(
   error: ErrorName,
   scope: BrokerScope,
 ): void {
-  const topics: { name: string; partitions: { partitionIndex: number; errorCode: number }[] }[] = [];
+  const topics: { name: string; topicId: string; partitions: { partitionIndex: number; errorCode: number }[] }[] = [];
   for (const { topic, partition, errorCode: own } of responses) {
     let at = topics.find((each) => each.name === topic);
-    if (at === undefined) topics.push((at = { name: topic, partitions: [] }));
+    if (at === undefined) topics.push((at = { name: topic, topicId: ZERO_UUID, partitions: [] }));
     at.partitions.push({ partitionIndex: partition, errorCode: own ?? errorCode(error) });
   }
   scope.effects.push({ type: 'respond', requestId, api, body: { throttleTimeMs: 0, topics } });

@@ -11,6 +11,7 @@ import { partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import type { Group } from '../groups/group.ts';
 import { findGroup, groupError } from './group-work.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 const FIRST_VERSION_WITH_MANY_GROUPS = 8;
 const NO_OFFSET = -1;
@@ -31,7 +32,8 @@ export function onOffsetFetch(
     scope.effects.push({ type: 'respond', requestId, api: 'OffsetFetch', body: offsetFetchResponse({ groups }) });
     return state;
   }
-  const { groupId, topics } = body;
+  const { groupId } = body;
+  const topics = body.topics?.map((topic) => ({ ...topic, topicId: ZERO_UUID })) ?? null;
   const response = fetchOffsets(state, { groupId, memberId: null, memberEpoch: -1, topics }, requireStable);
   scope.effects.push({
     type: 'respond',
@@ -54,6 +56,7 @@ function fetchOffsets(
   const wanted = requested.topics ?? (group === null ? [] : topicsOf(group));
   const topics = wanted.map(({ name, partitionIndexes }) => ({
     name,
+    topicId: ZERO_UUID,
     partitions: partitionIndexes.map((partition) =>
       partitionOffsetResponse(group, { topic: name, partition }, requireStable),
     ),

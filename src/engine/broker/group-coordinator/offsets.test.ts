@@ -24,6 +24,7 @@ import {
   requireGroup,
 } from './test-groups.ts';
 import { onTransactionCompleted } from './txn-offsets.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 function newCalls(configs: Readonly<Record<string, string>> = {}): Calls {
   return new Calls(newCoordinator(configs));
@@ -81,7 +82,7 @@ describe('committed offsets', () => {
         groupId: BILLING,
         producerId,
         producerEpoch: 0,
-        topics: [{ name: 'orders', partitions }],
+        topics: [{ name: 'orders', topicId: ZERO_UUID, partitions }],
       });
       expect(calls.send('TxnOffsetCommit', body).response?.topics[0]?.partitions[0]?.errorCode).toBe(0);
     };
@@ -182,7 +183,7 @@ describe('coordinator failover', () => {
         groupId: BILLING,
         producerId: 5,
         producerEpoch: 0,
-        topics: [{ name: 'orders', partitions }],
+        topics: [{ name: 'orders', topicId: ZERO_UUID, partitions }],
       }),
     );
     loseAndRegain(calls.broker);

@@ -16,6 +16,7 @@ import { advance, newTestBroker, request, responseTo, sendUpdateMetadata, type T
 import type { Group } from '../groups/group.ts';
 import { findGroup } from './group-work.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 export const GROUPS = '__consumer_offsets';
 export const BILLING = 'billing';
@@ -156,7 +157,7 @@ export class Calls {
         groupId: BILLING,
         memberId,
         generationIdOrMemberEpoch: generationId,
-        topics: [{ name: topic, partitions }],
+        topics: [{ name: topic, topicId: ZERO_UUID, partitions }],
       }),
     );
   }
@@ -164,7 +165,12 @@ export class Calls {
   /** Returns the committed offset of `orders-0`, or the error name. */
   committed(requireStable = false): number | string {
     const groups = [
-      { groupId: BILLING, memberId: null, memberEpoch: -1, topics: [{ name: 'orders', partitionIndexes: [0] }] },
+      {
+        groupId: BILLING,
+        memberId: null,
+        memberEpoch: -1,
+        topics: [{ name: 'orders', topicId: ZERO_UUID, partitionIndexes: [0] }],
+      },
     ];
     const group = this.send('OffsetFetch', offsetFetchRequest({ groups, requireStable })).response?.groups[0];
     const partition = group?.topics[0]?.partitions[0];

@@ -18,6 +18,7 @@ import {
   type TestBroker,
 } from '../test-support.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 const CONFIGS = { 'cleanup.policy': 'compact', 'segment.bytes': '200', 'min.cleanable.dirty.ratio': '0.01' };
 
@@ -34,7 +35,7 @@ function put(broker: TestBroker, key: string, value: string): void {
     {},
     (size) => new Uint8Array(size),
   );
-  const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records: [batch] }] }];
+  const topicData = [{ name: TOPIC, topicId: ZERO_UUID, partitionData: [{ index: 0, records: [batch] }] }];
   request(broker, 'Produce', { transactionalId: null, acks: 1, timeoutMs: 1000, topicData }, 'producer');
 }
 

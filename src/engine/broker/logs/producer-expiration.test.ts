@@ -11,13 +11,14 @@ import {
   TOPIC,
   type TestBroker,
 } from '../test-support.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 function put(broker: TestBroker, producerId: number, baseSequence: number): void {
   const records = [
     { timestamp: EPOCH_MS + Math.floor(broker.nowUs / 1000), key: null, value: utf8Encode('m'), headers: [] },
   ];
   const batch = buildBatch(records, { producerId, producerEpoch: 0, baseSequence }, (size) => new Uint8Array(size));
-  const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records: [batch] }] }];
+  const topicData = [{ name: TOPIC, topicId: ZERO_UUID, partitionData: [{ index: 0, records: [batch] }] }];
   request(broker, 'Produce', { transactionalId: null, acks: 1, timeoutMs: 1000, topicData }, 'producer');
 }
 

@@ -3,7 +3,7 @@ import { emptyMap, mapDelete, mapGet, mapSet, type PersistentMap } from '../../k
 import type { BrokerId, PartitionId, Uuid } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
-import type { LiveBroker, PartitionMetadata, ClusterChange } from '../../metadata/metadata-delta.ts';
+import type { FinalizedFeatures, LiveBroker, PartitionMetadata, ClusterChange } from '../../metadata/metadata-delta.ts';
 
 /** This broker's possibly stale view of the cluster, built from UpdateMetadata requests (ZkMetadataCache). */
 export interface MetadataCache {
@@ -11,6 +11,9 @@ export interface MetadataCache {
   readonly topicNames: PersistentMap<string>;
   /** Live brokers, ascending by id. */
   readonly brokers: readonly LiveBroker[];
+  /** Registered brokers that are fenced. */
+  readonly fencedBrokers: readonly LiveBroker[];
+  readonly finalizedFeatures: FinalizedFeatures | null;
   /** This is -1 if no controller is known. */
   readonly controllerId: BrokerId;
 }
@@ -25,7 +28,14 @@ export interface TopicMetadata {
 }
 
 export function emptyMetadataCache(): MetadataCache {
-  return { topics: emptyMap(), topicNames: emptyMap(), brokers: [], controllerId: -1 };
+  return {
+    topics: emptyMap(),
+    topicNames: emptyMap(),
+    brokers: [],
+    fencedBrokers: [],
+    finalizedFeatures: null,
+    controllerId: -1,
+  };
 }
 
 /** Returns the cache after a change. Brokers and controller are replaced, and partitions are updated one by one. */
@@ -45,7 +55,14 @@ export function updateMetadata(cache: MetadataCache, change: ClusterChange): Met
     if (topicId !== ZERO_UUID) topicNames = mapSet(topicNames, topicId, name);
   }
   const brokers = change.brokers.slice().sort((a, b) => a.brokerId - b.brokerId);
-  return { topics, topicNames, brokers, controllerId: change.controllerId };
+  return {
+    topics,
+    topicNames,
+    brokers,
+    fencedBrokers: change.fencedBrokers ?? [],
+    finalizedFeatures: change.finalizedFeatures ?? cache.finalizedFeatures,
+    controllerId: change.controllerId,
+  };
 }
 
 /** Returns the cached partitions that the change deletes. */

@@ -18,6 +18,7 @@ import {
   testBatch,
   TOPIC,
 } from '../test-support.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 describe('Produce', () => {
   test('responds to acks=1 with the offset once the leader has appended', () => {
@@ -130,8 +131,8 @@ describe('Produce', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const topicData = [
-      { name: TOPIC, partitionData: [{ index: 0, records: [testBatch(['m'])] }] },
-      { name: 'nowhere', partitionData: [{ index: 0, records: [testBatch(['m'])] }] },
+      { name: TOPIC, topicId: ZERO_UUID, partitionData: [{ index: 0, records: [testBatch(['m'])] }] },
+      { name: 'nowhere', topicId: ZERO_UUID, partitionData: [{ index: 0, records: [testBatch(['m'])] }] },
     ];
     const id = request(leader, 'Produce', produceRequest({ acks: -1, timeoutMs: 1000, topicData }));
     expect(responseTo(leader.effects, id, 'Produce')).toBeNull();
@@ -154,7 +155,7 @@ describe('Produce', () => {
       produceRequest({
         acks: 1,
         timeoutMs: 1000,
-        topicData: [{ name: TOPIC, partitionData: [{ index: 0, records: [damaged] }] }],
+        topicData: [{ name: TOPIC, topicId: ZERO_UUID, partitionData: [{ index: 0, records: [damaged] }] }],
       }),
     );
     const response = responseTo(leader.effects, id, 'Produce')?.responses[0]?.partitionResponses[0];

@@ -2,13 +2,16 @@ import {
   apiVersionsResponse,
   type ApiVersionsResponseApiVersion,
 } from '../../protocol/generated/api-versions-response.ts';
-import { API_KEYS, LATEST_VERSIONS, REQUEST_CODECS, type ApiName } from '../../protocol/generated/apis.ts';
+import { API_KEYS, REQUEST_CODECS, type ApiName } from '../../protocol/generated/apis.ts';
+import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import { describeClusterResponse } from '../../protocol/generated/describe-cluster-response.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { API_HANDLERS } from '../../protocol/api-handlers.ts';
 
-const SERVED = (Object.keys(API_HANDLERS) as ApiName[]).filter((api) => API_HANDLERS[api] !== 'unserved');
+const SERVED = (Object.keys(API_HANDLERS) as ApiName[]).filter(
+  (api) => api !== 'DescribeTopicPartitions' && !['unserved', 'raft', 'quorumController'].includes(API_HANDLERS[api]),
+);
 
 const API_VERSIONS: readonly ApiVersionsResponseApiVersion[] = SERVED.slice()
   .sort((a, b) => API_KEYS[a] - API_KEYS[b])
@@ -37,6 +40,7 @@ export function onDescribeCluster(state: BrokerState, requestId: number, scope: 
     host: broker.host,
     port: broker.port,
     rack: broker.rack,
+    isFenced: false,
   }));
   scope.effects.push({
     type: 'respond',

@@ -9,6 +9,7 @@ import { enqueueCoordinatorEvent, type BrokerState } from '../state/broker-state
 import type { BrokerScope } from '../contract/contract.ts';
 import type { ProduceRequester, ProduceStatus } from '../state/delayed-operations.ts';
 import { currentLeader, endpointsOf } from './current-leader.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 export interface ProduceOutcome {
   readonly requester: ProduceRequester;
@@ -93,11 +94,12 @@ function traceRejection(state: BrokerState, from: string, status: ProduceStatus,
 
 function produceBody(state: BrokerState, statuses: readonly ProduceStatus[]): ProduceResponse {
   const leaders: number[] = [];
-  const responses: { name: string; partitionResponses: ProduceResponsePartitionProduceResponse[] }[] = [];
+  const responses: { name: string; topicId: string; partitionResponses: ProduceResponsePartitionProduceResponse[] }[] =
+    [];
   for (const status of statuses) {
     let topic = responses[responses.length - 1];
     if (topic === undefined || topic.name !== status.topic) {
-      topic = { name: status.topic, partitionResponses: [] };
+      topic = { name: status.topic, topicId: ZERO_UUID, partitionResponses: [] };
       responses.push(topic);
     }
     topic.partitionResponses.push(withLeader(state, status, leaders));

@@ -174,7 +174,14 @@ function writableMarker(marker: Marker): WriteTxnMarkersRequestWritableTxnMarker
     name: topic,
     partitionIndexes: partitionIds,
   }));
-  return { producerId, producerEpoch, transactionResult: result === 'COMMIT', topics, coordinatorEpoch };
+  return {
+    producerId,
+    producerEpoch,
+    transactionResult: result === 'COMMIT',
+    topics,
+    coordinatorEpoch,
+    transactionVersion: 0,
+  };
 }
 
 /** Handles a timer or network input for the marker sender. */

@@ -29,6 +29,7 @@ import {
 } from '../test-support.ts';
 import type { Transaction } from '../transactions/transaction.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 export const TRANSACTIONS = '__transaction_state';
 export const PAY = 'pay';
@@ -123,7 +124,7 @@ export class Transactions {
       { ...producer, baseSequence, isTransactional: true },
       (sizeBytes) => new Uint8Array(sizeBytes),
     );
-    const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records: [batch] }] }];
+    const topicData = [{ name: TOPIC, topicId: ZERO_UUID, partitionData: [{ index: 0, records: [batch] }] }];
     const response = this.call('Produce', { transactionalId: PAY, acks: -1, timeoutMs: 1000, topicData });
     const part = response?.responses[0]?.partitionResponses[0];
     return { error: errorName(part?.errorCode ?? -1), message: part?.errorMessage ?? null };

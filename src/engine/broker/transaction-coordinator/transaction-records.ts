@@ -24,6 +24,10 @@ export function transactionRecord(transactionalId: string, transit: Transit, now
       transactionPartitions: transit.state === 'Empty' ? null : byTopic(transit.partitions),
       transactionLastUpdateTimestampMs: transit.lastUpdateMs,
       transactionStartTimestampMs: transit.startMs,
+      previousProducerId: -1,
+      nextProducerId: -1,
+      nextProducerEpoch: -1,
+      clientTransactionVersion: 0,
     },
     VERSION,
   );

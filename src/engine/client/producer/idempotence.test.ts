@@ -17,6 +17,7 @@ import {
 import type { ClientTrace } from '../trace.ts';
 import { producerClient, type ProducerCommand, type ProducerConfig, type ProducerState } from './producer-client.ts';
 import { produces } from './test-producer.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 type Cluster = TestCluster<ProducerState, ProducerCommand>;
 
@@ -43,7 +44,10 @@ function newBroker(faultOf: (n: number, request: ReceivedRequest) => RequestFaul
       baseOffset,
       logStartOffset: broker.log.logStartOffset,
     });
-    return { kind: 'body', body: produceResponse({ responses: [{ name: TOPIC, partitionResponses: [part] }] }) };
+    return {
+      kind: 'body',
+      body: produceResponse({ responses: [{ name: TOPIC, topicId: ZERO_UUID, partitionResponses: [part] }] }),
+    };
   };
   const broker = {
     brokers,

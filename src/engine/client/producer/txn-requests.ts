@@ -15,6 +15,7 @@ import { byTopic } from './partition-names.ts';
 import type { Work } from './producer-state.ts';
 import { addPartitions, completeTransaction, enqueue, hasError, managerOf } from './txn-state.ts';
 import { copyManager, type TransactionManager, type TxnRequest } from './transaction-manager.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 /** The tag of the transaction manager's requests (Sender.maybeSendAndPollTransactionalRequest). */
 
@@ -182,6 +183,7 @@ function requestOf(manager: TransactionManager, request: TxnRequest, node: NodeA
     case 'TxnOffsetCommit': {
       const topics = [...new Set(request.offsets.map((each) => each.topic))].map((name) => ({
         name,
+        topicId: ZERO_UUID,
         partitions: request.offsets
           .filter((each) => each.topic === name)
           .map(({ partition, offset }) => ({

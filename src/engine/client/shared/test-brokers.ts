@@ -28,6 +28,7 @@ import {
 import { utf8Decode, utf8Encode } from '../../kernel/bytes.ts';
 import type { RequestBodies } from '../../protocol/generated/apis.ts';
 import type { ScriptedReply, Handler, ReceivedRequest } from './test-cluster.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 export const TOPIC = 'orders';
 export const TOPIC_ID = '0123456789abcdef0123456789abcdef';
@@ -178,6 +179,7 @@ function metadata(brokers: TestBrokers): ReturnType<typeof metadataResponse> {
 function produce(brokers: TestBrokers, nodeId: number, requestBody: RequestBodies['Produce']): ScriptedReply {
   const responses = requestBody.topicData.map((topic) => ({
     name: topic.name,
+    topicId: ZERO_UUID,
     partitionResponses: topic.partitionData.map(({ index, records }) => {
       const partition = brokers.partitions[index];
       if (partition === undefined)

@@ -18,6 +18,7 @@ export const PRIMITIVES: Readonly<Record<string, { ts: string; size: number | nu
   int16: { ts: 'number', size: 2, suffix: 'Int16', zero: '0' },
   uint16: { ts: 'number', size: 2, suffix: 'Uint16', zero: '0' },
   int32: { ts: 'number', size: 4, suffix: 'Int32', zero: '0' },
+  uint32: { ts: 'number', size: 4, suffix: 'Uint32', zero: '0' },
   int64: { ts: 'number', size: 8, suffix: 'Int64', zero: '0' },
   float64: { ts: 'number', size: 8, suffix: 'Float64', zero: '0' },
   uuid: { ts: 'string', size: 16, suffix: 'Uuid', zero: 'ZERO_UUID' },

@@ -3,9 +3,11 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { configsFile } from './configs-file.ts';
 import { formatsFile } from './formats-file.ts';
+import { mergedSchemas, readSchemas } from './merge-schemas.ts';
 import { messageFile } from './message-file.ts';
 import { parseVersions, type MessageSchema } from './schema.ts';
 import { API_HANDLERS } from '../api-handlers.ts';
+import type { Release } from '../features.ts';
 
 /**
  * Generates `protocol/generated/` from the message schemas and `configs/generated/` from the config definitions. It
@@ -14,7 +16,6 @@ import { API_HANDLERS } from '../api-handlers.ts';
  */
 const here = dirname(fileURLToPath(import.meta.url));
 const target = join(here, '../generated');
-const table = join(here, '../spec/messages.json');
 const configsTarget = join(here, '../../configs/generated');
 const configsTable = join(here, '../spec/config-definitions.jsonl');
 
@@ -26,7 +27,7 @@ function fileName(message: string): string {
 }
 
 function main(): void {
-  const messages = JSON.parse(readFileSync(table, 'utf8')) as MessageSchema[];
+  const messages = mergedSchemas();
   const files = new Map(messages.map((message) => [`${fileName(message.name)}.ts`, messageFile(message)]));
   files.set('apis.ts', apisFile(messages)).set('all-messages.ts', allMessagesFile(messages));
   const spoken = [
@@ -50,16 +51,18 @@ function writeIfChanged(path: string, text: string): void {
 }
 
 function apisFile(messages: readonly MessageSchema[]): string {
-  const lines: string[] = ["import type { MessageCodec } from '../codec.ts';"];
+  const lines: string[] = [
+    "import type { MessageCodec } from '../codec.ts';",
+    "import type { Release } from '../features.ts';",
+  ];
   for (const api of ENGINE_APIS) {
     for (const side of ['Request', 'Response']) {
       const name = `${api}${side}`;
       lines.push(`import { ${codecName(name)}, type ${name} } from './${fileName(name)}.ts';`);
     }
   }
+  const older = readSchemas('3.9');
   const keyOf = (api: string): number => messages.find((message) => message.name === `${api}Request`)?.apiKey ?? -1;
-  const latest = (api: string): number =>
-    parseVersions(messages.find((message) => message.name === `${api}Request`)?.validVersions).high;
   lines.push('', `export type ApiName = ${ENGINE_APIS.map((api) => `'${api}'`).join(' | ')};`, '');
   lines.push('export interface RequestBodies {', ...ENGINE_APIS.map((api) => `  ${api}: ${api}Request;`), '}', '');
   lines.push('export interface ResponseBodies {', ...ENGINE_APIS.map((api) => `  ${api}: ${api}Response;`), '}', '');
@@ -70,9 +73,17 @@ function apisFile(messages: readonly MessageSchema[]): string {
     '',
   );
   lines.push(
+    '/** The lowest and highest version of each API in each release. An API that a release has removed is absent. */',
+    'export const API_VERSIONS: Readonly<Record<Release, Partial<Record<ApiName, readonly [number, number]>>>> = {',
+    versionsEntry('3.9'),
+    versionsEntry('4.4'),
+    '};',
+    '',
     '/** The newest version of each API in Kafka 3.9. */',
     'export const LATEST_VERSIONS: Readonly<Record<ApiName, number>> = {',
-    ...ENGINE_APIS.map((api) => `  ${api}: ${latest(api)},`),
+    ...ENGINE_APIS.map(
+      (api) => `  ${api}: ${parseVersions(older.find(({ name }) => name === `${api}Request`)?.validVersions).high},`,
+    ),
     '};',
     '',
   );
@@ -89,6 +100,17 @@ function apisFile(messages: readonly MessageSchema[]): string {
     '',
   );
   return lines.join('\n');
+}
+
+function versionsEntry(release: Release): string {
+  const schemas = readSchemas(release);
+  const ranges = ENGINE_APIS.flatMap((api) => {
+    const request = schemas.find((message) => message.name === `${api}Request`);
+    if (request === undefined) return [];
+    const { low, high } = parseVersions(request.validVersions);
+    return [`${api}: [${low}, ${request.latestVersionUnstable === true && high > low ? high - 1 : high}]`];
+  });
+  return `  '${release}': { ${ranges.join(', ')} },`;
 }
 
 function allMessagesFile(messages: readonly MessageSchema[]): string {

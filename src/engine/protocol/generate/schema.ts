@@ -1,9 +1,11 @@
 /** A message schema from `messages.json`. */
 export interface MessageSchema {
   readonly name: string;
-  readonly type: 'request' | 'response' | 'header' | 'data' | 'metadata';
+  readonly type: 'request' | 'response' | 'header' | 'data' | 'metadata' | 'coordinator-key' | 'coordinator-value';
   readonly apiKey?: number;
   readonly validVersions: string;
+  /** Whether the highest version is still in development, so that servers do not offer it. */
+  readonly latestVersionUnstable?: boolean;
   readonly flexibleVersions?: string;
   readonly fields: readonly FieldSchema[];
   readonly commonStructs?: readonly { readonly name: string; readonly fields: readonly FieldSchema[] }[];

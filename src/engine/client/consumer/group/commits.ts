@@ -27,6 +27,7 @@ import {
 } from '../state/group-member.ts';
 import { endCommit, failCommit } from './commit-outcome.ts';
 import { loseCoordinator, onGenerationLost, requestRejoin } from './membership.ts';
+import { ZERO_UUID } from '../../../protocol/codec.ts';
 
 /** Returns the position of each partition that has a valid one (SubscriptionState.allConsumed). */
 export function allConsumed(work: MemberWork): CommittedOffset[] {
@@ -88,7 +89,7 @@ function byTopic(offsets: readonly CommittedOffset[]): OffsetCommitRequestOffset
     );
     topics.set(topic, partitions);
   }
-  return [...topics].map(([name, partitions]) => ({ name, partitions }));
+  return [...topics].map(([name, partitions]) => ({ name, topicId: ZERO_UUID, partitions }));
 }
 
 /** Sends an auto-commit from poll() once `auto.commit.interval.ms` has elapsed. */

@@ -17,6 +17,7 @@ import { loseCoordinator } from './membership.ts';
 import { applySeenEpoch } from '../../shared/client-network.ts';
 import { partitionOf } from '../../shared/metadata.ts';
 import { putPartition } from '../state/put-partition.ts';
+import { ZERO_UUID } from '../../../protocol/codec.ts';
 
 /**
  * Requests the group's committed offsets for newly assigned partitions
@@ -31,7 +32,7 @@ export function requestCommittedOffsets(work: MemberWork): void {
   for (const part of mapValues(work.state.partitions)) {
     if (!isDue(part)) continue;
     const last = topics.find(({ name }) => name === part.topic);
-    if (last === undefined) topics.push({ name: part.topic, partitionIndexes: [part.partition] });
+    if (last === undefined) topics.push({ name: part.topic, topicId: ZERO_UUID, partitionIndexes: [part.partition] });
     else last.partitionIndexes.push(part.partition);
     putPartition(work, assignFields(copyConsumed(part), { status: 'askingCommitted' }));
   }

@@ -22,6 +22,7 @@ import { offsetFetchResponseOffsetFetchResponsePartitions } from '../../../proto
 import { syncGroupResponse } from '../../../protocol/generated/sync-group-response.ts';
 import type { TestBrokers } from '../../shared/test-brokers.ts';
 import type { ScriptedReply, Handler, ReceivedRequest } from '../../shared/test-cluster.ts';
+import { ZERO_UUID } from '../../../protocol/codec.ts';
 
 /** A scripted group coordinator with one real member and any number of fake ones. */
 export interface TestCoordinator {
@@ -145,6 +146,7 @@ function commit(
 ): ResponseBodies['OffsetCommit'] {
   const topics = request.topics.map(({ name, partitions }) => ({
     name,
+    topicId: ZERO_UUID,
     partitions: partitions.map(({ partitionIndex, committedOffset }) => {
       if (code === 0) coordinator.committed.set(`${name}-${partitionIndex}`, committedOffset);
       return offsetCommitResponseOffsetCommitResponsePartition({ partitionIndex, errorCode: code });
@@ -164,6 +166,7 @@ function committedOffsets(
       errorCode: code,
       topics: (topics ?? []).map(({ name, partitionIndexes }) => ({
         name,
+        topicId: ZERO_UUID,
         partitions: partitionIndexes.map((partitionIndex) =>
           offsetFetchResponseOffsetFetchResponsePartitions({
             partitionIndex,

@@ -113,6 +113,7 @@ describe('leader election strategies', () => {
     const partitions = [{ partitionIndex: 0, replicas: [3, 2] }];
     sendRequest(controller, 7, 'AlterPartitionReassignments', {
       timeoutMs: 60_000,
+      allowReplicationFactorChange: true,
       topics: [{ name: 'orders', partitions }],
     });
     expect(controller.traces.filter((event) => event.type === 'LeaderElected')).toMatchObject([
