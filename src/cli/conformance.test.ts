@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -179,6 +179,17 @@ describe('conformance', () => {
     expect(run(folder).failures).toEqual([expect.stringContaining('vectors/requests.json [0]: fields: expected')]);
   });
 
+  test('checks segments under any topic name', () => {
+    mkdirSync(join(folder, 'segments'));
+    for (const name of readdirSync(join(goldens, 'segments')))
+      cpSync(join(goldens, 'segments', name), join(folder, 'segments', name.replace('g-', 'other-')), {
+        recursive: true,
+      });
+    const produced = join(folder, 'segments/produced.json');
+    writeFileSync(produced, readFileSync(produced, 'utf8').replaceAll('"g-', '"other-'));
+    expect(run(folder)).toMatchObject({ failures: [], skipped: 0 });
+  });
+
   test('reports a flipped bit, a truncated log and a log without its dump', () => {
     copy(
       'segments/g-none-0',
@@ -286,7 +297,7 @@ describe('timelines', () => {
     });
     const { failures } = run(folder);
     expect(failures).toContainEqual(
-      expect.stringContaining('/brokers/topics/f9/partitions/0/state at 497 ms: expected'),
+      expect.stringContaining('line 15 (znode): /brokers/topics/f9/partitions/0/state: expected'),
     );
   });
 
@@ -311,7 +322,7 @@ describe('timelines', () => {
     timeline('reassign', (lines) => {
       for (const line of lines) if (Number(line['ms']) >= 566) line['ms'] = Number(line['ms']) + 4000;
     });
-    expect(run(folder).failures).toContainEqual(expect.stringContaining('ms after what was done before it, recorded:'));
+    expect(run(folder).failures).toContainEqual(expect.stringContaining('but 4150 ms in the recording'));
     timeline('reassign', (lines) =>
       lines.splice(
         lines.findIndex((line) => (line['data'] as { leader_epoch?: number } | undefined)?.leader_epoch === 3),
@@ -338,6 +349,36 @@ describe('timelines', () => {
     const { failures } = run(folder);
     expect(failures).toHaveLength(4);
     expect(failures).toContainEqual(expect.stringContaining('replication-offset-checkpoint: expected f9 0 7, got'));
+  });
+
+  test('fails on an event that it cannot compare', () => {
+    timeline('reassign', (lines) => lines.push({ ms: 6000, event: 'rebalance' }, { ms: 6000, event: 'refused' }));
+    expect(run(folder).failures).toEqual([
+      expect.stringContaining('(rebalance): cannot be compared: this kind of event is unknown'),
+      expect.stringContaining('(refused): cannot be compared: it names no known call'),
+    ]);
+  });
+
+  test("uses the recorded producer's request timeout", () => {
+    // Without idempotence, each request that times out while the follower is stopped appends the record again.
+    timeline('isr-shrink-expand', (lines) =>
+      Object.assign(lineWith(lines, { event: 'producer' }), { idempotence: false, requestTimeoutMs: 4000 }),
+    );
+    expect(run(folder).failures).toContainEqual(expect.stringMatching(/offset: expected 1, got [2-9]/));
+  });
+
+  test('applies the recorded server settings', () => {
+    timeline('isr-shrink-expand', (lines) =>
+      lines.unshift({ ms: 0, event: 'settings', all: { 'replica.lag.time.max.ms': '2000' } }),
+    );
+    expect(run(folder).failures).toContainEqual(expect.stringContaining('but 14299 ms in the recording'));
+  });
+
+  test('detects a session expiry that is more than 3 s off', () => {
+    timeline('controller-failover', (lines) => {
+      for (const line of lines) if (Number(line['ms']) > 20_000) line['ms'] = Number(line['ms']) + 4000;
+    });
+    expect(run(folder).failures).toContainEqual(expect.stringContaining('but 24634 ms in the recording'));
   });
 
   test('reports invalid lines with their line number', () => {

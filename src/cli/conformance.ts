@@ -47,11 +47,12 @@ const IGNORED_FILES = ['README.md'];
 export interface ConformanceResult {
   readonly passed: number;
   readonly failed: number;
+  readonly skipped: number;
 }
 
 /**
- * Compares the engine with the recordings in `folder`, file by file. Prints each failure with its location, then the
- * unchecked files, then `N passed, N failed`. Never throws because of the folder's contents. A folder with nothing to
+ * Compares the engine with the recordings in `folder`, file by file. Prints each failure and skipped check
+ * with its location, then the unchecked files, the number of skips and `N passed, N failed`. Never throws because of the folder's contents. A folder with nothing to
  * check counts as a failure.
  */
 export function runConformance(
@@ -59,7 +60,7 @@ export function runConformance(
   print: (line: string) => void,
   checkers: readonly Checker[] = CHECKERS,
 ): ConformanceResult {
-  const total = { passed: 0, failed: 0 };
+  const total = { passed: 0, failed: 0, skipped: 0 };
   const listed = listFiles(folder);
   for (const error of listed.problems) {
     print(`FAIL ${error}`);
@@ -75,12 +76,15 @@ export function runConformance(
     const found = checkFile(folder, path, { checker, print, paths: listed.paths });
     total.passed += found.passed;
     total.failed += found.failed;
+    total.skipped += found.skipped;
   }
   for (const line of summarize(unknown)) print(`not checked yet: ${line}`);
   if (total.passed + total.failed === 0) {
     print(`FAIL ${folder}: contains no files that can be checked`);
     total.failed += 1;
   }
+  total.skipped += unknown.length;
+  if (total.skipped > 0) print(`${total.skipped} skipped`);
   print(`${total.passed} passed, ${total.failed} failed`);
   return total;
 }
@@ -91,7 +95,7 @@ function checkFile(
   context: { readonly checker: Checker; readonly print: (line: string) => void; readonly paths: readonly string[] },
 ): ConformanceResult {
   const { checker, print } = context;
-  const found = { passed: 0, failed: 0 };
+  const found = { passed: 0, failed: 0, skipped: 0 };
   const notes: string[] = [];
   const report = {
     pass: (): void => {
@@ -100,6 +104,10 @@ function checkFile(
     fail: (place: string, error: string): void => {
       found.failed += 1;
       print(`FAIL ${path} ${place}: ${error}`);
+    },
+    skip: (place: string, reason: string): void => {
+      found.skipped += 1;
+      print(`SKIP ${path} ${place}: ${reason}`);
     },
     note: (text: string): void => {
       notes.push(text);
@@ -110,7 +118,13 @@ function checkFile(
   else
     runChecker(
       checker,
-      { path, bytes, other: (name) => otherFile(folder, name), beside: () => siblings(context.paths, path) },
+      {
+        path,
+        bytes,
+        paths: context.paths,
+        other: (name) => otherFile(folder, name),
+        beside: () => siblings(context.paths, path),
+      },
       report,
     );
   if (found.passed + found.failed > 0) print(`${path}: ${found.passed} passed, ${found.failed} failed`);

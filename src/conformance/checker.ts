@@ -3,6 +3,8 @@ export interface GoldenFile {
   /** The path relative to that directory, separated by `/`. */
   readonly path: string;
   readonly bytes: Uint8Array;
+  /** The sorted paths of all files in the directory. */
+  readonly paths: readonly string[];
   /** Reads another file of the directory. Returns null if it is missing or unreadable. */
   readonly other: (path: string) => Uint8Array | null;
   /** Returns the sorted paths of this file and its siblings. */
@@ -14,7 +16,9 @@ export interface Report {
   readonly pass: () => void;
   /** Reports a failure. `place` is its location in the file, such as `[3].crc`. */
   readonly fail: (place: string, error: string) => void;
-  /** Reports a skipped check, which counts as neither a pass nor a failure. */
+  /** Reports something that is deliberately not compared, which counts as neither a pass nor a failure. */
+  readonly skip: (place: string, reason: string) => void;
+  /** Adds a remark about the file. */
   readonly note: (text: string) => void;
 }
 

@@ -15,10 +15,7 @@ import { BadInput, firstDifference, type GoldenFile } from '../checker.ts';
 
 const AFTER = /^(segments\/.+)-after\/(\d{20}\.log)$/;
 const DIR = 'cleaned-0';
-const CONFIG = resolveLogConfig(
-  {},
-  { 'cleanup.policy': 'compact', 'segment.bytes': '2048', 'index.interval.bytes': '512' },
-);
+const DELETE_RETENTION_MS = resolveLogConfig({}, {}).deleteRetentionMs;
 
 /** Returns whether the file is a cleaned log with a recording from before the real cleaner ran. */
 export function isCleanedLog({ path }: GoldenFile): boolean {
@@ -31,7 +28,8 @@ export function isCleanedLog({ path }: GoldenFile): boolean {
 export function checkCleanedLog(file: GoldenFile): string | null {
   const [, stem = '', name = ''] = AFTER.exec(file.path) ?? [];
   const logs = file.beside().filter((path) => path.endsWith('.log'));
-  const ours = cleanedFolder(folderBefore(file, `${stem}-before`), cleaningMs(file, logs));
+  const before = folderBefore(file, `${stem}-before`);
+  const ours = cleanedFolder(before, { nowMs: cleaningMs(file, logs), segmentBytes: segmentBytesOf(before, logs) });
   const bases = listPaths(ours, `${DIR}/`).filter((path) => path.endsWith('.log'));
   return firstDifference([
     [
@@ -44,30 +42,40 @@ export function checkCleanedLog(file: GoldenFile): string | null {
 }
 
 function folderBefore(file: GoldenFile, folder: string): FileTree {
+  const paths = file.paths.filter((path) => path.startsWith(`${folder}/`));
+  if (paths.length === 0) throw new BadInput(`${folder} is missing`);
   let files = emptyTree();
-  for (const path of file.beside()) {
-    const name = path.slice(path.lastIndexOf('/') + 1);
-    const bytes = file.other(`${folder}/${name}`);
-    if (bytes === null) throw new BadInput(`${folder}/${name} is missing`);
-    files = replaceFile(files, `${DIR}/${name}`, bytes);
-  }
+  for (const path of paths)
+    files = replaceFile(files, `${DIR}${path.slice(folder.length)}`, file.other(path) ?? new Uint8Array());
   return files;
 }
 
-/** Derives the time of the recorded cleaning from its tombstones' delete horizon. */
+/** Infers the topic's `segment.bytes`, which is not recorded, from the largest group of segments that Kafka merged. */
+function segmentBytesOf(before: FileTree, cleanedLogs: readonly string[]): number {
+  let groupBytes = 0;
+  let maxBytes = 0;
+  for (const path of listPaths(before).filter((one) => one.endsWith('.log'))) {
+    if (cleanedLogs.some((log) => log.endsWith(path.slice(DIR.length)))) groupBytes = 0;
+    groupBytes += readFile(before, path)?.length ?? 0;
+    maxBytes = Math.max(maxBytes, groupBytes);
+  }
+  return maxBytes;
+}
+
+/** Derives the time of the recorded cleaning from its tombstones' delete horizon. Without tombstones, any time will do. */
 function cleaningMs(file: GoldenFile, logs: readonly string[]): number {
   for (const path of logs) {
     const bytes = file.other(path) ?? new Uint8Array();
     let position = 0;
     for (let batch = batchBytesAt(bytes, 0); batch !== null; batch = batchBytesAt(bytes, position)) {
-      if (hasDeleteHorizon(batch)) return baseTimestamp(batch) - CONFIG.deleteRetentionMs;
+      if (hasDeleteHorizon(batch)) return baseTimestamp(batch) - DELETE_RETENTION_MS;
       position += batch.length;
     }
   }
-  throw new BadInput('no tombstone shows when it was compacted');
+  return Date.UTC(2100, 0);
 }
 
-function cleanedFolder(before: FileTree, nowMs: number): FileTree {
+function cleanedFolder(before: FileTree, { nowMs, segmentBytes }: { nowMs: number; segmentBytes: number }): FileTree {
   const effects: DiskEffect[] = [];
   const scope = {
     context: { nowMs, draw: () => 0, allocate: (sizeBytes: number) => new Uint8Array(sizeBytes), codecs },
@@ -77,7 +85,7 @@ function cleanedFolder(before: FileTree, nowMs: number): FileTree {
     topic: 'cleaned',
     partition: 0,
     logId: 1,
-    config: CONFIG,
+    config: resolveLogConfig({}, { 'cleanup.policy': 'compact', 'segment.bytes': String(segmentBytes) }),
     cleanShutdown: true,
     recoveryPoint: 0,
     logStartOffset: 0,

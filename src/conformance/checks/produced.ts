@@ -77,7 +77,8 @@ function recordsOf(segments: ReadonlyMap<string, Uint8Array>): readonly Sent[] {
  * state.
  */
 function segmentsOf(file: GoldenFile, topic: string): ReadonlyMap<string, Uint8Array> {
-  const folder = topic === 'g-compact-0' ? 'g-compact-0-before' : topic;
+  const isCleaned = file.beside().some((path) => path.startsWith(`segments/${topic}-before.`));
+  const folder = isCleaned ? `${topic}-before` : topic;
   const prefix = `segments/${folder}.`;
   const dumps = file.beside().filter((path) => path.startsWith(prefix) && path.endsWith('.dump.txt'));
   const names = dumps.map((path) => path.slice(prefix.length).replace('.dump.txt', '.log'));

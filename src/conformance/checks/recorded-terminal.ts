@@ -4,6 +4,7 @@ import { runTool } from '../../kafka-tools/commands/run-tool.ts';
 import type { ToolResponse, ToolRun, ToolContext } from '../../kafka-tools/commands/tool.ts';
 import type { RecordedCluster } from '../timelines/recorded-cluster.ts';
 import type { RecordedCommand } from './recorded-commands.ts';
+import { fetchRecords, leaderOf } from '../timelines/reads.ts';
 
 /** The minimum pause between commands typed by a person. */
 const BETWEEN_COMMANDS_MS = 2000;
@@ -60,15 +61,9 @@ export class RecordedTerminal {
   }
 
   private give(command: Command): ToolResponse {
-    const provided = this.cluster.command(command);
-    if (!provided.ok) return { ok: false, error: 'IllegalArgumentException', message: provided.reason };
-    const done = () => this.cluster.traced('CommandDone').find((event) => event.commandId === provided.id);
-    const refused = () => this.cluster.traced('CommandRefused').find((event) => event.commandId === provided.id);
-    this.cluster.runUntil(RESPONSE_TIMEOUT_MS, () => done() !== undefined || refused() !== undefined);
-    const rejection = refused();
-    if (rejection !== undefined) return { ok: false, error: rejection.error, message: rejection.message };
-    if (command.type === 'createTopic') this.topics.add(command.topic);
-    return { ok: true, text: done()?.text ?? '' };
+    const outcome = this.cluster.outcomeOf(this.cluster.call(command), RESPONSE_TIMEOUT_MS);
+    if (outcome.ok && command.type === 'createTopic') this.topics.add(command.topic);
+    return outcome;
   }
 
   /** Uses the recorded replica assignment, because Kafka's placement is random. */
@@ -137,8 +132,9 @@ export class RecordedTerminal {
       this.cluster.command({ type: 'addProducer', name: FILLER, config });
       this.cluster.runUntil(5000, () => this.cluster.isRunning(FILLER));
     }
-    for (let offset = this.cluster.committedRecords(topic, partition).length; offset < end; offset++)
+    const at = { topic, partition };
+    for (let offset = fetchRecords(this.cluster, leaderOf(this.cluster, at), at).highWatermark; offset < end; offset++)
       this.cluster.command({ type: 'produce', client: FILLER, topic, partition, key: null, value: `record ${offset}` });
-    this.cluster.runUntil(RESPONSE_TIMEOUT_MS, () => this.cluster.committedRecords(topic, partition).length >= end);
+    this.cluster.run(BETWEEN_COMMANDS_MS);
   }
 }

@@ -5,7 +5,7 @@ import { performEffect } from '../../engine/kernel/perform-effect.ts';
 import type { DiskEffect } from '../../engine/kernel/system.ts';
 import { decodeEpochCheckpoint, encodeEpochCheckpoint } from '../../engine/log/checkpoint-files.ts';
 import { loadLog } from '../../engine/log/load.ts';
-import { resolveLogConfig, type ConfigTexts } from '../../engine/log/log-config.ts';
+import { resolveLogConfig } from '../../engine/log/log-config.ts';
 import { encodePartitionMetadata, readPartitionMetadata } from '../../engine/log/partition-metadata.ts';
 import { decodeSnapshot, encodeSnapshot } from '../../engine/log/producer-snapshot.ts';
 import {
@@ -16,17 +16,10 @@ import {
 } from '../../engine/log/segment-index.ts';
 import { decodeTxnIndex, encodeTxnIndex } from '../../engine/log/txn-index.ts';
 import { runCheck, firstDifference, hexOf, type Checker, type GoldenFile } from '../checker.ts';
+import { arrayToList } from '../../engine/kernel/persistent-array.ts';
 
 const INDEX_FILE = /^segments\/([^/]+)\/(\d{20})\.(index|timeindex|txnindex|snapshot)$/;
 const TEXT_FILE = /^segments\/[^/]+\/(leader-epoch-checkpoint|partition\.metadata)$/;
-
-/** The recorded topics' configs that affect which batches are indexed. */
-const CONFIGS: Readonly<Record<string, ConfigTexts>> = {
-  'g-txn-0': {},
-  'g-compact-0-before': { 'index.interval.bytes': '512' },
-  'g-compact-0-after': { 'index.interval.bytes': '512' },
-};
-const DEFAULT_CONFIG: ConfigTexts = { 'index.interval.bytes': '1024' };
 
 /**
  * Checks that indexes, transaction indexes and producer snapshots round-trip and can be rebuilt from the `.log` files
@@ -35,7 +28,7 @@ const DEFAULT_CONFIG: ConfigTexts = { 'index.interval.bytes': '1024' };
 export const segmentIndexChecker: Checker = {
   knows: (path) => INDEX_FILE.test(path),
   check: (file, report) => {
-    const [, topicPartition = '', base = '', kind = ''] = INDEX_FILE.exec(file.path) ?? [];
+    const [, , base = '', kind = ''] = INDEX_FILE.exec(file.path) ?? [];
     runCheck(report, 'encoded again', () => {
       const again = REENCODERS[kind]?.(file.bytes, { path: file.path, baseOffset: Number(base) });
       return again === undefined
@@ -45,7 +38,7 @@ export const segmentIndexChecker: Checker = {
           : firstDifference([['bytes', file.bytes, again]]);
     });
     runCheck(report, 'rebuilt from the .log alone', () => {
-      const rebuilt = readFile(recoveredFolder(file, topicPartition), `${DIR}/${base}.${kind}`);
+      const rebuilt = readFile(recoveredFolder(file), `${DIR}/${base}.${kind}`);
       return rebuilt === null ? 'recovery makes no such file' : differenceOf(file, { kind, base, rebuilt });
     });
   },
@@ -97,13 +90,13 @@ function reencodeEpochs(bytes: Uint8Array, path: string): { ok: true; text: stri
 const DIR = 'recovered-0';
 
 /** Returns the directory after an unclean start with only its `.log` files. */
-function recoveredFolder(file: GoldenFile, topicPartition: string): FileTree {
+function recoveredFolder(file: GoldenFile): FileTree {
   let files = emptyTree();
   for (const path of logsBeside(file))
     files = replaceFile(files, `${DIR}/${path.slice(path.lastIndexOf('/') + 1)}`, file.other(path) ?? utf8Encode(''));
   const effects: DiskEffect[] = [];
   const context = { nowMs: 0, draw: () => 0, allocate: (sizeBytes: number) => new Uint8Array(sizeBytes), codecs };
-  const config = resolveLogConfig({}, CONFIGS[topicPartition] ?? DEFAULT_CONFIG);
+  const config = resolveLogConfig({}, { 'index.interval.bytes': String(indexIntervalBytes(file)) });
   const options = {
     topic: 'recovered',
     partition: 0,
@@ -139,4 +132,17 @@ function differenceOf(
     hexOf(rebuilt).startsWith(hexOf(file.bytes)) &&
     rebuilt.length === file.bytes.length + 12;
   return mayLackLast ? null : firstDifference([['bytes', file.bytes, rebuilt]]);
+}
+
+/**
+ * Infers the topic's `index.interval.bytes`, which is not recorded. It is just below the smallest distance between two
+ * index entries. If there are no entries, it is the size of the largest segment.
+ */
+function indexIntervalBytes(file: GoldenFile): number {
+  const distances = logsBeside(file).flatMap((log) => {
+    const entries = arrayToList(decodeOffsetIndex(file.other(log.replace(/log$/, 'index')) ?? new Uint8Array(), 0));
+    return entries.map(({ position }, i) => position - (entries[i - 1]?.position ?? 0));
+  });
+  if (distances.length > 0) return Math.max(0, Math.min(...distances) - 1);
+  return Math.max(...logsBeside(file).map((log) => file.other(log)?.length ?? 0));
 }

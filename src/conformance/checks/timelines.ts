@@ -6,6 +6,6 @@ import type { Checker } from '../checker.ts';
 export const timelinesChecker: Checker = {
   knows: (path) => path.endsWith('.jsonl') && path.split('/').includes('timelines'),
   check(file, report) {
-    playTimeline(parseTimeline(file.path, new TextDecoder().decode(file.bytes)), report);
+    playTimeline(parseTimeline(new TextDecoder().decode(file.bytes)), report);
   },
 };

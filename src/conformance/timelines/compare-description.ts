@@ -1,4 +1,7 @@
 import { firstDifference } from '../checker.ts';
+import type { Replay } from './replay.ts';
+import { type TimelineLine, stringField } from './timeline.ts';
+import { WAIT_LIMIT_MS } from './timing.ts';
 
 interface DescribedPartition {
   readonly partition: number;
@@ -7,9 +10,17 @@ interface DescribedPartition {
   readonly isr: readonly number[];
 }
 
-/** Compares a recorded Java `TopicDescription` with our admin client's output. Returns null if all partitions match. */
-export function compareDescriptions(recorded: string, found: string): string | null {
-  return firstDifference([['partitions', recordedPartitions(recorded), foundPartitions(found)]]);
+/** Compares Java `TopicDescription`s, which a line has under the names of their topics, with our admin client's output. */
+export function compareDescriptions(replay: Replay, line: TimelineLine): void {
+  const { cluster } = replay;
+  for (const topic of Object.keys(line.fields)) {
+    const recorded = recordedPartitions(stringField(line, topic));
+    const outcome = cluster.outcomeOf(cluster.call({ type: 'describeTopics', topics: [topic] }), WAIT_LIMIT_MS);
+    replay.check(
+      line,
+      outcome.ok ? firstDifference([['partitions', recorded, foundPartitions(outcome.text)]]) : outcome.message,
+    );
+  }
 }
 
 /**

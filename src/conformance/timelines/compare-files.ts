@@ -1,79 +1,81 @@
+import type { Replay } from './replay.ts';
+import { recordTexts, fetchRecords } from './reads.ts';
+import { type TimelineLine, stringField, numberField, objectField, type Timeline } from './timeline.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { listPaths, type FileTree, readFile } from '../../engine/kernel/files.ts';
 import { firstDifference } from '../checker.ts';
-import { numberField, stringField, type Timeline, type TimelineLine } from './timeline.ts';
+import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import { utf8Decode, EMPTY_BYTES } from '../../engine/kernel/bytes.ts';
+import { batchBytesAt } from '../../engine/log/recovery.ts';
+import { clusterImage } from '../../engine/world/cluster-image.ts';
 
-/** Maps file names to the text of small files, or to a size such as `140 bytes`. */
-export type Files = Readonly<Record<string, string>>;
-
-/** The contents of a broker's checkpoint file from a given time on. */
-export interface CheckpointVersion {
-  readonly ms: number;
-  readonly broker: number;
-  readonly file: string;
-  readonly text: string;
-}
-
-/** The checkpoint intervals. Their phase in the recording was arbitrary. */
-const INTERVAL_MS: Readonly<Record<string, number>> = { 'replication-offset-checkpoint': 5000 };
-export const MAX_INTERVAL_MS = 60_000;
-
-/** Returns whether retention deleted a partition's segments in the recording, which depended on when the check ran. */
-export function hasAgedOut(timeline: Timeline, partition: string): boolean {
-  return timeline.lines.some(
-    (line) =>
-      line.event === 'dir' &&
-      line.fields['partition'] === partition &&
-      JSON.stringify(line.fields['files']).includes('.deleted"'),
+/** Compares a `dir` line: the files of a partition's directory and, if they were recorded, the records in its logs. */
+export function compareDirectory(replay: Replay, line: TimelineLine): void {
+  const partition = stringField(line, 'partition');
+  const prefix = `${partition}/`;
+  const disk = replay.cluster.diskOf(brokerHost(numberField(line, 'broker')));
+  const paths = listPaths(disk, prefix);
+  if (line.fields['files'] === null) return replay.check(line, firstDifference([['files', [], paths]]));
+  const recorded = objectField(line, 'files');
+  if (hasAgedOut(replay.timeline, line))
+    return replay.skip(line, "Kafka's retention deleted records, because the recorder gave them old timestamps");
+  const found = new Map(paths.map((path) => [path.slice(prefix.length), contentOf(disk, path)]));
+  const records = storedRecords(disk, partition);
+  replay.check(
+    line,
+    firstDifference([
+      ['records', line.fields['records'] ?? records, records],
+      ...[...new Set([...Object.keys(recorded), ...found.keys()])].map(
+        (name) => [name, recorded[name], found.get(name)] as const,
+      ),
+    ]),
   );
 }
 
-/**
- * Compares a partition directory with the recorded one and returns null if they match. For idempotent producers, a
- * snapshot only has to exist.
- */
-export function compareFolderFiles(recorded: Files, found: Files, producers: 'plain' | 'idempotent'): string | null {
-  const comparable = (files: Files): Files =>
-    Object.fromEntries(
-      Object.entries(files).map(([name, text]) => [
-        name,
-        name.endsWith('.snapshot') && producers === 'idempotent' ? 'there' : text.replace(/(topic_id: ).*$/s, '$1*'),
-      ]),
-    );
-  return firstDifference([['files', comparable(recorded), comparable(found)]]);
+/** Returns whether retention had deleted segments of the partition, and this replica's log start had moved too. */
+function hasAgedOut(timeline: Timeline, dir: TimelineLine): boolean {
+  const hasDeleted = (line: TimelineLine): boolean => JSON.stringify(line.fields['files']).includes('.log.deleted"');
+  const firstEpoch = String(objectField(dir, 'files')['leader-epoch-checkpoint']).split('\n')[2] ?? '';
+  return (
+    hasDeleted(dir) ||
+    (!firstEpoch.endsWith(' 0') &&
+      timeline.some(
+        (line) => line.event === 'dir' && line.fields['partition'] === dir.fields['partition'] && hasDeleted(line),
+      ))
+  );
 }
 
-/**
- * Compares a recorded checkpoint with our versions up to about that time. It must list the same partitions as one of
- * them, with offsets that ours had reached. A dead broker's last checkpoint may be older.
- */
-export function compareCheckpoint(line: TimelineLine, versions: readonly CheckpointVersion[]): string | null {
-  const file = stringField(line, 'file');
-  const intervalMs = INTERVAL_MS[file] ?? MAX_INTERVAL_MS;
-  const ours = versions.filter(
-    (version) =>
-      version.file === file && version.broker === numberField(line, 'broker') && version.ms <= line.ms + intervalMs,
-  );
-  if (ours.length === 0) return `${file} is missing`;
-  const recorded = offsetsOf(line.fields['entries'] as readonly string[]);
-  const said = ours.map(({ text }) => offsetsOf(text.split('\n').slice(2, -1)));
-  const around = said.filter((_, i) => (ours[i + 1]?.ms ?? Infinity) >= line.ms - intervalMs);
-  const namesSame = around.some((offsets) => [...offsets.keys()].join() === [...recorded.keys()].join());
-  const cameThere = [...recorded].every(([partition, offset]) => {
-    const all = said.flatMap((offsets) => offsets.get(partition) ?? []);
-    return offset >= Math.min(...all) && offset <= Math.max(...all);
-  });
-  if (namesSame && cameThere) return null;
-  const textOfOffsets = (offsets: ReadonlyMap<string, number>): string =>
-    [...offsets].map((entry) => entry.join(' ')).join(', ') || 'no entries';
-  return `${file}: expected ${textOfOffsets(recorded)}, got ${around.map(textOfOffsets).join('; then ')}`;
+/** Returns a file as the recorder lists it: the text of a checkpoint or metadata file, and the size of any other. */
+function contentOf(disk: FileTree, path: string): string {
+  if (!path.endsWith('-checkpoint') && !path.endsWith('partition.metadata'))
+    return `${mapGet(disk, path)?.sizeBytes ?? 0} bytes`;
+  return utf8Decode(readFile(disk, path) ?? EMPTY_BYTES).replace(/(topic_id: ).*$/s, '$1*');
 }
 
-/** Parses entries such as `orders 0 12` and sorts them by partition, because Kafka writes them in hash order. */
-function offsetsOf(entries: readonly string[]): ReadonlyMap<string, number> {
-  return new Map(
-    entries
-      .map(
-        (entry) => [entry.slice(0, entry.lastIndexOf(' ')), Number(entry.slice(entry.lastIndexOf(' ') + 1))] as const,
-      )
-      .sort(([a], [b]) => (a < b ? -1 : 1)),
-  );
+export function batchesOf(bytes: Uint8Array): readonly Uint8Array[] {
+  const batches: Uint8Array[] = [];
+  let position = 0;
+  for (let batch = batchBytesAt(bytes, 0); batch !== null; batch = batchBytesAt(bytes, position)) {
+    batches.push(batch);
+    position += batch.length;
+  }
+  return batches;
+}
+
+/** Checks that the in-sync replicas of each partition hold the records that its leader serves. */
+export function compareReplicas(replay: Replay): void {
+  const { cluster } = replay;
+  for (const partition of clusterImage(cluster.world).partitions) {
+    const { key, leader, isr } = partition;
+    if (leader === null || leader < 0 || !cluster.isRunning(brokerHost(leader))) continue;
+    const { records } = fetchRecords(cluster, leader, partition);
+    const stored = (brokerId: number): readonly string[] =>
+      storedRecords(cluster.diskOf(brokerHost(brokerId)), key).slice(0, records.length);
+    replay.check(`${key} at the end`, firstDifference(isr.map((id) => [`broker ${id}`, records, stored(id)])));
+  }
+}
+
+function storedRecords(disk: FileTree, partition: string): readonly string[] {
+  const logs = listPaths(disk, `${partition}/`).filter((path) => path.endsWith('.log'));
+  return logs.flatMap((path) => batchesOf(readFile(disk, path) ?? EMPTY_BYTES).flatMap(recordTexts));
 }

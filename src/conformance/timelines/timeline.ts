@@ -1,6 +1,6 @@
 import { BadInput } from '../checker.ts';
 
-/** One line of a recorded timeline: an action, a result that a client received, or a znode change. */
+/** One line of a recorded timeline: an action, a result that a client received, or a change of the metadata. */
 export interface TimelineLine {
   /** The 1-based line number in the file. */
   readonly line: number;
@@ -10,19 +10,10 @@ export interface TimelineLine {
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
-export interface Timeline {
-  readonly name: string;
-  readonly lines: readonly TimelineLine[];
-}
-
-/** The settings from a `producer` line, translated to Kafka config names. */
-export interface RecordedProducer {
-  readonly name: string;
-  readonly configs: Readonly<Record<string, string>>;
-}
+export type Timeline = readonly TimelineLine[];
 
 /** Parses JSON lines. Throws an error with the line number for anything that is not an object with `ms` and `event`. */
-export function parseTimeline(name: string, text: string): Timeline {
+export function parseTimeline(text: string): Timeline {
   const lines: TimelineLine[] = [];
   for (const [index, row] of text.split('\n').entries()) {
     if (row.trim() === '') continue;
@@ -35,7 +26,8 @@ export function parseTimeline(name: string, text: string): Timeline {
       throw new BadInput(`line ${line}: "ms" must be a number and "event" a string`);
     lines.push({ line, ms, event, fields });
   }
-  return { name, lines };
+  if (lines.length === 0) throw new BadInput('the timeline has no events');
+  return lines;
 }
 
 function parseJsonLine(row: string, line: number): unknown {
@@ -58,46 +50,40 @@ export function numberField(line: TimelineLine, field: string): number {
   return value;
 }
 
-export function parseProducer(line: TimelineLine): RecordedProducer {
-  const { fields } = line;
-  const configs: Record<string, string> = {};
-  for (const [field, name] of Object.entries(CONFIG_NAMES)) {
-    const value = fields[field];
-    if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
-      configs[name] = `${value}`;
-  }
-  return { name: stringField(line, 'name'), configs };
+export function listField(line: TimelineLine, field: string): readonly unknown[] {
+  const value = line.fields[field];
+  if (!Array.isArray(value)) throw new BadInput(`line ${line.line}: "${field}" must be a list`);
+  return value;
 }
 
-const CONFIG_NAMES: Readonly<Record<string, string>> = {
-  acks: 'acks',
-  idempotence: 'enable.idempotence',
-  deliveryTimeoutMs: 'delivery.timeout.ms',
-  requestTimeoutMs: 'request.timeout.ms',
-  maxBlockMs: 'max.block.ms',
-  lingerMs: 'linger.ms',
-  retries: 'retries',
-};
-
-/** The data of a watched znode without the fields that vary between runs, or null if the znode does not exist. */
-export type ZnodeData = object | number | readonly number[] | null;
-
-export interface ZnodeChange {
-  readonly ms: number;
-  readonly path: string;
-  readonly data: ZnodeData;
+export function objectField(line: TimelineLine, field: string): Readonly<Record<string, unknown>> {
+  const value = line.fields[field];
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw new BadInput(`line ${line.line}: "${field}" must be an object`);
+  return value as Record<string, unknown>;
 }
 
-/** Returns the recorded znode changes. A `znode-gone` event becomes a change to null. */
-export function recordedChanges(timeline: Timeline): readonly ZnodeChange[] {
-  return timeline.lines.flatMap((line) => {
-    if (line.event === 'znode')
-      return [{ ms: line.ms, path: stringField(line, 'path'), data: line.fields['data'] ?? null }];
-    return line.event === 'znode-gone' ? [{ ms: line.ms, path: stringField(line, 'path'), data: null }] : [];
-  });
+/** Reads an optional object of configs, whose values may be numbers or booleans. */
+export function configsField(line: TimelineLine, field: string): Readonly<Record<string, string>> {
+  if (line.fields[field] === undefined) return {};
+  return Object.fromEntries(Object.entries(objectField(line, field)).map(([name, value]) => [name, String(value)]));
 }
 
-/** Returns the first recorded data of a path, or undefined if the path never appears. */
-export function firstData(timeline: Timeline, path: string): ZnodeData | undefined {
-  return recordedChanges(timeline).find((change) => change.path === path)?.data;
+/** Returns the id in a recorded node name such as `b2`, `c101`, `n3` or `zk1`. */
+export function targetId(line: TimelineLine): number {
+  const target = stringField(line, 'target');
+  const id = /^(?:b|c|n|zk)(\d+)$/.exec(target)?.[1];
+  if (id === undefined)
+    throw new BadInput(`line ${line.line}: "target" must be like b1, c101, n1 or zk1, got ${target}`);
+  return Number(id);
+}
+
+/** Returns whether the line's target is the given broker, which may also be a controller. */
+export function targetsBroker(line: TimelineLine, brokerId: number): boolean {
+  return line.fields['target'] === `b${brokerId}` || line.fields['target'] === `n${brokerId}`;
+}
+
+/** Returns whether the line kills or freezes a process, which then says nothing to its peers. */
+export function isCrash(line: TimelineLine): boolean {
+  return line.event === 'signal' && (line.fields['signal'] === 'KILL' || line.fields['signal'] === 'STOP');
 }
