@@ -19,6 +19,7 @@ import {
   replicaPlacementChecker,
   varintsChecker,
 } from '../conformance/checks/vectors.ts';
+import { metadataDumpChecker } from '../conformance/checks/metadata-dumps.ts';
 
 /** All checkers. The first one that recognizes a file checks it. Register new checkers here. */
 const CHECKERS: readonly Checker[] = [
@@ -29,6 +30,7 @@ const CHECKERS: readonly Checker[] = [
   assignorsChecker,
   recordBatchesChecker,
   requestsChecker,
+  metadataDumpChecker,
   segmentLogChecker,
   segmentDumpChecker,
   segmentIndexChecker,

@@ -79,3 +79,27 @@ function storedRecords(disk: FileTree, partition: string): readonly string[] {
   const logs = listPaths(disk, `${partition}/`).filter((path) => path.endsWith('.log'));
   return logs.flatMap((path) => batchesOf(readFile(disk, path) ?? EMPTY_BYTES).flatMap(recordTexts));
 }
+
+/** Checks that a leader asks to add a replica to the ISR only once that replica stores every committed record. */
+export function watchIsrExpansions(replay: Replay): void {
+  const { cluster } = replay;
+  const highWatermarks = new Map<string, number>();
+  cluster.addObserver({
+    trace: ({ event }) => {
+      if (event.type !== 'HighWatermarkAdvanced' && event.type !== 'IsrChangeRequested') return;
+      const partition = `${event.topic}-${event.partition}`;
+      const key = `${partition} ${event.brokerId} ${event.leaderEpoch}`;
+      if (event.type === 'HighWatermarkAdvanced') return void highWatermarks.set(key, event.highWatermark);
+      const committed = highWatermarks.get(key) ?? 0;
+      for (const brokerId of event.change === 'expand' ? event.replicas : []) {
+        const endOffset =
+          Number.parseInt(storedRecords(cluster.diskOf(brokerHost(brokerId)), partition).at(-1) ?? '-1') + 1;
+        if (endOffset < committed)
+          replay.check(
+            'invariants',
+            `broker ${brokerId} joins the ISR of ${partition} at offset ${endOffset}, below the high watermark ${committed}`,
+          );
+      }
+    },
+  });
+}

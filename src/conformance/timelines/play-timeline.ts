@@ -8,7 +8,7 @@ import { type Timeline, type TimelineLine, numberField, stringField, configsFiel
 import { ZOOKEEPER_LAYOUT } from './zookeeper-layout.ts';
 import { CheckpointWatcher } from './compare-checkpoints.ts';
 import { checkTimes, WAIT_LIMIT_MS } from './timing.ts';
-import { compareReplicas, compareDirectory } from './compare-files.ts';
+import { compareReplicas, compareDirectory, watchIsrExpansions } from './compare-files.ts';
 import { sendCall, isCall, compareOutcome } from './calls.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import { compareRead, followTopic } from './reads.ts';
@@ -68,6 +68,7 @@ class TimelinePlayer {
     this.replay = new Replay(timeline, cluster);
     this.watcher = layout.watch(this.replay);
     this.checkpoints = new CheckpointWatcher(this.replay);
+    watchIsrExpansions(this.replay);
   }
 
   play(): ReadonlyMap<string, Verdict> {

@@ -21,3 +21,8 @@ export interface FieldFormat {
   readonly taggedFrom?: number;
   readonly fields?: readonly FieldFormat[];
 }
+
+/** The layout of a record of the metadata log. `generated/metadata-formats.ts` has one per record type. */
+export interface RecordFormat extends MessageFormat {
+  readonly name: string;
+}

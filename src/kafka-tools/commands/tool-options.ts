@@ -118,6 +118,7 @@ export const TOOL_OPTIONS = {
     'deep-iteration': 'nothing',
     'offsets-decoder': 'nothing',
     'transaction-log-decoder': 'nothing',
+    'cluster-metadata-decoder': 'nothing',
     'skip-record-metadata': 'nothing',
     'verify-index-only': 'nothing',
     'index-sanity-check': 'nothing',
@@ -201,7 +202,7 @@ const UNSUPPORTED_OPTIONS: Readonly<Record<ToolName, readonly string[]>> = {
   'kafka-get-offsets': ['topic-partitions', 'exclude-internal-topics', 'command-config'],
   'kafka-delete-records': ['command-config'],
   'kafka-log-dirs': ['command-config'],
-  'kafka-dump-log': ['cluster-metadata-decoder', 'remote-log-metadata-decoder'],
+  'kafka-dump-log': ['remote-log-metadata-decoder'],
   'kafka-console-producer': ['socket-buffer-size', 'line-reader'],
   'kafka-console-consumer': ['skip-message-on-error', 'enable-systest-events'],
   'kafka-producer-perf-test': [

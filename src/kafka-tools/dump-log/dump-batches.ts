@@ -13,9 +13,12 @@ import {
   type LogFile,
 } from './log-file.ts';
 import { readRecords, decodeUtf8, type DumpRecord } from './read-records.ts';
-import { fileName, startOffsetOf, type DumpReport } from './report.ts';
+import { fileName, startOffsetOf, type DumpReport, parseLong } from './report.ts';
 import type { BatchHeader } from './batch-header.ts';
 import { decodeCoordinatorRecord } from './coordinator-records.ts';
+import { metadataRecordJson, controlRecordJson } from '../../engine/protocol/metadata-json.ts';
+import { EMPTY_BYTES } from '../../engine/kernel/bytes.ts';
+import { DecodeError } from '../../engine/protocol/codec.ts';
 
 /** Prints one line per batch and, with deep iteration, one per record (DumpLogSegments.dumpLog). */
 export function dumpLog(
@@ -24,7 +27,7 @@ export function dumpLog(
   to: { readonly report: DumpReport; readonly codecs: Codecs },
 ): void {
   const { report } = to;
-  report.out(`Log starting offset: ${startOffsetOf(log.path)}`);
+  report.out(headingOf(log.path));
   const end = Math.min(log.bytes.length, options.maxBytes);
   let validBytes = 0;
   let lastOffset = -1n;
@@ -43,6 +46,19 @@ export function dumpLog(
   const trailingBytes = end - validBytes;
   if (trailingBytes > 0 && options.maxBytes === MAX_INT)
     report.out(`Found ${trailingBytes} invalid bytes at the end of ${fileName(log.path)}`);
+}
+
+function headingOf(path: string): string {
+  const name = fileName(path);
+  if (name.endsWith('.log')) return `Log starting offset: ${startOffsetOf(path)}`;
+  if (name === 'bootstrap.checkpoint') return 'KRaft bootstrap snapshot';
+  // Snapshots.parse takes the offset and the epoch from fixed positions of the name.
+  if (name.length < 31)
+    throw new JavaException(
+      'java.lang.StringIndexOutOfBoundsException',
+      `begin ${name.length < 20 ? '0, end 20' : '21, end 31'}, length ${name.length}`,
+    );
+  return `Snapshot end offset: ${parseLong(name.slice(0, 20))}, epoch: ${parseLong(name.slice(21, 31))}`;
 }
 
 function batchLine(log: LogFile, batch: BatchHeader): string {
@@ -83,6 +99,7 @@ function recordLine(batch: BatchHeader, record: DumpRecord, options: DumpOptions
     if (isControlBatch(batch)) line += controlText(record);
   }
   if (!options.printDataLog || isControlBatch(batch)) return line;
+  if (options.decoder === 'cluster-metadata') return `${line}${prefix}payload: ${metadataPayload(record)}`;
   if (options.decoder !== null) {
     const { key, payload } = decodeCoordinatorRecord(options.decoder, record);
     return `${line}${prefix}key: ${key}${payload === null ? '' : ` payload: ${payload}`}`;
@@ -92,15 +109,35 @@ function recordLine(batch: BatchHeader, record: DumpRecord, options: DumpOptions
   return line;
 }
 
-const CONTROL_TYPES = [
-  'ABORT',
-  'COMMIT',
-  'LEADER_CHANGE',
-  'SNAPSHOT_HEADER',
-  'SNAPSHOT_FOOTER',
-  'KRAFT_VERSION',
-  'KRAFT_VOTERS',
-];
+/** Formats a metadata record (ClusterMetadataLogMessageParser). A malformed one does not end the dump. */
+function metadataPayload({ value, offset }: DumpRecord): string {
+  try {
+    const { type, version, data } = metadataRecordJson(value ?? EMPTY_BYTES);
+    return `{"type":"${type}","version":${version},"data":${data}}`;
+  } catch (error) {
+    if (error instanceof DecodeError) return `Error at ${offset}, skipping. ${error.message}`;
+    throw error;
+  }
+}
+
+const RAFT_LABELS: Readonly<Record<string, string>> = {
+  LEADER_CHANGE: 'LeaderChange:',
+  SNAPSHOT_HEADER: 'SnapshotHeader',
+  SNAPSHOT_FOOTER: 'SnapshotFooter',
+  KRAFT_VERSION: 'KRaftVersion',
+  KRAFT_VOTERS: 'KRaftVoters',
+};
+
+/** Formats a control record of Raft, or returns null for any other type. */
+function raftControlText(key: Uint8Array, value: Uint8Array | null): string | null {
+  try {
+    const record = controlRecordJson(key, value ?? EMPTY_BYTES);
+    return record === null ? null : ` ${RAFT_LABELS[record.type]} ${record.data}`;
+  } catch (error) {
+    if (error instanceof DecodeError) throw new JavaException('java.nio.BufferUnderflowException', null);
+    throw error;
+  }
+}
 
 /** Formats a control record (ControlRecordType.parseTypeId, EndTransactionMarker.deserialize). */
 function controlText({ key, value }: DumpRecord): string {
@@ -115,8 +152,8 @@ function controlText({ key, value }: DumpRecord): string {
       `Invalid version found for control record: ${keyView.getInt16(0)}. May indicate data corruption`,
     );
   const typeId = keyView.getInt16(2);
-  const type = CONTROL_TYPES[typeId] ?? 'UNKNOWN';
-  if (type !== 'ABORT' && type !== 'COMMIT') return ` controlType: ${type}(${typeId})`;
+  const type = ['ABORT', 'COMMIT'][typeId];
+  if (type === undefined) return raftControlText(key, value) ?? ` controlType: UNKNOWN(${typeId})`;
   if (value === null || value.length < 6)
     throw invalidRecord(
       `Invalid value size found for end transaction marker. Must have at least 6 bytes, but found only ${value?.length ?? 0}`,

@@ -192,7 +192,7 @@ describe('bad input', () => {
       ['a.log', '--value-decoder-class', 'com.example.Mine'],
       /supports only org\.apache\.kafka\.tools\.api\.StringDecoder/,
     ],
-    [['a.log', '--cluster-metadata-decoder'], /--cluster-metadata-decoder is not supported/],
+    [['a.log', '--remote-log-metadata-decoder'], /--remote-log-metadata-decoder is not supported/],
     [['a.log', '--max-bytes', 'many'], /--max-bytes must be a number of bytes/],
     [['a.log', '--quick'], /unknown option "--quick"/],
   ])('rejects %j with a one-line error and exits with 2', async (args, sentence) => {

@@ -60,6 +60,7 @@ function dumpFile(path: string, dump: Dump): boolean {
   };
   switch (name.slice(Math.max(0, name.lastIndexOf('.')))) {
     case '.log':
+    case '.checkpoint':
       dumpLog(readLog(path), dump.options, dump);
       return true;
     case '.index':

@@ -5,7 +5,7 @@ export interface DumpOptions {
   readonly files: readonly string[];
   readonly printDataLog: boolean;
   /** The internal topic whose records are decoded, or null to print keys and values as text. */
-  readonly decoder: 'offsets' | 'transaction-log' | null;
+  readonly decoder: 'offsets' | 'transaction-log' | 'cluster-metadata' | null;
   readonly deepIteration: boolean;
   readonly skipRecordMetadata: boolean;
   readonly verifyIndexOnly: boolean;
@@ -16,7 +16,7 @@ export interface DumpOptions {
 
 export const MAX_INT = 2_147_483_647;
 const DEFAULT_MAX_MESSAGE_SIZE = 5 * 1024 * 1024;
-const UNSUPPORTED_DECODERS = ['--cluster-metadata-decoder', '--remote-log-metadata-decoder'];
+const UNSUPPORTED_DECODERS = ['--remote-log-metadata-decoder'];
 const DECODER_CLASSES = ['--key-decoder-class', '--value-decoder-class'];
 /** Kafka's default decoder class. */
 const STRING_DECODER = 'org.apache.kafka.tools.api.StringDecoder';
@@ -36,6 +36,7 @@ export function parseDumpOptions(args: readonly string[]): DumpOptions {
       '--index-sanity-check',
       '--offsets-decoder',
       '--transaction-log-decoder',
+      '--cluster-metadata-decoder',
       ...UNSUPPORTED_DECODERS,
     ],
   });
@@ -50,7 +51,9 @@ export function parseDumpOptions(args: readonly string[]): DumpOptions {
   }
   const files = [...(options.get('--files')?.split(',') ?? []), ...plain];
   if (files.length === 0) throw new UsageError('dump-log needs a file, such as 00000000000000000000.log');
-  const decoder = (['offsets', 'transaction-log'] as const).find((name) => options.has(`--${name}-decoder`)) ?? null;
+  const decoder =
+    (['offsets', 'transaction-log', 'cluster-metadata'] as const).find((name) => options.has(`--${name}-decoder`)) ??
+    null;
   const printDataLog =
     options.has('--print-data-log') || decoder !== null || DECODER_CLASSES.some((name) => options.has(name));
   return {

@@ -9,7 +9,10 @@ export function fileName(path: string): string {
 
 /** Parses the base offset from a segment file's name. */
 export function startOffsetOf(path: string): bigint {
-  const digits = fileName(path).split('.')[0] ?? '';
+  return parseLong(fileName(path).split('.')[0] ?? '');
+}
+
+export function parseLong(digits: string): bigint {
   if (!/^[+-]?\d{1,20}$/.test(digits))
     throw new JavaException('java.lang.NumberFormatException', `For input string: "${digits}"`);
   return BigInt(digits);

@@ -44,3 +44,31 @@ function fieldOf(field: FieldSchema, common: ReadonlyMap<string, readonly FieldS
     ...(fields === undefined ? {} : { fields: fields.map((inner) => fieldOf(inner, common)) }),
   };
 }
+
+const CONTROL_RECORDS = [
+  'LeaderChangeMessage',
+  'SnapshotHeaderRecord',
+  'SnapshotFooterRecord',
+  'KRaftVersionRecord',
+  'VotersRecord',
+];
+
+/** Generates the field layouts of all records that a metadata log can hold. */
+export function metadataFormatsFile(messages: readonly MessageSchema[]): string {
+  const entry = (message: MessageSchema, key: number | string | undefined): string =>
+    `  ${key}: ${JSON.stringify({ name: message.name, ...formatOf(message) })},`;
+  return [
+    "import type { RecordFormat } from '../message-format.ts';",
+    '',
+    '/** By the type id in the frame of a record. */',
+    'export const METADATA_FORMATS: Readonly<Record<number, RecordFormat>> = {',
+    ...messages.filter(({ type }) => type === 'metadata').map((message) => entry(message, message.apiKey)),
+    '};',
+    '',
+    '/** The control records of Raft, by name. */',
+    'export const CONTROL_FORMATS = {',
+    ...messages.filter(({ name }) => CONTROL_RECORDS.includes(name)).map((message) => entry(message, message.name)),
+    '} satisfies Readonly<Record<string, RecordFormat>>;',
+    '',
+  ].join('\n');
+}

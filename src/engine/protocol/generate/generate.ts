@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { configsFile } from './configs-file.ts';
-import { formatsFile } from './formats-file.ts';
+import { formatsFile, metadataFormatsFile } from './formats-file.ts';
 import { mergedSchemas, readSchemas } from './merge-schemas.ts';
 import { messageFile } from './message-file.ts';
 import { parseVersions, type MessageSchema } from './schema.ts';
@@ -36,6 +36,7 @@ function main(): void {
     ...ENGINE_APIS.flatMap((api) => [`${api}Request`, `${api}Response`]),
   ];
   files.set('message-formats.ts', formatsFile(messages, spoken));
+  files.set('metadata-formats.ts', metadataFormatsFile(messages));
   mkdirSync(target, { recursive: true });
   for (const stale of readdirSync(target).filter((name) => !files.has(name)))
     rmSync(join(target, stale), { recursive: true });
