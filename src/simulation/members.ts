@@ -42,7 +42,7 @@ export function groupOf(
         'auto.offset.reset': 'earliest',
         // A larger backlog after a long pause would exceed max.poll.interval.ms.
         'max.poll.records': '20',
-        'partition.assignment.strategy': strategy,
+        ...(groupProtocol === 'classic' ? { 'partition.assignment.strategy': strategy } : {}),
         'group.protocol': groupProtocol,
         ...(seed % 3 === 1 && groupProtocol === 'classic' ? { 'group.instance.id': `instance-${i + 1}` } : {}),
         ...configs,

@@ -61,8 +61,15 @@ import { onEndTxn } from './transaction-coordinator/end-txn.ts';
 import { onTransactionTimer } from './transaction-coordinator/expiry.ts';
 import { onInitProducerId } from './transaction-coordinator/init-producer-id.ts';
 import { onMarkerInput } from './transaction-coordinator/markers.ts';
-import { onTransactionalProduce, onVerificationInput } from './transaction-coordinator/verification.ts';
+import {
+  onTransactionalProduce,
+  onVerificationInput,
+  onTransactionalOffsets,
+} from './transaction-coordinator/verification.ts';
 import { onWriteTxnMarkers } from './transaction-coordinator/write-markers.ts';
+import { usesTopicIds } from '../protocol/api-versions.ts';
+import { withTopicNames } from './metadata/topic-ids.ts';
+import { onDescribeTopicPartitions } from './requests/describe-topic-partitions.ts';
 
 /** The inputs that the process prepares before it starts the broker component. */
 export interface BrokerStart {
@@ -211,10 +218,18 @@ function onTimer(
 function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScope): BrokerState {
   const { requestId, frame } = request;
   switch (frame.api) {
-    case 'Produce':
+    case 'Produce': {
+      const named = usesTopicIds(frame)
+        ? { ...frame, body: { ...frame.body, topicData: withTopicNames(state.metadata, frame.body.topicData) } }
+        : frame;
       return frame.body.transactionalId === null
-        ? onProduce(state, requestId, frame, scope)
-        : onTransactionalProduce(state, requestId, frame, scope);
+        ? onProduce(state, requestId, named, scope)
+        : onTransactionalProduce(state, requestId, named, scope);
+    }
+    case 'TxnOffsetCommit':
+      return onTransactionalOffsets(state, requestId, frame, scope);
+    case 'DescribeTopicPartitions':
+      return onDescribeTopicPartitions(state, requestId, frame, scope);
     case 'Fetch':
       return onFetch(state, requestId, frame, scope);
     case 'ListOffsets':
@@ -224,7 +239,7 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
     case 'OffsetForLeaderEpoch':
       return onOffsetForLeaderEpoch(state, requestId, frame, scope);
     case 'ApiVersions':
-      return onApiVersions(state, requestId, scope);
+      return onApiVersions(state, requestId, frame, scope);
     case 'FindCoordinator':
       return onFindCoordinator(state, requestId, frame, scope);
     case 'InitProducerId':
@@ -240,7 +255,7 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
     case 'DeleteRecords':
       return onDeleteRecords(state, requestId, frame, scope);
     case 'DescribeCluster':
-      return onDescribeCluster(state, requestId, scope);
+      return onDescribeCluster(state, requestId, frame, scope);
     default:
       if (isGroupRequest(frame))
         return onGroupRequest(state, { requestId, frame, clientHost: request.clientHost }, scope);

@@ -5,7 +5,13 @@ import { utf8Encode } from '../kernel/bytes.ts';
 import { HEALTHY_DISK, type StepContext } from '../kernel/machine-contract.ts';
 import type { DiskEffect, SystemEffect } from '../kernel/system.ts';
 import { performEffect } from '../kernel/perform-effect.ts';
-import { LATEST_VERSIONS, type ApiName, type RequestBodies, type ResponseBodies } from '../protocol/generated/apis.ts';
+import {
+  type ApiName,
+  type RequestBodies,
+  type ResponseBodies,
+  API_VERSIONS,
+  LATEST_VERSIONS,
+} from '../protocol/generated/apis.ts';
 import {
   fetchRequest,
   fetchRequestFetchPartition,
@@ -23,7 +29,7 @@ import {
   updateMetadataRequestUpdateMetadataPartitionState,
   type UpdateMetadataRequestUpdateMetadataPartitionState,
 } from '../protocol/generated/update-metadata-request.ts';
-import { resolveFeatures, type FeatureSwitches } from '../protocol/features.ts';
+import { resolveFeatures, type Features } from '../protocol/features.ts';
 import { makeRequest, makeResponse } from '../protocol/frames.ts';
 import { buildBatch } from '../protocol/record-batch.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
@@ -73,7 +79,7 @@ export function newTestBroker(
     files = emptyTree(),
     rack = null,
     features = {},
-  }: { readonly files?: FileTree; readonly rack?: string | null; readonly features?: FeatureSwitches } = {},
+  }: { readonly files?: FileTree; readonly rack?: string | null; readonly features?: Partial<Features> } = {},
 ): TestBroker {
   const config = resolveBrokerConfig(configs);
   const scope = scopeOf({ nowUs: 0, nextConnection: 1, nextMember: 1 });
@@ -182,7 +188,7 @@ export function request<Api extends ApiName>(
   api: Api,
   body: RequestBodies[Api],
   clientId = 'client',
-  version = LATEST_VERSIONS[api],
+  version = API_VERSIONS[broker.state.features.release][api]?.[1] ?? LATEST_VERSIONS[api],
 ): number {
   const requestId = broker.nextRequestId++;
   const frame = makeRequest({ api, version, correlationId: requestId, clientId, body }) as RequestFrame;

@@ -1,5 +1,5 @@
 import { required } from '../kernel/assert.ts';
-import { CONFIG_TABLES, findConfig } from './config-tables.ts';
+import { findConfig, releaseOf, configTable } from './config-tables.ts';
 import { invalidValue, type ConfigDef, type ConfigTexts } from './config-def.ts';
 import { numberConfig, topicConfigDefault } from './effective-configs.ts';
 import { validateConfigValue } from './validate-config-value.ts';
@@ -79,14 +79,15 @@ export function validateDynamicConfigs(
   change: { readonly perBroker: boolean; readonly before: ConfigTexts; readonly after: ConfigTexts },
 ): string | null {
   const names = Object.keys(props);
-  const fixed = names.filter((name) => findConfig('broker', name)?.update === 'read-only');
+  const release = releaseOf(change.before);
+  const fixed = names.filter((name) => findConfig('broker', name, release)?.update === 'read-only');
   if (fixed.length > 0) return `Cannot update these configs dynamically: ${printSet(fixed)}`;
   const stores = names.filter((name) => SSL_STORES.test(name));
   if (stores.length > 0)
     return `These security configs can be dynamically updated only per-listener using the listener prefix: HashSet(${stores.join(', ')})`;
-  const invalid = validateConfigValues(CONFIG_TABLES.broker, props);
+  const invalid = validateConfigValues(configTable('broker', release), props);
   if (invalid !== null) return invalid.reason;
-  const ownOnly = names.filter((name) => findConfig('broker', name)?.update === 'per-broker');
+  const ownOnly = names.filter((name) => findConfig('broker', name, release)?.update === 'per-broker');
   if (!change.perBroker && ownOnly.length > 0)
     return `Cannot update these configs at default cluster level, broker id must be specified: ${printSet(ownOnly)}`;
   const conflict = brokerConflict(change.after);

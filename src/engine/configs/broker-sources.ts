@@ -1,5 +1,6 @@
-import { findConfig } from './config-tables.ts';
+import { findConfig, releaseOf } from './config-tables.ts';
 import type { ConfigTexts } from './config-def.ts';
+import type { Release } from '../kernel/release.ts';
 
 /**
  * The layers of a broker's configs (DynamicBrokerConfig). From lowest to highest precedence, they are Kafka's defaults,
@@ -61,25 +62,28 @@ function overridden(below: ConfigTexts, above: ConfigTexts): ConfigTexts {
 /** Returns a config's values from all layers, with the effective one first (ConfigHelper.configSynonyms). */
 export function configSynonyms(sources: BrokerConfigSources, name: string): readonly ConfigSynonym[] {
   const names = brokerConfigSynonyms(name);
+  const release = releaseOf(sources.staticConfigs);
   const found: ConfigSynonym[] = [];
   const add = (source: ConfigSource, textOf: (synonym: string) => string | null | undefined): void => {
     for (const synonym of names) {
       const value = textOf(synonym);
       if (value !== undefined && value !== null)
-        found.push({ name: synonym, value: isSensitive(synonym) ? null : value, source });
+        found.push({ name: synonym, value: isSensitive(synonym, release) ? null : value, source });
     }
   };
   add('DYNAMIC_BROKER_CONFIG', (synonym) => sources.dynamicBrokerConfigs[synonym]);
   add('DYNAMIC_DEFAULT_BROKER_CONFIG', (synonym) => sources.dynamicDefaultConfigs[synonym]);
   add('STATIC_BROKER_CONFIG', (synonym) => sources.staticConfigs[synonym]);
-  add('DEFAULT_CONFIG', (synonym) => (isThrottle(synonym) ? null : findConfig('broker', synonym)?.defaultText));
+  add('DEFAULT_CONFIG', (synonym) =>
+    isThrottle(synonym) ? null : findConfig('broker', synonym, release)?.defaultText,
+  );
   const first = found.findIndex((synonym) => synonym.name === name);
   return first < 0 ? [] : found.slice(first);
 }
 
 /** Returns whether a config is a password or is unknown, in which case it might be one (KafkaConfig.maybeSensitive). */
-export function isSensitive(name: string): boolean {
-  const def = findConfig('broker', name);
+export function isSensitive(name: string, release: Release): boolean {
+  const def = findConfig('broker', name, release);
   return def === undefined || def.type === 'PASSWORD';
 }
 

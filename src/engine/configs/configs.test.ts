@@ -124,7 +124,11 @@ describe('the list of supported configs', () => {
       expect(engine.length).toBeGreaterThan(100);
       expect(supportedConfigs(owner).length).toBeGreaterThan(10);
       const missing = CONFIG_TABLES[owner].filter(
-        ({ name }) => isRead(owner, name) && !isSupportedConfig(owner, name) && !NOT_OBEYED.includes(name),
+        ({ name }) =>
+          isRead(owner, name) &&
+          !isSupportedConfig(owner, name) &&
+          !isSupportedConfig(owner, name, '4.4') &&
+          !NOT_OBEYED.includes(name),
       );
       expect(missing.map((def) => def.name)).toEqual([]);
       const unread = supportedConfigs(owner).filter(

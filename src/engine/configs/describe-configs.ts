@@ -9,8 +9,9 @@ import {
   type ConfigSynonym,
 } from './broker-sources.ts';
 import type { ConfigDef, ConfigTexts, ConfigType } from './config-def.ts';
-import { CONFIG_TABLES, findConfig } from './config-tables.ts';
+import { findConfig, releaseOf, configTable } from './config-tables.ts';
 import { normalized, topicConfigDefault } from './effective-configs.ts';
+import type { Release } from '../kernel/release.ts';
 
 /** One config in a DescribeConfigs response (ConfigEntry). */
 export interface DescribedConfig {
@@ -30,16 +31,20 @@ export interface DescribedConfig {
 /** All configs of a broker, sorted by name (ConfigHelper.describeConfigs). */
 export function describeBrokerConfigs(sources: BrokerConfigSources): readonly DescribedConfig[] {
   const texts = effectiveBrokerConfigs(sources);
-  const known = CONFIG_TABLES.broker
+  const release = releaseOf(sources.staticConfigs);
+  const known = configTable('broker', release)
     .filter((def) => texts[def.name] !== undefined || (def.internal !== true && !isThrottle(def.name)))
     .map((def) => def.name);
-  const others = Object.keys(texts).filter((name) => findConfig('broker', name) === undefined);
-  return [...known, ...others].sort(compareStrings).map((name) => entryOf(name, texts, configSynonyms(sources, name)));
+  const others = Object.keys(texts).filter((name) => findConfig('broker', name, release) === undefined);
+  return [...known, ...others]
+    .sort(compareStrings)
+    .map((name) => entryOf(name, texts, configSynonyms(sources, name), release));
 }
 
 /** Describes the dynamic cluster-wide defaults, which Kafka exposes as the broker resource with an empty name. */
 export function describeClusterConfigs(sources: BrokerConfigSources): readonly DescribedConfig[] {
   const { dynamicDefaultConfigs } = sources;
+  const release = releaseOf(sources.staticConfigs);
   return Object.keys(dynamicDefaultConfigs)
     .sort(compareStrings)
     .map((name) => {
@@ -47,15 +52,20 @@ export function describeClusterConfigs(sources: BrokerConfigSources): readonly D
         (synonym) => synonym.source === 'DYNAMIC_DEFAULT_BROKER_CONFIG',
       );
       return {
-        ...entryOf(name, {}, synonyms),
-        value: isSensitive(name) ? null : (dynamicDefaultConfigs[name] ?? null),
+        ...entryOf(name, {}, synonyms, release),
+        value: isSensitive(name, release) ? null : (dynamicDefaultConfigs[name] ?? null),
       };
     });
 }
 
-function entryOf(name: string, texts: ConfigTexts, synonyms: readonly ConfigSynonym[]): DescribedConfig {
-  const def = findConfig('broker', name);
-  const sensitive = isSensitive(name);
+function entryOf(
+  name: string,
+  texts: ConfigTexts,
+  synonyms: readonly ConfigSynonym[],
+  release: Release,
+): DescribedConfig {
+  const def = findConfig('broker', name, release);
+  const sensitive = isSensitive(name, release);
   const text = texts[name] ?? def?.defaultText ?? null;
   return {
     name,
@@ -74,7 +84,8 @@ function entryOf(name: string, texts: ConfigTexts, synonyms: readonly ConfigSyno
  */
 export function describeTopicConfigs(overrides: ConfigTexts, sources: BrokerConfigSources): readonly DescribedConfig[] {
   const texts = effectiveBrokerConfigs(sources);
-  return CONFIG_TABLES.topic
+  return configTable('topic', releaseOf(texts))
+    .filter((def) => def.internal !== true || overrides[def.name] !== undefined)
     .map((def) => topicEntry(def, overrides, { texts, sources }))
     .sort((a, b) => compareStrings(a.name, b.name));
 }

@@ -1,13 +1,16 @@
 import { required } from '../kernel/assert.ts';
-import { findConfig, type ConfigOwner } from './config-tables.ts';
+import { findConfig, type ConfigOwner, releaseOf } from './config-tables.ts';
 import { configValueText, parseConfigValue, type ConfigDef, type ConfigTexts, type ConfigValue } from './config-def.ts';
 
 /**
  * Returns a config's parsed value, falling back to Kafka's default and then to null. `texts` must already be validated.
+ * A config that only the other release defines has that release's default.
  */
 export function configValue(owner: ConfigOwner, name: string, texts: ConfigTexts): ConfigValue | null {
-  const def = required(findConfig(owner, name), `a ${owner} config called ${name}`);
-  const text = texts[name] ?? def.defaultText;
+  const own = findConfig(owner, name, releaseOf(texts));
+  const def =
+    own ?? required(findConfig(owner, name) ?? findConfig(owner, name, '4.4'), `a ${owner} config called ${name}`);
+  const text = (own === undefined ? null : texts[name]) ?? def.defaultText;
   if (text === null) return null;
   const parsed = parseConfigValue(name, def.type, text);
   return required(parsed.ok ? parsed.value : null, `a valid value of ${name}, got ${text}`);

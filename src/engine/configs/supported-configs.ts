@@ -1,4 +1,5 @@
-import { CONFIG_TABLES, findConfig, type ConfigOwner } from './config-tables.ts';
+import { CONFIG_TABLES, findConfig, type ConfigOwner, configTable } from './config-tables.ts';
+import type { Release } from '../kernel/release.ts';
 
 /**
  * The configs that affect the simulation. `Simplified:` Kafka's other configs are validated and described but have no
@@ -170,16 +171,43 @@ const SUPPORTED_CONFIGS: Readonly<Record<ConfigOwner, readonly string[]>> = {
   ],
 };
 
+/** The configs that affect only a KRaft cluster. */
+const SUPPORTED_SINCE_4: Readonly<Record<ConfigOwner, readonly string[]>> = {
+  topic: ['internal.segment.bytes'],
+  broker: [
+    'process.roles',
+    'max.request.partition.size.limit',
+    'controller.quorum.voters',
+    'controller.quorum.election.timeout.ms',
+    'controller.quorum.election.backoff.max.ms',
+    'controller.quorum.fetch.timeout.ms',
+    'controller.quorum.request.timeout.ms',
+    'controller.quorum.retry.backoff.ms',
+    'broker.session.timeout.ms',
+    'broker.heartbeat.interval.ms',
+    'metadata.max.idle.interval.ms',
+    'metadata.log.max.record.bytes.between.snapshots',
+    'add.partitions.to.txn.retry.backoff.ms',
+    'add.partitions.to.txn.retry.backoff.max.ms',
+  ],
+  producer: ['metadata.recovery.strategy', 'metadata.recovery.rebootstrap.trigger.ms'],
+  consumer: ['metadata.recovery.strategy', 'metadata.recovery.rebootstrap.trigger.ms'],
+};
+
 /** Returns whether a config affects the simulation, directly or as the broker synonym of a topic config. */
-export function isSupportedConfig(owner: ConfigOwner, name: string): boolean {
+export function isSupportedConfig(owner: ConfigOwner, name: string, release: Release = '3.9'): boolean {
+  if (findConfig(owner, name, release) === undefined) return false;
+  if (release === '4.4' && SUPPORTED_SINCE_4[owner].includes(name)) return true;
   if (SUPPORTED_CONFIGS[owner].includes(name)) return true;
   const topicConfig = owner === 'broker' ? topicConfigOf(name) : null;
   return topicConfig !== null && SUPPORTED_CONFIGS.topic.includes(topicConfig);
 }
 
 /** Returns the supported config names in Kafka's definition order. */
-export function supportedConfigs(owner: ConfigOwner): readonly string[] {
-  return CONFIG_TABLES[owner].map((def) => def.name).filter((name) => isSupportedConfig(owner, name));
+export function supportedConfigs(owner: ConfigOwner, release: Release = '3.9'): readonly string[] {
+  return configTable(owner, release)
+    .map((def) => def.name)
+    .filter((name) => isSupportedConfig(owner, name, release));
 }
 
 /** Returns the topic config for a broker synonym, such as `retention.ms` for `log.retention.hours`. */

@@ -83,5 +83,18 @@ const CUSTOM_VALIDATORS: Readonly<Record<string, CustomValidator>> = {
       ? null
       : `${name} must be the literal '*' or a list of replicas in the following format: [partitionId]:[brokerId],[partitionId]:[brokerId],...`;
   },
+  '[latest, earliest, none, by_duration:PnDTnHnMn.nS]': (value, name) =>
+    ['latest', 'earliest', 'none'].includes(String(value)) || resetDurationMs(String(value)) !== null
+      ? null
+      : `Invalid value \`${String(value)}\` for configuration ${name}. The value must be either 'earliest', 'latest', 'none' or of the format 'by_duration:<PnDTnHnMn.nS.>'.`,
   'non-empty string': (value) => (value === '' ? 'String must be non-empty' : null),
 };
+
+/** Returns the duration of an `auto.offset.reset` value such as `by_duration:PT5M` (KIP-1106), or null. */
+export function resetDurationMs(text: string): number | null {
+  const [strategy, duration = ''] = text.split(/:(.*)/);
+  const match = /^P(?!$)(?:(\d+)D)?(?:T(?!$)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d{0,9})?)S)?)?$/i.exec(duration);
+  if (strategy !== 'by_duration' || match === null) return null;
+  const seconds = [86_400, 3600, 60, 1].reduce((sum, unit, i) => sum + unit * Number(match[i + 1] ?? 0), 0);
+  return Math.floor(seconds * 1000);
+}

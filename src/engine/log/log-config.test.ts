@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_LONG } from '../kernel/units.ts';
-import { maxSegmentMs, resolveLogConfig, validateTopicConfigs } from './log-config.ts';
+import { maxSegmentMs, resolveLogConfig, validateTopicConfigs, withSmallSegments } from './log-config.ts';
+import { minimalServerConfigs } from '../configs/config-tables.ts';
 
 describe('topic configs', () => {
   test.each([
@@ -97,5 +98,21 @@ describe('topic configs', () => {
     const overrides = { 'segment.ms': '1000', 'max.compaction.lag.ms': '50' };
     expect(maxSegmentMs(resolveLogConfig({}, overrides))).toBe(1000);
     expect(maxSegmentMs(resolveLogConfig({}, { ...overrides, 'cleanup.policy': 'compact' }))).toBe(50);
+  });
+});
+
+describe('in Kafka 4.4', () => {
+  const broker = minimalServerConfigs('4.4');
+
+  test('timestamps may be at most an hour ahead', () => {
+    expect(resolveLogConfig(broker, {}).messageTimestampAfterMaxMs).toBe(3_600_000);
+  });
+
+  test('a small segment needs the internal config', () => {
+    const small = { 'segment.bytes': '600' };
+    expect(validateTopicConfigs(small, broker)?.message).toContain('Value must be at least 1048576');
+    expect(validateTopicConfigs(withSmallSegments(small, '4.4'), broker)).toBeNull();
+    expect(resolveLogConfig(broker, withSmallSegments(small, '4.4')).segmentBytes).toBe(600);
+    expect(withSmallSegments(small, '3.9')).toBe(small);
   });
 });

@@ -7,9 +7,10 @@ import {
   type ConfigTexts,
   type ConfigValue,
 } from '../configs/config-def.ts';
-import { CONFIG_TABLES, findConfig } from '../configs/config-tables.ts';
+import { findConfig, releaseOf, configTable } from '../configs/config-tables.ts';
 import { numberConfig, topicConfigDefault } from '../configs/effective-configs.ts';
 import { validateConfigValue } from '../configs/validate-config-value.ts';
+import type { Release } from '../kernel/release.ts';
 
 export type { ConfigTexts };
 
@@ -66,20 +67,21 @@ export interface TopicConfigError {
  * definition order, then conflicts among the effective values. Returns Kafka's error, or null.
  */
 export function validateTopicConfigs(overrides: ConfigTexts, brokerConfigs: ConfigTexts = {}): TopicConfigError | null {
+  const release = releaseOf(brokerConfigs);
   for (const name of Object.keys(overrides)) {
-    if (findConfig('topic', name) === undefined)
+    if (findConfig('topic', name, release) === undefined)
       return configError('InvalidConfigurationException', `Unknown topic config name: ${name}`);
   }
-  for (const def of CONFIG_TABLES.topic) {
+  for (const def of configTable('topic', release)) {
     const text = overrides[def.name];
     const message = text === undefined ? null : validateConfigValue(def, text);
     if (message !== null) return configError('ConfigException', message);
   }
-  return conflictOf((name) => effectiveValue(name, brokerConfigs, overrides));
+  return conflictOf((name) => effectiveValue(name, brokerConfigs, overrides), release);
 }
 
-/** LogConfig.validateTopicLogConfigValues, in ZooKeeper mode and without tiered storage. */
-function conflictOf(valueOf: (name: string) => ConfigValue): TopicConfigError | null {
+/** LogConfig.validateTopicLogConfigValues, without tiered storage. */
+function conflictOf(valueOf: (name: string) => ConfigValue, release: Release): TopicConfigError | null {
   const [minLag, maxLag] = [valueOf('min.compaction.lag.ms'), valueOf('max.compaction.lag.ms')];
   if (Number(minLag) > Number(maxLag)) {
     const lags = [
@@ -88,7 +90,10 @@ function conflictOf(valueOf: (name: string) => ConfigValue): TopicConfigError | 
     ];
     return configError('InvalidConfigurationException', `conflict topic config setting ${lags.join(' > ')}`);
   }
-  if (valueOf('remote.log.delete.on.disable') === true || valueOf('remote.log.copy.disable') === true) {
+  if (
+    release === '3.9' &&
+    (valueOf('remote.log.delete.on.disable') === true || valueOf('remote.log.copy.disable') === true)
+  ) {
     const names = '`remote.log.delete.on.disable` or `remote.log.copy.disable`';
     return configError('InvalidConfigurationException', `It is invalid to set ${names} under Zookeeper's mode.`);
   }
@@ -113,9 +118,22 @@ function effectiveTopicConfig(
 }
 
 function effectiveValue(name: string, brokerConfigs: ConfigTexts, overrides: ConfigTexts): ConfigValue {
-  const def = required(findConfig('topic', name), `a topic config called ${name}`);
+  const def = required(findConfig('topic', name, releaseOf(brokerConfigs)), `a topic config called ${name}`);
   const parsed = parseConfigValue(name, def.type, effectiveTopicConfig(def, brokerConfigs, overrides).text);
   return required(parsed.ok ? parsed.value : null, `a validated value of ${name}`);
+}
+
+/** Kafka 4 requires a `segment.bytes` of 1 MiB (KIP-1030). This internal config overrides it and has no minimum. */
+const SMALL_SEGMENT_BYTES = 'internal.segment.bytes';
+
+/** Returns topic configs in which a segment size that only Kafka 3.9 accepts has its name in `release`. */
+export function withSmallSegments(overrides: ConfigTexts, release: Release): ConfigTexts {
+  const { 'segment.bytes': size, ...others } = overrides;
+  const accepts = (one: Release): boolean =>
+    validateConfigValue(required(findConfig('topic', 'segment.bytes', one), 'segment.bytes'), size ?? '') === null;
+  return size !== undefined && accepts('3.9') && !accepts(release)
+    ? { ...others, [SMALL_SEGMENT_BYTES]: size }
+    : overrides;
 }
 
 /** Resolves a log's configs from validated broker configs and topic overrides (LogConfig.fromProps). */
@@ -123,9 +141,12 @@ export function resolveLogConfig(brokerConfigs: ConfigTexts, overrides: ConfigTe
   const valueOf = (name: string): ConfigValue => effectiveValue(name, brokerConfigs, overrides);
   const number = (name: string): number => Number(valueOf(name));
   const policies = listOf(valueOf('cleanup.policy')).map((policy) => policy.toLowerCase());
-  const differenceMaxMs = number('message.timestamp.difference.max.ms');
+  const isDefined = (name: string): boolean => findConfig('topic', name, releaseOf(brokerConfigs)) !== undefined;
+  const differenceMaxMs = isDefined('message.timestamp.difference.max.ms')
+    ? number('message.timestamp.difference.max.ms')
+    : MAX_LONG;
   return {
-    segmentBytes: number('segment.bytes'),
+    segmentBytes: number(overrides[SMALL_SEGMENT_BYTES] === undefined ? 'segment.bytes' : SMALL_SEGMENT_BYTES),
     segmentMs: number('segment.ms'),
     segmentJitterMs: number('segment.jitter.ms'),
     segmentIndexBytes: number('segment.index.bytes'),

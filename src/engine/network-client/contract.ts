@@ -2,6 +2,7 @@ import type { ConnectionId, HostName } from '../kernel/units.ts';
 import type { SystemEffect } from '../kernel/system.ts';
 import type { ApiName, RequestBodies } from '../protocol/generated/apis.ts';
 import type { ResponseFrame, WireMessage } from '../protocol/wire.ts';
+import type { Release } from '../kernel/release.ts';
 
 /**
  * The settings of a NetworkClient, which manages connections, correlation ids, the in-flight limit, request timeouts
@@ -21,6 +22,8 @@ export interface NetworkClientConfig {
    * version.
    */
   readonly discoverApiVersions: boolean;
+  /** The release whose API versions the client speaks. The default is 3.9. */
+  readonly release?: Release;
 }
 
 export interface NodeAddress {
@@ -34,7 +37,8 @@ export type QueuedRequest = { [Api in ApiName]: QueuedRequestOf<Api> }[ApiName];
 export interface QueuedRequestOf<Api extends ApiName> {
   readonly node: NodeAddress;
   readonly api: Api;
-  readonly version: number;
+  /** The default is the newest version of the client's release. */
+  readonly version?: number;
   readonly body: RequestBodies[Api];
   /** Chosen by the caller and echoed in the resulting event. */
   readonly tag: string;

@@ -6,10 +6,12 @@ import type { SystemInput } from '../kernel/system.ts';
 import { msToUs, type ConnectionId, type InstantUs } from '../kernel/units.ts';
 import { makeRequest } from '../protocol/frames.ts';
 import { apiVersionsRequest } from '../protocol/generated/api-versions-request.ts';
-import { LATEST_VERSIONS, type ApiName } from '../protocol/generated/apis.ts';
+import type { ApiName } from '../protocol/generated/apis.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import type { NetworkClientConfig, NetworkEffect, NetworkEvent, NodeAddress, QueuedRequest } from './contract.ts';
 import { exponentialBackoffMs } from './exponential-backoff.ts';
+import { latestVersion } from '../protocol/api-versions.ts';
+import { RELEASE_VERSIONS } from '../kernel/release.ts';
 
 /**
  * Kafka's NetworkClient as plain data. Each node has a connection state, a queue and a list of requests in flight. A
@@ -65,6 +67,11 @@ export function newNetworkClient(config: NetworkClientConfig): NetworkClientStat
 
 export function nodeOf(client: NetworkClientState, nodeId: number): NodeState | undefined {
   return mapGet(client.nodes, String(nodeId));
+}
+
+/** Returns the version in which the client sends a request that names none. */
+export function versionOf({ config }: NetworkClientState, api: ApiName): number {
+  return latestVersion({ release: config.release ?? '3.9' }, api);
 }
 
 function putNode(client: NetworkClientState, node: NodeState): NetworkClientState {
@@ -160,7 +167,7 @@ function sendQueued(client: NetworkClientState, node: NodeState, scope: NetworkS
       scope,
       makeRequest({
         api: request.api,
-        version: request.version,
+        version: request.version ?? versionOf(client, request.api),
         correlationId,
         clientId: client.config.clientId,
         body: request.body,
@@ -229,13 +236,16 @@ function onConnected(client: NetworkClientState, connection: ConnectionId, scope
   if (node === undefined) return { client, events: [] };
   if (!client.config.discoverApiVersions) return becomeReady(client, node, scope);
   const correlationId = client.nextCorrelationId;
-  const body = apiVersionsRequest({ clientSoftwareName: 'highwater', clientSoftwareVersion: '3.9.1' });
+  const body = apiVersionsRequest({
+    clientSoftwareName: 'highwater',
+    clientSoftwareVersion: RELEASE_VERSIONS[client.config.release ?? '3.9'],
+  });
   send(
     node,
     scope,
     makeRequest({
       api: 'ApiVersions',
-      version: LATEST_VERSIONS.ApiVersions,
+      version: versionOf(client, 'ApiVersions'),
       correlationId,
       clientId: client.config.clientId,
       body,

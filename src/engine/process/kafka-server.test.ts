@@ -20,10 +20,11 @@ import { fileExists } from '../kernel/files.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import { errorCode } from '../protocol/errors.ts';
 import { apiVersionsRequest } from '../protocol/generated/api-versions-request.ts';
-import { API_KEYS } from '../protocol/generated/apis.ts';
+import { API_KEYS, type ApiName } from '../protocol/generated/apis.ts';
 import { metadataRequest } from '../protocol/generated/metadata-request.ts';
 import { testBatch } from '../broker/test-support.ts';
 import { ZERO_UUID } from '../protocol/codec.ts';
+import { API_HANDLERS } from '../protocol/api-handlers.ts';
 
 const CONFIGS = { 'replica.lag.time.max.ms': '10000' };
 
@@ -338,7 +339,12 @@ test('ApiVersions lists exactly the APIs that the broker serves', () => {
   const tag = sendRequest(kafka, 1, 'ApiVersions', apiVersionsRequest());
   run(kafka, 1);
   const named = responseTo(kafka, tag, 'ApiVersions')?.apiKeys.map((api) => api.apiKey);
-  const unserved: number[] = [API_KEYS.DescribeProducers, API_KEYS.DescribeTransactions, API_KEYS.ListTransactions];
+  const unserved = Object.entries(API_HANDLERS)
+    .filter(
+      ([api, handler]) =>
+        api === 'DescribeTopicPartitions' || ['unserved', 'raft', 'quorumController'].includes(handler),
+    )
+    .map(([api]) => API_KEYS[api as ApiName]);
   const served = Object.values(API_KEYS).filter((key) => !unserved.includes(key));
   expect(named).toEqual(served.toSorted((a, b) => a - b));
 });

@@ -1,3 +1,5 @@
+import type { Release } from '../kernel/release.ts';
+
 /**
  * Per-run switches for behaviour that differs between Kafka versions or cluster modes (MetadataVersion,
  * inter.broker.protocol.version). They are resolved when the run is created. Code checks a switch, never a version.
@@ -31,10 +33,9 @@ export interface Features {
    * brokers add partitions to a transaction when they receive its records.
    */
   readonly transactionVersion: 0 | 2;
+  /** Clients follow `metadata.recovery.strategy` when they can reach no broker that they know (KIP-899, KIP-1102). */
+  readonly rebootstraps: boolean;
 }
-
-/** A Kafka release that the engine implements. */
-export type Release = '3.9' | '4.4';
 
 /**
  * How a follower finds where its log diverges from a new leader's.
@@ -46,7 +47,7 @@ export type Release = '3.9' | '4.4';
 export type TruncationRule = 'highWatermark' | 'epochEnd' | 'commonEpoch' | 'fetch';
 
 /** A scenario's overrides. Omitted switches have the default of the cluster's release. */
-export type FeatureSwitches = Partial<Omit<Features, 'release' | 'transactionVersion'>>;
+export type FeatureSwitches = Partial<Omit<Features, 'release' | 'transactionVersion' | 'rebootstraps'>>;
 
 /** The defaults of Kafka 3.9 in ZooKeeper mode. */
 export const FEATURES: Features = {
@@ -60,6 +61,7 @@ export const FEATURES: Features = {
   consumerGroupProtocol: false,
   eligibleLeaderReplicas: false,
   transactionVersion: 0,
+  rebootstraps: false,
 };
 
 /** The defaults of Kafka 4.4, which has only KRaft mode. */
@@ -69,6 +71,7 @@ export const KRAFT_FEATURES: Features = {
   consumerGroupProtocol: true,
   eligibleLeaderReplicas: true,
   transactionVersion: 2,
+  rebootstraps: true,
 };
 
 const DEFAULTS: Readonly<Record<Release, Features>> = { '3.9': FEATURES, '4.4': KRAFT_FEATURES };

@@ -1,5 +1,6 @@
 import type { ConfigTexts } from '../configs/config-def.ts';
 import { validateProgramConfigs } from './validate-config.ts';
+import type { Release } from '../kernel/release.ts';
 
 /** Returns a client's configs after a change. Null restores the profile's value or Kafka's default. */
 export function alteredConfigs(
@@ -24,7 +25,8 @@ export function validateAlteredConfigs(
   program: 'producer' | 'consumer',
   altered: ConfigTexts,
   profile: ConfigTexts,
+  release: Release,
 ): string | null {
   const explicit = Object.fromEntries(Object.entries(altered).filter(([name, value]) => profile[name] !== value));
-  return validateProgramConfigs(program, explicit, profile)?.reason ?? null;
+  return validateProgramConfigs(program, explicit, profile, release)?.reason ?? null;
 }

@@ -7,6 +7,7 @@ import { processOfClient } from './cluster.ts';
 import type { Command } from './command.ts';
 import { validateProgramConfigs } from './validate-config.ts';
 import { runnerOf, type World } from './world-state.ts';
+import { scenarioFeatures } from './scenario-features.ts';
 
 /**
  * A command that adds a client. A removed client's machine stays powered off and hidden, and the next client with that
@@ -27,7 +28,14 @@ export function checkAddition(world: World, command: Addition): string | null {
       ? `${command.name} is still closing.`
       : `A machine named ${command.name} already exists.`;
   const program = command.type === 'addProducer' ? 'producer' : 'consumer';
-  return validateProgramConfigs(program, command.config.configs, world.profile[`${program}Configs`])?.reason ?? null;
+  return (
+    validateProgramConfigs(
+      program,
+      command.config.configs,
+      world.profile[`${program}Configs`],
+      scenarioFeatures(world.scenario).release,
+    )?.reason ?? null
+  );
 }
 
 export function checkRemoval(world: World, client: string): string | null {

@@ -2,13 +2,15 @@ import { assert } from '../kernel/assert.ts';
 import type { InstantUs, MachineRank } from '../kernel/units.ts';
 import type { MachineRole, MachineSpec, MachineRoles } from '../machine/contract.ts';
 import type { ProcessSpec } from '../machine/process-kinds.ts';
-import { resolveFeatures, type Features } from '../protocol/features.ts';
+import type { Features } from '../protocol/features.ts';
 import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
 import { timingProfile, type TimingProfile } from './timing-profile.ts';
 import { runnerOf, type World } from './world-state.ts';
 import { zooKeeperHost, brokerHost } from '../metadata/hosts.ts';
 import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
+import { scenarioFeatures } from './scenario-features.ts';
+import { withSmallSegments } from '../log/log-config.ts';
 
 /** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
@@ -115,7 +117,7 @@ function brokerProcess(
   profile: TimingProfile,
   broker: { readonly brokerId: number; readonly rack?: string },
 ): ProcessSpec {
-  const features = resolveFeatures(scenario.cluster.features ?? {});
+  const features = scenarioFeatures(scenario);
   const configs = {
     ...profile.brokerConfigs,
     ...defaultsOf(features),
@@ -155,12 +157,17 @@ function bootstrapOf(scenario: Scenario): { host: string; port: number }[] {
 }
 
 function adminProcess(scenario: Scenario, profile: TimingProfile): ProcessSpec {
-  const { brokers, topics } = scenario.cluster;
+  const { brokers } = scenario.cluster;
+  const { release } = scenarioFeatures(scenario);
+  const topics = scenario.cluster.topics.map((topic) =>
+    topic.configs === undefined ? topic : { ...topic, configs: withSmallSegments(topic.configs, release) },
+  );
   return {
     kind: 'admin',
     config: {
       clientId: ADMIN_HOST,
       bootstrap: bootstrapOf(scenario),
+      features: scenarioFeatures(scenario),
       configs: profile.adminConfigs,
       setUp: { brokerCount: brokers.length, topics },
     },
@@ -178,6 +185,7 @@ function producerProcess(
     config: {
       clientId: producer.name,
       bootstrap: bootstrapOf(scenario),
+      features: scenarioFeatures(scenario),
       configs: { ...profile.producerConfigs, ...configs },
       workload,
     },
@@ -201,6 +209,7 @@ function consumerProcess(
     config: {
       clientId: consumer.name,
       bootstrap: bootstrapOf(scenario),
+      features: scenarioFeatures(scenario),
       configs: { ...profile.consumerConfigs, ...configs, ...own },
       ...spec,
       ...(group === undefined ? {} : { group }),

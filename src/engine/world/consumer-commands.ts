@@ -4,6 +4,7 @@ import { alteredConfigs, validateAlteredConfigs } from './altered-configs.ts';
 import { programAt } from './client-machines.ts';
 import type { ConsumerCommand } from './command.ts';
 import type { World } from './world-state.ts';
+import { scenarioFeatures } from './scenario-features.ts';
 
 type AlterConsumer = Extract<ConsumerCommand, { type: 'alterConsumer' }>;
 
@@ -11,7 +12,12 @@ type AlterConsumer = Extract<ConsumerCommand, { type: 'alterConsumer' }>;
 export function validateConsumerAlteration(world: World, command: AlterConsumer): string | null {
   const altered = alteredConsumer(world, command);
   if (altered === null) return `There is no consumer named ${command.client}.`;
-  return validateAlteredConfigs('consumer', altered.configs, world.profile.consumerConfigs);
+  return validateAlteredConfigs(
+    'consumer',
+    altered.configs,
+    world.profile.consumerConfigs,
+    scenarioFeatures(world.scenario).release,
+  );
 }
 
 /** Returns the machine commands that install the altered consumer and restart it if it is running. */

@@ -6,6 +6,7 @@ import { alteredConfigs, validateAlteredConfigs } from './altered-configs.ts';
 import { programAt } from './client-machines.ts';
 import type { Command, ProducerCommand } from './command.ts';
 import { runnerOf, type World } from './world-state.ts';
+import { scenarioFeatures } from './scenario-features.ts';
 
 type AlterProducer = Extract<ProducerCommand, { type: 'alterProducer' }>;
 
@@ -25,7 +26,12 @@ export function checkProducerCommand(
   if (command.type !== 'alterProducer') return null;
   const altered = alteredProducer(world, command);
   if (altered === null) return null;
-  return validateAlteredConfigs('producer', altered.configs, world.profile.producerConfigs);
+  return validateAlteredConfigs(
+    'producer',
+    altered.configs,
+    world.profile.producerConfigs,
+    scenarioFeatures(world.scenario).release,
+  );
 }
 
 function memberOf(world: World, host: string): GroupMember | null {

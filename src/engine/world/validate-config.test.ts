@@ -99,3 +99,12 @@ describe('startup config validation', () => {
     ).toBe('replica.fetch.wait.max.ms');
   });
 });
+
+test.each([
+  [{ 'auto.offset.reset': 'by_duration:PT5M' }, undefined],
+  [{ 'auto.offset.reset': 'by_duration:5' }, 'auto.offset.reset'],
+  [{ 'group.protocol': 'consumer', 'session.timeout.ms': '9000' }, 'session.timeout.ms'],
+  [{ 'group.remote.assignor': 'range' }, 'group.remote.assignor'],
+])('a Kafka 4.4 consumer with %o has the invalid config %s', (configs, name) => {
+  expect(validateProgramConfigs('consumer', configs, {}, '4.4')?.name).toBe(name);
+});

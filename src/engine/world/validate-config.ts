@@ -2,8 +2,9 @@ import { duplicateLogDir, resolveLogDirs } from '../broker/contract/log-dirs.ts'
 import { producerConflict } from '../client/producer/producer-settings.ts';
 import { brokerConflict, validateConfigValues, type ConfigError } from '../configs/broker-conflicts.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
-import { configNumber, CONSUMER_DEFAULTS } from '../client/shared/client-configs.ts';
-import { CONFIG_TABLES } from '../configs/config-tables.ts';
+import { configNumber, CONSUMER_DEFAULTS, changedDefaults } from '../client/shared/client-configs.ts';
+import { configTable, minimalServerConfigs } from '../configs/config-tables.ts';
+import type { Release } from '../kernel/release.ts';
 
 /** A program whose configs are validated at startup. */
 export type ConfiguredProgram = 'broker' | 'producer' | 'consumer';
@@ -26,19 +27,23 @@ export function validateProgramConfigs(
   program: ConfiguredProgram,
   explicit: ConfigTexts,
   base: ConfigTexts = {},
+  release: Release = '3.9',
 ): ConfigError | null {
-  const invalid = validateConfigValues(CONFIG_TABLES[program], explicit);
+  const invalid = validateConfigValues(configTable(program, release), explicit);
   if (invalid !== null) return invalid;
-  if (program === 'producer') return producerConflict(explicit, base);
-  if (program === 'consumer') return consumerConflict({ ...base, ...explicit });
+  if (program === 'producer') return producerConflict(explicit, { ...changedDefaults('producer', release), ...base });
+  if (program === 'consumer')
+    return (release === '4.4' ? protocolConflict(explicit) : null) ?? consumerConflict({ ...base, ...explicit });
   if (program !== 'broker') return null;
-  const perBroker = PER_BROKER_CONFIGS.find((name) => explicit[name] !== undefined);
+  const perBroker = [...PER_BROKER_CONFIGS, ...Object.keys(minimalServerConfigs(release))].find(
+    (name) => explicit[name] !== undefined,
+  );
   if (perBroker !== undefined)
     return {
       name: perBroker,
       reason: `${perBroker} is set for each broker and cannot be set for all brokers`,
     };
-  const texts = { ...base, ...explicit };
+  const texts = { ...base, ...explicit, ...minimalServerConfigs(release) };
   return brokerConflict(texts) ?? logDirConflict(texts);
 }
 
@@ -51,6 +56,20 @@ function consumerConflict(texts: ConfigTexts): ConfigError | null {
   if (value('heartbeat.interval.ms') >= value('session.timeout.ms'))
     return { name: 'heartbeat.interval.ms', reason: 'Heartbeat must be set lower than the session timeout' };
   return null;
+}
+
+/** Returns the error for a config that the chosen group protocol does not use (ConsumerConfig of Kafka 4). */
+function protocolConflict(explicit: ConfigTexts): ConfigError | null {
+  const protocol = (explicit['group.protocol'] ?? 'classic').trim().toUpperCase();
+  const unused =
+    protocol === 'CONSUMER'
+      ? ['partition.assignment.strategy', 'heartbeat.interval.ms', 'session.timeout.ms']
+      : ['group.remote.assignor'];
+  const names = unused.filter((name) => (explicit[name] ?? '') !== '');
+  const [name] = names;
+  return name === undefined
+    ? null
+    : { name, reason: `${names.join(', ')} cannot be set when group.protocol=${protocol}` };
 }
 
 /** Returns the error for a duplicate log dir (LogManager.createAndValidateLogDirs). */

@@ -4,6 +4,7 @@ import { baseTimestamp, recordCount, storedCrc } from '../../engine/protocol/rec
 import type { World } from '../../engine/world/world-state.ts';
 import { newDeliveries, trackDelivery, type Deliveries } from './delivery.ts';
 import { newRing, pushToRing, type Ring } from './ring.ts';
+import { topicNameIn } from '../topic-names.ts';
 
 const MAX_STEPS = 8000;
 const MAX_BATCHES = 2000;
@@ -78,7 +79,8 @@ export function recordSentBatch({ batches }: ClientsHistory, batch: SentBatch): 
 }
 
 /** Returns the batches in the Produce requests among these packets. */
-export function sentBatches({ topology }: World, packets: readonly Packet[]): SentBatch[] {
+export function sentBatches(world: World, packets: readonly Packet[]): SentBatch[] {
+  const { topology } = world;
   const sent: SentBatch[] = [];
   for (const { message, from, to, sentUs, arrivesUs } of packets) {
     if (message?.kind !== 'request' || message.api !== 'Produce') continue;
@@ -89,7 +91,7 @@ export function sentBatches({ topology }: World, packets: readonly Packet[]): Se
           sent.push({
             client,
             broker,
-            key: `${topic.name}-${part.index}`,
+            key: `${topicNameIn(world, topic.name, topic.topicId)}-${part.index}`,
             recordCount: recordCount(batch),
             sizeBytes: batch.length,
             baseTimestampMs: baseTimestamp(batch),

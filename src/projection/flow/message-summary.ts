@@ -1,15 +1,14 @@
 import type { MachineRank } from '../../engine/kernel/units.ts';
-import { topicNameOf } from '../../engine/broker/metadata/metadata-cache.ts';
 import { errorName } from '../../engine/protocol/errors.ts';
 import { baseOffset, lastOffset, recordCount } from '../../engine/protocol/record-batch.ts';
 import type { RequestFrame, RequestFrameOf, ResponseFrame, ResponseFrameOf } from '../../engine/protocol/wire.ts';
 import type { ZooKeeperMessage } from '../../engine/protocol/zookeeper-messages.ts';
 import type { WireOperation } from '../../engine/protocol/zookeeper-types.ts';
-import { runningBrokers } from '../leaders.ts';
 import { errorOf } from '../messages.ts';
 import type { PartitionKey } from '../view.ts';
 import type { FlowGroup, MessageSummary } from './flow-view.ts';
 import type { FlowRecording, SentMessage } from './recording.ts';
+import { topicNameIn } from '../topic-names.ts';
 
 /** A message's summary, category and label priority. Messages that concern only other partitions have none. */
 export interface ClassifiedMessage {
@@ -56,7 +55,7 @@ function summarizeRequest(
     case 'Produce': {
       const counts = frame.body.topicData.flatMap((topic) =>
         topic.partitionData
-          .filter((part) => isAbout(focus, `${topic.name}-${part.index}`))
+          .filter((part) => isAbout(focus, `${topicNameIn(recording.world, topic.name, topic.topicId)}-${part.index}`))
           .map((part) => (part.records ?? []).reduce((sum, batch) => sum + recordCount(batch), 0)),
       );
       return counts.length === 0
@@ -104,7 +103,7 @@ function summarizeFetchRequest(
 ): ClassifiedMessage | null {
   const named = frame.body.topics.flatMap((topic) =>
     topic.partitions.map((part) => ({
-      key: `${topicName(recording, topic)}-${part.partition}`,
+      key: `${topicNameIn(recording.world, topic.topic, topic.topicId)}-${part.partition}`,
       offset: part.fetchOffset,
     })),
   );
@@ -126,7 +125,9 @@ function summarizeResponse(
   switch (frame.api) {
     case 'Produce': {
       const parts = frame.body.responses.flatMap((topic) =>
-        topic.partitionResponses.filter((part) => isAbout(focus, `${topic.name}-${part.index}`)),
+        topic.partitionResponses.filter((part) =>
+          isAbout(focus, `${topicNameIn(recording.world, topic.name, topic.topicId)}-${part.index}`),
+        ),
       );
       const refused = parts.find((part) => part.errorCode !== 0);
       if (refused !== undefined) return summarizeError(refused.errorCode, 'produce');
@@ -162,7 +163,9 @@ function summarizeFetchResponse(
   const { errorCode, responses } = frame.body;
   if (errorCode !== 0) return summarizeError(errorCode, 'fetch');
   const parts = responses.flatMap((topic) =>
-    topic.partitions.filter((part) => isAbout(focus, `${topicName(recording, topic)}-${part.partitionIndex}`)),
+    topic.partitions.filter((part) =>
+      isAbout(focus, `${topicNameIn(recording.world, topic.topic, topic.topicId)}-${part.partitionIndex}`),
+    ),
   );
   const refused = parts.find((part) => part.errorCode !== 0);
   if (refused !== undefined) return summarizeError(refused.errorCode, 'fetch');
@@ -206,16 +209,6 @@ function summarizeMetadataResponse(
 
 function isAbout(focus: PartitionKey | null, key: PartitionKey): boolean {
   return focus === null || focus === key;
-}
-
-/** Resolves a topic's name. Requests identify topics by id when both sides support it. */
-function topicName({ world }: FlowRecording, topic: { readonly topic: string; readonly topicId: string }): string {
-  if (topic.topic !== '') return topic.topic;
-  for (const { metadata } of runningBrokers(world)) {
-    const name = topicNameOf(metadata, topic.topicId);
-    if (name !== null) return name;
-  }
-  return '';
 }
 
 /**

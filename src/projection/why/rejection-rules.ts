@@ -269,7 +269,7 @@ function sequenceOf(causes: Causes, { event, id }: RejectedRequest): number | nu
   const message = input?.type === 'packet' ? input.packet.message : null;
   if (message?.kind !== 'request' || message.api !== 'Produce') return null;
   const data = message.body.topicData
-    .find(({ name }) => name === event.topic)
+    .find(({ name }) => name === event.topic || name === '')
     ?.partitionData.find(({ index }) => index === event.partition);
   const batch = data?.records?.[0];
   return batch === undefined ? null : producerHeader(batch).baseSequence;

@@ -33,6 +33,7 @@ import {
   CONSUMER_SPEC,
 } from '../../engine/world/command-fields.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
+import { scenarioFeatures } from '../../engine/world/scenario-features.ts';
 
 const MAX_MACHINES = 50;
 export const MAX_COMMANDS = 10_000;
@@ -99,7 +100,8 @@ function validateMachineNames(cluster: ClusterSpec): { path: string; reason: str
 /** Returns Kafka's error for a config that would stop a broker or client from starting. */
 function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: string } | null {
   const profile = timingProfile(cluster.timing);
-  const broker = validateProgramConfigs('broker', cluster.brokerConfigs, profile.brokerConfigs);
+  const { release } = scenarioFeatures({ cluster });
+  const broker = validateProgramConfigs('broker', cluster.brokerConfigs, profile.brokerConfigs, release);
   if (broker !== null) return { path: `brokerConfigs.${broker.name}`, reason: broker.reason };
   for (const kind of ['producers', 'consumers'] as const) {
     for (const [i, client] of cluster[kind].entries()) {
@@ -107,7 +109,7 @@ function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: s
         kind === 'producers'
           ? (['producer', profile.producerConfigs] as const)
           : (['consumer', profile.consumerConfigs] as const);
-      const error = validateProgramConfigs(program, client.config.configs, base);
+      const error = validateProgramConfigs(program, client.config.configs, base, release);
       if (error !== null) return { path: `${kind}[${i}].config.configs.${error.name}`, reason: error.reason };
     }
   }

@@ -10,7 +10,6 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.server.config.ConfigSynonym;
-import org.apache.kafka.server.config.QuotaConfigs;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.apache.kafka.storage.internals.log.LogConfig;
 
@@ -34,21 +33,32 @@ public class KafkaConfigs {
     }
 
     /** What a server's file may hold, and the throttles, which can only be set while it runs. */
-    private static ConfigDef brokerConfigs() {
+    private static ConfigDef brokerConfigs() throws Exception {
         ConfigDef all = new ConfigDef(kafka.server.KafkaConfig.configDef());
-        QuotaConfigs.brokerQuotaConfigs().configKeys().values().forEach(all::define);
+        throttles().configKeys().values().forEach(all::define);
         return all;
     }
 
+    private static ConfigDef throttles() throws Exception {
+        return call("brokerQuotaConfigs", "org.apache.kafka.server.config.QuotaConfig", "org.apache.kafka.server.config.QuotaConfigs");
+    }
+
+    /** Calls a static method whose class has different names in Kafka 4.4 and 3.9. */
+    @SuppressWarnings("unchecked")
+    private static <T> T call(String method, String newerClass, String olderClass) throws Exception {
+        boolean isNewer = KafkaConfigs.class.getClassLoader().getResource(newerClass.replace('.', '/') + ".class") != null;
+        return (T) Class.forName(isNewer ? newerClass : olderClass).getMethod(method).invoke(null);
+    }
+
     private static String definition(String of, ConfigDef.ConfigKey key) throws Exception {
-        Map<String, String> modes = kafka.server.DynamicBrokerConfig$.MODULE$.dynamicConfigUpdateModes();
-        boolean isThrottle = of.equals("broker") && QuotaConfigs.brokerQuotaConfigs().names().contains(key.name);
+        Map<String, String> modes = call("dynamicConfigUpdateModes", "org.apache.kafka.server.config.DynamicBrokerConfig", "kafka.server.DynamicBrokerConfig");
+        boolean isThrottle = of.equals("broker") && throttles().names().contains(key.name);
         ObjectNode row = MAPPER.createObjectNode();
         row.put("of", of);
         row.put("name", key.name);
         row.put("type", key.type().name());
         row.put("default", key.hasDefault() ? ConfigDef.convertToString(key.defaultValue, key.type) : null);
-        row.put("valid", key.validator == null ? null : key.validator.toString());
+        row.put("valid", key.validator == null ? null : key.validator.toString().replaceAll("(\\$\\$Lambda.*|@[0-9a-f]+)$", ""));
         if (of.equals("broker")) row.put("update", isThrottle ? "dynamic-only" : modes.getOrDefault(key.name, "read-only"));
         if (key.internalConfig) row.put("internal", true);
         List<ConfigSynonym> synonyms = of.equals("topic") ? ServerTopicConfigSynonyms.ALL_TOPIC_CONFIG_SYNONYMS.getOrDefault(key.name, List.of()) : List.of();

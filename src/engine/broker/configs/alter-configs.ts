@@ -1,11 +1,12 @@
 import { validateDynamicConfigs } from '../../configs/broker-conflicts.ts';
 import { effectiveBrokerConfigs, type BrokerConfigSources } from '../../configs/broker-sources.ts';
 import type { ConfigTexts } from '../../configs/config-def.ts';
-import { findConfig } from '../../configs/config-tables.ts';
+import { findConfig, releaseOf } from '../../configs/config-tables.ts';
 import type { BrokerId } from '../../kernel/units.ts';
 import { validateTopicConfigs } from '../../log/log-config.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
+import type { Release } from '../../kernel/release.ts';
 
 /** The ids of ConfigResource.Type. */
 export const TOPIC_RESOURCE = 2;
@@ -82,13 +83,13 @@ export function alterConfigs(alteration: Alteration, stored: ConfigTexts, contex
 }
 
 /**
- * Alters a topic's configs. The admin manager wraps the ConfigException for an unparsable value and returns other
+ * Alters a topic's configs. In ZooKeeper mode, the admin manager wraps the ConfigException for an unparsable value and returns other
  * errors unchanged.
  */
 function alterTopic(alteration: Alteration, before: ConfigTexts, context: ConfigContext): AlterOutcome {
   const { resourceName } = alteration;
   if (resourceName === '') return alterError('INVALID_REQUEST', 'Default topic resources are not allowed.');
-  const altered = applyOperations(alteration, before);
+  const altered = applyOperations(alteration, before, releaseOf(context.sources.staticConfigs));
   if (!altered.ok) return altered;
   if (!context.knowsTopic(resourceName))
     return alterError('UNKNOWN_TOPIC_OR_PARTITION', `The topic '${resourceName}' does not exist.`);
@@ -97,7 +98,7 @@ function alterTopic(alteration: Alteration, before: ConfigTexts, context: Config
   const resource = `ConfigResource(type=TOPIC, name='${resourceName}')`;
   return alterError(
     'INVALID_CONFIG',
-    invalid.exception === 'ConfigException'
+    invalid.exception === 'ConfigException' && releaseOf(context.sources.staticConfigs) === '3.9'
       ? `Invalid config value for resource ${resource}: ${invalid.message}`
       : invalid.message,
   );
@@ -111,7 +112,7 @@ function alterBroker(alteration: Alteration, before: ConfigTexts, context: Confi
     return alterError('INVALID_REQUEST', `Node id must be an integer, but it is: ${resourceName}`);
   if (perBroker && Number(resourceName) !== brokerId)
     return alterError('INVALID_REQUEST', `Unexpected broker id, expected ${brokerId}, but received ${resourceName}`);
-  const altered = applyOperations(alteration, before);
+  const altered = applyOperations(alteration, before, releaseOf(context.sources.staticConfigs));
   if (!altered.ok) return altered;
   const after = effectiveBrokerConfigs({
     ...sources,
@@ -126,7 +127,11 @@ function alterBroker(alteration: Alteration, before: ConfigTexts, context: Confi
 }
 
 /** Applies incremental operations to a set of configs (ConfigAdminManager.prepareIncrementalConfigs). */
-function applyOperations({ resourceType, operations }: Alteration, before: ConfigTexts): AlterOutcome {
+function applyOperations(
+  { resourceType, operations }: Alteration,
+  before: ConfigTexts,
+  release: Release,
+): AlterOutcome {
   const configs = new Map(Object.entries(before));
   for (const { name, value, operation } of operations) {
     switch (operation) {
@@ -138,7 +143,7 @@ function applyOperations({ resourceType, operations }: Alteration, before: Confi
         break;
       case APPEND:
       case SUBTRACT: {
-        const def = findConfig(resourceType === TOPIC_RESOURCE ? 'topic' : 'broker', name);
+        const def = findConfig(resourceType === TOPIC_RESOURCE ? 'topic' : 'broker', name, release);
         // Kafka does not check that the name exists, so the client gets the resulting exception.
         if (def === undefined) return alterError('UNKNOWN_SERVER_ERROR', null);
         const verb = operation === APPEND ? 'append' : 'subtract';

@@ -4,7 +4,6 @@ import type { SessionPartition } from '../../network-client/fetch-session-handle
 import { queueRequest } from '../../network-client/network-client.ts';
 import { errorName } from '../../protocol/errors.ts';
 import type { Features } from '../../protocol/features.ts';
-import { LATEST_VERSIONS } from '../../protocol/generated/apis.ts';
 import { fetchRequestFetchPartition } from '../../protocol/generated/fetch-request.ts';
 import {
   offsetForLeaderEpochRequest,
@@ -29,6 +28,7 @@ import {
 import { delayPartitions, onFenced } from './partition-errors.ts';
 import { fetchingFrom, truncateReplica, truncationOf } from './truncation.ts';
 import type { FetcherPartition, ReplicaFetcher } from '../state/replica-fetcher-state.ts';
+import { latestVersion } from '../../protocol/api-versions.ts';
 
 /**
  * Returns whether followers truncate in a separate phase before fetching, as before 2.7
@@ -68,7 +68,7 @@ export function requestEpochEnds(
     }),
   );
   const body = offsetForLeaderEpochRequest({ replicaId: state.identity.brokerId, topics });
-  const version = LATEST_VERSIONS.OffsetForLeaderEpoch;
+  const version = latestVersion(state.features, 'OffsetForLeaderEpoch');
   const { client } = queueRequest(
     fetcher.client,
     { node: fetcher.source, api: 'OffsetForLeaderEpoch', version, body, tag: '', expectsResponse: true },

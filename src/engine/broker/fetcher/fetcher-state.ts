@@ -33,6 +33,7 @@ export function newFetcher(source: NodeAddress, fetcherId: number, state: Broker
     connectionSetupTimeoutMs: CONNECTION_SETUP_TIMEOUT_MS,
     maxInFlightPerConnection: 1,
     discoverApiVersions: false,
+    release: state.features.release,
   });
   return { owner, source, client, session: NEW_FETCH_SESSION, partitions: [], request: null };
 }

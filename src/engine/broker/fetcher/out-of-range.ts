@@ -4,7 +4,6 @@ import type { SessionPartition } from '../../network-client/fetch-session-handle
 import { queueRequest } from '../../network-client/network-client.ts';
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../log/list-offsets.ts';
 import { errorName } from '../../protocol/errors.ts';
-import { LATEST_VERSIONS } from '../../protocol/generated/apis.ts';
 import {
   listOffsetsRequest,
   listOffsetsRequestListOffsetsPartition,
@@ -61,7 +60,6 @@ function sendListOffsets(state: BrokerState, owner: string, question: OffsetRequ
   const request = {
     node: fetcher.source,
     api: 'ListOffsets',
-    version: LATEST_VERSIONS.ListOffsets,
     body,
     tag: '',
     expectsResponse: true,

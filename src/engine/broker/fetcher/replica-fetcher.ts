@@ -6,7 +6,6 @@ import { buildFetch, renewSession, type SessionPartition } from '../../network-c
 import { removeNode, onNetworkInput, queueRequest } from '../../network-client/network-client.ts';
 import { latestLeaderEpoch } from '../../log/log-state.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
-import { LATEST_VERSIONS } from '../../protocol/generated/apis.ts';
 import { fetchRequest } from '../../protocol/generated/fetch-request.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
 import { copyBroker, getPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
@@ -210,7 +209,6 @@ function sendFetch(
   const request = {
     node: fetcher.source,
     api: 'Fetch',
-    version: LATEST_VERSIONS.Fetch,
     body,
     tag: '',
     expectsResponse: true,

@@ -58,7 +58,7 @@ export function onConsumerGroupHeartbeat(
 ): BrokerState {
   const { body, clientId } = frame;
   const invalid = state.features.consumerGroupProtocol
-    ? validateRequest(body)
+    ? validateRequest(body, frame.version)
     : { error: 'UNSUPPORTED_VERSION' as const, message: null };
   const error = invalid?.error ?? groupError(state, body.groupId) ?? validateMember(state, body);
   if (error !== null) {
@@ -87,6 +87,7 @@ export function onConsumerGroupHeartbeat(
 /** Validates the request's fields (GroupMetadataManager.throwIfConsumerGroupHeartbeatRequestIsInvalid). */
 function validateRequest(
   body: ConsumerGroupHeartbeatRequest,
+  version: number,
 ): { readonly error: ErrorName; readonly message: string } | null {
   const { memberEpoch, memberId, instanceId, serverAssignor } = body;
   const invalid = (message: string): { readonly error: ErrorName; readonly message: string } => ({
@@ -95,7 +96,9 @@ function validateRequest(
   });
   if (body.groupId === '') return invalid("GroupId can't be empty.");
   if (instanceId === '') return invalid("InstanceId can't be empty.");
-  if (memberEpoch !== 0 && memberId === '') return invalid("MemberId can't be empty.");
+  // Since version 1, the consumer generates its own member id (KIP-1082).
+  if ((memberEpoch !== 0 || version >= 1) && memberId === '') return invalid("MemberId can't be empty.");
+  if ((body.subscribedTopicRegex ?? '') !== '') return invalid('SubscribedTopicRegex is not supported.');
   if (memberEpoch === 0) {
     if (body.rebalanceTimeoutMs === -1) return invalid('RebalanceTimeoutMs must be provided in first request.');
     if (body.topicPartitions === null || body.topicPartitions.length > 0)

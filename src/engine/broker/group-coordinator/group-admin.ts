@@ -23,6 +23,7 @@ import { removePartitionOffsets, removeOffsets } from './offset-removal.ts';
 import { isConsumerGroup } from './subscriptions.ts';
 
 const CLASSIC = 'classic';
+const FIRST_VERSION_WITH_NOT_FOUND = 6;
 
 /** Handles ListGroups for the groups that this broker coordinates. Filters are case-insensitive. */
 export function onListGroups(
@@ -70,11 +71,11 @@ function listedGroups({
   ];
 }
 
-/** Handles DescribeGroups. An unknown group is reported as `Dead` without an error. */
+/** Handles DescribeGroups. An unknown group is reported as `Dead`, and since version 6 with an error (KIP-1043). */
 export function onDescribeGroups(
   state: BrokerState,
   requestId: number,
-  { body }: RequestFrameOf<'DescribeGroups'>,
+  { body, version }: RequestFrameOf<'DescribeGroups'>,
   scope: BrokerScope,
 ): BrokerState {
   const groups = body.groups.map((groupId) => {
@@ -82,7 +83,13 @@ export function onDescribeGroups(
     if (error !== null) return describeGroupsResponseDescribedGroup({ groupId, errorCode: errorCode(error) });
     const group = findConsumerGroup(state, groupId) === null ? findGroup(state, groupId) : null;
     return group === null
-      ? describeGroupsResponseDescribedGroup({ groupId, groupState: 'Dead' })
+      ? describeGroupsResponseDescribedGroup({
+          groupId,
+          groupState: 'Dead',
+          ...(version >= FIRST_VERSION_WITH_NOT_FOUND
+            ? { errorCode: errorCode('GROUP_ID_NOT_FOUND'), errorMessage: `Group ${groupId} not found.` }
+            : {}),
+        })
       : describeGroup(group);
   });
   scope.effects.push({ type: 'respond', requestId, api: 'DescribeGroups', body: describeGroupsResponse({ groups }) });

@@ -37,7 +37,6 @@ import { onRebalanceTimer, onSyncTimer, prepareRebalance } from './rebalance.ts'
 import { onStaticMemberStored } from './static-members.ts';
 import { storeGroupError } from './store-group.ts';
 import { onAssignmentStored, onSyncGroup } from './sync-group.ts';
-import { onTxnOffsetCommit } from './txn-offset-commit.ts';
 import { type ApiOf, API_HANDLERS } from '../../protocol/api-handlers.ts';
 
 type GroupRequest = Extract<RequestFrame, { readonly api: ApiOf<'groupCoordinator'> }>;
@@ -66,8 +65,6 @@ export function onGroupRequest(
       return onOffsetFetch(state, requestId, frame, scope);
     case 'OffsetDelete':
       return onOffsetDelete(state, requestId, frame, scope);
-    case 'TxnOffsetCommit':
-      return onTxnOffsetCommit(state, requestId, frame, scope);
     case 'ListGroups':
       return onListGroups(state, requestId, frame, scope);
     case 'DescribeGroups':

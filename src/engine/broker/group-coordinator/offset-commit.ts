@@ -1,4 +1,4 @@
-import type { EpochMs } from '../../kernel/units.ts';
+import type { EpochMs, Uuid } from '../../kernel/units.ts';
 import { emptyMap, mapDelete, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { OffsetCommitRequest } from '../../protocol/generated/offset-commit-request.ts';
@@ -18,6 +18,8 @@ import { generationError, type MemberIdentity } from './member-checks.ts';
 import { appendForGroup, storeOffsetsError } from './store-group.ts';
 import { discardTxnOffsets, onTxnOffsetsAppended } from './txn-offsets.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
+import { usesTopicIds } from '../../protocol/api-versions.ts';
+import { withTopicNames, unknownPartitionError } from '../metadata/topic-ids.ts';
 
 const UNSET = -1;
 const NO_OFFSETS: PersistentMap<StoredOffset> = emptyMap();
@@ -35,11 +37,18 @@ export interface Commit extends Omit<OffsetWrite, 'answers' | 'offsets'>, Member
 export function onOffsetCommit(
   state: BrokerState,
   requestId: number,
-  { body }: RequestFrameOf<'OffsetCommit'>,
+  frame: RequestFrameOf<'OffsetCommit'>,
   scope: BrokerScope,
 ): BrokerState {
+  const body = usesTopicIds(frame)
+    ? { ...frame.body, topics: withTopicNames(state.metadata, frame.body.topics) }
+    : frame.body;
   const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch: generationId } = body;
-  const { partitions, answers: responses } = validateCommitPartitions(state, offsetsOf(body, scope.context.nowMs));
+  const { partitions, answers: responses } = validateCommitPartitions(
+    state,
+    offsetsOf(body, scope.context.nowMs),
+    body.topics,
+  );
   const commit: Commit = {
     api: 'OffsetCommit',
     requestId,
@@ -89,13 +98,15 @@ function offsetsOf(body: OffsetCommitRequest, nowMs: EpochMs): readonly Committe
 export function validateCommitPartitions(
   { metadata }: BrokerState,
   requested: readonly CommittedOffset[],
+  topics: readonly { readonly name: string; readonly topicId: Uuid }[],
 ): { readonly partitions: readonly CommittedOffset[]; readonly answers: readonly PartitionCommitResult[] } {
   const isKnown = ({ topic, partition }: CommittedOffset): boolean =>
     findPartition(metadata, topic, partition) !== null;
   const responses = requested.map((each) => ({
     topic: each.topic,
+    topicId: topics.find(({ name }) => name === each.topic)?.topicId ?? ZERO_UUID,
     partition: each.partition,
-    errorCode: isKnown(each) ? null : errorCode('UNKNOWN_TOPIC_OR_PARTITION'),
+    errorCode: isKnown(each) ? null : errorCode(unknownPartitionError(each.topic)),
   }));
   return { partitions: requested.filter(isKnown), answers: responses };
 }
@@ -183,9 +194,9 @@ export function respondToCommit(
   scope: BrokerScope,
 ): void {
   const topics: { name: string; topicId: string; partitions: { partitionIndex: number; errorCode: number }[] }[] = [];
-  for (const { topic, partition, errorCode: own } of responses) {
+  for (const { topic, topicId, partition, errorCode: own } of responses) {
     let at = topics.find((each) => each.name === topic);
-    if (at === undefined) topics.push((at = { name: topic, topicId: ZERO_UUID, partitions: [] }));
+    if (at === undefined) topics.push((at = { name: topic, topicId, partitions: [] }));
     at.partitions.push({ partitionIndex: partition, errorCode: own ?? errorCode(error) });
   }
   scope.effects.push({ type: 'respond', requestId, api, body: { throttleTimeMs: 0, topics } });

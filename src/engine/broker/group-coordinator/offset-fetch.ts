@@ -12,6 +12,9 @@ import type { BrokerScope } from '../contract/contract.ts';
 import type { Group } from '../groups/group.ts';
 import { findGroup, groupError } from './group-work.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
+import { usesTopicIds } from '../../protocol/api-versions.ts';
+import { withTopicNames, isUnknownTopicId } from '../metadata/topic-ids.ts';
+import { findTopic } from '../metadata/metadata-cache.ts';
 
 const FIRST_VERSION_WITH_MANY_GROUPS = 8;
 const NO_OFFSET = -1;
@@ -23,12 +26,16 @@ const NO_OFFSET = -1;
 export function onOffsetFetch(
   state: BrokerState,
   requestId: number,
-  { body, version }: RequestFrameOf<'OffsetFetch'>,
+  { api, body, version }: RequestFrameOf<'OffsetFetch'>,
   scope: BrokerScope,
 ): BrokerState {
   const { requireStable } = body;
   if (version >= FIRST_VERSION_WITH_MANY_GROUPS) {
-    const groups = body.groups.map((requested) => fetchOffsets(state, requested, requireStable));
+    const groups = body.groups.map((requested) => {
+      const { topics } = requested;
+      const named = topics !== null && usesTopicIds({ api, version }) ? withTopicNames(state.metadata, topics) : topics;
+      return fetchOffsets(state, { ...requested, topics: named }, requireStable);
+    });
     scope.effects.push({ type: 'respond', requestId, api: 'OffsetFetch', body: offsetFetchResponse({ groups }) });
     return state;
   }
@@ -53,10 +60,17 @@ function fetchOffsets(
   const error = groupError(state, groupId, true);
   if (error !== null) return { groupId, topics: [], errorCode: errorCode(error) };
   const group = findGroup(state, groupId);
-  const wanted = requested.topics ?? (group === null ? [] : topicsOf(group));
-  const topics = wanted.map(({ name, partitionIndexes }) => ({
+  const wanted =
+    requested.topics ??
+    (group === null
+      ? []
+      : topicsOf(group).map((topic) => ({
+          ...topic,
+          topicId: findTopic(state.metadata, topic.name)?.topicId ?? ZERO_UUID,
+        })));
+  const topics = wanted.map(({ name, topicId, partitionIndexes }) => ({
     name,
-    topicId: ZERO_UUID,
+    topicId,
     partitions: partitionIndexes.map((partition) =>
       partitionOffsetResponse(group, { topic: name, partition }, requireStable),
     ),
@@ -91,7 +105,7 @@ function partitionOffsetResponse(
     committedOffset: stored?.offset ?? NO_OFFSET,
     committedLeaderEpoch: stored?.leaderEpoch ?? -1,
     metadata: stored?.metadata ?? '',
-    errorCode: errorCode(unstable ? 'UNSTABLE_OFFSET_COMMIT' : 'NONE'),
+    errorCode: errorCode(isUnknownTopicId(topic) ? 'UNKNOWN_TOPIC_ID' : unstable ? 'UNSTABLE_OFFSET_COMMIT' : 'NONE'),
   };
 }
 

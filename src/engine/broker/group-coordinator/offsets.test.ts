@@ -193,7 +193,7 @@ describe('coordinator failover', () => {
     );
     expect(calls.committed()).toBe(9);
     expect(calls.send('DeleteGroups', { groupsNames: [BILLING] }).response?.results).toEqual([
-      { groupId: BILLING, errorCode: 0 },
+      { groupId: BILLING, errorCode: 0, errorMessage: null },
     ]);
     loseAndRegain(calls.broker);
     expect(calls.committed()).toBe(-1);

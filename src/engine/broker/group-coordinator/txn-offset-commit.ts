@@ -8,17 +8,24 @@ import { changeGroup, findGroup, groupError } from './group-work.ts';
 import { generationError } from './member-checks.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { respondToCommit, epochError, validateCommitPartitions, storeOffsets, type Commit } from './offset-commit.ts';
+import { usesTopicIds } from '../../protocol/api-versions.ts';
+import { withTopicNames } from '../metadata/topic-ids.ts';
 
 /**
  * Handles TxnOffsetCommit. The offsets take effect when their transaction commits
- * (GroupCoordinator.handleTxnCommitOffsets).
+ * (GroupCoordinator.handleTxnCommitOffsets). `transactionError` is set if the group could not be added to the
+ * transaction.
  */
 export function onTxnOffsetCommit(
   state: BrokerState,
   requestId: number,
-  { body }: RequestFrameOf<'TxnOffsetCommit'>,
+  frame: RequestFrameOf<'TxnOffsetCommit'>,
   scope: BrokerScope,
+  transactionError: ErrorName | null = null,
 ): BrokerState {
+  const body = usesTopicIds(frame)
+    ? { ...frame.body, topics: withTopicNames(state.metadata, frame.body.topics) }
+    : frame.body;
   const { groupId, memberId, groupInstanceId, generationId, producerId, producerEpoch } = body;
   const { nowMs } = scope.context;
   const requested = body.topics.flatMap(({ name: topic, partitions }) =>
@@ -32,7 +39,7 @@ export function onTxnOffsetCommit(
       expireTimestampMs: -1,
     })),
   );
-  const { partitions, answers: responses } = validateCommitPartitions(state, requested);
+  const { partitions, answers: responses } = validateCommitPartitions(state, requested, body.topics);
   const commit: Commit = {
     api: 'TxnOffsetCommit',
     requestId,
@@ -52,6 +59,7 @@ export function onTxnOffsetCommit(
     partitions.length === 0
       ? 'NONE'
       : (groupError(state, groupId) ??
+        transactionError ??
         (modern === null ? txnCommitError(group, commit) : txnEpochError(modern, commit)));
   if (error !== null) {
     respondToCommit({ api: commit.api, requestId, answers: responses }, error, scope);

@@ -25,6 +25,8 @@ import { isUnderMinIsr, withLog, type Partition } from '../partition/partition.t
 import { traceAppend } from '../partition/trace-append.ts';
 import { INTERNAL_TOPICS } from './internal-topics.ts';
 import { finishProduce, produceResult } from '../responses/produce-response.ts';
+import type { Uuid } from '../../kernel/units.ts';
+import { unknownPartitionError } from '../metadata/topic-ids.ts';
 
 const ADMIN_CLIENT_ID = '__admin_client';
 /** The batch-level errors for which Kafka does not report the log start offset (ReplicaManager.appendToLocalLog). */
@@ -79,7 +81,7 @@ export function appendRecords(state: BrokerState, records: RecordsToAppend, scop
   let next = state;
   for (const topic of records.topicData) {
     for (const data of topic.partitionData) {
-      const produce = { topic: topic.name, data, acks, requester };
+      const produce = { topic: topic.name, topicId: topic.topicId, data, acks, requester };
       const refused = records.refused?.find((each) => each.topic === topic.name && each.partition === data.index);
       if (refused !== undefined) {
         const rejection = { error: refused.error, logStartOffset: -1, errorMessage: refused.message };
@@ -129,6 +131,7 @@ function freeOperationId(state: BrokerState): number {
 
 interface PartitionProduce {
   readonly topic: string;
+  readonly topicId: Uuid;
   readonly data: ProduceRequestPartitionProduceData;
   readonly acks: number;
   readonly requester: ProduceRequester;
@@ -181,7 +184,7 @@ function producePartition(state: BrokerState, produce: PartitionProduce, scope: 
 /** Runs the checks that precede record validation, in Kafka's order. */
 function produceError(state: BrokerState, produce: PartitionProduce, partition: Partition | null): ErrorName | null {
   const { topic, data, acks } = produce;
-  if (findPartition(state.metadata, topic, data.index) === null) return 'UNKNOWN_TOPIC_OR_PARTITION';
+  if (findPartition(state.metadata, topic, data.index) === null) return unknownPartitionError(topic);
   if (data.records === null || data.records.length !== 1) return 'INVALID_RECORD';
   if (acks !== -1 && acks !== 0 && acks !== 1) return 'INVALID_REQUIRED_ACKS';
   if (INTERNAL_TOPICS.includes(topic) && !mayWriteInternalTopics(produce.requester)) return 'INVALID_TOPIC_EXCEPTION';
@@ -222,7 +225,15 @@ function errorStatus(produce: PartitionProduce, key: string, rejection: Rejectio
     errorMessage: rejection.errorMessage ?? null,
     recordErrors,
   });
-  return { key, topic: produce.topic, partition: produce.data.index, requiredOffset: -1, acksPending: false, response };
+  return {
+    key,
+    topic: produce.topic,
+    topicId: produce.topicId,
+    partition: produce.data.index,
+    requiredOffset: -1,
+    acksPending: false,
+    response,
+  };
 }
 
 function appendedStatus(produce: PartitionProduce, key: string, info: AppendInfo, acks: number): ProduceStatus {
@@ -236,6 +247,7 @@ function appendedStatus(produce: PartitionProduce, key: string, info: AppendInfo
   return {
     key,
     topic: produce.topic,
+    topicId: produce.topicId,
     partition: produce.data.index,
     requiredOffset: info.lastOffset + 1,
     acksPending,

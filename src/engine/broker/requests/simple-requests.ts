@@ -1,52 +1,61 @@
-import {
-  apiVersionsResponse,
-  type ApiVersionsResponseApiVersion,
-} from '../../protocol/generated/api-versions-response.ts';
-import { API_KEYS, REQUEST_CODECS, type ApiName } from '../../protocol/generated/apis.ts';
-import { LATEST_VERSIONS } from '../../protocol/frames.ts';
+import { brokerApiVersions } from '../../protocol/advertised-apis.ts';
+import { errorCode, type ErrorName } from '../../protocol/errors.ts';
+import type { ApiVersionsRequest } from '../../protocol/generated/api-versions-request.ts';
+import { apiVersionsResponse } from '../../protocol/generated/api-versions-response.ts';
 import { describeClusterResponse } from '../../protocol/generated/describe-cluster-response.ts';
+import type { RequestFrameOf } from '../../protocol/wire.ts';
+import type { BrokerIdentity, BrokerScope } from '../contract/contract.ts';
 import type { BrokerState } from '../state/broker-state.ts';
-import type { BrokerScope } from '../contract/contract.ts';
-import { API_HANDLERS } from '../../protocol/api-handlers.ts';
 
-const SERVED = (Object.keys(API_HANDLERS) as ApiName[]).filter(
-  (api) => api !== 'DescribeTopicPartitions' && !['unserved', 'raft', 'quorumController'].includes(API_HANDLERS[api]),
-);
+const BROKER_ENDPOINT = 1;
 
-const API_VERSIONS: readonly ApiVersionsResponseApiVersion[] = SERVED.slice()
-  .sort((a, b) => API_KEYS[a] - API_KEYS[b])
-  .map((api) => ({
-    apiKey: API_KEYS[api],
-    minVersion: REQUEST_CODECS[api].validVersions[0],
-    maxVersion: LATEST_VERSIONS[api],
-  }));
-
-/** Responds with the supported APIs and their versions. */
-export function onApiVersions(state: BrokerState, requestId: number, scope: BrokerScope): BrokerState {
-  scope.effects.push({
-    type: 'respond',
-    requestId,
-    api: 'ApiVersions',
-    body: apiVersionsResponse({ apiKeys: API_VERSIONS }),
-  });
+/** Responds with the supported APIs and their versions, and in KRaft mode with the cluster's features. */
+export function onApiVersions(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'ApiVersions'>,
+  scope: BrokerScope,
+): BrokerState {
+  const error = identityError(frame.body, state.identity);
+  const body =
+    error === null
+      ? brokerApiVersions(state.features.release, state.metadata.finalizedFeatures)
+      : apiVersionsResponse({ errorCode: errorCode(error) });
+  scope.effects.push({ type: 'respond', requestId, api: 'ApiVersions', body });
   return state;
 }
 
-/** Responds with the brokers and the controller from the metadata cache. */
-export function onDescribeCluster(state: BrokerState, requestId: number, scope: BrokerScope): BrokerState {
+/** Checks the cluster and node that the client expects at this address, if it names them (KIP-1242). */
+function identityError({ clusterId, nodeId }: ApiVersionsRequest, identity: BrokerIdentity): ErrorName | null {
+  if ((clusterId === null) !== (nodeId === -1)) return 'INVALID_REQUEST';
+  return clusterId === null || (clusterId === identity.clusterId && nodeId === identity.brokerId)
+    ? null
+    : 'REBOOTSTRAP_REQUIRED';
+}
+
+/** Responds with the brokers and the controller from the metadata cache, and on request with the fenced brokers. */
+export function onDescribeCluster(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'DescribeCluster'>,
+  scope: BrokerScope,
+): BrokerState {
   const { metadata, identity } = state;
-  const brokers = metadata.brokers.map((broker) => ({
-    brokerId: broker.brokerId,
-    host: broker.host,
-    port: broker.port,
-    rack: broker.rack,
-    isFenced: false,
-  }));
-  scope.effects.push({
-    type: 'respond',
-    requestId,
-    api: 'DescribeCluster',
-    body: describeClusterResponse({ clusterId: identity.clusterId, controllerId: metadata.controllerId, brokers }),
-  });
+  const { includeFencedBrokers, endpointType } = frame.body;
+  const fenced = includeFencedBrokers ? metadata.fencedBrokers : [];
+  const brokers = [...metadata.brokers, ...fenced]
+    .map((broker) => ({
+      brokerId: broker.brokerId,
+      host: broker.host,
+      port: broker.port,
+      rack: broker.rack,
+      isFenced: fenced.includes(broker),
+    }))
+    .sort((a, b) => a.brokerId - b.brokerId);
+  const body =
+    endpointType === BROKER_ENDPOINT
+      ? describeClusterResponse({ clusterId: identity.clusterId, controllerId: metadata.controllerId, brokers })
+      : describeClusterResponse({ errorCode: errorCode('MISMATCHED_ENDPOINT_TYPE') });
+  scope.effects.push({ type: 'respond', requestId, api: 'DescribeCluster', body });
   return state;
 }

@@ -9,7 +9,7 @@ import { enqueueCoordinatorEvent, type BrokerState } from '../state/broker-state
 import type { BrokerScope } from '../contract/contract.ts';
 import type { ProduceRequester, ProduceStatus } from '../state/delayed-operations.ts';
 import { currentLeader, endpointsOf } from './current-leader.ts';
-import { ZERO_UUID } from '../../protocol/codec.ts';
+import { isUnknownTopicId } from '../metadata/topic-ids.ts';
 
 export interface ProduceOutcome {
   readonly requester: ProduceRequester;
@@ -70,7 +70,8 @@ interface ClientOutcome {
  */
 function respondToProduce(state: BrokerState, outcome: ClientOutcome, scope: BrokerScope): void {
   const failed = outcome.statuses.filter((status) => status.response.errorCode !== 0);
-  for (const status of failed) traceRejection(state, outcome.clientId, status, scope);
+  for (const status of failed)
+    if (!isUnknownTopicId(status.topic)) traceRejection(state, outcome.clientId, status, scope);
   if (outcome.acks === 0) {
     scope.effects.push({ type: failed.length > 0 ? 'closeRequest' : 'finish', requestId: outcome.requestId });
     return;
@@ -99,7 +100,7 @@ function produceBody(state: BrokerState, statuses: readonly ProduceStatus[]): Pr
   for (const status of statuses) {
     let topic = responses[responses.length - 1];
     if (topic === undefined || topic.name !== status.topic) {
-      topic = { name: status.topic, topicId: ZERO_UUID, partitionResponses: [] };
+      topic = { name: status.topic, topicId: status.topicId, partitionResponses: [] };
       responses.push(topic);
     }
     topic.partitionResponses.push(withLeader(state, status, leaders));

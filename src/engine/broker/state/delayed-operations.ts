@@ -1,4 +1,4 @@
-import type { BrokerEpoch, BrokerId, LeaderEpoch, Offset, PartitionId } from '../../kernel/units.ts';
+import type { BrokerEpoch, BrokerId, LeaderEpoch, Offset, PartitionId, Uuid } from '../../kernel/units.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { ProduceResponsePartitionProduceResponse } from '../../protocol/generated/produce-response.ts';
 import type { CoordinatorWrite } from './inbox.ts';
@@ -22,6 +22,8 @@ export type ProduceRequester =
 export interface ProduceStatus {
   readonly key: string;
   readonly topic: string;
+  /** The id from the request, which is all zeros if the request has topic names. */
+  readonly topicId: Uuid;
   readonly partition: PartitionId;
   /** The high watermark at which the partition completes. */
   readonly requiredOffset: Offset;

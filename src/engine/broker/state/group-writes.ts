@@ -1,6 +1,7 @@
 import type { CommittedOffset, MemberProtocol, ParkedRequest } from '../groups/group.ts';
 import type { ConsumerGroupHeartbeatResponse } from '../../protocol/generated/consumer-group-heartbeat-response.ts';
 import type { ConsumerGroup } from '../groups/consumer-group.ts';
+import type { Uuid } from '../../kernel/units.ts';
 
 /** The context that the group coordinator needs to continue after a write to `__consumer_offsets`. */
 export type GroupWrite =
@@ -52,6 +53,7 @@ export interface OffsetWrite {
 
 export interface PartitionCommitResult {
   readonly topic: string;
+  readonly topicId: Uuid;
   readonly partition: number;
   readonly errorCode: number | null;
 }

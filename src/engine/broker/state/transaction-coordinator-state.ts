@@ -1,7 +1,7 @@
 import type { PersistentMap } from '../../kernel/persistent-map.ts';
 import type { Transaction, Transit, TopicPartition } from '../transactions/transaction.ts';
 import type { NetworkClientState } from '../../network-client/network-client.ts';
-import type { LeaderEpoch, PartitionId } from '../../kernel/units.ts';
+import type { LeaderEpoch, PartitionId, InstantUs } from '../../kernel/units.ts';
 import type { EndTxnResult } from '../../protocol/control-batch.ts';
 import type { WriteTxnMarkersResponseWritableTxnMarkerResult } from '../../protocol/generated/write-txn-markers-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
@@ -51,6 +51,7 @@ export interface Marker {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly result: EndTxnResult;
+  readonly transactionVersion: number;
   readonly partitions: readonly TopicPartition[];
 }
 
@@ -70,8 +71,11 @@ export interface MarkerRequest {
  */
 export interface PendingVerification {
   readonly requestId: number;
-  readonly frame: RequestFrameOf<'Produce'>;
+  readonly frame: RequestFrameOf<'Produce'> | RequestFrameOf<'TxnOffsetCommit'>;
   readonly producerId: number;
+  readonly producerEpoch: number;
+  /** Until this time, the broker retries adding the partitions while the previous transaction is completing. */
+  readonly retryUntilUs: InstantUs;
   readonly partitions: readonly TopicPartition[];
   /** The partitions that received this producer's marker in the meantime, which invalidates the verification. */
   readonly ended: readonly string[];

@@ -30,8 +30,8 @@ type Results = readonly AddPartitionsToTxnResponseAddPartitionsToTxnTopicResult[
 
 /**
  * Handles AddPartitionsToTxn. Up to version 3, a producer starts or extends its transaction and gets the response once
- * that is committed. From version 4 on, partition leaders use it for verification. `Simplified:` those requests are
- * always treated as verify-only, because 3.9 brokers send no others.
+ * that is committed. From version 4 on, partition leaders use it to verify partitions or, with transactions version
+ * 2, to add them. `Simplified:` a request that adds partitions has one transaction, as our brokers send it.
  */
 export function onAddPartitionsToTxn(
   state: BrokerState,
@@ -41,6 +41,12 @@ export function onAddPartitionsToTxn(
 ): BrokerState {
   const { version, body } = frame;
   if (version >= FIRST_BROKER_VERSION) {
+    const [only, ...others] = body.transactions;
+    if (only?.verifyOnly === false && others.length === 0 && state.features.transactionVersion >= 2) {
+      const { transactionalId, topics } = only;
+      const added: AddedPartitions = { type: 'addPartitions', requestId, version, transactionalId, topics };
+      return addPartitions(state, { transactionalId, producer: only, partitions: partitionsOf(topics), added }, scope);
+    }
     const resultsByTransaction = body.transactions.map((requested) => ({
       transactionalId: requested.transactionalId,
       topicResults: verify(state, requested),
@@ -107,12 +113,24 @@ function addPartitions(
   scope: BrokerScope,
 ): BrokerState {
   const owned = transactionalId === '' ? 'INVALID_REQUEST' : ownedTransaction(state, transactionalId);
-  const error = typeof owned === 'string' ? owned : validateAddition(owned.transaction, producer, partitions);
+  const transactionVersion = added.transactionalId === undefined ? 0 : 2;
+  // While a transaction completes, its producer may already use the id and epoch of the next one.
+  const isBusy =
+    transactionVersion === 2 && typeof owned !== 'string' && (owned.transaction?.pendingState ?? null) !== null;
+  const error =
+    typeof owned === 'string'
+      ? owned
+      : isBusy
+        ? 'CONCURRENT_TRANSACTIONS'
+        : validateAddition(owned.transaction, producer, partitions);
   if (error !== null || typeof owned === 'string' || owned.transaction === null) {
     onPartitionsAdded(added, error ?? 'INVALID_PRODUCER_ID_MAPPING', scope);
     return state;
   }
-  const prepared = prepareAddPartitions(owned.transaction, partitions, scope.context.nowMs);
+  const prepared = prepareAddPartitions(owned.transaction, partitions, {
+    nowMs: scope.context.nowMs,
+    transactionVersion,
+  });
   return storeTransaction(state, prepared, { coordinatorEpoch: owned.coordinatorEpoch, then: added }, scope);
 }
 
@@ -135,7 +153,7 @@ function validateAddition(
 }
 
 export function onPartitionsAdded(added: AddedPartitions, error: ErrorName, scope: BrokerScope): void {
-  const { requestId, version, topics } = added;
+  const { requestId, version, topics, transactionalId } = added;
   const clientError =
     error === 'PRODUCER_FENCED' && version < FIRST_VERSION_WITH_PRODUCER_FENCED ? 'INVALID_PRODUCER_EPOCH' : error;
   if (topics === null) {
@@ -147,7 +165,12 @@ export function onPartitionsAdded(added: AddedPartitions, error: ErrorName, scop
     });
     return;
   }
-  const body = addPartitionsToTxnResponse({ resultsByTopicV3AndBelow: resultsOf(topics, () => clientError) });
+  const topicResults = resultsOf(topics, () => clientError);
+  const body = addPartitionsToTxnResponse(
+    transactionalId === undefined
+      ? { resultsByTopicV3AndBelow: topicResults }
+      : { resultsByTransaction: [{ transactionalId, topicResults }] },
+  );
   scope.effects.push({ type: 'respond', requestId, api: 'AddPartitionsToTxn', body });
 }
 

@@ -10,10 +10,22 @@ import { ownedTransaction, putTransaction, type OwnedTransaction } from './coord
 import { sendMarkers } from './markers.ts';
 import { storeTransaction } from './store-transaction.ts';
 import type { EndReply, StoredEnd, TransitWrite } from '../transactions/transaction-writes.ts';
-import { NO_EPOCH, prepareComplete, prepareEnd, type Transaction } from '../transactions/transaction.ts';
+import {
+  NO_EPOCH,
+  prepareComplete,
+  prepareEnd,
+  type Transaction,
+  nextProducer,
+  isEpochExhausted,
+  NO_ID,
+  prepareEndWithBump,
+  MAX_EPOCH,
+} from '../transactions/transaction.ts';
+import { generateProducerId } from '../requests/producer-id-manager.ts';
 
 /** Older clients expect INVALID_PRODUCER_EPOCH instead of PRODUCER_FENCED. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = { EndTxn: 2, InitProducerId: 4 } as const;
+const FIRST_VERSION_WITH_EPOCH_BUMP = 5;
 
 /**
  * Handles EndTxn, responding once the decision is committed and before the markers are written
@@ -27,11 +39,10 @@ export function onEndTxn(
 ): BrokerState {
   const { transactionalId, producerId, producerEpoch, committed } = body;
   const reply = { to: 'EndTxn', requestId, version } as const;
-  return endTransaction(
-    state,
-    { transactionalId, producerId, producerEpoch, result: committed ? 'COMMIT' : 'ABORT', reply },
-    scope,
-  );
+  const end: End = { transactionalId, producerId, producerEpoch, result: committed ? 'COMMIT' : 'ABORT', reply };
+  return version >= FIRST_VERSION_WITH_EPOCH_BUMP
+    ? endWithEpochBump(state, end, scope)
+    : endTransaction(state, end, scope);
 }
 
 export interface End {
@@ -94,6 +105,59 @@ function validateEnd(transaction: Transaction | null, end: End): ErrorName | nul
   }
 }
 
+/** Ends a version 2 transaction and bumps the epoch, so that the epoch identifies one transaction (KIP-890). */
+function endWithEpochBump(state: BrokerState, end: End, scope: BrokerScope): BrokerState {
+  const { transactionalId, result, reply } = end;
+  const owned = transactionalId === '' ? 'INVALID_REQUEST' : ownedTransaction(state, transactionalId);
+  if (typeof owned === 'string' || owned.transaction === null) {
+    replyTo(reply, typeof owned === 'string' ? owned : 'INVALID_PRODUCER_ID_MAPPING', scope);
+    return state;
+  }
+  const { transaction, coordinatorEpoch } = owned;
+  const error = validateEndWithBump(transaction, end);
+  if (error !== null) {
+    replyTo(reply, error, scope, error === 'NONE' ? nextProducer(transaction) : undefined);
+    return state;
+  }
+  const next = isEpochExhausted(transaction.producerEpoch)
+    ? generateProducerId(state, scope)
+    : { state, producerId: NO_ID };
+  if (next.producerId === null) {
+    replyTo(reply, 'COORDINATOR_LOAD_IN_PROGRESS', scope);
+    return next.state;
+  }
+  const prepared = prepareEndWithBump(transaction, result === 'COMMIT' ? 'PrepareCommit' : 'PrepareAbort', {
+    nowMs: scope.context.nowMs,
+    nextProducerId: next.producerId,
+  });
+  const then = { type: 'end', result, isEpochFence: false, reply } as const;
+  return storeTransaction(next.state, prepared, { coordinatorEpoch, then }, scope);
+}
+
+/**
+ * Returns null if a version 2 transaction can end now, NONE if it already ended with this result, or an error. A
+ * request with the previous epoch is a retry. One with the current epoch refers to a new transaction, which may be
+ * aborted even if it has no partitions.
+ */
+function validateEndWithBump(transaction: Transaction, end: End): ErrorName | null {
+  const { state, producerId, producerEpoch } = transaction;
+  if (transaction.pendingState !== null) return 'CONCURRENT_TRANSACTIONS';
+  const isRetryOnOverflow =
+    end.producerId === transaction.lastProducerId && isEpochExhausted(end.producerEpoch) && producerEpoch === 0;
+  if (end.producerId !== producerId && !isRetryOnOverflow) return 'INVALID_PRODUCER_ID_MAPPING';
+  const isRetry = isRetryOnOverflow || producerEpoch === end.producerEpoch + 1;
+  const isPrepared = state === 'PrepareCommit' || state === 'PrepareAbort';
+  if (isRetry && (isPrepared || state === 'CompleteCommit' || state === 'CompleteAbort')) {
+    const decided = state === 'PrepareCommit' || state === 'CompleteCommit' ? 'COMMIT' : 'ABORT';
+    if (decided !== end.result) return 'INVALID_TXN_STATE';
+    if (isPrepared) return 'CONCURRENT_TRANSACTIONS';
+    // The last epoch is reserved for fencing, and no producer receives it.
+    return producerEpoch === MAX_EPOCH ? 'PRODUCER_FENCED' : 'NONE';
+  }
+  if (isPrepared || end.producerEpoch !== producerEpoch || producerEpoch === MAX_EPOCH) return 'PRODUCER_FENCED';
+  return state === 'Ongoing' || end.result === 'ABORT' ? null : 'INVALID_TXN_STATE';
+}
+
 /** Responds once the decision is stored, and sends a marker to each partition if the write succeeded. */
 export function onEndStored(
   state: BrokerState,
@@ -108,7 +172,7 @@ export function onEndStored(
     return end.isEpochFence && typeof owned !== 'string' ? recordFailedFence(state, owned, write) : state;
   }
   assert(typeof owned !== 'string' && owned.transaction !== null, 'a transaction that was just stored');
-  replyTo(end.reply, 'NONE', scope);
+  replyTo(end.reply, 'NONE', scope, nextProducer(owned.transaction));
   const { transaction, transit } = prepareComplete(owned.transaction, scope.context.nowMs);
   return sendMarkers(
     putTransaction(state, transaction),
@@ -127,7 +191,12 @@ function recordFailedFence(
     : putTransaction(state, { ...transaction, hasFailedEpochFence: true });
 }
 
-function replyTo(reply: EndReply, error: ErrorName, scope: BrokerScope): void {
+function replyTo(
+  reply: EndReply,
+  error: ErrorName,
+  scope: BrokerScope,
+  producer?: ReturnType<typeof nextProducer>,
+): void {
   if (reply.to === 'nobody') return;
   const { requestId, version } = reply;
   const isOld = version < FIRST_VERSION_WITH_PRODUCER_FENCED[reply.to];
@@ -137,7 +206,10 @@ function replyTo(reply: EndReply, error: ErrorName, scope: BrokerScope): void {
       type: 'respond',
       requestId,
       api: 'EndTxn',
-      body: endTxnResponse({ errorCode: errorCode(clientError) }),
+      body: endTxnResponse({
+        errorCode: errorCode(clientError),
+        ...(version >= FIRST_VERSION_WITH_EPOCH_BUMP ? producer : {}),
+      }),
     });
     return;
   }

@@ -10,7 +10,6 @@ import {
 } from '../../network-client/network-client.ts';
 import type { EndTxnResult } from '../../protocol/control-batch.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
-import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import type { WriteTxnMarkersRequestWritableTxnMarker } from '../../protocol/generated/write-txn-markers-request.ts';
 import type { WriteTxnMarkersResponse } from '../../protocol/generated/write-txn-markers-response.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
@@ -51,7 +50,7 @@ export function sendMarkers(
   scope: BrokerScope,
 ): BrokerState {
   const { transaction, transit, result, coordinatorEpoch } = decided;
-  const { transactionalId, producerId, producerEpoch, partitions } = transaction;
+  const { transactionalId, producerId, producerEpoch, partitions, transactionVersion } = transaction;
   const owned = ownedTransaction(state, transactionalId);
   if (typeof owned === 'string') return state;
   const pending = withTransactions(state, (coordinator) => {
@@ -69,6 +68,7 @@ export function sendMarkers(
     producerEpoch,
     result,
     partitions,
+    transactionVersion,
   };
   return maybeComplete(flush(enqueue(pending, marker, scope), scope), transactionalId, scope);
 }
@@ -145,7 +145,6 @@ function flush(state: BrokerState, scope: BrokerScope): BrokerState {
     const request = {
       node: address,
       api: 'WriteTxnMarkers',
-      version: LATEST_VERSIONS.WriteTxnMarkers,
       body,
       tag: String(node.brokerId),
       expectsResponse: true,
@@ -155,7 +154,7 @@ function flush(state: BrokerState, scope: BrokerScope): BrokerState {
   return next;
 }
 
-function newMarkerNetwork({ config, identity }: BrokerState): NetworkClientState {
+function newMarkerNetwork({ config, identity, features }: BrokerState): NetworkClientState {
   return newNetworkClient({
     owner: TRANSACTION_MARKERS,
     clientId: `broker-${identity.brokerId}-txn-marker-sender`,
@@ -165,6 +164,7 @@ function newMarkerNetwork({ config, identity }: BrokerState): NetworkClientState
     connectionSetupTimeoutMs: CONNECTION_SETUP_TIMEOUT_MS,
     maxInFlightPerConnection: 1,
     discoverApiVersions: false,
+    release: features.release,
   });
 }
 
@@ -180,7 +180,7 @@ function writableMarker(marker: Marker): WriteTxnMarkersRequestWritableTxnMarker
     transactionResult: result === 'COMMIT',
     topics,
     coordinatorEpoch,
-    transactionVersion: 0,
+    transactionVersion: marker.transactionVersion,
   };
 }
 

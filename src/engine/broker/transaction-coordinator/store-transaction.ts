@@ -23,8 +23,10 @@ export function storeTransaction(
   const { transactionalId } = transaction;
   const owned = ownedTransaction(state, transactionalId);
   assert(typeof owned !== 'string', 'a coordinator that stores what is its own');
-  const batch = buildBatch([transactionRecord(transactionalId, transit, scope.context.nowMs)], {}, (sizeBytes) =>
-    scope.context.allocate(sizeBytes),
+  const batch = buildBatch(
+    [transactionRecord(transactionalId, transit, scope.context.nowMs, state.features)],
+    {},
+    (sizeBytes) => scope.context.allocate(sizeBytes),
   );
   const entries = [{ topic: TRANSACTION_STATE_TOPIC, partition: owned.partition, batch }];
   const write: TransitWrite = {

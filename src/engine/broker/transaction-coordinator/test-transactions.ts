@@ -8,7 +8,7 @@ import {
 } from '../../protocol/generated/init-producer-id-request.ts';
 import type { InitProducerIdResponse } from '../../protocol/generated/init-producer-id-response.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
-import { LATEST_VERSIONS, makeResponse } from '../../protocol/frames.ts';
+import { makeResponse } from '../../protocol/frames.ts';
 import { buildBatch, isControlBatch } from '../../protocol/record-batch.ts';
 import type { RequestFrame, WireMessage } from '../../protocol/wire.ts';
 import { utf8Encode } from '../../kernel/bytes.ts';
@@ -26,10 +26,12 @@ import {
   testPartition,
   TOPIC,
   type TestBroker,
+  TOPIC_ID,
 } from '../test-support.ts';
 import type { Transaction } from '../transactions/transaction.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
-import { ZERO_UUID } from '../../protocol/codec.ts';
+import type { Features } from '../../protocol/features.ts';
+import { latestVersion } from '../../protocol/api-versions.ts';
 
 export const TRANSACTIONS = '__transaction_state';
 export const PAY = 'pay';
@@ -52,14 +54,18 @@ export class Transactions {
   private readonly owners = new Map<number, string>();
   private firstProducerId = 0;
 
-  constructor(configs: Readonly<Record<string, string>> = {}, broker?: TestBroker) {
+  constructor(configs: Readonly<Record<string, string>> = {}, broker?: TestBroker, features: Partial<Features> = {}) {
     this.broker =
       broker ??
-      newTestBroker(1, {
-        'transaction.state.log.num.partitions': '1',
-        'transaction.state.log.min.isr': '1',
-        ...configs,
-      });
+      newTestBroker(
+        1,
+        {
+          'transaction.state.log.num.partitions': '1',
+          'transaction.state.log.min.isr': '1',
+          ...configs,
+        },
+        { features },
+      );
     if (broker !== undefined) return;
     makeLeader(this.broker, [1]);
     this.route(this.broker.effects);
@@ -71,7 +77,7 @@ export class Transactions {
   call<Api extends ApiName>(
     api: Api,
     body: RequestBodies[Api],
-    version = LATEST_VERSIONS[api],
+    version = latestVersion(this.broker.state.features, api),
   ): ResponseBodies[Api] | null {
     const id = request(this.broker, api, body, 'client', version);
     this.route(this.broker.effects);
@@ -124,7 +130,7 @@ export class Transactions {
       { ...producer, baseSequence, isTransactional: true },
       (sizeBytes) => new Uint8Array(sizeBytes),
     );
-    const topicData = [{ name: TOPIC, topicId: ZERO_UUID, partitionData: [{ index: 0, records: [batch] }] }];
+    const topicData = [{ name: TOPIC, topicId: TOPIC_ID, partitionData: [{ index: 0, records: [batch] }] }];
     const response = this.call('Produce', { transactionalId: PAY, acks: -1, timeoutMs: 1000, topicData });
     const part = response?.responses[0]?.partitionResponses[0];
     return { error: errorName(part?.errorCode ?? -1), message: part?.errorMessage ?? null };

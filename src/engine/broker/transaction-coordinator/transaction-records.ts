@@ -6,14 +6,18 @@ import { transactionLogValueCodec } from '../../protocol/generated/transaction-l
 import { isControlBatch, readRecords, type RecordToWrite } from '../../protocol/record-batch.ts';
 import { decodeStored, encodeStored, storedVersion } from '../coordinators/stored-record.ts';
 import { STATE_IDS } from '../transactions/transitions.ts';
-import { NO_EPOCH, NO_ID, type TopicPartition, type Transaction, type Transit } from '../transactions/transaction.ts';
+import { NO_EPOCH, type TopicPartition, type Transaction, type Transit } from '../transactions/transaction.ts';
+import { type Features, FEATURES } from '../../protocol/features.ts';
 
-/**
- * The key and value version of `__transaction_state` records until `transaction.version` 1 is enabled (TransactionLog).
- */
+/** The version of `__transaction_state` keys. Values have version 1 once `transaction.version` is 1 or more. */
 const VERSION = 0;
 
-export function transactionRecord(transactionalId: string, transit: Transit, nowMs: EpochMs): RecordToWrite {
+export function transactionRecord(
+  transactionalId: string,
+  transit: Transit,
+  nowMs: EpochMs,
+  { transactionVersion }: Features = FEATURES,
+): RecordToWrite {
   const value = encodeStored(
     transactionLogValueCodec,
     {
@@ -24,12 +28,12 @@ export function transactionRecord(transactionalId: string, transit: Transit, now
       transactionPartitions: transit.state === 'Empty' ? null : byTopic(transit.partitions),
       transactionLastUpdateTimestampMs: transit.lastUpdateMs,
       transactionStartTimestampMs: transit.startMs,
-      previousProducerId: -1,
-      nextProducerId: -1,
+      previousProducerId: transit.lastProducerId,
+      nextProducerId: transit.nextProducerId,
       nextProducerEpoch: -1,
-      clientTransactionVersion: 0,
+      clientTransactionVersion: transit.transactionVersion,
     },
-    VERSION,
+    Math.min(transactionVersion, 1),
   );
   return { timestamp: nowMs, key: transactionKey(transactionalId), value, headers: [] };
 }
@@ -81,7 +85,9 @@ function readTransaction(transactionalId: string, bytes: Uint8Array): Transactio
   return {
     transactionalId,
     producerId: value.producerId,
-    lastProducerId: NO_ID,
+    lastProducerId: value.previousProducerId,
+    nextProducerId: value.nextProducerId,
+    transactionVersion: value.clientTransactionVersion,
     producerEpoch: value.producerEpoch,
     lastProducerEpoch: NO_EPOCH,
     timeoutMs: value.transactionTimeoutMs,

@@ -8,14 +8,13 @@ import {
   type NetworkResult,
 } from '../../network-client/network-client.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import { addPartitionsToTxnRequest } from '../../protocol/generated/add-partitions-to-txn-request.ts';
 import type { AddPartitionsToTxnResponse } from '../../protocol/generated/add-partitions-to-txn-response.ts';
-import { isTransactional, producerEpoch, producerId } from '../../protocol/record-batch.ts';
+import { isTransactional, producerEpoch, producerId, baseSequence } from '../../protocol/record-batch.ts';
 import type { RequestFrameOf, WireMessage } from '../../protocol/wire.ts';
 import { getPartition, partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { partitionFor, TRANSACTION_STATE_TOPIC } from '../metadata/internal-topics.ts';
+import { partitionFor, TRANSACTION_STATE_TOPIC, GROUP_METADATA_TOPIC } from '../metadata/internal-topics.ts';
 import { findPartition, nodeOf } from '../metadata/metadata-cache.ts';
 import { networkScope } from '../contract/network.ts';
 import { TRANSACTION_VERIFICATION } from '../contract/owners.ts';
@@ -25,9 +24,14 @@ import { withTransactions } from './coordinator-state.ts';
 import { byTopic } from './transaction-records.ts';
 import type { TopicPartition } from '../transactions/transaction.ts';
 import type { PendingVerification } from '../state/transaction-coordinator-state.ts';
+import { onTxnOffsetCommit } from '../group-coordinator/txn-offset-commit.ts';
+import { msToUs } from '../../kernel/units.ts';
 
 /** From this version on, producers understand TRANSACTION_ABORTABLE. */
 const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 11;
+/** From these versions on, the broker adds the partitions to the transaction for the producer (KIP-890). */
+const FIRST_VERSION_WITH_IMPLICIT_ADD = { Produce: 12, TxnOffsetCommit: 5 } as const;
+const RETRY = 'retry ';
 const RECONNECT_BACKOFF_MS = 50;
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
@@ -38,53 +42,73 @@ export function onTransactionalProduce(
   frame: RequestFrameOf<'Produce'>,
   scope: BrokerScope,
 ): BrokerState {
-  const partitions = state.config.transactions.verifiesPartitions ? partitionsToVerify(state, frame) : [];
-  const first = partitions[0];
-  if (first === undefined) return append(state, requestId, frame, [], scope);
-  const transactionalId = frame.body.transactionalId ?? '';
-  const leader =
-    findPartition(
-      state.metadata,
-      TRANSACTION_STATE_TOPIC,
-      partitionFor(transactionalId, TRANSACTION_STATE_TOPIC, state),
-    )?.leader ?? -1;
-  const node = nodeOf(state.metadata, leader);
-  if (node === null)
-    return append(
-      state,
-      requestId,
-      frame,
-      toRejections(partitions, () => 'COORDINATOR_NOT_AVAILABLE'),
-      scope,
-    );
-  const { batch } = first;
-  const pending: PendingVerification = { requestId, frame, producerId: producerId(batch), partitions, ended: [] };
+  const isChecked = addsPartitions(frame) || state.config.transactions.verifiesPartitions;
+  const partitions = isChecked ? partitionsToVerify(state, frame) : [];
+  const batch = partitions[0]?.batch;
+  if (batch === undefined) return append(state, requestId, frame, [], scope);
+  const producer = { producerId: producerId(batch), producerEpoch: producerEpoch(batch) };
+  return verify(state, { requestId, frame, ...producer, partitions }, scope);
+}
+
+/** Handles TxnOffsetCommit. With transactions version 2, it first adds the group's partition to the transaction. */
+export function onTransactionalOffsets(
+  state: BrokerState,
+  requestId: number,
+  frame: RequestFrameOf<'TxnOffsetCommit'>,
+  scope: BrokerScope,
+): BrokerState {
+  const { body } = frame;
+  const part = { topic: GROUP_METADATA_TOPIC, partition: partitionFor(body.groupId, GROUP_METADATA_TOPIC, state) };
+  if (!addsPartitions(frame) || !needsVerification(state, part, body))
+    return onTxnOffsetCommit(state, requestId, frame, scope);
+  const producer = { producerId: body.producerId, producerEpoch: body.producerEpoch };
+  return verify(state, { requestId, frame, ...producer, partitions: [part] }, scope);
+}
+
+function addsPartitions({ api, version }: PendingVerification['frame']): boolean {
+  return version >= FIRST_VERSION_WITH_IMPLICIT_ADD[api];
+}
+
+/** Parks a request until the transaction coordinator has verified or added its partitions. */
+function verify(
+  state: BrokerState,
+  request: Omit<PendingVerification, 'ended' | 'retryUntilUs'>,
+  scope: BrokerScope,
+): BrokerState {
+  const retryUntilUs = scope.context.nowUs + msToUs(state.config.transactions.addPartitionsBackoffMaxMs);
+  const pending: PendingVerification = { ...request, ended: [], retryUntilUs };
   const parked = withTransactions(
     state,
     (coordinator) => (coordinator.verifications = [...coordinator.verifications, pending]),
   );
-  const topics = byTopic(partitions).map(({ topic, partitionIds }) => ({ name: topic, partitions: partitionIds }));
+  return sendVerification(parked, pending, scope);
+}
+
+function sendVerification(state: BrokerState, pending: PendingVerification, scope: BrokerScope): BrokerState {
+  const transactionalId = pending.frame.body.transactionalId ?? '';
+  const partition = partitionFor(transactionalId, TRANSACTION_STATE_TOPIC, state);
+  const node = nodeOf(state.metadata, findPartition(state.metadata, TRANSACTION_STATE_TOPIC, partition)?.leader ?? -1);
+  if (node === null) return resume(state, pending, () => 'COORDINATOR_NOT_AVAILABLE', scope);
   const transaction = {
     transactionalId,
-    producerId: producerId(batch),
-    producerEpoch: producerEpoch(batch),
-    verifyOnly: true,
-    topics,
+    producerId: pending.producerId,
+    producerEpoch: pending.producerEpoch,
+    verifyOnly: !addsPartitions(pending.frame),
+    topics: byTopic(pending.partitions).map(({ topic, partitionIds }) => ({ name: topic, partitions: partitionIds })),
   };
   const body = addPartitionsToTxnRequest({ transactions: [transaction] });
-  const network = parked.transactionCoordinator.verificationNetwork ?? newVerificationNetwork(state);
+  const network = state.transactionCoordinator.verificationNetwork ?? newVerificationNetwork(state);
   const request = {
     node,
     api: 'AddPartitionsToTxn',
-    version: LATEST_VERSIONS.AddPartitionsToTxn,
     body,
-    tag: String(requestId),
+    tag: String(pending.requestId),
     expectsResponse: true,
   } as const;
-  return applyNetworkResult(parked, queueRequest(network, request, networkScope(scope)), scope);
+  return applyNetworkResult(state, queueRequest(network, request, networkScope(scope)), scope);
 }
 
-function newVerificationNetwork({ config, identity }: BrokerState): NetworkClientState {
+function newVerificationNetwork({ config, identity, features }: BrokerState): NetworkClientState {
   return newNetworkClient({
     owner: TRANSACTION_VERIFICATION,
     clientId: `AddPartitionsManager-client-${identity.brokerId}`,
@@ -94,6 +118,7 @@ function newVerificationNetwork({ config, identity }: BrokerState): NetworkClien
     connectionSetupTimeoutMs: CONNECTION_SETUP_TIMEOUT_MS,
     maxInFlightPerConnection: 1,
     discoverApiVersions: true,
+    release: features.release,
   });
 }
 
@@ -105,14 +130,24 @@ function partitionsToVerify(
   return frame.body.topicData.flatMap((topic) =>
     topic.partitionData.flatMap(({ index, records }) => {
       const batch = records?.[0];
-      const partition = getPartition(state, partitionKey(topic.name, index));
-      if (batch === undefined || !isTransactional(batch) || partition?.role.kind !== 'leader') return [];
-      const known = findProducer(partition.log.producers.producers, producerId(batch));
-      return known !== undefined && known.producerEpoch === producerEpoch(batch) && known.currentTxnFirstOffset >= 0
-        ? []
-        : [{ topic: topic.name, partition: index, batch }];
+      if (batch === undefined || !isTransactional(batch)) return [];
+      const part = { topic: topic.name, partition: index, batch };
+      return needsVerification(state, part, { producerId: producerId(batch), producerEpoch: producerEpoch(batch) })
+        ? [part]
+        : [];
     }),
   );
+}
+
+function needsVerification(
+  state: BrokerState,
+  part: TopicPartition,
+  producer: Pick<PendingVerification, 'producerId' | 'producerEpoch'>,
+): boolean {
+  const partition = getPartition(state, partitionKey(part.topic, part.partition));
+  if (partition?.role.kind !== 'leader') return false;
+  const known = findProducer(partition.log.producers.producers, producer.producerId);
+  return known?.producerEpoch !== producer.producerEpoch || known.currentTxnFirstOffset < 0;
 }
 
 /** Handles a timer or network input for the verification client. */
@@ -121,7 +156,11 @@ export function onVerificationInput(
   input: SystemInput<WireMessage, never>,
   scope: BrokerScope,
 ): BrokerState {
-  const { verificationNetwork } = state.transactionCoordinator;
+  const { verificationNetwork, verifications } = state.transactionCoordinator;
+  if (input.type === 'timer' && input.name.startsWith(RETRY)) {
+    const pending = verifications.find(({ requestId }) => input.name === `${RETRY}${requestId}`);
+    return pending === undefined ? state : sendVerification(state, pending, scope);
+  }
   return verificationNetwork === null
     ? state
     : applyNetworkResult(state, onNetworkInput(verificationNetwork, input, networkScope(scope)), scope);
@@ -147,36 +186,78 @@ function onVerified(
   const { verifications } = state.transactionCoordinator;
   const pending = verifications.find((each) => each.requestId === requestId);
   if (pending === undefined) return state;
-  const next = withTransactions(
-    state,
-    (coordinator) => (coordinator.verifications = verifications.filter((each) => each !== pending)),
-  );
+  const adds = addsPartitions(pending.frame);
   const errors = verifiedErrors(response?.resultsByTransaction[0]?.topicResults ?? []);
   const errorOf = (part: TopicPartition): ErrorName => {
     if (response === null) return 'NETWORK_EXCEPTION';
-    if (pending.ended.includes(partitionKey(part.topic, part.partition))) return 'INVALID_TXN_STATE';
+    // With an epoch per transaction, the log itself rejects the records of a transaction that has ended.
+    if (!adds && pending.ended.includes(partitionKey(part.topic, part.partition))) return 'INVALID_TXN_STATE';
     return (
       errors.find((each) => each.topic === part.topic && each.partition === part.partition)?.error ??
       'UNKNOWN_SERVER_ERROR'
     );
   };
-  return append(
+  const { nowUs } = scope.context;
+  if (!adds || errors[0]?.error !== 'CONCURRENT_TRANSACTIONS' || nowUs >= pending.retryUntilUs)
+    return resume(state, pending, errorOf, scope);
+  const atUs = nowUs + msToUs(state.config.transactions.addPartitionsBackoffMs);
+  scope.effects.push({ type: 'setTimer', owner: TRANSACTION_VERIFICATION, name: `${RETRY}${requestId}`, atUs });
+  return state;
+}
+
+/** Continues a parked request with the coordinator's result for each partition. */
+function resume(
+  state: BrokerState,
+  pending: PendingVerification,
+  errorOf: (part: TopicPartition) => ErrorName,
+  scope: BrokerScope,
+): BrokerState {
+  const { requestId, frame, partitions } = pending;
+  const next = withTransactions(
+    state,
+    (coordinator) => (coordinator.verifications = coordinator.verifications.filter((each) => each !== pending)),
+  );
+  const rejections = toRejections(partitions, errorOf, frame);
+  if (frame.api === 'Produce')
+    return append(
+      next,
+      requestId,
+      frame,
+      addsPartitions(frame) ? [...rejections, ...sequenceGaps(next, frame)] : rejections,
+      scope,
+    );
+  const error = rejections[0]?.error ?? null;
+  return onTxnOffsetCommit(
     next,
     requestId,
-    pending.frame,
-    toRejections(pending.partitions, errorOf, pending.frame.version),
+    frame,
     scope,
+    error === 'NOT_ENOUGH_REPLICAS' ? 'COORDINATOR_NOT_AVAILABLE' : error,
   );
+}
+
+/**
+ * Rejects an unknown producer's batch that does not start at sequence 0, as every version 2 transaction does. It has
+ * overtaken a batch whose partition could not be added yet (ProducerAppendInfo.checkSequence).
+ */
+function sequenceGaps(state: BrokerState, frame: RequestFrameOf<'Produce'>): readonly RejectedRecords[] {
+  return partitionsToVerify(state, frame).flatMap(({ topic, partition, batch }): RejectedRecords[] => {
+    const producers = getPartition(state, partitionKey(topic, partition))?.log.producers.producers ?? [];
+    const isGap = baseSequence(batch) !== 0 && findProducer(producers, producerId(batch)) === undefined;
+    return isGap ? [{ topic, partition, error: 'OUT_OF_ORDER_SEQUENCE_NUMBER', message: null }] : [];
+  });
 }
 
 /** Translates verification failures into errors that the producer understands. */
 function toRejections(
   partitions: readonly TopicPartition[],
   errorOf: (part: TopicPartition) => ErrorName,
-  version = 0,
+  frame: PendingVerification['frame'],
 ): readonly RejectedRecords[] {
   return partitions.flatMap(({ topic, partition }): RejectedRecords[] => {
     const error = errorOf({ topic, partition });
+    if (error === 'CONCURRENT_TRANSACTIONS' && addsPartitions(frame))
+      return [{ topic, partition, error, message: null }];
     switch (error) {
       case 'NONE':
         return [];
@@ -186,7 +267,7 @@ function toRejections(
         return [{ topic, partition, error, message: NOT_ADDED }];
       case 'TRANSACTION_ABORTABLE':
         return [
-          version >= FIRST_VERSION_WITH_TRANSACTION_ABORTABLE
+          frame.version >= FIRST_VERSION_WITH_TRANSACTION_ABORTABLE
             ? { topic, partition, error, message: null }
             : { topic, partition, error: 'INVALID_TXN_STATE', message: NOT_ADDED },
         ];

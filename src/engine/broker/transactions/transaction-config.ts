@@ -8,6 +8,8 @@ export interface TransactionConfig {
   readonly abortTimedOutIntervalMs: number;
   readonly removeExpiredIntervalMs: number;
   readonly verifiesPartitions: boolean;
+  readonly addPartitionsBackoffMs: number;
+  readonly addPartitionsBackoffMaxMs: number;
 }
 
 export function resolveTransactionConfig(texts: ConfigTexts): TransactionConfig {
@@ -17,6 +19,8 @@ export function resolveTransactionConfig(texts: ConfigTexts): TransactionConfig 
     expirationMs: number('transactional.id.expiration.ms'),
     abortTimedOutIntervalMs: number('transaction.abort.timed.out.transaction.cleanup.interval.ms'),
     removeExpiredIntervalMs: number('transaction.remove.expired.transaction.cleanup.interval.ms'),
+    addPartitionsBackoffMs: number('add.partitions.to.txn.retry.backoff.ms'),
+    addPartitionsBackoffMaxMs: number('add.partitions.to.txn.retry.backoff.max.ms'),
     verifiesPartitions: flagConfig('broker', 'transaction.partition.verification.enable', texts),
   };
 }

@@ -36,6 +36,8 @@ export interface AddedPartitions {
   readonly type: 'addPartitions';
   readonly requestId: number;
   readonly version: number;
+  /** This is set if a broker adds the partitions on behalf of the producer. */
+  readonly transactionalId?: string;
   /** This is null for AddOffsetsToTxn. */
   readonly topics: readonly { readonly name: string; readonly partitions: readonly number[] }[] | null;
 }

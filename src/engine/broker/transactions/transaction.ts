@@ -2,7 +2,7 @@ import { assert } from '../../kernel/assert.ts';
 import { canTransition } from '../../kernel/transition-table.ts';
 import type { EpochMs, PartitionId } from '../../kernel/units.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import { eventTo, TRANSACTION_TRANSITIONS, type TransactionState } from './transitions.ts';
+import { eventTo, TRANSACTION_TRANSITIONS, type TransactionState, TRANSACTION_V2_TRANSITIONS } from './transitions.ts';
 
 export interface TopicPartition {
   readonly topic: string;
@@ -14,6 +14,10 @@ export interface Transaction {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly lastProducerId: number;
+  /** The id that replaces one with exhausted epochs when the transaction completes, or -1. */
+  readonly nextProducerId: number;
+  /** The transaction protocol version of the producer's last request (KIP-890). */
+  readonly transactionVersion: number;
   /** This is -1 until the first InitProducerId is stored. */
   readonly producerEpoch: number;
   readonly lastProducerEpoch: number;
@@ -33,6 +37,8 @@ export type Transit = Pick<
   Transaction,
   | 'producerId'
   | 'lastProducerId'
+  | 'nextProducerId'
+  | 'transactionVersion'
   | 'producerEpoch'
   | 'lastProducerEpoch'
   | 'timeoutMs'
@@ -50,7 +56,7 @@ export interface Prepared {
 
 export const NO_ID = -1;
 export const NO_EPOCH = -1;
-const MAX_EPOCH = 32767;
+export const MAX_EPOCH = 32767;
 const NO_PARTITIONS: readonly TopicPartition[] = [];
 
 export function newTransaction(
@@ -62,6 +68,8 @@ export function newTransaction(
     transactionalId,
     producerId,
     lastProducerId: NO_ID,
+    nextProducerId: NO_ID,
+    transactionVersion: 0,
     producerEpoch: NO_EPOCH,
     lastProducerEpoch: NO_EPOCH,
     timeoutMs: at.timeoutMs,
@@ -91,14 +99,22 @@ export function isEpochExhausted(producerEpoch: number): boolean {
 
 /** Validates a transition and marks it as pending (TransactionMetadata.prepareTransitionTo). */
 function prepare(transaction: Transaction, change: Partial<Transit> & Pick<Transit, 'state'>): Prepared {
+  const transactionVersion = change.transactionVersion ?? transaction.transactionVersion;
   assert(transaction.pendingState === null, 'a transaction without a pending state');
   assert(
-    canTransition(TRANSACTION_TRANSITIONS, transaction.state, eventTo(change.state)),
+    canTransition(
+      transactionVersion >= 2 ? TRANSACTION_V2_TRANSITIONS : TRANSACTION_TRANSITIONS,
+      transaction.state,
+      eventTo(change.state),
+    ),
     `${transaction.state} to be followed by ${change.state}`,
   );
   const transit: Transit = {
     producerId: change.producerId ?? transaction.producerId,
-    lastProducerId: change.state === 'Empty' ? transaction.producerId : transaction.lastProducerId,
+    lastProducerId:
+      change.state === 'Empty' || change.producerId !== undefined ? transaction.producerId : transaction.lastProducerId,
+    nextProducerId: change.nextProducerId ?? NO_ID,
+    transactionVersion,
     producerEpoch: change.producerEpoch ?? transaction.producerEpoch,
     lastProducerEpoch: change.lastProducerEpoch ?? transaction.lastProducerEpoch,
     timeoutMs: change.timeoutMs ?? transaction.timeoutMs,
@@ -165,11 +181,12 @@ export function prepareIdRotation(
 export function prepareAddPartitions(
   transaction: Transaction,
   added: readonly TopicPartition[],
-  nowMs: EpochMs,
+  { nowMs, transactionVersion }: { readonly nowMs: EpochMs; readonly transactionVersion: number },
 ): Prepared {
   const partitions = [...transaction.partitions, ...added.filter((each) => !hasPartition(transaction, each))];
   return prepare(transaction, {
     state: 'Ongoing',
+    transactionVersion,
     partitions,
     startMs: transaction.state === 'Ongoing' ? transaction.startMs : nowMs,
     lastUpdateMs: nowMs,
@@ -184,11 +201,42 @@ export function prepareEnd(
   return prepare(transaction, { state, lastUpdateMs: nowMs });
 }
 
+/** Prepares the end of a version 2 transaction, whose markers carry the next epoch and so fence its late records. */
+export function prepareEndWithBump(
+  transaction: Transaction,
+  state: 'PrepareCommit' | 'PrepareAbort',
+  { nowMs, nextProducerId }: { readonly nowMs: EpochMs; readonly nextProducerId: number },
+): Prepared {
+  return prepare(transaction, {
+    state,
+    transactionVersion: 2,
+    nextProducerId,
+    producerEpoch: transaction.producerEpoch + 1,
+    lastProducerEpoch: transaction.producerEpoch,
+    startMs: transaction.state === 'Ongoing' ? transaction.startMs : nowMs,
+    lastUpdateMs: nowMs,
+  });
+}
+
+/** Returns the id and epoch with which the producer continues after its transaction has ended. */
+export function nextProducer({
+  producerId,
+  producerEpoch,
+  nextProducerId,
+}: Transaction): Pick<Transaction, 'producerId' | 'producerEpoch'> {
+  return nextProducerId === NO_ID ? { producerId, producerEpoch } : { producerId: nextProducerId, producerEpoch: 0 };
+}
+
 export function prepareComplete(transaction: Transaction, nowMs: EpochMs): Prepared {
   const state = transaction.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
   return prepare(
     { ...transaction, hasFailedEpochFence: false },
-    { state, partitions: NO_PARTITIONS, lastUpdateMs: nowMs },
+    {
+      state,
+      partitions: NO_PARTITIONS,
+      lastUpdateMs: nowMs,
+      ...(transaction.nextProducerId === NO_ID ? {} : nextProducer(transaction)),
+    },
   );
 }
 

@@ -36,6 +36,14 @@ export const TRANSACTION_TRANSITIONS: TransitionTable<TransactionState> = {
   },
 };
 
+const ENDED = { on: { ...TRANSACTION_TRANSITIONS.states.Empty.on, PREPARE_ABORT: 'PrepareAbort' } } as const;
+
+/** With transactions version 2, a producer may abort without knowing whether its transaction has begun (KIP-890). */
+export const TRANSACTION_V2_TRANSITIONS: TransitionTable<TransactionState> = {
+  initial: 'Empty',
+  states: { ...TRANSACTION_TRANSITIONS.states, Empty: ENDED, CompleteCommit: ENDED, CompleteAbort: ENDED },
+};
+
 /** The states, indexed by the id stored in records. */
 export const STATE_IDS: readonly TransactionState[] = [
   'Empty',

@@ -2,7 +2,6 @@ import { unreachable } from '../../kernel/assert.ts';
 import { compareStrings } from '../../kernel/order.ts';
 import type { NodeAddress, QueuedRequest } from '../../network-client/contract.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
-import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import {
   createPartitionsRequest,
   createPartitionsRequestCreatePartitionsTopic,
@@ -156,7 +155,6 @@ export function requestOf(
       return {
         ...common,
         api: 'CreatePartitions',
-        version: LATEST_VERSIONS.CreatePartitions,
         body: createPartitionsRequest({ topics, timeoutMs }),
       };
     }
@@ -165,7 +163,6 @@ export function requestOf(
       return {
         ...common,
         api: 'DeleteTopics',
-        version: LATEST_VERSIONS.DeleteTopics,
         body: deleteTopicsRequest({ topics, timeoutMs }),
       };
     }
@@ -180,7 +177,6 @@ export function requestOf(
       return {
         ...common,
         api: 'AlterPartitionReassignments',
-        version: LATEST_VERSIONS.AlterPartitionReassignments,
         body: alterPartitionReassignmentsRequest({ topics, timeoutMs }),
       };
     }
@@ -192,20 +188,18 @@ export function requestOf(
       return {
         ...common,
         api: 'IncrementalAlterConfigs',
-        version: LATEST_VERSIONS.IncrementalAlterConfigs,
         body: alterRequest(command, command),
       };
     case 'describeConfigs':
       return {
         ...common,
         api: 'DescribeConfigs',
-        version: LATEST_VERSIONS.DescribeConfigs,
         body: describeRequest([command]),
       };
     case 'describeTopics': {
       if (how.responses.length > 0) return { ...common, ...reassignmentsRequest(timeoutMs) };
       const body = describeRequest(command.topics.map((topic) => ({ topic })));
-      return { ...common, api: 'DescribeConfigs', version: LATEST_VERSIONS.DescribeConfigs, body };
+      return { ...common, api: 'DescribeConfigs', body };
     }
     case 'resetOffsets':
       return resetRequest(command, common, how.responses);
@@ -215,7 +209,6 @@ export function requestOf(
       return {
         ...common,
         api: 'Metadata',
-        version: LATEST_VERSIONS.Metadata,
         body: metadataRequest({ topics: null, allowAutoTopicCreation: false }),
       };
     case 'listOffsets': {
@@ -229,7 +222,6 @@ export function requestOf(
       return {
         ...common,
         api: 'ListOffsets',
-        version: LATEST_VERSIONS.ListOffsets,
         body: listOffsetsRequest({ replicaId: -1, topics }),
       };
     }
@@ -241,7 +233,6 @@ export function requestOf(
       return {
         ...common,
         api: 'DeleteRecords',
-        version: LATEST_VERSIONS.DeleteRecords,
         body: deleteRecordsRequest({ topics, timeoutMs }),
       };
     }
@@ -267,7 +258,6 @@ function createTopicRequest(command: Extract<AdminCommand, { type: 'createTopic'
   });
   return {
     api: 'CreateTopics',
-    version: LATEST_VERSIONS.CreateTopics,
     body: createTopicsRequest({ topics: [topic], timeoutMs }),
   } as const;
 }
@@ -278,7 +268,6 @@ function electionRequest(command: Extract<AdminCommand, { type: 'electLeaders' }
   ];
   return {
     api: 'ElectLeaders',
-    version: LATEST_VERSIONS.ElectLeaders,
     body: electLeadersRequest({
       electionType: command.electionType === 'PREFERRED' ? 0 : 1,
       topicPartitions,
@@ -289,7 +278,7 @@ function electionRequest(command: Extract<AdminCommand, { type: 'electLeaders' }
 
 function reassignmentsRequest(timeoutMs: number) {
   const body = listPartitionReassignmentsRequest({ topics: null, timeoutMs });
-  return { api: 'ListPartitionReassignments', version: LATEST_VERSIONS.ListPartitionReassignments, body } as const;
+  return { api: 'ListPartitionReassignments', body } as const;
 }
 
 /** Extracts the error and message from a response. */
@@ -338,8 +327,11 @@ export function responseError(frame: ResponseFrame): { readonly error: ErrorName
         error: errorName(frame.body.coordinators[0]?.errorCode ?? -1),
         message: frame.body.coordinators[0]?.errorMessage ?? null,
       };
-    case 'DescribeGroups':
-      return { error: errorName(frame.body.groups[0]?.errorCode ?? -1), message: null };
+    case 'DescribeGroups': {
+      // The offsets of a group that does not exist yet can be reset.
+      const error = errorName(frame.body.groups[0]?.errorCode ?? -1);
+      return { error: error === 'GROUP_ID_NOT_FOUND' ? 'NONE' : error, message: null };
+    }
     case 'DeleteGroups':
       return { error: errorName(frame.body.results[0]?.errorCode ?? -1), message: null };
     case 'OffsetCommit':

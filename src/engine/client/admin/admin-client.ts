@@ -40,11 +40,14 @@ import { describeTopic } from './describe.ts';
 import { errorMessage } from '../shared/error-messages.ts';
 import { exceptionName } from './exceptions.ts';
 import { coordinatorOf, resetOutcome, resetStep } from './reset-offsets.ts';
+import type { Features } from '../../protocol/features.ts';
 
 export interface AdminConfig {
   readonly clientId: string;
   readonly bootstrap: readonly { readonly host: HostName; readonly port: number }[];
   readonly configs: Configs;
+  /** The features of the cluster, which a real client learns from ApiVersions. The default is Kafka 3.9. */
+  readonly features?: Features;
   /** The topics to create once `brokerCount` brokers are registered. */
   readonly setUp: { readonly brokerCount: number; readonly topics: readonly TopicToCreate[] };
 }
@@ -97,9 +100,9 @@ const POLL_MS = 500;
 export const adminClient: Machine<ProcessStart<AdminConfig>, AdminState, Input, Effect> = {
   init(start, context) {
     const { config } = start;
-    const metadata = newMetadata(metadataConfig(config.configs, config.bootstrap), []);
+    const metadata = newMetadata(metadataConfig(config.configs, config.bootstrap, config.features), []);
     const net = newNetworkClient(
-      networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: 5 }),
+      networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: 5 }, config.features),
     );
     const work: Work = {
       state: { config, net, metadata, calls: [], setUpDone: config.setUp.topics.length === 0 },

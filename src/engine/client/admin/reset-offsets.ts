@@ -1,5 +1,4 @@
 import type { NodeAddress, QueuedRequest } from '../../network-client/contract.ts';
-import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import { describeGroupsRequest } from '../../protocol/generated/describe-groups-request.ts';
 import { findCoordinatorRequest } from '../../protocol/generated/find-coordinator-request.ts';
 import {
@@ -14,6 +13,7 @@ import {
 } from '../../protocol/generated/offset-commit-request.ts';
 import type { ResponseFrame } from '../../protocol/wire.ts';
 import { deleteGroupsRequest } from '../../protocol/generated/delete-groups-request.ts';
+import { LAST_OFFSET_VERSION_WITH_NAMES } from '../../protocol/api-versions.ts';
 
 /**
  * The equivalent of `kafka-consumer-groups --reset-offsets --execute` for one partition
@@ -61,14 +61,14 @@ type Common = Pick<QueuedRequest, 'tag' | 'expectsResponse'> & { readonly node: 
 
 function coordinatorRequest(group: string, common: Common): QueuedRequest {
   const body = findCoordinatorRequest({ keyType: CONSUMER_GROUP, coordinatorKeys: [group] });
-  return { ...common, api: 'FindCoordinator', version: LATEST_VERSIONS.FindCoordinator, body };
+  return { ...common, api: 'FindCoordinator', body };
 }
 
 /** Returns the next request that deletes a group: FindCoordinator, and then DeleteGroups. */
 export function deleteGroupRequest(group: string, common: Common, responses: readonly ResponseFrame[]): QueuedRequest {
   if (responses.length === 0) return coordinatorRequest(group, common);
   const body = deleteGroupsRequest({ groupsNames: [group] });
-  return { ...common, api: 'DeleteGroups', version: LATEST_VERSIONS.DeleteGroups, body };
+  return { ...common, api: 'DeleteGroups', body };
 }
 
 export function resetRequest(
@@ -84,7 +84,6 @@ export function resetRequest(
       return {
         ...common,
         api: 'DescribeGroups',
-        version: LATEST_VERSIONS.DescribeGroups,
         body: describeGroupsRequest({ groups: [group] }),
       };
     case 'listEnd': {
@@ -94,7 +93,6 @@ export function resetRequest(
       return {
         ...common,
         api: 'ListOffsets',
-        version: LATEST_VERSIONS.ListOffsets,
         body: listOffsetsRequest({ replicaId: -1, topics }),
       };
     }
@@ -114,7 +112,7 @@ export function resetRequest(
         memberId: '',
         topics,
       });
-      return { ...common, api: 'OffsetCommit', version: LATEST_VERSIONS.OffsetCommit, body };
+      return { ...common, api: 'OffsetCommit', version: LAST_OFFSET_VERSION_WITH_NAMES, body };
     }
   }
 }

@@ -65,9 +65,11 @@ function initialState(config: ConsumerConfig): ConsumerState {
   return {
     config,
     settings: consumerSettings(config),
-    net: newNetworkClient(networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: 100 })),
+    net: newNetworkClient(
+      networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: 100 }, config.features),
+    ),
     metadata: newMetadata(
-      { ...metadataConfig(config.configs, config.bootstrap), allowAutoTopicCreation },
+      { ...metadataConfig(config.configs, config.bootstrap, config.features), allowAutoTopicCreation },
       subscribedTopics(config),
     ),
     partitions: emptyMap(),

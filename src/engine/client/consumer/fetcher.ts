@@ -18,7 +18,6 @@ import {
 import { canConnect, queueRequest, type NetworkResult } from '../../network-client/network-client.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
-import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import { fetchRequest, fetchRequestFetchPartition, type FetchRequest } from '../../protocol/generated/fetch-request.ts';
 import type {
   FetchResponse,
@@ -61,11 +60,7 @@ export function sendFetches(work: Work): NetworkResult {
   for (const { node, parts } of ready.values()) {
     const body = fetchBody(work, node.nodeId, parts);
     work.state.fetching = [...work.state.fetching, node.nodeId];
-    net = queueRequest(
-      net,
-      { node, api: 'Fetch', version: LATEST_VERSIONS.Fetch, body, tag: '', expectsResponse: true },
-      work.scope,
-    ).client;
+    net = queueRequest(net, { node, api: 'Fetch', body, tag: '', expectsResponse: true }, work.scope).client;
   }
   return { client: net, events: [] };
 }
@@ -117,7 +112,7 @@ export function closeFetchSessions(work: Work): NetworkResult {
     const body = requestOf(work, closingFetch(session));
     net = queueRequest(
       net,
-      { node, api: 'Fetch', version: LATEST_VERSIONS.Fetch, body, tag: CLOSES_SESSION, expectsResponse: true },
+      { node, api: 'Fetch', body, tag: CLOSES_SESSION, expectsResponse: true },
       work.scope,
     ).client;
   }

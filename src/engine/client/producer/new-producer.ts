@@ -2,12 +2,13 @@ import { emptyMap } from '../../kernel/persistent-map.ts';
 import type { ProcessStart } from '../../kernel/system.ts';
 import type { InstantUs } from '../../kernel/units.ts';
 import { newNetworkClient } from '../../network-client/network-client.ts';
-import { metadataConfig, networkConfig } from '../shared/client-configs.ts';
+import { metadataConfig, networkConfig, changedDefaults } from '../shared/client-configs.ts';
 import { newMetadata } from '../shared/metadata.ts';
 import { NOTHING_COMPRESSED } from './compression.ts';
 import { settingsOf } from './producer-settings.ts';
 import type { ProducerConfig, ProducerState } from './producer-state.ts';
 import { newTransactionManager } from './transaction-manager.ts';
+import { FEATURES } from '../../protocol/features.ts';
 
 /** Owner of the producer's connections and timers. */
 export const OWNER = 'producer';
@@ -17,16 +18,21 @@ export function newProducer(
   { config, incarnation }: Pick<ProcessStart<ProducerConfig>, 'config' | 'incarnation'>,
   nowUs: InstantUs,
 ): ProducerState {
-  const settings = settingsOf(config.configs);
+  const { release, transactionVersion } = config.features ?? FEATURES;
+  const settings = settingsOf({ ...changedDefaults('producer', release), ...config.configs });
   return {
     config,
     settings,
     net: newNetworkClient(
-      networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: settings.maxInFlight }),
+      networkConfig(
+        config.configs,
+        { owner: OWNER, clientId: config.clientId, maxInFlight: settings.maxInFlight },
+        config.features,
+      ),
     ),
     // A producer always allows automatic topic creation. Only the brokers can disable it.
     metadata: newMetadata(
-      { ...metadataConfig(config.configs, config.bootstrap), allowAutoTopicCreation: true },
+      { ...metadataConfig(config.configs, config.bootstrap, config.features), allowAutoTopicCreation: true },
       config.workload.topic === '' ? [] : [config.workload.topic],
     ),
     queues: emptyMap(),
@@ -38,7 +44,7 @@ export function newProducer(
     turns: emptyMap(),
     unreadySinceUs: emptyMap(),
     drainFrom: null,
-    transactionManager: settings.idempotence ? newTransactionManager(settings) : null,
+    transactionManager: settings.idempotence ? newTransactionManager(settings, transactionVersion) : null,
     nextBatchId: 1,
     usedBytes: 0,
     generated: 0,

@@ -72,12 +72,14 @@ export function onRequestLost(work: Work, tag: string, error: 'REQUEST_TIMED_OUT
 }
 
 export function onProduced(work: Work, tag: string, response: ProduceResponse): void {
-  const results = new Map<string, ProduceResponsePartitionProduceResponse>();
-  for (const topic of response.responses)
-    for (const part of topic.partitionResponses) results.set(queueKey(topic.name, part.index), part);
   const hints: LeaderHint[] = [];
   const request = takeRequest(work, tag);
   if (request === undefined) return applyLeaderHints(work, hints, response.nodeEndpoints);
+  const results = new Map<string, ProduceResponsePartitionProduceResponse>();
+  for (const topic of response.responses) {
+    const name = request.topicNames.find(({ topicId }) => topicId === topic.topicId)?.name ?? topic.name;
+    for (const part of topic.partitionResponses) results.set(queueKey(name, part.index), part);
+  }
   for (const { batch, sequence } of request.expired) {
     const result = results.get(queueKey(batch.topic, batch.partition));
     if (result?.errorCode === 0) onBatchCompleted(work, batch, { baseOffset: result.baseOffset, expired: sequence });

@@ -14,11 +14,14 @@ import type { ClientTrace } from '../trace.ts';
 import type { StickyPartition } from './partitioner.ts';
 import type { ProducerSettings } from './producer-settings.ts';
 import type { GroupMetadata, OffsetToCommit, SequencedBatch, TransactionManager } from './transaction-manager.ts';
+import type { Features } from '../../protocol/features.ts';
 
 export interface ProducerConfig {
   readonly clientId: string;
   readonly bootstrap: readonly { readonly host: HostName; readonly port: number }[];
   readonly configs: Configs;
+  /** The features of the cluster, which a real client learns from ApiVersions. The default is Kafka 3.9. */
+  readonly features?: Features;
   readonly workload: Workload;
 }
 
@@ -153,6 +156,8 @@ export interface ProducerRequest {
   readonly crcs: readonly number[];
   /** The batches of this request that expired in flight, with their sequences. */
   readonly expired: readonly ExpiredBatch[];
+  /** The names of the topics that the request identifies by id, because the response has only the ids. */
+  readonly topicNames: readonly { readonly topicId: string; readonly name: string }[];
 }
 
 export interface ExpiredBatch {

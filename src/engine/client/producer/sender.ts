@@ -1,8 +1,7 @@
 import { mapSet } from '../../kernel/persistent-map.ts';
-import { msToUs, type InstantUs } from '../../kernel/units.ts';
+import { msToUs, type InstantUs, type Uuid } from '../../kernel/units.ts';
 import { backoffEndUs, canSend, connectNode } from '../../network-client/connect-node.ts';
-import { isReady, queueRequest } from '../../network-client/network-client.ts';
-import { LATEST_VERSIONS } from '../../protocol/frames.ts';
+import { isReady, queueRequest, versionOf } from '../../network-client/network-client.ts';
 import {
   produceRequest,
   produceRequestPartitionProduceData,
@@ -10,7 +9,7 @@ import {
 } from '../../protocol/generated/produce-request.ts';
 import { BATCH_OVERHEAD_BYTES, buildBatch, buildCompressedBatch, storedCrc } from '../../protocol/record-batch.ts';
 import { keepMetadataFresh, applyNetworkResult, type RequestEvent } from '../shared/client-network.ts';
-import { METADATA_TAG, nextUpdateUs } from '../shared/metadata.ts';
+import { METADATA_TAG, nextUpdateUs, topicOf } from '../shared/metadata.ts';
 import { recordsOf, takeFromQueues, takeUndrained, unblock } from './accumulator.ts';
 import { resumeCalls } from './calls.ts';
 import { recordCompression } from './compression.ts';
@@ -25,6 +24,8 @@ import { endTransactionWhenDue } from './transactional-workload.ts';
 import { nextTransactionalRequest, TRANSACTION_TAG } from './txn-requests.ts';
 import { expireAwaitedCall } from './txn-state.ts';
 import { generateRecords } from './workload.ts';
+import { usesTopicIds } from '../../protocol/api-versions.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
 
 /** This module implements the Sender thread, which runs once per input. */
 
@@ -157,18 +158,23 @@ function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch
       produceRequestPartitionProduceData({ index: batch.partition, records: [bytes] }),
     ]);
   }
+  const hasIds = usesTopicIds({ api: 'Produce', version: versionOf(state.net, 'Produce') });
+  const topicIdOf = (name: string): Uuid => (hasIds ? topicOf(state.metadata, name)?.topicId : undefined) ?? ZERO_UUID;
   const body = produceRequest({
     acks: state.settings.acks,
     timeoutMs: state.settings.requestTimeoutMs,
     transactionalId: state.settings.transactionalId,
-    topicData: [...topics].map(([name, partitionData]) => produceRequestTopicProduceData({ name, partitionData })),
+    topicData: [...topics].map(([name, partitionData]) =>
+      produceRequestTopicProduceData({ name, topicId: topicIdOf(name), partitionData }),
+    ),
   });
-  work.state.requests = mapSet(state.requests, tag, { nodeId, batches, crcs, expired: [] });
+  const topicNames = hasIds ? body.topicData.map(({ topicId, name }) => ({ topicId, name })) : [];
+  work.state.requests = mapSet(state.requests, tag, { nodeId, batches, crcs, expired: [], topicNames });
   applyNetworkResult(
     work,
     queueRequest(
       work.state.net,
-      { node, api: 'Produce', version: LATEST_VERSIONS.Produce, body, tag, expectsResponse: state.settings.acks !== 0 },
+      { node, api: 'Produce', body, tag, expectsResponse: state.settings.acks !== 0 },
       scope,
     ),
     onRequest,

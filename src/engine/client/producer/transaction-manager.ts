@@ -4,6 +4,7 @@ import { emptyMap, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { InstantUs, Offset } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
+import type { Features } from '../../protocol/features.ts';
 
 /**
  * The states of TransactionManager.State. A non-transactional idempotent producer uses only the first three and
@@ -132,6 +133,8 @@ export interface ProducerException {
 export interface TransactionManager {
   readonly transactionalId: string | null;
   readonly transactionTimeoutMs: number;
+  /** With version 2 (KIP-890), brokers add the partitions, and EndTxn returns the epoch of the next transaction. */
+  readonly transactionVersion: Features['transactionVersion'];
   readonly state: TransactionManagerState;
   /** This is -1 until an id is assigned. */
   readonly producerId: number;
@@ -181,11 +184,15 @@ export const NEW_PARTITION: PartitionSequences = {
   inFlight: NO_SEQUENCED,
 };
 
-export function newTransactionManager(settings: {
-  readonly transactionalId: string | null;
-  readonly transactionTimeoutMs: number;
-}): TransactionManager {
+export function newTransactionManager(
+  settings: {
+    readonly transactionalId: string | null;
+    readonly transactionTimeoutMs: number;
+  },
+  transactionVersion: Features['transactionVersion'] = 0,
+): TransactionManager {
   return {
+    transactionVersion,
     transactionalId: settings.transactionalId,
     transactionTimeoutMs: settings.transactionTimeoutMs,
     state: TRANSACTION_MANAGER_TRANSITIONS.initial,
@@ -213,6 +220,7 @@ export function copyManager(manager: TransactionManager): Mutable<TransactionMan
   return {
     transactionalId: manager.transactionalId,
     transactionTimeoutMs: manager.transactionTimeoutMs,
+    transactionVersion: manager.transactionVersion,
     state: manager.state,
     producerId: manager.producerId,
     producerEpoch: manager.producerEpoch,

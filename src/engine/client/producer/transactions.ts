@@ -15,6 +15,7 @@ import {
   type ProducerException,
   type TransactionManager,
 } from './transaction-manager.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 
 /** The transactional calls in this module return the exception that KafkaProducer would throw, or null. */
 
@@ -54,7 +55,11 @@ export function sendOffsetsToTransaction(
       error: 'IllegalStateException',
       message: `Cannot send offsets if a transaction is not in progress (currentState= ${manager.state})`,
     };
-  enqueue(work, { kind: 'AddOffsetsToTxn', group, offsets });
+  if (manager.transactionVersion < 2) enqueue(work, { kind: 'AddOffsetsToTxn', group, offsets });
+  else {
+    work.state.transactionManager = assignFields(copyManager(manager), { transactionStarted: true });
+    enqueue(work, { kind: 'TxnOffsetCommit', group, offsets });
+  }
   return null;
 }
 
@@ -89,10 +94,10 @@ export function abortTransaction(work: Work): ProducerException | null {
  */
 function endTransaction(work: Work, committed: boolean): void {
   awaitResult(work, `EndTxn(${committed})`);
-  const { newPartitions, epochBumpRequired } = managerOf(work);
+  const { newPartitions, epochBumpRequired, transactionVersion } = managerOf(work);
   if (newPartitions.length > 0) addPartitions(work);
   enqueue(work, { kind: 'EndTxn', committed });
-  if (epochBumpRequired) enqueue(work, { kind: 'InitProducerId', isEpochBump: true });
+  if (epochBumpRequired && transactionVersion < 2) enqueue(work, { kind: 'InitProducerId', isEpochBump: true });
 }
 
 function validateTransition(
@@ -142,7 +147,11 @@ export function maybeAddPartition(work: Work, key: string): ProducerException | 
   )
     return null;
   const manager = copyManager(before);
-  manager.newPartitions = [...manager.newPartitions, key];
+  if (manager.transactionVersion < 2) manager.newPartitions = [...manager.newPartitions, key];
+  else {
+    manager.addedPartitions = [...manager.addedPartitions, key];
+    manager.transactionStarted = true;
+  }
   work.state.transactionManager = manager;
   return null;
 }

@@ -2,26 +2,27 @@ import { unreachable } from '../../kernel/assert.ts';
 import { MAX_INT, msToUs, type InstantUs } from '../../kernel/units.ts';
 import { backoffEndUs, canSend, connectNode } from '../../network-client/connect-node.ts';
 import type { NodeAddress, QueuedRequest } from '../../network-client/contract.ts';
-import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import { addOffsetsToTxnRequest } from '../../protocol/generated/add-offsets-to-txn-request.ts';
 import { addPartitionsToTxnRequest } from '../../protocol/generated/add-partitions-to-txn-request.ts';
 import { endTxnRequest } from '../../protocol/generated/end-txn-request.ts';
 import { findCoordinatorRequest } from '../../protocol/generated/find-coordinator-request.ts';
 import { initProducerIdRequest } from '../../protocol/generated/init-producer-id-request.ts';
 import { txnOffsetCommitRequest } from '../../protocol/generated/txn-offset-commit-request.ts';
-import { leastLoadedNode, requestUpdate } from '../shared/metadata.ts';
+import { leastLoadedNode, requestUpdate, topicOf } from '../shared/metadata.ts';
 import { hasIncompleteBatches } from './accumulator.ts';
 import { byTopic } from './partition-names.ts';
 import type { Work } from './producer-state.ts';
 import { addPartitions, completeTransaction, enqueue, hasError, managerOf } from './txn-state.ts';
 import { copyManager, type TransactionManager, type TxnRequest } from './transaction-manager.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
+import { versionOf } from '../../network-client/network-client.ts';
 
 /** The tag of the transaction manager's requests (Sender.maybeSendAndPollTransactionalRequest). */
 
 export const TRANSACTION_TAG = 'transaction';
 /** Clients use version 3. Later versions are for brokers, which batch several transactions. */
 const ADD_PARTITIONS_VERSION = 3;
+const LAST_COMMIT_VERSION_WITH_NAMES = 5;
 const KEY_TYPES = { group: 0, transaction: 1 } as const;
 
 /** Whether the Sender must hold back records for the transaction manager, and when to check again. */
@@ -54,7 +55,7 @@ export function nextTransactionalRequest(work: Work): TransactionalPoll & { read
   sending.pending = sending.pending.filter((other) => other !== next);
   sending.inFlight = next;
   work.state.transactionManager = sending;
-  return { ...WAITS, request: requestOf(sending, next, node) };
+  return { ...WAITS, request: requestOf(work, next, node) };
 }
 
 /**
@@ -143,14 +144,15 @@ function sleepFirst(work: Work, request: TxnRequest): TransactionalPoll {
   return { waits: true, nextUs: notBeforeUs };
 }
 
-function requestOf(manager: TransactionManager, request: TxnRequest, node: NodeAddress): QueuedRequest {
+function requestOf(work: Work, request: TxnRequest, node: NodeAddress): QueuedRequest {
+  const manager = managerOf(work);
   const common = { node, tag: TRANSACTION_TAG, expectsResponse: true } as const;
   const { producerId, producerEpoch, transactionTimeoutMs } = manager;
   const transactionalId = manager.transactionalId ?? '';
   switch (request.kind) {
     case 'FindCoordinator': {
       const body = findCoordinatorRequest({ keyType: KEY_TYPES[request.keyType], coordinatorKeys: [request.key] });
-      return { ...common, api: 'FindCoordinator', version: LATEST_VERSIONS.FindCoordinator, body };
+      return { ...common, api: 'FindCoordinator', body };
     }
     case 'InitProducerId': {
       const known = request.isEpochBump ? { producerId, producerEpoch } : {};
@@ -160,7 +162,7 @@ function requestOf(manager: TransactionManager, request: TxnRequest, node: NodeA
         transactionTimeoutMs: timeoutMs,
         ...known,
       });
-      return { ...common, api: 'InitProducerId', version: LATEST_VERSIONS.InitProducerId, body };
+      return { ...common, api: 'InitProducerId', body };
     }
     case 'AddPartitionsToTxn': {
       const body = addPartitionsToTxnRequest({
@@ -178,12 +180,12 @@ function requestOf(manager: TransactionManager, request: TxnRequest, node: NodeA
         producerEpoch,
         groupId: request.group.groupId,
       });
-      return { ...common, api: 'AddOffsetsToTxn', version: LATEST_VERSIONS.AddOffsetsToTxn, body };
+      return { ...common, api: 'AddOffsetsToTxn', body };
     }
     case 'TxnOffsetCommit': {
       const topics = [...new Set(request.offsets.map((each) => each.topic))].map((name) => ({
         name,
-        topicId: ZERO_UUID,
+        topicId: topicOf(work.state.metadata, name)?.topicId ?? ZERO_UUID,
         partitions: request.offsets
           .filter((each) => each.topic === name)
           .map(({ partition, offset }) => ({
@@ -194,11 +196,18 @@ function requestOf(manager: TransactionManager, request: TxnRequest, node: NodeA
           })),
       }));
       const body = txnOffsetCommitRequest({ transactionalId, ...request.group, producerId, producerEpoch, topics });
-      return { ...common, api: 'TxnOffsetCommit', version: LATEST_VERSIONS.TxnOffsetCommit, body };
+      const newest = versionOf(work.state.net, 'TxnOffsetCommit');
+      const hasIds = topics.every(({ topicId }) => topicId !== ZERO_UUID);
+      return {
+        ...common,
+        api: 'TxnOffsetCommit',
+        version: hasIds ? newest : Math.min(newest, LAST_COMMIT_VERSION_WITH_NAMES),
+        body,
+      };
     }
     case 'EndTxn': {
       const body = endTxnRequest({ transactionalId, producerId, producerEpoch, committed: request.committed });
-      return { ...common, api: 'EndTxn', version: LATEST_VERSIONS.EndTxn, body };
+      return { ...common, api: 'EndTxn', body };
     }
     default:
       return unreachable(request);

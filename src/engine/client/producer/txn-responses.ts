@@ -17,6 +17,9 @@ import {
 } from './txn-state.ts';
 import { copyManager, type OffsetToCommit, type ProducerException, type TxnRequest } from './transaction-manager.ts';
 import { emptyMap } from '../../kernel/persistent-map.ts';
+import { usesTopicIds } from '../../protocol/api-versions.ts';
+import { topicNameOf, requestUpdate } from '../shared/metadata.ts';
+import type { EndTxnResponse } from '../../protocol/generated/end-txn-response.ts';
 
 /** This module implements TransactionManager's response handlers. */
 
@@ -45,7 +48,7 @@ export function onTransactionalResponse(work: Work, frame: ResponseFrame): void 
     case 'TxnOffsetCommit': {
       const errors = frame.body.topics.flatMap((topic) =>
         topic.partitions.map((part) => ({
-          topic: topic.name,
+          topic: usesTopicIds(frame) ? topicNameOf(work.state.metadata, topic.topicId) : topic.name,
           partition: part.partitionIndex,
           error: errorName(part.errorCode),
         })),
@@ -53,7 +56,7 @@ export function onTransactionalResponse(work: Work, frame: ResponseFrame): void 
       return onCommittedOffsets(work, request, errors);
     }
     case 'EndTxn':
-      return onEnded(work, request, errorName(frame.body.errorCode));
+      return onEnded(work, request, frame.body);
     default:
       return;
   }
@@ -182,11 +185,14 @@ function onAddedOffsets(work: Work, request: TxnRequest, error: ErrorName): void
 function onCommittedOffsets(
   work: Work,
   request: TxnRequest,
-  errors: readonly { readonly topic: string; readonly partition: number; readonly error: ErrorName }[],
+  errors: readonly { readonly topic: string | null; readonly partition: number; readonly error: ErrorName }[],
 ): void {
   if (request.kind !== 'TxnOffsetCommit') return;
   const left = (offset: OffsetToCommit): boolean =>
-    errors.some((each) => each.topic === offset.topic && each.partition === offset.partition && each.error !== 'NONE');
+    errors.some(
+      (each) =>
+        (each.topic ?? offset.topic) === offset.topic && each.partition === offset.partition && each.error !== 'NONE',
+    );
   const offsets = request.offsets.filter(left);
   traceOffsets(
     work,
@@ -205,6 +211,7 @@ function onCommittedOffsets(
   const rest = { ...request, offsets };
   if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR' || error === 'REQUEST_TIMED_OUT')
     lookUpCoordinator(work, 'group', rest);
+  if (error === 'UNKNOWN_TOPIC_ID') work.state.metadata = requestUpdate(work.state.metadata);
   if (isRetriable(error)) return reenqueue(work, rest);
   if (error === 'FENCED_INSTANCE_ID' || error === 'TRANSACTION_ABORTABLE')
     return abortableError(work, exceptionOf(error));
@@ -220,9 +227,24 @@ function traceOffsets(work: Work, group: string, offsets: readonly OffsetToCommi
   });
 }
 
-function onEnded(work: Work, request: TxnRequest, error: ErrorName): void {
-  if (error === 'NONE') return completeTransaction(work);
-  if (error === 'INVALID_PRODUCER_ID_MAPPING' && managerOf(work).state === 'ABORTING_TRANSACTION')
+function onEnded(work: Work, request: TxnRequest, response: EndTxnResponse): void {
+  const error = errorName(response.errorCode);
+  const { state, transactionVersion } = managerOf(work);
+  if (error === 'NONE') {
+    completeTransaction(work);
+    if (transactionVersion < 2) return;
+    const { producerId, producerEpoch } = response;
+    // The next transaction has a new epoch, so its sequences start at 0.
+    work.state.transactionManager = {
+      ...managerOf(work),
+      producerId,
+      producerEpoch,
+      partitions: emptyMap(),
+      unresolved: emptyMap(),
+    };
+    return;
+  }
+  if (error === 'INVALID_PRODUCER_ID_MAPPING' && state === 'ABORTING_TRANSACTION' && transactionVersion < 2)
     return onIdExpiredWhileAborting(work);
   onErrorResponse(work, request, error, 'Unhandled error in EndTxnResponse: ');
 }
@@ -255,6 +277,8 @@ function onErrorResponse(work: Work, request: TxnRequest, error: ErrorName, unex
     case 'UNKNOWN_PRODUCER_ID':
     case 'INVALID_PRODUCER_ID_MAPPING': {
       if (request.kind === 'InitProducerId') break;
+      if (error === 'INVALID_PRODUCER_ID_MAPPING' && managerOf(work).transactionVersion >= 2)
+        return fatalError(work, exceptionOf(error));
       const manager = copyManager(managerOf(work));
       manager.epochBumpRequired = true;
       work.state.transactionManager = manager;

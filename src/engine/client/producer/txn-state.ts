@@ -135,9 +135,9 @@ export function addPartitions(work: Work): void {
 
 /** Resets the state after a transaction has ended or was empty (TransactionManager.completeTransaction). */
 export function completeTransaction(work: Work): void {
-  const { state, epochBumpRequired } = managerOf(work);
+  const { state, epochBumpRequired, transactionVersion } = managerOf(work);
   traceTransaction(work, state === 'COMMITTING_TRANSACTION' ? 'TransactionCommitted' : 'TransactionAborted');
-  transitionTo(work, epochBumpRequired ? 'INITIALIZING' : 'READY');
+  transitionTo(work, epochBumpRequired && transactionVersion < 2 ? 'INITIALIZING' : 'READY');
   const manager = copyManager(managerOf(work));
   manager.epochBumpRequired = false;
   manager.transactionStarted = false;

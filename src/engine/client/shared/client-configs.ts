@@ -1,8 +1,10 @@
 import type { ConfigTexts } from '../../configs/config-def.ts';
-import { CONFIG_TABLES } from '../../configs/config-tables.ts';
+import { CONFIG_TABLES, configTable, findConfig } from '../../configs/config-tables.ts';
 import type { NetworkClientConfig } from '../../network-client/contract.ts';
 import type { MetadataConfig } from './metadata.ts';
 import type { HostName } from '../../kernel/units.ts';
+import { type Features, FEATURES } from '../../protocol/features.ts';
+import type { Release } from '../../kernel/release.ts';
 
 export type Configs = ConfigTexts;
 
@@ -15,6 +17,15 @@ const CLIENT_DEFAULTS = PRODUCER_DEFAULTS;
 function defaultsOf(client: 'producer' | 'consumer'): Configs {
   return Object.fromEntries(
     CONFIG_TABLES[client].flatMap(({ name, defaultText }) => (defaultText === null ? [] : [[name, defaultText]])),
+  );
+}
+
+/** Returns the client defaults of a release that Kafka 3.9 lacks or sets differently. */
+export function changedDefaults(client: 'producer' | 'consumer', release: Release): Configs {
+  return Object.fromEntries(
+    configTable(client, release).flatMap(({ name, defaultText }) =>
+      defaultText === null || defaultText === findConfig(client, name)?.defaultText ? [] : [[name, defaultText]],
+    ),
   );
 }
 
@@ -31,6 +42,7 @@ export function configText(configs: Configs, defaults: Configs, name: string): s
 export function networkConfig(
   configs: Configs,
   client: { readonly owner: string; readonly clientId: string; readonly maxInFlight?: number },
+  { release }: Features = FEATURES,
 ): NetworkClientConfig {
   const value = (name: string): number => configNumber(configs, CLIENT_DEFAULTS, name);
   return {
@@ -42,6 +54,7 @@ export function networkConfig(
     connectionSetupTimeoutMs: value('socket.connection.setup.timeout.ms'),
     maxInFlightPerConnection: client.maxInFlight ?? value('max.in.flight.requests.per.connection'),
     discoverApiVersions: true,
+    release,
   };
 }
 
@@ -49,7 +62,10 @@ export function networkConfig(
 export function metadataConfig(
   configs: Configs,
   bootstrap: readonly { readonly host: HostName; readonly port: number }[],
+  { release, rebootstraps }: Features = FEATURES,
 ): MetadataConfig {
+  const defaults = changedDefaults('producer', release);
+  const strategy = configText(configs, defaults, 'metadata.recovery.strategy').trim().toLowerCase();
   const value = (name: string): number => configNumber(configs, CLIENT_DEFAULTS, name);
   return {
     bootstrap,
@@ -57,5 +73,8 @@ export function metadataConfig(
     retryBackoffMs: value('retry.backoff.ms'),
     retryBackoffMaxMs: value('retry.backoff.max.ms'),
     allowAutoTopicCreation: false,
+    ...(rebootstraps && strategy === 'rebootstrap'
+      ? { rebootstrapTriggerMs: configNumber(configs, defaults, 'metadata.recovery.rebootstrap.trigger.ms') }
+      : {}),
   };
 }

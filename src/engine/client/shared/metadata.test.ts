@@ -6,11 +6,12 @@ import { errorCode } from '../../protocol/errors.ts';
 import { metadataResponse, type MetadataResponse } from '../../protocol/generated/metadata-response.ts';
 import {
   newNetworkClient,
+  nodeOf,
   onNetworkInput,
   queueRequest,
   type NetworkScope,
 } from '../../network-client/network-client.ts';
-import { networkConfig } from './client-configs.ts';
+import { networkConfig, metadataConfig } from './client-configs.ts';
 import {
   applyMetadata,
   leaderOf,
@@ -28,6 +29,8 @@ import {
   type MetadataAndNetwork,
 } from './metadata.ts';
 import { apiVersionsRequest } from '../../protocol/generated/api-versions-request.ts';
+import { KRAFT_FEATURES } from '../../protocol/features.ts';
+import { connectNode } from '../../network-client/connect-node.ts';
 
 const CONFIG = {
   bootstrap: [{ host: 'b1', port: 9092 }],
@@ -198,6 +201,41 @@ describe('node selection', () => {
       const over = scope();
       expect(leastLoadedNode(connectedTo(nodeId, over), over)?.nodeId).toBe(nodeId);
     }
+  });
+
+  describe('with metadata.recovery.strategy=rebootstrap', () => {
+    const known = (): ClientMetadata => ({
+      ...requestUpdate(metadataFrom(responseWith(1, 0))),
+      config: metadataConfig({}, [{ host: 'bootstrap', port: 9092 }], KRAFT_FEATURES),
+    });
+    const hostOf = (state: MetadataAndNetwork, over: NetworkScope): unknown =>
+      leastLoadedNode(maybeUpdate(state, over), over)?.host;
+
+    test('returns to the bootstrap servers only when all known brokers are in backoff', () => {
+      const over = scope();
+      let net = newNetworkClient(clientConfig);
+      const hosts = known().brokers.map((node, i) => {
+        net = connectNode(net, node, over);
+        const connection = nodeOf(net, node.nodeId)?.connection ?? i;
+        net = onNetworkInput(net, { type: 'closed', owner: 'test', connection, reason: 'refused' }, over).client;
+        return hostOf({ metadata: known(), net }, over);
+      });
+      expect(hosts).toEqual(['b2', 'bootstrap']);
+    });
+
+    test('returns to the bootstrap servers after the trigger time without metadata', () => {
+      const over = scope();
+      const recovery = { usesBootstrap: false, sinceUs: over.context.nowUs - 301_000_000 };
+      expect(hostOf({ metadata: { ...known(), recovery }, net: newNetworkClient(clientConfig) }, over)).toBe(
+        'bootstrap',
+      );
+    });
+
+    test('uses the bootstrap servers from REBOOTSTRAP_REQUIRED until the next response', () => {
+      const required = applyMetadata(known(), metadataResponse({ errorCode: errorCode('REBOOTSTRAP_REQUIRED') }), 0);
+      expect(required).toMatchObject({ needsUpdate: true, recovery: { usesBootstrap: true } });
+      expect(applyMetadata(required, responseWith(1, 0), 0).recovery.usesBootstrap).toBe(false);
+    });
   });
 
   test('opens one connection and waits for it when no node is connected', () => {

@@ -1,5 +1,5 @@
 import { assignFields, type Mutable } from '../../kernel/mutable.ts';
-import { emptyMap, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
+import { emptyMap, mapGet, mapSet, type PersistentMap, mapValues } from '../../kernel/persistent-map.ts';
 import { msToUs, type HostName, type InstantUs, type LeaderEpoch, type PartitionId } from '../../kernel/units.ts';
 import { backoffEndUs, canSend, connectNode } from '../../network-client/connect-node.ts';
 import {
@@ -11,10 +11,10 @@ import {
   type NetworkScope,
 } from '../../network-client/network-client.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
-import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import { metadataRequest, metadataRequestMetadataRequestTopic } from '../../protocol/generated/metadata-request.ts';
 import type { MetadataResponse } from '../../protocol/generated/metadata-response.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
+import { type MetadataRecovery, NO_RECOVERY, recoveryBeforeUpdate } from './rebootstrap.ts';
 
 /** A client's cached cluster metadata and its refresh state (org.apache.kafka.clients.Metadata). */
 export interface ClientMetadata {
@@ -31,6 +31,7 @@ export interface ClientMetadata {
   readonly failures: number;
   /** The time of the next attempt while no node is connected. A connection change resets it. */
   readonly noNodeUntilUs: InstantUs;
+  readonly recovery: MetadataRecovery;
 }
 
 export interface MetadataConfig {
@@ -39,6 +40,8 @@ export interface MetadataConfig {
   readonly retryBackoffMs: number;
   readonly retryBackoffMaxMs: number;
   readonly allowAutoTopicCreation: boolean;
+  /** The value of `metadata.recovery.rebootstrap.trigger.ms`. It is absent if the client never rebootstraps. */
+  readonly rebootstrapTriggerMs?: number;
 }
 
 export interface TopicMetadata {
@@ -75,6 +78,7 @@ export function newMetadata(config: MetadataConfig, wanted: readonly string[]): 
     lastSuccessUs: null,
     failures: 0,
     noNodeUntilUs: 0,
+    recovery: NO_RECOVERY,
   };
 }
 
@@ -91,6 +95,7 @@ function copyMetadata(metadata: ClientMetadata): Mutable<ClientMetadata> {
     lastSuccessUs,
     failures,
     noNodeUntilUs,
+    recovery,
   } = metadata;
   return {
     config,
@@ -104,6 +109,7 @@ function copyMetadata(metadata: ClientMetadata): Mutable<ClientMetadata> {
     lastSuccessUs,
     failures,
     noNodeUntilUs,
+    recovery,
   };
 }
 
@@ -119,6 +125,11 @@ export function requestUpdate(metadata: ClientMetadata): ClientMetadata {
 
 export function topicOf(metadata: ClientMetadata, topic: string): TopicMetadata | undefined {
   return mapGet(metadata.topics, topic);
+}
+
+/** Returns the name of the cached topic with this id, or null. */
+export function topicNameOf(metadata: ClientMetadata, topicId: string): string | null {
+  return mapValues(metadata.topics).find((topic) => topic.topicId === topicId)?.name ?? null;
 }
 
 export function partitionOf(metadata: ClientMetadata, topic: string, partition: number): PartitionMetadata | undefined {
@@ -173,23 +184,21 @@ const NO_NODE_WAIT_MS = 50;
  * node is connected, it opens one connection and chooses the node again later.
  */
 export function maybeUpdate(state: MetadataAndNetwork, scope: NetworkScope): MetadataAndNetwork {
-  const { metadata, net } = state;
-  if (nextUpdateUs(metadata) > scope.context.nowUs) return state;
+  if (nextUpdateUs(state.metadata) > scope.context.nowUs) return state;
+  const { net } = state;
+  const recovery = recoveryBeforeUpdate(state.metadata, net, scope.context.nowUs);
+  const metadata: ClientMetadata = assignFields(copyMetadata(state.metadata), { recovery });
   const waiting: ClientMetadata = assignFields(copyMetadata(metadata), {
     needsUpdate: true,
     noNodeUntilUs: scope.context.nowUs + msToUs(NO_NODE_WAIT_MS),
   });
-  const node = leastLoadedNode(state, scope);
+  const node = leastLoadedNode({ metadata, net }, scope);
   if (node === null) return { net, metadata: waiting };
   if (!canSend(net, node.nodeId))
     return { net: isPreparing(net, node.nodeId) ? net : connectNode(net, node, scope), metadata: waiting };
   const topics = metadata.wanted.map((name) => metadataRequestMetadataRequestTopic({ name }));
   const body = metadataRequest({ topics, allowAutoTopicCreation: metadata.config.allowAutoTopicCreation });
-  const sent = queueRequest(
-    net,
-    { node, api: 'Metadata', version: LATEST_VERSIONS.Metadata, body, tag: METADATA_TAG, expectsResponse: true },
-    scope,
-  );
+  const sent = queueRequest(net, { node, api: 'Metadata', body, tag: METADATA_TAG, expectsResponse: true }, scope);
   return {
     net: sent.client,
     metadata: assignFields(copyMetadata(metadata), {
@@ -215,10 +224,12 @@ function isPreparing(net: NetworkClientState, nodeId: number): boolean {
  * fewest requests in flight, then a connecting node, then the least recently tried. Returns null if all are in backoff.
  */
 export function leastLoadedNode(state: MetadataAndNetwork, scope: NetworkScope): NodeAddress | null {
-  const { brokers, config } = state.metadata;
+  const { brokers, config, recovery } = state.metadata;
   const { net } = state;
   const nodes =
-    brokers.length > 0 ? brokers : config.bootstrap.map((address, i): NodeAddress => ({ nodeId: -1 - i, ...address }));
+    brokers.length > 0 && !recovery.usesBootstrap
+      ? brokers
+      : config.bootstrap.map((address, i): NodeAddress => ({ nodeId: -1 - i, ...address }));
   const start = scope.context.draw('metadata-node') % Math.max(1, nodes.length);
   let ready: NodeAddress | null = null;
   let connecting: NodeAddress | null = null;
@@ -242,6 +253,8 @@ export function onUpdateFailed(metadata: ClientMetadata): ClientMetadata {
 
 /** Applies a Metadata response. A partition never goes back to an older leader epoch. */
 export function applyMetadata(metadata: ClientMetadata, response: MetadataResponse, nowUs: InstantUs): ClientMetadata {
+  if (errorName(response.errorCode) === 'REBOOTSTRAP_REQUIRED' && metadata.config.rebootstrapTriggerMs !== undefined)
+    return { ...onUpdateFailed(metadata), recovery: { usesBootstrap: true, sinceUs: nowUs } };
   const brokers = response.brokers.map((broker): NodeAddress => ({
     nodeId: broker.nodeId,
     host: broker.host,
@@ -285,6 +298,7 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
   }
   return assignFields(copyMetadata(metadata), {
     brokers: brokers.length > 0 ? brokers : metadata.brokers,
+    recovery: brokers.length > 0 ? NO_RECOVERY : metadata.recovery,
     controllerId: response.controllerId,
     topics,
     inFlight: false,

@@ -7,7 +7,7 @@ import { mergedSchemas, readSchemas } from './merge-schemas.ts';
 import { messageFile } from './message-file.ts';
 import { parseVersions, type MessageSchema } from './schema.ts';
 import { API_HANDLERS } from '../api-handlers.ts';
-import type { Release } from '../features.ts';
+import type { Release } from '../../kernel/release.ts';
 
 /**
  * Generates `protocol/generated/` from the message schemas and `configs/generated/` from the config definitions. It
@@ -17,7 +17,7 @@ import type { Release } from '../features.ts';
 const here = dirname(fileURLToPath(import.meta.url));
 const target = join(here, '../generated');
 const configsTarget = join(here, '../../configs/generated');
-const configsTable = join(here, '../spec/config-definitions.jsonl');
+const readSpec = (name: string): string => readFileSync(join(here, '../spec', name), 'utf8');
 
 /** Only these APIs are listed in the generated tables, so that the other messages stay out of the browser bundle. */
 const ENGINE_APIS = Object.keys(API_HANDLERS);
@@ -42,7 +42,8 @@ function main(): void {
     rmSync(join(target, stale), { recursive: true });
   for (const [name, text] of files) writeIfChanged(join(target, name), text);
   mkdirSync(configsTarget, { recursive: true });
-  writeIfChanged(join(configsTarget, 'kafka-configs.ts'), configsFile(readFileSync(configsTable, 'utf8')));
+  const configs = { older: readSpec('config-definitions.jsonl'), newer: readSpec('config-definitions-4.4.jsonl') };
+  writeIfChanged(join(configsTarget, 'kafka-configs.ts'), configsFile(configs));
   process.stdout.write(`protocol: ${messages.length} messages\n`);
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import type { Release } from '../features.ts';
 import { isEmpty, parseVersions, type FieldSchema, type MessageSchema } from './schema.ts';
+import type { Release } from '../../kernel/release.ts';
 
 /** A tagged field may omit `versions`. */
 type RecordedField = Omit<FieldSchema, 'versions' | 'fields'> & {

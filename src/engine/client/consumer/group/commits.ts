@@ -17,6 +17,7 @@ import {
   generationTag,
   memberTraceFields,
   traceMember,
+  identifyTopics,
 } from './coordinator-requests.ts';
 import {
   changeMember,
@@ -27,7 +28,7 @@ import {
 } from '../state/group-member.ts';
 import { endCommit, failCommit } from './commit-outcome.ts';
 import { loseCoordinator, onGenerationLost, requestRejoin } from './membership.ts';
-import { ZERO_UUID } from '../../../protocol/codec.ts';
+import { requestUpdate } from '../../shared/metadata.ts';
 
 /** Returns the position of each partition that has a valid one (SubscriptionState.allConsumed). */
 export function allConsumed(work: MemberWork): CommittedOffset[] {
@@ -59,18 +60,19 @@ export function sendCommit(
   const tag = `${generationTag(generation)} ${by} ${work.state.nextTag}`;
   work.state.nextTag += 1;
   changeMember(work, { commits: [...commits, { tag, generation, offsets, by }] });
+  const { topics, version } = identifyTopics(work, byTopic(offsets));
   const body = offsetCommitRequest({
     groupId: settings.groupId,
     generationIdOrMemberEpoch: generation.id,
     memberId: generation.memberId,
     groupInstanceId: settings.instanceId,
-    topics: byTopic(offsets),
+    topics,
   });
-  sendToCoordinator(work, { api: 'OffsetCommit', body, tag });
+  sendToCoordinator(work, { api: 'OffsetCommit', version, body, tag });
   return 'sent';
 }
 
-function byTopic(offsets: readonly CommittedOffset[]): OffsetCommitRequestOffsetCommitRequestTopic[] {
+function byTopic(offsets: readonly CommittedOffset[]): Omit<OffsetCommitRequestOffsetCommitRequestTopic, 'topicId'>[] {
   const topics = new Map<string, ReturnType<typeof offsetCommitRequestOffsetCommitRequestPartition>[]>();
   for (const {
     topic,
@@ -89,7 +91,7 @@ function byTopic(offsets: readonly CommittedOffset[]): OffsetCommitRequestOffset
     );
     topics.set(topic, partitions);
   }
-  return [...topics].map(([name, partitions]) => ({ name, topicId: ZERO_UUID, partitions }));
+  return [...topics].map(([name, partitions]) => ({ name, partitions }));
 }
 
 /** Sends an auto-commit from poll() once `auto.commit.interval.ms` has elapsed. */
@@ -126,6 +128,7 @@ function onCommitRejected(work: MemberWork, commit: Commit, error: ErrorName): v
   const isPresent = isSameGeneration(commit.generation, generation);
   if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR' || error === 'REQUEST_TIMED_OUT')
     loseCoordinator(work, error);
+  if (error === 'UNKNOWN_TOPIC_ID') work.state.metadata = requestUpdate(work.state.metadata);
   // Under KIP-848 only heartbeats change the membership (CommitRequestManager), and assign() involves none.
   if (next !== null || work.state.group.settings.isManual)
     return failCommit(work, commit, error, isCommitFailed(error, commit) ? 'CommitFailedException' : error);

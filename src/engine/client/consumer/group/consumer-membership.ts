@@ -26,6 +26,9 @@ import {
 import type { ConsumerMembership } from '../state/consumer-membership-state.ts';
 import { loseCoordinator } from './membership.ts';
 import { releasePartitions, ownedPartitions, addAssignedPartitions } from './partitions.ts';
+import { versionOf } from '../../../network-client/network-client.ts';
+import { uuidToBase64 } from '../../../log/partition-metadata.ts';
+import { randomUuid } from '../../../kernel/random.ts';
 
 const LEAVE_EPOCH = -1;
 /** The epoch with which a static member leaves temporarily. */
@@ -81,7 +84,16 @@ export function nextMembershipWorkUs(work: MembershipWork): InstantUs {
   return Math.min(next.isHeartbeatInFlight ? Infinity : next.nextUs, pollEndUs(work));
 }
 
+/** Generates the member id, which the consumer keeps for its lifetime (KIP-1082). In version 0 the coordinator does. */
+function ensureMemberId(work: MembershipWork): void {
+  const { generation } = work.state.group;
+  if (generation.memberId !== '' || versionOf(work.state.net, 'ConsumerGroupHeartbeat') < 1) return;
+  const memberId = uuidToBase64(randomUuid(() => work.scope.context.draw('member-id')));
+  changeMember(work, { generation: { ...generation, memberId } });
+}
+
 function sendHeartbeat(work: MembershipWork): void {
+  ensureMemberId(work);
   const { settings, generation, next } = work.state.group;
   const isJoining = generation.id <= 0;
   const isFullHeartbeat = next.tells === 'all';

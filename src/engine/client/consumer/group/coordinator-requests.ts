@@ -1,12 +1,15 @@
-import { msToUs, type InstantUs } from '../../../kernel/units.ts';
+import { msToUs, type InstantUs, type Uuid } from '../../../kernel/units.ts';
 import type { QueuedRequestOf } from '../../../network-client/contract.ts';
 import { exponentialBackoffMs } from '../../../network-client/exponential-backoff.ts';
-import { queueRequest } from '../../../network-client/network-client.ts';
+import { queueRequest, versionOf } from '../../../network-client/network-client.ts';
 import { errorMessage } from '../../../protocol/error-messages.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
-import { LATEST_VERSIONS, type ApiName, type RequestBodies } from '../../../protocol/generated/apis.ts';
+import type { ApiName, RequestBodies } from '../../../protocol/generated/apis.ts';
 import type { ClientTrace } from '../../trace.ts';
 import type { Generation, MemberWork } from '../state/group-member.ts';
+import { topicOf } from '../../shared/metadata.ts';
+import { ZERO_UUID } from '../../../protocol/codec.ts';
+import { LAST_OFFSET_VERSION_WITH_NAMES } from '../../../protocol/api-versions.ts';
 
 type GroupApi = Extract<
   ApiName,
@@ -16,17 +19,42 @@ type GroupApi = Extract<
 /** Sends a request on the dedicated coordinator connection. The coordinator must be known. */
 export function sendToCoordinator<Api extends GroupApi>(
   { state, scope }: MemberWork,
-  request: { readonly api: Api; readonly body: RequestBodies[Api]; readonly tag: string; readonly timeoutMs?: number },
+  request: {
+    readonly api: Api;
+    readonly body: RequestBodies[Api];
+    readonly tag: string;
+    readonly timeoutMs?: number;
+    readonly version?: number;
+  },
 ): void {
   const { node } = state.group.coordinator;
   if (node === null) return;
   const queued: QueuedRequestOf<Api> = {
     node,
-    version: LATEST_VERSIONS[request.api],
     expectsResponse: true,
     ...request,
   };
   state.net = queueRequest(state.net, queued as Parameters<typeof queueRequest>[1], scope).client;
+}
+
+/**
+ * Returns the topics of an OffsetCommit or OffsetFetch request with their ids, and the version to send. Only a member
+ * of the consumer protocol that knows all ids uses the newest version (CommitRequestManager).
+ */
+export function identifyTopics<Topic extends { readonly name: string }>(
+  { state }: MemberWork,
+  topics: readonly Topic[],
+): { readonly topics: readonly (Topic & { readonly topicId: Uuid })[]; readonly version: number } {
+  const identified = topics.map((topic) => ({
+    ...topic,
+    topicId: topicOf(state.metadata, topic.name)?.topicId ?? ZERO_UUID,
+  }));
+  const hasIds =
+    state.group.settings.groupProtocol === 'consumer' && identified.every(({ topicId }) => topicId !== ZERO_UUID);
+  return {
+    topics: identified,
+    version: hasIds ? versionOf(state.net, 'OffsetCommit') : LAST_OFFSET_VERSION_WITH_NAMES,
+  };
 }
 
 /** Returns a tag for the generation, so that responses to an older one can be recognized. */

@@ -37,7 +37,7 @@ export function onGroupResponse(work: MemberWork, tag: string, frame: ResponseFr
       onCommitted(work, tag, frame.body);
       return true;
     case 'OffsetFetch':
-      onCommittedOffsets(work, frame.body);
+      onCommittedOffsets(work, frame);
       return true;
     case 'ConsumerGroupHeartbeat':
       if (usesConsumerProtocol(work)) onConsumerGroupHeartbeatResponse(work, tag, frame.body);

@@ -2,6 +2,7 @@ import type { RebalanceProtocol } from '../../assignors/assignor.ts';
 import { assignorsOf } from '../../assignors/assignors.ts';
 import { configNumber, configText, CONSUMER_DEFAULTS } from '../../shared/client-configs.ts';
 import type { ConsumerConfig } from './consumer-state.ts';
+import { resetDurationMs } from '../../../configs/validate-config-value.ts';
 
 /** The parsed consumer configs. */
 export interface ConsumerSettings {
@@ -10,7 +11,7 @@ export interface ConsumerSettings {
   readonly maxBytes: number;
   readonly maxPartitionBytes: number;
   readonly maxPollRecords: number;
-  readonly reset: 'earliest' | 'latest' | 'none';
+  readonly reset: 'earliest' | 'latest' | 'none' | `by_duration:${string}`;
   readonly isolation: 'read_uncommitted' | 'read_committed';
   readonly retryBackoffMs: number;
   readonly retryBackoffMaxMs: number;
@@ -52,7 +53,7 @@ export function consumerSettings({ configs }: ConsumerConfig): ConsumerSettings 
     maxBytes: value('fetch.max.bytes'),
     maxPartitionBytes: value('max.partition.fetch.bytes'),
     maxPollRecords: value('max.poll.records'),
-    reset: reset === 'earliest' || reset === 'none' ? reset : 'latest',
+    reset: reset === 'earliest' || reset === 'none' || isByDuration(reset) ? reset : 'latest',
     isolation: text('isolation.level') === 'read_committed' ? 'read_committed' : 'read_uncommitted',
     retryBackoffMs: value('retry.backoff.ms'),
     retryBackoffMaxMs: value('retry.backoff.max.ms'),
@@ -60,6 +61,10 @@ export function consumerSettings({ configs }: ConsumerConfig): ConsumerSettings 
     apiTimeoutMs: value('default.api.timeout.ms'),
     rackId: text('client.rack'),
   };
+}
+
+function isByDuration(reset: string): reset is `by_duration:${string}` {
+  return resetDurationMs(reset) !== null;
 }
 
 /** The application's poll() timeout. A consumer commits at most once per poll(), however short its interval is. */

@@ -14,11 +14,14 @@ import type { ClientTrace } from '../../trace.ts';
 import type { Application } from './application-state.ts';
 import type { ConsumerSettings } from './consumer-settings.ts';
 import type { GroupMember } from './group-member.ts';
+import type { Features } from '../../../protocol/features.ts';
 
 export interface ConsumerConfig {
   readonly clientId: string;
   readonly bootstrap: readonly { readonly host: HostName; readonly port: number }[];
   readonly configs: Configs;
+  /** The features of the cluster, which a real client learns from ApiVersions. The default is Kafka 3.9. */
+  readonly features?: Features;
   readonly topic: string;
   /** The topics to read in addition to `topic`. */
   readonly moreTopics?: readonly string[];

@@ -4,7 +4,6 @@ import type { NodeAddress } from '../../../network-client/contract.ts';
 import { exponentialBackoffMs } from '../../../network-client/exponential-backoff.ts';
 import { disconnectNode, nodeOf, queueRequest } from '../../../network-client/network-client.ts';
 import { errorName, isRetriable, type ErrorName } from '../../../protocol/errors.ts';
-import { LATEST_VERSIONS } from '../../../protocol/frames.ts';
 import { findCoordinatorRequest } from '../../../protocol/generated/find-coordinator-request.ts';
 import type { FindCoordinatorResponse } from '../../../protocol/generated/find-coordinator-response.ts';
 import type { ClientWork } from '../../shared/client-network.ts';
@@ -55,10 +54,9 @@ export function lookUpCoordinator(work: ClientWork, lookup: CoordinatorLookup): 
   const node = leastLoadedNode(state, scope);
   if (node === null) return backOff(work, known);
   const body = findCoordinatorRequest({ keyType: GROUP, coordinatorKeys: [known.groupId] });
-  const version = LATEST_VERSIONS.FindCoordinator;
   state.net = queueRequest(
     state.net,
-    { node, api: 'FindCoordinator', version, body, tag: COORDINATOR_TAG, expectsResponse: true },
+    { node, api: 'FindCoordinator', body, tag: COORDINATOR_TAG, expectsResponse: true },
     scope,
   ).client;
   return { ...known, asking: true };

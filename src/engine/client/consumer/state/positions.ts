@@ -5,7 +5,6 @@ import { msToUs } from '../../../kernel/units.ts';
 import type { NodeAddress, QueuedRequest } from '../../../network-client/contract.ts';
 import { queueRequest, type NetworkResult } from '../../../network-client/network-client.ts';
 import { errorName } from '../../../protocol/errors.ts';
-import { LATEST_VERSIONS } from '../../../protocol/frames.ts';
 import {
   listOffsetsRequest,
   listOffsetsRequestListOffsetsPartition,
@@ -22,6 +21,7 @@ import { leaderOf, partitionOf, requestUpdate } from '../../shared/metadata.ts';
 import { putPartition, stopPartition } from './put-partition.ts';
 import type { ConsumerSettings } from './consumer-settings.ts';
 import type { OffsetRequestPartition, ConsumedPartition, Work } from './consumer-state.ts';
+import { resetDurationMs } from '../../../configs/validate-config-value.ts';
 
 /** The ListOffsets timestamps for the end and start of a log. */
 const LATEST = -1;
@@ -113,6 +113,12 @@ function resetOf(work: Work, { resetTo }: ConsumedPartition): ConsumerSettings['
   return resetTo ?? work.state.settings.reset;
 }
 
+function resetTimestamp({ scope }: Work, reset: ConsumerSettings['reset']): number {
+  const durationMs = resetDurationMs(reset);
+  if (durationMs !== null) return Math.max(0, scope.context.nowMs - durationMs);
+  return reset === 'earliest' ? EARLIEST : LATEST;
+}
+
 function listRequest(work: Work, node: NodeAddress, parts: readonly ConsumedPartition[], tag: string): QueuedRequest {
   const topics = [...byTopic(parts)].map(([name, ofTopic]) =>
     listOffsetsRequestListOffsetsTopic({
@@ -121,7 +127,7 @@ function listRequest(work: Work, node: NodeAddress, parts: readonly ConsumedPart
         listOffsetsRequestListOffsetsPartition({
           partitionIndex: part.partition,
           currentLeaderEpoch: epochOf(work, part),
-          timestamp: resetOf(work, part) === 'earliest' ? EARLIEST : LATEST,
+          timestamp: resetTimestamp(work, resetOf(work, part)),
         }),
       ),
     }),
@@ -130,7 +136,6 @@ function listRequest(work: Work, node: NodeAddress, parts: readonly ConsumedPart
   return {
     node,
     api: 'ListOffsets',
-    version: LATEST_VERSIONS.ListOffsets,
     body: listOffsetsRequest({ replicaId: CONSUMER_REPLICA, isolationLevel, topics }),
     tag,
     expectsResponse: true,
@@ -158,7 +163,6 @@ function validationRequest(
   return {
     node,
     api: 'OffsetForLeaderEpoch',
-    version: LATEST_VERSIONS.OffsetForLeaderEpoch,
     body: offsetForLeaderEpochRequest({ replicaId: CONSUMER_REPLICA, topics }),
     tag,
     expectsResponse: true,
@@ -178,7 +182,8 @@ export function onListedOffsets(
       // A later seek has requested the other end of the log (SubscriptionState.maybeSeekUnvalidated).
       if (requested.find((one) => one.key === key)?.reset !== resetOf(work, part)) continue;
       const error = errorName(result.errorCode);
-      if (error !== 'NONE') {
+      // With `by_duration`, there is no offset until a record is new enough.
+      if (error !== 'NONE' || (result.offset < 0 && resetDurationMs(resetOf(work, part)) !== null)) {
         retryLater(work, part, 'needsOffset');
         continue;
       }
