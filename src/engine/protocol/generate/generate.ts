@@ -55,7 +55,7 @@ function writeIfChanged(path: string, text: string): void {
 function apisFile(messages: readonly MessageSchema[]): string {
   const lines: string[] = [
     "import type { MessageCodec } from '../codec.ts';",
-    "import type { Release } from '../features.ts';",
+    "import type { Release } from '../../kernel/release.ts';",
   ];
   for (const api of ENGINE_APIS) {
     for (const side of ['Request', 'Response']) {
