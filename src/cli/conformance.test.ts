@@ -246,6 +246,20 @@ describe('conformance', () => {
       ).toBe(true);
   });
 
+  test("compares Kafka 4.4's config defaults, messages and metadata dumps", () => {
+    for (const path of ['config-defaults.json', 'messages.json', 'metadata-dynamic'])
+      cpSync(join(goldens, '../goldens-kraft', path), join(folder, path), { recursive: true });
+    expect(run(folder).failures).toEqual([]);
+    const replace = (path: string, text: string, other: string): void =>
+      writeFileSync(join(folder, path), readFileSync(join(folder, path), 'utf8').replace(text, other));
+    replace('config-defaults.json', '"16384"', '"1"');
+    replace('metadata-dynamic/00000000000000000000.log.dump.txt', '"fenced":-1', '"fenced":1');
+    expect(run(folder).failures).toEqual([
+      expect.stringMatching(/^FAIL config-defaults.json .*: default: expected "1", got "16384"/),
+      expect.stringMatching(/^FAIL metadata-dynamic.*log.dump.txt line \d+: from column/),
+    ]);
+  });
+
   test('still checks the other rows when one is malformed', () => {
     edit('vectors/partitioner.json', (rows) => {
       rows[1] = {};

@@ -20,6 +20,7 @@ import {
   varintsChecker,
 } from '../conformance/checks/vectors.ts';
 import { metadataDumpChecker } from '../conformance/checks/metadata-dumps.ts';
+import { configDefaultsChecker } from '../conformance/checks/config-defaults.ts';
 
 /** All checkers. The first one that recognizes a file checks it. Register new checkers here. */
 const CHECKERS: readonly Checker[] = [
@@ -38,6 +39,7 @@ const CHECKERS: readonly Checker[] = [
   producedChecker,
   timelinesChecker,
   configDefinitionsChecker,
+  configDefaultsChecker,
   configCallsChecker,
   toolsChecker,
   groupsToolChecker,

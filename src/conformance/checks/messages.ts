@@ -2,7 +2,8 @@ import type { MessageCodec } from '../../engine/protocol/codec.ts';
 import { ALL_MESSAGES } from '../../engine/protocol/generated/all-messages.ts';
 import { parseVersions } from '../../engine/protocol/generate/schema.ts';
 import { BadInput, runCheck, firstDifference, type Checker } from '../checker.ts';
-import { asRow, rowsOf, textField, type Row } from './json.ts';
+import { asRow, rowsOf, textField, type Row, integerField } from './json.ts';
+import { API_VERSIONS } from '../../engine/protocol/generated/apis.ts';
 
 /** The interface that all generated messages share. */
 interface AnyMessage {
@@ -27,7 +28,13 @@ function checkMessage(row: Row): string | null {
   const name = textField(row, 'name');
   const message = Object.hasOwn(GENERATED, name) ? GENERATED[name] : undefined;
   if (message === undefined) return 'no code was generated for it';
-  const { low, high } = parseVersions(textField(row, 'validVersions'));
+  if (row['validVersions'] === 'none')
+    return name.replace(/(Request|Response)$/, '') in API_VERSIONS['4.4'] ? 'it was removed, but we offer it' : null;
+  // What Kafka 4 calls the type of a coordinator record is the version of its key in our codecs.
+  const isRetyped = row['type'] === 'coordinator-key' && message.codec.validVersions[0] > 0;
+  const { low, high } = parseVersions(
+    isRetyped ? String(integerField(row, 'apiKey')) : textField(row, 'validVersions'),
+  );
   const { codec } = message;
   if (low < codec.validVersions[0] || high > codec.validVersions[1])
     return `versions: expected ${low}-${high}, got ${codec.validVersions.join('-')}`;
