@@ -21,6 +21,8 @@ export interface GroupView {
   readonly state: GroupState | ConsumerGroupState;
   /** For the consumer protocol, this is the group epoch. */
   readonly generationId: number;
+  /** The group epoch of the target assignment. Only the consumer protocol has one. */
+  readonly assignmentEpoch?: number;
   /** The group's assignor. Null if the group has no members or only stores offsets. */
   readonly protocolName: string | null;
   /** Sorted by member id. */
@@ -45,6 +47,9 @@ export interface GroupMemberView {
    */
   readonly waitsFor: 'generation' | 'assignment' | null;
   readonly assignment: readonly PartitionKey[];
+  /** Only a member of the consumer protocol has an epoch and a target. */
+  readonly memberEpoch?: number;
+  readonly targetAssignment?: readonly PartitionKey[];
 }
 
 export interface GroupOffsetView {
@@ -53,6 +58,8 @@ export interface GroupOffsetView {
   readonly partition: PartitionId;
   /** The next offset to read, or null before the first commit. */
   readonly committedOffset: Offset | null;
+  /** The leader epoch that was committed with the offset, if any. */
+  readonly leaderEpoch?: number;
   /** The high watermark, which Kafka's tools call the log end offset. Null if the partition has no leader. */
   readonly logEndOffset: Offset | null;
   /** `logEndOffset` minus `committedOffset`, or null if either is null. */

@@ -28,6 +28,7 @@ const topic = TOPIC;
 const partition = ANY_PARTITION;
 const flag = optional(boolean());
 const topicPartitions = optional(list(object({ topic, partition: PARTITION }), LIMITS.partitions));
+const voter = { controllerId: BROKER_ID, directoryId: optional(text(22, 22)) };
 const configResource = { topic: optional(TOPIC), broker: optional(numberOr(BROKER_ID, 'default')) };
 
 const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
@@ -211,6 +212,41 @@ export const COMMANDS = {
     fields: { topic, partition, replicas: nullable(REPLICAS) },
   },
   listPartitionReassignments: { target: 'admin', summary: 'Lists the reassignments in progress.', fields: {} },
+  describeCluster: {
+    target: 'admin',
+    summary: 'Lists the unfenced brokers, or with `report` all registered brokers or the cluster id.',
+    fields: { report: optional(choice('id', 'brokers', 'allBrokers')) },
+  },
+  describeMetadataQuorum: {
+    target: 'admin',
+    summary: 'Describes the controller quorum of a KRaft cluster. The default `report` is `status`.',
+    fields: { report: optional(choice('status', 'replication', 'relativeReplication', 'endpoints')) },
+  },
+  describeFeatures: { target: 'admin', summary: 'Lists the supported and finalized feature levels.', fields: {} },
+  updateFeatures: {
+    target: 'admin',
+    summary: 'Raises feature levels of a KRaft cluster, or lowers them with `downgrade`.',
+    fields: {
+      levels: table(integer(0, 32_767), LIMITS.configEntries),
+      downgrade: optional(choice('safe', 'unsafe')),
+      validateOnly: flag,
+    },
+  },
+  unregisterBroker: {
+    target: 'admin',
+    summary: "Removes a broker's registration from a KRaft cluster.",
+    fields: { brokerId: BROKER_ID },
+  },
+  addRaftVoter: {
+    target: 'admin',
+    summary: 'Makes the controller that runs on `host` a voter of a dynamic quorum.',
+    fields: { ...voter, host: MACHINE },
+  },
+  removeRaftVoter: {
+    target: 'admin',
+    summary: 'Removes a controller from the voters of a dynamic quorum.',
+    fields: voter,
+  },
   describeTopics: {
     target: 'admin',
     summary: 'Describes topics, or only the partitions that match `report`.',

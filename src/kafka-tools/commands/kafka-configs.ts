@@ -13,7 +13,7 @@ export function* kafkaConfigs(options: ToolOptions, site: ToolContext, line: str
   const lines: string[] = [];
   try {
     const entity = parseEntity(options);
-    if (action === 'alter') lines.push(...(yield* alter(entity, options)));
+    if (action === 'alter') lines.push(...(yield* alter(entity, options, site)));
     else
       for (const each of entity === null ? yield* allEntities(options, site) : [entity])
         yield* describe(each, options, lines);
@@ -89,7 +89,7 @@ function* describe(entity: Entity, options: ToolOptions, lines: string[]): ToolS
   lines.push(...expectSuccess(response).split('\n'));
 }
 
-function* alter(entity: Entity | null, options: ToolOptions): ToolStep<readonly string[]> {
+function* alter(entity: Entity | null, options: ToolOptions, { release }: ToolContext): ToolStep<readonly string[]> {
   if (entity === null)
     throw new UsageError(
       parseEntityType(options) === 'topics'
@@ -107,6 +107,8 @@ function* alter(entity: Entity | null, options: ToolOptions): ToolStep<readonly 
     .split(',')
     .map((name) => name.trim())
     .filter((name) => name !== '');
+  // Kafka 4's tool sends the changes without reading the present configs (KIP-1011).
+  if (release === '4.4') return [expectSuccess(yield { type: 'alterConfig', ...entity, set, remove })];
   const present = dynamicConfigs(expectSuccess(yield { type: 'describeConfigs', ...entity }));
   const invalid = remove.filter((name) => !present.has(name));
   if (invalid.length > 0)

@@ -5,10 +5,10 @@ import type { ReplicaView } from '../../projection/view.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { ToolError, type ToolStep, type ToolRun, type ToolContext, expectSuccess } from './tool.ts';
 import { resetTimeOf } from './reset-time.ts';
+import { listGroups } from './list-groups.ts';
 
 const PORT = 9092;
 const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';
-const STATES = ['PreparingRebalance', 'CompletingRebalance', 'Stable', 'Dead', 'Empty', 'Assigning', 'Reconciling'];
 const NO_EXECUTE =
   'WARN: No action will be performed as the --execute option is missing. In a future major release, the default behavior of this command will be to prompt the user before executing the reset rather than doing a dry run. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.';
 const FAILED = 'Error: Executing consumer group command failed due to';
@@ -30,7 +30,7 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
   if (action === 'delete' && options.has('topic'))
     throw new UsageError('The consumer does not support topic-specific offset deletion from a consumer group.');
   // Validate the arguments before sending any request.
-  if (action === 'list') filterByState([], options.one('state') ?? '');
+  if (action === 'list') listGroups([], options);
   else if (action === 'describe') parseReport(options);
   else if (action === 'reset-offsets') {
     resetTimeOf(options, site);
@@ -39,15 +39,12 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
   }
   const failure = yield* connectionFailure(options.has('all-groups') ? 'list' : action);
   if (failure !== null) return failure;
-  if (action === 'list')
-    return options.has('state')
-      ? formatStateTable(filterByState(site.view.groups, options.one('state') ?? ''))
-      : site.view.groups.map((group) => group.groupId);
+  if (action === 'list') return listGroups(site.view.groups, options);
   const ids = options.has('all-groups')
     ? site.view.groups.map((group) => group.groupId)
     : [...new Set(options.all('group'))];
   if (action === 'describe') return ids.toSorted().flatMap((id) => describe(id, options, site));
-  if (action === 'delete') return yield* deleteGroups(ids);
+  if (action === 'delete') return yield* deleteGroups(ids, site);
   const lines: string[] = options.has('execute') || options.has('dry-run') ? [] : [NO_EXECUTE];
   const rows: Row[] = [];
   for (const id of ids) {
@@ -56,7 +53,7 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
     lines.push(...outcome.remarks);
     rows.push(...outcome.rows);
   }
-  return ids.length === 0 ? lines : [...lines, ...table(rows)];
+  return ids.length === 0 ? lines : [...lines, ...table(rows, site)];
 }
 
 /**
@@ -78,20 +75,8 @@ function* connectionFailure(
   ];
 }
 
-/**
- * Filters groups by a list of states such as `Stable,empty`. An empty list keeps all groups
- * (ConsumerGroupCommand.stateValues).
- */
-function filterByState(groups: readonly GroupView[], list: string): readonly GroupView[] {
-  if (list === '') return groups;
-  const names = list.replace(/,+$/, '').split(',');
-  const wanted = names.map((name) => STATES.find((state) => state.toLowerCase() === name.trim().toLowerCase()));
-  if (wanted.includes(undefined))
-    throw new UsageError(`Invalid state list '${list}'. Valid states are: ${STATES.join(', ')}`);
-  return groups.filter(({ state }) => wanted.includes(state));
-}
-
-function* deleteGroups(ids: readonly string[]): ToolRun {
+function* deleteGroups(ids: readonly string[], { release }: ToolContext): ToolRun {
+  const wrapper = release === '4.4' ? '' : 'java.util.concurrent.ExecutionException: ';
   const deleted: string[] = [];
   const failures: string[] = [];
   for (const group of ids) {
@@ -99,7 +84,7 @@ function* deleteGroups(ids: readonly string[]): ToolRun {
     if (response.ok) deleted.push(`'${group}'`);
     else
       failures.push(
-        `* Group '${group}' could not be deleted due to: java.util.concurrent.ExecutionException: ${new ToolError(response.error, response.message).text}`,
+        `* Group '${group}' could not be deleted due to: ${wrapper}${new ToolError(response.error, response.message).text}`,
       );
   }
   if (failures.length === 0) return [`Deletion of requested consumer groups (${deleted.join(', ')}) was successful.`];
@@ -111,13 +96,6 @@ function* deleteGroups(ids: readonly string[]): ToolRun {
   ];
 }
 
-function formatStateTable(groups: readonly GroupView[]): readonly string[] {
-  const width = Math.max(15, ...groups.map(({ groupId }) => groupId.length)) + 10;
-  return [{ groupId: 'GROUP', state: 'STATE' }, ...groups].map(
-    ({ groupId, state }) => `${groupId.padEnd(width)} ${state.padEnd(20)}`,
-  );
-}
-
 function parseReport(options: ToolOptions): GroupReport {
   const reports: readonly GroupReport[] = ['members', 'offsets', 'state'];
   const [report = 'offsets', another] = reports.filter((name) => options.has(name));
@@ -127,7 +105,7 @@ function parseReport(options: ToolOptions): GroupReport {
   return report;
 }
 
-function describe(id: string, options: ToolOptions, { view }: ToolContext): readonly string[] {
+function describe(id: string, options: ToolOptions, { view, release }: ToolContext): readonly string[] {
   const report = parseReport(options);
   const group = view.groups.find((each) => each.groupId === id) ?? null;
   const coordinator = view.brokers.find(
@@ -138,7 +116,14 @@ function describe(id: string, options: ToolOptions, { view }: ToolContext): read
       '',
       `${FAILED} org.apache.kafka.common.errors.CoordinatorNotAvailableException: The coordinator is not available.`,
     ];
-  const lines = describeGroup(id, group, report, `${coordinator?.host ?? ''}:${PORT}`);
+  const address = `${coordinator?.host ?? ''}:${PORT}`;
+  if (release === '4.4') {
+    if (group !== null && group.state !== 'Dead')
+      return describeGroup(id, group, report, address, options.has('verbose') ? 'verbose' : 'plain');
+    const { text } = new ToolError('GroupIdNotFoundException', `Group ${id} not found.`);
+    return ['', `${FAILED} ${text}`, `java.util.concurrent.ExecutionException: ${text}`, `Caused by: ${text}`];
+  }
+  const lines = describeGroup(id, group, report, address);
   return report === 'members' && !options.has('verbose') ? withoutAssignments(lines) : lines;
 }
 
@@ -296,11 +281,13 @@ function partitionsToReset(
 
 const WIDTHS = [30, 30, 10, 15] as const;
 
-function table(rows: readonly Row[]): readonly string[] {
+function table(rows: readonly Row[], { release }: ToolContext): readonly string[] {
+  const widthOf = (column: number): number => Math.max(15, ...rows.map((row) => row[column]?.length ?? 0));
+  const widths = release === '4.4' ? [widthOf(0), widthOf(1), 10] : WIDTHS;
   return [
     '',
     ...[['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'], ...rows].map((row) =>
-      row.map((cell, i) => cell.padEnd(WIDTHS[i] ?? 0)).join(' '),
+      row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' '),
     ),
   ];
 }

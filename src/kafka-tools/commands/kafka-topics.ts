@@ -2,6 +2,9 @@ import { validateTopicConfigs } from '../../engine/log/log-config.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { findDuplicates, expectSuccess, ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
+import type { Release } from '../../engine/kernel/release.ts';
+import { minimalServerConfigs } from '../../engine/configs/config-tables.ts';
+import { missingTopicMessage } from '../../engine/client/admin/describe.ts';
 
 type Create = Extract<Command, { type: 'createTopic' }>;
 type Report = NonNullable<Extract<Command, { type: 'describeTopics' }>['report']>;
@@ -43,13 +46,15 @@ export function* kafkaTopics(options: ToolOptions, site: ToolContext): ToolRun {
   for (const [name, actions] of Object.entries(ALLOWED_ACTIONS))
     if (!actions.includes(action)) options.forbid(name, [action]);
   if (action === 'alter' && options.has('replica-assignment')) throw new UsageError(ALTER_ASSIGNMENT_MESSAGE);
+  const { release = '3.9' } = site;
   const lines: string[] = [];
   try {
-    if (action === 'create') yield* create(options, lines);
-    else if (action === 'alter') yield* alter(options);
+    if (action === 'create') yield* create(options, lines, release);
+    else if (action === 'alter') yield* alter(options, release);
     else if (action === 'list') lines.push(...(yield* matchingTopics(options)));
-    else if (action === 'describe') yield* describe(options, lines);
-    else for (const topic of yield* existingTopics(options)) expectSuccess(yield { type: 'deleteTopic', topic });
+    else if (action === 'describe') yield* describe(options, lines, release);
+    else
+      for (const topic of yield* existingTopics(options, release)) expectSuccess(yield { type: 'deleteTopic', topic });
   } catch (error) {
     if (!(error instanceof ToolError)) throw error;
     lines.push(
@@ -61,9 +66,9 @@ export function* kafkaTopics(options: ToolOptions, site: ToolContext): ToolRun {
   return lines;
 }
 
-function* create(options: ToolOptions, lines: string[]): ToolStep<void> {
+function* create(options: ToolOptions, lines: string[], release: Release): ToolStep<void> {
   const topic = options.one('topic') ?? '';
-  const configs = configsToAdd(options);
+  const configs = configsToAdd(options, release);
   const [partitionCount, replicationFactor] = [options.number('partitions'), options.number('replication-factor')];
   if (/[._]/.test(topic)) lines.push(COLLISION);
   if (replicationFactor !== null && (replicationFactor < 1 || replicationFactor > MAX_REPLICATION_FACTOR))
@@ -114,7 +119,7 @@ function parseBrokerId(text: string): number {
 }
 
 /** Parses the `--config` options and validates them before any request is sent (LogConfig.validate). */
-function configsToAdd(options: ToolOptions): Readonly<Record<string, string>> {
+function configsToAdd(options: ToolOptions, release: Release): Readonly<Record<string, string>> {
   const pairs = options.all('config').map((text) => text.split(/\s*=\s*/));
   if (pairs.some((pair) => pair.length !== 2))
     throw new ToolError(
@@ -122,13 +127,13 @@ function configsToAdd(options: ToolOptions): Readonly<Record<string, string>> {
       'requirement failed: Invalid topic config: all configs to be added must be in the format "key=val".',
     );
   const configs = Object.fromEntries(pairs.map(([name = '', value = '']) => [name.trim(), value.trim()]));
-  const error = validateTopicConfigs(configs);
+  const error = validateTopicConfigs(configs, minimalServerConfigs(release));
   if (error !== null) throw new ToolError(error.exception, error.message);
   return configs;
 }
 
-function* alter(options: ToolOptions): ToolStep<void> {
-  for (const topic of yield* existingTopics(options))
+function* alter(options: ToolOptions, release: Release): ToolStep<void> {
+  for (const topic of yield* existingTopics(options, release))
     expectSuccess(yield { type: 'createPartitions', topic, totalCount: options.number('partitions') ?? -1 });
 }
 
@@ -140,8 +145,8 @@ const REPORTS: readonly (readonly [string, Report])[] = [
   ['at-min-isr-partitions', 'atMinIsr'],
 ];
 
-function* describe(options: ToolOptions, lines: string[]): ToolStep<void> {
-  const topics = yield* existingTopics(options);
+function* describe(options: ToolOptions, lines: string[], release: Release): ToolStep<void> {
+  const topics = yield* existingTopics(options, release);
   const reports = REPORTS.filter(([name]) => options.has(name)).map(([, report]) => ({ report }));
   const texts: string[] = [];
   for (const report of reports.length === 0 ? [{}] : reports)
@@ -189,10 +194,10 @@ function compileTopicPattern(wanted: string): RegExp {
   }
 }
 
-function* existingTopics(options: ToolOptions): ToolStep<readonly string[]> {
+function* existingTopics(options: ToolOptions, release: Release): ToolStep<readonly string[]> {
   const topics = yield* matchingTopics(options);
   const wanted = options.one('topic');
   if (wanted !== null && topics.length === 0 && !options.has('if-exists'))
-    throw new ToolError('IllegalArgumentException', `Topic 'Optional[${wanted}]' does not exist as expected`);
+    throw new ToolError('IllegalArgumentException', missingTopicMessage(wanted, release));
   return topics;
 }

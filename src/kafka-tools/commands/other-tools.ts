@@ -46,7 +46,7 @@ export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolContext): T
 }
 
 /** Implements kafka-leader-election.sh (LeaderElectionCommand) for one partition or for all. */
-export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolContext): ToolRun {
+export function* kafkaLeaderElection(options: ToolOptions, { view, release }: ToolContext): ToolRun {
   if (!options.has('election-type')) throw new UsageError('Missing required option(s): election-type');
   if (options.has('topic') === options.has('all-topic-partitions'))
     throw new UsageError(
@@ -67,16 +67,19 @@ export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolContext
   const elected: string[] = [];
   const unneeded: string[] = [];
   const failed: string[] = [];
+  const suppressed: string[] = [];
   for (const { topic, partition } of partitions) {
     const name = `${topic}-${partition}`;
     const response = yield { type: 'electLeaders', electionType: typed, topic, partition };
     if (response.ok) elected.push(name);
     else if (response.error === 'ElectionNotNeededException') unneeded.push(name);
-    else
-      failed.push(
-        `Error completing leader election (${typed}) for partition: ${name}: org.apache.kafka.common.errors.${response.error}: ${response.message}`,
-      );
+    else {
+      const { text } = new ToolError(response.error, response.message);
+      failed.push(`Error completing leader election (${typed}) for partition: ${name}: ${text}`);
+      suppressed.push(`\tSuppressed: ${text}`);
+    }
   }
+  const summary = `${failed.length} replica(s) could not be elected`;
   return [
     ...(elected.length === 0
       ? []
@@ -86,7 +89,10 @@ export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolContext
       ? []
       : [`Valid replica already elected for partitions ${unneeded.join(', ')}`]),
     ...failed,
-    ...(failed.length === 0 ? [] : [`${failed.length} replica(s) could not be elected`]),
+    ...(failed.length === 0 ? [] : [summary]),
+    ...(failed.length === 0 || release !== '4.4'
+      ? []
+      : [`org.apache.kafka.tools.AdminCommandFailedException: ${summary}`, ...suppressed, '']),
   ];
 }
 

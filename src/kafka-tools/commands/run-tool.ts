@@ -4,8 +4,11 @@ import { kafkaReassignPartitions } from './kafka-reassign-partitions.ts';
 import { kafkaTopics } from './kafka-topics.ts';
 import { kafkaDeleteRecords, kafkaGetOffsets, kafkaLeaderElection } from './other-tools.ts';
 import { splitWords } from './split-words.ts';
-import { optionsOf, ToolOptions, UsageError, type ToolName } from './tool-options.ts';
+import { optionsOf, ToolOptions, UsageError, type ToolName, subcommandsOf } from './tool-options.ts';
 import { ToolError, type ToolRun, type ToolContext } from './tool.ts';
+import { kafkaMetadataQuorum, kafkaCluster } from './kafka-cluster.ts';
+import { kafkaFeatures } from './kafka-features.ts';
+import { kafkaGroups } from './list-groups.ts';
 
 const TOOLS = {
   'kafka-topics': kafkaTopics,
@@ -15,6 +18,10 @@ const TOOLS = {
   'kafka-leader-election': kafkaLeaderElection,
   'kafka-get-offsets': kafkaGetOffsets,
   'kafka-delete-records': kafkaDeleteRecords,
+  'kafka-metadata-quorum': kafkaMetadataQuorum,
+  'kafka-features': kafkaFeatures,
+  'kafka-cluster': kafkaCluster,
+  'kafka-groups': kafkaGroups,
 } satisfies Partial<Record<ToolName, (options: ToolOptions, site: ToolContext) => ToolRun>>;
 
 /** The tools that only send requests through the admin client. */
@@ -53,11 +60,12 @@ function* withUsage(tool: AdminTool, args: readonly string[], site: ToolContext)
   }
 }
 
-/** Returns the `--help` output: each option and its argument. */
+/** Returns the `--help` output: the subcommands, then each option and its argument. */
 export function usageOf(tool: ToolName): readonly string[] {
-  return Object.entries(optionsOf(tool)).map(([name, value]) => {
+  const options = Object.entries(optionsOf(tool)).map(([name, value]) => {
     const taken = typeof value === 'string' ? value.replace(/topicConfig|properties/, 'name=value') : value.join('|');
     if (value === 'optionalText') return `--${name} [text]`;
     return value === 'nothing' ? `--${name}` : `--${name} <${taken}>`;
   });
+  return [...subcommandsOf(tool), ...options];
 }

@@ -20,6 +20,7 @@ export type OptionValue =
   | readonly string[];
 
 const COMMON_OPTIONS = { 'bootstrap-server': 'server', help: 'nothing' } as const;
+const CONTROLLER_OPTIONS = { 'bootstrap-controller': 'text', ...COMMON_OPTIONS } as const;
 
 /** The supported options of each tool, in the order in which completion offers them. */
 export const TOOL_OPTIONS = {
@@ -54,6 +55,7 @@ export const TOOL_OPTIONS = {
     verbose: 'nothing',
     offsets: 'nothing',
     state: 'optionalText',
+    type: 'optionalText',
     topic: 'topic',
     'all-topics': 'nothing',
     'to-earliest': 'nothing',
@@ -111,6 +113,25 @@ export const TOOL_OPTIONS = {
     ...COMMON_OPTIONS,
   },
   'kafka-delete-records': { 'offset-json-file': 'json', ...COMMON_OPTIONS },
+  'kafka-metadata-quorum': {
+    status: 'nothing',
+    replication: 'nothing',
+    'human-readable': 'nothing',
+    'command-config': 'text',
+    'controller-id': 'number',
+    'controller-directory-id': 'text',
+    'dry-run': 'nothing',
+    ...CONTROLLER_OPTIONS,
+  },
+  'kafka-features': {
+    feature: 'text',
+    'release-version': 'text',
+    unsafe: 'nothing',
+    'dry-run': 'nothing',
+    ...CONTROLLER_OPTIONS,
+  },
+  'kafka-cluster': { id: 'number', 'include-fenced-brokers': 'nothing', ...CONTROLLER_OPTIONS },
+  'kafka-groups': { list: 'nothing', ...COMMON_OPTIONS },
   'kafka-log-dirs': { describe: 'nothing', 'broker-list': 'brokers', 'topic-list': 'topic', ...COMMON_OPTIONS },
   'kafka-dump-log': {
     files: 'text',
@@ -195,12 +216,16 @@ export type ToolName = keyof typeof TOOL_OPTIONS;
  */
 const UNSUPPORTED_OPTIONS: Readonly<Record<ToolName, readonly string[]>> = {
   'kafka-topics': ['topic-id', 'topics-with-overrides', 'delete-config', 'command-config'],
-  'kafka-consumer-groups': ['delete-offsets', 'from-file', 'export', 'type', 'timeout', 'command-config'],
+  'kafka-consumer-groups': ['delete-offsets', 'from-file', 'export', 'timeout', 'command-config'],
   'kafka-configs': ['add-config-file', 'zookeeper', 'client', 'user', 'ip', 'broker-logger', 'command-config'],
   'kafka-reassign-partitions': ['replica-alter-log-dirs-throttle', 'timeout', 'command-config'],
   'kafka-leader-election': ['path-to-json-file', 'admin.config'],
   'kafka-get-offsets': ['topic-partitions', 'exclude-internal-topics', 'command-config'],
   'kafka-delete-records': ['command-config'],
+  'kafka-metadata-quorum': ['unregister'],
+  'kafka-features': ['metadata', 'node-id', 'command-config'],
+  'kafka-cluster': ['config', 'command-config'],
+  'kafka-groups': ['group-type', 'protocol', 'consumer', 'share', 'streams', 'command-config'],
   'kafka-log-dirs': ['command-config'],
   'kafka-dump-log': ['remote-log-metadata-decoder'],
   'kafka-console-producer': ['socket-buffer-size', 'line-reader'],
@@ -217,6 +242,17 @@ const UNSUPPORTED_OPTIONS: Readonly<Record<ToolName, readonly string[]>> = {
 
 /** Unsupported options that every Kafka tool has (CommandDefaultOptions). */
 const UNSUPPORTED_COMMON_OPTIONS = ['version'];
+
+/** The tools that take a subcommand before their options. */
+const SUBCOMMANDS: Readonly<Partial<Record<ToolName, readonly string[]>>> = {
+  'kafka-metadata-quorum': ['describe', 'add-controller', 'remove-controller'],
+  'kafka-features': ['describe', 'upgrade', 'downgrade', 'disable', 'version-mapping', 'feature-dependencies'],
+  'kafka-cluster': ['cluster-id', 'list-endpoints', 'unregister'],
+};
+
+export function subcommandsOf(tool: ToolName): readonly string[] {
+  return SUBCOMMANDS[tool] ?? [];
+}
 
 export const TOOL_NAMES = Object.keys(TOOL_OPTIONS) as readonly ToolName[];
 
@@ -241,6 +277,8 @@ export class ToolOptions {
   readonly args: readonly string[];
   /** The arguments that belong to no option. */
   readonly positionals: string[] = [];
+  /** The subcommand, or an empty string for a tool that has none. */
+  readonly subcommand: string;
   private readonly values = new Map<string, string[]>();
 
   /** Throws `UsageError` for an unknown option. */
@@ -269,6 +307,10 @@ export class ToolOptions {
       list.push(text);
       while (value === 'properties' && /^[^-].*=/.test(args[i + 1] ?? '')) list.push(args[++i] ?? '');
     }
+    const subcommands = subcommandsOf(tool);
+    this.subcommand = subcommands.length === 0 ? '' : (this.positionals.shift() ?? '');
+    if (subcommands.length > 0 && !subcommands.includes(this.subcommand))
+      throw new UsageError(`${tool} needs one of these subcommands: ${subcommands.join(', ')}`);
   }
 
   /** Replaces the name of each JSON file with its content. An argument that is JSON itself stays. */

@@ -1,5 +1,6 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { BrokerView, ReplicaView, View } from '../../projection/view.ts';
+import type { Release } from '../../engine/kernel/release.ts';
 
 /** The admin client's result for one request from a tool. */
 export type ToolResponse =
@@ -17,6 +18,10 @@ export type ToolRun = ToolStep<readonly string[]>;
 
 /** The environment in which a tool runs. */
 export interface ToolContext {
+  /** The release whose tools are imitated. The default is 3.9. */
+  readonly release?: Release;
+  /** The machines that have the controller role. */
+  readonly controllers?: readonly { readonly nodeId: number; readonly host: string }[];
   /** The value of `--bootstrap-server`. */
   readonly bootstrapServer: string;
   /** The registered brokers, as DescribeCluster reports them. */
@@ -83,4 +88,12 @@ export function* requestAll(commands: readonly Command[]): ToolStep<void> {
 /** Returns the items that appear more than once. */
 export function findDuplicates<Item>(items: readonly Item[]): readonly Item[] {
   return [...new Set(items.filter((item, i) => items.indexOf(item) < i))];
+}
+
+/** Sends a request and returns its output, or the stack trace without frames that a tool prints when it fails. */
+export function* printResponse(command: Command): ToolRun {
+  const response = yield command;
+  if (response.ok) return response.text === '' ? [] : response.text.split('\n');
+  const { text } = new ToolError(response.error, response.message);
+  return [text, `java.util.concurrent.ExecutionException: ${text}`, `Caused by: ${text}`, ''];
 }

@@ -27,7 +27,9 @@ export async function runAdminTool(name: AdminTool, options: ToolOptions, proces
   }
   const lines = step.value.flatMap((text) => text.split('\n'));
   // Kafka's tools log their failures to standard error, so a pipe does not hide them.
-  const hasFailed = lines.some((line) => /^(Error\b|(java|org\.apache)\.\S+Exception)/.test(line));
+  const hasFailed = lines.some((line) =>
+    /^(Error\b|(java|org\.apache)\.\S+Exception|\d+ out of \d+ operation)/.test(line),
+  );
   for (const line of lines) process[hasFailed ? 'err' : 'out'](line);
   return hasFailed ? 1 : 0;
 }

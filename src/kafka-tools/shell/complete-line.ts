@@ -1,6 +1,6 @@
 import { CONFIG_TABLES } from '../../engine/configs/config-tables.ts';
 import type { View } from '../../projection/view.ts';
-import { optionsOf, TOOL_NAMES, type OptionValue, type ToolName } from '../commands/tool-options.ts';
+import { optionsOf, TOOL_NAMES, type OptionValue, type ToolName, subcommandsOf } from '../commands/tool-options.ts';
 import { PROGRAM_NAMES } from './programs.ts';
 import { toolNameOf } from '../commands/run-tool.ts';
 import { machinesOf } from './faults.ts';
@@ -52,7 +52,8 @@ function candidatesFor(before: string, part: string, view: CompletionContext): r
   const options = optionsOf(known);
   const value = Object.hasOwn(options, last) ? options[last] : undefined;
   if (value !== undefined && value !== 'nothing' && value !== 'optionalText') return valueCandidates(value, args, view);
-  return unusedOptions(known, args);
+  const subcommands = subcommandsOf(known);
+  return [...(subcommands.some((name) => args.includes(name)) ? [] : subcommands), ...unusedOptions(known, args)];
 }
 
 function unusedOptions(tool: ToolName, args: readonly string[]): readonly string[] {

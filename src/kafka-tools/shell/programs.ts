@@ -20,10 +20,14 @@ const HELP = `Kafka's tools (add --help for the options; --bootstrap-server is o
   kafka-leader-election        elect preferred or unclean leaders
   kafka-reassign-partitions    move replicas between brokers
   kafka-delete-records         delete the records before an offset
+  kafka-groups                 list all groups with their types
+  kafka-cluster                print the cluster id, list the nodes, unregister a broker
+  kafka-metadata-quorum        describe the controller quorum, add and remove voters (KRaft)
+  kafka-features               describe and change feature levels (KRaft)
   kafka-log-dirs               print the size of each replica
   kafka-dump-log               decode a broker's file, such as b1:orders-0/00000000000000000000.log
   kafka-producer-perf-test     send generated records and measure their latency
-  zookeeper-shell              get, ls or stat a znode
+  zookeeper-shell              get, ls or stat a znode (ZooKeeper mode)
 Faults (name a machine such as b1 or zk1, or a broker id):
   kill, stop, start            SIGKILL, graceful shutdown (SIGTERM), restart
   pause, resume                SIGSTOP, SIGCONT

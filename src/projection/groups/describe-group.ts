@@ -6,6 +6,9 @@ import type { GroupMemberView, GroupOffsetView, GroupView } from '../groups-view
 /** The reports of `kafka-consumer-groups --describe`. The default is offsets. */
 export type GroupReport = 'offsets' | 'members' | 'state';
 
+/** The layout of Kafka 3.9's tool, or that of 4.4's without or with `--verbose`. */
+type Layout = 'legacy' | 'plain' | 'verbose';
+
 const MISSING = '-';
 
 /**
@@ -17,13 +20,14 @@ export function describeGroup(
   group: GroupView | null,
   report: GroupReport,
   coordinator: string,
+  layout: Layout = 'legacy',
 ): readonly string[] {
   if (group === null || group.state === 'Dead') return ['', `Error: Consumer group '${groupId}' does not exist.`];
   const entry = group.state === 'Stable' || group.protocol === 'consumer' ? group : withoutAssignment(group);
   const warning = stateLine(group);
   const head = warning === null ? [] : ['', warning];
-  if (report === 'state') return [...head, ...stateLines(group, coordinator)];
-  const rows = report === 'offsets' ? offsetLines(entry) : memberLines(entry);
+  if (report === 'state') return [...head, ...stateLines(group, coordinator, layout)];
+  const rows = report === 'offsets' ? offsetLines(entry, layout) : memberLines(entry, layout);
   return [...head, ...rows];
 }
 
@@ -43,13 +47,14 @@ function stateLine({ groupId, state }: GroupView): string | null {
     : `Warning: Consumer group '${groupId}' is rebalancing.`;
 }
 
-function offsetLines(group: GroupView): readonly string[] {
+function offsetLines(group: GroupView, layout: Layout): readonly string[] {
   const rows = offsetRows(group);
   if (rows.length === 0) return [];
   const head = [
     'GROUP',
     'TOPIC',
     'PARTITION',
+    'LEADER-EPOCH',
     'CURRENT-OFFSET',
     'LOG-END-OFFSET',
     'LAG',
@@ -64,10 +69,12 @@ function offsetLines(group: GroupView): readonly string[] {
     15,
     15,
     15,
-    columnWidth(rows, 6),
+    15,
     columnWidth(rows, 7),
+    columnWidth(rows, 8),
   ];
-  return ['', ...[head, ...rows].map((row) => columns(row, widths))];
+  const isShown = (_: unknown, column: number): boolean => layout === 'verbose' || head[column] !== 'LEADER-EPOCH';
+  return ['', ...[head, ...rows].map((row) => columns(row.filter(isShown), widths.filter(isShown)))];
 }
 
 /**
@@ -94,6 +101,7 @@ function offsetRow(groupId: string, offset: GroupOffsetView, owner: readonly str
     groupId,
     offset.topic,
     String(offset.partition),
+    number(offset.leaderEpoch ?? null),
     number(offset.committedOffset),
     number(offset.logEndOffset),
     number(offset.lag),
@@ -109,7 +117,7 @@ export function inPrintedOrder<Place extends { readonly topic: string; readonly 
   return hashOrderBy(sorted, ({ topic, partition }) => (Math.imul(31, 31 + partition) + javaHashCode(topic)) | 0);
 }
 
-function memberLines(group: GroupView): readonly string[] {
+function memberLines(group: GroupView, layout: Layout): readonly string[] {
   const { members, groupId } = group;
   if (members.length === 0) return [];
   const withInstances = members.some((member) => member.groupInstanceId !== null);
@@ -122,7 +130,11 @@ function memberLines(group: GroupView): readonly string[] {
       `/${member.host}`,
       member.clientId,
       String(member.assignment.length),
-      assignmentText(member),
+      ...(layout === 'legacy'
+        ? [assignmentText(member)]
+        : layout === 'plain'
+          ? ['']
+          : reconciliationCells(group, member)),
     ];
   };
   const rows = members.map(rowOf);
@@ -133,24 +145,46 @@ function memberLines(group: GroupView): readonly string[] {
     'HOST',
     'CLIENT-ID',
     '#PARTITIONS',
-    'ASSIGNMENT',
+    ...{
+      legacy: ['ASSIGNMENT'],
+      plain: [''],
+      verbose: ['CURRENT-EPOCH', 'CURRENT-ASSIGNMENT', 'TARGET-EPOCH', 'TARGET-ASSIGNMENT'],
+    }[layout],
   ];
   const widths = head
-    .slice(0, -1)
-    .map((name, i) => (name === '#PARTITIONS' ? 15 : columnWidth(rows, i, name === 'GROUP-INSTANCE-ID' ? 17 : 15)));
+    .slice(0, layout === 'verbose' ? undefined : -1)
+    .map((name, i) => columnWidth(rows, i, name === 'GROUP-INSTANCE-ID' ? 17 : name.endsWith('-ASSIGNMENT') ? 20 : 15));
   return ['', ...[head, ...rows].map((row) => columns(row, widths))];
+}
+
+/** Returns a member's current and target epochs and assignments. A classic member has only a current assignment. */
+function reconciliationCells({ assignmentEpoch }: GroupView, member: GroupMemberView): readonly string[] {
+  const text = (keys: readonly string[] = []): string =>
+    [...byTopic(keys)]
+      .map(([topic, partitions]) => `${topic}:${partitions.sort(byText).join(',')}`)
+      .sort(byText)
+      .join(';') || MISSING;
+  return [
+    String(member.memberEpoch ?? MISSING),
+    text(member.assignment),
+    String(assignmentEpoch ?? MISSING),
+    text(member.targetAssignment),
+  ];
+}
+
+function byTopic(keys: readonly string[]): ReadonlyMap<string, string[]> {
+  const topics = new Map<string, string[]>();
+  for (const key of keys) {
+    const at = key.lastIndexOf('-');
+    topics.set(key.slice(0, at), [...(topics.get(key.slice(0, at)) ?? []), key.slice(at + 1)]);
+  }
+  return topics;
 }
 
 /** Formats partition numbers grouped by topic and sorted as strings, such as `(0,1)` or `(0), (2,3)`. */
 function assignmentText({ assignment }: GroupMemberView): string {
   if (assignment.length === 0) return MISSING;
-  const topics = new Map<string, string[]>();
-  for (const key of assignment) {
-    const at = key.lastIndexOf('-');
-    const partitions = topics.get(key.slice(0, at)) ?? [];
-    topics.set(key.slice(0, at), [...partitions, key.slice(at + 1)]);
-  }
-  return [...topics.values()]
+  return [...byTopic(assignment).values()]
     .map((partitions) => `(${partitions.sort(byText).join(',')})`)
     .sort(byText)
     .join(', ');
@@ -160,16 +194,30 @@ function byText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Formats the state report. Like the real tool, it sizes the first column by the length of the coordinator address. */
-function stateLines(group: GroupView, address: string): readonly string[] {
+/** Formats the state report. Kafka 3.9's tool sizes the first column by the length of the coordinator address. */
+function stateLines(group: GroupView, address: string, layout: Layout): readonly string[] {
   const coordinator = `${address}  (${group.coordinator ?? -1})`;
-  const widths = [Math.max(25, coordinator.length), 25, 20, 15];
-  const head = ['GROUP', 'COORDINATOR (ID)', 'ASSIGNMENT-STRATEGY', 'STATE', '#MEMBERS'];
+  const verbose = <Cell>(...cells: readonly Cell[]): readonly Cell[] => (layout === 'verbose' ? cells : []);
+  const width = Math.max(25, coordinator.length);
+  const widths =
+    layout === 'legacy' ? [width, 25, 20, 15] : [Math.max(15, group.groupId.length), width, 20, 20, ...verbose(15, 25)];
+  const head = [
+    'GROUP',
+    'COORDINATOR (ID)',
+    'ASSIGNMENT-STRATEGY',
+    'STATE',
+    ...verbose('GROUP-EPOCH', 'TARGET-ASSIGNMENT-EPOCH'),
+    '#MEMBERS',
+  ];
   const row = [
     group.groupId,
     coordinator,
     group.state === 'Stable' || group.protocol === 'consumer' ? (group.protocolName ?? '') : '',
     group.state,
+    ...verbose(
+      group.protocol === 'consumer' ? String(group.generationId) : MISSING,
+      String(group.assignmentEpoch ?? MISSING),
+    ),
     String(group.members.length),
   ];
   return ['', ...[head, row].map((each) => columns(each, widths))];

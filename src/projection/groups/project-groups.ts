@@ -143,6 +143,8 @@ function modernView(group: ConsumerGroup, offsets: Group['offsets'], { coordinat
       isLeader: false,
       waitsFor,
       assignment: namesOf(group, assigned),
+      memberEpoch: member.memberEpoch,
+      targetAssignment: namesOf(group, mapGet(group.targetAssignment, memberId) ?? []),
     };
   });
   const protocolName = members.length === 0 ? null : preferredAssignor({ group });
@@ -154,6 +156,7 @@ function modernView(group: ConsumerGroup, offsets: Group['offsets'], { coordinat
     protocol: 'consumer',
     state: consumerGroupState(group),
     generationId: groupEpoch,
+    assignmentEpoch: group.assignmentEpoch,
     protocolName,
     members,
     ...read,
@@ -179,7 +182,7 @@ function offsetsOf(
   const offsets = [...keys]
     .map((key): GroupOffsetView => {
       const at = key.lastIndexOf('-');
-      const committedOffset = mapGet(committed, key)?.offset ?? null;
+      const { offset: committedOffset = null, leaderEpoch = -1 } = mapGet(committed, key) ?? {};
       const logEndOffset = leaderOf(brokers, key)?.log.highWatermark ?? null;
       const lag = committedOffset === null || logEndOffset === null ? null : logEndOffset - committedOffset;
       return {
@@ -187,6 +190,7 @@ function offsetsOf(
         topic: key.slice(0, at),
         partition: Number(key.slice(at + 1)),
         committedOffset,
+        ...(leaderEpoch < 0 ? {} : { leaderEpoch }),
         logEndOffset,
         lag,
         memberId: owners.get(key) ?? null,

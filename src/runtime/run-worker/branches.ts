@@ -36,6 +36,9 @@ const NOT_UNDOABLE: ReadonlySet<Command['type']> = new Set([
   'listPartitionReassignments',
   'describeTopics',
   'describeConfigs',
+  'describeCluster',
+  'describeMetadataQuorum',
+  'describeFeatures',
 ]);
 
 /**

@@ -49,6 +49,10 @@ import {
 } from './config-calls.ts';
 import type { TopicReport } from './describe.ts';
 import { resetRequest, type ResetOffsets, deleteGroupRequest } from './reset-offsets.ts';
+import { type ClusterCommand, isClusterCommand, clusterRequest, clusterResponseError } from './cluster-calls.ts';
+import type { Release } from '../../kernel/release.ts';
+import { isServedByBroker } from '../../protocol/advertised-apis.ts';
+import { describeTopicPartitionsRequest } from '../../protocol/generated/describe-topic-partitions-request.ts';
 
 export interface TopicToCreate {
   readonly topic: string;
@@ -93,6 +97,7 @@ export type AdminCommand =
   | ({ readonly type: 'alterConfig'; readonly commandId: number } & ConfiguredEntity & ConfigAlteration)
   | ({ readonly type: 'describeConfigs'; readonly commandId: number; readonly all?: boolean } & ConfiguredEntity)
   | ResetOffsets
+  | ClusterCommand
   | { readonly type: 'listTopics'; readonly commandId: number }
   | { readonly type: 'deleteGroup'; readonly commandId: number; readonly group: string }
   /** Returns the offset of the next record to be committed, or of the first record from a time on. */
@@ -132,15 +137,16 @@ export function tagOf(command: AdminCommand): string {
 
 /**
  * Builds a command's next request. `timeoutMs` is the broker-side timeout (`request.timeout.ms`). Describing topics
- * requests the configs first and then the reassignments.
+ * requests the configs first, then the partitions if the broker has DescribeTopicPartitions, and then the reassignments.
  */
 export function requestOf(
   command: AdminCommand,
   node: NodeAddress,
-  how: { readonly timeoutMs: number; readonly responses: readonly ResponseFrame[] },
+  how: { readonly timeoutMs: number; readonly responses: readonly ResponseFrame[]; readonly release: Release },
 ): QueuedRequest {
   const { timeoutMs } = how;
   const common = { node, tag: tagOf(command), expectsResponse: true } as const;
+  if (isClusterCommand(command)) return { ...common, ...clusterRequest(command, how) };
   switch (command.type) {
     case 'createTopic':
       return { ...common, ...createTopicRequest(command, timeoutMs) };
@@ -197,7 +203,13 @@ export function requestOf(
         body: describeRequest([command]),
       };
     case 'describeTopics': {
-      if (how.responses.length > 0) return { ...common, ...reassignmentsRequest(timeoutMs) };
+      const last = how.responses[how.responses.length - 1];
+      const cursor = last?.api === 'DescribeTopicPartitions' ? last.body.nextCursor : null;
+      if (cursor !== null || (how.responses.length === 1 && isServedByBroker('DescribeTopicPartitions', how.release))) {
+        const body = describeTopicPartitionsRequest({ topics: command.topics.map((name) => ({ name })), cursor });
+        return { ...common, api: 'DescribeTopicPartitions', body };
+      }
+      if (last !== undefined) return { ...common, ...reassignmentsRequest(timeoutMs) };
       const body = describeRequest(command.topics.map((topic) => ({ topic })));
       return { ...common, api: 'DescribeConfigs', body };
     }
@@ -337,18 +349,19 @@ export function responseError(frame: ResponseFrame): { readonly error: ErrorName
     case 'OffsetCommit':
       return { error: errorName(frame.body.topics[0]?.partitions[0]?.errorCode ?? -1), message: null };
     case 'Metadata':
+    case 'DescribeTopicPartitions':
       return { error: 'NONE', message: null };
     case 'ListOffsets':
       return { error: errorName(frame.body.topics[0]?.partitions[0]?.errorCode ?? -1), message: null };
     case 'DeleteRecords':
       return { error: errorName(frame.body.topics[0]?.partitions[0]?.errorCode ?? -1), message: null };
     default:
-      return { error: 'UNKNOWN_SERVER_ERROR', message: null };
+      return clusterResponseError(frame) ?? { error: 'UNKNOWN_SERVER_ERROR', message: null };
   }
 }
 
 /** Returns the text that Kafka's tool prints on success. */
-export function successText(command: AdminCommand, response: ResponseFrame): string {
+export function successText(command: Exclude<AdminCommand, ClusterCommand>, response: ResponseFrame): string {
   switch (command.type) {
     case 'createTopic':
       return `Created topic ${command.topic}.`;

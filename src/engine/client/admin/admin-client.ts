@@ -36,11 +36,13 @@ import {
   type AdminCommand,
   type TopicToCreate,
 } from './admin-calls.ts';
-import { describeTopic } from './describe.ts';
+import { describeTopic, missingTopicMessage } from './describe.ts';
 import { errorMessage } from '../shared/error-messages.ts';
 import { exceptionName } from './exceptions.ts';
 import { coordinatorOf, resetOutcome, resetStep } from './reset-offsets.ts';
-import type { Features } from '../../protocol/features.ts';
+import { type Features, FEATURES } from '../../protocol/features.ts';
+import { isClusterCommand, CLUSTER_APIS, clusterText } from './cluster-calls.ts';
+import { isServedByBroker } from '../../protocol/advertised-apis.ts';
 
 export interface AdminConfig {
   readonly clientId: string;
@@ -221,6 +223,15 @@ function advance(work: Work, call: AdminCall): void {
     return finish(work, call.command, { error: 'TimeoutException', message: timeoutMessage(work, call) });
   }
   if (call.sent || call.notBeforeUs > nowUs) return;
+  const { release } = work.state.config.features ?? FEATURES;
+  if (isClusterCommand(call.command) && !isServedByBroker(CLUSTER_APIS[call.command.type], release)) {
+    const api = CLUSTER_APIS[call.command.type].replace(/(?<=.)[A-Z]/g, '_$&').toUpperCase();
+    replaceCall(work, call, null);
+    return finish(work, call.command, {
+      error: 'UnsupportedVersionException',
+      message: `The node does not support ${api}`,
+    });
+  }
   if (call.command.type === 'describeTopics' && !isReadyToDescribe(work, call, call.command.topics)) return;
   const node = nodeFor(work, call);
   if (node === null) {
@@ -235,6 +246,7 @@ function advance(work: Work, call: AdminCall): void {
       requestOf(call.command, node, {
         timeoutMs: configNumber(work.state.config.configs, ADMIN_DEFAULTS, 'request.timeout.ms'),
         responses: call.responses,
+        release,
       }),
       work.scope,
     ),
@@ -274,7 +286,9 @@ function nodeFor(work: Work, { command, responses }: AdminCall): NodeAddress | n
     case 'listOffsets':
       return byId(mapGet(work.state.metadata.topics, command.topic)?.partitions[command.partition]?.leader);
     default:
-      return byId(controllerId);
+      return isClusterCommand(command) && brokers.length > 0
+        ? leastLoadedNode(work.state, work.scope)
+        : byId(controllerId);
   }
 }
 
@@ -321,7 +335,7 @@ function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[
   replaceCall(work, call, null);
   finish(work, call.command, {
     error: 'IllegalArgumentException',
-    message: `Topic 'Optional[${missing}]' does not exist as expected`,
+    message: missingTopicMessage(missing, (work.state.config.features ?? FEATURES).release),
   });
   return false;
 }
@@ -330,10 +344,12 @@ function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[
 function textOf(work: Work, call: AdminCall, frame: ResponseFrame): string | null {
   const { command } = call;
   if (frame.api === 'FindCoordinator') return null;
+  if (isClusterCommand(command)) return clusterText(command, [...call.responses, frame], work.scope.context.nowMs);
   if (command.type !== 'describeTopics') return successText(command, frame);
   const [configs] = call.responses;
   if (configs?.api !== 'DescribeConfigs' || frame.api !== 'ListPartitionReassignments') return null;
-  const params = { metadata: work.state.metadata, configs: configs.body, reassignments: frame.body };
+  const pages = call.responses.flatMap((one) => (one.api === 'DescribeTopicPartitions' ? [one.body] : []));
+  const params = { metadata: work.state.metadata, configs: configs.body, reassignments: frame.body, pages };
   return command.topics
     .map((topic) => describeTopic(params, topic, command.report ?? null) ?? '')
     .filter((text) => text !== '')
@@ -373,6 +389,7 @@ function onResponse(work: Work, tag: string, frame: ResponseFrame): void {
   const result = responseError(frame);
   if (
     result.error === 'NOT_CONTROLLER' ||
+    (result.error === 'NOT_LEADER_OR_FOLLOWER' && isClusterCommand(call.command)) ||
     (isRetriable(result.error) &&
       (call.command.type === 'createTopic' || call.command.type === 'deleteRecords') &&
       result.error !== 'REQUEST_TIMED_OUT' &&

@@ -1,0 +1,188 @@
+import { unreachable, required } from '../../kernel/assert.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
+import { errorName, type ErrorName } from '../../protocol/errors.ts';
+import type { ApiName, RequestBodies } from '../../protocol/generated/apis.ts';
+import type { ResponseFrame } from '../../protocol/wire.ts';
+import { describeClusterRequest } from '../../protocol/generated/describe-cluster-request.ts';
+import { apiVersionsRequest } from '../../protocol/generated/api-versions-request.ts';
+import { addRaftVoterRequest } from '../../protocol/generated/add-raft-voter-request.ts';
+import { uuidFromBase64, uuidToBase64 } from '../../log/partition-metadata.ts';
+import { endpointsText, quorumStatusText, quorumReplicationText, featuresText } from './quorum-text.ts';
+
+/** The admin commands about the cluster's nodes, controller quorum and features. */
+export type ClusterCommand = { readonly commandId: number } & (
+  | { readonly type: 'describeCluster'; readonly report?: 'id' | 'brokers' | 'allBrokers' }
+  | {
+      readonly type: 'describeMetadataQuorum';
+      readonly report?: 'status' | 'replication' | 'relativeReplication' | 'endpoints';
+    }
+  | { readonly type: 'describeFeatures' }
+  | {
+      readonly type: 'updateFeatures';
+      readonly levels: Readonly<Record<string, number>>;
+      readonly downgrade?: 'safe' | 'unsafe';
+      readonly validateOnly?: boolean;
+    }
+  | { readonly type: 'unregisterBroker'; readonly brokerId: number }
+  | ({ readonly type: 'addRaftVoter'; readonly host: string } & Voter)
+  | ({ readonly type: 'removeRaftVoter' } & Voter)
+);
+
+/** A controller. Without a directory id, it has the one under which the quorum's leader knows it. */
+interface Voter {
+  readonly controllerId: number;
+  readonly directoryId?: string;
+}
+
+/** The API that does the work of each command. */
+export const CLUSTER_APIS = {
+  describeCluster: 'DescribeCluster',
+  describeMetadataQuorum: 'DescribeQuorum',
+  describeFeatures: 'ApiVersions',
+  updateFeatures: 'UpdateFeatures',
+  unregisterBroker: 'UnregisterBroker',
+  addRaftVoter: 'AddRaftVoter',
+  removeRaftVoter: 'RemoveRaftVoter',
+} as const satisfies Record<ClusterCommand['type'], ApiName>;
+
+type Request = { [Api in ApiName]: { readonly api: Api; readonly body: RequestBodies[Api] } }[ApiName];
+
+const CONTROLLER_LISTENER = { name: 'CONTROLLER', port: 9093 } as const;
+/** The codes of FeatureUpdate.UpgradeType. */
+const UPGRADE_TYPES = { none: 1, safe: 2, unsafe: 3 } as const;
+
+export function isClusterCommand(command: { readonly type: string }): command is ClusterCommand {
+  return Object.hasOwn(CLUSTER_APIS, command.type);
+}
+
+/** Builds a command's next request. Some commands first look up the cluster id or a directory id. */
+export function clusterRequest(
+  command: ClusterCommand,
+  how: { readonly timeoutMs: number; readonly responses: readonly ResponseFrame[] },
+): Request {
+  const { timeoutMs, responses } = how;
+  switch (command.type) {
+    case 'describeCluster':
+      return {
+        api: 'DescribeCluster',
+        body: describeClusterRequest({ includeFencedBrokers: command.report === 'allBrokers' }),
+      };
+    case 'describeMetadataQuorum':
+      return responses.length === 0 && (command.report ?? 'status') === 'status'
+        ? { api: 'DescribeCluster', body: describeClusterRequest() }
+        : quorumRequest();
+    case 'describeFeatures':
+      return {
+        api: 'ApiVersions',
+        body: apiVersionsRequest({ clientSoftwareName: 'highwater', clientSoftwareVersion: '1' }),
+      };
+    case 'updateFeatures': {
+      const upgradeType = UPGRADE_TYPES[command.downgrade ?? 'none'];
+      const featureUpdates = Object.entries(command.levels).map(([feature, maxVersionLevel]) => ({
+        feature,
+        maxVersionLevel,
+        upgradeType,
+        allowDowngrade: false,
+      }));
+      return {
+        api: 'UpdateFeatures',
+        body: { timeoutMs, featureUpdates, validateOnly: command.validateOnly === true },
+      };
+    }
+    case 'unregisterBroker':
+      return { api: 'UnregisterBroker', body: { brokerId: command.brokerId } };
+    case 'addRaftVoter':
+    case 'removeRaftVoter': {
+      if (command.directoryId === undefined && responses.length === 0) return quorumRequest();
+      const voter = {
+        clusterId: null,
+        voterId: command.controllerId,
+        voterDirectoryId: directoryIdOf(command, responses),
+      };
+      if (command.type === 'removeRaftVoter') return { api: 'RemoveRaftVoter', body: voter };
+      const listeners = [{ ...CONTROLLER_LISTENER, host: command.host }];
+      return { api: 'AddRaftVoter', body: addRaftVoterRequest({ ...voter, timeoutMs, listeners }) };
+    }
+    default:
+      return unreachable(command);
+  }
+}
+
+function quorumRequest(): Request {
+  return {
+    api: 'DescribeQuorum',
+    body: { topics: [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }] },
+  };
+}
+
+/** Returns a voter's directory id. A controller with a new disk is both a voter and, with its new id, an observer. */
+function directoryIdOf(command: Voter & Pick<ClusterCommand, 'type'>, [described]: readonly ResponseFrame[]): string {
+  if (command.directoryId !== undefined) return uuidFromBase64(command.directoryId) ?? ZERO_UUID;
+  const { currentVoters = [], observers = [] } =
+    (described?.api === 'DescribeQuorum' ? described.body.topics[0]?.partitions[0] : undefined) ?? {};
+  const replicas =
+    command.type === 'addRaftVoter' ? [...observers, ...currentVoters] : [...currentVoters, ...observers];
+  return replicas.find(({ replicaId }) => replicaId === command.controllerId)?.replicaDirectoryId ?? ZERO_UUID;
+}
+
+/** Extracts the error and message from the response to a cluster command, or returns null for another API. */
+export function clusterResponseError(
+  frame: ResponseFrame,
+): { readonly error: ErrorName; readonly message: string | null } | null {
+  switch (frame.api) {
+    case 'ApiVersions':
+      return { error: errorName(frame.body.errorCode), message: null };
+    case 'DescribeQuorum': {
+      const failed = frame.body.errorCode === 0 ? frame.body.topics[0]?.partitions[0] : frame.body;
+      return { error: errorName(failed?.errorCode ?? -1), message: failed?.errorMessage ?? null };
+    }
+    case 'DescribeCluster':
+    case 'UpdateFeatures':
+    case 'UnregisterBroker':
+    case 'AddRaftVoter':
+    case 'RemoveRaftVoter':
+      return { error: errorName(frame.body.errorCode), message: frame.body.errorMessage };
+    default:
+      return null;
+  }
+}
+
+/** Returns the text that Kafka's tool prints on success, or null if the command needs another request. */
+export function clusterText(
+  command: ClusterCommand,
+  responses: readonly ResponseFrame[],
+  nowMs: number,
+): string | null {
+  const frame = responses[responses.length - 1];
+  if (frame?.api !== CLUSTER_APIS[command.type]) return null;
+  if (command.type === 'describeCluster' && frame.api === 'DescribeCluster')
+    return command.report === 'id'
+      ? `Cluster ID: ${frame.body.clusterId}`
+      : endpointsText(
+          'broker',
+          frame.body.brokers.map((broker) => ({ ...broker, id: broker.brokerId })),
+        );
+  if (command.type === 'describeMetadataQuorum' && frame.api === 'DescribeQuorum') {
+    const [first] = responses;
+    const { topics, nodes } = frame.body;
+    const quorum = required(topics[0]?.partitions[0], 'a partition in a successful response');
+    if (first?.api === 'DescribeCluster') return quorumStatusText(first.body.clusterId, quorum, nodes);
+    if (command.report !== 'endpoints')
+      return quorumReplicationText(quorum, command.report === 'replication' ? null : nowMs);
+    return endpointsText(
+      'controller',
+      nodes.flatMap(({ nodeId, listeners }) =>
+        listeners.map(({ host, port }) => ({ id: nodeId, host, port, rack: null })),
+      ),
+    );
+  }
+  if (frame.api === 'ApiVersions') return featuresText(frame.body);
+  if (command.type === 'unregisterBroker') return `Broker ${command.brokerId} is no longer registered.`;
+  if (command.type === 'updateFeatures')
+    return command.validateOnly === true ? 'The features can be updated.' : 'The features were updated.';
+  if (command.type !== 'addRaftVoter' && command.type !== 'removeRaftVoter') return null;
+  const voter = `controller ${command.controllerId} with directory id ${uuidToBase64(directoryIdOf(command, responses))}`;
+  return command.type === 'addRaftVoter'
+    ? `Added ${voter} and endpoints: ${CONTROLLER_LISTENER.name}://${command.host}:${CONTROLLER_LISTENER.port}`
+    : `Removed KRaft ${voter}`;
+}
