@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { runProgram } from './java-process.ts';
 
 export const KAFKA_VERSION = '3.9.1';
-export const KRAFT_KAFKA_VERSION = '4.4.0';
 
 /**
  * Kafka brings an SLF4J binding of its own. With two bindings, SLF4J prints warnings into the output that we compare.
