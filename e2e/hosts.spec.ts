@@ -75,7 +75,7 @@ test("matches Node's hashes with twelve brokers, each with its own Worker and da
   expect(report.taken).toBe(run.commands.length);
   expect(describeHostDivergence(run, playHostRun(run), report)).toBeNull();
   // Speed is not asserted here. The benchmark measures it on an idle machine.
-  const { brokers, zookeeperServers, producers, consumers } = run.scenario.cluster;
+  const { brokers, zookeeperServers = 3, producers, consumers } = run.scenario.cluster;
   const adminAndAddedBroker = 2;
   expect(report.workersStarted).toBe(
     brokers.length + zookeeperServers + producers.length + consumers.length + adminAndAddedBroker,

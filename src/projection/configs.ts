@@ -4,6 +4,7 @@ import { serverProperties, type KafkaServerConfig } from '../engine/process/kafk
 import type { World } from '../engine/world/world-state.ts';
 import type { ConfigsView } from './view.ts';
 import type { ClusterImage } from '../engine/metadata/cluster-image.ts';
+import { brokerInProcess } from '../engine/machine/process-kinds.ts';
 
 /** Returns the configs of all brokers and clients. */
 export function configsOf({ runners, profile }: World, image: ClusterImage): ConfigsView {
@@ -28,7 +29,7 @@ export function configsOf({ runners, profile }: World, image: ClusterImage): Con
 /** Returns a running broker's config sources. For a stopped broker, it reads server.properties and the image. */
 function sourcesOf(runner: Runner, config: KafkaServerConfig, image: ClusterImage): BrokerConfigSources {
   const process = runner.state.process.state;
-  const broker = process?.kind === 'kafka' ? process.state.broker : null;
+  const broker = brokerInProcess(process);
   if (broker !== null) return broker.config.sources;
   return {
     staticConfigs: serverProperties(config),

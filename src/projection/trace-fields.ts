@@ -22,6 +22,7 @@ export type TraceField = 'flag' | 'number' | 'text' | 'numbers' | 'texts' | 'str
 
 const replica = { brokerId: 'number', topic: 'text', partition: 'number' } as const;
 const onPartition = { topic: 'text', partition: 'number' } as const;
+const committed = { metadataOffset: 'number' } as const;
 const onGroup = { brokerId: 'number', groupId: 'text' } as const;
 const byClient = { client: 'text', ...onPartition } as const;
 const transaction = {
@@ -236,7 +237,16 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
     isr: 'numbers',
     replicas: 'numbers',
     controllerEpoch: 'number',
-    strategy: ['offline', 'reassign', 'preferred', 'controlledShutdown', 'unclean', 'newPartition'],
+    strategy: [
+      'offline',
+      'reassign',
+      'preferred',
+      'controlledShutdown',
+      'unclean',
+      'newPartition',
+      'eligible',
+      'lastKnownLeader',
+    ],
   },
   IsrChanged: {
     ...onPartition,
@@ -274,6 +284,50 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   },
   ReassignmentCompleted: { ...onPartition, replicas: 'numbers', controllerEpoch: 'number' },
 
+  RaftRoleChanged: {
+    nodeId: 'number',
+    role: ['Unattached', 'Prospective', 'Candidate', 'Leader', 'Follower', 'Resigned'],
+    epoch: 'number',
+    leaderId: 'number',
+    isVoter: 'flag',
+    reason: [
+      'started',
+      'fetchTimeout',
+      'electionTimeout',
+      'leaderResigned',
+      'votesGranted',
+      'votesRejected',
+      'discovered',
+      'checkQuorum',
+      'shutdown',
+      'removedFromVoters',
+    ],
+  },
+  RaftVoteCast: { nodeId: 'number', candidateId: 'number', epoch: 'number', preVote: 'flag', granted: 'flag' },
+  MetadataBatchAppended: {
+    nodeId: 'number',
+    baseOffset: 'number',
+    endOffset: 'number',
+    epoch: 'number',
+    batchCrc: 'number',
+  },
+  MetadataLogTruncated: { nodeId: 'number', from: 'number', to: 'number' },
+  MetadataLogOpened: { nodeId: 'number', logEndOffset: 'number', lastEpoch: 'number' },
+  MetadataReplayed: { nodeId: 'number', endOffset: 'number', epoch: 'number', imageChecksum: 'number' },
+  MetadataSnapshotWritten: { nodeId: 'number', endOffset: 'number', sizeBytes: 'number' },
+  MetadataSnapshotFetched: { nodeId: 'number', leaderId: 'number', endOffset: 'number', sizeBytes: 'number' },
+  MetadataRecordsCommitted: { ...committed, nodeId: 'number', endOffset: 'number', recordTypes: 'texts' },
+  ControllerActivated: { nodeId: 'number', controllerEpoch: 'number' },
+  ControllerDeactivated: { nodeId: 'number', controllerEpoch: 'number' },
+  BrokerSessionExpired: { nodeId: 'number', brokerId: 'number', sessionTimeoutMs: 'number' },
+  BrokerRegistrationRefused: { nodeId: 'number', brokerId: 'number', error: 'text' },
+  UncleanShutdownDetected: { nodeId: 'number', brokerId: 'number' },
+  BrokerFenced: { ...committed, brokerId: 'number', brokerEpoch: 'number' },
+  BrokerUnfenced: { ...committed, brokerId: 'number', brokerEpoch: 'number' },
+  BrokerUnregistered: { ...committed, brokerId: 'number' },
+  ElrChanged: { ...committed, ...onPartition, topicId: 'text', elr: 'numbers', previousElr: 'numbers' },
+  VotersChanged: { ...committed, voters: 'numbers' },
+  FeatureLevelChanged: { ...committed, feature: 'text', level: 'number' },
   ZooKeeperLooking: { server: 'number', round: 'number' },
   ZooKeeperVoted: { server: 'number', forServer: 'number', round: 'number' },
   ZooKeeperLeaderEstablished: {

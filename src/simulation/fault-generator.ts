@@ -1,13 +1,14 @@
 import { isCut } from '../engine/world/commands.ts';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import type { Command } from '../engine/world/command.ts';
-import type { Scenario } from '../engine/world/scenario.ts';
+import type { Scenario, ClusterMode, ClusterSpec } from '../engine/world/scenario.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { groupOf } from './members.ts';
 import { CHURNED_TOPIC, STABLE_TOPIC, type Prng } from './operator.ts';
 import { TRANSACTIONAL_PRODUCER } from './producers.ts';
 import { rolesOf } from '../engine/machine/runner.ts';
 import type { ConsumerSpec, ProducerSpec } from '../engine/world/command-fields.ts';
+import { brokerInProcess } from '../engine/machine/process-kinds.ts';
 
 /** The time at which fault injection starts. The seed determines both the cluster and its faults. */
 export const FAULTS_START_MS = 22_000;
@@ -24,7 +25,7 @@ function brokersOf(world: World): readonly string[] {
   return world.topology.hosts.filter((_, rank) => rolesOf(world.topology, rank).includes('broker'));
 }
 
-export function faultScenario(seed: number, features: FeatureSwitches = {}): Scenario {
+export function faultScenario(seed: number, features: FeatureSwitches = {}, mode: ClusterMode = 'zookeeper'): Scenario {
   const producer = (acks: string, topic: string) => ({
     configs: { acks, 'compression.type': codecOf(seed), ...FAST_METADATA_REFRESH },
     topic,
@@ -42,11 +43,11 @@ export function faultScenario(seed: number, features: FeatureSwitches = {}): Sce
     title: { en: `Seed ${seed}`, ko: `시드 ${seed}` },
     seed,
     cluster: {
-      mode: 'zookeeper',
-      zookeeperServers: 3,
+      ...(mode === 'kraft' ? quorumOf(seed) : { mode, zookeeperServers: 3 }),
       brokers: BROKERS.map((_, i) => ({ brokerId: i + 1 })),
       brokerConfigs: {
         ...SMALL_REPLICA_FETCH,
+        ...(mode === 'kraft' && seed % 3 === 2 ? FREQUENT_SNAPSHOTS : {}),
         ...(hasTwoDisks(seed) ? { 'log.dirs': LOG_DIRS.join(',') } : {}),
         ...(seed % 9 === 4 ? AUTO_CREATE_CONFIGS : {}),
       },
@@ -74,13 +75,32 @@ export function faultScenario(seed: number, features: FeatureSwitches = {}): Sce
           config: isTransactional(seed) ? committedOnly(consumer(STABLE_TOPIC)) : consumer(STABLE_TOPIC),
         },
         ...(seed % 8 === 3 ? [{ name: 'other-reader', config: consumer(CHURNED_TOPIC) }] : []),
-        ...groupOf(seed, FAST_METADATA_REFRESH, features.consumerGroupProtocol === true ? 'consumer' : 'classic'),
+        ...groupOf(seed, FAST_METADATA_REFRESH, groupProtocolOf(seed, features, mode)),
       ],
     },
     commands: [],
     claims: [],
     untilMs: 200_000,
   };
+}
+
+/** Varies the quorum: most seeds have three isolated controllers, and the others have five, one, or combined ones. */
+function quorumOf(seed: number): Pick<ClusterSpec, 'mode' | 'controllers' | 'dynamicQuorum'> {
+  const nodeIds = [[1, 2, 3], [101, 102, 103, 104, 105], [1, 2, 3], [101]][seed % 11] ?? [101, 102, 103];
+  return { mode: 'kraft', controllers: nodeIds.map((nodeId) => ({ nodeId })), dynamicQuorum: seed % 7 < 3 };
+}
+
+/** These settings make the metadata log roll and lose its start, so that a node that falls behind needs a snapshot. */
+const FREQUENT_SNAPSHOTS = {
+  'metadata.log.max.record.bytes.between.snapshots': '1200',
+  'metadata.max.retention.bytes': '1',
+  'metadata.log.segment.ms': '5000',
+  'controller.quorum.fetch.snapshot.max.bytes': '500',
+};
+
+/** Returns the protocol of the seed's consumer group. Kafka 4.4 has both, so its seeds alternate. */
+export function groupProtocolOf(seed: number, features: FeatureSwitches, mode: ClusterMode): 'consumer' | 'classic' {
+  return (features.consumerGroupProtocol ?? (mode === 'kraft' && (seed >> 2) % 2 === 1)) ? 'consumer' : 'classic';
 }
 
 /** Returns true for every third seed, which runs committed and aborted transactions with a read_committed consumer. */
@@ -198,7 +218,7 @@ function failedDirs(world: World, machine: string): readonly string[] {
 /** Returns whether a broker is running with an offline log dir. */
 function hasOfflineDir(world: World, machine: string): boolean {
   const process = runnerOf(world, machine)?.state.process.state;
-  return process?.kind === 'kafka' && (process.state.broker?.logDirs.offline.length ?? 0) > 0;
+  return (brokerInProcess(process)?.logDirs.offline.length ?? 0) > 0;
 }
 
 function healOne(world: World, prng: Prng): Command | null {

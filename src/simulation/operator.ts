@@ -4,6 +4,8 @@ import { runnerOf, type World } from '../engine/world/world-state.ts';
 import type { PartitionView } from '../projection/view.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
+import { withSmallSegments } from '../engine/log/log-config.ts';
+import { scenarioFeatures } from '../engine/world/scenario-features.ts';
 
 /** A pseudo-random number generator for one seed. */
 export interface Prng {
@@ -57,7 +59,7 @@ export function nextOperation(world: World, prng: Prng): Command | null {
         ? { type: 'electLeaders', electionType: 'UNCLEAN', topic: CHURNED_TOPIC, partition: chosen.partition }
         : null;
     case 11:
-      return alteration(prng);
+      return alteration(world, prng);
     default:
       return world.seed % 4 === 1 && runnerOf(world, brokerHost(ADDED_BROKER)) === undefined
         ? { type: 'addBroker', brokerId: ADDED_BROKER }
@@ -108,15 +110,19 @@ function cancellation(partitions: readonly PartitionView[]): Command | null {
     : { type: 'alterPartitionReassignments', topic: moving.topic, partition: moving.partition, replicas: null };
 }
 
-function alteration(prng: Prng): Command {
+function alteration(world: World, prng: Prng): Command {
   const topic = prng.below(2) === 0 ? STABLE_TOPIC : CHURNED_TOPIC;
   const value = prng.below(2);
+  const segmentSize = withSmallSegments(
+    { 'segment.bytes': String(1500 + 1500 * value) },
+    scenarioFeatures(world.scenario).release,
+  );
   switch (prng.below(3)) {
     case 0:
       return { type: 'alterConfig', topic, set: { 'min.insync.replicas': String(1 + value) } };
     case 1:
-      return { type: 'alterConfig', topic, set: { 'segment.bytes': String(1500 + 1500 * value) } };
+      return { type: 'alterConfig', topic, set: segmentSize };
     default:
-      return { type: 'alterConfig', topic, remove: ['segment.bytes'] };
+      return { type: 'alterConfig', topic, remove: Object.keys(segmentSize) };
   }
 }

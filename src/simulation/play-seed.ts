@@ -36,6 +36,8 @@ import {
 import { SEEDS_WITHOUT_PRODUCER_FAULTS } from './regression-seeds.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
+import { brokerInProcess } from '../engine/machine/process-kinds.ts';
+import type { ClusterMode } from '../engine/world/scenario.ts';
 
 const ROUNDS = 14;
 const SHUTDOWN_MS = 40_000;
@@ -68,11 +70,12 @@ export interface SeedReport {
 export interface SeedOptions extends Pick<PlayerOptions, 'cut' | 'sink' | 'onTrace'> {
   readonly lineCount?: number;
   readonly features?: FeatureSwitches;
+  readonly mode?: ClusterMode;
 }
 
 /** Runs one seed through setup, fault injection and healing, and reports all failures. */
 export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
-  const { lineCount = LAST_LINES, features = {}, ...playing } = options;
+  const { lineCount = LAST_LINES, features = {}, mode = 'zookeeper', ...playing } = options;
   const lines: TraceRecord[] = [];
   const copied: CopiedOffsets = { open: [], aborted: [], counted: [] };
   const last: Progress = { written: new Map(), read: new Map(), readInGroup: new Map(), committedUs: 0 };
@@ -83,7 +86,7 @@ export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
     lines.push(record);
     if (lines.length > 4 * lineCount) lines.splice(0, lines.length - lineCount);
   };
-  const player = newPlayer(faultScenario(seed, features), { ...playing, onTrace });
+  const player = newPlayer(faultScenario(seed, features, mode), { ...playing, onTrace });
   const commands = injectFaultsAndHeal(player, seed);
   const problems = [
     ...violationsOf(player.checker).map((violation) => `${violation.invariant}: ${violation.detail}`),
@@ -249,7 +252,7 @@ function partitionLivenessFailures(player: Player, last: Progress, part: Partiti
  */
 function hasLogOfDeletedTopic(player: Player, brokerId: number, { key, topic }: PartitionView): boolean {
   const process = runnerOf(player.world, brokerHost(brokerId))?.state.process.state;
-  const broker = process?.kind === 'kafka' ? process.state.broker : null;
+  const broker = brokerInProcess(process);
   const topicId =
     broker === null ? null : ((mapGet(broker.partitions, key)?.log ?? mapGet(broker.idleLogs, key))?.topicId ?? null);
   return topicId !== null && uuidToBase64(topicId) !== player.checker.checkerState.topics.ids.get(topic)?.at(-1);
@@ -321,10 +324,8 @@ function compactionDifferences(player: Player, part: PartitionView): string[] {
 /** Returns the committed batches in a broker's log. */
 function batchesOf(player: Player, brokerId: number, key: string): ShadowBatch[] {
   const process = runnerOf(player.world, brokerHost(brokerId))?.state.process.state;
-  const partition =
-    process?.kind === 'kafka' && process.state.broker !== null
-      ? mapGet(process.state.broker.partitions, key)
-      : undefined;
+  const broker = brokerInProcess(process);
+  const partition = broker === null ? undefined : mapGet(broker.partitions, key);
   if (partition === undefined) return [];
   return batchesBetween(partition.log, partition.log.logStartOffset, partition.log.highWatermark).map((slice) => ({
     baseOffset: baseOffset(slice),

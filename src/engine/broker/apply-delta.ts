@@ -22,7 +22,7 @@ export function applyDelta(state: BrokerState, delta: MetadataDelta, scope: Brok
   if (cluster !== undefined) next = applyClusterChange(next, cluster);
   const stopped = stopReplicas(next, stoppedReplicas ?? [], scope);
   if (partitionStates === undefined) return stopped;
-  const applied = applyPartitionStates(stopped.state, partitionStates, scope);
+  const applied = applyPartitionStates(stopped.state, delta, scope);
   return { state: applied.state, errors: [...stopped.errors, ...applied.errors] };
 }
 

@@ -20,8 +20,9 @@ import { openLog } from './logs/log-manager.ts';
 import { startHighWatermarkCheckpoint } from './tasks.ts';
 import { becomeFollower } from './replication/become-follower.ts';
 import { becomeLeader } from './replication/become-leader.ts';
-import { newPartition, type Partition } from './partition/partition.ts';
-import type { PartitionStateChange } from '../metadata/metadata-delta.ts';
+import { newPartition, type Partition, NO_LEADER } from './partition/partition.ts';
+import type { PartitionStateChange, MetadataDelta } from '../metadata/metadata-delta.ts';
+import { updateWithinEpoch, becomeLeaderless } from './replication/update-role.ts';
 
 /** Returns whether applying the change would create a log, for which the broker needs the topic's configs. */
 export function needsNewLog(state: BrokerState, { topic, partition, replicas }: PartitionStateChange): boolean {
@@ -35,19 +36,19 @@ export function needsNewLog(state: BrokerState, { topic, partition, replicas }: 
 }
 
 /**
- * Applies new partition states and returns one error for each (ReplicaManager.becomeLeaderOrFollower). A state whose
- * leader epoch is not new is rejected. All new leaders are set up first, then all new followers, and then idle fetchers
+ * Applies new partition states and returns one error for each (ReplicaManager.becomeLeaderOrFollower). Unless the delta
+ * has all changes, a state whose leader epoch is not new is rejected. All new leaders are set up first, then all new followers, and then idle fetchers
  * stop.
  */
 export function applyPartitionStates(
   state: BrokerState,
-  changes: readonly PartitionStateChange[],
+  { partitionStates: changes = [], hasAllChanges = false }: MetadataDelta,
   scope: BrokerScope,
 ): { readonly state: BrokerState; readonly errors: readonly ErrorName[] } {
-  const work: RoleChanges = { leaders: [], followers: [] };
+  const work: RoleChanges = { leaders: [], followers: [], hasAllChanges };
   let next = state;
   const errors = changes.map((change) => {
-    let error = validatePartitionState(next, change);
+    let error = validatePartitionState(next, change, work);
     if (error === null) ({ state: next, error } = hostReplica(next, change, work, scope));
     return error ?? 'NONE';
   });
@@ -56,12 +57,17 @@ export function applyPartitionStates(
 }
 
 interface RoleChanges {
+  readonly hasAllChanges: boolean;
   readonly leaders: { readonly key: string; readonly change: PartitionStateChange }[];
   readonly followers: { readonly key: string; readonly change: PartitionStateChange }[];
 }
 
 /** Returns the error for one partition's state, or null if it is a valid update for a replica on this broker. */
-function validatePartitionState(state: BrokerState, change: PartitionStateChange): ErrorName | null {
+function validatePartitionState(
+  state: BrokerState,
+  change: PartitionStateChange,
+  { hasAllChanges }: RoleChanges,
+): ErrorName | null {
   const { topic, topicId } = change;
   const key = partitionKey(topic, change.partition);
   if (isOffline(state, key)) return 'KAFKA_STORAGE_ERROR';
@@ -70,7 +76,8 @@ function validatePartitionState(state: BrokerState, change: PartitionStateChange
   // LogManager).
   const knownId = (partition?.log ?? mapGet(state.idleLogs, key))?.topicId ?? null;
   if (knownId !== null && topicId !== ZERO_UUID && knownId !== topicId) return 'INCONSISTENT_TOPIC_ID';
-  if (partition !== null && change.leaderEpoch <= partition.leaderEpoch) return 'STALE_CONTROLLER_EPOCH';
+  if (partition !== null && !hasAllChanges && change.leaderEpoch <= partition.leaderEpoch)
+    return 'STALE_CONTROLLER_EPOCH';
   return change.replicas.includes(state.identity.brokerId) ? null : 'UNKNOWN_TOPIC_OR_PARTITION';
 }
 
@@ -103,29 +110,38 @@ function withTopicId(log: LogState, topicId: string, scope: BrokerScope): LogSta
   return topicId === ZERO_UUID ? log : assignTopicId(log, topicId, scope).log;
 }
 
-function changeRoles(state: BrokerState, work: RoleChanges, scope: BrokerScope): BrokerState {
+function changeRoles(
+  state: BrokerState,
+  { leaders, followers, hasAllChanges }: RoleChanges,
+  scope: BrokerScope,
+): BrokerState {
   let next = state;
-  for (const { key, change } of work.leaders) {
+  for (const { key, change } of [...leaders, ...followers]) {
     const partition = getPartition(next, key);
-    if (partition !== null) next = notifyRoleChange(becomeLeader(next, partition, change, scope), partition);
-  }
-  for (const { key, change } of work.followers) {
-    const partition = getPartition(next, key);
-    if (partition !== null) next = notifyRoleChange(becomeFollower(next, partition, change, scope), partition);
+    if (partition === null) continue;
+    let changeRole = change.leader === state.identity.brokerId ? becomeLeader : becomeFollower;
+    if (hasAllChanges && change.leaderEpoch === partition.leaderEpoch) changeRole = updateWithinEpoch;
+    else if (hasAllChanges && change.leader === NO_LEADER) changeRole = becomeLeaderless;
+    next = notifyRoleChange(changeRole(next, partition, change, scope), partition, hasAllChanges);
   }
   return next;
 }
 
 /**
  * Notifies the coordinators when this broker gains or loses leadership of a coordinator partition
- * (RequestHandlerHelper.onLeadershipChange).
+ * (RequestHandlerHelper.onLeadershipChange). A delta with all changes may span another broker's leadership, so there a new
+ * leader epoch makes the coordinator load the partition again.
  */
-function notifyRoleChange(state: BrokerState, { key, topic, partition, role: before }: Partition): BrokerState {
+function notifyRoleChange(state: BrokerState, before: Partition, hasAllChanges: boolean): BrokerState {
+  const { key, topic, partition } = before;
   if (!isCoordinatorTopic(topic)) return state;
   const { role, leaderEpoch } = requirePartition(state, key);
-  if (role.kind === before.kind) return state;
-  if (role.kind === 'leader') return enqueueCoordinatorEvent(state, { type: 'elected', topic, partition, leaderEpoch });
-  return before.kind === 'leader'
-    ? enqueueCoordinatorEvent(state, { type: 'resigned', topic, partition, leaderEpoch })
-    : state;
+  if (role.kind === before.role.kind && !(hasAllChanges && leaderEpoch !== before.leaderEpoch)) return state;
+  const resigned =
+    before.role.kind === 'leader'
+      ? enqueueCoordinatorEvent(state, { type: 'resigned', topic, partition, leaderEpoch })
+      : state;
+  return role.kind === 'leader'
+    ? enqueueCoordinatorEvent(resigned, { type: 'elected', topic, partition, leaderEpoch })
+    : resigned;
 }

@@ -70,6 +70,7 @@ import { onWriteTxnMarkers } from './transaction-coordinator/write-markers.ts';
 import { usesTopicIds } from '../protocol/api-versions.ts';
 import { withTopicNames } from './metadata/topic-ids.ts';
 import { onDescribeTopicPartitions } from './requests/describe-topic-partitions.ts';
+import { NO_EPOCH } from '../kernel/units.ts';
 
 /** The inputs that the process prepares before it starts the broker component. */
 export interface BrokerStart {
@@ -146,7 +147,7 @@ function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): Br
     case 'shutdownStarted':
       return assignFields(copyBroker(state), { shuttingDown: true });
     case 'shutdown':
-      return shutDown(state, scope);
+      return shutDown(state, input.brokerEpoch ?? NO_EPOCH, scope);
     case 'topicsCreated':
       return onTopicsCreated(state, input, scope);
     case 'isrWritten':

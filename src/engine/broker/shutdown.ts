@@ -14,6 +14,7 @@ import { stopFetcher } from './fetcher/replica-fetcher.ts';
 import { abortCleaning } from './logs/log-cleaner.ts';
 import { checkpointHighWatermarks, writeLogStartOffsets, writeRecoveryPoints } from './logs/checkpoints.ts';
 import { LOG_MANAGER } from './contract/owners.ts';
+import type { BrokerEpoch } from '../kernel/units.ts';
 
 const SHUTDOWN_FLUSH = 1;
 
@@ -22,7 +23,7 @@ const SHUTDOWN_FLUSH = 1;
  * watermarks, flushes and closes the logs, writes the recovery points, log start offsets and `.kafka_cleanshutdown`,
  * and releases the locks. `shutdownComplete` follows once the marker is durable.
  */
-export function shutDown(state: BrokerState, scope: BrokerScope): BrokerState {
+export function shutDown(state: BrokerState, brokerEpoch: BrokerEpoch, scope: BrokerScope): BrokerState {
   let next: BrokerState = assignFields(copyBroker(state), { shuttingDown: true, stopped: true });
   for (const fetcher of allFetchers(next)) next = stopFetcher(next, fetcher, scope);
   if (next.cleaner.ongoing !== null) next = abortCleaning(next, next.cleaner.ongoing.key, scope);
@@ -31,7 +32,7 @@ export function shutDown(state: BrokerState, scope: BrokerScope): BrokerState {
   writeRecoveryPoints(next, scope);
   writeLogStartOffsets(next, scope);
   for (const { prefix } of next.logDirs.online) {
-    writeCleanShutdownFile(prefix, scope);
+    writeCleanShutdownFile(prefix, scope, brokerEpoch);
     scope.effects.push({ type: 'delete', path: prefix + LOCK_FILE });
   }
   // The disk completes flushes in order, so waiting for the last one is enough.

@@ -22,6 +22,14 @@ import { readCommitted } from './read-committed.ts';
 import { sequencesWithoutGaps } from './sequences-without-gaps.ts';
 import { znodesKeepTheirRules } from './znodes-keep-their-rules.ts';
 import { zooKeeperAgreement } from './zookeeper-agreement.ts';
+import { newShadowMetadataLogs, applyToShadowMetadataLogs } from './shadow-metadata-logs.ts';
+import {
+  oneQuorumLeaderAnEpoch,
+  metadataLogMatching,
+  committedMetadataSurvives,
+  equalMetadataImages,
+} from './quorum.ts';
+import { elrHasCommittedRecords } from './elr-has-committed-records.ts';
 
 /** Checks all invariants against a run's trace. It is a mutable observer and not part of the engine state. */
 export interface Checker {
@@ -42,6 +50,7 @@ export function newChecker(features: FeatureSwitches = {}): Checker {
     acknowledged: new Map(),
     cleanedBelow: new Map(),
     lostTails: newLostTails(),
+    metadataLogs: newShadowMetadataLogs(),
     diverged: new Set(),
     losses: [],
     leaderAcks: new Map(),
@@ -69,23 +78,26 @@ export function newChecker(features: FeatureSwitches = {}): Checker {
       sequencesWithoutGaps(),
       producedInOrder(),
       readCommitted(),
+      oneQuorumLeaderAnEpoch(),
+      metadataLogMatching(),
+      committedMetadataSurvives(),
+      equalMetadataImages(),
+      elrHasCommittedRecords(),
     ],
   };
 }
 
-/** Processes one trace record. The checker state is updated first, so that invariants see the state after the event. */
+/** Processes one trace record. The checker state is updated first, so that invariants see the state after the event. Only the metadata logs are updated last. */
 export function observe(checker: Checker, original: TraceRecord): void {
   const record = withUniqueTopicName(checker.checkerState, original);
   const { event } = record;
   trackLostTails(checker.checkerState.lostTails, checker.checkerState, record);
   trackPermittedLosses(checker.checkerState, record);
-  if ('brokerId' in event) {
-    if (event.type === 'BrokerStarting') checker.checkerState.brokerOfHost.set(record.host, event.brokerId);
-    if (event.type !== 'ControllerElected' && event.type !== 'ControllerResigned')
-      applyToShadowLogs(checker.checkerState.logs, event);
-  }
+  if (event.type === 'BrokerStarting') checker.checkerState.brokerOfHost.set(record.host, event.brokerId);
+  applyToShadowLogs(checker.checkerState.logs, event);
   trackCleaning(checker.checkerState, record);
   for (const invariant of checker.invariants) invariant.onTrace(record, checker.checkerState);
+  applyToShadowMetadataLogs(checker.checkerState.metadataLogs, event);
 }
 
 export function violationsOf(checker: Checker): readonly InvariantViolation[] {

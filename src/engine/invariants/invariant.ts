@@ -3,6 +3,7 @@ import type { Features } from '../protocol/features.ts';
 import type { LostTails } from './lost-tails.ts';
 import type { TopicIdentities } from './topic-identities.ts';
 import type { ShadowBatch, ShadowLogs } from './shadow-logs.ts';
+import type { ShadowMetadataLogs } from './shadow-metadata-logs.ts';
 
 /**
  * A property that must hold in every run. It is checked against the totally ordered trace with global state that
@@ -30,7 +31,12 @@ export type InvariantId =
   | 'znodes-keep-their-rules'
   | 'sequences-without-gaps'
   | 'produced-in-order'
-  | 'read-committed';
+  | 'read-committed'
+  | 'one-quorum-leader-an-epoch'
+  | 'metadata-log-matching'
+  | 'committed-metadata-survives'
+  | 'equal-metadata-images'
+  | 'elr-has-committed-records';
 
 export const INVARIANT_IDS: readonly InvariantId[] = [
   'one-leader-an-epoch',
@@ -49,6 +55,11 @@ export const INVARIANT_IDS: readonly InvariantId[] = [
   'sequences-without-gaps',
   'produced-in-order',
   'read-committed',
+  'one-quorum-leader-an-epoch',
+  'metadata-log-matching',
+  'committed-metadata-survives',
+  'equal-metadata-images',
+  'elr-has-committed-records',
 ];
 
 /** The global state that the checker derives from the trace. */
@@ -70,6 +81,7 @@ export interface CheckerState {
   /** The offset below which some replica may have compacted or deleted records, per partition. */
   readonly cleanedBelow: Map<string, number>;
   readonly lostTails: LostTails;
+  readonly metadataLogs: ShadowMetadataLogs;
   /** The partitions whose logs diverged permanently under a legacy truncation rule. */
   readonly diverged: Set<string>;
   readonly losses: Loss[];

@@ -1,6 +1,6 @@
 import { partitionKey, type Invariant } from './invariant.ts';
 
-/** Checks that the ISR is non-empty, has no duplicates, contains the leader and is a subset of the replicas. */
+/** Checks that the ISR has no duplicates, contains the leader and is a subset of the replicas. Only KRaft may empty it. */
 export function isrWithinReplicas(): Invariant {
   return {
     id: 'isr-within-replicas',
@@ -11,7 +11,7 @@ export function isrWithinReplicas(): Invariant {
       const fail = (detail: string): void => {
         checkerState.violations.push({ invariant: 'isr-within-replicas', at: record.id, detail: `${key}: ${detail}` });
       };
-      if (event.isr.length === 0) fail('the ISR is empty');
+      if (event.isr.length === 0 && !('metadataOffset' in event)) fail('the ISR is empty');
       if (new Set(event.isr).size !== event.isr.length) fail(`the ISR ${event.isr.join(',')} names a replica twice`);
       if (event.leader >= 0 && !event.isr.includes(event.leader))
         fail(`leader ${event.leader} is not in the ISR ${event.isr.join(',')}`);

@@ -26,6 +26,7 @@ export function trackPermittedLosses(checkerState: CheckerState, record: TraceRe
     case 'ReplicaStopped':
       return event.deleted ? saveTruncatedBatches(checkerState, event, 0) : undefined;
     case 'TopicDeletionQueued':
+    case 'TopicDeleted':
       return removeTopic(checkerState, event.topic);
     default:
       return;

@@ -1,4 +1,5 @@
-import type { BatchProducer, BrokerTrace } from '../broker/contract/trace.ts';
+import type { BatchProducer } from '../broker/contract/trace.ts';
+import type { TraceRecord } from '../machine/contract.ts';
 
 /**
  * A batch in a replica's log, rebuilt from the trace. `crc` identifies its records, because it excludes the offset and
@@ -36,8 +37,8 @@ export function shadowLog(
   return logs.replicas.get(replicaKey(brokerId, topic, partition)) ?? [];
 }
 
-/** Applies a broker event, ignoring those that do not affect a log. */
-export function applyToShadowLogs(logs: ShadowLogs, event: BrokerTrace): void {
+/** Applies an event, ignoring those that do not affect a log. */
+export function applyToShadowLogs(logs: ShadowLogs, event: TraceRecord['event']): void {
   switch (event.type) {
     case 'RecordsAppended': {
       const key = replicaKey(event.brokerId, event.topic, event.partition);

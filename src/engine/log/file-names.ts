@@ -21,6 +21,8 @@ export const LOG_START_OFFSET_CHECKPOINT = 'log-start-offset-checkpoint';
 export const CLEANER_OFFSET_CHECKPOINT = 'cleaner-offset-checkpoint';
 export const META_PROPERTIES = 'meta.properties';
 export const CLEAN_SHUTDOWN_FILE = '.kafka_cleanshutdown';
+/** The topic of KRaft's metadata log, which the Raft client manages. */
+export const METADATA_TOPIC = '__cluster_metadata';
 export const LOCK_FILE = '.lock';
 
 const OFFSET_DIGITS = 20;

@@ -1,6 +1,6 @@
 import { utf8Encode } from '../kernel/bytes.ts';
 import { fileExists, type FileTree } from '../kernel/files.ts';
-import type { BrokerId, EpochMs } from '../kernel/units.ts';
+import { type BrokerId, type EpochMs, type BrokerEpoch, NO_EPOCH } from '../kernel/units.ts';
 import { readText, writeTextAtomically } from './checkpoint-files.ts';
 import { CLEAN_SHUTDOWN_FILE, META_PROPERTIES } from './file-names.ts';
 import { javaDateText } from './java-date.ts';
@@ -75,9 +75,13 @@ export function writeMetaProperties(properties: MetaProperties, prefix: string, 
  * Writes the clean shutdown marker, the last step of a shutdown. Its epoch is always -1 in ZooKeeper mode
  * (CleanShutdownFileHandler).
  */
-export function writeCleanShutdownFile(prefix: string, scope: Pick<LogScope, 'effects'>): void {
+export function writeCleanShutdownFile(
+  prefix: string,
+  scope: Pick<LogScope, 'effects'>,
+  brokerEpoch: BrokerEpoch = NO_EPOCH,
+): void {
   const path = prefix + CLEAN_SHUTDOWN_FILE;
-  scope.effects.push({ type: 'replace', path, bytes: utf8Encode('{"version":0,"brokerEpoch":-1}') });
+  scope.effects.push({ type: 'replace', path, bytes: utf8Encode(JSON.stringify({ version: 0, brokerEpoch })) });
   scope.effects.push({ type: 'flush', owner: LOG_OWNER, operation: UNAWAITED_OPERATION, path });
 }
 
@@ -89,4 +93,9 @@ export function hasCleanShutdownFile(files: FileTree, prefix: string): boolean {
 /** Deletes the marker at startup, so that a later crash counts as unclean. */
 export function deleteCleanShutdownFile(prefix: string, scope: Pick<LogScope, 'effects'>): void {
   scope.effects.push({ type: 'delete', path: prefix + CLEAN_SHUTDOWN_FILE });
+}
+
+/** Returns the broker epoch in a log dir's clean shutdown marker, or -1 if there is none. */
+export function readCleanShutdownEpoch(files: FileTree, prefix: string): BrokerEpoch {
+  return Number(/"brokerEpoch":(\d+)/.exec(readText(files, prefix + CLEAN_SHUTDOWN_FILE) ?? '')?.[1] ?? NO_EPOCH);
 }

@@ -73,11 +73,12 @@ export interface Topology {
   readonly hosts: readonly HostName[];
 }
 
-export type MachineRole = 'zookeeper' | 'broker' | 'client';
+export type MachineRole = 'zookeeper' | 'controller' | 'broker' | 'client';
 
 /** What a machine does in the cluster. The first role decides which programs are installed on it. */
 export type MachineRoles = readonly [MachineRole, ...MachineRole[]];
 
+/** KRaft controllers have the links of ZooKeeper servers. */
 export interface LinkTable {
   readonly zookeeperToZookeeper: LinkSettings;
   readonly brokerToZookeeper: LinkSettings;

@@ -10,16 +10,20 @@ import type { ConsumerCommand } from '../client/consumer/commands.ts';
 import type { ConsumerConfig, ConsumerState } from '../client/consumer/consumer-client.ts';
 import type { ProducerCommand, ProducerConfig, ProducerState } from '../client/producer/producer-client.ts';
 import type { ClientTrace } from '../client/trace.ts';
-import type { ControllerTrace } from '../control-plane/zookeeper/controller/contract.ts';
 import type { KafkaServerConfig, KafkaServerState } from '../process/kafka-server.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import type { ZooKeeperServerConfig, ZooKeeperState } from '../control-plane/zookeeper/ensemble/server.ts';
 import type { ZooKeeperTrace } from '../control-plane/zookeeper/ensemble/trace.ts';
+import type { ControllerTrace } from '../metadata/controller-trace.ts';
+import type { KRaftServerConfig, KRaftServerState } from '../process/kraft/kraft-state.ts';
+import type { KRaftTrace } from '../control-plane/kraft/trace.ts';
+import type { BrokerState } from '../broker/state/broker-state.ts';
 
 /** Which program a machine runs, and with what configuration. */
 export type ProcessSpec =
   | { readonly kind: 'zooKeeper'; readonly config: ZooKeeperServerConfig }
   | { readonly kind: 'kafka'; readonly config: KafkaServerConfig }
+  | { readonly kind: 'kraft'; readonly config: KRaftServerConfig }
   | { readonly kind: 'producer'; readonly config: ProducerConfig }
   | { readonly kind: 'consumer'; readonly config: ConsumerConfig }
   | { readonly kind: 'admin'; readonly config: AdminConfig };
@@ -27,18 +31,20 @@ export type ProcessSpec =
 export type ProcessState =
   | { readonly kind: 'zooKeeper'; readonly state: ZooKeeperState }
   | { readonly kind: 'kafka'; readonly state: KafkaServerState }
+  | { readonly kind: 'kraft'; readonly state: KRaftServerState }
   | { readonly kind: 'producer'; readonly state: ProducerState }
   | { readonly kind: 'consumer'; readonly state: ConsumerState }
   | { readonly kind: 'admin'; readonly state: AdminState };
 
-export type ProcessTrace = BrokerTrace | ControllerTrace | ZooKeeperTrace | ClientTrace;
+export type ProcessTrace = BrokerTrace | ControllerTrace | KRaftTrace | ZooKeeperTrace | ClientTrace;
 
 /** The commands that a user can send to a process. */
 export type ProcessCommandInput = AdminCommand | ProducerCommand | ConsumerCommand;
 
 type Input = SystemInput<WireMessage, ProcessCommandInput>;
 type Effect = SystemEffect<WireMessage, ProcessTrace>;
-export type ProcessStep = Step<ProcessState, Effect>;
+/** The state is null if the process exits without having started. */
+export type ProcessStep = Step<ProcessState | null, Effect>;
 
 export interface StartParams {
   readonly files: FileTree;
@@ -66,4 +72,18 @@ export function lift<Kind extends ProcessState['kind'], State>(
 export function withoutCommand(input: Input): SystemInput<WireMessage, never> {
   assert(input.type !== 'command', 'no command for this kind of process');
   return input;
+}
+
+/** Returns the state of the broker in a process of either mode, or null if none has started in it. */
+export function brokerInProcess(process: ProcessState | null | undefined): BrokerState | null {
+  return process?.kind === 'kafka' || process?.kind === 'kraft' ? process.state.broker : null;
+}
+
+/** The startup config that brokers have in both modes. */
+export type BrokerProgram = Pick<KafkaServerConfig, 'brokerId' | 'rack' | 'host' | 'port' | 'configs' | 'features'>;
+
+/** Returns the config of the broker that a program of either mode runs, or null if it runs none. */
+export function brokerOfProgram(program: ProcessSpec): BrokerProgram | null {
+  if (program.kind === 'kafka') return program.config;
+  return program.kind === 'kraft' && program.config.brokerId !== null ? (program.config as BrokerProgram) : null;
 }

@@ -8,9 +8,10 @@ import type { ConfigTexts } from '../configs/config-def.ts';
 export interface ClusterImage {
   /** Whether a control-plane server is running. If none is, the topics are those on the servers' disks. */
   readonly known: boolean;
+  /** The id of the broker that is the controller, or the node id of KRaft's active controller. */
   readonly controller: BrokerId | null;
   readonly controllerEpoch: ControllerEpoch;
-  /** The registered brokers, ascending. */
+  /** The brokers that are registered and not fenced, ascending. */
   readonly liveBrokers: readonly BrokerId[];
   /** The topics in the order of their creation. */
   readonly topics: readonly TopicImage[];
@@ -51,6 +52,9 @@ export interface PartitionImage {
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
   readonly isr: readonly BrokerId[];
+  /** The eligible leader replicas, and the last leader while there is none (KIP-966). Only KRaft has them. */
+  readonly elr?: readonly BrokerId[];
+  readonly lastKnownElr?: readonly BrokerId[];
   /** The version of the leader and ISR. It rises with each change of either. */
   readonly partitionEpoch: PartitionEpoch;
 }

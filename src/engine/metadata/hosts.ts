@@ -7,6 +7,11 @@ export function brokerHost(brokerId: BrokerId): HostName {
   return `b${brokerId}`;
 }
 
+/** Returns the host name of a KRaft controller that is not also a broker. */
+export function controllerHost(nodeId: number): HostName {
+  return `c${nodeId}`;
+}
+
 export function zooKeeperHost(serverId: number): HostName {
   return `zk${serverId}`;
 }
@@ -15,7 +20,7 @@ export function zooKeeperHost(serverId: number): HostName {
 export interface ServerIdentity {
   readonly host: HostName;
   readonly brokerId: BrokerId | null;
-  /** The id within the control plane's quorum, such as ZooKeeper's `myid`. */
+  /** The id within the control plane's quorum, which is ZooKeeper's `myid` or a controller's `node.id`. */
   readonly quorumId: number | null;
 }
 

@@ -6,6 +6,7 @@ import type {
   LeaderEpoch,
   PartitionEpoch,
   HostName,
+  BrokerEpoch,
 } from '../kernel/units.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
 
@@ -22,6 +23,11 @@ export interface MetadataDelta {
   readonly cluster?: ClusterChange;
   readonly stoppedReplicas?: readonly StoppedReplica[];
   readonly partitionStates?: readonly PartitionStateChange[];
+  /**
+   * Whether the control plane delivers every change of a partition, as the metadata log does. A state may then keep the
+   * leader epoch, or have no leader. Otherwise, a state without a new leader epoch is stale.
+   */
+  readonly hasAllChanges?: boolean;
 }
 
 /** The complete set of dynamic configs of one topic or broker. A null `brokerId` means the cluster-wide defaults. */
@@ -100,4 +106,6 @@ export interface LiveBroker {
   readonly host: HostName;
   readonly port: number;
   readonly rack: string | null;
+  /** The state by which a leader decides whether the broker may join an ISR (KIP-841, KIP-903). Only KRaft has it. */
+  readonly registration?: { readonly brokerEpoch: BrokerEpoch; readonly inControlledShutdown: boolean };
 }

@@ -2,7 +2,7 @@ import { NO_EPOCH } from '../kernel/units.ts';
 import { brokerZnode } from '../protocol/znode-json.ts';
 import { brokerPath } from '../protocol/znodes.ts';
 import type { ZkResponse, ZkResult } from '../control-plane/zookeeper/client/contract.ts';
-import { serveWaitingRequests } from './kafka-connections.ts';
+import { kafkaSockets } from './kafka-connections.ts';
 import { enqueueForBroker, enqueueForController, traceBroker, updateState, type Work } from './kafka-server-state.ts';
 import { callFromServer, SERVER_TAG } from './kafka-session.ts';
 import { fail } from './kafka-shutdown.ts';
@@ -92,5 +92,5 @@ function onRegistered(work: Work, czxid: number): void {
   enqueueForController(work, { type: 'registered', brokerEpoch });
   if (phase.name !== 'registering') return;
   updateState(work, { phase: { name: 'running' } });
-  serveWaitingRequests(work);
+  kafkaSockets.serveWaitingRequests(work);
 }

@@ -3,7 +3,7 @@ import type { Mutable } from '../kernel/mutable.ts';
 import type { PersistentMap } from '../kernel/persistent-map.ts';
 import type { Scope } from '../kernel/scope.ts';
 import type { SystemEffect } from '../kernel/system.ts';
-import type { BrokerId, ConnectionId, HostName } from '../kernel/units.ts';
+import type { BrokerId, HostName } from '../kernel/units.ts';
 import type { TopicAdminState } from '../control-plane/zookeeper/broker-adapter/admin-work.ts';
 import type { BrokerConfig } from '../broker/contract/broker-config.ts';
 import type { BrokerState } from '../broker/state/broker-state.ts';
@@ -12,7 +12,7 @@ import type { LogDir, LogDirs } from '../broker/contract/log-dirs.ts';
 import type { LoadedLogs } from '../broker/logs/log-manager.ts';
 import type { TopicConfigs } from '../broker/metadata/topic-configs.ts';
 import type { BrokerTrace } from '../broker/contract/trace.ts';
-import type { ControllerInput, ControllerTrace } from '../control-plane/zookeeper/controller/contract.ts';
+import type { ControllerInput } from '../control-plane/zookeeper/controller/contract.ts';
 import type { ControllerState } from '../control-plane/zookeeper/controller/controller.ts';
 import type { ConfigTexts } from '../log/log-config.ts';
 import type { MetaProperties } from '../log/meta-properties.ts';
@@ -23,6 +23,9 @@ import type { ZkEvent } from '../control-plane/zookeeper/client/contract.ts';
 import type { ZooKeeperSession } from '../control-plane/zookeeper/client/session.ts';
 import type { AdapterState, ZkBroker } from '../control-plane/zookeeper/broker-adapter/adapter-state.ts';
 import type { AdapterInput } from '../control-plane/zookeeper/broker-adapter/contract.ts';
+import type { ControllerTrace } from '../metadata/controller-trace.ts';
+import type { AcceptedConnection } from './socket-server.ts';
+import type { ExitStatus } from './exit-status.ts';
 
 /**
  * The startup config of a kafka-server. `configs` uses Kafka's names and string values, and omitted ones have Kafka's
@@ -93,21 +96,6 @@ export interface ControlledShutdownPhase {
   readonly name: 'controlledShutdown';
   readonly remainingRetries: number;
   readonly client: NetworkClientState;
-}
-
-export interface ExitStatus {
-  readonly code: number;
-  readonly reason: string;
-}
-
-/**
- * An accepted connection. It is muted while a request is handled, so later requests wait and responses stay in order.
- */
-export interface AcceptedConnection {
-  readonly connection: ConnectionId;
-  readonly peer: HostName;
-  readonly current: RequestFrame | null;
-  readonly waiting: readonly RequestFrame[];
 }
 
 export type KafkaServerEffect = SystemEffect<WireMessage, BrokerTrace | ControllerTrace>;

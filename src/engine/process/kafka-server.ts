@@ -17,22 +17,8 @@ import { uuidToBase64 } from '../log/partition-metadata.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import type { ZkResponse, ZkSessionChanged, ZkEvent } from '../control-plane/zookeeper/client/contract.ts';
 import { newZooKeeperSession, onZooKeeperInput, startSession } from '../control-plane/zookeeper/client/session.ts';
-import {
-  closeAccepted,
-  finishRequest,
-  onAccepted,
-  onAcceptedClosed,
-  onAcceptedMessage,
-  respond,
-} from './kafka-connections.ts';
-import {
-  failedDirOf,
-  noUsableLogDir,
-  openLogDirs,
-  handleLogDirFailure,
-  traceFailure,
-  type DirFailure,
-} from './kafka-disk.ts';
+import { kafkaSockets } from './kafka-connections.ts';
+import { failedDirOf, noUsableLogDir, handleLogDirFailure, traceFailure } from './kafka-disk.ts';
 import { isRegistrationResponse, onRegistrationResponse, register } from './kafka-registration.ts';
 import {
   KAFKA_SERVER,
@@ -74,6 +60,7 @@ import {
 import { newAdapter } from '../control-plane/zookeeper/broker-adapter/adapter-state.ts';
 import type { AdapterInput, AdapterScope, AdapterEffect } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 import { stepZkBroker } from '../control-plane/zookeeper/broker-adapter/adapter.ts';
+import { openLogDirs, type DirFailure } from './load-broker-logs.ts';
 
 export type { KafkaServerConfig, KafkaServerState };
 
@@ -92,7 +79,7 @@ export const kafkaServer: Machine<ProcessStart<KafkaServerConfig>, KafkaServerSt
       fail(work, error);
       maybeExit(work, true);
     } else {
-      for (const failure of failures) traceFailure(work, { ...failure, reason: failure.path });
+      for (const failure of failures) traceFailure(work, failure);
       armConnectionTimeout(work);
       updateState(work, { session: startSession(work.state.session, sessionScope(work)) });
     }
@@ -199,7 +186,7 @@ function onInput(work: Work, input: Input): void {
     case 'signal':
       return onTerminate(work);
     case 'accepted':
-      return onAccepted(work, input.connection, input.peer);
+      return kafkaSockets.onInput(work, input);
     case 'timer':
     case 'connected':
     case 'received':
@@ -218,18 +205,13 @@ type OwnedInput = Extract<Input, { readonly owner: string }>;
 /** Routes an input to the component that owns it. */
 function onOwnedInput(work: Work, input: OwnedInput): void {
   const { owner } = input;
-  if (owner === ACCEPTED) return onAcceptedInput(work, input);
+  if (owner === ACCEPTED) return kafkaSockets.onInput(work, input);
   if (isBrokerOwner(owner)) return enqueueForBroker(work, input);
   if (owner === TOPIC_ADMIN && input.type === 'timer') return enqueueForTopicAdmin(work, input);
   if (owner === ZOOKEEPER) return onZooKeeper(work, input);
   if (owner === KAFKA_SERVER && input.type === 'timer') return onOwnTimer(work, input.name);
   if (owner === CONTROLLED_SHUTDOWN) return onControlledShutdownInput(work, input);
   if (owner.startsWith(CONTROLLER)) return enqueueForController(work, input);
-}
-
-function onAcceptedInput(work: Work, input: OwnedInput): void {
-  if (input.type === 'received') onAcceptedMessage(work, input.connection, input.message);
-  else if (input.type === 'closed') onAcceptedClosed(work, input.connection);
 }
 
 function onOwnTimer(work: Work, name: string): void {
@@ -343,11 +325,11 @@ function performAll(work: Work, effects: readonly ComponentEffect[]): void {
 function perform(work: Work, effect: ComponentEffect): void {
   switch (effect.type) {
     case 'respond':
-      return respond(work, effect.requestId, effect.body);
+      return kafkaSockets.respond(work, effect.requestId, effect.body);
     case 'finish':
-      return finishRequest(work, effect.requestId);
+      return kafkaSockets.finishRequest(work, effect.requestId);
     case 'closeRequest':
-      return closeAccepted(work, effect.requestId);
+      return kafkaSockets.close(work, effect.requestId);
     case 'zk':
       return callFromComponent(work, effect);
     case 'shutdownComplete':

@@ -6,7 +6,7 @@ import { disconnectNode, newNetworkClient, onNetworkInput, queueRequest } from '
 import { LATEST_VERSIONS } from '../protocol/generated/apis.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import { closeSession } from '../control-plane/zookeeper/client/session.ts';
-import { closeAllAccepted } from './kafka-connections.ts';
+import { kafkaSockets } from './kafka-connections.ts';
 import {
   KAFKA_SERVER,
   enqueueForBroker,
@@ -14,16 +14,15 @@ import {
   traceBroker,
   updateState,
   type ControlledShutdownPhase,
-  type ExitStatus,
   type Work,
 } from './kafka-server-state.ts';
 import { sessionScope } from './kafka-session.ts';
+import { type ExitStatus, SIGTERM_EXIT } from './exit-status.ts';
 
 /** The owner of the connection for ControlledShutdown requests. */
 export const CONTROLLED_SHUTDOWN = 'controlled-shutdown';
 export const RETRY_TIMER = 'controlled-shutdown-retry';
 export const CLOSE_TIMER = 'zookeeper-close';
-const SIGTERM_EXIT: ExitStatus = { code: 143, reason: 'SIGTERM' };
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
 /**
@@ -128,7 +127,7 @@ export function fail(work: Work, reason: string): void {
 /** Stops accepting requests and makes the broker flush its files. */
 function stopComponents(work: Work, exit: ExitStatus): void {
   updateState(work, { phase: { name: 'stopping', exit } });
-  closeAllAccepted(work);
+  kafkaSockets.closeAll(work, work.state.config.port);
   enqueueForBroker(work, { type: 'shutdown' });
 }
 

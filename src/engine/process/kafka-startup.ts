@@ -1,37 +1,17 @@
-import { EMPTY_BYTES } from '../kernel/bytes.ts';
-import { fileExists, type FileTree } from '../kernel/files.ts';
-import type { DiskEffect } from '../kernel/system.ts';
 import { msToUs } from '../kernel/units.ts';
 import { reconfigure } from '../broker/contract/broker-config.ts';
 import { startBroker } from '../broker/broker.ts';
 import type { BrokerScope } from '../broker/contract/contract.ts';
-import { withoutDir } from '../broker/contract/log-dirs.ts';
-import { loadLogs, type LoadedLogs, type LoadOutcome } from '../broker/logs/log-manager.ts';
 import { noTopicConfigs, withTopicConfig, type TopicConfigs } from '../broker/metadata/topic-configs.ts';
 import type { BrokerConfigSources } from '../configs/broker-sources.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
-import {
-  hasCleanShutdownFile,
-  deleteCleanShutdownFile,
-  verifyMetaProperties,
-  writeMetaProperties,
-} from '../log/meta-properties.ts';
+import { verifyMetaProperties, writeMetaProperties } from '../log/meta-properties.ts';
 import { brokerConfigPath, decodeConfigs, topicConfigPath, TOPICS_PATH, CLUSTER_DEFAULT } from '../protocol/znodes.ts';
 import type { ZkResponse, ZkResult } from '../control-plane/zookeeper/client/contract.ts';
-import {
-  CLEANER_OFFSET_CHECKPOINT,
-  LOCK_FILE,
-  LOG_START_OFFSET_CHECKPOINT,
-  RECOVERY_POINT_CHECKPOINT,
-  REPLICATION_OFFSET_CHECKPOINT,
-} from '../log/file-names.ts';
-import type { LogScope } from '../log/log-scope.ts';
-import { traceFailure } from './kafka-disk.ts';
 import { register } from './kafka-registration.ts';
 import {
   KAFKA_SERVER,
   enqueueForController,
-  traceBroker,
   updateState,
   type StartingPhase,
   type Work,
@@ -47,15 +27,10 @@ import {
   otherPathOperations,
 } from './kafka-znodes.ts';
 import { newAdapter } from '../control-plane/zookeeper/broker-adapter/adapter-state.ts';
+import { loadBrokerLogs, recoveryTimeUs } from './load-broker-logs.ts';
 
 export const CONNECTION_TIMER = 'zookeeper-connection';
 export const RECOVERY_TIMER = 'log-recovery';
-const MICROSECONDS_PER_SECOND = 1_000_000;
-/**
- * An estimate of the scan rate, including CRC checks, with one recovery thread (`num.recovery.threads.per.data.dir`).
- */
-const RECOVERY_BYTES_PER_SECOND = 150_000_000;
-
 /** Sends the ZooKeeper request for the current step of KafkaServer.startup, up to the registration. */
 function runStartupStep(work: Work, phase: StartingPhase): void {
   updateState(work, { phase });
@@ -169,28 +144,17 @@ function configsOf(phase: StartingPhase, results: readonly ZkResult[]): TopicCon
   return configs;
 }
 
-/** Loads the logs (LogManager.startup). Recovery takes time, but loading after a clean shutdown does not. */
-function openLogs(work: Work, phase: StartingPhase, topicConfigs: TopicConfigs): void {
+/** Loads the logs, and waits for as long as their recovery takes. */
+function openLogs(work: Work, { logDirs, files, clusterId }: StartingPhase, topicConfigs: TopicConfigs): void {
   const { brokerConfig, config } = work.state;
-  const { logDirs, files } = phase;
-  const cleanDirs = logDirs.online.filter(({ prefix }) => hasCleanShutdownFile(files, prefix));
-  const scope: LogScope & { readonly effects: DiskEffect[] } = { context: work.scope.context, effects: [] };
-  const outcome = loadLogs(files, { logDirs, cleanDirs, brokerConfigs: brokerConfig.texts, topicConfigs }, scope);
-  if (!outcome.ok) return onLoadFailed(work, { phase, topicConfigs, refused: outcome });
-  for (const { prefix } of logDirs.online) createDirFiles(files, prefix, work.scope);
-  for (const { prefix } of cleanDirs) deleteCleanShutdownFile(prefix, work.scope);
-  work.scope.effects.push(...scope.effects);
-  const { loaded } = outcome;
-  const cleanShutdownFound = cleanDirs.length === logDirs.online.length;
-  traceBroker(work, {
-    type: 'BrokerStarting',
-    brokerId: config.brokerId,
-    cleanShutdownFound,
-    logCount: loaded.recoveries.length,
-  });
-  traceRecoveries(work, loaded);
-  updateState(work, { phase: { name: 'recovering', clusterId: phase.clusterId, topicConfigs, loaded } });
-  const waitUs = Math.ceil((loaded.recoveredBytes / RECOVERY_BYTES_PER_SECOND) * MICROSECONDS_PER_SECOND);
+  const loaded = loadBrokerLogs(
+    files,
+    { brokerId: config.brokerId, logDirs, brokerConfigs: brokerConfig.texts, topicConfigs },
+    work.scope,
+  );
+  if (typeof loaded === 'string') return fail(work, loaded);
+  updateState(work, { phase: { name: 'recovering', clusterId, topicConfigs, loaded } });
+  const waitUs = recoveryTimeUs(loaded);
   if (waitUs === 0) return onLogsRecovered(work);
   work.scope.effects.push({
     type: 'setTimer',
@@ -198,54 +162,6 @@ function openLogs(work: Work, phase: StartingPhase, topicConfigs: TopicConfigs):
     name: RECOVERY_TIMER,
     atUs: work.scope.context.nowUs + waitUs,
   });
-}
-
-/** Creates a log dir's lock file and empty checkpoints if they are missing (FileLock, CheckpointFile). */
-function createDirFiles(files: FileTree, prefix: string, scope: Work['scope']): void {
-  for (const name of [
-    LOCK_FILE,
-    RECOVERY_POINT_CHECKPOINT,
-    LOG_START_OFFSET_CHECKPOINT,
-    REPLICATION_OFFSET_CHECKPOINT,
-    CLEANER_OFFSET_CHECKPOINT,
-  ])
-    if (!fileExists(files, prefix + name))
-      scope.effects.push({ type: 'append', path: prefix + name, bytes: EMPTY_BYTES });
-}
-
-interface LoadFailure {
-  readonly phase: StartingPhase;
-  readonly topicConfigs: TopicConfigs;
-  readonly refused: Extract<LoadOutcome, { ok: false }>;
-}
-
-/**
- * Takes an unreadable log dir offline and continues with the others. Any other load error aborts the startup
- * (LogManager.loadLogs).
- */
-function onLoadFailed(work: Work, { phase, topicConfigs, refused }: LoadFailure): void {
-  const { failedDir, message } = refused;
-  const logDirs = failedDir === null ? phase.logDirs : withoutDir(phase.logDirs, failedDir);
-  if (failedDir === null || logDirs.online.length === 0) return fail(work, message);
-  traceFailure(work, { dir: failedDir, error: 'IOException', reason: message });
-  openLogs(work, { ...phase, logDirs }, topicConfigs);
-}
-
-/** Traces the recovery of every log after an unclean shutdown, and otherwise of those with a scanned segment. */
-function traceRecoveries(work: Work, loaded: LoadedLogs): void {
-  for (const { log, recovered, cleanShutdown } of loaded.recoveries) {
-    const { topic, partition, logEndOffset } = log;
-    const { segments, discardedBytes, cut, indexProblems } = recovered;
-    if (cleanShutdown && segments.length === 0) continue;
-    const fields = {
-      logEndOffset,
-      discardedBytes,
-      segments,
-      cutReason: cut?.reason ?? ('none' as const),
-      indexProblems,
-    };
-    traceBroker(work, { type: 'LogRecovered', brokerId: work.state.config.brokerId, topic, partition, ...fields });
-  }
 }
 
 /** Starts the broker component, opens the port and registers in ZooKeeper. */

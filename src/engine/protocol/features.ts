@@ -33,6 +33,8 @@ export interface Features {
    * brokers add partitions to a transaction when they receive its records.
    */
   readonly transactionVersion: 0 | 2;
+  /** The order of the ISR that a leader proposes, which is that of the set type in the release's code. */
+  readonly isrOrder: 'scalaSet' | 'ascending';
   /** Clients follow `metadata.recovery.strategy` when they can reach no broker that they know (KIP-899, KIP-1102). */
   readonly rebootstraps: boolean;
 }
@@ -47,7 +49,7 @@ export interface Features {
 export type TruncationRule = 'highWatermark' | 'epochEnd' | 'commonEpoch' | 'fetch';
 
 /** A scenario's overrides. Omitted switches have the default of the cluster's release. */
-export type FeatureSwitches = Partial<Omit<Features, 'release' | 'transactionVersion' | 'rebootstraps'>>;
+export type FeatureSwitches = Partial<Omit<Features, 'release' | 'isrOrder' | 'transactionVersion' | 'rebootstraps'>>;
 
 /** The defaults of Kafka 3.9 in ZooKeeper mode. */
 export const FEATURES: Features = {
@@ -61,6 +63,7 @@ export const FEATURES: Features = {
   consumerGroupProtocol: false,
   eligibleLeaderReplicas: false,
   transactionVersion: 0,
+  isrOrder: 'scalaSet',
   rebootstraps: false,
 };
 
@@ -71,6 +74,7 @@ export const KRAFT_FEATURES: Features = {
   consumerGroupProtocol: true,
   eligibleLeaderReplicas: true,
   transactionVersion: 2,
+  isrOrder: 'ascending',
   rebootstraps: true,
 };
 
@@ -104,4 +108,21 @@ export function legacySwitches(features: Features): FeatureSwitches {
   return Object.fromEntries(
     Object.entries(features).filter(([name, value]) => value !== DEFAULTS[features.release][name as keyof Features]),
   );
+}
+
+/** Returns the error for a switch that a mode does not have, or null. */
+export function validateModeFeatures(
+  switches: FeatureSwitches,
+  mode: 'zookeeper' | 'kraft',
+): { readonly name: string; readonly reason: string } | null {
+  if (mode === 'zookeeper')
+    return switches.eligibleLeaderReplicas === true
+      ? { name: 'eligibleLeaderReplicas', reason: 'needs "mode": "kraft"' }
+      : null;
+  const name = Object.keys(legacySwitches(resolveFeatures(switches, mode))).find(
+    (one) => one !== 'eligibleLeaderReplicas' && one !== 'consumerGroupProtocol',
+  );
+  return name === undefined
+    ? null
+    : { name, reason: 'selects behaviour from before KRaft, and needs "mode": "zookeeper"' };
 }

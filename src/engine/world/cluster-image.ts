@@ -9,9 +9,11 @@ import type { FileTree } from '../kernel/files.ts';
 import { readStoredState } from '../control-plane/zookeeper/ensemble/stored-state.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import { BROKER_IDS_PATH } from '../protocol/znodes.ts';
+import { quorumImage, fencingOf } from './quorum-image.ts';
 
 /** Returns the committed metadata of the cluster. */
 export function clusterImage(world: World): ClusterImage {
+  if (world.scenario.cluster.mode === 'kraft') return quorumImage(world);
   const tree = committedTree(world);
   if (tree !== null) return imageOfTree(tree);
   const { topics, partitions } = imageOfTree(storedTree(world));
@@ -31,6 +33,16 @@ export function serversOf({ runners, topology }: World): Servers {
         },
       }): Servers => {
         if (process.kind === 'kafka') return [{ host, brokerId: process.config.brokerId, quorumId: null }];
+        if (process.kind === 'kraft') {
+          const { brokerId, nodeId, controllers } = process.config;
+          return [
+            {
+              host,
+              brokerId,
+              quorumId: controllers.some((controller) => controller.nodeId === nodeId) ? nodeId : null,
+            },
+          ];
+        }
         return process.kind === 'zooKeeper' ? [{ host, brokerId: null, quorumId: process.config.myid }] : [];
       },
     );
@@ -76,6 +88,7 @@ export function sessionExpiryOf(
   world: World,
   brokerId: number,
 ): { readonly atUs: InstantUs; readonly timeoutMs: number } | null {
+  if (world.scenario.cluster.mode === 'kraft') return fencingOf(world, brokerId);
   for (const runner of world.runners) {
     const process = runner.state.process.state;
     if (process?.kind !== 'zooKeeper' || process.state.leading?.stage !== 'broadcast') continue;

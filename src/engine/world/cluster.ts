@@ -1,4 +1,3 @@
-import { assert } from '../kernel/assert.ts';
 import type { InstantUs, MachineRank } from '../kernel/units.ts';
 import type { MachineRole, MachineSpec, MachineRoles } from '../machine/contract.ts';
 import type { ProcessSpec } from '../machine/process-kinds.ts';
@@ -7,14 +6,19 @@ import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
 import { timingProfile, type TimingProfile } from './timing-profile.ts';
 import { runnerOf, type World } from './world-state.ts';
-import { zooKeeperHost, brokerHost } from '../metadata/hosts.ts';
+import { brokerHost } from '../metadata/hosts.ts';
 import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 import { scenarioFeatures } from './scenario-features.ts';
 import { withSmallSegments } from '../log/log-config.ts';
+import { controllersOf, zooKeeperHostsOf, kraftClusterId, directoryIdOf } from './control-plane-spec.ts';
+import type { ConfigTexts } from '../configs/config-def.ts';
+import type { KRaftServerConfig } from '../process/kraft/kraft-state.ts';
+import { resolveLogDirs } from '../broker/contract/log-dirs.ts';
 
 /** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
 const BROKER_PORT = 9092;
+const CONTROLLER_PORT = 9093;
 
 export interface BuiltMachine {
   readonly roles: MachineRoles;
@@ -29,22 +33,25 @@ export interface BuiltCluster {
 }
 
 /**
- * Builds a scenario's machines in rank order: ZooKeeper servers, brokers, the admin client, producers and consumers.
+ * Builds a scenario's machines in rank order: ZooKeeper servers or controllers, brokers, the admin client, producers and consumers.
  */
 export function buildCluster(scenario: Scenario): BuiltCluster {
   const { cluster } = scenario;
-  const profile = timingProfile(cluster.timing);
-  assert([1, 3, 5].includes(cluster.zookeeperServers), `1, 3 or 5 ZooKeeper servers, got ${cluster.zookeeperServers}`);
+  const profile = timingProfile(cluster.timing, cluster.mode);
+  const controllers = controllersOf(cluster);
   const machines: BuiltMachine[] = [];
   const add = (role: MachineRole, host: string, process: ProcessSpec, startMs = 0): void => {
     machines.push({
-      roles: [role],
+      roles:
+        role === 'broker' && controllers.some((controller) => controller.host === host) ? [role, 'controller'] : [role],
       machine: { rank: machines.length, host, process, profile: profileOf(profile, role) },
       startUs: Math.floor(startMs * 1000),
     });
   };
-  for (let myid = 1; myid <= cluster.zookeeperServers; myid++)
-    add('zookeeper', zooKeeperHost(myid), zooKeeperProcess(scenario, profile, myid));
+  zooKeeperHostsOf(cluster).forEach((host, i) => add('zookeeper', host, zooKeeperProcess(scenario, profile, i + 1)));
+  for (const { nodeId, host, isBroker, startMs } of controllers)
+    if (!isBroker)
+      add('controller', host, kraftProcess(scenario, profile, { nodeId, brokerId: null, rack: null, host }), startMs);
   for (const broker of cluster.brokers)
     add('broker', brokerHost(broker.brokerId), brokerProcess(scenario, profile, broker), broker.startMs);
   add('client', ADMIN_HOST, adminProcess(scenario, profile));
@@ -104,36 +111,64 @@ function toBuiltMachine(world: World, role: MachineRole, machine: MachineSpec): 
 }
 
 function zooKeeperProcess(scenario: Scenario, profile: TimingProfile, myid: number): ProcessSpec {
-  const servers = zooKeeperHosts(scenario).map((host, i) => ({ id: i + 1, host }));
+  const servers = zooKeeperHostsOf(scenario.cluster).map((host, i) => ({ id: i + 1, host }));
   return { kind: 'zooKeeper', config: { myid, servers, ...profile.zookeeper } };
-}
-
-function zooKeeperHosts(scenario: Scenario): string[] {
-  return Array.from({ length: scenario.cluster.zookeeperServers }, (_, i) => zooKeeperHost(i + 1));
 }
 
 function brokerProcess(
   scenario: Scenario,
   profile: TimingProfile,
-  broker: { readonly brokerId: number; readonly rack?: string },
+  { brokerId, rack }: { readonly brokerId: number; readonly rack?: string },
 ): ProcessSpec {
-  const features = scenarioFeatures(scenario);
-  const configs = {
-    ...profile.brokerConfigs,
-    ...defaultsOf(features),
-    ...autoCreateOverride(scenario),
-    ...scenario.cluster.brokerConfigs,
-  };
+  const identity = { brokerId, rack: rack ?? null, host: brokerHost(brokerId) };
+  if (scenario.cluster.mode === 'kraft') return kraftProcess(scenario, profile, { nodeId: brokerId, ...identity });
+  const zookeeperServers = zooKeeperHostsOf(scenario.cluster);
   return {
     kind: 'kafka',
     config: {
-      brokerId: broker.brokerId,
-      rack: broker.rack ?? null,
-      host: brokerHost(broker.brokerId),
+      ...identity,
       port: BROKER_PORT,
-      zookeeperServers: zooKeeperHosts(scenario),
+      zookeeperServers,
+      configs: serverConfigs(scenario, profile),
+      features: scenarioFeatures(scenario),
+    },
+  };
+}
+
+function serverConfigs(scenario: Scenario, profile: TimingProfile): ConfigTexts {
+  return {
+    ...profile.brokerConfigs,
+    ...defaultsOf(scenarioFeatures(scenario)),
+    ...autoCreateOverride(scenario),
+    ...scenario.cluster.brokerConfigs,
+  };
+}
+
+function kraftProcess(
+  scenario: Scenario,
+  profile: TimingProfile,
+  node: Pick<KRaftServerConfig, 'nodeId' | 'brokerId' | 'rack' | 'host'>,
+): ProcessSpec {
+  const controllers = controllersOf(scenario.cluster);
+  // A machine that is only a controller has a single disk.
+  const configs = Object.fromEntries(
+    Object.entries(serverConfigs(scenario, profile)).filter(([name]) => node.brokerId !== null || name !== 'log.dirs'),
+  );
+  return {
+    kind: 'kraft',
+    config: {
+      ...node,
+      port: BROKER_PORT,
+      clusterId: kraftClusterId(scenario),
+      directoryIds: resolveLogDirs(configs).map((_, i) => directoryIdOf(scenario, node.nodeId, i)),
+      controllers: controllers.map(({ nodeId, host }) => ({ nodeId, host, port: CONTROLLER_PORT })),
+      voters: controllers.flatMap(({ nodeId, observer }) =>
+        observer === true ? [] : [{ id: nodeId, directoryId: directoryIdOf(scenario, nodeId) }],
+      ),
+      dynamicQuorum: scenario.cluster.dynamicQuorum === true,
+      raftFetchWaitMs: profile.raftFetchWaitMs,
       configs,
-      features,
+      features: scenarioFeatures(scenario),
     },
   };
 }

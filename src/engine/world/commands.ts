@@ -20,7 +20,7 @@ import { checkAddition, checkRemoval, isRemoved, reuseMachine } from './client-m
 import { validateConsumerAlteration, consumerAlteration } from './consumer-commands.ts';
 import { checkProducerCommand, producerInputs } from './producer-commands.ts';
 import { commandSequence, runnerOf, type IssuedCommand, type World } from './world-state.ts';
-import { brokerHost } from '../metadata/hosts.ts';
+import { brokerHost, controllerHost } from '../metadata/hosts.ts';
 
 /** Returns why a command cannot be applied now, as a sentence, or null if it can. */
 export function checkCommand(world: World, command: Command): string | null {
@@ -39,6 +39,8 @@ export function checkCommand(world: World, command: Command): string | null {
 function checkTopologyCommand(world: World, command: CommandFor<'topology'>): string | null {
   if (command.type === 'removeClient') return checkRemoval(world, command.client);
   if (command.type !== 'addBroker') return checkAddition(world, command);
+  if (runnerOf(world, controllerHost(command.brokerId))?.environment.spec.process.kind === 'kraft')
+    return `A controller has the node id ${command.brokerId}.`;
   return runnerOf(world, brokerHost(command.brokerId)) === undefined
     ? checkBrokerId(command.brokerId)
     : `Broker ${command.brokerId} already exists.`;

@@ -14,7 +14,7 @@ export function checkDiskCommand(world: World, command: DiskCommand): string | n
   const runner = runnerOf(world, machine);
   if (runner === undefined) return `There is no machine named ${machine}.`;
   const { kind } = runner.environment.spec.process;
-  if (kind !== 'kafka' && kind !== 'zooKeeper') return `${machine} has no disk.`;
+  if (kind !== 'kafka' && kind !== 'kraft' && kind !== 'zooKeeper') return `${machine} has no disk.`;
   const { disk } = runner.state;
   const { faults } = disk;
   switch (command.type) {
@@ -42,7 +42,7 @@ function checkFailure(
   command: Extract<DiskCommand, { type: 'failDisk' | 'healDisk' }>,
 ): string | null {
   const { machine, dir } = command;
-  const dirs = process.kind === 'kafka' ? resolveLogDirs(process.config.configs) : [];
+  const dirs = process.kind === 'kafka' || process.kind === 'kraft' ? resolveLogDirs(process.config.configs) : [];
   if (dir !== undefined && (dirs.length < 2 || !dirs.some((one) => one.prefix === `${folderOf(command)}/`)))
     return `${machine} has no log directory ${dir}; ${dirs.length === 0 ? 'it has none' : `it has ${namesOf(dirs)}`}.`;
   const fails = failedDirs.includes(folderOf(command));

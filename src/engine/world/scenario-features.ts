@@ -3,5 +3,5 @@ import type { Scenario } from './scenario.ts';
 
 /** Returns the features of a scenario's servers and clients. */
 export function scenarioFeatures({ cluster }: Pick<Scenario, 'cluster'>): Features {
-  return resolveFeatures(cluster.features ?? {});
+  return resolveFeatures(cluster.features ?? {}, cluster.mode);
 }

@@ -35,18 +35,35 @@ export interface TimedCommand {
   readonly command: Command;
 }
 
+export type ClusterMode = 'zookeeper' | 'kraft';
+
+export interface ControllerSpec {
+  /** A controller that has a broker's id runs in that broker's process (combined mode). */
+  readonly nodeId: number;
+  /** In a dynamic quorum, an observer replicates the metadata log but does not vote until it is added as a voter. */
+  readonly observer?: boolean;
+  /** The time at which a controller's own machine is powered on, 0 by default. */
+  readonly startMs?: number;
+}
+
 export interface ClusterSpec {
-  readonly mode: 'zookeeper';
-  readonly zookeeperServers: number;
+  /** The control plane, which also selects the release: Kafka 3.9 with ZooKeeper, or Kafka 4.4 with KRaft. */
+  readonly mode: ClusterMode;
+  /** The size of the ensemble. In KRaft mode, it is the number of controllers unless those are listed. */
+  readonly zookeeperServers?: number;
+  /** The KRaft controllers. By default there are three, on machines of their own, with ids from 101 up. */
+  readonly controllers?: readonly ControllerSpec[];
+  /** Whether the voters are stored in the metadata log, so that they can be changed (`kraft.version` 1, KIP-853). */
+  readonly dynamicQuorum?: boolean;
   readonly brokers: readonly {
     readonly brokerId: number;
     readonly rack?: string;
-    /** The time at which the machine is powered on, 0 by default. The first broker to start becomes the controller. */
+    /** The time at which the machine is powered on, 0 by default. With ZooKeeper, the first broker to start becomes the controller. */
     readonly startMs?: number;
   }[];
-  /** The broker configs that override the timing profile's on every broker. */
+  /** The broker configs that override the timing profile's on every broker and KRaft controller. */
   readonly brokerConfigs: Readonly<Record<string, string>>;
-  /** Switches for behaviour from before Kafka 3.9. Omitted ones behave as in 3.9. */
+  /** Switches for older behaviour. Omitted ones behave as in the mode's release. */
   readonly features?: FeatureSwitches;
   readonly timing: 'classroom' | 'kafka';
   /** The epoch milliseconds at simulated time zero. */

@@ -1,5 +1,8 @@
 import { assert } from '../kernel/assert.ts';
 import type { LinkTable, MachineProfile } from '../machine/contract.ts';
+import type { ClusterMode } from './scenario.ts';
+import { minimalServerConfigs } from '../configs/config-tables.ts';
+import { numberConfig } from '../configs/effective-configs.ts';
 
 /**
  * All timing constants of a run. `kafka` uses Kafka's defaults with sub-millisecond links. `classroom` slows links to
@@ -11,6 +14,8 @@ export interface TimingProfile {
   readonly machine: MachineProfile;
   readonly links: LinkTable;
   readonly zookeeper: ZooKeeperTiming;
+  /** How long a fetch of the metadata log waits for records. Kafka hard-codes 500 (KafkaRaftClient.MAX_FETCH_WAIT_MS). */
+  readonly raftFetchWaitMs: number;
   /** The overrides of Kafka's default configs for each kind of process. */
   readonly brokerConfigs: Readonly<Record<string, string>>;
   readonly producerConfigs: Readonly<Record<string, string>>;
@@ -67,6 +72,7 @@ const KAFKA: TimingProfile = {
     minNotificationMs: 200,
     maxNotificationMs: 60_000,
   },
+  raftFetchWaitMs: 500,
   brokerConfigs: {},
   producerConfigs: {},
   consumerConfigs: {},
@@ -117,8 +123,8 @@ const CLASSROOM: TimingProfile = {
     minNotificationMs: 800,
     maxNotificationMs: 4_000,
   },
+  raftFetchWaitMs: 1500,
   brokerConfigs: {
-    'zookeeper.session.timeout.ms': '6000',
     'replica.lag.time.max.ms': '6000',
     'replica.fetch.wait.max.ms': '1500',
     'replica.fetch.backoff.ms': '1000',
@@ -130,7 +136,6 @@ const CLASSROOM: TimingProfile = {
     'log.segment.delete.delay.ms': '6000',
     'log.cleaner.backoff.ms': '4000',
     'log.cleaner.delete.retention.ms': '20000',
-    'controlled.shutdown.retry.backoff.ms': '2000',
     'offsets.topic.num.partitions': '5',
     'transaction.state.log.num.partitions': '5',
     'auto.leader.rebalance.enable': 'false',
@@ -153,12 +158,45 @@ const CLASSROOM: TimingProfile = {
   adminConfigs: { 'request.timeout.ms': '8000', 'retry.backoff.ms': '500' },
 };
 
+/** The configs that the classroom profile changes for one control plane. */
+const CLASSROOM_CONTROL_PLANE: Readonly<Record<ClusterMode, Readonly<Record<string, string>>>> = {
+  zookeeper: { 'zookeeper.session.timeout.ms': '6000', 'controlled.shutdown.retry.backoff.ms': '2000' },
+  kraft: {
+    'broker.session.timeout.ms': '6000',
+    'broker.heartbeat.interval.ms': '1500',
+    'controller.quorum.election.timeout.ms': '1500',
+    'controller.quorum.fetch.timeout.ms': '4000',
+    'controller.quorum.request.timeout.ms': '4000',
+    'controller.quorum.retry.backoff.ms': '200',
+    'controller.socket.timeout.ms': '8000',
+    'metadata.max.idle.interval.ms': '5000',
+  },
+};
+
 /** Returns the named profile after validating it. */
-export function timingProfile(name: 'classroom' | 'kafka'): TimingProfile {
-  const profile = name === 'kafka' ? KAFKA : CLASSROOM;
-  const errors = validateProfile(profile);
+export function timingProfile(name: 'classroom' | 'kafka', mode: ClusterMode = 'zookeeper'): TimingProfile {
+  const profile =
+    name === 'kafka'
+      ? KAFKA
+      : { ...CLASSROOM, brokerConfigs: { ...CLASSROOM_CONTROL_PLANE[mode], ...CLASSROOM.brokerConfigs } };
+  const errors = [...validateProfile(profile), ...(mode === 'kraft' ? validateQuorumTiming(profile) : [])];
   assert(errors.length === 0, `a timing profile that fits: ${errors.join('; ')}`);
   return profile;
+}
+
+/** Checks the quorum's timeouts against the links between brokers, which controllers in combined mode use. */
+function validateQuorumTiming({ brokerConfigs, links, raftFetchWaitMs }: TimingProfile): string[] {
+  const roundTripMs = (2 * (links.brokerToBroker.latencyUs + links.brokerToBroker.jitterUs)) / 1000;
+  const configs = { ...brokerConfigs, ...minimalServerConfigs('4.4') };
+  const minimums: readonly (readonly [string, number])[] = [
+    ['controller.quorum.fetch.timeout.ms', raftFetchWaitMs + 2 * roundTripMs],
+    ['controller.quorum.request.timeout.ms', raftFetchWaitMs + roundTripMs],
+    ['controller.quorum.election.timeout.ms', 2 * roundTripMs],
+    ['broker.session.timeout.ms', 2 * (numberConfig('broker', 'broker.heartbeat.interval.ms', configs) + roundTripMs)],
+  ];
+  return minimums.flatMap(([name, minimumMs]) =>
+    numberConfig('broker', name, configs) > minimumMs ? [] : [`${name} above ${minimumMs}`],
+  );
 }
 
 /** Returns a profile's inconsistencies between timeouts, round trips, ticks and Kafka's limits. */

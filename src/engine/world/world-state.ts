@@ -1,5 +1,5 @@
 import type { Codecs } from '../kernel/codecs.ts';
-import type { InstantUs } from '../kernel/units.ts';
+import type { InstantUs, Offset } from '../kernel/units.ts';
 import type { Topology } from '../machine/contract.ts';
 import type { Runner } from '../machine/runner.ts';
 import type { Command } from './command.ts';
@@ -23,6 +23,8 @@ export interface World {
   lookaheadUs: number;
   readonly commands: IssuedCommand[];
   stepCount: number;
+  /** The end of the metadata records whose commit has been traced. */
+  reportedMetadataOffset: Offset;
 }
 
 export interface IssuedCommand {

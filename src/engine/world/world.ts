@@ -2,7 +2,7 @@ import { NO_CODECS, type Codecs } from '../kernel/codecs.ts';
 import { assert } from '../kernel/assert.ts';
 import { emptyMap, mapSet } from '../kernel/persistent-map.ts';
 import { combinedHash } from '../kernel/hash.ts';
-import type { InstantUs, MachineRank } from '../kernel/units.ts';
+import type { InstantUs, MachineRank, Offset } from '../kernel/units.ts';
 import type { MachineEvent, MachineRoles, MachineSpec, Packet, Topology, TraceRecord } from '../machine/contract.ts';
 import { peekEvent } from '../machine/event-heap.ts';
 import { PROGRAMS } from '../machine/programs/all.ts';
@@ -28,6 +28,7 @@ import { checkCommand, machineEventsOf, type MachineEventFor } from './commands.
 import type { Scenario } from './scenario.ts';
 import type { TimingProfile } from './timing-profile.ts';
 import { commandSequence, type IssuedCommand, type World } from './world-state.ts';
+import { isFirstReport } from './committed-once.ts';
 
 export interface WorldCheckpoint {
   readonly atUs: InstantUs;
@@ -36,6 +37,7 @@ export interface WorldCheckpoint {
   readonly commands: readonly IssuedCommand[];
   readonly lookaheadUs: number;
   readonly stepCount: number;
+  readonly reportedMetadataOffset: Offset;
 }
 
 /** Receives a running world's output in global event order. */
@@ -77,6 +79,7 @@ function emptyWorld(scenario: Scenario, cluster: BuiltCluster, options: { seed: 
     nowUs: 0,
     commands: [],
     stepCount: 0,
+    reportedMetadataOffset: 0,
     lookaheadUs: minLatencyUs(cluster.profile),
     topology: { ranks: emptyMap(), hosts: [], roles: [], links: cluster.profile.links },
   };
@@ -187,7 +190,7 @@ function runOneWindow(world: World, endUs: InstantUs, sink: WorldSink): void {
     for (const change of output.deviceChanges) sink.deviceChanged?.(runner.environment.spec.rank, change);
   }
   for (const output of outputs) deliverPackets(world, output.packets, { endUs, sink });
-  if (sink.trace !== undefined) for (const record of mergeTraces(outputs)) sink.trace(record);
+  for (const record of mergeTraces(outputs)) if (isFirstReport(world, record)) sink.trace?.(record);
   world.nowUs = endUs;
 }
 
@@ -202,7 +205,7 @@ function runEventByEvent(world: World, endUs: InstantUs, sink: WorldSink): void 
     world.stepCount += 1;
     for (const change of output.deviceChanges) sink.deviceChanged?.(runner.environment.spec.rank, change);
     deliverPackets(world, output.packets, { endUs: runner.lastUs, sink });
-    for (const record of output.traces) sink.trace?.(record);
+    for (const record of output.traces) if (isFirstReport(world, record)) sink.trace?.(record);
     world.nowUs = runner.lastUs;
     sink.afterStep?.(runner);
   }
@@ -251,6 +254,7 @@ export function checkpointWorld(world: World): WorldCheckpoint {
     commands: world.commands.slice(),
     lookaheadUs: world.lookaheadUs,
     stepCount: world.stepCount,
+    reportedMetadataOffset: world.reportedMetadataOffset,
   };
 }
 
@@ -276,5 +280,6 @@ export function restoreWorld(world: World, checkpoint: WorldCheckpoint): World {
     lookaheadUs: checkpoint.lookaheadUs,
     commands: checkpoint.commands.slice(),
     stepCount: checkpoint.stepCount,
+    reportedMetadataOffset: checkpoint.reportedMetadataOffset,
   };
 }

@@ -4,6 +4,7 @@ import type { View } from '../../projection/view.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
 import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
+import { zooKeeperHostsOf } from '../../engine/world/control-plane-spec.ts';
 
 /** Everything needed to recreate a cluster with real Kafka. */
 export interface RealCluster {
@@ -56,7 +57,7 @@ export function realClusterOf(run: SharedRun, view: View): RealCluster {
   const { producers, consumers } = currentClients(run);
   return {
     title: title.en,
-    zookeeperServers: cluster.zookeeperServers,
+    zookeeperServers: zooKeeperHostsOf(cluster).length,
     brokers: view.brokers.map(({ brokerId, rack }) => ({ brokerId, rack })),
     brokerConfigs: cluster.brokerConfigs,
     dynamicConfigs: dynamicConfigsOf(view),

@@ -4,6 +4,7 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { FlowLeadership } from './flow-view.ts';
 import type { PartitionKey } from '../view.ts';
+import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
 
 interface LeadershipInterval {
   readonly key: PartitionKey;
@@ -20,7 +21,7 @@ export class LeadershipTracker {
 
   constructor(world: World) {
     for (const { environment, state } of world.runners) {
-      const broker = state.process.state?.kind === 'kafka' ? state.process.state.state.broker : null;
+      const broker = brokerInProcess(state.process.state);
       if (broker === null) continue;
       const { host } = environment.spec;
       for (const { key, role, leaderEpoch } of mapValues(broker.partitions))

@@ -17,6 +17,7 @@ import {
   type Templates,
 } from './format.ts';
 import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import { quorumInEnglish } from './quorum-en.ts';
 
 function Machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -74,6 +75,8 @@ const STRATEGIES = {
   preferred: 'because it is the preferred leader',
   controlledShutdown: 'because the old leader is shutting down',
   unclean: 'although it was not in the ISR',
+  eligible: 'from the eligible leader replicas, because the ISR was empty',
+  lastKnownLeader: 'because it was the last leader, although it may have lost records',
   newPartition: 'because it is the first live replica',
 } as const;
 
@@ -196,6 +199,7 @@ export const english = (servers: Servers): Templates => ({
   TopicConfigChanged: (event) =>
     say`Broker ${event.brokerId} applied ${event.changes.join(', ')} to topic ${event.topic}.`,
   ...coordinatorsInEnglish,
+  ...quorumInEnglish,
   ...groupsInEnglish,
   HighWatermarksCheckpointed: (event) => say`Broker ${event.brokerId} checkpointed its high watermarks to disk.`,
 

@@ -17,6 +17,7 @@ import {
   type Templates,
 } from './format.ts';
 import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import { quorumInKorean } from './quorum-ko.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -67,6 +68,8 @@ const STRATEGIES = {
   preferred: '선호 리더인',
   controlledShutdown: '종료 중인 리더 대신',
   unclean: 'ISR에 없던',
+  eligible: 'ISR이 비어 ELR에서',
+  lastKnownLeader: '레코드를 잃었을 수 있는 마지막 리더인',
   newPartition: '살아 있는 첫 복제본인',
 } as const;
 
@@ -196,6 +199,7 @@ export const korean = (servers: Servers): Templates => ({
   TopicConfigChanged: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 토픽 ${event.topic}에 새 설정 ${event.changes.join(', ')}(을)를 적용합니다.`,
   ...coordinatorsInKorean,
+  ...quorumInKorean,
   ...groupsInKorean,
   HighWatermarksCheckpointed: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 하이워터마크를 디스크에 적었습니다.`,

@@ -18,6 +18,7 @@ import {
 } from './explanation-context.ts';
 import { unreachabilityCause } from './unreachability.ts';
 import type { WhyStep } from './why-view.ts';
+import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /** The limit on simulation steps to walk. Longer chains only lead back through cluster startup. */
 const MAX_CHAIN_STEPS = 400;
@@ -411,7 +412,7 @@ export function brokerConfig({ world }: ExplanationContext, brokerId: number) {
   let other = null;
   for (const { state } of world.runners) {
     const process = state.process.state;
-    const broker = process?.kind === 'kafka' ? process.state.broker : null;
+    const broker = brokerInProcess(process);
     if (broker?.identity.brokerId === brokerId) return broker.config;
     other ??= broker?.config ?? null;
   }

@@ -22,6 +22,7 @@ import { downtimeCause } from './unreachability.ts';
 import { unreachabilityChain, causalChainOf } from './causal-chain.ts';
 import { highWatermarkSteps } from './high-watermark-rules.ts';
 import type { Explanation, WhyStep } from './why-view.ts';
+import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /**
  * Explains a producer's state: what its oldest batch is waiting for, why records failed, or that all were acknowledged.
@@ -147,7 +148,7 @@ function requiredOffset(
 ): number | null {
   for (const { state } of world.runners) {
     const process = state.process.state;
-    const broker = process?.kind === 'kafka' ? process.state.broker : null;
+    const broker = brokerInProcess(process);
     if (broker?.identity.brokerId !== leader) continue;
     for (const { requester, partitions } of broker.delayedProduce.operations) {
       const status =

@@ -4,6 +4,7 @@ import { NOT_STARTED } from './not-started.ts';
 
 const LOAD: Readonly<Record<MachineRole, () => Promise<Programs>>> = {
   zookeeper: async () => (await import('../../engine/machine/programs/zookeeper.ts')).ZOOKEEPER_PROGRAMS,
+  controller: async () => (await import('../../engine/machine/programs/controller.ts')).KRAFT_PROGRAMS,
   broker: async () => (await import('../../engine/machine/programs/broker.ts')).BROKER_PROGRAMS,
   client: async () => (await import('../../engine/machine/programs/clients.ts')).CLIENT_PROGRAMS,
 };

@@ -1,7 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
-import { zooKeeperHost } from '../../engine/metadata/hosts.ts';
+import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
 
 /** The scenario settings that the user can override before a run starts. */
 export interface ClusterChoice {
@@ -37,13 +37,15 @@ function withOverrides(
     (zookeeperServers ?? cluster.zookeeperServers) === cluster.zookeeperServers
   )
     return scenario;
-  const servers = zookeeperServers ?? cluster.zookeeperServers;
-  const removed = Array.from({ length: Math.max(0, cluster.zookeeperServers - servers) }, (_, i) =>
-    zooKeeperHost(servers + i + 1),
-  );
+  const changed = {
+    ...cluster,
+    timing: timing ?? cluster.timing,
+    ...(zookeeperServers === undefined ? {} : { zookeeperServers }),
+  };
+  const removed = controlPlaneHosts(cluster).filter((host) => !controlPlaneHosts(changed).includes(host));
   return {
     ...scenario,
-    cluster: { ...cluster, timing: timing ?? cluster.timing, zookeeperServers: servers },
+    cluster: changed,
     commands: commands.filter(({ command }) => machinesOf(command).every((host) => !removed.includes(host))),
   };
 }

@@ -23,7 +23,7 @@ import {
   expected,
   flag,
 } from './schema.ts';
-import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 import {
   PARTITION_COUNT,
   REPLICATION_FACTOR,
@@ -34,8 +34,11 @@ import {
 } from '../../engine/world/command-fields.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
 import { scenarioFeatures } from '../../engine/world/scenario-features.ts';
+import { validateModeFeatures } from '../../engine/protocol/features.ts';
+import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
 
 const MAX_MACHINES = 50;
+const MAX_CONTROLLERS = 5;
 export const MAX_COMMANDS = 10_000;
 /** The maximum length of a scenario file. */
 export const MAX_SCENARIO_CHARS = 2_000_000;
@@ -54,8 +57,19 @@ const topicSpec = object({
 
 export const clusterParser: Parser<ClusterSpec> = refine(
   object({
-    mode: oneOf('zookeeper'),
-    zookeeperServers: oneOf(1, 3, 5),
+    mode: oneOf('zookeeper', 'kraft'),
+    zookeeperServers: optional(oneOf(1, 3, 5)),
+    controllers: optional(
+      list(
+        object({
+          nodeId: integer({ min: 0, max: LIMITS.brokerId }),
+          observer: optional(flag),
+          startMs: optional(instantMs),
+        }),
+        MAX_CONTROLLERS,
+      ),
+    ),
+    dynamicQuorum: optional(flag),
     brokers: list(
       object({
         brokerId: integer({ min: 0, max: LIMITS.brokerId }),
@@ -75,13 +89,37 @@ export const clusterParser: Parser<ClusterSpec> = refine(
   (cluster) =>
     cluster.brokers.length === 0
       ? { path: 'brokers', reason: 'a cluster needs at least one broker' }
-      : (validateMachineNames(cluster) ?? validateClusterConfigs(cluster)),
+      : (validateControlPlane(cluster) ?? validateMachineNames(cluster) ?? validateClusterConfigs(cluster)),
 );
+
+/** Checks that the control plane's fields and the feature switches fit the mode. */
+function validateControlPlane(cluster: ClusterSpec): { path: string; reason: string } | null {
+  const { mode, controllers, dynamicQuorum = false } = cluster;
+  const feature = validateModeFeatures(cluster.features ?? {}, mode);
+  if (feature !== null) return { path: `features.${feature.name}`, reason: feature.reason };
+  if (mode === 'zookeeper' && (controllers !== undefined || dynamicQuorum))
+    return { path: controllers === undefined ? 'dynamicQuorum' : 'controllers', reason: 'needs "mode": "kraft"' };
+  if (controllers === undefined) return null;
+  const duplicate = controllers.findIndex(
+    ({ nodeId }, i) => controllers.findIndex((other) => other.nodeId === nodeId) < i,
+  );
+  if (duplicate >= 0)
+    return {
+      path: `controllers[${duplicate}].nodeId`,
+      reason: `duplicate controller id ${controllers[duplicate]?.nodeId}`,
+    };
+  const observer = controllers.findIndex((controller) => controller.observer === true);
+  if (observer >= 0 && !dynamicQuorum)
+    return { path: `controllers[${observer}].observer`, reason: 'needs "dynamicQuorum": true' };
+  const voterCount = controllers.filter((controller) => controller.observer !== true).length;
+  return voterCount % 2 === 1
+    ? null
+    : { path: 'controllers', reason: `a quorum starts with 1, 3 or 5 voters, got ${voterCount}` };
+}
 
 /** Checks that host names are unique and that clients do not use server names. */
 function validateMachineNames(cluster: ClusterSpec): { path: string; reason: string } | null {
-  const taken = new Set(['admin']);
-  for (let myid = 1; myid <= cluster.zookeeperServers; myid++) taken.add(zooKeeperHost(myid));
+  const taken = new Set(['admin', ...controlPlaneHosts(cluster)]);
   for (const [i, broker] of cluster.brokers.entries()) {
     if (taken.has(brokerHost(broker.brokerId)))
       return { path: `brokers[${i}].brokerId`, reason: `duplicate broker id ${broker.brokerId}` };
@@ -99,7 +137,7 @@ function validateMachineNames(cluster: ClusterSpec): { path: string; reason: str
 
 /** Returns Kafka's error for a config that would stop a broker or client from starting. */
 function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: string } | null {
-  const profile = timingProfile(cluster.timing);
+  const profile = timingProfile(cluster.timing, cluster.mode);
   const { release } = scenarioFeatures({ cluster });
   const broker = validateProgramConfigs('broker', cluster.brokerConfigs, profile.brokerConfigs, release);
   if (broker !== null) return { path: `brokerConfigs.${broker.name}`, reason: broker.reason };

@@ -1,6 +1,7 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
 
 type ValidationResult = { readonly path: string; readonly reason: string } | null;
 
@@ -36,7 +37,7 @@ function knownOf(scenario: Scenario): KnownNames {
     if (command.type === 'addBroker') brokers.add(command.brokerId);
     if (command.type === 'addProducer' || command.type === 'addConsumer') clients.add(command.name);
   }
-  const servers = Array.from({ length: cluster.zookeeperServers }, (_, i) => zooKeeperHost(i + 1));
+  const servers = controlPlaneHosts(cluster);
   return {
     untilMs: scenario.untilMs,
     topics,

@@ -15,6 +15,11 @@ export const invariantsKo: typeof invariantsEn = {
   'consumed-in-order': '컨슈머는 로그의 순서대로, 빠뜨리지 않고 읽습니다.',
   'zookeeper-agreement': '주키퍼 서버들은 커밋된 내용이 모두 같습니다.',
   'znodes-keep-their-rules': '임시 znode는 세션과 함께 사라지고, 버전은 바뀐 횟수와 같습니다.',
+  'one-quorum-leader-an-epoch': '컨트롤러 쿼럼의 한 에포크에는 리더가 많아야 하나입니다.',
+  'metadata-log-matching': '같은 레코드를 가진 메타데이터 로그들은 그 앞의 내용도 모두 같습니다.',
+  'committed-metadata-survives': '커밋된 메타데이터 레코드는 이후의 모든 쿼럼 리더에게 있습니다.',
+  'equal-metadata-images': '같은 오프셋에서는 모든 노드의 메타데이터가 같습니다.',
+  'elr-has-committed-records': 'ELR의 복제본은 디스크에서 데이터를 잃지 않는 한 커밋된 레코드를 모두 가지고 있습니다.',
   'sequences-without-gaps': '멱등 프로듀서의 시퀀스 번호는 빠지거나 겹치지 않습니다.',
   'produced-in-order': '멱등 프로듀서의 레코드는 순서가 지켜집니다.',
   'read-committed':

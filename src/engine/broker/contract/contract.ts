@@ -25,12 +25,12 @@ import type { AlterPartitionResponsePartitionData } from '../../protocol/generat
  */
 export type BrokerInput =
   | BrokerRequest
-  /** The broker has registered or re-registered. The epoch is the czxid of `/brokers/ids/N`. */
+  /** The broker has registered or re-registered. The epoch is the czxid of `/brokers/ids/N`, or an offset in the metadata log. */
   | { readonly type: 'registered'; readonly brokerEpoch: BrokerEpoch }
   /** Controlled shutdown has begun, so no more fetchers are started (ReplicaManager.isShuttingDown). */
   | { readonly type: 'shutdownStarted' }
-  /** Stops the fetchers and timers and flushes the files, writing `.kafka_cleanshutdown` last. */
-  | { readonly type: 'shutdown' }
+  /** Stops the fetchers and timers and flushes the files, writing `.kafka_cleanshutdown` last, with the epoch if one is given. */
+  | { readonly type: 'shutdown'; readonly brokerEpoch?: BrokerEpoch }
   /**
    * The result of `createTopics`. REQUEST_TIMED_OUT means that a topic was written but is not in the metadata cache
    * yet.
@@ -78,7 +78,7 @@ export type BrokerEffect =
   /** Passes changed broker or topic configs to the controller in the same process. */
   | { readonly type: 'configured'; readonly configs: ConfigTexts }
   | { readonly type: 'topicConfigured'; readonly topic: string; readonly uncleanElection: boolean }
-  /** Creates topics in ZooKeeper. The result arrives as `topicsCreated` with the same number. */
+  /** Asks the control plane to create topics. The result arrives as `topicsCreated` with the same number. */
   | {
       readonly type: 'createTopics';
       readonly creation: number;
@@ -111,6 +111,8 @@ export interface AlterPartitionItem {
   readonly topicId: Uuid;
   readonly partition: PartitionId;
   readonly isr: readonly BrokerId[];
+  /** The broker epoch with which each member last fetched, if the controller checks them (KIP-903). */
+  readonly brokerEpochs?: readonly BrokerEpoch[];
   readonly leaderEpoch: LeaderEpoch;
   readonly partitionEpoch: PartitionEpoch;
 }

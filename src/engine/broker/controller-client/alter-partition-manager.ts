@@ -1,5 +1,5 @@
 import type { SystemInput } from '../../kernel/system.ts';
-import { msToUs, type BrokerEpoch, type BrokerId } from '../../kernel/units.ts';
+import { msToUs, type BrokerEpoch, type BrokerId, NO_EPOCH } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import { errorName } from '../../protocol/errors.ts';
 import {
@@ -46,7 +46,11 @@ export interface AlterPartitionContext {
 const RETRY = 'retry';
 
 export function newAlterPartitionManager(config: BrokerConfig, brokerId: BrokerId): AlterPartitionManager {
-  return { channel: newControllerChannel(ALTER_PARTITION, brokerId, config), unsent: [], inFlight: null };
+  return {
+    channel: newControllerChannel(ALTER_PARTITION, brokerId, config.controllerSocketTimeoutMs),
+    unsent: [],
+    inFlight: null,
+  };
 }
 
 /**
@@ -84,8 +88,7 @@ function buildRequest(items: readonly AlterPartitionItem[], context: AlterPartit
     const partition = alterPartitionRequestPartitionData({
       partitionIndex: item.partition,
       leaderEpoch: item.leaderEpoch,
-      // These broker epochs are only used by KRaft. The ZooKeeper controller uses its own list of live brokers.
-      newIsrWithEpochs: item.isr.map((brokerId) => ({ brokerId, brokerEpoch: -1 })),
+      newIsrWithEpochs: item.isr.map((brokerId, i) => ({ brokerId, brokerEpoch: item.brokerEpochs?.[i] ?? NO_EPOCH })),
       partitionEpoch: item.partitionEpoch,
     });
     const at = topics.findIndex((topic) => topic.topicId === item.topicId);

@@ -7,22 +7,29 @@ import {
   onNetworkInput,
   queueRequest,
   type NetworkClientState,
+  type NetworkScope,
 } from '../../network-client/network-client.ts';
 import { errorName } from '../../protocol/errors.ts';
-import { LATEST_VERSIONS, type RequestBodies } from '../../protocol/generated/apis.ts';
+import type { RequestBodies } from '../../protocol/generated/apis.ts';
 import type { ResponseFrameOf, WireMessage } from '../../protocol/wire.ts';
-import { CONTROLLER_LOOKUP_BACKOFF_MS, type BrokerConfig } from '../contract/broker-config.ts';
-import type { BrokerScope } from '../contract/contract.ts';
-import { networkScope } from '../contract/network.ts';
+import { CONTROLLER_LOOKUP_BACKOFF_MS } from '../contract/broker-config.ts';
+import { latestVersion } from '../../protocol/api-versions.ts';
 
-type ControllerApi = 'AlterPartition' | 'AllocateProducerIds';
+type ControllerApi =
+  | 'AlterPartition'
+  | 'AllocateProducerIds'
+  | 'BrokerRegistration'
+  | 'BrokerHeartbeat'
+  | 'ControllerRegistration'
+  | 'AssignReplicasToDirs'
+  | 'Envelope';
 export type ControllerRequest = {
   [Api in ControllerApi]: { readonly api: Api; readonly body: RequestBodies[Api] };
 }[ControllerApi];
 export type ControllerResponse = { [Api in ControllerApi]: ResponseFrameOf<Api> }[ControllerApi];
 
 /**
- * Sends one request at a time to the controller named in the metadata cache (NodeToControllerChannelManager). After a
+ * Sends one request at a time to the controller that the caller names (NodeToControllerChannelManager). After a
  * lost connection or NOT_CONTROLLER, it resends the request to the current controller.
  */
 export interface ControllerChannel {
@@ -37,11 +44,11 @@ const LOOKUP = 'lookup-controller';
 const RECONNECT_BACKOFF_MS = 50;
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
-export function newControllerChannel(owner: string, brokerId: BrokerId, config: BrokerConfig): ControllerChannel {
+export function newControllerChannel(owner: string, brokerId: BrokerId, requestTimeoutMs: number): ControllerChannel {
   const client = newNetworkClient({
     owner,
     clientId: String(brokerId),
-    requestTimeoutMs: config.controllerSocketTimeoutMs,
+    requestTimeoutMs,
     reconnectBackoffMs: RECONNECT_BACKOFF_MS,
     reconnectBackoffMaxMs: RECONNECT_BACKOFF_MS,
     connectionSetupTimeoutMs: CONNECTION_SETUP_TIMEOUT_MS,
@@ -56,12 +63,12 @@ export function sendToController(
   channel: ControllerChannel,
   request: ControllerRequest,
   controller: NodeAddress | null,
-  scope: BrokerScope,
+  scope: NetworkScope,
 ): ControllerChannel {
   return sendAgain({ ...channel, request }, controller, scope);
 }
 
-function sendAgain(channel: ControllerChannel, controller: NodeAddress | null, scope: BrokerScope): ControllerChannel {
+function sendAgain(channel: ControllerChannel, controller: NodeAddress | null, scope: NetworkScope): ControllerChannel {
   const { request, client } = channel;
   if (request === null) return channel;
   if (controller === null) {
@@ -76,11 +83,12 @@ function sendAgain(channel: ControllerChannel, controller: NodeAddress | null, s
   const queued = {
     ...request,
     node: controller,
-    version: LATEST_VERSIONS[request.api],
+    // The two APIs that Kafka 3.9 sends have the same newest version in 4.4.
+    version: latestVersion({ release: '4.4' }, request.api),
     tag: '',
     expectsResponse: true,
   };
-  const result = queueRequest(client, queued, networkScope(scope));
+  const result = queueRequest(client, queued, scope);
   return { ...channel, client: result.client, controllerId: controller.nodeId };
 }
 
@@ -91,29 +99,23 @@ export function onChannelInput(
   channel: ControllerChannel,
   input: SystemInput<WireMessage, never>,
   controller: NodeAddress | null,
-  scope: BrokerScope,
+  scope: NetworkScope,
 ): { readonly channel: ControllerChannel; readonly response: ControllerResponse | null } {
   if (input.type === 'timer' && input.name === LOOKUP)
     return { channel: sendAgain(channel, controller, scope), response: null };
-  const { client, events } = onNetworkInput(channel.client, input, networkScope(scope));
+  const { client, events } = onNetworkInput(channel.client, input, scope);
   let next: ControllerChannel = { ...channel, client };
   let response: ControllerResponse | null = null;
   for (const event of events) {
     if (event.type === 'failed') next = sendAgain(next, controller, scope);
-    if (
-      event.type !== 'response' ||
-      (event.frame.api !== 'AlterPartition' && event.frame.api !== 'AllocateProducerIds')
-    )
-      continue;
-    if (hasNotControllerError(event.frame)) {
-      next = sendAgain(
-        { ...next, client: disconnectNode(next.client, event.nodeId, networkScope(scope)).client },
-        controller,
-        scope,
-      );
+    if (event.type !== 'response') continue;
+    // The channel sends only controller requests.
+    const frame = event.frame as ControllerResponse;
+    if (hasNotControllerError(frame)) {
+      next = sendAgain({ ...next, client: disconnectNode(next.client, event.nodeId, scope).client }, controller, scope);
     } else {
       next = { ...next, request: null };
-      response = event.frame;
+      response = frame;
     }
   }
   return { channel: next, response };

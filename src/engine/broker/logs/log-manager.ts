@@ -15,6 +15,7 @@ import {
   parseLogDirName,
   RECOVERY_POINT_CHECKPOINT,
   REPLICATION_OFFSET_CHECKPOINT,
+  METADATA_TOPIC,
 } from '../../log/file-names.ts';
 import { logIdOfOperation, onFlushDone } from '../../log/flush.ts';
 import { createLog, loadLog, type RecoveryInfo } from '../../log/load.ts';
@@ -119,7 +120,7 @@ function loadDir(
     if (failure !== null) return { ok: false, message: failure, failedDir: null };
     if (isDeletedDir(key)) loading.deletedDirs.push(prefix + key);
     const named = parseLogDirName(key);
-    if (named === null) continue;
+    if (named === null || named.topic === METADATA_TOPIC) continue;
     const twice = mapGet(loading.logs, key);
     if (twice !== undefined)
       return { ok: false, message: duplicateLogMessage(key, [twice.dir, prefix + key]), failedDir: null };

@@ -1,6 +1,6 @@
 import { arrayForEach, arrayGet, arraySet, emptyArray, type PersistentArray } from '../../kernel/persistent-array.ts';
 import { emptyMap, mapDelete, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
-import type { BrokerId, PartitionId, Uuid } from '../../kernel/units.ts';
+import { type BrokerId, type PartitionId, type Uuid, type BrokerEpoch, NO_EPOCH } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import type { FinalizedFeatures, LiveBroker, PartitionMetadata, ClusterChange } from '../../metadata/metadata-delta.ts';
@@ -16,6 +16,8 @@ export interface MetadataCache {
   readonly finalizedFeatures: FinalizedFeatures | null;
   /** This is -1 if no controller is known. */
   readonly controllerId: BrokerId;
+  /** The listener of the controller quorum's leader, or null while none is known. It is absent if the controller is a broker. */
+  readonly quorumLeader?: NodeAddress | null;
 }
 
 export interface TopicMetadata {
@@ -56,6 +58,7 @@ export function updateMetadata(cache: MetadataCache, change: ClusterChange): Met
   }
   const brokers = change.brokers.slice().sort((a, b) => a.brokerId - b.brokerId);
   return {
+    ...cache,
     topics,
     topicNames,
     brokers,
@@ -129,4 +132,23 @@ export function partitionsOf(topic: TopicMetadata): readonly PartitionMetadata[]
     if (partition !== null) known.push(partition);
   });
   return known;
+}
+
+/** Returns the address to which the broker sends its requests for the controller, or null if it knows none. */
+export function controllerNode(cache: MetadataCache): NodeAddress | null {
+  return cache.quorumLeader === undefined ? nodeOf(cache, cache.controllerId) : cache.quorumLeader;
+}
+
+/**
+ * Returns whether a follower may join an ISR. It must be alive, and under KRaft it must not be shutting down or have
+ * restarted since its last fetch (Partition.isReplicaIsrEligible).
+ */
+export function isIsrEligible(
+  cache: MetadataCache,
+  follower: { readonly brokerId: BrokerId; readonly brokerEpoch: BrokerEpoch },
+): boolean {
+  const broker = findBroker(cache, follower.brokerId);
+  if (broker?.registration === undefined) return broker !== null;
+  const { brokerEpoch, inControlledShutdown } = broker.registration;
+  return !inControlledShutdown && (follower.brokerEpoch === NO_EPOCH || follower.brokerEpoch === brokerEpoch);
 }

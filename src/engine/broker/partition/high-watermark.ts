@@ -3,7 +3,7 @@ import { updateHighWatermark } from '../../log/log-state.ts';
 import type { Features } from '../../protocol/features.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import type { FetchSessionCache } from '../fetch-sessions/session-cache.ts';
-import { hasAliveBroker, type MetadataCache } from '../metadata/metadata-cache.ts';
+import { type MetadataCache, isIsrEligible } from '../metadata/metadata-cache.ts';
 import { isCaughtUp } from './follower-replica.ts';
 import { isUnderMinIsr, maximalIsr, withLog, type LeaderRole, type Partition } from './partition.ts';
 
@@ -53,8 +53,7 @@ function minReplicatedOffset(
   for (const follower of role.followers) {
     if (follower.logEndOffset >= min) continue;
     const counts =
-      isr.includes(follower.brokerId) ||
-      (isCaughtUp(follower, at) && hasAliveBroker(replication.metadata, follower.brokerId));
+      isr.includes(follower.brokerId) || (isCaughtUp(follower, at) && isIsrEligible(replication.metadata, follower));
     if (counts) min = follower.logEndOffset;
   }
   return min;

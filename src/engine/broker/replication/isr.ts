@@ -1,6 +1,6 @@
 import { assignFields } from '../../kernel/mutable.ts';
 import type { SystemInput } from '../../kernel/system.ts';
-import type { BrokerId } from '../../kernel/units.ts';
+import { type BrokerId, type BrokerEpoch, NO_EPOCH } from '../../kernel/units.ts';
 import { mapValues } from '../../kernel/persistent-map.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
@@ -8,7 +8,7 @@ import type { AlterPartitionResponsePartitionData } from '../../protocol/generat
 import type { WireMessage } from '../../protocol/wire.ts';
 import { copyBroker, getPartition, putPartition, replicationContext, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope, AlterPartitionResult, AlterPartitionItem } from '../contract/contract.ts';
-import { hasAliveBroker, nodeOf } from '../metadata/metadata-cache.ts';
+import { isIsrEligible, controllerNode } from '../metadata/metadata-cache.ts';
 import { completeAllOperations } from '../purgatory/completion.ts';
 import {
   onAlterPartitionInput,
@@ -25,6 +25,7 @@ import {
   type LeaderRole,
   type Partition,
   type PendingIsr,
+  findFollower,
 } from '../partition/partition.ts';
 
 /** Requests an ISR expansion if the follower qualifies and no change is pending (Partition.maybeExpandIsr). */
@@ -36,7 +37,7 @@ export function maybeExpandIsr(
 ): BrokerState {
   const { role } = partition;
   if (role.kind !== 'leader' || !mayJoin(state, partition, role, follower)) return state;
-  const isr = inSetOrder([...role.committedIsr, follower.brokerId]);
+  const isr = inProposalOrder(state, [...role.committedIsr, follower.brokerId]);
   return requestIsrChange(state, partition, role, { change: 'expand', replicas: [follower.brokerId], isr }, scope);
 }
 
@@ -48,7 +49,7 @@ function mayJoin(state: BrokerState, partition: Partition, role: LeaderRole, fol
   if (role.pendingIsr !== null || role.committedIsr.includes(follower.brokerId)) return false;
   if (follower.logEndOffset < partition.log.highWatermark) return false;
   if (state.features.fencesLeaderEpochs && follower.logEndOffset < role.epochStartOffset) return false;
-  return hasAliveBroker(state.metadata, follower.brokerId);
+  return isIsrEligible(state.metadata, follower);
 }
 
 /** Runs the `isr-expiration` task for all leader replicas (ReplicaManager.maybeShrinkIsr). */
@@ -59,7 +60,8 @@ export function shrinkIsrs(state: BrokerState, scope: BrokerScope): BrokerState 
     if (role.kind !== 'leader' || role.pendingIsr !== null) continue;
     const replicas = outOfSyncReplicas(next, partition, role, scope);
     if (replicas.length === 0) continue;
-    const isr = inSetOrder(
+    const isr = inProposalOrder(
+      state,
       role.committedIsr.filter((replica) => !replicas.includes(replica)),
       role.committedIsr.length,
     );
@@ -86,6 +88,10 @@ function outOfSyncReplicas(
     const follower = role.followers.find((each) => each.brokerId === replica);
     return follower === undefined || !isCaughtUp(follower, at);
   });
+}
+
+function inProposalOrder({ features }: BrokerState, isr: readonly BrokerId[], shrunkFrom = 0): readonly BrokerId[] {
+  return features.isrOrder === 'ascending' ? isr.slice().sort((a, b) => a - b) : inSetOrder(isr, shrunkFrom);
 }
 
 type IsrChange = Pick<PendingIsr, 'change' | 'replicas' | 'isr'>;
@@ -126,6 +132,7 @@ function submit(state: BrokerState, key: string, scope: BrokerScope): BrokerStat
     topicId: partition.log.topicId ?? ZERO_UUID,
     partition: partition.partition,
     isr,
+    ...(state.metadata.quorumLeader === undefined ? {} : { brokerEpochs: brokerEpochsOf(state, partition.role, isr) }),
     leaderEpoch,
     partitionEpoch,
   };
@@ -136,6 +143,12 @@ function submit(state: BrokerState, key: string, scope: BrokerScope): BrokerStat
   return accepted
     ? next
     : putPartition(next, assignFields(copyPartition(partition), { role: { ...partition.role, pendingIsr: null } }));
+}
+
+function brokerEpochsOf(state: BrokerState, role: LeaderRole, isr: readonly BrokerId[]): readonly BrokerEpoch[] {
+  return isr.map((replica) =>
+    replica === state.identity.brokerId ? state.brokerEpoch : (findFollower(role, replica)?.brokerEpoch ?? NO_EPOCH),
+  );
 }
 
 interface Submitted {
@@ -171,7 +184,7 @@ export function onIsrWritten(state: BrokerState, response: AlterPartitionResult,
 
 function alterPartitionContext(state: BrokerState): AlterPartitionContext {
   const { metadata, identity, brokerEpoch } = state;
-  return { brokerId: identity.brokerId, brokerEpoch, controller: nodeOf(metadata, metadata.controllerId) };
+  return { brokerId: identity.brokerId, brokerEpoch, controller: controllerNode(metadata) };
 }
 
 /** Passes an input to the AlterPartition manager and applies the results to the partitions. */
@@ -209,7 +222,7 @@ function onIsrResult(state: BrokerState, response: AlterPartitionResult, scope: 
   )
     return state;
   if (response.error !== null) return onRejected(state, partition, partition.role, response.error, scope);
-  return onConfirmed(state, partition, { role: partition.role, pendingIsr, confirmed: response.state }, scope);
+  return onIsrConfirmed(state, partition, { role: partition.role, pendingIsr, confirmed: response.state }, scope);
 }
 
 /** Handles a rejected ISR change (Partition.handleAlterPartitionError). */
@@ -250,13 +263,13 @@ function onRejected(
  * Commits the ISR that the controller confirmed, which may advance the high watermark
  * (Partition.handleAlterPartitionUpdate).
  */
-function onConfirmed(
+export function onIsrConfirmed(
   state: BrokerState,
   partition: Partition,
   change: {
     readonly role: LeaderRole;
     readonly pendingIsr: PendingIsr;
-    readonly confirmed: AlterPartitionResponsePartitionData;
+    readonly confirmed: Pick<AlterPartitionResponsePartitionData, 'isr' | 'leaderEpoch' | 'partitionEpoch'>;
   },
   scope: BrokerScope,
 ): BrokerState {

@@ -8,7 +8,7 @@ import type { BrokerConfig } from '../contract/broker-config.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { newControllerChannel, onChannelInput, sendToController } from '../controller-client/controller-channel.ts';
-import { nodeOf } from '../metadata/metadata-cache.ts';
+import { controllerNode } from '../metadata/metadata-cache.ts';
 import { PRODUCER_IDS } from '../contract/owners.ts';
 import type { ProducerIdManager, ProducerIdBlock } from '../state/producer-id-state.ts';
 
@@ -17,7 +17,12 @@ const PREFETCH_NUMERATOR = 9;
 const PREFETCH_DENOMINATOR = 10;
 
 export function newProducerIdManager(config: BrokerConfig, brokerId: BrokerId): ProducerIdManager {
-  return { channel: newControllerChannel(PRODUCER_IDS, brokerId, config), current: null, next: null, retryAtMs: 0 };
+  return {
+    channel: newControllerChannel(PRODUCER_IDS, brokerId, config.controllerSocketTimeoutMs),
+    current: null,
+    next: null,
+    retryAtMs: 0,
+  };
 }
 
 /**
@@ -64,7 +69,7 @@ function requestBlock(manager: ProducerIdManager, state: BrokerState, scope: Bro
     channel: sendToController(
       manager.channel,
       { api: 'AllocateProducerIds', body },
-      nodeOf(state.metadata, state.metadata.controllerId),
+      controllerNode(state.metadata),
       scope,
     ),
   };
@@ -76,12 +81,7 @@ export function onProducerIdInput(
   input: SystemInput<WireMessage, never>,
   scope: BrokerScope,
 ): BrokerState {
-  const { channel, response } = onChannelInput(
-    state.producerIds.channel,
-    input,
-    nodeOf(state.metadata, state.metadata.controllerId),
-    scope,
-  );
+  const { channel, response } = onChannelInput(state.producerIds.channel, input, controllerNode(state.metadata), scope);
   const manager: ProducerIdManager = { ...state.producerIds, channel };
   if (response === null || response.api !== 'AllocateProducerIds')
     return assignFields(copyBroker(state), { producerIds: manager });

@@ -1,15 +1,15 @@
-import { assert } from '../../kernel/assert.ts';
 import { kafkaServer } from '../../process/kafka-server.ts';
 import { lift, withoutCommand, type Programs } from '../process-kinds.ts';
+import { KRAFT_PROGRAMS } from './controller.ts';
 
-/** The programs of a broker machine. */
+/** The programs of a broker machine in either mode. */
 export const BROKER_PROGRAMS: Programs = {
   initProcess: (spec, start, context) => {
-    assert(spec.kind === 'kafka', 'a broker on this machine');
+    if (spec.kind !== 'kafka') return KRAFT_PROGRAMS.initProcess(spec, start, context);
     return lift('kafka', kafkaServer.init({ ...start, config: spec.config }, context));
   },
   stepProcess: (process, input, context) => {
-    assert(process.kind === 'kafka', 'a broker on this machine');
+    if (process.kind !== 'kafka') return KRAFT_PROGRAMS.stepProcess(process, input, context);
     return lift('kafka', kafkaServer.step(process.state, withoutCommand(input), context));
   },
 };

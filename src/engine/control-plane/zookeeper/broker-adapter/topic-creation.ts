@@ -10,6 +10,7 @@ import { configZnode } from '../../../protocol/znode-json.ts';
 import { topicConfigPath, topicPath } from '../../../protocol/znodes.ts';
 import { duplicateNames, topicError, topicData, type TopicResult, type AdminWork } from './admin-work.ts';
 import { collides, validateTopicName } from '../../../broker/metadata/topic-name.ts';
+import { METADATA_TOPIC } from '../../../log/file-names.ts';
 
 /** The topics that exist in ZooKeeper and those marked for deletion. */
 export interface KnownTopics {
@@ -18,8 +19,6 @@ export interface KnownTopics {
 }
 
 type Replicas = readonly (readonly number[])[];
-
-const CLUSTER_METADATA = '__cluster_metadata';
 
 /** Validates the topics to create, in the same order of checks as ZkAdminManager.createTopics. */
 export function validateTopics(work: AdminWork, body: CreateTopicsRequest, known: KnownTopics): TopicResult[] {
@@ -32,8 +31,8 @@ export function precheckTopics(work: AdminWork, body: CreateTopicsRequest): (Top
   const duplicates = duplicateNames(body.topics);
   return body.topics.map((topic) => {
     const { name } = topic;
-    if (name === CLUSTER_METADATA)
-      return topicError(name, 'INVALID_REQUEST', `Creation of internal topic ${CLUSTER_METADATA} is prohibited.`);
+    if (name === METADATA_TOPIC)
+      return topicError(name, 'INVALID_REQUEST', `Creation of internal topic ${METADATA_TOPIC} is prohibited.`);
     if (duplicates.has(name)) return topicError(name, 'INVALID_REQUEST', 'Found multiple entries for this topic.');
     return precheckTopic(work, topic);
   });

@@ -1,9 +1,10 @@
 import type { SystemEffect, SystemInput } from '../../../kernel/system.ts';
-import type { BrokerEpoch, BrokerId, ControllerEpoch, LeaderEpoch, PartitionId } from '../../../kernel/units.ts';
+import type { BrokerEpoch, BrokerId, PartitionId } from '../../../kernel/units.ts';
 import type { Features } from '../../../protocol/features.ts';
 import type { RequestFrame, WireMessage } from '../../../protocol/wire.ts';
 import type { ApiName, ResponseBodies } from '../../../protocol/generated/apis.ts';
 import type { ZkCall, ZkEvent } from '../client/contract.ts';
+import type { ControllerTrace } from '../../../metadata/controller-trace.ts';
 
 /**
  * The controller runs inside a broker's process and shares its ZooKeeper session. Its ZooKeeper tags, timers and
@@ -44,111 +45,3 @@ export type ControllerEffect =
         readonly body: ResponseBodies[Api];
       };
     }[ApiName];
-
-export type ElectionStrategy = 'offline' | 'reassign' | 'preferred' | 'controlledShutdown' | 'unclean' | 'newPartition';
-
-/** The controller's trace events. */
-export type ControllerTrace =
-  | { readonly type: 'ControllerElected'; readonly brokerId: BrokerId; readonly controllerEpoch: ControllerEpoch }
-  | { readonly type: 'ControllerResigned'; readonly brokerId: BrokerId; readonly controllerEpoch: ControllerEpoch }
-  | {
-      readonly type: 'BrokerFailureHandled';
-      readonly brokerIds: readonly BrokerId[];
-      readonly controllerEpoch: ControllerEpoch;
-    }
-  | {
-      readonly type: 'BrokerStartupHandled';
-      readonly brokerIds: readonly BrokerId[];
-      readonly controllerEpoch: ControllerEpoch;
-    }
-  /** A broker reported a failed log dir. The controller sends it LeaderAndIsr to find the affected replicas. */
-  | {
-      readonly type: 'LogDirFailureHandled';
-      readonly brokerIds: readonly BrokerId[];
-      readonly controllerEpoch: ControllerEpoch;
-    }
-  | {
-      readonly type: 'LeaderElected';
-      readonly topic: string;
-      /** Base64, as in the topic's znode. */
-      readonly topicId: string;
-      readonly partition: PartitionId;
-      /** -1 if no replica could be elected and the partition is offline. */
-      readonly leader: BrokerId;
-      readonly leaderEpoch: LeaderEpoch;
-      readonly isr: readonly BrokerId[];
-      readonly replicas: readonly BrokerId[];
-      readonly controllerEpoch: ControllerEpoch;
-      readonly strategy: ElectionStrategy;
-    }
-  /**
-   * The ISR in ZooKeeper changed without an election, through AlterPartition or because the controller removed a
-   * replica.
-   */
-  | {
-      readonly type: 'IsrChanged';
-      readonly topic: string;
-      /** Base64, as in the topic's znode. */
-      readonly topicId: string;
-      readonly partition: PartitionId;
-      readonly leader: BrokerId;
-      readonly leaderEpoch: LeaderEpoch;
-      readonly isr: readonly BrokerId[];
-      readonly replicas: readonly BrokerId[];
-      readonly previousIsr: readonly BrokerId[];
-      readonly controllerEpoch: ControllerEpoch;
-      readonly by: 'leader' | 'controller';
-    }
-  /** The leader epoch was bumped without a leader change, to propagate a new assignment. */
-  | {
-      readonly type: 'LeaderEpochRaised';
-      readonly topic: string;
-      /** Base64, as in the topic's znode. */
-      readonly topicId: string;
-      readonly partition: PartitionId;
-      readonly leader: BrokerId;
-      readonly leaderEpoch: LeaderEpoch;
-      readonly isr: readonly BrokerId[];
-      readonly replicas: readonly BrokerId[];
-      readonly adding: readonly BrokerId[];
-      readonly removing: readonly BrokerId[];
-      readonly controllerEpoch: ControllerEpoch;
-    }
-  | {
-      readonly type: 'TopicCreated';
-      readonly topic: string;
-      readonly partitionCount: number;
-      readonly controllerEpoch: ControllerEpoch;
-    }
-  | {
-      readonly type: 'PartitionsAdded';
-      readonly topic: string;
-      readonly partitionCount: number;
-      readonly controllerEpoch: ControllerEpoch;
-    }
-  | { readonly type: 'TopicDeletionQueued'; readonly topic: string; readonly controllerEpoch: ControllerEpoch }
-  /** The deletion is blocked by the brokers in `waitsFor`, or by a reassignment if that list is empty. */
-  | {
-      readonly type: 'TopicDeletionHalted';
-      readonly topic: string;
-      readonly waitsFor: readonly BrokerId[];
-      readonly controllerEpoch: ControllerEpoch;
-    }
-  | { readonly type: 'TopicDeleted'; readonly topic: string; readonly controllerEpoch: ControllerEpoch }
-  | {
-      readonly type: 'ReassignmentStarted';
-      readonly topic: string;
-      readonly partition: PartitionId;
-      /** The full replica set during the reassignment. */
-      readonly replicas: readonly BrokerId[];
-      readonly adding: readonly BrokerId[];
-      readonly removing: readonly BrokerId[];
-      readonly controllerEpoch: ControllerEpoch;
-    }
-  | {
-      readonly type: 'ReassignmentCompleted';
-      readonly topic: string;
-      readonly partition: PartitionId;
-      readonly replicas: readonly BrokerId[];
-      readonly controllerEpoch: ControllerEpoch;
-    };

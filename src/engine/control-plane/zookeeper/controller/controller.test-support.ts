@@ -10,8 +10,9 @@ import { updateMetadataResponse } from '../../../protocol/generated/update-metad
 import type { RequestFrame, WireMessage } from '../../../protocol/wire.ts';
 import type { WireStat } from '../../../protocol/zookeeper-types.ts';
 import type { ZkMultiOperation, ZkOperation, ZkResult } from '../client/contract.ts';
-import type { ControllerEffect, ControllerInput, ControllerTrace } from './contract.ts';
+import type { ControllerEffect, ControllerInput } from './contract.ts';
 import { newController, stepController, type ControllerState } from './controller.ts';
+import type { ControllerTrace } from '../../../metadata/controller-trace.ts';
 
 /**
  * A test controller on broker 1, with a fake ZooKeeper that responds immediately and fake brokers that accept every

@@ -1,7 +1,6 @@
 import type { BrokerId } from '../../../kernel/units.ts';
 import { targetReplicas } from '../../../protocol/assignment.ts';
 import type { LeaderAndIsr } from '../../../protocol/znodes.ts';
-import type { ElectionStrategy } from './contract.ts';
 import {
   isLive,
   isReplicaOnline,
@@ -11,6 +10,7 @@ import {
   type ControlledPartition,
 } from './state.ts';
 import type { Outcome } from './steps.ts';
+import type { ElectionStrategy } from '../../../metadata/controller-trace.ts';
 
 /**
  * The outcome of a leader election (Election, PartitionLeaderElectionAlgorithms). The pure functions below return null

@@ -3,7 +3,7 @@ import type { Assignment } from '../../../protocol/assignment.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
 import type { LeaderAndIsr, LiveBroker } from '../../../protocol/znodes.ts';
 import type { PartitionState, ReplicaState } from './transitions.ts';
-import type { ElectionStrategy } from './contract.ts';
+import type { ElectionStrategy } from '../../../metadata/controller-trace.ts';
 
 /** The steps of a controller event as plain data: sequential tasks, and the ZooKeeper calls between them. */
 

@@ -1,0 +1,90 @@
+import type { InvariantId, Invariant } from './invariant.ts';
+import type { TraceRecord } from '../machine/contract.ts';
+import { type ShadowMetadataLogs, metadataLogEnd, hasMetadataRecord } from './shadow-metadata-logs.ts';
+import type { OffsetAndEpoch } from '../control-plane/kraft/raft/raft-state.ts';
+
+/** Returns an invariant of the quorum. `check` returns the detail of a violation, or null. */
+function quorumInvariant(
+  id: InvariantId,
+  check: (event: TraceRecord['event'], logs: ShadowMetadataLogs) => string | null,
+): Invariant {
+  return {
+    id,
+    onTrace(record, { metadataLogs, violations }) {
+      const detail = 'nodeId' in record.event && !metadataLogs.isCorrupted ? check(record.event, metadataLogs) : null;
+      if (detail !== null) violations.push({ invariant: id, at: record.id, detail });
+    },
+  };
+}
+
+/** Remembers the first value for a key, and returns it if `value` differs. */
+function conflictWith<Key, Value>(seen: Map<Key, Value>, key: Key, value: Value): Value | null {
+  const first = seen.get(key) ?? value;
+  seen.set(key, first);
+  return first === value ? null : first;
+}
+
+/** Checks that each epoch of the quorum has at most one leader, and that nobody votes twice in it, even after a restart. */
+export function oneQuorumLeaderAnEpoch(): Invariant {
+  const leaders = new Map<number, number>();
+  const votes = new Map<string, number>();
+  const vote = (voter: number, epoch: number, candidate: number): string | null => {
+    const other = conflictWith(votes, `${voter}@${epoch}`, candidate);
+    return other === null ? null : `node ${voter} voted for ${other} and for ${candidate} in epoch ${epoch}`;
+  };
+  return quorumInvariant('one-quorum-leader-an-epoch', (event) => {
+    if (event.type === 'RaftVoteCast' && event.granted && !event.preVote)
+      return vote(event.nodeId, event.epoch, event.candidateId);
+    if (event.type !== 'RaftRoleChanged' || event.role !== 'Leader') return null;
+    const other = conflictWith(leaders, event.epoch, event.nodeId);
+    return other === null
+      ? vote(event.nodeId, event.epoch, event.nodeId)
+      : `quorum epoch ${event.epoch} is led by ${other} and by ${event.nodeId}`;
+  });
+}
+
+/** Checks that logs have no gaps, and that batches with the same offset and epoch are equal and follow the same epoch. */
+export function metadataLogMatching(): Invariant {
+  const batches = new Map<string, string>();
+  return quorumInvariant('metadata-log-matching', (event, logs) => {
+    if (event.type !== 'MetadataBatchAppended') return null;
+    const { nodeId, baseOffset, epoch } = event;
+    const end = metadataLogEnd(logs, nodeId);
+    if (end.endOffset !== baseOffset)
+      return `node ${nodeId} appended metadata offset ${baseOffset} to a log that ends at ${end.endOffset}`;
+    return conflictWith(batches, `${baseOffset}@${epoch}`, `${event.batchCrc} ${end.epoch}`) === null
+      ? null
+      : `the metadata log of node ${nodeId} differs from another at or before offset ${baseOffset} of epoch ${epoch}`;
+  });
+}
+
+/** Checks that every later leader has what any node has replayed as committed, and that nobody truncates it. */
+export function committedMetadataSurvives(): Invariant {
+  let committed: OffsetAndEpoch = { endOffset: 0, epoch: 0 };
+  return quorumInvariant('committed-metadata-survives', (event, logs) => {
+    if (event.type === 'MetadataReplayed' && event.endOffset > committed.endOffset) committed = event;
+    if (committed.endOffset === 0) return null;
+    const record = `the committed metadata record ${committed.endOffset - 1}`;
+    if (
+      event.type === 'MetadataLogTruncated' &&
+      event.to < committed.endOffset &&
+      hasMetadataRecord(logs, event.nodeId, committed)
+    )
+      return `node ${event.nodeId} truncated ${record}`;
+    const isLaterLeader = event.type === 'RaftRoleChanged' && event.role === 'Leader' && event.epoch > committed.epoch;
+    return isLaterLeader && !hasMetadataRecord(logs, event.nodeId, committed)
+      ? `quorum leader ${event.nodeId} lacks ${record}`
+      : null;
+  });
+}
+
+/** Checks that all nodes have the same metadata at the same offset, whether they replayed the log or loaded a snapshot. */
+export function equalMetadataImages(): Invariant {
+  const images = new Map<number, string>();
+  return quorumInvariant('equal-metadata-images', (event) =>
+    event.type === 'MetadataReplayed' &&
+    conflictWith(images, event.endOffset, `${event.epoch} ${event.imageChecksum}`) !== null
+      ? `the metadata image of node ${event.nodeId} differs from another node's at offset ${event.endOffset - 1}`
+      : null,
+  );
+}

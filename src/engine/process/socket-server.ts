@@ -1,0 +1,122 @@
+import type { ConnectionId, HostName } from '../kernel/units.ts';
+import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
+import { type PersistentMap, mapGet, mapSet, mapDelete, mapValues } from '../kernel/persistent-map.ts';
+import type { SystemEffect, SystemInput } from '../kernel/system.ts';
+import type { ResponseBodies, ApiName } from '../protocol/generated/apis.ts';
+import { makeResponse } from '../protocol/frames.ts';
+
+/** An accepted connection. It is muted while a request is handled, so later requests wait and responses stay in order. */
+export interface AcceptedConnection {
+  readonly connection: ConnectionId;
+  readonly peer: HostName;
+  /** The port of the listener that accepted it. */
+  readonly port: number;
+  readonly current: RequestFrame | null;
+  readonly waiting: readonly RequestFrame[];
+}
+
+export type AcceptedConnections = PersistentMap<AcceptedConnection>;
+
+/** The part of a server's step that its socket server uses. */
+interface ServerWork {
+  readonly state: { readonly connections: AcceptedConnections };
+  readonly scope: { readonly effects: { push(effect: SystemEffect<WireMessage, never>): unknown } };
+}
+
+/** What differs between kinds of servers. */
+export interface SocketServerHost<Work> {
+  readonly setConnections: (work: Work, connections: AcceptedConnections) => void;
+  readonly acceptsConnections: (work: Work, port: number) => boolean;
+  /** Returns whether requests are served. Until they are, they wait on their connections. */
+  readonly servesRequests: (work: Work) => boolean;
+  /** Passes a request to the component for its API. The request's id is that of its connection. */
+  readonly route: (work: Work, accepted: AcceptedConnection, frame: RequestFrame) => void;
+}
+
+export interface SocketServer<Work> {
+  readonly onInput: (work: Work, input: SystemInput<WireMessage, never>) => void;
+  /** Serves the requests that arrived during startup. */
+  readonly serveWaitingRequests: (work: Work) => void;
+  /** Sends the response to a connection's current request, if it is still open, and starts the next request. */
+  readonly respond: (work: Work, requestId: number, body: ResponseBodies[ApiName]) => void;
+  /** Completes the current request without a response (acks=0). */
+  readonly finishRequest: (work: Work, requestId: number) => void;
+  readonly close: (work: Work, connection: ConnectionId) => void;
+  /** Closes all connections of one listener (SocketServer.stopProcessingRequests). */
+  readonly closeAll: (work: Work, port: number) => void;
+}
+
+/** Creates the functions that accept connections and handle one request at a time on each (SocketServer). */
+export function createSocketServer<Work extends ServerWork>(host: SocketServerHost<Work>): SocketServer<Work> {
+  const find = (work: Work, connection: ConnectionId): AcceptedConnection | undefined =>
+    mapGet(work.state.connections, String(connection));
+
+  function put(
+    work: Work,
+    { connection, peer, port }: Omit<AcceptedConnection, 'current' | 'waiting'>,
+    current: RequestFrame | null,
+    waiting: readonly RequestFrame[],
+  ): void {
+    host.setConnections(
+      work,
+      mapSet(work.state.connections, String(connection), { connection, peer, port, current, waiting }),
+    );
+  }
+
+  function remove(work: Work, connection: ConnectionId): void {
+    host.setConnections(work, mapDelete(work.state.connections, String(connection)));
+  }
+
+  function beginNext(work: Work, accepted: AcceptedConnection): void {
+    const { waiting } = accepted;
+    const first = waiting[0];
+    if (first === undefined) return put(work, accepted, null, waiting);
+    put(work, accepted, first, waiting.slice(1));
+    host.route(work, accepted, first);
+  }
+
+  function onMessage(work: Work, connection: ConnectionId, message: WireMessage): void {
+    const accepted = find(work, connection);
+    if (accepted === undefined || message.kind !== 'request') return;
+    if (accepted.current !== null || !host.servesRequests(work))
+      return put(work, accepted, accepted.current, [...accepted.waiting, message]);
+    put(work, accepted, message, accepted.waiting);
+    host.route(work, accepted, message);
+  }
+
+  function close(work: Work, connection: ConnectionId): void {
+    if (find(work, connection) === undefined) return;
+    work.scope.effects.push({ type: 'close', connection });
+    remove(work, connection);
+  }
+
+  return {
+    onInput(work, input) {
+      if (input.type === 'received') onMessage(work, input.connection, input.message);
+      else if (input.type === 'closed') remove(work, input.connection);
+      else if (input.type === 'accepted' && host.acceptsConnections(work, input.port)) put(work, input, null, []);
+      else if (input.type === 'accepted') work.scope.effects.push({ type: 'close', connection: input.connection });
+    },
+    serveWaitingRequests(work) {
+      for (const accepted of mapValues(work.state.connections)) beginNext(work, accepted);
+    },
+    respond(work, requestId, body) {
+      const accepted = find(work, requestId);
+      if (accepted === undefined || accepted.current === null) return;
+      const { api, version, correlationId } = accepted.current;
+      // The cast is safe because a component responds with the body for the request's API.
+      const message = makeResponse<ApiName>({ api, version, correlationId }, body) as WireMessage;
+      work.scope.effects.push({ type: 'send', connection: accepted.connection, message });
+      beginNext(work, accepted);
+    },
+    finishRequest(work, requestId) {
+      const accepted = find(work, requestId);
+      if (accepted !== undefined) beginNext(work, accepted);
+    },
+    close,
+    closeAll(work, port) {
+      for (const accepted of mapValues(work.state.connections))
+        if (accepted.port === port) close(work, accepted.connection);
+    },
+  };
+}
