@@ -30,6 +30,13 @@ export class ChangeMatcher<Ours extends Change = Change> {
     return this.sequences.get(key) ?? [];
   }
 
+  /** Waits for the next change of a key that has not been matched, which was recorded at `ms`. */
+  peek(key: string, ms: number): Ours | undefined {
+    const next = (): Ours | undefined => this.changesOf(key)[this.positions.get(key) ?? 0];
+    this.replay.cluster.runUntil(this.replay.msUntil(ms) + WAIT_LIMIT_MS, () => next() !== undefined);
+    return next();
+  }
+
   /** Waits for our counterpart of a recorded change. The line fails if there is none. */
   expect(recorded: Change & { readonly line: TimelineLine }, agrees?: (ours: Ours) => boolean): Ours | undefined {
     const { replay } = this;

@@ -1,7 +1,6 @@
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import type { Point, Replay } from './replay.ts';
 import type { Timeline, TimelineLine } from './timeline.ts';
-import type { RecordedCluster } from './recorded-cluster.ts';
 
 /** What the replay needs to know about the recordings of one control plane. */
 export interface Layout {
@@ -15,9 +14,9 @@ export interface Layout {
   partitionState(line: TimelineLine): PartitionState | null;
   /** Returns the replicas that a line gives to new partitions of a topic, by partition. */
   placement(line: TimelineLine, topic: string): Readonly<Record<string, readonly number[]>>;
-  /** Brings the cluster into the state in which the recording began. */
-  prepare(cluster: RecordedCluster, timeline: Timeline): void;
-  /** Starts to follow the control plane of a replay. */
+  /** Returns why a line is about something that Highwater leaves out, or null if it is not. */
+  outOfScope(line: TimelineLine, timeline: Timeline): string | null;
+  /** Brings the cluster into the state in which the recording began, and starts to follow its control plane. */
   watch(replay: Replay): ControlPlaneWatcher;
 }
 

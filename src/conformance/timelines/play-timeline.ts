@@ -13,9 +13,10 @@ import { sendCall, isCall, compareOutcome } from './calls.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import { compareRead, followTopic } from './reads.ts';
 import { compareDescriptions } from './compare-description.ts';
+import { isKRaftTimeline, KRAFT_LAYOUT } from './kraft-layout.ts';
 
 const SEED_COUNT = 3;
-/** Seeds on which an election has another winner are replaced, up to this seed. */
+/** Seeds on which a race, such as an election, has another winner are replaced, up to this seed. */
 const MAX_SEED = 60;
 
 const SIGNALS: Readonly<Record<string, 'killProcess' | 'stopProcess' | 'pauseProcess' | 'resumeProcess'>> = {
@@ -28,11 +29,12 @@ const SIGNALS: Readonly<Record<string, 'killProcess' | 'stopProcess' | 'pausePro
 /** Replays a timeline with several seeds. Each line counts once, and passes only if it agrees on every seed. */
 export function playTimeline(timeline: Timeline, report: Report): void {
   const verdicts = new Map<string, Verdict>();
+  const layout = isKRaftTimeline(timeline) ? KRAFT_LAYOUT : ZOOKEEPER_LAYOUT;
   let played = 0;
   let otherWinner = '';
   for (let seed = 1; played < SEED_COUNT && seed <= MAX_SEED; seed++) {
     try {
-      for (const [place, verdict] of new TimelinePlayer(timeline, ZOOKEEPER_LAYOUT, seed).play())
+      for (const [place, verdict] of new TimelinePlayer(timeline, layout, seed).play())
         if (verdicts.get(place)?.kind !== 'failed')
           verdicts.set(
             place,
@@ -44,7 +46,7 @@ export function playTimeline(timeline: Timeline, report: Report): void {
       otherWinner = error.message;
     }
   }
-  if (played === 0) report.fail('elections', `none of ${MAX_SEED} seeds had the recorded winners; ${otherWinner}`);
+  if (played === 0) report.fail('races', `none of ${MAX_SEED} seeds had the recorded winners; ${otherWinner}`);
   for (const [place, verdict] of verdicts) {
     if (verdict.kind === 'passed') report.pass();
     else if (verdict.kind === 'failed') report.fail(place, verdict.reason);
@@ -63,10 +65,10 @@ class TimelinePlayer {
   constructor(timeline: Timeline, layout: Layout, seed: number) {
     const spec = { ...layout.cluster(timeline), brokerConfigs: settingsOf(timeline) };
     const cluster = new RecordedCluster(spec, seed, adminConfigsOf(timeline, layout));
-    layout.prepare(cluster, timeline);
     this.layout = layout;
     this.replay = new Replay(timeline, cluster);
     this.watcher = layout.watch(this.replay);
+    this.replay.startMs = cluster.nowMs;
     this.checkpoints = new CheckpointWatcher(this.replay);
     watchIsrExpansions(this.replay);
   }
@@ -97,6 +99,8 @@ class TimelinePlayer {
 
   private playStep({ kind, ms, line }: Step): void {
     const { replay, watcher } = this;
+    const reason = this.layout.outOfScope(line, replay.timeline);
+    if (reason !== null) return replay.skip(line, reason);
     if (kind === 'send') return this.act(line, ms, () => this.calls.set(line, sendCall(replay, this.layout, line)));
     if (isCall(line)) return this.awaitResult(line);
     if (Object.hasOwn(watcher.events, line.event)) return watcher.events[line.event]?.(line);

@@ -13,7 +13,7 @@ export interface Point {
 /** The verdict on one line, or on another part of a replay. */
 export type Verdict = { readonly kind: 'passed' } | { readonly kind: 'failed' | 'skipped'; readonly reason: string };
 
-/** Thrown when an election has another winner than in the recording, and later actions depend on the winner. */
+/** Thrown when a race has another winner than in the recording, and the rest of the timeline depends on the winner. */
 export class OtherWinner extends Error {}
 
 /** The state of one replay of a timeline, with one seed. */
@@ -23,14 +23,14 @@ export class Replay {
   readonly points: Point[] = [];
   /** The verdicts by place. A place keeps its first failure. */
   readonly verdicts = new Map<string, Verdict>();
-  private readonly startMs: number;
+  /** The time of our cluster that corresponds to the start of the recording. */
+  startMs = 0;
   /** Maps recorded controller ids to ours where they differ. */
   private readonly controllerIds = new Map<number, number>();
 
   constructor(timeline: Timeline, cluster: RecordedCluster) {
     this.timeline = timeline;
     this.cluster = cluster;
-    this.startMs = cluster.nowMs;
   }
 
   /**

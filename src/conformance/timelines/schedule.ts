@@ -23,11 +23,24 @@ const DELIVERY_RESERVE_MS = 5000;
 export function scheduleOf(timeline: Timeline, layout: Layout): readonly Step[] {
   const steps = timeline.flatMap((line): Step[] => {
     if (line.event === 'start') return [{ kind: 'play', ms: startMs(line, timeline, layout), line }];
-    const { committedMs } = line.fields;
-    const play: Step = { kind: 'play', ms: typeof committedMs === 'number' ? committedMs : line.ms, line };
+    if (line.event === 'producer') return producerSteps(line, timeline);
+    const ms = line.fields[line.event === 'cli' ? 'sentMs' : 'committedMs'];
+    const play: Step = { kind: 'play', ms: typeof ms === 'number' ? ms : line.ms, line };
     return isCall(line) ? [{ kind: 'send', ms: sentMs(line, timeline, layout), line }, play] : [play];
   });
   return steps.sort((a, b) => a.ms - b.ms);
+}
+
+/** Starts a producer once its first topic exists. Ours asks for that topic at once, which would otherwise create it. */
+function producerSteps(producer: TimelineLine, timeline: Timeline): Step[] {
+  const first = timeline.find((line) => isProduce(line) && producerOf(line, timeline) === producer);
+  if (first === undefined) return [];
+  const created = timeline.findLast(
+    ({ event, line, fields }) =>
+      event === 'createTopic' && line < first.line && fields['topic'] === first.fields['topic'],
+  );
+  // The fraction puts the start before a record that was sent as soon as the creation had finished.
+  return [{ kind: 'play', ms: Math.max(producer.ms, (created?.ms ?? 0) - 0.5), line: producer }];
 }
 
 /** Delays a start by the time that the JVM took, so that our process comes up when the recorded one did. */

@@ -87,3 +87,12 @@ export function targetsBroker(line: TimelineLine, brokerId: number): boolean {
 export function isCrash(line: TimelineLine): boolean {
   return line.event === 'signal' && (line.fields['signal'] === 'KILL' || line.fields['signal'] === 'STOP');
 }
+
+/** Returns whether the line is a record of the metadata log with the given type. */
+export function isRecord(line: TimelineLine, type: string): boolean {
+  return line.event === 'record' && line.fields['type'] === type;
+}
+
+export function dataOf(record: TimelineLine): Readonly<Record<string, unknown>> {
+  return objectField(record, 'data');
+}

@@ -16,6 +16,11 @@ export function withinTolerance(cause: Point | undefined, toleranceMs: number): 
   return { cause, agrees: (recordedMs, playedMs) => Math.abs(recordedMs - playedMs) <= toleranceMs };
 }
 
+/** Returns a timer whose delay can be anywhere in a range, both in the recording and in the replay. */
+export function withinRange(cause: Point | undefined, minMs: number, maxMs: number): Timer {
+  return { cause, agrees: (...delays) => delays.every((ms) => ms >= minMs && ms <= maxMs) };
+}
+
 /**
  * Checks the time of every result. Its delay must agree either as its timer allows, or within the general tolerance
  * when measured from the latest action, from a result since then, or from a simultaneous timeout.

@@ -57,7 +57,7 @@ export const ZOOKEEPER_LAYOUT: Layout = {
     isZnode(line, `/brokers/topics/${topic}`)
       ? (objectField(line, 'data')['partitions'] as Record<string, number[]>)
       : {},
-  prepare: (cluster) => cluster.settle(),
+  outOfScope: () => null,
   watch: (replay) => new ZnodeWatcher(replay),
 };
 
@@ -100,6 +100,7 @@ class ZnodeWatcher implements ControlPlaneWatcher {
     this.replay = replay;
     this.matcher = new ChangeMatcher(replay);
     const { timeline, cluster } = replay;
+    cluster.settle();
     this.paths = new Set(
       timeline.filter(({ event }) => event.startsWith('znode')).map((line) => stringField(line, 'path')),
     );
