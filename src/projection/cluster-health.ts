@@ -1,12 +1,12 @@
 import { minIsrOf } from './min-isr.ts';
-import type { BrokerOutline, PartitionView, ProcessView, View } from './view.ts';
+import { type BrokerOutline, type PartitionView, type ProcessView, type View, hasQuorum } from './view.ts';
 
 /**
  * The most severe current condition of the cluster. `keys` lists the affected partitions, with the focused one first.
  */
 export type HealthStatus =
   /**
-   * The partitions have no working leader. `hasQuorum` is true if ZooKeeper has a quorum, so that one can be elected.
+   * The partitions have no working leader. `isDecidable` is true if the control plane has a quorum, so that one can be elected.
    */
   | { readonly kind: 'leaderless'; readonly keys: readonly string[]; readonly isDecidable: boolean }
   | { readonly kind: 'undecidable' }
@@ -46,11 +46,11 @@ interface Cluster extends Pick<
 }
 
 export function clusterHealthOf(cluster: Cluster, focus: string | null): HealthStatus {
-  const { partitions, brokers, run, quorum: ensemble, lostRecordCount } = cluster;
+  const { partitions, brokers, run, quorum, lostRecordCount } = cluster;
   const known = partitions.filter(({ leader }) => leader !== null);
   if (known.length === 0) return { kind: 'empty' };
   const serving = new Set(brokers.filter(({ process }) => isServing(process)).map(({ brokerId }) => brokerId));
-  const isDecidable = ensemble.inQuorumCount > ensemble.servers.length / 2;
+  const isDecidable = hasQuorum(quorum);
   const thoseThat = (holds: (partition: PartitionView) => boolean): readonly PartitionView[] =>
     known.filter(holds).toSorted((a, b) => Number(b.key === focus) - Number(a.key === focus));
   const keysOf = (rows: readonly PartitionView[]): readonly string[] => rows.map(({ key }) => key);

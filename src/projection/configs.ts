@@ -1,10 +1,12 @@
 import type { BrokerConfigSources } from '../engine/configs/broker-sources.ts';
 import { programOf, type Runner } from '../engine/machine/runner.ts';
-import { serverProperties, type KafkaServerConfig } from '../engine/process/kafka-server.ts';
+import { serverProperties } from '../engine/process/kafka-server.ts';
 import type { World } from '../engine/world/world-state.ts';
 import type { ConfigsView } from './view.ts';
 import type { ClusterImage } from '../engine/metadata/cluster-image.ts';
-import { brokerInProcess } from '../engine/machine/process-kinds.ts';
+import { brokerInProcess, brokerOfProgram, type BrokerProgram } from '../engine/machine/process-kinds.ts';
+import { assert } from '../engine/kernel/assert.ts';
+import { kraftProperties } from '../engine/process/kraft/kraft-config.ts';
 
 /** Returns the configs of all brokers and clients. */
 export function configsOf({ runners, profile }: World, image: ClusterImage): ConfigsView {
@@ -13,8 +15,8 @@ export function configsOf({ runners, profile }: World, image: ClusterImage): Con
   for (const runner of runners) {
     const { host } = runner.environment.spec;
     const process = programOf(runner);
-    if (process.kind === 'kafka')
-      brokers.push({ brokerId: process.config.brokerId, sources: sourcesOf(runner, process.config, image) });
+    const broker = brokerOfProgram(process);
+    if (broker !== null) brokers.push({ brokerId: broker.brokerId, sources: sourcesOf(runner, broker, image) });
     else if (process.kind === 'producer' || process.kind === 'consumer')
       clients.push({ name: host, kind: process.kind, configs: process.config.configs });
   }
@@ -27,12 +29,14 @@ export function configsOf({ runners, profile }: World, image: ClusterImage): Con
 }
 
 /** Returns a running broker's config sources. For a stopped broker, it reads server.properties and the image. */
-function sourcesOf(runner: Runner, config: KafkaServerConfig, image: ClusterImage): BrokerConfigSources {
+function sourcesOf(runner: Runner, config: BrokerProgram, image: ClusterImage): BrokerConfigSources {
   const process = runner.state.process.state;
   const broker = brokerInProcess(process);
   if (broker !== null) return broker.config.sources;
+  const program = programOf(runner);
+  assert(program.kind === 'kafka' || program.kind === 'kraft', 'a broker');
   return {
-    staticConfigs: serverProperties(config),
+    staticConfigs: program.kind === 'kraft' ? kraftProperties(program.config) : serverProperties(program.config),
     dynamicDefaultConfigs: image.brokerConfigs(null),
     dynamicBrokerConfigs: image.brokerConfigs(config.brokerId),
   };

@@ -3,12 +3,11 @@ import type { Partition } from '../engine/broker/partition/partition.ts';
 import { mapGet, mapValues } from '../engine/kernel/persistent-map.ts';
 import type { World } from '../engine/world/world-state.ts';
 import type { PartitionKey } from './view.ts';
+import { brokerInProcess } from '../engine/machine/process-kinds.ts';
 
 /** Returns the brokers that have loaded their logs, including paused ones. */
 export function runningBrokers(world: World): readonly BrokerState[] {
-  return world.runners.flatMap(({ state: { process } }) =>
-    process.state?.kind === 'kafka' && process.state.state.broker !== null ? [process.state.state.broker] : [],
-  );
+  return world.runners.flatMap(({ state: { process } }) => brokerInProcess(process.state) ?? []);
 }
 
 /** Returns the leader replica of a partition, or null if there is none. */

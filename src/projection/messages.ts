@@ -7,6 +7,7 @@ import type { World } from '../engine/world/world-state.ts';
 import { unusualLinksOf } from './links.ts';
 import { memoize } from './memoize.ts';
 import { messageCountOf, type MessageKind, type MessageView, type View } from './view.ts';
+import { isMetadataFetch, metadataChangesIn } from './metadata-log/metadata-fetch.ts';
 
 const MESSAGE_LIMIT = 500;
 /** ZooKeeper pings, which are too frequent to draw. */
@@ -55,8 +56,15 @@ function isAdminPacket({ runners }: World, { from, to }: Packet): boolean {
   return [runners[from], runners[to]].some((runner) => runner !== undefined && programOf(runner).kind === 'admin');
 }
 
+/** KRaft's equivalents of pings are broker heartbeats, and metadata fetches that bring no change. */
 function isPing(message: WireMessage): boolean {
-  return message.kind !== 'request' && message.kind !== 'response' && PING_KINDS.includes(message.kind);
+  if (message.kind !== 'request' && message.kind !== 'response') return PING_KINDS.includes(message.kind);
+  if (message.api === 'BrokerHeartbeat') return true;
+  return (
+    message.api === 'Fetch' &&
+    isMetadataFetch(message) &&
+    (message.kind === 'request' || metadataChangesIn(message) === null)
+  );
 }
 
 /** Returns an id that is stable across frames and unique within a run. */
@@ -139,7 +147,10 @@ function describeRequest(frame: RequestFrame): MessageDescription {
         `Produce ×${frame.body.topicData.reduce((count, topic) => count + topic.partitionData.length, 0)}`,
       );
     case 'Fetch':
-      return entry('fetch', `Fetch ${frame.body.topics[0]?.partitions[0]?.fetchOffset ?? ''}`.trim());
+      return entry(
+        isMetadataFetch(frame) ? 'control' : 'fetch',
+        `Fetch ${frame.body.topics[0]?.partitions[0]?.fetchOffset ?? ''}`.trim(),
+      );
     case 'LeaderAndIsr': {
       const parts = frame.body.topicStates.flatMap((topic) => topic.partitionStates);
       return entry('control', `LeaderAndIsr epoch ${parts.reduce((max, part) => Math.max(max, part.leaderEpoch), 0)}`);
@@ -160,6 +171,7 @@ function describeResponse(frame: ResponseFrame): MessageDescription {
           : 'ack',
       );
     case 'Fetch': {
+      if (isMetadataFetch(frame)) return entry('control', metadataChangesIn(frame) ?? 'metadata');
       const parts = frame.body.responses.flatMap((topic) => topic.partitions);
       const sources = parts
         .map((part) => (part.records ?? []).filter((batch) => batch.length >= BATCH_OVERHEAD_BYTES))

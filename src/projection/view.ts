@@ -1,7 +1,7 @@
 import type { BrokerConfigSources } from '../engine/configs/broker-sources.ts';
 import type { ConfigTexts } from '../engine/configs/config-def.ts';
 import type { InvariantId } from '../engine/invariants/invariant.ts';
-import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset, Zxid } from '../engine/kernel/units.ts';
+import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../engine/kernel/units.ts';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import type { DiskCounters, MachineTrace } from '../engine/machine/contract.ts';
 import type { ProcessTrace } from '../engine/machine/process-kinds.ts';
@@ -10,6 +10,7 @@ import type { GroupView } from './groups-view.ts';
 import type { Patch } from './patch.ts';
 import type { ClusterImage, TopicImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
 import type { Servers } from '../engine/metadata/hosts.ts';
+import type { ClusterSpec } from '../engine/world/scenario.ts';
 
 /**
  * The state of a run as the page sees it, in plain data. It is projected from a complete world, sent as a `ViewDelta`,
@@ -20,7 +21,7 @@ export interface View {
   readonly nowUs: InstantUs;
   readonly run: RunView;
   readonly quorum: QuorumView;
-  /** The committed metadata in ZooKeeper, which is authoritative. Individual brokers may have a stale copy. */
+  /** The control plane's committed metadata, which is authoritative. Individual brokers may have a stale copy. */
   readonly metadata: MetadataView;
   readonly topics: readonly TopicView[];
   /** Each partition's committed metadata. */
@@ -61,9 +62,9 @@ export interface RunView {
   readonly title: Readonly<Record<'en' | 'ko', string>>;
   /** The subtitle, such as `acks=all, min.insync.replicas=2`. */
   readonly facts: string;
-  readonly mode: 'zookeeper';
+  readonly mode: ClusterSpec['mode'];
   readonly timing: 'classroom' | 'kafka';
-  /** The legacy behaviours that are enabled. Empty if the run behaves like Kafka 3.9. */
+  /** The legacy behaviours that are enabled. Empty if the run behaves like its Kafka release. */
   readonly features: FeatureSwitches;
   readonly seed: number;
   /** The identities of the brokers and control-plane servers. */
@@ -88,18 +89,30 @@ export type ProcessView =
   | 'off';
 
 export interface QuorumView {
-  readonly servers: readonly ZooKeeperServerView[];
+  readonly servers: readonly QuorumServerView[];
   /** The number of servers in the current quorum, including the leader, or 0 if there is no leader. */
   readonly inQuorumCount: number;
 }
 
-export interface ZooKeeperServerView {
+/** A ZooKeeper server or a KRaft controller. A controller that is also a broker has that broker's host. */
+export interface QuorumServerView {
   readonly host: HostName;
   readonly serverId: number;
   readonly process: ProcessView;
   readonly role: 'leading' | 'following' | 'looking' | 'none';
   readonly epoch: number;
-  readonly lastZxid: Zxid;
+  /** The last zxid of a ZooKeeper server, or the metadata log end offset of a controller. */
+  readonly logPosition: number;
+  /** This is set for a controller that is not a voter. */
+  readonly isObserver?: true;
+}
+
+export function voterCountOf({ servers }: QuorumView): number {
+  return servers.filter(({ isObserver }) => isObserver !== true).length;
+}
+
+export function hasQuorum(quorum: QuorumView): boolean {
+  return quorum.inQuorumCount > voterCountOf(quorum) / 2;
 }
 
 export type MetadataView = Pick<ClusterImage, 'known' | 'controller' | 'controllerEpoch' | 'liveBrokers'>;
@@ -127,15 +140,17 @@ export interface BrokerView {
   readonly processSinceUs: InstantUs;
   /** Whether the broker is recovering its logs after an unclean shutdown. */
   readonly recovering: boolean;
-  /** Whether the broker considers itself the controller. */
+  /** Whether the broker considers itself the controller. This is always false in KRaft mode. */
   readonly isController: boolean;
   /**
    * The ZooKeeper session status. It is `none` while the process is not running, and stays `expired` until there is a
-   * new session.
+   * new session. In KRaft mode, it is `connected` while the broker is unfenced.
    */
   readonly session: 'connected' | 'connecting' | 'expired' | 'none';
   /** When the control plane will notice that the broker is gone. It is set while a stopped or paused broker is registered. */
   readonly sessionExpiry?: { readonly atUs: InstantUs; readonly timeoutMs: number };
+  /** This is set only in KRaft mode. */
+  readonly registration?: RegistrationView;
   readonly disk: DiskView;
   /** The configured `log.dirs`, usually just one. */
   readonly logDirs: readonly string[];
@@ -143,6 +158,14 @@ export interface BrokerView {
   readonly offlineLogDirs: readonly string[];
   /** One for each partition that the broker has a log of or is assigned, in the order of `View.partitions`. */
   readonly replicas: readonly ReplicaView[];
+}
+
+/** A KRaft broker's committed registration, and how far the broker has replayed the metadata log. */
+export interface RegistrationView {
+  readonly state: 'unregistered' | 'fenced' | 'unfenced';
+  /** The offset of the last replayed record, or null if the broker is down or has replayed none. */
+  readonly metadataOffset: Offset | null;
+  readonly isStale: boolean;
 }
 
 /** The broker fields that do not change with every record. */

@@ -11,7 +11,8 @@ import {
   readRecords,
 } from '../engine/protocol/record-batch.ts';
 import type { World } from '../engine/world/world-state.ts';
-import type { QuorumView } from './view.ts';
+import { type QuorumView, voterCountOf } from './view.ts';
+import { brokerOfProgram, brokerInProcess } from '../engine/machine/process-kinds.ts';
 
 /** A record in a replica's log. */
 export interface StoredRecord {
@@ -28,15 +29,10 @@ export interface StoredRecord {
  * batches whose codec is not loaded.
  */
 export function recordsOfReplica(world: World, brokerId: number, key: string): readonly StoredRecord[] | null {
-  const runner = world.runners.find(
-    (one) => one.environment.spec.process.kind === 'kafka' && one.environment.spec.process.config.brokerId === brokerId,
-  );
+  const runner = world.runners.find((one) => brokerOfProgram(one.environment.spec.process)?.brokerId === brokerId);
   if (runner === undefined) return null;
-  const process = runner.state.process.state;
-  const log =
-    process?.kind === 'kafka' && process.state.broker !== null
-      ? mapGet(process.state.broker.partitions, key)?.log
-      : undefined;
+  const broker = brokerInProcess(runner.state.process.state);
+  const log = broker === null ? undefined : mapGet(broker.partitions, key)?.log;
   const { codecs } = world;
   if (log !== undefined)
     return batchesBetween(log, log.logStartOffset, log.logEndOffset).flatMap((batch) => recordsOfBatch(batch, codecs));
@@ -77,10 +73,10 @@ function recordsOfBatch(batch: Uint8Array, codecs: Codecs): readonly StoredRecor
   }));
 }
 
-/** Returns the id of the ZooKeeper leader if a majority of servers is running in its epoch, or null otherwise. */
+/** Returns the id of the ZooKeeper leader or active controller if a majority of voters is running in its epoch, or null otherwise. */
 export function quorumLeader(quorum: QuorumView): number | null {
-  const running = quorum.servers.filter((server) => server.process === 'running');
-  const majority = Math.floor(quorum.servers.length / 2) + 1;
+  const running = quorum.servers.filter((server) => server.process === 'running' && server.isObserver !== true);
+  const majority = Math.floor(voterCountOf(quorum) / 2) + 1;
   if (quorum.inQuorumCount < majority) return null;
   const leaders = running.filter((server) => server.role === 'leading').sort((a, b) => b.epoch - a.epoch);
   const leader = leaders[0];

@@ -3,7 +3,7 @@ import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
 import type { CheckerState } from '../../engine/invariants/invariant.ts';
 import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
 import type { MachineState } from '../../engine/machine/contract.ts';
-import type { ProcessState } from '../../engine/machine/process-kinds.ts';
+import { brokerOfProgram, brokerInProcess } from '../../engine/machine/process-kinds.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
 import { legacySwitches, resolveFeatures } from '../../engine/protocol/features.ts';
 import type { KafkaServerState } from '../../engine/process/kafka-server-state.ts';
@@ -25,14 +25,16 @@ import type {
   EventView,
   InvariantView,
   PartitionView,
-  ProcessView,
   ReplicaView,
   RunView,
   View,
-  ZooKeeperServerView,
+  QuorumServerView,
 } from '../view.ts';
 import { clusterImage, serversOf, sessionExpiryOf } from '../../engine/world/cluster-image.ts';
 import { isDown } from '../leading-replica.ts';
+import { mostAdvancedLoader } from '../../engine/world/quorum-image.ts';
+import { withRegistration, controllerQuorumOf } from './kraft-quorum.ts';
+import { processOf } from './process-view.ts';
 
 export interface ProjectionInput {
   readonly world: World;
@@ -47,9 +49,16 @@ export function projectView(input: ProjectionInput): View {
   const { world } = input;
   const image = clusterImage(world);
   const { known, controller, controllerEpoch, liveBrokers, topics, partitions } = image;
+  const isKRaft = world.scenario.cluster.mode === 'kraft';
+  const loader = isKRaft ? mostAdvancedLoader(world) : null;
+  const links = linksOf(world);
   const brokers = markDivergence(
     world.runners
-      .flatMap((runner) => brokerRows(runner, runner.state, partitions, world.codecs))
+      .flatMap((runner) =>
+        brokerRows(runner, runner.state, partitions, world.codecs).map((broker) =>
+          isKRaft ? withRegistration(broker, runner, loader) : broker,
+        ),
+      )
       .map((broker) => withSessionExpiry(world, broker)),
     partitions,
   );
@@ -59,7 +68,7 @@ export function projectView(input: ProjectionInput): View {
   return {
     nowUs: world.nowUs,
     run: runOf(world, { topics, partitions, configs }),
-    quorum: ensembleOf(world),
+    quorum: isKRaft ? controllerQuorumOf(world, links) : ensembleOf(world),
     metadata: { known, controller, controllerEpoch, liveBrokers },
     topics,
     partitions,
@@ -68,7 +77,7 @@ export function projectView(input: ProjectionInput): View {
     consumers: world.runners.flatMap((runner) => consumerRows(runner, runner.state)),
     groups: groupsOf(world),
     admins: world.runners.flatMap(adminOf),
-    links: linksOf(world),
+    links,
     ...messagesOf(world),
     events: input.events,
     invariants: invariantsOf(input.checkerState),
@@ -114,7 +123,7 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
     scenario: scenario.name,
     title: scenario.title,
     facts: `acks=${acks}, min.insync.replicas=${minIsr}`,
-    mode: 'zookeeper',
+    mode: scenario.cluster.mode,
     timing: scenario.cluster.timing,
     features: legacySwitches(resolveFeatures(scenario.cluster.features ?? {})),
     seed: world.seed,
@@ -123,38 +132,8 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
   };
 }
 
-function processOf(runner: Runner): ProcessView {
-  const { power, process } = runner.state;
-  if (power === 'off') return 'off';
-  switch (process.status) {
-    case 'starting':
-    case 'paused':
-    case 'killed':
-      return process.status;
-    case 'running':
-      return isStopping(process.state) ? 'stopping' : isJoining(process.state) ? 'starting' : 'running';
-    case 'exited':
-    case 'off':
-      return 'stopped';
-  }
-}
-
-function isStopping(state: ProcessState | null): boolean {
-  if (state?.kind !== 'kafka') return false;
-  const { name } = state.state.phase;
-  return name === 'controlledShutdown' || name === 'stopping' || name === 'closing';
-}
-
-/**
- * A broker counts as starting until it is registered in ZooKeeper. Log recovery is reported separately, as
- * `recovering`.
- */
-function isJoining(state: ProcessState | null): boolean {
-  return state?.kind === 'kafka' && (state.state.phase.name === 'starting' || state.state.phase.name === 'registering');
-}
-
 function ensembleOf(world: World): QuorumView {
-  const servers: ZooKeeperServerView[] = [];
+  const servers: QuorumServerView[] = [];
   let inQuorumCount = 0;
   for (const runner of world.runners) {
     if (runner.environment.spec.process.kind !== 'zooKeeper') continue;
@@ -169,7 +148,7 @@ function ensembleOf(world: World): QuorumView {
       process: processOf(runner),
       role,
       epoch: state?.currentEpoch ?? 0,
-      lastZxid: state?.tree.lastZxid ?? 0,
+      logPosition: state?.tree.lastZxid ?? 0,
     });
   }
   return { servers, inQuorumCount };
@@ -177,21 +156,23 @@ function ensembleOf(world: World): QuorumView {
 
 function brokerOf(runner: Runner, partitions: readonly PartitionView[], codecs: Codecs): BrokerView[] {
   const { spec } = runner.environment;
-  if (spec.process.kind !== 'kafka') return [];
+  const program = brokerOfProgram(spec.process);
+  if (program === null) return [];
   const { process, disk } = runner.state;
   const state = process.state?.kind === 'kafka' ? process.state.state : null;
-  const broker = state?.broker ?? null;
-  const logDirs = resolveLogDirs(spec.process.config.configs);
+  const phase = process.state?.kind === 'kraft' ? process.state.state.brokerServer?.phase : state?.phase;
+  const broker = brokerInProcess(process.state);
+  const logDirs = resolveLogDirs(program.configs);
   const source = { cache: disk.cache, device: disk.device, codecs };
   const replicas: readonly ReplicaView[] =
     broker === null ? replicasOfFiles(source, logDirs, partitions) : replicasOfRunning(broker, source, partitions);
   const view: BrokerView = {
     host: spec.host,
-    brokerId: spec.process.config.brokerId,
-    rack: spec.process.config.rack,
+    brokerId: program.brokerId,
+    rack: program.rack,
     process: processOf(runner),
     processSinceUs: process.statusSinceUs,
-    recovering: state?.phase.name === 'recovering',
+    recovering: phase?.name === 'recovering',
     isController: state?.controller.active !== null && state !== null,
     session: sessionOf(state),
     disk: diskOf(disk),

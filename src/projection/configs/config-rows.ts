@@ -3,8 +3,8 @@ import {
   type BrokerConfigSources,
   type ConfigSource,
 } from '../../engine/configs/broker-sources.ts';
-import type { ConfigDef, ConfigTexts } from '../../engine/configs/config-def.ts';
-import { CONFIG_TABLES, findConfig, type ConfigOwner } from '../../engine/configs/config-tables.ts';
+import type { ConfigTexts } from '../../engine/configs/config-def.ts';
+import { findConfig, type ConfigOwner, releaseOf, configTable } from '../../engine/configs/config-tables.ts';
 import {
   describeBrokerConfigs,
   describeTopicConfigs,
@@ -13,6 +13,7 @@ import {
 import { isSupportedConfig, topicConfigOf } from '../../engine/configs/supported-configs.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { ConfigsView, View } from '../view.ts';
+import type { Release } from '../../engine/kernel/release.ts';
 
 /** The entity whose configs are shown. `cluster` means the defaults for all brokers. */
 export type ConfigSubject =
@@ -58,36 +59,47 @@ export function configSubjects({ configs, topics }: Configured): readonly Config
 /** Returns all configs of a subject, sorted by name. */
 export function configRows(view: Configured, subject: ConfigSubject): readonly ConfigRow[] {
   const { configs, topics } = view;
+  const context = { release: releaseOfCluster(configs), timing: configs.timing.broker };
   switch (subject.kind) {
     case 'topic': {
       const own = topics.find((row) => row.topic === subject.topic)?.configs ?? {};
-      return describeTopicConfigs(own, clusterSources(configs)).map((config) =>
-        rowOf(config, 'topic', configs.timing.broker),
-      );
+      return describeTopicConfigs(own, clusterSources(configs)).map((config) => rowOf(config, 'topic', context));
     }
     case 'client':
       return clientRows(configs, subject.name);
     case 'cluster':
-      return brokerRows(clusterSources(configs), configs.timing.broker);
+      return brokerRows(clusterSources(configs), context);
     case 'broker': {
       const sources = configs.brokers.find((row) => row.brokerId === subject.brokerId)?.sources;
-      return sources === undefined ? [] : brokerRows(sources, configs.timing.broker);
+      return sources === undefined ? [] : brokerRows(sources, context);
     }
   }
 }
 
+/** Returns the Kafka release whose config definitions apply to a cluster and its clients. */
+export function releaseOfCluster({ brokers }: ConfigsView): Release {
+  return releaseOf(brokers[0]?.sources.staticConfigs ?? {});
+}
+
+interface RowContext {
+  readonly release: Release;
+  /** The broker configs that come from the timing profile. */
+  readonly timing: ConfigTexts;
+}
+
 /** Returns a broker's config rows, including throttles, which Kafka describes only after they are set. */
-function brokerRows(sources: BrokerConfigSources, timing: ConfigTexts): readonly ConfigRow[] {
+function brokerRows(sources: BrokerConfigSources, context: RowContext): readonly ConfigRow[] {
+  const { release } = context;
   const entry = describeBrokerConfigs(sources);
-  const rows = entry.map((config) => rowOf(config, 'broker', timing));
-  const untold = CONFIG_TABLES.broker.filter(
+  const rows = entry.map((config) => rowOf(config, 'broker', context));
+  const untold = configTable('broker', release).filter(
     (def) =>
       def.update === 'dynamic-only' &&
-      isSupportedConfig('broker', def.name) &&
+      isSupportedConfig('broker', def.name, release) &&
       !entry.some((config) => config.name === def.name),
   );
   const throttles = untold.map((def): ConfigRow => ({
-    ...definitionOf('broker', def.name, def),
+    ...definitionOf('broker', def.name, release),
     value: def.defaultText,
     source: 'kafka',
     from: null,
@@ -127,8 +139,8 @@ const SOURCES: Readonly<Record<ConfigSource, ConfigRow['source']>> = {
   DEFAULT_CONFIG: 'kafka',
 };
 
-function rowOf(config: DescribedConfig, owner: 'broker' | 'topic', timing: ConfigTexts): ConfigRow {
-  const def = findConfig(owner, config.name);
+function rowOf(config: DescribedConfig, owner: 'broker' | 'topic', { release, timing }: RowContext): ConfigRow {
+  const def = findConfig(owner, config.name, release);
   const provided = config.synonyms[0];
   const source = SOURCES[config.source];
   const isTiming =
@@ -137,7 +149,7 @@ function rowOf(config: DescribedConfig, owner: 'broker' | 'topic', timing: Confi
     provided.value !== null &&
     timing[provided.name] === provided.value;
   return {
-    ...definitionOf(owner, config.name, def),
+    ...definitionOf(owner, config.name, release),
     value: config.value,
     source: isTiming ? 'timing' : source,
     from: provided === undefined || provided.name === config.name ? null : provided.name,
@@ -148,31 +160,36 @@ function rowOf(config: DescribedConfig, owner: 'broker' | 'topic', timing: Confi
 function definitionOf(
   owner: ConfigOwner,
   name: string,
-  def: ConfigDef | undefined,
+  release: Release,
 ): Pick<ConfigRow, 'name' | 'owner' | 'kafkaDefault' | 'valid' | 'type' | 'obeyed' | 'topicConfig'> {
+  const def = findConfig(owner, name, release);
   return {
     name,
     owner,
     kafkaDefault: def?.defaultText ?? null,
     valid: def?.valid ?? null,
     type: def?.type ?? 'UNKNOWN',
-    obeyed: isSupportedConfig(owner, name),
+    obeyed: isSupportedConfig(owner, name, release),
     topicConfig: owner === 'broker' ? topicConfigOf(name) : null,
   };
 }
 
-function clientRows({ clients, timing }: ConfigsView, name: string): readonly ConfigRow[] {
+function clientRows(view: ConfigsView, name: string): readonly ConfigRow[] {
+  const { clients, timing } = view;
+  const release = releaseOfCluster(view);
   const client = clients.find((one) => one.name === name);
   if (client === undefined) return [];
   const { kind, configs } = client;
   const names = [
-    ...CONFIG_TABLES[kind].filter((def) => def.internal !== true).map((def) => def.name),
-    ...Object.keys(configs).filter((one) => findConfig(kind, one) === undefined),
+    ...configTable(kind, release)
+      .filter((def) => def.internal !== true)
+      .map((def) => def.name),
+    ...Object.keys(configs).filter((one) => findConfig(kind, one, release) === undefined),
   ];
   return names
     .sort((a, b) => (a < b ? -1 : 1))
     .map((one): ConfigRow => {
-      const definition = definitionOf(kind, one, findConfig(kind, one));
+      const definition = definitionOf(kind, one, release);
       const provided = configs[one];
       const source = provided === undefined ? 'kafka' : timing[kind][one] === provided ? 'timing' : 'scenario';
       return { ...definition, value: provided ?? definition.kafkaDefault, source, from: null, changeable: false };

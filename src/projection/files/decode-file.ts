@@ -15,7 +15,8 @@ import {
 /** Returns the kind of a file in a log directory from its name, ignoring suffixes such as `.deleted` and `.swap`. */
 export function fileKindOf(path: string): FileKind {
   const name = nameOf(path);
-  if (name.endsWith('.log')) return 'log';
+  // A metadata snapshot consists of record batches, like a segment.
+  if (name.endsWith('.log') || name.endsWith('.checkpoint')) return 'log';
   if (name.endsWith('.timeindex')) return 'timeindex';
   if (name.endsWith('.txnindex')) return 'txnindex';
   if (name.endsWith('.index')) return 'index';
@@ -24,7 +25,7 @@ export function fileKindOf(path: string): FileKind {
   if (name === 'leader-epoch-checkpoint') return 'epochCheckpoint';
   if (name === 'partition.metadata') return 'metadata';
   if (name === 'meta.properties') return 'properties';
-  return name === '.kafka_cleanshutdown' ? 'json' : 'unknown';
+  return name === '.kafka_cleanshutdown' || name === 'quorum-state' ? 'json' : 'unknown';
 }
 
 /** Returns the file name without its directory or temporary suffixes. */

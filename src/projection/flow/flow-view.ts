@@ -26,7 +26,7 @@ export interface FlowWatch {
   readonly unfolded: readonly InstantUs[];
 }
 
-/** The column id of the combined ZooKeeper ensemble. Other columns use their host name. */
+/** The column id of the combined ZooKeeper ensemble or controller quorum. Other columns use their host name. */
 export const ENSEMBLE = 'zookeeper';
 
 /** A time range of the diagram. Ranges are ordered and contiguous, and the last one extends to the current time. */
@@ -82,7 +82,7 @@ export type MessageSummary =
   /** Any other request. `leaderEpoch` is set if the request carries one. */
   | { readonly type: 'request'; readonly api: string; readonly leaderEpoch: LeaderEpoch | null }
   | { readonly type: 'answer'; readonly api: string }
-  /** A ZooKeeper operation and its znode. */
+  /** A ZooKeeper operation and its znode, or a range of metadata records. */
   | { readonly type: 'znode'; readonly op: string; readonly path: string }
   | { readonly type: 'watch'; readonly path: string }
   | { readonly type: 'zooKeeper'; readonly text: string };

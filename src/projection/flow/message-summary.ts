@@ -9,6 +9,7 @@ import type { PartitionKey } from '../view.ts';
 import type { FlowGroup, MessageSummary } from './flow-view.ts';
 import type { FlowRecording, SentMessage } from './recording.ts';
 import { topicNameIn } from '../topic-names.ts';
+import { isMetadataFetch, type FetchFrame, metadataChangesIn } from '../metadata-log/metadata-fetch.ts';
 
 /** A message's summary, category and label priority. Messages that concern only other partitions have none. */
 export interface ClassifiedMessage {
@@ -23,6 +24,7 @@ const HEARTBEATS: ReadonlySet<string> = new Set([
   'zabPing',
   'zabPong',
   'Heartbeat',
+  'BrokerHeartbeat',
   'ConsumerGroupHeartbeat',
 ]);
 
@@ -32,6 +34,7 @@ export function summarizeMessage(
   focus: PartitionKey | null,
 ): ClassifiedMessage | null {
   const { message } = sent;
+  if ('api' in message && message.api === 'Fetch' && isMetadataFetch(message)) return summarizeMetadataFetch(message);
   if (message.kind === 'request') {
     if (HEARTBEATS.has(message.api))
       return { summary: { type: 'request', api: message.api, leaderEpoch: null }, group: 'pulse', weight: 0 };
@@ -43,6 +46,16 @@ export function summarizeMessage(
     return summarizeResponse(recording, sent, message, focus);
   }
   return summarizeZooKeeperMessage(message);
+}
+
+/** Summarizes a fetch of the metadata log. It counts as a heartbeat unless it returns more than NoOpRecords. */
+function summarizeMetadataFetch(frame: FetchFrame): ClassifiedMessage {
+  if (frame.kind === 'request')
+    return { summary: { type: 'request', api: 'Fetch metadata', leaderEpoch: null }, group: 'pulse', weight: 0 };
+  const range = metadataChangesIn(frame);
+  return range === null
+    ? { summary: { type: 'answer', api: 'Fetch metadata' }, group: 'pulse', weight: 0 }
+    : { summary: { type: 'zooKeeper', text: range }, group: 'control', weight: 6 };
 }
 
 function summarizeRequest(

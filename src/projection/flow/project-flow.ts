@@ -1,5 +1,5 @@
 import type { HostName, InstantUs, MachineRank } from '../../engine/kernel/units.ts';
-import type { TraceRecord } from '../../engine/machine/contract.ts';
+import type { TraceRecord, Topology } from '../../engine/machine/contract.ts';
 import { kindBetween } from '../messages.ts';
 import type { MessageKind, PartitionKey } from '../view.ts';
 import {
@@ -127,7 +127,7 @@ export class FlowProjector {
 
   private columnOf(rank: MachineRank, watch: FlowWatch): string | null {
     const host = this.recording.world.topology.hosts[rank] ?? '';
-    return columnOfHost(host, rolesOf(this.recording.world.topology, rank).includes('zookeeper'), watch);
+    return columnOfHost(host, isControlPlaneOnly(this.recording.world.topology, rank), watch);
   }
 
   private message({ sent, classified, from, to }: ShownMessage, nowUs: InstantUs): FlowMessage {
@@ -168,12 +168,16 @@ export class FlowProjector {
     return this.recording.marks.flatMap((record): FlowMarker[] => {
       const { id, host, event } = record;
       if (id.atUs < fromUs || id.atUs >= nowUs || !isAboutFocus(record, this.focus)) return [];
-      const column = columnOfHost(host, rolesOf(topology, id.machine).includes('zookeeper'), watch);
+      const column = columnOfHost(host, isControlPlaneOnly(topology, id.machine), watch);
       return column === null
         ? []
         : [{ key: `${id.atUs} ${id.machine} ${id.step} ${event.type}`, column, atUs: id.atUs, event, host }];
     });
   }
+}
+
+function isControlPlaneOnly(topology: Topology, rank: MachineRank): boolean {
+  return rolesOf(topology, rank).every((role) => role === 'zookeeper' || role === 'controller');
 }
 
 function columnOfHost(host: HostName, isServer: boolean, { hidden, separatesServers }: FlowWatch): string | null {

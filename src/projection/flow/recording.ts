@@ -11,6 +11,7 @@ import { messageId } from '../messages.ts';
 import { newEventDeduplicator } from '../narration/event-deduplicator.ts';
 import { hasFlowMarker } from './markers.ts';
 import { LeadershipTracker } from './leadership.ts';
+import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /** Replays past parts of a run. */
 export interface RunReplayer {
@@ -204,8 +205,7 @@ export class FlowRecording {
 const ALIVE: ReadonlySet<ProcessStatus> = new Set<ProcessStatus>(['running', 'paused']);
 
 function sessionOf(broker: Runner | undefined, sessionId: number): readonly FetchedPartition[] | null {
-  const process = broker?.state.process.state;
-  const sessions = process?.kind === 'kafka' ? process.state.broker?.fetchSessions.sessions : undefined;
+  const sessions = brokerInProcess(broker?.state.process.state)?.fetchSessions.sessions;
   return sessions === undefined ? null : (mapGet(sessions, String(sessionId))?.partitions ?? null);
 }
 

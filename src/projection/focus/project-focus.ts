@@ -16,6 +16,7 @@ import type { Runner } from '../../engine/machine/runner.ts';
 import type { FileTree } from '../../engine/kernel/files.ts';
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
+import { brokerOfProgram, brokerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /** No tank has more rows than this. */
 const TANK_ROWS = 24;
@@ -78,14 +79,10 @@ function latestMessage(world: World, history: ClientsHistory): SentMessage | nul
 
 function replicasOf(world: World, key: PartitionKey, mine: MessageIdentity | null): ReplicaRecords[] {
   const brokers = world.runners.flatMap((runner) => {
-    const { process } = runner.environment.spec;
-    if (process.kind !== 'kafka') return [];
-    const { state } = runner.state.process;
-    const log =
-      state?.kind === 'kafka' && state.state.broker !== null
-        ? mapGet(state.state.broker.partitions, key)?.log
-        : undefined;
-    return [{ runner, config: process.config, log }];
+    const config = brokerOfProgram(runner.environment.spec.process);
+    if (config === null) return [];
+    const broker = brokerInProcess(runner.state.process.state);
+    return [{ runner, config, log: broker === null ? undefined : mapGet(broker.partitions, key)?.log }];
   });
   const highWatermark = Math.max(0, ...brokers.map(({ log }) => log?.highWatermark ?? 0));
   return brokers.map(({ runner, config, log }) => ({
@@ -113,11 +110,11 @@ const shownRecords = memoize(
     timestampMs: number,
     codecs: Codecs,
   ) => {
-    const { process } = runner.environment.spec;
+    const program = brokerOfProgram(runner.environment.spec.process);
     const parts =
       'logEndOffset' in source
         ? segmentList(source)
-        : storedSegments(source, process.kind === 'kafka' ? resolveLogDirs(process.config.configs) : [], key);
+        : storedSegments(source, program === null ? [] : resolveLogDirs(program.configs), key);
     const end = Math.max(
       0,
       ...parts.map(({ batches }) => (batches.length === 0 ? 0 : lastOffsetAt(batches, batches.length - 1) + 1)),

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
-import { messageCountOf, type BrokerView, type MessageView, type ZooKeeperServerView } from '../../projection/view.ts';
+import { messageCountOf, type BrokerView, type MessageView, type QuorumServerView } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/format.ts';
 import { brokerByHost, linkBetween } from '../../app/store/selectors.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
@@ -180,7 +180,7 @@ function BrokerDetails({ broker, strings }: { readonly broker: BrokerView; reado
 /** The placeholder for in-memory state when the process is not running. */
 const UNKNOWN = '–';
 
-function ServerDetails({ server, strings }: { readonly server: ZooKeeperServerView; readonly strings: Dictionary }) {
+function ServerDetails({ server, strings }: { readonly server: QuorumServerView; readonly strings: Dictionary }) {
   const { details } = strings;
   const isUp = server.role !== 'none';
   return (
@@ -191,7 +191,7 @@ function ServerDetails({ server, strings }: { readonly server: ZooKeeperServerVi
           [details.process, strings.stage.processes[server.process]],
           [details.role, strings.stage.roles[server.role]],
           [details.zabEpoch, isUp ? server.epoch : UNKNOWN],
-          [details.zxid, isUp ? `0x${server.lastZxid.toString(16)}` : UNKNOWN, 'mono'],
+          [details.zxid, isUp ? `0x${server.logPosition.toString(16)}` : UNKNOWN, 'mono'],
         ]}
       />
     </section>

@@ -1,7 +1,7 @@
 import { sum } from 'd3-array';
 import { memo } from 'react';
 import { idRanges } from '../../projection/narration/format.ts';
-import type { MetadataView, ZooKeeperServerView } from '../../projection/view.ts';
+import type { MetadataView, QuorumServerView } from '../../projection/view.ts';
 import { showZnode } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { focusKey, focusPartition } from '../../app/store/selectors.ts';
@@ -56,7 +56,7 @@ export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly 
   );
 });
 
-function Server({ server, box }: { readonly server: ZooKeeperServerView; readonly box: Rect }) {
+function Server({ server, box }: { readonly server: QuorumServerView; readonly box: Rect }) {
   const { playground } = usePage();
   const strings = useStrings();
   const isSelected = usePlayground(

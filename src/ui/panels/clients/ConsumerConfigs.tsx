@@ -7,6 +7,8 @@ import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
+import { releaseOfCluster } from '../../../projection/configs/config-rows.ts';
+import type { Release } from '../../../engine/kernel/release.ts';
 
 const inMs = (ms: number): string => `${ms} ms`;
 const SLIDERS = [
@@ -22,7 +24,8 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
   const alter = useAlterGroup(groupId);
   const first = usePlayground(({ view }) => view.consumers.find((row) => row.group === groupId)?.host);
   const texts = usePlayground(({ view }) => view.configs.clients.find((row) => row.name === first)?.configs);
-  const mixed = usePlayground(({ view }) => mixedIn(view.configs.clients, view.consumers, groupId));
+  const release = usePlayground(({ view }) => releaseOfCluster(view.configs));
+  const mixed = usePlayground(({ view }) => mixedIn(view.configs.clients, view.consumers, groupId, release));
   if (texts === undefined) return null;
   return (
     <section className="sec controls">
@@ -31,7 +34,7 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
         <StepSlider
           key={name}
           label={name}
-          value={Number(effectiveClientConfig('consumer', texts, name))}
+          value={Number(effectiveClientConfig('consumer', texts, name, release))}
           steps={steps}
           format={format}
           isMixed={mixed.includes(name)}
@@ -40,7 +43,7 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
       ))}
       <Choice
         label="isolation.level"
-        value={effectiveClientConfig('consumer', texts, 'isolation.level')}
+        value={effectiveClientConfig('consumer', texts, 'isolation.level', release)}
         options={['read_uncommitted', 'read_committed']}
         onPick={(level) => alter({ configs: { 'isolation.level': level } })}
       />
@@ -50,9 +53,11 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
 }
 
 /** Returns the configs on which a group's members differ. */
-const mixedIn = memoize((clients: View['configs']['clients'], consumers: View['consumers'], groupId: string) => {
-  const own = clients.filter(({ name }) => consumers.some(({ host, group }) => host === name && group === groupId));
-  return SLIDERS.flatMap(({ name }) =>
-    new Set(own.map(({ configs }) => effectiveClientConfig('consumer', configs, name))).size > 1 ? name : [],
-  );
-});
+const mixedIn = memoize(
+  (clients: View['configs']['clients'], consumers: View['consumers'], groupId: string, release: Release) => {
+    const own = clients.filter(({ name }) => consumers.some(({ host, group }) => host === name && group === groupId));
+    return SLIDERS.flatMap(({ name }) =>
+      new Set(own.map(({ configs }) => effectiveClientConfig('consumer', configs, name, release))).size > 1 ? name : [],
+    );
+  },
+);

@@ -9,6 +9,7 @@ import { Choice } from './Choice.tsx';
 import { LinesControls } from './LinesControls.tsx';
 import { ArrivalControls } from './ArrivalControls.tsx';
 import { effectiveClientConfig } from '../../../projection/configs/effective-config.ts';
+import { releaseOfCluster } from '../../../projection/configs/config-rows.ts';
 
 const RATES = [0, 0.5, 1, 2, 5, 10, 20, 50, 100, 200];
 const KEYS = [0, 1, 2, 6, 20, 100, 1000];
@@ -82,7 +83,8 @@ function ConfigControls({ host }: { readonly host: string }) {
   const { clients } = usePanelStrings();
   const { playground } = usePage();
   const texts = usePlayground((state) => state.view.configs.clients.find((row) => row.name === host)?.configs);
-  const value = (name: string): string => effectiveClientConfig('producer', texts ?? {}, name);
+  const release = usePlayground(({ view }) => releaseOfCluster(view.configs));
+  const value = (name: string): string => effectiveClientConfig('producer', texts ?? {}, name, release);
   const number = (name: string): number => Number(value(name));
   const configure = (configs: Readonly<Record<string, string | null>>): SentCommands =>
     sendWithOutcome(playground, [{ type: 'alterProducer', client: host, configs }]);

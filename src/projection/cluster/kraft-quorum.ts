@@ -1,0 +1,89 @@
+import { registrationOf } from '../../engine/control-plane/kraft/image/metadata-image.ts';
+import { type RaftRole, votersOf } from '../../engine/control-plane/kraft/raft/raft-state.ts';
+import type { QuorumServerView, LinkView, QuorumView, BrokerView } from '../view.ts';
+import { type Runner, rolesOf } from '../../engine/machine/runner.ts';
+import type { KRaftServerState } from '../../engine/process/kraft/kraft-state.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { activeControllerOf } from '../../engine/world/quorum-image.ts';
+import { processOf } from './process-view.ts';
+import type { MetadataLoader } from '../../engine/control-plane/kraft/loader/metadata-loader.ts';
+
+/** A broker's metadata is stale if its newest record is this much older than the newest committed one. */
+const STALE_METADATA_MS = 3000;
+
+const ROLES: Readonly<Record<RaftRole['name'], QuorumServerView['role']>> = {
+  Leader: 'leading',
+  Follower: 'following',
+  Unattached: 'looking',
+  Prospective: 'looking',
+  Candidate: 'looking',
+  Resigned: 'looking',
+};
+
+function serverOf({ state: { process } }: Runner): KRaftServerState | null {
+  return process.state?.kind === 'kraft' ? process.state.state : null;
+}
+
+/** Returns the KRaft controllers. A voter is in the quorum while it follows a running leader that it can reach. */
+export function controllerQuorumOf(world: World, links: readonly LinkView[]): QuorumView {
+  const active = activeControllerOf(world);
+  const runners = world.runners.filter(({ environment }) =>
+    rolesOf(world.topology, environment.spec.rank).includes('controller'),
+  );
+  const known = active ?? runners.map(serverOf).find((server) => server !== null);
+  const servers = runners.flatMap((runner): QuorumServerView[] => {
+    const { host, process } = runner.environment.spec;
+    if (process.kind !== 'kraft') return [];
+    const { nodeId } = process.config;
+    const raft = serverOf(runner)?.raft;
+    const voters = known === undefined ? process.config.voters : votersOf(known.raft);
+    return [
+      {
+        host,
+        serverId: nodeId,
+        process: processOf(runner),
+        role: raft === undefined ? 'none' : ROLES[raft.role.name],
+        epoch: raft?.epoch ?? 0,
+        logPosition: raft?.log.logEndOffset ?? 0,
+        ...(voters.some(({ id }) => id === nodeId) ? {} : { isObserver: true }),
+      },
+    ];
+  });
+  const leader = servers.find(({ serverId }) => serverId === active?.config.nodeId);
+  if (leader === undefined || leader.process === 'paused') return { servers, inQuorumCount: 0 };
+  const isCutFromLeader = (host: string): boolean =>
+    host !== leader.host &&
+    links.some(({ a, b, cut }) => cut !== 'no' && [a, b].includes(host) && [a, b].includes(leader.host));
+  const members = servers.filter(
+    ({ host, process, role, epoch, isObserver }) =>
+      isObserver !== true &&
+      process !== 'paused' &&
+      (role === 'leading' || role === 'following') &&
+      epoch === leader.epoch &&
+      !isCutFromLeader(host),
+  );
+  return { servers, inQuorumCount: members.length };
+}
+
+/** Adds a broker's registration, as the node with the newest committed metadata has it. */
+export function withRegistration(broker: BrokerView, runner: Runner, committed: MetadataLoader | null): BrokerView {
+  const record = committed === null ? undefined : registrationOf(committed.image, broker.brokerId);
+  const state = record === undefined ? 'unregistered' : record.fenced ? 'fenced' : 'unfenced';
+  const loader = serverOf(runner)?.loader;
+  if (loader === undefined) return { ...broker, registration: { state, metadataOffset: null, isStale: false } };
+  const hasMetadata = loader.endOffset > 0;
+  return {
+    ...broker,
+    session:
+      broker.process === 'starting' || broker.recovering
+        ? 'connecting'
+        : state === 'unfenced'
+          ? 'connected'
+          : 'expired',
+    registration: {
+      state,
+      metadataOffset: hasMetadata ? loader.endOffset - 1 : null,
+      isStale: hasMetadata && committed !== null && committed.timestampMs - loader.timestampMs > STALE_METADATA_MS,
+    },
+  };
+}
