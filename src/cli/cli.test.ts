@@ -54,6 +54,21 @@ describe('a share link', () => {
 });
 
 describe('run', () => {
+  test("describes a KRaft cluster's group in the layout of Kafka 4.4", async () => {
+    const { cluster } = oneConsumerTooMany;
+    const scenario = {
+      ...oneConsumerTooMany,
+      cluster: { ...cluster, mode: 'kraft' },
+      commands: [],
+      claims: [],
+      untilMs: 30_000,
+    };
+    const group = cluster.consumers[0]?.config.group ?? '';
+    const { status, out } = await run('run', file('kraft.json', scenario), '--describe-group', group);
+    expect(status).toBe(0);
+    expect(out.join('\n')).toMatch(/CURRENT-ASSIGNMENT[^]* b\d:9092 {2}\(\d\) +range +Stable/);
+  });
+
   test('prints the narration, claims and hash, and exits with 0 if the claims hold', async () => {
     const { status, out, err } = await run('run', file('short.json', short));
     expect({ status, err }).toEqual({ status: 0, err: [] });

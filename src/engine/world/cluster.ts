@@ -18,7 +18,7 @@ import { resolveLogDirs } from '../broker/contract/log-dirs.ts';
 /** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
 const BROKER_PORT = 9092;
-const CONTROLLER_PORT = 9093;
+export const CONTROLLER_PORT = 9093;
 
 export interface BuiltMachine {
   readonly roles: MachineRoles;

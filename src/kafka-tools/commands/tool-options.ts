@@ -17,10 +17,22 @@ export type OptionValue =
   | 'topicsJson'
   | 'brokers'
   | 'server'
+  | 'controller'
   | readonly string[];
 
 const COMMON_OPTIONS = { 'bootstrap-server': 'server', help: 'nothing' } as const;
-const CONTROLLER_OPTIONS = { 'bootstrap-controller': 'text', ...COMMON_OPTIONS } as const;
+const CONTROLLER_OPTIONS = { 'bootstrap-controller': 'controller', ...COMMON_OPTIONS } as const;
+/** Kafka 4's names for the options that configure a tool's client. The older names work as well, in both modes. */
+const CLIENT_OPTIONS = { 'command-property': 'properties', 'command-config': 'text' } as const;
+const READER_PROPERTIES = ['parse.key=true', 'key.separator=:', 'parse.headers=true', 'null.marker=NULL'] as const;
+const FORMATTER_PROPERTIES = [
+  'print.key=true',
+  'print.partition=true',
+  'print.offset=true',
+  'print.timestamp=true',
+  'print.headers=true',
+  'key.separator=:',
+] as const;
 
 /** The supported options of each tool, in the order in which completion offers them. */
 export const TOOL_OPTIONS = {
@@ -151,7 +163,9 @@ export const TOOL_OPTIONS = {
   },
   'kafka-console-producer': {
     topic: 'topic',
-    property: ['parse.key=true', 'key.separator=:', 'parse.headers=true', 'null.marker=NULL'],
+    property: READER_PROPERTIES,
+    'reader-property': READER_PROPERTIES,
+    ...CLIENT_OPTIONS,
     'producer-property': 'text',
     'producer.config': 'text',
     'reader-config': 'text',
@@ -178,14 +192,9 @@ export const TOOL_OPTIONS = {
     offset: ['earliest', 'latest'],
     'max-messages': 'number',
     'timeout-ms': 'number',
-    property: [
-      'print.key=true',
-      'print.partition=true',
-      'print.offset=true',
-      'print.timestamp=true',
-      'print.headers=true',
-      'key.separator=:',
-    ],
+    property: FORMATTER_PROPERTIES,
+    'formatter-property': FORMATTER_PROPERTIES,
+    ...CLIENT_OPTIONS,
     'isolation-level': ['read_committed', 'read_uncommitted'],
     include: 'text',
     whitelist: 'text',
@@ -202,6 +211,7 @@ export const TOOL_OPTIONS = {
     'num-records': 'number',
     'record-size': 'number',
     throughput: 'number',
+    ...CLIENT_OPTIONS,
     'producer-props': 'properties',
     'producer.config': 'text',
     ...COMMON_OPTIONS,
@@ -237,6 +247,11 @@ const UNSUPPORTED_OPTIONS: Readonly<Record<ToolName, readonly string[]>> = {
     'print-metrics',
     'transactional-id',
     'transaction-duration-ms',
+    'warmup-records',
+    'reporting-interval',
+    'record-key-range',
+    'key-distribution',
+    'random-seed',
   ],
 };
 

@@ -6,13 +6,16 @@ import type { ToolContext, ToolResponse } from '../commands/tool.ts';
 import { greetingOf, zookeeperShell } from '../commands/zookeeper-shell.ts';
 import type { ExitStatus } from '../output.ts';
 import { followTrace, type ShellHost } from './host.ts';
-import { advance, issue, readFile, type Process } from './process.ts';
+import { advance, issue, readFile, type Process, ShellError } from './process.ts';
+import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 
 const PORT = 9092;
 /** The time in which a change reaches every broker, even in slow motion. */
 const PROPAGATION_US = 3_000_000;
 /** Deleting a topic takes several round trips, and its name cannot be used again until then. */
 const DELETION_US = 8_000_000;
+const NO_ZOOKEEPER =
+  'zookeeper-shell: this cluster runs in KRaft mode and has no ZooKeeper. Try kafka-metadata-quorum describe --status, or read the metadata log with kafka-dump-log --cluster-metadata-decoder --files __cluster_metadata-0/*.log';
 
 /** Runs a tool that uses the admin client. Its requests are ordinary commands, so they are recorded and can be undone. */
 export async function runAdminTool(name: AdminTool, options: ToolOptions, process: Process): Promise<ExitStatus> {
@@ -75,8 +78,11 @@ function epochMsOf(host: ShellHost): number {
 
 /** Returns a tool's context. Its view is a getter, because a response may take a minute. */
 function contextOf(host: ShellHost): ToolContext {
-  const { brokers, metadata } = host.view();
+  const { brokers, metadata, run, quorum } = host.view();
   return {
+    release: releaseOfMode(run.mode),
+    controllers:
+      run.mode === 'kraft' ? quorum.servers.map((server) => ({ nodeId: server.serverId, host: server.host })) : [],
     bootstrapServer: `${brokers[0]?.host ?? 'localhost'}:${PORT}`,
     brokerIds: metadata.liveBrokers,
     time: logTime(host),
@@ -91,7 +97,9 @@ function contextOf(host: ShellHost): ToolContext {
  * reads commands from standard input until `quit`.
  */
 export async function runZooKeeperShell(process: Process): Promise<ExitStatus> {
-  const { servers } = process.host.view().quorum;
+  const { run, quorum } = process.host.view();
+  if (run.mode === 'kraft') throw new ShellError(NO_ZOOKEEPER);
+  const { servers } = quorum;
   const name = process.args[0]?.split(':')[0] ?? '';
   if (name === '' || name === '--help')
     throw new UsageError('USAGE: zookeeper-shell zookeeper_host:port[/path] [args...]');

@@ -1,18 +1,29 @@
-import { CONFIG_TABLES } from '../../engine/configs/config-tables.ts';
+import { configTable } from '../../engine/configs/config-tables.ts';
 import type { View } from '../../projection/view.ts';
 import { optionsOf, TOOL_NAMES, type OptionValue, type ToolName, subcommandsOf } from '../commands/tool-options.ts';
 import { PROGRAM_NAMES } from './programs.ts';
 import { toolNameOf } from '../commands/run-tool.ts';
 import { machinesOf } from './faults.ts';
+import { CONTROLLER_PORT } from '../../engine/world/cluster.ts';
+import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 
 type CompletionContext = Pick<
   View,
-  'topics' | 'groups' | 'brokers' | 'partitions' | 'quorum' | 'producers' | 'consumers'
+  'run' | 'topics' | 'groups' | 'brokers' | 'partitions' | 'quorum' | 'producers' | 'consumers'
 >;
 
 const SHELL = 'zookeeper-shell';
 /** Options that may appear more than once in a command line. */
-const REPEATABLE_OPTIONS: ReadonlySet<string> = new Set(['config', 'topic', 'group', 'property']);
+const REPEATABLE_OPTIONS: ReadonlySet<string> = new Set([
+  'config',
+  'topic',
+  'group',
+  'property',
+  'reader-property',
+  'formatter-property',
+  'command-property',
+  'feature',
+]);
 
 const FAULT_VERBS: ReadonlySet<string> = new Set(['kill', 'stop', 'start', 'pause', 'resume']);
 
@@ -45,7 +56,7 @@ function candidatesFor(before: string, part: string, view: CompletionContext): r
   const at = words.findIndex((word) => PROGRAM_NAMES.includes(toolNameOf(word)));
   const [tool, args] = [toolNameOf(words[at] ?? ''), words.slice(at + 1)];
   if (FAULT_VERBS.has(tool)) return machinesOf(view);
-  if (tool === SHELL) return shellCandidates(args, view);
+  if (tool === SHELL) return view.run.mode === 'kraft' ? [] : shellCandidates(args, view);
   const known = TOOL_NAMES.find((name) => name === tool);
   if (known === undefined) return [];
   const last = /--([\w-]+)\s+$/.exec(before)?.[1] ?? '';
@@ -79,8 +90,12 @@ function valueCandidates(value: OptionValue, args: readonly string[], view: Comp
         .map(({ topic }) => `'${JSON.stringify({ version: 1, topics: [{ topic }] })}'`);
     case 'server':
       return view.brokers.map((broker) => `${broker.host}:9092`);
+    case 'controller':
+      return view.run.mode === 'kraft' ? view.quorum.servers.map(({ host }) => `${host}:${CONTROLLER_PORT}`) : [];
     case 'topicConfig':
-      return CONFIG_TABLES.topic.map((config) => (args.includes('--delete-config') ? config.name : `${config.name}=`));
+      return configTable('topic', releaseOfMode(view.run.mode)).map((config) =>
+        args.includes('--delete-config') ? config.name : `${config.name}=`,
+      );
     case 'plan':
       return view.partitions
         .filter((row) => !row.topic.startsWith('__'))

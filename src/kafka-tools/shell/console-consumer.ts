@@ -27,7 +27,10 @@ const STALLED_US = 60_000_000;
 
 /** Implements kafka-console-consumer.sh (ConsoleConsumer) with a consumer of its own. */
 export async function consoleConsumer(options: ToolOptions, process: Process): Promise<ExitStatus> {
-  const format = propertiesOf(options, process, { files: ['formatter-config'], inline: ['property'] });
+  const format = propertiesOf(options, process, {
+    files: ['formatter-config'],
+    inline: ['property', 'formatter-property'],
+  });
   requireSupported(format, FORMAT_PROPERTIES);
   for (const name of ['key-deserializer', 'value-deserializer', 'formatter'])
     if (!/(^|\.)(StringDeserializer|DefaultMessageFormatter)$/.test(options.one(name) ?? 'StringDeserializer'))
@@ -121,7 +124,10 @@ function hasCaughtUp({ host }: Process, client: string): boolean {
 function consumerOf(options: ToolOptions, process: Process): ConsumerSpec {
   const [topic = '', ...moreTopics] = topicsOf(options, process);
   const { 'group.id': configuredGroup, ...configs } = withoutAddress(
-    propertiesOf(options, process, { files: ['consumer.config'], inline: ['consumer-property'] }),
+    propertiesOf(options, process, {
+      files: ['consumer.config', 'command-config'],
+      inline: ['consumer-property', 'command-property'],
+    }),
   );
   const group = options.one('group') ?? configuredGroup;
   const partition = options.number('partition');

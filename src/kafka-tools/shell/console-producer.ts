@@ -40,10 +40,16 @@ type Fields = Pick<Extract<Command, { type: 'produce' }>, 'key' | 'value' | 'hea
 export function consoleProducer(options: ToolOptions, process: Process): Promise<ExitStatus> {
   options.require('topic');
   const topic = options.one('topic') ?? '';
-  const properties = propertiesOf(options, process, { files: ['reader-config'], inline: ['property'] });
+  const properties = propertiesOf(options, process, {
+    files: ['reader-config'],
+    inline: ['property', 'reader-property'],
+  });
   requireSupported(properties, READER_PROPERTIES);
   const configs = withoutAddress(
-    propertiesOf(options, process, { files: ['producer.config'], inline: ['producer-property'] }),
+    propertiesOf(options, process, {
+      files: ['producer.config', 'command-config'],
+      inline: ['producer-property', 'command-property'],
+    }),
   );
   for (const [option, config] of Object.entries(CONFIG_OPTIONS))
     if (options.has(option)) configs[config] = options.one(option) ?? '';

@@ -10,11 +10,12 @@ import { request } from './admin-tools.ts';
 import { findMachine } from './faults.ts';
 import { ShellError, type Process } from './process.ts';
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
+import { METADATA_TOPIC } from '../../engine/log/file-names.ts';
 
 /** Returns the files of a partition in one of a broker's log directories. */
 function readPartition(
   { host }: Process,
-  broker: BrokerView,
+  broker: Pick<BrokerView, 'host' | 'logDirs'>,
   dir: string,
   key: string,
 ): Promise<readonly FileContent[]> {
@@ -62,7 +63,7 @@ export async function logDirs(options: ToolOptions, process: Process): Promise<E
   return 0;
 }
 
-/** Implements kafka-dump-log.sh on the brokers' simulated disks. */
+/** Implements kafka-dump-log.sh on the simulated disks. */
 export async function dumpLog(_options: ToolOptions, process: Process): Promise<ExitStatus> {
   const options = parseDumpOptions(process.args);
   const contents = new Map<string, Uint8Array>();
@@ -87,16 +88,21 @@ export async function dumpLog(_options: ToolOptions, process: Process): Promise<
 }
 
 /**
- * Returns the files of the partition that a folder is named after. The broker is the one in a prefix such as `b2:`, or
- * the one that `docker exec` named, or else the partition's leader.
+ * Returns the files of the partition that a folder is named after. The machine is the one in a prefix such as `b2:`, or
+ * the one that `docker exec` named, or else the partition's leader. The active controller leads the metadata log.
  */
 async function readFolder(process: Process, folder: string): Promise<readonly FileContent[]> {
   const view = process.host.view();
   const [, prefix, key = ''] = /^(?:([\w-]+):)?(?:.*\/)?([^/]+)\/$/.exec(folder) ?? [];
   const named = findMachine(view, prefix ?? process.container ?? '');
-  if (prefix !== undefined && named === null) throw new ShellError(`${folder}: there is no broker named ${prefix}`);
-  const leader = view.partitions.find((row) => row.key === key)?.leader;
-  const brokers = view.brokers
+  if (prefix !== undefined && named === null) throw new ShellError(`${folder}: there is no machine named ${prefix}`);
+  const isMetadata = view.run.mode === 'kraft' && key === `${METADATA_TOPIC}-0`;
+  const leader = isMetadata ? view.metadata.controller : view.partitions.find((row) => row.key === key)?.leader;
+  // A machine that is only a controller has a single log dir.
+  const controllers = isMetadata
+    ? view.quorum.servers.map(({ host, serverId }) => ({ host, brokerId: serverId, logDirs: ['/metadata'] }))
+    : [];
+  const brokers = [...controllers, ...view.brokers]
     .filter(({ host }) => named === null || host === named)
     .toSorted((a, b) => Number(b.brokerId === leader) - Number(a.brokerId === leader));
   for (const broker of key === '' ? [] : brokers) {

@@ -23,7 +23,9 @@ export function faultProgram(defaultType: FaultType): Program {
     const type = signal === undefined ? defaultType : Object.hasOwn(SIGNALS, signal) ? SIGNALS[signal] : undefined;
     if (type === undefined)
       throw new ShellError(`kill: ${args[0]} is not supported. Use -KILL, -TERM, -STOP or -CONT.`);
-    const targets = args.slice(signal === undefined ? 0 : 1).filter((word) => word !== 'broker');
+    const targets = args
+      .slice(signal === undefined ? 0 : 1)
+      .filter((word) => word !== 'broker' && word !== 'controller');
     const view = host.view();
     const known = `The machines are ${machinesOf(view).join(', ')}.`;
     if (targets.length === 0) throw new ShellError(`${name}: name a machine or a broker id. ${known}`);
@@ -40,14 +42,20 @@ export function faultProgram(defaultType: FaultType): Program {
 }
 
 export function machinesOf(view: Pick<View, 'brokers' | 'quorum' | 'producers' | 'consumers'>): readonly string[] {
-  return [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers].map(({ host }) => host);
+  // A combined node is both a broker and a controller.
+  return [
+    ...new Set([...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers].map(({ host }) => host)),
+  ];
 }
 
-/** Returns the machine with this name, or the broker that `2`, `broker-2` or `kafka2` refers to, or null. */
+/** Returns the machine with this name, or the node that `2`, `kafka-2` or `controller101` refers to, or null. */
 export function findMachine(view: View, word: string): string | null {
   if (machinesOf(view).includes(word)) return word;
-  const id = /^(?:(?:broker|kafka)[-_]?)?(\d+)$/.exec(word)?.[1];
-  return view.brokers.find(({ brokerId }) => String(brokerId) === id)?.host ?? null;
+  const [, role, id] = /^(?:(broker|kafka|controller)[-_]?)?(\d+)$/.exec(word) ?? [];
+  const broker = view.brokers.find(({ brokerId }) => String(brokerId) === id);
+  const controller =
+    view.run.mode === 'kraft' ? view.quorum.servers.find(({ serverId }) => String(serverId) === id) : undefined;
+  return (role === 'controller' ? controller : role === 'broker' ? broker : (broker ?? controller))?.host ?? null;
 }
 
 /** Waits for an amount of virtual time, such as `5`, `500ms` or `2m`. */

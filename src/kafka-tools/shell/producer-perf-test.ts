@@ -27,7 +27,10 @@ export function producerPerfTest(options: ToolOptions, process: Process): Promis
     );
   const recordsPerSecond = throughput < 0 ? MAX_RECORDS_PER_SECOND : Math.min(throughput, MAX_RECORDS_PER_SECOND);
   const configs = withoutAddress(
-    propertiesOf(options, process, { files: ['producer.config'], inline: ['producer-props'] }),
+    propertiesOf(options, process, {
+      files: ['producer.config', 'command-config'],
+      inline: ['producer-props', 'command-property'],
+    }),
   );
   const config = { configs, topic: options.one('topic') ?? '', recordsPerSecond: 0, keyCount: 0, valueBytes };
   return withClient(process, { type: 'addProducer', name: 'perf-producer', config }, async (client) => {

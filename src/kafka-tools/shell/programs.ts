@@ -25,10 +25,10 @@ const HELP = `Kafka's tools (add --help for the options; --bootstrap-server is o
   kafka-metadata-quorum        describe the controller quorum, add and remove voters (KRaft)
   kafka-features               describe and change feature levels (KRaft)
   kafka-log-dirs               print the size of each replica
-  kafka-dump-log               decode a broker's file, such as b1:orders-0/00000000000000000000.log
+  kafka-dump-log               decode a log file, such as b1:orders-0/00000000000000000000.log
   kafka-producer-perf-test     send generated records and measure their latency
   zookeeper-shell              get, ls or stat a znode (ZooKeeper mode)
-Faults (name a machine such as b1 or zk1, or a broker id):
+Faults (name a machine such as b1, c101 or zk1, or a broker id):
   kill, stop, start            SIGKILL, graceful shutdown (SIGTERM), restart
   pause, resume                SIGSTOP, SIGCONT
   sleep 10                     let simulated time pass (also 500ms, 2m)

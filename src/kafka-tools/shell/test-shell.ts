@@ -3,6 +3,7 @@ import type { ShellHost } from './host.ts';
 import { playerHost } from './player-host.ts';
 import { newEnvironment } from './process.ts';
 import { Shell } from './shell.ts';
+import type { ClusterSpec } from '../../engine/world/scenario.ts';
 
 export interface TestShell {
   readonly host: ShellHost;
@@ -10,10 +11,13 @@ export interface TestShell {
   readonly run: (...lines: readonly string[]) => Promise<readonly string[]>;
 }
 
-export function testShell(name = 'first-look'): TestShell {
+/** Opens a shell on a built-in scenario. `cluster` overrides fields of its cluster. */
+export function testShell(name = 'first-look', cluster: Partial<ClusterSpec> = {}): TestShell {
   const scenario = builtInScenario(name);
   if (scenario === null || scenario === undefined) throw new Error(`no scenario named ${name}`);
-  const environment = newEnvironment(playerHost(scenario, { isInteractive: false }));
+  const environment = newEnvironment(
+    playerHost({ ...scenario, cluster: { ...scenario.cluster, ...cluster } }, { isInteractive: false }),
+  );
   const run = async (...lines: readonly string[]): Promise<readonly string[]> => {
     const printed: string[] = [];
     const shell = new Shell(environment, {

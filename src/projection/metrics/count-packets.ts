@@ -4,6 +4,7 @@ import type { RequestFrame, ResponseFrame } from '../../engine/protocol/wire.ts'
 import type { World } from '../../engine/world/world-state.ts';
 import { joinedNames } from './joined-names.ts';
 import { count, countsOf, type Counts, type Tally } from './tally.ts';
+import { METADATA_TOPIC_ID } from '../../engine/control-plane/kraft/raft/raft-state.ts';
 
 const US_PER_MS = 1000;
 /**
@@ -84,8 +85,10 @@ function countResponse(
   }
   if (frame.api !== 'Fetch') return;
   let bytes = 0;
+  // The metadata log is not a topic, so BrokerTopicMetrics do not count it.
   for (const topic of frame.body.responses)
-    for (const part of topic.partitions) for (const batch of part.records ?? []) bytes += batch.length;
+    if (topic.topicId !== METADATA_TOPIC_ID)
+      for (const part of topic.partitions) for (const batch of part.records ?? []) bytes += batch.length;
   if (bytes === 0) return;
   count(broker, toBroker ? 'replicationBytesOut' : 'bytesOut', bytes);
   if (!toBroker) count(client, 'bytesFetched', bytes);

@@ -43,7 +43,8 @@ export function countTrace(tally: Tally, { host, event }: TraceRecord): void {
     case 'OffsetsRemoved':
       return add(event.reason === 'expired' ? 'offsetsExpired' : 'offsetsDeleted', event.partitions.length);
     case 'LeaderElected':
-      return event.strategy === 'unclean' ? add('uncleanElections') : undefined;
+      if (event.strategy === 'eligible') return add('eligibleElections');
+      return event.strategy === 'unclean' || event.strategy === 'lastKnownLeader' ? add('uncleanElections') : undefined;
     case 'ProduceRetried':
       return add('retries', event.recordCount);
     case 'RecordsFailed':

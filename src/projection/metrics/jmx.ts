@@ -1,6 +1,9 @@
 import { joinedNames } from './joined-names.ts';
+import type { Release } from '../../engine/kernel/release.ts';
+import { API_VERSIONS } from '../../engine/protocol/generated/apis.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
 
-export type MetricOwner = 'broker' | 'producer' | 'consumer';
+export type MetricOwner = 'broker' | 'controller' | 'producer' | 'consumer';
 
 export type MetricUnit = 'count' | 'perSecond' | 'bytesPerSecond' | 'bytes' | 'ms' | 'ratio';
 
@@ -36,9 +39,9 @@ const topicMetric = (name: string): string => `kafka.server:type=BrokerTopicMetr
 const replicaManager = (name: string): string => `kafka.server:type=ReplicaManager,name=${name}`;
 const requestMetric = (name: string, request: string): string =>
   `kafka.network:type=RequestMetrics,name=${name},request=${request}`;
-/** Kafka tags request rates with the API version. These are the versions that Kafka 3.9 uses. */
-const requestRate = (request: 'Produce' | 'FetchConsumer' | 'FetchFollower'): string =>
-  `${requestMetric('RequestsPerSec', request)},version=${request === 'Produce' ? 11 : 17}`;
+/** Kafka tags request rates with the API version, and clients use the highest one. */
+const requestRate = (request: 'Produce' | 'FetchConsumer' | 'FetchFollower', release: Release): string =>
+  `${requestMetric('RequestsPerSec', request)},version=${API_VERSIONS[release][request === 'Produce' ? 'Produce' : 'Fetch']?.[1]}`;
 const purgatory = (operation: string): string =>
   `kafka.server:type=DelayedOperationPurgatory,name=PurgatorySize,delayedOperation=${operation}`;
 
@@ -56,15 +59,15 @@ function groupCoordinator(attribute: string, counter: string): Metric {
   };
 }
 
-const BROKER: readonly Metric[] = [
+const brokerMetrics = (release: Release): readonly Metric[] => [
   yammer(topicMetric('MessagesInPerSec'), { unit: 'perSecond', from: rate('messagesIn') }),
   yammer(topicMetric('BytesInPerSec'), { unit: 'bytesPerSecond', from: rate('bytesIn') }),
   yammer(topicMetric('BytesOutPerSec'), { unit: 'bytesPerSecond', from: rate('bytesOut') }),
   yammer(topicMetric('ReplicationBytesInPerSec'), { unit: 'bytesPerSecond', from: rate('replicationBytesIn') }),
   yammer(topicMetric('ReplicationBytesOutPerSec'), { unit: 'bytesPerSecond', from: rate('replicationBytesOut') }),
-  yammer(requestRate('Produce'), { unit: 'perSecond', from: rate('requests.Produce') }),
-  yammer(requestRate('FetchConsumer'), { unit: 'perSecond', from: rate('requests.FetchConsumer') }),
-  yammer(requestRate('FetchFollower'), { unit: 'perSecond', from: rate('requests.FetchFollower') }),
+  yammer(requestRate('Produce', release), { unit: 'perSecond', from: rate('requests.Produce') }),
+  yammer(requestRate('FetchConsumer', release), { unit: 'perSecond', from: rate('requests.FetchConsumer') }),
+  yammer(requestRate('FetchFollower', release), { unit: 'perSecond', from: rate('requests.FetchFollower') }),
   yammer(requestMetric('TotalTimeMs', 'Produce'), { unit: 'ms', from: average('totalMs.Produce', 'answers.Produce') }),
   yammer(requestMetric('TotalTimeMs', 'FetchConsumer'), {
     unit: 'ms',
@@ -96,14 +99,42 @@ const BROKER: readonly Metric[] = [
   yammer(groupManager('NumGroupsStable'), { unit: 'count', from: gauge }),
   yammer(groupManager('NumGroupsEmpty'), { unit: 'count', from: gauge }),
   yammer(groupManager('NumOffsets'), { unit: 'count', from: gauge }),
-  yammer('kafka.controller:type=KafkaController,name=ActiveControllerCount', { unit: 'count', from: gauge }),
-  yammer('kafka.controller:type=KafkaController,name=OfflinePartitionsCount', { unit: 'count', from: gauge }),
-  yammer('kafka.controller:type=ControllerEventManager,name=EventQueueSize', { unit: 'count', from: gauge }),
-  yammer('kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec', {
-    unit: 'perSecond',
-    from: rate('uncleanElections'),
-  }),
 ];
+
+const controllerGauge = (name: string): Metric =>
+  yammer(`kafka.controller:type=KafkaController,name=${name}`, { unit: 'count', from: gauge });
+const electionRate = (name: string, counter: string): Metric =>
+  yammer(`kafka.controller:type=ControllerStats,name=${name}`, { unit: 'perSecond', from: rate(counter) });
+const serverGauge = (type: string, attribute: string): Metric => ({
+  id: attribute,
+  owner: 'broker',
+  mbean: `kafka.server:type=${type}`,
+  attribute,
+  unit: 'count',
+  from: gauge,
+});
+
+/** With ZooKeeper, these belong to the brokers, one of which is the controller. */
+const ZOOKEEPER_CONTROLLER: readonly Metric[] = [
+  ...['ActiveControllerCount', 'OfflinePartitionsCount'].map(controllerGauge),
+  yammer('kafka.controller:type=ControllerEventManager,name=EventQueueSize', { unit: 'count', from: gauge }),
+  electionRate('UncleanLeaderElectionsPerSec', 'uncleanElections'),
+];
+
+const QUORUM_CONTROLLER = [
+  ...[
+    'ActiveControllerCount',
+    'OfflinePartitionsCount',
+    'ActiveBrokerCount',
+    'FencedBrokerCount',
+    'LastAppliedRecordOffset',
+  ].map(controllerGauge),
+  electionRate('UncleanLeaderElectionsPerSec', 'uncleanElections'),
+  electionRate('ElectionFromEligibleLeaderReplicasPerSec', 'eligibleElections'),
+  ...['current-leader', 'current-epoch', 'high-watermark', 'log-end-offset'].map((name) =>
+    serverGauge('raft-metrics', name),
+  ),
+].map((metric): Metric => ({ ...metric, owner: 'controller' }));
 
 function client(
   owner: 'producer' | 'consumer',
@@ -151,11 +182,20 @@ const CONSUMER: readonly Metric[] = [
   coordinator('sync-rate', 'perSecond', rate('requests.SyncGroup')),
 ];
 
-/** All metrics, in display order. */
-export const METRICS: Readonly<Record<MetricOwner, readonly Metric[]>> = {
-  broker: BROKER,
-  producer: PRODUCER,
-  consumer: CONSUMER,
+/** All metrics of each mode, in display order. */
+export const METRICS: Readonly<Record<ClusterMode, Readonly<Record<MetricOwner, readonly Metric[]>>>> = {
+  zookeeper: {
+    broker: [...brokerMetrics('3.9'), ...ZOOKEEPER_CONTROLLER],
+    controller: [],
+    producer: PRODUCER,
+    consumer: CONSUMER,
+  },
+  kraft: {
+    broker: [...brokerMetrics('4.4'), serverGauge('broker-metadata-metrics', 'last-applied-record-offset')],
+    controller: QUORUM_CONTROLLER,
+    producer: PRODUCER,
+    consumer: CONSUMER,
+  },
 };
 
 /** Returns a consumer's per-partition metrics. */

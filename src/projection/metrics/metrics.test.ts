@@ -10,6 +10,7 @@ import { metricsSince } from './metrics-since.ts';
 import { applyMetrics, type MetricsView } from './metrics-view.ts';
 import { newMetricsRecorder, SAMPLE_US, type MetricsRecorder } from './recorder.ts';
 import type { Tally } from './tally.ts';
+import type { ClusterSpec } from '../../engine/world/scenario.ts';
 
 interface Measured {
   readonly player: Player;
@@ -19,10 +20,14 @@ interface Measured {
   at(atMs: number, series: string): number | undefined;
 }
 
-function measured(): Measured {
+function measured(cluster: Partial<ClusterSpec> = {}): Measured {
   const recorder = newMetricsRecorder();
   const player = newPlayer(
-    { ...firstLook, commands: [{ atMs: 30_000, command: { type: 'killProcess', machine: 'b1' } }] },
+    {
+      ...firstLook,
+      cluster: { ...firstLook.cluster, ...cluster },
+      commands: [{ atMs: 30_000, command: { type: 'killProcess', machine: 'b1' } }],
+    },
     { onTrace: recorder.traced, sink: { packets: (packets) => recorder.sent(player.world, packets) } },
   );
   return {
@@ -54,18 +59,41 @@ function counted(events: readonly TraceRecord['event'][], name: string): number 
 }
 
 describe('metrics', () => {
-  test('uses only MBean and attribute names recorded from a real Kafka', () => {
-    const names = new Set(
-      readFileSync(new URL('../../testing/goldens/metrics/names.txt', import.meta.url), 'utf8').split('\n'),
-    );
-    const all = [...METRICS.broker, ...METRICS.producer, ...METRICS.consumer, ...partitionMetrics('orders-0')];
-    const unknown = all
-      .map(({ mbean, owner, attribute }) => `${mbean.replace('{client}', `${owner}-1`)} ${attribute}`)
-      .filter((name) => !names.has(name));
-    // This metric appears only after a follower's first fetch, and the recorded broker had no followers.
-    expect(unknown).toEqual([
-      'kafka.network:type=RequestMetrics,name=RequestsPerSec,request=FetchFollower,version=17 OneMinuteRate',
-    ]);
+  test.each([
+    ['zookeeper', 'goldens', 17],
+    ['kraft', 'goldens-kraft', 18],
+  ] as const)(
+    'uses only MBean and attribute names recorded from a real Kafka in %s mode',
+    (mode, folder, fetchVersion) => {
+      const names = new Set(
+        readFileSync(new URL(`../../testing/${folder}/metrics/names.txt`, import.meta.url), 'utf8').split('\n'),
+      );
+      const all = [...Object.values(METRICS[mode]).flat(), ...partitionMetrics('orders-0')];
+      const unknown = all
+        .map(({ mbean, owner, attribute }) => `${mbean.replace('{client}', `${owner}-1`)} ${attribute}`)
+        .filter((name) => !names.has(name));
+      // This metric appears only after a follower's first fetch, and the recorded broker had no followers.
+      expect(unknown).toEqual([
+        `kafka.network:type=RequestMetrics,name=RequestsPerSec,request=FetchFollower,version=${fetchVersion} OneMinuteRate`,
+      ]);
+    },
+  );
+
+  test.each([
+    ['isolated', [101, 102, 103], ['c101', 'c102', 'c103']],
+    ['combined', [1, 2, 3], ['b1', 'b2', 'b3']],
+  ])('reports the brokers and the %s controllers of a KRaft cluster', (_, ids, hosts) => {
+    const run = measured({ mode: 'kraft', controllers: ids.map((nodeId) => ({ nodeId })) });
+    run.play(60_000);
+    const total = (id: string, from = ['b1', 'b2', 'b3']): number =>
+      from.reduce((sum, host) => sum + (run.at(30_000, seriesOf(host, id)) ?? NaN), 0);
+    expect(total('MessagesInPerSec')).toBeCloseTo(firstLook.cluster.producers[0]?.config.recordsPerSecond ?? NaN, 0);
+    expect(total('ReplicationBytesOutPerSec') / total('BytesInPerSec')).toBeCloseTo(2, 0);
+    expect(total('ActiveControllerCount', hosts)).toBe(1);
+    for (const { id } of METRICS.kraft.controller) expect(total(id, hosts), id).toBeGreaterThanOrEqual(0);
+    expect(total('last-applied-record-offset')).toBeGreaterThan(30);
+    const fenced = seriesOf(hosts[2] ?? '', 'FencedBrokerCount');
+    expect([run.at(30_000, fenced), run.at(60_000, fenced)]).toEqual([0, 1]);
   });
 
   test('reports consistent rates for producer, leader, followers and consumer, and none for a killed broker', () => {

@@ -11,6 +11,10 @@ import { lagOf } from '../clients/project-machines.ts';
 import { groupsOf } from '../groups/project-groups.ts';
 import { leadersOf, runningBrokers } from '../leaders.ts';
 import { committedSeries, lagSeries, leadSeries, offsetSeries, positionSeries, seriesOf } from './jmx.ts';
+import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
+import type { KRaftServerState } from '../../engine/process/kraft/kraft-state.ts';
+import { partitionsWhere } from '../../engine/control-plane/kraft/image/metadata-image.ts';
+import type { BrokerState } from '../../engine/broker/state/broker-state.ts';
 
 export type Write = (series: string, value: number) => void;
 
@@ -31,17 +35,16 @@ export function readGauges(world: World, write: Write): void {
     const process = state.process.state;
     const { host } = environment.spec;
     const own = (id: string, value: number): void => write(seriesOf(host, id), value);
-    if (process?.kind === 'kafka') readBroker(process.state, leaders, own);
+    const broker = brokerInProcess(process);
+    if (broker !== null) readBroker(broker, leaders, own);
+    if (process?.kind === 'kafka') readZooKeeperController(process.state, own);
+    else if (process?.kind === 'kraft') readKRaftServer(process.state, own);
     else if (process?.kind === 'producer') readProducer(process.state, own);
     else if (process?.kind === 'consumer') readConsumer(process.state, { own, write, host });
   }
 }
 
-function readBroker(
-  { broker, controller }: KafkaServerState,
-  leaders: ReadonlyMap<string, Partition>,
-  own: Write,
-): void {
+function readZooKeeperController({ controller }: KafkaServerState, own: Write): void {
   const { active } = controller;
   own('ActiveControllerCount', active === null ? 0 : 1);
   own(
@@ -49,7 +52,27 @@ function readBroker(
     active === null ? 0 : mapValues(active.partitions).filter((one) => one.state === 'OfflinePartition').length,
   );
   own('EventQueueSize', controller.queue.length);
-  if (broker === null) return;
+}
+
+/** Reads a node's position in the metadata log. Every controller reports its own image, whether it is active or not. */
+function readKRaftServer(server: KRaftServerState, own: Write): void {
+  const { raft, loader } = server;
+  if (server.brokerServer !== null) own('last-applied-record-offset', loader.endOffset - 1);
+  if (server.controllerRegistration === null) return;
+  const brokers = mapValues(loader.image.brokers);
+  const fencedCount = brokers.filter(({ fenced }) => fenced).length;
+  own('ActiveControllerCount', server.activeController === null ? 0 : 1);
+  own('OfflinePartitionsCount', partitionsWhere(loader.image, ({ leader }) => leader < 0).length);
+  own('ActiveBrokerCount', brokers.length - fencedCount);
+  own('FencedBrokerCount', fencedCount);
+  own('LastAppliedRecordOffset', loader.endOffset - 1);
+  own('current-leader', raft.leaderId);
+  own('current-epoch', raft.epoch);
+  own('high-watermark', raft.highWatermark);
+  own('log-end-offset', raft.log.logEndOffset);
+}
+
+function readBroker(broker: BrokerState, leaders: ReadonlyMap<string, Partition>, own: Write): void {
   let leaderCount = 0;
   let underReplicated = 0;
   let underMinIsr = 0;

@@ -4,9 +4,10 @@ import type { World } from '../../engine/world/world-state.ts';
 import { countPacket, type PendingRequests } from './count-packets.ts';
 import { countTrace } from './count-traces.ts';
 import { addSample, newHistory, sampleCount, type MetricsHistory } from './history.ts';
-import { METRICS, seriesOf, type Metric } from './jmx.ts';
+import { METRICS, seriesOf, type Metric, type MetricOwner } from './jmx.ts';
 import { readGauges, type Write } from './read-gauges.ts';
 import { countsOf, advanceWindow, windowIncrease, WINDOW_SAMPLES, type Counts, type Tally } from './tally.ts';
+import type { ProcessState } from '../../engine/machine/process-kinds.ts';
 
 /** The simulated time between samples. */
 export const SAMPLE_US = 500_000;
@@ -53,14 +54,25 @@ function writeCounted(
 ): void {
   for (const { environment, state } of world.runners) {
     const { host } = environment.spec;
-    const kind = state.process.state?.kind;
-    const metrics = kind === 'kafka' ? METRICS.broker : kind === 'producer' || kind === 'consumer' ? METRICS[kind] : [];
     const counts = countsOf(tally, host);
-    for (const metric of metrics) {
-      const value = countedValue(counts, metric, sample);
-      if (value !== null) write(seriesOf(host, metric.id), value);
-    }
+    for (const owner of ownersOf(state.process.state))
+      for (const metric of METRICS[world.scenario.cluster.mode][owner]) {
+        const value = countedValue(counts, metric, sample);
+        if (value !== null) write(seriesOf(host, metric.id), value);
+      }
   }
+}
+
+/** Returns the kinds of metrics that a process reports. A combined KRaft node reports two. */
+function ownersOf(process: ProcessState | null): readonly MetricOwner[] {
+  if (process === null || process.kind === 'zooKeeper' || process.kind === 'admin') return [];
+  if (process.kind !== 'kraft') return [process.kind === 'kafka' ? 'broker' : process.kind];
+  const { brokerServer, controllerRegistration } = process.state;
+  return brokerServer === null
+    ? ['controller']
+    : controllerRegistration === null
+      ? ['broker']
+      : ['broker', 'controller'];
 }
 
 /** Returns the value of a rate or an average. Returns null for a gauge, or for an average with no observations. */

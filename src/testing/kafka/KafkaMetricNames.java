@@ -1,7 +1,4 @@
-import java.io.File;
-import java.io.FileWriter;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,24 +12,19 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.zookeeper.server.ZooKeeperServerMain;
 
 /**
- * The names of Kafka's metrics: a ZooKeeper, a broker, a producer and a consumer in one process, and then every attribute of every MBean of theirs, a line each.
- * Arguments: an empty folder, a port for ZooKeeper, a port for the broker.
+ * Runs a server, a producer and a consumer in one process, then prints every attribute of their MBeans, one per line.
+ * The arguments are the server's properties file and its address, followed by a port and a folder if it needs ZooKeeper.
  */
 public class KafkaMetricNames {
     public static void main(String[] args) throws Exception {
-        File folder = new File(args[0]);
-        String bootstrap = "127.0.0.1:" + args[2];
-        File zookeeper = Files.createDirectories(folder.toPath().resolve("zookeeper")).toFile();
-        background(() -> ZooKeeperServerMain.main(new String[] {args[1], zookeeper.getPath()}));
-        File config = new File(folder, "server.properties");
-        try (FileWriter writer = new FileWriter(config)) {
-            writer.write("broker.id=1\nzookeeper.connect=127.0.0.1:" + args[1] + "\nlisteners=PLAINTEXT://" + bootstrap + "\nlog.dirs=" + folder + "/data\n"
-                + "offsets.topic.replication.factor=1\noffsets.topic.num.partitions=1\ngroup.initial.rebalance.delay.ms=0\n");
-        }
-        background(() -> kafka.Kafka.main(new String[] {config.getPath()}));
+        String bootstrap = args[1];
+        // Kafka 4 has no ZooKeeper on its class path, so the class is loaded by name.
+        if (args.length > 2)
+            background(() -> Class.forName("org.apache.zookeeper.server.ZooKeeperServerMain")
+                .getMethod("main", String[].class).invoke(null, (Object) new String[] {args[2], args[3]}));
+        background(() -> kafka.Kafka.main(new String[] {args[0]}));
         Properties producing = new Properties();
         producing.putAll(Map.of("bootstrap.servers", bootstrap, "client.id", "producer-1"));
         Properties consuming = new Properties();

@@ -16,19 +16,21 @@ import { batchesOf, loadRealLogs } from './real-logs.ts';
 import { difference, type Checks } from './report.ts';
 import { recordLines } from './record-lines.ts';
 import { ALL_CODECS, type AnyCodec } from './written-segments.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { writeProperties, SINGLE_BROKER } from './server-properties.ts';
 
 const CLIENT = fileURLToPath(new URL('KafkaClient.java', import.meta.url));
 /** A generous timeout for a busy machine. The wait ends as soon as the server is up. */
-const START_MS = 300_000;
+export const START_MS = 300_000;
 const CLIENT_MS = 300_000;
-const STOP_MS = 120_000;
+export const STOP_MS = 120_000;
 const WRITTEN_COUNT = 100;
 
 /** Matches the log lines with which a broker reports that it had to recover or reject a log. */
 const LOG_WARNING =
   /^\[[^\]]*\] (WARN|ERROR) (kafka\.log|kafka\.server\.(LogDir|checkpoint|metadata|Partition)|kafka\.coordinator|org\.apache\.kafka\.storage)|Recovering unflushed|unclean shutdown|[Cc]orrupt|Truncating/;
 
-interface BrokerSetup {
+export interface BrokerSetup {
   readonly classPath: string;
   readonly disks: string;
   /** Paths of the broker's log dirs. */
@@ -50,7 +52,10 @@ export async function checkBroker(
   const disks = join(folder, 'disks');
   // A single log dir is the root of the disk.
   const logDirs = run.logDirs.length === 1 ? [join(disks, 'b1')] : run.logDirs.map((dir) => join(disks, 'b1', dir));
-  checks.check('a run of ours writes its disks', await playHandover(run, disks));
+  checks.check(
+    'a run of ours writes its disks',
+    await playHandover(handoverScenario(Date.now(), run.logDirs), folder, disks),
+  );
   for (const codec of ALL_CODECS)
     checks.check(`its producers compressed with ${codec}`, await codecError(logDirs, codec));
   const zooKeeperPort = await freePort();
@@ -89,12 +94,10 @@ export async function checkBroker(
   }
 }
 
-async function playHandover(
-  { folder, logDirs }: { readonly folder: string; readonly logDirs: readonly string[] },
-  disks: string,
-): Promise<string | null> {
+/** Plays a scenario and writes its disks. Returns the error, or null. */
+export async function playHandover(scenario: Scenario, folder: string, disks: string): Promise<string | null> {
   const path = join(folder, 'handover.json');
-  writeFileSync(path, JSON.stringify(handoverScenario(Date.now(), logDirs)));
+  writeFileSync(path, JSON.stringify(scenario));
   const output: string[] = [];
   const status = await runCli(['run', path, '--disk-out', disks], {
     out: (line) => output.push(line),
@@ -141,27 +144,24 @@ function brokerArgs(
   zooKeeperPort: number,
   brokerPort: number,
 ): readonly string[] {
-  const config = join(folder, 'server.properties');
-  const lines = [
+  const config = writeProperties(join(folder, 'server.properties'), [
     'broker.id=1',
     `zookeeper.connect=127.0.0.1:${zooKeeperPort}`,
     `listeners=PLAINTEXT://${address}`,
     `advertised.listeners=PLAINTEXT://127.0.0.1:${brokerPort}`,
     `log.dirs=${logDirs.join(',')}`,
-    'offsets.topic.replication.factor=1',
-    'offsets.topic.num.partitions=1',
-  ];
-  writeFileSync(config, `${lines.join('\n')}\n`);
+    ...SINGLE_BROKER,
+  ]);
   return ['-Xmx512m', '-cp', classPath, 'kafka.Kafka', config];
 }
 
 /** Returns the first log lines that match the pattern, or null. */
-function linesWith(log: string, complaint: RegExp): string | null {
+export function linesWith(log: string, complaint: RegExp): string | null {
   const found = log.split('\n').filter((line) => complaint.test(line));
   return found.length === 0 ? null : found.slice(0, 5).join('\n');
 }
 
-function checkStart(broker: Server, checks: Checks): void {
+export function checkStart(broker: Server, checks: Checks): void {
   const lines = broker.log.split('\n');
   // The topics' partitions plus the one of `__consumer_offsets`.
   const partitions = ALL_CODECS.length * 2 + 1;
@@ -169,7 +169,10 @@ function checkStart(broker: Server, checks: Checks): void {
     'the real broker finds our clean shutdown and skips recovery of every log',
     skippedCount(lines) === partitions ? null : `it skips recovery of ${skippedCount(lines)} logs of ${partitions}`,
   );
-  const complaints = lines.filter((line) => LOG_WARNING.test(line) && !/Skipping recovery/.test(line));
+  // Kafka recovers the metadata log at every start.
+  const complaints = lines.filter(
+    (line) => LOG_WARNING.test(line) && !/Skipping recovery|recovered for __cluster_metadata/.test(line),
+  );
   checks.check(
     'the real broker has no complaint of our files',
     complaints.length === 0 ? null : complaints.slice(0, 5).join('\n'),
@@ -182,7 +185,7 @@ function skippedCount(lines: readonly string[]): number {
 }
 
 /** Checks that a real coordinator loads the group that ours stored, with its members, assignments and offsets. */
-function checkGroup(site: BrokerSetup, checks: Checks): void {
+export function checkGroup(site: BrokerSetup, checks: Checks): void {
   const logDir = site.logDirs.find((dir) => logsOf(dir, GROUP_METADATA_TOPIC).length > 0) ?? '';
   const [group] = readGroups(batchesOf(logDir, { topic: GROUP_METADATA_TOPIC, partition: 0 }), {
     partition: 0,
@@ -207,7 +210,7 @@ function checkGroup(site: BrokerSetup, checks: Checks): void {
 }
 
 /** Compares the records that a real consumer receives with those that our decoder reads from the logs. */
-function checkConsumed(site: BrokerSetup, checks: Checks, what: string): void {
+export function checkConsumed(site: BrokerSetup, checks: Checks, what: string): void {
   for (const codec of ALL_CODECS) {
     const topic = topicOf(codec);
     const served = client(site, ['read', site.address, '30000', topic]);
@@ -230,7 +233,7 @@ function sorted(lines: string): string {
     .join('\n');
 }
 
-function checkWrites(site: BrokerSetup, checks: Checks): void {
+export function checkWrites(site: BrokerSetup, checks: Checks): void {
   const { status, err } = client(site, [
     'write',
     site.address,

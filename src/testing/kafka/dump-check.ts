@@ -51,21 +51,26 @@ interface Dump {
   readonly classPath: string;
   readonly files: readonly string[];
   readonly options: readonly string[];
+  /** The tool's class, which has moved since Kafka 3.9. */
+  readonly mainClass?: string;
 }
 
-function compareDumps(title: string, dump: Dump, checks: Checks): void {
+export function compareDumps(title: string, dump: Dump, checks: Checks): void {
   const theirs = theirDump(dump);
   const ours = ourDump(dump);
   checks.check(`dump-log: ${title}`, difference(theirs.out, ours.out) ?? difference(theirs.err, ours.err));
 }
 
-function theirDump({ classPath, files, options }: Dump): { readonly out: string; readonly err: string } {
+function theirDump({ classPath, files, options, mainClass = 'kafka.tools.DumpLogSegments' }: Dump): {
+  readonly out: string;
+  readonly err: string;
+} {
   const args = [
     '-Dfile.encoding=UTF-8',
     '-Dsun.stdout.encoding=UTF-8',
     '-cp',
     classPath,
-    'kafka.tools.DumpLogSegments',
+    mainClass,
     '--files',
     files.join(','),
     ...options,

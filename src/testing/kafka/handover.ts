@@ -1,13 +1,18 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { ALL_CODECS, type AnyCodec } from './written-segments.ts';
+import type { Command } from '../../engine/world/command.ts';
 
 /** The run starts one day in the past, so that no record is old enough for retention to delete it. */
 const DAY_MS = 86_400_000;
+const FIRST_CHANGE_MS = 20_000;
 const STOP_BROKER_MS = 40_000;
-const STOP_ZOOKEEPER_MS = 60_000;
+const STOP_CONTROL_PLANE_MS = 60_000;
 
 /** A group that has two active members when the broker stops. */
 export const HANDOVER_GROUP = 'billing';
+
+const DELETED_TOPIC = 'scratch';
+export const HANDOVER_RETENTION_MS = 30 * DAY_MS;
 
 export function topicOf(codec: AnyCodec): string {
   return `orders-${codec}`;
@@ -58,10 +63,40 @@ export function handoverScenario(nowMs: number, logDirs: readonly string[]): Sce
     },
     commands: [
       { atMs: STOP_BROKER_MS, command: { type: 'stopProcess', machine: 'b1' } },
-      { atMs: STOP_ZOOKEEPER_MS, command: { type: 'stopProcess', machine: 'zk1' } },
+      { atMs: STOP_CONTROL_PLANE_MS, command: { type: 'stopProcess', machine: 'zk1' } },
     ],
     claims: [],
-    untilMs: STOP_ZOOKEEPER_MS + 10_000,
+    untilMs: STOP_CONTROL_PLANE_MS + 10_000,
+  };
+}
+
+/**
+ * Returns the same run with one KRaft controller. It takes several snapshots, and its metadata log also has a changed
+ * config, an added partition, a deleted topic and a second leader epoch.
+ */
+export function kraftHandoverScenario(nowMs: number, logDirs: readonly string[]): Scenario {
+  const scenario = handoverScenario(nowMs, logDirs);
+  const { cluster } = scenario;
+  const commands: readonly Command[] = [
+    { type: 'createTopic', topic: DELETED_TOPIC, partitionCount: 1, replicationFactor: 1 },
+    { type: 'createPartitions', topic: DELETED_TOPIC, totalCount: 2 },
+    { type: 'alterConfig', topic: topicOf('none'), set: { 'retention.ms': String(HANDOVER_RETENTION_MS) } },
+    { type: 'deleteTopic', topic: DELETED_TOPIC },
+    { type: 'killProcess', machine: 'c101' },
+    { type: 'start', machine: 'c101' },
+  ];
+  return {
+    ...scenario,
+    cluster: {
+      ...cluster,
+      mode: 'kraft',
+      brokerConfigs: { ...cluster.brokerConfigs, 'metadata.log.max.record.bytes.between.snapshots': '4096' },
+    },
+    commands: [
+      ...commands.map((command, i) => ({ atMs: FIRST_CHANGE_MS + 2000 * i, command })),
+      { atMs: STOP_BROKER_MS, command: { type: 'stopProcess', machine: 'b1' } },
+      { atMs: STOP_CONTROL_PLANE_MS, command: { type: 'stopProcess', machine: 'c101' } },
+    ],
   };
 }
 

@@ -12,12 +12,15 @@ import { checkMetrics } from './metrics-check.ts';
 import { Checks, printLine } from './report.ts';
 import { checkStoredRecords } from './stored-records-check.ts';
 import { checkZnodes } from './znodes-check.ts';
+import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
+import { checkKRaft } from './kraft-check.ts';
 
 /**
  * `npm run test:kafka` checks Highwater's files and behaviour against a real Kafka.
  * `-- --record` re-records the znodes, coordinator records and metric names.
  * `-- --plays 200` runs only that many random log sequences.
  * `-- --clusters` runs only the checks that need a running broker.
+ * `-- --kraft` runs only the checks against Kafka 4.4.
  */
 process.exitCode = await testKafka();
 
@@ -32,12 +35,13 @@ async function testKafka(): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'highwater-kafka-'));
   const checks = new Checks();
   try {
-    const classPath = kafkaClassPath();
     const plays = process.argv.indexOf('--plays');
-    if (plays > 0) checkRandomLogOperations(classPath, folder, checks, Number(process.argv[plays + 1]));
+    if (plays > 0) checkRandomLogOperations(kafkaClassPath(), folder, checks, Number(process.argv[plays + 1]));
+    else if (process.argv.includes('--kraft')) await checkKafka4(folder, checks);
     else {
-      if (!process.argv.includes('--clusters')) await checkFiles(classPath, folder, checks);
-      await checkClusters(classPath, folder, checks);
+      if (!process.argv.includes('--clusters')) await checkFiles(kafkaClassPath(), folder, checks);
+      await checkClusters(kafkaClassPath(), folder, checks);
+      await checkKafka4(folder, checks);
     }
   } catch (error) {
     checks.check('test:kafka runs to its end', error instanceof Error ? error.message : String(error));
@@ -75,5 +79,16 @@ async function checkClusters(classPath: string, folder: string, checks: Checks):
   const records = process.argv.includes('--record');
   await checkZnodes({ classPath, folder: mkdtempSync(join(folder, 'znodes-')), records }, checks);
   printLine(`Kafka ${KAFKA_VERSION}: the names of its metrics`);
-  await checkMetrics({ classPath, folder, records }, checks);
+  await checkMetrics({ classPath, release: '3.9', folder, records }, checks);
+}
+
+async function checkKafka4(folder: string, checks: Checks): Promise<void> {
+  const version = RELEASE_VERSIONS['4.4'];
+  const classPath = kafkaClassPath(version);
+  printLine(`Kafka ${version}: the names of its metrics`);
+  await checkMetrics({ classPath, release: '4.4', folder, records: process.argv.includes('--record') }, checks);
+  for (const logDirs of [['data'], ['data-1', 'data-2']]) {
+    printLine(`Kafka ${version} on the disks of a KRaft run, ${logDirs.length === 1 ? 'one log dir' : 'two log dirs'}`);
+    await checkKRaft(classPath, { folder: mkdtempSync(join(folder, 'kraft-')), logDirs }, checks);
+  }
 }

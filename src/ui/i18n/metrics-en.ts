@@ -2,11 +2,13 @@ import type { MetricOwner, MetricUnit } from '../../projection/metrics/jmx.ts';
 
 const OWNERS: Readonly<Record<MetricOwner, string>> = {
   broker: 'Brokers',
+  controller: 'Controllers',
   producer: 'Producers',
   consumer: 'Consumers',
 };
 const NOBODY: Readonly<Record<MetricOwner, string>> = {
   broker: 'There are no brokers.',
+  controller: 'There are no controllers.',
   producer: 'There are no producers.',
   consumer: 'There are no consumers.',
 };
@@ -36,6 +38,14 @@ const MEANINGS: Readonly<Record<string, string>> = {
   OfflineReplicaCount: 'replicas whose log dir has failed',
   MaxLag: 'largest follower lag, in records',
   ActiveControllerCount: 'should add up to 1 across the cluster',
+  ActiveBrokerCount: 'registered brokers that are not fenced',
+  FencedBrokerCount: 'registered brokers that are fenced',
+  LastAppliedRecordOffset: 'the last metadata record that this controller has replayed',
+  'last-applied-record-offset': 'the last metadata record that this broker has replayed',
+  'current-leader': 'the node id of the active controller, or -1 if none is known',
+  'current-epoch': 'rises with each election of a controller',
+  'high-watermark': 'the end of the committed part of the metadata log',
+  'log-end-offset': 'the end of this controller’s metadata log',
   OfflinePartitionsCount: 'partitions without a leader',
   'record-queue-time-avg': 'how long a batch waits in the accumulator',
   'request-latency-avg': 'time from request to response',

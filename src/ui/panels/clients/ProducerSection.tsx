@@ -22,7 +22,7 @@ const SHOWN: readonly string[] = [
   'record-queue-time-avg',
   'request-latency-avg',
 ];
-const CHARTS: readonly Metric[] = SHOWN.flatMap((id) => METRICS.producer.filter((metric) => metric.id === id));
+const CHARTS: readonly Metric[] = SHOWN.flatMap((id) => METRICS.kraft.producer.filter((metric) => metric.id === id));
 
 /** Shows a producer's send box, accumulator, controls and metrics. */
 export function ProducerSection({ host }: { readonly host: string }) {

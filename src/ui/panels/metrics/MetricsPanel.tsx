@@ -12,7 +12,7 @@ import { consumerName, peerStyleOf, shortName } from './line-styles.ts';
 import { groupMetrics } from './metric-groups.ts';
 import { offsetLines, offsetSeriesNames, useReaders } from './offset-lines.ts';
 
-const OWNERS: readonly MetricOwner[] = ['broker', 'producer', 'consumer'];
+const OWNERS: readonly MetricOwner[] = ['broker', 'controller', 'producer', 'consumer'];
 /** The number of lines that are distinguishable in a small chart. */
 const MAX_HOSTS = 5;
 
@@ -24,17 +24,20 @@ export function MetricsPanel() {
 function Metrics() {
   const strings = usePanelStrings();
   const focus = usePlayground(focusKey);
-  const [owner, setOwner] = useState<MetricOwner>('broker');
+  const mode = usePlayground(({ view }) => view.run.mode);
+  const owners = OWNERS.filter((one) => METRICS[mode][one].length > 0);
+  const [chosen, setOwner] = useState<MetricOwner>('broker');
+  const owner = owners.includes(chosen) ? chosen : 'broker';
   const [closed, setClosed] = useState<readonly string[]>([]);
   const hosts = useHosts(owner);
   const readers = useReaders(focus);
   const groups = useMemo(
     () =>
       groupMetrics(
-        [...METRICS[owner], ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : [])],
+        [...METRICS[mode][owner], ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : [])],
         strings.metrics.keyMetrics,
       ),
-    [owner, focus, strings],
+    [mode, owner, focus, strings],
   );
   const first = groups[0]?.name;
   const isOpen = (name: string): boolean => (name === first) !== closed.includes(name);
@@ -77,13 +80,15 @@ function Metrics() {
           aria-label={strings.metrics.whose}
           data-control={strings.metrics.whose}
         >
-          {OWNERS.map((one) => (
+          {owners.map((one) => (
             <button key={one} type="button" role="radio" aria-checked={one === owner} onClick={() => setOwner(one)}>
               {strings.metrics.owners[one]}
             </button>
           ))}
         </div>
-        <p className="note">{strings.metrics.windows[owner === 'broker' ? 'broker' : 'client']}</p>
+        <p className="note">
+          {strings.metrics.windows[owner === 'producer' || owner === 'consumer' ? 'client' : 'broker']}
+        </p>
         {hosts.length === 0 ? <p className="note">{strings.metrics.nobody[owner]}</p> : null}
         {hosts.length > MAX_HOSTS ? <p className="note">{strings.metrics.firstOf(MAX_HOSTS, hosts.length)}</p> : null}
       </section>
@@ -123,7 +128,9 @@ function Metrics() {
 /** Returns the hosts that have these metrics, as a memoised list. */
 function useHosts(owner: MetricOwner): readonly string[] {
   const names = usePlayground(({ view }) =>
-    (owner === 'broker' ? view.brokers : owner === 'producer' ? view.producers : view.consumers)
+    ({ broker: view.brokers, controller: view.quorum.servers, producer: view.producers, consumer: view.consumers })[
+      owner
+    ]
       .map((row) => row.host)
       .join(' '),
   );

@@ -11,6 +11,7 @@ const KEY_METRICS = [
   'MaxLag',
   'UnderMinIsrPartitionCount',
   'OfflinePartitionsCount',
+  'FencedBrokerCount',
   'MessagesInPerSec',
   'records-lag-max',
   'records-consumed-rate',
