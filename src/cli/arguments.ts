@@ -1,5 +1,6 @@
 import type { Language } from '../projection/narration/sentence.ts';
 import { InvalidArgumentError } from 'commander';
+import type { ClusterMode } from '../engine/world/scenario.ts';
 
 export interface RunArguments {
   /** A path or the name of a built-in scenario. */
@@ -29,6 +30,7 @@ export interface LessonsArguments {
 }
 
 export interface SeedArguments {
+  readonly mode: ClusterMode;
   readonly seed: number;
   /** The last seed of a range, or null for a single seed, which is narrated in full. */
   readonly last: number | null;

@@ -13,6 +13,7 @@ import {
   parseSeedCount,
   DEFAULT_PORT,
 } from './arguments.ts';
+import type { ClusterMode } from '../engine/world/scenario.ts';
 
 const DUMP_LOG_HELP = `
 Options, as in kafka-dump-log.sh:
@@ -147,9 +148,13 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
     .command('seed')
     .description('inject random faults, repair them, then check recovery and the invariants')
     .argument('<seeds>', 'a seed such as 7, or a range such as 1..20', parseSeedRange)
+    .addOption(new Option('--mode <mode>', 'the control plane').choices(['zookeeper', 'kraft']).default('zookeeper'))
     .addOption(languageOption())
-    .action(async (seeds: ReturnType<typeof parseSeedRange>, { lang }: { readonly lang: Language }) =>
-      finish((await import('./seed.ts')).runSeed({ ...seeds, language: lang }, io)),
+    .action(
+      async (
+        seeds: ReturnType<typeof parseSeedRange>,
+        { lang, mode }: { readonly lang: Language; readonly mode: ClusterMode },
+      ) => finish((await import('./seed.ts')).runSeed({ ...seeds, mode, language: lang }, io)),
     );
 
   program

@@ -99,7 +99,7 @@ const FREQUENT_SNAPSHOTS = {
 };
 
 /** Returns the protocol of the seed's consumer group. Kafka 4.4 has both, so its seeds alternate. */
-export function groupProtocolOf(seed: number, features: FeatureSwitches, mode: ClusterMode): 'consumer' | 'classic' {
+function groupProtocolOf(seed: number, features: FeatureSwitches, mode: ClusterMode): 'consumer' | 'classic' {
   return (features.consumerGroupProtocol ?? (mode === 'kraft' && (seed >> 2) % 2 === 1)) ? 'consumer' : 'classic';
 }
 

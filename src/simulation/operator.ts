@@ -126,3 +126,13 @@ function alteration(world: World, prng: Prng): Command {
       return { type: 'alterConfig', topic, remove: Object.keys(segmentSize) };
   }
 }
+
+/**
+ * Returns unclean elections for the partitions that no replica may lead. In KRaft mode, changing `min.insync.replicas`
+ * clears the ELR, which leaves a partition that is offline at that moment without any candidate.
+ */
+export function electionsWithoutCandidate(world: World): Command[] {
+  return clusterImage(world)
+    .partitions.filter(({ isr, elr = [], lastKnownElr = [] }) => isr.length + elr.length + lastKnownElr.length === 0)
+    .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'UNCLEAN', topic, partition }));
+}

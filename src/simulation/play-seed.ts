@@ -25,7 +25,14 @@ import type { PartitionView } from '../projection/view.ts';
 import { createSeedPlayer, trackCopiedOffsets, abortedButCommitted, type CopiedOffsets } from './copied-offsets.ts';
 import { healAll, isTransactional, nextFault, FAULTS_START_MS, faultScenario } from './fault-generator.ts';
 import { staleStaticLeader, formerCoordinator, GROUP, healMembers, nextMemberFault } from './members.ts';
-import { createPrng, STABLE_TOPIC, nextOperation, recreateChurnedTopic, stuckDeletion } from './operator.ts';
+import {
+  createPrng,
+  STABLE_TOPIC,
+  nextOperation,
+  recreateChurnedTopic,
+  stuckDeletion,
+  electionsWithoutCandidate,
+} from './operator.ts';
 import {
   healProducers,
   isProducerClosing,
@@ -143,6 +150,7 @@ function injectFaultsAndHeal(player: Player, seed: number): Command[] {
       repairs.some((command) => command.type === 'stopProcess' || command.type === 'killProcess') ||
       isProducerClosing(player.world);
   }
+  if (player.world.scenario.cluster.mode === 'kraft') electionsWithoutCandidate(player.world).forEach(take);
   take(recreateChurnedTopic(player.world, operator));
   // Under KIP-848, a member whose first response is lost rejoins with a new id, and the old id's partitions are unread
   // until its session expires. KIP-1082 fixes this in 4.0.

@@ -8,8 +8,11 @@ import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
  * lose nothing, so it is not recorded.
  */
 export interface LostTails {
-  /** The brokers whose machine lost power and that have not registered since. */
-  readonly poweredOffBrokers: Set<number>;
+  /**
+   * The brokers whose machine lost power, and whether each has opened its logs since. An entry ends with the next
+   * registration after that. In KRaft mode, a broker registers before it opens its logs.
+   */
+  readonly poweredOffBrokers: Map<number, boolean>;
   /** The files with a corrupt page that no recovery has read yet, by broker id. */
   readonly corrupt: Map<number, string[]>;
   /** The entries are keyed by partition. */
@@ -41,7 +44,7 @@ export interface RewrittenEpoch {
 }
 
 export function newLostTails(): LostTails {
-  return { poweredOffBrokers: new Set(), corrupt: new Map(), lost: new Map(), cut: new Map(), rewritten: new Map() };
+  return { poweredOffBrokers: new Map(), corrupt: new Map(), lost: new Map(), cut: new Map(), rewritten: new Map() };
 }
 
 /** Tracks lost log tails. It must see each event before the shadow logs are updated. */
@@ -54,7 +57,7 @@ export function trackLostTails(
   switch (event.type) {
     case 'PoweredOff': {
       const brokerId = checkerState.brokerOfHost.get(record.host);
-      if (brokerId !== undefined) tails.poweredOffBrokers.add(brokerId);
+      if (brokerId !== undefined) tails.poweredOffBrokers.set(brokerId, false);
       return;
     }
     case 'PageCorrupted': {
@@ -62,8 +65,11 @@ export function trackLostTails(
       if (brokerId !== undefined) push(tails.corrupt, brokerId, event.path);
       return;
     }
+    case 'BrokerStarting':
+      if (tails.poweredOffBrokers.has(event.brokerId)) tails.poweredOffBrokers.set(event.brokerId, true);
+      return;
     case 'BrokerRegistered':
-      tails.poweredOffBrokers.delete(event.brokerId);
+      if (tails.poweredOffBrokers.get(event.brokerId) === true) tails.poweredOffBrokers.delete(event.brokerId);
       return;
     case 'LogRecovered': {
       const cause = takeCause(tails, event);

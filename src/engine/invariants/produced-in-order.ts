@@ -26,7 +26,8 @@ export function producedInOrder(): Invariant {
         lossCount = checkerState.losses.length;
         orders.clear();
       }
-      if (event.type === 'LeaderElected' && event.strategy === 'unclean') orders.clear();
+      if (event.type === 'LeaderElected' && (event.strategy === 'unclean' || event.strategy === 'lastKnownLeader'))
+        orders.clear();
       if (event.type === 'ProducerIdAssigned' || event.type === 'ProducerEpochBumped') {
         idempotent.add(event.client);
         for (const key of Array.from(orders.keys())) if (key.startsWith(`${event.client} `)) orders.delete(key);

@@ -1,6 +1,7 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { checkpointWorld, type WorldCheckpoint } from '../../engine/world/world.ts';
 import type { World } from '../../engine/world/world-state.ts';
+import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /**
  * The checkpoints of a branch, oldest first, beginning at the start of the branch. They share unchanged state, so each
@@ -101,8 +102,7 @@ export function estimateCheckpointBytes({ kept: retained }: Checkpoints): number
   const latest = retained[retained.length - 1];
   if (latest === undefined) return 0;
   let replicas = 0;
-  for (const { state } of latest.runners)
-    if (state.process.state?.kind === 'kafka') replicas += state.process.state.state.broker?.partitions.size ?? 0;
+  for (const { state } of latest.runners) replicas += brokerInProcess(state.process.state)?.partitions.size ?? 0;
   return retained.length * (latest.runners.length * BYTES_PER_MACHINE + replicas * BYTES_PER_REPLICA);
 }
 

@@ -23,8 +23,7 @@ import { newNetworkClient } from '../../../network-client/network-client.ts';
 import { emptyMap } from '../../../kernel/persistent-map.ts';
 import { restartLogAtSnapshot, onMetadataLogOpened, flushMetadataLog, logEndOf } from './raft-log.ts';
 import { incrementLogStartOffset } from '../../../log/retention.ts';
-import { updateHighWatermark, type LogState } from '../../../log/log-state.ts';
-import { epochForOffset } from '../../../log/epoch-cache.ts';
+import { updateHighWatermark, type LogState, latestLeaderEpoch } from '../../../log/log-state.ts';
 import { assignFields } from '../../../kernel/mutable.ts';
 import { randomElectionDeadlineUs, NEW_FOLLOWER, fetchDeadlineUs, traceRaftRole } from './transitions.ts';
 
@@ -87,12 +86,9 @@ export function openRaft(config: RaftConfig, files: FileTree, scope: RaftScope):
   return raft;
 }
 
-/** Returns whether the log starts at the snapshot's end or contains its last record. */
+/** Returns whether the log starts at the snapshot's end or reaches it (KafkaRaftLog.truncateToLatestSnapshot). */
 function continuesSnapshot(log: LogState, { endOffset, epoch }: OffsetAndEpoch): boolean {
-  return (
-    log.logStartOffset === endOffset ||
-    (log.logEndOffset >= endOffset && epochForOffset(log.leaderEpochs, endOffset - 1) === epoch)
-  );
+  return log.logStartOffset === endOffset || (log.logEndOffset >= endOffset && latestLeaderEpoch(log) >= epoch);
 }
 
 /** A former leader comes back as resigned, because it may have lost records that it had already sent to its followers. */

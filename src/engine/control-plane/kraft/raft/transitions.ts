@@ -21,7 +21,7 @@ import { respondToRaftFetch, respondToVoterChange } from './fetch-responses.ts';
 import { errorCode } from '../../../protocol/errors.ts';
 
 /** The legal changes of role (QuorumState). A replica may also stay unattached or a follower while its epoch rises. */
-export const RAFT_TRANSITIONS: TransitionTable<RaftRoleName> = {
+const RAFT_TRANSITIONS: TransitionTable<RaftRoleName> = {
   initial: 'Unattached',
   states: {
     Unattached: { on: { UNATTACHED: 'Unattached', PROSPECTIVE: 'Prospective', FOLLOWER: 'Follower' } },
