@@ -1,4 +1,5 @@
 import type { Command } from '../engine/world/command.ts';
+import type { Servers } from '../engine/metadata/hosts.ts';
 import type { ClusterSpec } from '../engine/world/scenario.ts';
 import { controllerFirst, ordersTopic, steadyProducer, threeBrokers } from '../scenario/format/building-blocks.ts';
 import { plainText, type Language } from '../projection/narration/sentence.ts';
@@ -81,8 +82,12 @@ export function stepTypes({ steps }: WhyAnswer): readonly string[] {
 }
 
 /** Returns the sentences of an answer. */
-export function sentencesOf({ steps }: WhyAnswer, language: Language = 'en'): readonly string[] {
-  return steps.map(({ fact }) => plainText(formatFact(servers, language, fact)).replaceAll('\u00a0', ' '));
+export function sentencesOf(
+  { steps }: WhyAnswer,
+  language: Language = 'en',
+  cluster: Servers = servers,
+): readonly string[] {
+  return steps.map(({ fact }) => plainText(formatFact(cluster, language, fact)).replaceAll('\u00a0', ' '));
 }
 
 /**

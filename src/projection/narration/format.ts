@@ -1,4 +1,5 @@
 import type { HostName } from '../../engine/kernel/units.ts';
+import { quorumIdOf, zooKeeperHost, type Servers } from '../../engine/metadata/hosts.ts';
 import type { DisplayEvent } from '../view.ts';
 import type { Sentence } from './sentence.ts';
 
@@ -9,6 +10,16 @@ import type { Sentence } from './sentence.ts';
 export type Templates = {
   readonly [Type in DisplayEvent['type']]: (event: Extract<DisplayEvent, { type: Type }>, host: HostName) => Sentence;
 };
+
+/** Returns whether the servers are those of a KRaft cluster. */
+export function isKRaft(servers: Servers): boolean {
+  return servers.some(({ host, quorumId }) => quorumId !== null && host !== zooKeeperHost(quorumId));
+}
+
+/** Returns the id of the KRaft controller on a host, or null if the host runs none. */
+export function controllerIdOf(servers: Servers, host: HostName): number | null {
+  return isKRaft(servers) ? quorumIdOf(servers, host) : null;
+}
 
 /** Formats a partition as `orders-0`. */
 export function partitionName(event: { readonly topic: string; readonly partition: number }): string {

@@ -1,6 +1,6 @@
 import type { EventView, DisplayEvent } from '../view.ts';
 import type { Language } from './sentence.ts';
-import { idList, isrChange, partitionName, registeredBroker } from './format.ts';
+import { controllerIdOf, idList, isrChange, partitionName, registeredBroker } from './format.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /**
@@ -200,7 +200,42 @@ function clusterMarker(event: DisplayEvent, who: MachineName): MarkerSpec | null
     case 'LogCleaned':
       return { shape: 'dot', tone: 'plain', weight: 3, words: { en: 'Log compacted', ko: '로그 컴팩션' } };
     default:
-      return topicOrClientMarker(event);
+      return quorumMarker(event) ?? topicOrClientMarker(event);
+  }
+}
+
+function quorumMarker(event: DisplayEvent): MarkerSpec | null {
+  switch (event.type) {
+    case 'ControllerActivated':
+      return {
+        shape: 'diamond',
+        tone: 'control',
+        weight: 6,
+        words: { en: `Controller ${event.nodeId} active`, ko: `액티브 컨트롤러 ${event.nodeId}` },
+      };
+    case 'ControllerDeactivated':
+      return {
+        shape: 'minus',
+        tone: 'out',
+        weight: 5,
+        words: { en: `Controller ${event.nodeId} resigned`, ko: `컨트롤러 ${event.nodeId} 사임` },
+      };
+    case 'BrokerFenced':
+      return {
+        shape: 'minus',
+        tone: 'out',
+        weight: 7,
+        words: { en: `Broker ${event.brokerId} fenced`, ko: `브로커 ${event.brokerId} 펜싱됨` },
+      };
+    case 'BrokerUnfenced':
+      return {
+        shape: 'plus',
+        tone: 'isr',
+        weight: 4,
+        words: { en: `Broker ${event.brokerId} unfenced`, ko: `브로커 ${event.brokerId} 펜싱 해제됨` },
+      };
+    default:
+      return null;
   }
 }
 
@@ -308,10 +343,12 @@ interface MachineName extends LocalizedText {
   readonly host: string;
 }
 
-/** Returns a machine's name in both languages: "Broker 1" for a broker, and the host name for any other machine. */
+/** Returns a machine's name in both languages: "Broker 1", "Controller 101", or else its host name. */
 function machineName(servers: Servers, host: string): MachineName {
   const brokerId = brokerIdOf(servers, host);
-  return brokerId === null
+  if (brokerId !== null) return { host, en: `Broker ${brokerId}`, ko: `브로커 ${brokerId}` };
+  const nodeId = controllerIdOf(servers, host);
+  return nodeId === null
     ? { host, en: host, ko: host }
-    : { host, en: `Broker ${brokerId}`, ko: `브로커 ${brokerId}` };
+    : { host, en: `Controller ${nodeId}`, ko: `컨트롤러 ${nodeId}` };
 }

@@ -8,6 +8,8 @@ import { say, span, type Span } from './sentence.ts';
 import {
   MAX_NAMED_ITEMS,
   byteSize,
+  controllerIdOf,
+  isKRaft,
   idList,
   isrChange,
   pluralize,
@@ -22,12 +24,12 @@ import { quorumInEnglish } from './quorum-en.ts';
 function Machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
   if (brokerId !== null) return `Broker ${brokerId}`;
+  if (controllerIdOf(servers, host) !== null) return `Controller ${controllerIdOf(servers, host)}`;
   return quorumIdOf(servers, host) === null ? host : `ZooKeeper server ${host}`;
 }
 
 function machine(servers: Servers, host: string): string {
-  const brokerId = brokerIdOf(servers, host);
-  return brokerId === null ? Machine(servers, host) : `broker ${brokerId}`;
+  return Machine(servers, host).replace(/^(Broker|Controller) /, (noun) => noun.toLowerCase());
 }
 
 function leader(id: number): Span {
@@ -135,7 +137,7 @@ export const english = (servers: Servers): Templates => ({
       ? say`Broker ${event.brokerId} is starting with no logs.`
       : say`Broker ${event.brokerId} is loading ${pluralize(event.logCount, 'log')}; ${event.cleanShutdownFound ? 'its last shutdown was clean' : 'its last shutdown was unclean, so it runs log recovery'}.`,
   BrokerRegistered: (event) =>
-    say`Broker ${event.brokerId} registered in ZooKeeper with broker epoch ${event.brokerEpoch}.`,
+    say`Broker ${event.brokerId} registered ${isKRaft(servers) ? 'at the controller' : 'in ZooKeeper'} with broker epoch ${event.brokerEpoch}.`,
   ZooKeeperSessionLost: (event) =>
     event.state === 'expired'
       ? say`Broker ${event.brokerId} learned that its ZooKeeper session ${span('out', 'expired')}.`
@@ -215,7 +217,7 @@ export const english = (servers: Servers): Templates => ({
     say`The controller learned that a log directory failed on ${brokers(event.brokerIds)}, and is checking which replicas are ${span('out', 'offline')}.`,
   LeaderElected: (event) =>
     event.leader < 0
-      ? say`${span('out', `${partitionName(event)} has no leader`)} in leader epoch ${event.leaderEpoch}; its ISR is [${idList(event.isr, 'empty')}]. Removing a leader and electing one each increment the epoch.`
+      ? say`${span('out', `${partitionName(event)} has no leader`)} in leader epoch ${event.leaderEpoch}; its ISR is ${event.isr.length === 0 ? 'empty' : `[${idList(event.isr, '')}]`}. Removing a leader and electing one each increment the epoch.`
       : say`The controller elected ${leader(event.leader)} as the leader of ${partitionName(event)} in ${epoch(event.leaderEpoch)}, ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]}.${event.removalEpoch === undefined ? '' : ` The old leader was removed in leader epoch ${event.removalEpoch}.`}`,
   IsrChanged: (event) => {
     const { removed, added } = isrChange(event);
@@ -238,7 +240,7 @@ export const english = (servers: Servers): Templates => ({
   TopicDeletionHalted: (event) =>
     say`The deletion of topic ${span('strong', event.topic)} ${span('out', 'is waiting')} ${event.waitsFor.length === 0 ? 'for a reassignment to finish' : `for ${brokers(event.waitsFor)}`}.`,
   TopicDeleted: (event) =>
-    say`Topic ${span('strong', event.topic)} was ${span('out', 'deleted')} from every replica and from ZooKeeper.`,
+    say`Topic ${span('strong', event.topic)} was ${span('out', 'deleted')} ${isKRaft(servers) ? 'from the metadata. Each broker removes its replicas when it replays the record' : 'from every replica and from ZooKeeper'}.`,
   ReassignmentStarted: (event) =>
     event.adding.length + event.removing.length === 0
       ? say`The controller is cancelling the reassignment of ${partitionName(event)}. Its replicas return to [${span('strong', idList(event.replicas, 'none'))}].`

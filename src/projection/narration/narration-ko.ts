@@ -9,6 +9,8 @@ import { span, type Span } from './sentence.ts';
 import {
   MAX_NAMED_ITEMS,
   byteSize,
+  controllerIdOf,
+  isKRaft,
   idList,
   isrChange,
   offsetRange,
@@ -22,6 +24,7 @@ import { quorumInKorean } from './quorum-ko.ts';
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
   if (brokerId !== null) return `브로커 ${brokerId}`;
+  if (controllerIdOf(servers, host) !== null) return `컨트롤러 ${controllerIdOf(servers, host)}`;
   return quorumIdOf(servers, host) === null ? host : `ZooKeeper 서버 ${host}`;
 }
 
@@ -129,7 +132,7 @@ export const korean = (servers: Servers): Templates => ({
       ? koreanSentence`브로커 ${event.brokerId}(이)가 로그 없이 시작합니다.`
       : koreanSentence`브로커 ${event.brokerId}(이)가 로그 ${event.logCount}개를 읽어 들입니다. ${event.cleanShutdownFound ? '지난번에 정상 종료했습니다' : '정상 종료하지 못했으므로 로그를 복구합니다'}.`,
   BrokerRegistered: (event) =>
-    koreanSentence`브로커 ${event.brokerId}(이)가 주키퍼에 등록되었습니다(브로커 에포크 ${event.brokerEpoch}).`,
+    koreanSentence`브로커 ${event.brokerId}(이)가 ${isKRaft(servers) ? '컨트롤러' : '주키퍼'}에 등록되었습니다(브로커 에포크 ${event.brokerEpoch}).`,
   ZooKeeperSessionLost: (event) =>
     event.state === 'expired'
       ? koreanSentence`브로커 ${event.brokerId}(이)가 자기 ZooKeeper 세션이 ${span('out', '만료')}된 것을 알았습니다.`
@@ -216,7 +219,7 @@ export const korean = (servers: Servers): Templates => ({
     koreanSentence`컨트롤러가 ${brokers(event.brokerIds)}의 로그 디렉터리가 고장 났다는 통보를 받고 어느 복제본이 ${span('out', '오프라인')}인지 묻습니다.`,
   LeaderElected: (event) =>
     event.leader < 0
-      ? koreanSentence`에포크 ${event.leaderEpoch}에서 ${span('out', `${partitionName(event)}에 리더가 없습니다`)}. ISR은 ${idList(event.isr, '비어 있음')}입니다. 에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.`
+      ? koreanSentence`에포크 ${event.leaderEpoch}에서 ${span('out', `${partitionName(event)}에 리더가 없습니다`)}. ISR은 ${event.isr.length === 0 ? '비어 있습니다' : `${idList(event.isr, '')}입니다`}. 에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.`
       : koreanSentence`컨트롤러가 ${event.strategy === 'unclean' ? span('out', STRATEGIES.unclean) : STRATEGIES[event.strategy]} ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 선출했습니다(${epoch(event.leaderEpoch)}).${event.removalEpoch === undefined ? '' : ` 이전 리더는 에포크 ${event.removalEpoch}에서 먼저 빠졌습니다.`}`,
   IsrChanged: (event) => {
     const { removed, added } = isrChange(event);
@@ -241,7 +244,7 @@ export const korean = (servers: Servers): Templates => ({
       ? koreanSentence`토픽 ${span('strong', event.topic)}의 삭제는 재할당이 끝날 때까지 ${span('out', '기다립니다')}.`
       : koreanSentence`토픽 ${span('strong', event.topic)}의 삭제는 ${brokers(event.waitsFor)}(을)를 ${span('out', '기다립니다')}.`,
   TopicDeleted: (event) =>
-    koreanSentence`토픽 ${span('strong', event.topic)}(이)가 ${span('out', '사라졌습니다')}. 모든 복제본이 로그를 지웠고 주키퍼에서도 삭제되었습니다.`,
+    koreanSentence`토픽 ${span('strong', event.topic)}(이)가 ${span('out', '사라졌습니다')}. ${isKRaft(servers) ? '각 브로커는 이 메타데이터 레코드를 적용할 때 복제본을 지웁니다' : '모든 복제본이 로그를 지웠고 주키퍼에서도 삭제되었습니다'}.`,
   ReassignmentStarted: (event) =>
     event.adding.length + event.removing.length === 0
       ? koreanSentence`컨트롤러가 ${partitionName(event)}의 이동을 취소합니다. 복제본은 전처럼 ${span('strong', idList(event.replicas, '없음'))}입니다.`

@@ -11,7 +11,7 @@ const ROLE_REASONS: Readonly<Record<RaftRoleReason, string>> = {
   votesGranted: '과반수의 표를 얻어',
   votesRejected: '과반수가 투표를 거부해',
   discovered: '새 에포크나 리더를 알게 되어',
-  checkQuorum: '과반수의 투표자가 페치하지 않아',
+  checkQuorum: '과반수의 투표자가 Fetch 요청을 보내지 않아',
   shutdown: '종료 중이라',
   removedFromVoters: '더 이상 투표자가 아니라서',
 };

@@ -16,6 +16,7 @@ import {
   type ExplanationContext,
   type RecordOf,
 } from './explanation-context.ts';
+import { quorumCausesOf } from './quorum-causes.ts';
 import { unreachabilityCause } from './unreachability.ts';
 import type { WhyStep } from './why-view.ts';
 import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
@@ -98,6 +99,13 @@ export function walkChain(
       entry.push(stepFor(context, news));
       // Once the chain of a command result reaches a partition, it is restricted to that partition.
       if (concern.isAnswer && keyOf(news.event) !== null) concern = chainSubjectOf(news);
+      const quorum = quorumCausesOf(context, causes, news);
+      if (quorum !== null && quorum.request === undefined) return [...entry, ...withDiskFault(context, quorum.steps)];
+      if (quorum?.request !== undefined) {
+        attachMessage(entry, handledMessage(context, quorum.request));
+        [effect, step] = [quorum.request, causes.causeOf(quorum.request, null)];
+        continue;
+      }
       if (news.event.type === 'LogDirFailed') return [...entry, ...faultOf(context, news)];
       const silent = isTimeOut(news.event) ? unresponsiveHosts(context, news) : null;
       if (silent !== null) return [...entry, ...silent.flatMap((host) => missedTimeoutChain(context, host, news))];
@@ -266,6 +274,14 @@ function faultOf({ told: entry }: ExplanationContext, { host, id }: TraceRecord)
     (record) => record.host === host && record.id.atUs <= id.atUs && DISK_FAULTS.has(record.event.type),
   );
   return fault === undefined ? [] : [eventStep(fault)];
+}
+
+/** Appends the disk fault to steps that end with a failed log directory. */
+function withDiskFault(context: ExplanationContext, steps: readonly WhyStep[]): readonly WhyStep[] {
+  const { fact, event: id = null } = steps.at(-1) ?? {};
+  return fact?.type === 'event' && fact.event.type === 'LogDirFailed' && id !== null
+    ? [...steps, ...faultOf(context, { id, host: fact.host, event: fact.event })]
+    : steps;
 }
 
 const DISK_FAULTS: ReadonlySet<TraceEvent['type']> = new Set(['DiskBroken', 'DiskFilled', 'PageCorrupted']);

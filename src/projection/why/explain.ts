@@ -17,6 +17,7 @@ import { ineligibleReplica } from './ineligible-rule.ts';
 import { explainReplica } from './isr-rules.ts';
 import { explainLeader, quorumSteps } from './leader-rules.ts';
 import { explainMessage } from './message-rule.ts';
+import { isKRaft } from '../narration/format.ts';
 import { explainRequest } from './rejection-rules.ts';
 import { shorten } from './shorten.ts';
 import { downtimeCause } from './unreachability.ts';
@@ -98,6 +99,17 @@ function explainEvent(context: ExplanationContext, entry: EventView): Explanatio
       if (steps.length > 0) return { subject, steps };
       break;
     }
+    case 'BrokerStopped': {
+      const stopping = findLastEvent(
+        context.told,
+        'ProcessStopping',
+        (_, { host }) => host === record.host,
+        record.id.atUs,
+      );
+      if (stopping !== null && downtimeCause(context.told, record.host, record.id.atUs) === stopping)
+        return { subject, steps: [eventStep(stopping)] };
+      break;
+    }
     case 'LogTruncated':
       return explainTruncation(context, record as RecordOf<'LogTruncated'>);
     case 'GroupAssigned':
@@ -150,6 +162,7 @@ function withFallback(context: ExplanationContext, record: TraceRecord, steps: r
 
 function explainController(context: ExplanationContext): Explanation {
   const { controller } = context.view.metadata;
+  if (isKRaft(context.view.run.servers)) return explainQuorum(context);
   const elected = findLastEvent(context.told, 'ControllerElected', () => true);
   const chain = elected === null ? [] : causalChainOf(context, elected);
   if (controller !== null) return { subject: { type: 'controller', brokerId: controller }, steps: chain };
@@ -162,6 +175,12 @@ function explainController(context: ExplanationContext): Explanation {
 function explainQuorum(context: ExplanationContext): Explanation {
   const lost = quorumSteps(context);
   if (lost !== null) return { subject: { type: 'noQuorum' }, steps: lost };
+  const activated = findLastEvent(context.told, 'ControllerActivated', () => true);
+  if (activated !== null)
+    return {
+      subject: { type: 'controller', brokerId: activated.event.nodeId },
+      steps: causalChainOf(context, activated),
+    };
   const established = findLastEvent(context.told, 'ZooKeeperLeaderEstablished', () => true);
   return { subject: { type: 'quorum' }, steps: established === null ? [] : causalChainOf(context, established) };
 }
@@ -183,7 +202,7 @@ function explainMachine(context: ExplanationContext, host: string): Explanation 
       leader !== null && broker !== undefined && replicas.includes(broker.brokerId) && !isr.includes(broker.brokerId),
   );
   if (broker !== undefined && isOut !== undefined) return explainReplica(context, isOut, broker.brokerId);
-  if (view.quorum.servers.some((server) => server.host === host)) return explainQuorum(context);
+  if (broker === undefined && view.quorum.servers.some((server) => server.host === host)) return explainQuorum(context);
   const started =
     findLastEvent(entry, 'BrokerRegistered', (_, record) => record.host === host) ??
     findLastEvent(entry, 'ProcessStarting', (_, record) => record.host === host);

@@ -99,5 +99,5 @@ export function rankOf({ world }: ExplanationContext, host: string): MachineRank
 }
 
 export function hostOfBroker({ view }: Pick<ExplanationContext, 'view'>, brokerId: number): string | null {
-  return view.brokers.find((broker) => broker.brokerId === brokerId)?.host ?? null;
+  return view.run.servers.find((server) => server.brokerId === brokerId)?.host ?? null;
 }

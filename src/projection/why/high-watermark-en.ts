@@ -41,6 +41,10 @@ export const highWatermarkEnglish: HighWatermarkTemplates = {
       say`${Leader(fact.leader)} was elected in leader epoch ${fact.leaderEpoch}, but has not been notified yet.`,
     logOffline: (fact) => say`${Leader(fact.leader)} is the leader, but its log directory has failed.`,
     electing: () => say`An in-sync replica is running, but the controller has not elected it yet.`,
+    emptyIsr: ({ elr, lastKnownElr }) =>
+      elr.length > 0
+        ? say`The ISR is empty, and every eligible leader replica (ELR) ${isr(elr)} is fenced. The first to return can be elected.`
+        : say`The ISR and the ELR are empty, so the controller waits for the last known leader ${isr(lastKnownElr)}.`,
     noLeader: (fact) =>
       say`Every replica in the ISR ${isr(fact.isr)} is down, and only an in-sync replica can be elected.`,
   },

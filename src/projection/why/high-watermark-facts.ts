@@ -50,10 +50,14 @@ export function highWatermarkFacts(cluster: Cluster, partition: PartitionView): 
 }
 
 /**
- * Returns why ZooKeeper records no leader: no replica is eligible, or the controller has removed the old leader and not
+ * Returns why the metadata names no leader: no replica is eligible, or the controller has removed the old leader and not
  * yet elected a new one.
  */
-export function withoutLeader({ brokers, metadata }: Cluster, { key, isr }: PartitionView): HighWatermarkFact {
+export function withoutLeader(
+  { brokers, metadata }: Cluster,
+  { key, isr, elr = [], lastKnownElr = [] }: PartitionView,
+): HighWatermarkFact {
+  if (isr.length === 0) return { type: 'emptyIsr', elr, lastKnownElr };
   const roleOn = (id: number): string | undefined =>
     brokers.find(({ brokerId }) => brokerId === id)?.replicas.find((row) => row.key === key)?.role;
   return isr.some((id) => metadata.liveBrokers.includes(id) && roleOn(id) !== 'failed')

@@ -37,6 +37,10 @@ export const highWatermarkKorean: HighWatermarkTemplates = {
       koreanSentence`${leader(fact.leader)}(이)가 리더에포크 ${fact.leaderEpoch}의 리더로 뽑혔지만, 아직 통보를 받지 못했습니다.`,
     logOffline: (fact) => koreanSentence`${leader(fact.leader)}(이)가 리더이지만, 로그가 든 디렉터리가 고장 났습니다.`,
     electing: () => koreanSentence`ISR에 살아 있는 브로커가 있지만, 컨트롤러가 아직 리더로 뽑지 않았습니다.`,
+    emptyIsr: ({ elr, lastKnownElr }) =>
+      elr.length > 0
+        ? koreanSentence`ISR이 비었고 ELR ${isr(elr)}의 브로커는 모두 펜싱되어 있습니다. 먼저 돌아오는 브로커를 선출할 수 있습니다.`
+        : koreanSentence`ISR과 ELR이 모두 비어 있어 컨트롤러가 마지막 리더 ${isr(lastKnownElr)}의 복귀를 기다립니다.`,
     noLeader: (fact) => koreanSentence`리더는 ISR ${isr(fact.isr)}에서만 나올 수 있는데 살아 있는 브로커가 없습니다.`,
   },
 };

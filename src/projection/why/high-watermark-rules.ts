@@ -31,6 +31,7 @@ function stepsOf(context: ExplanationContext, partition: PartitionView, fact: Hi
   switch (fact.type) {
     case 'justCreated':
     case 'noLeader':
+    case 'emptyIsr':
     case 'electing':
     case 'leaderDown':
       return leaderlessSteps(context, partition);

@@ -2,7 +2,9 @@ import { isLive, isRegistered, type ActiveController } from '../../engine/contro
 import type { BrokerId, InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { CausedStep, Causes } from '../../engine/world/causes.ts';
-import { registeredBroker } from '../narration/format.ts';
+import { isActiveBroker, registrationOf } from '../../engine/control-plane/kraft/image/metadata-image.ts';
+import { activeControllerOf } from '../../engine/world/quorum-image.ts';
+import { isKRaft, registeredBroker } from '../narration/format.ts';
 import {
   causesOfEvent,
   eventStep,
@@ -41,6 +43,7 @@ export function ineligibleReplica(
     .lastStep(({ traces }) => traces.some(asks), { atUs: answered.id.atUs, withinUs: SEARCHED_US })
     ?.traces.find(asks);
   if (requested === undefined) return [];
+  if (isKRaft(context.view.run.servers)) return fencedMemberSteps(context, requested, answered);
   // The controller may process another event in the step that responds, so check its state before that step first, then
   // after it.
   for (const atUs of [answered.id.atUs, answered.id.atUs + 1]) {
@@ -62,6 +65,32 @@ export function ineligibleReplica(
     ];
   }
   return [];
+}
+
+/** Explains the rejection in KRaft mode, where a member of the requested ISR was fenced or shutting down. */
+function fencedMemberSteps(
+  context: ExplanationContext,
+  requested: RecordOf<'IsrChangeRequested'>,
+  answered: CausedStep,
+): readonly WhyStep[] {
+  const { atUs } = answered.id;
+  const image = activeControllerOf(context.replay(atUs, atUs, {}))?.activeController?.image;
+  const brokerId = image === undefined ? undefined : requested.event.isr.find((id) => !isActiveBroker(image, id));
+  if (image === undefined || brokerId === undefined) return [];
+  const host = hostOfBroker(context, brokerId);
+  const isStopping = registrationOf(image, brokerId)?.inControlledShutdown === true;
+  const cause = isStopping
+    ? findLastEvent(context.told, 'ProcessStopping', (_, record) => record.host === host, atUs)
+    : findLastEvent(context.told, 'BrokerFenced', (event) => event.brokerId === brokerId, atUs + 1);
+  return [
+    eventStep(requested),
+    factStep(
+      context,
+      { type: 'ineligible', brokerId, isStopping },
+      { host, key: keyOf(requested.event), by: answered },
+    ),
+    ...(cause === null ? [] : causalChainOf(context, cause)),
+  ];
 }
 
 function controllerAt({ replay }: ExplanationContext, { id }: CausedStep, atUs: InstantUs): ActiveController | null {

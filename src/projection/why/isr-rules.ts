@@ -6,7 +6,7 @@ import { runningBrokers } from '../leaders.ts';
 import type { PartitionView } from '../view.ts';
 import { lastCommitOn, lastFetch, lastLeaderOrIsrEvent, replicaOn } from './evidence.ts';
 import { factStep, hostOfBroker, findLastEvent, type ExplanationContext } from './explanation-context.ts';
-import { epochSteps, leaderlessSteps, quorumSteps, uninformedLeaderSteps } from './leader-rules.ts';
+import { epochSteps, fencingSteps, leaderlessSteps, quorumSteps, uninformedLeaderSteps } from './leader-rules.ts';
 import { downtimeCause, unreachabilityCause } from './unreachability.ts';
 import { brokerConfig, unreachabilityChain, causalChainOf } from './causal-chain.ts';
 import { highWatermarkFacts } from './high-watermark-facts.ts';
@@ -59,7 +59,7 @@ function inSyncSteps(context: ExplanationContext, partition: PartitionView, brok
   );
   const silence =
     host === null ? [] : unreachabilityChain(context, host, context.world.nowUs, [hostOfBroker(context, leader)]);
-  // The ISR cannot shrink while ZooKeeper has no quorum.
+  // The ISR cannot shrink while the control plane has no quorum.
   const undecided = silence.length === 0 ? [] : (quorumSteps(context) ?? []);
   const joined = isrChange(
     context,
@@ -148,6 +148,8 @@ function allowedLagSteps(
   if (replicaOn(context, leader, key)?.isr.includes(brokerId) !== true) return [];
   const untilUs = (Math.max(0, caughtUpMs - world.scenario.cluster.epochMs) + maxLagMs) * US_PER_MS;
   const isSilent = unreachabilityCause(entry, host, world.nowUs, [hostOfBroker(context, leader ?? -1)]) !== null;
+  const fenced = fencingSteps(context, brokerId, key, untilUs);
+  if (fenced.length > 0) return fenced;
   const fact: WhyFact = isSilent
     ? { type: 'mayLag', brokerId, maxLagMs, untilUs, isOver: untilUs <= world.nowUs }
     : { type: 'staysWhile', maxLagMs };

@@ -1,6 +1,25 @@
-import type { PartitionView } from '../view.ts';
-import { lastCommitOn, lastLeaderOrIsrEvent, lastMessageToZooKeeper, replicaOn } from './evidence.ts';
-import { eventStep, factStep, hostOfBroker, findLastEvent, type ExplanationContext } from './explanation-context.ts';
+import type { BrokerId } from '../../engine/kernel/units.ts';
+import { quorumIdOf } from '../../engine/metadata/hosts.ts';
+import { activeControllerOf, fencingOf } from '../../engine/world/quorum-image.ts';
+import { isKRaft } from '../narration/format.ts';
+import type { PartitionKey, PartitionView } from '../view.ts';
+import { quorumHosts } from './quorum-causes.ts';
+import {
+  isRequest,
+  lastStepOf,
+  lastCommitOn,
+  lastLeaderOrIsrEvent,
+  lastMessageToZooKeeper,
+  replicaOn,
+} from './evidence.ts';
+import {
+  eventStep,
+  factStep,
+  hostOfBroker,
+  findLastEvent,
+  rankOf,
+  type ExplanationContext,
+} from './explanation-context.ts';
 import { downtimeCause, unreachabilityCause } from './unreachability.ts';
 import { absenceChain, sessionTimeoutMs, unreachabilityChain, causalChainOf } from './causal-chain.ts';
 import { withoutLeader } from './high-watermark-facts.ts';
@@ -70,7 +89,7 @@ export function uninformedLeaderSteps(context: ExplanationContext, partition: Pa
 }
 
 /**
- * Explains a partition without a working leader: the failure is not detected yet, ZooKeeper has no quorum, or no ISR
+ * Explains a partition without a working leader: the failure is not detected yet, the control plane has no quorum, or no ISR
  * member is alive.
  */
 export function leaderlessSteps(context: ExplanationContext, partition: PartitionView): readonly WhyStep[] {
@@ -86,13 +105,15 @@ export function leaderlessSteps(context: ExplanationContext, partition: Partitio
     const fact = withoutLeader(view, partition);
     const step = factStep(context, fact, { host: null, key, by });
     if (fact.type === 'electing') return [step, ...(by === null ? [] : causalChainOf(context, by))];
-    return [step, ...isr.flatMap((id) => absenceChain(context, id))];
+    const awaited = fact.type !== 'emptyIsr' ? isr : fact.elr.length > 0 ? fact.elr : fact.lastKnownElr;
+    return [step, ...awaited.flatMap((id) => absenceChain(context, id))];
   }
   const host = hostOfBroker(context, leader);
   const silence = absenceChain(context, leader);
   const down = factStep(context, { type: 'leaderDown', leader }, { host, key, by });
   const quorum = quorumSteps(context);
   if (quorum !== null) return [down, ...silence, ...quorum];
+  if (isKRaft(view.run.servers)) return [down, ...fencingSteps(context, leader, key), ...silence];
   const timeoutMs = sessionTimeoutMs(context, leader);
   if (!view.metadata.liveBrokers.includes(leader) || timeoutMs === null || host === null) return [down, ...silence];
   return [
@@ -106,20 +127,40 @@ export function leaderlessSteps(context: ExplanationContext, partition: Partitio
   ];
 }
 
-/** Explains why ZooKeeper has no quorum. Returns null if it has one. */
+/** Reports when the active controller will fence a broker that cannot reach it, if that is before `beforeUs`. */
+export function fencingSteps(
+  context: ExplanationContext,
+  brokerId: BrokerId,
+  key: PartitionKey,
+  beforeUs = Infinity,
+): readonly WhyStep[] {
+  const fencing = fencingOf(context.world, brokerId);
+  const host = hostOfBroker(context, brokerId);
+  const controller = findLastEvent(context.told, 'ControllerActivated', () => true)?.host;
+  if (fencing === null || fencing.atUs >= beforeUs || host === null || controller === undefined) return [];
+  const isStarting = context.view.brokers.some((broker) => broker.host === host && broker.process === 'starting');
+  if (!isStarting && unreachabilityCause(context.told, host, context.world.nowUs, [controller]) === null) return [];
+  const from = rankOf(context, host);
+  const by = lastStepOf(context, controller, (step) => isRequest(step, { from, api: 'BrokerHeartbeat' }));
+  return [factStep(context, { type: 'fencedAt', brokerId, ...fencing }, { host, key, by })];
+}
+
+/** Explains why ZooKeeper has no quorum, or why KRaft has no working active controller. Returns null otherwise. */
 export function quorumSteps(context: ExplanationContext): readonly WhyStep[] | null {
-  const { servers, inQuorumCount } = context.view.quorum;
-  const needed = Math.floor(servers.length / 2) + 1;
-  if (inQuorumCount >= needed) return null;
-  const { told: entry, world } = context;
-  const hosts = servers.map(({ host }) => host);
+  const { told: entry, world, view } = context;
+  const hosts = quorumHosts(context);
+  const needed = Math.floor(hosts.length / 2) + 1;
+  const hasControllers = isKRaft(view.run.servers);
+  if (!hasControllers && view.quorum.inQuorumCount >= needed) return null;
   const up = hosts.filter((host) => downtimeCause(entry, host, world.nowUs) === null);
   const running = Math.max(
     0,
     ...up.map((host) => up.filter((other) => unreachabilityCause(entry, other, world.nowUs, [host]) === null).length),
   );
-  const by = findLastEvent(entry, 'ZooKeeperQuorumLost', () => true);
-  const fact: WhyFact = { type: 'quorum', running, servers: servers.length, needed };
+  const active = activeControllerOf(world)?.config.nodeId;
+  if (running >= needed && up.some((host) => quorumIdOf(view.run.servers, host) === active)) return null;
+  const by = findLastEvent(entry, hasControllers ? 'ControllerDeactivated' : 'ZooKeeperQuorumLost', () => true);
+  const fact: WhyFact = { type: 'quorum', running, servers: hosts.length, needed };
   return [
     factStep(context, fact, { host: by?.host ?? null, key: null, by }),
     ...hosts.flatMap((host) => unreachabilityChain(context, host, world.nowUs, hosts)),

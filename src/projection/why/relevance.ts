@@ -68,6 +68,8 @@ export function relevance(event: TraceEvent, { key, isAnswer }: ChainSubject): n
     case 'LeaderElected':
     case 'LogTruncated':
     case 'ControllerElected':
+    case 'ControllerActivated':
+    case 'BrokerSessionExpired':
     case 'LogDirFailed':
     case 'ZooKeeperQuorumLost':
     case 'ZooKeeperSessionExpiring':
@@ -81,6 +83,7 @@ export function relevance(event: TraceEvent, { key, isAnswer }: ChainSubject): n
     case 'GroupMemberRemoved':
       return 4;
     case 'IsrChangeRequested':
+    case 'ElrChanged':
     case 'BrokerStartupHandled':
     case 'ZooKeeperLeaderEstablished':
     case 'TopicCreated':

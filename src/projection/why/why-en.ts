@@ -1,18 +1,31 @@
 import type { Command } from '../../engine/world/command.ts';
 import { say, span, type Sentence } from '../narration/sentence.ts';
-import { idList, isrChange, pluralize, offsetRange, partitionName, registeredBroker } from '../narration/format.ts';
+import {
+  controllerIdOf,
+  isKRaft,
+  idList,
+  isrChange,
+  pluralize,
+  offsetRange,
+  partitionName,
+  registeredBroker,
+} from '../narration/format.ts';
 import { isr, leader, Leader, watermarkSpan, highWatermarkEnglish } from './high-watermark-en.ts';
+import type { ElectionEvent } from '../view.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
-  return brokerId === null ? host : `broker ${brokerId}`;
+  if (brokerId !== null) return `broker ${brokerId}`;
+  const nodeId = controllerIdOf(servers, host);
+  return nodeId === null ? host : `controller ${nodeId}`;
 }
 
 function Machine(servers: Servers, host: string): string {
-  const brokerId = brokerIdOf(servers, host);
-  return brokerId === null ? host : `Broker ${brokerId}`;
+  return machine(servers, host)
+    .replace(/^broker /, 'Broker ')
+    .replace(/^controller /, 'Controller ');
 }
 
 /** Formats a client id. Followers use ids such as `broker-1`. */
@@ -46,6 +59,12 @@ const REBALANCE_REASONS = {
   overCapacity: 'exceeded group.max.size',
 } as const;
 
+const ELECTION_KINDS: Readonly<Partial<Record<ElectionEvent['strategy'], string>>> = {
+  unclean: ', in an unclean election',
+  eligible: ', from the eligible leader replicas (ELR)',
+  lastKnownLeader: ', as its last known leader',
+};
+
 export const whyEnglish = (servers: Servers): WhyTemplates => ({
   subjects: {
     waterStands: highWatermarkEnglish.waterStands,
@@ -62,10 +81,13 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
     consumerLags: ({ host, lag }) => say`Why is ${host} ${pluralize(lag, 'record')} behind?`,
     machineUp: ({ host }) => say`Why is ${machine(servers, host)} running?`,
     machineDown: ({ host }) => say`Why is ${machine(servers, host)} not responding?`,
-    controller: ({ brokerId }) => say`Why is ${span('control', `broker ${brokerId}`)} the controller?`,
+    controller: ({ brokerId }) =>
+      isKRaft(servers)
+        ? say`Why is ${span('control', `controller ${brokerId}`)} the active controller?`
+        : say`Why is ${span('control', `broker ${brokerId}`)} the controller?`,
     noController: () => say`Why is there no controller?`,
     quorum: () => say`Why does ZooKeeper have a quorum?`,
-    noQuorum: () => say`Why is ZooKeeper unavailable?`,
+    noQuorum: () => (isKRaft(servers) ? say`Why can the metadata not change?` : say`Why is ZooKeeper unavailable?`),
     message: ({ from, to, api, answer: explanation }) =>
       say`Why did ${machine(servers, from)} send this ${api} ${explanation ? 'response' : 'request'} to ${machine(servers, to)}?`,
     recordLost: (lost) =>
@@ -105,11 +127,11 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
         ? say`Broker ${fact.writer} had appended it, but later lost it.`
         : say`Broker ${fact.writer} had appended it, but broker ${fact.brokerId} had not replicated it.`,
     unheardOf: (fact) =>
-      say`Broker ${fact.brokerId} had not yet received metadata for ${fact.key} from the controller (UpdateMetadata).`,
+      say`Broker ${fact.brokerId} had not yet received metadata for ${fact.key} from the controller (${isKRaft(servers) ? 'the metadata log' : 'UpdateMetadata'}).`,
     noSuchPartition: (fact) => say`Broker ${fact.brokerId} had no metadata for partition ${fact.key}.`,
     waterHeld: () => say`The high watermark does not advance while too few replicas are in sync.`,
     leadsUnawares: (fact) =>
-      say`Broker ${fact.brokerId} had not yet been notified that it is the leader (LeaderAndIsr).`,
+      say`Broker ${fact.brokerId} had not yet ${isKRaft(servers) ? 'replayed the metadata record that made it the leader' : 'been notified that it is the leader (LeaderAndIsr)'}.`,
     followsBehind: (fact) => say`Broker ${fact.brokerId} was a follower and had not replicated that far yet.`,
     startsBlank: () => say`A broker starts without metadata, because it keeps metadata only in memory.`,
     deposed: (fact) =>
@@ -127,7 +149,7 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       say`Broker ${fact.brokerId} had re-registered in ZooKeeper and received broker epoch ${fact.brokerEpoch}.`,
     oldLeader: (fact) => say`Broker ${fact.brokerId} had sent the request with a stale leader epoch for ${fact.key}.`,
     ineligible: (fact) =>
-      say`The controller saw broker ${fact.brokerId} as ${fact.isStopping ? 'shutting down' : 'not registered'}, and does not allow such a broker in the ISR.`,
+      say`The controller saw broker ${fact.brokerId} as ${fact.isStopping ? 'shutting down' : isKRaft(servers) ? 'fenced' : 'not registered'}, and does not allow such a broker in the ISR.`,
     oldProducer: (fact) =>
       say`${fact.client} still had producer epoch ${fact.producerEpoch} for ${fact.transactionalId}, and only the latest epoch can write.`,
     idTaken: (fact) =>
@@ -153,13 +175,15 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       say`ZooKeeper received no heartbeat from broker ${fact.brokerId} for ${seconds(fact.timeoutMs)} and expired its session.`,
     sessionLasts: (fact) =>
       say`Its ZooKeeper session expires after ${seconds(fact.timeoutMs)} without a heartbeat. Only then can a new leader be elected.`,
+    fencedAt: (fact) =>
+      say`Without a heartbeat, the active controller fences broker ${fact.brokerId} at ${clock(fact.atUs)} (broker.session.timeout.ms, ${seconds(fact.timeoutMs)}). Fencing removes it from every ISR and elects new leaders.`,
     needsHighWatermark: (fact) =>
       say`Broker ${fact.brokerId} last fetched from offset ${fact.offset}. It joins the ISR when it reaches the high watermark, ${watermarkSpan(fact.highWatermark)}.`,
     caughtUp: (fact) => say`Broker ${fact.brokerId} has caught up with the leader, up to offset ${fact.offset}.`,
     quorum: (fact) =>
       fact.running < fact.needed
-        ? say`At most ${fact.running} of ${fact.servers} ZooKeeper servers ${fact.running === 1 ? 'is' : 'are'} connected, but a quorum needs ${fact.needed}.`
-        : say`${fact.running} of ${fact.servers} ZooKeeper servers are connected, but have not elected a leader yet.`,
+        ? say`At most ${fact.running} of ${fact.servers} ${isKRaft(servers) ? 'controllers' : 'ZooKeeper servers'} ${fact.running === 1 ? 'is' : 'are'} connected, but a quorum needs ${fact.needed}.`
+        : say`${fact.running} of ${fact.servers} ${isKRaft(servers) ? 'controllers' : 'ZooKeeper servers'} are connected, but have not elected a leader yet.`,
     epochEnded: (fact) =>
       say`The leader, ${leader(fact.leader)}, does not have these records from offset ${fact.offset} onward.`,
     cutsToWater: () =>
@@ -231,11 +255,12 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       say`The controller, ${machine(servers, host)}, detected that ${brokers(event.brokerIds)} had registered.`,
     TopicCreated: (event) => say`Topic ${event.topic} was created.`,
     TopicDeletionQueued: (event) => say`The controller began to delete topic ${event.topic}.`,
-    BrokerRegistered: (event) => say`Broker ${event.brokerId} registered in ZooKeeper.`,
+    BrokerRegistered: (event) =>
+      say`Broker ${event.brokerId} registered ${isKRaft(servers) ? 'with the controller' : 'in ZooKeeper'}.`,
     LeaderElected: (event) =>
       event.leader < 0
-        ? say`The controller left ${partitionName(event)} without a leader, with ISR ${isr(event.isr)}.`
-        : say`The controller elected ${leader(event.leader)} as the leader of ${partitionName(event)} in leader epoch ${event.leaderEpoch}${event.strategy === 'unclean' ? ', in an unclean election' : ''}.`,
+        ? say`The controller left ${partitionName(event)} without a leader, with ${event.isr.length === 0 ? 'an empty ISR' : 'ISR '}${event.isr.length === 0 ? '' : isr(event.isr)}.`
+        : say`The controller elected ${leader(event.leader)} as the leader of ${partitionName(event)} in leader epoch ${event.leaderEpoch}${ELECTION_KINDS[event.strategy] ?? ''}.`,
     IsrChanged: (event) => {
       const { removed, added } = isrChange(event);
       if (removed.length > 0)
@@ -271,6 +296,21 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
     RecordsFailed: (event) => say`${event.client} failed to send ${pluralize(event.recordCount, 'record')}.`,
     ControllerElected: (event) =>
       say`${span('control', `Broker ${event.brokerId}`)} was the first to create /controller.`,
+    RaftRoleChanged: ({ nodeId, reason }) => {
+      if (reason === 'fetchTimeout')
+        return say`Controller ${nodeId} could not fetch from the leader of the quorum for controller.quorum.fetch.timeout.ms, and asked for votes.`;
+      if (reason === 'leaderResigned')
+        return say`The leader of the quorum notified controller ${nodeId} that it had resigned (EndQuorumEpoch).`;
+      if (reason === 'checkQuorum')
+        return say`Controller ${nodeId} resigned, because no majority of the voters was fetching from it.`;
+      return reason === 'discovered'
+        ? say`Controller ${nodeId} learned of a newer quorum epoch.`
+        : say`Controller ${nodeId} resigned.`;
+    },
+    ControllerActivated: (event) =>
+      say`${span('control', `Controller ${event.nodeId}`)} won the votes of a majority in quorum epoch ${event.controllerEpoch}.`,
+    BrokerSessionExpired: (event) =>
+      say`The active controller received no heartbeat from broker ${event.brokerId} for ${seconds(event.sessionTimeoutMs)} (broker.session.timeout.ms) and fenced it.`,
     ZooKeeperSessionClosed: (event) =>
       say`${registeredBroker(event) === null ? 'A client' : `Broker ${registeredBroker(event)}`} closed its ZooKeeper session.`,
     ZooKeeperQuorumLost: (event) => say`zk${event.server} ${span('out', 'left the quorum')}.`,

@@ -1,14 +1,25 @@
 import type { Command } from '../../engine/world/command.ts';
 import { koreanSentence } from '../narration/particles.ts';
 import { span, type Sentence } from '../narration/sentence.ts';
-import { idList, isrChange, offsetRange, partitionName, registeredBroker } from '../narration/format.ts';
+import {
+  controllerIdOf,
+  isKRaft,
+  idList,
+  isrChange,
+  offsetRange,
+  partitionName,
+  registeredBroker,
+} from '../narration/format.ts';
 import { isr, leader, watermarkSpan, highWatermarkKorean } from './high-watermark-ko.ts';
+import type { ElectionEvent } from '../view.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
-  return brokerId === null ? host : `브로커 ${brokerId}`;
+  if (brokerId !== null) return `브로커 ${brokerId}`;
+  const nodeId = controllerIdOf(servers, host);
+  return nodeId === null ? host : `컨트롤러 ${nodeId}`;
 }
 
 /** Formats a client id. Followers use ids such as `broker-1`. */
@@ -37,6 +48,12 @@ const REBALANCE_REASONS = {
   overCapacity: 'group.max.size를 넘어',
 } as const;
 
+const ELECTION_KINDS: Readonly<Partial<Record<ElectionEvent['strategy'], string>>> = {
+  unclean: '언클린 선출',
+  eligible: 'ELR에서 선출',
+  lastKnownLeader: '다시 선출',
+};
+
 export const whyKorean = (servers: Servers): WhyTemplates => ({
   subjects: {
     waterStands: highWatermarkKorean.waterStands,
@@ -54,10 +71,16 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     consumerLags: ({ host, lag }) => koreanSentence`${host}(은)는 왜 레코드 ${lag}개만큼 뒤처졌나요?`,
     machineUp: ({ host }) => koreanSentence`${machine(servers, host)}(은)는 왜 실행 중인가요?`,
     machineDown: ({ host }) => koreanSentence`${machine(servers, host)}(은)는 왜 응답이 없나요?`,
-    controller: ({ brokerId }) => koreanSentence`왜 ${span('control', `브로커 ${brokerId}`)}(이)가 컨트롤러인가요?`,
+    controller: ({ brokerId }) =>
+      isKRaft(servers)
+        ? koreanSentence`왜 ${span('control', `컨트롤러 ${brokerId}`)}(이)가 액티브 컨트롤러인가요?`
+        : koreanSentence`왜 ${span('control', `브로커 ${brokerId}`)}(이)가 컨트롤러인가요?`,
     noController: () => koreanSentence`왜 컨트롤러가 없나요?`,
     quorum: () => koreanSentence`주키퍼에 왜 쿼럼이 있나요?`,
-    noQuorum: () => koreanSentence`주키퍼를 왜 사용할 수 없나요?`,
+    noQuorum: () =>
+      isKRaft(servers)
+        ? koreanSentence`왜 메타데이터를 바꿀 수 없나요?`
+        : koreanSentence`주키퍼를 왜 사용할 수 없나요?`,
     message: ({ from, to, api, answer: explanation }) =>
       koreanSentence`${machine(servers, from)}(은)는 왜 ${machine(servers, to)}에게 ${api} ${explanation ? '응답을' : '요청을'} 보내나요?`,
     recordLost: ({ key, offset, end }) =>
@@ -101,12 +124,12 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
         ? koreanSentence`브로커 ${fact.writer}(은)는 그 배치를 썼지만 그 뒤에 잃었습니다.`
         : koreanSentence`그 배치는 브로커 ${fact.writer}(이)가 썼지만, 브로커 ${fact.brokerId}에는 복제되지 않았습니다.`,
     unheardOf: (fact) =>
-      koreanSentence`브로커 ${fact.brokerId}(은)는 컨트롤러에게서 아직 ${fact.key}의 메타데이터를 받지 못했습니다(UpdateMetadata).`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 컨트롤러에게서 아직 ${fact.key}의 메타데이터를 받지 못했습니다(${isKRaft(servers) ? '메타데이터 로그' : 'UpdateMetadata'}).`,
     noSuchPartition: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}의 메타데이터에는 파티션 ${fact.key}(이)가 없었습니다.`,
     waterHeld: () => koreanSentence`동기화된 복제본이 모자라는 동안에는 하이워터마크가 오르지 않습니다.`,
     leadsUnawares: (fact) =>
-      koreanSentence`브로커 ${fact.brokerId}(은)는 자신이 리더라는 통보를 아직 받지 못했습니다(LeaderAndIsr).`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 자신이 리더라는 통보를 아직 받지 못했습니다(${isKRaft(servers) ? '메타데이터 로그' : 'LeaderAndIsr'}).`,
     followsBehind: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 팔로워였고, 아직 거기까지 복제하지 못했습니다.`,
     startsBlank: () => koreanSentence`브로커는 메타데이터를 메모리에만 두므로, 메타데이터 없이 시작합니다.`,
@@ -127,7 +150,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     oldLeader: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 이미 끝난 ${fact.key}의 리더에포크로 요청했습니다.`,
     ineligible: (fact) =>
-      koreanSentence`컨트롤러가 보기에 브로커 ${fact.brokerId}(은)는 ${fact.isStopping ? '종료하는 중이었고' : '등록되어 있지 않았고'}, 그런 브로커가 든 ISR은 받아 주지 않습니다.`,
+      koreanSentence`컨트롤러가 보기에 브로커 ${fact.brokerId}(은)는 ${fact.isStopping ? '종료하는 중이었고' : isKRaft(servers) ? '펜싱되어 있었고' : '등록되어 있지 않았고'}, 그런 브로커가 든 ISR은 받아 주지 않습니다.`,
     oldProducer: (fact) =>
       koreanSentence`${fact.client}(은)는 아직 ${fact.transactionalId}의 프로듀서 에포크 ${fact.producerEpoch}(을)를 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.`,
     idTaken: (fact) =>
@@ -157,14 +180,16 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       koreanSentence`주키퍼가 ${secondsKo(fact.timeoutMs)} 동안 브로커 ${fact.brokerId}의 하트비트를 받지 못해 세션을 만료시켰습니다.`,
     sessionLasts: (fact) =>
       koreanSentence`${secondsKo(fact.timeoutMs)} 동안 하트비트가 없으면 주키퍼 세션이 만료되고, 그 뒤에야 다른 리더를 뽑을 수 있습니다.`,
+    fencedAt: (fact) =>
+      koreanSentence`하트비트가 없으면 액티브 컨트롤러가 ${clock(fact.atUs)}에 브로커 ${fact.brokerId}(을)를 펜싱합니다(broker.session.timeout.ms, ${secondsKo(fact.timeoutMs)}). 펜싱하면서 모든 ISR에서 빼고 새 리더를 선출합니다.`,
     needsHighWatermark: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 마지막으로 오프셋 ${fact.offset}(을)를 요청했고, 하이워터마크 ${watermarkSpan(fact.highWatermark)}에 이르면 ISR에 들어갑니다.`,
     caughtUp: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 리더가 가진 것을 오프셋 ${fact.offset} 앞까지 모두 가지고 있습니다.`,
     quorum: (fact) =>
       fact.running < fact.needed
-        ? koreanSentence`주키퍼 서버 ${fact.servers}대 가운데 ${fact.running}대까지만 모일 수 있는데, 과반수는 ${fact.needed}대입니다.`
-        : koreanSentence`주키퍼 서버 ${fact.servers}대 가운데 ${fact.running}대가 서로 이어져 있지만, 아직 리더를 정하지 못했습니다.`,
+        ? koreanSentence`${isKRaft(servers) ? '컨트롤러' : '주키퍼 서버'} ${fact.servers}대 가운데 ${fact.running}대까지만 모일 수 있는데, 과반수는 ${fact.needed}대입니다.`
+        : koreanSentence`${isKRaft(servers) ? '컨트롤러' : '주키퍼 서버'} ${fact.servers}대 가운데 ${fact.running}대가 서로 이어져 있지만, 아직 리더를 정하지 못했습니다.`,
     epochEnded: (fact) =>
       koreanSentence`리더인 ${leader(fact.leader)}의 로그에는 오프셋 ${fact.offset}부터 이 레코드들이 없습니다.`,
     cutsToWater: () =>
@@ -234,11 +259,12 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       koreanSentence`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}의 등록을 감지했습니다.`,
     TopicCreated: (event) => koreanSentence`토픽 ${event.topic}(이)가 만들어졌습니다.`,
     TopicDeletionQueued: (event) => koreanSentence`컨트롤러가 토픽 ${event.topic}의 삭제를 시작했습니다.`,
-    BrokerRegistered: (event) => koreanSentence`브로커 ${event.brokerId}(이)가 주키퍼에 등록했습니다.`,
+    BrokerRegistered: (event) =>
+      koreanSentence`브로커 ${event.brokerId}(이)가 ${isKRaft(servers) ? '컨트롤러' : '주키퍼'}에 등록했습니다.`,
     LeaderElected: (event) =>
       event.leader < 0
-        ? koreanSentence`컨트롤러가 ${partitionName(event)}의 리더 자리를 비웠고, ISR은 ${isr(event.isr)}입니다.`
-        : koreanSentence`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 ${event.strategy === 'unclean' ? '언클린 선출' : '선출'}했습니다(리더에포크 ${event.leaderEpoch}).`,
+        ? koreanSentence`컨트롤러가 ${partitionName(event)}의 리더 자리를 비웠고, ISR은 ${event.isr.length === 0 ? '빈 상태' : isr(event.isr)}입니다.`
+        : koreanSentence`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 ${ELECTION_KINDS[event.strategy] ?? '선출'}했습니다(리더에포크 ${event.leaderEpoch}).`,
     IsrChanged: (event) => {
       const { removed, added } = isrChange(event);
       if (removed.length > 0)
@@ -280,6 +306,21 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     RecordsFailed: (event) => koreanSentence`${event.client}(이)가 레코드 ${event.recordCount}개를 포기했습니다.`,
     ControllerElected: (event) =>
       koreanSentence`${span('control', `브로커 ${event.brokerId}`)}(이)가 /controller를 가장 먼저 만들었습니다.`,
+    RaftRoleChanged: ({ nodeId, reason }) => {
+      if (reason === 'fetchTimeout')
+        return koreanSentence`컨트롤러 ${nodeId}(이)가 controller.quorum.fetch.timeout.ms 동안 쿼럼의 리더에게서 Fetch 응답을 받지 못해 투표를 요청했습니다.`;
+      if (reason === 'leaderResigned')
+        return koreanSentence`쿼럼의 리더가 컨트롤러 ${nodeId}에 사임을 알렸습니다(EndQuorumEpoch).`;
+      if (reason === 'checkQuorum')
+        return koreanSentence`과반수의 투표자가 Fetch 요청을 보내지 않아 컨트롤러 ${nodeId}(이)가 사임했습니다.`;
+      return reason === 'discovered'
+        ? koreanSentence`컨트롤러 ${nodeId}(이)가 더 새로운 쿼럼 에포크를 알게 되었습니다.`
+        : koreanSentence`컨트롤러 ${nodeId}(이)가 사임했습니다.`;
+    },
+    ControllerActivated: (event) =>
+      koreanSentence`${span('control', `컨트롤러 ${event.nodeId}`)}(이)가 쿼럼 에포크 ${event.controllerEpoch}에서 과반수의 표를 얻었습니다.`,
+    BrokerSessionExpired: (event) =>
+      koreanSentence`액티브 컨트롤러가 ${secondsKo(event.sessionTimeoutMs)} 동안 브로커 ${event.brokerId}의 하트비트를 받지 못해 펜싱했습니다(broker.session.timeout.ms).`,
     ZooKeeperSessionClosed: (event) =>
       koreanSentence`${registeredBroker(event) === null ? '클라이언트' : `브로커 ${registeredBroker(event)}`}(이)가 주키퍼 세션을 닫았습니다.`,
     ZooKeeperQuorumLost: (event) => koreanSentence`zk${event.server}(이)가 ${span('out', '쿼럼에서 빠졌습니다')}.`,

@@ -18,7 +18,7 @@ export type WhyQuestion =
   | { readonly kind: 'lost'; readonly key: PartitionKey; readonly nth?: number }
   /** A replica's ISR membership. */
   | { readonly kind: 'replica'; readonly key: PartitionKey; readonly brokerId: BrokerId }
-  /** A broker, a ZooKeeper server, a producer or a consumer. */
+  /** A broker, a ZooKeeper server, a controller, a producer or a consumer. */
   | { readonly kind: 'machine'; readonly host: HostName }
   /** A message, identified by `MessageView.id`. */
   | { readonly kind: 'message'; readonly id: number }
@@ -88,6 +88,8 @@ export type HighWatermarkFact =
   /** The elected leader is running, but the log directory of this partition has failed. */
   | { readonly type: 'logOffline'; readonly leader: BrokerId }
   | { readonly type: 'noLeader'; readonly isr: readonly BrokerId[] }
+  /** In KRaft mode the ISR can be empty. The partition then waits for the ELR, or else for its last leader. */
+  | { readonly type: 'emptyIsr'; readonly elr: readonly BrokerId[]; readonly lastKnownElr: readonly BrokerId[] }
   /** There is no leader, although an eligible replica is alive. */
   | { readonly type: 'electing' }
   /** The controller has not elected the partition's first leader yet. */
@@ -109,6 +111,8 @@ export type ClusterFact =
   | { readonly type: 'sessionExpired'; readonly brokerId: BrokerId; readonly timeoutMs: number }
   /** The broker is unreachable, but its ZooKeeper session has not expired yet. */
   | { readonly type: 'sessionLasts'; readonly brokerId: BrokerId; readonly timeoutMs: number }
+  /** The broker sends no heartbeats, but the active controller has not fenced it yet. */
+  | { readonly type: 'fencedAt'; readonly brokerId: BrokerId; readonly timeoutMs: number; readonly atUs: InstantUs }
   | {
       readonly type: 'needsHighWatermark';
       readonly brokerId: BrokerId;

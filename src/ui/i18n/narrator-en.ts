@@ -32,6 +32,7 @@ export const narratorEn = {
     network: 'network',
     disks: 'disks and logs',
     zookeeper: 'ZooKeeper',
+    kraft: 'KRaft controllers',
     replication: 'leaders and ISR',
     topics: 'topics and configs',
     clients: 'clients',
@@ -42,6 +43,7 @@ export const narratorEn = {
     whole: 'All replicas are in sync.',
     lost: (count: number) => `${count} acknowledged ${count === 1 ? 'record was' : 'records were'} lost.`,
     undecidable: 'No ZooKeeper quorum: metadata cannot change.',
+    noActiveController: 'No active controller: metadata cannot change.',
     leaderless: (key: string, isDecidable: boolean) =>
       `${key} is unavailable: ${isDecidable ? 'its leader is down.' : 'no leader can be elected.'}`,
     manyLeaderless: (count: number, isDecidable: boolean) =>

@@ -34,6 +34,12 @@ export const situationEn = {
   noElection: 'ZooKeeper has no quorum, so the controller cannot elect a new leader.',
   noQuorum: 'ZooKeeper has no quorum.',
   noQuorumDetail: 'Current leaders keep working, but no leader can be elected and no ISR can change.',
+  kraft: {
+    awaitsExpiry: (id: number) =>
+      `The controller fences broker ${id} when its heartbeats time out, then elects an in-sync follower.`,
+    noElection: 'There is no active controller, so no new leader can be elected.',
+    noQuorum: 'There is no active controller.',
+  },
   diverged: (id: number, offset: number) => `Broker ${id}’s log diverges from the leader’s at offset ${offset}.`,
   divergedDetail: (key: string) => `Two replicas of ${key} do not have the same records from that offset on.`,
   waiting: (ids: readonly number[]) => `New records cannot be committed without ${brokers(ids)}.`,
@@ -50,6 +56,9 @@ export const situationEn = {
   elected: (key: string, id: number) => `Broker ${id} is the new leader of ${key}.`,
   electedDetail: {
     fromIsr: 'The controller elected it from the in-sync replicas (ISR), and clients switch to it by themselves.',
+    eligible:
+      'The ISR was empty, so the controller elected an eligible leader replica (ELR), which has every committed record.',
+    lastKnownLeader: 'It was the last leader, but it did not shut down cleanly, so committed records may be missing.',
     preferred: 'It is the preferred leader: the first broker in the partition’s replica list.',
     unclean: 'This was an unclean election: the broker was not in sync, so committed records may be missing.',
   },

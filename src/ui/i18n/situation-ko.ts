@@ -31,6 +31,12 @@ export const situationKo: Dictionary['narrator']['situation'] = {
   noElection: '주키퍼에 쿼럼이 없어 컨트롤러가 새 리더를 선출할 수 없습니다.',
   noQuorum: '주키퍼에 쿼럼이 없습니다.',
   noQuorumDetail: '현재 리더는 계속 동작하지만, 리더를 선출하거나 ISR을 바꿀 수 없습니다.',
+  kraft: {
+    awaitsExpiry: (id) =>
+      `컨트롤러는 브로커 ${id}의 하트비트가 끊긴 채 제한 시간이 지나면 펜싱하고, 동기화된 팔로워를 리더로 선출합니다.`,
+    noElection: '액티브 컨트롤러가 없어 새 리더를 선출할 수 없습니다.',
+    noQuorum: '액티브 컨트롤러가 없습니다.',
+  },
   diverged: (id, offset) => `브로커 ${id}의 로그가 오프셋 ${offset}부터 리더와 불일치합니다.`,
   divergedDetail: (key) => `${key}의 두 복제본이 그 오프셋부터 서로 다른 내용을 갖고 있습니다.`,
   waiting: (ids) => `${brokers(ids)} 없이는 새 레코드를 커밋할 수 없습니다.`,
@@ -46,6 +52,8 @@ export const situationKo: Dictionary['narrator']['situation'] = {
   elected: (key, id) => `${brokers(id, '(이)가')} ${key}의 새 리더입니다.`,
   electedDetail: {
     fromIsr: '컨트롤러가 동기화된 복제본(ISR) 중에서 선출했고, 클라이언트는 스스로 새 리더를 찾아갑니다.',
+    eligible: 'ISR이 비어 있어, 커밋된 레코드를 모두 가진 ELR의 복제본을 컨트롤러가 선출했습니다.',
+    lastKnownLeader: '마지막 리더였지만 정상 종료되지 않아 커밋된 레코드가 빠져 있을 수 있습니다.',
     preferred: '파티션의 복제본 목록에서 첫 번째인 선호 리더입니다.',
     unclean: '언클린 선출입니다. 동기화되지 않은 브로커라서 커밋된 레코드가 빠져 있을 수 있습니다.',
   },

@@ -1,3 +1,5 @@
+import { isKRaft } from '../../projection/narration/format.ts';
+import type { RunView } from '../../projection/view.ts';
 import { useMemo } from 'react';
 import { clusterHealthOf, type HealthStatus } from '../../projection/cluster-health.ts';
 import { brokerOutlines, focusKey, waitForInvariants } from '../../app/store/selectors.ts';
@@ -35,7 +37,7 @@ export function ClusterHealthStatus() {
   if (standing.kind === 'empty' || !isKnown) return <span className="standing" />;
   // Data loss is permanent, so it comes first but does not replace the current status.
   const isLost = lostRecordCount > 0;
-  const text = (isLost ? `${strings.lost(lostRecordCount)}\n` : '') + healthText(standing, strings);
+  const text = (isLost ? `${strings.lost(lostRecordCount)}\n` : '') + healthText(standing, strings, run);
   const { icon, level } = STYLES[isLost ? 'lost' : standing.kind];
   return (
     <span className={`standing ${level}`} title={text}>
@@ -48,7 +50,9 @@ export function ClusterHealthStatus() {
 function healthText(
   standing: Exclude<HealthStatus, { kind: 'empty' }>,
   strings: Dictionary['narrator']['standing'],
+  { servers }: RunView,
 ): string {
+  if (standing.kind === 'undecidable' && isKRaft(servers)) return strings.noActiveController;
   if (standing.kind === 'undecidable' || standing.kind === 'whole') return strings[standing.kind];
   if (standing.kind === 'lost') return strings.whole;
   const [first = ''] = standing.keys;

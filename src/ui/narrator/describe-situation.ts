@@ -16,6 +16,8 @@ interface ReportContext {
 
 type Strings = Dictionary['narrator']['situation'];
 
+const SPECIAL_ELECTIONS = ['unclean', 'preferred', 'eligible', 'lastKnownLeader'] as const;
+
 export function describeSituation(
   situation: Situation,
   { preferred, userKillsUs }: ReportContext,
@@ -36,7 +38,10 @@ export function describeSituation(
     case 'leaderDown':
       return describeLeaderDown(situation, userKillsUs, strings);
     case 'noQuorum':
-      return { headline: strings.noQuorum, detail: strings.noQuorumDetail };
+      return {
+        headline: situation.isKRaft ? strings.kraft.noQuorum : strings.noQuorum,
+        detail: strings.noQuorumDetail,
+      };
     case 'diverged':
       return {
         headline: strings.diverged(situation.brokerId, situation.offset),
@@ -53,10 +58,9 @@ export function describeSituation(
       return { headline: strings.rejoined(situation.brokerId), detail: offer ?? strings.rejoinedDetail };
     case 'elected': {
       const { strategy, hasLoss } = situation;
-      const how = strategy === 'unclean' || strategy === 'preferred' ? strategy : 'fromIsr';
-      const detail = [strings.electedDetail[how], ...(hasLoss || how === 'unclean' ? [] : [strings.nothingLost])].join(
-        ' ',
-      );
+      const how = SPECIAL_ELECTIONS.find((one) => one === strategy) ?? 'fromIsr';
+      const mayLose = how === 'unclean' || how === 'lastKnownLeader';
+      const detail = [strings.electedDetail[how], ...(hasLoss || mayLose ? [] : [strings.nothingLost])].join(' ');
       return { headline: strings.elected(situation.key, situation.brokerId), detail };
     }
     case 'belowMinIsr':
@@ -78,19 +82,19 @@ export function describeSituation(
 }
 
 function describeLeaderDown(
-  { key, leader, candidates, downInSync, replicaCount, next }: LeaderDown,
+  { key, leader, candidates, downInSync, replicaCount, isKRaft, next }: LeaderDown,
   userKillsUs: readonly number[],
   strings: Strings,
 ): Report {
   const safe = strings.safeOn(candidates);
   const detail = {
-    noQuorum: strings.noElection,
+    noQuorum: (isKRaft ? strings.kraft : strings).noElection,
     noCandidate: [
       replicaCount === 1 ? strings.onlyReplica : strings.noCandidate,
       ...(downInSync.length === 0 ? [] : [strings.restart(downInSync)]),
     ].join(' '),
     election: `${strings.electing} ${safe}`,
-    sessionExpiry: `${strings.awaitsExpiry(leader?.brokerId ?? -1)} ${safe}`,
+    sessionExpiry: `${(isKRaft ? strings.kraft : strings).awaitsExpiry(leader?.brokerId ?? -1)} ${safe}`,
   }[next];
   if (next === 'noCandidate' && downInSync.length > 1)
     return { headline: `${strings.areDown(downInSync)} ${strings.unavailable}`, detail };

@@ -61,8 +61,10 @@ export function nextKeyEvent(unread: readonly EventView[], now: NarratorInput): 
   const own = unread.filter((entry) => partitionOf(entry) === now.focus && !isTransient(entry, now));
   const turns = [
     unread.findLast((entry) => lostLeaderOf(entry, now) !== null),
-    unread.findLast(
-      ({ event }) => event.type === 'ZooKeeperSessionClosed' && replicas.some((id) => id === registeredBroker(event)),
+    unread.findLast(({ event }) =>
+      event.type === 'BrokerSessionExpired'
+        ? replicas.includes(event.brokerId)
+        : event.type === 'ZooKeeperSessionClosed' && replicas.some((id) => id === registeredBroker(event)),
     ),
     own.findLast(({ event }) => event.type === 'LeaderElected') ??
       own.findLast(({ event }) => event.type === 'IsrChanged'),

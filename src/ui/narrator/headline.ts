@@ -25,6 +25,8 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
     if (entry === undefined) break;
     if (latest !== null && (i < oldest || latest.atUs - entry.atUs > SAME_CHANGE_US)) break;
     if (importanceOf(entry.event) !== 'headline' || isAftermath(events, i) || followsFailure(events, i)) continue;
+    // Fencing is committed together with the partition changes that it causes, and after them.
+    if (entry.event.type === 'BrokerFenced' && hasPartitionChange(events, i)) continue;
     if (latest === null) latest = reconnectAfter(events, i) ?? entry;
     if (partitionOf(latest) === null || (latest.atUs - entry.atUs > SIMULTANEOUS_US && !isAlike(entry, latest))) break;
     if (focus !== null && partitionOf(entry) === focus) return entry;
@@ -41,6 +43,11 @@ export function isAlike(a: EventView, b: EventView): boolean {
   if (a.event.type !== 'IsrChanged' || b.event.type !== 'IsrChanged')
     return a.event.type === b.event.type && apartUs <= SIMULTANEOUS_US;
   return apartUs <= SAME_CHANGE_US && JSON.stringify(isrChange(a.event)) === JSON.stringify(isrChange(b.event));
+}
+
+function hasPartitionChange(events: readonly EventView[], index: number): boolean {
+  const [before, entry] = [events[index - 1], events[index]];
+  return before !== undefined && before.atUs === entry?.atUs && partitionOf(before) !== null;
 }
 
 /** Returns whether a disconnect was caused by a quorum loss, which is narrated instead. */

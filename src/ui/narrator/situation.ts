@@ -1,5 +1,6 @@
 import { clusterHealthOf, isServing } from '../../projection/cluster-health.ts';
 import { partitionOf } from '../../projection/narration/event-subject.ts';
+import { isKRaft } from '../../projection/narration/format.ts';
 import { isIntervention } from '../../projection/narration/faults.ts';
 import type { BrokerView, ElectionEvent, EventView, PartitionView, ProcessView, View } from '../../projection/view.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
@@ -18,7 +19,7 @@ export type Situation =
       readonly divergence: Divergence | null;
     }
   | LeaderDown
-  | { readonly kind: 'noQuorum' }
+  | { readonly kind: 'noQuorum'; readonly isKRaft: boolean }
   | Divergence
   | { readonly kind: 'waiting'; readonly key: string; readonly brokerIds: readonly number[]; readonly areDown: boolean }
   | { readonly kind: 'catchingUp' | 'rejoined'; readonly key: string; readonly brokerId: number }
@@ -54,9 +55,10 @@ export interface LeaderDown {
   readonly leader: Pick<BrokerView, 'brokerId' | 'process' | 'processSinceUs'> | null;
   /** The running in-sync replicas, one of which can take over. */
   readonly candidates: readonly number[];
-  /** The in-sync replicas that are down. The partition recovers when one of them returns. */
+  /** The members of the ISR or the ELR that are down. The partition recovers when one of them returns. */
   readonly downInSync: readonly number[];
   readonly replicaCount: number;
+  readonly isKRaft: boolean;
   readonly next: 'sessionExpiry' | 'election' | 'noCandidate' | 'noQuorum';
 }
 
@@ -88,7 +90,7 @@ export function situationOf(input: SituationInput): Situation {
   const { key, leader, replicas, isr } = partition;
   const health = clusterHealthOf({ ...view, partitions: [partition] }, key);
   if (health.kind === 'leaderless') return leaderDown(view, partition, health);
-  if (health.kind === 'undecidable') return { kind: 'noQuorum' };
+  if (health.kind === 'undecidable') return { kind: 'noQuorum', isKRaft: isKRaft(view.run.servers) };
   if (health.kind === 'waiting') {
     const areDown = health.brokerIds.every((id) => isDown(brokerOf(view, id)?.process));
     return { kind: 'waiting', key, brokerIds: health.brokerIds, areDown };
@@ -113,7 +115,7 @@ function isDown(process: ProcessView | undefined): boolean {
 
 function leaderDown(
   view: View,
-  { key, leader, isr, replicas }: PartitionView,
+  { key, leader, isr, replicas, elr = [], lastKnownElr = [] }: PartitionView,
   { isDecidable }: { readonly isDecidable: boolean },
 ): LeaderDown {
   const { liveBrokers } = view.metadata;
@@ -125,7 +127,8 @@ function leaderDown(
     .map(({ brokerId }) => brokerId);
   const step = liveBrokers.some((id) => id === leader) ? 'sessionExpiry' : 'election';
   const next = isDecidable ? (candidates.length === 0 ? 'noCandidate' : step) : 'noQuorum';
-  const downInSync = isr.filter((id) => isDown(brokerOf(view, id)?.process)).toSorted((a, b) => a - b);
+  const awaited = isr.length + elr.length > 0 ? [...isr, ...elr] : lastKnownElr;
+  const downInSync = awaited.filter((id) => isDown(brokerOf(view, id)?.process)).toSorted((a, b) => a - b);
   return {
     kind: 'leaderDown',
     key,
@@ -133,6 +136,7 @@ function leaderDown(
     candidates,
     downInSync,
     replicaCount: replicas.length,
+    isKRaft: isKRaft(view.run.servers),
     next,
   };
 }
@@ -207,6 +211,9 @@ const FAILOVER_STEPS: ReadonlySet<EventView['event']['type']> = new Set([
   'BrokerStopped',
   'BrokerStartupHandled',
   'BrokerFailureHandled',
+  'BrokerSessionExpired',
+  'BrokerFenced',
+  'BrokerUnfenced',
   'LogRecovered',
   'ControllerElected',
   'ControllerResigned',
@@ -230,6 +237,8 @@ export function outranksEvent(situation: Situation, entry: EventView, level: 'si
   if (entry.event.type === 'LeaderElected' && entry.event.strategy === 'newPartition') return true;
   if (level === 'detailed' || situation.kind === 'empty') return false;
   const { type } = entry.event;
+  // No situation describes a failover of the KRaft controller.
+  if (type === 'ControllerActivated' && situation.kind !== 'leaderDown' && situation.kind !== 'waiting') return false;
   if (situation.kind === 'healthy' || situation.kind === 'lost')
     return isPartitionChange(entry) || type.startsWith('Broker');
   if (situation.kind === 'leaderDown' || situation.kind === 'waiting' || situation.kind === 'catchingUp')
