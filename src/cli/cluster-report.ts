@@ -14,6 +14,8 @@ type BrokerIds = readonly number[];
 export interface ClusterReport {
   readonly brokers: BrokerIds;
   readonly liveBrokers: BrokerIds;
+  /** The node ids of the controllers. This and the ELR fields exist only in KRaft mode. */
+  readonly controllers?: readonly number[];
   readonly topics: Readonly<Record<string, TopicReport>>;
   readonly groups: Readonly<Record<string, { readonly members: number; readonly topics: readonly string[] }>>;
   /** The reassignments that the scenario starts after it opens. */
@@ -29,6 +31,8 @@ interface TopicReport {
     readonly leader: number;
     readonly replicas: BrokerIds;
     readonly isr: BrokerIds;
+    readonly elr?: BrokerIds;
+    readonly lastKnownElr?: BrokerIds;
   }[];
 }
 
@@ -44,11 +48,12 @@ export function reportCluster(scenario: Scenario, notes: readonly ImportNote[]):
     .map(({ topic, configs }): [string, TopicReport] => {
       const partitions = view.partitions
         .filter((row) => row.topic === topic)
-        .map(({ partition, leader, replicas, isr }) => ({
+        .map(({ partition, leader, replicas, isr, elr, lastKnownElr = [] }) => ({
           partition,
           leader: original(leader ?? -1),
           replicas: replicas.map(original),
           isr: isr.map(original),
+          ...(elr === undefined ? {} : { elr: elr.map(original), lastKnownElr: lastKnownElr.map(original) }),
         }))
         .sort((a, b) => a.partition - b.partition);
       return [topic, { partitionCount: partitions.length, configs, partitions }];
@@ -61,6 +66,7 @@ export function reportCluster(scenario: Scenario, notes: readonly ImportNote[]):
   return {
     brokers: view.brokers.map(({ brokerId }) => original(brokerId)),
     liveBrokers: view.metadata.liveBrokers.map(original),
+    ...(view.run.mode === 'kraft' ? { controllers: view.quorum.servers.map(({ serverId }) => serverId) } : {}),
     topics: Object.fromEntries(topics),
     groups: Object.fromEntries(groups),
     moves: scenario.commands.flatMap(({ atMs, command }) =>

@@ -1,39 +1,35 @@
 import { Document, Scalar } from 'yaml';
 import { configsCommand, consumerCommand, producerCommand, topicCommand, type ToolCommand } from './tool-commands.ts';
 import { comment, escapeDollars, shellQuote, toArgument, yamlText } from './quoting.ts';
-import type { RealCluster } from './real-cluster.ts';
-import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
+import { type RealCluster, releaseOfCluster } from './real-cluster.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import {
+  zooKeeperHosts,
+  kafkaNodes,
+  withoutReserved,
+  FIRST_HOST_PORT,
+  RESERVED_CONFIGS,
+  type KafkaNode,
+  propertyLines,
+  nodeProperties,
+  serverConfigs,
+  formatArguments,
+} from './server-properties.ts';
+import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
 
-const KAFKA_IMAGE = 'apache/kafka:3.9.1';
 const ZOOKEEPER_IMAGE = 'zookeeper:3.8.4';
+const PROPERTIES_FILE = '/tmp/server.properties';
 const BIN = '/opt/kafka/bin';
-const DATA = '/var/lib/kafka/data';
-/** A broker's port on the host is this number plus its id. */
-const FIRST_HOST_PORT = 29_000;
-/** Configs that are specific to one broker or determined by the container setup, so they are not copied. */
-const RESERVED_CONFIGS = new Set([
-  'broker.id',
-  'broker.rack',
-  'zookeeper.connect',
-  'listeners',
-  'advertised.listeners',
-  'listener.security.protocol.map',
-  'inter.broker.listener.name',
-  'security.inter.broker.protocol',
-  'control.plane.listener.name',
-  'metadata.log.dir',
-  'log.dirs',
-  'log.dir',
-]);
-
 /**
- * Exports the cluster as a Docker Compose file. It has the same ZooKeeper ensemble and the same broker ids, racks and
- * configs. One service applies the dynamic configs and creates the topics with the same replicas, and each client
+ * Exports the cluster as a Docker Compose file. It has the same ZooKeeper servers or KRaft controllers, and the same
+ * broker ids, racks and configs.
+ * One service applies the dynamic configs and creates the topics with the same replicas, and each client
  * becomes a service that runs one of Kafka's command-line tools.
  */
 export function composeFile(cluster: RealCluster): string {
   const { brokers } = cluster;
-  const servers = Array.from({ length: cluster.zookeeperServers }, (_, i) => zooKeeperHost(i + 1));
+  const [servers, nodes, release] = [zooKeeperHosts(cluster), kafkaNodes(cluster), releaseOfCluster(cluster)];
+  const image = imageOf(cluster);
   const bootstrap = brokers.map(({ brokerId }) => `${brokerHost(brokerId)}:9092`).join(',');
   const altered = cluster.dynamicConfigs.map(({ broker, configs }) => ({
     broker,
@@ -44,29 +40,23 @@ export function composeFile(cluster: RealCluster): string {
     ...cluster.topics.map((topic) => topicCommand(topic, bootstrap)),
   ];
   const clients = [
-    ...cluster.producers.map(({ name, config }) => ({ name, command: producerCommand(config, bootstrap) })),
-    ...cluster.consumers.map(({ name, config }) => ({ name, command: consumerCommand(config, bootstrap) })),
+    ...cluster.producers.map(({ name, config }) => ({ name, command: producerCommand(config, bootstrap, release) })),
+    ...cluster.consumers.map(({ name, config }) => ({ name, command: consumerCommand(config, bootstrap, release) })),
   ];
-  const taken = new Set([...servers, ...brokers.map(({ brokerId }) => brokerHost(brokerId)), 'topics']);
+  const taken = new Set([...servers, ...nodes.map(({ host }) => host), 'topics']);
   const services = [
     ...servers.map((name, i) => zookeeper(name, i + 1, servers)),
-    ...brokers.map((broker) =>
-      kafka({
-        ...broker,
-        servers,
-        brokerCount: brokers.length,
-        configs: cluster.brokerConfigs,
-        hasTopics: cluster.topics.length > 0,
-      }),
+    ...nodes.map((node) => kafka(cluster, node)),
+    ...(commands.length === 0 ? [] : [topics(commands, cluster)]),
+    ...clients.map(({ name, command }) =>
+      client(uniqueServiceName(name, taken), command, { image, afterTopics: commands.length > 0 }),
     ),
-    ...(commands.length === 0 ? [] : [topics(commands, brokers)]),
-    ...clients.map(({ name, command }) => client(uniqueServiceName(name, taken), command, commands.length > 0)),
   ];
   const replaced =
     JSON.stringify(cluster, (_, value: unknown) => (typeof value === 'string' ? toArgument(value) : value)) !==
     JSON.stringify(cluster);
   const header = [
-    `${cluster.title}: Apache Kafka 3.9 with ZooKeeper, exported from Highwater.`,
+    `${cluster.title}: Apache Kafka ${release} with ${cluster.quorum === undefined ? 'ZooKeeper' : 'KRaft'}, exported from Highwater.`,
     '',
     '  docker compose up -d         starts the cluster, creates the topics, then starts the clients',
     '  docker compose logs -f topics',
@@ -122,66 +112,30 @@ function zookeeper(name: string, myid: number, servers: readonly string[]): Serv
   ];
 }
 
-interface BrokerService {
-  readonly brokerId: number;
-  readonly rack: string | null;
-  readonly servers: readonly string[];
-  readonly brokerCount: number;
-  readonly configs: Readonly<Record<string, string>>;
-  /** True if the file creates topics, in which case clients that start early must not auto-create them. */
-  readonly hasTopics: boolean;
+function imageOf(cluster: RealCluster): string {
+  return `apache/kafka:${RELEASE_VERSIONS[releaseOfCluster(cluster)]}`;
 }
 
-/** Returns a broker's overrides of the `server.properties` that ships with Kafka. */
-export function brokerProperties({
-  brokerId,
-  rack,
-  servers,
-  brokerCount,
-  configs,
-  hasTopics,
-}: BrokerService): Readonly<Record<string, string>> {
-  const port = FIRST_HOST_PORT + brokerId;
-  return {
-    'broker.id': String(brokerId),
-    ...(rack === null ? {} : { 'broker.rack': rack }),
-    'zookeeper.connect': servers.map((server) => `${server}:2181`).join(','),
-    listeners: `PLAINTEXT://:9092,HOST://:${port}`,
-    'advertised.listeners': `PLAINTEXT://b${brokerId}:9092,HOST://localhost:${port}`,
-    'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,HOST:PLAINTEXT',
-    'inter.broker.listener.name': 'PLAINTEXT',
-    'log.dirs': logDirs(configs),
-    // The file that ships with Kafka is tuned for a single broker, so restore Kafka's defaults where they fit.
-    'offsets.topic.replication.factor': String(Math.min(3, brokerCount)),
-    'transaction.state.log.replication.factor': String(Math.min(3, brokerCount)),
-    'transaction.state.log.min.isr': String(Math.min(2, brokerCount)),
-    'group.initial.rebalance.delay.ms': '3000',
-    ...(hasTopics ? { 'auto.create.topics.enable': 'false' } : {}),
-    ...withoutReserved(configs),
+function kafka(cluster: RealCluster, node: KafkaNode): Service {
+  const { host } = node;
+  const service = {
+    image: imageOf(cluster),
+    hostname: host,
+    restart: 'on-failure',
+    command: startCommand(cluster, node),
   };
-}
-
-function withoutReserved(configs: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(configs).filter(([name]) => !RESERVED_CONFIGS.has(name)));
-}
-
-/** The image's own entry point supports only KRaft, so the broker is started with Kafka's start script. */
-function kafka(broker: BrokerService): Service {
-  const host = brokerHost(broker.brokerId);
-  const port = FIRST_HOST_PORT + broker.brokerId;
-  const overrides = Object.entries(brokerProperties(broker)).flatMap(([name, value]) => [
-    '--override',
-    escapeDollars(toArgument(`${name}=${value}`)),
-  ]);
+  if (!node.isBroker) return [host, service];
+  const port = FIRST_HOST_PORT + node.nodeId;
+  const controlPlane = [
+    ...zooKeeperHosts(cluster),
+    ...kafkaNodes(cluster).flatMap((one) => (one.isBroker ? [] : [one.host])),
+  ];
   return [
     host,
     {
-      image: KAFKA_IMAGE,
-      hostname: host,
-      depends_on: broker.servers,
-      restart: 'on-failure',
+      ...service,
+      ...(controlPlane.length === 0 ? {} : { depends_on: controlPlane }),
       ports: [`127.0.0.1:${port}:${port}`],
-      command: [`${BIN}/kafka-server-start.sh`, '/opt/kafka/config/server.properties', ...overrides],
       healthcheck: {
         test: ['CMD', `${BIN}/kafka-broker-api-versions.sh`, '--bootstrap-server', `${host}:9092`],
         interval: '10s',
@@ -192,29 +146,58 @@ function kafka(broker: BrokerService): Service {
   ];
 }
 
-/** Returns as many log directories as the configs name, all within the container's data folder. */
-function logDirs(configs: Readonly<Record<string, string>>): string {
-  const dirs = (configs['log.dirs'] ?? configs['log.dir'] ?? '').split(',').filter((dir) => dir !== '');
-  return dirs.length < 2 ? DATA : dirs.map((_, i) => `${DATA}/disk-${i + 1}`).join(',');
+/** Uses Kafka's own scripts, because the image's entry point supports neither ZooKeeper nor a dynamic quorum. */
+function startCommand(cluster: RealCluster, node: KafkaNode): readonly unknown[] {
+  const start = `${BIN}/kafka-server-start.sh`;
+  const own = propertyLines(nodeProperties(cluster, node));
+  const configs = propertyLines(serverConfigs(cluster, node));
+  if (cluster.quorum === undefined)
+    return [
+      start,
+      '/opt/kafka/config/server.properties',
+      ...[...own, ...configs].flatMap((line) => ['--override', escapeDollars(toArgument(line))]),
+    ];
+  return script(
+    [
+      'set -e',
+      `cat > ${PROPERTIES_FILE} <<'END'`,
+      ...own,
+      'END',
+      shellLine({
+        before: '',
+        tool: 'kafka-storage.sh',
+        words: formatArguments(cluster.quorum, node, PROPERTIES_FILE),
+        notes: [],
+      }),
+      [`exec ${start} ${PROPERTIES_FILE}`, ...configs.map((line) => `--override ${shellQuote(line)}`)].join(' \\\n  '),
+    ],
+    [],
+  );
 }
 
-function topics(commands: readonly ToolCommand[], brokers: RealCluster['brokers']): Service {
-  const healthy = brokers.map(({ brokerId }) => [brokerHost(brokerId), { condition: 'service_healthy' }] as const);
+function topics(commands: readonly ToolCommand[], cluster: RealCluster): Service {
+  const healthy = cluster.brokers.map(
+    ({ brokerId }) => [brokerHost(brokerId), { condition: 'service_healthy' }] as const,
+  );
   return [
     'topics',
     {
-      image: KAFKA_IMAGE,
+      image: imageOf(cluster),
       depends_on: Object.fromEntries(healthy),
       command: script(['set -e', ...commands.map(shellLine)], []),
     },
   ];
 }
 
-function client(name: string, command: ToolCommand, afterTopics: boolean): Service {
+function client(
+  name: string,
+  command: ToolCommand,
+  { image, afterTopics }: { readonly image: string; readonly afterTopics: boolean },
+): Service {
   return [
     name,
     {
-      image: KAFKA_IMAGE,
+      image,
       ...(afterTopics ? { depends_on: { topics: { condition: 'service_completed_successfully' } } } : {}),
       restart: 'on-failure',
       command: script([shellLine(command)], command.notes),

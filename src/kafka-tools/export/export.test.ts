@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 import { hashOf, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { projectView } from '../../projection/cluster/project.ts';
@@ -134,6 +135,42 @@ describe('exporting a cluster for Docker Compose', () => {
     });
     expect(calls(moved)).toEqual([]);
     expect(moved).toContain('# Omitted, because the containers set it: advertised.listeners of broker 2.');
+  });
+
+  test.each([
+    ['static', {}, ['c101', 'c102', 'c103'], 'controller.quorum.voters=101@c101:9093,102@c102:9093,103@c103:9093'],
+    ['combined', { controllers: [{ nodeId: 2 }] }, [], 'process.roles=broker,controller'],
+    [
+      'dynamic',
+      { dynamicQuorum: true, controllers: [{ nodeId: 7 }, { nodeId: 8, observer: true }] },
+      ['c7', 'c8'],
+      /--initial-controllers 7@c7:9093:[\w-]{22}\n[^]*--no-initial-controllers/,
+    ],
+  ] as const)('runs Kafka 4.4 for a KRaft cluster with a %s quorum', (_, quorum, controllers, expected) => {
+    const run: SharedRun = {
+      ...RUN,
+      scenario: { ...firstLook, cluster: { ...firstLook.cluster, mode: 'kraft', ...quorum } },
+    };
+    const player = newPlayer(scenarioOfRun(run));
+    playUntil(player, 27_000);
+    const text = composeFile(
+      realClusterOf(run, projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] })),
+    );
+    const { services } = parse(text) as { services: Record<string, { image: string }> };
+    expect(Object.keys(services)).toEqual([
+      ...controllers,
+      'b1',
+      'b2',
+      'b3',
+      'topics',
+      'producer-1',
+      'p-2',
+      'consumer-1',
+    ]);
+    expect(new Set(Object.values(services).map(({ image }) => image))).toEqual(new Set(['apache/kafka:4.4.0']));
+    expect(text).toMatch(expected);
+    expect(text).toContain('--command-property acks=1');
+    expect(text).not.toMatch(/zookeeper/i);
   });
 
   test('escapes user input so that it cannot inject YAML or shell code', () => {

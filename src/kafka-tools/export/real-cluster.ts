@@ -1,15 +1,25 @@
 import type { Command } from '../../engine/world/command.ts';
-import type { ClusterSpec } from '../../engine/world/scenario.ts';
+import type { ClusterSpec, Scenario } from '../../engine/world/scenario.ts';
 import type { View } from '../../projection/view.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
 import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
-import { zooKeeperHostsOf } from '../../engine/world/control-plane-spec.ts';
+import {
+  zooKeeperHostsOf,
+  kraftClusterId,
+  controllersOf,
+  directoryIdOf,
+} from '../../engine/world/control-plane-spec.ts';
+import { uuidToBase64 } from '../../engine/log/partition-metadata.ts';
+import type { Release } from '../../engine/kernel/release.ts';
+import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 
 /** Everything needed to recreate a cluster with real Kafka. */
 export interface RealCluster {
   readonly title: string;
   readonly zookeeperServers: number;
+  /** This is set for Kafka 4.4 in KRaft mode, which has no ZooKeeper servers. */
+  readonly quorum?: RealQuorum;
   readonly brokers: readonly { readonly brokerId: number; readonly rack: string | null }[];
   readonly brokerConfigs: Readonly<Record<string, string>>;
   /** Configs set at runtime: the cluster-wide defaults first, then those of each broker. */
@@ -19,6 +29,18 @@ export interface RealCluster {
   readonly consumers: ClusterSpec['consumers'];
   /** Sentences about the parts of the run that real Kafka cannot be given. */
   readonly omissions?: readonly string[];
+}
+
+export interface RealQuorum {
+  readonly clusterId: string;
+  /** Whether the voters are stored in the metadata log (KIP-853). */
+  readonly isDynamic: boolean;
+  /** The controllers. Only the initial voters have a directory id, and one with a broker's id is a combined node. */
+  readonly controllers: readonly {
+    readonly nodeId: number;
+    readonly host: string;
+    readonly directoryId: string | null;
+  }[];
 }
 
 export interface DynamicConfigs {
@@ -58,6 +80,7 @@ export function realClusterOf(run: SharedRun, view: View): RealCluster {
   return {
     title: title.en,
     zookeeperServers: zooKeeperHostsOf(cluster).length,
+    ...(cluster.mode === 'kraft' ? { quorum: realQuorumOf({ cluster, seed: run.seed }) } : {}),
     brokers: view.brokers.map(({ brokerId, rack }) => ({ brokerId, rack })),
     brokerConfigs: cluster.brokerConfigs,
     dynamicConfigs: dynamicConfigsOf(view),
@@ -70,8 +93,24 @@ export function realClusterOf(run: SharedRun, view: View): RealCluster {
   };
 }
 
+export function realQuorumOf(scenario: Pick<Scenario, 'cluster' | 'seed'>): RealQuorum {
+  return {
+    clusterId: kraftClusterId(scenario),
+    isDynamic: scenario.cluster.dynamicQuorum === true,
+    controllers: controllersOf(scenario.cluster).map(({ nodeId, host, observer }) => ({
+      nodeId,
+      host,
+      directoryId: observer === true ? null : uuidToBase64(directoryIdOf(scenario, nodeId)),
+    })),
+  };
+}
+
+export function releaseOfCluster({ quorum }: Pick<RealCluster, 'quorum'>): Release {
+  return quorum === undefined ? '3.9' : '4.4';
+}
+
 function omissionsOf(run: SharedRun, view: View): readonly string[] {
-  const { features = {}, brokers, topics } = run.scenario.cluster;
+  const { mode, features = {}, brokers, controllers = [], topics } = run.scenario.cluster;
   const commandTypes = new Set(
     commandsOfRun(run)
       .filter(({ atUs, command }) => atUs > run.momentUs || !EXPORTED_COMMANDS.has(command.type))
@@ -79,11 +118,15 @@ function omissionsOf(run: SharedRun, view: View): readonly string[] {
   );
   return [
     ...Object.entries(features).map(
-      ([name, value]) => `Omitted, because Kafka 3.9 has no such switch: the feature ${name}=${String(value)}.`,
+      ([name, value]) =>
+        `Omitted, because Kafka ${releaseOfMode(mode)} has no such switch: the feature ${name}=${String(value)}.`,
     ),
     ...brokers
       .filter(({ startMs = 0 }) => startMs > 0)
       .map(({ brokerId }) => `Omitted, because all brokers start together: startMs of broker ${brokerId}.`),
+    ...controllers
+      .filter(({ startMs = 0 }) => startMs > 0)
+      .map(({ nodeId }) => `Omitted, because all controllers start together: startMs of controller ${nodeId}.`),
     ...topics
       .filter(({ topic }) => !view.topics.some((row) => row.topic === topic))
       .map(({ topic }) => `Omitted, because it does not exist at the time of the export: topic ${topic}.`),

@@ -1,5 +1,6 @@
 import type { DynamicConfigs, RealTopic } from './real-cluster.ts';
 import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
+import type { Release } from '../../engine/kernel/release.ts';
 
 /** An invocation of one of Kafka's command-line tools. */
 export interface ToolCommand {
@@ -11,6 +12,22 @@ export interface ToolCommand {
   /** How the tool's behaviour differs from the simulated client's. */
   readonly notes: readonly string[];
 }
+
+/** The options that Kafka 4 has renamed. */
+const OPTIONS = {
+  '3.9': {
+    producer: '--producer-property',
+    consumer: '--consumer-property',
+    reader: '--property',
+    perfTest: '--producer-props',
+  },
+  '4.4': {
+    producer: '--command-property',
+    consumer: '--command-property',
+    reader: '--reader-property',
+    perfTest: '--command-property',
+  },
+} as const;
 
 export function topicCommand({ topic, configs, assignment }: RealTopic, bootstrap: string): ToolCommand {
   const replicas = assignment.map((brokers) => brokers.join(':')).join(',');
@@ -55,7 +72,8 @@ const MAX_SHELL_LOOP_RATE = 20;
  * Builds the command for a producer. Keyed records come from a shell loop, while high-rate and transactional producers
  * use Kafka's performance test tool.
  */
-export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCommand {
+export function producerCommand(config: ProducerSpec, bootstrap: string, release: Release): ToolCommand {
+  const options = OPTIONS[release];
   const { topic, recordsPerSecond, keyCount, valueBytes, configs } = config;
   const { 'transactional.id': transactionalId, ...others } = withoutBootstrap(configs);
   const omitted = omissionNotes(config, [
@@ -77,7 +95,7 @@ export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCo
       words: ['--topic', topic, '--num-records', '1000000000', '--record-size', String(Math.max(1, valueBytes))].concat(
         ['--throughput', String(Math.max(1, Math.round(recordsPerSecond)))],
         transactions,
-        ['--producer-props', `bootstrap.servers=${bootstrap}`],
+        [options.perfTest, `bootstrap.servers=${bootstrap}`],
         Object.entries(others).map(([name, value]) => `${name}=${value}`),
       ),
       notes: [
@@ -89,8 +107,8 @@ export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCo
       ],
     };
   }
-  const properties = Object.entries(others).flatMap(([name, value]) => ['--producer-property', `${name}=${value}`]);
-  const keyed = keyCount > 0 ? ['--property', 'parse.key=true', '--property', 'key.separator=:'] : [];
+  const properties = Object.entries(others).flatMap(([name, value]) => [options.producer, `${name}=${value}`]);
+  const keyed = keyCount > 0 ? [options.reader, 'parse.key=true', options.reader, 'key.separator=:'] : [];
   const byHand = recordsPerSecond === 0;
   return {
     before: byHand
@@ -119,10 +137,10 @@ function loop({
   return `i=0; while :; do i=$((i + 1)); printf '${format}' ${values}; sleep ${Number(everySeconds.toFixed(3))}; done`;
 }
 
-export function consumerCommand(config: ConsumerSpec, bootstrap: string): ToolCommand {
+export function consumerCommand(config: ConsumerSpec, bootstrap: string, release: Release): ToolCommand {
   const { topic, moreTopics = [], group, partitions, configs, processingMs, commit } = config;
   const properties = Object.entries(withoutBootstrap(configs)).flatMap(([name, value]) => [
-    '--consumer-property',
+    OPTIONS[release].consumer,
     `${name}=${value}`,
   ]);
   const one = group === undefined && partitions?.length === 1 ? partitions[0] : undefined;

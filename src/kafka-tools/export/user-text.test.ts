@@ -128,3 +128,30 @@ test('the compose file sizes internal topics to one broker and notes each settin
     'failEvery',
   ]);
 });
+
+test('the start script of a KRaft node passes any text to the server unchanged', () => {
+  fc.assert(
+    fc.property(userText, (text) => {
+      const quorum = { clusterId: 'id', isDynamic: false, controllers: [{ nodeId: 1, host: 'b1', directoryId: 'id' }] };
+      const cluster = {
+        title: '',
+        zookeeperServers: 0,
+        quorum,
+        dynamicConfigs: [],
+        topics: [],
+        producers: [],
+        consumers: [],
+      };
+      const { b1 } = servicesOf(
+        composeFile({ ...cluster, brokers: [{ brokerId: 1, rack: text }], brokerConfigs: { custom: text } }),
+      );
+      // The properties file is not written, so that the test leaves nothing behind.
+      const command = b1?.command.map((word) => word.replace(/^cat > \S+/m, ':')) ?? [];
+      const expected = text.replaceAll(/[\0\p{Cs}]/gu, '\uFFFD');
+      expect(argumentsOf({ ...b1, command })).toEqual(
+        expect.arrayContaining([`broker.rack=${expected}`, `custom=${expected}`]),
+      );
+    }),
+    SEEDED,
+  );
+}, 60_000);

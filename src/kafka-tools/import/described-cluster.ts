@@ -1,3 +1,5 @@
+import type { ClusterMode } from '../../engine/world/scenario.ts';
+
 /** A cluster as parsed from the output of Kafka's tools, before conversion to a scenario. */
 export interface DescribedCluster {
   readonly topics: readonly DescribedTopic[];
@@ -27,6 +29,9 @@ export interface DescribedPartition {
   /** Null if there is no leader. A plan has neither leader nor ISR, so the first replica leads and all are in sync. */
   readonly leader: number | null;
   readonly isr: readonly number[];
+  /** The eligible leader replicas, and the last leader while there is none. Only a KRaft cluster reports them. */
+  readonly elr?: readonly number[];
+  readonly lastKnownElr?: readonly number[];
   /** The target replicas of a running reassignment. `replicas` then holds the original ones. */
   readonly target?: readonly number[];
   /** Whether Confluent's observers were counted as members of `isr`. */
@@ -85,4 +90,15 @@ export function brokerIdsOf({ topics, moves, liveBrokers }: DescribedCluster): r
 
 export function isInternalTopic(topic: string): boolean {
   return topic === '__consumer_offsets' || topic === '__transaction_state';
+}
+
+/** Returns whether a group uses the consumer protocol (KIP-848), whose member ids are UUIDs in base64. */
+export function usesConsumerProtocol({ assignor, members }: DescribedGroup): boolean {
+  return assignor === 'uniform' || members.some(({ consumerId }) => /^(?=.*[A-Z])[\w-]{21}[AQgw]$/.test(consumerId));
+}
+
+/** Returns KRaft if the output has ELR columns other than `N/A`, or a group that only Kafka 4 can coordinate. */
+export function modeOf({ topics, groups }: DescribedCluster): ClusterMode {
+  const hasElr = topics.some(({ partitions }) => partitions.some(({ elr }) => elr !== undefined));
+  return hasElr || groups.some(usesConsumerProtocol) ? 'kraft' : 'zookeeper';
 }

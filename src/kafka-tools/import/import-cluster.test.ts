@@ -77,7 +77,7 @@ Topic: pay TopicId: x1 PartitionCount: 3 ReplicationFactor: 2 Configs: cleanup.p
     ]);
     expect(cluster.scenario.cluster.topics[0]?.configs).toEqual({ 'cleanup.policy': 'compact,delete' });
     expect(cluster.notes).toEqual([
-      { type: 'configLeftOut', topic: 'pay', name: 'no.such.config', reason: null },
+      { type: 'configLeftOut', topic: 'pay', name: 'no.such.config', reason: null, release: '3.9' },
       { type: 'dead', brokerIds: [3] },
     ]);
     expect(cluster.scenario.text?.en).toMatch(/down: 3/);

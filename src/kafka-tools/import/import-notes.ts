@@ -1,4 +1,5 @@
 import { withParticle } from '../../projection/narration/particles.ts';
+import type { Release } from '../../engine/kernel/release.ts';
 
 /** A part of a described cluster that could not be imported unchanged, or that was added. */
 export type ImportNote =
@@ -8,10 +9,19 @@ export type ImportNote =
   | { readonly type: 'internalTopic'; readonly topic: string }
   | { readonly type: 'placedByKafka'; readonly topic: string }
   | { readonly type: 'partitionsAdded'; readonly topic: string; readonly partitions: readonly number[] }
-  | { readonly type: 'configLeftOut'; readonly topic: string; readonly name: string; readonly reason: string | null }
+  | {
+      readonly type: 'configLeftOut';
+      readonly topic: string;
+      readonly name: string;
+      readonly reason: string | null;
+      readonly release: Release;
+    }
   | { readonly type: 'dead'; readonly brokerIds: readonly number[] }
   | { readonly type: 'cut'; readonly from: number; readonly to: number }
   | { readonly type: 'isrNotTaken'; readonly partition: string; readonly isr: readonly number[] }
+  | { readonly type: 'elrNotTaken'; readonly partition: string; readonly elr: readonly number[] }
+  | { readonly type: 'minIsrInferred'; readonly topic: string; readonly count: number }
+  | { readonly type: 'kraft'; readonly controllerIds: readonly number[] }
   | { readonly type: 'offlineNotTaken'; readonly partition: string }
   | { readonly type: 'observers'; readonly topic: string }
   | { readonly type: 'brokerAdded'; readonly brokerId: number }
@@ -54,8 +64,8 @@ const TEXTS: { readonly [Type in ImportNote['type']]: (note: ImportNote & { read
     ko: `${note.topic} 토픽의 파티션 ${list(note.partitions)}번은 설명이 없어, 설명된 첫 파티션과 같은 복제본을 줬습니다.`,
   }),
   configLeftOut: (note) => ({
-    en: `${note.name} of topic ${note.topic} was skipped: ${note.reason ?? 'it is not a Kafka 3.9 config.'}`,
-    ko: `${note.topic} 토픽의 ${note.name} 설정은 뺐습니다: ${note.reason ?? 'Kafka 3.9에 없는 설정입니다.'}`,
+    en: `${note.name} of topic ${note.topic} was skipped: ${note.reason ?? `it is not a Kafka ${note.release} config.`}`,
+    ko: `${note.topic} 토픽의 ${note.name} 설정은 뺐습니다: ${note.reason ?? `Kafka ${note.release}에 없는 설정입니다.`}`,
   }),
   dead: (note) => ({
     en: `Brokers that are not a leader or in any ISR are assumed to be down: ${list(note.brokerIds)}.`,
@@ -69,6 +79,18 @@ const TEXTS: { readonly [Type in ImportNote['type']]: (note: ImportNote & { read
     en: `The ISR [${list(note.isr)}] of ${note.partition} may differ here: no broker or network failure produces it together with the other partitions.`,
     ko: `${note.partition}의 ISR은 여기서 [${list(note.isr)}]과 다를 수 있습니다. 다른 파티션의 상태와 함께 이를 재현하는 브로커 장애나 네트워크 장애가 없습니다.`,
   }),
+  elrNotTaken: (note) => ({
+    en: `The ELR [${list(note.elr)}] or the last known leader of ${note.partition} may differ here: no order of broker failures produces them together with the other partitions.`,
+    ko: `${note.partition}의 ELR [${list(note.elr)}] 또는 마지막 리더는 여기서 다를 수 있습니다. 다른 파티션의 상태와 함께 이를 재현하는 브로커 장애 순서가 없습니다.`,
+  }),
+  minIsrInferred: (note) => ({
+    en: `min.insync.replicas of topic ${note.topic} is assumed to be ${note.count}, the size of its ISR and ELR together.`,
+    ko: `${note.topic} 토픽의 min.insync.replicas는 ISR과 ELR의 크기를 합한 ${withParticle(String(note.count), '(으)로')} 간주했습니다.`,
+  }),
+  kraft: (note) => ({
+    en: `The output is from a KRaft cluster, so it runs as Kafka 4.4. Controllers ${list(note.controllerIds)} were added.`,
+    ko: `KRaft 클러스터의 출력이므로 Kafka 4.4로 실행합니다. ${list(note.controllerIds)}번 컨트롤러를 추가했습니다.`,
+  }),
   offlineNotTaken: (note) => ({
     en: `${note.partition} has no leader in the description, but may have one here, because a broker that can lead it is running.`,
     ko: `${note.partition} 파티션은 설명에는 리더가 없지만, 리더가 될 수 있는 브로커가 실행 중이라 여기서는 리더가 있을 수 있습니다.`,
@@ -78,8 +100,8 @@ const TEXTS: { readonly [Type in ImportNote['type']]: (note: ImportNote & { read
     ko: `아파치 카프카에는 옵저버가 없어, ${note.topic} 토픽의 옵저버는 일반 복제본이 되어 ISR에 들어갑니다.`,
   }),
   brokerAdded: (note) => ({
-    en: `Broker ${note.brokerId} was added as the controller, because every described broker is down.`,
-    ko: `설명된 브로커가 모두 다운되어 있어, 컨트롤러를 맡을 ${note.brokerId}번 브로커를 추가했습니다.`,
+    en: `Broker ${note.brokerId} was added to answer requests, because every described broker is down.`,
+    ko: `설명된 브로커가 모두 다운되어 있어, 요청에 응답할 ${note.brokerId}번 브로커를 추가했습니다.`,
   }),
   moreNotes: (note) => ({
     en: `Similar notes that are not listed: ${note.count}.`,

@@ -1,6 +1,6 @@
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import { steadyProducer } from '../../scenario/format/building-blocks.ts';
-import type { DescribedGroup } from './described-cluster.ts';
+import { type DescribedGroup, usesConsumerProtocol } from './described-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
 
 export const MAX_PRODUCERS = 4;
@@ -14,6 +14,8 @@ const ASSIGNORS = new Map(
     'cooperative-sticky': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
   }),
 );
+/** The coordinator's assignors, for the consumer protocol. */
+const REMOTE_ASSIGNORS = ['uniform', 'range'];
 
 /** Creates one producer for each of the first few topics. */
 export function producersFor(topics: readonly string[]): ClusterSpec['producers'] {
@@ -28,7 +30,8 @@ export function consumersOf(
   note: (one: ImportNote) => void,
 ): ClusterSpec['consumers'] {
   const taken = new Set(Array.from({ length: MAX_PRODUCERS }, (_, i) => `producer-${i + 1}`));
-  return groups.flatMap(({ group, isNamed, assignor, isActive, members, topics }) => {
+  return groups.flatMap((described) => {
+    const { group, isNamed, isActive, members, topics } = described;
     const [first, ...more] = topics.map(({ topic }) => topic);
     if (members.length === 0 || first === undefined) {
       note({
@@ -38,14 +41,13 @@ export function consumersOf(
       return [];
     }
     if (!isNamed) note({ type: 'groupNotNamed', group });
-    const strategy = assignor === null ? undefined : ASSIGNORS.get(assignor);
-    if (assignor !== null && strategy === undefined) note({ type: 'assignorUnknown', group, assignor });
+    const assignment = assignmentConfigs(described, note);
     return members.map(({ clientId, instanceId }) => ({
       name: uniqueMachineName(instanceId ?? clientId, taken),
       config: {
         configs: {
           'auto.offset.reset': 'earliest',
-          ...(strategy === undefined ? {} : { 'partition.assignment.strategy': strategy }),
+          ...assignment,
           ...(instanceId === null ? {} : { 'group.instance.id': instanceId }),
         },
         topic: first,
@@ -56,13 +58,28 @@ export function consumersOf(
   });
 }
 
+/** Returns the configs that select a group's protocol and assignor. */
+function assignmentConfigs(
+  described: DescribedGroup,
+  note: (one: ImportNote) => void,
+): Readonly<Record<string, string>> {
+  const { group, assignor } = described;
+  const isRemote = usesConsumerProtocol(described);
+  const value = isRemote ? REMOTE_ASSIGNORS.find((name) => name === assignor) : ASSIGNORS.get(assignor ?? '');
+  if (assignor !== null && value === undefined) note({ type: 'assignorUnknown', group, assignor });
+  return {
+    ...(isRemote ? { 'group.protocol': 'consumer' } : {}),
+    ...(value === undefined ? {} : { [isRemote ? 'group.remote.assignor' : 'partition.assignment.strategy']: value }),
+  };
+}
+
 /**
  * Returns a unique machine name that does not clash with a server's. Members of one application often share a client
  * id.
  */
 function uniqueMachineName(wanted: string, taken: Set<string>): string {
   const plain = wanted.replace(/[^\w.-]/g, '-').slice(0, 50);
-  const base = plain === '' || plain === 'admin' || /^(b|zk)\d+$/.test(plain) ? `consumer-${plain}` : plain;
+  const base = plain === '' || plain === 'admin' || /^(b|c|zk)\d+$/.test(plain) ? `consumer-${plain}` : plain;
   let name = base;
   for (let n = 2; taken.has(name); n++) name = `${base}-${n}`;
   taken.add(name);

@@ -1,14 +1,22 @@
 import type { Command } from '../../engine/world/command.ts';
-import type { ClusterSpec, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
+import type { ClusterSpec, Scenario, TimedCommand, ClusterMode } from '../../engine/world/scenario.ts';
 import { controllerFirst, threeBrokers } from '../../scenario/format/building-blocks.ts';
 import { parseScenario } from '../../scenario/format/parse-scenario.ts';
-import { inferFailures, type InferredFailures, type Row } from './infer-failures.ts';
-import { brokerIdsOf, isInternalTopic, type DescribedCluster, type DescribedTopic } from './described-cluster.ts';
+import { inferFailures, type InferredFailures, type Row, rowsOf } from './infer-failures.ts';
+import {
+  brokerIdsOf,
+  isInternalTopic,
+  type DescribedCluster,
+  type DescribedTopic,
+  modeOf,
+} from './described-cluster.ts';
 import { consumersOf, MAX_PRODUCERS, producersFor } from './imported-clients.ts';
-import { minReplicaCount, leaderFirst, topicsFor } from './imported-topics.ts';
+import { minReplicaCount, leaderFirst, topicsFor, withImpliedMinIsr } from './imported-topics.ts';
 import { noteStrings, type ImportNote } from './import-notes.ts';
 import { renumberBrokers } from './renumber.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { controllersOf } from '../../engine/world/control-plane-spec.ts';
+import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 
 /** The time at which the scenario opens. With classroom timing, the topics exist by then. */
 const OPENING_MS = 22_000;
@@ -30,16 +38,24 @@ export type ImportResult =
 export function importCluster(described: DescribedCluster, options: { readonly withProducers: boolean }): ImportResult {
   const notes: ImportNote[] = [];
   const note = (one: ImportNote): void => void notes.push(one);
-  const cluster = renumberBrokers(described, note);
+  const mode = modeOf(described);
+  const renumbered = renumberBrokers(described, note);
+  const cluster = {
+    ...renumbered,
+    topics: renumbered.topics.map((topic) => (isInternalTopic(topic.topic) ? topic : withImpliedMinIsr(topic, note))),
+  };
   const own = cluster.topics.filter(({ topic }) => !isInternalTopic(topic));
   const failures = inferFailures(cluster);
   const brokerIds = brokersOf(cluster, failures, note);
+  const brokers = brokerIds.map((brokerId) => ({ brokerId }));
+  const controllers = controllersOf({ mode, brokers }).map(({ nodeId }) => ({ nodeId }));
+  if (mode === 'kraft') note({ type: 'kraft', controllerIds: controllers.map(({ nodeId }) => nodeId) });
   for (const { topic, partitions } of cluster.topics)
     if (isInternalTopic(topic)) note({ type: 'internalTopic', topic });
     else if (partitions.some((row) => row.hasObservers === true)) note({ type: 'observers', topic });
   const brokerConfigs = configsFor(brokerIds.length, note);
-  const topics = topicsFor(own, cluster.groups, { brokerCount: brokerIds.length, note });
-  const commands = setupCommands(own, failures);
+  const topics = topicsFor(own, cluster.groups, { brokerCount: brokerIds.length, release: releaseOfMode(mode), note });
+  const commands = setupCommands(own, failures, mode);
   const last = commands.at(-1);
   const settledMs =
     last === undefined ? OPENING_MS : last.atMs + ('machine' in last.command ? FAILOVER_MS : FINAL_WAIT_MS);
@@ -49,15 +65,14 @@ export function importCluster(described: DescribedCluster, options: { readonly w
     command: { type: 'alterPartitionReassignments', topic, partition, replicas },
   }));
   // An isolated follower stays in the ISR until it misses a record, so these topics need a producer.
-  const cutOff = own.flatMap(({ topic, partitions }) =>
-    partitions
-      .filter((row) => failures.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from)))
-      .map((row) => ({ ...row, topic })),
-  );
+  const cutOff = own
+    .flatMap(rowsOf)
+    .filter((row) => failures.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from)));
   const written = [...new Set([...cutOff, ...(options.withProducers ? topics : [])].map(({ topic }) => topic))];
   const producers = producersFor(written);
-  const controller = cutOff.length === 0 ? undefined : findReachableBroker(brokerIds, failures);
-  const uncertain = cutOff.filter(({ topic }) => controller === undefined || written.indexOf(topic) >= MAX_PRODUCERS);
+  const controller = cutOff.length === 0 || mode === 'kraft' ? undefined : findReachableBroker(brokerIds, failures);
+  const reachesController = mode === 'kraft' || controller !== undefined;
+  const uncertain = cutOff.filter(({ topic }) => !reachesController || written.indexOf(topic) >= MAX_PRODUCERS);
   const consumers = consumersOf(cluster.groups, note);
   noteFailures({ ...failures, otherIsr: [...failures.otherIsr, ...uncertain] }, note);
   if (producers.length > 0) note({ type: 'producersAdded', count: producers.length });
@@ -67,13 +82,24 @@ export function importCluster(described: DescribedCluster, options: { readonly w
     cluster.unread.map(({ line, text }) => ({ type: 'unread', line, text: text.slice(0, 120) })),
     note,
   );
-  const spec: ClusterSpec = {
-    ...threeBrokers({ topics, producers, consumers, brokerConfigs }),
-    brokers:
-      controller === undefined
-        ? brokerIds.map((brokerId) => ({ brokerId }))
-        : controllerFirst(controller, ...brokerIds.filter((id) => id !== controller)),
-  };
+  const { zookeeperServers: _, ...common } = threeBrokers({
+    mode,
+    brokers,
+    topics,
+    producers,
+    consumers,
+    brokerConfigs,
+  });
+  const spec: ClusterSpec =
+    mode === 'kraft'
+      ? { ...common, controllers }
+      : threeBrokers({
+          ...common,
+          brokers:
+            controller === undefined
+              ? brokers
+              : controllerFirst(controller, ...brokerIds.filter((id) => id !== controller)),
+        });
   return buildScenario({ spec, commands: [...commands, ...moves], notes, openAtMs: settledMs });
 }
 
@@ -127,12 +153,16 @@ function configsFor(count: number, note: (one: ImportNote) => void): ClusterSpec
  * with the smallest replica count of its partitions, since Kafka requires equal counts. The commands then add the other
  * replicas, fail the brokers, and finally restore the described replica order, which does not change the leader.
  */
-function setupCommands(topics: readonly DescribedTopic[], failures: InferredFailures): TimedCommand[] {
+function setupCommands(
+  topics: readonly DescribedTopic[],
+  failures: InferredFailures,
+  mode: ClusterMode,
+): TimedCommand[] {
   const rows = topics.flatMap(({ topic, partitions }) =>
     partitions.map((row) => ({ topic, fewest: minReplicaCount(partitions), ...row })),
   );
-  const { dead, lastLeaders, temporarilyDown, cuts } = failures;
-  const lastOfOffline = new Set(lastLeaders.flat());
+  const { dead, lastToFail, temporarilyDown, cuts } = failures;
+  const failingLate = new Set(lastToFail.flat());
   const displaced = rows.filter((row) => row.leader !== null && temporarilyDown.includes(row.leader));
   const steps: readonly (readonly Command[])[] = [
     rows
@@ -143,17 +173,17 @@ function setupCommands(topics: readonly DescribedTopic[], failures: InferredFail
         partition: row.partition,
         replicas: leaderFirst(row),
       })),
-    [...dead.filter((id) => !lastOfOffline.has(id)), ...temporarilyDown].map((id) => ({
-      type: 'stopProcess',
+    // After a clean shutdown, a broker would still be in the ELR when it returns, and would be elected.
+    [...dead.filter((id) => !failingLate.has(id)), ...temporarilyDown].map((id) => ({
+      type: mode === 'kraft' && temporarilyDown.includes(id) ? 'killProcess' : 'stopProcess',
       machine: brokerHost(id),
     })),
-    ...lastLeaders.map((ids) => ids.map((id): Command => ({ type: 'killProcess', machine: brokerHost(id) }))),
+    ...lastToFail.map((ids) => ids.map((id): Command => ({ type: 'killProcess', machine: brokerHost(id) }))),
     temporarilyDown.map((id) => ({ type: 'start', machine: brokerHost(id) })),
     // These partitions went offline too, because their leadership passed to a broker that then failed.
     displaced
       .filter(
-        (row) =>
-          row.replicas.some((id) => lastOfOffline.has(id)) && row.isr.every((id) => temporarilyDown.includes(id)),
+        (row) => row.replicas.some((id) => failingLate.has(id)) && row.isr.every((id) => temporarilyDown.includes(id)),
       )
       .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'UNCLEAN', topic, partition })),
     displaced.map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition })),
@@ -206,6 +236,10 @@ function noteFailures(failures: InferredFailures, note: (one: ImportNote) => voi
   const isrs = new Map(failures.otherIsr.map((row) => [nameOf(row), row.isr]));
   noteSome(
     [...isrs].map(([partition, isr]) => ({ type: 'isrNotTaken', partition, isr })),
+    note,
+  );
+  noteSome(
+    failures.otherElr.map((row) => ({ type: 'elrNotTaken', partition: nameOf(row), elr: row.elr ?? [] })),
     note,
   );
   noteSome(

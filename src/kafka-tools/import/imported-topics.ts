@@ -8,11 +8,13 @@ import {
   type DescribedTopic,
 } from './described-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
+import type { Release } from '../../engine/kernel/release.ts';
 
 type TopicSpec = ClusterSpec['topics'][number];
 
 interface TopicImportOptions {
   readonly brokerCount: number;
+  readonly release: Release;
   readonly note: (one: ImportNote) => void;
 }
 
@@ -34,7 +36,7 @@ export function topicsFor(
   return [...all.values()].map((topic) => ({
     topic: topic.topic,
     ...placementOf(topic, options),
-    ...supportedConfigs(topic, options.note),
+    ...supportedConfigs(topic, options),
   }));
 }
 
@@ -57,13 +59,13 @@ function placementOf(described: DescribedTopic, { brokerCount, note }: TopicImpo
 
 function supportedConfigs(
   { topic, configs }: DescribedTopic,
-  note: (one: ImportNote) => void,
+  { release, note }: TopicImportOptions,
 ): Pick<TopicSpec, 'configs'> {
   const retained = Object.entries(configs).filter(([name, value]) => {
-    const definition = findConfig('topic', name);
+    const definition = findConfig('topic', name, release);
     const reason = definition === undefined ? null : validateConfigValue(definition, value);
     const isTaken = definition !== undefined && reason === null;
-    if (!isTaken) note({ type: 'configLeftOut', topic, name, reason });
+    if (!isTaken) note({ type: 'configLeftOut', topic, name, reason, release });
     return isTaken;
   });
   return retained.length === 0 ? {} : { configs: Object.fromEntries(retained) };
@@ -78,4 +80,13 @@ export function minReplicaCount(partitions: readonly DescribedPartition[]): numb
 export function leaderFirst(row: DescribedPartition): readonly number[] {
   const first = row.leader ?? row.isr[0];
   return first === undefined ? row.replicas : [first, ...row.replicas.filter((id) => id !== first)];
+}
+
+/** Adds the `min.insync.replicas` that a topic's ELRs imply, if the output does not include that config. */
+export function withImpliedMinIsr(described: DescribedTopic, note: (one: ImportNote) => void): DescribedTopic {
+  const { topic, configs, partitions } = described;
+  const count = Math.max(1, ...partitions.map(({ isr, elr = [] }) => (elr.length === 0 ? 1 : isr.length + elr.length)));
+  if (count === 1 || 'min.insync.replicas' in configs) return described;
+  note({ type: 'minIsrInferred', topic, count });
+  return { ...described, configs: { ...configs, 'min.insync.replicas': String(count) } };
 }

@@ -156,15 +156,41 @@ function parsePartition(fields: Fields, line: number): DescribedPartition {
     throw new DescriptionError(line, `broker ${stranger} is in the ISR but is not one of the replicas`);
   const following = leader === null ? [] : observers.filter((id) => replicas.includes(id) && !offline.includes(id));
   const isr = [...new Set([...inSync, ...following])];
-  const row = { partition, replicas, leader, isr, ...(observers.length > 0 ? { hasObservers: true } : {}) };
+  const row = {
+    partition,
+    replicas,
+    leader,
+    isr,
+    ...parseElr(fields, { replicas, isr: inSync }, line),
+    ...(observers.length > 0 ? { hasObservers: true } : {}),
+  };
   const before = replicas.filter((id) => id === leader || !adding.includes(id));
   if (adding.length + removing.length === 0 || before.length === 0) return row;
   return {
     ...row,
     replicas: before,
     isr: isr.filter((id) => before.includes(id)),
+    ...(row.elr === undefined ? {} : { elr: row.elr.filter((id) => before.includes(id)) }),
     target: replicas.filter((id) => !removing.includes(id)),
   };
+}
+
+/** Parses the ELR columns, which are `N/A` with ZooKeeper. A line that was cut off after `Elr:` reveals nothing. */
+function parseElr(
+  fields: Fields,
+  { replicas, isr }: Pick<DescribedPartition, 'replicas' | 'isr'>,
+  line: number,
+): Pick<DescribedPartition, 'elr' | 'lastKnownElr'> {
+  const text = fields.get('elr');
+  if (text === undefined || text.startsWith('N/A') || (text === '' && !fields.has('lastknownelr'))) return {};
+  const [elr, lastKnownElr] = [parseBrokerIds(fields, 'Elr', line), parseBrokerIds(fields, 'LastKnownElr', line)];
+  const stranger = elr.find((id) => !replicas.includes(id) || isr.includes(id));
+  if (stranger !== undefined)
+    throw new DescriptionError(
+      line,
+      `broker ${stranger} is in the ELR but is ${isr.includes(stranger) ? 'also in the ISR' : 'not one of the replicas'}`,
+    );
+  return { elr, lastKnownElr };
 }
 
 function parseLeader(text: string, line: number): number | null {

@@ -21,6 +21,9 @@ export function renumberBrokers(described: DescribedCluster, note: (one: ImportN
         ...row,
         replicas: row.replicas.map(renamed),
         isr: row.isr.map(renamed),
+        ...(row.elr === undefined
+          ? {}
+          : { elr: row.elr.map(renamed), lastKnownElr: row.lastKnownElr?.map(renamed) ?? [] }),
         leader: row.leader === null ? null : renamed(row.leader),
       })),
     })),

@@ -5,21 +5,27 @@ import java.io.InputStreamReader;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import net.sourceforge.argparse4j.inf.ArgumentParser;
-import org.apache.kafka.common.utils.Exit;
 
 /**
  * Gives command lines to Kafka's own tools, which read them and do no more. Each line of the input is a JSON list: a script of Kafka's `bin`, then its words; or
  * `server.properties`, then `name=value`. For each a line is printed: `ok`, or what Kafka says is wrong.
  */
 public class ToolOptions {
+    private static final boolean IS_KAFKA_4 = ToolOptions.class.getResource("/kafka/zk/KafkaZkClient.class") == null;
+
     public static void main(String[] args) throws Exception {
-        Exit.setExitProcedure((status, message) -> {
-            throw new IllegalArgumentException(message == null ? "exit " + status : message);
+        // Classes that have moved between the releases are loaded by name.
+        String exit = "org.apache.kafka.common.utils." + (IS_KAFKA_4 ? "internals.Exit" : "Exit");
+        Class<?> procedure = Class.forName(exit + "$Procedure");
+        Object throwing = Proxy.newProxyInstance(procedure.getClassLoader(), new Class<?>[] {procedure}, (proxy, method, given) -> {
+            throw new IllegalArgumentException(given[1] == null ? "exit " + given[0] : given[1].toString());
         });
+        Class.forName(exit).getMethod("setExitProcedure", procedure).invoke(null, throwing);
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             List<String> words = new ArrayList<>();
@@ -32,9 +38,9 @@ public class ToolOptions {
         try {
             switch (tool) {
                 case "kafka-topics.sh" -> make("org.apache.kafka.tools.TopicCommand$TopicCommandOptions", words);
-                case "kafka-configs.sh" -> new kafka.admin.ConfigCommand.ConfigCommandOptions(words).checkArgs();
+                case "kafka-configs.sh" -> checkConfigOptions(words);
                 case "kafka-console-consumer.sh" -> make("org.apache.kafka.tools.consumer.ConsoleConsumerOptions", words);
-                case "kafka-console-producer.sh" -> new kafka.tools.ConsoleProducer.ProducerConfig(words);
+                case "kafka-console-producer.sh" -> make(IS_KAFKA_4 ? "org.apache.kafka.tools.ConsoleProducer$ConsoleProducerOptions" : "kafka.tools.ConsoleProducer$ProducerConfig", words);
                 case "kafka-producer-perf-test.sh" -> parsePerformance(words);
                 case "server.properties" -> readBroker(words);
                 default -> throw new IllegalArgumentException("no tool " + tool);
@@ -46,10 +52,15 @@ public class ToolOptions {
         }
     }
 
-    private static void make(String name, String[] words) throws Exception {
+    private static void checkConfigOptions(String[] words) throws Exception {
+        Object options = make((IS_KAFKA_4 ? "org.apache.kafka.tools" : "kafka.admin") + ".ConfigCommand$ConfigCommandOptions", words);
+        options.getClass().getMethod("checkArgs").invoke(options);
+    }
+
+    private static Object make(String name, String[] words) throws Exception {
         Constructor<?> constructor = Class.forName(name).getDeclaredConstructor(String[].class);
         constructor.setAccessible(true);
-        constructor.newInstance((Object) words);
+        return constructor.newInstance((Object) words);
     }
 
     private static void parsePerformance(String[] words) throws Exception {

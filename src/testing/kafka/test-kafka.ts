@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkBroker } from './broker-check.ts';
 import { checkConfigs } from './config-check.ts';
-import { checkComposeCommands } from './compose-check.ts';
+import { checkComposeCommands, checkComposeFormatting } from './compose-check.ts';
 import { kafkaClassPath, KAFKA_VERSION, missingPrograms } from './class-path.ts';
 import { checkCorruptLength, checkRecovery } from './corruption-check.ts';
 import { checkDumps } from './dump-check.ts';
@@ -65,7 +65,7 @@ async function checkFiles(classPath: string, folder: string, checks: Checks): Pr
   printLine(`Kafka ${KAFKA_VERSION}: what its coordinators write down`);
   checkStoredRecords({ classPath, records: process.argv.includes('--record') }, checks);
   printLine(`Kafka ${KAFKA_VERSION}: its tools and our docker-compose file`);
-  checkComposeCommands(classPath, checks);
+  checkComposeCommands(classPath, '3.9', checks);
 }
 
 async function checkClusters(classPath: string, folder: string, checks: Checks): Promise<void> {
@@ -85,6 +85,9 @@ async function checkClusters(classPath: string, folder: string, checks: Checks):
 async function checkKafka4(folder: string, checks: Checks): Promise<void> {
   const version = RELEASE_VERSIONS['4.4'];
   const classPath = kafkaClassPath(version);
+  printLine(`Kafka ${version}: its tools and our docker-compose file`);
+  checkComposeCommands(classPath, '4.4', checks);
+  checkComposeFormatting(classPath, folder, checks);
   printLine(`Kafka ${version}: the names of its metrics`);
   await checkMetrics({ classPath, release: '4.4', folder, records: process.argv.includes('--record') }, checks);
   for (const logDirs of [['data'], ['data-1', 'data-2']]) {

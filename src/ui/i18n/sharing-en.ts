@@ -50,7 +50,8 @@ export const sharingEn = {
   themes: { dark: 'Dark', light: 'Light' },
   noStage: 'The stage is hidden. Switch to it first.',
   compose: 'Docker Compose',
-  composeHint: 'The same brokers, topics, replicas and clients on Apache Kafka 3.9 with ZooKeeper.',
+  composeHint:
+    'The same brokers, topics, replicas and clients on Apache Kafka, with the same release and control plane.',
 };
 
 function counted(count: number, thing: string): string {

@@ -53,6 +53,5 @@ export const sharingKo: Dictionary['sharing'] = {
   themes: { dark: '어둡게', light: '밝게' },
   noStage: '지금은 클러스터 화면이 보이지 않습니다. 먼저 클러스터 화면으로 돌아가세요.',
   compose: 'Docker Compose 파일',
-  composeHint:
-    'docker compose용 파일입니다. 브로커, 토픽, 복제본, 클라이언트가 똑같은 ZooKeeper 모드의 Apache Kafka 3.9입니다.',
+  composeHint: '같은 브로커, 토픽, 복제본, 클라이언트를 같은 버전과 모드의 아파치 카프카에서 실행합니다.',
 };
