@@ -65,11 +65,11 @@ describe('conformance', () => {
       '',
     ];
     writeFileSync(join(folder, 'cli/topics.txt'), lines.join('\n'));
-    const { passed, failures } = run(folder);
+    const { passed, failures, lines: printed } = run(folder);
     expect(passed).toBe(1);
+    expect(printed).toContain('SKIP cli/topics.txt line 7 (kafka-acls.sh --list): this tool is not offered');
     expect(failures).toEqual([
       'FAIL cli/topics.txt line 1 (kafka-topics.sh --create --topic a): printed line 1: expected "Created topic b.", got "Created topic a."',
-      'FAIL cli/topics.txt line 7 (kafka-acls.sh --list): this tool is not supported',
     ]);
   });
 

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { runCheck, type Checker, type GoldenFile } from '../conformance/checker.ts';
 import { configCallsChecker } from '../conformance/checks/config-calls.ts';
 import { configDefinitionsChecker } from '../conformance/checks/config-definitions.ts';
-import { groupsToolChecker } from '../conformance/checks/groups-tool.ts';
 import { messagesChecker } from '../conformance/checks/messages.ts';
 import { producedChecker } from '../conformance/checks/produced.ts';
 import { recordBatchesChecker } from '../conformance/checks/record-batches.ts';
@@ -21,6 +20,7 @@ import {
 } from '../conformance/checks/vectors.ts';
 import { metadataDumpChecker } from '../conformance/checks/metadata-dumps.ts';
 import { configDefaultsChecker } from '../conformance/checks/config-defaults.ts';
+import { apiVersionsChecker } from '../conformance/checks/api-versions.ts';
 
 /** All checkers. The first one that recognizes a file checks it. Register new checkers here. */
 const CHECKERS: readonly Checker[] = [
@@ -42,7 +42,7 @@ const CHECKERS: readonly Checker[] = [
   configDefaultsChecker,
   configCallsChecker,
   toolsChecker,
-  groupsToolChecker,
+  apiVersionsChecker,
 ];
 
 /** Files that contain nothing to check. */

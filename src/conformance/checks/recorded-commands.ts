@@ -1,3 +1,5 @@
+import { toolNameOf } from '../../kafka-tools/commands/run-tool.ts';
+
 /** A command from a recorded terminal session, with its output. */
 export interface RecordedCommand {
   /** The 1-based number of its `$` line. */
@@ -9,13 +11,13 @@ export interface RecordedCommand {
   readonly printed: readonly string[];
 }
 
-/** Parses a `cli/*.txt` session, in which `$ command` is followed by its output and an empty line. */
+/** Parses a `cli/*.txt` session, in which `$ command` is followed by its output, an optional exit code and an empty line. */
 export function recordedCommands(text: string): readonly RecordedCommand[] {
   const lines = text.split('\n');
   const starts = lines.flatMap((line, i) => (line.startsWith('$ ') ? [i] : []));
   return starts.map((start, n) => {
     const printed = lines.slice(start + 1, starts[n + 1] ?? lines.length);
-    while (printed.at(-1) === '') printed.pop();
+    while (/^(\(exit code \d+\))?$/.test(printed.at(-1) ?? '-')) printed.pop();
     const [, command = '', note = ''] = /^\$ (.*?)(?: \(([^)]*)\))?$/.exec(lines[start] ?? '') ?? [];
     return { line: start + 1, typed: splitCommands(command), note, printed };
   });
@@ -26,4 +28,9 @@ function splitCommands(command: string): readonly string[] {
   const [first = '', ...others] = command.split(' / ');
   const common = first.slice(0, first.lastIndexOf(' '));
   return [first, ...others.map((option) => `${common} ${option}`)];
+}
+
+/** Returns the name of the tool that a command runs. */
+export function toolOf({ typed: [line = ''] }: RecordedCommand): string {
+  return toolNameOf(line.split(' ')[0] ?? '');
 }

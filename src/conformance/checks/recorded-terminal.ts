@@ -1,50 +1,95 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { ReassignmentPlan } from '../../kafka-tools/commands/reassignment-plan.ts';
-import { runTool } from '../../kafka-tools/commands/run-tool.ts';
-import type { ToolResponse, ToolRun, ToolContext } from '../../kafka-tools/commands/tool.ts';
+import type { ToolResponse, ToolContext } from '../../kafka-tools/commands/tool.ts';
 import type { RecordedCluster } from '../timelines/recorded-cluster.ts';
-import type { RecordedCommand } from './recorded-commands.ts';
-import { fetchRecords, leaderOf } from '../timelines/reads.ts';
+import { toolOf, type RecordedCommand } from './recorded-commands.ts';
+import { callAndWait, compareOutput, outputOf, toolContextOf } from '../timelines/tool-output.ts';
+import { ImpliedState, PROPAGATION_MS } from './implied-state.ts';
+import { RecordedGroups } from './recorded-groups.ts';
+import { type RecordedFault, faultsOfNote } from './recorded-faults.ts';
+import { controllersOf } from '../../engine/world/control-plane-spec.ts';
+import { projectView } from '../../projection/cluster/project.ts';
+import { required } from '../../engine/kernel/assert.ts';
+import { createPlacedPartitions } from '../timelines/calls.ts';
+import { brokerHost, controllerHost } from '../../engine/metadata/hosts.ts';
+import { clusterImage } from '../../engine/world/cluster-image.ts';
 
-/** The minimum pause between commands typed by a person. */
-const BETWEEN_COMMANDS_MS = 2000;
-const RESPONSE_TIMEOUT_MS = 70_000;
-const FILLER = 'filler';
+/** The time in which the control plane notices a fault and has dealt with it. */
+const FAULT_MS = 22_000;
+const GROUP_TOOLS = ['kafka-consumer-groups', 'kafka-groups'];
+/** The tools whose output depends on which controller is active. */
+const QUORUM_TOOLS = ['kafka-metadata-quorum', 'kafka-features'];
+const ACTIVE_CONTROLLER = /(?<=^LeaderId: +|Local controller )\d+|^\d+(?= *\t.*\tLeader\s*$)/m;
 
-/** Replays a recorded terminal session against our cluster, first recreating the state that the output implies. */
+/** Replays a recorded terminal session against our cluster, first recreating the state that its notes and output imply. */
 export class RecordedTerminal {
   private readonly cluster: RecordedCluster;
-  private readonly site: ToolContext;
   private readonly commands: readonly RecordedCommand[];
+  private readonly implied: ImpliedState;
+  private readonly groups = new RecordedGroups();
+  /** Our controller for each recorded one. The two differ because elections are chance. */
+  private readonly controllers: Map<number, number>;
+  /** The faults that notes have named. A note repeats those that are still in effect. */
+  private faults: readonly RecordedFault[] = [];
   private plan: ReassignmentPlan = [];
-  private readonly topics = new Set<string>();
 
-  constructor(cluster: RecordedCluster, site: ToolContext, commands: readonly RecordedCommand[]) {
+  constructor(cluster: RecordedCluster, commands: readonly RecordedCommand[]) {
     this.cluster = cluster;
-    this.site = site;
     this.commands = commands;
+    this.implied = new ImpliedState(cluster, commands);
+    const isolated = controllersOf(cluster.world.scenario.cluster).filter(({ isBroker }) => !isBroker);
+    this.controllers = new Map(isolated.map(({ nodeId }) => [nodeId, nodeId]));
   }
 
-  /** Returns the tools' output on our cluster, or null for an unsupported tool. */
-  run(recorded: RecordedCommand): readonly string[] | null {
-    this.cluster.run(BETWEEN_COMMANDS_MS);
-    this.prepare(recorded);
-    const lines: string[] = [];
-    for (const typed of recorded.typed) {
-      const run = runTool(
-        typed.startsWith('kafka-reassign-partitions') ? this.withPlan(typed, recorded.note) : typed,
-        this.site,
-      );
-      if (run === null) return null;
-      lines.push(...this.play(run));
-    }
-    return lines.map((line) => line.replace(/TopicId: [\w-]+/, 'TopicId: <id>'));
+  /** Runs a command and describes the first difference from the recorded output, or returns null. */
+  compare(recorded: RecordedCommand): string | null {
+    const { cluster } = this;
+    cluster.run(PROPAGATION_MS);
+    this.applyFaults(recorded);
+    if (GROUP_TOOLS.includes(toolOf(recorded))) return this.compareGroups(recorded);
+    this.implied.prepare(recorded);
+    this.matchActiveController(recorded);
+    const withOurIds = (text: string): string =>
+      QUORUM_TOOLS.includes(toolOf(recorded))
+        ? text.replaceAll(/(?<![\w.-])\d+(?![\w-])/g, (id) => String(this.controllers.get(Number(id)) ?? id))
+        : text;
+    const view = projectView({
+      world: cluster.world,
+      checkerState: { violations: [], losses: [], permittedLosses: [] },
+      events: [],
+    });
+    const found = recorded.typed.flatMap((typed) =>
+      this.outputOf(
+        toolOf(recorded) === 'kafka-reassign-partitions' ? this.withPlan(typed, recorded.note) : withOurIds(typed),
+        view,
+      ),
+    );
+    if (cluster.world.scenario.cluster.mode === 'kraft') return compareOutput(recorded.printed.map(withOurIds), found);
+    const masked = (line: string): string => line.replace(/TopicId: [\w-]+/, 'TopicId: <id>');
+    return compareLines(recorded.printed.map(masked), found.map(masked));
   }
 
-  private play(run: ToolRun): readonly string[] {
-    let step = run.next();
-    while (step.done !== true) step = run.next(this.give(this.placed(step.value)));
-    return step.value;
+  private compareGroups({ typed, printed }: RecordedCommand): string | null {
+    const { groups } = this;
+    // A recording may have placeholders for the UUIDs in member ids, but its column widths reflect the real ids.
+    const expected = printed.map((line) =>
+      line.replaceAll(/<uuid-(\d+)>/g, (_, n: string) => `${n.padStart(8, '0')}-0000-4000-8000-000000000000`),
+    );
+    const line = typed.join(' ');
+    groups.learn(line, expected);
+    if (/--delete|--execute/.test(line)) for (const group of groups.all) this.implied.prepareGroup(group);
+    const found = typed.flatMap((one) => this.outputOf(one, groups.view()));
+    // Kafka 3.9.1 prints the table of `--reset-offsets` without line breaks, but we print them.
+    const isUnbroken = line.includes('--reset-offsets') && this.cluster.world.scenario.cluster.mode === 'zookeeper';
+    const table = isUnbroken ? found.findIndex((text) => text.startsWith('GROUP ')) : -1;
+    return compareLines(expected, table < 0 ? found : [...found.slice(0, table), found.slice(table).join('')]);
+  }
+
+  private outputOf(typed: string, view: ToolContext['view']): readonly string[] {
+    return required(
+      outputOf(typed, { ...toolContextOf(this.cluster), view }, (command) => this.call(command)),
+      'a tool that is offered',
+    );
   }
 
   /** Adds the reassignment plan from the note, because the recording lacks the plan file. */
@@ -60,81 +105,70 @@ export class RecordedTerminal {
     return `${typed} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: this.plan })}'`;
   }
 
-  private give(command: Command): ToolResponse {
-    const outcome = this.cluster.outcomeOf(this.cluster.call(command), RESPONSE_TIMEOUT_MS);
-    if (outcome.ok && command.type === 'createTopic') this.topics.add(command.topic);
-    return outcome;
+  /** Issues a tool's request. New partitions get their recorded replicas, because Kafka's placement is random. */
+  private call(command: Command): ToolResponse {
+    const { cluster, implied } = this;
+    if (command.type === 'createTopic' && command.assignment === undefined) {
+      const { partitionCount = 1, replicationFactor = 1, ...rest } = command;
+      const placement = implied.placementOf(command.topic).slice(0, partitionCount);
+      if (placement.length === partitionCount && placement[0]?.length === replicationFactor)
+        return callAndWait(cluster, { ...rest, assignment: Object.fromEntries(placement.entries()) });
+    }
+    // With ZooKeeper, the placement of added partitions follows from that of the first.
+    if (command.type === 'createPartitions' && cluster.world.scenario.cluster.mode === 'kraft') {
+      const { topic, totalCount: count } = command;
+      const placement = implied.placementOf(topic);
+      const replicas = placement.slice(implied.partitionCountOf(topic), count);
+      if (replicas.length > 0 && count <= placement.length)
+        return cluster.outcomeOf(createPlacedPartitions(cluster, { topic, count, replicas }), FAULT_MS);
+    }
+    const response = callAndWait(cluster, command);
+    if (command.type === 'deleteGroup' && response.ok) this.groups.remove(command.group);
+    return response;
   }
 
-  /** Uses the recorded replica assignment, because Kafka's placement is random. */
-  private placed(command: Command): Command {
-    if (command.type !== 'createTopic' || command.partitionCount === undefined) return command;
-    const described = this.commands
-      .flatMap(({ printed }) => printed)
-      .flatMap((line) => {
-        const [, topic, partition, replicas = ''] =
-          /^\tTopic: (\S+)\tPartition: (\d+)\t.*\tReplicas: ([\d,]+)/.exec(line) ?? [];
-        return topic === command.topic ? [[Number(partition), replicas.split(',').map(Number)] as const] : [];
-      });
-    const assignment: Record<string, readonly number[]> = {};
-    for (const [partition, replicas] of described)
-      if (partition < command.partitionCount) assignment[partition] ??= replicas;
-    if (Object.keys(assignment).length !== command.partitionCount) return command;
-    const { partitionCount: _, replicationFactor: __, ...rest } = command;
-    return { ...rest, assignment };
-  }
-
-  /** Recreates the state that the output implies but that predates the recording or came from another terminal. */
-  private prepare({ typed, printed }: RecordedCommand): void {
-    const [line = ''] = typed;
-    if (line.includes('--list')) for (const topic of printed) this.ensureTopic(topic);
-    const topic = /(?: --entity-type topics --entity-name|^kafka-configs\S* .*--topic) (\S+)/.exec(line)?.[1];
-    const isThere = !printed.some((text) => text.includes('UnknownTopicOrPartitionException'));
-    if (topic !== undefined && isThere && !this.isCreatedHere(topic)) this.ensureTopic(topic);
-    for (const text of printed) {
-      const [, described, configs = ''] = /^Topic: (\S+)\t.*\tConfigs: (\S+)/.exec(text) ?? [];
-      if (described !== undefined) this.ensureConfigs(described, configs.split(','));
-      const own = /DYNAMIC_TOPIC_CONFIG:([^,}]+)/.exec(text)?.[1];
-      if (topic !== undefined && own !== undefined) this.ensureConfigs(topic, [own]);
-      const [, name = '', partition, end] = line.startsWith('kafka-get-offsets')
-        ? (/^(\S+):(\d+):(\d+)$/.exec(text) ?? [])
-        : [];
-      if (end !== undefined) this.fill(name, Number(partition), Number(end));
+  /** Applies the new faults in a command's note. The topics of later output are created first, since they went through them. */
+  private applyFaults(recorded: RecordedCommand): void {
+    const { cluster } = this;
+    const noted = faultsOfNote(recorded.note);
+    const isDown = ({ type }: RecordedFault): boolean => type === 'stopProcess' || type === 'killProcess';
+    const added = noted.filter((fault, i) => {
+      const known = this.faults.filter(({ nodeId }) => nodeId === fault.nodeId);
+      const last = known.at(-1);
+      // Only a node's last fault in the note must be its current state. Its earlier ones may be history.
+      if (noted.slice(i + 1).some(({ nodeId }) => nodeId === fault.nodeId))
+        return !known.some(({ type }) => type === fault.type);
+      return last?.type !== fault.type && !(last !== undefined && isDown(last) && isDown(fault));
+    });
+    if (added.length === 0) return;
+    this.faults = [...this.faults, ...added];
+    for (const later of this.commands.slice(this.commands.indexOf(recorded))) this.implied.createTopics(later);
+    const earlier = this.commands.slice(0, this.commands.indexOf(recorded));
+    if (!earlier.some(({ printed }) => ACTIVE_CONTROLLER.test(printed.join('\n'))))
+      this.matchActiveController(recorded);
+    for (const { nodeId, type, agoMs } of added) {
+      const controller = this.controllers.get(nodeId);
+      cluster.command({ type, machine: controller === undefined ? brokerHost(nodeId) : controllerHost(controller) });
+      cluster.run(agoMs ?? FAULT_MS);
     }
   }
 
-  private isCreatedHere(topic: string): boolean {
-    return this.commands.some(({ typed }) => typed.some((line) => line.includes(`--create --topic ${topic} `)));
+  /** Swaps two of our controllers, so that the one that the output shows as active corresponds to our active one. */
+  private matchActiveController({ printed }: RecordedCommand): void {
+    const recorded = Number(ACTIVE_CONTROLLER.exec(printed.join('\n'))?.[0]);
+    const active = clusterImage(this.cluster.world).controller;
+    const before = this.controllers.get(recorded);
+    const [other] = [...this.controllers].find(([, ours]) => ours === active) ?? [];
+    if (before !== undefined && other !== undefined && active !== null)
+      this.controllers.set(other, before).set(recorded, active);
   }
+}
 
-  private ensureTopic(topic: string): void {
-    if (this.topics.has(topic)) return;
-    this.give({ type: 'createTopic', topic, partitionCount: 1, replicationFactor: this.site.brokerIds.length });
-  }
-
-  /** Sets the `name=value` configs that the topic does not override yet. */
-  private ensureConfigs(topic: string, configs: readonly string[]): void {
-    const answer = this.give({ type: 'describeConfigs', topic });
-    const missing = configs
-      .map((config) => config.split('='))
-      .filter(([name = '']) => answer.ok && !answer.text.includes(`\n  ${name}=`));
-    if (missing.length > 0)
-      this.give({
-        type: 'alterConfig',
-        topic,
-        set: Object.fromEntries(missing.map(([name = '', value = '']) => [name, value])),
-      });
-  }
-
-  private fill(topic: string, partition: number, end: number): void {
-    if (!this.cluster.isRunning(FILLER)) {
-      const config = { configs: {}, topic, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
-      this.cluster.command({ type: 'addProducer', name: FILLER, config });
-      this.cluster.runUntil(5000, () => this.cluster.isRunning(FILLER));
-    }
-    const at = { topic, partition };
-    for (let offset = fetchRecords(this.cluster, leaderOf(this.cluster, at), at).highWatermark; offset < end; offset++)
-      this.cluster.command({ type: 'produce', client: FILLER, topic, partition, key: null, value: `record ${offset}` });
-    this.cluster.run(BETWEEN_COMMANDS_MS);
-  }
+/** Compares output exactly, except for empty lines at its end. */
+function compareLines(expected: readonly string[], output: readonly string[]): string | null {
+  const found = output.slice(0, output.findLastIndex((line) => line !== '') + 1);
+  for (let i = 0; i < Math.max(expected.length, found.length); i++)
+    if (expected[i] !== found[i])
+      return `printed line ${i + 1}: expected ${JSON.stringify(expected[i] ?? null)}, got ${JSON.stringify(found[i] ?? null)}`;
+  return null;
 }

@@ -1,32 +1,57 @@
-import { RecordedCluster, recordedBrokers } from '../timelines/recorded-cluster.ts';
-import { recordedCommands } from './recorded-commands.ts';
+import { RecordedCluster } from '../timelines/recorded-cluster.ts';
+import { recordedCommands, toolOf, type RecordedCommand } from './recorded-commands.ts';
 import { RecordedTerminal } from './recorded-terminal.ts';
-import { EMPTY_VIEW } from '../../projection/view.ts';
 import { BadInput, runCheck, type Checker } from '../checker.ts';
+import { NOT_OFFERED } from '../timelines/tool-output.ts';
+import { clusterOfTranscript } from './transcript-cluster.ts';
+import { ADMIN_TOOLS } from '../../kafka-tools/commands/run-tool.ts';
+import { TOOL_NAMES, isUnsupportedOption } from '../../kafka-tools/commands/tool-options.ts';
 
-const SITE = { bootstrapServer: '127.0.0.1:9091', brokerIds: [1, 2, 3], time: '<time>', view: EMPTY_VIEW };
-/** Runs recorded topic and config commands on our cluster and compares the output with that of Kafka's tools. */
+const OTHER_GROUP_TOOLS = ['kafka-share-groups', 'kafka-streams-groups'];
+
+/** Runs the commands of a recorded terminal session on our cluster and compares the output with that of Kafka's tools. */
 export const toolsChecker: Checker = {
-  knows: (path) => /(^|\/)cli\/(topics|configs|broker-configs)\.txt$/.test(path),
+  knows: (path) => /(^|\/)cli\/[^/]+\.txt$/.test(path),
   check(file, report) {
-    const commands = recordedCommands(new TextDecoder().decode(file.bytes));
+    const text = new TextDecoder().decode(file.bytes);
+    if (text.startsWith('Dumping ')) return report.skip('file', 'the log that it dumps was not recorded');
+    const commands = recordedCommands(text);
     if (commands.length === 0) throw new BadInput('no line begins with "$ "');
-    const cluster = new RecordedCluster({ zookeeperServers: 3, brokers: recordedBrokers(SITE.brokerIds) }, 1);
+    const cluster = new RecordedCluster(clusterOfTranscript(file), 1);
     cluster.settle();
-    const terminal = new RecordedTerminal(cluster, SITE, commands);
+    const terminal = new RecordedTerminal(cluster, commands);
     for (const command of commands) {
-      runCheck(report, `line ${command.line} (${command.typed[0]})`, () => {
-        const lines = terminal.run(command);
-        return lines === null ? 'this tool is not supported' : differenceOf(command.printed, lines);
-      });
+      const place = `line ${command.line} (${command.typed[0]})`;
+      const reason = skipReason(command, commands);
+      if (reason === null) runCheck(report, place, () => terminal.compare(command));
+      else report.skip(place, reason);
     }
+    for (const { invariant, detail } of cluster.violations)
+      report.fail('invariants', `${invariant}: ${JSON.stringify(detail)}`);
   },
 };
 
-function differenceOf(expected: readonly string[], found: readonly string[]): string | null {
-  const length = Math.max(expected.length, found.length);
-  for (let i = 0; i < length; i++)
-    if (expected[i] !== found[i])
-      return `printed line ${i + 1}: expected ${JSON.stringify(expected[i] ?? null)}, got ${JSON.stringify(found[i] ?? null)}`;
-  return null;
+/** Returns why a command needs something that Highwater does not offer, or null if it can be compared. */
+function skipReason(command: RecordedCommand, commands: readonly RecordedCommand[]): string | null {
+  const [line = ''] = command.typed;
+  const tool = ADMIN_TOOLS.find((name) => name === toolOf(command));
+  if (tool === undefined)
+    return TOOL_NAMES.some((name) => name === toolOf(command))
+      ? 'the output of this tool depends on records that were not recorded'
+      : NOT_OFFERED;
+  const unsupported = line.match(/(?<= --)[\w.-]+/g)?.find((name) => isUnsupportedOption(tool, name));
+  if (unsupported !== undefined) return `--${unsupported} is not offered`;
+  if (/--entity-type (groups|users|clients|ips|broker-loggers|client-metrics)\b/.test(line))
+    return 'the configs of this entity type are not offered';
+  const groupOf = ({ typed: [text = ''] }: RecordedCommand): string | undefined => /--group (\S+)/.exec(text)?.[1];
+  const namesOtherGroup = commands.some(
+    (other) =>
+      OTHER_GROUP_TOOLS.includes(toolOf(other)) &&
+      groupOf(other) !== undefined &&
+      groupOf(other) === groupOf(command) &&
+      other.printed.some((text) => text.startsWith('GROUP ')),
+  );
+  const listsOtherGroup =
+    tool === 'kafka-groups' && command.printed.some((text) => /^\S+ +(Share|Streams) /.test(text));
+  return namesOtherGroup || listsOtherGroup ? 'share groups and Streams groups are not offered' : null;
 }

@@ -1,6 +1,6 @@
 import type { Layout } from './control-plane.ts';
 import { isProduce, sendRecord } from './producers.ts';
-import { type PendingCall, type Outcome, brokerServer } from './recorded-cluster.ts';
+import { type PendingCall, type Outcome, brokerServer, type RecordedCluster } from './recorded-cluster.ts';
 import type { Replay } from './replay.ts';
 import { type TimelineLine, numberField, listField, stringField, objectField, configsField } from './timeline.ts';
 import { BadInput, firstDifference } from '../checker.ts';
@@ -101,10 +101,22 @@ function createPartitions(call: AdminCall): PendingCall {
   const chosen = placed.length < count ? placed : [];
   const replicas = line.fields['assignment'] === undefined ? chosen : (listField(line, 'assignment') as number[][]);
   if (replicas.length === 0) return cluster.call({ type: 'createPartitions', topic: call.topic(), totalCount: count });
+  return createPlacedPartitions(cluster, { topic: call.topic(), count, replicas });
+}
+
+/** Raises a topic's partition count to `count`, with these replicas for the new partitions. */
+export function createPlacedPartitions(
+  cluster: RecordedCluster,
+  {
+    topic,
+    count,
+    replicas,
+  }: { readonly topic: string; readonly count: number; readonly replicas: readonly (readonly number[])[] },
+): PendingCall {
   const { controller, liveBrokers } = clusterImage(cluster.world);
   const broker =
     liveBrokers.find((id) => id === controller) ?? liveBrokers.find((id) => cluster.isRunning(brokerHost(id)));
-  const topics = [{ name: call.topic(), count, assignments: replicas.map((brokerIds) => ({ brokerIds })) }];
+  const topics = [{ name: topic, count, assignments: replicas.map((brokerIds) => ({ brokerIds })) }];
   const exchange = cluster.send(
     brokerServer(broker ?? -1),
     'CreatePartitions',

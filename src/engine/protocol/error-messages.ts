@@ -1,4 +1,5 @@
 import type { ErrorName } from './errors.ts';
+import type { Release } from '../kernel/release.ts';
 
 /** The default message for each error. Two of them were recorded from a real cluster and must stay verbatim. */
 const MESSAGES: Readonly<Record<ErrorName, string>> = {
@@ -116,7 +117,15 @@ const MESSAGES: Readonly<Record<ErrorName, string>> = {
   REBOOTSTRAP_REQUIRED: 'The metadata of the client is stale, so it must bootstrap again.',
 };
 
+/** Kafka's exact wording. It applies only to Kafka 4.4, because the messages are part of the released trace hashes of 3.9. */
+const EXACT_MESSAGES: Readonly<Partial<Record<ErrorName, string>>> = {
+  NON_EMPTY_GROUP: 'The group is not empty.',
+  GROUP_ID_NOT_FOUND: 'The group id does not exist.',
+  TOPIC_DELETION_DISABLED: 'Topic deletion is disabled.',
+  ELIGIBLE_LEADERS_NOT_AVAILABLE: 'Eligible topic partition leaders are not available.',
+};
+
 /** Returns an error's default message (Errors.message), which is empty for NONE. */
-export function errorMessage(name: ErrorName): string {
-  return MESSAGES[name];
+export function errorMessage(name: ErrorName, release: Release = '3.9'): string {
+  return (release === '4.4' ? EXACT_MESSAGES[name] : undefined) ?? MESSAGES[name];
 }

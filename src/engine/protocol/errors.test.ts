@@ -56,7 +56,7 @@ describe('errors', () => {
     const names = [...new Set(CODES.map(errorName))];
     expect(names.length).toBeGreaterThan(70);
     for (const name of names) expect(errorMessage(name).endsWith('.'), name).toBe(name !== 'NONE');
-    expect(new Set(names.map(errorMessage)).size).toBe(names.length);
+    expect(new Set(names.map((name) => errorMessage(name))).size).toBe(names.length);
     expect(errorMessage('UNKNOWN_TOPIC_OR_PARTITION')).toBe('This server does not host this topic-partition.');
     expect(errorMessage('NOT_ENOUGH_REPLICAS')).toBe(
       'Messages are rejected since there are fewer in-sync replicas than required.',

@@ -22,7 +22,7 @@ export function* kafkaConfigs(options: ToolOptions, site: ToolContext, line: str
     if (error.origin === 'tool') lines.push(error.message);
     else
       lines.push(
-        `Error while executing config command with args '--bootstrap-server ${site.bootstrapServer} ${line}'`,
+        `Error while executing config command with args '${options.has('bootstrap-server') ? '' : `--bootstrap-server ${site.bootstrapServer} `}${line}'`,
         `java.util.concurrent.ExecutionException: ${error.text}`,
         `Caused by: ${error.text}`,
       );

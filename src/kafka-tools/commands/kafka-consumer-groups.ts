@@ -116,7 +116,7 @@ function describe(id: string, options: ToolOptions, { view, release }: ToolConte
       '',
       `${FAILED} org.apache.kafka.common.errors.CoordinatorNotAvailableException: The coordinator is not available.`,
     ];
-  const address = `${coordinator?.host ?? ''}:${PORT}`;
+  const address = `${coordinator?.host ?? ''}:${coordinator?.port ?? PORT}`;
   if (release === '4.4') {
     if (group !== null && group.state !== 'Dead')
       return describeGroup(id, group, report, address, options.has('verbose') ? 'verbose' : 'plain');

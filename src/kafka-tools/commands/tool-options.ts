@@ -258,6 +258,10 @@ const UNSUPPORTED_OPTIONS: Readonly<Record<ToolName, readonly string[]>> = {
 /** Unsupported options that every Kafka tool has (CommandDefaultOptions). */
 const UNSUPPORTED_COMMON_OPTIONS = ['version'];
 
+export function isUnsupportedOption(tool: ToolName, name: string): boolean {
+  return UNSUPPORTED_OPTIONS[tool].includes(name) || UNSUPPORTED_COMMON_OPTIONS.includes(name);
+}
+
 /** The tools that take a subcommand before their options. */
 const SUBCOMMANDS: Readonly<Partial<Record<ToolName, readonly string[]>>> = {
   'kafka-metadata-quorum': ['describe', 'add-controller', 'remove-controller'],
@@ -307,7 +311,7 @@ export class ToolOptions {
         continue;
       }
       const value = Object.hasOwn(known, name) ? known[name] : undefined;
-      if ([...UNSUPPORTED_OPTIONS[tool], ...UNSUPPORTED_COMMON_OPTIONS].includes(name))
+      if (isUnsupportedOption(tool, name))
         throw new UsageError(`Highwater does not support --${name}. Use --help to list the supported options.`);
       if (value === undefined) throw new UsageError(`${name} is not a recognized option`);
       const list = this.values.get(name) ?? [];

@@ -37,6 +37,8 @@ export interface ToolContext {
 
 /** The broker fields that tools read. */
 interface ToolBroker extends Pick<BrokerView, 'brokerId' | 'host' | 'rack' | 'process'> {
+  /** The default is 9092. */
+  readonly port?: number;
   readonly replicas: readonly Pick<ReplicaView, 'key' | 'logStartOffset' | 'highWatermark'>[];
 }
 

@@ -213,7 +213,7 @@ function parseBrokerIds(fields: Fields, field: string, line: number): number[] {
 }
 
 /** Parses a config list. `a=1,b=x,y` has two configs, since a comma only separates them before the next name. */
-function parseConfigs(text: string): Readonly<Record<string, string>> {
+export function parseConfigs(text: string): Readonly<Record<string, string>> {
   const entries = firstWord(text.replaceAll(', ', ','))
     .split(/,(?=[a-z][a-z0-9._-]*=)/)
     .flatMap((one): [string, string][] => {

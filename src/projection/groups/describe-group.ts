@@ -48,7 +48,7 @@ function stateLine({ groupId, state }: GroupView): string | null {
 }
 
 function offsetLines(group: GroupView, layout: Layout): readonly string[] {
-  const rows = offsetRows(group);
+  const rows = offsetRows(group, layout);
   if (rows.length === 0) return [];
   const head = [
     'GROUP',
@@ -81,17 +81,21 @@ function offsetLines(group: GroupView, layout: Layout): readonly string[] {
  * Lists assigned partitions first, starting with the members that have the most, then unassigned partitions with
  * committed offsets.
  */
-function offsetRows(group: GroupView): readonly (readonly string[])[] {
+function offsetRows(group: GroupView, layout: Layout): readonly (readonly string[])[] {
+  const ordered = (offsets: readonly GroupOffsetView[]): readonly GroupOffsetView[] =>
+    layout === 'legacy'
+      ? inPrintedOrder(offsets)
+      : offsets.toSorted((a, b) => byText(a.topic, b.topic) || a.partition - b.partition);
   const owners = group.members
     .filter((member) => member.assignment.length > 0)
     .sort((a, b) => b.assignment.length - a.assignment.length);
   const owned = owners.flatMap((member) => {
     const offsets = group.offsets.filter((offset) => offset.memberId === member.memberId);
-    return inPrintedOrder(offsets).map((offset) =>
+    return ordered(offsets).map((offset) =>
       offsetRow(group.groupId, offset, [member.memberId, `/${member.host}`, member.clientId]),
     );
   });
-  const others = inPrintedOrder(group.offsets.filter((offset) => offset.memberId === null));
+  const others = ordered(group.offsets.filter((offset) => offset.memberId === null));
   return [...owned, ...others.map((offset) => offsetRow(group.groupId, offset, [MISSING, MISSING, MISSING]))];
 }
 

@@ -411,7 +411,7 @@ function onResponse(work: Work, tag: string, frame: ResponseFrame): void {
   else
     finish(work, call.command, {
       error: exceptionName(result.error),
-      message: result.message ?? errorMessage(result.error),
+      message: result.message ?? errorMessage(result.error, work.state.config.features?.release),
     });
 }
 

@@ -1,5 +1,6 @@
 import { errorMessage as protocolMessage } from '../../protocol/error-messages.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
+import type { Release } from '../../kernel/release.ts';
 
 /** The default messages that Kafka's client uses when the broker sends none. */
 const MESSAGES: { readonly [Name in ErrorName]?: string } = {
@@ -31,6 +32,6 @@ const MESSAGES: { readonly [Name in ErrorName]?: string } = {
 };
 
 /** Returns the exception message for an error (Errors.message). */
-export function errorMessage(name: ErrorName): string {
-  return MESSAGES[name] ?? protocolMessage(name);
+export function errorMessage(name: ErrorName, release?: Release): string {
+  return MESSAGES[name] ?? protocolMessage(name, release);
 }

@@ -102,7 +102,7 @@ export interface ApiError {
 
 export const NO_API_ERROR: ApiError = { errorCode: 0, errorMessage: null };
 
-export function apiError(error: ErrorName, message: string | null = errorMessage(error)): ApiError {
+export function apiError(error: ErrorName, message: string | null = errorMessage(error, '4.4')): ApiError {
   return { errorCode: errorCode(error), errorMessage: message };
 }
 
