@@ -8,6 +8,7 @@ import { measureOpenLink } from './open-link.ts';
 import { measureRebalance } from './rebalance.ts';
 import { measureScale } from './scale.ts';
 import { measureSeek } from './seek.ts';
+import { measureControlPlanes } from './control-planes.ts';
 
 /**
  * Runs the measurement named on the command line. It prints progress to stdout, and the results as JSON on the last
@@ -20,6 +21,7 @@ const MEASUREMENTS: Readonly<
   kafka: (print) => measureEngine('kafka', print),
   'watched-classroom': (print) => [measureWithProjection('classroom', print)],
   'watched-kafka': (print) => [measureWithProjection('kafka', print)],
+  'control-planes': measureControlPlanes,
   memory: measureMemory,
   clients: measureClients,
   'open-link': measureOpenLink,

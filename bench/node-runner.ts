@@ -12,6 +12,7 @@ export const IN_NODE = [
   'watched-classroom',
   'kafka',
   'watched-kafka',
+  'control-planes',
   'memory',
   'scale',
   'rebalance',

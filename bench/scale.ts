@@ -9,7 +9,7 @@ const SECONDS = 4;
  */
 export function measureScale(print: (text: string) => void): Measurement[] {
   const name = `${FULL_SIZE.brokers} brokers, ${FULL_SIZE.topics * FULL_SIZE.partitionsPerTopic} partitions`;
-  const cluster = newBigCluster(FULL_SIZE, { unchecked: true });
+  const cluster = newBigCluster(FULL_SIZE, 'zookeeper', { unchecked: true });
   const startMs = cpuMs(() => playFor(cluster, STARTUP_MS));
   const speeds: number[] = [];
   const before = cluster.player.world.stepCount;

@@ -6,6 +6,10 @@ import { clusterImage } from '../engine/world/cluster-image.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 import { withSmallSegments } from '../engine/log/log-config.ts';
 import { scenarioFeatures } from '../engine/world/scenario-features.ts';
+import { controllersOf, directoryIdOf } from '../engine/world/control-plane-spec.ts';
+import { activeControllerOf } from '../engine/world/quorum-image.ts';
+import { uuidToBase64 } from '../engine/log/partition-metadata.ts';
+import { votersOf } from '../engine/control-plane/kraft/raft/raft-state.ts';
 
 /** A pseudo-random number generator for one seed. */
 export interface Prng {
@@ -31,6 +35,7 @@ export function nextOperation(world: World, prng: Prng): Command | null {
   const { topics, partitions } = clusterImage(world);
   const churned = topics.find((one) => one.topic === CHURNED_TOPIC);
   const chosen = partitions[prng.below(Math.max(1, partitions.length))];
+  if (world.scenario.cluster.dynamicQuorum === true && prng.below(4) === 0) return voterChange(world, prng);
   switch (prng.below(13)) {
     case 0:
     case 1:
@@ -83,6 +88,19 @@ export function stuckDeletion(world: World): string | null {
     (part) => deletions.includes(part.topic) && part.adding.length + part.removing.length > 0,
   );
   return moving?.replicas[0] === undefined ? null : brokerHost(moving.replicas[0]);
+}
+
+/** Returns the removal of a random controller from the voters, or its return if it is not one. */
+function voterChange(world: World, prng: Prng): Command | null {
+  const controllers = controllersOf(world.scenario.cluster);
+  const chosen = controllers[prng.below(controllers.length)];
+  const active = activeControllerOf(world);
+  if (chosen === undefined || active === null) return null;
+  const { nodeId: controllerId, host } = chosen;
+  const directoryId = uuidToBase64(directoryIdOf(world.scenario, controllerId));
+  return votersOf(active.raft).some(({ id }) => id === controllerId)
+    ? { type: 'removeRaftVoter', controllerId, directoryId }
+    : { type: 'addRaftVoter', controllerId, directoryId, host };
 }
 
 function creation(prng: Prng): Command {

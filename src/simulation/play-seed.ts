@@ -60,6 +60,7 @@ const LAST_LINES = 25;
 
 export interface SeedReport {
   readonly seed: number;
+  readonly mode: ClusterMode;
   readonly hash: string;
   readonly commands: readonly Command[];
   /** The invariant violations, followed by the liveness failures after healing. */
@@ -102,6 +103,7 @@ export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
   ];
   return {
     seed,
+    mode,
     hash: hashOf(player),
     commands,
     problems,

@@ -16,5 +16,13 @@ export const REGRESSION_SEEDS: { readonly [seed: number]: string } = {
   265: 'a producer learned that it was fenced only after the faults were healed, and was never restarted',
 };
 
+export const KRAFT_REGRESSION_SEEDS: { readonly [seed: number]: string } = {
+  8: 'the checker forgot a power cut when the broker registered, before it had recovered its logs',
+  14: 'a restarted controller emptied a metadata log that continued its latest snapshot',
+  15: 'a heartbeat that failed after its coordinator had been replaced stayed in flight forever',
+  22: 'a change of min.insync.replicas cleared the ELR of an offline partition, and nobody elected a leader',
+  97: 'the checker kept the ELR of a deleted topic',
+};
+
 /** These seeds were found before producer faults existed, and would be different runs with them. */
 export const SEEDS_WITHOUT_PRODUCER_FAULTS: ReadonlySet<number> = new Set([6, 33, 50, 64, 77, 85, 139, 215, 234, 490]);

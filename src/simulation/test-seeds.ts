@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { playSeed, type SeedReport } from './play-seed.ts';
 import { TRANSACTIONAL_PRODUCER } from './producers.ts';
-import { REGRESSION_SEEDS } from './regression-seeds.ts';
+import { REGRESSION_SEEDS, KRAFT_REGRESSION_SEEDS } from './regression-seeds.ts';
 
 /** Registers the tests for a range of seeds. The ranges are in separate files so that they run in parallel. */
 export function testSeeds(from: number, to: number): void {
@@ -48,11 +48,11 @@ export function testSeeds(from: number, to: number): void {
 /** Returns a failure message with the replay command and the last trace lines, or an empty string on success. */
 export function failureMessage(report: SeedReport): string {
   if (report.problems.length === 0) return '';
-  const history = REGRESSION_SEEDS[report.seed];
+  const history = (report.mode === 'kraft' ? KRAFT_REGRESSION_SEEDS : REGRESSION_SEEDS)[report.seed];
   return [
     `seed ${report.seed}${history === undefined ? '' : ` (once: ${history})`}:`,
     ...report.problems.map((error) => `  ${error}`),
-    `play it again: npm run -s highwater -- seed ${report.seed}`,
+    `play it again: npm run -s highwater -- seed ${report.seed} --mode ${report.mode}`,
     ...report.lastLines,
   ].join('\n');
 }

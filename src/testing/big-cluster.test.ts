@@ -8,11 +8,11 @@ const PARTITIONS = SIZE.topics * SIZE.partitionsPerTopic;
 /** The six-second session expires on a tick, and then leaders are elected for all of the broker's partitions. */
 const MISSED_MS = 12_000;
 
-test(
-  `${SIZE.brokers} brokers and ${PARTITIONS} partitions start, accept records, and survive a broker failure and a controller failure`,
+test.for(['zookeeper', 'kraft'] as const)(
+  `%s: ${SIZE.brokers} brokers and ${PARTITIONS} partitions start, accept records, and survive a broker failure and a controller failure`,
   { timeout: 1_200_000 },
-  () => {
-    const cluster = newBigCluster(SIZE);
+  (mode) => {
+    const cluster = newBigCluster(SIZE, mode);
     const { counts, player } = cluster;
     const others = (brokerIds: readonly number[]): number[] =>
       Array.from({ length: SIZE.brokers }, (_, i) => i + 1).filter((id) => !brokerIds.includes(id));
@@ -46,9 +46,13 @@ test(
     ).toEqual([]);
 
     const before = counts.acknowledged;
-    issueCommandNow(player, { type: 'killProcess', machine: `b${controller}` });
+    issueCommandNow(player, { type: 'killProcess', machine: `${mode === 'kraft' ? 'c' : 'b'}${controller}` });
     const third = playFor(cluster, MISSED_MS);
-    expect(third.metadata).toMatchObject({ controllerEpoch: 2, liveBrokers: others([victim, controller]) });
+    expect(third.metadata.controller).not.toBeOneOf([null, controller]);
+    // A quorum uses up an epoch with each split vote.
+    if (mode === 'kraft') expect(third.metadata.controllerEpoch).toBeGreaterThan(first.metadata.controllerEpoch ?? 0);
+    else expect(third.metadata.controllerEpoch).toBe(2);
+    expect(third.metadata).toMatchObject({ liveBrokers: others([victim, controller]) });
     expect(
       third.partitions.filter((part) => part.leader === null || part.leader < 0 || part.isr.includes(controller)),
     ).toEqual([]);

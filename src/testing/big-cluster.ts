@@ -1,5 +1,5 @@
 import { violationsOf } from '../engine/invariants/checker.ts';
-import type { Scenario } from '../engine/world/scenario.ts';
+import type { Scenario, ClusterMode } from '../engine/world/scenario.ts';
 import { newPlayer, playUntil, type Player, type PlayerOptions } from '../runtime/in-process/player.ts';
 import type { PartitionView, MetadataView } from '../projection/view.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
@@ -12,7 +12,7 @@ export interface ClusterSize {
   readonly partitionsPerTopic: number;
 }
 
-/** The scale target for the in-process host (issue 5). */
+/** The scale target for the in-process host. */
 export const FULL_SIZE: ClusterSize = { zookeeperServers: 5, brokers: 50, topics: 4, partitionsPerTopic: 500 };
 /** A reduced size that runs in a few seconds. */
 export const SMALL_SIZE: ClusterSize = { zookeeperServers: 5, brokers: 12, topics: 4, partitionsPerTopic: 60 };
@@ -25,17 +25,17 @@ export const STARTUP_MS = 16_000;
  * Returns the scale scenario. It uses Kafka's default timing, except for a shorter session timeout so that failures are
  * detected sooner.
  */
-function bigScenario(size: ClusterSize): Scenario {
+function bigScenario(size: ClusterSize, mode: ClusterMode): Scenario {
   return {
     format: 1,
     name: 'big-cluster',
     title: { en: 'A big cluster', ko: '큰 클러스터' },
     seed: 1,
     cluster: {
-      mode: 'zookeeper',
+      mode,
       zookeeperServers: size.zookeeperServers,
       brokers: Array.from({ length: size.brokers }, (_, i) => ({ brokerId: i + 1 })),
-      brokerConfigs: { 'zookeeper.session.timeout.ms': '6000' },
+      brokerConfigs: { [mode === 'kraft' ? 'broker.session.timeout.ms' : 'zookeeper.session.timeout.ms']: '6000' },
       timing: 'kafka',
       epochMs: 1_700_000_000_000,
       topics: Array.from({ length: size.topics }, (_, i) => ({
@@ -73,9 +73,9 @@ export interface BigCluster {
   readonly counts: { acknowledged: number; consumed: number };
 }
 
-export function newBigCluster(size: ClusterSize, options: PlayerOptions = {}): BigCluster {
+export function newBigCluster(size: ClusterSize, mode: ClusterMode, options: PlayerOptions = {}): BigCluster {
   const counts = { acknowledged: 0, consumed: 0 };
-  const player = newPlayer(bigScenario(size), {
+  const player = newPlayer(bigScenario(size, mode), {
     ...options,
     onTrace: ({ event }) => {
       if (event.type === 'RecordsAcknowledged') counts.acknowledged += event.recordCount;

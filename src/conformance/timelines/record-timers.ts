@@ -5,6 +5,8 @@ import { latestBefore, withinRange, withinTolerance, ISR_SHRINK_TOLERANCE_MS } f
 
 const MAX_CONTROLLED_SHUTDOWN_MS = 5000;
 const MAX_UNFENCING_MS = 3000;
+/** A controller registers once it has started and found the leader. A real one needs most of that time to load its classes. */
+const MAX_CONTROLLER_START_MS = 4000;
 /** The time that a record takes to be written and committed. */
 const COMMIT_MS = 200;
 
@@ -14,6 +16,10 @@ export function recordTimer(replay: Replay, point: Point): Timer | null {
   if (line.event !== 'record') return null;
   const { brokerId, fenced, isr } = dataOf(line);
   if (Array.isArray(isr)) return shrinkTimer(replay, point, isr);
+  if (isRecord(line, 'REGISTER_CONTROLLER_RECORD')) {
+    const start = latestBefore(replay, point, (other) => other.event === 'start' || isRecord(other, 'LEADER_CHANGE'));
+    return withinRange(start, 0, MAX_CONTROLLER_START_MS);
+  }
   if (typeof brokerId !== 'number') return null;
   const isOwn = (other: TimelineLine): boolean => other.event === 'record' && dataOf(other)['brokerId'] === brokerId;
   const isRegistration = isRecord(line, 'REGISTER_BROKER_RECORD');

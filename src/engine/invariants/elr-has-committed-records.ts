@@ -12,6 +12,8 @@ export function elrHasCommittedRecords(): Invariant {
   return {
     id: 'elr-has-committed-records',
     onTrace({ id, event }, checkerState) {
+      if (event.type === 'TopicDeleted')
+        for (const key of elrs.keys()) if (key.slice(0, key.lastIndexOf('-')) === event.topic) elrs.delete(key);
       if (event.type === 'ElrChanged') {
         if (event.elr.length === 0) elrs.delete(partitionKey(event));
         else elrs.set(partitionKey(event), event.elr);

@@ -1,7 +1,7 @@
 import type { ErrorName } from './errors.ts';
 import type { Release } from '../kernel/release.ts';
 
-/** The default message for each error. Two of them were recorded from a real cluster and must stay verbatim. */
+/** The default message for each error. Those that the recordings of real clusters contain must stay verbatim. */
 const MESSAGES: Readonly<Record<ErrorName, string>> = {
   UNKNOWN_SERVER_ERROR: 'Something failed on the server that it has no name for.',
   NONE: '',
@@ -69,12 +69,12 @@ const MESSAGES: Readonly<Record<ErrorName, string>> = {
   STALE_BROKER_EPOCH: 'The broker has registered again since this was sent.',
   OFFSET_NOT_AVAILABLE: "The new leader's high watermark has not caught up yet, so offsets could run backwards.",
   MEMBER_ID_REQUIRED: 'The member has to join again with the id it has just been given.',
-  PREFERRED_LEADER_NOT_AVAILABLE: 'The preferred leader is not alive or not in the ISR.',
+  PREFERRED_LEADER_NOT_AVAILABLE: 'The preferred leader was not available.',
   GROUP_MAX_SIZE_REACHED: 'The group has as many members as it may have (group.max.size).',
   FENCED_INSTANCE_ID: 'Another member has registered with the same group.instance.id.',
   ELIGIBLE_LEADERS_NOT_AVAILABLE: 'No replica that may lead the partition is alive.',
-  ELECTION_NOT_NEEDED: 'The partition has the leader it should have.',
-  NO_REASSIGNMENT_IN_PROGRESS: 'The partition is not being reassigned.',
+  ELECTION_NOT_NEEDED: 'Leader election not needed for topic partition.',
+  NO_REASSIGNMENT_IN_PROGRESS: 'No partition reassignment is in progress.',
   INVALID_RECORD: 'A record breaks a rule of its topic or of the format, so the whole batch is refused.',
   UNSTABLE_OFFSET_COMMIT: 'Offsets of a transaction that is still open stand in the way.',
   PRODUCER_FENCED: 'A newer producer with the same transactional id has taken over.',

@@ -208,7 +208,11 @@ function splitAndRequeue(work: Work, batch: ProducerBatch): void {
 export function failExpired(work: Work, batch: ProducerBatch): void {
   const waitedMs = Math.floor((work.scope.context.nowUs - batch.createdUs) / 1000);
   const sequence = sequenceOf(work, batch);
-  const message = `Expiring ${batch.records.length} record(s) for ${batch.topic}-${batch.partition}:${waitedMs} ms has passed since batch creation`;
+  const explanation =
+    work.state.config.features?.release === '4.4'
+      ? '. The request has not been sent, or no server response has been received yet.'
+      : '';
+  const message = `Expiring ${batch.records.length} record(s) for ${batch.topic}-${batch.partition}:${waitedMs} ms has passed since batch creation${explanation}`;
   fail(work, batch, { error: 'TimeoutException', message }, { adjustSequences: false });
   // Kafka marks only retried batches. Marking a first attempt during an abort could keep the producer from returning to
   // READY.

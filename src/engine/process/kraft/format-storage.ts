@@ -67,12 +67,12 @@ function bootstrapSnapshot(
   raft: RaftConfig,
   context: StepContext,
 ): MetadataSnapshot {
-  const isInitialVoter = dynamicQuorum && voters.some(({ id }) => id === nodeId);
+  const knownVoters = voters.some(({ id }) => id === nodeId) ? voters : [];
   const content = {
     endOffset: 0,
     epoch: 0,
     timestampMs: context.nowMs,
-    voters: isInitialVoter ? voters : null,
+    voters: dynamicQuorum ? knownVoters : null,
     records: bootstrapFeatureRecords(features),
   };
   return encodeMetadataSnapshot(raft, content, context);

@@ -50,11 +50,14 @@ export function onGroupResponse(work: MemberWork, tag: string, frame: ResponseFr
 }
 
 export function onGroupRequestFailed(work: MemberWork, event: Extract<RequestEvent, { type: 'failed' }>): boolean {
-  const { coordinator } = work.state.group;
+  const { coordinator, next } = work.state.group;
   if (event.tag === COORDINATOR_TAG) {
     changeMember(work, { coordinator: onCoordinatorNotFound(work, coordinator) });
     return true;
   }
+  // A heartbeat may still have been waiting for a coordinator that a later lookup has replaced.
+  if (event.api === 'ConsumerGroupHeartbeat' && next !== null)
+    changeMember(work, { next: { ...next, isHeartbeatInFlight: false, tells: 'all' } });
   if (event.nodeId !== coordinator.node?.nodeId) return false;
   loseCoordinator(work, event.reason === 'timeout' ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION');
   return true;

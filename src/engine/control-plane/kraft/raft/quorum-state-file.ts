@@ -1,4 +1,4 @@
-import { type RaftState, type RaftWork, NO_NODE, votersOf, flushAndBlock } from './raft-state.ts';
+import { type RaftState, type RaftWork, NO_NODE, votersOf, flushAndBlock, controllerAddress } from './raft-state.ts';
 import { uuidToBase64, uuidFromBase64 } from '../../../log/partition-metadata.ts';
 import { ZERO_UUID } from '../../../protocol/codec.ts';
 import { writeTextAtomically, readText } from '../../../log/checkpoint-files.ts';
@@ -15,8 +15,10 @@ function quorumStatePath(dir: string): string {
 export function writeQuorumState(work: RaftWork): void {
   const { raft } = work;
   const election = { leaderId: raft.leaderId, leaderEpoch: raft.epoch, votedId: raft.votedKey?.id ?? NO_NODE };
+  // A controller that was formatted without initial voters knows no voters yet.
+  const awaitsVoters = votersOf(raft).length === 0 && controllerAddress(raft.config, raft.config.local.id) !== null;
   const data =
-    raft.voterHistory.length > 0
+    raft.voterHistory.length > 0 || awaitsVoters
       ? { ...election, votedDirectoryId: uuidToBase64(raft.votedKey?.directoryId ?? ZERO_UUID), data_version: 1 }
       : {
           clusterId: '',

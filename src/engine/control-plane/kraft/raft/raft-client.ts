@@ -41,7 +41,8 @@ export function stepRaft(state: RaftState, input: RaftInput, scope: RaftScope): 
   const work: RaftWork = { raft: copyRaft(state), scope };
   const { raft } = work;
   if (input.type === 'diskDone') onRaftFlushed(work, input);
-  else if (raft.flushCount > 0) raft.backlog = [...raft.backlog, input];
+  // After a pause, the overdue timeout comes before the messages that arrived meanwhile.
+  else if (raft.flushCount > 0 || raft.timerUs < scope.context.nowUs) raft.backlog = [...raft.backlog, input];
   else onRaftInput(work, input);
   return runUntilBlocked(work);
 }

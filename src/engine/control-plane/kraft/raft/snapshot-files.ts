@@ -80,7 +80,7 @@ export function voterSetsIn(batches: readonly Uint8Array[]): readonly VoterSetEn
 export interface SnapshotContent extends OffsetAndEpoch {
   /** The timestamp of the last record that the snapshot covers. */
   readonly timestampMs: EpochMs;
-  /** The voters of a dynamic quorum, or null. */
+  /** The voters of a dynamic quorum, which are empty if they are not known yet, or null for a static quorum. */
   readonly voters: readonly ReplicaKey[] | null;
   readonly records: readonly MetadataRecord[];
 }
@@ -93,7 +93,8 @@ export function encodeMetadataSnapshot(
 ): MetadataSnapshot {
   const { endOffset, epoch, voters, records } = content;
   const header = newRecord('SnapshotHeaderRecord', { lastContainedLogTimestamp: content.timestampMs });
-  const groups: (readonly MetadataRecord[])[] = [[header, ...(voters === null ? [] : voterSetRecords(config, voters))]];
+  const quorumRecords = voters === null ? [] : voterSetRecords(config, voters).slice(0, voters.length === 0 ? 1 : 2);
+  const groups: (readonly MetadataRecord[])[] = [[header, ...quorumRecords]];
   for (let i = 0; i < records.length; i += RECORDS_PER_BATCH) groups.push(records.slice(i, i + RECORDS_PER_BATCH));
   groups.push([newRecord('SnapshotFooterRecord')]);
   let offset = 0;
