@@ -22,6 +22,7 @@ function check(path: string, text: string): ConformanceResult & { readonly failu
 
 describe('the tool transcripts of Kafka 4.4', () => {
   test.each([
+    ['admin', 36],
     ['cluster', 9],
     ['configs', 7],
     ['features', 10],

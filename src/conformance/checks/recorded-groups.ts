@@ -52,15 +52,16 @@ export class RecordedGroups {
     this.groups.delete(groupId);
   }
 
-  /** Returns the view that the tools read, with the logs that the groups' offsets imply. */
-  view(): ToolContext['view'] {
+  /** Returns the view that the tools read, with the logs that the groups' offsets imply and our cluster's other logs. */
+  view(cluster: ToolContext['view']): ToolContext['view'] {
     const offsets = [
       ...new Map(this.all.flatMap((group) => group.offsets).map((offset) => [offset.key, offset])).values(),
     ];
-    const broker = { host: '', rack: null, process: 'running' as const, replicas: [] };
+    const broker = { host: '', rack: null, process: 'running' as const };
     const coordinators = [...this.addresses].map(([brokerId, address]) => {
       const [host = '', port] = address.split(':');
-      return { ...broker, brokerId, host, port: Number(port) };
+      const { replicas = [] } = cluster.brokers.find((one) => one.brokerId === brokerId) ?? {};
+      return { ...broker, brokerId, host, port: Number(port), replicas };
     });
     const replicas = offsets.map(({ key, logEndOffset }) => ({
       key,
@@ -79,8 +80,11 @@ export class RecordedGroups {
     return {
       groups: this.all,
       producers: [],
-      partitions: offsets.map(({ key, topic, partition }) => ({ key, topic, partition, ...leadership })),
-      brokers: [...coordinators, { ...broker, brokerId: LEADER, replicas }],
+      partitions: [
+        ...offsets.map(({ key, topic, partition }) => ({ key, topic, partition, ...leadership })),
+        ...cluster.partitions.filter((row) => !offsets.some(({ key }) => key === row.key)),
+      ],
+      brokers: [...coordinators, ...cluster.brokers, { ...broker, brokerId: LEADER, replicas }],
     };
   }
 

@@ -53,20 +53,17 @@ export class RecordedTerminal {
       QUORUM_TOOLS.includes(toolOf(recorded))
         ? text.replaceAll(/(?<![\w.-])\d+(?![\w-])/g, (id) => String(this.controllers.get(Number(id)) ?? id))
         : text;
-    const view = projectView({
-      world: cluster.world,
-      checkerState: { violations: [], losses: [], permittedLosses: [] },
-      events: [],
-    });
+    const view = this.view();
     const found = recorded.typed.flatMap((typed) =>
       this.outputOf(
-        toolOf(recorded) === 'kafka-reassign-partitions' ? this.withPlan(typed, recorded.note) : withOurIds(typed),
+        toolOf(recorded) === 'kafka-reassign-partitions' && /--(execute|verify|cancel)/.test(typed)
+          ? this.withPlan(typed, recorded.note)
+          : withOurIds(typed),
         view,
       ),
     );
-    if (cluster.world.scenario.cluster.mode === 'kraft') return compareOutput(recorded.printed.map(withOurIds), found);
-    const masked = (line: string): string => line.replace(/TopicId: [\w-]+/, 'TopicId: <id>');
-    return compareLines(recorded.printed.map(masked), found.map(masked));
+    const isKRaft = cluster.world.scenario.cluster.mode === 'kraft';
+    return (isKRaft ? compareOutput : compareLines)(recorded.printed.map(withOurIds).map(masked), found.map(masked));
   }
 
   private compareGroups({ typed, printed }: RecordedCommand): string | null {
@@ -78,11 +75,19 @@ export class RecordedTerminal {
     const line = typed.join(' ');
     groups.learn(line, expected);
     if (/--delete|--execute/.test(line)) for (const group of groups.all) this.implied.prepareGroup(group);
-    const found = typed.flatMap((one) => this.outputOf(one, groups.view()));
+    const found = typed.flatMap((one) => this.outputOf(one, groups.view(this.view())));
     // Kafka 3.9.1 prints the table of `--reset-offsets` without line breaks, but we print them.
     const isUnbroken = line.includes('--reset-offsets') && this.cluster.world.scenario.cluster.mode === 'zookeeper';
     const table = isUnbroken ? found.findIndex((text) => text.startsWith('GROUP ')) : -1;
     return compareLines(expected, table < 0 ? found : [...found.slice(0, table), found.slice(table).join('')]);
+  }
+
+  private view(): ToolContext['view'] {
+    return projectView({
+      world: this.cluster.world,
+      checkerState: { violations: [], losses: [], permittedLosses: [] },
+      events: [],
+    });
   }
 
   private outputOf(typed: string, view: ToolContext['view']): readonly string[] {
@@ -162,6 +167,13 @@ export class RecordedTerminal {
     if (before !== undefined && other !== undefined && active !== null)
       this.controllers.set(other, before).set(recorded, active);
   }
+}
+
+/** Masks a topic's id, and the paths of the recorded machine in a reassignment plan. */
+function masked(line: string): string {
+  return line
+    .replace(/TopicId: [\w-]+/, 'TopicId: <id>')
+    .replaceAll(/(?<="log_dirs":\[)[^\]]*/g, (dirs) => dirs.replaceAll(/"[^"]*"/g, '"any"'));
 }
 
 /** Compares output exactly, except for empty lines at its end. */

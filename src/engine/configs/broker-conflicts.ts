@@ -3,6 +3,7 @@ import { findConfig, releaseOf, configTable } from './config-tables.ts';
 import { invalidValue, type ConfigDef, type ConfigTexts } from './config-def.ts';
 import { numberConfig, topicConfigDefault } from './effective-configs.ts';
 import { validateConfigValue } from './validate-config-value.ts';
+import type { Release } from '../kernel/release.ts';
 
 /** An invalid config's name, and Kafka's error message for it. */
 export interface ConfigError {
@@ -81,7 +82,7 @@ export function validateDynamicConfigs(
   const names = Object.keys(props);
   const release = releaseOf(change.before);
   const fixed = names.filter((name) => findConfig('broker', name, release)?.update === 'read-only');
-  if (fixed.length > 0) return `Cannot update these configs dynamically: ${printSet(fixed)}`;
+  if (fixed.length > 0) return `Cannot update these configs dynamically: ${printSet(fixed, release)}`;
   const stores = names.filter((name) => SSL_STORES.test(name));
   if (stores.length > 0)
     return `These security configs can be dynamically updated only per-listener using the listener prefix: HashSet(${stores.join(', ')})`;
@@ -89,7 +90,7 @@ export function validateDynamicConfigs(
   if (invalid !== null) return invalid.reason;
   const ownOnly = names.filter((name) => findConfig('broker', name, release)?.update === 'per-broker');
   if (!change.perBroker && ownOnly.length > 0)
-    return `Cannot update these configs at default cluster level, broker id must be specified: ${printSet(ownOnly)}`;
+    return `Cannot update these configs at default cluster level, broker id must be specified: ${printSet(ownOnly, release)}`;
   const conflict = brokerConflict(change.after);
   if (conflict !== null) return conflict.reason;
   const reason = validateReconfiguration(change.before, change.after);
@@ -102,9 +103,11 @@ export function validateDynamicConfigs(
  * Formats names as Scala prints the key set of a java.util.Properties, in hash order. The order is exact for up to
  * twelve configs.
  */
-function printSet(names: readonly string[]): string {
+function printSet(names: readonly string[], release: Release): string {
   const slots = names.map((name) => ({ name, slot: hashBucket(name) })).sort((a, b) => a.slot - b.slot);
-  return `${names.length > 4 ? 'HashSet' : 'Set'}(${slots.map(({ name }) => name).join(', ')})`;
+  const listed = slots.map(({ name }) => name).join(', ');
+  // Kafka 4 prints a Java set here, and Kafka 3.9 a Scala set.
+  return release === '4.4' ? `[${listed}]` : `${names.length > 4 ? 'HashSet' : 'Set'}(${listed})`;
 }
 
 /** Returns a key's bucket in a Java ConcurrentHashMap of size 16. */

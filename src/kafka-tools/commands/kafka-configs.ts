@@ -14,6 +14,10 @@ export function* kafkaConfigs(options: ToolOptions, site: ToolContext, line: str
   try {
     const entity = parseEntity(options);
     if (action === 'alter') lines.push(...(yield* alter(entity, options, site)));
+    else if (entity !== null && site.release === '4.4' && !options.has('all') && !(yield* exists(entity, site)))
+      lines.push(
+        `The ${'topic' in entity ? `topic '${entity.topic}'` : `broker '${entity.broker}'`} doesn't exist and doesn't have dynamic config.`,
+      );
     else
       for (const each of entity === null ? yield* allEntities(options, site) : [entity])
         yield* describe(each, options, lines);
@@ -77,6 +81,13 @@ function* allEntities(options: ToolOptions, { brokerIds }: ToolContext): ToolSte
     return [...brokerIds.map((broker) => ({ broker })), { broker: 'default' }];
   const topics = expectSuccess(yield { type: 'listTopics' }).split('\n');
   return topics.filter((topic) => topic !== '').map((topic) => ({ topic }));
+}
+
+function* exists(entity: Entity, { brokerIds }: ToolContext): ToolStep<boolean> {
+  if ('broker' in entity) return entity.broker === 'default' || brokerIds.includes(entity.broker);
+  return expectSuccess(yield { type: 'listTopics' })
+    .split('\n')
+    .includes(entity.topic);
 }
 
 function* describe(entity: Entity, options: ToolOptions, lines: string[]): ToolStep<void> {

@@ -9,8 +9,12 @@ import { listGroups } from './list-groups.ts';
 
 const PORT = 9092;
 const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';
-const NO_EXECUTE =
-  'WARN: No action will be performed as the --execute option is missing. In a future major release, the default behavior of this command will be to prompt the user before executing the reset rather than doing a dry run. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.';
+const FUTURE_DEFAULT = {
+  '3.9':
+    'In a future major release, the default behavior of this command will be to prompt the user before executing the reset rather than doing a dry run.',
+  '4.4': 'In version 5.0, this command will require either --dry-run or --execute to be specified.',
+};
+
 const FAILED = 'Error: Executing consumer group command failed due to';
 const FAILED_WAITING = `${FAILED} java.util.concurrent.ExecutionException:`;
 const NO_TOPIC = `${FAILED_WAITING} org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition.`;
@@ -45,7 +49,7 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
     : [...new Set(options.all('group'))];
   if (action === 'describe') return ids.toSorted().flatMap((id) => describe(id, options, site));
   if (action === 'delete') return yield* deleteGroups(ids, site);
-  const lines: string[] = options.has('execute') || options.has('dry-run') ? [] : [NO_EXECUTE];
+  const lines: string[] = options.has('execute') || options.has('dry-run') ? [] : [noExecuteWarning(site)];
   const rows: Row[] = [];
   for (const id of ids) {
     const outcome = yield* reset(id, options, site);
@@ -73,6 +77,10 @@ function* connectionFailure(
     `${FAILED_WAITING} org.apache.kafka.common.KafkaException: Failed to find brokers to send ListGroups`,
     `Caused by: ${text}`,
   ];
+}
+
+function noExecuteWarning({ release = '3.9' }: ToolContext): string {
+  return `WARN: No action will be performed as the --execute option is missing. ${FUTURE_DEFAULT[release]} You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.`;
 }
 
 function* deleteGroups(ids: readonly string[], { release }: ToolContext): ToolRun {
