@@ -97,6 +97,9 @@ function voterChange(world: World, prng: Prng): Command | null {
   const active = activeControllerOf(world);
   if (chosen === undefined || active === null) return null;
   const { nodeId: controllerId, host } = chosen;
+  // As in Kafka, a leader that removes itself from two voters and stops before the other has the record leaves no
+  // electable voter: the other needs its vote, and has the shorter log.
+  if (controllerId === active.config.nodeId && votersOf(active.raft).length === 2) return null;
   const directoryId = uuidToBase64(directoryIdOf(world.scenario, controllerId));
   return votersOf(active.raft).some(({ id }) => id === controllerId)
     ? { type: 'removeRaftVoter', controllerId, directoryId }

@@ -22,6 +22,7 @@ export const KRAFT_REGRESSION_SEEDS: { readonly [seed: number]: string } = {
   15: 'a heartbeat that failed after its coordinator had been replaced stayed in flight forever',
   22: 'a change of min.insync.replicas cleared the ELR of an offline partition, and nobody elected a leader',
   97: 'the checker kept the ELR of a deleted topic',
+  176: 'a power cut during a shutdown left the clean shutdown file beside logs that were not flushed yet',
 };
 
 /** These seeds were found before producer faults existed, and would be different runs with them. */

@@ -204,10 +204,10 @@ class KRaftWatcher implements ControlPlaneWatcher {
     const start = replay.points.findLast(
       (one) => one.line.event === 'start' && one.line.line < line.line && targetId(one.line) === targetId(line),
     );
-    const errors = this.refusals.filter(
+    const refusal = this.refusals.find(
       ({ ms, brokerId }) => brokerId === targetId(line) && ms >= (start?.playedMs ?? 0),
     );
-    replay.check(line, firstDifference([['error', stringField(line, 'error'), errors[0]?.error]]));
+    replay.check(line, firstDifference([['error', stringField(line, 'error'), refusal?.error]]));
   }
 }
 

@@ -53,7 +53,7 @@ import { onOffsetForLeaderEpoch } from './requests/offset-for-leader-epoch.ts';
 import { newProducerIdManager, onProducerIdInput } from './requests/producer-id-manager.ts';
 import { onProduce } from './requests/produce.ts';
 import { onApiVersions, onDescribeCluster } from './requests/simple-requests.ts';
-import { isShutdownFlush, shutDown } from './shutdown.ts';
+import { onShutdownFlushed, shutDown } from './shutdown.ts';
 import { onLogManagerTimer, onReplicaManagerTimer, startTasks } from './tasks.ts';
 import { onAddOffsetsToTxn, onAddPartitionsToTxn } from './transaction-coordinator/add-partitions.ts';
 import { NEW_TRANSACTION_COORDINATOR } from './transaction-coordinator/coordinator-state.ts';
@@ -161,7 +161,7 @@ function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): Br
     case 'closed':
       return onOwnedInput(state, input, scope);
     case 'diskDone':
-      if (isShutdownFlush(input)) scope.effects.push({ type: 'shutdownComplete' });
+      onShutdownFlushed(state, input, scope);
       return input.owner === LOG_CLEANER ? onCleanerFlushed(state, input, scope) : onLogFlushed(state, input, scope);
     case 'command':
       return state;

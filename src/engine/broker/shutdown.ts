@@ -15,8 +15,10 @@ import { abortCleaning } from './logs/log-cleaner.ts';
 import { checkpointHighWatermarks, writeLogStartOffsets, writeRecoveryPoints } from './logs/checkpoints.ts';
 import { LOG_MANAGER } from './contract/owners.ts';
 import type { BrokerEpoch } from '../kernel/units.ts';
+import { NO_EPOCH } from '../kernel/units.ts';
 
 const SHUTDOWN_FLUSH = 1;
+const CLOSE_LOGS_FLUSH = 2;
 
 /**
  * Shuts the broker down (ReplicaManager.shutdown, then LogManager.shutdown). It stops the fetchers, checkpoints high
@@ -29,21 +31,27 @@ export function shutDown(state: BrokerState, brokerEpoch: BrokerEpoch, scope: Br
   if (next.cleaner.ongoing !== null) next = abortCleaning(next, next.cleaner.ongoing.key, scope);
   next = checkpointHighWatermarks(next, scope);
   next = closeLogs(next, scope);
-  writeRecoveryPoints(next, scope);
-  writeLogStartOffsets(next, scope);
-  for (const { prefix } of next.logDirs.online) {
+  // In KRaft mode, the controller trusts the marker, so it waits until the logs are durable. `Simplified:` in ZooKeeper
+  // mode it does not, so a power cut in those milliseconds can leave the marker beside a truncated log.
+  if (brokerEpoch === NO_EPOCH) markCleanShutdown(next, brokerEpoch, scope);
+  else flushLast(next, LOCK_FILE, CLOSE_LOGS_FLUSH, scope);
+  return next;
+}
+
+function markCleanShutdown(state: BrokerState, brokerEpoch: BrokerEpoch, scope: BrokerScope): void {
+  writeRecoveryPoints(state, scope);
+  writeLogStartOffsets(state, scope);
+  for (const { prefix } of state.logDirs.online) {
     writeCleanShutdownFile(prefix, scope, brokerEpoch);
     scope.effects.push({ type: 'delete', path: prefix + LOCK_FILE });
   }
-  // The disk completes flushes in order, so waiting for the last one is enough.
-  const last = next.logDirs.online[next.logDirs.online.length - 1]?.prefix ?? '';
-  scope.effects.push({
-    type: 'flush',
-    owner: LOG_MANAGER,
-    operation: SHUTDOWN_FLUSH,
-    path: last + CLEAN_SHUTDOWN_FILE,
-  });
-  return next;
+  flushLast(state, CLEAN_SHUTDOWN_FILE, SHUTDOWN_FLUSH, scope);
+}
+
+/** Flushes a file of the last log dir. The disk completes flushes in order, so all earlier ones are then complete too. */
+function flushLast({ logDirs }: BrokerState, file: string, operation: number, scope: BrokerScope): void {
+  const path = (logDirs.online.at(-1)?.prefix ?? '') + file;
+  scope.effects.push({ type: 'flush', owner: LOG_MANAGER, operation, path });
 }
 
 function closeLogs(state: BrokerState, scope: BrokerScope): BrokerState {
@@ -55,7 +63,13 @@ function closeLogs(state: BrokerState, scope: BrokerScope): BrokerState {
   return next;
 }
 
-/** Returns whether this is the final flush of a clean shutdown. */
-export function isShutdownFlush(done: Extract<SystemInput<WireMessage, never>, { type: 'diskDone' }>): boolean {
-  return done.owner === LOG_MANAGER && done.operation === SHUTDOWN_FLUSH;
+/** Continues a clean shutdown if a completed flush is one of its two. */
+export function onShutdownFlushed(
+  state: BrokerState,
+  done: Extract<SystemInput<WireMessage, never>, { type: 'diskDone' }>,
+  scope: BrokerScope,
+): void {
+  if (done.owner !== LOG_MANAGER) return;
+  if (done.operation === CLOSE_LOGS_FLUSH) markCleanShutdown(state, state.brokerEpoch, scope);
+  if (done.operation === SHUTDOWN_FLUSH) scope.effects.push({ type: 'shutdownComplete' });
 }
