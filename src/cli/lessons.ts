@@ -4,6 +4,7 @@ import { checkLesson, seedsOf } from '../lessons/check-lesson.ts';
 import { claimsOfLesson } from '../lessons/claims-of-lesson.ts';
 import { ALL_LESSONS, COURSE, INCIDENTS, lessonOf } from '../lessons/course/course.ts';
 import type { Lesson } from '../lessons/format/lesson.ts';
+import { inEachMode } from '../lessons/modes.ts';
 import { parseLessonText } from '../lessons/parse-lesson.ts';
 import type { LessonsArguments } from './arguments.ts';
 import { readTextFile } from './text-file.ts';
@@ -35,18 +36,23 @@ function printClaims(lesson: Lesson, language: Language, io: Io): void {
 function checkLessons(args: LessonsArguments, io: Io): ExitStatus {
   const lessons = loadLessons(args, io);
   if (lessons === null) return 1;
+  let total = 0;
   let failed = 0;
   for (const lesson of lessons) {
-    for (const seed of seedsOf(lesson, args.seedCount)) {
-      const { problems, solvedS } = checkLesson(lesson, seed);
+    for (const [played, seed] of inEachMode(lesson).flatMap((one) =>
+      seedsOf(one, args.seedCount).map((each) => [one, each] as const),
+    )) {
+      const { problems, solvedS } = checkLesson(played, seed);
+      const name = played === lesson ? lesson.id : `${lesson.id} in ${played.run.cluster.mode} mode`;
+      total += 1;
       if (problems.length > 0) failed += 1;
       io.out(
-        printable(`${lesson.id}, seed ${seed}: ${problems.length === 0 ? `passed, solved in ${solvedS} s` : 'FAILED'}`),
+        printable(`${name}, seed ${seed}: ${problems.length === 0 ? `passed, solved in ${solvedS} s` : 'FAILED'}`),
       );
       for (const { place, reason } of problems) io.out(printable(`  ${place}: ${reason}`));
     }
   }
-  io.out(`${lessons.length * args.seedCount - failed} passed, ${failed} failed`);
+  io.out(`${total - failed} passed, ${failed} failed`);
   return failed === 0 ? 0 : 1;
 }
 

@@ -43,13 +43,17 @@ export function seedsOf({ run }: Lesson, count: number): readonly number[] {
 
 /**
  * Plays a lesson's solution and verifies its statements against the run, then checks that doing nothing reaches no
- * goal. On the lesson's own seed it also tests a slow learner and outages.
+ * goal. A `full` check, the default on the lesson's own seed, also tests a slow learner and outages.
  */
-export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
+export function checkLesson(
+  lesson: Lesson,
+  seed: number,
+  depth: 'basic' | 'full' = seed === lesson.run.seed ? 'full' : 'basic',
+): CheckedLesson {
   const player = LessonPlayer.open(lesson, seed);
   const idle = player.fork();
-  const slow = seed === lesson.run.seed ? player.fork() : null;
-  const shaken = seed === lesson.run.seed ? player.fork() : null;
+  const slow = depth === 'full' ? player.fork() : null;
+  const shaken = depth === 'full' ? player.fork() : null;
   const texts = textsOf(lesson);
   const problems = [...rejectionErrors(player, 'run.commands'), ...checkTexts(texts, player, 'opening')];
   const missed = missedGoals(solve(lesson, player));
@@ -175,6 +179,7 @@ function checkAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonErro
 }
 
 function checkAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonError[] {
+  if (lesson.run.cluster.mode !== 'zookeeper') return [];
   const loose = (place: string, shown: Lesson): readonly LessonError[] => {
     if (shown.anchor === undefined) return [];
     if (realAnchorOf(shown) === undefined)

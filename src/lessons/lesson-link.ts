@@ -2,6 +2,7 @@ import { packJson, unpackJson } from '../scenario/links/packed-link.ts';
 import { LinkParseError } from '../scenario/links/shared-run.ts';
 import { lessonOf } from './course/course.ts';
 import type { Lesson } from './format/lesson.ts';
+import { inMode, modesOf } from './modes.ts';
 import { parseLesson } from './parse-lesson.ts';
 
 /** `open-page.tsx` also checks for this prefix to decide whether to load this module. */
@@ -18,8 +19,14 @@ export type DecodedLessonLink =
 
 /** Returns the URL fragment for a lesson and seed. Course lessons are referenced by id and others are embedded. */
 export function encodeLessonLink(lesson: Lesson, seed: number): string {
-  const which = lessonOf(lesson.id) === lesson ? lesson.id : `~${packJson(lesson)}`;
-  return `${HEAD}${which}${seed === lesson.run.seed ? '' : `?seed=${seed}`}`;
+  const { mode } = lesson.run.cluster;
+  const shipped = lessonOf(lesson.id);
+  const isShipped = shipped !== undefined && JSON.stringify(inMode(shipped, mode)) === JSON.stringify(lesson);
+  const query = [
+    ...(seed === lesson.run.seed ? [] : [`seed=${seed}`]),
+    ...(isShipped && mode !== shipped.run.cluster.mode ? [`mode=${mode}`] : []),
+  ].join('&');
+  return `${HEAD}${isShipped ? lesson.id : `~${packJson(lesson)}`}${query === '' ? '' : `?${query}`}`;
 }
 
 /** Decodes a lesson link, or returns an error with its position. */
@@ -29,7 +36,12 @@ export function decodeLessonLink(link: string): DecodedLessonLink {
     const lesson = which.startsWith('~') ? unpackLesson(which.slice(1)) : lessonOf(which);
     if (lesson === undefined)
       throw new LinkParseError(HEAD.length, `there is no lesson named ${JSON.stringify(which.slice(0, 60))}`);
-    return { ok: true, lesson, seed: seedIn(query.join('?'), HEAD.length + which.length + 1) ?? lesson.run.seed };
+    const [, seed = '', mode] = /^(.*?)(?:(?:^|&)mode=(.*))?$/s.exec(query.join('?')) ?? [];
+    return {
+      ok: true,
+      seed: seedIn(seed, HEAD.length + which.length + 1) ?? lesson.run.seed,
+      lesson: mode === undefined ? lesson : withMode(lesson, mode, link.length - mode.length),
+    };
   } catch (error) {
     if (error instanceof LinkParseError) return { ok: false, position: error.position, reason: error.message };
     throw error;
@@ -41,6 +53,13 @@ function unpackLesson(packed: string): Lesson {
   const parsed = parseLesson(unpackJson(packed, start));
   if (parsed.ok) return parsed.lesson;
   throw new LinkParseError(start, parsed.problems.map(({ place, reason }) => `${place} ${reason}`).join('; '));
+}
+
+function withMode(lesson: Lesson, name: string, start: number): Lesson {
+  const mode = modesOf(lesson).find((one) => one === name);
+  if (mode === undefined)
+    throw new LinkParseError(start, `this lesson runs only with mode=${modesOf(lesson).join(' or mode=')}`);
+  return inMode(lesson, mode);
 }
 
 function seedIn(query: string, start: number): number | null {

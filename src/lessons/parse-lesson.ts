@@ -37,6 +37,7 @@ import type {
 import { parseExpression } from '../runtime/expressions/expression.ts';
 import { parseEventPattern } from '../runtime/expressions/pattern.ts';
 import { validateTemplate } from '../runtime/expressions/template.ts';
+import { inEachMode, modesOf } from './modes.ts';
 import { RECORDED_NAMES } from './recorded/recorded.ts';
 
 const MAX_CHARS = 1000;
@@ -62,13 +63,10 @@ const event: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) 
 const plainLocalized: Parser<LocalizedText> = object({ en: plain, ko: plain });
 const inBoth = { en: templateText, ko: templateText } as const;
 const words: Parser<LocalizedText> = object(inBoth);
-const statement: Parser<Statement> = object({
-  ...inBoth,
-  holds: optional(expression),
-  general: optional(flag),
-  at: optional(templateText),
-});
-const answer: Parser<Answer> = object({ ...inBoth, holds: expression, reply: statement });
+const mode = oneOf('zookeeper', 'kraft');
+const replyFields = { ...inBoth, holds: optional(expression), general: optional(flag), at: optional(templateText) };
+const statement: Parser<Statement> = object({ ...replyFields, mode: optional(mode) });
+const answer: Parser<Answer> = object({ ...inBoth, holds: expression, reply: object(replyFields) });
 const goal: Parser<Goal> = object({ ...inBoth, when: expression });
 const move: Parser<Move> = object({ when: optional(expression), afterMs: optional(instantMs), command: commandParser });
 
@@ -108,6 +106,7 @@ export const LESSON_FIELDS: {
   title: plainLocalized,
   question: plainLocalized,
   run,
+  modes: optional(list(mode, 2, 1)),
   look: optional(uiStateParser),
   situation: list(statement, 5, 1),
   prediction,
@@ -142,9 +141,30 @@ export function parseLesson(value: unknown): ParsedLesson {
     if (parsed.ok) entries.push([name, parsed.value]);
     else problems.push({ place: parsed.path, reason: parsed.reason });
   }
-  return problems.length === 0
-    ? { ok: true, lesson: Object.fromEntries(entries) as unknown as Lesson }
-    : { ok: false, problems };
+  const lesson = Object.fromEntries(entries) as unknown as Lesson;
+  if (problems.length === 0) problems.push(...modeErrors(lesson));
+  return problems.length === 0 ? { ok: true, lesson } : { ok: false, problems };
+}
+
+function modeErrors(lesson: Lesson): readonly LessonError[] {
+  const modes = modesOf(lesson);
+  const own = lesson.run.cluster.mode;
+  if (!modes.includes(own)) return [{ place: 'modes', reason: `must include "${own}", the mode of run.cluster` }];
+  if (new Set(modes).size < modes.length) return [{ place: 'modes', reason: 'must not repeat a mode' }];
+  const clusterErrors = inEachMode(lesson)
+    .slice(1)
+    .flatMap(({ run: { cluster } }) => {
+      const parsed = parseWith(clusterParser, cluster, 'run.cluster');
+      return parsed.ok ? [] : [{ place: parsed.path, reason: `in ${cluster.mode} mode: ${parsed.reason}` }];
+    });
+  const statementErrors = (['situation', 'explanation'] as const).flatMap((part) =>
+    lesson[part].flatMap((one, i) =>
+      modes.includes(one.mode ?? own)
+        ? []
+        : [{ place: `${part}[${i}].mode`, reason: 'is not one of the lesson’s modes' }],
+    ),
+  );
+  return [...clusterErrors, ...statementErrors];
 }
 
 /** Parses the text of a lesson file. */

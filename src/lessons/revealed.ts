@@ -27,7 +27,7 @@ type AddDialog = (typeof ADD_DIALOGS)[number];
 const SUBJECTS = {
   producers: /produc/i,
   consumers: /consum|group/i,
-  controlPlane: /zookeeper|\bzk\d|controller/i,
+  controlPlane: /zookeeper|\bzk\d|controller|\bquorum/i,
   offsets:
     /log end offset|\bLEO\b|(own|its|follower[’']s|broker \S+[’']s) high watermark|which replica[^.]*high watermark/i,
   epochs: /epoch/i,

@@ -10,7 +10,7 @@ export type ResolvedTarget =
 
 /** Resolves a target, or returns null if it is not on the stage. */
 export function resolveTarget(target: string, view: View): ResolvedTarget | null {
-  if (target === 'zookeeper') return { kind: 'zookeeper' };
+  if (target === 'zookeeper' || target === 'quorum') return { kind: 'zookeeper' };
   if (target.startsWith('group:')) {
     const groupId = target.slice('group:'.length);
     return view.groups.some((one) => one.groupId === groupId) ? { kind: 'group', groupId } : null;

@@ -18,13 +18,17 @@ export interface LessonText {
   readonly at?: string;
 }
 
-/** Returns all texts of a lesson in reading order. */
+/** Returns the texts of a lesson in its cluster's mode, in reading order. */
 export function textsOf(lesson: Lesson): readonly LessonText[] {
-  const { prediction, task } = lesson;
+  const { prediction, task, run } = lesson;
+  const statements = (part: 'situation' | 'explanation', refersTo: TextTime): readonly LessonText[] =>
+    lesson[part].flatMap((one, i) =>
+      (one.mode ?? run.cluster.mode) === run.cluster.mode ? [statement(`${part}[${i}]`, one, refersTo)] : [],
+    );
   return [
     { place: 'title', words: lesson.title, refersTo: 'never' },
     { place: 'question', words: lesson.question, refersTo: 'never' },
-    ...lesson.situation.map((one, i) => statement(`situation[${i}]`, one, 'opening')),
+    ...statements('situation', 'opening'),
     { place: 'prediction.question', words: prediction.question, refersTo: 'opening' },
     ...prediction.answers.flatMap((answer, i): LessonText[] => [
       { place: `prediction.answers[${i}]`, words: answer, refersTo: 'opening' },
@@ -33,7 +37,7 @@ export function textsOf(lesson: Lesson): readonly LessonText[] {
     { place: 'task', words: task, refersTo: 'opening' },
     ...task.goals.map((goal, i): LessonText => ({ place: `task.goals[${i}]`, words: goal, refersTo: 'opening' })),
     ...task.hints.map((words, i): LessonText => ({ place: `task.hints[${i}]`, words, refersTo: 'opening' })),
-    ...lesson.explanation.map((one, i) => statement(`explanation[${i}]`, one, 'end')),
+    ...statements('explanation', 'end'),
     { place: 'remember', words: lesson.remember, refersTo: 'never' },
     ...(lesson.simplified === undefined
       ? []

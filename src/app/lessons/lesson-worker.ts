@@ -16,7 +16,7 @@ export type FromLessonWorker =
 const SEED_COUNT = 5;
 const post = (message: FromLessonWorker): void => globalThis.postMessage(message);
 
-/** Plays a lesson's JSON on five seeds. The page terminates the Worker to cancel. */
+/** Plays a lesson's JSON on five seeds in each of its modes. The page terminates the Worker to cancel. */
 globalThis.onmessage = ({ data }: MessageEvent<string>): void => {
   void check(data)
     .catch((error: unknown) =>
@@ -28,14 +28,24 @@ globalThis.onmessage = ({ data }: MessageEvent<string>): void => {
 async function check(text: string): Promise<void> {
   // These modules await the codecs at load time. With a static import, the Worker would miss the message that arrives
   // meanwhile.
-  const [{ checkLesson, seedsOf }, { parseLessonText }] = await Promise.all([
+  const [{ checkLesson, seedsOf }, { parseLessonText }, { inEachMode }] = await Promise.all([
     import('../../lessons/check-lesson.ts'),
     import('../../lessons/parse-lesson.ts'),
+    import('../../lessons/modes.ts'),
   ]);
   const parsed = parseLessonText(text);
   if (!parsed.ok) return;
   for (const seed of seedsOf(parsed.lesson, SEED_COUNT)) {
     post({ type: 'playing', seed });
-    post({ type: 'played', seed, ...checkLesson(parsed.lesson, seed) });
+    for (const lesson of inEachMode(parsed.lesson)) {
+      const { problems, solvedS } = checkLesson(lesson, seed);
+      const prefix = lesson === parsed.lesson ? '' : `in ${lesson.run.cluster.mode} mode: `;
+      post({
+        type: 'played',
+        seed,
+        solvedS,
+        problems: problems.map(({ place, reason }) => ({ place, reason: prefix + reason })),
+      });
+    }
   }
 }

@@ -4,12 +4,13 @@ import { commits } from './commits/chapter.ts';
 import { crashes } from './crashes/chapter.ts';
 import { deciders } from './deciders/chapter.ts';
 import { incidents } from './incidents/chapter.ts';
+import { kraft } from './kraft/chapter.ts';
 import { partitions } from './partitions/chapter.ts';
 import { thePieces } from './pieces/chapter.ts';
 import { replicas } from './replicas/chapter.ts';
 
 /** The chapters in teaching order. */
-export const COURSE: readonly Chapter[] = [thePieces, partitions, replicas, commits, crashes, deciders, atWork];
+export const COURSE: readonly Chapter[] = [thePieces, partitions, replicas, commits, crashes, deciders, kraft, atWork];
 
 /** Lessons that start from the symptom that an engineer sees. */
 export const INCIDENTS: Chapter = incidents;

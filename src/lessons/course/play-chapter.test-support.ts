@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Chapter } from '../format/lesson.ts';
 import { checkLesson, seedsOf } from '../check-lesson.ts';
+import { inEachMode } from '../modes.ts';
 import { parseLesson } from '../parse-lesson.ts';
 import { sampleOfTier } from '../../testing/tiers.ts';
 
@@ -21,6 +22,10 @@ export function playChapter({ id, lessons }: Chapter): void {
         // A lesson is played twice on its own seed, and one has 2,000 partitions.
         180_000,
       );
+      for (const other of inEachMode(lesson).slice(1))
+        test(`${lesson.id}: the same holds in ${other.run.cluster.mode} mode`, () => {
+          expect(checkLesson(other, other.run.seed, 'basic').problems).toEqual([]);
+        }, 180_000);
     }
   });
 }

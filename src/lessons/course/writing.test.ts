@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { seedsOf } from '../check-lesson.ts';
 import { CLASS_SEEDS } from '../lesson-link.ts';
 import { expressionsIn, renderTemplate } from '../../runtime/expressions/template.ts';
+import { inEachMode } from '../modes.ts';
 import { RECORDED_NAMES } from '../recorded/recorded.ts';
 import { revealedBy } from '../revealed.ts';
 import { textsOf } from '../texts.ts';
@@ -16,7 +17,7 @@ test('every recorded timeline is used by a lesson', () => {
   expect(RECORDED_NAMES.filter((name) => !shown.includes(name))).toEqual([]);
 });
 
-describe.each(ALL_LESSONS)('$id', (lesson) => {
+describe.each(ALL_LESSONS.flatMap(inEachMode))('$id in $run.cluster.mode mode', (lesson) => {
   test('gives each answer a distinct two-sentence reply that points at the stage', () => {
     const replies = lesson.prediction.answers.map(({ reply }) => reply);
     expect(replies.length).toBeGreaterThanOrEqual(3);

@@ -1,5 +1,5 @@
 import type { Command } from '../../engine/world/command.ts';
-import type { ClusterSpec, TimedCommand } from '../../engine/world/scenario.ts';
+import type { ClusterMode, ClusterSpec, TimedCommand } from '../../engine/world/scenario.ts';
 import type { Speed } from '../../runtime/api/session.ts';
 import type { SharedUiState } from '../../scenario/links/shared-run.ts';
 
@@ -16,6 +16,8 @@ export interface Lesson {
   /** The question that this lesson answers. The lesson map can also be browsed by question. */
   readonly question: LocalizedText;
   readonly run: LessonRun;
+  /** The modes that the learner can choose from. They include the cluster's own, which is the default. */
+  readonly modes?: readonly ClusterMode[];
   /** The initial UI state. */
   readonly look?: SharedUiState;
   /** One to three sentences that describe the cluster before it runs. */
@@ -34,7 +36,7 @@ export interface Lesson {
   readonly simplified?: LocalizedText;
   /** The names of related sections, configs or KIPs in Kafka's documentation. */
   readonly documentation: readonly string[];
-  /** The name of a timeline recorded from a real Kafka 3.9.1 cluster, shown for comparison. */
+  /** The name of a timeline recorded from a real Kafka 3.9.1 cluster, shown for comparison in ZooKeeper mode. */
   readonly recorded?: string;
   /** The action at which both timelines are aligned. Defaults to the first event of each. */
   readonly anchor?: Anchor;
@@ -71,12 +73,14 @@ export interface Statement extends LocalizedText {
   readonly holds?: string;
   /** Replaces `holds` for a statement that is true of any run, such as one about Kafka in general. */
   readonly general?: boolean;
+  /** Limits a statement of the situation or the explanation to one of the lesson's modes. */
+  readonly mode?: ClusterMode;
   /** The subject to mark on the stage. */
   readonly at?: Target;
 }
 
 /**
- * An item on the stage: a host (`b1`, `zk2`, `producer-1`), `zookeeper`, a partition (`orders-0`), a replica
+ * An item on the stage: a host (`b1`, `zk2`, `producer-1`), the control plane (`quorum` or `zookeeper`), a partition (`orders-0`), a replica
  * (`orders-0@b2`) or a group (`group:billing`). It may contain expressions, as in `b{controller()}`.
  */
 export type Target = string;

@@ -1,5 +1,7 @@
 import { FEATURES } from '../../engine/protocol/features.ts';
-import type { BrokerView, ProcessView, View } from '../../projection/view.ts';
+import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import { mostAdvancedLoader } from '../../engine/world/quorum-image.ts';
+import { hasQuorum, type BrokerView, type ProcessView, type View } from '../../projection/view.ts';
 import type { ExpressionFunction } from './functions.ts';
 
 /** Expression functions for machines and the cluster. */
@@ -9,13 +11,39 @@ export const CLUSTER_FUNCTIONS = {
     max: 0,
     read: ({ view }) => (view.metadata.known ? (view.metadata.controller ?? -1) : null),
   },
+  controllerHost: {
+    min: 0,
+    max: 0,
+    read: ({ view: { run, metadata } }) =>
+      metadata.controller === null
+        ? null
+        : (run.servers.find(
+            ({ brokerId, quorumId }) => (run.mode === 'kraft' ? quorumId : brokerId) === metadata.controller,
+          )?.host ?? null),
+  },
+  metadataOffset: {
+    min: 1,
+    max: 1,
+    read: ({ view }, [id]) => {
+      const registration = view.brokers.find(({ brokerId }) => brokerId === id)?.registration;
+      return registration === undefined ? null : (registration.metadataOffset ?? -1);
+    },
+  },
+  featureLevel: {
+    min: 1,
+    max: 1,
+    read: ({ world }, [name]) => {
+      const image = mostAdvancedLoader(world)?.image;
+      return image === undefined ? null : (mapGet(image.features, String(name)) ?? 0);
+    },
+  },
   controllerEpoch: {
     min: 0,
     max: 0,
     read: ({ view }) => (view.metadata.known ? view.metadata.controllerEpoch : null),
   },
   brokers: { min: 0, max: 0, read: ({ view }) => (view.metadata.known ? view.metadata.liveBrokers : null) },
-  quorum: { min: 0, max: 0, read: ({ view }) => view.quorum.inQuorumCount * 2 > view.quorum.servers.length },
+  quorum: { min: 0, max: 0, read: ({ view }) => hasQuorum(view.quorum) },
   inQuorum: { min: 0, max: 0, read: ({ view }) => view.quorum.inQuorumCount },
   process: { min: 1, max: 1, read: ({ view }, [host]) => processOf(view, host) },
   isCut: {

@@ -3,11 +3,13 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { EvaluationContext } from './evaluation-context.ts';
 import type { ExpressionFunction } from './functions.ts';
 
-/** The work that a new controller did for the partitions that its predecessor left leaderless. */
+/** The work that a new controller did to take over. */
 interface Failover {
-  /** The time from the controller's election to the last leader election. */
+  /** The time from the controller's election to its last leader election or, in KRaft mode, to its first commit. */
   readonly tookMs: number;
   readonly leaderCount: number;
+  /** The number of znode changes or metadata records that the controller wrote in that time. */
+  readonly writeCount: number;
   /** The number of partitions in the cluster when the controller was elected. */
   readonly partitionCount: number;
 }
@@ -19,6 +21,7 @@ interface Failover {
 export const FAILOVER_FUNCTIONS = {
   failoverMs: failoverFunction('tookMs'),
   failoverLeaders: failoverFunction('leaderCount'),
+  failoverWrites: failoverFunction('writeCount'),
   failoverPartitions: failoverFunction('partitionCount'),
 } satisfies Readonly<Record<string, ExpressionFunction>>;
 
@@ -30,10 +33,10 @@ function failoverFunction(field: keyof Failover): ExpressionFunction {
     min: 1,
     max: 2,
     read: (evidence, [min, below = Infinity]) =>
-      evidence
-        .happened('ControllerElected')
-        .flatMap((elected) => failoverFrom(evidence, elected) ?? [])
-        .find(({ partitionCount }) => partitionCount >= Number(min) && partitionCount < Number(below))?.[field] ?? null,
+      [
+        ...evidence.happened('ControllerElected').flatMap((elected) => failoverFrom(evidence, elected) ?? []),
+        ...evidence.happened('RaftRoleChanged').flatMap((changed) => quorumFailoverFrom(evidence, changed) ?? []),
+      ].find(({ partitionCount }) => partitionCount >= Number(min) && partitionCount < Number(below))?.[field] ?? null,
   };
 }
 
@@ -55,7 +58,39 @@ function failoverFrom(evidence: EvaluationContext, elected: TraceRecord): Failov
   return {
     tookMs: Math.round((doneUs - elected.id.atUs) / 1000),
     leaderCount: chosen.length,
+    writeCount: znodeChangeCount(evidence, elected.id.atUs, doneUs),
     partitionCount: partitionCountAt(evidence, elected.id.atUs),
+  };
+}
+
+/** Counts the znode changes in a time range. Every server reports each transaction, so it is identified by its zxid. */
+function znodeChangeCount(evidence: EvaluationContext, fromUs: InstantUs, toUs: InstantUs): number {
+  const counts = new Map<number, number>();
+  for (const { id, event } of evidence.happened('ZooKeeperTransactionApplied'))
+    if (event.type === 'ZooKeeperTransactionApplied' && id.atUs >= fromUs && id.atUs <= toUs)
+      counts.set(event.zxid, event.changes.length);
+  return [...counts.values()].reduce((sum, count) => sum + count, 0);
+}
+
+/** Returns the failover of a KRaft controller that has become the quorum's leader, or null if it has committed nothing. */
+function quorumFailoverFrom(evidence: EvaluationContext, { id, event: won }: TraceRecord): Failover | null {
+  if (won.type !== 'RaftRoleChanged' || won.role !== 'Leader') return null;
+  const isOwn = ({ event }: TraceRecord): boolean =>
+    'nodeId' in event && event.nodeId === won.nodeId && 'epoch' in event && event.epoch === won.epoch;
+  const doneUs = evidence.happened('MetadataReplayed').find(isOwn)?.id.atUs;
+  if (doneUs === undefined || evidence.view.nowUs < doneUs + SETTLED_US) return null;
+  const during = (type: string): readonly TraceRecord[] =>
+    evidence.happened(type).filter((record) => record.id.atUs >= id.atUs && record.id.atUs <= doneUs);
+  return {
+    tookMs: Math.round((doneUs - id.atUs) / 1000),
+    leaderCount: during('LeaderElected').length,
+    writeCount: during('MetadataBatchAppended')
+      .filter(isOwn)
+      .reduce(
+        (sum, { event }) => sum + (event.type === 'MetadataBatchAppended' ? event.endOffset - event.baseOffset : 0),
+        0,
+      ),
+    partitionCount: partitionCountAt(evidence, id.atUs),
   };
 }
 

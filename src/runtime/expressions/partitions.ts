@@ -12,6 +12,7 @@ export const PARTITION_FUNCTIONS = {
   leader: partitionFunction((one) => one.leader ?? -1),
   leaderEpoch: partitionFunction((one) => (one.leader === null ? null : one.leaderEpoch)),
   isr: partitionFunction((one) => one.isr),
+  elr: partitionFunction((one) => one.elr ?? []),
   replicas: partitionFunction((one) => one.replicas),
   highWatermark: replicaFunction((one) => one.highWatermark),
   logEndOffset: replicaFunction((one) => one.logEndOffset),

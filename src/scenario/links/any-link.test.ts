@@ -212,7 +212,7 @@ describe('arbitrary links', () => {
         return [];
       }
       const again = encodeLessonLink(decoded.lesson, decoded.seed);
-      expect(again).toMatch(/^#\/1\/lesson\/[\w~?=-]+$/);
+      expect(again).toMatch(/^#\/1\/lesson\/[\w~?&=-]+$/);
       expect(decodeLessonLink(again)).toEqual(decoded);
       return link.includes('~') ? [runOfLesson(decoded.lesson, decoded.seed)] : [];
     });

@@ -11,6 +11,8 @@ export const lessonsEn = {
   own: 'Open or write your own',
   forTeachers: 'For teachers: printable course',
   number: (number: number, all: number) => `Lesson ${number} of ${all}`,
+  mode: 'Mode (changing it restarts the lesson)',
+  modes: { zookeeper: 'ZooKeeper', kraft: 'KRaft' },
   close: 'Leave the lesson',
   back: 'Back',
   next: 'Next',

@@ -12,6 +12,8 @@ export const lessonsKo: typeof lessonsEn = {
   own: '내 레슨 열기 또는 쓰기',
   forTeachers: '선생님용 수업 자료',
   number: (number, all) => `레슨 ${number} / ${all}`,
+  mode: '모드 (바꾸면 레슨을 다시 시작합니다)',
+  modes: { zookeeper: 'ZooKeeper', kraft: 'KRaft' },
   close: '레슨 나가기',
   back: '이전',
   next: '다음',

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { canAdvance, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { firstStepOf, currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { inMode, modesOf } from '../../lessons/modes.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
@@ -35,6 +36,7 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
     <header className="lesson-head">
       <div className="lesson-place">
         <span>{place === null ? strings.lesson : strings.number(place.number, place.all)}</span>
+        <ModeChoice open={open} />
         <button
           type="button"
           className="btn icon ghost"
@@ -52,6 +54,30 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
       </div>
       <h2>{inLanguage(open.lesson.title)}</h2>
     </header>
+  );
+}
+
+/** Restarts the lesson in another mode, if it has one. */
+function ModeChoice({ open: { lesson, seed } }: { readonly open: OpenLesson }) {
+  const strings = useStrings().lessons;
+  const guide = useGuide();
+  const modes = modesOf(lesson);
+  return modes.length === 1 ? null : (
+    <select
+      className="lesson-mode"
+      aria-label={strings.mode}
+      title={strings.mode}
+      value={lesson.run.cluster.mode}
+      onChange={({ currentTarget }) =>
+        guide.open(inMode(lesson, modes[currentTarget.selectedIndex] ?? lesson.run.cluster.mode), seed)
+      }
+    >
+      {modes.map((mode) => (
+        <option key={mode} value={mode}>
+          {strings.modes[mode]}
+        </option>
+      ))}
+    </select>
   );
 }
 
@@ -129,7 +155,11 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
         {strings.back}
       </button>
       {following === null ? null : (
-        <button type="button" className="btn pri" onClick={() => guide.open(following)}>
+        <button
+          type="button"
+          className="btn pri"
+          onClick={() => guide.open(inMode(following, open.lesson.run.cluster.mode))}
+        >
           <span className="lesson-next">{strings.nextLesson(inLanguage(following.title))}</span>
           <Icon name="next" size={13} />
         </button>

@@ -9,6 +9,7 @@ import { useLocalize } from './use-lesson.ts';
 export function RecordedComparison({ lesson }: { readonly lesson: Lesson }) {
   const inLanguage = useLocalize();
   const second = useMemo(() => withSecondRecording(lesson), [lesson]);
+  if (lesson.run.cluster.mode !== 'zookeeper') return null;
   return (
     <>
       {lesson.recorded === undefined ? null : <Timeline lesson={lesson} />}

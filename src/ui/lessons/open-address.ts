@@ -17,7 +17,10 @@ export function openLessonAddress(hash: string): {
   const saved = hasSavedLesson() ? readSavedLesson() : null;
   return {
     link: { ok: true, run: runOfLesson(lesson, seed) },
-    isUnsavedLesson: saved?.lesson.id !== lesson.id || saved.seed !== seed,
+    isUnsavedLesson:
+      saved?.lesson.id !== lesson.id ||
+      saved.seed !== seed ||
+      saved.lesson.run.cluster.mode !== lesson.run.cluster.mode,
     begin: (playground) => guideOf(playground).open(lesson, seed, true),
   };
 }

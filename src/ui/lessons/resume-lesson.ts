@@ -12,7 +12,11 @@ export function resumeLesson(playground: Playground): void {
     unsubscribe();
     playground.session.requestRun().then(
       (run) => {
-        if (run.scenario.name === saved.lesson.id && run.seed === saved.seed)
+        if (
+          run.scenario.name === saved.lesson.id &&
+          run.seed === saved.seed &&
+          run.scenario.cluster.mode === saved.lesson.run.cluster.mode
+        )
           guideOf(playground).resume({ ...saved, steps: stepsOf(saved.lesson) });
       },
       // The page already reports why the run is unavailable.

@@ -14,6 +14,7 @@ const ENOUGH = 20;
 export const batches: Lesson = {
   format: 1,
   id: 'batches',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Batching with linger.ms', ko: 'linger.ms와 배치 전송' },
   question: { en: 'What does linger.ms do?', ko: 'linger.ms는 무슨 일을 할까요?' },
   run: {

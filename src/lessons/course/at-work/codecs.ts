@@ -44,6 +44,7 @@ function resultOf(codec: Codec): Statement {
 export const codecs: Lesson = {
   format: 1,
   id: 'codecs',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Comparing four compression codecs', ko: '내 텍스트로 비교하는 압축 코덱' },
   question: { en: 'Which compression.type should I use?', ko: 'compression.type은 무엇으로 해야 할까요?' },
   run: {

@@ -12,6 +12,7 @@ const MOVED = 'orders-{latest("ReassignmentCompleted topic=orders", "partition")
 export const newBroker: Lesson = {
   format: 1,
   id: 'new-broker',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Adding a broker without downtime', ko: '중단 없이 브로커 추가하기' },
   question: { en: 'I added a broker. Why is it idle?', ko: '브로커를 추가했는데 왜 놀고 있을까요?' },
   run: {
@@ -136,6 +137,14 @@ export const newBroker: Lesson = {
       holds:
         'seconds("ReassignmentStarted topic=orders", "IsrExpanded topic=orders") <= seconds("ReassignmentStarted topic=orders", "IsrChanged topic=orders by=controller")',
       at: MOVED,
+      mode: 'zookeeper',
+    },
+    {
+      en: 'Only then was the replica on broker {latest("ReassignmentStarted topic=orders", "removing")} removed. The number of in-sync replicas never dropped below the original count.',
+      ko: '브로커 {latest("ReassignmentStarted topic=orders", "removing")}(은)는 그 뒤에야 빠졌습니다. 동기화된 복제본이 전보다 적었던 순간은 없습니다.',
+      holds: 'count("ReassignmentCompleted topic=orders") > 0 && count("IsrShrunk topic=orders") == 0',
+      at: MOVED,
+      mode: 'kraft',
     },
     {
       en: 'The cluster has acknowledged {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records since the lesson began, and no write has failed.',

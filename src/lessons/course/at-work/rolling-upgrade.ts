@@ -32,6 +32,7 @@ function turnOf(brokerId: number): readonly Move[] {
 export const rollingUpgrade: Lesson = {
   format: 1,
   id: 'rolling-upgrade',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'A rolling restart without downtime', ko: '중단 없는 롤링 재시작' },
   question: {
     en: 'How do I upgrade brokers without an outage?',
@@ -76,8 +77,8 @@ export const rollingUpgrade: Lesson = {
     },
     answers: [
       {
-        en: 'After a few seconds, when broker 1’s ZooKeeper session expires',
-        ko: '몇 초 뒤, 브로커 1의 주키퍼 세션이 만료될 때',
+        en: 'After a few seconds, when broker 1’s session expires',
+        ko: '몇 초 뒤, 브로커 1의 세션이 만료될 때',
         holds: `first("${ELECTED}", "strategy") == "offline"`,
         reply: {
           en: `That is what happens after a crash. In a graceful shutdown, the broker notifies the controller first, so the new leader was elected {${STILL_RAN}} seconds before broker 1 exited.`,

@@ -42,6 +42,7 @@ const STALLED_S = '{seconds("PartitionsRevoked client=eager-1", "PartitionsAssig
 export const whoStops: Lesson = {
   format: 1,
   id: 'rebalance-who-stops',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Eager and cooperative rebalancing', ko: 'eager 리밸런싱과 cooperative 리밸런싱' },
   question: { en: 'Does a rebalance stop all consumers?', ko: '리밸런싱이 일어나면 모든 컨슈머가 멈출까요?' },
   run: {

@@ -15,6 +15,7 @@ const SILENT_S = '{seconds("LinkCut", "IsrShrunk topic=orders partition=0")}';
 export const highWatermark: Lesson = {
   format: 1,
   id: 'high-watermark',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Consumers read only committed records', ko: '커밋된 레코드만 읽는다' },
   question: { en: 'When can a consumer read a record?', ko: '컨슈머는 언제부터 레코드를 읽을 수 있을까요?' },
   run: {

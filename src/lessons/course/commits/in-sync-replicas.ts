@@ -6,6 +6,7 @@ const IN_AND_UP_TO_DATE = 'has(isr("orders-0"), 3) && logEndOffset("orders-0", 3
 export const inSyncReplicas: Lesson = {
   format: 1,
   id: 'in-sync-replicas',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Leaving and rejoining the ISR', ko: 'ISR에서 빠졌다가 돌아오기' },
   question: { en: 'What happens to a follower that falls behind?', ko: '뒤처진 팔로워는 어떻게 될까요?' },
   run: {
@@ -27,6 +28,14 @@ export const inSyncReplicas: Lesson = {
       ko: 'orders-0의 ISR은 {isr("orders-0")}입니다. 리더를 잘 따라가고 있는 복제본들이며, 이 목록은 주키퍼에 저장됩니다.',
       holds: 'size(isr("orders-0")) == 3',
       at: 'zookeeper',
+      mode: 'zookeeper',
+    },
+    {
+      en: 'The ISR of orders-0 lists the replicas that keep up with the leader: brokers {isr("orders-0")}. The controllers store it in the metadata log.',
+      ko: 'orders-0의 ISR은 {isr("orders-0")}입니다. 리더를 잘 따라가고 있는 복제본들이며, 이 목록은 컨트롤러의 메타데이터 로그에 저장됩니다.',
+      holds: 'size(isr("orders-0")) == 3',
+      at: 'quorum',
+      mode: 'kraft',
     },
     {
       en: 'The leader, broker {leader("orders-0")}, tracks each follower’s progress from its Fetch requests.',
@@ -132,8 +141,8 @@ export const inSyncReplicas: Lesson = {
     ko: 'ISR은 리더를 잘 따라가는 복제본의 목록입니다. 늦으면 빠지고, 따라잡으면 저절로 돌아옵니다.',
   },
   simplified: {
-    en: 'A follower may lag for 6 seconds here; the default is 30. With the defaults, a paused broker is removed sooner, because its ZooKeeper session expires after 18 seconds.',
-    ko: '여기서는 팔로워가 6초까지 늦어도 됩니다. 기본값은 30초입니다. 다만 기본 설정에서는 완전히 멈춘 브로커가 더 일찍 빠집니다. 주키퍼 세션이 18초 만에 만료되기 때문입니다.',
+    en: 'A follower may lag for 6 seconds here; the default is 30. With the defaults, a paused broker is removed sooner, because its session expires after 18 seconds with ZooKeeper and 9 with KRaft.',
+    ko: '여기서는 팔로워가 6초까지 늦어도 됩니다. 기본값은 30초입니다. 다만 기본 설정에서는 완전히 멈춘 브로커가 더 일찍 빠집니다. 세션이 주키퍼 모드에서는 18초, KRaft 모드에서는 9초 만에 만료되기 때문입니다.',
   },
   documentation: ['Design: Replication', 'replica.lag.time.max.ms', 'KIP-497'],
   recorded: 'isr-shrink-expand',

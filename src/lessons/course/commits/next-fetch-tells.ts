@@ -14,6 +14,7 @@ function send(value: string): Command {
 export const nextFetchTells: Lesson = {
   format: 1,
   id: 'next-fetch-tells',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'The next Fetch request is the acknowledgment', ko: '다음 Fetch 요청이 곧 ack다' },
   question: {
     en: 'How does the leader learn that a follower has a record?',

@@ -15,6 +15,7 @@ const FELL_BEHIND = [
 export const pullNotPush: Lesson = {
   format: 1,
   id: 'pull-not-push',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Consumers pull at their own pace', ko: '컨슈머는 자기 속도로 가져간다' },
   question: { en: 'Does a slow consumer slow down anything else?', ko: '느린 컨슈머가 다른 곳에도 영향을 줄까요?' },
   run: {

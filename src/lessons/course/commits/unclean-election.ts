@@ -151,8 +151,8 @@ export const uncleanElection: Lesson = {
     ko: '언클린 선출은 가용성을 되찾는 대신 ack를 받은 레코드를 잃을 수 있습니다. 기본 설정에서 카프카는 ISR의 복제본을 기다립니다.',
   },
   simplified: {
-    en: 'A broker failure is detected after 6 seconds here. The default is 18 (zookeeper.session.timeout.ms).',
-    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 18초입니다(zookeeper.session.timeout.ms).',
+    en: 'A broker failure is detected after 6 seconds here. The default is 18 with ZooKeeper (zookeeper.session.timeout.ms) and 9 with KRaft (broker.session.timeout.ms).',
+    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 주키퍼 모드에서 18초(zookeeper.session.timeout.ms), KRaft 모드에서 9초(broker.session.timeout.ms)입니다.',
   },
   documentation: ['Design: Unclean leader election', 'unclean.leader.election.enable', 'KIP-460'],
   recorded: 'unclean-election',

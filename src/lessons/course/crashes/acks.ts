@@ -16,6 +16,7 @@ function producer(name: string, acks: string, to: string): ClusterSpec['producer
 export const acks: Lesson = {
   format: 1,
   id: 'acks',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'What acks=0, acks=1 and acks=all can lose', ko: 'acks=0, 1, all은 각각 무엇을 잃을까' },
   question: {
     en: 'Which acks settings lose records when a broker fails?',
@@ -163,8 +164,8 @@ export const acks: Lesson = {
     ko: 'acks=all은 ISR의 모든 복제본에 들어간 레코드만 보낸 것으로 칩니다. acks=1로 보낸 레코드는 리더와 함께 사라질 수 있습니다.',
   },
   simplified: {
-    en: 'A broker failure is detected after 6 seconds here. The default is 18 (zookeeper.session.timeout.ms).',
-    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 18초입니다(zookeeper.session.timeout.ms).',
+    en: 'A broker failure is detected after 6 seconds here. The default is 18 with ZooKeeper (zookeeper.session.timeout.ms) and 9 with KRaft (broker.session.timeout.ms).',
+    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 주키퍼 모드에서 18초(zookeeper.session.timeout.ms), KRaft 모드에서 9초(broker.session.timeout.ms)입니다.',
   },
   documentation: ['Producer Configs: acks', 'Design: Availability and Durability Guarantees', 'min.insync.replicas'],
   recorded: 'acks1-divergence',

@@ -207,6 +207,7 @@ export const beforeLeaderEpochs: Lesson = {
 export const leaderEpochs: Lesson = {
   format: 1,
   id: 'leader-epochs',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'The same failure with leader epochs', ko: '리더에포크가 있을 때의 같은 장애' },
   question: { en: 'How does a follower know what to truncate?', ko: '팔로워는 무엇을 잘라 낼지 어떻게 알까요?' },
   run: runBy({}),

@@ -12,6 +12,7 @@ const BACK_FROM_KILL =
 export const pageCache: Lesson = {
   format: 1,
   id: 'page-cache',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'kill -9 versus a power failure', ko: 'kill -9와 정전의 차이' },
   question: { en: 'Is an acknowledged record on disk?', ko: 'ack를 받은 레코드는 디스크에 있을까요?' },
   run: {

@@ -8,6 +8,7 @@ const RISES = 'HighWatermarkAdvanced topic=orders partition=0 brokerId=2 role=fo
 export const whatABrokerRemembers: Lesson = {
   format: 1,
   id: 'what-a-broker-remembers',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Checkpoint files', ko: '체크포인트 파일' },
   question: {
     en: 'What is replication-offset-checkpoint for?',

@@ -8,6 +8,7 @@ const MISSED = 'opening(logEndOffset("orders-0")) - opening(logEndOffset("orders
 export const diskFull: Lesson = {
   format: 1,
   id: 'disk-full',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Disk full on one broker', ko: '브로커 한 대의 디스크가 가득 찼다' },
   question: {
     en: 'A broker fails to start with “No space left on device”. What should I do?',

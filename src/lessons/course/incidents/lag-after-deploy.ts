@@ -21,6 +21,7 @@ const MANAGED = 'members("billing") * 1000 / work("consumer-1")';
 export const lagAfterDeploy: Lesson = {
   format: 1,
   id: 'consumers-lag-after-deploy',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Consumer lag grows after a deploy', ko: '배포 후 컨슈머 랙이 늘어난다' },
   question: { en: 'Why has the lag been growing since the last deploy?', ko: '배포한 뒤로 왜 랙이 계속 늘어날까요?' },
   run: {

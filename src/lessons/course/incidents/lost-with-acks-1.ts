@@ -4,6 +4,7 @@ import type { Lesson } from '../../format/lesson.ts';
 export const lostWithAcks1: Lesson = {
   format: 1,
   id: 'lost-with-acks-1',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Records lost with acks=1', ko: 'acks=1에서 레코드 유실' },
   question: {
     en: 'The producer logged success. Why are records missing?',
@@ -164,8 +165,8 @@ export const lostWithAcks1: Lesson = {
     ko: '잃으면 안 되는 레코드에는 acks=all, 복제 계수 3, min.insync.replicas=2가 필요합니다.',
   },
   simplified: {
-    en: 'A broker failure is detected after 6 seconds here. The default is 18 (zookeeper.session.timeout.ms).',
-    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 18초입니다(zookeeper.session.timeout.ms).',
+    en: 'A broker failure is detected after 6 seconds here. The default is 18 with ZooKeeper (zookeeper.session.timeout.ms) and 9 with KRaft (broker.session.timeout.ms).',
+    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 주키퍼 모드에서 18초(zookeeper.session.timeout.ms), KRaft 모드에서 9초(broker.session.timeout.ms)입니다.',
   },
   documentation: ['Producer Configs: acks', 'min.insync.replicas', 'Design: Availability and Durability Guarantees'],
 };

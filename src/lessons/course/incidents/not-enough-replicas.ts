@@ -8,6 +8,7 @@ const NONE_FAILED = 'failed("producer-1") == opening(failed("producer-1"))';
 export const notEnoughReplicas: Lesson = {
   format: 1,
   id: 'not-enough-replicas',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'NOT_ENOUGH_REPLICAS in production', ko: '운영 중에 NOT_ENOUGH_REPLICAS가 발생한다' },
   question: {
     en: 'My producer gets NOT_ENOUGH_REPLICAS. What should I do?',

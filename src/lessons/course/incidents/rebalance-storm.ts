@@ -19,6 +19,7 @@ const BOTH_ARE_READ = [0, 1]
 export const rebalanceStorm: Lesson = {
   format: 1,
   id: 'rebalance-storm',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Rebalance storm', ko: '리밸런싱이 끝없이 반복된다' },
   question: {
     en: 'Why does my consumer group keep rebalancing?',

@@ -7,6 +7,7 @@ const STILL_APART = 'isCut("b1", "b3") && leader("orders-0") == 1';
 export const underReplicated: Lesson = {
   format: 1,
   id: 'under-replicated-after-restart',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Under-replicated partitions after a restart', ko: '재시작한 뒤 복제 부족 파티션이 남는다' },
   question: {
     en: 'The broker is back. Why is UnderReplicatedPartitions still above 0?',
@@ -33,6 +34,14 @@ export const underReplicated: Lesson = {
       ko: '브로커 3을 재시작했고 지금 실행 중입니다. 주키퍼에도 브로커 {brokers()}(이)가 등록되어 있습니다.',
       holds: 'process("b3") == "running" && has(brokers(), 3)',
       at: 'b3',
+      mode: 'zookeeper',
+    },
+    {
+      en: 'Broker 3 was restarted and is running. The controller lists brokers {brokers()} as registered.',
+      ko: '브로커 3을 재시작했고 지금 실행 중입니다. 컨트롤러에도 브로커 {brokers()}(이)가 등록되어 있습니다.',
+      holds: 'process("b3") == "running" && has(brokers(), 3)',
+      at: 'b3',
+      mode: 'kraft',
     },
     {
       en: 'However, orders-0 stays under-replicated: its ISR contains only brokers {isr("orders-0")}.',
@@ -119,6 +128,14 @@ export const underReplicated: Lesson = {
       ko: '주키퍼에서는 아무 이상이 없었습니다. 브로커 3의 세션이 살아 있었기 때문입니다.',
       holds: 'has(opening(brokers()), 3)',
       at: 'zookeeper',
+      mode: 'zookeeper',
+    },
+    {
+      en: 'The controller did not fence broker 3, because its heartbeats were still arriving.',
+      ko: '컨트롤러는 브로커 3을 펜싱하지 않았습니다. 하트비트가 계속 오고 있었기 때문입니다.',
+      holds: 'has(opening(brokers()), 3)',
+      at: 'quorum',
+      mode: 'kraft',
     },
     {
       en: 'Each broker reports UnderReplicatedPartitions for the partitions where it is the leader. It was {opening(metric("b1", "UnderReplicatedPartitions"))} on broker 1 and {opening(metric("b2", "UnderReplicatedPartitions"))} on broker 2, which points to broker 1 and its network links.',

@@ -7,6 +7,7 @@ const REFUSAL = 'CommandRefused error=InvalidPartitionsException';
 export const growing: Lesson = {
   format: 1,
   id: 'growing-moves-keys',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Adding partitions remaps keys', ko: '파티션을 늘리면 키의 파티션이 바뀐다' },
   question: {
     en: 'What happens to my keys when I add partitions to a topic?',

@@ -26,6 +26,7 @@ const HAS_FALLEN = `lag("billing") <= ${PEAK} - 10`;
 export const howMany: Lesson = {
   format: 1,
   id: 'how-many-partitions',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Choosing a partition count', ko: '파티션 수 정하기' },
   question: { en: 'How many partitions does my topic need?', ko: '토픽에 파티션이 몇 개 필요할까요?' },
   run: {

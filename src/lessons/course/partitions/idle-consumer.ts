@@ -10,6 +10,7 @@ const AT_WORK = 'members("billing") - idle("billing")';
 export const idleConsumer: Lesson = {
   format: 1,
   id: 'idle-consumer',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'More consumers than partitions', ko: '파티션보다 컨슈머가 많을 때' },
   question: { en: 'How many consumers can share a topic?', ko: '한 토픽을 컨슈머 몇 개가 나누어 읽을 수 있을까요?' },
   run: {

@@ -9,6 +9,7 @@ const READ_S = `{seconds("${APPENDED} role=leader", "${READ}")}`;
 export const oneRecord: Lesson = {
   format: 1,
   id: 'one-record',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Follow one record', ko: '레코드 하나 따라가기' },
   question: {
     en: 'What happens to a record between the producer and the consumer?',

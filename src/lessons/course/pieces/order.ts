@@ -16,6 +16,7 @@ const listOf = (key: string): string => [0, 1, 2].map((offset) => `{value("${key
 export const order: Lesson = {
   format: 1,
   id: 'order',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Order is guaranteed only within a partition', ko: '순서는 파티션 안에서만 보장된다' },
   question: { en: 'Are records read in the order they were sent?', ko: '레코드는 보낸 순서대로 읽힐까요?' },
   run: {

@@ -19,6 +19,7 @@ const sent: readonly TimedCommand[] = [
 export const segments: Lesson = {
   format: 1,
   id: 'segments',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Log segments', ko: '로그 세그먼트' },
   question: { en: 'How are records stored on disk?', ko: '레코드는 디스크에 어떻게 저장될까요?' },
   run: {
@@ -45,6 +46,14 @@ export const segments: Lesson = {
       ko: '디스크에서 로그는 세그먼트라는 파일로 나뉩니다. 이 로그에는 {bytes("orders-0", 1)}바이트짜리 세그먼트가 하나 있습니다. 한도(segment.bytes)가 {config("orders", "segment.bytes")}바이트라 다음 레코드는 들어가지 못합니다.',
       holds: `segments("orders-0", 1) == 1 && bytes("orders-0", 1) > ${SEGMENT_BYTES} - 68 && bytes("orders-0", 1) <= ${SEGMENT_BYTES}`,
       at: 'b1',
+      mode: 'zookeeper',
+    },
+    {
+      en: 'On disk, a log is split into files called segments. This log has one segment of {bytes("orders-0", 1)} bytes. The limit is {config("orders", "internal.segment.bytes")} bytes (internal.segment.bytes, because Kafka 4 requires a segment.bytes of at least 1 MiB). The next record will not fit.',
+      ko: '디스크에서 로그는 세그먼트라는 파일로 나뉩니다. 이 로그에는 {bytes("orders-0", 1)}바이트짜리 세그먼트가 하나 있습니다. Kafka 4의 segment.bytes는 1 MiB 이상이어야 해서 internal.segment.bytes를 썼습니다. 한도가 {config("orders", "internal.segment.bytes")}바이트라 다음 레코드는 들어가지 못합니다.',
+      holds: `segments("orders-0", 1) == 1 && bytes("orders-0", 1) > ${SEGMENT_BYTES} - 68 && bytes("orders-0", 1) <= ${SEGMENT_BYTES}`,
+      at: 'b1',
+      mode: 'kraft',
     },
   ],
   prediction: {

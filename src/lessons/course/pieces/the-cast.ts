@@ -6,6 +6,7 @@ const WRITTEN = 'logEndOffset("orders-0") - opening(logEndOffset("orders-0"))';
 export const theCast: Lesson = {
   format: 1,
   id: 'the-cast',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Producers, brokers and consumers', ko: '프로듀서, 브로커, 컨슈머' },
   question: {
     en: 'How does Kafka pass data from one application to another?',

@@ -7,6 +7,7 @@ const LAST_NEW = 'payments-{partitions("payments") - 1}';
 export const topicNames: Lesson = {
   format: 1,
   id: 'topic-names',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Topic and partition names', ko: '토픽과 파티션의 이름' },
   question: { en: 'How are topics and partitions named?', ko: '토픽과 파티션의 이름은 어떻게 정해질까요?' },
   run: {
@@ -106,6 +107,14 @@ export const topicNames: Lesson = {
       ko: '이 클러스터는 토픽 목록 같은 메타데이터를 주키퍼라는 별도 서비스에 저장합니다. 토픽은 이름으로 구분해 저장하므로 orders는 하나만 있을 수 있습니다.',
       holds: REFUSED,
       at: 'zookeeper',
+      mode: 'zookeeper',
+    },
+    {
+      en: 'This cluster stores its metadata, such as the list of topics, on separate machines called controllers. Topics are stored by name, so there can be only one orders.',
+      ko: '이 클러스터는 토픽 목록 같은 메타데이터를 컨트롤러라는 별도 머신에 저장합니다. 토픽은 이름으로 구분해 저장하므로 orders는 하나만 있을 수 있습니다.',
+      holds: REFUSED,
+      at: 'quorum',
+      mode: 'kraft',
     },
     {
       en: `Partitions are numbered from 0. payments has {partitions("payments")} partitions, so the last one is ${LAST_NEW}.`,

@@ -7,6 +7,7 @@ const WRITTEN = 'quiet("RecordsAcknowledged client=producer-1") < 2';
 export const leaderServes: Lesson = {
   format: 1,
   id: 'leader-serves',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Clients use the leader, and followers replicate it', ko: '읽기와 쓰기는 리더가, 복제는 팔로워가' },
   question: { en: 'What do followers do for clients?', ko: '팔로워는 클라이언트를 위해 무엇을 할까요?' },
   run: {

@@ -7,6 +7,7 @@ const WENT_ON = `leader("orders-0") == 1 && ${FIRST_IS_THERE}`;
 export const oneReplica: Lesson = {
   format: 1,
   id: 'one-replica',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Replication factor 1 survives no failures', ko: '복제 계수 1: 장애를 견디지 못한다' },
   question: { en: 'Is replication factor 1 enough?', ko: '복제 계수 1로 충분할까요?' },
   run: {
@@ -128,8 +129,8 @@ export const oneReplica: Lesson = {
     ko: '복제 계수 1은 개발용입니다. 하나뿐인 브로커가 멈추면 파티션도 멈춥니다.',
   },
   simplified: {
-    en: 'A broker failure is detected after 6 seconds here. The default is 18 (zookeeper.session.timeout.ms).',
-    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 18초입니다(zookeeper.session.timeout.ms).',
+    en: 'A broker failure is detected after 6 seconds here. The default is 18 with ZooKeeper (zookeeper.session.timeout.ms) and 9 with KRaft (broker.session.timeout.ms).',
+    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 주키퍼 모드에서 18초(zookeeper.session.timeout.ms), KRaft 모드에서 9초(broker.session.timeout.ms)입니다.',
   },
   documentation: ['Design: Replication', 'default.replication.factor'],
 };

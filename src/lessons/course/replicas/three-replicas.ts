@@ -6,6 +6,7 @@ const BYTES = 'bytes("orders-0", leader("orders-0"))';
 export const threeReplicas: Lesson = {
   format: 1,
   id: 'three-replicas',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Replication factor 3 with min.insync.replicas=2', ko: '복제 계수 3과 min.insync.replicas=2' },
   question: {
     en: 'Why use three replicas and min.insync.replicas=2?',
@@ -146,6 +147,7 @@ export const threeReplicas: Lesson = {
       ko: 'ISR에 마지막으로 남은 브로커마저 전원이 나가면 ack를 받은 레코드도 잃을 수 있습니다. 그 브로커가 짧아진 로그로 다시 리더가 되고, 나머지도 거기에 맞춰 로그를 자르기 때문입니다. 그래서 복제본은 서로 다른 서버 랙(rack)에 둡니다(broker.rack).',
       general: true,
       at: 'orders-0',
+      mode: 'zookeeper',
     },
   ],
   remember: {

@@ -1,9 +1,13 @@
 import { controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
+/** The last in-sync replica stays in the ISR with ZooKeeper, and moves to the ELR with KRaft. */
+const LAST_COUNT = 'size(isr("orders-0")) + size(elr("orders-0"))';
+
 export const twoReplicas: Lesson = {
   format: 1,
   id: 'two-replicas',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Replication factor 2 survives one failure', ko: '복제 계수 2: 장애 한 번은 견딘다' },
   question: {
     en: 'How many broker failures can replication factor 2 tolerate?',
@@ -44,18 +48,18 @@ export const twoReplicas: Lesson = {
       {
         en: 'None: a majority of the replicas must be running',
         ko: '한 대도 안 된다. 둘 중 과반이 살아 있어야 하니까',
-        holds: 'leader("orders-0") == -1 && size(isr("orders-0")) == 2',
+        holds: `leader("orders-0") == -1 && ${LAST_COUNT} == 2`,
         reply: {
-          en: 'ZooKeeper needs a majority, but a partition does not. After the first failure, the remaining in-sync replica kept accepting writes.',
-          ko: '과반수는 주키퍼에 필요하고 파티션에는 필요 없습니다. 첫 번째 장애 뒤에는 동기화된 복제본 하나가 혼자 쓰기를 받았습니다.',
-          holds: 'size(isr("orders-0")) == 1',
-          at: 'orders-0@b{isr("orders-0")}',
+          en: 'A ZooKeeper or KRaft quorum needs a majority, but a partition does not. After the first failure, the remaining in-sync replica kept accepting writes.',
+          ko: '과반수는 주키퍼나 KRaft의 쿼럼에 필요하고 파티션에는 필요 없습니다. 첫 번째 장애 뒤에는 동기화된 복제본 하나가 혼자 쓰기를 받았습니다.',
+          holds: `${LAST_COUNT} == 1`,
+          at: 'orders-0',
         },
       },
       {
         en: 'One',
         ko: '한 대',
-        holds: 'leader("orders-0") == -1 && size(isr("orders-0")) == 1',
+        holds: `leader("orders-0") == -1 && ${LAST_COUNT} == 1`,
         reply: {
           en: 'Correct. After the second failure, no replica was left to become the leader.',
           ko: '맞습니다. 두 번째 장애 뒤에는 리더가 될 복제본이 남지 않았습니다.',
@@ -113,12 +117,28 @@ export const twoReplicas: Lesson = {
       ko: '첫 번째 장애 뒤에는 브로커 {isr("orders-0")}만 동기화되어 있었고, 혼자 쓰기를 받았습니다.',
       holds: 'size(isr("orders-0")) == 1',
       at: 'orders-0@b{isr("orders-0")}',
+      mode: 'zookeeper',
+    },
+    {
+      en: 'After the first failure, broker {elr("orders-0")} had the only in-sync replica and accepted writes alone.',
+      ko: '첫 번째 장애 뒤에는 브로커 {elr("orders-0")}만 동기화되어 있었고, 혼자 쓰기를 받았습니다.',
+      holds: 'size(elr("orders-0")) == 1',
+      at: 'orders-0@b{elr("orders-0")}',
+      mode: 'kraft',
     },
     {
       en: 'Those records exist nowhere else. Its log end offset, the offset of the next record, is {max(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}, while the other replica’s is {min(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}.',
       ko: '혼자 받은 레코드는 다른 곳에 없습니다. 다음 레코드가 받을 오프셋인 로그 끝 오프셋이 이 복제본은 {max(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}, 다른 복제본은 {min(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}입니다.',
       holds: 'logEndOffset("orders-0", 1) != logEndOffset("orders-0", 2)',
       at: 'orders-0@b{isr("orders-0")}',
+      mode: 'zookeeper',
+    },
+    {
+      en: 'Those records exist nowhere else. Its log end offset, the offset of the next record, is {max(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}, while the other replica’s is {min(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}.',
+      ko: '혼자 받은 레코드는 다른 곳에 없습니다. 다음 레코드가 받을 오프셋인 로그 끝 오프셋이 이 복제본은 {max(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}, 다른 복제본은 {min(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}입니다.',
+      holds: 'logEndOffset("orders-0", 1) != logEndOffset("orders-0", 2)',
+      at: 'orders-0@b{elr("orders-0")}',
+      mode: 'kraft',
     },
     {
       en: 'That broker is the one that must come back, because the other is missing acknowledged records.',
@@ -132,8 +152,8 @@ export const twoReplicas: Lesson = {
     ko: '복제 계수가 2이면 브로커 한 대가 다운되어도 버티지만, 남는 복제본은 하나뿐입니다. min.insync.replicas가 2이면 그 브로커가 돌아올 때까지 acks=all로 쓸 수 없습니다.',
   },
   simplified: {
-    en: 'A broker failure is detected after 6 seconds here. The default is 18 (zookeeper.session.timeout.ms).',
-    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 18초입니다(zookeeper.session.timeout.ms).',
+    en: 'A broker failure is detected after 6 seconds here. The default is 18 with ZooKeeper (zookeeper.session.timeout.ms) and 9 with KRaft (broker.session.timeout.ms).',
+    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 주키퍼 모드에서 18초(zookeeper.session.timeout.ms), KRaft 모드에서 9초(broker.session.timeout.ms)입니다.',
   },
   documentation: ['Design: Replication', 'min.insync.replicas', 'Replicated Logs: Quorums, ISRs, and State Machines'],
 };
