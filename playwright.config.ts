@@ -22,13 +22,13 @@ export default defineConfig({
   outputDir: 'test-results',
   use: {
     baseURL: `http://localhost:${port}/`,
-    // Most tests are about Detailed. The tests of Simple and of the first visit start without this state.
+    // Most tests are about Detailed in ZooKeeper mode. The tests of Simple and of the first visit start without this state.
     storageState: {
       cookies: [],
       origins: [
         {
           origin: `http://localhost:${port}`,
-          localStorage: [{ name: 'highwater.preferences', value: '{"level":"detailed"}' }],
+          localStorage: [{ name: 'highwater.preferences', value: '{"level":"detailed","mode":"zookeeper"}' }],
         },
       ],
     },

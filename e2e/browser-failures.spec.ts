@@ -26,7 +26,7 @@ async function withWorkerFaults(
 ): Promise<void> {
   const server = await startPageServer({ spoil });
   try {
-    await page.goto(`${server.address}?level=detailed`);
+    await page.goto(`${server.address}?level=detailed&mode=zookeeper`);
     await story(server.address);
   } finally {
     await page.goto('about:blank');

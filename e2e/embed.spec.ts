@@ -51,7 +51,7 @@ test(
 test('exchanges no messages with an embedding page that is not the configured origin', async ({ page }) => {
   const server = await startPageServer({ beside: 'e2e/embedding.html' });
   try {
-    await page.goto(embeddingUrl(server, '?embed&lang=en&origin=https://lessons.example'));
+    await page.goto(embeddingUrl(server, '?embed&lang=en&mode=zookeeper&origin=https://lessons.example'));
     const frame = page.frameLocator('#highwater');
     await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
     const tank = frame.getByRole('button', { name: /^orders-0: leader/ });

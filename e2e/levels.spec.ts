@@ -10,7 +10,7 @@ const narrator = (page: Page) => page.getByRole('status', { name: 'Narrator' });
 const sidePanel = (page: Page) => page.getByRole('complementary', { name: 'Inspector' });
 
 async function openFirstScreen(page: Page): Promise<void> {
-  await page.goto('/?lang=en');
+  await page.goto('/?lang=en&mode=zookeeper');
   await waitForMachines(page);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('See how Apache Kafka works, then break it');
 }

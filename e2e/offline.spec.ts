@@ -17,11 +17,11 @@ test(
         ? undefined
         : elsewhere.push(request.url()),
     );
-    await page.goto(`${server.address}?level=detailed`);
+    await page.goto(`${server.address}?level=detailed&mode=zookeeper`);
     await waitUntilRunning(page);
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
     server.close();
-    await page.goto(`${server.address}?level=detailed&lang=ko#/1/kill-the-leader?t=25s&panel=znodes`);
+    await page.goto(`${server.address}?level=detailed&mode=zookeeper&lang=ko#/1/kill-the-leader?t=25s&panel=znodes`);
     await expect(page.getByRole('button', { name: /^브로커 1, / })).toBeVisible({ timeout: 60_000 });
     // Lazy chunks are cached too.
     await expect(page.getByRole('treeitem').first()).toBeVisible();
@@ -39,7 +39,7 @@ test(
 test('announces a new version while a run is open and keeps the run on the old one', async ({ page, context }) => {
   const server = await startPageServer({});
   try {
-    await page.goto(`${server.address}?level=detailed`);
+    await page.goto(`${server.address}?level=detailed&mode=zookeeper`);
     await waitUntilRunning(page);
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
     await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
@@ -75,11 +75,11 @@ for (const [behaviour, options] of [
 ] as const) {
   test(`the second visit works offline on a host that ${behaviour}`, async ({ page }) => {
     const server = await startPageServer(options);
-    await page.goto(`${server.address}?level=detailed`);
+    await page.goto(`${server.address}?level=detailed&mode=zookeeper`);
     await waitUntilRunning(page);
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
     server.close();
-    await page.goto(`${server.address}?level=detailed&lang=en`);
+    await page.goto(`${server.address}?level=detailed&mode=zookeeper&lang=en`);
     await expect(page.getByRole('button', { name: /^Broker 1, / })).toBeVisible();
   });
 }

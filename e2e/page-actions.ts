@@ -101,6 +101,7 @@ export const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
   events: '.event-moment',
   clients: '.follow-offset',
   znodes: '[role=treeitem]',
+  metadata: '.metadata-record',
   metrics: '.chart',
   details: 'h3',
   configs: '.config',

@@ -9,7 +9,7 @@ test.use({ storageState: { cookies: [], origins: [] } });
 const card = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 
-async function openSimple(page: Page, address = '/'): Promise<void> {
+async function openSimple(page: Page, address = '/?mode=zookeeper'): Promise<void> {
   page.on('pageerror', (error) => {
     throw error;
   });
@@ -33,7 +33,8 @@ test(
   'a message is replicated and read, and no record is lost through a failover and a reload',
   { tag: '@journey' },
   async ({ page }) => {
-    await openSimple(page);
+    await openSimple(page, '/');
+    await expect(page.locator('.control-pill')).toHaveText('KRaft 3/3· Kafka 4.4');
     await send(page, 'hello, <b>Kafka</b>');
     await expect(card(page, 'Consumer').locator('.mine')).toContainText('hello, <b>Kafka</b>');
     await button(page, 'Pause').click();
@@ -48,7 +49,7 @@ test(
     ]);
 
     await button(page, 'Kill the leader').click();
-    await expect(card(page, 'Broker 1').getByRole('timer')).toContainText(/[1-6] suntil its session expires/);
+    await expect(card(page, 'Broker 1').getByRole('timer')).toContainText(/[1-6] suntil it is fenced/);
     await button(page, 'Play').click();
     await expect(card(page, 'Buffered')).toContainText('order #');
     await expect(card(page, 'Broker 2')).toContainText('Leadertakes writes');

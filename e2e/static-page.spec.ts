@@ -11,7 +11,7 @@ test('works from any folder and requests nothing outside it', async ({ page }) =
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
   try {
-    await page.goto(`${server.address}?level=detailed`);
+    await page.goto(`${server.address}?level=detailed&mode=zookeeper`);
     await waitUntilRunning(page);
     await expectAllInvariantsHold(page);
     expect(requested.length).toBeGreaterThan(3);

@@ -1,5 +1,5 @@
 import { startPlayground, type Playground } from './app/playground.ts';
-import type { Preferences } from './app/store/playground-store.ts';
+import { type Preferences, preferredMode } from './app/store/playground-store.ts';
 import type { Session } from './runtime/api/session.ts';
 import { liveSession } from './app/session/live-session.ts';
 import type { DecodedLink } from './scenario/links/shared-run.ts';
@@ -29,6 +29,7 @@ import './ui/theme/operator.css';
 import './ui/theme/why.css';
 import './ui/theme/configs.css';
 import './ui/theme/clients.css';
+import './ui/theme/metadata.css';
 import './ui/theme/sharing.css';
 import './ui/theme/runs.css';
 import './ui/theme/flow.css';
@@ -39,6 +40,7 @@ import './ui/theme/narrator.css';
 import './ui/theme/projector.css';
 import './ui/theme/states.css';
 import { type Address, browserAddress } from './app/session/address.ts';
+import { readPreferences } from './ui/app/preferences.ts';
 
 function sessionOf(query: URLSearchParams, link: DecodedLink | null, address: Address): Session {
   return liveSession({
@@ -46,6 +48,7 @@ function sessionOf(query: URLSearchParams, link: DecodedLink | null, address: Ad
     hasCrashed: !query.has('embed') && watchForCrash(window),
     link,
     loadScenarios: async () => (await import('./scenario/built-in/built-in-scenarios.ts')).builtInScenarios,
+    preferredMode: () => preferredMode(readPreferences(query.toString())),
     ...address,
     // An embedded page must not add entries to the history of the page around it.
     ...(query.has('embed') ? { pushAddress: () => undefined } : {}),

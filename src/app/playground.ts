@@ -30,6 +30,7 @@ import {
 import type { RecentRun } from '../runtime/api/recent-runs.ts';
 import { share } from '../projection/share.ts';
 import { watchMemoryBudget } from './memory-budget.ts';
+import { keepPanelsInMode } from './store/panels.ts';
 
 /** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {
@@ -87,6 +88,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   // Subscribe first, because a link may open the Files panel immediately.
   const unsubscribeFiles = syncFilesSubscription(store, session);
   const unsubscribeBudget = watchMemoryBudget(store, session);
+  const unsubscribePanels = keepPanelsInMode(store);
   const watchMessages = throttleDenseStage(store, session);
   session.open({
     opened: (status, linkVerification) => {
@@ -100,6 +102,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     files: (files) => store.setState({ files }),
     znodes: (delta) => store.setState((state) => ({ znodes: applyZnodes(state.znodes, delta) })),
     controllers: (controllers) => store.setState({ controllers }),
+    metadataLog: (metadataLog) => store.setState({ metadataLog }),
     clients: (clients) => store.setState({ clients }),
     focus: (view) => store.setState((state) => ({ focus: share(state.focus, view) })),
     metrics: (delta) => store.setState((state) => ({ metrics: applyMetrics(state.metrics, delta) })),
@@ -157,6 +160,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     close: () => {
       unsubscribeFiles();
       unsubscribeBudget();
+      unsubscribePanels();
       session.close();
       lifecycle.stop();
     },

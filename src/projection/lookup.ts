@@ -1,5 +1,5 @@
 import { memoize } from './memoize.ts';
-import type { BrokerView, PartitionKey, PartitionView, ReplicaView } from './view.ts';
+import type { BrokerView, PartitionKey, PartitionView, ReplicaView, View, QuorumServerView } from './view.ts';
 
 /** Indexes a view's partitions by key. The index is cached per array. */
 export const partitionsByKey = memoize(
@@ -35,4 +35,9 @@ function byKey<Row extends { readonly key: PartitionKey }>(rows: readonly Row[])
   const found = new Map<PartitionKey, Row>();
   for (const row of rows) found.set(row.key, row);
   return found;
+}
+
+/** Returns the ZooKeeper servers, or the controllers that are not also brokers. */
+export function dedicatedServers({ quorum, brokers }: Pick<View, 'quorum' | 'brokers'>): readonly QuorumServerView[] {
+  return quorum.servers.filter((server) => !brokers.some(({ host }) => host === server.host));
 }

@@ -7,7 +7,7 @@ import type { World } from '../engine/world/world-state.ts';
 import { unusualLinksOf } from './links.ts';
 import { memoize } from './memoize.ts';
 import { messageCountOf, type MessageKind, type MessageView, type View } from './view.ts';
-import { isMetadataFetch, metadataChangesIn } from './metadata-log/metadata-fetch.ts';
+import { isMetadataFetch, metadataChangesIn } from './metadata-fetch.ts';
 
 const MESSAGE_LIMIT = 500;
 /** ZooKeeper pings, which are too frequent to draw. */

@@ -10,7 +10,7 @@ import type { GroupView } from './groups-view.ts';
 import type { Patch } from './patch.ts';
 import type { ClusterImage, TopicImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
 import type { Servers } from '../engine/metadata/hosts.ts';
-import type { ClusterSpec } from '../engine/world/scenario.ts';
+import type { ClusterMode } from '../engine/world/scenario.ts';
 
 /**
  * The state of a run as the page sees it, in plain data. It is projected from a complete world, sent as a `ViewDelta`,
@@ -62,7 +62,9 @@ export interface RunView {
   readonly title: Readonly<Record<'en' | 'ko', string>>;
   /** The subtitle, such as `acks=all, min.insync.replicas=2`. */
   readonly facts: string;
-  readonly mode: ClusterSpec['mode'];
+  readonly mode: ClusterMode;
+  /** This is set if the scenario can also run in the other mode. */
+  readonly otherMode?: ClusterMode;
   readonly timing: 'classroom' | 'kafka';
   /** The legacy behaviours that are enabled. Empty if the run behaves like its Kafka release. */
   readonly features: FeatureSwitches;

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../engine/world/scenario.ts';
+import type { Scenario, ClusterMode } from '../../engine/world/scenario.ts';
 import { NOT_STARTED } from '../../runtime/workers/not-started.ts';
 import { scenarioAsChosen } from '../../scenario/built-in/chosen-scenario.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
@@ -32,6 +32,8 @@ export interface BrowserEnvironment {
   readonly hasCrashed?: boolean;
   /** The decoded link from the URL, if any. */
   readonly link: DecodedLink | null;
+  /** Returns the mode of the default cluster. Without this, it has that of its built-in scenario. */
+  readonly preferredMode?: () => ClusterMode;
   /** Loads all built-in scenarios. Only the default one is needed before the cluster runs. */
   readonly loadScenarios: () => Promise<readonly Scenario[]>;
   /** The stored run that this entry of the browser's history showed before a reload or Back, if any. */
@@ -160,7 +162,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
     openScenario: (wanted) => {
       view.leave();
       void catalog
-        .take(wanted.name, ownScenario, (scenario) => begin(scenarioRequest(wanted, scenario)))
+        .take(wanted.name, ownScenario, (scenario) => begin(scenarioRequest(environment, wanted, scenario)))
         .catch((error: unknown) => failed('page', String(error)));
     },
     openRun,
@@ -246,8 +248,9 @@ function workersFor({ takeWorkers }: BrowserEnvironment, post: RunChannel['post'
 }
 
 /** Returns a request for a scenario at its opening time, with the user's overrides. */
-function scenarioRequest(wanted: ScenarioChoice, own: Scenario): RunRequest {
-  const scenario = scenarioAsChosen(own, wanted);
+function scenarioRequest({ preferredMode }: BrowserEnvironment, wanted: ScenarioChoice, own: Scenario): RunRequest {
+  const mode = (own === defaultCluster ? preferredMode?.() : undefined) ?? own.cluster.mode;
+  const scenario = scenarioAsChosen(own, { mode, ...wanted });
   return {
     scenario,
     seed: wanted.seed ?? scenario.seed,
@@ -288,7 +291,7 @@ function choiceOf(environment: BrowserEnvironment): {
   readonly rejection: LinkError | null;
   readonly metadata: LinkMetadata | null;
 } {
-  const first = scenarioRequest({ name: defaultCluster.name }, defaultCluster);
+  const first = scenarioRequest(environment, { name: defaultCluster.name }, defaultCluster);
   const resume = { kind: 'resume', ...(environment.hasCrashed === true ? { startsPaused: true } : {}) } as const;
   const otherwise: RunChoice = environment.persistsRuns ? { ...resume, otherwise: first } : { kind: 'given', ...first };
   const { link, runId } = environment;

@@ -10,6 +10,7 @@ import type { ReadingsWatch } from '../../runtime/expressions/readings.ts';
 import type { FromViewPort, SeekTarget, ToViewPort } from '../../runtime/api/messages.ts';
 import type { SessionListener, ClientTraceRange } from '../../runtime/api/session.ts';
 import { newRequests } from './requests.ts';
+import type { MetadataLogWatch } from '../../projection/metadata-log/metadata-log-view.ts';
 
 /** The page's end of the channel to the history Worker, which provides views and panel data. */
 export interface ViewChannel {
@@ -30,6 +31,7 @@ interface ViewRequests {
   readonly watchFiles: (watch: FilesWatch | null) => void;
   readonly watchZnodes: (host: string | null) => void;
   readonly watchControllers: (watch: ControllersWatch | null) => void;
+  readonly watchMetadataLog: (watch: MetadataLogWatch | null) => void;
   readonly watchClients: (watch: ClientsWatch | null) => void;
   readonly watchFocus: (key: string | null) => void;
   readonly watchMetrics: (series: readonly string[] | null) => void;
@@ -109,6 +111,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
       watchFiles: (files) => watch({ type: 'watchFiles', watch: files }),
       watchZnodes: (host) => watch({ type: 'watchZnodes', host }),
       watchControllers: (controllers) => watch({ type: 'watchControllers', watch: controllers }),
+      watchMetadataLog: (log) => watch({ type: 'watchMetadataLog', watch: log }),
       watchClients: (clients) => watch({ type: 'watchClients', watch: clients }),
       watchFocus: (key) => watch({ type: 'watchFocus', key }),
       watchMetrics: (series) => watch({ type: 'watchMetrics', series }),
@@ -131,6 +134,7 @@ type PanelUpdate = Extract<
       | 'files'
       | 'znodes'
       | 'controllers'
+      | 'metadataLog'
       | 'clients'
       | 'focus'
       | 'metrics'
@@ -151,6 +155,8 @@ function dispatchPanelUpdate(listener: SessionListener | null, message: PanelUpd
       return listener?.znodes(message.delta);
     case 'controllers':
       return listener?.controllers(message.view);
+    case 'metadataLog':
+      return listener?.metadataLog(message.view);
     case 'clients':
       return listener?.clients(message.view);
     case 'focus':

@@ -9,6 +9,7 @@ import {
   type PanelName,
   type PlaygroundStore,
 } from './playground-store.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
 
 /** The wide panels and their positions in a short viewport. The flow leaves the side free for message details. */
 const SHORT_VIEWPORT_DOCKS: Readonly<Partial<Record<PanelName, Dock>>> = { flow: 'full', files: 'right' };
@@ -152,4 +153,32 @@ export function switchLevel(store: PlaygroundStore, level: DetailLevel): void {
     setUiState(store, { view: 'stage', phonePart: 'stage', lower: null, files: null });
   }
   setUiState(store, { panelOpen: null });
+}
+
+/** The panels that a mode does not have, each with the panel that replaces it. */
+const REPLACED_PANELS: Readonly<Record<ClusterMode, Partial<Record<PanelName, PanelTab>>>> = {
+  zookeeper: { metadata: 'znodes' },
+  kraft: { znodes: 'metadata', controller: 'metadata' },
+};
+
+export function hasPanel(mode: ClusterMode, panel: PanelName): boolean {
+  return REPLACED_PANELS[mode][panel] === undefined;
+}
+
+/** Replaces any open panel that the run's mode does not have. Returns an unsubscribe function. */
+export function keepPanelsInMode(store: PlaygroundStore): () => void {
+  return store.subscribe(() => {
+    const {
+      view,
+      uiState: { tab, lower, phonePart },
+    } = store.getState();
+    // The mode is unknown until the first view arrives.
+    if (view.run.scenario === '') return;
+    const replaced = REPLACED_PANELS[view.run.mode];
+    const [newTab, newLower, newPart] = [tab, lower, phonePart].map((panel) =>
+      panel === null || panel === 'stage' ? undefined : replaced[panel],
+    );
+    if ((newTab ?? newLower ?? newPart) !== undefined)
+      setUiState(store, { tab: newTab ?? tab, lower: newLower ?? lower, phonePart: newPart ?? phonePart });
+  });
 }

@@ -23,6 +23,8 @@ import type { Readings } from '../../runtime/expressions/readings.ts';
 import { INITIAL_TIME_STATUS, type TimeStatus } from '../../runtime/api/time.ts';
 import type { FocusView, RecordView } from '../../projection/focus/focus-view.ts';
 import type { Revealed } from '../../lessons/revealed.ts';
+import type { MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
 
 /** The displayed run and the user's UI state. */
 export interface PlaygroundState {
@@ -42,6 +44,8 @@ export interface PlaygroundState {
   readonly znodes: ZnodesView | null;
   /** The Controller panel's data, or null before the first update. */
   readonly controllers: ControllersView | null;
+  /** The Metadata panel's data. It is undefined before the first update, and null while the controller is down. */
+  readonly metadataLog: MetadataLogView | null | undefined;
   /** The Clients panel's data and the charts' series, each null before its first update. */
   readonly clients: ClientsView | null;
   readonly metrics: MetricsView | null;
@@ -98,6 +102,8 @@ export interface Preferences {
   readonly projector?: boolean;
   /** The level that the user last chose. The page starts with it. */
   readonly level?: DetailLevel;
+  /** The control plane that the user last chose. The default cluster and New cluster start with it. */
+  readonly mode?: ClusterMode;
 }
 
 /** How much of the cluster the page shows. It never affects the run. */
@@ -309,6 +315,7 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     files: null,
     znodes: null,
     controllers: null,
+    metadataLog: undefined,
     clients: null,
     metrics: null,
     focus: null,
@@ -348,6 +355,7 @@ export function resetView(store: PlaygroundStore): void {
     files: null,
     znodes: null,
     controllers: null,
+    metadataLog: undefined,
     clients: null,
     metrics: null,
     focus: null,
@@ -406,4 +414,9 @@ export function changePreferences(store: PlaygroundStore, change: Partial<Prefer
 export function chooseLevel(store: PlaygroundStore, level: DetailLevel): void {
   changePreferences(store, { level });
   setUiState(store, { level });
+}
+
+/** Returns the mode of the clusters that the page creates. */
+export function preferredMode({ mode }: Preferences): ClusterMode {
+  return mode ?? 'kraft';
 }

@@ -7,6 +7,8 @@ import { projectView } from './project.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import { hasQuorum } from '../view.ts';
+import { readFilesOf } from '../disk/files-view.ts';
+import { decodeFile } from '../files/decode-file.ts';
 
 function play(commands: readonly Command[], untilMs: number, cluster: Partial<ClusterSpec> = {}) {
   const player = newPlayer({
@@ -25,6 +27,7 @@ test('shows the controllers, registrations and records of a healthy KRaft cluste
   const { world, view } = play([], 19_000);
   expect(view.quorum.servers.map(({ host }) => host)).toEqual(['c101', 'c102', 'c103']);
   expect(view.quorum.inQuorumCount).toBe(3);
+  expect(view.invariants.map(({ id }) => id)).not.toContain('zookeeper-agreement');
   expect(quorumLeader(view.quorum)).toBe(view.metadata.controller);
   expect(view.brokers).toMatchObject(
     [1, 2, 3].map((brokerId) => ({
@@ -57,4 +60,15 @@ test('lists a combined node as both a broker and a controller', () => {
   const { view } = play([], 19_000, { controllers: [{ nodeId: 1 }] });
   expect(view.quorum).toMatchObject({ servers: [{ host: 'b1', role: 'leading' }], inQuorumCount: 1 });
   expect(view.brokers).toHaveLength(3);
+});
+
+test('decodes every file of a KRaft controller and broker', () => {
+  const { world } = play([], 19_000);
+  const files = ['c101', 'b1'].flatMap((host) => readFilesOf(world, host, ''));
+  expect(files.map(({ path }) => path)).toContain('__cluster_metadata-0/quorum-state');
+  const undecoded = files.filter(({ path, bytes }) => {
+    const { kind, problem } = decodeFile(path, bytes, world.codecs);
+    return bytes.length > 0 && (kind === 'unknown' || problem !== null);
+  });
+  expect(undecoded.map(({ path }) => path)).toEqual([]);
 });

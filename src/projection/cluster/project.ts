@@ -1,6 +1,6 @@
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
-import type { CheckerState } from '../../engine/invariants/invariant.ts';
+import type { CheckerState, InvariantId } from '../../engine/invariants/invariant.ts';
 import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
 import type { MachineState } from '../../engine/machine/contract.ts';
 import { brokerOfProgram, brokerInProcess } from '../../engine/machine/process-kinds.ts';
@@ -35,6 +35,8 @@ import { isDown } from '../leading-replica.ts';
 import { mostAdvancedLoader } from '../../engine/world/quorum-image.ts';
 import { withRegistration, controllerQuorumOf } from './kraft-quorum.ts';
 import { processOf } from './process-view.ts';
+import { modeSwitchError } from '../other-mode.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
 
 export interface ProjectionInput {
   readonly world: World;
@@ -80,7 +82,7 @@ export function projectView(input: ProjectionInput): View {
     links,
     ...messagesOf(world),
     events: input.events,
-    invariants: invariantsOf(input.checkerState),
+    invariants: invariantsOf(input.checkerState, world.scenario.cluster.mode),
     lostRecordCount: lost.reduce((sum, loss) => sum + loss.recordCount, 0),
     hasLostToOldBug: input.checkerState.losses.some(
       ({ kind, recordCount }) => kind === 'truncation by an older rule' && recordCount > 0,
@@ -112,6 +114,7 @@ const consumerRows = memoize((runner: Runner, _state: MachineState) => consumerO
 
 function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'configs'>): RunView {
   const { scenario } = world;
+  const { mode, features = {} } = scenario.cluster;
   const acks = scenario.cluster.producers[0]?.config.configs['acks'] ?? 'all';
   const [first] = scenario.cluster.topics;
   const partition = cluster.partitions.find(({ topic }) => topic === first?.topic);
@@ -123,14 +126,23 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
     scenario: scenario.name,
     title: scenario.title,
     facts: `acks=${acks}, min.insync.replicas=${minIsr}`,
-    mode: scenario.cluster.mode,
+    mode,
     timing: scenario.cluster.timing,
-    features: legacySwitches(resolveFeatures(scenario.cluster.features ?? {})),
+    ...otherModeOf(scenario),
+    features: {
+      ...legacySwitches(resolveFeatures(features, mode)),
+      ...(features.consumerGroupProtocol === true ? { consumerGroupProtocol: true } : {}),
+    },
     seed: world.seed,
     servers: serversOf(world),
     text: scenario.text ?? { en: '', ko: '' },
   };
 }
+
+const otherModeOf = memoize((scenario: World['scenario']): Pick<RunView, 'otherMode'> => {
+  const otherMode = scenario.cluster.mode === 'kraft' ? 'zookeeper' : 'kraft';
+  return modeSwitchError(scenario, otherMode) === null ? { otherMode } : {};
+});
 
 function ensembleOf(world: World): QuorumView {
   const servers: QuorumServerView[] = [];
@@ -219,8 +231,24 @@ function adminOf(runner: Runner): AdminView[] {
   return spec.process.kind === 'admin' ? [{ host: spec.host, name: spec.host, process: processOf(runner) }] : [];
 }
 
-function invariantsOf(checkerState: Pick<CheckerState, 'violations'>): InvariantView[] {
-  return INVARIANT_IDS.map((id) => {
+/** The invariants of the control plane that a mode does not have. */
+const INAPPLICABLE_INVARIANTS: Readonly<Record<ClusterMode, readonly InvariantId[]>> = {
+  kraft: ['zookeeper-agreement', 'znodes-keep-their-rules'],
+  zookeeper: [
+    'one-quorum-leader-an-epoch',
+    'metadata-log-matching',
+    'committed-metadata-survives',
+    'equal-metadata-images',
+    'elr-has-committed-records',
+  ],
+};
+
+export function invariantIdsOf(mode: ClusterMode): readonly InvariantId[] {
+  return INVARIANT_IDS.filter((id) => !INAPPLICABLE_INVARIANTS[mode].includes(id));
+}
+
+function invariantsOf(checkerState: Pick<CheckerState, 'violations'>, mode: ClusterMode): InvariantView[] {
+  return invariantIdsOf(mode).map((id) => {
     const violation = checkerState.violations.find((one) => one.invariant === id);
     return {
       id,

@@ -1,5 +1,6 @@
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { EventView, MessageKind, PartitionKey } from '../view.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
 
 /** The message categories that the user can filter by. `pulse` covers heartbeats and pings. */
 export const FLOW_GROUPS = ['produce', 'fetch', 'control', 'zk', 'pulse'] as const;
@@ -138,4 +139,9 @@ export interface FlowView {
   readonly downtimes: readonly FlowDowntime[];
   /** Whether the run has history before the first range. */
   readonly hasEarlier: boolean;
+}
+
+/** Returns the message categories that occur in a mode. */
+export function flowGroupsOf(mode: ClusterMode): readonly FlowGroup[] {
+  return FLOW_GROUPS.filter((group) => group !== 'zk' || mode === 'zookeeper');
 }

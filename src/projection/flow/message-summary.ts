@@ -9,7 +9,7 @@ import type { PartitionKey } from '../view.ts';
 import type { FlowGroup, MessageSummary } from './flow-view.ts';
 import type { FlowRecording, SentMessage } from './recording.ts';
 import { topicNameIn } from '../topic-names.ts';
-import { isMetadataFetch, type FetchFrame, metadataChangesIn } from '../metadata-log/metadata-fetch.ts';
+import { isMetadataFetch, type FetchFrame, metadataChangesIn } from '../metadata-fetch.ts';
 
 /** A message's summary, category and label priority. Messages that concern only other partitions have none. */
 export interface ClassifiedMessage {

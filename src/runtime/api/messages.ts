@@ -18,6 +18,7 @@ import type { BranchId, ComparedDelta, CheckpointStats, TimeStatus } from './tim
 import type { RunId } from '../storage/runs-contract.ts';
 import type { RecentRunsAction, RecentRun } from './recent-runs.ts';
 import type { FocusView } from '../../projection/focus/focus-view.ts';
+import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 
 /** Selects the run to open: the persisted run of an earlier page if there is one, or a requested run. */
 export type RunChoice =
@@ -146,6 +147,7 @@ export type ToViewPort =
   /** Subscribes to the znode tree of a ZooKeeper server. Null unsubscribes. */
   | { readonly type: 'watchZnodes'; readonly host: string | null }
   | { readonly type: 'watchControllers'; readonly watch: ControllersWatch | null }
+  | { readonly type: 'watchMetadataLog'; readonly watch: MetadataLogWatch | null }
   | { readonly type: 'watchFocus'; readonly key: string | null }
   | { readonly type: 'watchClients'; readonly watch: ClientsWatch | null }
   /** Subscribes to metric series by name (see `metrics/jmx.ts`). Null unsubscribes. */
@@ -183,6 +185,7 @@ export type FromViewPort =
   | { readonly type: 'files'; readonly view: FilesView | null }
   | { readonly type: 'znodes'; readonly delta: ZnodesDelta }
   | { readonly type: 'controllers'; readonly view: ControllersView }
+  | { readonly type: 'metadataLog'; readonly view: MetadataLogView | null }
   | { readonly type: 'focus'; readonly view: FocusView }
   | { readonly type: 'clients'; readonly view: ClientsView }
   | { readonly type: 'metrics'; readonly delta: MetricsDelta }

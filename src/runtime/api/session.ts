@@ -20,8 +20,9 @@ import type {
 } from '../../scenario/links/shared-run.ts';
 import type { RecentRun, RecentRunsAction } from './recent-runs.ts';
 import type { FocusView } from '../../projection/focus/focus-view.ts';
-import type { Caption } from '../../engine/world/scenario.ts';
+import type { Caption, ClusterMode } from '../../engine/world/scenario.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
+import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
@@ -52,6 +53,8 @@ export interface Session extends TimeTravel {
   watchZnodes(host: string | null): void;
   /** Subscribes the Controller panel to `controllers` updates. Null unsubscribes. */
   watchControllers(watch: ControllersWatch | null): void;
+  /** Subscribes the Metadata panel to `metadataLog` updates. Null unsubscribes. */
+  watchMetadataLog(watch: MetadataLogWatch | null): void;
   /** Subscribes the stage to `focus` updates of a partition. Null unsubscribes. */
   watchFocus(key: string | null): void;
   /** Subscribes the Clients panel to `clients` updates. Null unsubscribes. */
@@ -105,7 +108,9 @@ export interface ScenarioChoice {
   readonly name: string;
   readonly timing?: 'classroom' | 'kafka';
   readonly seed?: number;
-  /** The ensemble size. Defaults to the scenario's. */
+  /** The control plane. Defaults to the scenario's. */
+  readonly mode?: ClusterMode;
+  /** The number of ZooKeeper servers or controllers. Defaults to the scenario's. */
   readonly zookeeperServers?: EnsembleSize;
   /** Uses Kafka 3.9 behaviour even if the scenario selects legacy behaviour. */
   readonly disableLegacyBehaviour?: boolean;
@@ -143,6 +148,8 @@ export interface SessionListener extends TimeListener {
   znodes(delta: ZnodesDelta): void;
   /** Delivers updates for `watchControllers`. */
   controllers(view: ControllersView): void;
+  /** Delivers updates for `watchMetadataLog`. The view is null while the controller is down. */
+  metadataLog(view: MetadataLogView | null): void;
   /** Delivers updates for `watchFocus`. */
   focus(view: FocusView): void;
   /** Delivers updates for `watchClients`. */

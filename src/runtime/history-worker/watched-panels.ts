@@ -11,6 +11,8 @@ import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import type { Recorded } from '../history/recorded-run.ts';
 import type { FocusView } from '../../projection/focus/focus-view.ts';
 import { projectFocus } from '../../projection/focus/project-focus.ts';
+import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
+import { projectMetadataLog } from '../../projection/metadata-log/project-metadata-log.ts';
 
 /** Sends updates to the open panels when their content changes. Closed panels cost nothing. */
 export interface WatchedPanels {
@@ -38,6 +40,7 @@ export function watchedPanels(
   let files: { readonly watch: FilesWatch; readonly shown: string | null } | null = null;
   let znodes: { readonly host: string; readonly image: ZnodesSnapshot | null } | null = null;
   let controllers: { readonly watch: ControllersWatch; readonly image: ControllersSnapshot | null } | null = null;
+  let metadataLog: { readonly watch: MetadataLogWatch; readonly view?: MetadataLogView | null } | null = null;
   let focus: { readonly key: string; readonly view: FocusView | null } | null = null;
   let clients: { readonly watch: ClientsWatch; readonly image: ClientsSnapshot | null } | null = null;
   let metrics: { readonly series: readonly string[]; readonly known: number } | null = null;
@@ -62,6 +65,12 @@ export function watchedPanels(
     const image = projectControllers(world, controllers.watch.focus, controllers.image);
     if (image.view !== controllers.image?.view) post({ type: 'controllers', view: image.view });
     controllers = { ...controllers, image };
+  };
+  const showMetadataLog = (world: World): void => {
+    if (metadataLog === null) return;
+    const view = projectMetadataLog(world, metadataLog.watch);
+    if (view !== metadataLog.view) post({ type: 'metadataLog', view });
+    metadataLog = { ...metadataLog, view };
   };
   const showClients = (world: World): void => {
     if (clients === null) return;
@@ -99,6 +108,9 @@ export function watchedPanels(
         case 'watchControllers':
           controllers = message.watch === null ? null : { watch: message.watch, image: null };
           return world === null ? undefined : showControllers(world);
+        case 'watchMetadataLog':
+          metadataLog = message.watch === null ? null : { watch: message.watch };
+          return world === null ? undefined : showMetadataLog(world);
         case 'watchClients':
           clients = message.watch === null ? null : { watch: message.watch, image: null };
           return world === null ? undefined : showClients(world);
@@ -121,6 +133,7 @@ export function watchedPanels(
       showFiles(world);
       showZnodes(world);
       showControllers(world);
+      showMetadataLog(world);
       showClients(world);
       showFocus(world);
       showMetrics();
@@ -131,6 +144,7 @@ export function watchedPanels(
       if (files !== null) files = { ...files, shown: null };
       if (znodes !== null) znodes = { ...znodes, image: null };
       if (controllers !== null) controllers = { ...controllers, image: null };
+      if (metadataLog !== null) metadataLog = { watch: metadataLog.watch };
       if (clients !== null) clients = { ...clients, image: null };
       if (focus !== null) focus = { ...focus, view: null };
       resetSamples();

@@ -1,5 +1,4 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
 import type { FromHistory } from '../workers/messages.ts';
 import { seriesOf } from '../../projection/metrics/jmx.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
@@ -7,6 +6,7 @@ import { toRunRequest } from '../api/run-request.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import { commandsUpToOpening } from '../api/script.ts';
 import { serveHistoryWorker } from '../history-worker/serve-history-worker.ts';
+import { invariantIdsOf } from '../../projection/cluster/project.ts';
 
 vi.mock('@hpcc-js/wasm-zstd', () => ({ Zstd: { load: () => Promise.reject(new Error('no network')) } }));
 
@@ -107,6 +107,6 @@ test('a past moment of a long run is shown with its invariants and losses', asyn
   await run.open('#/1/acks1-loses-data?t=90s');
   run.ask({ type: 'look', at: { kind: 'moment', atUs: 89_000_000 } });
   const { delta } = await vi.waitUntil(() => run.shown.find((one) => one.type === 'delta'), 20_000);
-  expect([delta.nowUs, delta.invariants?.length]).toEqual([89_000_000, INVARIANT_IDS.length]);
+  expect([delta.nowUs, delta.invariants?.map(({ id }) => id)]).toEqual([89_000_000, invariantIdsOf('zookeeper')]);
   expect(delta.lostRecordCount).toBeGreaterThan(0);
 });

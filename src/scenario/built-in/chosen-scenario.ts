@@ -1,10 +1,11 @@
 import type { Command } from '../../engine/world/command.ts';
-import type { Scenario } from '../../engine/world/scenario.ts';
+import type { Scenario, ClusterMode } from '../../engine/world/scenario.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
 
 /** The scenario settings that the user can override before a run starts. */
 export interface ClusterChoice {
+  readonly mode?: ClusterMode;
   readonly timing?: Scenario['cluster']['timing'];
   readonly zookeeperServers?: number;
   /** Uses Kafka 3.9 behaviour even if the scenario selects legacy behaviour. */
@@ -18,10 +19,17 @@ export interface ClusterChoice {
 
 /** Applies the overrides to a scenario. If they change the cluster, its captions no longer hold and are removed. */
 export function scenarioAsChosen(chosen: Scenario, choice: ClusterChoice): Scenario {
-  const scenario = withOverrides(chosen, choice);
+  const scenario = withOverrides(withMode(chosen, choice.mode ?? chosen.cluster.mode), choice);
   if (JSON.stringify(scenario.cluster) === JSON.stringify(chosen.cluster)) return scenario;
   const { captions: _, ...rest } = scenario;
   return rest;
+}
+
+/** The claims are removed, because they were verified only in the scenario's own mode. */
+function withMode(scenario: Scenario, mode: ClusterMode): Scenario {
+  return mode === scenario.cluster.mode
+    ? scenario
+    : { ...scenario, cluster: { ...scenario.cluster, mode }, claims: [] };
 }
 
 /** Commands for servers that a smaller ensemble lacks are removed. */
@@ -34,7 +42,9 @@ function withOverrides(
   const { cluster, commands } = scenario;
   if (
     (timing ?? cluster.timing) === cluster.timing &&
-    (zookeeperServers ?? cluster.zookeeperServers) === cluster.zookeeperServers
+    (zookeeperServers === undefined ||
+      cluster.controllers !== undefined ||
+      zookeeperServers === controlPlaneHosts(cluster).length)
   )
     return scenario;
   const changed = {

@@ -1,9 +1,11 @@
 import { validateTopicName } from '../../engine/broker/metadata/topic-name.ts';
-import type { Scenario } from '../../engine/world/scenario.ts';
+import type { Scenario, ClusterMode } from '../../engine/world/scenario.ts';
 import { threeBrokers, consumerOf } from '../format/building-blocks.ts';
 
 /** The settings of the New cluster form. */
 export interface ClusterSettings {
+  readonly mode: ClusterMode;
+  /** The number of ZooKeeper servers or controllers. */
   readonly zookeeperServers: number;
   readonly brokers: number;
   readonly topic: string;
@@ -15,6 +17,7 @@ export interface ClusterSettings {
 }
 
 export const DEFAULT_SETTINGS: ClusterSettings = {
+  mode: 'kraft',
   zookeeperServers: 3,
   brokers: 3,
   topic: 'orders',
@@ -59,7 +62,7 @@ export function newClusterScenario(
   settings: ClusterSettings,
   { title, note }: { readonly title: string; readonly note: string },
 ): Scenario {
-  const { zookeeperServers, brokers, topic, partitions, replicationFactor, minIsr, acks, consumers } = settings;
+  const { mode, zookeeperServers, brokers, topic, partitions, replicationFactor, minIsr, acks, consumers } = settings;
   const numbersUpTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
   return {
     format: 1,
@@ -67,6 +70,7 @@ export function newClusterScenario(
     title: { en: title, ko: title },
     seed: 1,
     cluster: threeBrokers({
+      mode,
       zookeeperServers,
       brokers: numbersUpTo(brokers).map((brokerId) => ({ brokerId })),
       // The internal topics have three replicas by default, so a smaller cluster could not create them.

@@ -12,6 +12,9 @@ import {
   type EncodedLink,
   type SharedRun,
 } from './shared-run.ts';
+import { modeSwitchError } from '../../projection/other-mode.ts';
+import { scenarioAsChosen } from '../built-in/chosen-scenario.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
 
 export const LINK_VERSION = 1;
 
@@ -23,8 +26,14 @@ export function encodeLink(run: SharedRun): EncodedLink {
   assert(indexOutOfOrder(run.commands) < 0, 'commands in the order of their times');
   const far = validateLinkTime(run.momentUs);
   if (far !== null) return { ok: false, reason: `The run does not fit in a link: ${far}. Save it as a file instead.` };
-  const builtIn = isBuiltIn(run);
-  const readable = builtIn ? writeReadable(run) : null;
+  const { mode } = run.scenario.cluster;
+  const original = builtInScenario(run.scenario.name);
+  const isBuiltInForMode =
+    original !== undefined &&
+    modeSwitchError(original, mode) === null &&
+    isSameScenario(run.scenario, scenarioAsChosen(original, { mode }));
+  const readable = isBuiltInForMode ? writeReadable(run) : null;
+  const builtIn = isBuiltInForMode && original.cluster.mode === mode;
   const head = `#/${LINK_VERSION}/`;
   if (readable !== null && head.length + readable.length <= LINK_LIMITS.readableChars)
     return { ok: true, link: head + readable };
@@ -76,10 +85,6 @@ function readVersion(version: number, link: string, start: number): SharedRun {
   }
 }
 
-/** Returns whether the scenario equals the built-in one of the same name. */
-function isBuiltIn(run: SharedRun): boolean {
-  const scenario = builtInScenario(run.scenario.name);
-  return (
-    scenario !== undefined && (scenario === run.scenario || JSON.stringify(scenario) === JSON.stringify(run.scenario))
-  );
+function isSameScenario(a: Scenario, b: Scenario): boolean {
+  return a === b || JSON.stringify(a) === JSON.stringify(b);
 }

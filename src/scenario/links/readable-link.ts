@@ -15,6 +15,9 @@ import {
   type SharedRun,
   type RunIntro,
 } from './shared-run.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { modeSwitchError } from '../../projection/other-mode.ts';
+import { scenarioAsChosen } from '../built-in/chosen-scenario.ts';
 
 const US_PER_SECOND = 1_000_000;
 const TIME = /^(\d{1,11})(?:\.(\d{1,6}))?(s|ms|us)$/;
@@ -42,9 +45,11 @@ export function readTime(source: string, position: number): InstantUs {
   return instantUs;
 }
 
-/** Returns the readable part after `#/1/`, or null if the run has no readable form. The scenario must be built in. */
+/** Returns the readable part after `#/1/`, or null if the run has no readable form. The scenario must be built in, in either mode. */
 export function writeReadable(run: SharedRun): string | null {
   const fields = [`seed=${run.seed}`];
+  const { mode } = run.scenario.cluster;
+  if (mode !== builtInScenario(run.scenario.name)?.cluster.mode) fields.push(`mode=${mode}`);
   if (run.script === 'replaced') fields.push('script=off');
   for (const { atUs, command } of run.commands) {
     const written = writeCommand(command);
@@ -98,7 +103,8 @@ export function readReadable(source: string, start: number): SharedRun {
   const error = validateFork(branch, momentUs);
   if (error !== null) throw new LinkParseError(single.get('branch')?.position ?? start, error);
   return {
-    scenario,
+    scenario:
+      readOptional(single.get('mode'), (value, position) => readInMode(scenario, { value, position })) ?? scenario,
     seed: readOptional(single.get('seed'), readSeed) ?? scenario.seed,
     script: readOptional(single.get('script'), readScript) ?? 'played',
     commands,
@@ -109,6 +115,14 @@ export function readReadable(source: string, start: number): SharedRun {
     look: readUiState(single),
     ...(INTRO_FIELDS.some((field) => single.has(field)) ? { intro: readIntro(single) } : {}),
   };
+}
+
+function readInMode(scenario: Scenario, { value: mode, position }: Omit<Field, 'name'>): Scenario {
+  if (mode !== 'kraft' && mode !== 'zookeeper')
+    throw new LinkParseError(position, `mode can be kraft or zookeeper, got ${quoted(mode)}`);
+  const error = modeSwitchError(scenario, mode);
+  if (error !== null) throw new LinkParseError(position, `${scenario.name} cannot run in ${mode} mode: ${error}`);
+  return scenarioAsChosen(scenario, { mode });
 }
 
 function readIntro(fields: ReadonlyMap<string, Field>): RunIntro {
@@ -124,7 +138,7 @@ function readIntro(fields: ReadonlyMap<string, Field>): RunIntro {
 }
 
 const INTRO_FIELDS = ['title', 'note'] as const;
-const FIELD_NAMES = ['seed', 'script', 'do', 'branch', ...INTRO_FIELDS, ...UI_STATE_FIELDS, 't', 'v', 'hash'];
+const FIELD_NAMES = ['seed', 'mode', 'script', 'do', 'branch', ...INTRO_FIELDS, ...UI_STATE_FIELDS, 't', 'v', 'hash'];
 
 function splitFields(source: string, start: number): Field[] {
   const fields: Field[] = [];

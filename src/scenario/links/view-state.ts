@@ -15,6 +15,7 @@ export const PANEL_TABS = [
   'configs',
   'flow',
   'states',
+  'metadata',
 ] as const;
 
 export type PanelTab = (typeof PANEL_TABS)[number];

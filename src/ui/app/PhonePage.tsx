@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { showView, closeSidePanel, closeLower } from '../../app/store/panels.ts';
+import { showView, closeSidePanel, closeLower, hasPanel } from '../../app/store/panels.ts';
 import { setUiState, type PanelName, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { focusKey, isDefaultCluster, isSimple } from '../../app/store/selectors.ts';
 import { Icon } from '../components/Icon.tsx';
@@ -192,6 +192,7 @@ const ICONS: Readonly<Record<'stage' | PanelName, IconName>> = {
   events: 'list',
   details: 'info',
   znodes: 'tree',
+  metadata: 'list',
   controller: 'hexagon',
   states: 'branch',
   configs: 'gear',
@@ -203,6 +204,7 @@ function PhoneNav() {
   const strings = useStrings();
   const current = usePlayground(visiblePhoneView);
   const openPanel = useOpenPanel();
+  const mode = usePlayground((state) => state.view.run.mode);
   const isInRest = OVERFLOW_PANELS.some((panel) => panel === current);
   return (
     <nav className="nav" aria-label={strings.phone.nav}>
@@ -220,7 +222,7 @@ function PhoneNav() {
       <MenuButton
         className={isInRest ? 'current' : ''}
         opens="up"
-        choices={OVERFLOW_PANELS.map((id) => ({
+        choices={OVERFLOW_PANELS.filter((id) => hasPanel(mode, id)).map((id) => ({
           id,
           icon: ICONS[id],
           text: panelText(strings, id),

@@ -15,7 +15,14 @@ export function readPreferences(search: string): Preferences {
   // An embedded stage is for watching, and Simple's cards need more space than a small frame has.
   const wanted = query.get('level') ?? (query.has('embed') ? 'detailed' : saved.level);
   const level = wanted === 'detailed' ? 'detailed' : 'simple';
-  return { language: language === 'ko' ? 'ko' : 'en', theme: theme === 'light' ? 'light' : 'dark', projector, level };
+  const mode = query.get('mode') ?? saved.mode;
+  return {
+    language: language === 'ko' ? 'ko' : 'en',
+    theme: theme === 'light' ? 'light' : 'dark',
+    projector,
+    level,
+    ...(mode === 'kraft' || mode === 'zookeeper' ? { mode } : {}),
+  };
 }
 
 /** Applies the preferences to the document for styles and screen readers. */
@@ -40,6 +47,7 @@ function loadPreferences(): {
   readonly theme?: string;
   readonly projector?: boolean;
   readonly level?: string;
+  readonly mode?: string;
 } {
   try {
     const saved: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
@@ -48,6 +56,7 @@ function loadPreferences(): {
       ...('language' in saved && typeof saved.language === 'string' ? { language: saved.language } : {}),
       ...('theme' in saved && typeof saved.theme === 'string' ? { theme: saved.theme } : {}),
       ...('level' in saved && typeof saved.level === 'string' ? { level: saved.level } : {}),
+      ...('mode' in saved && typeof saved.mode === 'string' ? { mode: saved.mode } : {}),
       ...('projector' in saved && typeof saved.projector === 'boolean' ? { projector: saved.projector } : {}),
     };
   } catch {

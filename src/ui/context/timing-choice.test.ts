@@ -8,6 +8,7 @@ test('a restart keeps the timing, seed, ensemble size, legacy setting and group 
   const quorum = { ...view.quorum, servers: view.quorum.servers.slice(0, 1) };
   expect(sameChoice({ view: { ...view, run, quorum } })).toEqual({
     name: run.scenario,
+    mode: 'zookeeper',
     timing: 'kafka',
     seed: 7,
     zookeeperServers: 1,

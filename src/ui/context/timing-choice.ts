@@ -8,10 +8,11 @@ export function sameChoice(state: Pick<PlaygroundState, 'view'>): ScenarioChoice
 
 /** Returns the current scenario choice with different timing. */
 export function timingChoice({ view }: Pick<PlaygroundState, 'view'>, timing: 'classroom' | 'kafka'): ScenarioChoice {
-  const { scenario, features, seed } = view.run;
+  const { scenario, features, seed, mode } = view.run;
   const zookeeperServers = ENSEMBLE_SIZES.find((size) => size === view.quorum.servers.length);
   return {
     name: scenario,
+    mode,
     timing,
     seed,
     disableLegacyBehaviour: Object.keys(features).every((name) => name === 'consumerGroupProtocol'),

@@ -18,12 +18,17 @@ import { RecentRuns } from './RecentRunsDialog.tsx';
 import { ENSEMBLE_SIZES } from '../../runtime/api/session.ts';
 import { Icon } from '../components/Icon.tsx';
 import { isRunStored } from '../../app/store/selectors.ts';
+import { preferredMode } from '../../app/store/playground-store.ts';
 
 /** Creates a cluster from a form, with the recent runs beside it. */
 export function NewClusterDialog() {
   const { playground } = usePage();
-  const { newCluster: strings, runs } = useStrings();
-  const [settings, setSettings] = useState(DEFAULT_SETTINGS);
+  const { newCluster: strings, runs, controlPlane } = useStrings();
+  const [settings, setSettings] = useState({
+    ...DEFAULT_SETTINGS,
+    mode: preferredMode(playground.store.getState().preferences),
+  });
+  const isKRaft = settings.mode === 'kraft';
   const [intro, setIntro] = useState<RunIntro>({ title: '', note: '' });
   const set = (change: Partial<ClusterSettings>): void => setSettings({ ...settings, ...change });
   const isStored = usePlayground(isRunStored);
@@ -68,16 +73,27 @@ export function NewClusterDialog() {
       }
     >
       <div className="cluster-form">
-        <p className="cluster-version">
-          <b>{strings.version}</b>
-          <small>{strings.ensemble(settings.zookeeperServers, Math.floor(settings.zookeeperServers / 2))}</small>
-        </p>
+        <div className="two-columns">
+          <ChoiceField
+            label={controlPlane.label}
+            value={settings.mode}
+            options={['kraft', 'zookeeper'] as const}
+            textOf={(mode) => controlPlane.versions[mode]}
+            onChange={(mode) => set({ mode })}
+          />
+        </div>
         <ChoiceField
-          label={strings.fields.zookeeperServers}
+          label={isKRaft ? controlPlane.controllers : strings.fields.zookeeperServers}
           value={settings.zookeeperServers}
           options={ENSEMBLE_SIZES}
           onChange={(zookeeperServers) => set({ zookeeperServers })}
         />
+        <p className="quorum-size">
+          {(isKRaft ? controlPlane.quorumSize : strings.ensemble)(
+            settings.zookeeperServers,
+            Math.floor(settings.zookeeperServers / 2),
+          )}
+        </p>
         {count('brokers')}
         <div className="two-columns">
           <Field label={strings.fields.topic}>

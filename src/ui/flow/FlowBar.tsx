@@ -1,4 +1,4 @@
-import { FLOW_GROUPS, type FlowGroup } from '../../projection/flow/flow-view.ts';
+import { type FlowGroup, flowGroupsOf } from '../../projection/flow/flow-view.ts';
 import { setUiState, type FlowUiState } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -15,12 +15,13 @@ export function FlowBar() {
   const change = (part: Partial<FlowUiState>): void => setUiState(playground.store, { flow: { ...look, ...part } });
   const toggled = <T,>(list: readonly T[], item: T): readonly T[] =>
     list.includes(item) ? list.filter((one) => one !== item) : [...list, item];
+  const mode = usePlayground((state) => state.view.run.mode);
   const zoomAt = FLOW_ZOOMS.findIndex((zoom) => zoom === look.zoom);
   const zoomBy = (by: number): void => change({ zoom: FLOW_ZOOMS[zoomAt + by] ?? look.zoom });
   return (
     <div className="flow-bar" role="group" aria-label={strings.flow.filters}>
       <div className="flow-kinds" role="group" aria-label={strings.flow.kinds}>
-        {FLOW_GROUPS.map((group: FlowGroup) => (
+        {flowGroupsOf(mode).map((group: FlowGroup) => (
           <Toggle
             key={group}
             text={strings.flow.groups[group]}

@@ -15,10 +15,11 @@ export function FlowLegend() {
   const isStale = usePlayground(
     (state) => state.flow?.leaderships.some((leadership) => leadership.staleFromUs !== null) ?? false,
   );
+  const mode = usePlayground((state) => state.view.run.mode);
   const { legend } = strings.flow;
   return (
     <ul className="flow-legend" aria-label={legend.label} data-control={legend.label} tabIndex={0}>
-      {KINDS.map((kind) => (
+      {KINDS.filter((kind) => kind !== 'zk' || mode === 'zookeeper').map((kind) => (
         <Entry key={kind} text={strings.stage.legend[kind]}>
           <PacketShape kind={kind} x={8} y={8} />
         </Entry>

@@ -4,6 +4,7 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { isServing } from '../../projection/cluster-health.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
+import { dedicatedServers } from '../../projection/lookup.ts';
 
 /** A column of the flow and its node's current state. */
 export interface FlowColumn {
@@ -63,8 +64,8 @@ function columnsOf({ view }: PlaygroundState, strings: Dictionary, separatesServ
     isRole: process === 'running',
     isDown: !isServing(process) && process !== 'paused',
   });
-  const { servers } = view.quorum;
-  const leading = servers.find((server) => server.role === 'leading');
+  const servers = dedicatedServers(view);
+  const leading = view.quorum.servers.find((server) => server.role === 'leading');
   return [
     ...view.producers.map((row, i) => ({
       ...column(row.host, row.name, 'producer', row.process),
@@ -79,7 +80,7 @@ function columnsOf({ view }: PlaygroundState, strings: Dictionary, separatesServ
         view.metadata.controller === row.brokerId ? flow.controller : '',
       ),
     ),
-    ...(separatesServers
+    ...(separatesServers || servers.length === 0
       ? servers.map((row) =>
           column(row.host, row.host, 'zookeeper', row.process, row.role === 'leading' ? stage.roles.leading : ''),
         )
@@ -87,7 +88,7 @@ function columnsOf({ view }: PlaygroundState, strings: Dictionary, separatesServ
           {
             id: ENSEMBLE,
             name: flow.ensemble,
-            shortName: 'ZK',
+            shortName: view.run.mode === 'kraft' ? 'KRaft' : 'ZK',
             kind: 'zookeeper' as const,
             state: leading === undefined ? stage.noQuorum : flow.leads(leading.host),
             isRole: leading !== undefined,

@@ -1,6 +1,6 @@
 import { PreviewCard } from '@base-ui/react/preview-card';
 import { useRef } from 'react';
-import { showPanel } from '../../app/store/panels.ts';
+import { showPanel, hasPanel } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
@@ -89,6 +89,7 @@ export function Definition({
   const { playground } = usePage();
   const strings = useStrings();
   const { kafka, tab } = TERM_INFO[term];
+  const mode = usePlayground((state) => state.view.run.mode);
   const show = (opened: PanelTab): void => {
     onLeave();
     setUiState(playground.store, { dialog: null });
@@ -100,7 +101,7 @@ export function Definition({
       <p className="term-kafka">
         {strings.glossary.inKafka} <code>{kafka}</code>
       </p>
-      {tab === null ? null : (
+      {tab === null || !hasPanel(mode, tab) ? null : (
         <button type="button" className="link" onClick={() => show(tab)}>
           {strings.glossary.openPanel(strings.panel.tabs[tab])}
         </button>

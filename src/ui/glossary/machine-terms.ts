@@ -16,12 +16,14 @@ const BROKER_TERMS: readonly TermId[] = [
 ];
 const PRODUCER_TERMS: readonly TermId[] = ['producer', 'acks', 'batch', 'transaction'];
 const CONSUMER_TERMS: readonly TermId[] = ['consumerGroup', 'offset', 'lag', 'rebalance', 'generation'];
+const CONTROLLER_TERMS: readonly TermId[] = ['controller', 'kraft', 'quorum', 'highWatermark'];
 const ZOOKEEPER_TERMS: readonly TermId[] = ['zooKeeper', 'quorum', 'session', 'znode'];
 
 /** Returns the terms that a machine's menu explains, which are those shown on that kind of machine. */
-export function termsOf({ brokers, producers, consumers }: View, host: string): readonly TermId[] {
+export function termsOf({ brokers, producers, consumers, run }: View, host: string): readonly TermId[] {
   const isAmong = (rows: readonly { readonly host: string }[]): boolean => rows.some((row) => row.host === host);
   if (isAmong(brokers)) return BROKER_TERMS;
   if (isAmong(producers)) return PRODUCER_TERMS;
-  return isAmong(consumers) ? CONSUMER_TERMS : ZOOKEEPER_TERMS;
+  if (isAmong(consumers)) return CONSUMER_TERMS;
+  return run.mode === 'kraft' ? CONTROLLER_TERMS : ZOOKEEPER_TERMS;
 }

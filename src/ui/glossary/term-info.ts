@@ -41,6 +41,8 @@ export const TERM_INFO: Readonly<Record<TermId, TermInfo>> = {
   ephemeral: { kafka: 'EPHEMERAL', tab: 'znodes' },
   watch: { kafka: 'Watcher', tab: 'znodes' },
   session: { kafka: 'zookeeper.session.timeout.ms', tab: 'znodes' },
+  kraft: { kafka: '__cluster_metadata, process.roles', tab: null },
+  elr: { kafka: 'KIP-966', tab: 'lens' },
   quorum: { kafka: 'QuorumPeer', tab: null },
   zombie: { kafka: 'zombie, StaleControllerEpochException', tab: null },
   fencing: { kafka: 'FencedLeaderEpochException, ProducerFencedException', tab: null },

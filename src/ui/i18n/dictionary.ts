@@ -21,7 +21,7 @@ export function stringsOf(language: Language): Dictionary | null {
 
 /** Returns the language of a loaded dictionary. */
 export function languageOf(words: Dictionary): Language {
-  return words === fetched.get('ko') ? 'ko' : 'en';
+  return words.language === fetched.get('ko')?.language ? 'ko' : 'en';
 }
 
 const SECOND_US = 1_000_000;

@@ -17,6 +17,7 @@ import { timeEn } from './time-en.ts';
 import { runsEn } from './runs-en.ts';
 import { newClusterEn } from './new-cluster-en.ts';
 import { terminalEn } from './terminal-en.ts';
+import { controlPlaneEn } from './control-plane-en.ts';
 
 /** The English strings, except those loaded with lazy panels. They define the shape of every dictionary. */
 export const en = {
@@ -56,6 +57,7 @@ export const en = {
   },
   timing: { classroom: 'Slow motion', kafka: 'Real time' },
   stage: stageEn,
+  controlPlane: controlPlaneEn,
   menu: menuEn,
   panel: panelEn,
   panels: panelsEn,

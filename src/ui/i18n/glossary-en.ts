@@ -8,7 +8,7 @@ export const glossaryEn: Explanations = {
   },
   controller: {
     name: 'Controller',
-    text: 'The broker that manages the cluster: it elects leaders and notifies every broker of changes. The first broker to create the znode /controller becomes the controller.',
+    text: 'The node that manages the cluster and elects partition leaders. With KRaft, a quorum of controllers elects the active one; with ZooKeeper, it is the first broker to create the znode /controller.',
   },
   controllerEpoch: {
     name: 'Controller epoch',
@@ -130,9 +130,17 @@ export const glossaryEn: Explanations = {
     name: 'Session',
     text: 'A broker’s relationship with ZooKeeper, kept alive by pings. It expires after zookeeper.session.timeout.ms without one, and only then is the broker considered down.',
   },
+  kraft: {
+    name: 'KRaft',
+    text: 'Kafka’s own control plane, which replaced ZooKeeper in Kafka 4.0. Controllers replicate a metadata log with the Raft protocol, and brokers fetch it.',
+  },
+  elr: {
+    name: 'Eligible leader replicas (ELR)',
+    text: 'Replicas that left the ISR while it was below min.insync.replicas. They still have every committed record, so one of them can be elected without data loss.',
+  },
   quorum: {
     name: 'Quorum',
-    text: 'A majority of the ZooKeeper servers. Without a quorum, metadata cannot change, so the cluster keeps its current leaders.',
+    text: 'A majority of the KRaft controllers or ZooKeeper servers. Without a quorum, metadata cannot change, so the cluster keeps its current leaders.',
   },
   zombie: {
     name: 'Zombie',

@@ -8,7 +8,7 @@ export const glossaryKo: Explanations = {
   },
   controller: {
     name: '컨트롤러',
-    text: '클러스터의 일을 결정하는 브로커 한 대입니다. 리더를 선출하고 바뀐 내용을 모든 브로커에 알리며, znode /controller를 먼저 만든 브로커가 맡습니다.',
+    text: '클러스터를 관리하고 파티션 리더를 선출하는 노드입니다. KRaft 모드에서는 컨트롤러 쿼럼이 액티브 컨트롤러를 선출하고, 주키퍼 모드에서는 znode /controller를 먼저 만든 브로커가 맡습니다.',
   },
   controllerEpoch: {
     name: '컨트롤러 에포크',
@@ -127,9 +127,17 @@ export const glossaryKo: Explanations = {
     name: '세션',
     text: '브로커와 주키퍼 사이의 연결 관계이며 핑으로 유지됩니다. zookeeper.session.timeout.ms 동안 핑이 없으면 만료되고, 그때서야 클러스터는 브로커가 다운되었다고 봅니다.',
   },
+  kraft: {
+    name: 'KRaft',
+    text: '카프카 4.0에서 주키퍼를 대체한 자체 메타데이터 관리 방식입니다. 컨트롤러가 Raft 프로토콜로 메타데이터 로그를 복제하고, 브로커는 그 로그를 가져갑니다.',
+  },
+  elr: {
+    name: '리더 자격 복제본(ELR)',
+    text: 'ISR이 min.insync.replicas보다 작아질 때 ISR에서 빠진 복제본입니다. 커밋된 레코드를 모두 가지고 있어, 데이터 유실 없이 리더로 선출될 수 있습니다.',
+  },
   quorum: {
     name: '쿼럼',
-    text: '주키퍼 서버의 과반수입니다. 쿼럼이 없으면 아무것도 쓸 수 없고, 클러스터는 지금 있는 리더로 버팁니다.',
+    text: 'KRaft 컨트롤러 또는 주키퍼 서버의 과반수입니다. 쿼럼이 없으면 아무것도 쓸 수 없고, 클러스터는 지금 있는 리더로 버팁니다.',
   },
   zombie: {
     name: '좀비',

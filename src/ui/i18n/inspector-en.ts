@@ -12,6 +12,7 @@ export const panelEn = {
     configs: 'Configs',
     flow: 'Flow',
     states: 'States',
+    metadata: 'Metadata',
   },
   leader: 'Leader',
   epoch: 'Leader epoch',

@@ -14,6 +14,7 @@ export const panelKo: Dictionary['panel'] = {
     configs: '설정',
     flow: '흐름',
     states: '상태',
+    metadata: '메타데이터',
   },
   leader: '리더',
   epoch: '리더에포크',

@@ -18,6 +18,7 @@ import type { Dictionary } from './en.ts';
 import { runsKo } from './runs-ko.ts';
 import { newClusterKo } from './new-cluster-ko.ts';
 import { terminalKo } from './terminal-ko.ts';
+import { controlPlaneKo } from './control-plane-ko.ts';
 
 export const ko: Dictionary = {
   appName: 'highwater',
@@ -56,6 +57,7 @@ export const ko: Dictionary = {
   },
   timing: { classroom: '슬로 모션', kafka: '실시간' },
   stage: stageKo,
+  controlPlane: controlPlaneKo,
   menu: menuKo,
   panel: panelKo,
   panels: panelsKo,

@@ -2,7 +2,6 @@ const counted = (count: number, noun: string): string => `${count} ${noun}${coun
 
 /** English strings for the New cluster form. */
 export const newClusterEn = {
-  version: 'Kafka 3.9, ZooKeeper',
   ensemble: (servers: number, failures: number) =>
     failures === 0
       ? 'One server stores the metadata. If it fails, no leader can be elected.'

@@ -2,7 +2,6 @@ import type { newClusterEn } from './new-cluster-en.ts';
 
 /** Korean strings for the New cluster form. */
 export const newClusterKo: typeof newClusterEn = {
-  version: 'Kafka 3.9, ZooKeeper 모드',
   ensemble: (servers, failures) =>
     failures === 0
       ? '서버 한 대가 메타데이터를 저장합니다. 이 서버가 다운되면 리더를 선출할 수 없습니다.'

@@ -5,6 +5,7 @@ import { fieldsEn } from './fields-en.ts';
 import { metricsEn } from './metrics-en.ts';
 import { znodesEn } from './znodes-en.ts';
 import type { Dictionary, Widened } from './en.ts';
+import { metadataEn } from './metadata-en.ts';
 
 /** The English strings that only lazily loaded panels use. */
 export const panelStringsEn = {
@@ -12,6 +13,7 @@ export const panelStringsEn = {
   configs: configsEn,
   controller: controllerEn,
   fields: fieldsEn,
+  metadata: metadataEn,
   metrics: metricsEn,
   znodes: znodesEn,
 };

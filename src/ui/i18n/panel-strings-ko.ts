@@ -5,6 +5,7 @@ import { fieldsKo } from './fields-ko.ts';
 import { metricsKo } from './metrics-ko.ts';
 import { znodesKo } from './znodes-ko.ts';
 import type { PanelStrings } from './panel-strings-en.ts';
+import { metadataKo } from './metadata-ko.ts';
 
 /** The Korean translation of the English strings of the same name. */
 export const panelStringsKo: PanelStrings = {
@@ -12,6 +13,7 @@ export const panelStringsKo: PanelStrings = {
   configs: configsKo,
   controller: controllerKo,
   fields: fieldsKo,
+  metadata: metadataKo,
   metrics: metricsKo,
   znodes: znodesKo,
 };

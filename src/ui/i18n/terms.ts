@@ -38,6 +38,8 @@ export const TERMS = {
   ephemeral: { en: 'ephemeral(?: (?:znode|node)s?)?', ko: '임시 (?:노드|znode)' },
   watch: { en: 'watch(?:es)?(?= on)|watchers?', ko: '워치' },
   session: { en: 'sessions?', ko: '세션' },
+  kraft: { en: 'KRaft', ko: 'KRaft' },
+  elr: { en: 'ELRs?|eligible leader replicas?', ko: 'ELR' },
   quorum: { en: 'quorums?|majority', ko: '쿼럼|과반수?' },
   zombie: { en: 'zombies?', ko: '좀비' },
   fencing: { en: 'fenc(?:ing|ed|es)', ko: '펜싱' },

@@ -58,7 +58,7 @@ function visible(text: string): string {
 /** Strings that are the same in both languages, such as names, units and Kafka identifiers. */
 const NAMES: ReadonlySet<string> = new Set(
   [
-    'highwater, Highwater, kafka, Kafka, Kafka:, ZooKeeper, Znodes, IndexedDB, API, SIGCONT, SIGTERM, KafkaConsumer.resume(), zxid, v, HW, LSO, LEO, ISR, acks, ack, all, HW / LEO',
+    'highwater, Highwater, kafka, Kafka, Kafka:, ZooKeeper, KRaft, Znodes, IndexedDB, API, SIGCONT, SIGTERM, KafkaConsumer.resume(), zxid, v, HW, LSO, LEO, ISR, acks, ack, all, HW / LEO',
     'Produce, Fetch, correlation id, client id, ms, KiB, MiB, GiB, compression.type, min.insync.replicas, broker.id, auto.offset.reset',
   ].flatMap((names) => names.split(', ')),
 );

@@ -166,7 +166,7 @@ function sessionCorners(layout: StageLayout, card: PlacedCard): Point[] {
   ];
 }
 
-function ensembleRoute(layout: StageLayout, from: string, to: string): Route | null {
+export function ensembleRoute(layout: StageLayout, from: string, to: string): Route | null {
   const start = layout.servers.find((server) => server.host === from);
   const end = layout.servers.find((server) => server.host === to);
   if (start === undefined || end === undefined) return null;

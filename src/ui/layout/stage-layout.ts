@@ -103,6 +103,7 @@ function layoutWide(input: StageInput): StageLayout {
     x: x - beside,
     width: to - x + 2 * beside,
     servers: input.servers,
+    hasDetails: input.mode === 'kraft',
     greatest: input.width - 2 * MARGIN,
   });
   // Routes run between the cards and the columns, so the columns can extend down to the legend.

@@ -2,6 +2,7 @@ import type { CardLayout } from './broker-card.ts';
 import type { Rect } from './geometry.ts';
 import type { TopicLoad } from './replica-grid.ts';
 import type { ColumnClient, ColumnLayout } from './side-column.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
 
 /** The cluster's membership without its state, so the layout changes only when membership does. */
 export interface StageInput {
@@ -9,6 +10,7 @@ export interface StageInput {
   readonly height: number;
   readonly brokers: readonly { readonly host: string; readonly brokerId: number }[];
   readonly servers: readonly string[];
+  readonly mode?: ClusterMode;
   readonly producers: readonly { readonly host: string; readonly height: number }[];
   readonly consumers: readonly ColumnClient[];
   readonly admins: readonly string[];

@@ -5,6 +5,7 @@ export const STRIP_TOP = 26;
 export const STRIP_HEIGHT = 54;
 export const SIDE_GUTTER = 50;
 const SERVER_WIDTH = 62;
+export const DETAILED_SERVER_WIDTH = 116;
 const STRIP_LABEL = 122;
 /** The width that the cluster metadata needs. The strip may extend over the side columns to provide it. */
 const MIN_METADATA_WIDTH = 470;
@@ -16,9 +17,14 @@ export function layoutStrip(input: {
   /** The maximum width. The strip grows around its centre. */
   greatest: number;
   top?: number;
+  /** Whether each server gets room for its epoch and log end offset, if the strip can be wide enough. */
+  hasDetails?: boolean;
 }): Pick<StageLayout, 'strip' | 'servers' | 'truth'> {
-  const serverWidth = input.servers.length > 3 ? 54 : SERVER_WIDTH;
-  const min = STRIP_LABEL + input.servers.length * (serverWidth + 6) + MIN_METADATA_WIDTH;
+  const widthWith = (boxWidth: number): number =>
+    STRIP_LABEL + input.servers.length * (boxWidth + 6) + MIN_METADATA_WIDTH;
+  const hasDetails = input.hasDetails === true && widthWith(DETAILED_SERVER_WIDTH) <= input.greatest;
+  const serverWidth = hasDetails ? DETAILED_SERVER_WIDTH : input.servers.length > 3 ? 54 : SERVER_WIDTH;
+  const min = widthWith(serverWidth);
   const width = Math.max(input.width, Math.min(min, input.greatest));
   const x = Math.round(input.x - (width - input.width) / 2);
   const top = input.top ?? STRIP_TOP;

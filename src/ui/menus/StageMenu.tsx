@@ -1,6 +1,6 @@
 import { Menu } from '@base-ui/react/menu';
 import { useState } from 'react';
-import { showZnode } from '../../app/store/panels.ts';
+import { showZnode, showPanel } from '../../app/store/panels.ts';
 import { setUiState, type MachineMenuTarget, type ViewportPoint } from '../../app/store/playground-store.ts';
 import { isCut } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -13,6 +13,8 @@ import { Item, Popover } from './Popover.tsx';
 import { useSend } from './use-send.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { RecordDetails } from './RecordDetails.tsx';
+import { modeSwitchAction } from './mode-switch.ts';
+import { serverRoleText } from '../i18n/quorum-status.ts';
 
 /** Shows the menu of the item that was clicked on the stage. */
 export function StageMenu() {
@@ -118,20 +120,23 @@ function LinkChips({ host }: { readonly host: string }) {
   );
 }
 
-/** Lists the ZooKeeper servers, because a phone draws them as one box. */
+/** Lists the ZooKeeper servers or controllers, and offers the other mode. */
 function EnsembleMenu({ at }: { readonly at: ViewportPoint }) {
   const { playground } = usePage();
   const strings = useStrings();
   const servers = usePlayground((state) => state.view.quorum.servers);
+  const mode = usePlayground((state) => state.view.run.mode);
+  const switchMode = modeSwitchAction(playground, strings);
+  const panel = mode === 'kraft' ? 'metadata' : 'znodes';
   return (
-    <Popover at={at} title="ZooKeeper">
+    <Popover at={at} title={mode === 'kraft' ? strings.controlPlane.quorum : 'ZooKeeper'}>
       {servers.map((server) => (
         <Item
           key={server.host}
           icon={server.role === 'leading' ? 'hexagon' : 'disk'}
           text={server.host}
           hint={
-            server.process === 'running' ? strings.stage.roles[server.role] : strings.stage.processes[server.process]
+            server.process === 'running' ? serverRoleText(strings, server) : strings.stage.processes[server.process]
           }
           onPress={() => setUiState(playground.store, { menu: { kind: 'machine', host: server.host, peer: null, at } })}
         />
@@ -142,7 +147,15 @@ function EnsembleMenu({ at }: { readonly at: ViewportPoint }) {
         hint=""
         onPress={() => playground.requestExplanation({ kind: 'quorum' })}
       />
-      <Item icon="tree" text={strings.panel.tabs.znodes} hint="" onPress={() => showZnode(playground.store, '/')} />
+      <Item
+        icon="tree"
+        text={strings.panel.tabs[panel]}
+        hint=""
+        onPress={() => (panel === 'znodes' ? showZnode(playground.store, '/') : showPanel(playground.store, panel))}
+      />
+      {switchMode.map(({ id, icon, text, hint, press }) => (
+        <Item key={id} icon={icon} text={text} hint={hint} onPress={press} />
+      ))}
     </Popover>
   );
 }

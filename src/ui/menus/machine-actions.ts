@@ -118,5 +118,5 @@ export function peersOf(view: View, host: string): string[] {
     : isServer
       ? [...servers, ...brokers]
       : brokers;
-  return peers.filter((peer) => peer !== host);
+  return [...new Set(peers)].filter((peer) => peer !== host);
 }

@@ -1,6 +1,6 @@
 import type { Playground } from '../../app/playground.ts';
 import { SPEEDS } from '../../runtime/api/session.ts';
-import { openPanels, showPanel, showView, switchLevel } from '../../app/store/panels.ts';
+import { openPanels, showPanel, showView, switchLevel, hasPanel } from '../../app/store/panels.ts';
 import { setUiState, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
 import { isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
 import type { View } from '../../projection/view.ts';
@@ -21,6 +21,7 @@ import { viewActions } from './view-actions.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { restartRun } from '../timeline/playback-actions.ts';
+import { dedicatedServers } from '../../projection/lookup.ts';
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -213,7 +214,7 @@ function panelActions(playground: Playground, strings: PanelDictionary): readonl
   };
   const isFlow = openPanels(store.getState().uiState).lower === 'flow';
   return [
-    ...PANEL_TABS.map(
+    ...PANEL_TABS.filter((tab) => hasPanel(store.getState().view.run.mode, tab)).map(
       (tab) => ({ id: tab, icon: 'panel', text: panelText(strings, tab), press: () => show(tab) }) as const,
     ),
     ...(isFlow
@@ -232,7 +233,9 @@ function panelActions(playground: Playground, strings: PanelDictionary): readonl
 
 function machineActionsOf(playground: Playground, strings: PanelDictionary, view: View): readonly PaletteAction[] {
   const servers = view.run.servers;
-  const hosts = [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers].map((row) => row.host);
+  const hosts = [...view.brokers, ...dedicatedServers(view), ...view.producers, ...view.consumers].map(
+    (row) => row.host,
+  );
   return hosts.flatMap((host) => {
     const brokerId = brokerIdOf(servers, host);
     return withSubject(

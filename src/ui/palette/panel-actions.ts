@@ -3,7 +3,7 @@ import { configSubjects } from '../../projection/configs/config-rows.ts';
 import type { Playground } from '../../app/playground.ts';
 import { closeLower, dockOf, dockPanel, openPanels, showPanel } from '../../app/store/panels.ts';
 import { setUiState, DOCKS, type FlowUiState } from '../../app/store/playground-store.ts';
-import { FLOW_GROUPS } from '../../projection/flow/flow-view.ts';
+import { flowGroupsOf } from '../../projection/flow/flow-view.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
 import { keyOf, nameOf } from '../panels/configs/subject-names.ts';
@@ -14,6 +14,8 @@ import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
 import { zoomSteps } from './view-actions.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { focusControl } from '../interactions/focus-control.ts';
+import { dedicatedServers } from '../../projection/lookup.ts';
+import { modeSwitchAction } from '../menus/mode-switch.ts';
 
 /** Returns the actions of all panels except Clients. */
 export function actionsInPanels(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {
@@ -77,7 +79,7 @@ function diskActions(playground: Playground, strings: PanelDictionary): readonly
   const servers = playground.store.getState().view.run.servers;
   const { brokers, quorum } = playground.store.getState().view;
   const { download: text, downloadAll: hint } = strings.files;
-  return [...brokers, ...quorum.servers].flatMap(({ host }) =>
+  return [...brokers, ...dedicatedServers({ quorum, brokers })].flatMap(({ host }) =>
     withSubject(machineName(servers, strings, host), [
       { id: 'download', icon: 'disk', text, hint, press: () => downloads(playground, strings).folder(host, '') },
     ]),
@@ -87,6 +89,7 @@ function diskActions(playground: Playground, strings: PanelDictionary): readonly
 function questionActions(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {
   return [
     ...withSubject(strings.palette.cluster, [
+      ...modeSwitchAction(playground, strings),
       {
         id: 'controller',
         icon: 'search',
@@ -127,7 +130,7 @@ function stepActions(
     { id: `after ${name}`, icon: 'next', text: strings.time.nextOf(name), press: () => session.stepToNextEvent(of) },
   ];
   return withSubject(strings.palette.time, [
-    ...[...brokers, ...quorum.servers, ...producers, ...consumers].flatMap(({ host }) =>
+    ...[...brokers, ...dedicatedServers({ quorum, brokers }), ...producers, ...consumers].flatMap(({ host }) =>
       steps({ kind: 'machine', host }, machineName(servers, strings, host)),
     ),
     ...partitions.flatMap(({ key }) => steps({ kind: 'partition', key }, key)),
@@ -145,7 +148,7 @@ function flowActions(
     setUiState(store, { flow: { ...uiState.flow, ...change } });
   };
   return [
-    ...FLOW_GROUPS.map((group): ActionDraft => {
+    ...flowGroupsOf(store.getState().view.run.mode).map((group): ActionDraft => {
       const isHidden = without.includes(group);
       const press = changing({ without: isHidden ? without.filter((one) => one !== group) : [...without, group] });
       return {

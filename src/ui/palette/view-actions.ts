@@ -1,5 +1,5 @@
 import type { Playground } from '../../app/playground.ts';
-import { openPanels, showPanel } from '../../app/store/panels.ts';
+import { openPanels, showPanel, hasPanel } from '../../app/store/panels.ts';
 import { setUiState, type FlowUiState } from '../../app/store/playground-store.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
 import type { CollapseAll, PaletteHandles, Switch } from '../context/palette-handles.ts';
@@ -217,6 +217,7 @@ function dataActions({ znodes: strings }: PanelDictionary, { rawData = null }: P
 
 function serverActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
   const { store } = playground;
+  if (!hasPanel(store.getState().view.run.mode, 'znodes')) return [];
   return store.getState().view.quorum.servers.map(({ host }) => ({
     id: host,
     icon: 'tree',

@@ -15,6 +15,7 @@ import { MachineActions } from '../menus/MachineActions.tsx';
 import { WhyButton } from './why/WhyButton.tsx';
 import { tagText } from '../stage/tag-text.ts';
 import { EventSteps } from '../timeline/EventSteps.tsx';
+import { serverRoleText } from '../i18n/quorum-status.ts';
 
 /** Shows the details of the selected item. */
 export function DetailsPanel() {
@@ -106,7 +107,8 @@ function MachineDetails({ host }: { readonly host: string }) {
 }
 
 function BrokerDetails({ broker, strings }: { readonly broker: BrokerView; readonly strings: Dictionary }) {
-  const { details } = strings;
+  const { details, controlPlane } = strings;
+  const { registration } = broker;
   const { counters } = broker.disk;
   return (
     <>
@@ -116,8 +118,20 @@ function BrokerDetails({ broker, strings }: { readonly broker: BrokerView; reado
           rows={[
             [details.process, strings.stage.processes[broker.process]],
             [details.since, clockText(broker.processSinceUs, 'millis'), 'mono'],
-            [details.session, details.sessions[broker.session]],
-            [details.controller, broker.isController ? details.yes : details.no],
+            ...(registration === undefined
+              ? ([
+                  [details.session, details.sessions[broker.session]],
+                  [details.controller, broker.isController ? details.yes : details.no],
+                ] as const)
+              : ([
+                  [controlPlane.registration, controlPlane.registrations[registration.state]],
+                  [
+                    controlPlane.metadataOffset,
+                    registration.isStale
+                      ? controlPlane.stale(String(registration.metadataOffset))
+                      : (registration.metadataOffset ?? UNKNOWN),
+                  ],
+                ] as const)),
             [details.rack, broker.rack ?? details.none],
             [details.flushed, byteSize(broker.disk.flushedBytes)],
             [details.dirty, byteSize(broker.disk.dirtyBytes)],
@@ -181,17 +195,20 @@ function BrokerDetails({ broker, strings }: { readonly broker: BrokerView; reado
 const UNKNOWN = '–';
 
 function ServerDetails({ server, strings }: { readonly server: QuorumServerView; readonly strings: Dictionary }) {
-  const { details } = strings;
+  const { details, controlPlane } = strings;
+  const mode = usePlayground((state) => state.view.run.mode);
   const isUp = server.role !== 'none';
   return (
     <section className="sec">
-      <h3 className="f15">{server.host}</h3>
+      <h3 className="f15">{mode === 'kraft' ? controlPlane.controller(server.serverId) : server.host}</h3>
       <Pairs
         rows={[
           [details.process, strings.stage.processes[server.process]],
-          [details.role, strings.stage.roles[server.role]],
-          [details.zabEpoch, isUp ? server.epoch : UNKNOWN],
-          [details.zxid, isUp ? `0x${server.logPosition.toString(16)}` : UNKNOWN, 'mono'],
+          [details.role, serverRoleText(strings, server)],
+          [mode === 'kraft' ? controlPlane.epoch : details.zabEpoch, isUp ? server.epoch : UNKNOWN],
+          mode === 'kraft'
+            ? [controlPlane.logEndOffset, isUp ? server.logPosition : UNKNOWN]
+            : [details.zxid, isUp ? `0x${server.logPosition.toString(16)}` : UNKNOWN, 'mono'],
         ]}
       />
     </section>

@@ -128,6 +128,12 @@ function PartitionSummary({ partition }: { readonly partition: PartitionView }) 
         <Term id="isr" text={strings.panel.isr} isStop={false} />
         {`: ${partition.isr.toSorted((a, b) => a - b).join(', ') || '–'}`}
       </p>
+      {partition.elr === undefined ? null : (
+        <p className="note">
+          <Term id="elr" text="ELR" isStop={false} />
+          {`: ${partition.elr.toSorted((a, b) => a - b).join(', ') || '–'}`}
+        </p>
+      )}
       <div className="actions">
         <WhyButton
           question={{ kind: 'highWatermark', key: partition.key }}

@@ -57,6 +57,6 @@ test.each([
   act(() => container.querySelector('button')?.click());
   act(() => root.unmount());
   expect(openScenario.mock.calls).toEqual([
-    [{ name: 'fixture', timing: 'classroom', seed: 7, zookeeperServers: 5, ...chosen }],
+    [{ name: 'fixture', mode: 'zookeeper', timing: 'classroom', seed: 7, zookeeperServers: 5, ...chosen }],
   ]);
 });

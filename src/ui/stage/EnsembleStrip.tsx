@@ -2,7 +2,7 @@ import { sum } from 'd3-array';
 import { memo } from 'react';
 import { idRanges } from '../../projection/narration/format.ts';
 import type { MetadataView, QuorumServerView } from '../../projection/view.ts';
-import { showZnode } from '../../app/store/panels.ts';
+import { showZnode, showPanel } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { focusKey, focusPartition } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -14,38 +14,46 @@ import { machineAppearance, unresponsiveLeader } from './appearance.ts';
 import { FrameShape } from './CardFrame.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
+import { quorumStatusOf, serverRoleText } from '../i18n/quorum-status.ts';
+import { DETAILED_SERVER_WIDTH } from '../layout/strip-layout.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
 
-/** Draws the ZooKeeper ensemble and the committed cluster metadata, which appears nowhere else on the stage. */
+/** Draws the ZooKeeper ensemble or controller quorum, and the committed cluster metadata, which appears nowhere else on the stage. */
 export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly layout: StageLayout }) {
   const ensemble = usePlayground((state) => state.view.quorum);
   const strings = useStrings();
   const { strip } = layout;
-  const spare = Math.max(0, ensemble.inQuorumCount - Math.floor(ensemble.servers.length / 2) - 1);
-  const quorum =
-    ensemble.inQuorumCount > 0
-      ? strings.stage.quorum(ensemble.inQuorumCount, ensemble.servers.length, spare)
-      : strings.stage.noQuorum;
-  const isOnEdge = spare === 0 && ensemble.servers.length > 1;
-  const color =
-    ensemble.inQuorumCount <= ensemble.servers.length / 2 ? 'var(--out)' : isOnEdge ? 'var(--dirty)' : 'var(--isr)';
-  // "0/3" would suggest that servers without a quorum are down.
-  const short = ensemble.inQuorumCount > 0 ? `${ensemble.inQuorumCount}/${ensemble.servers.length}` : quorum;
-  if (layout.form === 'phone') return <PhoneStrip strip={strip} quorum={short} spoken={quorum} color={color} />;
+  const { store } = usePage().playground;
+  const mode = usePlayground((state) => state.view.run.mode);
+  const { short, long: quorum, spare, color } = quorumStatusOf(strings, ensemble, mode);
+  const name = strings.controlPlane.names[mode];
+  if (layout.form === 'phone')
+    return <PhoneStrip strip={strip} title={name} quorum={short} spoken={quorum} color={color} />;
+  const title = mode === 'kraft' ? strings.controlPlane.shortQuorum : name;
+  const labelWidth = layout.servers[0] === undefined ? 92 : layout.servers[0].x - strip.x - 18;
   return (
     <g>
       <rect {...outlineOf(strip)} rx={12} fill="var(--card)" stroke="var(--line)" strokeWidth={1.2} />
-      <SvgText x={strip.x + 14} y={strip.y + 23} text="ZooKeeper" size={13} bold />
-      <g>
+      <Pressable
+        press={(at) => setUiState(store, { menu: { kind: 'ensemble', at } })}
+        label={`${strings.controlPlane.versions[mode]}: ${quorum}`}
+        hasMenu
+        hit={
+          <rect
+            className="hit"
+            x={strip.x + 6}
+            y={strip.y + 7}
+            width={labelWidth + 8}
+            height={strip.height - 14}
+            rx={7}
+            fill="transparent"
+          />
+        }
+      >
+        <SvgText x={strip.x + 14} y={strip.y + 23} text={title} size={13} bold />
         <title>{ensemble.inQuorumCount === 0 ? quorum : strings.stage.spare(spare)}</title>
-        <SvgText
-          x={strip.x + 14}
-          y={strip.y + 40}
-          text={quorum}
-          size={11}
-          color={color}
-          maxWidth={layout.servers[0] === undefined ? 92 : layout.servers[0].x - strip.x - 18}
-        />
-      </g>
+        <SvgText x={strip.x + 14} y={strip.y + 40} text={quorum} size={11} color={color} maxWidth={labelWidth} />
+      </Pressable>
       {layout.servers.map((placed) => {
         const server = ensemble.servers.find((row) => row.host === placed.host);
         return server === undefined ? null : <Server key={placed.host} server={server} box={placed} />;
@@ -69,7 +77,7 @@ function Server({ server, box }: { readonly server: QuorumServerView; readonly b
     appearance === 'isolated'
       ? strings.stage.chips.cut
       : alive
-        ? strings.stage.roles[server.role]
+        ? serverRoleText(strings, server)
         : strings.stage.processes[server.process];
   const ink =
     appearance === 'isolated'
@@ -81,6 +89,7 @@ function Server({ server, box }: { readonly server: QuorumServerView; readonly b
           : alive
             ? 'var(--ink-2)'
             : 'var(--out)';
+  const hasDetails = box.width >= DETAILED_SERVER_WIDTH && server.role !== 'none';
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     setUiState(playground.store, {
       menu: { kind: 'machine', host: server.host, peer: null, at },
@@ -107,24 +116,49 @@ function Server({ server, box }: { readonly server: QuorumServerView; readonly b
       <g transform={`translate(${box.x} ${box.y})`}>
         <FrameShape appearance={appearance} width={box.width} height={box.height} />
       </g>
-      <SvgText
-        x={box.x + box.width / 2}
-        y={box.y + 15}
-        text={server.host}
-        size={12}
-        bold
-        anchor="middle"
-        color={alive ? 'var(--ink)' : 'var(--ink-2)'}
-      />
-      <SvgText
-        x={box.x + box.width / 2}
-        y={box.y + 28}
-        text={word}
-        size={11}
-        anchor="middle"
-        color={ink}
-        maxWidth={box.width - 6}
-      />
+      {hasDetails ? (
+        <>
+          <SvgText x={box.x + 7} y={box.y + 15} text={server.host} size={12} bold />
+          <SvgText
+            x={box.x + box.width - 7}
+            y={box.y + 15}
+            text={word}
+            size={11}
+            anchor="end"
+            color={ink}
+            maxWidth={box.width - 48}
+          />
+          <SvgText
+            x={box.x + 7}
+            y={box.y + 28}
+            text={`${strings.stage.epoch(server.epoch)} · ${strings.stage.logEnd(server.logPosition)}`}
+            size={11}
+            color="var(--ink-2)"
+            maxWidth={box.width - 10}
+          />
+        </>
+      ) : (
+        <>
+          <SvgText
+            x={box.x + box.width / 2}
+            y={box.y + 15}
+            text={server.host}
+            size={12}
+            bold
+            anchor="middle"
+            color={alive ? 'var(--ink)' : 'var(--ink-2)'}
+          />
+          <SvgText
+            x={box.x + box.width / 2}
+            y={box.y + 28}
+            text={word}
+            size={11}
+            anchor="middle"
+            color={ink}
+            maxWidth={box.width - 6}
+          />
+        </>
+      )}
     </Pressable>
   );
 }
@@ -132,7 +166,7 @@ function Server({ server, box }: { readonly server: QuorumServerView; readonly b
 interface Fact {
   /** The full path, for the Znodes panel. */
   readonly znode: string;
-  /** The abbreviated path for display. */
+  /** The abbreviated path for display, or in KRaft mode the name of the fact. */
   readonly path: string;
   readonly text: string;
   readonly color: string;
@@ -148,21 +182,21 @@ function useUndetectedFailure(): string | null {
   });
 }
 
-/** Shows three znodes, each as wide as it needs. Paths are truncated before values. */
+/** Shows three facts of the committed metadata, each as wide as it needs. Paths are truncated before values. */
 function MetadataSummary({ bounds }: { readonly bounds: Rect }) {
   const { playground } = usePage();
   const metadata = usePlayground((state) => state.view.metadata);
   const partition = usePlayground(focusPartition);
   const strings = useStrings();
-  const facts = factsOf(strings, metadata, partition);
+  const mode = usePlayground((state) => state.view.run.mode);
+  const facts = factsOf(strings, metadata, partition, mode);
+  const mono = mode === 'zookeeper';
   const unnoticed = useUndetectedFailure();
   const widthsWith = (longestPath: number): number[] =>
     facts.map(
       ({ text, path }) =>
-        Math.max(
-          measure(text, { size: 13, bold: true }),
-          Math.min(longestPath, measure(path, { size: 11, mono: true })),
-        ) + 16,
+        Math.max(measure(text, { size: 13, bold: true }), Math.min(longestPath, measure(path, { size: 11, mono }))) +
+        16,
     );
   const whole = widthsWith(Infinity);
   const wished = sum(whole) <= bounds.width ? whole : widthsWith(120);
@@ -178,8 +212,10 @@ function MetadataSummary({ bounds }: { readonly bounds: Rect }) {
         return (
           <Pressable
             key={i}
-            press={() => showZnode(playground.store, fact.znode)}
-            label={`${fact.znode}: ${fact.text}`}
+            press={() =>
+              mode === 'kraft' ? showPanel(playground.store, 'metadata') : showZnode(playground.store, fact.znode)
+            }
+            label={`${mode === 'kraft' ? fact.path : fact.znode}: ${fact.text}`}
             hit={
               <rect
                 className="hit"
@@ -199,7 +235,7 @@ function MetadataSummary({ bounds }: { readonly bounds: Rect }) {
               maxWidth={width - 10}
               {...(unnoticed !== null && fact === facts.at(-1)
                 ? { text: unnoticed, color: 'var(--out)' }
-                : { text: fact.path, mono: true, color: 'var(--ink-3)' })}
+                : { text: fact.path, mono, color: 'var(--ink-3)' })}
             />
             <SvgText x={at} y={bounds.y + 40} text={fact.text} size={13} bold color={fact.color} maxWidth={width - 8} />
           </Pressable>
@@ -209,13 +245,20 @@ function MetadataSummary({ bounds }: { readonly bounds: Rect }) {
   );
 }
 
-function factsOf(strings: Dictionary, metadata: MetadataView, partition: ReturnType<typeof focusPartition>): Fact[] {
-  const { stage } = strings;
-  if (!metadata.known) return [{ znode: '/', path: '/', text: stage.unknown, color: 'var(--out)' }];
+function factsOf(
+  strings: Dictionary,
+  metadata: MetadataView,
+  partition: ReturnType<typeof focusPartition>,
+  mode: ClusterMode,
+): Fact[] {
+  const { stage, controlPlane } = strings;
+  const isKRaft = mode === 'kraft';
+  if (!metadata.known)
+    return [{ znode: '/', path: isKRaft ? '__cluster_metadata' : '/', text: stage.unknown, color: 'var(--out)' }];
   const facts: Fact[] = [
     {
       znode: '/controller',
-      path: '/controller',
+      path: isKRaft ? controlPlane.activeController : '/controller',
       text:
         metadata.controller === null
           ? stage.nobody
@@ -224,7 +267,7 @@ function factsOf(strings: Dictionary, metadata: MetadataView, partition: ReturnT
     },
     {
       znode: '/brokers/ids',
-      path: '/brokers/ids',
+      path: isKRaft ? controlPlane.unfencedBrokers : '/brokers/ids',
       text:
         metadata.liveBrokers.length === 0
           ? stage.nobody
@@ -237,7 +280,7 @@ function factsOf(strings: Dictionary, metadata: MetadataView, partition: ReturnT
   if (partition !== null && partition.leader !== null) {
     facts.push({
       znode: `/brokers/topics/${partition.topic}/partitions/${partition.partition}/state`,
-      path: `${partition.topic}/partitions/${partition.partition}/state`,
+      path: isKRaft ? partition.key : `${partition.topic}/partitions/${partition.partition}/state`,
       text: partitionFact(strings, partition),
       color: partition.leader < 0 ? 'var(--out)' : 'var(--leader)',
     });
@@ -247,7 +290,8 @@ function factsOf(strings: Dictionary, metadata: MetadataView, partition: ReturnT
 
 function partitionFact(strings: Dictionary, partition: NonNullable<ReturnType<typeof focusPartition>>): string {
   // Use commas as Kafka's tools do, since "1 2" could be read as twelve.
-  const isr = partition.isr.join(',');
+  const { elr = [] } = partition;
+  const isr = (partition.isr.join(',') || '–') + (elr.length === 0 ? '' : `, ELR ${elr.join(',')}`);
   return partition.leader === null || partition.leader < 0
     ? strings.stage.partitionOffline(partition.leaderEpoch, isr)
     : strings.stage.partitionFact(partition.leader, partition.leaderEpoch, isr);
@@ -255,6 +299,7 @@ function partitionFact(strings: Dictionary, partition: NonNullable<ReturnType<ty
 
 interface PhoneStripProps {
   readonly strip: Rect;
+  readonly title: string;
   readonly quorum: string;
   /** The longer quorum text for screen readers, including the failures tolerated. */
   readonly spoken: string;
@@ -262,7 +307,7 @@ interface PhoneStripProps {
 }
 
 /** Shows one partition's committed state in one line on a phone. */
-function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
+function PhoneStrip({ strip, title, quorum, spoken, color }: PhoneStripProps) {
   const { playground } = usePage();
   const strings = useStrings();
   const metadata = usePlayground((state) => state.view.metadata);
@@ -276,18 +321,18 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
   const gold = metadata.known && partition !== null && partition.leader !== null && partition.leader >= 0;
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     setUiState(playground.store, { menu: { kind: 'ensemble', at } });
-  const name = measure('ZooKeeper', { size: 13, bold: true }) + 20;
+  const name = measure(title, { size: 13, bold: true }) + 20;
   const used = name + measure(quorum, { size: 12 });
   // A short strip needs tighter lines to keep the second off its border.
   const second = strip.height < 34 ? { y: 9, size: 11 } : { y: 12, size: 13 };
   return (
     <Pressable
       press={openMenu}
-      label={`ZooKeeper ${spoken}. ${text}`}
+      label={`${title} ${spoken}. ${text}`}
       hasMenu
       hit={<rect className="hit" {...outlineOf(strip)} rx={10} fill="var(--card)" stroke="var(--line)" />}
     >
-      <SvgText x={strip.x + 12} y={strip.y + strip.height / 2 + 5} text="ZooKeeper" size={13} bold />
+      <SvgText x={strip.x + 12} y={strip.y + strip.height / 2 + 5} text={title} size={13} bold />
       <SvgText x={strip.x + name} y={strip.y + strip.height / 2 + 5} text={quorum} size={12} color={color} />
       <SvgText
         x={strip.x + strip.width - 12}

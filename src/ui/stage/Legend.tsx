@@ -167,6 +167,7 @@ function hasStaleLeader({ brokers, partitions }: Pick<View, 'brokers' | 'partiti
 function useTankEntries(): Entry[] {
   const strings = useStrings();
   const showsStaleLeader = usePlayground(({ view }) => hasStaleLeader(view));
+  const mode = usePlayground((state) => state.view.run.mode);
   const hasHoles = usePlayground(({ view }) =>
     view.brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0)),
   );
@@ -245,7 +246,9 @@ function useTankEntries(): Entry[] {
       mark: (y) => <Glyph name="drop" x={-2} y={y - 8} size={16} color="var(--fetch)" />,
     },
     { text: legend.control, markWidth: 14, mark: (y) => <PacketShape kind="control" x={7} y={y} /> },
-    { text: legend.zk, markWidth: 12, mark: (y) => <PacketShape kind="zk" x={6} y={y} /> },
+    ...(mode === 'zookeeper'
+      ? [{ text: legend.zk, markWidth: 12, mark: (y: number) => <PacketShape kind="zk" x={6} y={y} /> }]
+      : []),
   ];
 }
 

@@ -9,11 +9,21 @@ import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';
 import { brokerPairs, cutLabels, type CutLabel } from '../layout/cut-label.ts';
-import { busPort, clientBusPort, gutterY, haveGutter, routeOf, sessionRoute, type Route } from '../layout/routes.ts';
+import {
+  busPort,
+  clientBusPort,
+  gutterY,
+  haveGutter,
+  routeOf,
+  sessionRoute,
+  type Route,
+  ensembleRoute,
+} from '../layout/routes.ts';
 import type { PlacedCard, StageLayout } from '../layout/stage-types.ts';
 import { pointAlong, trackPath } from '../layout/track.ts';
 import { sessionAppearance } from './appearance.ts';
 import { SvgText } from './SvgText.tsx';
+import { sessionLabels } from './session-labels.ts';
 
 /** Draws the network links beneath everything else. Clicking a link opens its menu. */
 export const NetworkLinks = memo(function NetworkLinks({ layout }: { readonly layout: StageLayout }) {
@@ -60,7 +70,7 @@ function openLink(
     setUiState(playground.store, { menu: { kind: 'link', host: a, peer: b, at }, selected: { kind: 'link', a, b } });
 }
 
-/** Draws a broker's ZooKeeper session as a line from the strip, broken and labelled if the session is lost. */
+/** Draws a broker's session with the control plane as a line from the strip, broken and labelled if the session is lost. */
 const SessionLine = memo(function SessionLine({
   layout,
   card,
@@ -84,11 +94,11 @@ const SessionLine = memo(function SessionLine({
   const middle = pointAlong(track, track.length / 2);
   const straight = card.row === 0;
   const space = card.width - (layout.form === 'phone' ? 50 : 40);
-  const [long, short] =
-    appearance.word === null
-      ? ['', '']
-      : [strings.stage.session[appearance.word], strings.stage.sessionShort[appearance.word]];
-  const word = layout.form !== 'phone' && measure(long, { size: 11 }) <= space ? long : short;
+  const labels = sessionLabels(strings, appearance.word, broker.registration);
+  const word =
+    (layout.form === 'phone' ? undefined : labels.find((text) => measure(text, { size: 11 }) <= space)) ??
+    labels.at(-1) ??
+    '';
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     setUiState(playground.store, {
       menu: { kind: 'machine', host: card.host, peer: null, at },
@@ -101,8 +111,8 @@ const SessionLine = memo(function SessionLine({
         tabIndex={-1}
         aria-label={strings.stage.linkAria(
           strings.stage.broker(card.brokerId),
-          'ZooKeeper',
-          appearance.whole ? strings.details.sessions.connected : word,
+          broker.registration === undefined ? 'ZooKeeper' : strings.controlPlane.quorum,
+          word || strings.details.sessions.connected,
         )}
         className="pressable cable"
       >
@@ -119,7 +129,7 @@ const SessionLine = memo(function SessionLine({
       {appearance.whole || isConnecting ? null : (
         <BrokenMark x={middle.x} y={straight ? layout.sessionTextY - 4 : middle.y} />
       )}
-      {appearance.whole || !straight ? null : (
+      {word === '' || !straight ? null : (
         <SvgText x={middle.x + 14} y={layout.sessionTextY} text={word} size={11} color={color} maxWidth={space} />
       )}
       <Port x={start.x} y={start.y} color={color} />
@@ -386,7 +396,7 @@ const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout:
 /** Draws the links between the ZooKeeper servers above their strip. */
 const EnsembleTracks = memo(function EnsembleTracks({ layout }: { readonly layout: StageLayout }) {
   const ways = layout.servers.flatMap((from) =>
-    layout.servers.map((to) => (from === to ? null : routeOf(layout, from.host, to.host, 'zk'))),
+    layout.servers.map((to) => (from === to ? null : ensembleRoute(layout, from.host, to.host))),
   );
   return (
     <g fill="none" stroke="var(--control)" opacity={0.22}>

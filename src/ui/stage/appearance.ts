@@ -51,7 +51,10 @@ function isCutOff(
   const cutFromAll = (peers: readonly string[]): boolean =>
     peers.length > 0 && peers.every((peer) => isCut(links, host, peer));
   const others = brokers.filter((other) => other.host !== host).map((other) => other.host);
-  return (others.length > 1 && cutFromAll(others)) || cutFromAll(ensemble.servers.map((server) => server.host));
+  return (
+    (others.length > 1 && cutFromAll(others)) ||
+    cutFromAll(ensemble.servers.flatMap((server) => (server.host === host ? [] : server.host)))
+  );
 }
 
 export function brokerAppearance(broker: BrokerView, metadata: MetadataView): BrokerAppearance {
@@ -258,8 +261,9 @@ export function sessionAppearance(
   readonly word: 'expired' | 'cut' | 'cutExpired' | 'lost' | 'none' | 'connecting' | null;
 } {
   const registered = view.metadata.liveBrokers.includes(broker.brokerId);
-  const cuts = view.quorum.servers.filter((server) => isCut(view.links, broker.host, server.host)).length;
-  const isolated = cuts > 0 && cuts === view.quorum.servers.length;
+  const servers = view.quorum.servers.filter(({ host }) => host !== broker.host);
+  const cuts = servers.filter((server) => isCut(view.links, broker.host, server.host)).length;
+  const isolated = cuts > 0 && cuts === servers.length;
   if (isolated) return { whole: false, word: registered ? 'cut' : 'cutExpired' };
   // A paused broker has not noticed that its session expired.
   if (broker.process === 'paused' && !registered) return { whole: false, word: 'expired' };

@@ -29,6 +29,7 @@ export function createNodesSelector(): (state: PlaygroundState) => StageNodes {
     const next: StageNodes = {
       brokers: view.brokers.map(({ host, brokerId }) => ({ host, brokerId })),
       servers: view.quorum.servers.map((row) => row.host),
+      mode: view.run.mode,
       producers: view.producers.map(({ host }) => ({ host, height: PRODUCER_HEIGHT })),
       consumers: view.consumers.map((row) => ({
         host: row.host,

@@ -116,7 +116,7 @@ function PanelHead({
   const atRisk = files.reduce((sum, file) => sum + unwrittenBytes(file), 0);
   const folder = look.path === null || !look.path.includes('/') ? '' : look.path.slice(0, look.path.lastIndexOf('/'));
   const sum = look.dropped === null ? strings.files.sum(files.length, byteSize(dataBytes)) : strings.files.staysHere;
-  const hosts = [...brokers.map((row) => row.host), ...members.map((row) => row.host)];
+  const hosts = [...new Set([...brokers, ...members].map((row) => row.host))];
   return (
     <div className="files-top">
       <header className="files-head">

@@ -8,6 +8,7 @@ import {
   EventsPanel,
   FilesPanel,
   Flow,
+  MetadataPanel,
   MetricsPanel,
   StatesPanel,
   ZnodesPanel,
@@ -36,6 +37,8 @@ export function PanelContent({ panel, isPhone = false }: { readonly panel: Panel
       return <ConfigsPanel />;
     case 'controller':
       return <ControllerPanel />;
+    case 'metadata':
+      return <MetadataPanel />;
     case 'states':
       return <StatesPanel />;
     case 'flow':

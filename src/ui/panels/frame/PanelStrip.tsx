@@ -1,6 +1,6 @@
 import { Tabs } from '@base-ui/react/tabs';
 import { useMemo, useRef } from 'react';
-import { dockOf, openPanels, closeSidePanel } from '../../../app/store/panels.ts';
+import { dockOf, openPanels, closeSidePanel, hasPanel } from '../../../app/store/panels.ts';
 import type { PanelName } from '../../../app/store/playground-store.ts';
 import { usePlayground, useStrings, usePage } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
@@ -35,10 +35,12 @@ export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
   const { store } = usePage().playground;
   // Detailed has a toggle in the header instead.
   const canClose = usePlayground(isSimple);
+  const mode = usePlayground((state) => state.view.run.mode);
   const all = useMemo(() => {
+    const panels = PANEL_ORDER.filter((name) => hasPanel(mode, name));
     const isTab = (name: PanelName): boolean => dockOf({ docking, isShortViewport }, name) === 'right';
-    return [...PANEL_ORDER.filter(isTab), ...PANEL_ORDER.filter((name) => !isTab(name))];
-  }, [docking, isShortViewport]);
+    return [...panels.filter(isTab), ...panels.filter((name) => !isTab(name))];
+  }, [docking, isShortViewport, mode]);
   const widths = useMemo(() => all.map((name) => measure(panelText(strings, name), TAB) + TAB_PADDING), [all, strings]);
   const more = measure(strings.panels.more, TAB) + TAB_PADDING + CHEVRON;
   const width = size === null || size.width === 0 ? Infinity : size.width;

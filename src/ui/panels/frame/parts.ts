@@ -14,3 +14,5 @@ export const ControllerPanel = lazyComponent(
 export const ConfigsPanel = lazyComponent(async () => (await import('../ConfigsPanel.tsx')).ConfigsPanel);
 export const FilesPanel = lazyComponent(async () => (await import('../files/FilesPanel.tsx')).FilesPanel);
 export const StatesPanel = lazyComponent(async () => (await import('../states/StatesPanel.tsx')).StatesPanel);
+
+export const MetadataPanel = lazyComponent(async () => (await import('../metadata/MetadataPanel.tsx')).MetadataPanel);

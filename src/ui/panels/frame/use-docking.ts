@@ -9,6 +9,7 @@ import { storesFiles } from '../../menus/machine-actions.ts';
 /** The tab order, with the most used panels first. */
 export const PANEL_ORDER: readonly PanelName[] = [
   'lens',
+  'metadata',
   'events',
   'clients',
   'znodes',

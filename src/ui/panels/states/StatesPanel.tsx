@@ -17,11 +17,12 @@ import { StateCard } from './StateCard.tsx';
 export function StatesPanel() {
   const strings = useStrings();
   const host = usePlayground(({ uiState: look }) => (look.selected?.kind === 'machine' ? look.selected.host : null));
+  const mode = usePlayground((state) => state.view.run.mode);
   return (
     <div className="stack">
       <p className="sec dim">{strings.charts.hint}</p>
       {host === null ? null : <MachineStates key={host} host={host} />}
-      <PartitionStates />
+      {mode === 'zookeeper' ? <PartitionStates /> : null}
     </div>
   );
 }
@@ -45,7 +46,7 @@ function MachineStates({ host }: { readonly host: string }) {
       {process === undefined ? null : (
         <StateCard title={strings.charts.process(name)} chart={PROCESS_CHART} state={process} />
       )}
-      {broker === null ? null : (
+      {broker === null || broker.registration !== undefined ? null : (
         <StateCard title={strings.charts.session(name)} chart={SESSION_CHART} state={broker.session} />
       )}
       {member === null ? null : (

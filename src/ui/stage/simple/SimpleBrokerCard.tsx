@@ -36,9 +36,14 @@ function Card({
   broker,
   appearance,
 }: CardProps & { readonly broker: BrokerView; readonly appearance: BrokerAppearance }) {
-  const { stage } = useStrings();
+  const { stage, controlPlane } = useStrings();
   const revealed = usePlayground((state) => state.uiState.revealed);
-  const fault = useFaultChips(broker, appearance)[0]?.text;
+  const isInElr = partition?.elr?.includes(broker.brokerId) === true;
+  const fenced = broker.registration?.state === 'fenced' ? controlPlane.registrations.fenced : undefined;
+  const status = useFaultChips(broker, appearance)[0]?.text ?? fenced;
+  const fault = isInElr
+    ? [appearance === 'dead' ? stage.processes[broker.process] : status, controlPlane.inElr].filter(Boolean).join(' · ')
+    : status;
   const name = stage.broker(broker.brokerId);
   const replica = card.hasReplica ? broker.replicas.find(({ key }) => key === partition?.key) : undefined;
   const isStacked = layout.isStacked || !card.hasReplica;

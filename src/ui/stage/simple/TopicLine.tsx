@@ -1,11 +1,12 @@
 import { useMemo } from 'react';
-import type { PartitionView } from '../../../projection/view.ts';
+import { type PartitionView, hasQuorum } from '../../../projection/view.ts';
 import { usePage, useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { below, LessonMarks } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { shownPartitions } from '../stage-nodes.ts';
 import type { SimpleLayout } from '../../layout/simple-layout.ts';
+import { quorumStatusOf } from '../../i18n/quorum-status.ts';
 
 const ADD_LABELS = {
   createTopic: 'topic',
@@ -89,9 +90,10 @@ function PartitionPicker({ partition: { key, topic, partition, replicas } }: { r
 
 function ControlPlanePill() {
   const { store } = usePage().playground;
-  const { stage } = useStrings();
-  const { servers, inQuorumCount } = usePlayground((state) => state.view.quorum);
-  const hasQuorum = inQuorumCount > servers.length / 2;
+  const strings = useStrings();
+  const mode = usePlayground((state) => state.view.run.mode);
+  const quorum = usePlayground((state) => state.view.quorum);
+  const { servers } = quorum;
   return (
     <span className="marked">
       <LessonMarks
@@ -101,13 +103,15 @@ function ControlPlanePill() {
       />
       <button
         type="button"
-        className={hasQuorum ? 'control-pill' : 'control-pill bad'}
+        className={hasQuorum(quorum) ? 'control-pill' : 'control-pill bad'}
         aria-haspopup="menu"
         onClick={(event) => setUiState(store, { menu: { kind: 'ensemble', at: below(event) } })}
       >
-        <Icon name={hasQuorum ? 'hexagon' : 'warning'} size={13} />
-        <b>ZooKeeper {hasQuorum ? `${inQuorumCount}/${servers.length}` : stage.noQuorum}</b>
-        <span>· Kafka 3.9</span>
+        <Icon name={hasQuorum(quorum) ? 'hexagon' : 'warning'} size={13} />
+        <b>
+          {strings.controlPlane.names[mode]} {quorumStatusOf(strings, quorum, mode).short}
+        </b>
+        <span>· Kafka {mode === 'kraft' ? '4.4' : '3.9'}</span>
         <Icon name="chevronDown" size={12} />
       </button>
     </span>

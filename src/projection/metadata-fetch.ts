@@ -1,8 +1,8 @@
-import type { RequestFrameOf, ResponseFrameOf } from '../../engine/protocol/wire.ts';
-import { METADATA_TOPIC_ID } from '../../engine/control-plane/kraft/raft/raft-state.ts';
-import { memoize } from '../memoize.ts';
-import { batchError } from '../../engine/protocol/record-batch.ts';
-import { decodeMetadataBatch } from '../../engine/control-plane/kraft/records/metadata-batch.ts';
+import type { RequestFrameOf, ResponseFrameOf } from '../engine/protocol/wire.ts';
+import { METADATA_TOPIC_ID } from '../engine/control-plane/kraft/raft/raft-state.ts';
+import { memoize } from './memoize.ts';
+import { batchError } from '../engine/protocol/record-batch.ts';
+import { decodeMetadataBatch } from '../engine/control-plane/kraft/records/metadata-batch.ts';
 
 export type FetchFrame = RequestFrameOf<'Fetch'> | ResponseFrameOf<'Fetch'>;
 

@@ -1,0 +1,41 @@
+/** English strings for choosing the control plane, and those that only KRaft mode uses. */
+export const controlPlaneEn = {
+  names: { zookeeper: 'ZooKeeper', kraft: 'KRaft' },
+  versions: { zookeeper: 'Kafka 3.9, ZooKeeper', kraft: 'Kafka 4.4, KRaft' },
+  label: 'Version',
+  shortQuorum: 'KRaft quorum',
+  switchTo: (version: string) => `Switch to ${version}`,
+  switchHint: 'restarts',
+  quorum: 'Controller quorum',
+  controllers: 'Controllers',
+  controller: (id: number) => `Controller ${id}`,
+  quorumSize: (controllers: number, failures: number) =>
+    failures === 0
+      ? 'One controller stores the metadata. If it fails, no leader can be elected.'
+      : `${controllers} controllers store the metadata and tolerate ${failures} ${failures === 1 ? 'failure' : 'failures'}.`,
+  roles: { leading: 'active', following: 'standby', looking: 'electing', none: 'down' },
+  observer: 'observer',
+  electing: 'electing',
+  activeController: 'active controller',
+  unfencedBrokers: 'unfenced brokers',
+  controllerFact: (id: number, epoch: number) => `${id}, epoch ${epoch}`,
+  epoch: 'Epoch',
+  logEndOffset: 'Log end offset',
+  registration: 'Registration',
+  registrations: { unregistered: 'unregistered', fenced: 'fenced', unfenced: 'unfenced' },
+  metadataOffset: 'Metadata offset',
+  metadataAt: (offset: number) => `metadata ${offset}`,
+  stale: (offset: string) => `${offset} · stale`,
+  inElr: 'in ELR',
+
+  cutAndFenced: 'link cut, fenced',
+  noHeartbeats: 'no heartbeats',
+  unavailable: 'no controller is running',
+  fencedIn: (state: string, seconds: number) => `${state}, fenced in ${seconds} s`,
+  untilFenced: 'until it is fenced',
+  separateControllers: 'each controller',
+  showLog: 'Show the metadata log',
+  electWithoutQuorum: 'There is no active controller. No leader can be elected until there is one.',
+  composeHint: 'The same brokers, topics, replicas and clients on Apache Kafka 4.4 with KRaft.',
+  source: 'A model of Apache Kafka 4.4 with KRaft',
+};
