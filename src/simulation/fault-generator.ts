@@ -235,6 +235,14 @@ function isLinkCut(world: World, from: string, to: string): boolean {
   return a !== undefined && b !== undefined && from !== to && isCut(a, b);
 }
 
+/** Returns whether a KRaft broker waits for the controller's permission to stop, which needs a working quorum. */
+export function isAwaitingShutdown(world: World): boolean {
+  return brokersOf(world).some((machine) => {
+    const process = runnerOf(world, machine)?.state.process.state;
+    return process?.kind === 'kraft' && process.state.brokerServer?.lifecycle.state === 'PENDING_CONTROLLED_SHUTDOWN';
+  });
+}
+
 /** Returns the commands that heal all faults and restart all servers. */
 export function healAll(world: World): Command[] {
   const commands: Command[] = [];

@@ -23,7 +23,14 @@ import {
 import { recordsOfReplica } from '../projection/world-queries.ts';
 import type { PartitionView } from '../projection/view.ts';
 import { createSeedPlayer, trackCopiedOffsets, abortedButCommitted, type CopiedOffsets } from './copied-offsets.ts';
-import { healAll, isTransactional, nextFault, FAULTS_START_MS, faultScenario } from './fault-generator.ts';
+import {
+  healAll,
+  isAwaitingShutdown,
+  isTransactional,
+  nextFault,
+  FAULTS_START_MS,
+  faultScenario,
+} from './fault-generator.ts';
 import { staleStaticLeader, formerCoordinator, GROUP, healMembers, nextMemberFault } from './members.ts';
 import {
   createPrng,
@@ -150,7 +157,8 @@ function injectFaultsAndHeal(player: Player, seed: number): Command[] {
     for (const command of repairs) issueCommandNow(player, command);
     stops =
       repairs.some((command) => command.type === 'stopProcess' || command.type === 'killProcess') ||
-      isProducerClosing(player.world);
+      isProducerClosing(player.world) ||
+      isAwaitingShutdown(player.world);
   }
   if (player.world.scenario.cluster.mode === 'kraft') electionsWithoutCandidate(player.world).forEach(take);
   take(recreateChurnedTopic(player.world, operator));

@@ -23,6 +23,7 @@ export const KRAFT_REGRESSION_SEEDS: { readonly [seed: number]: string } = {
   22: 'a change of min.insync.replicas cleared the ELR of an offline partition, and nobody elected a leader',
   97: 'the checker kept the ELR of a deleted topic',
   176: 'a power cut during a shutdown left the clean shutdown file beside logs that were not flushed yet',
+  288: 'the healing ended while a controlled shutdown was still waiting for the quorum',
 };
 
 /** These seeds were found before producer faults existed, and would be different runs with them. */

@@ -152,7 +152,8 @@ export function storeMetadataSnapshot(
   if (content.endOffset <= (state.snapshots.at(-1)?.endOffset ?? 0)) return state;
   const work: RaftWork = { raft: copyRaft(state), scope };
   const { raft } = work;
-  const voters = raft.voterHistory.findLast(({ offset }) => offset < content.endOffset)?.voters ?? null;
+  const included = raft.voterHistory.filter(({ offset }) => offset < content.endOffset);
+  const voters = included.at(-1)?.voters ?? null;
   const snapshot = encodeMetadataSnapshot(raft.config, { ...content, voters }, scope.context);
   writeCheckpointFile(raft.log.dir, snapshot, scope);
   raft.snapshots = [...raft.snapshots, snapshot];
