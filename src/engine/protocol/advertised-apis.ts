@@ -1,6 +1,7 @@
 import { API_HANDLERS } from './api-handlers.ts';
 import { apiVersionsResponse, type ApiVersionsResponse } from './generated/api-versions-response.ts';
 import { API_KEYS, API_VERSIONS, type ApiName } from './generated/apis.ts';
+import type { Features } from './features.ts';
 import type { Release } from '../kernel/release.ts';
 
 /** The lowest and highest level of each feature that Kafka 4.4 supports, in the order of its ApiVersions response. */
@@ -34,20 +35,55 @@ export function isServedByBroker(api: ApiName, release: Release): boolean {
   return isQuorumApi ? FORWARDED.includes(api) : !CONTROLLER_ONLY.includes(api);
 }
 
+/** Brokers and controllers send these requests to each other, in the latest version only. */
+const INTER_BROKER: readonly ApiName[] = [
+  ...CONTROLLER_ONLY,
+  'LeaderAndIsr',
+  'StopReplica',
+  'UpdateMetadata',
+  'ControlledShutdown',
+];
+const CONSUMER_PROTOCOL: readonly ApiName[] = ['ConsumerGroupHeartbeat', 'ConsumerGroupDescribe'];
+
+/**
+ * `Simplified:` Kafka 3.9 also serves older versions of these APIs, which need message formats before magic 2, offsets
+ * in ZooKeeper or other response fields. Kafka 4 has removed them (KIP-896).
+ */
+const LOWEST_VERSIONS: Partial<Record<ApiName, number>> = {
+  Produce: 3,
+  Fetch: 4,
+  ListOffsets: 1,
+  OffsetCommit: 1,
+  OffsetFetch: 1,
+  DescribeConfigs: 1,
+};
+
+/** Returns the lowest and highest version of an API that a broker accepts from real clients, or null for none. */
+export function acceptedVersions(api: ApiName, features: Features): readonly [number, number] | null {
+  const isConsumerProtocol = CONSUMER_PROTOCOL.includes(api);
+  if (isConsumerProtocol && !features.consumerGroupProtocol) return null;
+  // The consumer protocol of Kafka 3.9 is a preview, whose versions current clients no longer speak.
+  const release = isConsumerProtocol ? '4.4' : features.release;
+  const versions = API_VERSIONS[release][api];
+  if (versions === undefined || !isServedByBroker(api, release) || INTER_BROKER.includes(api)) return null;
+  return [Math.max(versions[0], LOWEST_VERSIONS[api] ?? 0), versions[1]];
+}
+
 /** Builds a broker's ApiVersions response. Only a KRaft broker has features, and it omits those at level 0. */
 export function brokerApiVersions(
-  release: Release,
+  features: Features,
   finalized: { readonly epoch: number; readonly levels: Readonly<Record<string, number>> } | null,
 ): ApiVersionsResponse {
   const apiKeys = (Object.keys(API_HANDLERS) as ApiName[])
-    .filter((api) => isServedByBroker(api, release))
-    .map((api) => {
-      const [lowest, maxVersion] = API_VERSIONS[release][api] ?? [0, 0];
+    .flatMap((api) => {
+      const versions = acceptedVersions(api, features);
+      if (versions === null) return [];
+      const [lowest, maxVersion] = versions;
       // Kafka 4 still announces the removed versions of Produce, because librdkafka looks for them (KAFKA-18659).
       return { apiKey: API_KEYS[api], minVersion: api === 'Produce' ? 0 : lowest, maxVersion };
     })
     .sort((a, b) => a.apiKey - b.apiKey);
-  if (release === '3.9') return apiVersionsResponse({ apiKeys });
+  if (features.release === '3.9') return apiVersionsResponse({ apiKeys });
   return apiVersionsResponse({
     apiKeys,
     supportedFeatures: Object.entries(SUPPORTED_FEATURES).map(([name, [minVersion, maxVersion]]) => ({

@@ -10,6 +10,16 @@ export class DecodeError extends Error {
   }
 }
 
+/** Thrown when a valid message is followed by more bytes. */
+export class TrailingBytesError extends DecodeError {
+  readonly messageBytes: number;
+
+  constructor({ at, bytes }: Reader) {
+    super(`${bytes.length - at} bytes left over`);
+    this.messageBytes = at;
+  }
+}
+
 /** Sizes, encodes and decodes one message type at a given version. */
 export interface MessageCodec<T> {
   readonly name: string;
@@ -102,26 +112,22 @@ export function readFloat64(reader: Reader): number {
   return reader.view.getFloat64(take(reader, 8));
 }
 
-/** Writes `MAX_LONG` as Long.MAX_VALUE. Every other value must be below 2^53. */
+/** Writes `MAX_LONG` as Long.MAX_VALUE. */
 export function writeInt64(writer: Writer, value: number): void {
   if (value >= MAX_LONG) {
     writer.view.setInt32(writer.at, 0x7fffffff);
     writer.view.setInt32(writer.at + 4, -1);
   } else {
-    assert(Number.isSafeInteger(value), `an int64 below 2^53, got ${value}`);
+    assert(Number.isInteger(value), `an int64, got ${value}`);
     writer.view.setInt32(writer.at, Math.floor(value / TWO_32));
     writer.view.setUint32(writer.at + 4, value >>> 0);
   }
   writer.at += 8;
 }
+/** Reads an int64. A value beyond 2^53 is rounded to the nearest number, which is `MAX_LONG` for Long.MAX_VALUE. */
 export function readInt64(reader: Reader): number {
   const at = take(reader, 8);
-  const high = reader.view.getInt32(at);
-  const low = reader.view.getUint32(at + 4);
-  if (high === 0x7fffffff && low === 0xffffffff) return MAX_LONG;
-  const value = high * TWO_32 + low;
-  if (!Number.isSafeInteger(value)) throw new DecodeError(`an int64 beyond 2^53 at ${at}`);
-  return value;
+  return reader.view.getInt32(at) * TWO_32 + reader.view.getUint32(at + 4);
 }
 
 export function sizeOfUnsignedVarint(value: number): number {
@@ -288,7 +294,7 @@ export function readTags(reader: Reader, known: (tag: number, part: Reader) => v
 export function decodeExact<T>(bytes: Uint8Array, read: (reader: Reader) => T): T {
   const reader = newReader(bytes);
   const value = read(reader);
-  if (reader.at !== bytes.length) throw new DecodeError(`${bytes.length - reader.at} bytes left over`);
+  if (reader.at !== bytes.length) throw new TrailingBytesError(reader);
   return value;
 }
 

@@ -1,5 +1,6 @@
 import { concatBytes } from '../kernel/bytes.ts';
 import { DecodeError, newReader, readInt16, readInt32, readNullableString, readTags, type Reader } from './codec.ts';
+import { errorCode } from './errors.ts';
 import {
   API_KEYS,
   LATEST_VERSIONS,
@@ -53,12 +54,17 @@ function headerOf(parts: Omit<RequestParts<ApiName>, 'body'>): RequestHeader {
   });
 }
 
-/** Builds the response frame for `request`, with its encoded size. */
+/**
+ * Builds the response frame for `request`, with its encoded size. ApiVersions reports UNSUPPORTED_VERSION in version
+ * 0, which every client can parse (KIP-511).
+ */
 export function makeResponse<Api extends ApiName>(
   request: { readonly api: Api; readonly version: number; readonly correlationId: number },
   body: ResponseBodies[Api],
 ): ResponseFrameOf<Api> {
-  const { api, version, correlationId } = request;
+  const { api, correlationId } = request;
+  const isTooNew = api === 'ApiVersions' && 'errorCode' in body && body.errorCode === errorCode('UNSUPPORTED_VERSION');
+  const version = isTooNew ? 0 : request.version;
   const headerBytes = responseHeaderVersion(api, version) === 1 ? 5 : 4;
   const sizeBytes = LENGTH_PREFIX_BYTES + headerBytes + RESPONSE_CODECS[api].size(body, version);
   return { kind: 'response', api, version, correlationId, body, sizeBytes };

@@ -13,6 +13,7 @@ import { makeResponse } from '../../engine/protocol/frames.ts';
 import { describeClusterResponse } from '../../engine/protocol/generated/describe-cluster-response.ts';
 import { uuidFromBase64 } from '../../engine/log/partition-metadata.ts';
 import { describeQuorumResponse } from '../../engine/protocol/generated/describe-quorum-response.ts';
+import { KRAFT_FEATURES } from '../../engine/protocol/features.ts';
 import { SUPPORTED_FEATURES, brokerApiVersions } from '../../engine/protocol/advertised-apis.ts';
 import { describeGroup } from '../../projection/groups/describe-group.ts';
 
@@ -168,7 +169,9 @@ describe('kafka-features', () => {
     const [ours, theirs] = replay(
       'features',
       '29101 describe',
-      formatting(makeResponse({ api: 'ApiVersions', ...HEADER }, brokerApiVersions('4.4', { epoch: 77, levels }))),
+      formatting(
+        makeResponse({ api: 'ApiVersions', ...HEADER }, brokerApiVersions(KRAFT_FEATURES, { epoch: 77, levels })),
+      ),
     );
     expect(ours).toBe(theirs);
   });

@@ -104,9 +104,14 @@ function respond(
     type: 'respond',
     requestId,
     api: 'Metadata',
-    body: metadataBody(state, requested.frame.body.topics, requested.errors),
+    body: metadataBody(state, requestedTopics(requested.frame), requested.errors),
   });
   return state;
+}
+
+/** Returns the requested topics, or null for all. Version 0 has no null, and asks for all with an empty list. */
+function requestedTopics({ version, body }: RequestFrameOf<'Metadata'>): MetadataRequest['topics'] {
+  return version === 0 && body.topics?.length === 0 ? null : body.topics;
 }
 
 function metadataBody(

@@ -1,7 +1,9 @@
 import { brokerApiVersions } from '../../protocol/advertised-apis.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { ApiVersionsRequest } from '../../protocol/generated/api-versions-request.ts';
-import { apiVersionsResponse } from '../../protocol/generated/api-versions-response.ts';
+import { latestVersion } from '../../protocol/api-versions.ts';
+import { API_KEYS } from '../../protocol/generated/apis.ts';
+import { apiVersionsResponse, type ApiVersionsResponse } from '../../protocol/generated/api-versions-response.ts';
 import { describeClusterResponse } from '../../protocol/generated/describe-cluster-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerIdentity, BrokerScope } from '../contract/contract.ts';
@@ -16,13 +18,21 @@ export function onApiVersions(
   frame: RequestFrameOf<'ApiVersions'>,
   scope: BrokerScope,
 ): BrokerState {
-  const error = identityError(frame.body, state.identity);
-  const body =
-    error === null
-      ? brokerApiVersions(state.features.release, state.metadata.finalizedFeatures)
-      : apiVersionsResponse({ errorCode: errorCode(error) });
-  scope.effects.push({ type: 'respond', requestId, api: 'ApiVersions', body });
+  scope.effects.push({ type: 'respond', requestId, api: 'ApiVersions', body: apiVersionsBody(state, frame) });
   return state;
+}
+
+function apiVersionsBody(state: BrokerState, { version, body }: RequestFrameOf<'ApiVersions'>): ApiVersionsResponse {
+  const maxVersion = latestVersion(state.features, 'ApiVersions');
+  if (version > maxVersion)
+    return apiVersionsResponse({
+      errorCode: errorCode('UNSUPPORTED_VERSION'),
+      apiKeys: [{ apiKey: API_KEYS.ApiVersions, minVersion: 0, maxVersion }],
+    });
+  const error = identityError(body, state.identity);
+  return error === null
+    ? brokerApiVersions(state.features, state.metadata.finalizedFeatures)
+    : apiVersionsResponse({ errorCode: errorCode(error) });
 }
 
 /** Checks the cluster and node that the client expects at this address, if it names them (KIP-1242). */

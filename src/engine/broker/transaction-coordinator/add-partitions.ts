@@ -21,7 +21,7 @@ import {
   type Transaction,
 } from '../transactions/transaction.ts';
 
-/** From this version on, the request is sent by brokers to verify the partitions of several transactions. */
+/** From this version on, the request can name several transactions, and may only verify their partitions. */
 const FIRST_BROKER_VERSION = 4;
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 2;
 
@@ -30,8 +30,8 @@ type Results = readonly AddPartitionsToTxnResponseAddPartitionsToTxnTopicResult[
 
 /**
  * Handles AddPartitionsToTxn. Up to version 3, a producer starts or extends its transaction and gets the response once
- * that is committed. From version 4 on, partition leaders use it to verify partitions or, with transactions version
- * 2, to add them. `Simplified:` a request that adds partitions has one transaction, as our brokers send it.
+ * that is committed. From version 4 on, `verifyOnly` chooses between verifying partitions and adding them. Partition
+ * leaders send these versions, and so do a few clients. `Simplified:` a request that adds partitions has one transaction.
  */
 export function onAddPartitionsToTxn(
   state: BrokerState,
@@ -42,7 +42,7 @@ export function onAddPartitionsToTxn(
   const { version, body } = frame;
   if (version >= FIRST_BROKER_VERSION) {
     const [only, ...others] = body.transactions;
-    if (only?.verifyOnly === false && others.length === 0 && state.features.transactionVersion >= 2) {
+    if (only?.verifyOnly === false && others.length === 0) {
       const { transactionalId, topics } = only;
       const added: AddedPartitions = { type: 'addPartitions', requestId, version, transactionalId, topics };
       return addPartitions(state, { transactionalId, producer: only, partitions: partitionsOf(topics), added }, scope);
@@ -113,7 +113,7 @@ function addPartitions(
   scope: BrokerScope,
 ): BrokerState {
   const owned = transactionalId === '' ? 'INVALID_REQUEST' : ownedTransaction(state, transactionalId);
-  const transactionVersion = added.transactionalId === undefined ? 0 : 2;
+  const transactionVersion = added.transactionalId === undefined ? 0 : state.features.transactionVersion;
   // While a transaction completes, its producer may already use the id and epoch of the next one.
   const isBusy =
     transactionVersion === 2 && typeof owned !== 'string' && (owned.transaction?.pendingState ?? null) !== null;

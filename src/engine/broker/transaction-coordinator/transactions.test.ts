@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { lastStableOffset } from '../../log/log-state.ts';
 import { errorName } from '../../protocol/errors.ts';
+import { addPartitionsToTxnRequest } from '../../protocol/generated/add-partitions-to-txn-request.ts';
 import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
 import { testPartition, TOPIC } from '../test-support.ts';
 import { PAY, TRANSACTIONS, Transactions } from './test-transactions.ts';
@@ -188,4 +189,18 @@ describe('verification', () => {
     expect(transactions.log()).toEqual(['a', 'b']);
     expect(TOPIC).toBe('orders');
   });
+});
+
+test('AddPartitionsToTxn 5 adds partitions in Kafka 3.9 unless it only verifies them', () => {
+  const transactions = new Transactions();
+  const { producerId, producerEpoch } = transactions.init();
+  const errorOf = (verifyOnly: boolean): string => {
+    const topics = [{ name: TOPIC, partitions: [0] }];
+    const body = addPartitionsToTxnRequest({
+      transactions: [{ transactionalId: PAY, producerId, producerEpoch, verifyOnly, topics }],
+    });
+    const result = transactions.call('AddPartitionsToTxn', body, 5)?.resultsByTransaction[0]?.topicResults[0];
+    return errorName(result?.resultsByPartition[0]?.partitionErrorCode ?? -1);
+  };
+  expect([errorOf(true), errorOf(false), errorOf(true)]).toEqual(['TRANSACTION_ABORTABLE', 'NONE', 'NONE']);
 });
