@@ -208,13 +208,13 @@ function count(group: Mutable<Group>, member: GroupMember | null, by: 1 | -1): v
   if (member === null) return;
   if (member.join !== null) group.awaitingJoinCount += by;
   if (member.pendingSync) group.pendingSyncCount += by;
-  const supported = { ...group.supportedProtocols };
+  const supported = new Map(Object.entries(group.supportedProtocols));
   for (const { name } of member.protocols) {
-    const left = (supported[name] ?? 0) + by;
-    if (left === 0) delete supported[name];
-    else supported[name] = left;
+    const left = (supported.get(name) ?? 0) + by;
+    if (left === 0) supported.delete(name);
+    else supported.set(name, left);
   }
-  group.supportedProtocols = supported;
+  group.supportedProtocols = Object.fromEntries(supported);
 }
 
 export function hasAllMembersJoined(group: Group): boolean {

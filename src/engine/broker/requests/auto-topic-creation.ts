@@ -36,12 +36,10 @@ export function creatableTopic(name: string, config: BrokerConfig): CreateTopics
  * (filterCreatableTopics).
  */
 export function uncreatableTopicErrors(state: BrokerState, names: readonly string[]): TopicErrors {
-  const errors: Record<string, ErrorName> = {};
-  for (const name of names) {
-    if (validateTopicName(name) !== null) errors[name] = 'INVALID_TOPIC_EXCEPTION';
-    else if (isBeingCreated(state, name)) errors[name] = 'UNKNOWN_TOPIC_OR_PARTITION';
-  }
-  return errors;
+  return names.flatMap((topic): TopicErrors => {
+    if (validateTopicName(topic) !== null) return [{ topic, error: 'INVALID_TOPIC_EXCEPTION' }];
+    return isBeingCreated(state, topic) ? [{ topic, error: 'UNKNOWN_TOPIC_OR_PARTITION' }] : [];
+  });
 }
 
 function isBeingCreated(state: BrokerState, name: string): boolean {

@@ -37,7 +37,7 @@ import type { TopicErrors } from '../state/topic-creation-state.ts';
 import type { PartitionMetadata } from '../../metadata/metadata-delta.ts';
 
 const NO_LEADER_ID = -1;
-const NO_ERRORS: TopicErrors = {};
+const NO_ERRORS: TopicErrors = [];
 
 /**
  * Responds from the metadata cache, including partition errors (KafkaApis.handleTopicMetadataRequest). Missing topics
@@ -53,7 +53,7 @@ export function onMetadata(
   if (missing.length === 0) return respond(state, requestId, { frame, errors: NO_ERRORS }, scope);
   const refused = uncreatableTopicErrors(state, missing);
   const topics = missing
-    .filter((name) => refused[name] === undefined)
+    .filter((name) => !refused.some(({ topic }) => topic === name))
     .map((name) => creatableTopic(name, state.config));
   if (topics.length === 0) return respond(state, requestId, { frame, errors: refused }, scope);
   return createTopics(state, topics, { type: 'metadata', requestId, frame, refused }, scope);
@@ -86,10 +86,10 @@ export function onTopicsCreated(
   const { requester } = ended;
   if (requester.type === 'answer') scope.effects.push(requester.response);
   if (requester.type !== 'metadata') return next;
-  const errors = {
+  const errors = [
     ...requester.refused,
-    ...Object.fromEntries(results.map(({ topic, error }) => [topic, errorAfterCreation(error)])),
-  };
+    ...results.map(({ topic, error }) => ({ topic, error: errorAfterCreation(error) })),
+  ];
   return respond(next, requester.requestId, { frame: requester.frame, errors }, scope);
 }
 
@@ -147,7 +147,7 @@ function requestedTopic(
   topic: MetadataRequestMetadataRequestTopic,
   errors: TopicErrors,
 ): MetadataResponseMetadataResponseTopic {
-  const error = topic.name === null ? undefined : errors[topic.name];
+  const error = errors.find((each) => each.topic === topic.name)?.error;
   if (error !== undefined) return topicWithError(topic.name ?? '', error);
   if (topic.topicId === ZERO_UUID) return topicByName(metadata, topic.name ?? '');
   const name = topicNameOf(metadata, topic.topicId);

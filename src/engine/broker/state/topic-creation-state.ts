@@ -33,5 +33,5 @@ export type CreationRequester =
   | { readonly type: 'answer'; readonly response: Extract<BrokerEffect, { readonly type: 'respond' }> }
   | { readonly type: 'nobody' };
 
-/** Maps each requested topic that does not exist to the error returned to the client. */
-export type TopicErrors = Readonly<Record<string, ErrorName>>;
+/** Lists the requested topics that do not exist, with the error returned to the client. */
+export type TopicErrors = readonly { readonly topic: string; readonly error: ErrorName }[];

@@ -55,6 +55,7 @@ export function onAlterConfigs(
 ): ZkBroker {
   const alterations = alterationsOf(frame);
   const request: AlterRequest = { requestId, api: frame.api, alterations, validateOnly: frame.body.validateOnly };
+  if (alterations.length === 0) return alter(state, request, [], scope);
   const operations = alterations.map((alteration): ZkOperation => ({
     op: 'getData',
     path: `/config/${entityOf(alteration)}`,
