@@ -80,7 +80,9 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
 
   program
     .command('run')
-    .description('run a scenario, then print its events, the results of its claims (checks) and the trace hash')
+    .description(
+      'run a scenario or a recording, then print its events, the results of its claims (checks) and the trace hash',
+    )
     .argument('<scenario>', SCENARIO_HELP)
     .option('--until <time>', 'stop at this simulated time, such as 60s; later claims count as failed', parseDuration)
     .option('--seed <n>', "use another random seed; claims may hold only with the scenario's own", parseSeed)

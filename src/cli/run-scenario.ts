@@ -10,20 +10,22 @@ import { checkDiskOut, writeDisks } from './disk-out.ts';
 import { newNarrator } from './narrator.ts';
 import { formatTime, printable, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import { RUN_STRINGS } from './run-strings.ts';
-import { findScenario } from './scenario-file.ts';
+import { replayNotices, replayVerdict } from './replay-report.ts';
+import { findRun } from './scenario-file.ts';
 import { newTraceFile } from './trace-out.ts';
 import type { World } from '../engine/world/world-state.ts';
 
 /**
- * Runs a scenario on this thread and prints the narration, the claim results and the trace hash. Returns 0 only if
+ * Runs a scenario or a recording on this thread and prints the narration, the claim results and the trace hash. Returns 0 only if
  * everything holds.
  */
 export function runScenario(args: RunArguments, io: Io): ExitStatus {
-  const scenario = findScenario(args.scenario);
+  const { scenario, recording } = findRun(args.scenario);
   const { language } = args;
   if (args.diskOut !== null) checkDiskOut(args.diskOut);
   const untilMs = args.untilMs ?? scenario.untilMs;
   printHeader(scenario, { language, seed: args.seed ?? scenario.seed, untilMs }, io);
+  if (recording !== null) for (const notice of replayNotices(recording, RUN_STRINGS[language])) io.out(notice);
   const narrator = newNarrator({ language, trace: args.trace, scenario }, io);
   const traceFile = newTraceFile(args.traceOut);
   const onTrace = (record: TraceRecord, world: World): void => {
@@ -33,13 +35,21 @@ export function runScenario(args: RunArguments, io: Io): ExitStatus {
   const run = playScenario(scenario, { ...(args.seed === null ? {} : { seed: args.seed }), untilMs, onTrace });
   traceFile.end();
   io.out('');
-  printClaims(run.claims, language, io);
-  io.out('');
+  if (recording === null) {
+    printClaims(run.claims, language, io);
+    io.out('');
+  }
   if (args.diskOut !== null) writeDisks(run.world, args.diskOut, io);
   if (args.describeGroup !== null)
     for (const line of describeGroupOf(run.world, args.describeGroup)) io.out(printable(line));
   printVerdict(run, language, io);
-  return passed(run) ? 0 : 1;
+  if (recording === null) {
+    printTotal(run, language, io);
+    return passed(run) ? 0 : 1;
+  }
+  const { text, isFailure } = replayVerdict(recording, run, RUN_STRINGS[language]);
+  io.out(text);
+  return isFailure || run.violations.length > 0 ? 1 : 0;
 }
 
 function printHeader(
@@ -74,6 +84,10 @@ function printVerdict(run: ScenarioRun, language: Language, io: Io): void {
     io.out(`${formatTime(violation.at.atUs)}  ${printable(args.broken(violation.invariant, violation.detail))}`);
   if (run.violations.length === 0) io.out(args.invariantsHold);
   io.out(args.hash({ hash: run.traceHash, engineVersion: ENGINE_VERSION, stepCount: run.stepCount }));
+}
+
+function printTotal(run: ScenarioRun, language: Language, io: Io): void {
+  const args = RUN_STRINGS[language];
   const count = (holds: boolean | undefined): number =>
     run.claims.filter(({ verdict }) => verdict?.holds === holds).length;
   const total = args.total({ holding: count(true), failing: count(false), later: count(undefined) });

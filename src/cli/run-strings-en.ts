@@ -1,4 +1,5 @@
 import { LOSS_CAUSES_EN, type LossCause } from '../scenario/claims/describe-claim-en.ts';
+import type { Recording } from '../scenario/recording/recording.ts';
 
 /** The strings that `run` prints besides the narration and the claims. */
 export interface RunStrings {
@@ -16,6 +17,11 @@ export interface RunStrings {
   hash(run: { readonly hash: string; readonly engineVersion: number; readonly stepCount: number }): string;
   total(count: { readonly holding: number; readonly failing: number; readonly later: number }): string;
   unexpected(count: number): string;
+  otherEngine(versions: { readonly recorded: number; readonly current: number }): string;
+  readonly endedEarly: Readonly<Record<Exclude<Recording['end'], 'stopped'>, string>>;
+  readonly replayMatches: string;
+  readonly replayNotCompared: string;
+  replayDiffers(recordedHash: string): string;
 }
 
 export const runStringsEn: RunStrings = {
@@ -36,4 +42,15 @@ export const runStringsEn: RunStrings = {
   total: ({ holding, failing, later }) =>
     `${holding} claims hold, ${failing} fail${later === 0 ? '' : `, ${later} not evaluated because the run ended first`}`,
   unexpected: (count) => `${count} ${count === 1 ? 'command was' : 'commands were'} rejected unexpectedly`,
+  otherEngine: ({ recorded, current }) =>
+    `This recording was made by engine version ${recorded}, and this is version ${current}. The replay may differ from the recorded run.`,
+  endedEarly: {
+    limit: 'The recording reached its limit, so the rest of the run is missing.',
+    failed: 'The recorded cluster stopped with an internal error. Use --until with a later time to reproduce it.',
+    interrupted:
+      'The recording has no end, because its process was killed or is still running. Its last moments may be missing.',
+  },
+  replayMatches: 'The trace hash matches the recording.',
+  replayNotCompared: 'The trace hash was not compared, because the recording has none for this time and seed.',
+  replayDiffers: (recordedHash) => `The trace hash DIFFERS from the recording's, which is ${recordedHash}.`,
 };

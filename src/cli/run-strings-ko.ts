@@ -18,4 +18,15 @@ export const runStringsKo: RunStrings = {
   total: ({ holding, failing, later }) =>
     `검증 항목 ${holding}개 통과, ${failing}개 실패${later === 0 ? '' : `. ${later}개는 실행이 먼저 끝나 평가하지 않았습니다`}`,
   unexpected: (count) => `명령 ${count}개가 예상과 달리 거부되었습니다`,
+  otherEngine: ({ recorded, current }) =>
+    `이 기록은 엔진 버전 ${recorded}에서 만들어졌고 현재 버전은 ${current}입니다. 재생 결과가 기록된 실행과 다를 수 있습니다.`,
+  endedEarly: {
+    limit: '기록이 한도에 도달해 실행의 나머지 부분은 빠져 있습니다.',
+    failed: '기록된 클러스터가 내부 오류로 멈췄습니다. --until에 더 늦은 시각을 지정하면 재현할 수 있습니다.',
+    interrupted:
+      '프로세스가 강제 종료되었거나 아직 실행 중이어서 기록에 끝이 없습니다. 마지막 부분이 빠져 있을 수 있습니다.',
+  },
+  replayMatches: '트레이스 해시가 기록과 일치합니다.',
+  replayNotCompared: '이 시각과 시드에 해당하는 트레이스 해시가 기록에 없어 비교하지 않았습니다.',
+  replayDiffers: (recordedHash) => `트레이스 해시가 기록된 값(${recordedHash})과 다릅니다.`,
 };

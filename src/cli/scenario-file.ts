@@ -2,6 +2,9 @@ import { existsSync, statSync } from 'node:fs';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { builtInScenario, builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
 import { parseScenarioText } from '../scenario/format/parse-scenario.ts';
+import type { Parsed } from '../scenario/format/schema.ts';
+import { parseRecording } from '../scenario/recording/parse-recording.ts';
+import { isRecording, type Recording } from '../scenario/recording/recording.ts';
 import { UsageError } from '../kafka-tools/output.ts';
 import { decodeLessonLink } from '../lessons/lesson-link.ts';
 import { decodeLink } from '../scenario/links/link.ts';
@@ -12,10 +15,30 @@ import { toRunRequest } from '../runtime/api/run-request.ts';
 
 const LINK_START = /#\/\d+\//;
 
+/** A scenario to run, with the recording that it was made from, if any. */
+export interface FoundRun {
+  readonly scenario: Scenario;
+  readonly recording: Recording | null;
+}
+
 /** Returns the built-in scenario with this name, the run of this share link, or else the file at this path. */
+export function findRun(argument: string): FoundRun {
+  const scenario = isLink(argument) ? scenarioOfLink(argument, argument.search(LINK_START)) : builtInScenario(argument);
+  if (scenario !== undefined) return { scenario, recording: null };
+  const text = readScenarioFile(argument);
+  if (!isRecording(text)) return { scenario: valueOf(argument, parseScenarioText(text)), recording: null };
+  const recording = valueOf(argument, parseRecording(text));
+  return { scenario: scenarioOfRecording(recording), recording };
+}
+
+/** Returns the scenario that `findRun` finds. */
 export function findScenario(argument: string): Scenario {
-  if (isLink(argument)) return scenarioOfLink(argument, argument.search(LINK_START));
-  return builtInScenario(argument) ?? readScenario(argument);
+  return findRun(argument).scenario;
+}
+
+function scenarioOfRecording({ run }: Recording): Scenario {
+  const commands = run.commands.map(({ atUs, command }) => ({ atMs: atUs / 1000, command }));
+  return { ...run.scenario, commands, untilMs: run.momentUs / 1000, openMs: run.momentUs / 1000 };
 }
 
 /** Returns whether an argument is a share link rather than the name of a file. */
@@ -35,8 +58,7 @@ function scenarioOfLink(address: string, start: number): Scenario {
   return { ...scenario, openMs, untilMs: Math.max(scenario.untilMs, openMs) };
 }
 
-function readScenario(path: string): Scenario {
-  const parsed = parseScenarioText(readScenarioFile(path));
+function valueOf<T>(path: string, parsed: Parsed<T>): T {
   if (parsed.ok) return parsed.value;
   throw new UsageError(`${path}: ${parsed.path === '' ? '' : `${parsed.path} `}${parsed.reason}`);
 }

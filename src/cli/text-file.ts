@@ -1,6 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { UsageError } from '../kafka-tools/output.ts';
 import { MAX_SCENARIO_CHARS } from '../scenario/format/parse-scenario.ts';
+import { isRecording, MAX_RECORDING_BYTES } from '../scenario/recording/recording.ts';
 import { decodeText } from '../scenario/format/saved-text.ts';
 
 /** A character takes at most four bytes. */
@@ -9,8 +10,9 @@ const STANDARD_INPUT = 0;
 
 /** Reads a text file as the page does. The path `-` means standard input. */
 export function readTextFile(path: string): string {
-  const bytes = readStart(path, MAX_BYTES + 1);
-  if (bytes.length > MAX_BYTES) throw new UsageError(`${path}: the file is too large; the limit is ${MAX_BYTES} bytes`);
+  const bytes = readStart(path, MAX_RECORDING_BYTES + 1);
+  const maxBytes = isRecording(new TextDecoder().decode(bytes.subarray(0, 4096))) ? MAX_RECORDING_BYTES : MAX_BYTES;
+  if (bytes.length > maxBytes) throw new UsageError(`${path}: the file is too large; the limit is ${maxBytes} bytes`);
   const text = decodeText(bytes);
   if (text === null) throw new UsageError(`${path}: not valid UTF-8 text or UTF-16 text`);
   return text;

@@ -31,7 +31,8 @@ test.each([
   for (let i = 0; i < REQUEST_COUNT; i++) {
     const frame = makeRequest({ ...requests.next(), correlationId: i, clientId: 'app' }) as RequestFrame;
     const decoded = decodeClientRequest(encodeFrame(frame), features);
-    if (!decoded.ok) continue;
+    // A broker that is unregistered leaves the cluster until it restarts, as in Kafka.
+    if (!decoded.ok || frame.api === 'UnregisterBroker') continue;
     const { api, version, body } = decoded.frame;
     for (const brokerId of BROKER_IDS) cluster.send(brokerServer(brokerId), api, version, body);
     sentCount += 1;

@@ -70,7 +70,7 @@ test('responds to commands, rejects invalid messages with a path, and ignores fo
     {
       highwater: 1,
       type: 'refused',
-      reason: expect.stringMatching(/^command\.type there is no a command named "explode"/),
+      reason: expect.stringMatching(/^command\.type there is no command named "explode"/),
     },
     { highwater: 1, type: 'refused', reason: expect.stringMatching(/^highwater expected 1/) },
   ]);

@@ -1,4 +1,4 @@
-/** Returns whether a scenario or its commands mention zstd. A run cannot use zstd otherwise. */
+/** Returns whether a scenario or its commands mention zstd or a real client. No other run can use zstd. */
 export function mentionsZstd(...values: readonly unknown[]): boolean {
-  return /zstd/i.test(JSON.stringify(values));
+  return /zstd|addExternalClient/i.test(JSON.stringify(values));
 }

@@ -42,15 +42,14 @@ export function newPlayer(scenario: Scenario, options: PlayerOptions = {}): Play
 
 /** Plays up to `untilMs` and issues the scenario's commands at their times. */
 export function playUntil(player: Player, untilMs: number): void {
-  const untilUs = Math.floor(untilMs * 1000);
-  for (;;) {
-    const next = player.pending[0];
-    const nextUs = next === undefined ? Infinity : Math.round(next.atMs * 1000);
-    runTo(player, Math.min(untilUs, nextUs));
-    if (next === undefined || nextUs > untilUs) return;
-    player.pending.shift();
-    issueCommandNow(player, next.command);
+  const untilUs = Math.round(untilMs * 1000);
+  const { pending } = player;
+  const firstLater = pending.findIndex(({ atMs }) => Math.round(atMs * 1000) > untilUs);
+  for (const { atMs, command } of pending.splice(0, firstLater < 0 ? pending.length : firstLater)) {
+    runTo(player, Math.round(atMs * 1000));
+    issueCommandNow(player, command);
   }
+  runTo(player, untilUs);
 }
 
 /** Issues a command now. A rejection is recorded and returned. */

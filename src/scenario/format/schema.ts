@@ -132,7 +132,7 @@ export function tagged<Parsers extends Readonly<Record<string, Parser<unknown>>>
       path: tag,
       reason:
         typeof name === 'string'
-          ? `there is no ${what} named ${shown(name)}`
+          ? `there is no ${what.replace(/^an? /, '')} named ${shown(name)}`
           : expected(`the name of ${what}`)({ input: name }),
     }),
   );
