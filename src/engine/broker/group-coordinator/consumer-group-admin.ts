@@ -52,7 +52,7 @@ function describe(group: ConsumerGroup): ConsumerGroupDescribeResponseDescribedG
     clientId: member.clientId,
     clientHost: member.clientHost,
     subscribedTopicNames: member.subscribedTopics,
-    subscribedTopicRegex: '',
+    subscribedTopicRegex: member.subscribedRegex,
     memberType: 1,
     assignment: { topicPartitions: withNames(group, member.assigned) },
     targetAssignment: { topicPartitions: withNames(group, mapGet(targetAssignment, member.memberId) ?? []) },

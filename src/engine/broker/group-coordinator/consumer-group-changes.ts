@@ -173,7 +173,7 @@ function memberValue(member: ConsumerMember): Uint8Array {
     clientId,
     clientHost,
     subscribedTopicNames: subscribedTopics,
-    subscribedTopicRegex: '',
+    subscribedTopicRegex: member.subscribedRegex,
     rebalanceTimeoutMs,
     serverAssignor,
     classicMemberMetadata: null,
@@ -256,8 +256,16 @@ function readTopics(value: Uint8Array): readonly SubscribedTopic[] {
 }
 
 function readMember(memberId: string, value: Uint8Array): ConsumerMember {
-  const { instanceId, rackId, clientId, clientHost, subscribedTopicNames, rebalanceTimeoutMs, serverAssignor } =
-    decodeStored(consumerGroupMemberMetadataValueCodec, value);
+  const {
+    instanceId,
+    rackId,
+    clientId,
+    clientHost,
+    subscribedTopicNames,
+    subscribedTopicRegex,
+    rebalanceTimeoutMs,
+    serverAssignor,
+  } = decodeStored(consumerGroupMemberMetadataValueCodec, value);
   return {
     ...newConsumerMember(memberId),
     instanceId,
@@ -265,6 +273,7 @@ function readMember(memberId: string, value: Uint8Array): ConsumerMember {
     clientId,
     clientHost,
     subscribedTopics: subscribedTopicNames,
+    subscribedRegex: subscribedTopicRegex ?? '',
     rebalanceTimeoutMs,
     serverAssignor,
   };

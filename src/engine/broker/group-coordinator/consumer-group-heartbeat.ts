@@ -31,6 +31,7 @@ import {
 import { leaveConsumerGroup, removeMemberRecords } from './leave-consumer-group.ts';
 import { reconcileMember, sameKeys } from './reconcile-member.ts';
 import { isServerAssignor, SERVER_ASSIGNORS } from './server-assignors.ts';
+import { compileTopicRegex } from './topic-regex.ts';
 import { bumpGroupEpoch, refreshTopics, updateTarget } from './target-assignment.ts';
 
 interface Heartbeat {
@@ -60,7 +61,7 @@ export function onConsumerGroupHeartbeat(
   const invalid = state.features.consumerGroupProtocol
     ? validateRequest(body, frame.version)
     : { error: 'UNSUPPORTED_VERSION' as const, message: null };
-  const error = invalid?.error ?? groupError(state, body.groupId) ?? validateMember(state, body);
+  const error = invalid?.error ?? groupError(state, body.groupId) ?? validateMember(state, frame);
   if (error !== null) {
     scope.effects.push({
       type: 'respond',
@@ -98,12 +99,17 @@ function validateRequest(
   if (instanceId === '') return invalid("InstanceId can't be empty.");
   // Since version 1, the consumer generates its own member id (KIP-1082).
   if ((memberEpoch !== 0 || version >= 1) && memberId === '') return invalid("MemberId can't be empty.");
-  if ((body.subscribedTopicRegex ?? '') !== '') return invalid('SubscribedTopicRegex is not supported.');
+  const regex = body.subscribedTopicRegex ?? '';
+  if (regex !== '' && compileTopicRegex(regex) === null)
+    return {
+      error: 'INVALID_REGULAR_EXPRESSION',
+      message: `SubscribedTopicRegex \`${regex}\` is not a valid regular expression.`,
+    };
   if (memberEpoch === 0) {
     if (body.rebalanceTimeoutMs === -1) return invalid('RebalanceTimeoutMs must be provided in first request.');
     if (body.topicPartitions === null || body.topicPartitions.length > 0)
       return invalid('TopicPartitions must be empty when (re-)joining.');
-    if (body.subscribedTopicNames === null || body.subscribedTopicNames.length === 0)
+    if (body.subscribedTopicRegex === null && (body.subscribedTopicNames ?? []).length === 0)
       return invalid('SubscribedTopicNames must be set in first request.');
   }
   if (memberEpoch < STATIC_LEAVE_EPOCH) return invalid('MemberEpoch is invalid.');
@@ -116,13 +122,14 @@ function validateRequest(
 }
 
 /** Validates the member against the group's state. */
-function validateMember(state: BrokerState, body: ConsumerGroupHeartbeatRequest): ErrorName | null {
+function validateMember(state: BrokerState, frame: RequestFrameOf<'ConsumerGroupHeartbeat'>): ErrorName | null {
+  const { body } = frame;
   const { groupId, memberId, memberEpoch, instanceId } = body;
   const classic = findGroup(state, groupId);
   // `Simplified:` all members of a group use the same protocol; Kafka allows mixed groups during a migration.
   if (classic !== null && classic.members.size > 0) return 'GROUP_ID_NOT_FOUND';
   const group = findConsumerGroup(state, groupId);
-  if (memberEpoch === 0) return validateJoin(group, body, state.config.groups.consumerMaxSize);
+  if (memberEpoch === 0) return validateJoin(group, frame, state.config.groups.consumerMaxSize);
   if (group === null) return 'GROUP_ID_NOT_FOUND';
   const current = instanceId === null ? memberId : mapGet(group.staticMembers, instanceId);
   if (current === undefined) return 'UNKNOWN_MEMBER_ID';
@@ -134,7 +141,7 @@ function validateMember(state: BrokerState, body: ConsumerGroupHeartbeatRequest)
 
 function validateJoin(
   group: ConsumerGroup | null,
-  body: ConsumerGroupHeartbeatRequest,
+  { version, body }: RequestFrameOf<'ConsumerGroupHeartbeat'>,
   maxSize: number,
 ): ErrorName | null {
   if (group === null) return null;
@@ -143,7 +150,8 @@ function validateJoin(
   if (known === undefined && group.members.size >= maxSize) return 'GROUP_MAX_SIZE_REACHED';
   const holder = holderOf(group, instanceId);
   if (holder !== undefined) return holder.memberEpoch === STATIC_LEAVE_EPOCH ? null : 'UNRELEASED_INSTANCE_ID';
-  return known === undefined ? null : validateEpoch(known, body);
+  // Since version 1, a fenced member keeps its id, and rejoins with epoch 0.
+  return known === undefined || version >= 1 ? null : validateEpoch(known, body);
 }
 
 /** Returns the member that holds an instance id. */
@@ -187,6 +195,7 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
     rebalanceTimeoutMs: body.rebalanceTimeoutMs === -1 ? before.rebalanceTimeoutMs : body.rebalanceTimeoutMs,
     serverAssignor: body.serverAssignor ?? before.serverAssignor,
     subscribedTopics,
+    subscribedRegex: body.subscribedTopicRegex ?? before.subscribedRegex,
     clientId,
     clientHost,
   };
@@ -199,14 +208,16 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
     });
   if (isNew || !isSameMember(member, before)) change(work, { type: 'member', memberId, member });
   const hasNewTopics = refreshTopics(work);
-  if (!sameKeys(subscribedTopics, before.subscribedTopics) || hasNewTopics) bumpGroupEpoch(work);
+  if (!isSameSubscription(member, before) || hasNewTopics) bumpGroupEpoch(work);
   if (group.groupEpoch > group.assignmentEpoch) updateTarget(work);
   const reconciled = reconcile(work, memberId, body.topicPartitions === null ? null : keysOf(body.topicPartitions));
   const { groups } = state.config;
   setGroupTimer(scope, { timer: 'consumerSession', groupId: group.groupId, memberId }, groups.consumerSessionTimeoutMs);
   const isFull =
     body.memberEpoch === 0 ||
-    (body.rebalanceTimeoutMs !== -1 && body.subscribedTopicNames !== null && body.topicPartitions !== null);
+    (body.rebalanceTimeoutMs !== -1 &&
+      (body.subscribedTopicNames ?? body.subscribedTopicRegex) !== null &&
+      body.topicPartitions !== null);
   const tellsAssignment = isFull || !sameKeys(reconciled.assigned, before.assigned);
   return {
     throttleTimeMs: 0,
@@ -245,8 +256,12 @@ function isSameMember(a: ConsumerMember, b: ConsumerMember): boolean {
     a.serverAssignor === b.serverAssignor &&
     a.clientId === b.clientId &&
     a.clientHost === b.clientHost &&
-    sameKeys(a.subscribedTopics, b.subscribedTopics)
+    isSameSubscription(a, b)
   );
+}
+
+function isSameSubscription(a: ConsumerMember, b: ConsumerMember): boolean {
+  return a.subscribedRegex === b.subscribedRegex && sameKeys(a.subscribedTopics, b.subscribedTopics);
 }
 
 /**

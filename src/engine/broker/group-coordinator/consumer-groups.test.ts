@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { errorName } from '../../protocol/errors.ts';
+import { KRAFT_FEATURES } from '../../protocol/features.ts';
 import { consumerGroupDescribeRequest } from '../../protocol/generated/consumer-group-describe-request.ts';
 import {
   consumerGroupHeartbeatRequest,
@@ -278,5 +279,28 @@ describe('server-side assignors', () => {
     });
     expect([...unlike.values()].map((keys) => keys.length)).toEqual([4, 3]);
     expect(unlike.get('a')).toEqual(expect.arrayContaining(['p:0', 'p:1']));
+  });
+});
+
+describe('consumer protocol groups in Kafka 4.4', () => {
+  it('assigns the topics that match a regular expression, until the expression changes', () => {
+    const members = new Members(2, KRAFT_FEATURES);
+    const joined = members.join('a', { subscribedTopicNames: null, subscribedTopicRegex: '^ord.*' });
+    expect(partitionsOf(joined)).toEqual([0, 1]);
+    expect(partitionsOf(members.beat({ memberId: 'a', ...owning(joined), subscribedTopicRegex: 'audit' }))).toEqual([]);
+  });
+
+  it('rejects an invalid regular expression', () => {
+    const response = new Members(2, KRAFT_FEATURES).join('a', { subscribedTopicRegex: '(' });
+    expect(errorName(response.errorCode)).toBe('INVALID_REGULAR_EXPRESSION');
+  });
+
+  it('lets a fenced member rejoin at once under the same id', () => {
+    const members = new Members(1, KRAFT_FEATURES);
+    const first = members.join('a');
+    members.join('b');
+    members.beat({ memberId: 'a', ...owning(first) });
+    expect(errorName(members.beat({ memberId: 'a', memberEpoch: 9 }).errorCode)).toBe('FENCED_MEMBER_EPOCH');
+    expect(members.join('a')).toMatchObject({ errorCode: 0, memberEpoch: 2, assignment: first.assignment });
   });
 });

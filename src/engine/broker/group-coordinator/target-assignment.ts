@@ -1,9 +1,10 @@
-import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
-import { findTopic } from '../metadata/metadata-cache.ts';
-import { namesOf, type SubscribedTopic } from '../groups/consumer-group.ts';
+import { mapGet, mapKeys, mapValues } from '../../kernel/persistent-map.ts';
+import { findTopic, type MetadataCache } from '../metadata/metadata-cache.ts';
+import { namesOf, type ConsumerMember, type SubscribedTopic } from '../groups/consumer-group.ts';
 import { change, type ConsumerGroupWork } from './consumer-group-work.ts';
 import { sameKeys } from './reconcile-member.ts';
 import { assignOnServer, isServerAssignor, SERVER_ASSIGNORS, type ServerAssignor } from './server-assignors.ts';
+import { compileTopicRegex } from './topic-regex.ts';
 
 /**
  * Refreshes the subscribed topics from the metadata cache and returns whether they changed
@@ -11,7 +12,7 @@ import { assignOnServer, isServerAssignor, SERVER_ASSIGNORS, type ServerAssignor
  */
 export function refreshTopics(work: ConsumerGroupWork): boolean {
   const { group, state } = work;
-  const names = new Set(mapValues(group.members).flatMap((member) => member.subscribedTopics));
+  const names = new Set(mapValues(group.members).flatMap((member) => topicsOf(member, state.metadata)));
   const topics = [...names]
     .sort((a, b) => (a < b ? -1 : 1))
     .flatMap((topic): SubscribedTopic[] => {
@@ -22,6 +23,15 @@ export function refreshTopics(work: ConsumerGroupWork): boolean {
     topics.length === group.topics.length && topics.every((topic, i) => isSameTopic(topic, group.topics[i]));
   if (!isSame) change(work, { type: 'topics', topics });
   return !isSame;
+}
+
+/** Returns the topics that a member names, and the existing ones that match its regular expression. */
+function topicsOf({ subscribedTopics, subscribedRegex }: ConsumerMember, metadata: MetadataCache): readonly string[] {
+  const matches = subscribedRegex === '' ? null : compileTopicRegex(subscribedRegex);
+  if (matches === null) return subscribedTopics;
+  return [...new Set([...subscribedTopics, ...mapKeys(metadata.topics).filter(matches)])].sort((a, b) =>
+    a < b ? -1 : 1,
+  );
 }
 
 function isSameTopic(a: SubscribedTopic, b: SubscribedTopic | undefined): boolean {
@@ -35,11 +45,11 @@ export function bumpGroupEpoch(work: ConsumerGroupWork): void {
 /** Runs the assignor and records the target assignments that changed (TargetAssignmentBuilder). */
 export function updateTarget(work: ConsumerGroupWork): void {
   const { group, scope, state } = work;
-  const members = mapValues(group.members).map(({ memberId, instanceId, subscribedTopics }) => ({
-    memberId,
-    instanceId,
-    subscribedTopics,
-    assigned: mapGet(group.targetAssignment, memberId) ?? [],
+  const members = mapValues(group.members).map((member) => ({
+    memberId: member.memberId,
+    instanceId: member.instanceId,
+    subscribedTopics: topicsOf(member, state.metadata),
+    assigned: mapGet(group.targetAssignment, member.memberId) ?? [],
   }));
   const assignor = preferredAssignor(work);
   const assignment = assignOnServer(assignor, { members, topics: group.topics });

@@ -93,6 +93,8 @@ export interface ConsumerMember {
   readonly clientHost: string;
   readonly rebalanceTimeoutMs: number;
   readonly subscribedTopics: readonly string[];
+  /** The member also subscribes to the topics that match this expression, unless it is empty. */
+  readonly subscribedRegex: string;
   /** The preferred assignor, or null for no preference. */
   readonly serverAssignor: string | null;
   readonly state: ConsumerMemberState;
@@ -129,6 +131,7 @@ export function newConsumerMember(memberId: string): ConsumerMember {
     clientHost: '',
     rebalanceTimeoutMs: -1,
     subscribedTopics: [],
+    subscribedRegex: '',
     serverAssignor: null,
     state: CONSUMER_MEMBER_TRANSITIONS.initial,
     memberEpoch: 0,
