@@ -26,7 +26,7 @@ const LAYERS = [
   ['scenario'],
   ['runtime'],
   ['simulation', 'lessons', 'kafka-tools'],
-  ['conformance', 'app'],
+  ['conformance', 'app', 'serve'],
   ['ui', 'cli'],
 ];
 

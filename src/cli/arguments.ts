@@ -67,6 +67,11 @@ export function parseSeedCount(text: string): number {
   return Number(text);
 }
 
+export function parseCount(text: string): number {
+  if (!/^[1-9]\d{0,5}$/.test(text)) throw new InvalidArgumentError('Expected a number from 1 to 999999.');
+  return Number(text);
+}
+
 export function parseName(text: string): string {
   if (text === '') throw new InvalidArgumentError('The value must not be empty.');
   return text;

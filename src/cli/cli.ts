@@ -1,10 +1,10 @@
 import { CommanderError } from 'commander';
-import { type Io, type ExitStatus, UsageError, printable } from '../kafka-tools/output.ts';
+import { type Io, UsageError, printable } from '../kafka-tools/output.ts';
 import { createProgram } from './program.ts';
 
 /** Runs the command line and returns its exit status. */
-export async function runCli(args: readonly string[], io: Io): Promise<ExitStatus> {
-  let status: ExitStatus = 0;
+export async function runCli(args: readonly string[], io: Io): Promise<number> {
+  let status = 0;
   try {
     await createProgram(io, (result) => (status = result)).parseAsync(args, { from: 'user' });
     return status;

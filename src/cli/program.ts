@@ -12,8 +12,10 @@ import {
   parseSeedRange,
   parseSeedCount,
   DEFAULT_PORT,
+  parseCount,
 } from './arguments.ts';
 import type { ClusterMode } from '../engine/world/scenario.ts';
+import type { ServeArguments } from './serve.ts';
 
 const DUMP_LOG_HELP = `
 Options, as in kafka-dump-log.sh:
@@ -53,7 +55,7 @@ interface LessonsOptions {
  * Declares the commands and options of `highwater`. The command that runs passes its exit status to `finish`. Each one
  * loads its own code, so that `--help` does not wait for the engine.
  */
-export function createProgram(io: Io, finish: (status: ExitStatus) => void): Command {
+export function createProgram(io: Io, finish: (status: number) => void): Command {
   const program = new Command('highwater')
     .description('Highwater is an independent model of Apache Kafka. Without a command, it serves the playground.')
     .version(manifest.version)
@@ -115,6 +117,7 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
       );
     });
 
+  addServe(program, io, finish);
   addImportAndExport(program, io, finish);
   program
     .command('shell')
@@ -177,6 +180,43 @@ export function createProgram(io: Io, finish: (status: ExitStatus) => void): Com
   program.allowExcessArguments();
   for (const command of [program, ...program.commands]) rejectRepeatedOptions(command);
   return program;
+}
+
+function addServe(program: Command, io: Io, finish: (status: number) => void): void {
+  program
+    .command('serve')
+    .description('run a cluster that real Kafka clients connect to; its data lives in memory')
+    .argument('[scenario]', `${SCENARIO_HELP}; the default is an empty cluster that creates topics on first use`)
+    .option('--brokers <n>', "the number of brokers (default: 3, or the scenario's)", parseCount)
+    .addOption(
+      new Option('--mode <mode>', "the control plane (default: kraft, or the scenario's)").choices([
+        'kraft',
+        'zookeeper',
+      ]),
+    )
+    .addOption(
+      new Option('--timing <profile>', "with fast, a failover takes about 2 s; kafka has Kafka's timeouts")
+        .choices(['fast', 'kafka', 'classroom'])
+        .default('fast'),
+    )
+    .option(
+      '--port <n>',
+      "the first broker's port, from which the others count up; 0 picks free ports",
+      parsePort,
+      9092,
+    )
+    .option('--host <address>', 'listen on this address instead of 127.0.0.1; there is no authentication', parseName)
+    .option('--advertised-host <name>', 'the host that brokers advertise, such as host.docker.internal', parseName)
+    .option('--memory <MiB>', 'writes fail while the stored records take more than this (default: 1024)', parseCount)
+    .option(
+      '--run <command>',
+      'run a shell command with KAFKA_BOOTSTRAP_SERVERS set, and exit with its status',
+      parseName,
+    )
+    .option('--no-open', 'do not open a browser')
+    .action(async (scenario: string | undefined, options: ServeArguments) =>
+      finish(await (await import('./serve.ts')).serve(scenario, options, io)),
+    );
 }
 
 function addImportAndExport(program: Command, io: Io, finish: (status: ExitStatus) => void): void {

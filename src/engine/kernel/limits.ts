@@ -8,6 +8,8 @@ export const LIMITS = {
   brokerId: 1000,
   recordsPerSecond: 10_000,
   valueBytes: 1_048_576,
+  /** The largest request of a real client, with its length prefix. */
+  requestBytes: 32 * 1024 * 1024,
   latencyMs: 60_000,
   /** A machine that handles more events than this without time passing is in an endless loop. */
   eventsAtOneInstant: 200_000,

@@ -21,6 +21,8 @@ export type SystemEffect<Message, Event> =
   | { readonly type: 'close'; readonly connection: ConnectionId }
   | { readonly type: 'setTimer'; readonly owner: string; readonly name: string; readonly atUs: InstantUs }
   | { readonly type: 'cancelTimer'; readonly owner: string; readonly name: string }
+  /** Passes a message to the real client that the process represents. Null reports that the connection has ended. */
+  | { readonly type: 'output'; readonly connection: ConnectionId; readonly message: Message | null }
   | DiskEffect
   | { readonly type: 'trace'; readonly event: Event }
   | { readonly type: 'exit'; readonly code: number; readonly reason: string };

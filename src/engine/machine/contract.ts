@@ -362,6 +362,7 @@ export type MachineEffect =
   | { readonly type: 'schedule'; readonly event: MachineEvent }
   | { readonly type: 'packet'; readonly packet: Packet }
   | { readonly type: 'trace'; readonly record: TraceRecord }
+  | ExternalOutput
   /** A file changed on the device, or was deleted if `after` is null. A host that persists the device stores this. */
   | {
       readonly type: 'deviceChanged';
@@ -372,6 +373,13 @@ export type MachineEffect =
       /** True for fsync and false for write-back. */
       readonly flushed: boolean;
     };
+
+/** A response for a real client, or the end of its connection if the message is null. */
+export interface ExternalOutput {
+  readonly type: 'output';
+  readonly connection: ConnectionId;
+  readonly message: WireMessage | null;
+}
 
 /** Identifies an event by time, machine and step, which is enough to seek to it. */
 export interface EventId {

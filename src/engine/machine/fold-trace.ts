@@ -99,6 +99,7 @@ export function foldEffect(draft: Draft, effect: SystemEffect<WireMessage, Proce
     case 'trace':
       return foldEvent(draft, effect.event);
     case 'connect':
+    case 'output':
     case 'listen':
     case 'close':
     case 'rename':

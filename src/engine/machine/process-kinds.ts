@@ -18,6 +18,7 @@ import type { ControllerTrace } from '../metadata/controller-trace.ts';
 import type { KRaftServerConfig, KRaftServerState } from '../process/kraft/kraft-state.ts';
 import type { KRaftTrace } from '../control-plane/kraft/trace.ts';
 import type { BrokerState } from '../broker/state/broker-state.ts';
+import type { ExternalConfig, ExternalState, ExternalCommand } from '../client/external/external-client.ts';
 
 /** Which program a machine runs, and with what configuration. */
 export type ProcessSpec =
@@ -26,7 +27,8 @@ export type ProcessSpec =
   | { readonly kind: 'kraft'; readonly config: KRaftServerConfig }
   | { readonly kind: 'producer'; readonly config: ProducerConfig }
   | { readonly kind: 'consumer'; readonly config: ConsumerConfig }
-  | { readonly kind: 'admin'; readonly config: AdminConfig };
+  | { readonly kind: 'admin'; readonly config: AdminConfig }
+  | { readonly kind: 'external'; readonly config: ExternalConfig };
 
 export type ProcessState =
   | { readonly kind: 'zooKeeper'; readonly state: ZooKeeperState }
@@ -34,12 +36,13 @@ export type ProcessState =
   | { readonly kind: 'kraft'; readonly state: KRaftServerState }
   | { readonly kind: 'producer'; readonly state: ProducerState }
   | { readonly kind: 'consumer'; readonly state: ConsumerState }
-  | { readonly kind: 'admin'; readonly state: AdminState };
+  | { readonly kind: 'admin'; readonly state: AdminState }
+  | { readonly kind: 'external'; readonly state: ExternalState };
 
 export type ProcessTrace = BrokerTrace | ControllerTrace | KRaftTrace | ZooKeeperTrace | ClientTrace;
 
 /** The commands that a user can send to a process. */
-export type ProcessCommandInput = AdminCommand | ProducerCommand | ConsumerCommand;
+export type ProcessCommandInput = AdminCommand | ProducerCommand | ConsumerCommand | ExternalCommand;
 
 type Input = SystemInput<WireMessage, ProcessCommandInput>;
 type Effect = SystemEffect<WireMessage, ProcessTrace>;

@@ -101,6 +101,9 @@ function perform(draft: Draft, effect: ProcessEffect): void {
       return sendOnConnection(draft, effect.connection, effect.message);
     case 'close':
       return closeConnection(draft, effect.connection);
+    case 'output':
+      draft.effects.push(effect);
+      return;
     case 'setTimer':
       return setTimer(draft, effect);
     case 'cancelTimer':

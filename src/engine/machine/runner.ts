@@ -13,6 +13,7 @@ import {
   type Topology,
   type TraceRecord,
   type MachineRoles,
+  type ExternalOutput,
 } from './contract.ts';
 import { newContext, type MachineEnvironment } from './draft.ts';
 import { newEventHeap, peekEvent, popEvent, pushEvent, type EventHeap } from './event-heap.ts';
@@ -45,11 +46,12 @@ export interface Output {
   readonly packets: Packet[];
   readonly traces: TraceRecord[];
   readonly deviceChanges: DeviceChange[];
+  readonly external: ExternalOutput[];
   stepCount: number;
 }
 
 export function newOutput(): Output {
-  return { packets: [], traces: [], deviceChanges: [], stepCount: 0 };
+  return { packets: [], traces: [], deviceChanges: [], external: [], stepCount: 0 };
 }
 
 export interface RunnerOptions {
@@ -159,6 +161,9 @@ function take(runner: Runner, effect: MachineEffect, output: Output): void {
       return;
     case 'trace':
       output.traces.push(effect.record);
+      return;
+    case 'output':
+      output.external.push(effect);
       return;
     case 'deviceChanged':
       output.deviceChanges.push(effect);

@@ -17,7 +17,7 @@ import { resolveLogDirs } from '../broker/contract/log-dirs.ts';
 
 /** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
-const BROKER_PORT = 9092;
+export const BROKER_PORT = 9092;
 export const CONTROLLER_PORT = 9093;
 
 export interface BuiltMachine {
@@ -100,6 +100,16 @@ export function machineOfTopologyCommand(world: World, command: Command): BuiltM
         host: command.name,
         process: processOfClient(world, command),
         profile: profileOf(profile, 'client'),
+      });
+    case 'addExternalClient':
+      return toBuiltMachine(world, 'client', {
+        rank,
+        host: command.name,
+        process: {
+          kind: 'external',
+          config: { clientId: command.clientId, brokerPort: BROKER_PORT, features: scenarioFeatures(scenario) },
+        },
+        profile: { ...profile.machine, processStartUs: 0 },
       });
     default:
       return null;

@@ -20,7 +20,7 @@ import {
 } from './command-fields.ts';
 import { LIMITS } from '../kernel/limits.ts';
 
-const { text, integer, number, boolean, choice, numberOr, list, table, nullable, optional, object } = field;
+const { text, integer, number, boolean, bytes, choice, numberOr, list, table, nullable, optional, object } = field;
 
 const machine = MACHINE;
 const client = MACHINE;
@@ -28,6 +28,7 @@ const topic = TOPIC;
 const partition = ANY_PARTITION;
 const flag = optional(boolean());
 const topicPartitions = optional(list(object({ topic, partition: PARTITION }), LIMITS.partitions));
+const connection = integer(1, 2 ** 31 - 1);
 const voter = { controllerId: BROKER_ID, directoryId: optional(text(22, 22)) };
 const configResource = { topic: optional(TOPIC), broker: optional(numberOr(BROKER_ID, 'default')) };
 
@@ -37,7 +38,7 @@ const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
     : null;
 
 /** What a command acts on. `commands.ts` checks and delivers commands by their target. */
-type Target = 'site' | 'process' | 'disk' | 'link' | 'topology' | 'admin' | 'producer' | 'consumer';
+type Target = 'site' | 'process' | 'disk' | 'link' | 'topology' | 'admin' | 'producer' | 'consumer' | 'external';
 
 export interface CommandSpec {
   readonly target: Target;
@@ -322,6 +323,22 @@ export const COMMANDS = {
     summary: 'Sets the position from which the next poll reads.',
     fields: { client, topic, partition: PARTITION, to: POSITION },
   },
+  addExternalClient: {
+    target: 'external',
+    summary: 'Adds a machine that represents the real clients with one `client.id`.',
+    fields: { name: MACHINE, clientId: text(0, LIMITS.nameChars) },
+  },
+  externalConnect: {
+    target: 'external',
+    summary: 'Opens a connection from a real client to a broker. The `connection` number is unique within the run.',
+    fields: { client, connection, brokerId: BROKER_ID },
+  },
+  externalSend: {
+    target: 'external',
+    summary: 'Sends one complete request, with its length prefix. An invalid request closes the connection.',
+    fields: { client, connection, frame: bytes(LIMITS.requestBytes) },
+  },
+  externalClose: { target: 'external', summary: "Closes a real client's connection.", fields: { client, connection } },
 } as const satisfies Readonly<Record<string, CommandSpec>>;
 
 type Commands = typeof COMMANDS;

@@ -21,9 +21,13 @@ import { validateConsumerAlteration, consumerAlteration } from './consumer-comma
 import { checkProducerCommand, producerInputs } from './producer-commands.ts';
 import { commandSequence, runnerOf, type IssuedCommand, type World } from './world-state.ts';
 import { brokerHost, controllerHost } from '../metadata/hosts.ts';
+import { checkExternalCommand, isExternal, externalInputOf } from './external-commands.ts';
 
 /** Returns why a command cannot be applied now, as a sentence, or null if it can. */
 export function checkCommand(world: World, command: Command): string | null {
+  if (hasTarget(command, 'external')) return checkExternalCommand(world, command);
+  if ('machine' in command && isExternal(runnerOf(world, command.machine)))
+    return `${command.machine} is a real client, so only its network links can be changed.`;
   if (hasTarget(command, 'process')) return checkProcessCommand(world, command);
   if (hasTarget(command, 'disk')) return checkDiskCommand(world, command);
   if (hasTarget(command, 'link')) return checkLinkCommand(world, command);
@@ -156,12 +160,13 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     return events;
   }
   switch (command.type) {
-    case 'siteReload':
-      for (const runner of world.runners)
+    case 'siteReload': {
+      const simulated = world.runners.filter((runner) => !isExternal(runner));
+      for (const runner of simulated)
         add(runner.environment.spec.rank, powerOffForReload(runner, command.flushSequences));
-      for (const runner of world.runners)
-        if (!runner.state.isRetired) add(runner.environment.spec.rank, { type: 'start' });
+      for (const runner of simulated) if (!runner.state.isRetired) add(runner.environment.spec.rank, { type: 'start' });
       break;
+    }
     case 'stopProcess':
       add(rankOf(world, command.machine), { type: 'terminate' });
       break;
@@ -190,6 +195,12 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
         add(from, { type: 'setLink', to, cut: null, settings: linkSettings(world, command, { from, to }) });
       break;
     case 'addBroker':
+    case 'addExternalClient':
+      break;
+    case 'externalConnect':
+    case 'externalSend':
+    case 'externalClose':
+      add(rankOf(world, command.client), { type: 'client', command: externalInputOf(command) });
       break;
     case 'addProducer':
     case 'addConsumer':

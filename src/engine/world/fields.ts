@@ -5,6 +5,7 @@
 export type FieldSpec =
   | { readonly kind: 'text' | 'integer' | 'number'; readonly min: number; readonly max: number }
   | { readonly kind: 'boolean' }
+  | { readonly kind: 'bytes'; readonly max: number }
   | { readonly kind: 'choice'; readonly words: readonly string[]; readonly orNumber: FieldSpec | null }
   | { readonly kind: 'list' | 'table'; readonly item: FieldSpec; readonly max: number }
   | { readonly kind: 'nullable' | 'optional'; readonly inner: FieldSpec }
@@ -33,6 +34,8 @@ export const field = {
   text: (min: number, max: number): Field<string> => ({ kind: 'text', min, max }),
   integer: (min: number, max = Number.MAX_SAFE_INTEGER): Field<number> => ({ kind: 'integer', min, max }),
   number: (min: number, max: number): Field<number> => ({ kind: 'number', min, max }),
+  /** Binary data, which is base64 text in JSON. */
+  bytes: (max: number): Field<Uint8Array | string> => ({ kind: 'bytes', max }),
   boolean: (): Field<boolean> => ({ kind: 'boolean' }),
   choice: <const Word extends string>(...words: Word[]): Field<Word> => ({ kind: 'choice', words, orNumber: null }),
   /** A number, or one of a few words such as `earliest`. */

@@ -35,6 +35,8 @@ export interface TimedCommand {
   readonly command: Command;
 }
 
+export type TimingName = 'classroom' | 'kafka' | 'fast';
+
 export type ClusterMode = 'zookeeper' | 'kraft';
 
 export interface ControllerSpec {
@@ -65,7 +67,7 @@ export interface ClusterSpec {
   readonly brokerConfigs: Readonly<Record<string, string>>;
   /** Switches for older behaviour. Omitted ones behave as in the mode's release. */
   readonly features?: FeatureSwitches;
-  readonly timing: 'classroom' | 'kafka';
+  readonly timing: TimingName;
   /** The epoch milliseconds at simulated time zero. */
   readonly epochMs: number;
   /** The topics that the admin client creates once the brokers are registered. */

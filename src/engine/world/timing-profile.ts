@@ -1,16 +1,17 @@
 import { assert } from '../kernel/assert.ts';
 import type { LinkTable, MachineProfile } from '../machine/contract.ts';
-import type { ClusterMode } from './scenario.ts';
+import type { ClusterMode, TimingName } from './scenario.ts';
 import { minimalServerConfigs } from '../configs/config-tables.ts';
 import { numberConfig } from '../configs/effective-configs.ts';
 
 /**
  * All timing constants of a run. `kafka` uses Kafka's defaults with sub-millisecond links. `classroom` slows links to
- * hundreds of milliseconds and shortens long timeouts to seconds, so that a user can follow events. A profile lists
+ * hundreds of milliseconds and shortens long timeouts to seconds, so that a user can follow events. `fast` is for
+ * real clients: its links are very short and a failover takes about two seconds. A profile lists
  * everything that it changes and is rejected if its values are inconsistent.
  */
 export interface TimingProfile {
-  readonly name: 'classroom' | 'kafka';
+  readonly name: TimingName;
   readonly machine: MachineProfile;
   readonly links: LinkTable;
   readonly zookeeper: ZooKeeperTiming;
@@ -158,30 +159,101 @@ const CLASSROOM: TimingProfile = {
   adminConfigs: { 'request.timeout.ms': '8000', 'retry.backoff.ms': '500' },
 };
 
-/** The configs that the classroom profile changes for one control plane. */
-const CLASSROOM_CONTROL_PLANE: Readonly<Record<ClusterMode, Readonly<Record<string, string>>>> = {
-  zookeeper: { 'zookeeper.session.timeout.ms': '6000', 'controlled.shutdown.retry.backoff.ms': '2000' },
-  kraft: {
-    'broker.session.timeout.ms': '6000',
-    'broker.heartbeat.interval.ms': '1500',
-    'controller.quorum.election.timeout.ms': '1500',
-    'controller.quorum.fetch.timeout.ms': '4000',
-    'controller.quorum.request.timeout.ms': '4000',
-    'controller.quorum.retry.backoff.ms': '200',
-    'controller.socket.timeout.ms': '8000',
-    'metadata.max.idle.interval.ms': '5000',
+const FAST_LINK = { latencyUs: 20, jitterUs: 0, lossPerMillion: 0, bytesPerSecond: 100 * LAN_BYTES_PER_SECOND };
+
+const FAST: TimingProfile = {
+  ...KAFKA,
+  name: 'fast',
+  machine: {
+    ...KAFKA.machine,
+    processStartUs: 40_000,
+    restartDelayUs: 500_000,
+    tcpRetransmitUs: 50_000,
+    tcpMaxRetransmitUs: 200_000,
+    deviceFlushUs: 100,
+    deviceBytesPerSecond: 10_000_000_000,
+    deviceSeekUs: 50,
+  },
+  links: {
+    zookeeperToZookeeper: FAST_LINK,
+    brokerToZookeeper: FAST_LINK,
+    brokerToBroker: FAST_LINK,
+    clientToBroker: FAST_LINK,
+  },
+  zookeeper: {
+    tickTime: 500,
+    initLimit: 4,
+    syncLimit: 2,
+    finalizeWaitMs: 20,
+    minNotificationMs: 50,
+    maxNotificationMs: 500,
+  },
+  brokerConfigs: {
+    'replica.lag.time.max.ms': '2000',
+    'replica.fetch.backoff.ms': '100',
+    'replica.socket.timeout.ms': '2000',
+    'controller.socket.timeout.ms': '2000',
+    'group.initial.rebalance.delay.ms': '0',
+    'group.min.session.timeout.ms': '500',
+    'log.initial.task.delay.ms': '1000',
+    'log.retention.check.interval.ms': '1000',
+    'log.segment.delete.delay.ms': '1000',
+    'log.cleaner.backoff.ms': '2000',
+    'offsets.topic.num.partitions': '5',
+    'transaction.state.log.num.partitions': '5',
+    'transaction.abort.timed.out.transaction.cleanup.interval.ms': '2000',
+  },
+  adminConfigs: { 'request.timeout.ms': '3000', 'retry.backoff.ms': '20' },
+};
+
+const PROFILES: Readonly<Record<TimingName, TimingProfile>> = { kafka: KAFKA, classroom: CLASSROOM, fast: FAST };
+
+/** The configs that each profile changes for one control plane. */
+const CONTROL_PLANE_CONFIGS: Readonly<
+  Record<TimingName, Readonly<Record<ClusterMode, Readonly<Record<string, string>>>>>
+> = {
+  kafka: { zookeeper: {}, kraft: {} },
+  classroom: {
+    zookeeper: { 'zookeeper.session.timeout.ms': '6000', 'controlled.shutdown.retry.backoff.ms': '2000' },
+    kraft: {
+      'broker.session.timeout.ms': '6000',
+      'broker.heartbeat.interval.ms': '1500',
+      'controller.quorum.election.timeout.ms': '1500',
+      'controller.quorum.fetch.timeout.ms': '4000',
+      'controller.quorum.request.timeout.ms': '4000',
+      'controller.quorum.retry.backoff.ms': '200',
+      'controller.socket.timeout.ms': '8000',
+      'metadata.max.idle.interval.ms': '5000',
+    },
+  },
+  fast: {
+    zookeeper: { 'zookeeper.session.timeout.ms': '1500', 'controlled.shutdown.retry.backoff.ms': '200' },
+    kraft: {
+      'broker.session.timeout.ms': '1500',
+      'broker.heartbeat.interval.ms': '400',
+      'controller.quorum.election.timeout.ms': '200',
+      'controller.quorum.fetch.timeout.ms': '800',
+      'controller.quorum.request.timeout.ms': '800',
+      'metadata.max.idle.interval.ms': '0',
+      'group.consumer.heartbeat.interval.ms': '500',
+      'group.consumer.min.heartbeat.interval.ms': '500',
+    },
   },
 };
 
 /** Returns the named profile after validating it. */
-export function timingProfile(name: 'classroom' | 'kafka', mode: ClusterMode = 'zookeeper'): TimingProfile {
-  const profile =
-    name === 'kafka'
-      ? KAFKA
-      : { ...CLASSROOM, brokerConfigs: { ...CLASSROOM_CONTROL_PLANE[mode], ...CLASSROOM.brokerConfigs } };
-  const errors = [...validateProfile(profile), ...(mode === 'kraft' ? validateQuorumTiming(profile) : [])];
+export function timingProfile(name: TimingName, mode: ClusterMode = 'zookeeper'): TimingProfile {
+  const base = PROFILES[name];
+  const inMode = (one: ClusterMode): TimingProfile => ({
+    ...base,
+    brokerConfigs: { ...CONTROL_PLANE_CONFIGS[name][one], ...base.brokerConfigs },
+  });
+  const errors = [
+    ...validateProfile(inMode('zookeeper')),
+    ...(mode === 'kraft' ? validateQuorumTiming(inMode(mode)) : []),
+  ];
   assert(errors.length === 0, `a timing profile that fits: ${errors.join('; ')}`);
-  return profile;
+  return inMode(mode);
 }
 
 /** Checks the quorum's timeouts against the links between brokers, which controllers in combined mode use. */

@@ -21,7 +21,10 @@ export interface World {
   nowUs: InstantUs;
   /** The minimum latency of any link, before which one machine cannot affect another. */
   lookaheadUs: number;
+  /** The issued commands, starting with the one whose id is `firstCommandId`. */
   readonly commands: IssuedCommand[];
+  /** This is 0, unless a run without an end has dropped its earlier commands. */
+  firstCommandId: number;
   stepCount: number;
   /** The end of the metadata records whose commit has been traced. */
   reportedMetadataOffset: Offset;
@@ -40,4 +43,15 @@ export function runnerOf(world: World, host: string): Runner | undefined {
 /** Returns a sequence number that keeps simultaneous commands in order, even if one produces several events. */
 export function commandSequence(id: number, part: number): number {
   return 1000 + id * 1000 + part;
+}
+
+/** Returns the id that the next command gets. */
+export function nextCommandId(world: World): number {
+  return world.firstCommandId + world.commands.length;
+}
+
+/** Frees the commands that were issued so far. Later commands continue their numbering. */
+export function dropCommands(world: World): void {
+  world.firstCommandId = nextCommandId(world);
+  world.commands.length = 0;
 }

@@ -3,7 +3,15 @@ import { assert } from '../kernel/assert.ts';
 import { emptyMap, mapSet } from '../kernel/persistent-map.ts';
 import { combinedHash } from '../kernel/hash.ts';
 import type { InstantUs, MachineRank, Offset } from '../kernel/units.ts';
-import type { MachineEvent, MachineRoles, MachineSpec, Packet, Topology, TraceRecord } from '../machine/contract.ts';
+import type {
+  MachineEvent,
+  MachineRoles,
+  MachineSpec,
+  Packet,
+  Topology,
+  TraceRecord,
+  ExternalOutput,
+} from '../machine/contract.ts';
 import { peekEvent } from '../machine/event-heap.ts';
 import { PROGRAMS } from '../machine/programs/all.ts';
 import {
@@ -27,7 +35,7 @@ import type { Command } from './command.ts';
 import { checkCommand, machineEventsOf, type MachineEventFor } from './commands.ts';
 import type { Scenario } from './scenario.ts';
 import type { TimingProfile } from './timing-profile.ts';
-import { commandSequence, type IssuedCommand, type World } from './world-state.ts';
+import { commandSequence, type IssuedCommand, type World, nextCommandId } from './world-state.ts';
 import { isFirstReport } from './committed-once.ts';
 
 export interface WorldCheckpoint {
@@ -35,6 +43,7 @@ export interface WorldCheckpoint {
   readonly topology: Topology;
   readonly runners: readonly RunnerCheckpoint[];
   readonly commands: readonly IssuedCommand[];
+  readonly firstCommandId: number;
   readonly lookaheadUs: number;
   readonly stepCount: number;
   readonly reportedMetadataOffset: Offset;
@@ -49,6 +58,7 @@ export interface WorldSink {
   /** Called before each event, but only if `afterStep` is also set. */
   beforeStep?(runner: Runner, event: MachineEvent): void;
   packets?(packets: readonly Packet[]): void;
+  external?(output: ExternalOutput): void;
 }
 
 export interface WorldOptions {
@@ -78,6 +88,7 @@ function emptyWorld(scenario: Scenario, cluster: BuiltCluster, options: { seed: 
     runners: [],
     nowUs: 0,
     commands: [],
+    firstCommandId: 0,
     stepCount: 0,
     reportedMetadataOffset: 0,
     lookaheadUs: minLatencyUs(cluster.profile),
@@ -130,14 +141,14 @@ export type CommandOutcome =
 export function issueCommand(world: World, command: Command): CommandOutcome {
   const reason = checkCommand(world, command);
   if (reason !== null) return { ok: false, reason };
-  const issued: IssuedCommand = { id: world.commands.length, atUs: world.nowUs, command };
+  const issued: IssuedCommand = { id: nextCommandId(world), atUs: world.nowUs, command };
   applyIssued(world, issued);
   return { ok: true, issued };
 }
 
 /** Applies a command that already has its time and id, as in a replay. */
 export function applyIssued(world: World, issued: IssuedCommand): void {
-  assert(issued.atUs === world.nowUs && issued.id === world.commands.length, 'commands in their order at their time');
+  assert(issued.atUs === world.nowUs && issued.id === nextCommandId(world), 'commands in their order at their time');
   world.commands.push(issued);
   const added = machineOfTopologyCommand(world, issued.command);
   if (added !== null) {
@@ -157,11 +168,16 @@ export function applyIssued(world: World, issued: IssuedCommand): void {
   }
 }
 
-/** Returns the end of the next window, within which no machine can affect another. */
-function windowEnd(world: World, limitUs: InstantUs): InstantUs {
+/** Returns the time of the world's next event, or Infinity if there is none. */
+export function nextWorldEventUs(world: World): InstantUs {
   let first = Infinity;
   for (const runner of world.runners) first = Math.min(first, nextEventUs(runner));
-  return Math.min(limitUs, first + world.lookaheadUs);
+  return first;
+}
+
+/** Returns the end of the next window, within which no machine can affect another. */
+function windowEnd(world: World, limitUs: InstantUs): InstantUs {
+  return Math.min(limitUs, nextWorldEventUs(world) + world.lookaheadUs);
 }
 
 /** Runs all events before `untilUs` and advances the clock to it. */
@@ -187,6 +203,7 @@ function runOneWindow(world: World, endUs: InstantUs, sink: WorldSink): void {
     runWindow(runner, endUs, output);
     world.stepCount += output.stepCount;
     outputs.push(output);
+    for (const external of output.external) sink.external?.(external);
     for (const change of output.deviceChanges) sink.deviceChanged?.(runner.environment.spec.rank, change);
   }
   for (const output of outputs) deliverPackets(world, output.packets, { endUs, sink });
@@ -203,6 +220,7 @@ function runEventByEvent(world: World, endUs: InstantUs, sink: WorldSink): void 
     if (sink.beforeStep !== undefined) sink.beforeStep(runner, peekEvent(runner.heap) as MachineEvent);
     runEvent(runner, output);
     world.stepCount += 1;
+    for (const external of output.external) sink.external?.(external);
     for (const change of output.deviceChanges) sink.deviceChanged?.(runner.environment.spec.rank, change);
     deliverPackets(world, output.packets, { endUs: runner.lastUs, sink });
     for (const record of output.traces) if (isFirstReport(world, record)) sink.trace?.(record);
@@ -252,6 +270,7 @@ export function checkpointWorld(world: World): WorldCheckpoint {
     topology: world.topology,
     runners: world.runners.map(checkpointRunner),
     commands: world.commands.slice(),
+    firstCommandId: world.firstCommandId,
     lookaheadUs: world.lookaheadUs,
     stepCount: world.stepCount,
     reportedMetadataOffset: world.reportedMetadataOffset,
@@ -279,6 +298,7 @@ export function restoreWorld(world: World, checkpoint: WorldCheckpoint): World {
     nowUs: checkpoint.atUs,
     lookaheadUs: checkpoint.lookaheadUs,
     commands: checkpoint.commands.slice(),
+    firstCommandId: checkpoint.firstCommandId,
     stepCount: checkpoint.stepCount,
     reportedMetadataOffset: checkpoint.reportedMetadataOffset,
   };

@@ -127,7 +127,8 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
     title: scenario.title,
     facts: `acks=${acks}, min.insync.replicas=${minIsr}`,
     mode,
-    timing: scenario.cluster.timing,
+    // The page draws every real-time profile alike.
+    timing: scenario.cluster.timing === 'classroom' ? 'classroom' : 'kafka',
     ...otherModeOf(scenario),
     features: {
       ...legacySwitches(resolveFeatures(features, mode)),

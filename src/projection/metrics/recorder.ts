@@ -65,7 +65,8 @@ function writeCounted(
 
 /** Returns the kinds of metrics that a process reports. A combined KRaft node reports two. */
 function ownersOf(process: ProcessState | null): readonly MetricOwner[] {
-  if (process === null || process.kind === 'zooKeeper' || process.kind === 'admin') return [];
+  if (process === null || process.kind === 'zooKeeper' || process.kind === 'admin' || process.kind === 'external')
+    return [];
   if (process.kind !== 'kraft') return [process.kind === 'kafka' ? 'broker' : process.kind];
   const { brokerServer, controllerRegistration } = process.state;
   return brokerServer === null

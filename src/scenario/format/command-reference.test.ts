@@ -11,6 +11,7 @@ const HEADINGS: Record<CommandSpec['target'], string> = {
   admin: 'The admin client',
   producer: 'Producers',
   consumer: 'Consumers',
+  external: 'Real clients',
 };
 
 function describeField(spec: FieldSpec): string {
@@ -22,6 +23,8 @@ function describeField(spec: FieldSpec): string {
       return `${spec.kind} from ${spec.min}${spec.max === Number.MAX_SAFE_INTEGER ? '' : ` to ${spec.max}`}`;
     case 'boolean':
       return 'true or false';
+    case 'bytes':
+      return `base64 text of up to ${spec.max} bytes`;
     case 'choice':
       return [
         ...spec.words.map((word) => `\`${word}\``),

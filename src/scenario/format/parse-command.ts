@@ -15,6 +15,7 @@ import {
   textOr,
   type Parsed,
   type Parser,
+  bytes,
 } from './schema.ts';
 import type { Field, FieldSpec, FieldSpecs, Check } from '../../engine/world/fields.ts';
 import { unreachable } from '../../engine/kernel/assert.ts';
@@ -37,6 +38,8 @@ function parserOfSpec(spec: FieldSpec): Parser<unknown> {
       return real({ min: spec.min, max: spec.max });
     case 'boolean':
       return flag;
+    case 'bytes':
+      return bytes(spec.max);
     case 'choice':
       return spec.orNumber === null ? oneOf(...spec.words) : textOr(oneOf(...spec.words), parserOfSpec(spec.orNumber));
     case 'list':

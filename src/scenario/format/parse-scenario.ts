@@ -80,7 +80,7 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     ),
     brokerConfigs: parserOf(CONFIGS),
     features: optional(featuresParser),
-    timing: oneOf('classroom', 'kafka'),
+    timing: oneOf('classroom', 'kafka', 'fast'),
     epochMs: integer({ min: 0, max: 8_640_000_000_000_000 }),
     topics: list(topicSpec, 200),
     producers: list(object({ name: machineName, config: parserOf(PRODUCER_SPEC) }), MAX_MACHINES),

@@ -64,6 +64,18 @@ export function real({ min, max }: NumberLimits): Parser<number> {
 
 export const flag: Parser<boolean> = v.boolean(expected('true or false'));
 
+/** Binary data, as base64 text or as a `Uint8Array`. Text is not decoded, so that the value can be saved as JSON again. */
+export function bytes(maxBytes: number): Parser<Uint8Array | string> {
+  const tooLong = `is longer than ${maxBytes} bytes`;
+  const base64 = v.pipe(
+    v.string(expected('base64 text')),
+    v.maxLength(4 * Math.ceil(maxBytes / 3), tooLong),
+    v.check((value) => value.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(value), 'is not valid base64'),
+  );
+  const array = v.custom<Uint8Array>((value) => (value as Uint8Array).length <= maxBytes, tooLong);
+  return selected<Uint8Array | string>([base64], (value) => (value instanceof Uint8Array ? array : base64));
+}
+
 export function oneOf<const T extends readonly (string | number)[]>(...allowed: T): Parser<T[number]> {
   return v.picklist(allowed, expected(allowed.map((one) => JSON.stringify(one)).join(' or ')));
 }

@@ -34,6 +34,7 @@ function syntaxOf(spec: FieldSpec): Syntax | null {
     case 'list':
       if (spec.item.kind === 'object') return 'offset' in spec.item.fields ? 'offsets' : null;
       return spec.item.kind === 'text' ? 'names' : null;
+    case 'bytes':
     case 'object':
     case 'variant':
       return null;

@@ -7,6 +7,7 @@ import { assert } from '../../kernel/assert.ts';
 import type { SystemInput } from '../../kernel/system.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
 import { lift, type ProcessCommandInput, type Programs } from '../process-kinds.ts';
+import { externalClient, type ExternalCommand } from '../../client/external/external-client.ts';
 
 type Input = SystemInput<WireMessage, ProcessCommandInput>;
 
@@ -17,6 +18,8 @@ export const CLIENT_PROGRAMS: Programs = {
       return lift('producer', producerClient.init({ ...start, config: spec.config }, context));
     if (spec.kind === 'consumer')
       return lift('consumer', consumerClient.init({ ...start, config: spec.config }, context));
+    if (spec.kind === 'external')
+      return lift('external', externalClient.init({ ...start, config: spec.config }, context));
     assert(spec.kind === 'admin', 'a client on this machine');
     return lift('admin', adminClient.init({ ...start, config: spec.config }, context));
   },
@@ -25,6 +28,8 @@ export const CLIENT_PROGRAMS: Programs = {
       return lift('producer', producerClient.step(process.state, producerInput(input), context));
     if (process.kind === 'consumer')
       return lift('consumer', consumerClient.step(process.state, consumerInput(input), context));
+    if (process.kind === 'external')
+      return lift('external', externalClient.step(process.state, externalInput(input), context));
     assert(process.kind === 'admin', 'a client on this machine');
     return lift('admin', adminClient.step(process.state, adminInput(input), context));
   },
@@ -47,11 +52,21 @@ function consumerInput(input: Input): SystemInput<WireMessage, ConsumerCommand> 
   return { type: 'command', command: input.command };
 }
 
+function isExternalCommand(command: ProcessCommandInput): command is ExternalCommand {
+  return command.type === 'externalSend' || command.type === 'externalConnect' || command.type === 'externalClose';
+}
+
+function externalInput(input: Input): SystemInput<WireMessage, ExternalCommand> {
+  if (input.type !== 'command') return input;
+  assert(isExternalCommand(input.command), 'a command for a real client');
+  return { type: 'command', command: input.command };
+}
+
 function adminInput(input: Input): SystemInput<WireMessage, AdminCommand> {
   if (input.type !== 'command') return input;
   const { command } = input;
   assert(
-    !isProducerCommand(command) && !isConsumerCommand(command),
+    !isProducerCommand(command) && !isConsumerCommand(command) && !isExternalCommand(command),
     `a command for the admin client, got ${command.type}`,
   );
   return { type: 'command', command };

@@ -1,0 +1,77 @@
+import { spawn } from 'node:child_process';
+import { constants } from 'node:os';
+import { printable, UsageError, type Io } from '../kafka-tools/output.ts';
+import { ClusterError, type ClusterOptions } from '../serve/api.ts';
+import { serveCluster, type ServedCluster } from '../serve/cluster.ts';
+
+export interface ServeArguments extends Pick<
+  ClusterOptions,
+  'brokers' | 'mode' | 'timing' | 'port' | 'host' | 'advertisedHost'
+> {
+  /** The memory budget in MiB. */
+  readonly memory?: number;
+  readonly open: boolean;
+  /** The shell command to run against the cluster. */
+  readonly run?: string;
+}
+
+const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
+
+/** Serves a cluster until a signal arrives or the `--run` command ends, and returns the exit status. */
+export async function serve(scenario: string | undefined, args: ServeArguments, io: Io): Promise<number> {
+  const served = await start(scenario, args, io);
+  const { cluster, run } = served;
+  const bootstrapServers = cluster.bootstrapServers.join(',');
+  const failed = new Promise<number>((resolve) => run.subscribe({ stopped: () => resolve(1) }));
+  const child = args.run === undefined ? null : { command: args.run, bootstrapServers };
+  let onSignal = (_: NodeJS.Signals): void => undefined;
+  const handleSignal = (signal: NodeJS.Signals): void => onSignal(signal);
+  for (const signal of SIGNALS) process.on(signal, handleSignal);
+  try {
+    io.out(`bootstrap.servers=${bootstrapServers}`);
+    if (child === null) {
+      io.err('Data lives in memory and is lost when the cluster stops. Ctrl+C stops it.');
+      return await Promise.race([failed, new Promise<number>((resolve) => (onSignal = () => resolve(0)))]);
+    }
+    const command = runCommand(child, io);
+    onSignal = command.signal;
+    const status = await command.status;
+    return status === 0 && run.stopReason !== null ? 1 : status;
+  } finally {
+    for (const signal of SIGNALS) process.off(signal, handleSignal);
+    await cluster.stop();
+  }
+}
+
+async function start(scenario: string | undefined, args: ServeArguments, io: Io): Promise<ServedCluster> {
+  const { memory, open: _open, run: _run, ...options } = args;
+  const log = (line: string): void => io.err(`highwater: ${printable(line)}`);
+  try {
+    return await serveCluster(
+      { ...options, ...(memory === undefined ? {} : { memoryMiB: memory }), log },
+      { scenario: scenario === undefined ? null : (await import('./scenario-file.ts')).findScenario(scenario) },
+    );
+  } catch (error) {
+    throw error instanceof ClusterError ? new UsageError(error.message.replace(/\.$/, '')) : error;
+  }
+}
+
+/** Runs a shell command. As in a shell, the status of one that a signal ended is 128 plus the signal's number. */
+function runCommand(
+  { command, bootstrapServers }: { readonly command: string; readonly bootstrapServers: string },
+  io: Io,
+): { readonly status: Promise<number>; readonly signal: (signal: NodeJS.Signals) => void } {
+  const child = spawn(command, {
+    shell: true,
+    stdio: 'inherit',
+    env: { ...process.env, KAFKA_BOOTSTRAP_SERVERS: bootstrapServers },
+  });
+  const status = new Promise<number>((resolve) => {
+    child.on('exit', (code, signal) => resolve(signal === null ? (code ?? 1) : 128 + constants.signals[signal]));
+    child.on('error', ({ message }) => {
+      io.err(`highwater: cannot run the command: ${message}`);
+      resolve(127);
+    });
+  });
+  return { status, signal: (signal) => void child.kill(signal) };
+}

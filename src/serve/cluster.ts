@@ -1,0 +1,95 @@
+import { BlockList, isIP } from 'node:net';
+import type { Scenario } from '../engine/world/scenario.ts';
+import { loadCodecs } from '../runtime/compression/load-codecs.ts';
+import { ClusterError, type Cluster, type ClusterOptions, type StartCluster } from './api.ts';
+import { Gateway } from './gateway/gateway.ts';
+import { GATEWAY_LIMITS, type GatewayLimits } from './gateway/limits.ts';
+import { hasLeaders, isServing } from './inspect.ts';
+import { parseClusterOptions, servedScenario } from './options.ts';
+import { RunningCluster } from './running-cluster.ts';
+import { ServedRun } from './served-run.ts';
+
+const LOOPBACK = '127.0.0.1';
+const START_STEP_US = 50_000;
+const START_TIMEOUT_US = 120_000_000;
+
+/** What the command line and tests can set in addition to the library's options. */
+export interface ServeSettings {
+  readonly scenario?: Scenario | null;
+  readonly limits?: Partial<GatewayLimits>;
+  /** Is called at virtual time zero, so that an observer can subscribe before anything has happened. */
+  readonly onRun?: (run: ServedRun) => void;
+}
+
+export interface ServedCluster {
+  readonly cluster: Cluster;
+  readonly run: ServedRun;
+}
+
+export const startCluster: StartCluster = async (options = {}) => (await serveCluster(options)).cluster;
+
+/** Starts a cluster and opens its ports. It resolves once the cluster accepts writes. */
+export async function serveCluster(given: ClusterOptions, settings: ServeSettings = {}): Promise<ServedCluster> {
+  const options = parseClusterOptions(given);
+  const { host = LOOPBACK, port = 0, memoryMiB = 1024, log = (line) => console.error(`highwater: ${line}`) } = options;
+  const codecs = await loadCodecs();
+  const run = new ServedRun(servedScenario(options, settings.scenario ?? null), codecs);
+  const gateway = new Gateway(run, {
+    host,
+    port,
+    advertisedHost: options.advertisedHost ?? (host === '0.0.0.0' || host === '::' ? LOOPBACK : host),
+    limits: { ...GATEWAY_LIMITS, ...settings.limits },
+    memoryMiB,
+    log,
+  });
+  try {
+    for (const brokerId of gateway.brokerIds) await gateway.open(brokerId);
+    settings.onRun?.(run);
+    runUntilReady(run);
+  } catch (error) {
+    run.stop();
+    throw error;
+  }
+  if (!isLoopback(host))
+    log(
+      `Warning: listening on ${host} without authentication. Anyone who can reach it can read, write and delete all data.`,
+    );
+  run.subscribe({
+    stopped: (error) => error !== null && log(`The cluster has stopped after an internal error: ${error.stack}`),
+  });
+  run.startClock();
+  return { cluster: new RunningCluster(run, gateway), run };
+}
+
+/** Runs the start-up at full speed, until the brokers that start at once are serving and all topics have leaders. */
+function runUntilReady(run: ServedRun): void {
+  const { world, scenario } = run;
+  const { brokers, topics } = scenario.cluster;
+  const unsubscribe = run.subscribe({
+    trace: ({ event }) => {
+      if (event.type === 'CommandRefused' && event.commandId < 0)
+        throw new ClusterError(`cannot create a topic: ${event.message}`);
+    },
+  });
+  const isReady = (): boolean =>
+    brokers.every(({ brokerId, startMs = 0 }) => startMs > 0 || isServing(world, brokerId)) &&
+    brokers.some(({ brokerId }) => isServing(world, brokerId)) &&
+    topics.every(({ topic }) => hasLeaders(world, topic));
+  while (!isReady()) {
+    if (world.nowUs >= START_TIMEOUT_US)
+      throw new ClusterError(`the cluster did not start within ${START_TIMEOUT_US / 1e6} s of simulated time`);
+    run.runTo(world.nowUs + START_STEP_US);
+  }
+  // One more step lets the latest metadata reach every broker.
+  run.runTo(world.nowUs + START_STEP_US);
+  unsubscribe();
+}
+
+function isLoopback(host: string): boolean {
+  const family = isIP(host);
+  if (family === 0) return host === 'localhost';
+  const loopback = new BlockList();
+  loopback.addSubnet('127.0.0.0', 8);
+  loopback.addAddress('::1', 'ipv6');
+  return loopback.check(host, family === 4 ? 'ipv4' : 'ipv6');
+}

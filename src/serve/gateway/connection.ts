@@ -1,0 +1,197 @@
+import type { Socket } from 'node:net';
+import { decodeClientRequest } from '../../engine/protocol/client-request.ts';
+import type { Features } from '../../engine/protocol/features.ts';
+import { encodeFrame } from '../../engine/protocol/frames.ts';
+import type { RequestFrameOf, ResponseFrame } from '../../engine/protocol/wire.ts';
+import type { ServedRun } from '../served-run.ts';
+import type { ClientMachines } from './client-machines.ts';
+import { FrameReader } from './frame-reader.ts';
+import type { GatewayLimits } from './limits.ts';
+import { MemoryBudget } from './memory-budget.ts';
+
+/** What the connections of one gateway share. */
+export interface ConnectionContext {
+  readonly run: ServedRun;
+  readonly features: Features;
+  readonly limits: GatewayLimits;
+  readonly clients: ClientMachines;
+  readonly budget: MemoryBudget;
+  readonly totals: { pendingBytes: number; incompleteBytes: number };
+  /** The connections that are not being read. The gateway calls their `proceed` whenever the run has advanced. */
+  readonly waiting: Set<Connection>;
+  readonly log: (line: string) => void;
+  /** Returns whether everything that a client has sent to a broker has arrived there. */
+  readonly hasDelivered: (client: string, connection: Connection) => boolean;
+  readonly onClosed: (connection: Connection) => void;
+}
+
+/** A request that has been read and is not complete yet. */
+interface Pending {
+  readonly sizeBytes: number;
+  /** A Produce with acks=0 has no response, and is complete once it has reached the broker. */
+  readonly hasResponse: boolean;
+  /** The responses to later requests that were not sent to the broker. They follow this request's own. */
+  readonly rejections: ResponseFrame[];
+}
+
+/** A real client's TCP connection to one broker. It turns frames into commands, and stops reading while it is ahead. */
+export class Connection {
+  readonly id: number;
+  readonly brokerId: number;
+  private readonly socket: Socket;
+  private readonly context: ConnectionContext;
+  private readonly reader: FrameReader;
+  private readonly pending: Pending[] = [];
+  private pendingBytes = 0;
+  private incompleteBytes = 0;
+  /** The client's machine, which is known from the first request. */
+  private client: string | null = null;
+  private isClosed = false;
+
+  constructor(socket: Socket, { id, brokerId }: Pick<Connection, 'id' | 'brokerId'>, context: ConnectionContext) {
+    this.id = id;
+    this.brokerId = brokerId;
+    this.socket = socket;
+    this.context = context;
+    this.reader = new FrameReader(context.limits.requestBytes);
+    socket.on('data', (chunk: Buffer) => {
+      if (this.isClosed) return;
+      this.reader.push(chunk);
+      this.proceed();
+    });
+    socket.on('drain', () => this.proceed());
+    // A reset by the client is an ordinary end of the connection, and `close` follows it.
+    socket.on('error', () => socket.destroy());
+    socket.on('close', () => this.proceed());
+  }
+
+  get hasSent(): boolean {
+    return this.client !== null;
+  }
+
+  /** Sends the buffered requests that the limits allow, and then pauses or resumes reading. */
+  proceed(): void {
+    const { waiting } = this.context;
+    while (!this.isClosed) {
+      if (this.isAhead()) {
+        if (this.socket.destroyed && this.reader.bufferedBytes === 0) return this.close();
+        waiting.add(this);
+        this.socket.pause();
+        return;
+      }
+      const next = this.reader.next();
+      if (next.kind === 'invalid') return this.reject(next.reason);
+      if (next.kind === 'incomplete') return this.awaitBytes();
+      this.send(next.bytes);
+    }
+  }
+
+  /** Writes the response to the oldest request that has one. */
+  respond(response: ResponseFrame): void {
+    while (this.pending[0]?.hasResponse === false) this.complete();
+    this.write(response);
+    this.complete();
+  }
+
+  /** Ends the connection from the broker's side, after the responses so far. */
+  end(): void {
+    this.release();
+    this.socket.destroySoon();
+  }
+
+  /** Resets the connection from the broker's side. */
+  reset(): void {
+    this.release();
+    if (this.socket.writable) this.socket.resetAndDestroy();
+    else this.socket.destroy();
+  }
+
+  private isAhead(): boolean {
+    const { limits, totals, hasDelivered } = this.context;
+    if (this.pending[0]?.hasResponse === false && this.client !== null && hasDelivered(this.client, this))
+      while (this.pending[0]?.hasResponse === false) this.complete();
+    if (this.socket.writable && this.socket.writableLength >= limits.pendingBytes) return true;
+    return (
+      this.pending.length >= limits.pendingRequests ||
+      (this.pending.at(-1)?.rejections.length ?? 0) > 0 ||
+      this.pendingBytes >= limits.pendingBytes ||
+      (this.pending.length > 0 && totals.pendingBytes >= limits.totalPendingBytes)
+    );
+  }
+
+  private awaitBytes(): void {
+    const { limits, totals, waiting } = this.context;
+    if (this.socket.destroyed) return this.close();
+    const growth = this.reader.bufferedBytes - this.incompleteBytes;
+    this.incompleteBytes += growth;
+    totals.incompleteBytes += growth;
+    if (growth > 0 && totals.incompleteBytes > limits.totalIncompleteBytes)
+      return this.reject(`incomplete requests exceed the limit of ${limits.totalIncompleteBytes} bytes`);
+    if (waiting.delete(this)) this.socket.resume();
+  }
+
+  private send(bytes: Uint8Array): void {
+    const { run, clients, features, totals, budget } = this.context;
+    const request = decodeClientRequest(bytes, features);
+    if (!request.ok) return this.reject(request.reason);
+    const { frame } = request;
+    if (frame.api === 'Produce' && budget.isExhausted()) return this.failWrite(frame);
+    if (this.client === null) {
+      this.client = clients.machineOf(frame.clientId);
+      run.issue({ type: 'externalConnect', client: this.client, connection: this.id, brokerId: this.brokerId });
+    }
+    if (this.isClosed) return;
+    this.pending.push({
+      sizeBytes: bytes.length,
+      hasResponse: frame.api !== 'Produce' || frame.body.acks !== 0,
+      rejections: [],
+    });
+    this.pendingBytes += bytes.length;
+    totals.pendingBytes += bytes.length;
+    run.issue({ type: 'externalSend', client: this.client, connection: this.id, frame: bytes });
+  }
+
+  /** Fails a write at the memory budget. With acks=0, Kafka reports an error by closing the connection. */
+  private failWrite(request: RequestFrameOf<'Produce'>): void {
+    if (request.body.acks === 0) return this.close();
+    const rejection = this.context.budget.rejection(request);
+    const previous = this.pending.at(-1);
+    if (previous === undefined) this.write(rejection);
+    else previous.rejections.push(rejection);
+  }
+
+  private write(response: ResponseFrame): void {
+    if (this.socket.writableLength > this.context.limits.unreadBytes) this.socket.destroy();
+    if (this.socket.writable && !this.isClosed) this.socket.write(encodeFrame(response));
+  }
+
+  private complete(): void {
+    const { sizeBytes = 0, rejections = [] } = this.pending.shift() ?? {};
+    for (const rejection of rejections) this.write(rejection);
+    this.pendingBytes -= sizeBytes;
+    this.context.totals.pendingBytes -= sizeBytes;
+  }
+
+  private reject(reason: string): void {
+    const peer = this.client ?? `${this.socket.remoteAddress}:${this.socket.remotePort}`;
+    this.context.log(`Broker ${this.brokerId} closed a connection from ${peer}: ${reason}.`);
+    this.close();
+  }
+
+  /** Closes both the socket and the simulated connection. */
+  private close(): void {
+    this.release();
+    this.socket.destroy();
+    if (this.client !== null)
+      this.context.run.issue({ type: 'externalClose', client: this.client, connection: this.id });
+  }
+
+  private release(): void {
+    this.isClosed = true;
+    while (this.pending.length > 0) this.complete();
+    this.context.totals.incompleteBytes -= this.incompleteBytes;
+    this.incompleteBytes = 0;
+    this.context.waiting.delete(this);
+    this.context.onClosed(this);
+  }
+}

@@ -1,0 +1,189 @@
+import type { Socket } from 'node:net';
+import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import type { ExternalOutput } from '../../engine/machine/contract.ts';
+import type { Runner } from '../../engine/machine/runner.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { BROKER_PORT } from '../../engine/world/cluster.ts';
+import { isCut } from '../../engine/world/commands.ts';
+import { scenarioFeatures } from '../../engine/world/scenario-features.ts';
+import { runnerOf } from '../../engine/world/world-state.ts';
+import { ClusterError } from '../api.ts';
+import type { ServedRun } from '../served-run.ts';
+import { withRealAddresses, type Address } from './advertise.ts';
+import { BrokerPort } from './broker-port.ts';
+import { ClientMachines } from './client-machines.ts';
+import { Connection, type ConnectionContext } from './connection.ts';
+import type { GatewayLimits } from './limits.ts';
+import { MemoryBudget } from './memory-budget.ts';
+
+export interface GatewayOptions {
+  readonly host: string;
+  readonly advertisedHost: string;
+  /** The first broker's port, from which the others count up. With 0, each broker gets a free port. */
+  readonly port: number;
+  readonly limits: GatewayLimits;
+  readonly memoryMiB: number;
+  readonly log: (line: string) => void;
+}
+
+interface Endpoint {
+  readonly port: BrokerPort;
+  /** The last error in opening the port, which is logged only once. */
+  error: string | null;
+}
+
+const MAX_PORT = 65_535;
+
+/** Connects real TCP sockets to a served run. Each broker has a port, which is open while the broker listens. */
+export class Gateway {
+  readonly clients: ClientMachines;
+  private readonly run: ServedRun;
+  private readonly options: GatewayOptions;
+  private readonly context: ConnectionContext;
+  /** The brokers' ports, by broker id. */
+  private readonly endpoints = new Map<number, Endpoint>();
+  private readonly connections = new Map<number, Connection>();
+  /** Every open socket, including those that are still writing their last responses. */
+  private readonly sockets = new Set<Socket>();
+  private nextConnectionId = 1;
+  private hasLoggedLimit = false;
+
+  constructor(run: ServedRun, options: GatewayOptions) {
+    this.run = run;
+    this.options = options;
+    this.clients = new ClientMachines(run, options.limits.clientIds);
+    const budget = new MemoryBudget(run.world, options);
+    this.context = {
+      run,
+      budget,
+      features: scenarioFeatures(run.scenario),
+      limits: options.limits,
+      clients: this.clients,
+      totals: { pendingBytes: 0, incompleteBytes: 0 },
+      waiting: new Set(),
+      log: options.log,
+      hasDelivered: (client, connection) => this.hasDelivered(client, connection),
+      onClosed: ({ id }) => this.connections.delete(id),
+    };
+    for (const { brokerId } of run.scenario.cluster.brokers) this.endpointOf(brokerId);
+    run.subscribe({
+      command: ({ command }) => {
+        if (command.type === 'addBroker') this.endpointOf(command.brokerId);
+      },
+      trace: (record) => budget.onTrace(record),
+      external: (output) => this.onOutput(output),
+      advanced: () => this.onAdvanced(),
+      stopped: () => this.close(),
+    });
+  }
+
+  get brokerIds(): number[] {
+    return [...this.endpoints.keys()];
+  }
+
+  /** Returns the address that clients use for a broker. */
+  addressOf(brokerId: number): Address {
+    return { host: this.options.advertisedHost, port: this.endpointOf(brokerId).port.address.port };
+  }
+
+  /** Opens a broker's port, and rejects with a `ClusterError` if it is not available. */
+  async open(brokerId: number): Promise<void> {
+    const { port } = this.endpointOf(brokerId);
+    if (port.address.port > MAX_PORT)
+      throw new ClusterError(`broker ${brokerId} would need port ${port.address.port}; choose a lower first port`);
+    await port.open();
+  }
+
+  private endpointOf(brokerId: number): Endpoint {
+    const known = this.endpoints.get(brokerId);
+    if (known !== undefined) return known;
+    const { host, port: first, log } = this.options;
+    const address = { host, port: first === 0 ? 0 : first + this.endpoints.size };
+    const endpoint = {
+      port: new BrokerPort(address, { accept: (socket) => this.accept(brokerId, socket), log }),
+      error: null,
+    };
+    this.endpoints.set(brokerId, endpoint);
+    return endpoint;
+  }
+
+  private accept(brokerId: number, socket: Socket): void {
+    const limit = this.options.limits.connections;
+    if (this.sockets.size >= limit) {
+      if (!this.hasLoggedLimit) this.options.log(`New connections are closed, because ${limit} are open.`);
+      this.hasLoggedLimit = true;
+      socket.destroy();
+      return;
+    }
+    this.hasLoggedLimit = false;
+    this.sockets.add(socket);
+    socket.on('close', () => this.sockets.delete(socket));
+    const id = this.nextConnectionId++;
+    this.connections.set(id, new Connection(socket, { id, brokerId }, this.context));
+  }
+
+  private onOutput({ connection: id, message }: ExternalOutput): void {
+    const connection = this.connections.get(id);
+    if (connection === undefined) return;
+    if (message?.kind === 'response')
+      connection.respond(withRealAddresses(message, (host) => this.addressOfHost(host)));
+    else if (this.brokerOf(connection.brokerId)?.state.process.status === 'killed') connection.reset();
+    else connection.end();
+  }
+
+  private addressOfHost(host: string): Address | undefined {
+    const brokerId = this.brokerIds.find((id) => brokerHost(id) === host);
+    return brokerId === undefined ? undefined : this.addressOf(brokerId);
+  }
+
+  private onAdvanced(): void {
+    for (const [brokerId, endpoint] of this.endpoints) {
+      const accepts = acceptsConnections(this.brokerOf(brokerId));
+      if (accepts === endpoint.port.isOpen) continue;
+      if (accepts) this.reopen(brokerId, endpoint);
+      else this.refuse(brokerId, endpoint);
+    }
+    for (const connection of Array.from(this.context.waiting)) connection.proceed();
+  }
+
+  /** Opens a port. If another program has taken it, this is tried again whenever the run has advanced. */
+  private reopen(brokerId: number, endpoint: Endpoint): void {
+    this.open(brokerId).then(
+      () => (endpoint.error = null),
+      ({ message }: Error) => {
+        if (endpoint.error !== message) this.options.log(`Broker ${brokerId} is not reachable: ${message}.`);
+        endpoint.error = message;
+      },
+    );
+  }
+
+  /** Closes a port. The broker itself ends the connections that it knows of, which are those that sent a request. */
+  private refuse(brokerId: number, endpoint: Endpoint): void {
+    endpoint.port.close();
+    for (const connection of this.connections.values())
+      if (connection.brokerId === brokerId && !connection.hasSent) connection.reset();
+  }
+
+  private hasDelivered(client: string, { id, brokerId }: Connection): boolean {
+    const { world } = this.run;
+    const [from, to] = [runnerOf(world, client), this.brokerOf(brokerId)];
+    if (from === undefined || to?.state.process.status !== 'running' || isCut(from, to)) return false;
+    const socket = mapGet(from.state.sockets, String(mapGet(from.state.connections, String(id))));
+    return socket?.status === 'open' && socket.lastArrivalUs < world.nowUs;
+  }
+
+  private brokerOf(brokerId: number): Runner | undefined {
+    return runnerOf(this.run.world, brokerHost(brokerId));
+  }
+
+  private close(): void {
+    for (const { port } of this.endpoints.values()) port.close();
+    for (const connection of this.connections.values()) connection.end();
+    for (const socket of this.sockets) socket.destroy();
+  }
+}
+
+/** Returns whether a broker's port must be open. A machine without power refuses nothing, so its port is open and silent. */
+function acceptsConnections(broker: Runner | undefined): boolean {
+  return broker !== undefined && (broker.state.power === 'off' || broker.state.process.listening.includes(BROKER_PORT));
+}

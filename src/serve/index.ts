@@ -1,0 +1,2 @@
+export * from './api.ts';
+export { startCluster } from './cluster.ts';

@@ -1,0 +1,216 @@
+import { violationsOf } from '../engine/invariants/checker.ts';
+import { arrayGet } from '../engine/kernel/persistent-array.ts';
+import type { LogState } from '../engine/log/log-state.ts';
+import type { TraceRecord } from '../engine/machine/contract.ts';
+import { defaultLink } from '../engine/machine/network.ts';
+import type { Runner } from '../engine/machine/runner.ts';
+import { brokerHost, brokerIdOf, controllerHost } from '../engine/metadata/hosts.ts';
+import { clusterImage, serversOf } from '../engine/world/cluster-image.ts';
+import type { Command } from '../engine/world/command.ts';
+import { isCut } from '../engine/world/commands.ts';
+import { runnerOf, type IssuedCommand } from '../engine/world/world-state.ts';
+import { parseCommand } from '../scenario/format/parse-command.ts';
+import { isObject } from '../scenario/format/schema.ts';
+import {
+  ClusterError,
+  type Cluster,
+  type ClusterDescription,
+  type LinkEnd,
+  type Server,
+  type StoredRecord,
+  type TopicOptions,
+  type Violation,
+  type WaitOptions,
+} from './api.ts';
+import { formatAddress } from './gateway/advertise.ts';
+import type { Gateway } from './gateway/gateway.ts';
+import { committedRecords, describeCluster, hasLeaders, isServing, leaderLog } from './inspect.ts';
+import { parseTopicOptions, topicSpec } from './options.ts';
+import type { ServedRun } from './served-run.ts';
+import { waitUntil } from './wait.ts';
+
+/** The library's API over a served run. Every fault is an ordinary command, so it is part of a recording. */
+export class RunningCluster implements Cluster {
+  readonly #run: ServedRun;
+  readonly #gateway: Gateway;
+
+  constructor(run: ServedRun, gateway: Gateway) {
+    this.#run = run;
+    this.#gateway = gateway;
+  }
+
+  get bootstrapServers(): string[] {
+    return this.#gateway.brokerIds.map((id) => formatAddress(this.#gateway.addressOf(id)));
+  }
+
+  async kill(server: Server): Promise<void> {
+    await this.#apply({ type: 'killProcess', machine: this.#hostOf(server) });
+  }
+
+  async shutdown(server: Server, options?: WaitOptions): Promise<void> {
+    const machine = this.#hostOf(server);
+    await this.#apply({ type: 'stopProcess', machine });
+    await waitUntil(this.#run, () => this.#isDown(machine), { ...options, what: `${machine} to shut down` });
+  }
+
+  async restart(server: Server, options?: WaitOptions): Promise<void> {
+    const machine = this.#hostOf(server);
+    if (!this.#isDown(machine)) await this.shutdown(machine, options);
+    await this.#apply({ type: 'start', machine });
+    await this.#awaitStart(machine, options);
+  }
+
+  async pause(server: Server): Promise<void> {
+    await this.#apply({ type: 'pauseProcess', machine: this.#hostOf(server) });
+  }
+
+  async resume(server: Server): Promise<void> {
+    await this.#apply({ type: 'resumeProcess', machine: this.#hostOf(server) });
+  }
+
+  async powerOff(server: Server): Promise<void> {
+    await this.#apply({ type: 'powerOff', machine: this.#hostOf(server) });
+  }
+
+  async cutLink(from: LinkEnd, to: LinkEnd, { oneWay = false } = {}): Promise<void> {
+    await this.#apply({ type: 'cutLink', ...this.#link(from, to), oneWay });
+  }
+
+  async delayLink(from: LinkEnd, to: LinkEnd, latencyMs: number): Promise<void> {
+    await this.#apply({ type: 'slowLink', ...this.#link(from, to), latencyMs });
+  }
+
+  async healLink(from: LinkEnd, to: LinkEnd): Promise<void> {
+    const link = this.#link(from, to);
+    const [a, b] = [this.#runner(link.from), this.#runner(link.to)];
+    const usual = defaultLink(this.#run.world.topology, a.environment.spec.rank, b.environment.spec.rank);
+    const isDelayed = (arrayGet(a.state.links, b.environment.spec.rank)?.settings ?? usual) !== usual;
+    if (isDelayed) await this.#apply({ type: 'slowLink', ...link, latencyMs: usual.latencyUs / 1000 });
+    if (!isDelayed || isCut(a, b) || isCut(b, a)) await this.#apply({ type: 'healLink', ...link });
+  }
+
+  async addBroker({ rack, ...options }: { readonly rack?: string } & WaitOptions = {}): Promise<number> {
+    let brokerId = Math.max(...this.#gateway.brokerIds) + 1;
+    while (runnerOf(this.#run.world, controllerHost(brokerId)) !== undefined) brokerId += 1;
+    await this.#apply({ type: 'addBroker', brokerId, ...(rack === undefined ? {} : { rack }) });
+    await this.#awaitStart(brokerHost(brokerId), options);
+    return brokerId;
+  }
+
+  async createTopic(topic: TopicOptions, options?: WaitOptions): Promise<void> {
+    const spec = topicSpec(parseTopicOptions(topic));
+    const { id } = this.#issue({ type: 'createTopic', ...spec });
+    let result: TraceRecord['event'] | null = null;
+    const unsubscribe = this.#run.subscribe({
+      trace: ({ event }) => {
+        if ((event.type === 'CommandDone' || event.type === 'CommandRefused') && event.commandId === id) result = event;
+      },
+    });
+    const isCreated = (): boolean => {
+      if (result?.type === 'CommandRefused') throw new ClusterError(`${result.error}: ${result.message}`);
+      return result !== null && hasLeaders(this.#run.world, spec.topic);
+    };
+    await waitUntil(this.#run, isCreated, { ...options, what: `the creation of ${spec.topic}` }).finally(unsubscribe);
+  }
+
+  async leaderOf(topic: string, partition: number, options?: WaitOptions): Promise<number> {
+    return (await this.#awaitLeader(topic, partition, options)).brokerId;
+  }
+
+  describe(): Promise<ClusterDescription> {
+    return this.waitFor((description) => description);
+  }
+
+  async readRecords(
+    topic: string,
+    partition: number,
+    { fromOffset = 0, ...options }: { readonly fromOffset?: number } & WaitOptions = {},
+  ): Promise<StoredRecord[]> {
+    return committedRecords(this.#run.world, (await this.#awaitLeader(topic, partition, options)).log, fromOffset);
+  }
+
+  waitFor<T>(
+    condition: (cluster: ClusterDescription) => T | Promise<T>,
+    options?: WaitOptions,
+  ): Promise<NonNullable<Exclude<T, false>>> {
+    const check = (): T | Promise<T> => condition(describeCluster(this.#run.world, this.#gateway));
+    return waitUntil(this.#run, check, { ...options, what: `the condition ${String(condition)}` });
+  }
+
+  violations(): Promise<Violation[]> {
+    return Promise.resolve(
+      violationsOf(this.#run.checker).map(({ invariant, at, detail }) => ({ invariant, atMs: at.atUs / 1000, detail })),
+    );
+  }
+
+  stop(): Promise<void> {
+    this.#run.stop();
+    return Promise.resolve();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
+  }
+
+  #issue(command: Command): IssuedCommand {
+    const parsed = parseCommand(command);
+    if (!parsed.ok) throw new ClusterError(`${parsed.path}: ${parsed.reason}`);
+    const outcome = this.#run.issue(command);
+    if (!outcome.ok) throw new ClusterError(outcome.reason);
+    return outcome.issued;
+  }
+
+  /** Issues a command, and waits until its machine has handled it and the gateway has followed. */
+  async #apply(command: Command): Promise<void> {
+    const { atUs } = this.#issue(command);
+    await waitUntil(this.#run, () => this.#run.world.nowUs > atUs, { what: command.type });
+  }
+
+  async #awaitStart(machine: string, options?: WaitOptions): Promise<void> {
+    const { world } = this.#run;
+    const brokerId = brokerIdOf(serversOf(world), machine);
+    const hasStarted = (): boolean =>
+      brokerId === null ? this.#runner(machine).state.process.status === 'running' : isServing(world, brokerId);
+    await waitUntil(this.#run, hasStarted, { ...options, what: `${machine} to start` });
+    if (brokerId !== null) await this.#gateway.open(brokerId);
+  }
+
+  #awaitLeader(topic: string, partition: number, options?: WaitOptions): Promise<{ brokerId: number; log: LogState }> {
+    const { world } = this.#run;
+    const find = (): { brokerId: number; log: LogState } | null => {
+      const { partitions, known } = clusterImage(world);
+      const image = partitions.find((one) => one.topic === topic && one.partition === partition);
+      if (image === undefined && known) throw new ClusterError(`There is no partition ${topic}-${partition}.`);
+      const log = image === undefined ? null : leaderLog(world, image);
+      return log === null ? null : { brokerId: image?.leader ?? -1, log };
+    };
+    return waitUntil(this.#run, find, { ...options, what: `a leader of ${topic}-${partition}` });
+  }
+
+  #isDown(machine: string): boolean {
+    return ['off', 'exited', 'killed'].includes(this.#runner(machine).state.process.status);
+  }
+
+  #runner(host: string): Runner {
+    const runner = runnerOf(this.#run.world, host);
+    if (runner === undefined) throw new ClusterError(`There is no machine named ${host}.`);
+    return runner;
+  }
+
+  #link(from: LinkEnd, to: LinkEnd): { from: string; to: string } {
+    const hostOf = (end: LinkEnd): string =>
+      isObject(end) && typeof end.clientId === 'string'
+        ? this.#gateway.clients.machineOf(end.clientId)
+        : this.#hostOf(end as Server);
+    return { from: hostOf(from), to: hostOf(to) };
+  }
+
+  #hostOf(server: Server): string {
+    const { world } = this.#run;
+    const names = typeof server === 'number' ? [brokerHost(server), controllerHost(server)] : [server];
+    const host = names.find((name) => runnerOf(world, name) !== undefined);
+    if (host !== undefined) return host;
+    const known = serversOf(world).map((one) => one.host);
+    throw new ClusterError(`There is no server ${JSON.stringify(server)}. The servers are ${known.join(', ')}.`);
+  }
+}
