@@ -277,3 +277,12 @@ describe('automatic topic creation', () => {
     expect(errorName(responseTo(kafka, tag, 'Metadata')?.topics[0]?.errorCode ?? 0)).toBe('LEADER_NOT_AVAILABLE');
   });
 });
+
+test('DeleteTopics deletes the topics that a request before version 6 names', () => {
+  const kafka = startedKafka();
+  create(kafka, { name: 'orders' });
+  const tag = sendRequest(kafka, 1, 'DeleteTopics', deleteTopicsRequest({ topicNames: ['orders'], timeoutMs: 1000 }));
+  run(kafka, 2);
+  expect(responseTo(kafka, tag, 'DeleteTopics')?.responses).toMatchObject([{ name: 'orders', errorCode: 0 }]);
+  expect(create(kafka, { name: 'orders' })).toEqual([['NONE', null]]);
+});

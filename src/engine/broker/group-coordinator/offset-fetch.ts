@@ -16,6 +16,7 @@ import { usesTopicIds } from '../../protocol/api-versions.ts';
 import { withTopicNames, isUnknownTopicId } from '../metadata/topic-ids.ts';
 import { findTopic } from '../metadata/metadata-cache.ts';
 
+const FIRST_VERSION_WITH_GROUP_ERROR = 2;
 const FIRST_VERSION_WITH_MANY_GROUPS = 8;
 const NO_OFFSET = -1;
 
@@ -46,9 +47,30 @@ export function onOffsetFetch(
     type: 'respond',
     requestId,
     api: 'OffsetFetch',
-    body: offsetFetchResponse({ errorCode: response.errorCode, topics: response.topics }),
+    body: offsetFetchResponse({
+      errorCode: response.errorCode,
+      topics:
+        version < FIRST_VERSION_WITH_GROUP_ERROR && response.errorCode !== 0
+          ? withPartitionErrors(topics ?? [], response.errorCode)
+          : response.topics,
+    }),
   });
   return state;
+}
+
+/** Repeats a group's error for each requested partition, for the versions that have no other place for it. */
+function withPartitionErrors(
+  topics: NonNullable<OffsetFetchRequestOffsetFetchRequestGroup['topics']>,
+  code: number,
+): OffsetFetchResponseOffsetFetchResponseGroup['topics'] {
+  return topics.map(({ name, topicId, partitionIndexes }) => ({
+    name,
+    topicId,
+    partitions: partitionIndexes.map((partition) => ({
+      ...partitionOffsetResponse(null, { topic: name, partition }, false),
+      errorCode: code,
+    })),
+  }));
 }
 
 function fetchOffsets(

@@ -18,6 +18,8 @@ import { checkAccess, type Partition } from '../partition/partition.ts';
 const CONSUMER_REPLICA_ID = -1;
 const DEBUGGING_REPLICA_ID = -2;
 const READ_COMMITTED = 1;
+/** Older versions get LEADER_NOT_AVAILABLE instead (KIP-207). */
+const FIRST_VERSION_WITH_OFFSET_NOT_AVAILABLE = 5;
 
 type Bound = 'logEnd' | 'highWatermark' | 'txnCommitted';
 type Lookup = { readonly error: ErrorName } | { readonly error: null; readonly found: TimestampAndOffset | null };
@@ -48,7 +50,9 @@ export function onListOffsets(
           event: { type: 'RequestRefused', ...at, api: 'ListOffsets', error: result.error, from: requester.from },
         });
       }
-      return partitionResponse(requested.partitionIndex, result);
+      const isUnknownError =
+        result.error === 'OFFSET_NOT_AVAILABLE' && frame.version < FIRST_VERSION_WITH_OFFSET_NOT_AVAILABLE;
+      return partitionResponse(requested.partitionIndex, isUnknownError ? { error: 'LEADER_NOT_AVAILABLE' } : result);
     }),
   }));
   scope.effects.push({ type: 'respond', requestId, api: 'ListOffsets', body: { throttleTimeMs: 0, topics } });

@@ -92,7 +92,13 @@ function beginCreatePartitions(work: AdminWork, pending: PendingAdmin, body: Cre
 }
 
 function namesOf(frame: PendingAdmin['frame']): readonly string[] {
-  return frame.body.topics.map((topic) => topic.name ?? '');
+  const topics = frame.api === 'DeleteTopics' ? topicsToDelete(frame.body) : frame.body.topics;
+  return topics.map((topic) => topic.name ?? '');
+}
+
+/** Returns the topics of a request in any version. Before version 6, they are in `topicNames`. */
+function topicsToDelete({ topics, topicNames }: DeleteTopicsRequest): DeleteTopicsRequest['topics'] {
+  return [...topics, ...topicNames.map((name) => ({ name, topicId: ZERO_UUID }))];
 }
 
 /**
@@ -101,7 +107,7 @@ function namesOf(frame: PendingAdmin['frame']): readonly string[] {
  */
 function validateDeletions(work: AdminWork, body: DeleteTopicsRequest): TopicResult[] {
   const { facts: params } = work;
-  return body.topics.map(({ name, topicId }) => {
+  return topicsToDelete(body).map(({ name, topicId }) => {
     const known = topicId === ZERO_UUID ? name : params.topicNameOf(topicId);
     if (!params.deletesTopics) return topicError(known ?? '', 'TOPIC_DELETION_DISABLED', null);
     if (known === null) return { ...topicError('', 'UNKNOWN_TOPIC_ID', null), topicId: uuidToBase64(topicId) };
