@@ -1,5 +1,6 @@
 import { startPlayground, type Playground } from './app/playground.ts';
 import { type Preferences, preferredMode } from './app/store/playground-store.ts';
+import { ATTACH_FRAGMENT } from './runtime/api/control.ts';
 import type { Session } from './runtime/api/session.ts';
 import { liveSession } from './app/session/live-session.ts';
 import type { DecodedLink } from './scenario/links/shared-run.ts';
@@ -96,7 +97,19 @@ export async function openPage(opening: Opening): Promise<void> {
   if (container === null) throw new Error('expected an element #page in index.html');
   if (query.has('handout'))
     await (await import('./ui/lessons/mount-handout.tsx')).mountHandout(container, preferences.language);
+  else if (window.location.hash.startsWith(ATTACH_FRAGMENT)) await openServedCluster(container, preferences);
   else await openPlayground(container, opening);
+}
+
+/** Attaches to the cluster of `highwater serve`. The page stores no run and does not work offline. */
+async function openServedCluster(page: HTMLElement, preferences: Preferences): Promise<void> {
+  const [{ sessionOfServedCluster }] = await Promise.all([
+    import('./ui/app/attach.ts'),
+    loadStrings(preferences.language),
+  ]);
+  mountPage(page, startPlayground(sessionOfServedCluster(window.location), preferences));
+  // The dialogs and panels must still open after the server has stopped.
+  await preloadChunks(idle);
 }
 
 /** Opens the playground, either standalone or embedded. */

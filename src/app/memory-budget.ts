@@ -12,8 +12,8 @@ const GROWTH = 1.5;
 
 /** Pauses a run that nears what a tab can hold, and records that in the store. Returns an unsubscribe function. */
 export function watchMemoryBudget(store: PlaygroundStore, session: Pick<Session, 'pause'>): () => void {
-  return store.subscribe(({ view, phase, pausedAtBytes }, before) => {
-    if (phase !== 'playing' || view.brokers === before.view.brokers) return;
+  return store.subscribe(({ view, phase, status, pausedAtBytes }, before) => {
+    if (phase !== 'playing' || status?.host === 'served' || view.brokers === before.view.brokers) return;
     const bytes = writtenBytes(view);
     if (bytes < (pausedAtBytes === null ? WRITE_BUDGET_BYTES : pausedAtBytes * GROWTH)) return;
     store.setState({ pausedAtBytes: bytes });

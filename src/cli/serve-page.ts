@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
+import { createServer, type RequestListener, type Server } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
 import { UsageError, type Io } from '../kafka-tools/output.ts';
@@ -9,6 +9,8 @@ import { DEFAULT_PORT } from './arguments.ts';
 
 /** This module is two folders below the package root, both as source and compiled. */
 const PAGE_PATH = '../../dist/';
+
+export const NOT_BUILT = 'the page has not been built; run `npm run build`';
 
 interface ServeOptions {
   /** Null selects the default port, or any free one if that is taken. */
@@ -18,11 +20,9 @@ interface ServeOptions {
 
 /** Serves the built page on loopback until the process ends. */
 export async function servePage({ port, opensBrowser }: ServeOptions, io: Io): Promise<void> {
-  const page = new URL(PAGE_PATH, import.meta.url);
-  if (!existsSync(new URL('index.html', page)))
-    throw new UsageError('the page has not been built; run `npm run build`');
-  // `dev` looks files up on each request, so that a rebuilt page is served at once.
-  const server = createServer(sirv(fileURLToPath(page), { dev: true, etag: true }));
+  const files = pageFiles();
+  if (files === null) throw new UsageError(NOT_BUILT);
+  const server = createServer(files);
   const error = await listen(server, port ?? DEFAULT_PORT);
   if (error !== null) {
     if (port !== null || (await listen(server, 0)) !== null)
@@ -34,7 +34,14 @@ export async function servePage({ port, opensBrowser }: ServeOptions, io: Io): P
   const address = server.address();
   const url = `http://localhost:${typeof address === 'object' ? address?.port : ''}/`;
   io.out(`Highwater runs at ${url} (Ctrl+C ends it)`);
-  if (opensBrowser && process.env['CI'] === undefined && process.env['BROWSER'] !== 'none') openBrowser(url, io);
+  if (opensBrowser) openBrowser(url, io);
+}
+
+/** Returns the handler that serves the built page, or null if it has not been built. */
+export function pageFiles(): RequestListener | null {
+  const page = new URL(PAGE_PATH, import.meta.url);
+  // `dev` looks files up on each request, so that a rebuilt page is served at once.
+  return existsSync(new URL('index.html', page)) ? sirv(fileURLToPath(page), { dev: true, etag: true }) : null;
 }
 
 /** Starts listening on loopback, and returns the error code if that fails. */
@@ -48,7 +55,9 @@ async function listen(server: Server, port: number): Promise<string | null> {
   }
 }
 
-function openBrowser(url: string, io: Io): void {
+/** Opens an address in the user's browser, except in CI or with `BROWSER=none`. */
+export function openBrowser(url: string, io: Io): void {
+  if (process.env['CI'] !== undefined || process.env['BROWSER'] === 'none') return;
   const [command, ...args]: readonly [string, ...string[]] =
     process.platform === 'darwin'
       ? ['open', url]

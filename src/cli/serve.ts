@@ -3,6 +3,7 @@ import { constants } from 'node:os';
 import { printable, UsageError, type Io } from '../kafka-tools/output.ts';
 import { ClusterError, type ClusterOptions } from '../serve/api.ts';
 import { serveCluster, type ServedCluster } from '../serve/cluster.ts';
+import { offerPage } from './offer-page.ts';
 
 export interface ServeArguments extends Pick<
   ClusterOptions,
@@ -25,13 +26,15 @@ export async function serve(scenario: string | undefined, args: ServeArguments, 
   const failed = new Promise<number>((resolve) => run.subscribe({ stopped: () => resolve(1) }));
   const child = args.run === undefined ? null : { command: args.run, bootstrapServers };
   let onSignal = (_: NodeJS.Signals): void => undefined;
+  const interrupted = new Promise<number>((resolve) => (onSignal = () => resolve(0)));
   const handleSignal = (signal: NodeJS.Signals): void => onSignal(signal);
   for (const signal of SIGNALS) process.on(signal, handleSignal);
   try {
     io.out(`bootstrap.servers=${bootstrapServers}`);
+    await offerPage(served, args, io);
     if (child === null) {
       io.err('Data lives in memory and is lost when the cluster stops. Ctrl+C stops it.');
-      return await Promise.race([failed, new Promise<number>((resolve) => (onSignal = () => resolve(0)))]);
+      return await Promise.race([failed, interrupted]);
     }
     const command = runCommand(child, io);
     onSignal = command.signal;

@@ -23,6 +23,7 @@ export function diffViews(previous: View, next: View): ViewDelta {
     ...diffRows('brokers', previous.brokers, next.brokers, ROW_KEYS.machines),
     ...diffRows('producers', previous.producers, next.producers, ROW_KEYS.machines),
     ...diffRows('consumers', previous.consumers, next.consumers, ROW_KEYS.machines),
+    ...diffRows('externals', previous.externals, next.externals, ROW_KEYS.machines),
     ...diffRows('groups', previous.groups, next.groups, ROW_KEYS.groups),
     ...diffRows('messages', previous.messages, next.messages, ROW_KEYS.messages),
     ...diffEvents(previous, next),

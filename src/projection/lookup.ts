@@ -41,3 +41,20 @@ function byKey<Row extends { readonly key: PartitionKey }>(rows: readonly Row[])
 export function dedicatedServers({ quorum, brokers }: Pick<View, 'quorum' | 'brokers'>): readonly QuorumServerView[] {
   return quorum.servers.filter((server) => !brokers.some(({ host }) => host === server.host));
 }
+
+/**
+ * Returns a machine's peers. Clients connect to brokers, brokers to all but the admin client, and ZooKeeper servers to
+ * each other and to brokers.
+ */
+export function peersOf(view: View, host: string): string[] {
+  const brokers = view.brokers.map((row) => row.host);
+  const servers = view.quorum.servers.map((row) => row.host);
+  const clients = [...view.producers, ...view.consumers, ...view.externals].map((row) => row.host);
+  const isServer = servers.includes(host);
+  const peers = brokers.includes(host)
+    ? [...servers, ...brokers, ...clients]
+    : isServer
+      ? [...servers, ...brokers]
+      : brokers;
+  return [...new Set(peers)].filter((peer) => peer !== host);
+}

@@ -110,3 +110,26 @@ export interface PositionView {
   /** The leader in the consumer's metadata, or -1 if unknown. */
   readonly leader: BrokerId;
 }
+
+/** The real clients with one `client.id`, as far as their connections show them. */
+export interface ExternalClientView {
+  readonly host: HostName;
+  /** The `client.id`, which can be any text and may be empty. */
+  readonly name: string;
+  /** The client's side of the stage. It is a consumer if it has fetched records and produced none. */
+  readonly side: 'producer' | 'consumer';
+  readonly connectionCount: number;
+  /** The brokers to which it has a connection, ascending. */
+  readonly brokers: readonly BrokerId[];
+  readonly requestCount: number;
+  readonly produced: TopicTraffic | null;
+  readonly fetched: TopicTraffic | null;
+  /** The error in a response of the last few seconds, if any. */
+  readonly recentError: string | null;
+}
+
+/** The number of records so far, and the topic of the latest ones. */
+export interface TopicTraffic {
+  readonly count: number;
+  readonly topic: string;
+}

@@ -5,7 +5,7 @@ import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../engi
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import type { DiskCounters, MachineTrace } from '../engine/machine/contract.ts';
 import type { ProcessTrace } from '../engine/machine/process-kinds.ts';
-import type { ConsumerView, ProducerView } from './machines-view.ts';
+import type { ConsumerView, ExternalClientView, ProducerView } from './machines-view.ts';
 import type { GroupView } from './groups-view.ts';
 import type { Patch } from './patch.ts';
 import type { ClusterImage, TopicImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
@@ -29,6 +29,8 @@ export interface View {
   readonly brokers: readonly BrokerView[];
   readonly producers: readonly ProducerView[];
   readonly consumers: readonly ConsumerView[];
+  /** The real clients of a served or recorded run. */
+  readonly externals: readonly ExternalClientView[];
   /** Sorted by id. */
   readonly groups: readonly GroupView[];
   /** Other machines that send requests, such as the admin client. */
@@ -384,6 +386,7 @@ export interface ViewDelta {
   readonly brokers?: RowsDelta<BrokerView>;
   readonly producers?: RowsDelta<ProducerView>;
   readonly consumers?: RowsDelta<ConsumerView>;
+  readonly externals?: RowsDelta<ExternalClientView>;
   readonly groups?: RowsDelta<GroupView>;
   readonly admins?: readonly AdminView[];
   readonly links?: readonly LinkView[];
@@ -429,6 +432,7 @@ export const EMPTY_VIEW: View = {
   brokers: [],
   producers: [],
   consumers: [],
+  externals: [],
   groups: [],
   admins: [],
   links: [],

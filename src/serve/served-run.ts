@@ -20,6 +20,7 @@ export interface RunObserver {
   command?(issued: IssuedCommand): void;
   trace?(record: TraceRecord): void;
   external?(output: ExternalOutput): void;
+  packets?: WorldSink['packets'];
   /** Is called once all events before `nowUs` have run and the run is about to sleep. */
   advanced?(nowUs: InstantUs): void;
   /** Is called once when the run ends. The error is that of the engine, or null after `stop`. */
@@ -62,6 +63,9 @@ export class ServedRun {
       },
       external: (output) => {
         for (const observer of this.observers) observer.external?.(output);
+      },
+      packets: (packets) => {
+        for (const observer of this.observers) observer.packets?.(packets);
       },
     };
   }

@@ -33,6 +33,7 @@ function replayFrom(world: World, checkpoint: WorldCheckpoint): RunReplayer {
     }
   };
   return {
+    startUs: () => 0,
     worldAt: (atUs) => {
       const replayed = restoreWorld(world, checkpoint);
       run(replayed, atUs, {});

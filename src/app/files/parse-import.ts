@@ -3,6 +3,8 @@ import type { InputFile } from './dropped-file.ts';
 import { MAX_SCENARIO_CHARS, parseScenarioText } from '../../scenario/format/parse-scenario.ts';
 import { decodeText, unwrapJson } from '../../scenario/format/saved-text.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
+import { parseRecording } from '../../scenario/recording/parse-recording.ts';
+import { isRecording, MAX_RECORDING_BYTES, type Recording } from '../../scenario/recording/recording.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { ImportNote } from '../../kafka-tools/import/import-notes.ts';
 import { importCluster } from '../../kafka-tools/import/imported-scenario.ts';
@@ -16,6 +18,7 @@ export type ImportResult =
       readonly run: SharedRun;
       readonly notes: readonly ImportNote[];
     }
+  | ({ readonly ok: true; readonly kind: 'recording'; readonly notes: readonly [] } & Recording)
   | { readonly ok: false; readonly place: ImportErrorLocation | null; readonly reason: string };
 
 /** The location of a parse error: a line or a link character, both one-based, or a scenario field. */
@@ -24,8 +27,14 @@ export type ImportErrorLocation =
   | { readonly kind: 'character'; readonly character: number }
   | { readonly kind: 'field'; readonly path: string };
 
-/** Parses a link, a scenario or the output of Kafka's tools, detecting the format from the text. */
+/** Parses a link, a scenario, a recording or the output of Kafka's tools, detecting the format from the text. */
 export function parseImport(source: string, options: { readonly withProducers: boolean }): ImportResult {
+  if (isRecording(source)) {
+    const parsed = parseRecording(source);
+    return parsed.ok
+      ? { ok: true, kind: 'recording', notes: [], ...parsed.value }
+      : { ok: false, place: null, reason: parsed.reason };
+  }
   const text = source.length > MAX_SCENARIO_CHARS ? source : unwrapJson(source).trim();
   const link = /\s/.test(text) ? undefined : /#\/\d+\/.*/.exec(text)?.[0];
   if (link !== undefined) {
@@ -65,6 +74,7 @@ export function parseImport(source: string, options: { readonly withProducers: b
 
 /** Returns whether the text is in a format that can be imported, even if it has errors. */
 export function isImportFormat(source: string): boolean {
+  if (isRecording(source)) return true;
   const result = parseImport(source, { withProducers: false });
   return result.ok || result.reason !== NOT_TOOL_OUTPUT;
 }
@@ -84,11 +94,12 @@ export function runOfScenario(scenario: Scenario, momentUs: number): SharedRun {
   };
 }
 
-/** Returns a non-Kafka file's text, or null if it is binary or too long to be a scenario. */
+/** Returns a non-Kafka file's text, or null if it is binary or too long to be a scenario or a recording. */
 export async function readImportText(file: InputFile): Promise<string | null> {
-  if (file.size > 4 * MAX_SCENARIO_CHARS) return null;
+  if (file.size > MAX_RECORDING_BYTES) return null;
   try {
-    return decodeText(new Uint8Array(await file.arrayBuffer()));
+    const text = decodeText(new Uint8Array(await file.arrayBuffer()));
+    return text !== null && (file.size <= 4 * MAX_SCENARIO_CHARS || isRecording(text)) ? text : null;
   } catch {
     // It is a folder, or the file has been removed.
     return null;

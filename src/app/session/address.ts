@@ -1,4 +1,5 @@
 import type { BrowserEnvironment } from './live-session.ts';
+import { ATTACH_FRAGMENT } from '../../runtime/api/control.ts';
 import type { RunId } from '../../runtime/storage/runs-contract.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 
@@ -20,7 +21,7 @@ export function browserAddress(window: Window): Address {
   const { history, location } = window;
   let isReloading = false;
   window.addEventListener('popstate', ({ state }) => {
-    if (state === null && !location.hash.startsWith('#/')) return;
+    if (state === null && !['#/', ATTACH_FRAGMENT].some((start) => location.hash.startsWith(start))) return;
     isReloading = true;
     location.reload();
   });

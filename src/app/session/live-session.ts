@@ -142,10 +142,10 @@ export function liveSession(environment: BrowserEnvironment): Session {
     frames.wake();
   };
 
-  const { begin, openRun, reopenRun } = runOpeners(environment, (run) => start(run, null));
+  const { begin, openRun, reopenRun } = runOpeners(environment, start);
 
   return {
-    can: { seek: true, changeTiming: true },
+    can: { seek: true, changeTiming: true, manageRun: true },
     open: (to) => {
       listener = to;
       const { choice: opening, rejection, metadata } = choiceOf(environment);
@@ -178,17 +178,20 @@ export function liveSession(environment: BrowserEnvironment): Session {
 }
 
 /** Returns the functions that start another run and give it an entry in the browser's history. */
-function runOpeners(environment: BrowserEnvironment, start: (choice: RunChoice) => void) {
-  const begin = (run: RunRequest, link?: string): void => {
+function runOpeners(
+  environment: BrowserEnvironment,
+  start: (choice: RunChoice, metadata: LinkMetadata | null) => void,
+) {
+  const begin = (run: RunRequest, link?: string, metadata: LinkMetadata | null = null): void => {
     environment.pushAddress(link ?? { ...run, engineVersion: null, traceHash: null, look: {} });
-    start({ kind: 'given', ...run });
+    start({ kind: 'given', ...run }, metadata);
   };
   const openRun: Session['openRun'] = (run, link) =>
-    begin({ ...toRunRequest(run), isUserMade: link === undefined }, link);
+    begin({ ...toRunRequest(run), isUserMade: link === undefined }, link, run.isRecording === true ? run : null);
   const reopenRun: Session['reopenRun'] = ({ id, run }) => {
     environment.pushAddress(run);
     environment.rememberRun(id);
-    start({ kind: 'resume', runId: id, startsPaused: true, otherwise: toRunRequest(run) });
+    start({ kind: 'resume', runId: id, startsPaused: true, otherwise: toRunRequest(run) }, null);
   };
   return { begin, openRun, reopenRun };
 }
@@ -263,7 +266,7 @@ function scenarioRequest({ preferredMode }: BrowserEnvironment, wanted: Scenario
 }
 
 /** The metadata of a link. */
-type LinkMetadata = Pick<SharedRun, 'engineVersion' | 'traceHash' | 'branch' | 'look'>;
+type LinkMetadata = Pick<SharedRun, 'engineVersion' | 'traceHash' | 'branch' | 'look' | 'isRecording'>;
 
 function verifyLink(
   metadata: LinkMetadata | null,
@@ -278,6 +281,7 @@ function verifyLink(
         otherEngine: isOtherEngine(metadata),
         branch: metadata.branch,
         skipped,
+        ...(metadata.isRecording === true ? { isRecording: true } : {}),
       };
 }
 

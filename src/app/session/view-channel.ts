@@ -12,10 +12,17 @@ import type { SessionListener, ClientTraceRange } from '../../runtime/api/sessio
 import { newRequests } from './requests.ts';
 import type { MetadataLogWatch } from '../../projection/metadata-log/metadata-log-view.ts';
 
-/** The page's end of the channel to the history Worker, which provides views and panel data. */
+/** The part of a `MessagePort` that the channel uses. */
+export interface ViewPort {
+  postMessage(message: ToViewPort): void;
+  onmessage: ((event: MessageEvent) => void) | null;
+  close(): void;
+}
+
+/** The page's end of the channel to the history Worker or a served cluster, which provides views and panel data. */
 export interface ViewChannel {
   /** Switches to a new run's channel and renews the subscriptions. */
-  readonly open: (end: MessagePort) => void;
+  readonly open: (end: ViewPort) => void;
   /** Ignores further messages from the current run, because another is being opened. */
   readonly leave: () => void;
   /** Polls for a view, which arrives once something has changed. */
@@ -56,7 +63,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
   const traces = newRequests<ClientTraceRange>();
   const whys = newRequests<WhyAnswer | null>();
   const messages = newRequests<OpenedMessage | null>();
-  let port: MessagePort | null = null;
+  let port: ViewPort | null = null;
   /** The latest subscription of each type. */
   const watches = new Map<ToViewPort['type'], ToViewPort>();
   let nowUs = 0;
@@ -94,6 +101,8 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
     port = null;
     traces.end({ records: [], untilUs: nowUs });
     readings.end([]);
+    whys.end(null);
+    messages.end(null);
   };
   return {
     leave,

@@ -122,9 +122,13 @@ export function showZnode(store: PlaygroundStore, path: string): void {
   setUiState(store, { znodes: { host, path } });
 }
 
-/** Opens the Clients panel at a producer, a consumer's group or a standalone consumer. */
+/** Opens the Clients panel at a producer, a consumer's group or a standalone consumer. A real client has only details. */
 export function showClient(store: PlaygroundStore, host: string): void {
   const { view, uiState } = store.getState();
+  if (view.externals.some((row) => row.host === host)) {
+    setUiState(store, { selected: { kind: 'machine', host } });
+    return showPanel(store, 'details');
+  }
   const group = view.consumers.find((row) => row.host === host)?.group ?? null;
   const isProducer = view.producers.some((row) => row.host === host);
   const shown: ShownClient =

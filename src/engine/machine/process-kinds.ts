@@ -18,7 +18,8 @@ import type { ControllerTrace } from '../metadata/controller-trace.ts';
 import type { KRaftServerConfig, KRaftServerState } from '../process/kraft/kraft-state.ts';
 import type { KRaftTrace } from '../control-plane/kraft/trace.ts';
 import type { BrokerState } from '../broker/state/broker-state.ts';
-import type { ExternalConfig, ExternalState, ExternalCommand } from '../client/external/external-client.ts';
+import type { ExternalConfig, ExternalCommand } from '../client/external/external-client.ts';
+import type { TrackedExternalState } from '../client/external/tracked-client.ts';
 
 /** Which program a machine runs, and with what configuration. */
 export type ProcessSpec =
@@ -37,7 +38,7 @@ export type ProcessState =
   | { readonly kind: 'producer'; readonly state: ProducerState }
   | { readonly kind: 'consumer'; readonly state: ConsumerState }
   | { readonly kind: 'admin'; readonly state: AdminState }
-  | { readonly kind: 'external'; readonly state: ExternalState };
+  | { readonly kind: 'external'; readonly state: TrackedExternalState };
 
 export type ProcessTrace = BrokerTrace | ControllerTrace | KRaftTrace | ZooKeeperTrace | ClientTrace;
 

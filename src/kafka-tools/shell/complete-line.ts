@@ -9,7 +9,7 @@ import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 
 type CompletionContext = Pick<
   View,
-  'run' | 'topics' | 'groups' | 'brokers' | 'partitions' | 'quorum' | 'producers' | 'consumers'
+  'run' | 'topics' | 'groups' | 'brokers' | 'partitions' | 'quorum' | 'producers' | 'consumers' | 'externals'
 >;
 
 const SHELL = 'zookeeper-shell';
@@ -25,7 +25,16 @@ const REPEATABLE_OPTIONS: ReadonlySet<string> = new Set([
   'feature',
 ]);
 
-const FAULT_VERBS: ReadonlySet<string> = new Set(['kill', 'stop', 'start', 'pause', 'resume']);
+const FAULT_VERBS: ReadonlySet<string> = new Set([
+  'kill',
+  'stop',
+  'start',
+  'pause',
+  'resume',
+  'cut-link',
+  'delay-link',
+  'heal-link',
+]);
 
 /** Returns completions for the last word of a line: tools, unused options, topics, groups, brokers or configs. */
 export function completeLine(line: string, view: CompletionContext): readonly string[] {

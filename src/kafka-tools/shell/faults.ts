@@ -18,22 +18,12 @@ const MAX_SLEEP_SECONDS = 3600;
 /** Returns a program that applies a fault to the named machines. `kill` also takes a signal, such as `-STOP`. */
 export function faultProgram(defaultType: FaultType): Program {
   return async (process): Promise<ExitStatus> => {
-    const { name, args, host } = process;
+    const { name, args } = process;
     const signal = name === 'kill' ? /^-(?:SIG)?(\w+)$/.exec(args[0] ?? '')?.[1] : undefined;
     const type = signal === undefined ? defaultType : Object.hasOwn(SIGNALS, signal) ? SIGNALS[signal] : undefined;
     if (type === undefined)
       throw new ShellError(`kill: ${args[0]} is not supported. Use -KILL, -TERM, -STOP or -CONT.`);
-    const targets = args
-      .slice(signal === undefined ? 0 : 1)
-      .filter((word) => word !== 'broker' && word !== 'controller');
-    const view = host.view();
-    const known = `The machines are ${machinesOf(view).join(', ')}.`;
-    if (targets.length === 0) throw new ShellError(`${name}: name a machine or a broker id. ${known}`);
-    const machines = targets.map((word) => {
-      const machine = findMachine(view, word);
-      if (machine === null) throw new ShellError(`${name}: there is no machine named ${word}. ${known}`);
-      return machine;
-    });
+    const machines = requireMachines(process, args.slice(signal === undefined ? 0 : 1));
     for (const machine of machines) await issue(process, { type, machine });
     // The next command must find the machines in their new state.
     await advance(process);
@@ -41,30 +31,58 @@ export function faultProgram(defaultType: FaultType): Program {
   };
 }
 
-export function machinesOf(view: Pick<View, 'brokers' | 'quorum' | 'producers' | 'consumers'>): readonly string[] {
+/** Returns the machines that the words name. Throws `ShellError` if there is none, or if one is unknown. */
+export function requireMachines({ name, host }: Process, words: readonly string[]): string[] {
+  const targets = words.filter((word) => word !== 'broker' && word !== 'controller');
+  const view = host.view();
+  const known = `The machines are ${machinesOf(view).join(', ')}.`;
+  if (targets.length === 0) throw new ShellError(`${name}: name a machine or a broker id. ${known}`);
+  return targets.map((word) => {
+    const machine = findMachine(view, word);
+    if (machine === null) throw new ShellError(`${name}: there is no machine named ${word}. ${known}`);
+    return machine;
+  });
+}
+
+export function machinesOf(
+  view: Pick<View, 'brokers' | 'quorum' | 'producers' | 'consumers' | 'externals'>,
+): readonly string[] {
   // A combined node is both a broker and a controller.
   return [
-    ...new Set([...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers].map(({ host }) => host)),
+    ...new Set(
+      [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers, ...view.externals].map(
+        ({ host }) => host,
+      ),
+    ),
   ];
 }
 
-/** Returns the machine with this name, or the node that `2`, `kafka-2` or `controller101` refers to, or null. */
+/** Returns the machine with this name, the real client with this `client.id`, or the node that `2`, `kafka-2` or `controller101` refers to, or null. */
 export function findMachine(view: View, word: string): string | null {
   if (machinesOf(view).includes(word)) return word;
   const [, role, id] = /^(?:(broker|kafka|controller)[-_]?)?(\d+)$/.exec(word) ?? [];
   const broker = view.brokers.find(({ brokerId }) => String(brokerId) === id);
   const controller =
     view.run.mode === 'kraft' ? view.quorum.servers.find(({ serverId }) => String(serverId) === id) : undefined;
-  return (role === 'controller' ? controller : role === 'broker' ? broker : (broker ?? controller))?.host ?? null;
+  return (
+    (role === 'controller' ? controller : role === 'broker' ? broker : (broker ?? controller))?.host ??
+    view.externals.find(({ name }) => name === word)?.host ??
+    null
+  );
 }
 
 /** Waits for an amount of virtual time, such as `5`, `500ms` or `2m`. */
 export async function sleep(process: Process): Promise<ExitStatus> {
-  const [, amount, unit = 's'] = /^(\d+\.?\d*|\.\d+)(ms|s|m|h)?$/.exec(process.args.join(' ')) ?? [];
-  const seconds = Number(amount) * (SECONDS[unit] ?? 1);
+  const seconds = parseSeconds(process.args.join(' '));
   if (!(seconds <= MAX_SLEEP_SECONDS))
     throw new ShellError(`sleep: expected a time of up to 1h, such as 5, 500ms or 2m, not '${process.args.join(' ')}'`);
   const untilUs = process.host.nowUs() + Math.round(seconds * 1_000_000);
   while (process.host.nowUs() < untilUs) await advance(process);
   return 0;
+}
+
+/** Returns the seconds in a time such as `5`, `500ms` or `2m`, or NaN if the text is not one. */
+export function parseSeconds(text: string): number {
+  const [, amount, unit = 's'] = /^(\d+\.?\d*|\.\d+)(ms|s|m|h)?$/.exec(text) ?? [];
+  return Number(amount) * (SECONDS[unit] ?? 1);
 }

@@ -6,6 +6,7 @@ import { consoleConsumer } from './console-consumer.ts';
 import { consoleProducer } from './console-producer.ts';
 import { dumpLog, logDirs } from './disk-tools.ts';
 import { faultProgram, sleep } from './faults.ts';
+import { cutLink, delayLink, healLink } from './link-faults.ts';
 import { producerPerfTest } from './producer-perf-test.ts';
 import { ShellError, type Process, type Program } from './process.ts';
 import { cat, echo, grep, head, seq, sort, tail, wc } from './text-programs.ts';
@@ -31,6 +32,9 @@ const HELP = `Kafka's tools (add --help for the options; --bootstrap-server is o
 Faults (name a machine such as b1, c101 or zk1, or a broker id):
   kill, stop, start            SIGKILL, graceful shutdown (SIGTERM), restart
   pause, resume                SIGSTOP, SIGCONT
+  cut-link A [B ...]           cut the network links from A to B, or all links of A
+  delay-link 200ms A [B ...]   set their latency
+  heal-link A [B ...]          undo both
   sleep 10                     let simulated time pass (also 500ms, 2m)
 Text:
   echo [-e], seq, cat, grep [-ivcwoEF] [-A n], head [-n n], tail [-n n], wc [-lwc], sort [-nru] [-k n] [-t c]
@@ -70,6 +74,9 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map([
   ['start', faultProgram('start')],
   ['pause', faultProgram('pauseProcess')],
   ['resume', faultProgram('resumeProcess')],
+  ['cut-link', cutLink],
+  ['delay-link', delayLink],
+  ['heal-link', healLink],
   ['help', (process) => printLines(process, HELP.split('\n'))],
   ...Object.entries<Program>({ sleep, echo, seq, cat, grep, head, tail, wc, sort }),
 ]);

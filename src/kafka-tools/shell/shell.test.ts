@@ -90,6 +90,8 @@ describe('unsupported input', () => {
     ['docker compose up -d', 'docker up is not supported'],
     ['cat plan.json', 'plan.json: No such file or directory'],
     ['kill b9', 'there is no machine named b9'],
+    ['cut-link b1 b9', 'there is no machine named b9'],
+    ['delay-link 200 b1', 'expected a latency of up to 60s first'],
     ['sleep forever', 'sleep: expected a time'],
     ['kafka-console-consumer --topic orders --property colour=red', 'does not support the property colour'],
     ['kafka-console-producer --topic orders --line-reader x', 'does not support --line-reader'],
@@ -110,4 +112,16 @@ test('applies faults by machine name or broker id, and sleep lets time pass', as
   expect(shell.host.nowUs() - beforeUs).toBeGreaterThanOrEqual(20_000_000);
   await shell.run('start 1', 'sleep 20s', 'stop b3', 'sleep 0.5m');
   expect(states()).toEqual(['running', 'running', 'stopped']);
+});
+
+test('cuts, delays and heals the links to named machines, or all links of one machine', async () => {
+  const shell = testShell();
+  const links = (): readonly string[] =>
+    shell.host.view().links.map(({ a, b, cut, slow }) => `${a} ${b} ${cut} ${slow}`);
+  expect(await shell.run('cut-link b1 2', 'delay-link 5s b1 b3')).toEqual([]);
+  expect(links()).toEqual(['b1 b2 both false', 'b1 b3 no true']);
+  expect(await shell.run('cut-link b1')).toEqual([]);
+  expect(links()).toContain('b1 b3 both true');
+  expect(await shell.run('heal-link b1')).toEqual([]);
+  expect(links()).toEqual([]);
 });

@@ -10,6 +10,7 @@ import type { KafkaServerState } from '../../engine/process/kafka-server-state.t
 import type { World } from '../../engine/world/world-state.ts';
 import { configsOf } from '../configs.ts';
 import { consumerOf, producerOf } from '../clients/project-machines.ts';
+import { externalsOf } from '../clients/project-externals.ts';
 import { groupsOf } from '../groups/project-groups.ts';
 import { linksOf } from '../links.ts';
 import { partitionsByKey, replicaOn } from '../lookup.ts';
@@ -77,6 +78,7 @@ export function projectView(input: ProjectionInput): View {
     brokers,
     producers: world.runners.flatMap((runner) => producerRows(runner, runner.state, killed)),
     consumers: world.runners.flatMap((runner) => consumerRows(runner, runner.state)),
+    externals: externalsOf(world),
     groups: groupsOf(world),
     admins: world.runners.flatMap(adminOf),
     links,

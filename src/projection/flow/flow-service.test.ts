@@ -23,6 +23,7 @@ describe('FlowService', () => {
   let worlds = 0;
   let playedUs = 0;
   const again: RunReplayer = {
+    startUs: () => 0,
     worldAt: (atUs) => {
       worlds += 1;
       return played.worldAt(atUs);

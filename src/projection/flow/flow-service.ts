@@ -45,15 +45,16 @@ export class FlowService {
   show(again: RunReplayer, nowUs: InstantUs): FlowView | null {
     const { watch } = this;
     if (watch === null) return null;
-    const untilUs = Math.min(watch.untilUs ?? nowUs, nowUs);
-    const recording = this.recorded(again, { fromUs: flowFromUs(watch, untilUs), untilUs });
+    const startUs = again.startUs();
+    const untilUs = Math.max(startUs, Math.min(watch.untilUs ?? nowUs, nowUs));
+    const recording = this.recorded(again, { fromUs: Math.max(startUs, flowFromUs(watch, untilUs)), untilUs });
     if (this.projector === null || this.projector.recording !== recording || this.projector.focus !== watch.focus)
       this.projector = new FlowProjector(recording, watch.focus);
     const isOfPast = recording.untilUs > untilUs;
     const shown = `${recording.version} ${isOfPast ? untilUs : Math.floor(untilUs / (watch.screenUs * GRAIN))}`;
     if (shown === this.told) return null;
     this.told = shown;
-    return this.projector.project(watch, untilUs);
+    return this.projector.project(watch, untilUs, startUs);
   }
 
   /** Finds a message sent before `nowUs`, even if it is not in the diagram. Returns null if it is too old. */
@@ -64,11 +65,11 @@ export class FlowService {
   ): { readonly sent: SentMessage; readonly recording: FlowRecording } | null {
     for (const recording of [this.projector?.recording, this.searched]) {
       if (recording === undefined || recording === null || recording.find(id) === null) continue;
-      recording.extend(nowUs);
+      if (recording.untilUs >= again.startUs()) recording.extend(nowUs);
       const sent = recording.find(id);
       if (sent !== null && sent.sentUs < nowUs) return { sent, recording };
     }
-    this.searched = new FlowRecording(again, Math.max(0, nowUs - SEARCH_US));
+    this.searched = new FlowRecording(again, Math.max(again.startUs(), nowUs - SEARCH_US));
     this.searched.extend(nowUs);
     const found = this.searched.find(id);
     return found === null ? null : { sent: found, recording: this.searched };

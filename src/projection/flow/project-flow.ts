@@ -58,7 +58,8 @@ export class FlowProjector {
     this.focus = focus;
   }
 
-  project(watch: FlowWatch, nowUs: InstantUs): FlowView {
+  /** Returns the flow up to `nowUs`. The run's history begins at `startUs`. */
+  project(watch: FlowWatch, nowUs: InstantUs, startUs: InstantUs = 0): FlowView {
     const fromUs = Math.max(this.recording.fromUs, flowFromUs(watch, nowUs));
     const all = this.shown(watch, fromUs, nowUs);
     const drawn = all.filter(({ classified }) => watch.groups.includes(classified.group));
@@ -100,7 +101,7 @@ export class FlowProjector {
       downtimes: this.recording.downtimes
         .filter((one) => one.fromUs < nowUs && one.toUs > fromUs)
         .map(({ host, ...one }) => ({ host, fromUs: one.fromUs, toUs: one.toUs < nowUs ? one.toUs : null })),
-      hasEarlier: fromUs > 0,
+      hasEarlier: fromUs > startUs,
     };
   }
 

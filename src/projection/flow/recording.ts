@@ -15,6 +15,8 @@ import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /** Replays past parts of a run. */
 export interface RunReplayer {
+  /** Returns the earliest time that can be replayed. */
+  startUs(): InstantUs;
   /** Returns a private copy of the world at that time. */
   worldAt(atUs: InstantUs): World;
   /** Advances such a copy, applying the run's recorded commands. */

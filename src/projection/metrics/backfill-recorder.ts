@@ -41,6 +41,11 @@ export class BackfillRecorder {
     return new BackfillRecorder(past, newHistory(missing), { missing, countsFromUs: Math.max(0, shownUs - LEAD_US) });
   }
 
+  /** Creates a recorder that is fed from `atUs` on and has no earlier samples. */
+  static startingAt(past: RunReplayer, atUs: InstantUs): BackfillRecorder {
+    return new BackfillRecorder(past, newHistory(samplesUntil(atUs)), { missing: 0, countsFromUs: atUs });
+  }
+
   /** Creates the recorder of a branch that forks at `atUs` and is fed from there. */
   fork(past: RunReplayer, atUs: InstantUs): BackfillRecorder {
     const isKept = samplesUntil(atUs) >= this.recorder.history.first;

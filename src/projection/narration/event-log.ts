@@ -12,25 +12,22 @@ export function appendToEventLog(
   commands: readonly IssuedCommand[],
 ): readonly EventView[] {
   const { atUs } = record.id;
+  const id = (events.at(-1)?.id ?? -1) + 1;
   const cables = mergedLinkEvent(record, commands);
   if (cables !== null)
     return events.some(
       (entry) => entry.event.type === cables.event.type && entry.atUs === atUs && entry.host === cables.host,
     )
       ? events
-      : [...events, { id: events.length, atUs, ...cables }];
+      : [...events, { id, atUs, ...cables }];
   if (record.event.type === 'LeaderElected')
-    return [
-      ...events,
-      { id: events.length, atUs, host: record.host, event: withRemovalEpoch(events, record.event, atUs) },
-    ];
-  if (!isReloadEvent(record, commands))
-    return [...events, { id: events.length, atUs, host: record.host, event: record.event }];
+    return [...events, { id, atUs, host: record.host, event: withRemovalEpoch(events, record.event, atUs) }];
+  if (!isReloadEvent(record, commands)) return [...events, { id, atUs, host: record.host, event: record.event }];
   const lostBytes = record.event.type === 'PoweredOff' ? record.event.lostBytes : 0;
   const at = events.findLastIndex((entry) => entry.event.type === 'SiteReloaded' && entry.atUs === atUs);
   const before = events[at]?.event;
   if (before?.type !== 'SiteReloaded')
-    return [...events, { id: events.length, atUs, host: record.host, event: { type: 'SiteReloaded', lostBytes } }];
+    return [...events, { id, atUs, host: record.host, event: { type: 'SiteReloaded', lostBytes } }];
   return lostBytes === 0
     ? events
     : events.map((entry, i) =>

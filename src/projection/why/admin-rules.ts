@@ -16,6 +16,7 @@ import {
   newExplanationContext,
   type ExplanationContext,
   type RecordOf,
+  issuedCommand,
 } from './explanation-context.ts';
 import { explainReplica } from './isr-rules.ts';
 import { epochSteps, leaderlessSteps, quorumSteps } from './leader-rules.ts';
@@ -42,7 +43,7 @@ export function explainAdminRejection(
   refused: RecordOf<'CommandRefused'>,
 ): readonly WhyStep[] | null {
   const { event, host, id } = refused;
-  const issued = context.world.commands[event.commandId];
+  const issued = issuedCommand(context, event.commandId);
   if (issued === undefined || !isAdminCommand(issued.command)) return null;
   const { command } = issued;
   const causes = causesOfEvent(context, id.atUs);

@@ -7,6 +7,8 @@ import { registeredBroker } from '../narration/format.ts';
 import { brokersIn, chainSubjectOf, SELF_DESCRIBING_EVENTS, mostRelevant, type ChainSubject } from './relevance.ts';
 import {
   causesOfEvent,
+  commandFact,
+  issuedCommand,
   eventStep,
   factStep,
   hostOfBroker,
@@ -119,7 +121,7 @@ export function walkChain(
     if (step.origin.type === 'command' && isOwn) {
       attachMessage(entry, carried);
       const { commandId } = step.origin;
-      const command = context.world.commands[commandId]?.command;
+      const command = issuedCommand(context, commandId)?.command;
       // Skip the command if its event (a kill, stop or link cut) already describes it.
       if (
         command !== undefined &&
@@ -127,7 +129,7 @@ export function walkChain(
         (news === null || !SELF_DESCRIBING_EVENTS.has(news.event.type))
       )
         entry.push({
-          fact: { type: 'command', command },
+          fact: commandFact(command),
           event: step.id,
           host: hostOf(context, step),
           key: null,
@@ -391,6 +393,7 @@ function initialSetupSteps(
   const isOfIt =
     last?.type === 'event' &&
     SETUP_EVENTS.has(last.event.type) &&
+    context.world.firstCommandId === 0 &&
     context.world.commands.every(({ atUs }) => atUs > step.id.atUs);
   return isOfIt
     ? [{ fact: { type: 'scenarioBegan' }, event: step.id, host: hostOf(context, step), key: null, message: null }]

@@ -5,12 +5,15 @@ import { explainProducer, explainFailedRecords } from './client-rules.ts';
 import { explainConsumer } from './consumer-rules.ts';
 import {
   causesOfEvent,
+  commandFact,
+  issuedCommand,
   eventStep,
   factStep,
   findLastEvent,
   type ExplanationContext,
   type RecordOf,
 } from './explanation-context.ts';
+import { explainExternalClient } from './external-rules.ts';
 import { partitionOf } from './evidence.ts';
 import { fencedProducer, isFence, staleBroker, staleController, staleLeader } from './fence-rules.ts';
 import { ineligibleReplica } from './ineligible-rule.ts';
@@ -67,6 +70,11 @@ function explainEvent(context: ExplanationContext, entry: EventView): Explanatio
   const record = context.told.find((one) => isIt(one) && one.event === entry.event) ?? context.told.find(isIt);
   if (record === undefined) return null;
   const subject = { type: 'event', host: entry.host, event: entry.event } as const;
+  if (record.id.atUs < context.startUs)
+    return {
+      subject,
+      steps: [factStep(context, { type: 'beforeHistory' }, { host: record.host, key: null, by: record })],
+    };
   const { event } = record;
   switch (event.type) {
     case 'RecordsFailed':
@@ -131,11 +139,11 @@ function explainEvent(context: ExplanationContext, entry: EventView): Explanatio
 function causesOnly(context: ExplanationContext, record: TraceRecord): readonly WhyStep[] {
   const chain = causalChainOf(context, record).slice(1);
   const origin = chain.length > 0 ? undefined : causesOfEvent(context, record.id.atUs).stepOf(record.id)?.origin;
-  const issued = origin?.type === 'command' ? context.world.commands[origin.commandId] : undefined;
+  const issued = origin?.type === 'command' ? issuedCommand(context, origin.commandId) : undefined;
   return withFallback(
     context,
     record,
-    issued === undefined ? chain : [{ ...eventStep(record), fact: { type: 'command', command: issued.command } }],
+    issued === undefined ? chain : [{ ...eventStep(record), fact: commandFact(issued.command) }],
   );
 }
 
@@ -192,6 +200,8 @@ function explainMachine(context: ExplanationContext, host: string): Explanation 
   const silence = downtimeCause(entry, host, world.nowUs);
   if (silence !== null)
     return { subject: { type: 'machineDown', host }, steps: unreachabilityChain(context, host, world.nowUs) };
+  const external = view.externals.find((row) => row.host === host);
+  if (external !== undefined) return explainExternalClient(context, external);
   const producer = view.producers.find((row) => row.host === host);
   if (producer !== undefined) return explainProducer(context, producer);
   const consumer = view.consumers.find((row) => row.host === host);

@@ -2,7 +2,8 @@ import type { PermittedLoss } from '../../engine/invariants/invariant.ts';
 import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { causesOf, type CausedStep, type Causes, type Replay } from '../../engine/world/causes.ts';
-import type { World } from '../../engine/world/world-state.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import { messageOf } from '../messages.ts';
 import type { MessageView, PartitionKey, View } from '../view.ts';
 import type { WhyFact, WhyStep } from './why-view.ts';
@@ -20,14 +21,16 @@ export interface ExplanationContext {
   readonly lost: readonly PermittedLoss[];
   /** The causal graph that ends at the current time. */
   readonly recent: Causes;
+  /** The earliest time that can be replayed. */
+  readonly startUs: InstantUs;
   /** Replays a time range and returns the world at its end. */
   readonly replay: (...range: Parameters<Replay>) => World;
 }
 
 export function newExplanationContext(
-  facts: Pick<ExplanationContext, 'world' | 'view' | 'told' | 'lost' | 'replay'>,
+  facts: Pick<ExplanationContext, 'world' | 'view' | 'told' | 'lost' | 'replay'> & { readonly startUs?: InstantUs },
 ): ExplanationContext {
-  return { ...facts, recent: causesOf(facts.replay, facts.world.nowUs) };
+  return { startUs: 0, ...facts, recent: causesOf(facts.replay, facts.world.nowUs) };
 }
 
 /** Returns a causal graph that covers an event. For an old event it uses a replay that ends at that event. */
@@ -100,4 +103,16 @@ export function rankOf({ world }: ExplanationContext, host: string): MachineRank
 
 export function hostOfBroker({ view }: Pick<ExplanationContext, 'view'>, brokerId: number): string | null {
   return view.run.servers.find((server) => server.brokerId === brokerId)?.host ?? null;
+}
+
+/** Returns the command with this id, or undefined if a served run no longer retains it. */
+export function issuedCommand({ world }: ExplanationContext, id: number): IssuedCommand | undefined {
+  return world.commands[id - world.firstCommandId];
+}
+
+/** Returns the fact that a command was issued. A real client's request is reported without its bytes. */
+export function commandFact(command: Command): WhyFact {
+  return command.type === 'externalSend' || command.type === 'externalConnect'
+    ? { type: 'externalRequest', host: command.client }
+    : { type: 'command', command };
 }

@@ -10,6 +10,7 @@ import {
   partitionName,
   registeredBroker,
 } from '../narration/format.ts';
+import { externalFactsEnglish } from './external-en.ts';
 import { isr, leader, Leader, watermarkSpan, highWatermarkEnglish } from './high-watermark-en.ts';
 import type { ElectionEvent } from '../view.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
@@ -76,6 +77,8 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
     produceWaits: ({ host }) => say`Why is ${host} waiting?`,
     produceDone: ({ host }) => say`Why does ${host} have no pending records?`,
     produceRefused: ({ host, error }) => say`Why did ${host} get ${span('out', error)}?`,
+    externalFine: ({ name }) => say`Is anything wrong with ${name}?`,
+    externalFailing: ({ name }) => say`Why did requests from ${name} fail?`,
     consumerIdle: ({ host }) => say`Why does ${host} have nothing to read?`,
     consumerStands: ({ host }) => say`Why is ${host} not reading?`,
     consumerLags: ({ host, lag }) => say`Why is ${host} ${pluralize(lag, 'record')} behind?`,
@@ -96,6 +99,7 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
   },
   facts: {
     ...highWatermarkEnglish.facts,
+    ...externalFactsEnglish,
     mayLag: (fact) =>
       fact.isOver
         ? say`It exceeded replica.lag.time.max.ms (${seconds(fact.maxLagMs)}) at ${clock(fact.untilUs)}, so the leader is trying to remove it from the ISR.`
@@ -104,6 +108,7 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       say`It stays in the ISR unless it lags for ${seconds(fact.maxLagMs)} (replica.lag.time.max.ms).`,
     scenarioBegan: () => say`This is part of the scenario’s setup.`,
     ordinary: () => say`This is normal operation, with no special cause.`,
+    beforeHistory: () => say`It is older than the history that this cluster keeps, so its causes cannot be traced.`,
     untraced: () => say`No earlier event was found that caused it.`,
     answers: (fact) => say`It is the response to a ${fact.api} request.`,
     saysAgain: (fact) => say`${Machine(servers, fact.from)} sends this regularly, with no special cause.`,

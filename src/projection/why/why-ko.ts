@@ -10,6 +10,7 @@ import {
   partitionName,
   registeredBroker,
 } from '../narration/format.ts';
+import { externalFactsKorean } from './external-ko.ts';
 import { isr, leader, watermarkSpan, highWatermarkKorean } from './high-watermark-ko.ts';
 import type { ElectionEvent } from '../view.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
@@ -66,6 +67,8 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     produceWaits: ({ host }) => koreanSentence`${host}(은)는 왜 기다리나요?`,
     produceDone: ({ host }) => koreanSentence`${host}(은)는 왜 기다릴 것이 없나요?`,
     produceRefused: ({ host, error }) => koreanSentence`${host}(은)는 왜 ${span('out', error)}(을)를 받았나요?`,
+    externalFine: ({ name }) => koreanSentence`${name}에 문제가 있나요?`,
+    externalFailing: ({ name }) => koreanSentence`${name}의 요청은 왜 실패했나요?`,
     consumerIdle: ({ host }) => koreanSentence`${host}(은)는 왜 읽을 것이 없나요?`,
     consumerStands: ({ host }) => koreanSentence`${host}(은)는 왜 아무것도 읽지 않나요?`,
     consumerLags: ({ host, lag }) => koreanSentence`${host}(은)는 왜 레코드 ${lag}개만큼 뒤처졌나요?`,
@@ -89,6 +92,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
   },
   facts: {
     ...highWatermarkKorean.facts,
+    ...externalFactsKorean,
     mayLag: (fact) =>
       fact.isOver
         ? koreanSentence`${clock(fact.untilUs)}에 허용 시간이 지나(replica.lag.time.max.ms, ${secondsKo(fact.maxLagMs)}) 리더가 ISR에서 빼려고 합니다.`
@@ -97,6 +101,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       koreanSentence`${secondsKo(fact.maxLagMs)} 동안 뒤처지지 않는 한 ISR에 남습니다(replica.lag.time.max.ms).`,
     scenarioBegan: () => koreanSentence`이 시나리오는 그렇게 시작합니다.`,
     ordinary: () => koreanSentence`평소대로 돌아가는 일이며, 특별한 원인은 없습니다.`,
+    beforeHistory: () => koreanSentence`이 클러스터가 보관하는 과거보다 오래되어 원인을 추적할 수 없습니다.`,
     untraced: () => koreanSentence`원인이 된 앞선 사건을 찾지 못했습니다.`,
     answers: (fact) => koreanSentence`${fact.api} 요청에 대한 응답입니다.`,
     saysAgain: (fact) =>

@@ -1,3 +1,4 @@
+import type { BrokerContact, ResponseError } from '../../engine/client/external/activity.ts';
 import type { EventId } from '../../engine/machine/contract.ts';
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -36,6 +37,7 @@ export type WhySubject =
       readonly host: HostName;
     }
   | { readonly type: 'produceRefused'; readonly host: HostName; readonly error: string }
+  | { readonly type: 'externalFine' | 'externalFailing'; readonly name: string }
   | { readonly type: 'consumerLags'; readonly host: HostName; readonly lag: number }
   | { readonly type: 'controller'; readonly brokerId: BrokerId }
   | { readonly type: 'noController' | 'quorum' | 'noQuorum' }
@@ -58,7 +60,35 @@ export type WhyFact =
   | RejectionFact
   | FenceFact
   | AdminFact
-  | ClientFact;
+  | ClientFact
+  | ExternalFact;
+
+/** The errors of real clients that no trace event explains, and whose meaning is stated instead. */
+export const ERROR_MEANINGS = [
+  'LEADER_NOT_AVAILABLE',
+  'UNKNOWN_TOPIC_OR_PARTITION',
+  'TOPIC_ALREADY_EXISTS',
+  'INVALID_REPLICATION_FACTOR',
+  'COORDINATOR_NOT_AVAILABLE',
+  'COORDINATOR_LOAD_IN_PROGRESS',
+  'NOT_COORDINATOR',
+  'NOT_CONTROLLER',
+  'REBALANCE_IN_PROGRESS',
+  'ILLEGAL_GENERATION',
+  'UNKNOWN_MEMBER_ID',
+  'CONCURRENT_TRANSACTIONS',
+  'PRODUCER_FENCED',
+] as const;
+export type ExplainedError = (typeof ERROR_MEANINGS)[number];
+
+/** A fact about a real client, of which only the connections are known. */
+export type ExternalFact =
+  | { readonly type: 'externalRequest'; readonly host: HostName }
+  | ({ readonly type: 'errorResponse' } & ResponseError)
+  | { readonly type: 'errorMeaning'; readonly error: ExplainedError }
+  | ({ readonly type: 'connectionLost' } & BrokerContact)
+  | { readonly type: 'noResponses'; readonly brokerId: BrokerId }
+  | { readonly type: 'noRecentErrors' };
 
 /** A fact that determines a partition's high watermark. */
 export type HighWatermarkFact =
@@ -135,6 +165,8 @@ export type ClusterFact =
   | { readonly type: 'scenarioBegan' | 'ordinary' }
   /** No relevant cause was found for a rejection. */
   | { readonly type: 'untraced' }
+  /** The event is older than the history that a served cluster retains. */
+  | { readonly type: 'beforeHistory' }
   | { readonly type: 'isLeader'; readonly brokerId: BrokerId }
   /** The message is a plain response, or is sent periodically. */
   | { readonly type: 'answers'; readonly from: HostName; readonly api: string }

@@ -26,7 +26,8 @@ import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadat
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
- * the engine and another shows a fixture. Any method may be called at any time after `open`.
+ * the engine, one attaches to a served cluster, and one shows a fixture.
+ * Any method may be called at any time after `open`.
  */
 export interface Session extends TimeTravel {
   readonly can: SessionCapabilities;
@@ -102,6 +103,11 @@ export interface SessionCapabilities {
    */
   readonly seek: boolean;
   readonly changeTiming: boolean;
+  /**
+   * Whether the page owns the run, and so can change its speed, branch it, share it and open another. A served cluster
+   * belongs to its own process.
+   */
+  readonly manageRun: boolean;
 }
 
 export interface ScenarioChoice {
@@ -198,6 +204,8 @@ export interface LinkVerification {
   readonly branch: SharedBranch | null;
   /** The link's commands that this engine rejected and skipped. */
   readonly skipped: readonly SharedCommand[];
+  /** This is set if the run came from a recording instead of a link. */
+  readonly isRecording?: true;
 }
 
 export interface SessionStatus {
@@ -207,9 +215,11 @@ export interface SessionStatus {
   readonly reachedSpeed: number | null;
   /**
    * `in-process`: the history Worker plays alone while the machine Workers start. `fixture`: a static view with no
-   * engine.
+   * engine. `served`: the cluster runs in the process of `highwater serve`.
    */
-  readonly host: 'workers' | 'in-process' | 'fixture';
+  readonly host: 'workers' | 'in-process' | 'fixture' | 'served';
+  /** This is set only for a served cluster. */
+  readonly served?: ServedStatus;
   readonly storage: 'indexeddb' | 'memory';
   /**
    * Why the run is stored only in memory; null if it is persisted or memory was requested. The value
@@ -218,6 +228,14 @@ export interface SessionStatus {
    */
   readonly storageReason: 'refused' | 'second-tab' | 'full' | 'failed' | 'other-engine' | 'past-limit' | null;
   readonly scenarios: readonly ScenarioTitle[];
+}
+
+export interface ServedStatus {
+  /** This is false while the page is trying to attach again. */
+  readonly isConnected: boolean;
+  readonly bootstrapServers: readonly string[];
+  /** The earliest time that can be inspected. */
+  readonly historyStartUs: InstantUs;
 }
 
 export interface ScenarioTitle {
@@ -230,9 +248,9 @@ export interface ScenarioTitle {
 export interface SessionFailure {
   /**
    * `otherEngine`: the link was made by another engine version and cannot be replayed by this one. `worker`: a Worker
-   * failed to start.
+   * failed to start. `unreachable`: the served cluster did not accept the page's connection.
    */
-  readonly kind: 'assertion' | 'storage' | 'divergence' | 'otherEngine' | 'worker';
+  readonly kind: 'assertion' | 'storage' | 'divergence' | 'otherEngine' | 'worker' | 'unreachable';
   /** The machine or component that failed. */
   readonly where: string;
   /** The original error message, displayed as plain text. */

@@ -51,6 +51,11 @@ export class RunPublisher implements HistoryObserver {
     const shared = from === null ? null : (this.recordings.get(from) ?? null);
     const recorded = this.recordings.get(line) ?? new RecordedRun(line, shared, shownUs);
     this.recordings.set(line, recorded);
+    this.switchTo(line, recorded);
+  }
+
+  /** Displays a history at its head. The caller feeds `recorded`, unless it came from `opened`. */
+  switchTo(line: BranchHistory, recorded: RecordedRun): void {
     recorded.sentCounts.resend();
     const back = this.left?.line === line ? this.left : null;
     this.left = this.shown;

@@ -8,7 +8,8 @@ import {
   type WorldCheckpoint,
   type WorldSink,
 } from '../../engine/world/world.ts';
-import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
+import { nextCommandId, type IssuedCommand, type World } from '../../engine/world/world-state.ts';
+import type { RunReplayer } from '../../projection/flow/recording.ts';
 import { checkpointIfDue, checkpointBefore, newCheckpoints, type Checkpoints } from './checkpoints.ts';
 
 /**
@@ -25,6 +26,11 @@ export class BranchHistory {
   constructor(world: World, checkpoints: Checkpoints = newCheckpoints(world)) {
     this.world = world;
     this.checkpoints = checkpoints;
+  }
+
+  /** The earliest time that can be replayed. It is zero unless the oldest checkpoints were dropped. */
+  get startUs(): InstantUs {
+    return this.checkpoints.kept[0]?.atUs ?? 0;
   }
 
   /** Advances the head to `untilUs`. */
@@ -45,7 +51,7 @@ export class BranchHistory {
       runWithCommands(looked, this.world.commands, start.atUs);
       assertSame(looked, start);
     }
-    if (looked === null || looked.nowUs > atUs || looked.nowUs < start.atUs) looked = restoreWorld(this.world, start);
+    if (looked === null || looked.nowUs > atUs || looked.nowUs < start.atUs) looked = this.restore(start);
     while (looked.nowUs < atUs) {
       runWithCommands(looked, this.world.commands, Math.min(atUs, looked.nowUs + CHECK_INTERVAL_US));
       if (looked.stepCount - this.nearest(looked.nowUs).stepCount >= SEEK_CHECKPOINT_STEPS)
@@ -56,17 +62,21 @@ export class BranchHistory {
     return looked;
   }
 
-  /** Replays up to `toUs` and returns a world that the caller owns. `sink` receives the events from `fromUs` on. */
+  /**
+   * Replays up to `toUs` and returns a world that the caller owns. `sink` receives the events from `fromUs` on. Earlier
+   * times than `startUs` count as that time.
+   */
   replay(fromUs: InstantUs, toUs: InstantUs, sink?: WorldSink): World {
-    const again = restoreWorld(this.world, this.nearest(fromUs));
+    const again = this.restore(this.nearest(Math.max(fromUs, this.startUs)));
     runWithCommands(again, this.world.commands, fromUs);
     runWithCommands(again, this.world.commands, toUs, sink);
     return again;
   }
 
   /** Returns an interface for replaying this branch in separate worlds. */
-  again(): { worldAt(atUs: InstantUs): World; run(world: World, untilUs: InstantUs, sink: WorldSink): void } {
+  again(): RunReplayer {
     return {
+      startUs: () => this.startUs,
       worldAt: (atUs) => this.replay(atUs, atUs),
       run: (world, untilUs, sink) => runWithCommands(world, this.world.commands, untilUs, sink),
     };
@@ -90,7 +100,7 @@ export class BranchHistory {
   /** Returns the number of steps that a seek to `atUs` must replay. */
   stepsTo(atUs: InstantUs): number {
     const start = this.nearest(atUs);
-    const again = restoreWorld(this.world, start);
+    const again = this.restore(start);
     runWithCommands(again, this.world.commands, atUs);
     return again.stepCount - start.stepCount;
   }
@@ -99,6 +109,13 @@ export class BranchHistory {
   clearSeekCache(): void {
     this.near = [];
     this.looked = null;
+  }
+
+  /** Restores a checkpoint with the branch's earlier commands, which the checkpoints of a served run do not contain. */
+  private restore(checkpoint: WorldCheckpoint): World {
+    const { commands, firstCommandId } = this.world;
+    const count = checkpoint.firstCommandId + checkpoint.commands.length - firstCommandId;
+    return restoreWorld(this.world, { ...checkpoint, commands: commands.slice(0, count), firstCommandId });
   }
 
   private nearest(atUs: InstantUs): WorldCheckpoint {
@@ -138,7 +155,7 @@ export function runWithCommands(
   sink?: WorldSink,
 ): void {
   for (;;) {
-    const next = commands[world.commands.length];
+    const next = commands[nextCommandId(world) - (commands[0]?.id ?? 0)];
     if (next === undefined || next.atUs >= untilUs) return runUntil(world, untilUs, sink);
     runUntil(world, next.atUs, sink);
     applyIssued(world, next);

@@ -4,7 +4,8 @@ import type { World } from '../../engine/world/world-state.ts';
 import type { BranchHistory } from './branch-history.ts';
 import { diffViews } from '../../projection/diff-view.ts';
 import { projectView } from '../../projection/cluster/project.ts';
-import { EMPTY_VIEW, type View, type ViewDelta } from '../../projection/view.ts';
+import { fullViewDelta } from '../../projection/apply-delta.ts';
+import { type View, type ViewDelta } from '../../projection/view.ts';
 import type { SentMessage } from '../../projection/flow/recording.ts';
 import { explain } from '../../projection/why/explain.ts';
 import { explainMessage } from '../../projection/why/message-rule.ts';
@@ -25,7 +26,7 @@ export class BranchView {
   }
 
   lookAt(atUs: InstantUs): void {
-    this.seekUs = atUs >= this.line.world.nowUs ? null : Math.max(0, Math.floor(atUs));
+    this.seekUs = atUs >= this.line.world.nowUs ? null : Math.max(this.line.startUs, Math.floor(atUs));
     if (this.seekUs !== null) return;
     this.line.clearSeekCache();
     this.recorded.clearPastCache();
@@ -80,17 +81,21 @@ export class BranchView {
       view: this.project(),
       told,
       lost,
+      startUs: this.line.startUs,
       replay: (...range) => this.line.replay(...range),
     });
   }
 }
 
-/** Remembers the last view sent to the page and computes the delta to the next one. */
+/**
+ * Remembers the last view sent to the page and computes the delta to the next one. The first delta is complete, because
+ * a page that attaches again still shows an old view.
+ */
 export class ViewDiffer {
-  private view: View = EMPTY_VIEW;
+  private view: View | null = null;
 
   next(projected: View): ViewDelta {
-    const delta = diffViews(this.view, projected);
+    const delta = this.view === null ? fullViewDelta(projected) : diffViews(this.view, projected);
     this.view = projected;
     return delta;
   }

@@ -31,6 +31,21 @@ export interface Recorded {
   readonly clients: () => ClientsHistory;
 }
 
+/** The source of a run's invariant results. */
+export type InvariantResults = Pick<
+  CatchUpChecker,
+  'take' | 'catchUp' | 'isCurrent' | 'violations' | 'losses' | 'permittedLosses'
+>;
+
+/** The state of a run whose recording starts late, because it has been running without a page. */
+export interface LateStart {
+  readonly checker: InvariantResults;
+  /** The user-visible records so far. */
+  readonly visibleRecords: readonly TraceRecord[];
+  /** The limit on retained user-visible records, because such a run has no end. */
+  readonly maxVisibleRecords: number;
+}
+
 /**
  * Records a branch's output as its head advances. Every item is timestamped, so the data for any earlier time is a
  * prefix.
@@ -38,7 +53,7 @@ export interface Recorded {
 export class RecordedRun {
   events: readonly EventView[] = [];
   readonly sentCounts: SentCounts;
-  private readonly checker: CatchUpChecker;
+  private readonly checker: InvariantResults;
   private readonly told = newEventDeduplicator();
   private readonly metrics: BackfillRecorder;
   /** The client history, computed as far as it has been requested or packed. */
@@ -47,22 +62,36 @@ export class RecordedRun {
   private readonly maxRecords: number;
   /** The time from which `records` is complete. */
   private completeFromUs: InstantUs = 0;
-  /** All user-visible records since the start of the run. */
+  /** The user-visible records, oldest first. */
   private readonly visibleRecords: TraceRecord[] = [];
   private readonly batches = new PackedList<SentBatch>(BLOCK_ITEMS);
+  private readonly maxVisibleRecords: number = Infinity;
   private past: ClientsSnapshot | null = null;
 
   /**
    * `from` is the recording of the parent branch, whose history this one shares. A branch that starts at time zero is
    * first displayed at `shownUs`.
    */
-  constructor(line: BranchHistory, from: RecordedRun | null, shownUs: InstantUs = 0, maxRecords = MAX_RECORDS) {
-    this.maxRecords = from?.maxRecords ?? maxRecords;
+  constructor(
+    line: BranchHistory,
+    from: RecordedRun | LateStart | null,
+    shownUs: InstantUs = 0,
+    maxRecords = MAX_RECORDS,
+  ) {
+    const isFork = from instanceof RecordedRun;
+    this.maxRecords = isFork ? from.maxRecords : maxRecords;
     const { nowUs } = line.world;
-    this.sentCounts = from?.sentCounts.fork(nowUs) ?? new SentCounts();
+    this.sentCounts = isFork ? from.sentCounts.fork(nowUs) : new SentCounts();
     if (from === null) {
       this.metrics = BackfillRecorder.fromZero(line.again(), shownUs);
       this.checker = new CatchUpChecker(line, null);
+      return;
+    }
+    if (!isFork) {
+      this.metrics = BackfillRecorder.startingAt(line.again(), nowUs);
+      this.checker = from.checker;
+      this.maxVisibleRecords = from.maxVisibleRecords;
+      for (const record of from.visibleRecords) this.addVisibleRecord(record, line.world);
       return;
     }
     this.events = from.before(nowUs).events;
@@ -100,9 +129,17 @@ export class RecordedRun {
     this.records.push(record);
     if (this.dropOldest(this.records, this.maxRecords)) this.completeFromUs = this.records.at(0)?.id.atUs ?? 0;
     this.metrics.traced(record);
-    if (!isNotable(record)) return;
-    this.visibleRecords.push(record);
+    if (isNotable(record)) this.addVisibleRecord(record, world);
+  }
+
+  private addVisibleRecord(record: TraceRecord, world: World): void {
+    const { visibleRecords, maxVisibleRecords } = this;
+    visibleRecords.push(record);
     if (this.told.isFirstReport(record.event)) this.events = appendToEventLog(this.events, record, world.commands);
+    if (visibleRecords.length < maxVisibleRecords * 1.25) return;
+    visibleRecords.splice(0, visibleRecords.length - maxVisibleRecords);
+    const firstUs = visibleRecords[0]?.id.atUs ?? 0;
+    this.events = this.events.filter(({ atUs }) => atUs >= firstUs);
   }
 
   sent(world: World, packets: readonly Packet[]): void {

@@ -1,5 +1,5 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { Command } from '../../engine/world/command.ts';
+import { hasTarget, type Command } from '../../engine/world/command.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import type { BranchId, TimeStatus } from '../api/time.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
@@ -119,9 +119,8 @@ export class Branches {
   /** Returns the user's last undoable command in the open branch, or null. */
   lastUserCommand(): IssuedCommand | null {
     return (
-      this.open.commands.findLast(
-        (issued) => !NOT_UNDOABLE.has(issued.command.type) && !includesCommand(this.script, issued),
-      ) ?? null
+      this.open.commands.findLast((issued) => !NOT_UNDOABLE.has(issued.command.type) && this.isUserCommand(issued)) ??
+      null
     );
   }
 
@@ -171,7 +170,7 @@ export class Branches {
         return { id, parent, forkUs, headUs, name, firstCommand: parent === null ? null : this.firstUserCommand(line) };
       }),
       userCommands: this.open.commands
-        .filter((issued) => !includesCommand(this.script, issued))
+        .filter((issued) => this.isUserCommand(issued))
         .map(({ atUs, command }) => ({ type: command.type, atUs })),
       canUndo: this.lastUserCommand() !== null,
       canRedo: this.undone.length > 0,
@@ -180,6 +179,11 @@ export class Branches {
 
   /** Returns the branch's first user command. Scripted commands do not distinguish a branch. */
   private firstUserCommand({ commands, sharedCount }: BranchState): Command | null {
-    return commands.slice(sharedCount).find((issued) => !includesCommand(this.script, issued))?.command ?? null;
+    return commands.slice(sharedCount).find((issued) => this.isUserCommand(issued))?.command ?? null;
+  }
+
+  /** Returns whether a command came from the user, and not from the script or a recorded client. */
+  private isUserCommand(issued: IssuedCommand): boolean {
+    return !hasTarget(issued.command, 'external') && !includesCommand(this.script, issued);
   }
 }

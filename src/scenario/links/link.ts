@@ -24,6 +24,8 @@ export const LINK_VERSION = 1;
  */
 export function encodeLink(run: SharedRun): EncodedLink {
   assert(indexOutOfOrder(run.commands) < 0, 'commands in the order of their times');
+  if (run.commands.some(({ command }) => command.type === 'externalSend'))
+    return { ok: false, reason: 'A link cannot hold the requests of real clients. Share the recording instead.' };
   const far = validateLinkTime(run.momentUs);
   if (far !== null) return { ok: false, reason: `The run does not fit in a link: ${far}. Save it as a file instead.` };
   const { mode } = run.scenario.cluster;

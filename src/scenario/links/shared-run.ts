@@ -6,6 +6,8 @@ import type { MainView, PanelTab, Selected, ShownClient } from './view-state.ts'
 
 /** The content of a link: a run, a time in it and the UI state. */
 export interface SharedRun {
+  /** This is set if the run was read from the recording of a served cluster. */
+  readonly isRecording?: true;
   readonly scenario: Scenario;
   readonly seed: number;
   /** With `played`, the scenario's own commands also run. With `replaced`, only `commands` do. */

@@ -112,6 +112,7 @@ function runOf(
     branch: null,
     look: {},
     startsPaused: true,
+    isRecording: true,
   };
 }
 

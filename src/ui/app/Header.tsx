@@ -10,21 +10,26 @@ import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
 import { useIsPanelOpen } from '../panels/frame/use-docking.ts';
 import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
+import { BootstrapServers } from './ServedStatus.tsx';
 
 /** Shows the product's name, the main navigation and the global actions. */
 export function Header() {
   const strings = useStrings();
+  const { manageRun } = usePage().playground.session.can;
   const isDetailed = !usePlayground(isSimple);
   const hasTitle = !usePlayground((state) => isSimple(state) && isDefaultCluster(state));
   return (
     <header className="top">
       <Brand />
-      <nav className="top-nav" aria-label={strings.header.navigation}>
-        <DialogLink dialog="lessons" text={strings.header.course} />
-        <DialogLink dialog="scenarios" text={strings.header.scenarios} />
-        <DialogLink dialog="newCluster" text={strings.runs.newCluster} />
-      </nav>
+      {manageRun ? (
+        <nav className="top-nav" aria-label={strings.header.navigation}>
+          <DialogLink dialog="lessons" text={strings.header.course} />
+          <DialogLink dialog="scenarios" text={strings.header.scenarios} />
+          <DialogLink dialog="newCluster" text={strings.runs.newCluster} />
+        </nav>
+      ) : null}
       {hasTitle ? <RunTitle /> : null}
+      <BootstrapServers />
       <span className="spacer" />
       <InvariantsPill />
       <LegacyPill />
@@ -91,7 +96,8 @@ function LevelSwitch() {
 export function RunTitle() {
   const language = usePlayground((state) => state.preferences.language);
   const title = usePlayground((state) => state.view.run.title[state.preferences.language]);
-  const facts = usePlayground((state) => state.view.run.facts);
+  // External clients choose their own acks.
+  const facts = usePlayground(({ view, status }) => (status?.host === 'served' ? '' : view.run.facts));
   return (
     <div key={title} className="crumb" lang={language}>
       <b title={title}>{title}</b>
@@ -178,6 +184,7 @@ function PanelButton() {
 export function ShareButton() {
   const { playground } = usePage();
   const strings = useStrings();
+  if (!playground.session.can.manageRun) return null;
   return (
     <button
       type="button"

@@ -29,6 +29,7 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
   const { store } = playground;
   const opens = (dialog: DialogName) => (): void => setUiState(store, { dialog });
   const { header, runs } = strings;
+  const ifManaged = (...actions: MenuAction[]): MenuAction[] => (playground.session.can.manageRun ? actions : []);
   const groups: readonly (readonly MenuAction[])[] = [
     ...(isPhone
       ? [
@@ -38,23 +39,29 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
             press: () => switchLevel(store, name),
           })),
           [
-            { icon: 'cap', text: header.course, press: opens('lessons') },
-            { icon: 'book', text: header.scenarios, press: opens('scenarios') },
-            { icon: 'plus', text: runs.newCluster, press: opens('newCluster') },
+            ...ifManaged(
+              { icon: 'cap', text: header.course, press: opens('lessons') },
+              { icon: 'book', text: header.scenarios, press: opens('scenarios') },
+              { icon: 'plus', text: runs.newCluster, press: opens('newCluster') },
+            ),
             {
               icon: 'terminal',
               text: strings.terminal.title,
               press: () => setUiState(store, { isTerminalOpen: true }),
             },
-            { icon: 'restart', text: strings.time.startOver, press: () => restartRun(playground, strings) },
+            ...ifManaged({
+              icon: 'restart',
+              text: strings.time.startOver,
+              press: () => restartRun(playground, strings),
+            }),
           ] as const,
         ]
       : []),
-    [
+    ifManaged(
       { icon: 'clock', text: runs.title, press: opens('recentRuns') },
       { icon: 'open', text: header.open, press: () => setUiState(store, { dialog: 'open', given: '' }) },
       { icon: 'save', text: header.save, press: opens('save') },
-    ],
+    ),
     [
       { icon: 'plus', text: header.addTopic, press: opens('createTopic') },
       { icon: 'plus', text: header.addBroker, press: opens('addBroker') },
@@ -78,7 +85,7 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
       { icon: 'book', text: strings.glossary.title, press: opens('glossary') },
       { icon: 'info', text: strings.shortcuts.title, press: opens('shortcuts') },
     ],
-    isPhone ? timing : [],
+    isPhone ? ifManaged(...timing) : [],
     appearanceActions(playground, strings, preferences),
   ];
   const actions = groups.flatMap((group) => group.map((action, i) => (i === 0 ? { heading: '', ...action } : action)));
@@ -96,7 +103,7 @@ function useHistoryActions(): readonly MenuAction[] {
   const canRedo = usePlayground((state) => state.time.canRedo);
   const branchCount = usePlayground((state) => state.time.branches.length);
   const isOff = usePlayground(isTransportOff);
-  if (!session.can.seek) return [];
+  if (!session.can.seek || !session.can.manageRun) return [];
   return [
     { icon: 'undo', text: strings.undo, isOff: isOff || !canUndo, press: () => session.undo() },
     { icon: 'redo', text: strings.redo, isOff: isOff || !canRedo, press: () => session.redo() },

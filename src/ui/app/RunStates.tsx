@@ -7,6 +7,7 @@ import { clockText } from '../layout/timeline-layout.ts';
 import { sameChoice } from '../context/timing-choice.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { byteSize } from '../../projection/narration/format.ts';
+import { DisconnectedBanner } from './ServedStatus.tsx';
 import { setUiState } from '../../app/store/playground-store.ts';
 
 export function Loading() {
@@ -47,20 +48,25 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
       <div className="overlay-card failed">
         <h2>
           <Icon name="warning" size={20} />
-          {strings.states.failedTitle}
+          {failure.kind === 'unreachable' ? strings.served.unreachable : strings.states.failedTitle}
         </h2>
         <p>{strings.states.failedKinds[failure.kind]}</p>
-        <dl className="pairs">
-          <div>
-            <dt>{strings.states.failedWhere}</dt>
-            <dd className="mono">{failure.where}</dd>
-          </div>
-          <div>
-            <dt>{strings.states.failedWhen}</dt>
-            <dd className="mono">{clockText(failure.atUs, 'millis')}</dd>
-          </div>
-        </dl>
-        <pre>{failure.message}</pre>
+        {failure.kind === 'unreachable' ? null : (
+          <>
+            {' '}
+            <dl className="pairs">
+              <div>
+                <dt>{strings.states.failedWhere}</dt>
+                <dd className="mono">{failure.where}</dd>
+              </div>
+              <div>
+                <dt>{strings.states.failedWhen}</dt>
+                <dd className="mono">{clockText(failure.atUs, 'millis')}</dd>
+              </div>
+            </dl>
+            <pre>{failure.message}</pre>
+          </>
+        )}
         <div className="actions">
           {failure.replayLink === null ? null : (
             <>
@@ -91,7 +97,7 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
               playground.openScenario(scenario === '' ? { name: first } : sameChoice(playground.store.getState()))
             }
           >
-            {strings.states.newRun}
+            {playground.session.can.manageRun ? strings.states.newRun : strings.served.attachAgain}
           </button>
         </div>
       </div>
@@ -134,6 +140,7 @@ export function MemoryBanner() {
   const lost = memoryOnlySinceUs === null ? null : clockText(memoryOnlySinceUs, 'millis');
   return (
     <>
+      <DisconnectedBanner />
       <MemoryBudgetBanner />
       {lost === null ? null : <Banner>{strings.states.memoryLost(lost)}</Banner>}
       {reason === null ? null : (

@@ -46,6 +46,9 @@ function OpenStory({ story: { intro, captions } }: { readonly story: RunStory })
             <small>{strings.states.momentBranch(branch.name, clockText(branch.forkUs, 'seconds'))}</small>
           )}
           {pausedAt === null ? null : <small>{strings.states.pausedAt(pausedAt)}</small>}
+          {verification?.isRecording === true && verification.expectedHash === verification.actualHash ? (
+            <small>{strings.states.recordingMatches(verification.actualHash)}</small>
+          ) : null}
           {isAtKeyEvent && pausedAt === null ? <small>{strings.states.keyEvent}</small> : null}
         </p>
         {note === '' ? null : (
@@ -85,18 +88,23 @@ function useLinkPause(): string | null {
   if (!isPaused && !hasMoved) setHasMoved(true);
   return usePlayground(({ linkVerification, story, view }) => {
     const isShared = linkVerification !== null && (linkVerification.expectedHash !== null || story?.intro !== null);
-    return isShared && !hasMoved ? clockText(view.nowUs, 'seconds') : null;
+    return isShared && linkVerification.isRecording !== true && !hasMoved ? clockText(view.nowUs, 'seconds') : null;
   });
 }
 
 function warningsOf(
-  { expectedHash, actualHash, otherEngine, skipped }: LinkVerification,
+  { expectedHash, actualHash, otherEngine, skipped, isRecording }: LinkVerification,
   { states }: Dictionary,
 ): string[] {
   const warnings: string[] = [];
+  const differs = expectedHash !== null && expectedHash !== actualHash;
+  if (isRecording === true)
+    return [
+      ...(otherEngine ? [states.recordingOtherEngine] : []),
+      ...(differs ? [states.recordingDiffers(expectedHash, actualHash)] : []),
+    ];
   if (expectedHash === null && otherEngine) warnings.push(states.momentUnknown);
-  if (expectedHash !== null && expectedHash !== actualHash)
-    warnings.push(states.momentDiffers({ expectedHash, actualHash, otherEngine }));
+  if (differs) warnings.push(states.momentDiffers({ expectedHash, actualHash, otherEngine }));
   const [first] = skipped;
   if (first !== undefined)
     warnings.push(states.passedOver(skipped.length, commandText(first.command), clockText(first.atUs, 'tenths')));

@@ -14,7 +14,8 @@ export function watchEnvironment({ store }: Pick<Playground, 'store'>): () => vo
   let hiddenSinceMs: number | null = null;
   const notify = (what: 'wasHidden' | 'offline'): void => {
     const text = stringsOf(store.getState().preferences.language)?.states[what];
-    if (text !== undefined) showNotice({ kind: 'done', text });
+    // A served cluster runs on in its own process.
+    if (text !== undefined && store.getState().status?.host !== 'served') showNotice({ kind: 'done', text });
   };
   const onVisibility = (): void => {
     if (document.hidden) {

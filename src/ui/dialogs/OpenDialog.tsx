@@ -2,15 +2,19 @@ import { useDeferredValue, useMemo, useState } from 'react';
 import { noteStrings } from '../../kafka-tools/import/import-notes.ts';
 import { parseImport, type ImportResult } from '../../app/files/parse-import.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
+import { isRecording } from '../../scenario/recording/recording.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
 
-/** Imports a scenario, a link or the output of Kafka's tools, with a preview. */
+/** A longer recording is not put into the text area, where it would freeze the page. */
+const MAX_SHOWN_RECORDING_CHARS = 100_000;
+
+/** Imports a scenario, a link, a recording or the output of Kafka's tools, with a preview. */
 export function OpenDialog() {
   const { playground } = usePage();
-  const strings = useStrings().sharing;
+  const { sharing: strings, served } = useStrings();
   const [text, setText] = useState(() => playground.store.getState().uiState.given);
   const [withProducers, setWithProducers] = useState(true);
   const read = useDeferredValue(text);
@@ -21,7 +25,9 @@ export function OpenDialog() {
   const open = (): void => {
     if (given?.ok !== true) return;
     setUiState(playground.store, { dialog: null });
-    playground.openRun(given.run);
+    if (given.kind !== 'recording') return playground.openRun(given.run);
+    const { title, hint, ends } = served.recording;
+    playground.openRun({ ...given.run, intro: { title, note: `${hint} ${ends[given.end]}`.trim() } });
   };
   return (
     <Modal title={strings.open} submit={strings.openIt} disabled={given?.ok !== true} onSubmit={open}>
@@ -32,7 +38,7 @@ export function OpenDialog() {
         rows={8}
         wrap="off"
         spellCheck={false}
-        value={text}
+        value={text.length > MAX_SHOWN_RECORDING_CHARS && isRecording(text) ? '' : text}
         placeholder={
           'kafka-topics.sh --describe\nkafka-consumer-groups.sh --describe --all-groups\nkafka-reassign-partitions.sh --generate …'
         }
@@ -64,7 +70,10 @@ function ImportPreview({ given }: { readonly given: Extract<ImportResult, { ok: 
     brokers: brokers.length,
     topics: topics.length,
     partitions: topics.reduce((sum, topic) => sum + Math.max(1, topic.partitionCount), 0),
-    clients: producers.length + consumers.length,
+    clients:
+      producers.length +
+      consumers.length +
+      commands.filter(({ command }) => command.type === 'addExternalClient').length,
     commands: commands.length + (script === 'played' ? scenario.commands.length : 0),
   };
   return (

@@ -4,6 +4,8 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { isServing } from '../../projection/cluster-health.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
+import type { ExternalClientView } from '../../projection/machines-view.ts';
+import { externalName } from '../stage/external-status.ts';
 import { dedicatedServers } from '../../projection/lookup.ts';
 
 /** A column of the flow and its node's current state. */
@@ -64,6 +66,12 @@ function columnsOf({ view }: PlaygroundState, strings: Dictionary, separatesServ
     isRole: process === 'running',
     isDown: !isServing(process) && process !== 'paused',
   });
+  const externals = (side: ExternalClientView['side']): FlowColumn[] =>
+    view.externals.flatMap((row, i) =>
+      row.side === side
+        ? [{ ...column(row.host, externalName(row, strings.served.external), side, 'running'), shortName: `E${i + 1}` }]
+        : [],
+    );
   const servers = dedicatedServers(view);
   const leading = view.quorum.servers.find((server) => server.role === 'leading');
   return [
@@ -71,6 +79,7 @@ function columnsOf({ view }: PlaygroundState, strings: Dictionary, separatesServ
       ...column(row.host, row.name, 'producer', row.process),
       shortName: `P${i + 1}`,
     })),
+    ...externals('producer'),
     ...view.brokers.map((row) =>
       column(
         row.host,
@@ -99,6 +108,7 @@ function columnsOf({ view }: PlaygroundState, strings: Dictionary, separatesServ
       ...column(row.host, row.name, 'consumer', row.process),
       shortName: `C${i + 1}`,
     })),
+    ...externals('consumer'),
     ...view.admins.map((row) => column(row.host, row.name, 'admin', row.process)),
   ];
 }

@@ -20,10 +20,11 @@ const CONTROLLER_TERMS: readonly TermId[] = ['controller', 'kraft', 'quorum', 'h
 const ZOOKEEPER_TERMS: readonly TermId[] = ['zooKeeper', 'quorum', 'session', 'znode'];
 
 /** Returns the terms that a machine's menu explains, which are those shown on that kind of machine. */
-export function termsOf({ brokers, producers, consumers, run }: View, host: string): readonly TermId[] {
+export function termsOf({ brokers, producers, consumers, externals, run }: View, host: string): readonly TermId[] {
   const isAmong = (rows: readonly { readonly host: string }[]): boolean => rows.some((row) => row.host === host);
   if (isAmong(brokers)) return BROKER_TERMS;
-  if (isAmong(producers)) return PRODUCER_TERMS;
-  if (isAmong(consumers)) return CONSUMER_TERMS;
+  const side = externals.find((row) => row.host === host)?.side;
+  if (isAmong(producers) || side === 'producer') return PRODUCER_TERMS;
+  if (isAmong(consumers) || side === 'consumer') return CONSUMER_TERMS;
   return run.mode === 'kraft' ? CONTROLLER_TERMS : ZOOKEEPER_TERMS;
 }

@@ -16,6 +16,7 @@ import { whyEn } from './why-en.ts';
 import { timeEn } from './time-en.ts';
 import { runsEn } from './runs-en.ts';
 import { newClusterEn } from './new-cluster-en.ts';
+import { servedEn } from './served-en.ts';
 import { terminalEn } from './terminal-en.ts';
 import { controlPlaneEn } from './control-plane-en.ts';
 
@@ -97,6 +98,7 @@ export const en = {
     scrub: 'Drag to go back in time. Shift and an arrow key jump between events.',
   },
   time: timeEn,
+  served: servedEn,
   phone: { stage: 'Stage', nav: 'Page sections', partitions: 'Partitions' },
   dialog: dialogsEn,
   sharing: sharingEn,

@@ -17,6 +17,7 @@ import { timeKo } from './time-ko.ts';
 import type { Dictionary } from './en.ts';
 import { runsKo } from './runs-ko.ts';
 import { newClusterKo } from './new-cluster-ko.ts';
+import { servedKo } from './served-ko.ts';
 import { terminalKo } from './terminal-ko.ts';
 import { controlPlaneKo } from './control-plane-ko.ts';
 
@@ -97,6 +98,7 @@ export const ko: Dictionary = {
     scrub: '끌면 과거를 볼 수 있습니다. Shift와 화살표 키로 다음 이벤트로 이동합니다',
   },
   time: timeKo,
+  served: servedKo,
   phone: { stage: '클러스터', nav: '화면 구성', partitions: '파티션' },
   dialog: dialogsKo,
   sharing: sharingKo,

@@ -22,6 +22,11 @@ export const runStatesEn = {
   continue: 'Continue',
   momentDiffers: (moment: { expectedHash: string; actualHash: string; otherEngine: boolean }) =>
     `This run differs from the one that was shared: the link has trace hash ${moment.expectedHash}, but the replay produced ${moment.actualHash}.${moment.otherEngine ? ' The link was created with a different engine version.' : ''} You can still continue from here.`,
+  recordingOtherEngine:
+    'This recording was made by another engine version, so its replay may differ from the recorded run.',
+  recordingDiffers: (expectedHash: string, actualHash: string) =>
+    `The replay differs from the recorded run: the recording has trace hash ${expectedHash}, but the replay produced ${actualHash}.`,
+  recordingMatches: (hash: string) => `The trace hash matches the recording (${hash}).`,
   momentUnknown:
     'This link was created with a different engine version and has no trace hash, so this run may differ from the original.',
   momentBranch: (name: string, fork: string) => `Branch “${name}”, created at ${fork}.`,
@@ -36,6 +41,8 @@ export const runStatesEn = {
     divergence: 'A machine’s state differs from its replay.',
     otherEngine: 'This link was created with a different engine version and cannot be replayed.',
     worker: 'Part of Highwater failed to load, or this browser blocked it.',
+    unreachable:
+      'The cluster has stopped, or this address is from an earlier start. Open the address that highwater serve printed.',
   },
   failedWhere: 'where',
   failedWhen: 'when',

@@ -24,6 +24,10 @@ export const runStatesKo: Dictionary['states'] = {
   continue: '계속',
   momentDiffers: (moment) =>
     `공유된 실행과 결과가 다릅니다. 링크의 트레이스 해시는 ${moment.expectedHash}, 이 엔진의 결과는 ${moment.actualHash}입니다.${moment.otherEngine ? ' 이 링크는 다른 버전의 엔진에서 만들어졌습니다.' : ''} 여기서부터 계속 실행할 수는 있습니다.`,
+  recordingOtherEngine: '다른 버전의 엔진에서 만든 기록이어서 재생 결과가 기록된 실행과 다를 수 있습니다.',
+  recordingDiffers: (expectedHash, actualHash) =>
+    `재생 결과가 기록된 실행과 다릅니다. 기록의 트레이스 해시는 ${expectedHash}, 재생 결과는 ${actualHash}입니다.`,
+  recordingMatches: (hash) => `트레이스 해시가 기록과 일치합니다(${hash}).`,
   momentUnknown: '다른 버전의 엔진에서 만든 링크이고 트레이스 해시가 없어, 원래 실행과 다를 수 있습니다.',
   momentBranch: (name, fork) => `분기 “${name}”입니다. ${fork}에 원래 실행에서 갈라졌습니다.`,
   passedOver: (count, first, at) =>
@@ -37,6 +41,7 @@ export const runStatesKo: Dictionary['states'] = {
     divergence: '머신의 상태가 재생 결과와 다릅니다.',
     otherEngine: '다른 버전의 엔진에서 만든 링크이고, 이 엔진은 그 실행을 재생할 수 없습니다.',
     worker: 'Highwater의 일부를 불러오지 못했거나, 이 브라우저가 실행을 막았습니다.',
+    unreachable: '클러스터가 종료되었거나 이전에 시작했을 때의 주소입니다. highwater serve가 출력한 주소를 여세요.',
   },
   failedWhere: '위치',
   failedWhen: '시각',

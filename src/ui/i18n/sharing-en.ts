@@ -20,6 +20,7 @@ export const sharingEn = {
   openWhole: 'Open in the full page',
   gone: {
     replaced: 'A different run was opened in the meantime. Try again.',
+    served: 'A served cluster cannot be shared. To keep its run, start highwater serve with --record.',
     notStarted: 'The cluster did not start, so there is no run to share or save.',
     died: 'The Worker for this run crashed, so the run cannot be shared or saved.',
   },
@@ -29,7 +30,8 @@ export const sharingEn = {
   open: 'Open a scenario or a cluster',
   openOwn: 'Open a file, link or cluster description…',
   openIt: 'Open',
-  openHint: 'Paste a scenario, a link, or the output of Kafka’s tools. It starts a new run and is not uploaded.',
+  openHint:
+    'Paste a scenario, a link or the output of Kafka’s tools, or choose a file, such as a recording from highwater serve. It starts a new run and is not uploaded.',
   openText: 'Scenario, link, or Kafka tool output',
   openFile: 'Choose a file…',
   openNoText: (name: string) => `${name} is not a text file, or is too large for a scenario.`,

@@ -22,6 +22,7 @@ export const sharingKo: Dictionary['sharing'] = {
   openWhole: '전체 페이지에서 열기',
   gone: {
     replaced: '그사이 다른 실행이 열렸습니다. 새 실행으로 다시 시도하세요.',
+    served: '서버로 실행 중인 클러스터는 공유할 수 없습니다. 실행을 남기려면 highwater serve에 --record를 붙이세요.',
     notStarted: '클러스터가 시작되지 않아 공유하거나 저장할 실행이 없습니다.',
     died: '이 실행을 맡은 Worker가 종료되어 공유하거나 저장할 수 없습니다.',
   },
@@ -32,7 +33,7 @@ export const sharingKo: Dictionary['sharing'] = {
   openOwn: '파일, 링크, 클러스터 설명 열기…',
   openIt: '열기',
   openHint:
-    '시나리오나 링크, 또는 카프카 도구가 출력한 클러스터 설명을 붙여 넣으세요. 이 페이지 밖으로 나가지 않으며, 새로 시작합니다.',
+    '시나리오나 링크, 또는 카프카 도구가 출력한 클러스터 설명을 붙여 넣거나 highwater serve의 기록 같은 파일을 선택하세요. 이 페이지 밖으로 나가지 않으며, 새로 시작합니다.',
   openText: '시나리오, 링크 또는 카프카 도구의 출력',
   openFile: '파일 선택…',
   openNoText: (name) => `${name}: 텍스트가 아니거나 시나리오로는 너무 깁니다.`,

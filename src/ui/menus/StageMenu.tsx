@@ -5,7 +5,7 @@ import { setUiState, type MachineMenuTarget, type ViewportPoint } from '../../ap
 import { isCut } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { peersOf } from './machine-actions.ts';
+import { peersOf } from '../../projection/lookup.ts';
 import { linkItems, machineItems, type MenuItem, type Submenu } from './menu-items.ts';
 import { MachineTerms } from './MachineTerms.tsx';
 import { PartitionMenu } from './PartitionMenu.tsx';

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import type { ProcessView, View } from '../../projection/view.ts';
-import { machineActions, peersOf } from './machine-actions.ts';
+import { machineActions } from './machine-actions.ts';
+import { peersOf } from '../../projection/lookup.ts';
 
 const VIEW: View = { ...fixtureView('failover', 0), links: [] };
 

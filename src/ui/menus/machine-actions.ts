@@ -1,5 +1,6 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { BrokerView, ProcessView, View } from '../../projection/view.ts';
+import { peersOf } from '../../projection/lookup.ts';
 import { isCut } from '../../app/store/selectors.ts';
 
 export type MachineActionId =
@@ -23,6 +24,8 @@ export interface MachineAction {
 
 /** Returns the actions that apply to a machine's current state, with their commands. */
 export function machineActions(view: View, host: string): MachineAction[] {
+  // A real client's process is not part of the simulation, but its network links are.
+  if (view.externals.some((row) => row.host === host)) return networkActions(view, host);
   const process = processOf(view, host);
   if (process === null) return [];
   const actions: MachineAction[] = [];
@@ -39,16 +42,22 @@ export function machineActions(view: View, host: string): MachineAction[] {
     add(process === 'paused' ? 'resume' : 'pause', process === 'paused' ? 'resumeProcess' : 'pauseProcess');
   }
   if (process !== 'off') add('powerOff', 'powerOff');
-  const peers = peersOf(view, host);
-  const whole = peers.filter((peer) => !isCut(view.links, host, peer));
-  const cut = peers.filter((peer) => isCut(view.links, host, peer));
-  if (whole.length > 0)
-    actions.push({ id: 'isolate', commands: whole.map((peer) => ({ type: 'cutLink', from: host, to: peer })) });
-  if (cut.length > 0)
-    actions.push({ id: 'rejoin', commands: cut.map((peer) => ({ type: 'healLink', from: host, to: peer })) });
+  actions.push(...networkActions(view, host));
   if ([...view.producers, ...view.consumers].some((row) => row.host === host))
     actions.push({ id: 'remove', commands: [{ type: 'removeClient', client: host }] });
   return [...actions, ...diskActions(view, host)];
+}
+
+/** Returns the actions that cut or restore all of a machine's links. */
+function networkActions(view: View, host: string): MachineAction[] {
+  const peers = peersOf(view, host);
+  const intact = peers.filter((peer) => !isCut(view.links, host, peer));
+  const cut = peers.filter((peer) => isCut(view.links, host, peer));
+  const actions: MachineAction[] = [
+    { id: 'isolate', commands: intact.map((peer) => ({ type: 'cutLink', from: host, to: peer })) },
+    { id: 'rejoin', commands: cut.map((peer) => ({ type: 'healLink', from: host, to: peer })) },
+  ];
+  return actions.filter(({ commands }) => commands.length > 0);
 }
 
 /** Returns the actions for a broker's disk. Page corruption is in the Files panel instead. */
@@ -102,21 +111,4 @@ function processOf(view: View, host: string): ProcessView | null {
 /** Returns whether a machine stores files. Brokers and ZooKeeper servers do, and clients do not. */
 export function storesFiles(view: Pick<View, 'brokers' | 'quorum'>, host: string): boolean {
   return view.brokers.some((row) => row.host === host) || view.quorum.servers.some((row) => row.host === host);
-}
-
-/**
- * Returns a machine's peers. Clients connect to brokers, brokers to all but the admin client, and ZooKeeper servers to
- * each other and to brokers.
- */
-export function peersOf(view: View, host: string): string[] {
-  const brokers = view.brokers.map((row) => row.host);
-  const servers = view.quorum.servers.map((row) => row.host);
-  const clients = [...view.producers, ...view.consumers].map((row) => row.host);
-  const isServer = servers.includes(host);
-  const peers = brokers.includes(host)
-    ? [...servers, ...brokers, ...clients]
-    : isServer
-      ? [...servers, ...brokers]
-      : brokers;
-  return [...new Set(peers)].filter((peer) => peer !== host);
 }

@@ -9,7 +9,6 @@ import type { PaletteHandles } from '../context/palette-handles.ts';
 import { withPanelStrings } from '../context/use-panel-strings.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
-import { peersOf } from '../menus/machine-actions.ts';
 import { linkItems, machineItems, partitionItems, topicItems } from '../menus/menu-items.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
@@ -21,7 +20,7 @@ import { viewActions } from './view-actions.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { restartRun } from '../timeline/playback-actions.ts';
-import { dedicatedServers } from '../../projection/lookup.ts';
+import { dedicatedServers, peersOf } from '../../projection/lookup.ts';
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -112,7 +111,7 @@ function timeActions(playground: Playground, strings: PanelDictionary): readonly
     keyed(
       'play',
       isPlaying ? 'pause' : 'play',
-      isPlaying ? strings.timeline.pause : strings.timeline.play,
+      (session.can.manageRun ? strings.timeline : strings.served)[isPlaying ? 'pause' : 'play'],
       shortcut('play'),
     ),
     keyed('next', 'next', strings.timeline.next, shortcut('next')),
@@ -125,12 +124,12 @@ function timeActions(playground: Playground, strings: PanelDictionary): readonly
     ...(phase === 'history'
       ? [{ id: 'again', icon: 'play', text: strings.time.replayHistory, press: () => session.replayHistory() } as const]
       : []),
-    ...(phase === 'loading' ? [] : [startOver]),
+    ...(phase === 'loading' || !session.can.manageRun ? [] : [startOver]),
   ];
 }
 
 function speedActions({ session }: Playground, strings: PanelDictionary): readonly ActionDraft[] {
-  return SPEEDS.map((speed) => ({
+  return (session.can.manageRun ? SPEEDS : []).map((speed) => ({
     id: `speed${speed}`,
     icon: 'clock',
     text: strings.palette.speed(String(speed)),
@@ -164,12 +163,15 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
   const { store } = playground;
   const { theme, language, projector } = store.getState().preferences;
   const toLight = theme === 'dark';
+  const ifManaged = (...actions: ActionDraft[]): ActionDraft[] => (playground.session.can.manageRun ? actions : []);
   const otherLevel = isSimple(store.getState()) ? 'detailed' : 'simple';
   return [
-    { ...dialogAction(playground, 'lessons', 'cap', strings.lessons.title), hint: strings.lessons.all },
-    dialogAction(playground, 'newCluster', 'plus', strings.runs.newCluster),
-    dialogAction(playground, 'recentRuns', 'clock', strings.runs.title),
-    dialogAction(playground, 'scenarios', 'book', strings.header.scenarios),
+    ...ifManaged(
+      { ...dialogAction(playground, 'lessons', 'cap', strings.lessons.title), hint: strings.lessons.all },
+      dialogAction(playground, 'newCluster', 'plus', strings.runs.newCluster),
+      dialogAction(playground, 'recentRuns', 'clock', strings.runs.title),
+      dialogAction(playground, 'scenarios', 'book', strings.header.scenarios),
+    ),
     dialogAction(playground, 'glossary', 'book', strings.glossary.title, 'glossary'),
     dialogAction(playground, 'shortcuts', 'info', strings.shortcuts.title, 'sheet'),
     {
@@ -197,12 +199,14 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
       text: strings.language.switch,
       press: () => changePreferences(store, { language: language === 'en' ? 'ko' : 'en' }),
     },
-    dialogAction(playground, 'share', 'share', strings.header.share),
-    dialogAction(playground, 'save', 'save', strings.sharing.saveInstead),
-    dialogAction(playground, 'open', 'open', strings.sharing.openOwn),
-    dialogAction(playground, 'branches', 'branch', strings.time.branches),
+    ...ifManaged(
+      dialogAction(playground, 'share', 'share', strings.header.share),
+      dialogAction(playground, 'save', 'save', strings.sharing.saveInstead),
+      dialogAction(playground, 'open', 'open', strings.sharing.openOwn),
+      dialogAction(playground, 'branches', 'branch', strings.time.branches),
+    ),
     dialogAction(playground, 'compareCodecs', 'layers', strings.codecs.title),
-    dialogAction(playground, 'writeLesson', 'pencil', strings.lessons.own),
+    ...ifManaged(dialogAction(playground, 'writeLesson', 'pencil', strings.lessons.own)),
   ];
 }
 
@@ -233,9 +237,13 @@ function panelActions(playground: Playground, strings: PanelDictionary): readonl
 
 function machineActionsOf(playground: Playground, strings: PanelDictionary, view: View): readonly PaletteAction[] {
   const servers = view.run.servers;
-  const hosts = [...view.brokers, ...dedicatedServers(view), ...view.producers, ...view.consumers].map(
-    (row) => row.host,
-  );
+  const hosts = [
+    ...view.brokers,
+    ...dedicatedServers(view),
+    ...view.producers,
+    ...view.consumers,
+    ...view.externals,
+  ].map((row) => row.host);
   return hosts.flatMap((host) => {
     const brokerId = brokerIdOf(servers, host);
     return withSubject(

@@ -11,6 +11,7 @@ import { assignStableSlots } from '../layout/stable-slots.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { MessagePanel } from './message/MessagePanel.tsx';
 import { useOpenedMessage } from './message/use-opened-message.ts';
+import { ExternalDetails } from './ExternalDetails.tsx';
 import { MachineActions } from '../menus/MachineActions.tsx';
 import { WhyButton } from './why/WhyButton.tsx';
 import { tagText } from '../stage/tag-text.ts';
@@ -89,8 +90,10 @@ function MachineDetails({ host }: { readonly host: string }) {
   const server = usePlayground((state) => state.view.quorum.servers.find((row) => row.host === host) ?? null);
   const producer = usePlayground((state) => state.view.producers.find((row) => row.host === host) ?? null);
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host) ?? null);
+  const external = usePlayground((state) => state.view.externals.find((row) => row.host === host) ?? null);
   return (
     <div className="stack">
+      {external === null ? null : <ExternalDetails client={external} />}
       {broker === null ? null : <BrokerDetails broker={broker} strings={strings} />}
       {server === null ? null : <ServerDetails server={server} strings={strings} />}
       {producer === null ? null : <ProducerDetails producer={producer} strings={strings} />}

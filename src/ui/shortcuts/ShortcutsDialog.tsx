@@ -1,15 +1,16 @@
-import { useStrings } from '../context/playground-context.tsx';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { isMac, keyText, SHORTCUTS } from './shortcuts.ts';
 
 /** Lists the keyboard shortcuts. */
 export function ShortcutsDialog() {
   const strings = useStrings().shortcuts;
+  const { manageRun } = usePage().playground.session.can;
   const onMac = isMac();
   return (
     <Modal title={strings.title}>
       <dl className="shortcuts" tabIndex={0}>
-        {SHORTCUTS.map(({ id, keys }) => (
+        {SHORTCUTS.filter(({ needsOwnRun }) => manageRun || needsOwnRun !== true).map(({ id, keys }) => (
           <div key={id}>
             <dt>
               {(keys.length > 2 ? [keys[0] ?? '', '…', keys.at(-1) ?? ''] : keys).map((key) =>

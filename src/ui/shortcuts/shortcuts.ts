@@ -20,6 +20,8 @@ export interface Shortcut {
   readonly press: ((playground: Playground, key: string) => void) | null;
   /** True if the shortcut is unavailable in an embedded page. */
   readonly needsFullPage?: boolean;
+  /** True if the shortcut has no effect on a served cluster. */
+  readonly needsOwnRun?: boolean;
 }
 
 /** All shortcuts, used by both the shortcuts dialog and `handleKey`. */
@@ -30,10 +32,22 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { id: 'play', keys: [' '], yieldsTo: 'control', press: playOrPause },
   { id: 'next', keys: ['n'], yieldsTo: 'typing', press: ({ session }) => session.stepToNextEvent(ANY_EVENT) },
   { id: 'previous', keys: ['p'], yieldsTo: 'typing', press: ({ session }) => session.stepToPreviousEvent(ANY_EVENT) },
-  { id: 'slower', keys: [','], yieldsTo: 'typing', press: (playground) => changeSpeed(playground, -1) },
-  { id: 'faster', keys: ['.'], yieldsTo: 'typing', press: (playground) => changeSpeed(playground, 1) },
-  { id: 'undo', keys: ['Mod+Z'], yieldsTo: 'typing', press: ({ session }) => session.undo() },
-  { id: 'redo', keys: ['Mod+Shift+Z'], yieldsTo: 'typing', press: ({ session }) => session.redo() },
+  {
+    id: 'slower',
+    keys: [','],
+    yieldsTo: 'typing',
+    press: (playground) => changeSpeed(playground, -1),
+    needsOwnRun: true,
+  },
+  {
+    id: 'faster',
+    keys: ['.'],
+    yieldsTo: 'typing',
+    press: (playground) => changeSpeed(playground, 1),
+    needsOwnRun: true,
+  },
+  { id: 'undo', keys: ['Mod+Z'], yieldsTo: 'typing', press: ({ session }) => session.undo(), needsOwnRun: true },
+  { id: 'redo', keys: ['Mod+Shift+Z'], yieldsTo: 'typing', press: ({ session }) => session.redo(), needsOwnRun: true },
   { id: 'flow', keys: ['f'], yieldsTo: 'typing', press: otherView, needsFullPage: true },
   {
     id: 'panels',

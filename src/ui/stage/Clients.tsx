@@ -17,6 +17,7 @@ import { stateLabel } from './broker-chips.ts';
 import { STATE_COLORS } from './CardFrame.tsx';
 import { partitionTexts, rebalances, shownPositions } from './client-status.ts';
 import { consumerHead, MIN_WIDTH_FOR_NAME, MIN_WIDTH_FOR_LONG_NAME, lineY, nameY } from './client-sizes.ts';
+import { ExternalBox } from './ExternalBox.tsx';
 import { GroupBox } from './GroupBox.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -39,6 +40,7 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
   const pace = layout.traffic === 'packets' ? 'exact' : 'sampled';
   const producers = useSampled((state) => state.view.producers, pace);
   const consumers = useSampled((state) => state.view.consumers, pace);
+  const externals = useSampled((state) => state.view.externals);
   const strings = useStrings();
   const { left, right } = layout;
   // Ports face the brokers. There are none without routes, and a phone draws them with its bus.
@@ -67,6 +69,10 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
           />
         );
       })}
+      {[...left.boxes, ...right.boxes].map((box) => {
+        const client = externals.find((row) => row.host === box.host);
+        return client === undefined ? null : <ExternalBox key={box.host} client={client} box={box} port={port} />;
+      })}
       {left.add === null ? null : (
         <AddButton box={left.add} dialog="addProducer" text={strings.stage.producer} more={left.hiddenCount} />
       )}
@@ -75,13 +81,13 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
       )}
       <MoreButton
         line={left}
-        next={producers[left.boxes.length]?.host}
+        next={[...producers, ...externals.filter(({ side }) => side === 'producer')][left.boxes.length]?.host}
         text={strings.stage.producer}
         color="var(--produce)"
       />
       <MoreButton
         line={right}
-        next={consumers[right.boxes.length]?.host}
+        next={[...consumers, ...externals.filter(({ side }) => side === 'consumer')][right.boxes.length]?.host}
         text={strings.stage.consumer}
         color="var(--fetch)"
       />

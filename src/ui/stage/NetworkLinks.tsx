@@ -340,6 +340,7 @@ function RoutedLink({
 const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: StageLayout }) {
   const producers = usePlayground((state) => state.view.producers);
   const consumers = usePlayground((state) => state.view.consumers);
+  const externals = usePlayground((state) => state.view.externals);
   const links = usePlayground((state) => state.view.links);
   const down = useDownHosts();
   const waysOf = (from: string, inUse: readonly number[], color: string) =>
@@ -361,6 +362,9 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
       )}
       {consumers.flatMap(({ host, positions, member }) =>
         waysOf(host, [...positions.map((row) => row.leader), member?.coordinator ?? -1], 'var(--fetch)'),
+      )}
+      {externals.flatMap(({ host, brokers, side }) =>
+        waysOf(host, brokers, side === 'producer' ? 'var(--produce)' : 'var(--fetch)'),
       )}
       {layout.admins.flatMap(({ host }) => waysOf(host, [], 'none'))}
     </g>

@@ -59,7 +59,7 @@ const NAMES = new WeakMap<View, string>();
 
 /** Returns the names of each kind as a JSON string, which stays equal while the rows change every frame. */
 function namesByKind(view: View): string {
-  const { partitions, producers, consumers } = view;
+  const { partitions, producers, consumers, externals } = view;
   const names =
     NAMES.get(view) ??
     JSON.stringify([
@@ -67,6 +67,7 @@ function namesByKind(view: View): string {
       partitions.map((row) => row.topic),
       producers.map((row) => row.name),
       consumers.map((row) => row.name),
+      externals.map((row) => row.name),
       consumers.flatMap((row) => row.group ?? []),
     ]);
   NAMES.set(view, names);

@@ -1,7 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
 import { isCut } from '../../app/store/selectors.ts';
 import type { View } from '../../projection/view.ts';
-import { peersOf } from '../menus/machine-actions.ts';
+import { peersOf } from '../../projection/lookup.ts';
 
 /** What is being dragged from one machine to another: the end of a network link, or a replica. */
 export type DragItem =

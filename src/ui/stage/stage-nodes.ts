@@ -1,6 +1,7 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { share } from '../../projection/share.ts';
-import type { PartitionView } from '../../projection/view.ts';
+import type { ExternalClientView } from '../../projection/machines-view.ts';
+import type { PartitionView, View } from '../../projection/view.ts';
 import type { StageInput } from '../layout/stage-types.ts';
 import { consumerHeight, PRODUCER_HEIGHT } from './client-sizes.ts';
 
@@ -30,12 +31,18 @@ export function createNodesSelector(): (state: PlaygroundState) => StageNodes {
       brokers: view.brokers.map(({ host, brokerId }) => ({ host, brokerId })),
       servers: view.quorum.servers.map((row) => row.host),
       mode: view.run.mode,
-      producers: view.producers.map(({ host }) => ({ host, height: PRODUCER_HEIGHT })),
-      consumers: view.consumers.map((row) => ({
-        host: row.host,
-        height: consumerHeight(row.positions.length),
-        group: row.group,
-      })),
+      producers: [
+        ...view.producers.map(({ host }) => ({ host, height: PRODUCER_HEIGHT })),
+        ...externalNodes(view, 'producer'),
+      ],
+      consumers: [
+        ...view.consumers.map((row) => ({
+          host: row.host,
+          height: consumerHeight(row.positions.length),
+          group: row.group,
+        })),
+        ...externalNodes(view, 'consumer').map((node) => ({ ...node, group: null })),
+      ],
       admins: view.admins.map((row) => row.host),
       partitions:
         cached !== null && isSeen
@@ -51,4 +58,14 @@ export function createNodesSelector(): (state: PlaygroundState) => StageNodes {
     cached = cached === null ? next : share(cached, next);
     return cached;
   };
+}
+
+/** Returns the real clients on one side. Each box has a row for the requests, the status and each kind of record. */
+function externalNodes({ externals }: View, side: ExternalClientView['side']): StageNodes['producers'] {
+  return externals
+    .filter((client) => client.side === side)
+    .map(({ host, produced, fetched }) => ({
+      host,
+      height: consumerHeight(1 + Number(produced !== null) + Number(fetched !== null)),
+    }));
 }

@@ -11,7 +11,7 @@ export function BranchButtons() {
   const { canUndo, canRedo, branches } = usePlayground((state) => state.time);
   const isOff = usePlayground(isTransportOff);
   const { session, store } = playground;
-  if (!session.can.seek) return null;
+  if (!session.can.seek || !session.can.manageRun) return null;
   return (
     <>
       <IconButton

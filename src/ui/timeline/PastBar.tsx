@@ -17,11 +17,13 @@ export function PastBar() {
     );
   if (phase !== 'history' && phase !== 'replaying') return null;
   const { session } = playground;
+  const { manageRun } = session.can;
+  const { past, pastHint } = manageRun ? strings.time : strings.served;
   return (
     <div className="past-bar">
       <Icon name="clock" size={15} />
-      <span role="status">{phase === 'history' ? strings.time.past : strings.time.again}</span>
-      {phase === 'history' ? <small className="past-hint">{strings.time.pastHint}</small> : null}
+      <span role="status">{phase === 'history' ? past : strings.time.again}</span>
+      {phase === 'history' ? <small className="past-hint">{pastHint}</small> : null}
       <button
         type="button"
         className="btn"
@@ -31,7 +33,7 @@ export function PastBar() {
         {phase === 'history' ? strings.time.replayHistory : strings.timeline.pause}
       </button>
       <button type="button" className="btn pri" onClick={() => session.returnToLive()}>
-        {strings.time.toPresent(clockText(headUs, 'seconds'))}
+        {manageRun ? strings.time.toPresent(clockText(headUs, 'seconds')) : strings.served.toPresent}
       </button>
     </div>
   );

@@ -3,6 +3,7 @@ import { SPEEDS } from '../../runtime/api/session.ts';
 import { Icon } from '../components/Icon.tsx';
 import { ActionMenu } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { clockText } from '../layout/timeline-layout.ts';
 import { useTimingActions } from './playback-actions.ts';
 import { Timeline } from './Timeline.tsx';
 import { Transport } from './Transport.tsx';
@@ -10,14 +11,26 @@ import { Transport } from './Transport.tsx';
 /** The row below the stage, with the playback controls, the timeline and the timing menu. */
 export function TimeBar() {
   const strings = useStrings();
+  const { manageRun } = usePage().playground.session.can;
   const hasNote = usePlayground((state) => isSimple(state) && state.view.run.timing === 'classroom');
   return (
     <div className="time">
       <Transport />
       <Timeline />
       {hasNote ? <p className="timing-note">{strings.timeline.stretched}</p> : null}
-      <TimingMenu />
+      {manageRun ? <TimingMenu /> : <HistoryNote />}
     </div>
+  );
+}
+
+/** Shows how far back the past of a served cluster can be inspected. */
+function HistoryNote() {
+  const { history, historyHint } = useStrings().served;
+  const startUs = usePlayground(({ status }) => status?.served?.historyStartUs);
+  return startUs === undefined ? null : (
+    <p className="history-note" title={historyHint}>
+      {history(clockText(startUs, 'seconds'))}
+    </p>
   );
 }
 

@@ -98,6 +98,7 @@ function TimelineTrack({ width }: { readonly width: number }) {
 function ProgressBar(span: Span) {
   const bar = useRef<HTMLDivElement>(null);
   const headUs = usePlayground(({ time }) => (time.standing === 'live' ? null : time.headUs));
+  const startUs = usePlayground(({ status }) => status?.served?.historyStartUs ?? 0);
   // Translate rather than scale: only then does the browser avoid re-layerising the page.
   const upTo = (atUs: number): string => `translateX(${pixelOf(span, atUs) - span.x1}px)`;
   useFrame((nowUs) => {
@@ -108,6 +109,7 @@ function ProgressBar(span: Span) {
     <div className="timeline-track" style={place}>
       {headUs === null ? null : <div className="ahead" style={{ transform: upTo(headUs) }} />}
       <div ref={bar} className="played" />
+      {startUs <= span.window.fromUs ? null : <div className="expired" style={{ transform: upTo(startUs) }} />}
     </div>
   );
 }

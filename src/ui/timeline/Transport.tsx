@@ -17,7 +17,9 @@ export function Transport() {
   const isOff = usePlayground(isTransportOff);
   const isDetailed = !usePlayground(isSimple);
   const { session } = playground;
-  const label = isPlaying ? strings.timeline.pause : strings.timeline.play;
+  const { manageRun } = session.can;
+  const label = (manageRun ? strings.timeline : strings.served)[isPlaying ? 'pause' : 'play'];
+  const pastHint = (manageRun ? strings.time : strings.served).pastHint;
   return (
     <div className="transport" role="group" aria-label={strings.timeline.playback} data-host={host}>
       <button
@@ -26,23 +28,25 @@ export function Transport() {
         disabled={isOff}
         onClick={() => (isPlaying ? session.pause() : session.play())}
         aria-label={label}
-        title={phase === 'history' ? strings.time.pastHint : label}
+        title={phase === 'history' ? pastHint : manageRun ? label : strings.served.pauseHint}
         aria-keyshortcuts="Space"
       >
         <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
         <span className="btn-word">{label}</span>
       </button>
-      <button
-        type="button"
-        className="btn ghost restart-run"
-        disabled={isOff}
-        onClick={() => restartRun(playground, strings)}
-        aria-label={strings.time.startOver}
-        title={strings.time.startOverHint}
-      >
-        <Icon name="restart" size={14} />
-        <span className="btn-word">{strings.time.startOver}</span>
-      </button>
+      {manageRun ? (
+        <button
+          type="button"
+          className="btn ghost restart-run"
+          disabled={isOff}
+          onClick={() => restartRun(playground, strings)}
+          aria-label={strings.time.startOver}
+          title={strings.time.startOverHint}
+        >
+          <Icon name="restart" size={14} />
+          <span className="btn-word">{strings.time.startOver}</span>
+        </button>
+      ) : null}
       {isDetailed ? (
         <>
           <IconButton
@@ -57,11 +61,11 @@ export function Transport() {
             icon="next"
             className="ghost"
             label={strings.timeline.next}
-            isOff={isOff}
+            isOff={isOff || (!manageRun && phase === 'playing')}
             onPress={() => session.stepToNextEvent(ANY_EVENT)}
             keys="n"
           />
-          <SpeedSelect />
+          {manageRun ? <SpeedSelect /> : null}
           <BranchButtons />
         </>
       ) : null}

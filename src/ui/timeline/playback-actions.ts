@@ -8,8 +8,8 @@ import type { Dictionary } from '../i18n/en.ts';
 import { sameChoice, timingChoice } from '../context/timing-choice.ts';
 
 /** Returns whether the run cannot take playback commands at the moment. */
-export function isTransportOff({ phase }: PlaygroundState): boolean {
-  return phase === 'loading' || phase === 'failed' || phase === 'branching';
+export function isTransportOff({ phase, status }: PlaygroundState): boolean {
+  return phase === 'loading' || phase === 'failed' || phase === 'branching' || status?.served?.isConnected === false;
 }
 
 /** Starts the current scenario from the beginning. */

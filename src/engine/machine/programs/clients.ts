@@ -7,7 +7,8 @@ import { assert } from '../../kernel/assert.ts';
 import type { SystemInput } from '../../kernel/system.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
 import { lift, type ProcessCommandInput, type Programs } from '../process-kinds.ts';
-import { externalClient, type ExternalCommand } from '../../client/external/external-client.ts';
+import type { ExternalCommand } from '../../client/external/external-client.ts';
+import { trackedExternalClient } from '../../client/external/tracked-client.ts';
 
 type Input = SystemInput<WireMessage, ProcessCommandInput>;
 
@@ -19,7 +20,7 @@ export const CLIENT_PROGRAMS: Programs = {
     if (spec.kind === 'consumer')
       return lift('consumer', consumerClient.init({ ...start, config: spec.config }, context));
     if (spec.kind === 'external')
-      return lift('external', externalClient.init({ ...start, config: spec.config }, context));
+      return lift('external', trackedExternalClient.init({ ...start, config: spec.config }, context));
     assert(spec.kind === 'admin', 'a client on this machine');
     return lift('admin', adminClient.init({ ...start, config: spec.config }, context));
   },
@@ -29,7 +30,7 @@ export const CLIENT_PROGRAMS: Programs = {
     if (process.kind === 'consumer')
       return lift('consumer', consumerClient.step(process.state, consumerInput(input), context));
     if (process.kind === 'external')
-      return lift('external', externalClient.step(process.state, externalInput(input), context));
+      return lift('external', trackedExternalClient.step(process.state, externalInput(input), context));
     assert(process.kind === 'admin', 'a client on this machine');
     return lift('admin', adminClient.step(process.state, adminInput(input), context));
   },

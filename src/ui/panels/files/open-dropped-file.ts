@@ -12,15 +12,17 @@ import type { Dictionary } from '../../i18n/en.ts';
  * Opens a dropped file: a Kafka file in the Files panel, and a lesson, scenario or tool output in its dialog. Shows a
  * notice for anything else.
  */
-export async function openDroppedFile(given: InputFile, { store }: Playground, strings: Dictionary): Promise<void> {
+export async function openDroppedFile(
+  given: InputFile,
+  { store, session }: Playground,
+  strings: Dictionary,
+): Promise<void> {
   const read = await readDroppedFile(given);
   const text = !read.ok && read.reason === 'notKafka' ? await readImportText(given) : null;
-  if (text !== null && isLesson(text)) {
-    setUiState(store, { menu: null, dialog: 'writeLesson', given: text });
-    return;
-  }
-  if (text !== null && (/\.json$/i.test(given.name) || isImportFormat(text))) {
-    setUiState(store, { menu: null, dialog: 'open', given: text });
+  const dialog = text === null ? null : dialogFor(given.name, text);
+  if (text !== null && dialog !== null) {
+    if (session.can.manageRun) setUiState(store, { menu: null, dialog, given: text });
+    else showNotice({ kind: 'refused', text: strings.served.cannotOpen });
     return;
   }
   if (!read.ok) {
@@ -28,6 +30,12 @@ export async function openDroppedFile(given: InputFile, { store }: Playground, s
     return;
   }
   showFiles(store, store.getState().uiState.files?.host ?? '', read.file);
+}
+
+/** Returns the dialog that opens a text file, or null if none does. */
+function dialogFor(name: string, text: string): 'writeLesson' | 'open' | null {
+  if (isLesson(text)) return 'writeLesson';
+  return /\.json$/i.test(name) || isImportFormat(text) ? 'open' : null;
 }
 
 /** Returns whether the text looks like a lesson. The lesson editor reports any errors. */

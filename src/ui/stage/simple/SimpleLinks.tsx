@@ -37,9 +37,23 @@ export const SimpleLinks = memo(function SimpleLinks({ layout, partition, hasPro
     ({ view }) => view.brokers.find(({ brokerId }) => brokerId === partition.leader)?.host,
   );
   const producer = usePlayground(
-    ({ view }) => view.producers.find(({ topic }) => hasProducer && topic === partition.topic)?.host,
+    ({ view }) =>
+      view.producers.find(({ topic }) => hasProducer && topic === partition.topic)?.host ??
+      view.externals.find(
+        ({ produced, connectionCount }) => hasProducer && connectionCount > 0 && produced?.topic === partition.topic,
+      )?.host,
   );
-  const consumer = usePlayground(({ view }) => (hasConsumer ? readerOf(view, partition.key)?.host : undefined));
+  const consumer = usePlayground(({ view }) =>
+    hasConsumer
+      ? (
+          readerOf(view, partition.key) ??
+          view.externals.find(
+            ({ side, fetched, connectionCount }) =>
+              side === 'consumer' && connectionCount > 0 && fetched?.topic === partition.topic,
+          )
+        )?.host
+      : undefined,
+  );
   const links = useMemo(
     () => linksOf(layout, { leaderHost, producer, consumer }),
     [layout, leaderHost, producer, consumer],

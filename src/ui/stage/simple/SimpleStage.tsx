@@ -4,6 +4,7 @@ import { focusPartition, brokerOutlines, focusKey, committedOffsetOf } from '../
 import { TopicLine } from './TopicLine.tsx';
 import { ProducerCard, ProducerProgress } from './ProducerCard.tsx';
 import { ConsumerCard } from './ConsumerCard.tsx';
+import { ExternalCards, NoClientsCard } from './ExternalCards.tsx';
 import type { PartitionView } from '../../../projection/view.ts';
 import { useSize } from '../../interactions/use-size.ts';
 import { layoutSimple } from '../../layout/simple-layout.ts';
@@ -16,8 +17,15 @@ export const SimpleStage = memo(function SimpleStage({ isNarrow }: { readonly is
   const strings = useStrings();
   const partition = usePlayground(focusPartition);
   const revealed = usePlayground((state) => state.uiState.revealed);
-  const anyProducer = usePlayground(({ view }) => view.producers.length > 0);
-  const anyConsumer = usePlayground(({ view }) => view.consumers.length > 0);
+  const awaitsClients = usePlayground(
+    ({ view, status }) => status?.host === 'served' && view.producers.length + view.externals.length === 0,
+  );
+  const anyProducer =
+    usePlayground(({ view }) => view.producers.length > 0 || view.externals.some(({ side }) => side === 'producer')) ||
+    awaitsClients;
+  const anyConsumer = usePlayground(
+    ({ view }) => view.consumers.length > 0 || view.externals.some(({ side }) => side === 'consumer'),
+  );
   const [hasProducer, hasConsumer] = [
     anyProducer && revealed?.producers !== false,
     anyConsumer && revealed?.consumers !== false,
@@ -31,10 +39,16 @@ export const SimpleStage = memo(function SimpleStage({ isNarrow }: { readonly is
   ];
   return (
     <section className={classes.filter(Boolean).join(' ')} aria-label={strings.stage.label}>
-      <div className="simple-producer">{hasProducer ? <ProducerCard partition={partition} /> : null}</div>
+      <div className="simple-producer">
+        {hasProducer ? <ProducerCard partition={partition} /> : null}
+        {awaitsClients ? <NoClientsCard /> : <ExternalCards side="producer" />}
+      </div>
       <Brokers partition={partition} isNarrow={isNarrow} hasProducer={hasProducer} hasConsumer={hasConsumer} />
       <div className="simple-progress">{hasProducer ? <ProducerProgress partition={partition} /> : null}</div>
-      <div className="simple-consumer">{hasConsumer ? <ConsumerCard partition={partition} /> : null}</div>
+      <div className="simple-consumer">
+        {hasConsumer ? <ConsumerCard partition={partition} /> : null}
+        <ExternalCards side="consumer" />
+      </div>
       <Legend />
     </section>
   );

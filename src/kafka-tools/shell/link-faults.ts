@@ -1,0 +1,58 @@
+import { LIMITS } from '../../engine/kernel/limits.ts';
+import type { Command } from '../../engine/world/command.ts';
+import { isSlow, restoreLinkCommand, type LinkEnds } from '../../projection/configs/link-speed.ts';
+import { peersOf } from '../../projection/lookup.ts';
+import type { View } from '../../projection/view.ts';
+import type { ExitStatus } from '../output.ts';
+import { parseSeconds, requireMachines } from './faults.ts';
+import { advance, issue, ShellError, type Process } from './process.ts';
+
+/** Cuts the links that are not cut yet. */
+export function cutLink(process: Process): Promise<ExitStatus> {
+  const view = process.host.view();
+  const links = linksOf(process, process.args).filter((link) => cutOf(view, link) !== 'both');
+  return issueAll(
+    process,
+    links.map((link) => ({ type: 'cutLink', ...link })),
+  );
+}
+
+/** Restores the links that are cut or delayed. */
+export function healLink(process: Process): Promise<ExitStatus> {
+  const view = process.host.view();
+  const commands = linksOf(process, process.args).flatMap((link): Command[] => [
+    ...(cutOf(view, link) === 'no' ? [] : [{ type: 'healLink', ...link } as const]),
+    ...(isSlow(view, link) ? [restoreLinkCommand(view, link)] : []),
+  ]);
+  return issueAll(process, commands);
+}
+
+/** Sets the latency of links. The first argument is the latency. */
+export function delayLink(process: Process): Promise<ExitStatus> {
+  const [latency = '', ...machines] = process.args;
+  const latencyMs = 1000 * parseSeconds(latency);
+  // A bare number could be meant as milliseconds, seconds or a broker id.
+  if (!latency.endsWith('s') || !(latencyMs > 0 && latencyMs <= LIMITS.latencyMs))
+    throw new ShellError(`delay-link: expected a latency of up to 60s first, such as 200ms, not '${latency}'`);
+  return issueAll(
+    process,
+    linksOf(process, machines).map((link) => ({ type: 'slowLink', ...link, latencyMs })),
+  );
+}
+
+/** Returns the links from the first machine to the others, or all of its links if it is the only one. */
+function linksOf(process: Process, words: readonly string[]): LinkEnds[] {
+  const [from = '', ...others] = requireMachines(process, words);
+  return (others.length > 0 ? others : peersOf(process.host.view(), from)).map((to) => ({ from, to }));
+}
+
+function cutOf({ links }: View, { from, to }: LinkEnds): View['links'][number]['cut'] {
+  return links.find(({ a, b }) => (a === from && b === to) || (a === to && b === from))?.cut ?? 'no';
+}
+
+async function issueAll(process: Process, commands: readonly Command[]): Promise<ExitStatus> {
+  await Promise.all(commands.map((command) => issue(process, command)));
+  // The next command must find the links in their new state.
+  await advance(process);
+  return 0;
+}

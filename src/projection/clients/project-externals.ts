@@ -1,0 +1,48 @@
+import { NO_ACTIVITY, type RecordTraffic } from '../../engine/client/external/activity.ts';
+import type { TrackedExternalState } from '../../engine/client/external/tracked-client.ts';
+import { mapValues } from '../../engine/kernel/persistent-map.ts';
+import type { Runner } from '../../engine/machine/runner.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import type { ExternalClientView, TopicTraffic } from '../machines-view.ts';
+import { topicNameIn } from '../topic-names.ts';
+
+/** An error stays on a client's card for this long, which is enough to read it and ask why. */
+const RECENT_ERROR_US = 10_000_000;
+/** A client that has been disconnected for this long yields its place on the stage to the others. */
+const GONE_US = 60_000_000;
+
+/** Returns the real clients in the order of their first connections, with those that are long gone at the end. */
+export function externalsOf(world: World): ExternalClientView[] {
+  const present: ExternalClientView[] = [];
+  const gone: ExternalClientView[] = [];
+  for (const runner of world.runners) {
+    const { host, process } = runner.environment.spec;
+    if (process.kind !== 'external') continue;
+    const state = externalStateOf(runner);
+    const { requestCount, lastRequestUs, produced, fetched, lastError } = state?.activity ?? NO_ACTIVITY;
+    const open = state === null ? [] : mapValues(state.client.connections).filter(({ status }) => status === 'open');
+    const isGone = open.length === 0 && requestCount > 0 && world.nowUs - lastRequestUs > GONE_US;
+    (isGone ? gone : present).push({
+      host,
+      name: process.config.clientId,
+      side: produced === null && fetched !== null ? 'consumer' : 'producer',
+      connectionCount: open.length,
+      brokers: [...new Set(open.map(({ brokerId }) => brokerId))].sort((a, b) => a - b),
+      requestCount,
+      produced: trafficOf(world, produced),
+      fetched: trafficOf(world, fetched),
+      recentError: lastError !== null && world.nowUs - lastError.atUs < RECENT_ERROR_US ? lastError.error : null,
+    });
+  }
+  return [...present, ...gone];
+}
+
+/** Returns the state of a real client's machine, or null for any other machine. */
+export function externalStateOf(runner: Runner | undefined): TrackedExternalState | null {
+  const process = runner?.state.process.state;
+  return process?.kind === 'external' ? process.state : null;
+}
+
+function trafficOf(world: World, traffic: RecordTraffic | null): TopicTraffic | null {
+  return traffic === null ? null : { count: traffic.count, topic: topicNameIn(world, traffic.topic, traffic.topicId) };
+}

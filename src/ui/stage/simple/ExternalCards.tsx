@@ -1,0 +1,65 @@
+import type { ExternalClientView } from '../../../projection/machines-view.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useSampled } from '../../context/use-sampled.ts';
+import { machineAppearance } from '../appearance.ts';
+import { stateLabel } from '../broker-chips.ts';
+import { connectionStatus, externalCounts, externalName } from '../external-status.ts';
+import { MachineButton } from './CardParts.tsx';
+
+/** Shows a card for each real client on one side of the brokers. */
+export function ExternalCards({ side }: Pick<ExternalClientView, 'side'>) {
+  const clients = useSampled((state) => state.view.externals).filter((client) => client.side === side);
+  return clients.length === 0 ? null : (
+    <div className="external-cards">
+      {clients.map((client) => (
+        <ExternalCard key={client.host} client={client} />
+      ))}
+    </div>
+  );
+}
+
+function ExternalCard({ client }: { readonly client: ExternalClientView }) {
+  const { playground } = usePage();
+  const strings = useStrings();
+  const { external } = strings.served;
+  const { host, side } = client;
+  const name = externalName(client, external);
+  const reach = usePlayground(({ view }) => machineAppearance({ host, process: 'running' }, view.brokers, view.links));
+  const problem = reach === 'live' ? client.recentError : stateLabel(strings, reach, 'running');
+  return (
+    <section className={`simple-card simple-client external ${side}`} aria-label={`${external.client} ${name}`}>
+      <header>
+        <h2 title={name}>
+          <MachineButton host={host} name={name} />
+        </h2>
+      </header>
+      <p className="note">{`${external.client} · ${connectionStatus(client, external)}`}</p>
+      <dl>
+        {externalCounts(client, external).map((row) => (
+          <div key={row.name}>
+            <dt>{row.name}</dt>
+            <dd>{row.value}</dd>
+          </div>
+        ))}
+      </dl>
+      {problem === null ? null : <p className="note bad">{problem}</p>}
+      <button type="button" className="btn" onClick={() => playground.requestExplanation({ kind: 'machine', host })}>
+        <Icon name="search" size={13} />
+        {strings.why.ask}
+      </button>
+    </section>
+  );
+}
+
+/** Takes the place of the clients until the first one connects to a served cluster. */
+export function NoClientsCard() {
+  const { external } = useStrings().served;
+  const server = usePlayground(({ status }) => status?.served?.bootstrapServers[0]);
+  return (
+    <section className="simple-card simple-client external" aria-label={external.title}>
+      <p className="note">{external.none}</p>
+      <code>{server}</code>
+    </section>
+  );
+}
