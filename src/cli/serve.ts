@@ -25,7 +25,7 @@ export async function serve(scenario: string | undefined, args: ServeArguments, 
   const bootstrapServers = cluster.bootstrapServers.join(',');
   const failed = new Promise<number>((resolve) => run.subscribe({ stopped: () => resolve(1) }));
   const child = args.run === undefined ? null : { command: args.run, bootstrapServers };
-  let onSignal = (_: NodeJS.Signals): void => undefined;
+  let onSignal: (signal: NodeJS.Signals) => void = () => undefined;
   const interrupted = new Promise<number>((resolve) => (onSignal = () => resolve(0)));
   const handleSignal = (signal: NodeJS.Signals): void => onSignal(signal);
   for (const signal of SIGNALS) process.on(signal, handleSignal);

@@ -55,7 +55,9 @@ describe.each(['kraft', 'zookeeper'] as const)('a page on a served %s cluster', 
     expect(page.store.getState().status?.served?.bootstrapServers).toEqual(served.cluster.bootstrapServers);
     page.watchFocus('orders-0');
     const replicas = await page.until(({ focus }) => focus?.replicas);
-    expect(replicas.map(({ records }) => records.map(({ value }) => value))).toEqual(Array(3).fill(['one', 'two']));
+    expect(replicas.map(({ records }) => records.map(({ value }) => value))).toEqual(
+      [1, 2, 3].map(() => ['one', 'two']),
+    );
     page.watchFlow(ALL_FLOW);
     const request = await page.until(({ flow }) =>
       flow?.messages.find(({ from, kind }) => from === client.host && kind === 'produce'),
