@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { precache, SERVICE_WORKER } from './src/offline/precache.ts';
@@ -26,6 +27,8 @@ export default defineConfig(({ mode }) => ({
   },
   test: {
     projects: testProjects(mode),
+    // The examples import the package by its name.
+    alias: { highwater: fileURLToPath(new URL('src/serve/index.ts', import.meta.url)) },
     environment: 'node',
     testTimeout: 60_000,
   },

@@ -213,6 +213,7 @@ function addServe(program: Command, io: Io, finish: (status: number) => void): v
       'run a shell command with KAFKA_BOOTSTRAP_SERVERS set, and exit with its status',
       parseName,
     )
+    .option('--record <file>', "save the run with the clients' requests, for 'highwater run' or the page", parseName)
     .option('--no-open', 'do not open a browser')
     .action(async (scenario: string | undefined, options: ServeArguments) =>
       finish(await (await import('./serve.ts')).serve(scenario, options, io)),

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
+import type { Scenario } from '../engine/world/scenario.ts';
 import { printable, UsageError, type Io } from '../kafka-tools/output.ts';
 import { ClusterError, type ClusterOptions } from '../serve/api.ts';
 import { serveCluster, type ServedCluster } from '../serve/cluster.ts';
@@ -7,7 +8,7 @@ import { offerPage } from './offer-page.ts';
 
 export interface ServeArguments extends Pick<
   ClusterOptions,
-  'brokers' | 'mode' | 'timing' | 'port' | 'host' | 'advertisedHost'
+  'brokers' | 'mode' | 'timing' | 'port' | 'host' | 'advertisedHost' | 'record'
 > {
   /** The memory budget in MiB. */
   readonly memory?: number;
@@ -52,11 +53,17 @@ async function start(scenario: string | undefined, args: ServeArguments, io: Io)
   try {
     return await serveCluster(
       { ...options, ...(memory === undefined ? {} : { memoryMiB: memory }), log },
-      { scenario: scenario === undefined ? null : (await import('./scenario-file.ts')).findScenario(scenario) },
+      { scenario: scenario === undefined ? null : await scenarioToServe(scenario) },
     );
   } catch (error) {
     throw error instanceof ClusterError ? new UsageError(error.message.replace(/\.$/, '')) : error;
   }
+}
+
+async function scenarioToServe(argument: string): Promise<Scenario> {
+  const { scenario, recording } = (await import('./scenario-file.ts')).findRun(argument);
+  if (recording !== null) throw new UsageError(`${argument} is a recording; replay it with 'highwater run'`);
+  return scenario;
 }
 
 /** Runs a shell command. As in a shell, the status of one that a signal ended is 128 plus the signal's number. */

@@ -23,6 +23,8 @@ export interface ClusterOptions {
   readonly memoryMiB?: number;
   /** The seed of the cluster's random choices, such as the placement of replicas. The default is 1. */
   readonly seed?: number;
+  /** A file to record the run in, with the clients' requests. `highwater run` and the page replay it. */
+  readonly record?: string;
   /** Receives warnings, such as the reason for closing a connection. By default they go to standard error. */
   readonly log?: (line: string) => void;
 }

@@ -6,6 +6,7 @@ import { Gateway } from './gateway/gateway.ts';
 import { GATEWAY_LIMITS, type GatewayLimits } from './gateway/limits.ts';
 import { hasLeaders, isServing } from './inspect.ts';
 import { parseClusterOptions, servedScenario } from './options.ts';
+import { recordRun } from './recording/recorder.ts';
 import { RunningCluster } from './running-cluster.ts';
 import { ServedRun } from './served-run.ts';
 
@@ -44,6 +45,7 @@ export async function serveCluster(given: ClusterOptions, settings: ServeSetting
   });
   try {
     for (const brokerId of gateway.brokerIds) await gateway.open(brokerId);
+    if (options.record !== undefined) recordRun(run, { path: options.record, log });
     settings.onRun?.(run);
     runUntilReady(run);
   } catch (error) {

@@ -46,6 +46,7 @@ const clusterOptions = object({
   advertisedHost: optional(text({ min: 1, max: 255 })),
   memoryMiB: optional(integer({ min: 1, max: 1_000_000 })),
   seed: optional(integer({ min: 0, max: 2 ** 32 - 1 })),
+  record: optional(text({ min: 1, max: 4096 })),
   log: optional(v.custom<(line: string) => void>((value) => typeof value === 'function', expected('a function'))),
 });
 

@@ -41,7 +41,12 @@ export function testProjects(mode: string): TestProjectConfiguration[] {
     {
       extends: true,
       mode,
-      test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: [...ISOLATED, ...SIMULATIONS], isolate: false },
+      test: {
+        name: 'shared',
+        include: ['src/**/*.test.ts', 'examples/*.test.ts'],
+        exclude: [...ISOLATED, ...SIMULATIONS],
+        isolate: false,
+      },
     },
     { extends: true, mode, test: { name: 'isolated', include: ISOLATED } },
     simulations,
