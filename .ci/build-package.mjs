@@ -3,10 +3,12 @@ import { generate, programs, quietly, root, runPackage } from './run-step.mjs';
 import { setup } from './setup.mjs';
 
 /**
- * The `prepare` script: builds the page into dist/ and the command into lib/. npm runs it before packing and when it
- * installs from git. It also runs after `npm install`, which must not start another installation.
+ * The `prepare` script: builds the page into dist/, and the command and the library into lib/. npm runs it before packing
+ * and when it installs from git. It also runs after `npm install`, which must not start another
+ * installation.
  */
 if (!existsSync(`${root}/node_modules/${programs.vite}`)) await quietly(setup);
 await quietly(generate);
 await quietly((options) => runPackage(programs.vite, ['build'], options));
 await quietly((options) => runPackage(programs.vite, ['build', '--config', '.ci/vite-cli.config.ts'], options));
+await quietly((options) => runPackage(programs.vite, ['build', '--config', '.ci/vite-library.config.ts'], options));

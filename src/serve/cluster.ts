@@ -32,7 +32,12 @@ export const startCluster: StartCluster = async (options = {}) => (await serveCl
 /** Starts a cluster and opens its ports. It resolves once the cluster accepts writes. */
 export async function serveCluster(given: ClusterOptions, settings: ServeSettings = {}): Promise<ServedCluster> {
   const options = parseClusterOptions(given);
-  const { host = LOOPBACK, port = 0, memoryMiB = 1024, log = (line) => console.error(`highwater: ${line}`) } = options;
+  const {
+    host = LOOPBACK,
+    port = 0,
+    memoryMiB = 1024,
+    log = (line) => void process.stderr.write(`highwater: ${line}\n`),
+  } = options;
   const codecs = await loadCodecs();
   const run = new ServedRun(servedScenario(options, settings.scenario ?? null), codecs);
   const gateway = new Gateway(run, {

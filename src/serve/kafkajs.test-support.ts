@@ -30,8 +30,6 @@ export function kafkaOf(cluster: Cluster, clientId = 'shop'): Kafka {
 export async function connectProducer(kafka: Kafka, transactionalId?: string): Promise<Producer> {
   const producer = kafka.producer({
     createPartitioner: Partitioners.DefaultPartitioner,
-    // After a request times out, kafkajs retries the same broker until its metadata is this old.
-    metadataMaxAge: 500,
     idempotent: true,
     maxInFlightRequests: 1,
     ...(transactionalId === undefined ? {} : { transactionalId }),

@@ -22,6 +22,17 @@ const FAULTS: Readonly<Record<string, (cluster: Cluster, leader: number) => Prom
   },
 };
 
+const SILENT_FAULTS: typeof FAULTS = {
+  'is paused': async (cluster, leader) => {
+    await cluster.pause(leader);
+    return () => cluster.resume(leader);
+  },
+  'loses power': async (cluster, leader) => {
+    await cluster.powerOff(leader);
+    return () => cluster.restart(leader);
+  },
+};
+
 describe.each(MODES)('kafkajs in %s mode', (mode) => {
   test('creates a topic by use, consumes it in a group and commits', async () => {
     const cluster = await startTestCluster({ mode, topics: [] });
@@ -74,6 +85,24 @@ describe.each(MODES)('kafkajs in %s mode', (mode) => {
     expect(await storedValues(cluster)).toEqual(['a', 'b', 'c', 'd', 'e']);
     expect(await cluster.violations()).toEqual([]);
   });
+
+  // kafkajs keeps asking the broker that it is connected to, so it finds the new leader only once that broker is back.
+  test.each(Object.entries(SILENT_FAULTS))(
+    'writes a record once that it sent while the leader %s',
+    async (_, inject) => {
+      const cluster = await startTestCluster({ mode });
+      const producer = await connectProducer(kafkaOf(cluster));
+      await sendEach(producer, ['a']);
+      const leader = await cluster.leaderOf('orders', 0);
+      const repair = await inject(cluster, leader);
+      const sent = sendEach(producer, ['b']);
+      expect(await cluster.leaderOf('orders', 0)).not.toBe(leader);
+      await repair();
+      await sent;
+      expect(await storedValues(cluster)).toEqual(['a', 'b']);
+      expect(await cluster.violations()).toEqual([]);
+    },
+  );
 
   test("writes nothing over a client's cut link, and once after it heals", async () => {
     const cluster = await startTestCluster({ mode });

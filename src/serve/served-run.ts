@@ -13,6 +13,7 @@ import {
   type CommandOutcome,
   type WorldSink,
 } from '../engine/world/world.ts';
+import { trimChecker } from '../engine/invariants/trim.ts';
 
 /** A subscriber of a served run. Only `advanced` may issue commands, because the others are called within a step. */
 export interface RunObserver {
@@ -29,6 +30,7 @@ export interface RunObserver {
 
 /** Node's timers have a resolution of a millisecond, so events that are closer than that run early. */
 const RUN_AHEAD_US = 1000;
+const TRIM_INTERVAL_US = 2_000_000;
 /** The longest that Node's `setTimeout` can wait. */
 const MAX_SLEEP_MS = 2 ** 31 - 1;
 
@@ -47,6 +49,7 @@ export class ServedRun {
   /** The value of `performance.now()` at virtual time zero, or null until the clock starts. */
   private originMs: number | null = null;
   private lastCommandUs = -1;
+  private nextTrimUs = 0;
   private timer: { readonly handle: NodeJS.Timeout; readonly atUs: InstantUs } | null = null;
   private immediate: NodeJS.Immediate | null = null;
   private end: { readonly error: Error | null } | null = null;
@@ -137,6 +140,10 @@ export class ServedRun {
       this.runTo(wallUs);
       for (let nextUs = this.nextUs(); nextUs < wallUs + RUN_AHEAD_US; nextUs = this.nextUs()) this.runTo(nextUs + 1);
       for (const observer of this.observers) observer.advanced?.(this.world.nowUs);
+      if (wallUs >= this.nextTrimUs) {
+        trimChecker(this.checker);
+        this.nextTrimUs = wallUs + TRIM_INTERVAL_US;
+      }
       if (this.end === null) this.sleepUntil(this.nextUs());
     });
   }

@@ -58,13 +58,17 @@ function remember(
     const list = checkerState.acknowledged.get(key);
     if (list === undefined) checkerState.acknowledged.set(key, [batch]);
     else list.push(batch);
-  } else if (!checkerState.unclean.has(key)) {
+  } else if (!checkerState.unclean.has(key) && !isTrimmed(checkerState, key, event.baseOffset)) {
     checkerState.violations.push({
       invariant: 'acknowledged-records',
       at: record.id,
       detail: `${key}: the record at offset ${event.baseOffset} was acknowledged with acks=all, and no leader had committed it`,
     });
   }
+}
+
+function isTrimmed({ committed }: CheckerState, key: string, offset: number): boolean {
+  return offset < (committed.get(key)?.[0]?.baseOffset ?? 0);
 }
 
 /**

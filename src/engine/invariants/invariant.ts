@@ -13,6 +13,8 @@ export interface Invariant {
   readonly id: InvariantId;
   /** Called after each trace event, once the checker state has been updated. */
   onTrace(record: TraceRecord, checkerState: CheckerState): void;
+  /** Frees the invariant's own state about the distant past. See `trimChecker`. */
+  trim?(checkerState: CheckerState): void;
 }
 
 export type InvariantId =

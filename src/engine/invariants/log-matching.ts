@@ -9,16 +9,28 @@ import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
  * is enough that each batch has the same predecessor on a follower as on the leader that wrote it.
  */
 export function logMatching(): Invariant {
-  const predecessors = new Map<string, ShadowBatch>();
+  /** The batch before each batch that a leader wrote, by partition, and then by epoch and offset. */
+  const partitions = new Map<string, Map<string, ShadowBatch>>();
   return {
     id: 'log-matching',
+    trim(checkerState) {
+      for (const [key, predecessors] of partitions) {
+        const from = cleanedBelow(checkerState, key);
+        for (const [written, { baseOffset }] of predecessors) {
+          if (baseOffset >= from) break;
+          predecessors.delete(written);
+        }
+      }
+    },
     onTrace(record, checkerState) {
       const { event } = record;
       if (event.type !== 'RecordsAppended') return;
       const key = partitionKey(event);
       const log = shadowLog(checkerState.logs, event.brokerId, event.topic, event.partition);
       const previous = log[log.length - 2];
-      const written = `${key}/${event.leaderEpoch}/${event.baseOffset}`;
+      const written = `${event.leaderEpoch}/${event.baseOffset}`;
+      let predecessors = partitions.get(key);
+      if (predecessors === undefined) partitions.set(key, (predecessors = new Map<string, ShadowBatch>()));
       if (event.role === 'leader') {
         if (previous !== undefined) predecessors.set(written, previous);
         return;

@@ -2,6 +2,7 @@ import type { InvariantId, Invariant } from './invariant.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import { type ShadowMetadataLogs, metadataLogEnd, hasMetadataRecord } from './shadow-metadata-logs.ts';
 import type { OffsetAndEpoch } from '../control-plane/kraft/raft/raft-state.ts';
+import { trimOldest } from './trim.ts';
 
 /** Returns an invariant of the quorum. `check` returns the detail of a violation, or null. */
 function quorumInvariant(
@@ -46,7 +47,7 @@ export function oneQuorumLeaderAnEpoch(): Invariant {
 /** Checks that logs have no gaps, and that batches with the same offset and epoch are equal and follow the same epoch. */
 export function metadataLogMatching(): Invariant {
   const batches = new Map<string, string>();
-  return quorumInvariant('metadata-log-matching', (event, logs) => {
+  const invariant = quorumInvariant('metadata-log-matching', (event, logs) => {
     if (event.type !== 'MetadataBatchAppended') return null;
     const { nodeId, baseOffset, epoch } = event;
     const end = metadataLogEnd(logs, nodeId);
@@ -56,6 +57,7 @@ export function metadataLogMatching(): Invariant {
       ? null
       : `the metadata log of node ${nodeId} differs from another at or before offset ${baseOffset} of epoch ${epoch}`;
   });
+  return { ...invariant, trim: () => trimOldest(batches) };
 }
 
 /** Checks that every later leader has what any node has replayed as committed, and that nobody truncates it. */
@@ -81,10 +83,11 @@ export function committedMetadataSurvives(): Invariant {
 /** Checks that all nodes have the same metadata at the same offset, whether they replayed the log or loaded a snapshot. */
 export function equalMetadataImages(): Invariant {
   const images = new Map<number, string>();
-  return quorumInvariant('equal-metadata-images', (event) =>
+  const invariant = quorumInvariant('equal-metadata-images', (event) =>
     event.type === 'MetadataReplayed' &&
     conflictWith(images, event.endOffset, `${event.epoch} ${event.imageChecksum}`) !== null
       ? `the metadata image of node ${event.nodeId} differs from another node's at offset ${event.endOffset - 1}`
       : null,
   );
+  return { ...invariant, trim: () => trimOldest(images) };
 }

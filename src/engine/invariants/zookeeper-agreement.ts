@@ -1,4 +1,5 @@
 import type { Invariant } from './invariant.ts';
+import { trimOldest } from './trim.ts';
 
 /**
  * Checks that each ZooKeeper epoch has one leader with a quorum and all earlier commits, and that a committed
@@ -12,6 +13,7 @@ export function zooKeeperAgreement(): Invariant {
   let lastZxid = 0;
   return {
     id: 'zookeeper-agreement',
+    trim: () => trimOldest(digests),
     onTrace(record, checkerState) {
       const { event } = record;
       const fail = (detail: string): void => {

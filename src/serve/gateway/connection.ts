@@ -7,7 +7,7 @@ import type { ServedRun } from '../served-run.ts';
 import type { ClientMachines } from './client-machines.ts';
 import { FrameReader } from './frame-reader.ts';
 import type { GatewayLimits } from './limits.ts';
-import { MemoryBudget } from './memory-budget.ts';
+import type { MemoryBudget } from './memory-budget.ts';
 
 /** What the connections of one gateway share. */
 export interface ConnectionContext {
@@ -88,7 +88,7 @@ export class Connection {
 
   /** Writes the response to the oldest request that has one. */
   respond(response: ResponseFrame): void {
-    while (this.pending[0]?.hasResponse === false) this.complete();
+    while (this.isAwaitingDelivery()) this.complete();
     this.write(response);
     this.complete();
   }
@@ -106,10 +106,14 @@ export class Connection {
     else this.socket.destroy();
   }
 
+  private isAwaitingDelivery(): boolean {
+    return this.pending[0]?.hasResponse === false;
+  }
+
   private isAhead(): boolean {
     const { limits, totals, hasDelivered } = this.context;
-    if (this.pending[0]?.hasResponse === false && this.client !== null && hasDelivered(this.client, this))
-      while (this.pending[0]?.hasResponse === false) this.complete();
+    if (this.isAwaitingDelivery() && this.client !== null && hasDelivered(this.client, this))
+      while (this.isAwaitingDelivery()) this.complete();
     if (this.socket.writable && this.socket.writableLength >= limits.pendingBytes) return true;
     return (
       this.pending.length >= limits.pendingRequests ||

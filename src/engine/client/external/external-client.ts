@@ -1,12 +1,14 @@
 import type { Machine } from '../../kernel/machine-contract.ts';
 import { emptyMap, mapDelete, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { ProcessStart, SystemEffect, SystemInput } from '../../kernel/system.ts';
-import type { BrokerId, ConnectionId } from '../../kernel/units.ts';
+import type { BrokerId, ConnectionId, HostName } from '../../kernel/units.ts';
 import { brokerHost } from '../../metadata/hosts.ts';
 import { decodeClientRequest } from '../../protocol/client-request.ts';
 import type { Features } from '../../protocol/features.ts';
-import type { RequestFrame, WireMessage } from '../../protocol/wire.ts';
+import type { RequestFrame, WireMessage, RequestFrameOf } from '../../protocol/wire.ts';
 import type { ClientTrace } from '../trace.ts';
+import { type TopicNames, withTopicNames, acknowledgementsOf } from './acknowledgements.ts';
+import type { Mutable } from '../../kernel/mutable.ts';
 
 export interface ExternalConfig {
   /** The `client.id` that the real client sends, which may differ from the name of its machine. */
@@ -17,6 +19,8 @@ export interface ExternalConfig {
 
 export interface ExternalState {
   readonly config: ExternalConfig;
+  readonly host: HostName;
+  readonly topicNames: TopicNames;
   /** The connections, by the id that their commands use. */
   readonly connections: PersistentMap<ExternalConnection>;
 }
@@ -27,6 +31,8 @@ export interface ExternalConnection {
   readonly status: 'connecting' | 'open' | 'closing';
   /** The requests that wait for the handshake. */
   readonly unsent: readonly RequestFrame[];
+  /** The Produce requests that wait for a response, oldest first. */
+  readonly produces: readonly RequestFrameOf<'Produce'>[];
 }
 
 export type ExternalCommand =
@@ -37,9 +43,7 @@ export type ExternalCommand =
 type Input = SystemInput<WireMessage, ExternalCommand>;
 type Effect = SystemEffect<WireMessage, ClientTrace>;
 
-interface Work {
-  readonly config: ExternalConfig;
-  connections: PersistentMap<ExternalConnection>;
+interface Work extends Mutable<ExternalState> {
   readonly effects: Effect[];
 }
 
@@ -50,14 +54,21 @@ const OWNER = 'external';
  * responses and the ends of connections as outputs. It never retries and has no timers, because the real client does.
  */
 export const externalClient: Machine<ProcessStart<ExternalConfig>, ExternalState, Input, Effect> = {
-  init: ({ config }) => ({ state: { config, connections: emptyMap() }, effects: [] }),
+  init: ({ config, host }) => ({
+    state: { config, host, topicNames: emptyMap(), connections: emptyMap() },
+    effects: [],
+  }),
   step(state, input) {
-    const work: Work = { config: state.config, connections: state.connections, effects: [] };
+    const { config, host } = state;
+    const work: Work = { config, host, topicNames: state.topicNames, connections: state.connections, effects: [] };
     if (input.type === 'command') onCommand(work, input.command);
     else if (input.type === 'connected') onConnected(work, input.connection);
     else if (input.type === 'received') onResponse(work, input.connection, input.message);
     else if (input.type === 'closed') onClosed(work, input.connection);
-    return { state: { config: work.config, connections: work.connections }, effects: work.effects };
+    return {
+      state: { config, host, topicNames: work.topicNames, connections: work.connections },
+      effects: work.effects,
+    };
   },
 };
 
@@ -68,7 +79,7 @@ function onCommand(work: Work, command: ExternalCommand): void {
   if (command.type === 'externalConnect') {
     if (known !== undefined) return;
     const { brokerId } = command;
-    put(work, connection, { brokerId, status: 'connecting', unsent: [] });
+    put(work, connection, { brokerId, status: 'connecting', unsent: [], produces: [] });
     work.effects.push({
       type: 'connect',
       owner: OWNER,
@@ -86,9 +97,15 @@ function onRequest(work: Work, connection: ConnectionId, known: ExternalConnecti
   const request = decodeClientRequest(bytes, work.config.features);
   if (!request.ok) {
     work.effects.push({ type: 'close', connection });
-    onClosed(work, connection);
-  } else if (known.status === 'open') work.effects.push({ type: 'send', connection, message: request.frame });
-  else put(work, connection, { ...known, unsent: [...known.unsent, request.frame] });
+    return onClosed(work, connection);
+  }
+  const { frame } = request;
+  const { brokerId, status } = known;
+  if (status === 'open') work.effects.push({ type: 'send', connection, message: frame });
+  const unsent = status === 'open' ? known.unsent : [...known.unsent, frame];
+  const produces = frame.api === 'Produce' && frame.body.acks !== 0 ? [...known.produces, frame] : known.produces;
+  if (unsent !== known.unsent || produces !== known.produces)
+    put(work, connection, { brokerId, status, unsent, produces });
 }
 
 function onConnected(work: Work, connection: ConnectionId): void {
@@ -101,6 +118,19 @@ function onConnected(work: Work, connection: ConnectionId): void {
 
 function onResponse(work: Work, connection: ConnectionId, message: WireMessage): void {
   work.effects.push({ type: 'output', connection, message });
+  if (message.kind !== 'response') return;
+  if (message.api === 'Metadata') work.topicNames = withTopicNames(work.topicNames, message.body);
+  const known = mapGet(work.connections, String(connection));
+  const request = known?.produces[0];
+  if (message.api !== 'Produce' || known === undefined || request === undefined) return;
+  const { brokerId, status, unsent, produces } = known;
+  put(work, connection, { brokerId, status, unsent, produces: produces.slice(1) });
+  for (const event of acknowledgementsOf(request, message, {
+    client: work.host,
+    nodeId: brokerId,
+    topicNames: work.topicNames,
+  }))
+    work.effects.push({ type: 'trace', event });
 }
 
 function onClosed(work: Work, connection: ConnectionId): void {

@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import ts from 'typescript';
+import { defineConfig, type Plugin } from 'vite';
+
+const API = new URL('../src/serve/api.ts', import.meta.url);
+
+/** Writes the type declarations for each module format. */
+const declarations: Plugin = {
+  name: 'declarations',
+  generateBundle({ format }) {
+    const { outputText } = ts.transpileDeclaration(readFileSync(API, 'utf8'), {});
+    this.emitFile({
+      type: 'asset',
+      fileName: format === 'cjs' ? 'index.d.cts' : 'index.d.ts',
+      source: `/// <reference lib="esnext.disposable" />\n/// <reference types="node" />\n${outputText}export declare const startCluster: StartCluster;\n`,
+    });
+  },
+};
+
+/** Bundles `startCluster` as an ES module and as CommonJS, with the libraries that it uses. */
+export default defineConfig({
+  publicDir: false,
+  ssr: { noExternal: true },
+  plugins: [declarations],
+  build: {
+    ssr: 'src/serve/index.ts',
+    outDir: 'lib/api',
+    target: 'node20',
+    minify: true,
+    license: { fileName: 'third-party-licenses.md' },
+    rolldownOptions: {
+      output: [
+        { format: 'es', entryFileNames: 'index.js', chunkFileNames: '[name]-[hash].js', topLevelVar: false },
+        { format: 'cjs', entryFileNames: 'index.cjs', codeSplitting: false, topLevelVar: false },
+      ],
+    },
+  },
+});
