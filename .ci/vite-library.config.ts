@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { defineConfig, type Plugin } from 'vite';
 
-const API = new URL('../src/serve/api.ts', import.meta.url);
+const API = new URL('../src/serve/run/api.ts', import.meta.url);
 
 /** Writes the type declarations for each module format. */
 const declarations: Plugin = {

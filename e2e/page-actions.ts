@@ -96,7 +96,7 @@ export const RESOURCE_DIALOGS = [
 ] as const;
 
 /** For each panel, a selector that matches only once its chunk and data have loaded. */
-export const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
+const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
   lens: '.lens',
   events: '.event-moment',
   clients: '.follow-offset',
@@ -110,6 +110,11 @@ export const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
   files: '.meaning-row',
   flow: '.flow [role=option]',
 };
+
+/** The entries of `LOADED_SELECTORS` for the panels of ZooKeeper mode, in which the scenes run. */
+export const ZOOKEEPER_PANELS = Object.fromEntries(
+  Object.entries(LOADED_SELECTORS).filter(([panel]) => panel !== 'metadata'),
+);
 
 /** Opens a panel and waits for its content. */
 export async function openLoadedPanel(

@@ -5,7 +5,7 @@ import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
 import { clippedTexts } from './clipped-texts.ts';
 import { installTestFonts } from './fonts.ts';
-import { LOADED_SELECTORS, openPaused, openPanel, switchLanguage } from './page-actions.ts';
+import { ZOOKEEPER_PANELS, openPaused, openPanel, switchLanguage } from './page-actions.ts';
 
 /** Tests that no panel clips text, wherever it is docked. */
 
@@ -82,7 +82,7 @@ for (const [size, scene, language] of CASES)
     const found = new Map<string, string>();
     const words = { en, ko }[language];
     for (const [dock, holder] of PLACES[size])
-      for (const [panel, filled] of Object.entries(LOADED_SELECTORS)) {
+      for (const [panel, filled] of Object.entries(ZOOKEEPER_PANELS)) {
         await press(page, clicksToDock(words, panelText(words, panel as PanelName), dock), `${holder} :is(${filled})`);
         for (const text of await clippedTexts(page)) found.set(text, found.get(text) ?? `${panel} in ${holder}`);
       }

@@ -3,7 +3,7 @@ import type { DialogName, PanelName } from '../src/app/store/playground-store.ts
 import { en } from '../src/ui/i18n/en.ts';
 import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
-import { runPaletteAction, LOADED_SELECTORS, openPaused } from './page-actions.ts';
+import { runPaletteAction, ZOOKEEPER_PANELS, openPaused } from './page-actions.ts';
 import { FAILOVER } from './scenes.ts';
 
 /** Tests that everything is usable by touch and at 200% zoom. */
@@ -159,7 +159,7 @@ test.describe('at 200% zoom', () => {
         expect.soft(await layoutProblems(page.locator('.main, .phone-panel, .why-panel').last()), name).toEqual([]);
       };
       // The file that opens at this time is empty.
-      for (const [panel, filled] of Object.entries({ ...LOADED_SELECTORS, files: '.file-tree' })) {
+      for (const [panel, filled] of Object.entries({ ...ZOOKEEPER_PANELS, files: '.file-tree' })) {
         const name = panelText(words, panel as PanelName);
         const isInRow = await nav.getByRole('button', { name }).isVisible();
         await nav.getByRole('button', { name: isInRow ? name : words.panels.list }).click();

@@ -1,5 +1,5 @@
 import { printable, type Io } from '../kafka-tools/output.ts';
-import { ClusterError, type ClusterOptions } from '../serve/api.ts';
+import { ClusterError, type ClusterOptions } from '../serve/run/api.ts';
 import type { ServedCluster } from '../serve/cluster.ts';
 import { HistoryWindow } from '../serve/control/history-window.ts';
 import { startPageServer } from '../serve/control/page-server.ts';

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { printable, UsageError, type Io } from '../kafka-tools/output.ts';
-import { ClusterError, type ClusterOptions } from '../serve/api.ts';
+import { ClusterError, type ClusterOptions } from '../serve/run/api.ts';
 import { serveCluster, type ServedCluster } from '../serve/cluster.ts';
 import { offerPage } from './offer-page.ts';
 

@@ -1,14 +1,14 @@
 import { BlockList, isIP } from 'node:net';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { loadCodecs } from '../runtime/compression/load-codecs.ts';
-import { ClusterError, type Cluster, type ClusterOptions, type StartCluster } from './api.ts';
+import { ClusterError, type Cluster, type ClusterOptions, type StartCluster } from './run/api.ts';
 import { Gateway } from './gateway/gateway.ts';
 import { GATEWAY_LIMITS, type GatewayLimits } from './gateway/limits.ts';
 import { hasLeaders, isServing } from './inspect.ts';
 import { parseClusterOptions, servedScenario } from './options.ts';
 import { recordRun } from './recording/recorder.ts';
 import { RunningCluster } from './running-cluster.ts';
-import { ServedRun } from './served-run.ts';
+import { ServedRun } from './run/served-run.ts';
 
 const LOOPBACK = '127.0.0.1';
 const START_STEP_US = 50_000;

@@ -1,2 +1,2 @@
-export * from './api.ts';
+export * from './run/api.ts';
 export { startCluster } from './cluster.ts';

@@ -8,7 +8,7 @@ import { brokerHost } from '../engine/metadata/hosts.ts';
 import { isControlBatch, readRecords } from '../engine/protocol/record-batch.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
-import { ClusterError, type BrokerDescription, type ClusterDescription, type StoredRecord } from './api.ts';
+import { ClusterError, type BrokerDescription, type ClusterDescription, type StoredRecord } from './run/api.ts';
 import { formatAddress } from './gateway/advertise.ts';
 import type { Gateway } from './gateway/gateway.ts';
 import type { BrokerState } from '../engine/broker/state/broker-state.ts';

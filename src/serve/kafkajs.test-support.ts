@@ -1,6 +1,6 @@
 import { Kafka, logLevel, Partitioners, type Producer } from 'kafkajs';
 import { onTestFinished } from 'vitest';
-import type { Cluster, ClusterOptions } from './api.ts';
+import type { Cluster, ClusterOptions } from './run/api.ts';
 import { startCluster } from './cluster.ts';
 
 export const MODES = ['kraft', 'zookeeper'] as const;

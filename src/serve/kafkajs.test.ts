@@ -1,6 +1,6 @@
 import { CompressionTypes } from 'kafkajs';
 import { describe, expect, test } from 'vitest';
-import type { Cluster } from './api.ts';
+import type { Cluster } from './run/api.ts';
 import {
   connectProducer,
   consumeValues,

@@ -15,7 +15,7 @@ import {
   type Parser,
 } from '../scenario/format/schema.ts';
 import * as v from 'valibot';
-import { ClusterError, type ClusterOptions, type Configs, type TopicOptions } from './api.ts';
+import { ClusterError, type ClusterOptions, type Configs, type TopicOptions } from './run/api.ts';
 
 const MAX_BROKERS = 30;
 

@@ -21,12 +21,12 @@ import {
   type TopicOptions,
   type Violation,
   type WaitOptions,
-} from './api.ts';
+} from './run/api.ts';
 import { formatAddress } from './gateway/advertise.ts';
 import type { Gateway } from './gateway/gateway.ts';
 import { committedRecords, describeCluster, hasLeaders, isServing, leaderLog } from './inspect.ts';
 import { parseTopicOptions, topicSpec } from './options.ts';
-import type { ServedRun } from './served-run.ts';
+import type { ServedRun } from './run/served-run.ts';
 import { waitUntil } from './wait.ts';
 
 /** The library's API over a served run. Every fault is an ordinary command, so it is part of a recording. */

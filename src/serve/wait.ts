@@ -1,5 +1,5 @@
-import { ClusterError, type WaitOptions } from './api.ts';
-import type { ServedRun } from './served-run.ts';
+import { ClusterError, type WaitOptions } from './run/api.ts';
+import type { ServedRun } from './run/served-run.ts';
 
 const DEFAULT_TIMEOUT_MS = 60_000;
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;

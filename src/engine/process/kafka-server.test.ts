@@ -334,24 +334,16 @@ describe('shutdown', () => {
   });
 });
 
-test('ApiVersions lists exactly the APIs that the broker serves to clients', () => {
+test('ApiVersions lists exactly the APIs that the broker serves', () => {
   const kafka = startedKafka([1]);
   const tag = sendRequest(kafka, 1, 'ApiVersions', apiVersionsRequest());
   run(kafka, 1);
   const named = responseTo(kafka, tag, 'ApiVersions')?.apiKeys.map((api) => api.apiKey);
-  const hidden = [
-    'DescribeTopicPartitions',
-    'ConsumerGroupHeartbeat',
-    'ConsumerGroupDescribe',
-    'LeaderAndIsr',
-    'StopReplica',
-    'UpdateMetadata',
-    'ControlledShutdown',
-    'AlterPartition',
-    'AllocateProducerIds',
-  ];
   const unserved = Object.entries(API_HANDLERS)
-    .filter(([api, handler]) => hidden.includes(api) || ['unserved', 'raft', 'quorumController'].includes(handler))
+    .filter(
+      ([api, handler]) =>
+        api === 'DescribeTopicPartitions' || ['unserved', 'raft', 'quorumController'].includes(handler),
+    )
     .map(([api]) => API_KEYS[api as ApiName]);
   const served = Object.values(API_KEYS).filter((key) => !unserved.includes(key));
   expect(named).toEqual(served.toSorted((a, b) => a - b));

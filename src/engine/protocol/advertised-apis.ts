@@ -69,21 +69,33 @@ export function acceptedVersions(api: ApiName, features: Features): readonly [nu
   return [Math.max(versions[0], LOWEST_VERSIONS[api] ?? 0), versions[1]];
 }
 
-/** Builds a broker's ApiVersions response. Only a KRaft broker has features, and it omits those at level 0. */
-export function brokerApiVersions(
-  features: Features,
-  finalized: { readonly epoch: number; readonly levels: Readonly<Record<string, number>> } | null,
-): ApiVersionsResponse {
-  const apiKeys = (Object.keys(API_HANDLERS) as ApiName[])
+/** Lists the APIs that have a range of versions, as an ApiVersions response does. */
+function apiKeysOf(versionsOf: (api: ApiName) => readonly [number, number] | null): ApiVersionsResponse['apiKeys'] {
+  return (Object.keys(API_HANDLERS) as ApiName[])
     .flatMap((api) => {
-      const versions = acceptedVersions(api, features);
+      const versions = versionsOf(api);
       if (versions === null) return [];
       const [lowest, maxVersion] = versions;
       // Kafka 4 still announces the removed versions of Produce, because librdkafka looks for them (KAFKA-18659).
       return { apiKey: API_KEYS[api], minVersion: api === 'Produce' ? 0 : lowest, maxVersion };
     })
     .sort((a, b) => a.apiKey - b.apiKey);
-  if (features.release === '3.9') return apiVersionsResponse({ apiKeys });
+}
+
+/** Narrows a broker's ApiVersions response to what real clients may use. An error response stays as it is. */
+export function withAcceptedVersions(response: ApiVersionsResponse, features: Features): ApiVersionsResponse {
+  return response.errorCode === 0
+    ? { ...response, apiKeys: apiKeysOf((api) => acceptedVersions(api, features)) }
+    : response;
+}
+
+/** Builds a broker's ApiVersions response. Only a KRaft broker has features, and it omits those at level 0. */
+export function brokerApiVersions(
+  { release }: Features,
+  finalized: { readonly epoch: number; readonly levels: Readonly<Record<string, number>> } | null,
+): ApiVersionsResponse {
+  const apiKeys = apiKeysOf((api) => (isServedByBroker(api, release) ? (API_VERSIONS[release][api] ?? [0, 0]) : null));
+  if (release === '3.9') return apiVersionsResponse({ apiKeys });
   return apiVersionsResponse({
     apiKeys,
     supportedFeatures: Object.entries(SUPPORTED_FEATURES).map(([name, [minVersion, maxVersion]]) => ({

@@ -28,7 +28,7 @@ const topic = TOPIC;
 const partition = ANY_PARTITION;
 const flag = optional(boolean());
 const topicPartitions = optional(list(object({ topic, partition: PARTITION }), LIMITS.partitions));
-const connection = integer(1, 2 ** 31 - 1);
+const connection = integer(1, 2_147_483_647);
 const voter = { controllerId: BROKER_ID, directoryId: optional(text(22, 22)) };
 const configResource = { topic: optional(TOPIC), broker: optional(numberOr(BROKER_ID, 'default')) };
 

@@ -18,7 +18,8 @@ import {
 import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
 
 const ZOOKEEPER_IMAGE = 'zookeeper:3.8.4';
-const PROPERTIES_FILE = '/tmp/server.properties';
+/** The path is inside the container. */
+const PROPERTIES_FILE = '/var/tmp/server.properties';
 const BIN = '/opt/kafka/bin';
 /**
  * Exports the cluster as a Docker Compose file. It has the same ZooKeeper servers or KRaft controllers, and the same

@@ -7,7 +7,7 @@ import type { CommandOutcome } from '../../runtime/api/session.ts';
 import type { RecordedRun } from '../../runtime/history/recorded-run.ts';
 import { RunPublisher } from '../../runtime/history-worker/run-publisher.ts';
 import { parseCommand } from '../../scenario/format/parse-command.ts';
-import type { ServedRun } from '../served-run.ts';
+import type { ServedRun } from '../run/served-run.ts';
 import type { HistoryWindow } from './history-window.ts';
 import type { PageMessage } from './parse-message.ts';
 

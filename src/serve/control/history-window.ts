@@ -6,7 +6,7 @@ import { newRing, pushToRing } from '../../projection/clients/ring.ts';
 import { BranchHistory } from '../../runtime/history/branch-history.ts';
 import { CHECKPOINT_LIMITS } from '../../runtime/history/checkpoints.ts';
 import { RecordedRun } from '../../runtime/history/recorded-run.ts';
-import type { ServedRun } from '../served-run.ts';
+import type { ServedRun } from '../run/served-run.ts';
 
 /** The size of a range of history. */
 export interface WindowSize {

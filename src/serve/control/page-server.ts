@@ -6,7 +6,7 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { ATTACH_FRAGMENT, MAX_CONTROL_MESSAGE_BYTES, type FromControl } from '../../runtime/api/control.ts';
 import { toTaggedJson } from '../../runtime/api/tagged-json.ts';
-import { ClusterError } from '../api.ts';
+import { ClusterError } from '../run/api.ts';
 import { formatAddress } from '../gateway/advertise.ts';
 import { checkControlRequest, checkHost, type Rejection } from './access.ts';
 import { AttachedPage, type AttachTarget } from './attached-page.ts';

@@ -5,7 +5,7 @@ import { startPlayground, type Playground } from '../../app/playground.ts';
 import { attachedSession } from '../../app/session/attached-session.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { ATTACH_FRAGMENT, CONTROL_PATH } from '../../runtime/api/control.ts';
-import type { ClusterOptions } from '../api.ts';
+import type { ClusterOptions } from '../run/api.ts';
 import { serveCluster, type ServedCluster } from '../cluster.ts';
 import { HistoryWindow, WINDOW_LIMITS, type WindowSize } from './history-window.ts';
 import { startPageServer } from './page-server.ts';

@@ -1,3 +1,5 @@
+import { withAcceptedVersions } from '../../engine/protocol/advertised-apis.ts';
+import type { Features } from '../../engine/protocol/features.ts';
 import type { ResponseFrame } from '../../engine/protocol/wire.ts';
 
 export interface Address {
@@ -5,13 +7,19 @@ export interface Address {
   readonly port: number;
 }
 
-/** Returns a response in which the simulated addresses of brokers, such as `b1:9092`, are replaced by real ones. */
-export function withRealAddresses(
+/**
+ * Returns a response as a real client gets it. The simulated addresses of brokers, such as `b1:9092`, are replaced by real
+ * ones, and ApiVersions lists only the versions that the gateway accepts.
+ */
+export function forRealClient(
   frame: ResponseFrame,
+  features: Features,
   addressOf: (host: string) => Address | undefined,
 ): ResponseFrame {
   const rewrite = <Node extends Address>(node: Node): Node => ({ ...node, ...addressOf(node.host) });
   switch (frame.api) {
+    case 'ApiVersions':
+      return { ...frame, body: withAcceptedVersions(frame.body, features) };
     case 'Metadata':
       return { ...frame, body: { ...frame.body, brokers: frame.body.brokers.map(rewrite) } };
     case 'DescribeCluster':

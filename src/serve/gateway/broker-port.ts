@@ -1,5 +1,5 @@
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { ClusterError } from '../api.ts';
+import { ClusterError } from '../run/api.ts';
 import { formatAddress, type Address } from './advertise.ts';
 
 const LISTEN_ERRORS: Readonly<Record<string, string>> = {

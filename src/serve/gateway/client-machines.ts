@@ -1,6 +1,6 @@
 import { LIMITS } from '../../engine/kernel/limits.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
-import type { ServedRun } from '../served-run.ts';
+import type { ServedRun } from '../run/served-run.ts';
 
 const MAX_NAME_CHARS = 48;
 /** The names that servers have, or may get later. */

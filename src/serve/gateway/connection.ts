@@ -3,7 +3,7 @@ import { decodeClientRequest } from '../../engine/protocol/client-request.ts';
 import type { Features } from '../../engine/protocol/features.ts';
 import { encodeFrame } from '../../engine/protocol/frames.ts';
 import type { RequestFrameOf, ResponseFrame } from '../../engine/protocol/wire.ts';
-import type { ServedRun } from '../served-run.ts';
+import type { ServedRun } from '../run/served-run.ts';
 import type { ClientMachines } from './client-machines.ts';
 import { FrameReader } from './frame-reader.ts';
 import type { GatewayLimits } from './limits.ts';

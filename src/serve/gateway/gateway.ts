@@ -7,9 +7,9 @@ import { BROKER_PORT } from '../../engine/world/cluster.ts';
 import { isCut } from '../../engine/world/commands.ts';
 import { scenarioFeatures } from '../../engine/world/scenario-features.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
-import { ClusterError } from '../api.ts';
-import type { ServedRun } from '../served-run.ts';
-import { withRealAddresses, type Address } from './advertise.ts';
+import { ClusterError } from '../run/api.ts';
+import type { ServedRun } from '../run/served-run.ts';
+import { forRealClient, type Address } from './advertise.ts';
 import { BrokerPort } from './broker-port.ts';
 import { ClientMachines } from './client-machines.ts';
 import { Connection, type ConnectionContext } from './connection.ts';
@@ -126,7 +126,7 @@ export class Gateway {
     const connection = this.connections.get(id);
     if (connection === undefined) return;
     if (message?.kind === 'response')
-      connection.respond(withRealAddresses(message, (host) => this.addressOfHost(host)));
+      connection.respond(forRealClient(message, this.context.features, (host) => this.addressOfHost(host)));
     else if (this.brokerOf(connection.brokerId)?.state.process.status === 'killed') connection.reset();
     else connection.end();
   }

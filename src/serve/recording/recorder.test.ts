@@ -5,7 +5,7 @@ import { CompressionTypes, Kafka, logLevel, Partitioners } from 'kafkajs';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { runCli } from '../../cli/cli.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
-import type { Cluster } from '../api.ts';
+import type { Cluster } from '../run/api.ts';
 import { serveCluster, startCluster } from '../cluster.ts';
 import { recordRun } from './recorder.ts';
 

@@ -6,8 +6,8 @@ import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import { traceHash } from '../../engine/world/world.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import { MAX_RECORDING_BYTES, type RecordedEnd, type RecordingLine } from '../../scenario/recording/recording.ts';
-import { ClusterError } from '../api.ts';
-import type { RunObserver, ServedRun } from '../served-run.ts';
+import { ClusterError } from '../run/api.ts';
+import type { RunObserver, ServedRun } from '../run/served-run.ts';
 
 export interface RecorderOptions {
   readonly path: string;

@@ -3,6 +3,8 @@ import { required } from '../../kernel/assert.ts';
 import { errorCode } from '../../protocol/errors.ts';
 import { offsetFetchRequest } from '../../protocol/generated/offset-fetch-request.ts';
 import { encodeFrame, makeResponse } from '../../protocol/frames.ts';
+import { withAcceptedVersions } from '../../protocol/advertised-apis.ts';
+import { FEATURES } from '../../protocol/features.ts';
 import { apiVersionsRequest } from '../../protocol/generated/api-versions-request.ts';
 import { API_KEYS, type ApiName, type RequestBodies, type ResponseBodies } from '../../protocol/generated/apis.ts';
 import { listOffsetsRequest } from '../../protocol/generated/list-offsets-request.ts';
@@ -41,13 +43,14 @@ describe('a broker that serves real clients', () => {
   });
 
   test('does not advertise the versions that need old message formats', () => {
-    const { apiKeys } = call('ApiVersions', 3, apiVersionsRequest());
+    const { apiKeys } = withAcceptedVersions(call('ApiVersions', 3, apiVersionsRequest()), FEATURES);
     expect(apiKeys).toContainEqual({ apiKey: API_KEYS.Fetch, minVersion: 4, maxVersion: 17 });
     expect(apiKeys).toContainEqual({ apiKey: API_KEYS.ListOffsets, minVersion: 1, maxVersion: 9 });
   });
 
   test('advertises ConsumerGroupHeartbeat 1 when the consumer protocol is switched on', () => {
-    const { apiKeys } = call('ApiVersions', 3, apiVersionsRequest(), { consumerGroupProtocol: true });
+    const features = { ...FEATURES, consumerGroupProtocol: true };
+    const { apiKeys } = withAcceptedVersions(call('ApiVersions', 3, apiVersionsRequest(), features), features);
     expect(apiKeys).toContainEqual({ apiKey: API_KEYS.ConsumerGroupHeartbeat, minVersion: 0, maxVersion: 1 });
   });
 

@@ -22,7 +22,7 @@ export const fencing: Lesson = {
       at: 'quorum',
     },
     {
-      en: 'The controller can fence a broker, which bars it from leading a partition or joining an ISR. Broker 1 is unfenced and leads orders-0.',
+      en: 'The controller can fence a broker, which bars it from leading a partition or joining an ISR. Broker 1 is unfenced and is the leader of orders-0.',
       ko: '컨트롤러가 펜싱한 브로커는 리더가 되거나 ISR에 합류할 수 없습니다. 브로커 1은 펜싱되지 않았고 orders-0의 리더입니다.',
       holds: 'leader("orders-0") == 1 && has(brokers(), 1)',
       at: 'orders-0@b1',

@@ -1,10 +1,10 @@
-import { newChecker, observe, type Checker } from '../engine/invariants/checker.ts';
-import type { Codecs } from '../engine/kernel/codecs.ts';
-import type { InstantUs } from '../engine/kernel/units.ts';
-import type { ExternalOutput, TraceRecord } from '../engine/machine/contract.ts';
-import type { Command } from '../engine/world/command.ts';
-import type { Scenario, TimedCommand } from '../engine/world/scenario.ts';
-import { dropCommands, type IssuedCommand, type World } from '../engine/world/world-state.ts';
+import { newChecker, observe, type Checker } from '../../engine/invariants/checker.ts';
+import type { Codecs } from '../../engine/kernel/codecs.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { ExternalOutput, TraceRecord } from '../../engine/machine/contract.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
+import { dropCommands, type IssuedCommand, type World } from '../../engine/world/world-state.ts';
 import {
   issueCommand,
   newWorld,
@@ -12,8 +12,8 @@ import {
   runUntil,
   type CommandOutcome,
   type WorldSink,
-} from '../engine/world/world.ts';
-import { trimChecker } from '../engine/invariants/trim.ts';
+} from '../../engine/world/world.ts';
+import { trimChecker } from '../../engine/invariants/trim.ts';
 
 /** A subscriber of a served run. Only `advanced` may issue commands, because the others are called within a step. */
 export interface RunObserver {
