@@ -24,7 +24,9 @@ function installTarball(folder: string): string {
   return project;
 }
 
-test('the installed package runs scenarios and serves the page, without any dependency', async ({ page }) => {
+test('the installed package runs scenarios, serves the page and starts clusters, without any dependency', async ({
+  page,
+}) => {
   test.setTimeout(300_000);
   const folder = mkdtempSync(join(tmpdir(), 'highwater-package-'));
   const project = installTarball(folder);
@@ -36,7 +38,7 @@ test('the installed package runs scenarios and serves the page, without any depe
     const modules = readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'));
     expect(modules).toEqual(['highwater']);
     const files = readdirSync(join(project, 'node_modules/highwater'), { recursive: true, encoding: 'utf8' });
-    expect(files.filter((name) => /\.tsx?$|\.test\.|screenshots/.test(name))).toEqual([]);
+    expect(files.filter((name) => /(?<!\.d)\.tsx?$|\.test\.|screenshots/.test(name))).toEqual([]);
 
     expect(run('--version').stdout).toBe(`${manifest.version}\n`);
     expect(run('run', 'compression-race')).toMatchObject({
@@ -44,6 +46,23 @@ test('the installed package runs scenarios and serves the page, without any depe
       stdout: expect.stringContaining('claims hold, 0 fail'),
     });
     expect(run('fly')).toMatchObject({ status: 2, stderr: expect.stringContaining("unknown command 'fly'") });
+
+    const served = run('serve', '--port', '0', '--no-open', '--run', 'echo "to $KAFKA_BOOTSTRAP_SERVERS"; exit 7');
+    expect(served).toMatchObject({
+      status: 7,
+      stdout: expect.stringMatching(/^bootstrap\.servers=(127\.0\.0\.1:\S+)\n[^]*\nto \1\n$/),
+    });
+    for (const [type, load] of [
+      ['module', "import { startCluster } from 'highwater'"],
+      ['commonjs', "const { startCluster } = require('highwater')"],
+    ]) {
+      const script = `${load}; startCluster().then((cluster) => (console.log(cluster.bootstrapServers.length), cluster.stop()))`;
+      const options = { cwd: project, encoding: 'utf8', timeout: 60_000 } as const;
+      expect(spawnSync(process.execPath, [`--input-type=${type}`, '-e', script], options)).toMatchObject({
+        status: 0,
+        stdout: expect.stringContaining('3'),
+      });
+    }
 
     const address = new URL(/http:\S+/.exec(greeting.toString())?.[0] ?? '');
     expect(run('--port', address.port)).toMatchObject({ status: 2, stderr: expect.stringContaining('EADDRINUSE') });
