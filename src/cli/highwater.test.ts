@@ -35,6 +35,15 @@ describe('the CLI as a process', () => {
     expect(stderr).toMatch(/^kcat: command not found/);
   });
 
+  test('opens the shell in the chosen mode', () => {
+    const { stdout } = spawnSync(process.execPath, ['--import', 'tsx', PROGRAM, 'shell', '--mode', 'kraft'], {
+      encoding: 'utf8',
+      input: 'kafka-metadata-quorum.sh describe --status\n',
+      timeout: 60_000,
+    });
+    expect(stdout).toMatch(/LeaderId: +10\d/);
+  });
+
   test('reads a piped script that was saved as UTF-16', () => {
     const { stdout } = spawnSync(process.execPath, ['--import', 'tsx', PROGRAM, 'shell', 'first-look'], {
       input: Buffer.from('\u{FEFF}echo 주문\r\n', 'utf16le'),

@@ -123,7 +123,12 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
     .command('shell')
     .description("run Kafka's command-line tools on a simulated cluster, one line of standard input at a time")
     .argument('[scenario]', SCENARIO_HELP, 'default-cluster')
-    .action(async (scenario: string) => finish(await (await import('./shell.ts')).runShell(scenario, io)));
+    .addOption(
+      new Option('--mode <mode>', "the control plane (default: the scenario's)").choices(['kraft', 'zookeeper']),
+    )
+    .action(async (scenario: string, { mode }: { readonly mode?: ClusterMode }) =>
+      finish(await (await import('./shell.ts')).runShell(scenario, mode, io)),
+    );
 
   // The options are parsed by the emulation of Kafka's own tool.
   program

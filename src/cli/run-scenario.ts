@@ -1,7 +1,7 @@
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { describeClaim } from '../scenario/claims/describe-claim.ts';
-import { passed, playScenario, type EvaluatedClaim, type ScenarioRun } from '../runtime/in-process/play-scenario.ts';
+import { passed, playScenario, type ScenarioRun } from '../runtime/in-process/play-scenario.ts';
 import { ENGINE_VERSION } from '../scenario/engine-version.ts';
 import type { Language } from '../projection/narration/sentence.ts';
 import type { RunArguments } from './arguments.ts';
@@ -36,7 +36,7 @@ export function runScenario(args: RunArguments, io: Io): ExitStatus {
   traceFile.end();
   io.out('');
   if (recording === null) {
-    printClaims(run.claims, language, io);
+    printClaims(run, language, io);
     io.out('');
   }
   if (args.diskOut !== null) writeDisks(run.world, args.diskOut, io);
@@ -65,12 +65,12 @@ function printHeader(
   if (scenario.text !== undefined) io.out('');
 }
 
-function printClaims(claims: readonly EvaluatedClaim[], language: Language, io: Io): void {
+function printClaims({ claims, world }: ScenarioRun, language: Language, io: Io): void {
   const args = RUN_STRINGS[language];
   io.out(claims.length === 0 ? args.noClaims : args.claims);
   for (const { claim, verdict: judgement } of claims) {
     const verdict = judgement === null ? args.later : judgement.holds ? args.holds : args.fails;
-    io.out(`  ${verdict}  ${printable(describeClaim(claim)[language])}`);
+    io.out(`  ${verdict}  ${printable(describeClaim(claim, world.scenario.cluster.mode)[language])}`);
     if (judgement?.holds === false) io.out(`         ${printable(args.found(judgement.found[language]))}`);
   }
 }

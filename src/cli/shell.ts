@@ -1,7 +1,10 @@
 import { createInterface } from 'node:readline';
 import { Transform } from 'node:stream';
 import { isatty } from 'node:tty';
-import { type ExitStatus, type Io } from '../kafka-tools/output.ts';
+import type { ClusterMode } from '../engine/world/scenario.ts';
+import { modeSwitchError } from '../projection/other-mode.ts';
+import { scenarioAsChosen } from '../scenario/built-in/chosen-scenario.ts';
+import { UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import { completeLine } from '../kafka-tools/shell/complete-line.ts';
 import { playerHost } from '../kafka-tools/shell/player-host.ts';
 import { newEnvironment } from '../kafka-tools/shell/process.ts';
@@ -9,9 +12,13 @@ import { Shell } from '../kafka-tools/shell/shell.ts';
 import { findScenario } from './scenario-file.ts';
 
 /** Runs the lines of standard input against a scenario. Returns the exit status of the last command. */
-export async function runShell(argument: string, io: Io): Promise<ExitStatus> {
+export async function runShell(argument: string, chosenMode: ClusterMode | undefined, io: Io): Promise<ExitStatus> {
+  const scenario = findScenario(argument);
+  const mode = chosenMode ?? scenario.cluster.mode;
+  const error = modeSwitchError(scenario, mode);
+  if (error !== null) throw new UsageError(`${scenario.name} cannot run with --mode ${mode}: ${error}`);
   const isInteractive = isatty(0);
-  const host = playerHost(findScenario(argument), { isInteractive });
+  const host = playerHost(scenarioAsChosen(scenario, { mode }), { isInteractive });
   const completer = (line: string): [string[], string] => [
     [...completeLine(line, host.view())],
     /[^\s|]*$/.exec(line)?.[0] ?? '',

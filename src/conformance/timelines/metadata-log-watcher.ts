@@ -204,9 +204,10 @@ function comparable(record: LoggedRecord, controllerFor: (id: number) => number)
     if (name === 'controllerId' || name === 'leaderId' || name === 'voterId') return controllerFor(Number(value));
     if (!Array.isArray(value)) return value;
     if (name === 'directories' || name === 'logDirs' || name === 'grantingVoters') return value.length;
+    const items: readonly unknown[] = value;
     return name === 'features' || name === 'voters'
-      ? value.toSorted((a, b) => compareStrings(canonicalJson(a), canonicalJson(b)))
-      : value;
+      ? items.toSorted((a, b) => compareStrings(canonicalJson(a), canonicalJson(b)))
+      : items;
   });
   return { key: keyOf(record, controllerFor), value: { type, version, data, after } };
 }

@@ -53,6 +53,11 @@ describe('importing a KRaft cluster', () => {
     expect(imported(described([row])).scenario.cluster.mode).toBe(mode);
   });
 
+  test('keeps the controllers clear of the original ids of renumbered brokers', () => {
+    const { notes } = imported(described(['101|101,102,1003|101,102,1003||']));
+    expect(notes).toContainEqual({ type: 'kraft', controllerIds: [103, 104, 105] });
+  });
+
   test('gives the controllers ids that no broker has', () => {
     const cluster = imported(described(['101|101,103,0|0,101,103||']));
     expect(cluster.notes).toContainEqual({ type: 'kraft', controllerIds: [102, 104, 105] });

@@ -80,8 +80,8 @@ const TEXTS: { readonly [Type in ImportNote['type']]: (note: ImportNote & { read
     ko: `${note.partition}의 ISR은 여기서 [${list(note.isr)}]과 다를 수 있습니다. 다른 파티션의 상태와 함께 이를 재현하는 브로커 장애나 네트워크 장애가 없습니다.`,
   }),
   elrNotTaken: (note) => ({
-    en: `The ELR [${list(note.elr)}] or the last known leader of ${note.partition} may differ here: no order of broker failures produces them together with the other partitions.`,
-    ko: `${note.partition}의 ELR [${list(note.elr)}] 또는 마지막 리더는 여기서 다를 수 있습니다. 다른 파티션의 상태와 함께 이를 재현하는 브로커 장애 순서가 없습니다.`,
+    en: `The ELR [${list(note.elr)}] or the last known leader of ${note.partition} may differ here: the import stops each broker at most once, and no order of those failures produces them.`,
+    ko: `${note.partition}의 ELR [${list(note.elr)}] 또는 마지막 리더는 여기서 다를 수 있습니다. 가져오기는 각 브로커를 많아야 한 번 멈추는데, 그것만으로는 이를 재현할 수 없습니다.`,
   }),
   minIsrInferred: (note) => ({
     en: `min.insync.replicas of topic ${note.topic} is assumed to be ${note.count}, the size of its ISR and ELR together.`,

@@ -48,7 +48,9 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   const failures = inferFailures(cluster);
   const brokerIds = brokersOf(cluster, failures, note);
   const brokers = brokerIds.map((brokerId) => ({ brokerId }));
-  const controllers = controllersOf({ mode, brokers }).map(({ nodeId }) => ({ nodeId }));
+  // Notes and reports name renumbered brokers by their original ids, so the controllers avoid those too.
+  const taken = [...brokers, ...brokerIdsOf(described).map((brokerId) => ({ brokerId }))];
+  const controllers = controllersOf({ mode, brokers: taken }).map(({ nodeId }) => ({ nodeId }));
   if (mode === 'kraft') note({ type: 'kraft', controllerIds: controllers.map(({ nodeId }) => nodeId) });
   for (const { topic, partitions } of cluster.topics)
     if (isInternalTopic(topic)) note({ type: 'internalTopic', topic });

@@ -21,7 +21,7 @@ function controller(nodeId: number): Span {
 
 export const quorumInEnglish: Pick<Templates, QuorumEventType> = {
   RaftRoleChanged: ({ nodeId, role, epoch, leaderId, isVoter, reason }) =>
-    say`${isVoter ? controller(nodeId) : `Observer ${nodeId}`} is now ${role}${role === 'Follower' ? ` of controller ${leaderId}` : ''} in quorum epoch ${epoch}, ${ROLE_REASONS[reason]}.`,
+    say`${isVoter ? controller(nodeId) : `Node ${nodeId}, an observer,`} is now ${role}${role === 'Follower' ? ` of controller ${leaderId}` : ''} in quorum epoch ${epoch}, ${role === 'Candidate' && reason === 'votesGranted' ? 'because a majority granted its pre-vote' : ROLE_REASONS[reason]}.`,
   RaftVoteCast: ({ nodeId, candidateId, epoch, preVote, granted }) =>
     say`${controller(nodeId)} ${granted ? 'granted' : 'refused'} controller ${candidateId} its ${preVote ? 'pre-vote' : 'vote'} in quorum epoch ${epoch}.`,
   MetadataBatchAppended: ({ nodeId, baseOffset, endOffset }) =>

@@ -22,7 +22,7 @@ function controller(nodeId: number): Span {
 
 export const quorumInKorean: Pick<Templates, QuorumEventType> = {
   RaftRoleChanged: ({ nodeId, role, epoch, leaderId, isVoter, reason }) =>
-    koreanSentence`${isVoter ? controller(nodeId) : `옵저버 ${nodeId}`}(이)가 ${ROLE_REASONS[reason]} 쿼럼 에포크 ${epoch}에서 ${role === 'Follower' ? `컨트롤러 ${leaderId}의 ` : ''}${role} 상태가 되었습니다.`,
+    koreanSentence`${isVoter ? controller(nodeId) : `옵저버 ${nodeId}`}(이)가 ${role === 'Candidate' && reason === 'votesGranted' ? '사전 투표에서 과반수의 동의를 얻어' : ROLE_REASONS[reason]} 쿼럼 에포크 ${epoch}에서 ${role === 'Follower' ? `컨트롤러 ${leaderId}의 ` : ''}${role} 상태가 되었습니다.`,
   RaftVoteCast: ({ nodeId, candidateId, epoch, preVote, granted }) =>
     koreanSentence`${controller(nodeId)}(이)가 쿼럼 에포크 ${epoch}에서 컨트롤러 ${candidateId}의 ${preVote ? '사전 투표' : '투표'} 요청을 ${granted ? '수락' : '거부'}했습니다.`,
   MetadataBatchAppended: ({ nodeId, baseOffset, endOffset }) =>

@@ -14,27 +14,27 @@ export function evaluateClusterClaim(claim: ClusterClaim, { view }: ClaimContext
     case 'controller':
       return evaluateController(claim, view);
     case 'activeControllers': {
-      const active = view.brokers.filter((broker) => broker.isController).map((broker) => broker.brokerId);
+      const active = activeControllersOf(view);
       const holds = active.length === claim.count && (claim.brokerId === undefined || active.includes(claim.brokerId));
       return { holds, found: untranslated(`ActiveControllerCount ${active.length} (${listOf(active)})`) };
     }
     case 'liveBrokers':
       return {
         holds: view.metadata.known && view.metadata.liveBrokers.join() === claim.brokerIds.join(),
-        found: untranslated(`/brokers/ids: ${listOf(view.metadata.liveBrokers)}`),
+        found: untranslated(
+          `${view.run.mode === 'kraft' ? 'unfenced' : '/brokers/ids'}: ${listOf(view.metadata.liveBrokers)}`,
+        ),
       };
     case 'zooKeeperQuorum': {
       const leader = quorumLeader(view.quorum);
+      const host = view.quorum.servers.find(({ serverId }) => serverId === leader)?.host;
       const holds = (leader !== null) === claim.holds && (claim.leader === undefined || claim.leader === leader);
       return {
         holds,
         found:
-          leader === null
+          host === undefined
             ? bilingual('no quorum', '쿼럼 없음')
-            : bilingual(
-                `a quorum with zk${leader} as its leader`,
-                `${withParticle(`zk${leader}`, '(이)가')} 쿼럼의 리더입니다`,
-              ),
+            : bilingual(`a quorum with ${host} as its leader`, `${withParticle(host, '(이)가')} 쿼럼의 리더입니다`),
       };
     }
     case 'process': {
@@ -47,6 +47,13 @@ export function evaluateClusterClaim(claim: ClusterClaim, { view }: ClaimContext
     default:
       return unreachable(claim);
   }
+}
+
+/** Returns the ids of the nodes that act as the controller, including any that does not know of its successor. */
+function activeControllersOf({ run, brokers, quorum }: View): readonly number[] {
+  return run.mode === 'kraft'
+    ? quorum.servers.filter(({ role }) => role === 'leading').map(({ serverId }) => serverId)
+    : brokers.filter(({ isController }) => isController).map(({ brokerId }) => brokerId);
 }
 
 function evaluateController(claim: ClaimOf<'controller'>, { metadata }: View): ClaimResult {

@@ -1,7 +1,7 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
-import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
+import { controllersOf, controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
 
 type ValidationResult = { readonly path: string; readonly reason: string } | null;
 
@@ -10,6 +10,8 @@ interface KnownNames {
   readonly untilMs: number;
   readonly topics: ReadonlySet<string>;
   readonly brokers: ReadonlySet<number>;
+  /** The node ids that a claim about the controller can name. */
+  readonly controllers: ReadonlySet<number>;
   readonly machines: ReadonlySet<string>;
   readonly clients: ReadonlySet<string>;
 }
@@ -42,6 +44,7 @@ function knownOf(scenario: Scenario): KnownNames {
     untilMs: scenario.untilMs,
     topics,
     brokers,
+    controllers: new Set([...brokers, ...controllersOf(cluster).map(({ nodeId }) => nodeId)]),
     clients,
     machines: new Set([...clients, ...servers, ...[...brokers].map((id) => brokerHost(id))]),
   };
@@ -64,8 +67,9 @@ function validateClaimNames(known: KnownNames, claim: Claim): ValidationResult {
     readonly client?: string;
     readonly machine?: string;
   };
+  const isAboutController = claim.type === 'controller' || claim.type === 'activeControllers';
   return (
-    validateNames(known, fields, '') ??
+    validateNames(isAboutController ? { ...known, brokers: known.controllers } : known, fields, '') ??
     patternsOf(claim)
       .map(({ path, where }) => validateNames(known, where, path))
       .find((error) => error !== null) ??
