@@ -47,11 +47,13 @@ public class KafkaConfigs {
     @SuppressWarnings("unchecked")
     private static <T> T call(String method, String newerClass, String olderClass) throws Exception {
         boolean isNewer = KafkaConfigs.class.getClassLoader().getResource(newerClass.replace('.', '/') + ".class") != null;
-        return (T) Class.forName(isNewer ? newerClass : olderClass).getMethod(method).invoke(null);
+        Class<?> owner = Class.forName(isNewer ? newerClass : olderClass);
+        Object scalaObject = owner.getName().endsWith("$") ? owner.getField("MODULE$").get(null) : null;
+        return (T) owner.getMethod(method).invoke(scalaObject);
     }
 
     private static String definition(String of, ConfigDef.ConfigKey key) throws Exception {
-        Map<String, String> modes = call("dynamicConfigUpdateModes", "org.apache.kafka.server.config.DynamicBrokerConfig", "kafka.server.DynamicBrokerConfig");
+        Map<String, String> modes = call("dynamicConfigUpdateModes", "org.apache.kafka.server.config.DynamicBrokerConfig", "kafka.server.DynamicBrokerConfig$");
         boolean isThrottle = of.equals("broker") && throttles().names().contains(key.name);
         ObjectNode row = MAPPER.createObjectNode();
         row.put("of", of);

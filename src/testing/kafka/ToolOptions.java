@@ -54,7 +54,9 @@ public class ToolOptions {
 
     private static void checkConfigOptions(String[] words) throws Exception {
         Object options = make((IS_KAFKA_4 ? "org.apache.kafka.tools" : "kafka.admin") + ".ConfigCommand$ConfigCommandOptions", words);
-        options.getClass().getMethod("checkArgs").invoke(options);
+        Method check = options.getClass().getMethod("checkArgs");
+        check.setAccessible(true);
+        check.invoke(options);
     }
 
     private static Object make(String name, String[] words) throws Exception {
