@@ -119,16 +119,7 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
 
   addServe(program, io, finish);
   addImportAndExport(program, io, finish);
-  program
-    .command('shell')
-    .description("run Kafka's command-line tools on a simulated cluster, one line of standard input at a time")
-    .argument('[scenario]', SCENARIO_HELP, 'default-cluster')
-    .addOption(
-      new Option('--mode <mode>', "the control plane (default: the scenario's)").choices(['kraft', 'zookeeper']),
-    )
-    .action(async (scenario: string, { mode }: { readonly mode?: ClusterMode }) =>
-      finish(await (await import('./shell.ts')).runShell(scenario, mode, io)),
-    );
+  addShell(program, io, finish);
 
   // The options are parsed by the emulation of Kafka's own tool.
   program
@@ -222,6 +213,19 @@ function addServe(program: Command, io: Io, finish: (status: number) => void): v
     .option('--no-open', 'do not open a browser')
     .action(async (scenario: string | undefined, options: ServeArguments) =>
       finish(await (await import('./serve.ts')).serve(scenario, options, io)),
+    );
+}
+
+function addShell(program: Command, io: Io, finish: (status: ExitStatus) => void): void {
+  program
+    .command('shell')
+    .description("run Kafka's command-line tools on a simulated cluster, one line of standard input at a time")
+    .argument('[scenario]', SCENARIO_HELP, 'default-cluster')
+    .addOption(
+      new Option('--mode <mode>', "the control plane (default: the scenario's)").choices(['kraft', 'zookeeper']),
+    )
+    .action(async (scenario: string, { mode }: { readonly mode?: ClusterMode }) =>
+      finish(await (await import('./shell.ts')).runShell(scenario, mode, io)),
     );
 }
 
