@@ -32,7 +32,8 @@ import { openFixture, pressAKey, typeInto, renderPage } from './palette.test-sup
 /** Returns the command types that the UI source issues, ignoring files that only format commands. */
 function typesOfThePage(): readonly string[] {
   const calls = TRANSACTION_CALLS.map((call) => `${call}Transaction`);
-  const types = Object.keys(COMMANDS);
+  // Only the gateway issues the commands of real clients. The page just counts them in a recording.
+  const types = Object.entries(COMMANDS).flatMap(([type, { target }]) => (target === 'external' ? [] : [type]));
   const sources = ['src/ui', 'src/projection/configs'].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-text|^(?:i18n|palette)/.test(file))
