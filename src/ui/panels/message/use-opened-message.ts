@@ -5,6 +5,8 @@ import { usePage, usePlayground } from '../../context/playground-context.tsx';
 const SECOND_US = 1_000_000;
 /** How long to keep polling for a response. */
 const RESPONSE_TIMEOUT_US = 30 * SECOND_US;
+/** Searching for a missing message replays part of the run, so it is repeated rarely. */
+const RETRY_INTERVAL_US = 10 * SECOND_US;
 
 /**
  * Returns a message with its fields and bytes, `undefined` while loading, or null if it is unavailable. It reloads when
@@ -28,8 +30,8 @@ export function useOpenedMessage(id: number): OpenedMessage | null | undefined {
 /** Returns a key that changes whenever the message should be reloaded. */
 function refreshKeyOf(opened: OpenedMessage | null | undefined, nowUs: number, isPast: boolean): string {
   if (opened === undefined) return '';
-  // A message is unavailable before it was sent.
-  if (opened === null) return isPast ? String(nowUs) : '';
+  // A message is unavailable before it was sent, and while a link's run is still being replayed.
+  if (opened === null) return `missing ${isPast ? nowUs : Math.ceil(nowUs / RETRY_INTERVAL_US)}`;
   const { message, deliveryStatus, responseId } = opened;
   if (nowUs <= message.sentUs) return 'unsent';
   const isAwaited = !message.answer && responseId === null && nowUs - message.sentUs < RESPONSE_TIMEOUT_US;
