@@ -69,8 +69,8 @@ export function runOfManyCommands(): SharedRun {
 }
 
 function replay({ scenario, seed, commands, momentUs }: SharedRun): void {
-  const checker = newChecker(scenario.cluster.features);
   const world = newWorld(scenario, seed, { codecs });
+  const checker = newChecker(world);
   const sink = { trace: (record: Parameters<typeof observe>[1]): void => observe(checker, record) };
   for (const { atUs, command } of commands) {
     runUntil(world, atUs, sink);

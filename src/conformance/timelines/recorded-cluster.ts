@@ -1,4 +1,4 @@
-import { newChecker, observe, violationsOf, type Checker } from '../../engine/invariants/checker.ts';
+import { newTraceChecker, observe, violationsOf, type Checker } from '../../engine/invariants/checker.ts';
 import type { InvariantViolation } from '../../engine/invariants/invariant.ts';
 import { required } from '../../engine/kernel/assert.ts';
 import { emptyTree, type FileTree } from '../../engine/kernel/files.ts';
@@ -69,7 +69,7 @@ export class RecordedCluster {
     const config = { configs: {}, topic: PROBE_HOST, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
     const producers = [{ name: PROBE_HOST, config }];
     this.world = newWorld(idleScenario('recording', { ...spec, brokerConfigs, producers }), seed, { codecs });
-    this.checker = newChecker();
+    this.checker = newTraceChecker(spec.features, this.world.scenario.cluster.mode);
     this.probe = new Probe(this.world, required(runnerOf(this.world, PROBE_HOST), 'a probe').environment.spec.rank);
     const admin = required(runnerOf(this.world, ADMIN_HOST), 'an admin client');
     const program = admin.environment.spec.process;

@@ -1,8 +1,10 @@
 import { cleanedBelow } from './cleaned-below.ts';
 import type { TraceRecord } from '../machine/contract.ts';
-import { partitionKey, type CheckerState, type Invariant, type Loss } from './invariant.ts';
+import { partitionKey, type CheckerState, type EventOf, type Invariant, type Loss } from './invariant.ts';
 import { lossCause } from './lost-tails.ts';
-import { lostToLegacyTruncation } from './legacy-truncation.ts';
+import { lostToLegacyTruncation, usesLegacyTruncation } from './legacy-truncation.ts';
+import { isRecreated } from './topic-identities.ts';
+import { trimOldest } from './trim.ts';
 import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
@@ -10,17 +12,23 @@ import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
  * disk corruption explains a missing record, it is recorded as a loss instead and no longer expected.
  */
 export function acknowledgedRecords(): Invariant {
+  /** The CRC that the producer sent, by the CRC of each batch that its leader changed. */
+  const sentCrcs = new Map<number, number>();
   return {
     id: 'acknowledged-records',
+    events: ['RecordsAcknowledged', 'RecordsAppended', 'LeaderElected', 'BecameLeader'],
+    trim: () => trimOldest(sentCrcs),
     onTrace(record, checkerState) {
       const { event } = record;
       switch (event.type) {
         case 'RecordsAcknowledged':
-          if (event.acks === -1) remember(checkerState, event, record);
+          if (event.acks === -1) remember(checkerState, event, { record, sentCrcs });
+          return;
+        case 'RecordsAppended':
+          if (event.sentCrc !== event.batchCrc) sentCrcs.set(event.batchCrc, event.sentCrc);
           return;
         case 'LeaderElected':
-          if (event.strategy !== 'unclean') return;
-          checkerState.unclean.add(partitionKey(event));
+          if (checkerState.states.election !== 'permittedUnclean') return;
           return dropMissing(
             checkerState,
             { ...event, brokerId: event.leader },
@@ -29,7 +37,13 @@ export function acknowledgedRecords(): Invariant {
         case 'BecameLeader':
           // A stale LeaderAndIsr can still make a broker the leader of an old epoch, which is not checked.
           if (event.leaderEpoch < (checkerState.isr.get(partitionKey(event))?.leaderEpoch ?? 0)) return;
-          return dropMissing(checkerState, event, { record, kind: (batch) => explain(checkerState, event, batch) });
+          return dropMissing(checkerState, event, {
+            record,
+            kind: (batch) =>
+              checkerState.states.election === 'permittedUnclean'
+                ? 'unclean election'
+                : explain(checkerState, event, batch),
+          });
         default:
           return;
       }
@@ -45,20 +59,22 @@ interface Replica {
 
 function remember(
   checkerState: CheckerState,
-  event: { topic: string; partition: number; baseOffset: number },
-  record: TraceRecord,
+  event: EventOf<'RecordsAcknowledged'>,
+  { record, sentCrcs }: { readonly record: TraceRecord; readonly sentCrcs: ReadonlyMap<number, number> },
 ): void {
   const key = partitionKey(event);
-  const batch =
-    batchAt(checkerState.committed.get(key) ?? [], event.baseOffset) ??
-    checkerState.committedLate
-      .get(key)
-      ?.find((one) => one.baseOffset <= event.baseOffset && event.baseOffset < one.endOffset);
-  if (batch !== undefined) {
+  const isSent = (batch: ShadowBatch | null): boolean =>
+    batch?.baseOffset === event.baseOffset &&
+    (batch.crc === event.sentCrc || sentCrcs.get(batch.crc) === event.sentCrc);
+  const committed = batchAt(checkerState.committed.get(key) ?? [], event.baseOffset);
+  const batch = isSent(committed) ? committed : (checkerState.committedLate.get(key)?.find(isSent) ?? null);
+  // The acknowledgement may belong to another topic with the same name.
+  if (batch === null && committed !== null && isRecreated(checkerState, event.topic)) return;
+  if (batch !== null) {
     const list = checkerState.acknowledged.get(key);
     if (list === undefined) checkerState.acknowledged.set(key, [batch]);
     else list.push(batch);
-  } else if (!checkerState.unclean.has(key) && !isTrimmed(checkerState, key, event.baseOffset)) {
+  } else if (!mayHaveLost(checkerState, event) && !isTrimmed(checkerState, key, event.baseOffset)) {
     checkerState.violations.push({
       invariant: 'acknowledged-records',
       at: record.id,
@@ -67,8 +83,17 @@ function remember(
   }
 }
 
-function isTrimmed({ committed }: CheckerState, key: string, offset: number): boolean {
-  return offset < (committed.get(key)?.[0]?.baseOffset ?? 0);
+/** Returns whether a fault may have removed a committed batch while its acknowledgement was in flight. */
+function mayHaveLost(checkerState: CheckerState, part: Omit<Replica, 'brokerId'>): boolean {
+  return (
+    checkerState.unclean.has(partitionKey(part)) ||
+    checkerState.lostTails.lost.has(partitionKey(part)) ||
+    usesLegacyTruncation(checkerState.features)
+  );
+}
+
+function isTrimmed(checkerState: CheckerState, key: string, offset: number): boolean {
+  return offset < Math.max(cleanedBelow(checkerState, key), checkerState.committed.get(key)?.[0]?.baseOffset ?? 0);
 }
 
 /**
@@ -109,15 +134,16 @@ function dropMissing(
   }
   checkerState.losses.push(...lost.values());
   if (missing.length > 0) checkerState.acknowledged.set(key, expected.filter(isHeld));
-  const committed = checkerState.committed.get(key);
-  if (committed?.every(isHeld) === false)
-    checkerState.committed.set(
-      key,
-      committed.slice(
-        0,
-        committed.findIndex((batch) => !isHeld(batch)),
-      ),
-    );
+  const committed = checkerState.committed.get(key) ?? [];
+  const first = committed.find((batch) => !isHeld(batch));
+  if (first === undefined) return;
+  checkerState.committed.set(key, committed.slice(0, committed.indexOf(first)));
+  if (missing.length === 0 && cause.kind(first) === null)
+    checkerState.violations.push({
+      invariant: 'committed-prefix',
+      at: cause.record.id,
+      detail: `${key}: leader ${leader.brokerId} lacks the committed record at offset ${first.baseOffset}`,
+    });
 }
 
 /** Returns the fault that explains why a leader elected from the ISR lacks an acknowledged batch, or null. */

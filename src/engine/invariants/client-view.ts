@@ -1,4 +1,5 @@
 import type { CheckerState } from './invariant.ts';
+import { isRecreated } from './topic-identities.ts';
 
 /** Returns the partition name that clients use, without the suffix that distinguishes a recreated topic. */
 export function clientPartitionName({
@@ -21,6 +22,6 @@ export function mayBeRewritten(
     checkerState.unclean.has(key) ||
     checkerState.lostTails.rewritten.has(key) ||
     checkerState.losses.some((loss) => loss.partition === key) ||
-    (checkerState.topics.ids.get(topic.replace(/#\d+$/, ''))?.length ?? 0) > 1
+    isRecreated(checkerState, topic)
   );
 }

@@ -10,6 +10,7 @@ import { partitionKey, type CheckerState, type Invariant } from './invariant.ts'
 export function committedPrefix(): Invariant {
   return {
     id: 'committed-prefix',
+    events: ['HighWatermarkAdvanced'],
     onTrace(record, checkerState) {
       const { event } = record;
       if (event.type !== 'HighWatermarkAdvanced') return;

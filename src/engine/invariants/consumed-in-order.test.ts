@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
-import { violationsOf, newChecker, observe } from './checker.ts';
+import { violationsOf, newTraceChecker, observe } from './checker.ts';
 
 type Event = TraceRecord['event'];
 const ORDERS = { topic: 'orders', partition: 0 } as const;
@@ -63,7 +63,7 @@ const put = (offset: number, reason: string): Event => ({
 const BY_POLICY = put(4, 'auto.offset.reset=latest');
 
 function isViolation(...events: readonly Event[]): boolean {
-  const checker = newChecker();
+  const checker = newTraceChecker();
   [...FOUR_RECORDS, ...events].forEach((event, i) =>
     observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }),
   );

@@ -37,6 +37,14 @@ export function consumedInOrder(): Invariant {
   };
   return {
     id: 'consumed-in-order',
+    events: [
+      'ProcessStarting',
+      'PartitionsAssigned',
+      'PositionReset',
+      'RecordsConsumed',
+      'RecordProcessed',
+      'ProcessingFailed',
+    ],
     onTrace({ event, id, host }, checkerState) {
       let detail: string | null = null;
       if (event.type === 'ProcessStarting') consumers.delete(host);

@@ -7,6 +7,7 @@ import { partitionKey, type Invariant } from './invariant.ts';
 export function consumersBelowHighWatermark(): Invariant {
   return {
     id: 'consumers-below-high-watermark',
+    events: ['HighWatermarkAdvanced', 'BecameLeader', 'RecordsConsumed'],
     onTrace(record, checkerState) {
       const { event } = record;
       if (event.type === 'HighWatermarkAdvanced' || event.type === 'BecameLeader') {

@@ -63,6 +63,21 @@ export function deliveryAsConfigured(): Invariant {
   };
   return {
     id: 'delivery-as-configured',
+    events: [
+      'GroupDeleted',
+      'OffsetsRemoved',
+      'BecameLeader',
+      'PartitionsAssigned',
+      'PartitionsRevoked',
+      'PartitionsLost',
+      'ProcessStarting',
+      'ProcessStopping',
+      'ProcessingFailed',
+      'PositionReset',
+      'RecordsConsumed',
+      'RecordProcessed',
+      'PositionsCommitted',
+    ],
     onTrace(record, checkerState) {
       const { event, id, host } = record;
       if (resetsGroups(checkerState, event)) processed.clear();

@@ -9,6 +9,14 @@ export function epochsNeverGoBack(): Invariant {
   const elections = new Map<string, { readonly controllerEpoch: number; readonly leaderEpoch: number }>();
   return {
     id: 'epochs-never-go-back',
+    events: [
+      'ControllerElected',
+      'LeaderElected',
+      'HighWatermarkAdvanced',
+      'BecameLeader',
+      'ProcessStarted',
+      'ZooKeeperTransactionApplied',
+    ],
     onTrace(record, checkerState) {
       const { event } = record;
       const reportViolation = (detail: string): void => {

@@ -20,6 +20,7 @@ export function groupsOutliveCoordinators(): Invariant {
   };
   return {
     id: 'groups-outlive-coordinators',
+    events: ['GroupDeleted', 'OffsetsRemoved', 'BecameLeader', 'GroupAssigned', 'OffsetsCommitted', 'GroupLoaded'],
     onTrace(record, checkerState) {
       const { event } = record;
       if (losesGroups(checkerState, event)) groups.clear();

@@ -1,46 +1,34 @@
-import type { EventId, TraceRecord } from '../machine/contract.ts';
+import type { EventId, Packet, TraceRecord } from '../machine/contract.ts';
 import type { Features } from '../protocol/features.ts';
 import type { LostTails } from './lost-tails.ts';
+import type { PartitionStates } from './partition-states.ts';
+import type { RequestedConfigs } from './requested-configs.ts';
 import type { TopicIdentities } from './topic-identities.ts';
 import type { ShadowBatch, ShadowLogs } from './shadow-logs.ts';
 import type { ShadowMetadataLogs } from './shadow-metadata-logs.ts';
+
+export type EventType = TraceRecord['event']['type'];
+export type EventOf<Type extends EventType> = Extract<TraceRecord['event'], { readonly type: Type }>;
+
+export interface TraceObserver {
+  /** The types of the events that `onTrace` receives. */
+  readonly events: readonly EventType[];
+  onTrace(record: TraceRecord, checkerState: CheckerState): void;
+}
 
 /**
  * A property that must hold in every run. It is checked against the totally ordered trace with global state that
  * brokers lack. A violation is reported once, with the event that revealed it.
  */
-export interface Invariant {
+export interface Invariant extends TraceObserver {
   readonly id: InvariantId;
-  /** Called after each trace event, once the checker state has been updated. */
-  onTrace(record: TraceRecord, checkerState: CheckerState): void;
+  /** Called for each packet when it is sent. */
+  onPacket?(packet: Packet, checkerState: CheckerState): void;
   /** Frees the invariant's own state about the distant past. See `trimChecker`. */
   trim?(checkerState: CheckerState): void;
 }
 
-export type InvariantId =
-  | 'one-leader-an-epoch'
-  | 'epochs-never-go-back'
-  | 'isr-within-replicas'
-  | 'committed-prefix'
-  | 'log-matching'
-  | 'acknowledged-records'
-  | 'consumers-below-high-watermark'
-  | 'groups-outlive-coordinators'
-  | 'one-owner-a-generation'
-  | 'delivery-as-configured'
-  | 'consumed-in-order'
-  | 'zookeeper-agreement'
-  | 'znodes-keep-their-rules'
-  | 'sequences-without-gaps'
-  | 'produced-in-order'
-  | 'read-committed'
-  | 'one-quorum-leader-an-epoch'
-  | 'metadata-log-matching'
-  | 'committed-metadata-survives'
-  | 'equal-metadata-images'
-  | 'elr-has-committed-records';
-
-export const INVARIANT_IDS: readonly InvariantId[] = [
+export const INVARIANT_IDS = [
   'one-leader-an-epoch',
   'epochs-never-go-back',
   'isr-within-replicas',
@@ -62,12 +50,22 @@ export const INVARIANT_IDS: readonly InvariantId[] = [
   'committed-metadata-survives',
   'equal-metadata-images',
   'elr-has-committed-records',
-];
+  'written-once',
+  'isr-has-committed-records',
+  'unclean-only-if-allowed',
+  'acks-need-min-isr',
+  'stale-controllers-rejected',
+] as const;
+
+export type InvariantId = (typeof INVARIANT_IDS)[number];
 
 /** The global state that the checker derives from the trace. */
 export interface CheckerState {
   /** The Kafka feature switches of this run. */
   readonly features: Features;
+  readonly isKRaft: boolean;
+  readonly requested: RequestedConfigs;
+  readonly states: PartitionStates;
   readonly logs: ShadowLogs;
   readonly topics: TopicIdentities;
   /** The highest high watermark that a leader reached, per partition. */
@@ -76,7 +74,7 @@ export interface CheckerState {
   readonly committed: Map<string, ShadowBatch[]>;
   /** The batches that a stale leader committed with its ISR before it learned of its successor, per partition. */
   readonly committedLate: Map<string, ShadowBatch[]>;
-  /** The partitions that had an unclean election, where acknowledgements from older epochs guarantee nothing. */
+  /** The partitions that had a permitted unclean election, where acknowledgements from older epochs guarantee nothing. */
   readonly unclean: Set<string>;
   /** The batches acknowledged with acks=all that must still exist, per partition. */
   readonly acknowledged: Map<string, ShadowBatch[]>;

@@ -1,7 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
-import { lossesOf, newChecker, observe } from './checker.ts';
-import { check, type HostEvent, on, leads, appends, highWatermark, type TraceEvent } from './check.test-support.ts';
+import { lossesOf, newTraceChecker, observe } from './checker.ts';
+import {
+  acknowledged,
+  elected,
+  check,
+  type HostEvent,
+  on,
+  leads,
+  appends,
+  highWatermark,
+  type TraceEvent,
+} from './check.test-support.ts';
 
 const starting = (brokerId: number): HostEvent => [
   `b${brokerId}`,
@@ -33,31 +43,6 @@ const recovered = (brokerId: number, logEndOffset: number): HostEvent => [
     indexProblems: [],
   },
 ];
-const elected = (
-  leader: number,
-  leaderEpoch: number,
-  isr: number[],
-  strategy: 'offline' | 'unclean' | 'newPartition' = 'offline',
-  replicas = [1, 2, 3],
-): HostEvent => [
-  'b9',
-  {
-    type: 'LeaderElected',
-    topic: 'orders',
-    topicId: 'first',
-    partition: 0,
-    leader,
-    leaderEpoch,
-    isr,
-    replicas,
-    controllerEpoch: 1,
-    strategy,
-  },
-];
-const acknowledged = (baseOffset: number, acks: -1 | 1 = -1): HostEvent => {
-  const batch = { baseOffset, recordCount: 1, values: ['v'], sentCrc: 100 + baseOffset };
-  return ['p', { type: 'RecordsAcknowledged', client: 'p', topic: 'orders', partition: 0, acks, ...batch, nodeId: 1 }];
-};
 const consumed = (nextOffset: number, upTo: number): HostEvent => [
   'c',
   {
@@ -85,6 +70,11 @@ const ONE_RECORD: readonly HostEvent[] = [
   acknowledged(0),
 ];
 
+/** The same record, committed while broker 3 is outside the ISR and lacks it. */
+const WITHOUT_BROKER_3 = ONE_RECORD.filter(([host, { type }]) => host !== 'b3' || type !== 'RecordsAppended').map(
+  ([host, event]): HostEvent => [host, 'isr' in event ? { ...event, isr: [1, 2] } : event],
+);
+
 describe('acknowledged records', () => {
   test('reports nothing after a clean failover', () => {
     expect(check([...ONE_RECORD, elected(2, 1, [2, 3]), leads(2, 1, 1)])).toEqual({ violations: [], losses: [] });
@@ -107,22 +97,16 @@ describe('acknowledged records', () => {
   });
 
   test('reports an unclean election as a loss', () => {
-    const behind = ONE_RECORD.filter(([host, event]) => !(host === 'b3' && event.type === 'RecordsAppended'));
-    expect(check([...behind, elected(3, 1, [3], 'unclean'), leads(3, 1, 0)])).toEqual({
+    expect(check([...WITHOUT_BROKER_3, elected(3, 1, [3], 'unclean'), leads(3, 1, 0)])).toEqual({
       violations: [],
       losses: ['unclean election from 0'],
     });
   });
 
   test('counts the acknowledged records in a loss', () => {
-    const checker = newChecker();
+    const checker = newTraceChecker();
     const second = [appends(1, 0, 1), appends(2, 0, 1, 101, 'follower'), highWatermark(1, 0, 2), acknowledged(1)];
-    const lines = [
-      ...ONE_RECORD.filter(([host, { type }]) => host !== 'b3' || type !== 'RecordsAppended'),
-      ...second,
-      elected(3, 1, [3], 'unclean'),
-      leads(3, 1, 0),
-    ];
+    const lines = [...WITHOUT_BROKER_3, ...second, elected(3, 1, [3], 'unclean'), leads(3, 1, 0)];
     lines.forEach(([host, event], i) =>
       observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }),
     );
@@ -168,12 +152,7 @@ describe('acknowledged records', () => {
 });
 
 describe('log matching', () => {
-  const diverged = [
-    ...ONE_RECORD.map((line): HostEvent =>
-      line[0] === 'b3' && line[1].type === 'RecordsAppended' ? appends(3, 0, 0, 999, 'follower') : line,
-    ),
-    appends(1, 0, 1),
-  ];
+  const diverged = [...WITHOUT_BROKER_3, appends(3, 0, 0, 999, 'follower'), appends(1, 0, 1)];
 
   test('reports a follower that appends after a different batch than its leader', () => {
     expect(check([...diverged, appends(2, 0, 1, 101, 'follower')]).violations).toEqual([]);
@@ -208,9 +187,7 @@ describe('log matching', () => {
 
 describe('logs below the high watermark', () => {
   test('reports a follower with a different record below its high watermark', () => {
-    const other = ONE_RECORD.map((line): HostEvent =>
-      line[0] === 'b3' && line[1].type === 'RecordsAppended' ? appends(3, 0, 0, 999, 'follower') : line,
-    );
+    const other = [...WITHOUT_BROKER_3, appends(3, 0, 0, 999, 'follower')];
     expect(check([...other, highWatermark(3, 0, 1, 'follower')]).violations).toEqual(['committed-prefix']);
     expect(check([...ONE_RECORD, highWatermark(3, 0, 1, 'follower')]).violations).toEqual([]);
   });
@@ -238,7 +215,7 @@ describe('logs below the high watermark', () => {
       highWatermark(2, 1, 2),
       highWatermark(3, 1, 2, 'follower', 1),
     ];
-    expect(check(later).violations).toEqual(['committed-prefix']);
+    expect(check(later).violations).toEqual(['isr-has-committed-records', 'committed-prefix']);
   });
 });
 
@@ -261,17 +238,12 @@ describe('compacted logs', () => {
 
   test('allows different batches only in the compacted range', () => {
     const again = [appends(3, 0, 0, 999, 'follower'), highWatermark(3, 0, 1, 'follower')];
-    const others = ONE_RECORD.filter(([host, event]) => host !== 'b3' || event.type !== 'RecordsAppended');
-    expect(check([...others, cleaned(1), ...again]).violations).toEqual([]);
-    expect(check([...others, cleaned(0), ...again]).violations).toEqual(['committed-prefix']);
+    expect(check([...WITHOUT_BROKER_3, cleaned(1), ...again]).violations).toEqual([]);
+    expect(check([...WITHOUT_BROKER_3, cleaned(0), ...again]).violations).toEqual(['committed-prefix']);
   });
 
   test('does not count compacted or deleted records as lost', () => {
-    const without = [
-      ...ONE_RECORD.filter(([host, event]) => host !== 'b3' || event.type !== 'RecordsAppended'),
-      cleaned(1),
-      acknowledged(0),
-    ];
+    const without = [...WITHOUT_BROKER_3, cleaned(1), acknowledged(0)];
     expect(check([...without, elected(3, 1, [3]), leads(3, 1, 1)]).violations).toEqual([]);
   });
 });
@@ -344,14 +316,15 @@ describe('a recreated topic', () => {
     const written = [
       appends(2, 0, 0, 555),
       appends(3, 0, 0, 555, 'follower'),
+      appends(1, 0, 0, 555, 'follower'),
       highWatermark(2, 0, 1),
-      acknowledged(0),
+      acknowledged(0, -1, 555),
       highWatermark(3, 0, 1, 'follower'),
     ];
     expect(check([...remade, ...written])).toEqual({ violations: [], losses: [] });
-    expect(check([...remade, ...written, recreated(elected(1, 1, [1, 3])), recreated(leads(1, 1))]).violations).toEqual(
-      ['acknowledged-records'],
-    );
+    expect(
+      check([...remade, ...written, deleted(1), recreated(elected(1, 1, [1, 3])), recreated(leads(1, 1))]).violations,
+    ).toEqual(['acknowledged-records']);
   });
 
   test('does not affect the checks on remaining replicas of the old topic', () => {

@@ -4,6 +4,7 @@ import { partitionKey, type Invariant } from './invariant.ts';
 export function isrWithinReplicas(): Invariant {
   return {
     id: 'isr-within-replicas',
+    events: ['LeaderElected', 'IsrChanged'],
     onTrace(record, checkerState) {
       const { event } = record;
       if (event.type !== 'LeaderElected' && event.type !== 'IsrChanged') return;

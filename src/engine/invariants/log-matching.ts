@@ -13,6 +13,7 @@ export function logMatching(): Invariant {
   const partitions = new Map<string, Map<string, ShadowBatch>>();
   return {
     id: 'log-matching',
+    events: ['RecordsAppended'],
     trim(checkerState) {
       for (const [key, predecessors] of partitions) {
         const from = cleanedBelow(checkerState, key);

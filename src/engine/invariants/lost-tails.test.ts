@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
-import { violationsOf, lossesOf, newChecker, observe } from './checker.ts';
+import { violationsOf, lossesOf, newTraceChecker, observe } from './checker.ts';
 
 type HostEvent = readonly [host: string, event: TraceRecord['event']];
 
@@ -77,7 +77,7 @@ function resultAfter(faults: readonly HostEvent[]): { readonly violations: strin
     ...faults,
     leads(1),
   ];
-  const checker = newChecker();
+  const checker = newTraceChecker();
   lines.forEach(([host, event], i) =>
     observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }),
   );

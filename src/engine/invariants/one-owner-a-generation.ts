@@ -13,6 +13,7 @@ export function oneOwnerAGeneration(): Invariant {
   const groups = new Map<string, { generation: number; readonly owners: Map<string, string> }>();
   return {
     id: 'one-owner-a-generation',
+    events: ['GroupDeleted', 'OffsetsRemoved', 'BecameLeader', 'PartitionsAssigned'],
     onTrace(record, checkerState) {
       const { event } = record;
       if (resetsGroups(checkerState, event)) groups.clear();

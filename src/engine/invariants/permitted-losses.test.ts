@@ -4,7 +4,7 @@ import type { TraceRecord } from '../machine/contract.ts';
 import type { Command } from '../world/command.ts';
 import type { Scenario } from '../world/scenario.ts';
 import { issueCommand, newWorld, runUntil } from '../world/world.ts';
-import { newChecker, observe } from './checker.ts';
+import { newTraceChecker, observe } from './checker.ts';
 
 type Event = TraceRecord['event'];
 
@@ -55,7 +55,7 @@ const cuts = (brokerId: number): Event => ({
 });
 
 function permittedLossCount(events: readonly Event[]): number {
-  const checker = newChecker();
+  const checker = newTraceChecker();
   events.forEach((event, i) => observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }));
   return checker.checkerState.permittedLosses.reduce((sum, { recordCount }) => sum + recordCount, 0);
 }
@@ -68,7 +68,7 @@ test('counts one of two acknowledgements for the same offset as lost', () => {
 });
 
 test("counts a deposed leader's acks=1 record as a permitted loss, but not its successor's", () => {
-  const checker = newChecker();
+  const checker = newTraceChecker();
   const events = [leads(1, 0), leads(2, 1), appends(1, 0), acknowledges(1, 0), appends(2, 1), acknowledges(2, 1)];
   events.forEach((event, i) => observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }));
   expect(checker.checkerState).toMatchObject({ permittedLosses: [{ at: { atUs: 3 }, recordCount: 1 }], losses: [] });
@@ -122,7 +122,7 @@ function afterZombie(
   meanwhile = SUCCESSOR_WRITES,
 ): { readonly acknowledged: readonly string[]; readonly forfeited: number } {
   const world = newWorld(ZOMBIE);
-  const checker = newChecker();
+  const checker = newTraceChecker();
   const acknowledged: string[] = [];
   const trace = (record: TraceRecord): void => {
     observe(checker, record);

@@ -1,11 +1,10 @@
 import type { TraceRecord } from '../machine/contract.ts';
 import { cleanedBelow } from './cleaned-below.ts';
-import { partitionKey, type CheckerState, type LeaderAckState } from './invariant.ts';
+import { partitionKey, type CheckerState, type EventOf, type LeaderAckState } from './invariant.ts';
 import { currentTopicName } from './topic-identities.ts';
 import { batchAt, firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 type Part = { readonly topic: string; readonly partition: number };
-type EventOf<Type> = Extract<TraceRecord['event'], { readonly type: Type }>;
 
 /**
  * Counts acks=1 records that a later leader lacks. This breaks no guarantee and relaxes no invariant, so they are

@@ -1,4 +1,5 @@
 import { partitionKey, type Invariant } from './invariant.ts';
+import { requestsOrder } from './requested-configs.ts';
 
 /** The ascending numbers of a producer's records in one partition, with their offsets. */
 interface Acknowledged {
@@ -11,8 +12,8 @@ const NUMBERED = /^v(\d*)-(\d+)/;
 const MAX_TRACKED_RECORDS = 500;
 
 /**
- * Checks that an idempotent producer's acknowledged offsets are distinct and follow the send order. This holds only
- * while the broker has the producer's state, so a new epoch or data loss resets the check.
+ * Checks that acknowledged offsets are distinct and follow the send order, if the producer is idempotent or uses acks=all
+ * with one request in flight. This holds only while the broker has the producer's state, so a new epoch or data loss resets the check.
  */
 export function producedInOrder(): Invariant {
   const idempotent = new Set<string>();
@@ -20,19 +21,39 @@ export function producedInOrder(): Invariant {
   let lossCount = 0;
   return {
     id: 'produced-in-order',
+    events: [
+      'LeaderElected',
+      'BecameLeader',
+      'ProcessStarting',
+      'ProducerReplaced',
+      'ProducerIdAssigned',
+      'ProducerEpochBumped',
+      'RecordsAcknowledged',
+    ],
     onTrace(record, checkerState) {
       const { event } = record;
       if (checkerState.losses.length > lossCount) {
         lossCount = checkerState.losses.length;
         orders.clear();
       }
-      if (event.type === 'LeaderElected' && (event.strategy === 'unclean' || event.strategy === 'lastKnownLeader'))
-        orders.clear();
-      if (event.type === 'ProducerIdAssigned' || event.type === 'ProducerEpochBumped') {
-        idempotent.add(event.client);
-        for (const key of Array.from(orders.keys())) if (key.startsWith(`${event.client} `)) orders.delete(key);
+      if (event.type === 'LeaderElected' || event.type === 'BecameLeader') {
+        const isBehind =
+          'logEndOffset' in event && event.logEndOffset < (checkerState.highWatermarks.get(partitionKey(event)) ?? 0);
+        if (isBehind || checkerState.states.election === 'permittedUnclean') orders.clear();
+        return;
       }
-      if (event.type !== 'RecordsAcknowledged' || !idempotent.has(event.client) || event.baseOffset < 0) return;
+      if (event.type !== 'RecordsAcknowledged') {
+        const client = 'client' in event ? event.client : record.host;
+        if (event.type === 'ProducerIdAssigned' || event.type === 'ProducerEpochBumped') idempotent.add(client);
+        else idempotent.delete(client);
+        for (const key of orders.keys()) if (key.startsWith(`${client} `)) orders.delete(key);
+        return;
+      }
+      if (
+        event.baseOffset < 0 ||
+        !(idempotent.has(event.client) || requestsOrder(checkerState.requested, event.client))
+      )
+        return;
       const key = `${event.client} ${partitionKey(event)}`;
       const order = orders.get(key) ?? { numbers: [], offsets: [] };
       orders.set(key, order);

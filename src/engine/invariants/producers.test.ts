@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { BatchProducer } from '../broker/contract/trace.ts';
 import type { TraceRecord } from '../machine/contract.ts';
-import { violationsOf, newChecker, observe } from './checker.ts';
+import { violationsOf, newTraceChecker, observe } from './checker.ts';
 
 type Event = TraceRecord['event'];
 const ORDERS = { topic: 'orders', partition: 0 } as const;
 
 /** Returns the violations for these events, which are one microsecond apart unless `timeOf` is given. */
 function violations(events: readonly Event[], timeOf = (i: number): number => i): readonly string[] {
-  const checker = newChecker();
+  const checker = newTraceChecker();
   events.forEach((event, i) =>
     observe(checker, { id: { atUs: timeOf(i), rank: 0, step: i }, host: 'b1', event } as unknown as TraceRecord),
   );

@@ -39,7 +39,7 @@ test.each<[string, HostEvent[], string[]]>([
 test('reports an ELR member that lacks a committed record, and accepts one that has them all', () => {
   const joinsElr = (brokerId: number) =>
     at(101, { type: 'ElrChanged', topic: 'orders', topicId: 'first', partition: 0, elr: [brokerId], previousElr: [] });
-  const trace = [leads(1, 0), appends(1, 0, 0), appends(2, 0, 0, 100, 'follower'), highWatermark(1, 0, 1)];
+  const trace = [leads(1, 0, 0, [1, 2]), appends(1, 0, 0), appends(2, 0, 0, 100, 'follower'), highWatermark(1, 0, 1)];
   expect(check([...trace, joinsElr(2)]).violations).toEqual([]);
   expect(check([...trace, joinsElr(3)]).violations).toEqual(['elr-has-committed-records']);
 });

@@ -1,4 +1,4 @@
-import type { InvariantId, Invariant } from './invariant.ts';
+import type { EventType, InvariantId, Invariant } from './invariant.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import { type ShadowMetadataLogs, metadataLogEnd, hasMetadataRecord } from './shadow-metadata-logs.ts';
 import type { OffsetAndEpoch } from '../control-plane/kraft/raft/raft-state.ts';
@@ -7,12 +7,14 @@ import { trimOldest } from './trim.ts';
 /** Returns an invariant of the quorum. `check` returns the detail of a violation, or null. */
 function quorumInvariant(
   id: InvariantId,
+  events: readonly EventType[],
   check: (event: TraceRecord['event'], logs: ShadowMetadataLogs) => string | null,
 ): Invariant {
   return {
     id,
+    events,
     onTrace(record, { metadataLogs, violations }) {
-      const detail = 'nodeId' in record.event && !metadataLogs.isCorrupted ? check(record.event, metadataLogs) : null;
+      const detail = metadataLogs.isCorrupted ? null : check(record.event, metadataLogs);
       if (detail !== null) violations.push({ invariant: id, at: record.id, detail });
     },
   };
@@ -33,7 +35,7 @@ export function oneQuorumLeaderAnEpoch(): Invariant {
     const other = conflictWith(votes, `${voter}@${epoch}`, candidate);
     return other === null ? null : `node ${voter} voted for ${other} and for ${candidate} in epoch ${epoch}`;
   };
-  return quorumInvariant('one-quorum-leader-an-epoch', (event) => {
+  return quorumInvariant('one-quorum-leader-an-epoch', ['RaftVoteCast', 'RaftRoleChanged'], (event) => {
     if (event.type === 'RaftVoteCast' && event.granted && !event.preVote)
       return vote(event.nodeId, event.epoch, event.candidateId);
     if (event.type !== 'RaftRoleChanged' || event.role !== 'Leader') return null;
@@ -47,7 +49,7 @@ export function oneQuorumLeaderAnEpoch(): Invariant {
 /** Checks that logs have no gaps, and that batches with the same offset and epoch are equal and follow the same epoch. */
 export function metadataLogMatching(): Invariant {
   const batches = new Map<string, string>();
-  const invariant = quorumInvariant('metadata-log-matching', (event, logs) => {
+  const invariant = quorumInvariant('metadata-log-matching', ['MetadataBatchAppended'], (event, logs) => {
     if (event.type !== 'MetadataBatchAppended') return null;
     const { nodeId, baseOffset, epoch } = event;
     const end = metadataLogEnd(logs, nodeId);
@@ -63,27 +65,32 @@ export function metadataLogMatching(): Invariant {
 /** Checks that every later leader has what any node has replayed as committed, and that nobody truncates it. */
 export function committedMetadataSurvives(): Invariant {
   let committed: OffsetAndEpoch = { endOffset: 0, epoch: 0 };
-  return quorumInvariant('committed-metadata-survives', (event, logs) => {
-    if (event.type === 'MetadataReplayed' && event.endOffset > committed.endOffset) committed = event;
-    if (committed.endOffset === 0) return null;
-    const record = `the committed metadata record ${committed.endOffset - 1}`;
-    if (
-      event.type === 'MetadataLogTruncated' &&
-      event.to < committed.endOffset &&
-      hasMetadataRecord(logs, event.nodeId, committed)
-    )
-      return `node ${event.nodeId} truncated ${record}`;
-    const isLaterLeader = event.type === 'RaftRoleChanged' && event.role === 'Leader' && event.epoch > committed.epoch;
-    return isLaterLeader && !hasMetadataRecord(logs, event.nodeId, committed)
-      ? `quorum leader ${event.nodeId} lacks ${record}`
-      : null;
-  });
+  return quorumInvariant(
+    'committed-metadata-survives',
+    ['MetadataReplayed', 'MetadataLogTruncated', 'RaftRoleChanged'],
+    (event, logs) => {
+      if (event.type === 'MetadataReplayed' && event.endOffset > committed.endOffset) committed = event;
+      if (committed.endOffset === 0) return null;
+      const record = `the committed metadata record ${committed.endOffset - 1}`;
+      if (
+        event.type === 'MetadataLogTruncated' &&
+        event.to < committed.endOffset &&
+        hasMetadataRecord(logs, event.nodeId, committed)
+      )
+        return `node ${event.nodeId} truncated ${record}`;
+      const isLaterLeader =
+        event.type === 'RaftRoleChanged' && event.role === 'Leader' && event.epoch > committed.epoch;
+      return isLaterLeader && !hasMetadataRecord(logs, event.nodeId, committed)
+        ? `quorum leader ${event.nodeId} lacks ${record}`
+        : null;
+    },
+  );
 }
 
 /** Checks that all nodes have the same metadata at the same offset, whether they replayed the log or loaded a snapshot. */
 export function equalMetadataImages(): Invariant {
   const images = new Map<number, string>();
-  const invariant = quorumInvariant('equal-metadata-images', (event) =>
+  const invariant = quorumInvariant('equal-metadata-images', ['MetadataReplayed'], (event) =>
     event.type === 'MetadataReplayed' &&
     conflictWith(images, event.endOffset, `${event.epoch} ${event.imageChecksum}`) !== null
       ? `the metadata image of node ${event.nodeId} differs from another node's at offset ${event.endOffset - 1}`

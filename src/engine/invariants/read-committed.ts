@@ -17,6 +17,27 @@ export function readCommitted(): Invariant {
   const offsets = newTransactionOffsets();
   return {
     id: 'read-committed',
+    events: [
+      'GroupDeleted',
+      'OffsetsRemoved',
+      'BecameLeader',
+      'ProcessStarting',
+      'BrokerStarting',
+      'ProducerReplaced',
+      'MetadataUpdated',
+      'TransactionBegun',
+      'TransactionCommitted',
+      'TransactionAborted',
+      'TransactionOffsetsSent',
+      'TransactionStateChanged',
+      'RecordsAcknowledged',
+      'RecordsFailed',
+      'RecordsAppended',
+      'RecordsConsumed',
+      'HighWatermarkAdvanced',
+      'OffsetsCommitted',
+      'GroupLoaded',
+    ],
     onTrace(record, checkerState) {
       const { event } = record;
       const torn = checkAtomicity(atomicity, record, checkerState);

@@ -9,6 +9,7 @@ import { replicaKey, type ShadowBatch } from './shadow-logs.ts';
 export function sequencesWithoutGaps(): Invariant {
   return {
     id: 'sequences-without-gaps',
+    events: ['RecordsAppended'],
     onTrace(record, checkerState) {
       const { event } = record;
       if (

@@ -46,6 +46,10 @@ export function currentTopicName({ topics }: CheckerState, topic: string): strin
   return uniqueName(topics, name, topics.ids.get(name)?.at(-1));
 }
 
+export function isRecreated({ topics }: CheckerState, topic: string): boolean {
+  return (topics.ids.get(plainName(topic))?.length ?? 0) > 1;
+}
+
 /** Converts a unique name back to the cluster's name, such as `orders#2-0` to `orders-0`. */
 export function plainName(own: string): string {
   return own.replace(/#\d+/, '');

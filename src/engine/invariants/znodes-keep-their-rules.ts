@@ -21,6 +21,12 @@ export function znodesKeepTheirRules(): Invariant {
   let lastZxid = 0;
   return {
     id: 'znodes-keep-their-rules',
+    events: [
+      'ZooKeeperLeaderEstablished',
+      'ZooKeeperTransactionApplied',
+      'ZooKeeperSessionClosed',
+      'ControllerElected',
+    ],
     onTrace(record, checkerState) {
       const { event } = record;
       const fail = (detail: string): void => {

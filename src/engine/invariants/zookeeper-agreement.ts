@@ -13,6 +13,7 @@ export function zooKeeperAgreement(): Invariant {
   let lastZxid = 0;
   return {
     id: 'zookeeper-agreement',
+    events: ['ZooKeeperLooking', 'ZooKeeperTransactionApplied', 'ZooKeeperFollowing', 'ZooKeeperLeaderEstablished'],
     trim: () => trimOldest(digests),
     onTrace(record, checkerState) {
       const { event } = record;

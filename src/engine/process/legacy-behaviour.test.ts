@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { getPartition, requirePartition } from '../broker/state/broker-state.ts';
 import { valuesOf } from '../broker/test-cluster.ts';
 import { testBatch } from '../broker/test-support.ts';
-import { violationsOf, lossesOf, newChecker, observe } from '../invariants/checker.ts';
+import { violationsOf, lossesOf, newTraceChecker, observe } from '../invariants/checker.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import { errorCode } from '../protocol/errors.ts';
 import type { FeatureSwitches } from '../protocol/features.ts';
@@ -70,7 +70,7 @@ function checkInvariants(
   kafka: TestKafka,
   features: FeatureSwitches,
 ): { readonly losses: readonly string[]; readonly violations: readonly string[] } {
-  const checker = newChecker(features);
+  const checker = newTraceChecker(features);
   for (const record of kafka.traces) observe(checker, record);
   return {
     losses: lossesOf(checker).map((loss) => loss.kind),

@@ -236,7 +236,7 @@ function adminOf(runner: Runner): AdminView[] {
 
 /** The invariants of the control plane that a mode does not have. */
 const INAPPLICABLE_INVARIANTS: Readonly<Record<ClusterMode, readonly InvariantId[]>> = {
-  kraft: ['zookeeper-agreement', 'znodes-keep-their-rules'],
+  kraft: ['zookeeper-agreement', 'znodes-keep-their-rules', 'stale-controllers-rejected'],
   zookeeper: [
     'one-quorum-leader-an-epoch',
     'metadata-log-matching',

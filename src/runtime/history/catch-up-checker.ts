@@ -1,7 +1,7 @@
-import { violationsOf, lossesOf, newChecker, observe } from '../../engine/invariants/checker.ts';
+import { violationsOf, lossesOf, newChecker, observe, observePackets } from '../../engine/invariants/checker.ts';
 import type { InvariantViolation, PermittedLoss, Loss } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { TraceRecord } from '../../engine/machine/contract.ts';
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { runWithCommands, type BranchHistory } from './branch-history.ts';
 import type { PackedList } from '../../projection/packed-list.ts';
 
@@ -33,7 +33,7 @@ export class CatchUpChecker {
   private readonly forfeitsBefore: readonly PermittedLoss[];
 
   constructor(line: BranchHistory, past: CheckerHistory | null) {
-    this.checker = newChecker(line.world.scenario.cluster.features);
+    this.checker = newChecker(line.world);
     this.before = past?.violations ?? [];
     this.lossesBefore = past?.losses ?? [];
     this.forfeitsBefore = past?.permittedLosses ?? [];
@@ -43,6 +43,11 @@ export class CatchUpChecker {
   take(record: TraceRecord): void {
     if (this.isCurrent()) observe(this.checker, record);
     else this.waiting.push(record);
+  }
+
+  /** Checks packets, unless the history is still being checked. Packets are not retained, so those are skipped. */
+  takePackets(packets: readonly Packet[]): void {
+    if (this.isCurrent()) observePackets(this.checker, packets);
   }
 
   /** Checks the next chunk of history. Returns true if there are new results. */

@@ -34,7 +34,7 @@ export interface Recorded {
 /** The source of a run's invariant results. */
 export type InvariantResults = Pick<
   CatchUpChecker,
-  'take' | 'catchUp' | 'isCurrent' | 'violations' | 'losses' | 'permittedLosses'
+  'take' | 'takePackets' | 'catchUp' | 'isCurrent' | 'violations' | 'losses' | 'permittedLosses'
 >;
 
 /** The state of a run whose recording starts late, because it has been running without a page. */
@@ -143,6 +143,7 @@ export class RecordedRun {
   }
 
   sent(world: World, packets: readonly Packet[]): void {
+    this.checker.takePackets(packets);
     this.metrics.sent(world, packets);
     this.sentCounts.count(packets);
     for (const batch of sentBatches(world, packets)) this.batches.push(batch);

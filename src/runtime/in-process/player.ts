@@ -1,7 +1,7 @@
 import type { CommandRejection } from '../../scenario/claims/claim-context.ts';
 import { codecs } from '../compression/loaded-codecs.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import { newChecker, observe, type Checker } from '../../engine/invariants/checker.ts';
+import { newChecker, observe, observePackets, type Checker } from '../../engine/invariants/checker.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
@@ -31,13 +31,8 @@ export interface PlayerOptions {
 
 export function newPlayer(scenario: Scenario, options: PlayerOptions = {}): Player {
   const pending = scenario.commands.slice().sort((a, b) => a.atMs - b.atMs);
-  return {
-    world: newWorld(scenario, options.seed, { codecs }),
-    checker: newChecker(scenario.cluster.features),
-    pending,
-    rejections: [],
-    options,
-  };
+  const world = newWorld(scenario, options.seed, { codecs });
+  return { world, checker: newChecker(world), pending, rejections: [], options };
 }
 
 /** Plays up to `untilMs` and issues the scenario's commands at their times. */
@@ -75,6 +70,11 @@ function runTo(player: Player, untilUs: InstantUs): void {
         }
       : {}),
   };
+  if (watched)
+    sink.packets = (packets) => {
+      observePackets(checker, packets);
+      options.sink?.packets?.(packets);
+    };
   runUntil(player.world, untilUs, sink, options.cut);
 }
 

@@ -65,6 +65,7 @@ export class HistoryWindow {
     const { checkerState } = this.run.checker;
     const checker = {
       take: () => undefined,
+      takePackets: () => undefined,
       catchUp: () => false,
       isCurrent: () => true,
       violations: () => checkerState.violations,

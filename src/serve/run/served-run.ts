@@ -1,4 +1,4 @@
-import { newChecker, observe, type Checker } from '../../engine/invariants/checker.ts';
+import { newChecker, observe, observeCommands, observePackets, type Checker } from '../../engine/invariants/checker.ts';
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { ExternalOutput, TraceRecord } from '../../engine/machine/contract.ts';
@@ -58,7 +58,7 @@ export class ServedRun {
     this.scenario = { ...scenario, commands: [] };
     this.scripted = scenario.commands.toSorted((a, b) => a.atMs - b.atMs);
     this.world = newWorld(this.scenario, scenario.seed, { codecs });
-    this.checker = newChecker(scenario.cluster.features);
+    this.checker = newChecker(this.world);
     this.sink = {
       trace: (record) => {
         observe(this.checker, record);
@@ -68,6 +68,7 @@ export class ServedRun {
         for (const observer of this.observers) observer.external?.(output);
       },
       packets: (packets) => {
+        observePackets(this.checker, packets);
         for (const observer of this.observers) observer.packets?.(packets);
       },
     };
@@ -130,6 +131,7 @@ export class ServedRun {
     if (!outcome.ok) return outcome;
     this.lastCommandUs = this.world.nowUs;
     for (const observer of this.observers) observer.command?.(outcome.issued);
+    observeCommands(this.checker);
     dropCommands(this.world);
     return outcome;
   }

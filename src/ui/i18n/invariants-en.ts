@@ -23,6 +23,11 @@ export const invariantsEn: Readonly<Record<InvariantId, string>> = {
   'elr-has-committed-records': 'An eligible leader replica has every committed record, unless its disk lost data.',
   'sequences-without-gaps': 'An idempotent producer’s sequence numbers have no gaps or duplicates.',
   'produced-in-order': 'An idempotent producer’s records keep their order.',
+  'written-once': 'An idempotent producer’s record is in the log once.',
+  'isr-has-committed-records': 'A replica joins the ISR, and stays in it, only with every committed record.',
+  'unclean-only-if-allowed': 'An unclean leader election happens only where it is enabled or requested.',
+  'acks-need-min-isr': 'acks=all is never acknowledged while the ISR is smaller than min.insync.replicas.',
+  'stale-controllers-rejected': 'A broker rejects a controller epoch lower than one it has seen.',
   'read-committed': 'Transactions are atomic; read_committed consumers never see open or aborted ones.',
 };
 

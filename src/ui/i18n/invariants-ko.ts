@@ -22,6 +22,11 @@ export const invariantsKo: typeof invariantsEn = {
   'elr-has-committed-records': 'ELR의 복제본은 디스크에서 데이터를 잃지 않는 한 커밋된 레코드를 모두 가지고 있습니다.',
   'sequences-without-gaps': '멱등 프로듀서의 시퀀스 번호는 빠지거나 겹치지 않습니다.',
   'produced-in-order': '멱등 프로듀서의 레코드는 순서가 지켜집니다.',
+  'written-once': '멱등 프로듀서의 레코드는 로그에 한 번만 기록됩니다.',
+  'isr-has-committed-records': '복제본은 커밋된 레코드를 모두 가지고 있어야 ISR에 들어가고 남을 수 있습니다.',
+  'unclean-only-if-allowed': '언클린 리더 선출은 설정으로 허용했거나 요청한 경우에만 일어납니다.',
+  'acks-need-min-isr': 'ISR이 min.insync.replicas보다 작으면 acks=all에 ack를 보내지 않습니다.',
+  'stale-controllers-rejected': '브로커는 이미 본 것보다 낮은 컨트롤러 에포크를 거부합니다.',
   'read-committed':
     '트랜잭션은 전부 반영되거나 전혀 반영되지 않고, read_committed에는 열려 있거나 중단된 것이 보이지 않습니다.',
 };

@@ -1,0 +1,74 @@
+import { cleanedBelow } from './cleaned-below.ts';
+import { partitionKey, type CheckerState, type EventOf, type Invariant } from './invariant.ts';
+import { usesLegacyTruncation } from './legacy-truncation.ts';
+import { lossCause } from './lost-tails.ts';
+import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { currentTopicName } from './topic-identities.ts';
+
+type IsrEvent = EventOf<'IsrChangeRequested' | 'IsrChanged' | 'HighWatermarkAdvanced'>;
+
+/**
+ * Checks that a replica has the last committed batch, and by log matching all others, when it joins the ISR and
+ * whenever the high watermark advances while it is a member.
+ */
+export function isrHasCommittedRecords(): Invariant {
+  /** The topics that are being deleted, whose replicas remove their logs one after another. */
+  const deleted = new Set<string>();
+  /** In ZooKeeper mode, a leader stops waiting for a replica that a reassignment removes before it leaves the ISR. */
+  const removed = new Map<string, readonly number[]>();
+  return {
+    id: 'isr-has-committed-records',
+    events: [
+      'IsrChangeRequested',
+      'IsrChanged',
+      'HighWatermarkAdvanced',
+      'TopicDeletionQueued',
+      'TopicDeleted',
+      'ReassignmentStarted',
+    ],
+    onTrace({ id, event }, checkerState) {
+      if (event.type === 'TopicDeletionQueued' || event.type === 'TopicDeleted')
+        deleted.add(currentTopicName(checkerState, event.topic));
+      if (event.type === 'ReassignmentStarted' && !checkerState.isKRaft)
+        removed.set(partitionKey(event), [
+          ...new Set([...(removed.get(partitionKey(event)) ?? []), ...event.removing]),
+        ]);
+      if (event.type !== 'IsrChangeRequested' && event.type !== 'IsrChanged' && event.type !== 'HighWatermarkAdvanced')
+        return;
+      if ((event.type === 'HighWatermarkAdvanced' && event.role !== 'leader') || deleted.has(event.topic)) return;
+      const key = partitionKey(event);
+      const state = checkerState.states.partitions.get(key);
+      if (state?.leaderEpoch !== event.leaderEpoch || usesLegacyTruncation(checkerState.features)) return;
+      for (const brokerId of replicasToCheck(event, state.isr)) {
+        const batch = missingCommittedBatch(checkerState, event, brokerId);
+        if (batch === null || (event.type === 'HighWatermarkAdvanced' && removed.get(key)?.includes(brokerId) === true))
+          continue;
+        const membership = event.type === 'HighWatermarkAdvanced' ? 'is in' : 'joins';
+        const detail = `${key}: broker ${brokerId} ${membership} the ISR but lacks the committed record at offset ${batch.baseOffset}`;
+        checkerState.violations.push({ invariant: 'isr-has-committed-records', at: id, detail });
+      }
+    },
+  };
+}
+
+function replicasToCheck(event: IsrEvent, isr: readonly number[]): readonly number[] {
+  if (event.type === 'HighWatermarkAdvanced') return isr;
+  if (event.type === 'IsrChangeRequested') return event.change === 'expand' ? event.replicas : [];
+  // In ZooKeeper mode, the controller may report a change after the leader has made the next one.
+  return 'metadataOffset' in event ? event.isr.filter((id) => !event.previousIsr.includes(id)) : [];
+}
+
+/** Returns the last committed batch if a replica lacks it and no disk fault explains that, and otherwise null. */
+export function missingCommittedBatch(
+  checkerState: CheckerState,
+  part: { readonly topic: string; readonly partition: number },
+  brokerId: number,
+): ShadowBatch | null {
+  const key = partitionKey(part);
+  const batch = checkerState.committed.get(key)?.at(-1);
+  if (batch === undefined) return null;
+  const log = shadowLog(checkerState.logs, brokerId, part.topic, part.partition);
+  if (batchAt(log, batch.baseOffset)?.crc === batch.crc || batch.baseOffset < cleanedBelow(checkerState, key))
+    return null;
+  return lossCause(checkerState.lostTails, key, brokerId, batch) === null ? batch : null;
+}
