@@ -75,6 +75,15 @@ export function measureEngine(timing: Plan['timing'], print: (text: string) => v
   ];
 }
 
+/** Measures the time that the invariants add, by playing the same run with and without them in alternation. */
+export function measureInvariants(timing: Plan['timing']): Measurement {
+  const plan = PLANS[timing];
+  const [unchecked, checked] = [warmPlayer(plan, { unchecked: true }), warmPlayer(plan, {})];
+  const timeOf = (player: Player): number => cpuMs(() => playOn(player, plan.seconds));
+  const ratios = Array.from({ length: 2 * plan.repetitions }, () => timeOf(checked) / timeOf(unchecked));
+  return { name: `${timing}: time added by the invariants`, value: (median(ratios) - 1) * 100, unit: '%' };
+}
+
 /**
  * Measures the engine as the history Worker runs it: with invariant checks on every trace record and a view projection
  * every frame.

@@ -1,4 +1,4 @@
-import { measureEngine, measureWithProjection } from './engine-speed.ts';
+import { measureEngine, measureInvariants, measureWithProjection } from './engine-speed.ts';
 import type { Measurement } from './measure.ts';
 import { measureBatches, measureCrc } from './batches.ts';
 import { measureClients } from './clients.ts';
@@ -19,6 +19,8 @@ const MEASUREMENTS: Readonly<
 > = {
   classroom: (print) => measureEngine('classroom', print),
   kafka: (print) => measureEngine('kafka', print),
+  'invariants-classroom': () => [measureInvariants('classroom')],
+  'invariants-kafka': () => [measureInvariants('kafka')],
   'watched-classroom': (print) => [measureWithProjection('classroom', print)],
   'watched-kafka': (print) => [measureWithProjection('kafka', print)],
   'control-planes': measureControlPlanes,

@@ -9,8 +9,10 @@ const BUILT = join(ROOT, 'node_modules', '.bench');
 
 export const IN_NODE = [
   'classroom',
+  'invariants-classroom',
   'watched-classroom',
   'kafka',
+  'invariants-kafka',
   'watched-kafka',
   'control-planes',
   'memory',

@@ -2,14 +2,17 @@ import { buildForNode, IN_NODE, measureInNode } from './node-runner.ts';
 import { measureLiveHost } from './live-host.ts';
 import { tableOf, type Measurement } from './measure.ts';
 import { measurePage, soakPage, measureFirstScreen } from './page.ts';
+import { compareServers, soakServer } from './serve.ts';
 import { measureStorageInBrowser } from './storage-in-browser.ts';
 
-const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen]
+const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --serve | --serve-soak]
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
   --first-screen  only the load time and frames of a first visit
-  --soak     the page's memory over half an hour of real time; done only when asked for`;
+  --soak     the page's memory over half an hour of real time; done only when asked for
+  --serve    highwater serve beside Kafka and kfake; done only when asked for
+  --serve-soak  the memory of highwater serve over ten minutes; done only when asked for`;
 
 function print(text: string): void {
   process.stdout.write(`${text}\n`);
@@ -17,7 +20,8 @@ function print(text: string): void {
 
 async function main(options: readonly string[]): Promise<number> {
   const unknown = options.filter(
-    (option) => !['--engine', '--page', '--log', '--soak', '--first-screen'].includes(option),
+    (option) =>
+      !['--engine', '--page', '--log', '--soak', '--first-screen', '--serve', '--serve-soak'].includes(option),
   );
   if (unknown.length > 0) {
     print(`Unknown option ${unknown.join(' ')}\n${USAGE}`);
@@ -37,6 +41,8 @@ async function main(options: readonly string[]): Promise<number> {
   if (isSelected('--log')) lines.push(...(await measureStorageInBrowser(print)));
   if (options.includes('--first-screen')) lines.push(...(await measureFirstScreen()));
   if (options.includes('--soak')) lines.push(...(await soakPage(print)));
+  if (options.includes('--serve')) lines.push(...(await compareServers(print)));
+  if (options.includes('--serve-soak')) lines.push(...(await soakServer(print)));
   print(`\n${tableOf(lines)}\n`);
   return 0;
 }

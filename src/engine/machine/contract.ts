@@ -253,6 +253,7 @@ export interface DeviceVersion {
    * The machine step that produced this version. Hosts persist complete steps, so versions within a step are not kept.
    */
   readonly step: number;
+  readonly atUs: InstantUs;
   readonly device: FileTree;
 }
 

@@ -17,6 +17,8 @@ import { schedule, type Draft } from './draft.ts';
 
 /** The number of device versions kept, which exceeds the device-changing steps in one window of the live host. */
 const RECENT_DEVICES = 256;
+/** A replaced version is kept only this long, which also exceeds a window, because it holds deleted files in memory. */
+const REPLACED_DEVICE_US = 5_000_000;
 
 /** Starts an fsync, which makes the file's current data and name durable once the device completes it. */
 export function startFlush(draft: Draft, effect: Extract<DiskEffect, { type: 'flush' }>): void {
@@ -171,14 +173,16 @@ export function changeDevice(draft: Draft, path: string, after: FileImage | null
     device,
     dirtyBytes: disk.dirtyBytes + missingBytes(cached, after ?? undefined) - missingBytes(cached, before ?? undefined),
     flushSequence,
-    recentDevices: withVersion(disk, { flushSequence, step: draft.state.stepCount, device }),
+    recentDevices: withVersion(disk, { flushSequence, step: draft.state.stepCount, atUs: draft.nowUs, device }),
   });
   draft.effects.push({ type: 'deviceChanged', path, before, after, flushSequence, flushed: draft.flushing });
 }
 
-/** Appends a device version, replacing any from the same step. */
+/** Appends a device version, replacing any from the same step, and drops those that are too old. */
 function withVersion({ recentDevices }: DiskState, version: DeviceVersion): readonly DeviceVersion[] {
   const end =
     recentDevices[recentDevices.length - 1]?.step === version.step ? recentDevices.length - 1 : recentDevices.length;
-  return [...recentDevices.slice(Math.max(0, end - (RECENT_DEVICES - 1)), end), version];
+  let start = Math.max(0, end - (RECENT_DEVICES - 1));
+  while (version.atUs - (recentDevices[start + 1] ?? version).atUs > REPLACED_DEVICE_US) start += 1;
+  return [...recentDevices.slice(start, end), version];
 }

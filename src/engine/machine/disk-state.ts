@@ -28,7 +28,7 @@ export function emptyDisk(files: FileTree): DiskState {
     nextGeneration: 1,
     flushing: emptyMap(),
     flushSequence: 0,
-    recentDevices: [{ flushSequence: 0, step: 0, device: files }],
+    recentDevices: [{ flushSequence: 0, step: 0, atUs: 0, device: files }],
     writeBackArmed: false,
     writingBack: [],
     writtenBytes: 0,

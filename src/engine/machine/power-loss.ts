@@ -56,7 +56,7 @@ export function losePower(draft: Draft, cut: PowerCut): PowerLoss {
     nextGeneration: disk.nextGeneration,
     writtenBytes: disk.writtenBytes,
     counters: disk.counters,
-    recentDevices: [{ flushSequence: disk.flushSequence, step: draft.state.stepCount, device }],
+    recentDevices: [{ flushSequence: disk.flushSequence, step: draft.state.stepCount, atUs: draft.nowUs, device }],
     coldPages: allCold(device),
   });
   changeDisk(draft, { faults: faultsAfterPowerLoss(disk, draft.state.disk) });

@@ -24,7 +24,7 @@ describe('the disk of a powered-off machine', () => {
     expect(mapKeys(booted.cache)).toEqual(['index', 'log']);
     expect(readFile(booted.cache, 'log')).toEqual(Uint8Array.of(1, 2, 3));
     expect(mapGet(booted.device, 'index')).toMatchObject({ sizeBytes: 10_485_760, dataEnd: 0 });
-    expect(booted.recentDevices).toEqual([{ flushSequence: 7, step: 0, device: booted.device }]);
+    expect(booted.recentDevices).toEqual([{ flushSequence: 7, step: 0, atUs: 0, device: booted.device }]);
   });
 
   test('rejects different content and names the difference', () => {

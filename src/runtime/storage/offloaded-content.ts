@@ -47,7 +47,12 @@ export function withContent(disk: DiskState, hashes: ContentHashes, image: Devic
 }
 
 function onDevice(disk: DiskState, device: FileTree): DiskState {
-  return { ...disk, cache: device, device, recentDevices: [{ flushSequence: disk.flushSequence, step: 0, device }] };
+  return {
+    ...disk,
+    cache: device,
+    device,
+    recentDevices: [{ flushSequence: disk.flushSequence, step: 0, atUs: 0, device }],
+  };
 }
 
 function mapFiles(tree: FileTree, change: (path: string, file: FileImage) => FileImage): FileTree {

@@ -52,6 +52,10 @@ export class Server {
     return new Server(child, name, logPath);
   }
 
+  get pid(): number | undefined {
+    return this.child.pid;
+  }
+
   get log(): string {
     return readFileSync(this.logPath, 'utf8');
   }

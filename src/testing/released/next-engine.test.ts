@@ -1,6 +1,8 @@
 import 'fake-indexeddb/auto';
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
+import { runCli } from '../../cli/cli.ts';
 import type * as Timing from '../../engine/world/timing-profile.ts';
 import { opened, RELOAD, stubBrowserStorage } from '../../runtime/run-worker/open-run.test-support.ts';
 import released from './c74dcc64/links.json' with { type: 'json' };
@@ -63,6 +65,14 @@ test.each(Object.keys(scenarios))('%s plays to its end', (name) => {
   const parsed = parseScenarioText(read(name));
   if (!parsed.ok) throw new Error(parsed.reason);
   expect(playScenario(parsed.value).violations).toEqual([]);
+});
+
+test('a recording opens with a notice, and its different hash is no failure', async () => {
+  const lines: string[] = [];
+  const print = (line: string): void => void lines.push(line);
+  const path = fileURLToPath(new URL('./recordings/engine-41.jsonl', import.meta.url));
+  expect(await runCli(['run', path], { out: print, err: print })).toBe(0);
+  expect(lines.join('\n')).toContain('made by engine version 41, and this is version 1000');
 });
 
 test('a siteReload whose flush numbers do not fit plays as a plain power cut', () => {

@@ -64,3 +64,10 @@ describe('release c74dcc64', () => {
     expect((await cli('lessons', '--check', pathOf('lesson.json'), '--seeds', '1')).status).toBe(0);
   });
 });
+
+test('a recording of kcat from engine version 41 replays, with the same hash on that version', async () => {
+  const { status, output } = await cli('run', fileURLToPath(new URL('./recordings/engine-41.jsonl', import.meta.url)));
+  expect(output).toContain('Group billing finished rebalancing: orders-0 is assigned to rdkafka.');
+  expect(output).toMatch(/The trace hash matches the recording|made by engine version 41/);
+  expect(status).toBe(0);
+});
