@@ -4,11 +4,12 @@ import type { Command } from '../engine/world/command.ts';
 import type { Scenario, ClusterMode, ClusterSpec } from '../engine/world/scenario.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { groupOf } from './members.ts';
-import { CHURNED_TOPIC, STABLE_TOPIC, type Prng } from './operator.ts';
+import { CHURNED_TOPIC, STABLE_TOPIC } from './operator.ts';
 import { TRANSACTIONAL_PRODUCER } from './producers.ts';
 import { rolesOf } from '../engine/machine/runner.ts';
 import type { ConsumerSpec, ProducerSpec } from '../engine/world/command-fields.ts';
 import { brokerInProcess } from '../engine/machine/process-kinds.ts';
+import type { Prng } from './prng.ts';
 
 /** The time at which fault injection starts. The seed determines both the cluster and its faults. */
 export const FAULTS_START_MS = 22_000;

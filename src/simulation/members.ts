@@ -2,10 +2,11 @@ import { mapValues } from '../engine/kernel/persistent-map.ts';
 import { isCut } from '../engine/world/commands.ts';
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
-import { STABLE_TOPIC, type Prng } from './operator.ts';
+import { STABLE_TOPIC } from './operator.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import type { ConsumerSpec } from '../engine/world/command-fields.ts';
+import type { Prng } from './prng.ts';
 
 /** The consumer group whose members and faults are derived from the seed. */
 export const GROUP = 'billing';

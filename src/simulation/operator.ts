@@ -1,4 +1,3 @@
-import { drawAt, streamKey } from '../engine/kernel/random.ts';
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import type { PartitionView } from '../projection/view.ts';
@@ -10,17 +9,7 @@ import { controllersOf, directoryIdOf } from '../engine/world/control-plane-spec
 import { activeControllerOf } from '../engine/world/quorum-image.ts';
 import { uuidToBase64 } from '../engine/log/partition-metadata.ts';
 import { votersOf } from '../engine/control-plane/kraft/raft/raft-state.ts';
-
-/** A pseudo-random number generator for one seed. */
-export interface Prng {
-  below(bound: number): number;
-}
-
-export function createPrng(seed: number, purpose: 'trouble' | 'operator' | 'members' | 'producers' = 'trouble'): Prng {
-  const key = streamKey({ seed, owner: 'fault-generator', purpose });
-  let n = 0;
-  return { below: (bound) => drawAt(key, n++) % bound };
-}
+import type { Prng } from './prng.ts';
 
 /** The stable topic, which always exists with three replicas and is continuously written and read. */
 export const STABLE_TOPIC = 'orders';

@@ -33,7 +33,6 @@ import {
 } from './fault-generator.ts';
 import { staleStaticLeader, formerCoordinator, GROUP, healMembers, nextMemberFault } from './members.ts';
 import {
-  createPrng,
   STABLE_TOPIC,
   nextOperation,
   recreateChurnedTopic,
@@ -52,6 +51,7 @@ import { clusterImage } from '../engine/world/cluster-image.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 import { brokerInProcess } from '../engine/machine/process-kinds.ts';
 import type { ClusterMode } from '../engine/world/scenario.ts';
+import { createPrng } from './prng.ts';
 
 const ROUNDS = 14;
 const SHUTDOWN_MS = 40_000;

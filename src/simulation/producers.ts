@@ -1,8 +1,8 @@
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { isLinkCut } from './members.ts';
-import type { Prng } from './operator.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
+import type { Prng } from './prng.ts';
 
 /** The name of the transactional producer. */
 export const TRANSACTIONAL_PRODUCER = 'payer';

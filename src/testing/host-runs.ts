@@ -15,8 +15,9 @@ import {
 } from '../engine/world/world.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { nextFault, faultScenario } from '../simulation/fault-generator.ts';
-import { createPrng, STABLE_TOPIC, nextOperation, type Prng } from '../simulation/operator.ts';
+import { STABLE_TOPIC, nextOperation } from '../simulation/operator.ts';
 import { worldDigest } from './world-digest.ts';
+import { createPrng, type Prng } from '../simulation/prng.ts';
 
 /**
  * A run that every host must reproduce exactly: a small cluster from virtual time zero, and timed commands. It depends

@@ -112,7 +112,14 @@ export type TraceClaim =
   /** A command of this type was rejected with an error or message that contains `because`. */
   | (Span & { readonly type: 'commandRefused'; readonly command: string; readonly because?: string });
 
+/** What users want from a topic, whether or not their settings provide it. */
+export const GUARANTEES = ['no-loss', 'no-duplicates', 'ordered', 'no-divergence'] as const;
+
+export type Guarantee = (typeof GUARANTEES)[number];
+
 export type SafetyClaim =
+  /** No partition that has a leader violates the guarantee. */
+  | { readonly type: 'guaranteeHolds'; readonly atMs: number; readonly guarantee: Guarantee }
   /** Every record acknowledged with acks=1 or acks=all is at its offset in the leader's log. */
   | {
       readonly type: 'noAcknowledgedRecordLost';

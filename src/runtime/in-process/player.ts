@@ -5,7 +5,15 @@ import { newChecker, observe, observePackets, type Checker } from '../../engine/
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
-import { issueCommand, newWorld, runUntil, traceHash, type WorldSink } from '../../engine/world/world.ts';
+import {
+  issueCommand,
+  newWorld,
+  runUntil,
+  traceHash,
+  type WorldSink,
+  type WorldCheckpoint,
+  restoreWorld,
+} from '../../engine/world/world.ts';
 import type { World } from '../../engine/world/world-state.ts';
 
 /** A scenario that is played in this thread with invariant checking. */
@@ -80,4 +88,10 @@ function runTo(player: Player, untilUs: InstantUs): void {
 
 export function hashOf(player: Player): string {
   return traceHash(player.world);
+}
+
+/** Returns a player that continues from a checkpoint of the same cluster. It cannot check invariants, which need the whole trace. */
+export function playerFrom(scenario: Scenario, checkpoint: WorldCheckpoint, options: PlayerOptions = {}): Player {
+  const player = newPlayer(scenario, { ...options, unchecked: true });
+  return { ...player, world: restoreWorld(player.world, checkpoint) };
 }

@@ -5,6 +5,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { PartitionView, ReplicaView, TraceEvent, View } from '../../projection/view.ts';
+import { GUARANTEE_EVENTS } from './guarantees.ts';
 
 /** The state of a run at one time, against which claims are evaluated. */
 export interface ClaimContext {
@@ -40,6 +41,8 @@ export function eventsOf(claim: Claim): readonly string[] {
     case 'recordLost':
     case 'noAcknowledgedRecordLost':
       return ['RecordsAcknowledged'] satisfies EventType[];
+    case 'guaranteeHolds':
+      return GUARANTEE_EVENTS;
     case 'highWatermarkUnchanged':
       return ['HighWatermarkAdvanced'] satisfies EventType[];
     default:

@@ -2,6 +2,7 @@ import type { Bounds, Claim, EventPattern, ClaimOf } from '../../engine/world/cl
 import { unreachable } from '../../engine/kernel/assert.ts';
 import { keyOf } from './claim-context.ts';
 import { listOf, patternText } from './values.ts';
+import { GUARANTEE_TEXTS } from './describe-guarantee.ts';
 
 export type LossCause = ClaimOf<'promiseVoided'>['kind'];
 
@@ -76,6 +77,8 @@ export function claimInEnglish(claim: Claim): string {
       return `${at}, no acknowledged record${claim.topic === undefined ? '' : ` of ${claim.topic}`} is lost${acks(claim.acks)}.`;
     case 'promiseVoided':
       return `By ${seconds(claim.atMs)}, ${keyOf(claim)} has lost its durability guarantee after ${LOSS_CAUSES_EN[claim.kind]}.`;
+    case 'guaranteeHolds':
+      return `${at}, ${GUARANTEE_TEXTS[claim.guarantee].en}.`;
     case 'invariantsHold':
       return `Up to ${seconds(claim.atMs)}, every invariant holds.`;
     default:

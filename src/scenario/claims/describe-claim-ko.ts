@@ -4,6 +4,7 @@ import { withParticle } from '../../projection/narration/particles.ts';
 import { keyOf } from './claim-context.ts';
 import { listOf, patternText } from './values.ts';
 import type { LossCause } from './describe-claim-en.ts';
+import { GUARANTEE_TEXTS } from './describe-guarantee.ts';
 
 /** The faults after which Kafka may lose acknowledged records. */
 export const LOSS_CAUSES_KO: Readonly<Record<LossCause, string>> = {
@@ -89,6 +90,8 @@ export function claimInKorean(claim: Claim): string {
       return `${at} ack를 받은 ${claim.topic === undefined ? '' : `${claim.topic} `}레코드${acks(claim.acks)} 가운데 유실된 것이 없습니다.`;
     case 'promiseVoided':
       return `${seconds(claim.atMs)}까지 ${keyOf(claim)}의 내구성 보장이 깨집니다: ${LOSS_CAUSES_KO[claim.kind]}.`;
+    case 'guaranteeHolds':
+      return `${at} ${GUARANTEE_TEXTS[claim.guarantee].ko}.`;
     case 'invariantsHold':
       return `${seconds(claim.atMs)}까지 모든 불변식이 성립합니다.`;
     default:

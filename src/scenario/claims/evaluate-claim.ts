@@ -46,6 +46,7 @@ export function evaluateClaim(claim: Claim, evidence: ClaimContext): ClaimResult
       return evaluateTraceClaim(claim satisfies TraceClaim, evidence);
     case 'noAcknowledgedRecordLost':
     case 'promiseVoided':
+    case 'guaranteeHolds':
     case 'invariantsHold':
       return evaluateSafetyClaim(claim satisfies SafetyClaim, evidence);
     default:

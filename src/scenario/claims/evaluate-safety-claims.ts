@@ -6,6 +6,8 @@ import type { View } from '../../projection/view.ts';
 import { bilingual, untranslated, type Bilingual } from './bilingual.ts';
 import { eventsWithin, keyOf, partitionOf, replicaOf, type ClaimContext } from './claim-context.ts';
 import type { ClaimResult } from './claim-result.ts';
+import { findViolation } from './guarantees.ts';
+import { describeViolation } from './describe-guarantee.ts';
 
 /** Evaluates claims about safety properties and guarantees voided by faults. */
 export function evaluateSafetyClaim(claim: SafetyClaim, evidence: ClaimContext): ClaimResult {
@@ -22,6 +24,12 @@ export function evaluateSafetyClaim(claim: SafetyClaim, evidence: ClaimContext):
             ? bilingual('no durability guarantee was lost', '깨진 내구성 보장이 없습니다')
             : untranslated(found),
       };
+    }
+    case 'guaranteeHolds': {
+      const violation = findViolation(claim.guarantee, evidence);
+      return violation === null
+        ? { holds: true, found: bilingual('no violation', '위반 없음') }
+        : { holds: false, found: bilingual(describeViolation(violation, 'en'), describeViolation(violation, 'ko')) };
     }
     case 'invariantsHold': {
       const [first] = evidence.checkerState.violations;

@@ -55,6 +55,7 @@ export function falseVersion(claim: Claim): Claim | null {
       return { ...claim, partition: claim.partition + 1 };
     case 'logsAgree':
     case 'noAcknowledgedRecordLost':
+    case 'guaranteeHolds':
     case 'invariantsHold':
       return null;
   }

@@ -1,5 +1,11 @@
 import * as v from 'valibot';
-import type { Claim, ClaimOf, EventPattern, PatternValue } from '../../engine/world/claim.ts';
+import {
+  type Claim,
+  type ClaimOf,
+  type EventPattern,
+  type PatternValue,
+  GUARANTEES,
+} from '../../engine/world/claim.ts';
 import { traceFieldsOf, type TraceField } from '../../projection/trace-fields.ts';
 import { instantMs, machineName } from './parse-command.ts';
 import { refine, flag, integer, list, object, oneOf, optional, record, tagged, text, type Parser } from './schema.ts';
@@ -150,6 +156,7 @@ const CLAIM_PARSERS = {
       'truncation by an older rule',
     ),
   }),
+  guaranteeHolds: object({ type: oneOf('guaranteeHolds'), atMs, guarantee: oneOf(...GUARANTEES) }),
   invariantsHold: object({ type: oneOf('invariantsHold'), atMs }),
 } satisfies { readonly [Type in Claim['type']]: Parser<ClaimOf<Type>> };
 

@@ -123,6 +123,14 @@ function valueText({ config, incarnation, generated }: Work['state'], sizeBytes:
   return name.length < sizeBytes ? name + lettersOf(sizeBytes - name.length) : name;
 }
 
+/** Returns which process start generated a value and how many records preceded it, or null for any other text. */
+export function parseGeneratedValue(value: string): { readonly incarnation: number; readonly number: number } | null {
+  const plain = /^v(\d*)-(\d+)[a-z]*$/.exec(value);
+  const match = plain ?? / #(?:(\d+)-)?(\d+) *$/.exec(value);
+  if (match === null) return null;
+  return { incarnation: Number(match[1] || 1), number: Number(match[2]) - (plain === null ? FIRST_LABEL_NUMBER : 0) };
+}
+
 /** Memoizes the padding strings by length. */
 const letters: (string | undefined)[] = [];
 

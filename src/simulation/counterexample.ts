@@ -1,0 +1,98 @@
+import type { Scenario } from '../engine/world/scenario.ts';
+import {
+  type GuaranteeViolation,
+  type GuaranteeEvidence,
+  GUARANTEE_EVENTS,
+  findViolation,
+} from '../scenario/claims/guarantees.ts';
+import { type ScheduleHost, nowMs, acceptedCommands } from './fault-schedule.ts';
+import type { TraceRecord } from '../engine/machine/contract.ts';
+import { newPlayer, playerFrom, playUntil } from '../runtime/in-process/player.ts';
+import { type WorldCheckpoint, checkpointWorld } from '../engine/world/world.ts';
+import type { Guarantee } from '../engine/world/claim.ts';
+import { type Bilingual, bilingual } from '../scenario/claims/bilingual.ts';
+import type { World } from '../engine/world/world-state.ts';
+import { violationsOf } from '../engine/invariants/checker.ts';
+
+/** A run that violates a guarantee. */
+export interface Counterexample {
+  /** An ordinary scenario with one claim, which fails: that the guarantee holds. */
+  readonly scenario: Scenario;
+  readonly violation: GuaranteeViolation;
+  /** The first invariant that the run violates. If there is none, the settings and faults allow the violation. */
+  readonly engineBug: string | null;
+  /** The index of the first command that is not part of the cluster's set-up. */
+  readonly firstStep: number;
+}
+
+/** A run without invariant checks that keeps the events which the guarantees need. */
+export interface GuaranteeRun extends ScheduleHost, GuaranteeEvidence {
+  readonly trace: TraceRecord[];
+}
+
+/** Starts a run at time zero, or continues from a checkpoint. */
+export function newGuaranteeRun(scenario: Scenario, from?: RunCheckpoint): GuaranteeRun {
+  const trace = [...(from?.trace ?? [])];
+  const onTrace = (record: TraceRecord): void => {
+    if (GUARANTEE_EVENTS.includes(record.event.type)) trace.push(record);
+    run.watcher?.(record);
+  };
+  const player =
+    from === undefined
+      ? newPlayer(scenario, { unchecked: true, onTrace })
+      : playerFrom(scenario, from.world, { onTrace });
+  const run: GuaranteeRun = {
+    player,
+    world: player.world,
+    trace,
+    watcher: null,
+    advance: (untilMs) => playUntil(player, untilMs),
+  };
+  return run;
+}
+
+export interface RunCheckpoint {
+  readonly world: WorldCheckpoint;
+  readonly trace: readonly TraceRecord[];
+}
+
+export function checkpointRun({ world, trace }: GuaranteeRun): RunCheckpoint {
+  return { world: checkpointWorld(world), trace: [...trace] };
+}
+
+const TITLES: Readonly<Record<Guarantee, Bilingual>> = {
+  'no-loss': bilingual('An acknowledged record is lost', 'ack를 받은 레코드의 유실'),
+  'no-duplicates': bilingual('A record is written twice', '두 번 기록된 레코드'),
+  ordered: bilingual('Records are out of order', '순서가 바뀐 레코드'),
+  'no-divergence': bilingual('Replicas diverge', '서로 어긋난 복제본'),
+};
+
+/** Returns a run so far as a scenario that ends now and claims that the guarantee holds. */
+export function scenarioOfViolation(world: World, { guarantee }: GuaranteeViolation): Scenario {
+  const untilMs = nowMs(world);
+  return {
+    ...world.scenario,
+    name: `counterexample-${guarantee}`,
+    title: TITLES[guarantee],
+    commands: acceptedCommands(world),
+    claims: [{ type: 'guaranteeHolds', atMs: untilMs, guarantee }],
+    untilMs,
+  };
+}
+
+/** Replays a scenario, and returns the violation of the guarantee that it claims, or null. */
+export function violationIn(scenario: Scenario): GuaranteeViolation | null {
+  const claim = scenario.claims.find((one) => one.type === 'guaranteeHolds');
+  if (claim === undefined) return null;
+  const run = newGuaranteeRun(scenario);
+  run.advance(claim.atMs);
+  return findViolation(claim.guarantee, run);
+}
+
+/** Replays a scenario with the invariants, and describes the first one that is violated. */
+export function engineBugIn(scenario: Scenario): string | null {
+  const player = newPlayer(scenario);
+  playUntil(player, scenario.untilMs);
+  const [first] = violationsOf(player.checker);
+  return first === undefined ? null : `${first.invariant}: ${first.detail}`;
+}

@@ -1,0 +1,146 @@
+import type { FaultSource } from './faults.ts';
+import type { TraceEvent } from '../projection/view.ts';
+import type { Player } from '../runtime/in-process/player.ts';
+import type { TraceRecord } from '../engine/machine/contract.ts';
+import type { World } from '../engine/world/world-state.ts';
+import { type Prng, pick, oneIn } from './prng.ts';
+import type { TimedCommand } from '../engine/world/scenario.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
+import { issueCommand, nextWorldEventUs } from '../engine/world/world.ts';
+
+/** What a random schedule may contain. The schedule itself is drawn while it plays, so that it can react to the run. */
+export interface SchedulePlan {
+  /** One is picked for each fault. */
+  readonly sources: readonly FaultSource[];
+  readonly faultCount: number;
+  readonly maxPowerCuts: number;
+  /** The topics whose replicas are preferred as targets. */
+  readonly topics: readonly string[];
+  /** The events that a fault may wait for. */
+  readonly moments: readonly EventType[];
+}
+
+export type EventType = TraceEvent['type'];
+
+/** The events after which a partition is briefly in a delicate state. */
+export const REPLICATION_MOMENTS: readonly EventType[] = [
+  'LeaderElected',
+  'BecameLeader',
+  'LogTruncated',
+  'IsrChangeRequested',
+  'IsrShrunk',
+  'IsrExpanded',
+  'RecordsAcknowledged',
+  'ProduceRetried',
+];
+
+/** A player whose trace the schedule can watch. */
+export interface ScheduleHost {
+  readonly player: Player;
+  /** Advances the run, which is `playUntil` unless the caller has more to do meanwhile. */
+  advance(untilMs: number): void;
+  /** The host passes every trace record to this function while it is set. */
+  watcher: ((record: TraceRecord) => void) | null;
+}
+
+/** Returns how long the control plane takes to notice a dead broker. A schedule's times are multiples of it. */
+export function sessionTimeoutMs({ scenario, profile }: World): number {
+  const isKRaft = scenario.cluster.mode === 'kraft';
+  const name = isKRaft ? 'broker.session.timeout.ms' : 'zookeeper.session.timeout.ms';
+  return Number(scenario.cluster.brokerConfigs[name] ?? profile.brokerConfigs[name] ?? (isKRaft ? 9000 : 18_000));
+}
+
+/** The ranges of a gap between faults and of a fault's duration, in percent of the session timeout. */
+const GAPS: readonly Range[] = [
+  [0, 0],
+  [0, 15],
+  [15, 100],
+  [120, 260],
+];
+const DURATIONS: readonly Range[] = [
+  [1, 20],
+  [20, 100],
+  [120, 250],
+  [250, 600],
+  [250, 600],
+];
+const MAX_WAIT_PERCENT = 260;
+
+type Range = readonly [from: number, to: number];
+
+interface Schedule {
+  readonly host: ScheduleHost;
+  readonly prng: Prng;
+  readonly unitMs: number;
+  /** The commands that end the current faults, in time order. */
+  readonly undos: TimedCommand[];
+}
+
+/** Plays a random schedule of overlapping faults until the last one has been undone. */
+export function playSchedule(host: ScheduleHost, prng: Prng, plan: SchedulePlan): void {
+  const { world } = host.player;
+  const schedule: Schedule = { host, prng, unitMs: sessionTimeoutMs(world), undos: [] };
+  const targets = clusterImage(world).partitions.filter(({ topic }) => plan.topics.includes(topic));
+  const key = targets.length === 0 ? null : pick(prng, targets).key;
+  let powerCuts = 0;
+  for (let i = 0; i < plan.faultCount; i++) {
+    let aimedAt: string | null = null;
+    if (i > 0 && oneIn(prng, 2)) aimedAt = waitForMoment(schedule, plan.moments, key);
+    else advanceBy(schedule, drawMs(schedule, i === 0 ? [0, 100] : pick(prng, GAPS)));
+    const partition = clusterImage(world).partitions.find((one) => one.key === key);
+    const { commands, undo } = pick(prng, plan.sources)({ world, prng, partition, host: aimedAt });
+    if (commands.some(({ type }) => type === 'powerOff') && ++powerCuts > plan.maxPowerCuts) continue;
+    if (commands.filter((command) => issueCommand(world, command).ok).length === 0) continue;
+    const atMs = nowMs(world) + 1 + drawMs(schedule, pick(prng, DURATIONS));
+    schedule.undos.push(...undo.map((command) => ({ atMs, command })));
+    schedule.undos.sort((a, b) => a.atMs - b.atMs);
+  }
+  advanceBy(schedule, (schedule.undos.at(-1)?.atMs ?? nowMs(world)) - nowMs(world));
+}
+
+export function nowMs(world: World): number {
+  return world.nowUs / 1000;
+}
+
+function drawMs({ prng, unitMs }: Schedule, [from, to]: Range): number {
+  return Math.floor((unitMs * from) / 100) + prng.below(1 + Math.floor((unitMs * (to - from)) / 100));
+}
+
+function advanceBy({ host, undos }: Schedule, durationMs: number): void {
+  const untilMs = nowMs(host.player.world) + durationMs;
+  for (let next = undos[0]; next !== undefined && next.atMs <= untilMs; next = undos[0]) {
+    host.advance(next.atMs);
+    issueCommand(host.player.world, next.command);
+    undos.shift();
+  }
+  host.advance(untilMs);
+}
+
+/**
+ * Plays until one of a few randomly chosen kinds of event occurs, and up to one round trip longer. Returns the machine
+ * on which it occurred, or null if none did in time.
+ */
+function waitForMoment(schedule: Schedule, moments: readonly EventType[], key: string | null): string | null {
+  const { host, prng, unitMs } = schedule;
+  const { world } = host.player;
+  const wanted = [pick(prng, moments), pick(prng, moments)];
+  const deadlineMs = nowMs(world) + Math.floor((unitMs * MAX_WAIT_PERCENT) / 100);
+  const hosts: string[] = [];
+  host.watcher = ({ event, host: machine }) => {
+    if (!wanted.includes(event.type)) return;
+    if (!('topic' in event && 'partition' in event) || `${event.topic}-${event.partition}` === key) hosts.push(machine);
+  };
+  while (hosts.length === 0 && nowMs(world) < deadlineMs) {
+    const nextMs = Math.min(deadlineMs, Math.floor(nextWorldEventUs(world) / 1000) + 1);
+    advanceBy(schedule, Math.max(1, nextMs - nowMs(world)));
+  }
+  host.watcher = null;
+  if (oneIn(prng, 2))
+    advanceBy(schedule, prng.below(1 + Math.ceil(world.profile.links.brokerToBroker.latencyUs / 500)));
+  return hosts[0] ?? null;
+}
+
+/** Returns the commands that the world accepted, as those of a scenario. */
+export function acceptedCommands(world: World): TimedCommand[] {
+  return world.commands.map(({ atUs, command }) => ({ atMs: atUs / 1000, command }));
+}

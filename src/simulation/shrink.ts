@@ -1,0 +1,106 @@
+import {
+  type Counterexample,
+  engineBugIn,
+  type RunCheckpoint,
+  newGuaranteeRun,
+  checkpointRun,
+  scenarioOfViolation,
+} from './counterexample.ts';
+import { type Shrinking, firstFailing, removeParts, roundTimes, type Replay } from './shrink-scenario.ts';
+import { sessionTimeoutMs } from './fault-schedule.ts';
+import { findViolation } from '../scenario/claims/guarantees.ts';
+import type { Scenario, TimedCommand } from '../engine/world/scenario.ts';
+import { parseGeneratedValue } from '../engine/client/producer/workload.ts';
+import { runnerOf } from '../engine/world/world-state.ts';
+
+const CHECK_EVERY_MS = 1000;
+const POLL_MS = 50;
+
+/**
+ * Removes commands, machines and records and rounds times, for as long as the same guarantee is violated. An engine bug
+ * is never shrunk to a violation that the settings allow.
+ */
+export function* shrink(original: Counterexample): Shrinking<Counterexample> {
+  const replay = replayOf(original);
+  let best = yield* firstFailing(original, [original.scenario], replay);
+  best = yield* removeParts(best, replay);
+  const fewerRecords = yield* firstFailing(best, withFewerRecords(best), replay);
+  best = yield* roundTimes(fewerRecords, replay);
+  return { ...best, engineBug: engineBugIn(best.scenario) };
+}
+
+/** Returns the function that replays candidates. It boots a cluster again only if its set-up has changed. */
+function replayOf({ scenario: original, violation: { guarantee }, engineBug }: Counterexample): Replay<Counterexample> {
+  const openMs = original.openMs ?? 0;
+  let booted: { readonly setUp: string; readonly checkpoint: RunCheckpoint } | null = null;
+  return (candidate) => {
+    const early = candidate.commands.filter(({ atMs }) => atMs <= openMs);
+    const setUp = JSON.stringify([candidate.cluster, early]);
+    if (booted?.setUp !== setUp) {
+      const boot = newGuaranteeRun(candidate);
+      boot.advance(openMs);
+      booted = { setUp, checkpoint: checkpointRun(boot) };
+    }
+    const run = newGuaranteeRun({ ...candidate, commands: candidate.commands.slice(early.length) }, booted.checkpoint);
+    const firstStep = run.world.commands.length;
+    // Without the commands that were removed, the violation may take longer to show.
+    const endMs = Math.min(original.untilMs + CHECK_EVERY_MS, candidate.untilMs + 2 * sessionTimeoutMs(run.world));
+    for (let atMs = openMs + CHECK_EVERY_MS; atMs <= endMs; atMs += CHECK_EVERY_MS) {
+      run.advance(atMs);
+      const violation = findViolation(guarantee, run);
+      if (violation === null) continue;
+      const scenario = scenarioOfViolation(run.world, violation);
+      return engineBug !== null && engineBugIn(scenario) === null
+        ? null
+        : { scenario, violation, engineBug, firstStep };
+    }
+    return null;
+  };
+}
+
+/**
+ * Returns scenarios in which the producer of the violation sends less: only the records involved, as commands of their
+ * own, or else nothing after them.
+ */
+function* withFewerRecords({ scenario, violation, firstStep }: Counterexample): Generator<Scenario> {
+  const { topic, partition } = violation;
+  const producer = scenario.cluster.producers.find(({ name, config }) =>
+    violation.client === undefined ? config.topic === topic : name === violation.client,
+  );
+  const involved = [...new Set([violation.value, violation.otherValue ?? null])].flatMap((value) => {
+    const number = value === null ? undefined : parseGeneratedValue(value)?.number;
+    return number === undefined ? [] : [{ value, number }];
+  });
+  if (producer === undefined || producer.config.transaction !== undefined || involved.length === 0) return;
+  const limitedTo = (recordCount: number): Scenario => {
+    const producers = scenario.cluster.producers.map((one) =>
+      one === producer ? { ...one, config: { ...one.config, recordCount } } : one,
+    );
+    return { ...scenario, cluster: { ...scenario.cluster, producers } };
+  };
+  const times = sendTimesOf(scenario, producer.name);
+  const sends = involved.map(({ value, number }): TimedCommand => ({
+    atMs: times[number] ?? 0,
+    command: { type: 'produce', client: producer.name, topic, partition, key: null, value },
+  }));
+  const first = Math.min(...involved.map(({ number }) => number));
+  const firstStepMs = scenario.commands[firstStep]?.atMs ?? 0;
+  const countBeforeSteps = times.filter((atMs) => atMs < firstStepMs).length;
+  const commands = [...scenario.commands, ...sends].sort((a, b) => a.atMs - b.atMs);
+  if (sends.every(({ atMs }) => atMs > (scenario.openMs ?? 0)))
+    for (const count of new Set([3, countBeforeSteps].map((most) => Math.min(first, most))))
+      yield { ...limitedTo(count), commands };
+  yield limitedTo(1 + Math.max(...involved.map(({ number }) => number)));
+}
+
+/** Replays a scenario, and returns roughly when a producer generates each of its records. */
+function sendTimesOf(scenario: Scenario, client: string): readonly number[] {
+  const run = newGuaranteeRun(scenario);
+  const times: number[] = [];
+  for (let atMs = 0; atMs < scenario.untilMs; atMs += POLL_MS) {
+    run.advance(atMs + POLL_MS);
+    const process = runnerOf(run.world, client)?.state.process.state;
+    while (process?.kind === 'producer' && times.length < process.state.generated) times.push(atMs);
+  }
+  return times;
+}
