@@ -156,6 +156,63 @@ describe('acknowledgements', () => {
   });
 });
 
+test('reports a metadata record that only a minority of a static quorum has', () => {
+  const role = {
+    type: 'RaftRoleChanged',
+    role: 'Follower',
+    epoch: 1,
+    leaderId: 1,
+    isVoter: true,
+    reason: 'started',
+  } as const;
+  const voters = [1, 2, 3].map((nodeId): HostEvent => ['c', { ...role, nodeId }]);
+  const has = (nodeId: number): HostEvent => [
+    'c',
+    { type: 'MetadataBatchAppended', nodeId, baseOffset: 0, endOffset: 1, epoch: 1, batchCrc: 7 },
+  ];
+  const replayed: HostEvent = ['c', { type: 'MetadataReplayed', nodeId: 1, endOffset: 1, epoch: 1, imageChecksum: 7 }];
+  expect(violations([...voters, has(1), has(2), replayed])).toEqual([]);
+  expect(violations([...voters, has(1), replayed])).toEqual(['committed-metadata-survives']);
+});
+
+test('reports a replica that returns to an older leader epoch without a restart', () => {
+  const restart: HostEvent = ['b1', { type: 'ProcessStarted', incarnation: 2 }];
+  expect(violations([leads(1, 1), restart, leads(1, 0)])).toEqual([]);
+  expect(violations([leads(1, 1), leads(1, 0)])).toEqual(['epochs-never-go-back']);
+});
+
+describe('a group coordinator', () => {
+  const group = { brokerId: 1, groupId: 'g' };
+
+  test('must not accept a commit from an earlier generation', () => {
+    const assigned: HostEvent = ['b1', { type: 'GroupAssigned', ...group, generationId: 2, assignment: [] }];
+    const commit = (generationId: number): HostEvent => [
+      'b1',
+      { type: 'OffsetsCommitted', ...group, memberId: 'm', generationId, offsets: [] },
+    ];
+    expect(violations([assigned, commit(2)])).toEqual([]);
+    expect(violations([assigned, commit(1)])).toEqual(['one-owner-a-generation']);
+  });
+
+  test('must not assign a partition that is still being revoked', () => {
+    const owns = (clientId: string, partitions: string[], revoking: string[] = []): HostEvent => [
+      'b1',
+      {
+        type: 'GroupMemberReconciled',
+        ...group,
+        memberId: clientId,
+        clientId,
+        memberEpoch: 1,
+        state: 'STABLE',
+        partitions,
+        revoking,
+      },
+    ];
+    expect(violations([owns('a', [], ['orders-0']), owns('a', []), owns('b', ['orders-0'])])).toEqual([]);
+    expect(violations([owns('a', [], ['orders-0']), owns('b', ['orders-0'])])).toEqual(['one-owner-a-generation']);
+  });
+});
+
 test.each([
   ['accepts', 0, ['stale-controllers-rejected']],
   ['rejects', 11, []],

@@ -1,7 +1,8 @@
 import { partitionKey, type Invariant } from './invariant.ts';
 
 /**
- * Checks that controller epochs, leader epochs, each server's zxids and each leader's high watermark never decrease.
+ * Checks that controller epochs, leader epochs, each server's zxids and each leader's high watermark never decrease. A
+ * replica does not return to an older leader epoch until it is stopped or its broker restarts.
  */
 export function epochsNeverGoBack(): Invariant {
   const highest = new Map<string, number>();
@@ -14,6 +15,8 @@ export function epochsNeverGoBack(): Invariant {
       'LeaderElected',
       'HighWatermarkAdvanced',
       'BecameLeader',
+      'BecameFollower',
+      'ReplicaStopped',
       'ProcessStarted',
       'ZooKeeperTransactionApplied',
     ],
@@ -57,15 +60,21 @@ export function epochsNeverGoBack(): Invariant {
               false,
             );
           return;
+        case 'ReplicaStopped':
+          highest.delete(replicaEpoch(event, record.host));
+          return;
+        case 'BecameFollower':
+          return rises(replicaEpoch(event, record.host), event.leaderEpoch, false);
         case 'BecameLeader':
+          rises(replicaEpoch(event, record.host), event.leaderEpoch, false);
           // A restarted broker may lead the same epoch again from an older high watermark checkpoint.
           highest.delete(
             `high watermark of ${partitionKey(event)} led by ${event.brokerId} in epoch ${event.leaderEpoch} since ${record.host}`,
           );
           return;
         case 'ProcessStarted':
-          // A server that lost its page cache replays its log from the start.
-          highest.delete(`zxid applied by ${record.host}`);
+          // A server that lost its page cache replays its log from the start, and a broker knows no leader epochs.
+          for (const key of highest.keys()) if (key.endsWith(` by ${record.host}`)) highest.delete(key);
           return;
         case 'ZooKeeperTransactionApplied':
           return rises(`zxid applied by ${record.host}`, event.zxid, true);
@@ -74,4 +83,8 @@ export function epochsNeverGoBack(): Invariant {
       }
     },
   };
+}
+
+function replicaEpoch(event: { readonly topic: string; readonly partition: number }, host: string): string {
+  return `leader epoch of ${partitionKey(event)} used by ${host}`;
 }

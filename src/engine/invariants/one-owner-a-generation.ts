@@ -1,22 +1,43 @@
 import type { TraceRecord } from '../machine/contract.ts';
 import { losesGroups } from './groups-outlive-coordinators.ts';
-import type { CheckerState, Invariant } from './invariant.ts';
+import type { CheckerState, EventOf, Invariant } from './invariant.ts';
 
 /** Matches the UUID that the coordinator appends to a client id or instance id, as in `consumer-1-6f9619ff-...`. */
 const ADDED_BY_COORDINATOR = /-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /**
  * Checks that no two members own a partition in the same generation. A static member that returns with a new member id
- * counts as the same member.
+ * counts as the same member. The coordinator must also reject commits from an earlier generation and, under KIP-848, must
+ * not assign a partition that another member has yet to revoke.
  */
 export function oneOwnerAGeneration(): Invariant {
   const groups = new Map<string, { generation: number; readonly owners: Map<string, string> }>();
+  const coordinators = new Map<number, Map<string, CoordinatedGroup>>();
   return {
     id: 'one-owner-a-generation',
-    events: ['GroupDeleted', 'OffsetsRemoved', 'BecameLeader', 'PartitionsAssigned'],
+    events: [
+      'GroupDeleted',
+      'OffsetsRemoved',
+      'BecameLeader',
+      'PartitionsAssigned',
+      'CoordinatorLoaded',
+      'GroupAssigned',
+      'GroupEmptied',
+      'GroupMemberReconciled',
+      'GroupMemberRemoved',
+      'OffsetsCommitted',
+    ],
     onTrace(record, checkerState) {
       const { event } = record;
       if (resetsGroups(checkerState, event)) groups.clear();
+      if (event.type === 'CoordinatorLoaded') coordinators.delete(event.brokerId);
+      if ('groupId' in event) {
+        const coordinated = coordinators.get(event.brokerId) ?? new Map<string, CoordinatedGroup>();
+        coordinators.set(event.brokerId, coordinated);
+        const detail = checkCoordinator(coordinated, event);
+        if (detail !== null)
+          checkerState.violations.push({ invariant: 'one-owner-a-generation', at: record.id, detail });
+      }
       if (event.type !== 'PartitionsAssigned') return;
       const { group, generation, memberId, partitions } = event;
       const known = groups.get(group);
@@ -37,6 +58,39 @@ export function oneOwnerAGeneration(): Invariant {
       }
     },
   };
+}
+
+/** What one coordinator has decided about a group since it loaded it. */
+interface CoordinatedGroup {
+  generationId: number;
+  /** The partitions that each client owns or has yet to revoke. */
+  readonly owned: Map<string, readonly string[]>;
+}
+
+function checkCoordinator(
+  groups: Map<string, CoordinatedGroup>,
+  event: Extract<TraceRecord['event'], { readonly groupId: string }>,
+): string | null {
+  const group = groups.get(event.groupId) ?? { generationId: -1, owned: new Map<string, readonly string[]>() };
+  groups.set(event.groupId, group);
+  if (event.type === 'GroupDeleted' || event.type === 'GroupEmptied') groups.delete(event.groupId);
+  else if (event.type === 'GroupAssigned') group.generationId = event.generationId;
+  else if (event.type === 'GroupMemberRemoved') group.owned.delete(event.clientId);
+  else if (event.type === 'GroupMemberReconciled') return checkOwners(group, event);
+  else if (event.type === 'OffsetsCommitted' && event.memberId !== '' && event.generationId < group.generationId)
+    return `group ${event.groupId} accepted a commit of generation ${event.generationId} in generation ${group.generationId}`;
+  return null;
+}
+
+function checkOwners(group: CoordinatedGroup, event: EventOf<'GroupMemberReconciled'>): string | null {
+  group.generationId = -1;
+  group.owned.set(event.clientId, [...event.partitions, ...event.revoking]);
+  for (const [clientId, partitions] of group.owned) {
+    const shared = clientId === event.clientId ? undefined : event.partitions.find((one) => partitions.includes(one));
+    if (shared !== undefined)
+      return `group ${event.groupId} gave ${shared} to ${event.clientId} before ${clientId} revoked it`;
+  }
+  return null;
 }
 
 /** Returns whether an event deletes or loses a group's generations and offsets. */

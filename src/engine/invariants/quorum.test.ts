@@ -31,6 +31,11 @@ test.each<[string, HostEvent[], string[]]>([
   ['a gap in a log', [...committed, writes(103, 1, 1)], ['metadata-log-matching']],
   ['a leader without the committed record', [...committed, elected(103, 2)], ['committed-metadata-survives']],
   ['the truncation of a committed record', [...committed, truncates(102, 0)], ['committed-metadata-survives']],
+  [
+    'a vote for a shorter log',
+    [...committed, at(103, { ...elected(103, 2)[1], role: 'Candidate' }), at(102, { ...votes(102, 103)[1], epoch: 2 })],
+    ['committed-metadata-survives'],
+  ],
   ['different images at one offset', [...committed, replays(102, 1, 8)], ['equal-metadata-images']],
 ])('judges %s', (_, trace, violations) => {
   expect(check(trace).violations).toEqual(violations);

@@ -1,4 +1,4 @@
-import type { EventType, InvariantId, Invariant } from './invariant.ts';
+import type { CheckerState, EventType, InvariantId, Invariant } from './invariant.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import { type ShadowMetadataLogs, metadataLogEnd, hasMetadataRecord } from './shadow-metadata-logs.ts';
 import type { OffsetAndEpoch } from '../control-plane/kraft/raft/raft-state.ts';
@@ -8,13 +8,14 @@ import { trimOldest } from './trim.ts';
 function quorumInvariant(
   id: InvariantId,
   events: readonly EventType[],
-  check: (event: TraceRecord['event'], logs: ShadowMetadataLogs) => string | null,
+  check: (event: TraceRecord['event'], logs: ShadowMetadataLogs, checkerState: CheckerState) => string | null,
 ): Invariant {
   return {
     id,
     events,
-    onTrace(record, { metadataLogs, violations }) {
-      const detail = metadataLogs.isCorrupted ? null : check(record.event, metadataLogs);
+    onTrace(record, checkerState) {
+      const { metadataLogs, violations } = checkerState;
+      const detail = metadataLogs.isCorrupted ? null : check(record.event, metadataLogs, checkerState);
       if (detail !== null) violations.push({ invariant: id, at: record.id, detail });
     },
   };
@@ -62,29 +63,52 @@ export function metadataLogMatching(): Invariant {
   return { ...invariant, trim: () => trimOldest(batches) };
 }
 
-/** Checks that every later leader has what any node has replayed as committed, and that nobody truncates it. */
+/**
+ * Checks that every later leader has what any node has replayed as committed, and that no node truncates it. It also
+ * checks the two rules that ensure this: a majority has each committed record, and no voter votes for a shorter log.
+ */
 export function committedMetadataSurvives(): Invariant {
   let committed: OffsetAndEpoch = { endOffset: 0, epoch: 0 };
-  return quorumInvariant(
-    'committed-metadata-survives',
-    ['MetadataReplayed', 'MetadataLogTruncated', 'RaftRoleChanged'],
-    (event, logs) => {
-      if (event.type === 'MetadataReplayed' && event.endOffset > committed.endOffset) committed = event;
-      if (committed.endOffset === 0) return null;
-      const record = `the committed metadata record ${committed.endOffset - 1}`;
-      if (
-        event.type === 'MetadataLogTruncated' &&
-        event.to < committed.endOffset &&
-        hasMetadataRecord(logs, event.nodeId, committed)
-      )
-        return `node ${event.nodeId} truncated ${record}`;
-      const isLaterLeader =
-        event.type === 'RaftRoleChanged' && event.role === 'Leader' && event.epoch > committed.epoch;
-      return isLaterLeader && !hasMetadataRecord(logs, event.nodeId, committed)
-        ? `quorum leader ${event.nodeId} lacks ${record}`
-        : null;
-    },
-  );
+  const voters = new Set<number>();
+  /** The latest candidacy of each node, with its log end at that time. */
+  const candidacies = new Map<number, { readonly epoch: number; readonly logEnd: OffsetAndEpoch }>();
+  const record = (): string => `the committed metadata record ${committed.endOffset - 1}`;
+  const events = ['MetadataReplayed', 'MetadataLogTruncated', 'RaftRoleChanged', 'RaftVoteCast'] as const;
+  return quorumInvariant('committed-metadata-survives', events, (event, logs, { requested }) => {
+    switch (event.type) {
+      case 'MetadataReplayed': {
+        if (event.endOffset <= committed.endOffset) return null;
+        committed = event;
+        // The voters of a dynamic quorum change at a different time on each node.
+        if (requested.run === null || requested.run.scenario.cluster.dynamicQuorum === true) return null;
+        const count = [...voters].filter((id) => hasMetadataRecord(logs, id, committed)).length;
+        return 2 * count > voters.size ? null : `only ${count} of ${voters.size} voters have ${record()}`;
+      }
+      case 'MetadataLogTruncated':
+        return event.to < committed.endOffset && hasMetadataRecord(logs, event.nodeId, committed)
+          ? `node ${event.nodeId} truncated ${record()}`
+          : null;
+      case 'RaftVoteCast': {
+        const candidacy = candidacies.get(event.candidateId);
+        if (!event.granted || event.preVote || candidacy?.epoch !== event.epoch) return null;
+        const own = metadataLogEnd(logs, event.nodeId);
+        return (candidacy.logEnd.epoch - own.epoch || candidacy.logEnd.endOffset - own.endOffset) < 0
+          ? `node ${event.nodeId} voted for ${event.candidateId}, whose metadata log is behind its own`
+          : null;
+      }
+      case 'RaftRoleChanged': {
+        const { nodeId, role, epoch } = event;
+        if (event.isVoter) voters.add(nodeId);
+        if (role === 'Candidate') candidacies.set(nodeId, { epoch, logEnd: metadataLogEnd(logs, nodeId) });
+        const isLaterLeader = role === 'Leader' && epoch > committed.epoch && committed.endOffset > 0;
+        return isLaterLeader && !hasMetadataRecord(logs, nodeId, committed)
+          ? `quorum leader ${nodeId} lacks ${record()}`
+          : null;
+      }
+      default:
+        return null;
+    }
+  });
 }
 
 /** Checks that all nodes have the same metadata at the same offset, whether they replayed the log or loaded a snapshot. */

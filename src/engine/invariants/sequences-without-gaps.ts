@@ -4,7 +4,7 @@ import { replicaKey, type ShadowBatch } from './shadow-logs.ts';
 
 /**
  * Checks that an idempotent producer's batches have contiguous sequences without duplicates in a leader's log. A new
- * epoch starts at 0, and an unknown producer may start anywhere, as in Kafka.
+ * epoch starts at 0, and an older one is fenced. An unknown producer may start anywhere, as in Kafka.
  */
 export function sequencesWithoutGaps(): Invariant {
   return {
@@ -35,8 +35,11 @@ export function sequencesWithoutGaps(): Invariant {
           ? incrementSequence(last.producer.baseSequence, count)
           : 0;
       const isAfterMarker = last.producer.marker !== null && last.producer.producerEpoch === producerEpoch;
-      if (baseSequence === expected || isAfterMarker) return;
-      const detail = `${key}: producer ${producerId} in epoch ${producerEpoch} wrote sequence ${baseSequence} at offset ${event.baseOffset}, expected ${expected}`;
+      const isFenced = producerEpoch < last.producer.producerEpoch;
+      if (!isFenced && (baseSequence === expected || isAfterMarker)) return;
+      const detail = isFenced
+        ? `${key}: producer ${producerId} wrote offset ${event.baseOffset} in epoch ${producerEpoch}, after epoch ${last.producer.producerEpoch}`
+        : `${key}: producer ${producerId} in epoch ${producerEpoch} wrote sequence ${baseSequence} at offset ${event.baseOffset}, expected ${expected}`;
       checkerState.violations.push({ invariant: 'sequences-without-gaps', at: record.id, detail });
     },
   };

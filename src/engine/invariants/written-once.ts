@@ -17,6 +17,7 @@ interface Account {
   unacknowledged: { readonly batch: ShadowBatch; readonly timeoutUs: number; laterCount: number }[];
   /** The number of records that failed or were not found at their acknowledged offset, and may be committed later. */
   uncertainCount: number;
+  wasOutOfOrder: boolean;
 }
 
 /**
@@ -27,10 +28,15 @@ interface Account {
 export function writtenOnce(): Invariant {
   /** The accounts by client and partition. */
   const clients = new Map<string, Map<string, Account>>();
-  const accountOf = (event: EventOf<'RecordsAcknowledged' | 'RecordsFailed'>): Account => {
+  const accountOf = (event: EventOf<'RecordsAcknowledged' | 'RecordsFailed' | 'ProduceRetried'>): Account => {
     const accounts = clients.get(event.client) ?? new Map<string, Account>();
     const key = partitionKey(event);
-    const account = accounts.get(key) ?? { endOffset: Infinity, unacknowledged: [], uncertainCount: 0 };
+    const account = accounts.get(key) ?? {
+      endOffset: Infinity,
+      unacknowledged: [],
+      uncertainCount: 0,
+      wasOutOfOrder: false,
+    };
     clients.set(event.client, accounts.set(key, account));
     return account;
   };
@@ -53,8 +59,7 @@ export function writtenOnce(): Invariant {
       else if (event.type !== 'ProduceRetried') clients.delete(host);
       else if (requestsNoRetries(checkerState.requested, event.client))
         detail = `${partitionKey(event)}: ${event.client} sends a batch again despite retries=0`;
-      // As in Kafka, a batch that the broker no longer remembers is sent again in a new epoch, which may duplicate it.
-      else if (event.error === 'OUT_OF_ORDER_SEQUENCE_NUMBER') clients.get(event.client)?.delete(partitionKey(event));
+      else if (event.error === 'OUT_OF_ORDER_SEQUENCE_NUMBER') accountOf(event).wasOutOfOrder = true;
       if (detail !== null) checkerState.violations.push({ invariant: 'written-once', at: id, detail });
     },
   };
@@ -108,10 +113,20 @@ function checkAccount(
     account.endOffset = acknowledged.endOffset;
   if (account.unacknowledged.length === 0) return null;
   account.unacknowledged = account.unacknowledged.filter(({ batch }) => batch.baseOffset !== event.baseOffset);
-  for (const each of account.unacknowledged) if (each.timeoutUs <= nowUs) each.laterCount++;
+  for (const each of account.unacknowledged)
+    if (each.timeoutUs <= nowUs || each.batch.producer?.producerEpoch !== acknowledged.producer?.producerEpoch)
+      each.laterCount++;
   const oldest = account.unacknowledged[0];
   if (oldest === undefined || oldest.laterCount < 2 * MAX_IN_FLIGHT) return null;
   account.unacknowledged.shift();
+  // As in Kafka, a retry that the broker no longer remembers makes the producer send its batches again in a new epoch.
+  if (account.wasOutOfOrder && mayBeForgotten(log, oldest.batch)) {
+    const producerEpoch = oldest.batch.producer?.producerEpoch;
+    account.unacknowledged = account.unacknowledged.filter(
+      ({ batch }) => batch.producer?.producerEpoch !== producerEpoch,
+    );
+    return null;
+  }
   const { baseOffset, endOffset } = oldest.batch;
   if (account.uncertainCount >= endOffset - baseOffset) {
     account.uncertainCount -= endOffset - baseOffset;
@@ -119,4 +134,18 @@ function checkAccount(
   }
   if (baseOffset < cleanedBelow(checkerState, key) || mayBeRewritten(checkerState, event)) return null;
   return `${key}: the batch of ${event.client} at offset ${baseOffset} is committed, but its records were acknowledged at other offsets`;
+}
+
+/**
+ * Returns whether a broker may fail to recognize the retry of a batch. It remembers five batches of a producer epoch, but
+ * only the last one after it has loaded a producer snapshot.
+ */
+function mayBeForgotten(log: readonly ShadowBatch[], { endOffset, producer }: ShadowBatch): boolean {
+  return log
+    .slice(firstWithin(log, endOffset))
+    .some(
+      (batch) =>
+        batch.producer?.producerId === producer?.producerId &&
+        batch.producer?.producerEpoch === producer?.producerEpoch,
+    );
 }
