@@ -5,12 +5,13 @@ export default defineConfig({
   publicDir: false,
   ssr: { noExternal: true },
   build: {
-    ssr: 'src/cli/highwater.ts',
+    ssr: true,
     outDir: 'lib/cli',
     target: 'node20',
     minify: true,
     license: { fileName: 'third-party-licenses.md' },
     rolldownOptions: {
+      input: ['src/cli/highwater.ts', 'src/cli/simulate-worker.ts'],
       output: {
         chunkFileNames: '[name]-[hash].js',
         banner: ({ isEntry }) => (isEntry ? '#!/usr/bin/env node' : ''),

@@ -16,6 +16,7 @@ import {
 } from './arguments.ts';
 import type { ClusterMode } from '../engine/world/scenario.ts';
 import type { ServeArguments } from './serve.ts';
+import { addSimulate } from './simulate-options.ts';
 
 const DUMP_LOG_HELP = `
 Options, as in kafka-dump-log.sh:
@@ -118,6 +119,7 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
     });
 
   addServe(program, io, finish);
+  addSimulate(program, SCENARIO_HELP, io, finish);
   addImportAndExport(program, io, finish);
   addShell(program, io, finish);
 

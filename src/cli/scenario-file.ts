@@ -1,5 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
-import type { Scenario } from '../engine/world/scenario.ts';
+import type { Scenario, ClusterMode } from '../engine/world/scenario.ts';
 import { builtInScenario, builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
 import { parseScenarioText } from '../scenario/format/parse-scenario.ts';
 import type { Parsed } from '../scenario/format/schema.ts';
@@ -12,6 +12,8 @@ import { runOfLesson } from '../lessons/lesson-run.ts';
 import { scenarioOfRun } from '../scenario/links/exported-scenario.ts';
 import { readTextFile } from './text-file.ts';
 import { toRunRequest } from '../runtime/api/run-request.ts';
+import { modeSwitchError } from '../projection/other-mode.ts';
+import { scenarioAsChosen } from '../scenario/built-in/chosen-scenario.ts';
 
 const LINK_START = /#\/\d+\//;
 
@@ -34,6 +36,15 @@ export function findRun(argument: string): FoundRun {
 /** Returns the scenario that `findRun` finds. */
 export function findScenario(argument: string): Scenario {
   return findRun(argument).scenario;
+}
+
+/** Returns that scenario with the control plane that `--mode` names, if any. */
+export function findScenarioInMode(argument: string, chosenMode: ClusterMode | undefined): Scenario {
+  const scenario = findScenario(argument);
+  const mode = chosenMode ?? scenario.cluster.mode;
+  const error = modeSwitchError(scenario, mode);
+  if (error !== null) throw new UsageError(`${scenario.name} cannot run with --mode ${mode}: ${error}`);
+  return scenarioAsChosen(scenario, { mode });
 }
 
 function scenarioOfRecording({ run }: Recording): Scenario {

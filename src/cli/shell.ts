@@ -2,23 +2,18 @@ import { createInterface } from 'node:readline';
 import { Transform } from 'node:stream';
 import { isatty } from 'node:tty';
 import type { ClusterMode } from '../engine/world/scenario.ts';
-import { modeSwitchError } from '../projection/other-mode.ts';
-import { scenarioAsChosen } from '../scenario/built-in/chosen-scenario.ts';
-import { UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
+import type { ExitStatus, Io } from '../kafka-tools/output.ts';
 import { completeLine } from '../kafka-tools/shell/complete-line.ts';
 import { playerHost } from '../kafka-tools/shell/player-host.ts';
 import { newEnvironment } from '../kafka-tools/shell/process.ts';
 import { Shell } from '../kafka-tools/shell/shell.ts';
-import { findScenario } from './scenario-file.ts';
+import { findScenarioInMode } from './scenario-file.ts';
 
 /** Runs the lines of standard input against a scenario. Returns the exit status of the last command. */
 export async function runShell(argument: string, chosenMode: ClusterMode | undefined, io: Io): Promise<ExitStatus> {
-  const scenario = findScenario(argument);
-  const mode = chosenMode ?? scenario.cluster.mode;
-  const error = modeSwitchError(scenario, mode);
-  if (error !== null) throw new UsageError(`${scenario.name} cannot run with --mode ${mode}: ${error}`);
+  const scenario = findScenarioInMode(argument, chosenMode);
   const isInteractive = isatty(0);
-  const host = playerHost(scenarioAsChosen(scenario, { mode }), { isInteractive });
+  const host = playerHost(scenario, { isInteractive });
   const completer = (line: string): [string[], string] => [
     [...completeLine(line, host.view())],
     /[^\s|]*$/.exec(line)?.[0] ?? '',

@@ -11,19 +11,19 @@ import { TRANSACTIONAL_PRODUCER, transactionStateOf } from './producers.ts';
 const GROUP = 'copiers';
 const EVERY_MS = 250;
 
-function copiesOffsets(seed: number): boolean {
+export function copiesOffsets(seed: number): boolean {
   return isTransactional(seed) && (seed % 5 === 2 || seed % 5 === 3);
 }
 
 /**
- * Returns the function that advances a seed's run. For some seeds it adds an offset to each transaction and restarts
+ * Returns the function that advances a seed's run. With `copies`, it adds an offset to each transaction and restarts
  * the producer after fencing, as an application would.
  */
-export function createSeedPlayer(player: Player, seed: number): (untilMs: number) => void {
+export function createSeedPlayer(player: Player, copies: boolean): (untilMs: number) => void {
   let stateBefore: string | undefined;
   return (untilMs) => {
     const firstMs = (Math.floor(player.world.nowUs / 1000 / EVERY_MS) + 1) * EVERY_MS;
-    for (let atMs = firstMs; copiesOffsets(seed) && atMs < untilMs; atMs += EVERY_MS) {
+    for (let atMs = firstMs; copies && atMs < untilMs; atMs += EVERY_MS) {
       playUntil(player, atMs);
       const state = transactionStateOf(player.world, TRANSACTIONAL_PRODUCER);
       if (state === 'FATAL_ERROR') issueCommandNow(player, { type: 'killProcess', machine: TRANSACTIONAL_PRODUCER });

@@ -92,7 +92,7 @@ function quorumOf(seed: number): Pick<ClusterSpec, 'mode' | 'controllers' | 'dyn
 }
 
 /** These settings make the metadata log roll and lose its start, so that a node that falls behind needs a snapshot. */
-const FREQUENT_SNAPSHOTS = {
+export const FREQUENT_SNAPSHOTS = {
   'metadata.log.max.record.bytes.between.snapshots': '1200',
   'metadata.max.retention.bytes': '1',
   'metadata.log.segment.ms': '5000',
@@ -119,13 +119,13 @@ function committedOnly(config: ConsumerSpec): ConsumerSpec {
 }
 
 /** By default, a client without errors discovers new partitions only every five minutes. */
-const FAST_METADATA_REFRESH = { 'metadata.max.age.ms': '15000' };
+export const FAST_METADATA_REFRESH = { 'metadata.max.age.ms': '15000' };
 
 /**
  * A follower that receives more than `segment.bytes` at once fails permanently (RecordBatchTooLargeException in
  * UnifiedLog.append).
  */
-const SMALL_REPLICA_FETCH = { 'replica.fetch.max.bytes': '1000' };
+export const SMALL_REPLICA_FETCH = { 'replica.fetch.max.bytes': '1000' };
 
 /**
  * A producer recreates a topic that is deleted while in use. These defaults also suit the stable topic if it is
@@ -147,7 +147,7 @@ function topicConfigs(seed: number): Record<string, string> {
 }
 
 /** These settings make segments roll and get compacted within a run. */
-const COMPACTED = {
+export const COMPACTED = {
   'cleanup.policy': 'compact',
   'segment.bytes': '1500',
   'min.cleanable.dirty.ratio': '0.1',
@@ -163,7 +163,7 @@ function codecOf(seed: number): string {
 }
 
 /** For every fourth seed, brokers have two disks that fail independently. */
-const LOG_DIRS = ['/data-1', '/data-2'];
+export const LOG_DIRS = ['/data-1', '/data-2'];
 
 function hasTwoDisks(seed: number): boolean {
   return seed % 4 === 2;

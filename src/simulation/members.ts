@@ -62,7 +62,7 @@ export function nextMemberFault(world: World, prng: Prng): Command | null {
   const members = membersOf(world);
   const machine = members[prng.below(members.length)] as string;
   const status = runnerOf(world, machine)?.state.process.status;
-  const broker = brokerHost(1 + prng.below(3));
+  const broker = brokerHost(1 + prng.below(world.scenario.cluster.brokers.length));
   switch (prng.below(8)) {
     case 0:
     case 1:

@@ -1,7 +1,7 @@
 import type { Command } from '../engine/world/command.ts';
-import { runnerOf, type World } from '../engine/world/world-state.ts';
+import type { World } from '../engine/world/world-state.ts';
 import type { PartitionView } from '../projection/view.ts';
-import { clusterImage } from '../engine/world/cluster-image.ts';
+import { clusterImage, serversOf } from '../engine/world/cluster-image.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 import { withSmallSegments } from '../engine/log/log-config.ts';
 import { scenarioFeatures } from '../engine/world/scenario-features.ts';
@@ -11,13 +11,12 @@ import { uuidToBase64 } from '../engine/log/partition-metadata.ts';
 import { votersOf } from '../engine/control-plane/kraft/raft/raft-state.ts';
 import type { Prng } from './prng.ts';
 
-/** The stable topic, which always exists with three replicas and is continuously written and read. */
+/** The stable topic, which always exists and is continuously written and read. */
 export const STABLE_TOPIC = 'orders';
 /** The churned topic, which is repeatedly deleted and recreated. */
 export const CHURNED_TOPIC = 'carts';
 /** With six keys, each of four partitions gets at least one. */
 const MAX_PARTITIONS = 4;
-const ADDED_BROKER = 4;
 
 /** Returns the next random admin operation, or null if the chosen one does not apply now. */
 export function nextOperation(world: World, prng: Prng): Command | null {
@@ -55,8 +54,8 @@ export function nextOperation(world: World, prng: Prng): Command | null {
     case 11:
       return alteration(world, prng);
     default:
-      return world.seed % 4 === 1 && runnerOf(world, brokerHost(ADDED_BROKER)) === undefined
-        ? { type: 'addBroker', brokerId: ADDED_BROKER }
+      return world.seed % 4 === 1 && brokerIdsOf(world).length === world.scenario.cluster.brokers.length
+        ? { type: 'addBroker', brokerId: brokerIdsOf(world).length + 1 }
         : null;
   }
 }
@@ -95,6 +94,10 @@ function voterChange(world: World, prng: Prng): Command | null {
     : { type: 'addRaftVoter', controllerId, directoryId, host };
 }
 
+function brokerIdsOf(world: World): number[] {
+  return serversOf(world).flatMap(({ brokerId }) => brokerId ?? []);
+}
+
 function creation(prng: Prng): Command {
   return {
     type: 'createTopic',
@@ -104,11 +107,15 @@ function creation(prng: Prng): Command {
   };
 }
 
-/** Returns a reassignment to random brokers. The stable topic keeps three replicas. */
+/** Returns a reassignment to random brokers. The stable topic keeps its replication factor. */
 function reassignment(world: World, { topic, partition }: PartitionView, prng: Prng): Command {
-  const brokers = [1, 2, 3, ADDED_BROKER].filter((id) => runnerOf(world, brokerHost(id)) !== undefined);
+  const brokers = brokerIdsOf(world);
+  const stableCount = world.scenario.cluster.topics[0]?.replicationFactor ?? 1;
   const replicas: number[] = [];
-  for (const count = topic === STABLE_TOPIC ? 3 : 1 + prng.below(3); replicas.length < count;)
+  for (
+    const count = topic === STABLE_TOPIC ? stableCount : 1 + prng.below(Math.min(3, brokers.length));
+    replicas.length < count;
+  )
     replicas.push(...brokers.splice(prng.below(brokers.length), 1));
   return { type: 'alterPartitionReassignments', topic, partition, replicas };
 }

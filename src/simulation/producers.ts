@@ -20,7 +20,7 @@ export function nextProducerFault(world: World, prng: Prng): Command | null {
   const chosen = producers.includes(TRANSACTIONAL_PRODUCER) ? [...producers, TRANSACTIONAL_PRODUCER] : producers;
   const machine = chosen[prng.below(chosen.length)] as string;
   const status = runnerOf(world, machine)?.state.process.status;
-  const broker = brokerHost(1 + prng.below(3));
+  const broker = brokerHost(1 + prng.below(world.scenario.cluster.brokers.length));
   if (status === 'paused') return { type: 'resumeProcess', machine };
   if (status !== 'running') return { type: 'start', machine };
   switch (prng.below(8)) {

@@ -109,3 +109,11 @@ function rounded(scenario: Scenario, unitMs: number, isSelected: (atMs: number) 
   const isOrdered = commands.every(({ atMs }, i) => atMs >= (commands[i - 1]?.atMs ?? 0));
   return isChanged && isOrdered ? [{ ...scenario, commands }] : [];
 }
+
+/** Shrinks to the end without reporting progress. */
+export function smallest<T>(shrinking: Shrinking<T>): T {
+  for (;;) {
+    const { done, value } = shrinking.next();
+    if (done === true) return value;
+  }
+}

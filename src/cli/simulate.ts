@@ -1,0 +1,120 @@
+import { accessSync, constants, statSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { dirname, resolve } from 'node:path';
+import { type ExitStatus, type Io, printable, UsageError } from '../kafka-tools/output.ts';
+import { type SimulateOptions, DEFAULT_LAST_SEED } from './simulate-options.ts';
+import {
+  type SimulationResult,
+  resultAsJson,
+  resultAsText,
+  type FailedSeed,
+  failureSummary,
+} from './simulate-report.ts';
+import { scenarioText } from '../scenario/links/exported-scenario.ts';
+import type { Job, SeedOutcome } from './simulate-job.ts';
+import { DEFAULT_FAULT_KINDS } from '../simulation/fault-kinds.ts';
+import { findScenarioInMode } from './scenario-file.ts';
+import { GUARANTEES } from '../engine/world/claim.ts';
+import { rarePathsOf } from '../simulation/rare-paths.ts';
+import { playSeeds } from './simulate-pool.ts';
+import { SearchError } from '../simulation/search.ts';
+import type { Counterexample } from '../simulation/counterexample.ts';
+import { type SwarmFailure, shrinkSwarmFailure } from '../simulation/swarm.ts';
+import { smallest } from '../simulation/shrink-scenario.ts';
+import { shrink } from '../simulation/shrink.ts';
+
+const PROGRESS_EVERY_MS = 5000;
+const MAX_SEED = 4_294_967_295;
+
+/** Runs `highwater simulate`. Returns 1 if a seed violates a guarantee or shows a bug in the engine. */
+export async function simulate(argument: string | undefined, options: SimulateOptions, io: Io): Promise<ExitStatus> {
+  const job = jobOf(argument, options);
+  if (options.out !== undefined) checkWritable(options.out);
+  const startMs = performance.now();
+  const { seedCount, paths, failures } = await playJob(job, options, io);
+  const seconds = (performance.now() - startMs) / 1000;
+  const [first] = failures;
+  if (first !== undefined && options.shrink) io.err(`Seed ${first.seed} fails. Shrinking its schedule.`);
+  const found =
+    first === undefined
+      ? null
+      : { seed: first.seed, original: first.failure, shrunk: options.shrink ? shrunk(first.failure) : first.failure };
+  const result: SimulationResult = { job, seedCount, seconds, paths, failures, found, out: options.out ?? null };
+  if (found !== null && options.out !== undefined) writeFileSync(options.out, scenarioText(found.shrunk.scenario));
+  if (options.json) io.out(JSON.stringify(resultAsJson(result), null, 2));
+  else for (const line of resultAsText(result)) io.out(printable(line));
+  return found === null ? 0 : 1;
+}
+
+function jobOf(argument: string | undefined, { guarantee, faults, powerCuts, mode }: SimulateOptions): Job {
+  if (argument === undefined) {
+    if (guarantee !== undefined || faults !== undefined || powerCuts !== undefined)
+      throw new UsageError(
+        '--guarantee, --faults and --power-cuts need a scenario, such as default-cluster; without one, each seed draws its own cluster and faults',
+      );
+    return { kind: 'swarm', mode: mode ?? null };
+  }
+  const kinds = new Set([...(faults ?? DEFAULT_FAULT_KINDS), ...(powerCuts === undefined ? [] : ['power' as const])]);
+  const scenario = findScenarioInMode(argument, mode);
+  const guarantees = guarantee === undefined ? GUARANTEES : [guarantee];
+  return { kind: 'search', request: { scenario, guarantees, faults: [...kinds], powerCuts: powerCuts ?? 1 } };
+}
+
+/** Fails now rather than after a long search. */
+function checkWritable(path: string): void {
+  try {
+    const stats = statSync(path, { throwIfNoEntry: false });
+    if (stats?.isDirectory() === true) throw new Error('it is a folder');
+    accessSync(stats === undefined ? dirname(resolve(path)) : path, constants.W_OK);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new UsageError(`${path}: cannot be written: ${reason}`, { cause: error });
+  }
+}
+
+/** Returns the first seed of this shard, the distance between its seeds, and their number. */
+function seedsOf(job: Job, { seeds, shard, seconds }: SimulateOptions): { first: number; step: number; count: number } {
+  const { index, count: step } = shard ?? { index: 1, count: 1 };
+  const defaultLast = seconds === undefined ? DEFAULT_LAST_SEED[job.kind] : MAX_SEED;
+  const last = seeds === undefined ? defaultLast : (seeds.last ?? seeds.seed);
+  const first = (seeds?.seed ?? 1) + index - 1;
+  return { first, step, count: Math.max(0, Math.floor((last - first) / step) + 1) };
+}
+
+async function playJob(
+  job: Job,
+  options: SimulateOptions,
+  io: Io,
+): Promise<Pick<SimulationResult, 'seedCount' | 'paths' | 'failures'>> {
+  const { first, step, count } = seedsOf(job, options);
+  const paths = new Map(job.kind === 'swarm' ? rarePathsOf(job.mode).map(({ name }) => [name, 0]) : []);
+  const failures: FailedSeed[] = [];
+  const startMs = performance.now();
+  let [startedCount, seedCount, reportedMs] = [0, 0, 0];
+  const nextSeed = (): number | null => {
+    const isLate = performance.now() - startMs >= (options.seconds ?? Infinity) * 1000;
+    const hasFailed = failures.length > 0 && options.keepGoing !== true;
+    return isLate || hasFailed || startedCount === count ? null : first + step * startedCount++;
+  };
+  const onOutcome = ({ seed, paths: reached, failure }: SeedOutcome): void => {
+    seedCount += 1;
+    for (const name of reached) paths.set(name, (paths.get(name) ?? 0) + 1);
+    if (failure !== null) failures.push({ seed, failure });
+    if (failure !== null && options.keepGoing) io.err(printable(`Seed ${seed}: ${failureSummary(failure)}`));
+    const elapsedMs = performance.now() - startMs;
+    if (elapsedMs < reportedMs + PROGRESS_EVERY_MS) return;
+    reportedMs = elapsedMs;
+    const total = options.seconds === undefined ? ` of ${count}` : '';
+    io.err(`${seedCount}${total} schedules tried, ${((1000 * seedCount) / elapsedMs).toFixed(1)} per second`);
+  };
+  try {
+    await playSeeds(job, Math.min(count, options.jobs ?? availableParallelism()), nextSeed, onOutcome);
+  } catch (error) {
+    throw error instanceof SearchError ? new UsageError(error.message, { cause: error }) : error;
+  }
+  return { seedCount, paths, failures: failures.sort((a, b) => a.seed - b.seed) };
+}
+
+function shrunk(failure: Counterexample | SwarmFailure): Counterexample | SwarmFailure {
+  return 'violation' in failure ? smallest(shrink(failure)) : smallest(shrinkSwarmFailure(failure));
+}

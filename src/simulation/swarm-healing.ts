@@ -1,0 +1,65 @@
+import { type ScheduleHost, nowMs } from './fault-schedule.ts';
+import { type Progress, livenessFailures } from './liveness.ts';
+import type { Command } from '../engine/world/command.ts';
+import { issueCommand } from '../engine/world/world.ts';
+import { healMembers, staleStaticLeader, formerCoordinator } from './members.ts';
+import { healProducers } from './producers.ts';
+import { violationsOf } from '../engine/invariants/checker.ts';
+import { stuckDeletion, electionsWithoutCandidate } from './operator.ts';
+import type { World } from '../engine/world/world-state.ts';
+import { usualLatencyMs } from './swarm-faults.ts';
+import { healAll } from './fault-generator.ts';
+
+const STEP_MS = 3000;
+/** A cluster that has made no progress for this long gets the operator's help, in the cases where Kafka needs it. */
+const STALLED_MS = 75_000;
+/** A stopped static member stays in its group for this long. */
+const MEMBER_SESSION_MS = 60_000;
+const MAX_HEALING_MS = 420_000;
+
+/**
+ * Repairs whatever the faults left behind and plays until the cluster works again. Returns the liveness failures if it
+ * does not. It gives up as soon as an invariant is violated.
+ */
+export function heal(host: ScheduleHost, progress: Progress): readonly string[] {
+  const { player } = host;
+  const { world } = player;
+  const deadlineMs = nowMs(world) + MAX_HEALING_MS;
+  let repairedMs = nowMs(world);
+  const issue = (commands: readonly Command[]): void => {
+    for (const command of commands) if (issueCommand(world, command).ok) repairedMs = nowMs(world);
+  };
+  for (;;) {
+    issue([...repairsOf(world), ...healMembers(world), ...healProducers(world)]);
+    host.advance(nowMs(world) + STEP_MS);
+    if (violationsOf(player.checker).length > 0) return [];
+    const failures = livenessFailures(player, progress, repairedMs * 1000);
+    if (failures.length === 0 || nowMs(world) > deadlineMs) return failures;
+    if (nowMs(world) < repairedMs + STALLED_MS) continue;
+    const staticLeader = staleStaticLeader(world);
+    const machine = stuckDeletion(world) ?? formerCoordinator(world) ?? staticLeader;
+    if (world.scenario.cluster.mode === 'kraft') issue(electionsWithoutCandidate(world));
+    if (machine !== null) issue([{ type: 'stopProcess', machine }]);
+    if (machine !== null && machine === staticLeader) host.advance(nowMs(world) + MEMBER_SESSION_MS);
+  }
+}
+
+/** Returns the commands that end every fault of the servers. A schedule has none left, but a shrunk one may. */
+function repairsOf(world: World): Command[] {
+  const undone = new Map<string, Command | null>();
+  for (const { command } of world.commands) {
+    if (command.type === 'slowLink') {
+      const usual = { ...command, latencyMs: usualLatencyMs(world) };
+      undone.set([command.from, command.to].sort().join(), command.latencyMs === usual.latencyMs ? null : usual);
+    }
+    if (command.type === 'slowDisk')
+      undone.set(`slow ${command.machine}`, command.factor === 1 ? null : { ...command, factor: 1 });
+    if (command.type === 'fillDisk' || command.type === 'freeDisk')
+      undone.set(
+        `full ${command.machine}`,
+        command.type === 'freeDisk' ? null : { type: 'freeDisk', machine: command.machine },
+      );
+  }
+  const standard = healAll(world).filter(({ type }) => type !== 'slowLink');
+  return [...[...undone.values()].filter((command) => command !== null), ...standard];
+}

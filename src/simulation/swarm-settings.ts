@@ -1,0 +1,43 @@
+import { FAULT_KINDS } from './fault-kinds.ts';
+import type { ClusterMode, TimingName } from '../engine/world/scenario.ts';
+import type { EventType } from './fault-schedule.ts';
+
+/** The faults of a search, and those that only the swarm uses. */
+export const SWARM_FAULTS = [
+  ...FAULT_KINDS,
+  'stop',
+  'slowLink',
+  'controllerPower',
+  'producer',
+  'member',
+  'operator',
+] as const;
+
+export type SwarmFault = (typeof SWARM_FAULTS)[number];
+
+/** Everything that a seed decides before its run starts. */
+export interface SwarmSettings {
+  readonly mode: ClusterMode;
+  readonly timing: TimingName;
+  readonly brokerCount: number;
+  readonly quorumSize: number;
+  /** Whether KRaft's controllers run in the brokers' processes, if there are enough brokers. */
+  readonly isCombined: boolean;
+  readonly hasDynamicQuorum: boolean;
+  readonly hasElr: boolean;
+  readonly snapshotsOften: boolean;
+  readonly hasTwoDisks: boolean;
+  readonly partitionCount: number;
+  readonly replicationFactor: number;
+  readonly minIsr: number;
+  readonly allowsUnclean: boolean;
+  readonly isCompacted: boolean;
+  readonly hasChurnedTopic: boolean;
+  readonly isTransactional: boolean;
+  readonly copiesOffsets: boolean;
+  readonly groupProtocol: 'classic' | 'consumer';
+  /** Listing a fault several times raises its odds. */
+  readonly faults: readonly SwarmFault[];
+  readonly faultCount: number;
+  readonly moments: readonly EventType[];
+}

@@ -1,0 +1,156 @@
+import { type Failure, type Shrinking, type Replay, roundTimes, removeParts } from './shrink-scenario.ts';
+import { type ScheduleHost, playSchedule, acceptedCommands, nowMs } from './fault-schedule.ts';
+import { type Progress, newProgress, trackProgress } from './liveness.ts';
+import { type CopiedOffsets, trackCopiedOffsets, createSeedPlayer, abortedButCommitted } from './copied-offsets.ts';
+import type { ClusterMode, Scenario } from '../engine/world/scenario.ts';
+import { swarmSettingsOf, swarmScenario } from './swarm-scenario.ts';
+import { createPrng } from './prng.ts';
+import { SWARM_SOURCES } from './swarm-faults.ts';
+import { STABLE_TOPIC } from './operator.ts';
+import { heal } from './swarm-healing.ts';
+import { rarePathsOf } from './rare-paths.ts';
+import { newPlayer } from '../runtime/in-process/player.ts';
+import type { Claim, EventPattern } from '../engine/world/claim.ts';
+import { violationsOf } from '../engine/invariants/checker.ts';
+import { type World, runnerOf } from '../engine/world/world-state.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
+import { GROUP } from './members.ts';
+import { TRANSACTIONAL_PRODUCER } from './producers.ts';
+
+/** A run in which the engine misbehaved. */
+export interface SwarmFailure extends Failure {
+  /** The id of the violated invariant, or else `exactly-once-offsets`, `liveness` or `crash`. */
+  readonly check: string;
+  readonly detail: string;
+}
+
+export interface SwarmReport {
+  /** The names of the rare paths that the run reached. */
+  readonly paths: readonly string[];
+  readonly failure: SwarmFailure | null;
+}
+
+interface SwarmRun extends ScheduleHost {
+  readonly progress: Progress;
+  readonly copied: CopiedOffsets;
+  readonly paths: Set<string>;
+}
+
+/** Faults begin when the first record has been read, or else after this time. */
+const MAX_BOOT_MS = 60_000;
+const RECENT_MS = 30_000;
+/** The clock stops at the start of the window in which the engine threw, and no machine is idle for this long. */
+const CRASH_MARGIN_MS = 5000;
+
+/** Plays one seed: it draws a cluster, injects faults, heals them and checks that the cluster works again. */
+export function playSwarmSeed(seed: number, mode: ClusterMode | null): SwarmReport {
+  const settings = swarmSettingsOf(seed, mode);
+  const run = newSwarmRun(swarmScenario(seed, settings), settings.isTransactional && settings.copiesOffsets);
+  const failure = failureOf(run, () => {
+    while (run.progress.read.size === 0 && nowMs(run.player.world) < MAX_BOOT_MS)
+      run.advance(nowMs(run.player.world) + 1000);
+    playSchedule(run, createPrng(seed, 'swarm-faults'), {
+      sources: settings.faults.map((fault) => SWARM_SOURCES[fault]),
+      faultCount: settings.faultCount,
+      maxPowerCuts: Infinity,
+      topics: [STABLE_TOPIC],
+      moments: settings.moments,
+    });
+    return heal(run, run.progress);
+  });
+  return { paths: [...run.paths], failure };
+}
+
+/** Shrinks a failure for as long as the same check fails. */
+export function* shrinkSwarmFailure(original: SwarmFailure): Shrinking<SwarmFailure> {
+  const isLiveness = original.check === 'liveness';
+  const replay: Replay<SwarmFailure> = (candidate) => {
+    const { consumers, producers } = candidate.cluster;
+    // The liveness check expects the clients to make progress, so it would fail without them.
+    const { cluster } = original.scenario;
+    if (isLiveness && (consumers.length < cluster.consumers.length || producers.length < cluster.producers.length))
+      return null;
+    const run = newSwarmRun(candidate, false);
+    const failure = failureOf(run, () => {
+      run.advance(isLiveness ? (candidate.commands.at(-1)?.atMs ?? 0) + 1 : original.scenario.untilMs);
+      return isLiveness ? heal(run, run.progress) : [];
+    });
+    // Healing adds commands, so removing one does not always make a scenario shorter.
+    const isSmaller = failure !== null && (!isLiveness || sizeOf(failure.scenario) < smallest);
+    if (failure?.check !== original.check || !isSmaller) return null;
+    smallest = sizeOf(failure.scenario);
+    return failure;
+  };
+  let smallest = sizeOf(original.scenario);
+  return yield* roundTimes(yield* removeParts(original, replay), replay);
+}
+
+function sizeOf({ commands, cluster }: Scenario): number {
+  return JSON.stringify([commands, cluster]).length;
+}
+
+function newSwarmRun(scenario: Scenario, copiesOffsets: boolean): SwarmRun {
+  const progress = newProgress();
+  const copied: CopiedOffsets = { open: [], aborted: [], counted: [] };
+  const paths = new Set<string>();
+  const rarePaths = rarePathsOf(scenario.cluster.mode);
+  const player = newPlayer(scenario, {
+    onTrace: (record) => {
+      trackProgress(progress, record);
+      trackCopiedOffsets(copied, record);
+      for (const path of rarePaths) if (path.isReachedBy(record.event)) paths.add(path.name);
+      run.watcher?.(record);
+    },
+  });
+  const advance = createSeedPlayer(player, copiesOffsets);
+  const run: SwarmRun = { player, progress, copied, paths, advance, watcher: null };
+  return run;
+}
+
+/** Calls `play`, which returns the liveness failures, and returns the first thing that went wrong. */
+function failureOf({ player, copied }: SwarmRun, play: () => readonly string[]): SwarmFailure | null {
+  const { world } = player;
+  const failure = (check: string, detail: string, atMs: number, claims: readonly Claim[] = []): SwarmFailure => {
+    const untilMs = Math.ceil((atMs + 1) / 1000) * 1000;
+    const commands = acceptedCommands(world).filter((one) => one.atMs <= atMs);
+    const safety: Claim = { type: 'invariantsHold', atMs: untilMs };
+    const allClaims = [safety, ...claims.map((claim) => ({ ...claim, atMs: untilMs }))];
+    return { check, detail, scenario: { ...world.scenario, commands, claims: allClaims, untilMs } };
+  };
+  let stalled: readonly string[] = [];
+  let crash: string | null = null;
+  try {
+    stalled = play();
+  } catch (error) {
+    crash = error instanceof Error ? error.message : String(error);
+  }
+  const [violation] = violationsOf(player.checker);
+  if (violation !== undefined) return failure(violation.invariant, violation.detail, violation.at.atUs / 1000);
+
+  if (crash !== null) return failure('crash', crash, nowMs(world) + CRASH_MARGIN_MS);
+  const [counted] = abortedButCommitted(copied);
+  if (counted !== undefined) return failure('exactly-once-offsets', counted, nowMs(world));
+  return stalled.length === 0 ? null : failure('liveness', stalled.join('; '), nowMs(world), livenessClaims(world));
+}
+
+/** Returns the liveness check as claims, as far as they can express it. */
+function livenessClaims(world: World): Claim[] {
+  const span = { atMs: nowMs(world), sinceMs: nowMs(world) - RECENT_MS };
+  const happens = (event: string, where: EventPattern['where'] = {}): Claim => ({
+    type: 'traceCount',
+    ...span,
+    event,
+    where,
+    atLeast: 1,
+  });
+  const partitions = clusterImage(world).partitions.filter(({ topic }) => topic === STABLE_TOPIC);
+  return [
+    ...partitions.flatMap(({ topic, partition, replicas }): Claim[] => [
+      { type: 'isr', atMs: span.atMs, topic, partition, isr: replicas, anyOrder: true },
+      happens('RecordsAcknowledged', { topic, partition, acks: -1 }),
+      happens('RecordsConsumed', { topic, partition, client: 'reader' }),
+    ]),
+    happens('OffsetsCommitted', { groupId: GROUP }),
+    ...(runnerOf(world, TRANSACTIONAL_PRODUCER) === undefined ? [] : [happens('TransactionCommitted')]),
+  ];
+}
