@@ -17,7 +17,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'hw-off-by-one',
     area: 'Replication',
     mode: 'zookeeper',
-    bug: 'The high watermark does not wait for a follower that is behind by one record',
+    bug: 'The high watermark does not wait for a follower that is one record behind',
     file: 'broker/partition/high-watermark.ts',
     from: 'if (follower.logEndOffset >= min) continue;',
     to: 'if (follower.logEndOffset >= min - 1) continue;',
