@@ -34,6 +34,7 @@ function replayOf({ scenario: original, violation: { guarantee }, engineBug }: C
   const openMs = original.openMs ?? 0;
   let booted: { readonly setUp: string; readonly checkpoint: RunCheckpoint } | null = null;
   return (candidate) => {
+    if (!keepsSettings(candidate, original)) return null;
     const early = candidate.commands.filter(({ atMs }) => atMs <= openMs);
     const setUp = JSON.stringify([candidate.cluster, early]);
     if (booted?.setUp !== setUp) {
@@ -56,6 +57,16 @@ function replayOf({ scenario: original, violation: { guarantee }, engineBug }: C
     }
     return null;
   };
+}
+
+/** Returns whether a candidate has every config change of the producers and topics that remain in it. */
+function keepsSettings(candidate: Scenario, original: Scenario): boolean {
+  const kept = JSON.stringify([candidate.cluster, candidate.commands]);
+  return original.commands.every(({ command }) => {
+    if (command.type !== 'alterProducer' && command.type !== 'alterConfig') return true;
+    const subject = command.type === 'alterProducer' ? command.client : command.topic;
+    return kept.includes(JSON.stringify(command)) || (subject !== undefined && !kept.includes(JSON.stringify(subject)));
+  });
 }
 
 /**
