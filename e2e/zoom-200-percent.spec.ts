@@ -105,7 +105,7 @@ function layoutProblems(part: Locator): Promise<readonly string[]> {
 const IN_PANELS = { 'Lines to replay': '.own-lines', 'Why this controller': '.why-panel li' };
 
 /** The palette query for each of the other dialogs. */
-const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette'>, string>> = {
+const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt'>, string>> = {
   createTopic: 'Add a topic',
   addProducer: 'Add a producer',
   addConsumer: 'Add a consumer',

@@ -108,6 +108,7 @@ export const LESSON_FIELDS: {
   run,
   modes: optional(list(mode, 2, 1)),
   look: optional(uiStateParser),
+  search: optional(flag),
   situation: list(statement, 5, 1),
   prediction,
   task,

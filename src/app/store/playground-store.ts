@@ -225,6 +225,8 @@ export type DialogName =
   | 'addBroker'
   | 'scenarios'
   | 'newCluster'
+  /** This one takes the place of the stage instead of covering it. */
+  | 'breakIt'
   | 'recentRuns'
   | 'lessons'
   | 'writeLesson'

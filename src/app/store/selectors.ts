@@ -113,3 +113,7 @@ export function committedOffsetOf({ view, focus }: Pick<PlaygroundState, 'view' 
 export function isRunStored({ status }: PlaygroundState): boolean {
   return status?.storage !== 'memory';
 }
+
+export function isBreakItOpen({ uiState }: PlaygroundState): boolean {
+  return uiState.dialog === 'breakIt';
+}

@@ -20,6 +20,8 @@ export interface Lesson {
   readonly modes?: readonly ClusterMode[];
   /** The initial UI state. */
   readonly look?: SharedUiState;
+  /** Adds a button for "Try to break it" to the task and the explanation. */
+  readonly search?: boolean;
   /** One to three sentences that describe the cluster before it runs. */
   readonly situation: readonly Statement[];
   readonly prediction: Prediction;

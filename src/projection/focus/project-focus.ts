@@ -9,14 +9,23 @@ import { journeyOf } from '../clients/journey.ts';
 import { memoize } from '../memoize.ts';
 import { storedSegments } from '../replica-rows.ts';
 import { share } from '../share.ts';
-import type { PartitionKey } from '../view.ts';
-import type { BufferedValue, BufferView, FocusView, ReadValue, ReplicaRecords, SentMessage } from './focus-view.ts';
+import type { PartitionKey, OffsetRange } from '../view.ts';
+import type {
+  BufferedValue,
+  BufferView,
+  FocusView,
+  ReadValue,
+  ReplicaRecords,
+  SentMessage,
+  RecordView,
+} from './focus-view.ts';
 import { isMessage, recordsBetween, shortened, type MessageIdentity } from './log-records.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
 import type { FileTree } from '../../engine/kernel/files.ts';
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
 import { brokerOfProgram, brokerInProcess } from '../../engine/machine/process-kinds.ts';
+import type { LogPart } from '../log-holes.ts';
 
 /** No tank has more rows than this. */
 const TANK_ROWS = 24;
@@ -110,11 +119,7 @@ const shownRecords = memoize(
     timestampMs: number,
     codecs: Codecs,
   ) => {
-    const program = brokerOfProgram(runner.environment.spec.process);
-    const parts =
-      'logEndOffset' in source
-        ? segmentList(source)
-        : storedSegments(source, program === null ? [] : resolveLogDirs(program.configs), key);
+    const parts = logParts(runner, source, key);
     const end = Math.max(
       0,
       ...parts.map(({ batches }) => (batches.length === 0 ? 0 : lastOffsetAt(batches, batches.length - 1) + 1)),
@@ -128,6 +133,28 @@ const shownRecords = memoize(
     return [around, newest].flatMap((range) => recordsBetween(parts, range, { codecs, mine: { value, timestampMs } }));
   },
 );
+
+/** Returns the records that one broker stores of a partition within a range of offsets. */
+export function replicaRecordsBetween(
+  world: World,
+  { brokerId, key }: { readonly brokerId: number; readonly key: PartitionKey },
+  range: OffsetRange,
+): RecordView[] {
+  const runner = world.runners.find((one) => brokerOfProgram(one.environment.spec.process)?.brokerId === brokerId);
+  if (runner === undefined) return [];
+  const broker = brokerInProcess(runner.state.process.state);
+  const log = broker === null ? undefined : mapGet(broker.partitions, key)?.log;
+  return recordsBetween(logParts(runner, log ?? runner.state.disk.cache, key), range, {
+    codecs: world.codecs,
+    mine: null,
+  });
+}
+
+function logParts(runner: Runner, source: LogState | FileTree, key: PartitionKey): readonly LogPart[] {
+  if ('logEndOffset' in source) return segmentList(source);
+  const program = brokerOfProgram(runner.environment.spec.process);
+  return storedSegments(source, program === null ? [] : resolveLogDirs(program.configs), key);
+}
 
 /** Returns the high watermark that a leader of the partition last reached, and when. */
 function lastCommitOf(

@@ -33,6 +33,7 @@ export function Dialogs() {
   const dialog = usePlayground((state) => state.uiState.dialog);
   switch (dialog) {
     case null:
+    case 'breakIt':
       return null;
     case 'createTopic':
       return <CreateTopicDialog />;

@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import { closeSidePanel, showPanel, switchLevel } from '../../app/store/panels.ts';
 import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
-import { DETAIL_LEVELS, isDefaultCluster, isSimple } from '../../app/store/selectors.ts';
+import { DETAIL_LEVELS, isDefaultCluster, isSimple, isBreakItOpen } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePaletteHandle } from '../context/palette-handles.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
@@ -16,18 +16,21 @@ import { BootstrapServers } from './ServedStatus.tsx';
 export function Header() {
   const strings = useStrings();
   const { manageRun } = usePage().playground.session.can;
-  const isDetailed = !usePlayground(isSimple);
+  const isDetailed = usePlayground((state) => !isSimple(state) && !isBreakItOpen(state));
   const hasTitle = !usePlayground((state) => isSimple(state) && isDefaultCluster(state));
   return (
     <header className="top">
       <Brand />
-      {manageRun ? (
-        <nav className="top-nav" aria-label={strings.header.navigation}>
-          <DialogLink dialog="lessons" text={strings.header.course} />
-          <DialogLink dialog="scenarios" text={strings.header.scenarios} />
-          <DialogLink dialog="newCluster" text={strings.runs.newCluster} />
-        </nav>
-      ) : null}
+      <nav className="top-nav" aria-label={strings.header.navigation}>
+        {manageRun ? (
+          <>
+            <DialogLink dialog="lessons" text={strings.header.course} />
+            <DialogLink dialog="scenarios" text={strings.header.scenarios} />
+            <DialogLink dialog="newCluster" text={strings.runs.newCluster} />
+          </>
+        ) : null}
+        <BreakItLink />
+      </nav>
       {hasTitle ? <RunTitle /> : null}
       <BootstrapServers />
       <span className="spacer" />
@@ -58,6 +61,26 @@ function DialogLink({ dialog, text }: { readonly dialog: DialogName; readonly te
   return (
     <button type="button" className="btn ghost" onClick={() => setUiState(store, { dialog })}>
       {text}
+    </button>
+  );
+}
+
+/** Switches between the stage and "Try to break it". Where space is short, only the icon is shown. */
+function BreakItLink() {
+  const { store } = usePage().playground;
+  const text = useStrings().header.breakIt;
+  const isOpen = usePlayground(isBreakItOpen);
+  return (
+    <button
+      type="button"
+      className="btn ghost break-it-link"
+      aria-label={text}
+      title={text}
+      aria-current={isOpen ? 'page' : undefined}
+      onClick={() => setUiState(store, { dialog: isOpen ? null : 'breakIt' })}
+    >
+      <Icon name="bolt" size={15} />
+      <span className="btn-word">{text}</span>
     </button>
   );
 }

@@ -44,6 +44,7 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
               { icon: 'book', text: header.scenarios, press: opens('scenarios') },
               { icon: 'plus', text: runs.newCluster, press: opens('newCluster') },
             ),
+            { icon: 'bolt', text: header.breakIt, press: opens('breakIt') },
             {
               icon: 'terminal',
               text: strings.terminal.title,

@@ -14,7 +14,7 @@ import { PastBar } from '../timeline/PastBar.tsx';
 import { useDropFiles } from './drop-files.ts';
 import { Header } from './Header.tsx';
 import { LessonPanel, useStartCourse } from '../lessons/lazy-chunks.ts';
-import { Dialogs, StageMenu } from './lazy-chunks.ts';
+import { BreakItView, Dialogs, StageMenu } from './lazy-chunks.ts';
 import { PhonePage } from './PhonePage.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { PaletteHandlesContext, type PaletteHandles } from '../context/palette-handles.ts';
@@ -22,7 +22,7 @@ import { applyPreferences } from './preferences.ts';
 import { Failed, InvalidLink, Loading, MemoryBanner } from './RunStates.tsx';
 import { TimeBar } from '../timeline/TimeBar.tsx';
 import { StatusBar } from './StatusBar.tsx';
-import { isDefaultCluster } from '../../app/store/selectors.ts';
+import { isDefaultCluster, isBreakItOpen } from '../../app/store/selectors.ts';
 import { StoryBanner } from './StoryBanner.tsx';
 
 /** The media query for the phone layout. The style sheets use the same one. */
@@ -37,7 +37,7 @@ export function Page() {
   const isLoading = usePlayground((state) => state.phase === 'loading');
   const failure = usePlayground((state) => state.failure);
   const linkError = usePlayground((state) => state.linkError);
-  const hasDialog = usePlayground((state) => state.uiState.dialog !== null);
+  const hasDialog = usePlayground((state) => state.uiState.dialog !== null && !isBreakItOpen(state));
   const hasMenu = usePlayground((state) => state.uiState.menu !== null);
   const [ports] = useState<PaletteHandles>({});
   return (
@@ -62,6 +62,14 @@ function WidePage() {
   const level = usePlayground((state) => state.uiState.level);
   const startCourse = useStartCourse();
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
+  const hasBreakIt = usePlayground(isBreakItOpen);
+  if (hasBreakIt)
+    return (
+      <div className="app" data-level={level}>
+        <Header />
+        <BreakItView />
+      </div>
+    );
   return (
     <div className={hasLeft ? 'app with-left' : 'app'} data-level={level}>
       <Header />

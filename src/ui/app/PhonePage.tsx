@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { showView, closeSidePanel, closeLower, hasPanel } from '../../app/store/panels.ts';
 import { setUiState, type PanelName, type PlaygroundState } from '../../app/store/playground-store.ts';
-import { focusKey, isDefaultCluster, isSimple } from '../../app/store/selectors.ts';
+import { focusKey, isDefaultCluster, isSimple, isBreakItOpen } from '../../app/store/selectors.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { MenuButton } from '../components/MenuButton.tsx';
@@ -17,7 +17,7 @@ import { PastBar } from '../timeline/PastBar.tsx';
 import { InvariantsPill, ShareButton, Brand, RunTitle } from './Header.tsx';
 import { LessonPanel, useStartCourse } from '../lessons/lazy-chunks.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { TerminalPanel } from './lazy-chunks.ts';
+import { BreakItView, TerminalPanel } from './lazy-chunks.ts';
 import { usePaletteHandle } from '../context/palette-handles.ts';
 import { MemoryBanner } from './RunStates.tsx';
 import { WhyPanel } from '../panels/frame/parts.ts';
@@ -40,6 +40,14 @@ export function PhonePage() {
   const isTerminalOpen = usePlayground((state) => state.uiState.isTerminalOpen);
   const isAsked = usePlayground((state) => state.why !== null);
   const [legendPlace, setLegendPlace] = useState<HTMLElement | null>(null);
+  const hasBreakIt = usePlayground(isBreakItOpen);
+  if (hasBreakIt)
+    return (
+      <div className="app phone with-break-it" data-level={level}>
+        <PhoneHeader onLegendPlace={setLegendPlace} />
+        <BreakItView />
+      </div>
+    );
   return (
     <div
       className={hasLeft ? 'app phone with-left' : part === 'files' ? 'app phone with-files' : 'app phone'}
@@ -93,7 +101,9 @@ function visiblePhoneView({ uiState }: PlaygroundState): PhonePart {
 function PhoneHeader({ onLegendPlace }: { readonly onLegendPlace: (place: HTMLElement | null) => void }) {
   const hasTitle = !usePlayground(isDefaultCluster);
   // The stage in Simple has its own legend.
-  const hasLegend = usePlayground((state) => !isSimple(state) && visiblePhoneView(state) === 'stage');
+  const hasLegend = usePlayground(
+    (state) => !isSimple(state) && !isBreakItOpen(state) && visiblePhoneView(state) === 'stage',
+  );
   const [isLegendOpen, setLegendOpen] = useState(false);
   const legend = { isOn: isLegendOpen, turn: () => setLegendOpen(!isLegendOpen) };
   usePaletteHandle('phone', { legend: hasLegend ? legend : null });

@@ -17,6 +17,7 @@ import { lazyComponent } from '../components/lazy-component.tsx';
 
 export const StageMenu = lazyComponent(async () => (await import('../menus/StageMenu.tsx')).StageMenu);
 export const Dialogs = lazyComponent(async () => (await import('./Dialogs.tsx')).Dialogs);
+export const BreakItView = lazyComponent(async () => (await import('../break-it/BreakItView.tsx')).BreakItView);
 export const TerminalPanel = lazyComponent(async () => (await import('../terminal/TerminalPanel.tsx')).TerminalPanel);
 
 const PRELOAD_ORDER = [
@@ -37,6 +38,7 @@ const PRELOAD_ORDER = [
   WriteLesson,
   StatesPanel,
   TerminalPanel,
+  BreakItView,
 ];
 
 /** Preloads the lazy chunks one at a time, each after `rest` resolves. */

@@ -34,6 +34,7 @@ export const en = {
     pageTitle: 'Highwater: Apache Kafka simulator',
     navigation: 'Main',
     course: 'Course',
+    breakIt: 'Try to break it',
     level: 'Level of detail',
     levels: { simple: 'Simple', detailed: 'Detailed' },
     open: 'Open a file or link',

@@ -34,6 +34,7 @@ export const ko: Dictionary = {
     pageTitle: 'Highwater: Apache Kafka 시뮬레이터',
     navigation: '주 메뉴',
     course: '강좌',
+    breakIt: '깨뜨려 보기',
     level: '표시 수준',
     levels: { simple: '간단히', detailed: '자세히' },
     open: '파일 또는 링크 열기',

@@ -13,6 +13,7 @@ import { pageAddress } from '../interactions/page-address.ts';
 import { RecordedComparison } from './RecordedComparison.tsx';
 import { SeedChoice } from './SeedChoice.tsx';
 import { useGuide, useLocalize, useLessonText } from './use-lesson.ts';
+import { SearchButton } from './SearchButton.tsx';
 
 /** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
 export function Outcome({ open, children }: { readonly open: OpenLesson; readonly children: ReactNode }) {
@@ -23,6 +24,7 @@ export function Outcome({ open, children }: { readonly open: OpenLesson; readonl
       <Verdict open={open} />
       {textsAt(open).length === 0 ? null : <h3>{strings.why}</h3>}
       {children}
+      <SearchButton lesson={open.lesson} />
       {isLast ? <Takeaway open={open} /> : null}
     </section>
   );

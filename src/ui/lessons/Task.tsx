@@ -6,6 +6,7 @@ import { Icon } from '../components/Icon.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { useGuide, useLessonText } from './use-lesson.ts';
+import { SearchButton } from './SearchButton.tsx';
 
 /** Shows the task, its goals and three levels of hints. Hints appear below the buttons, which do not move. */
 export function Task({ open }: { readonly open: OpenLesson }) {
@@ -31,6 +32,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
           <b>{strings.doing}</b> <Prose text={sayAt('task')} />
         </p>
       </div>
+      <SearchButton lesson={open.lesson} />
       <h3>{strings.goals}</h3>
       <ul className="lesson-goals">
         {open.reached.map((reached, i) => (

@@ -172,6 +172,7 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
       dialogAction(playground, 'recentRuns', 'clock', strings.runs.title),
       dialogAction(playground, 'scenarios', 'book', strings.header.scenarios),
     ),
+    dialogAction(playground, 'breakIt', 'bolt', strings.header.breakIt),
     dialogAction(playground, 'glossary', 'book', strings.glossary.title, 'glossary'),
     dialogAction(playground, 'shortcuts', 'info', strings.shortcuts.title, 'sheet'),
     {

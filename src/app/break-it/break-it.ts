@@ -1,0 +1,156 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Guarantee } from '../../engine/world/claim.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
+import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
+import { scenarioOfRun } from '../../scenario/links/exported-scenario.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import type { Counterexample } from '../../simulation/counterexample.ts';
+import { DEFAULT_FAULT_KINDS, type FaultKind } from '../../simulation/fault-kinds.ts';
+import { applyChanges, type ConfigChange } from '../../simulation/fixes-apply.ts';
+import type { Playground } from '../playground.ts';
+import { BOOTING, isRunning, runSearch, type SearchStatus } from './run-search.ts';
+import type { Searcher } from './search-pool.ts';
+import { copyOfServedCluster } from './served-copy.ts';
+
+export const SCHEDULE_COUNT = 2000;
+
+export interface BreakItState {
+  readonly guarantee: Guarantee;
+  readonly faults: readonly FaultKind[];
+  /** The user's cluster, or null until it has been read from the stage. */
+  readonly scenario: Scenario | null;
+  /** The suggested fixes that the user has accepted. They apply to the search, not to the stage. */
+  readonly changes: readonly ConfigChange[];
+  readonly status: SearchStatus | null;
+}
+
+/** The state and actions of "Try to break it". They outlive the view, so that a result is still there after Play. */
+export interface BreakIt {
+  readonly store: StoreApi<BreakItState>;
+  /** Pauses the run and reads its cluster. Returns a function that cancels the search and resumes the run. */
+  readonly enter: () => () => void;
+  /** Changes what to search for, which discards the current search. */
+  readonly choose: (options: Partial<Pick<BreakItState, 'guarantee' | 'faults' | 'changes'>>) => void;
+  readonly start: () => void;
+  readonly cancel: () => void;
+  /** Searches again with the suggested fix. */
+  readonly retry: () => void;
+}
+
+export function createBreakIt(
+  playground: Playground,
+  spawn: () => readonly Searcher[],
+  scheduleCount = SCHEDULE_COUNT,
+): BreakIt {
+  const store = createStore<BreakItState>(() => ({
+    guarantee: 'no-loss',
+    faults: DEFAULT_FAULT_KINDS,
+    scenario: null,
+    changes: [],
+    status: null,
+  }));
+  let searchers: readonly Searcher[] = [];
+
+  const stop = (): void => {
+    for (const searcher of searchers) searcher.terminate();
+    searchers = [];
+  };
+  const report = (change: Partial<SearchStatus>): void => {
+    const status = { ...(store.getState().status ?? BOOTING), ...change };
+    if (!isRunning(status)) stop();
+    store.setState({ status });
+  };
+  const fail = (error: unknown): void =>
+    report({
+      phase: 'done',
+      error: { reason: 'crash', message: error instanceof Error ? error.message : String(error) },
+    });
+  const cancel = (): void => (searchers.length === 0 ? undefined : report({ phase: 'cancelled' }));
+  const choose: BreakIt['choose'] = (options) => {
+    stop();
+    store.setState({ ...options, status: null });
+  };
+
+  const start = (): void => {
+    const { scenario, changes, guarantee, faults } = store.getState();
+    if (scenario === null) return;
+    stop();
+    store.setState({ status: BOOTING });
+    try {
+      searchers = spawn();
+    } catch (error) {
+      return fail(error);
+    }
+    const own = searchers;
+    const request = { scenario: applyChanges(scenario, changes), guarantees: [guarantee], faults, scheduleCount };
+    runSearch(own, request, (change) => (own === searchers ? report(change) : undefined)).catch((error: unknown) =>
+      own === searchers ? fail(error) : undefined,
+    );
+  };
+
+  /** Adopts the stage's cluster, unless it is the one already searched or a replay of its counterexample. */
+  const adopt = (onStage: Scenario): void => {
+    const { scenario, status } = store.getState();
+    const known = [scenario, status?.result?.counterexample.scenario];
+    if (known.some((one) => one !== null && one !== undefined && identityOf(one) === identityOf(onStage))) return;
+    choose({ changes: [] });
+    store.setState({ scenario: onStage });
+  };
+
+  return {
+    store,
+    choose,
+    start,
+    cancel,
+    retry: () => {
+      const { changes, status } = store.getState();
+      choose({ changes: [...changes, ...(status?.fix?.changes ?? [])] });
+      start();
+    },
+    enter: () => {
+      const { session } = playground;
+      const { phase, view } = playground.store.getState();
+      const pauses = session.can.manageRun && phase === 'playing';
+      if (pauses) session.pause();
+      if (session.can.manageRun) session.requestRun().then((run) => adopt(scenarioOfRun(run)), fail);
+      else adopt(copyOfServedCluster(view));
+      return () => {
+        cancel();
+        // A run that was opened meanwhile decides for itself whether it plays.
+        if (pauses && playground.store.getState().phase !== 'loading') session.play();
+      };
+    },
+  };
+}
+
+function identityOf({ seed, cluster, commands }: Scenario): string {
+  return JSON.stringify([seed, cluster, commands.map(({ atMs, command }) => [Math.round(atMs * 1000), command])]);
+}
+
+/** The time before the first step at which a counterexample opens. */
+const LEAD_IN_MS = 2000;
+
+/** Returns the run that plays a counterexample from just before its first step, with its partition in focus. */
+export function runOfCounterexample({ scenario, firstStep, violation }: Counterexample): SharedRun {
+  const firstMs = scenario.commands[firstStep]?.atMs ?? scenario.untilMs;
+  return {
+    ...runOfScenario(scenario),
+    momentUs: Math.max(1, Math.round(firstMs - LEAD_IN_MS)) * 1000,
+    look: { partition: `${violation.topic}-${violation.partition}` },
+  };
+}
+
+export function runOfScenario(scenario: Scenario): SharedRun {
+  return {
+    scenario,
+    seed: scenario.seed,
+    script: 'played',
+    commands: [],
+    momentUs: openingTimeOf(scenario),
+    engineVersion: ENGINE_VERSION,
+    traceHash: null,
+    branch: null,
+    look: {},
+  };
+}

@@ -1,0 +1,43 @@
+import { describe, expect, test } from 'vitest';
+import { inEachMode } from '../../lessons/modes.ts';
+import { paymentsTopic } from '../../lessons/course/at-work/payments-topic.ts';
+import { scenarioOf } from '../../lessons/lesson-run.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { type Counterexample, violationIn } from '../../simulation/counterexample.ts';
+import { prepareSearch, trySchedule } from '../../simulation/search.ts';
+import { DEFAULT_FAULT_KINDS } from '../../simulation/fault-kinds.ts';
+
+const SAFE_SCHEDULES = 30;
+
+describe.each(inEachMode(paymentsTopic))('the closing lesson in $run.cluster.mode mode', (lesson) => {
+  const scenario = scenarioOf(lesson);
+  const solved = {
+    ...scenario,
+    commands: lesson.solution.map(({ command }, i) => ({ atMs: lesson.run.openMs + 1000 * (i + 1), command })),
+  };
+  const firstLoss = (of: Scenario, count: number): Counterexample | null => {
+    const search = prepareSearch({ scenario: of, guarantees: ['no-loss'], faults: DEFAULT_FAULT_KINDS });
+    for (let seed = 1; seed <= count; seed++) {
+      const found = trySchedule(search, seed);
+      if (found !== null) return found;
+    }
+    return null;
+  };
+
+  test('loses a payment with its initial settings', () => {
+    expect(firstLoss(scenario, SAFE_SCHEDULES)).toMatchObject({ violation: { topic: 'payments' }, engineBug: null });
+  }, 60_000);
+
+  test('loses none with the settings of its solution', () => {
+    expect(firstLoss(solved, SAFE_SCHEDULES)).toBeNull();
+  }, 60_000);
+
+  test('loses a payment with those settings when all brokers lose power', () => {
+    const commands = [
+      ...solved.commands.slice(0, 2),
+      { atMs: 45_000, command: { type: 'siteReload', flushSequences: {} } } as const,
+    ];
+    const claims = [{ type: 'guaranteeHolds', atMs: 100_000, guarantee: 'no-loss' } as const];
+    expect(violationIn({ ...scenario, commands, claims })).toMatchObject({ topic: 'payments' });
+  }, 60_000);
+});

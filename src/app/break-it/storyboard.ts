@@ -1,0 +1,208 @@
+import type { Servers } from '../../engine/metadata/hosts.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { projectView } from '../../projection/cluster/project.ts';
+import { shortened } from '../../projection/focus/log-records.ts';
+import { replicaRecordsBetween } from '../../projection/focus/project-focus.ts';
+import { minIsrOf } from '../../projection/min-isr.ts';
+import type { ProcessView, TraceEvent, View } from '../../projection/view.ts';
+import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import type { GuaranteeViolation } from '../../scenario/claims/guarantees.ts';
+import type { Counterexample } from '../../simulation/counterexample.ts';
+import { stepsOf } from './steps.ts';
+
+/** A replay of a counterexample, reduced to what happens to the affected partition. */
+export interface Storyboard {
+  readonly servers: Servers;
+  readonly settings: Readonly<Record<'brokers' | 'replicationFactor' | 'minIsr', number>> & {
+    readonly acks: readonly number[];
+  };
+  readonly frames: readonly Frame[];
+}
+
+/** One step, and the partition's state just before the next one. */
+export interface Frame {
+  readonly atMs: number;
+  readonly commands: readonly Command[];
+  readonly events: readonly FrameEvent[];
+  readonly replicas: readonly FrameReplica[];
+  /** The pairs of brokers with a replica whose network link is cut. */
+  readonly cuts: readonly (readonly [number, number])[];
+  /** Whether the violation's record has been acknowledged. */
+  readonly isAcknowledged: boolean;
+}
+
+export type FrameEvent =
+  | {
+      readonly type: 'appended' | 'appendedByOldLeader' | 'truncated' | 'recovered';
+      readonly brokerId: number;
+      readonly offset: number;
+    }
+  | { readonly type: 'acknowledged' | 'retried'; readonly client: string }
+  | { readonly type: 'elected'; readonly brokerId: number; readonly isUnclean: boolean }
+  | { readonly type: 'isrShrunk'; readonly isr: readonly number[] }
+  | { readonly type: 'leaderless' };
+
+export interface FrameReplica {
+  readonly brokerId: number;
+  readonly process: ProcessView;
+  readonly role: 'leader' | 'isr' | 'out';
+  readonly logEndOffset: number;
+  /** The same offsets for every replica and frame, ascending. */
+  readonly cells: readonly Cell[];
+}
+
+export interface Cell {
+  readonly offset: number;
+  /** `marked` is a record that the violation names. */
+  readonly record: 'none' | 'other' | 'marked';
+  readonly isCommitted: boolean;
+  /** Whether the replica had a marked record at this offset and has lost it. */
+  readonly isRemoved: boolean;
+}
+
+const ROW_COUNT = 5;
+
+/** Replays a counterexample and returns one frame for each step. */
+export function storyboardOf(counterexample: Counterexample): Storyboard {
+  const { scenario, violation, firstStep } = counterexample;
+  const log = new PartitionLog(violation);
+  const player = newPlayer(
+    { ...scenario, commands: scenario.commands.slice(0, firstStep) },
+    { onTrace: ({ event }, world) => log.observe(event, world) },
+  );
+  const viewAt = (atMs: number): View => {
+    playUntil(player, atMs);
+    return projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
+  };
+  const steps = stepsOf(counterexample);
+  const first = viewAt(steps[0]?.atMs ?? scenario.untilMs);
+  // What happened to the record during the set-up belongs to the first frame.
+  log.events = log.events.filter(({ type }) => type === 'appended' || type === 'acknowledged');
+  const frames = steps.map((step, i): Frame => {
+    for (const command of step.commands) issueCommandNow(player, command);
+    const view = viewAt(steps[i + 1]?.atMs ?? scenario.untilMs);
+    return { ...step, ...log.frame(view, player.world) };
+  });
+  const { topic } = violation;
+  const settings = {
+    brokers: first.brokers.length,
+    replicationFactor: first.partitions.find((one) => one.topic === topic)?.replicas.length ?? 0,
+    minIsr: minIsrOf(first, { topic, leader: null }),
+    acks: [...new Set(first.producers.map(({ acks }) => acks))],
+  };
+  return { servers: first.run.servers, settings, frames };
+}
+
+/** Collects the events of the violation's partition, and follows the records that the violation names. */
+class PartitionLog {
+  events: FrameEvent[] = [];
+  private readonly violation: GuaranteeViolation;
+  private readonly key: string;
+  /** The value of each marked record by offset. */
+  private readonly marked: ReadonlyMap<number, string | null>;
+  /** The marked records that each broker has ever stored, as `brokerId offset`. */
+  private readonly stored = new Set<string>();
+  private isAcknowledged = false;
+  private electedEpoch = 0;
+
+  constructor(violation: GuaranteeViolation) {
+    const { topic, partition, offset, value, otherOffset = offset, otherValue = value } = violation;
+    this.violation = violation;
+    this.key = `${topic}-${partition}`;
+    this.marked = new Map([
+      [otherOffset, otherValue],
+      [offset, value],
+    ]);
+  }
+
+  observe(event: TraceEvent, world: World): void {
+    if (!('topic' in event && 'partition' in event) || `${event.topic}-${event.partition}` !== this.key) return;
+    const { guarantee, value } = this.violation;
+    switch (event.type) {
+      case 'RecordsAppended':
+        for (const offset of this.marked.keys()) {
+          const { brokerId, baseOffset, logEndOffset, role } = event;
+          if (offset < baseOffset || offset >= logEndOffset || this.recordAt(world, brokerId, offset) !== 'marked')
+            continue;
+          this.stored.add(`${brokerId} ${offset}`);
+          if (role === 'leader')
+            this.events.push({
+              type: event.leaderEpoch < this.electedEpoch ? 'appendedByOldLeader' : 'appended',
+              brokerId,
+              offset,
+            });
+        }
+        return;
+      case 'RecordsAcknowledged':
+        if (this.isAcknowledged || event.acks === 0 || !event.values.includes(value ?? '') || this.stored.size === 0)
+          return;
+        this.isAcknowledged = true;
+        return void this.events.push({ type: 'acknowledged', client: event.client });
+      case 'ProduceRetried':
+        if (
+          guarantee === 'no-loss' ||
+          guarantee === 'no-divergence' ||
+          this.events.some(({ type }) => type === 'retried')
+        )
+          return;
+        return void this.events.push({ type: 'retried', client: event.client });
+      case 'LeaderElected':
+        this.electedEpoch = event.leaderEpoch;
+        return void this.events.push(
+          event.leader < 0
+            ? { type: 'leaderless' }
+            : { type: 'elected', brokerId: event.leader, isUnclean: event.strategy === 'unclean' },
+        );
+      case 'IsrChanged':
+        if (event.isr.length < event.previousIsr.length) this.events.push({ type: 'isrShrunk', isr: event.isr });
+        return;
+      case 'LogTruncated':
+        if (event.to < event.from) this.events.push({ type: 'truncated', brokerId: event.brokerId, offset: event.to });
+        return;
+      case 'LogRecovered':
+        if (
+          event.logEndOffset <= this.violation.offset &&
+          this.stored.has(`${event.brokerId} ${this.violation.offset}`)
+        )
+          this.events.push({ type: 'recovered', brokerId: event.brokerId, offset: event.logEndOffset });
+        return;
+      default:
+    }
+  }
+
+  /** Returns the partition's state, with the events since the previous frame. */
+  frame(view: View, world: World): Omit<Frame, 'atMs' | 'commands'> {
+    const partition = view.partitions.find(({ key }) => key === this.key);
+    const brokers = view.brokers.filter(({ brokerId }) => partition?.replicas.includes(brokerId) === true);
+    const replicas = brokers.map(({ brokerId, process, replicas: logs }): FrameReplica => {
+      const replica = logs.find(({ key }) => key === this.key);
+      const cells = rowsAround([...this.marked.keys()]).map((offset): Cell => {
+        const record = this.recordAt(world, brokerId, offset);
+        const isRemoved = record !== 'marked' && this.stored.has(`${brokerId} ${offset}`);
+        return { offset, record, isCommitted: offset < (replica?.highWatermark ?? 0), isRemoved };
+      });
+      const role =
+        partition?.leader === brokerId ? 'leader' : partition?.isr.includes(brokerId) === true ? 'isr' : 'out';
+      return { brokerId, process, role, logEndOffset: replica?.logEndOffset ?? 0, cells };
+    });
+    const cuts = view.links.flatMap(({ a, b, cut }) => {
+      const [one, other] = brokers.filter(({ host }) => host === a || host === b);
+      return cut === 'no' || one === undefined || other === undefined ? [] : [[one.brokerId, other.brokerId] as const];
+    });
+    return { events: this.events.splice(0), replicas, cuts, isAcknowledged: this.isAcknowledged };
+  }
+
+  private recordAt(world: World, brokerId: number, offset: number): Cell['record'] {
+    const [record] = replicaRecordsBetween(world, { brokerId, key: this.key }, { from: offset, end: offset + 1 });
+    if (record === undefined) return 'none';
+    const value = this.marked.get(offset);
+    return value !== undefined && record.value === (value === null ? null : shortened(value)) ? 'marked' : 'other';
+  }
+}
+
+/** Returns the given offsets and their nearest neighbours, ascending. */
+function rowsAround(offsets: readonly number[]): readonly number[] {
+  const near = [0, -1, 1, -2, -3, 2, 3, 4].flatMap((distance) => offsets.map((offset) => offset + distance));
+  return [...new Set(near.filter((offset) => offset >= 0))].slice(0, ROW_COUNT).sort((a, b) => a - b);
+}

@@ -1,0 +1,132 @@
+import { useEffect, useId, useRef } from 'react';
+import '../theme/break-it.css';
+import { usePage, useStrings } from '../context/playground-context.tsx';
+import { useBreakItStrings, useBreakIt, useBreakItState } from './use-break-it.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { IconButton } from '../components/IconButton.tsx';
+import { SearchResult } from './SearchResult.tsx';
+import { GUARANTEES } from '../../engine/world/claim.ts';
+import { FAULT_KINDS } from '../../simulation/fault-kinds.ts';
+import { isRunning } from '../../app/break-it/run-search.ts';
+import { SCHEDULE_COUNT } from '../../app/break-it/break-it.ts';
+
+/** The view that searches for faults that violate a guarantee. It takes the place of the stage. */
+export function BreakItView() {
+  const { store } = usePage().playground;
+  const { header, dialog } = useStrings();
+  const strings = useBreakItStrings();
+  const { enter } = useBreakIt();
+  const heading = useRef<HTMLHeadingElement>(null);
+  const id = useId();
+  const close = (): void => setUiState(store, { dialog: null });
+  useEffect(enter, [enter]);
+  useEffect(() => {
+    const opener = document.activeElement;
+    heading.current?.focus();
+    const onKeyDown = ({ key, defaultPrevented }: KeyboardEvent): void =>
+      key === 'Escape' && !defaultPrevented ? setUiState(store, { dialog: null }) : undefined;
+    window.addEventListener('keydown', onKeyDown);
+    return () => {
+      window.removeEventListener('keydown', onKeyDown);
+      if (document.activeElement === document.body && opener instanceof HTMLElement) opener.focus();
+    };
+  }, [store]);
+  return (
+    <main className="break-it" aria-labelledby={id}>
+      <div className="break-side">
+        <header>
+          <h2 ref={heading} id={id} tabIndex={-1}>
+            {header.breakIt}
+          </h2>
+          <IconButton icon="cross" className="ghost" label={dialog.close} onPress={close} />
+        </header>
+        <p className="dim">{strings.intro}</p>
+        <Options />
+        <SearchProgress />
+      </div>
+      <SearchResult />
+    </main>
+  );
+}
+
+function Options() {
+  const strings = useBreakItStrings();
+  const { choose } = useBreakIt();
+  const guarantee = useBreakItState((state) => state.guarantee);
+  const faults = useBreakItState((state) => state.faults);
+  return (
+    <>
+      <fieldset>
+        <legend>{strings.guarantee}</legend>
+        {GUARANTEES.map((one) => (
+          <label key={one}>
+            <input
+              type="radio"
+              name="guarantee"
+              checked={one === guarantee}
+              onChange={() => choose({ guarantee: one })}
+            />
+            {strings.guarantees[one]}
+          </label>
+        ))}
+      </fieldset>
+      <fieldset>
+        <legend>{strings.faultsLabel}</legend>
+        {FAULT_KINDS.map((kind) => (
+          <label key={kind}>
+            <input
+              type="checkbox"
+              checked={faults.includes(kind)}
+              onChange={() => choose({ faults: FAULT_KINDS.filter((one) => faults.includes(one) !== (one === kind)) })}
+            />
+            {strings.faults[kind]}
+          </label>
+        ))}
+      </fieldset>
+    </>
+  );
+}
+
+/** Starts and cancels the search with one button, which therefore keeps the focus. */
+function SearchProgress() {
+  const strings = useBreakItStrings();
+  const { dialog } = useStrings();
+  const { start, cancel } = useBreakIt();
+  const status = useBreakItState((state) => state.status);
+  const hasFault = useBreakItState((state) => state.faults.length > 0);
+  const hasCluster = useBreakItState((state) => state.scenario !== null);
+  const isBusy = status !== null && isRunning(status);
+  return (
+    <div className="break-card break-progress">
+      <header>
+        <b role="status">{status !== null ? strings.phases[status.phase] : hasFault ? '' : strings.needsFault}</b>
+        <button
+          type="button"
+          className={status === null ? 'btn pri' : 'btn'}
+          disabled={!hasFault || !hasCluster}
+          onClick={isBusy ? cancel : start}
+        >
+          {isBusy ? dialog.cancel : status === null ? strings.start : strings.again}
+        </button>
+      </header>
+      {status === null || status.error !== null ? null : (
+        <>
+          <progress
+            aria-label={strings.phases[status.phase]}
+            max={SCHEDULE_COUNT}
+            value={isBusy && status.phase !== 'searching' ? undefined : status.triedCount}
+          />
+          <div className="break-counts">
+            <p>
+              <b>{strings.number(status.triedCount)}</b> {strings.tried(SCHEDULE_COUNT)}
+            </p>
+            <p>
+              <b>{strings.number(Math.round(status.perSecond))}</b> {strings.perSecond}
+            </p>
+          </div>
+          {status.failure === null ? null : <small>{strings.firstFailure(status.failure.seed)}</small>}
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,90 @@
+import { useBreakItStrings, useBreakIt, useBreakItState, useOpenRun } from './use-break-it.ts';
+import { Icon } from '../components/Icon.tsx';
+import { runOfScenario } from '../../app/break-it/break-it.ts';
+import { applyChanges } from '../../simulation/fixes-apply.ts';
+import type { ConfigChange } from '../../simulation/fixes-apply.ts';
+
+/** Shows the config changes that prevented the counterexample in a rerun. */
+export function SuggestedFix() {
+  const strings = useBreakItStrings();
+  const { retry } = useBreakIt();
+  const fix = useBreakItState((state) => state.status?.fix ?? null);
+  const hasFailed = useBreakItState((state) => state.status?.error !== null);
+  if (fix === null) return hasFailed ? null : <p className="break-card">{strings.noFix}</p>;
+  const onRetry = (): void => {
+    retry();
+    // This button disappears with the result.
+    document.querySelector<HTMLElement>('.break-progress button')?.focus();
+  };
+  return (
+    <section className="break-card break-fix">
+      <h3>
+        <Icon name="shield" size={18} />
+        {strings.fix(fix.changes.length)}
+      </h3>
+      <div className="break-row">
+        <ChangeList changes={fix.changes} />
+        <button type="button" className="btn break-retry" onClick={onRetry}>
+          <Icon name="restart" size={16} />
+          {strings.retry}
+        </button>
+      </div>
+      <p>{fix.changes.map(({ name }) => strings.reasons[name]).join(' ')}</p>
+      <small>{strings.verified}</small>
+    </section>
+  );
+}
+
+/** Lists the fixes that the search now applies to the user's cluster. */
+export function AcceptedChanges() {
+  const strings = useBreakItStrings();
+  const { choose } = useBreakIt();
+  const openRun = useOpenRun();
+  const changes = useBreakItState((state) => state.changes);
+  const scenario = useBreakItState((state) => state.scenario);
+  if (changes.length === 0 || scenario === null) return null;
+  // The scenario's story and claims describe it without the changes.
+  const { captions: _, text: __, ...plain } = scenario;
+  return (
+    <section className="break-card">
+      <p>{strings.changed}</p>
+      <div className="break-row">
+        <ChangeList changes={changes} />
+        <button type="button" className="btn ghost" onClick={() => choose({ changes: [] })}>
+          {strings.undoChanges}
+        </button>
+        <button
+          type="button"
+          className="btn"
+          onClick={() => openRun(runOfScenario(applyChanges({ ...plain, claims: [] }, changes)))}
+        >
+          {strings.openChanged}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+function ChangeList({ changes }: { readonly changes: readonly ConfigChange[] }) {
+  const strings = useBreakItStrings();
+  return (
+    <ul className="break-changes">
+      {changes.map((change, i) => (
+        <li key={i}>
+          <span>
+            {strings.scopes[change.scope]}
+            {change.scope === 'topic' ? ` ${change.topic}` : ''}
+          </span>
+          <code className="before">
+            {change.name}={change.from}
+          </code>
+          <span aria-hidden="true">→</span>
+          <span className="sr-only">{strings.changeTo}</span>
+          <code className="after">
+            {change.name}={change.to}
+          </code>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,81 @@
+import type { BreakItStrings } from '../i18n/break-it-en.ts';
+import { type Servers, brokerIdOf } from '../../engine/metadata/hosts.ts';
+import { type Command, hasTarget } from '../../engine/world/command.ts';
+import { controllerIdOf } from '../../projection/narration/format.ts';
+import { commandText } from '../../scenario/links/write-command.ts';
+import type { FrameEvent } from '../../app/break-it/storyboard.ts';
+import type { GuaranteeViolation } from '../../scenario/claims/guarantees.ts';
+import { unreachable } from '../../engine/kernel/assert.ts';
+import type { Frame } from '../../app/break-it/storyboard.ts';
+
+/** Returns the title of a command in a storyboard. A command without a translation uses the link syntax. */
+export function commandTitle(strings: BreakItStrings, servers: Servers, command: Command): string {
+  const { commands } = strings;
+  const name = (host: string): string => {
+    const [brokerId, controllerId] = [brokerIdOf(servers, host), controllerIdOf(servers, host)];
+    return brokerId !== null
+      ? strings.broker(brokerId)
+      : controllerId === null
+        ? host
+        : strings.controller(controllerId);
+  };
+  if (hasTarget(command, 'process') || hasTarget(command, 'disk')) return commands[command.type](name(command.machine));
+  if (hasTarget(command, 'link'))
+    return commands[command.type](
+      `${name(command.from)} ${'oneWay' in command && command.oneWay ? '→' : '–'} ${name(command.to)}`,
+    );
+  if (command.type === 'produce') return commands.produce(valueText(command.value));
+  return command.type === 'siteReload' ? commands.siteReload : commandText(command);
+}
+
+/** Says what happens to the partition during a frame. */
+export function frameCaption(
+  strings: BreakItStrings,
+  { events, commands }: Frame,
+  violation: GuaranteeViolation,
+): string {
+  if (events.length > 0) return events.map((event) => eventText(strings, event, violation)).join(' ');
+  return commands.some(({ type }) => type === 'produce') ? strings.events.sent : strings.events.none;
+}
+
+function eventText({ events }: BreakItStrings, event: FrameEvent, violation: GuaranteeViolation): string {
+  switch (event.type) {
+    case 'appended':
+    case 'appendedByOldLeader': {
+      const { offset, value, otherValue = value } = violation;
+      return events[event.type](event.brokerId, valueText(event.offset === offset ? value : otherValue), event.offset);
+    }
+    case 'truncated':
+    case 'recovered':
+      return events[event.type](event.brokerId, event.offset);
+    case 'acknowledged':
+    case 'retried':
+      return events[event.type](event.client);
+    case 'elected':
+      return (event.isUnclean ? events.electedUncleanly : events.elected)(event.brokerId);
+    case 'isrShrunk':
+      return events.isrShrunk(event.isr.join(', '));
+    case 'leaderless':
+      return events.leaderless;
+    default:
+      return unreachable(event);
+  }
+}
+
+/** Says where the violation's record is at the end of a frame. */
+export function recordStatus(
+  strings: BreakItStrings,
+  { replicas, isAcknowledged }: Frame,
+  { value }: GuaranteeViolation,
+): string {
+  const count = replicas.filter(({ cells }) => cells.some(({ record }) => record === 'marked')).length;
+  const place = count === 0 ? strings.notWritten(valueText(value)) : strings.stored(count, replicas.length);
+  return isAcknowledged ? `${place}, ${strings.acknowledged}` : place;
+}
+
+const MAX_VALUE_CHARS = 24;
+
+export function valueText(value: string | null): string {
+  const characters = Array.from(value?.trimEnd() ?? 'null');
+  return characters.slice(0, MAX_VALUE_CHARS).join('') + (characters.length > MAX_VALUE_CHARS ? '…' : '');
+}

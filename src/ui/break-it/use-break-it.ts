@@ -1,0 +1,40 @@
+import { useStore } from 'zustand';
+import { type BreakIt, type BreakItState, createBreakIt } from '../../app/break-it/break-it.ts';
+import { spawnSearchers } from '../../app/break-it/search-pool.ts';
+import type { Playground } from '../../app/playground.ts';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
+import { breakItEn, type BreakItStrings } from '../i18n/break-it-en.ts';
+import { breakItKo } from '../i18n/break-it-ko.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import { encodeLink } from '../../scenario/links/link.ts';
+import { pageAddress } from '../interactions/page-address.ts';
+import { showNotice } from '../components/notices.ts';
+
+const instances = new WeakMap<Playground, BreakIt>();
+
+/** Returns the page's single search. */
+export function useBreakIt(): BreakIt {
+  const { playground } = usePage();
+  const breakIt = instances.get(playground) ?? createBreakIt(playground, spawnSearchers);
+  instances.set(playground, breakIt);
+  return breakIt;
+}
+
+export function useBreakItState<T>(selector: (state: BreakItState) => T): T {
+  return useStore(useBreakIt().store, selector);
+}
+
+export function useBreakItStrings(): BreakItStrings {
+  return usePlayground((state) => (state.preferences.language === 'ko' ? breakItKo : breakItEn));
+}
+
+/** Returns a function that opens a run on the stage. A page that shows a served cluster opens it in a new tab. */
+export function useOpenRun(): (run: SharedRun) => void {
+  const { playground } = usePage();
+  return (run) => {
+    if (playground.session.can.manageRun) return playground.openRun(run);
+    const encoded = encodeLink(run);
+    if (encoded.ok) window.open(pageAddress() + encoded.link, '_blank', 'noopener');
+    else showNotice({ kind: 'refused', text: encoded.reason });
+  };
+}

@@ -1,0 +1,160 @@
+import { pluralize } from '../../projection/narration/format.ts';
+
+const number = (count: number): string => count.toLocaleString('en');
+const steps = (count: number): string =>
+  ['The set-up', 'One step', 'Two steps', 'Three steps', 'Four steps', 'Five steps'][count] ?? `${count} steps`;
+const verb = (count: number, stem: string): string => (count > 1 ? stem : `${stem}s`);
+
+/** English strings for "Try to break it". They are loaded with its view. */
+export const breakItEn = {
+  intro: 'Highwater runs your cluster through random fault schedules until a guarantee fails.',
+  guarantee: 'Guarantee',
+  guarantees: {
+    'no-loss': 'No acknowledged record is lost',
+    'no-duplicates': 'No record is written twice',
+    ordered: 'Records stay in order',
+    'no-divergence': 'Replicas never diverge',
+  },
+  faultsLabel: 'Faults it may use',
+  faults: {
+    kill: 'Kill and restart brokers',
+    cut: 'Cut network links',
+    pause: 'Pause brokers',
+    power: 'Cut power (loses unflushed data)',
+    disk: 'Fail, fill or slow disks',
+    controller: 'Kill, pause or isolate controllers',
+  },
+  needsFault: 'Choose at least one fault.',
+  start: 'Start search',
+  again: 'Search again',
+  phases: {
+    booting: 'Starting the cluster…',
+    searching: 'Trying fault schedules…',
+    shrinking: 'Searching for fewer steps…',
+    fixing: 'Testing config changes…',
+    done: 'Search finished',
+    cancelled: 'Search cancelled',
+  },
+  number,
+  tried: (all: number) => `of ${number(all)} schedules tried`,
+  perSecond: 'per second',
+  firstFailure: (seed: number) => `First failure: schedule ${number(seed)}`,
+  question: 'Can these settings lose data?',
+  howTo:
+    'Choose a guarantee and the faults to allow, then start the search. The first schedule that violates the guarantee is shrunk to a few steps and shown here.',
+  cluster: (title: string, brokers: number, mode: string) => `${title} · ${pluralize(brokers, 'broker')} · ${mode}`,
+  served:
+    'The search runs on a simulated copy of the served cluster’s brokers and topics, and does not affect it. Your real clients are not copied: a test producer writes instead.',
+  changed: 'Searching with these changes. The cluster on the stage does not have them.',
+  openChanged: 'Open this cluster',
+  undoChanges: 'Undo changes',
+  noViolation: 'No violation found',
+  held: (count: number) => `The guarantee held in ${number(count)} ${count === 1 ? 'schedule' : 'schedules'}`,
+  notAProof: 'This is not a proof. Other schedules, or faults that you did not allow, may still violate it.',
+  failed: 'The search could not run',
+  errors: {
+    'no-topic': 'This cluster has no topic to write to. Add a topic, then search again.',
+    'not-ready':
+      'This cluster never became ready to accept writes, even without faults. Check its brokers, replication factor and configs.',
+    crash: 'An unexpected error stopped it.',
+  },
+  found: 'Counterexample found',
+  allowed: 'Allowed by these settings',
+  engineBug: 'Engine bug',
+  engineBugNote: 'Kafka would not allow this, so it is a bug in Highwater. Please report it with the link.',
+  headlines: {
+    neverArrived: (count: number) => `${steps(count)} ${verb(count, 'lose')} a record without any error`,
+    'no-loss': (count: number) => `${steps(count)} ${verb(count, 'lose')} an acknowledged record`,
+    'no-duplicates': (count: number) => `${steps(count)} ${verb(count, 'write')} a record twice`,
+    ordered: (count: number) => `${steps(count)} ${verb(count, 'put')} records out of order`,
+    'no-divergence': (count: number) => `${steps(count)} ${verb(count, 'make')} the replicas diverge`,
+  },
+  shrunkFrom: (count: number) => `Shrunk from ${count} steps`,
+  settings: (brokers: number, replicationFactor: number, minIsr: number) =>
+    `${pluralize(brokers, 'broker')}, replication factor ${replicationFactor}, min ISR ${minIsr}`,
+  play: 'Play',
+  share: 'Share link',
+  copied: 'Link copied',
+  copyYourself: 'The link could not be copied. Copy it from here.',
+  storyboard: 'Steps of the counterexample',
+  omitted: (count: number) => `${pluralize(count, 'earlier step')} not shown`,
+  broker: (id: number) => `broker ${id}`,
+  controller: (id: number) => `controller ${id}`,
+  commands: {
+    killProcess: (machine: string) => `Kill ${machine}`,
+    stopProcess: (machine: string) => `Shut down ${machine}`,
+    pauseProcess: (machine: string) => `Pause ${machine}`,
+    resumeProcess: (machine: string) => `Resume ${machine}`,
+    powerOff: (machine: string) => `Cut the power of ${machine}`,
+    start: (machine: string) => `Restart ${machine}`,
+    fillDisk: (machine: string) => `Fill the disk of ${machine}`,
+    freeDisk: (machine: string) => `Free the disk of ${machine}`,
+    failDisk: (machine: string) => `Fail the disk of ${machine}`,
+    healDisk: (machine: string) => `Repair the disk of ${machine}`,
+    slowDisk: (machine: string) => `Change the disk speed of ${machine}`,
+    corruptPage: (machine: string) => `Corrupt a file on ${machine}`,
+    cutLink: (link: string) => `Cut the link ${link}`,
+    healLink: (link: string) => `Restore the link ${link}`,
+    slowLink: (link: string) => `Change the delay ${link}`,
+    produce: (value: string) => `Send “${value}”`,
+    siteReload: 'Cut the power of the whole cluster',
+  },
+  events: {
+    appended: (brokerId: number, value: string, offset: number) =>
+      `Broker ${brokerId} appends “${value}” at offset ${offset}.`,
+    appendedByOldLeader: (brokerId: number, value: string, offset: number) =>
+      `Broker ${brokerId} still acts as the leader, and appends “${value}” at offset ${offset}.`,
+    sent: 'The application passes the record to the producer.',
+    acknowledged: (client: string) => `${client} gets the acknowledgment.`,
+    retried: (client: string) => `${client} sends a batch again.`,
+    elected: (brokerId: number) => `Broker ${brokerId} is elected leader.`,
+    electedUncleanly: (brokerId: number) => `Broker ${brokerId} is elected leader from outside the ISR.`,
+    leaderless: 'The partition has no leader.',
+    isrShrunk: (isr: string) => `The ISR shrinks to [${isr}].`,
+    truncated: (brokerId: number, offset: number) => `Broker ${brokerId} truncates its log to offset ${offset}.`,
+    recovered: (brokerId: number, offset: number) =>
+      `Broker ${brokerId} recovers only the records below offset ${offset}.`,
+    none: 'The leader and the ISR stay the same.',
+  },
+  roles: { leader: 'leader', isr: 'in the ISR', out: 'out of the ISR' },
+  replica: (logEndOffset: number) => `log end offset ${logEndOffset}`,
+  hasRecord: (offset: number) => `has the affected record at offset ${offset}`,
+  lostRecord: (offset: number) => `lost the record at offset ${offset}`,
+  cut: (a: number, b: number) => `Link ${a} – ${b} cut`,
+  notWritten: (value: string) => `No replica has “${value}”`,
+  stored: (count: number, all: number) => `On ${count} of ${pluralize(all, 'replica')}`,
+  acknowledged: 'acknowledged',
+  outcomes: {
+    'no-loss': (value: string) => `“${value}” is lost`,
+    'no-duplicates': (value: string) => `“${value}” is written twice`,
+    ordered: (value: string) => `“${value}” is out of order`,
+    'no-divergence': (value: string) => `Not all replicas have “${value}”`,
+  },
+  fix: (count: number): string =>
+    count === 1 ? 'This change would have prevented it' : 'These changes would have prevented it',
+  verified: 'A rerun of these steps kept the guarantee and still acknowledged records. Retry to test other schedules.',
+  noFix: 'None of the config changes that Highwater tries prevents this counterexample.',
+  retry: 'Retry with this fix',
+  changeTo: 'changes to',
+  scopes: { producer: 'Producer', topic: 'Topic', cluster: 'Cluster' },
+  reasons: {
+    acks: 'With acks=all, the leader acknowledges a record only after every in-sync replica has it. The cost is higher latency for each write.',
+    'enable.idempotence':
+      'An idempotent producer numbers its batches, so the leader rejects one that is repeated or out of order.',
+    retries: 'Idempotence requires retries.',
+    'max.in.flight.requests.per.connection': 'Idempotence allows at most five requests in flight.',
+    'unclean.leader.election.enable':
+      'Only a replica with every committed record can become the leader. The cost is that the partition is unavailable until one returns.',
+    'min.insync.replicas':
+      'A write with acks=all needs two in-sync replicas. The cost is that writes are rejected while there is only one.',
+    'replication.factor': 'More brokers store each record. The cost is more disk space and network traffic.',
+    'flush.messages':
+      'Each record is flushed to disk when it is appended, so it survives a power cut. The cost is much lower throughput.',
+    truncation: 'A follower uses leader epochs to find where its log diverges from the leader’s, as in current Kafka.',
+    mode: 'Kafka 4.4 tracks eligible leader replicas (KIP-966), so it prefers a replica with every committed record to one that shut down uncleanly.',
+    eligibleLeaderReplicas:
+      'With eligible leader replicas (KIP-966), the controller prefers a replica with every committed record to one that shut down uncleanly.',
+  },
+};
+
+export type BreakItStrings = typeof breakItEn;
