@@ -5,7 +5,7 @@ import { useBreakItStrings, useBreakIt, useBreakItState } from './use-break-it.t
 import { setUiState } from '../../app/store/playground-store.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { SearchResult } from './SearchResult.tsx';
-import { GUARANTEES } from '../../engine/world/claim.ts';
+import type { Guarantee } from '../../engine/world/claim.ts';
 import { FAULT_KINDS } from '../../simulation/fault-kinds.ts';
 import { isRunning } from '../../app/break-it/run-search.ts';
 import { SCHEDULE_COUNT } from '../../app/break-it/break-it.ts';
@@ -58,7 +58,7 @@ function Options() {
     <>
       <fieldset>
         <legend>{strings.guarantee}</legend>
-        {GUARANTEES.map((one) => (
+        {(Object.keys(strings.guarantees) as Guarantee[]).map((one) => (
           <label key={one}>
             <input
               type="radio"

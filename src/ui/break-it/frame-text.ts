@@ -1,11 +1,10 @@
 import type { BreakItStrings } from '../i18n/break-it-en.ts';
 import { type Servers, brokerIdOf } from '../../engine/metadata/hosts.ts';
-import { type Command, hasTarget } from '../../engine/world/command.ts';
+import type { Command } from '../../engine/world/command.ts';
 import { controllerIdOf } from '../../projection/narration/format.ts';
 import { commandText } from '../../scenario/links/write-command.ts';
 import type { FrameEvent } from '../../app/break-it/storyboard.ts';
 import type { GuaranteeViolation } from '../../scenario/claims/guarantees.ts';
-import { unreachable } from '../../engine/kernel/assert.ts';
 import type { Frame } from '../../app/break-it/storyboard.ts';
 
 /** Returns the title of a command in a storyboard. A command without a translation uses the link syntax. */
@@ -19,8 +18,8 @@ export function commandTitle(strings: BreakItStrings, servers: Servers, command:
         ? host
         : strings.controller(controllerId);
   };
-  if (hasTarget(command, 'process') || hasTarget(command, 'disk')) return commands[command.type](name(command.machine));
-  if (hasTarget(command, 'link'))
+  if ('machine' in command) return commands[command.type](name(command.machine));
+  if ('from' in command)
     return commands[command.type](
       `${name(command.from)} ${'oneWay' in command && command.oneWay ? '→' : '–'} ${name(command.to)}`,
     );
@@ -57,8 +56,6 @@ function eventText({ events }: BreakItStrings, event: FrameEvent, violation: Gua
       return events.isrShrunk(event.isr.join(', '));
     case 'leaderless':
       return events.leaderless;
-    default:
-      return unreachable(event);
   }
 }
 
