@@ -107,7 +107,9 @@ function clusterRemedies({ scenario, violation, firstStep }: Counterexample, vie
   const steps = scenario.commands.slice(firstStep).map(({ command }) => command.type);
   const cutsPower = steps.includes('powerOff') || steps.includes('siteReload');
   const losesData = cutsPower || steps.includes('corruptPage') || steps.includes('failDisk');
-  const needsElr = losesData && guarantee === 'no-loss' && !features.eligibleLeaderReplicas;
+  // A replica becomes eligible only when the ISR drops below its minimum, which therefore has to be above one.
+  const canUseElr = replicaCount > 1 && Number(minIsr.from) > 1;
+  const needsElr = losesData && guarantee === 'no-loss' && canUseElr && !features.eligibleLeaderReplicas;
   const isKRaft = scenario.cluster.mode === 'kraft';
 
   const remedies: readonly (readonly [applies: boolean, ...Remedy])[] = [

@@ -105,6 +105,8 @@ class PartitionLog {
   private readonly stored = new Set<string>();
   private isAcknowledged = false;
   private electedEpoch = 0;
+  /** Each broker's latest high watermark. The checkpoint file of a stopped broker has an older one. */
+  private readonly highWatermarks = new Map<number, number>();
 
   constructor(violation: GuaranteeViolation) {
     const { topic, partition, offset, value, otherOffset = offset, otherValue = value } = violation;
@@ -134,6 +136,8 @@ class PartitionLog {
             });
         }
         return;
+      case 'HighWatermarkAdvanced':
+        return void this.highWatermarks.set(event.brokerId, event.highWatermark);
       case 'RecordsAcknowledged':
         if (this.isAcknowledged || event.acks === 0 || !event.values.includes(value ?? '') || this.stored.size === 0)
           return;
@@ -177,10 +181,11 @@ class PartitionLog {
     const brokers = view.brokers.filter(({ brokerId }) => partition?.replicas.includes(brokerId) === true);
     const replicas = brokers.map(({ brokerId, process, replicas: logs }): FrameReplica => {
       const replica = logs.find(({ key }) => key === this.key);
+      const highWatermark = process === 'running' ? replica?.highWatermark : this.highWatermarks.get(brokerId);
       const cells = rowsAround([...this.marked.keys()]).map((offset): Cell => {
         const record = this.recordAt(world, brokerId, offset);
         const isRemoved = record !== 'marked' && this.stored.has(`${brokerId} ${offset}`);
-        return { offset, record, isCommitted: offset < (replica?.highWatermark ?? 0), isRemoved };
+        return { offset, record, isCommitted: offset < (highWatermark ?? 0), isRemoved };
       });
       const role =
         partition?.leader === brokerId ? 'leader' : partition?.isr.includes(brokerId) === true ? 'isr' : 'out';

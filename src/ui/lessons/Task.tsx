@@ -32,7 +32,6 @@ export function Task({ open }: { readonly open: OpenLesson }) {
           <b>{strings.doing}</b> <Prose text={sayAt('task')} />
         </p>
       </div>
-      <SearchButton lesson={open.lesson} />
       <h3>{strings.goals}</h3>
       <ul className="lesson-goals">
         {open.reached.map((reached, i) => (
@@ -61,6 +60,7 @@ function Help({ open }: { readonly open: OpenLesson }) {
   const hasMove = open.progress.given < open.lesson.solution.length;
   return (
     <div className="lesson-help">
+      <SearchButton lesson={open.lesson} />
       {open.hints < open.lesson.task.hints.length ? (
         <button type="button" className="btn" onClick={guide.hint}>
           <Icon name="info" size={14} />
