@@ -7,6 +7,7 @@ import { measureMemory } from './memory.ts';
 import { measureOpenLink } from './open-link.ts';
 import { measureRebalance } from './rebalance.ts';
 import { measureScale } from './scale.ts';
+import { measureSearch } from './search.ts';
 import { measureSeek } from './seek.ts';
 import { measureControlPlanes } from './control-planes.ts';
 
@@ -24,6 +25,7 @@ const MEASUREMENTS: Readonly<
   'watched-classroom': (print) => [measureWithProjection('classroom', print)],
   'watched-kafka': (print) => [measureWithProjection('kafka', print)],
   'control-planes': measureControlPlanes,
+  search: measureSearch,
   memory: measureMemory,
   clients: measureClients,
   'open-link': measureOpenLink,
