@@ -1,6 +1,8 @@
 import type { Language } from '../projection/narration/sentence.ts';
 import { InvalidArgumentError } from 'commander';
 import type { ClusterMode } from '../engine/world/scenario.ts';
+import type { Guarantee } from '../engine/world/claim.ts';
+import type { FaultKind } from '../simulation/fault-kinds.ts';
 
 export interface RunArguments {
   /** A path or the name of a built-in scenario. */
@@ -84,3 +86,26 @@ export function parsePort(text: string): number {
   if (!/^\d+$/.test(text) || Number(text) > 65_535) throw new InvalidArgumentError('Expected a port from 0 to 65535.');
   return Number(text);
 }
+
+export interface SimulateOptions {
+  readonly guarantee?: Guarantee;
+  readonly faults?: readonly FaultKind[];
+  readonly powerCuts?: number;
+  readonly mode?: ClusterMode;
+  readonly seeds?: Pick<SeedArguments, 'seed' | 'last'>;
+  readonly shard?: Shard;
+  readonly seconds?: number;
+  readonly jobs?: number;
+  readonly shrink: boolean;
+  readonly keepGoing?: true;
+  readonly json?: true;
+  readonly out?: string;
+}
+
+/** Shard `index` of `count`, counted from 1. */
+export interface Shard {
+  readonly index: number;
+  readonly count: number;
+}
+
+export const DEFAULT_LAST_SEED = { search: 1000, swarm: 200 } as const;

@@ -1,32 +1,15 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { GUARANTEES, type Guarantee } from '../engine/world/claim.ts';
-import type { ClusterMode } from '../engine/world/scenario.ts';
+import { GUARANTEES } from '../engine/world/claim.ts';
 import type { Io } from '../kafka-tools/output.ts';
 import { DEFAULT_FAULT_KINDS, FAULT_KINDS, type FaultKind } from '../simulation/fault-kinds.ts';
-import { parseCount, parseName, parseSeedRange } from './arguments.ts';
-
-export interface SimulateOptions {
-  readonly guarantee?: Guarantee;
-  readonly faults?: readonly FaultKind[];
-  readonly powerCuts?: number;
-  readonly mode?: ClusterMode;
-  readonly seeds?: ReturnType<typeof parseSeedRange>;
-  readonly shard?: Shard;
-  readonly seconds?: number;
-  readonly jobs?: number;
-  readonly shrink: boolean;
-  readonly keepGoing?: true;
-  readonly json?: true;
-  readonly out?: string;
-}
-
-/** Shard `index` of `count`, counted from 1. */
-export interface Shard {
-  readonly index: number;
-  readonly count: number;
-}
-
-export const DEFAULT_LAST_SEED = { search: 1000, swarm: 200 } as const;
+import {
+  parseCount,
+  parseName,
+  parseSeedRange,
+  DEFAULT_LAST_SEED,
+  type SimulateOptions,
+  type Shard,
+} from './arguments.ts';
 
 export function addSimulate(program: Command, scenarioHelp: string, io: Io, finish: (status: number) => void): void {
   const { search, swarm } = DEFAULT_LAST_SEED;

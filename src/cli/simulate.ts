@@ -2,7 +2,6 @@ import { accessSync, constants, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { type ExitStatus, type Io, printable, UsageError } from '../kafka-tools/output.ts';
-import { type SimulateOptions, DEFAULT_LAST_SEED } from './simulate-options.ts';
 import {
   type SimulationResult,
   resultAsJson,
@@ -22,6 +21,7 @@ import type { Counterexample } from '../simulation/counterexample.ts';
 import { type SwarmFailure, shrinkSwarmFailure } from '../simulation/swarm.ts';
 import { smallest } from '../simulation/shrink-scenario.ts';
 import { shrink } from '../simulation/shrink.ts';
+import { type SimulateOptions, DEFAULT_LAST_SEED } from './arguments.ts';
 
 const PROGRESS_EVERY_MS = 5000;
 const MAX_SEED = 4_294_967_295;
