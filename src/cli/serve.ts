@@ -17,7 +17,7 @@ export interface ServeArguments extends Pick<
   readonly run?: string;
 }
 
-const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** Serves a cluster until a signal arrives or the `--run` command ends, and returns the exit status. */
 export async function serve(scenario: string | undefined, args: ServeArguments, io: Io): Promise<number> {
@@ -71,7 +71,10 @@ function runCommand(
   { command, bootstrapServers }: { readonly command: string; readonly bootstrapServers: string },
   io: Io,
 ): { readonly status: Promise<number>; readonly signal: (signal: NodeJS.Signals) => void } {
+  // A terminal signals all of the command's processes itself. Otherwise they need a group of their own for that.
+  const hasOwnGroup = process.platform !== 'win32' && !process.stdin.isTTY;
   const child = spawn(command, {
+    detached: hasOwnGroup,
     shell: true,
     stdio: 'inherit',
     env: { ...process.env, KAFKA_BOOTSTRAP_SERVERS: bootstrapServers },
@@ -83,5 +86,10 @@ function runCommand(
       resolve(127);
     });
   });
-  return { status, signal: (signal) => void child.kill(signal) };
+  const signal = (name: NodeJS.Signals): void => {
+    const isRunning = child.exitCode === null && child.signalCode === null;
+    if (hasOwnGroup && isRunning && child.pid !== undefined) process.kill(-child.pid, name);
+    else child.kill(name);
+  };
+  return { status, signal };
 }

@@ -5,7 +5,7 @@ import { ClusterError, type Cluster, type ClusterOptions, type StartCluster } fr
 import { Gateway } from './gateway/gateway.ts';
 import { GATEWAY_LIMITS, type GatewayLimits } from './gateway/limits.ts';
 import { hasLeaders, isServing } from './inspect.ts';
-import { parseClusterOptions, servedScenario } from './options.ts';
+import { parseClusterOptions, servedScenario, DEFAULT_MEMORY_MIB } from './options.ts';
 import { recordRun } from './recording/recorder.ts';
 import { RunningCluster } from './running-cluster.ts';
 import { ServedRun } from './run/served-run.ts';
@@ -35,7 +35,7 @@ export async function serveCluster(given: ClusterOptions, settings: ServeSetting
   const {
     host = LOOPBACK,
     port = 0,
-    memoryMiB = 1024,
+    memoryMiB = DEFAULT_MEMORY_MIB,
     log = (line) => void process.stderr.write(`highwater: ${line}\n`),
   } = options;
   const codecs = await loadCodecs();

@@ -103,3 +103,19 @@ test('an added broker gets a port and replicas, and a delayed link can be healed
   await cluster[Symbol.asyncDispose]();
   await expect(cluster.kill(1)).rejects.toThrow('The cluster has been stopped.');
 });
+
+test('an advertised host with a port is rejected', async () => {
+  await expect(startCluster({ advertisedHost: 'localhost:9092' })).rejects.toThrow(/advertisedHost: .* without a port/);
+});
+
+test('healing a healthy link does nothing', async () => {
+  const { cluster } = await serveOneBroker();
+  await expect(cluster.healLink({ clientId: 'shop' }, 1)).resolves.toBeUndefined();
+});
+
+test('a link fault is rejected for a client that shares its machine with others', async () => {
+  const { cluster } = await serveOneBroker();
+  for (let i = 0; i < 100; i++) await cluster.healLink({ clientId: `client-${i}` }, 1);
+  await expect(cluster.cutLink({ clientId: 'late' }, 1)).rejects.toThrow(/"late" has no links of its own/);
+  await cluster.cutLink({ clientId: 'client-0' }, 1);
+});

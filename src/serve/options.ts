@@ -1,3 +1,4 @@
+import { isIPv6 } from 'node:net';
 import { LIMITS } from '../engine/kernel/limits.ts';
 import type { ClusterSpec, Scenario, TimingName } from '../engine/world/scenario.ts';
 import { parseScenario } from '../scenario/format/parse-scenario.ts';
@@ -13,6 +14,7 @@ import {
   record,
   text,
   type Parser,
+  refine,
 } from '../scenario/format/schema.ts';
 import * as v from 'valibot';
 import { ClusterError, type ClusterOptions, type Configs, type TopicOptions } from './run/api.ts';
@@ -21,6 +23,9 @@ const MAX_BROKERS = 30;
 
 /** The cluster starts at full speed, this far in the past, so that its clock has reached the present when it is ready. */
 const START_UP_MS: Readonly<Record<TimingName, number>> = { fast: 1000, kafka: 5000, classroom: 20_000 };
+
+export const DEFAULT_MEMORY_MIB = 1024;
+const MIB = 1024 * 1024;
 
 const configs = record(
   v.union([v.string(), v.number(), v.boolean()], expected('text, a number, true or false')),
@@ -43,7 +48,13 @@ const clusterOptions = object({
   brokerConfigs: optional(configs),
   port: optional(integer({ min: 0, max: 65_535 })),
   host: optional(text({ min: 1, max: 255 })),
-  advertisedHost: optional(text({ min: 1, max: 255 })),
+  advertisedHost: optional(
+    refine(text({ min: 1, max: 255 }), (host) =>
+      /[:/\s]/.test(host) && !isIPv6(host.replace(/^\[(.*)\]$/, '$1'))
+        ? { path: '', reason: 'expected a host name or address without a port' }
+        : null,
+    ),
+  ),
   memoryMiB: optional(integer({ min: 1, max: 1_000_000 })),
   seed: optional(integer({ min: 0, max: 2 ** 32 - 1 })),
   record: optional(text({ min: 1, max: 4096 })),
@@ -91,7 +102,7 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
       timing,
       epochMs: Date.now() - START_UP_MS[timing],
       brokerConfigs: {
-        ...fittedConfigs(brokers.length),
+        ...fittedConfigs(brokers.length, options.memoryMiB ?? DEFAULT_MEMORY_MIB),
         ...given.brokerConfigs,
         ...configTexts(options.brokerConfigs),
       },
@@ -118,17 +129,20 @@ function emptyCluster({ controllers = 1 }: ClusterOptions): Omit<ClusterSpec, 't
 }
 
 /** Returns replication factors that fit the number of brokers, and segments so small that retention frees memory. */
-function fittedConfigs(brokerCount: number): Record<string, string> {
+function fittedConfigs(brokerCount: number, memoryMiB: number): Record<string, string> {
   const factor = Math.min(3, brokerCount);
-  const segmentBytes = 16 * 1024 * 1024;
+  // Retention by size deletes only whole segments, and Kafka 4.4 allows none below 1 MiB.
+  const segmentMiB = Math.min(16, Math.max(1, Math.floor(memoryMiB / 256)));
+  const segmentBytes = segmentMiB * MIB;
+  const internalSegmentBytes = Math.min(2, segmentMiB) * MIB;
   return configTexts({
     'default.replication.factor': factor,
     'offsets.topic.replication.factor': factor,
     'transaction.state.log.replication.factor': factor,
     'transaction.state.log.min.isr': Math.max(1, factor - 1),
     'log.segment.bytes': segmentBytes,
-    'offsets.topic.segment.bytes': segmentBytes / 8,
-    'transaction.state.log.segment.bytes': segmentBytes / 8,
+    'offsets.topic.segment.bytes': internalSegmentBytes,
+    'transaction.state.log.segment.bytes': internalSegmentBytes,
   });
 }
 

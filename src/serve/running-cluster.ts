@@ -86,7 +86,7 @@ export class RunningCluster implements Cluster {
     const usual = defaultLink(this.#run.world.topology, a.environment.spec.rank, b.environment.spec.rank);
     const isDelayed = (arrayGet(a.state.links, b.environment.spec.rank)?.settings ?? usual) !== usual;
     if (isDelayed) await this.#apply({ type: 'slowLink', ...link, latencyMs: usual.latencyUs / 1000 });
-    if (!isDelayed || isCut(a, b) || isCut(b, a)) await this.#apply({ type: 'healLink', ...link });
+    if (isCut(a, b) || isCut(b, a)) await this.#apply({ type: 'healLink', ...link });
   }
 
   async addBroker({ rack, ...options }: { readonly rack?: string } & WaitOptions = {}): Promise<number> {
@@ -200,7 +200,7 @@ export class RunningCluster implements Cluster {
   #link(from: LinkEnd, to: LinkEnd): { from: string; to: string } {
     const hostOf = (end: LinkEnd): string =>
       isObject(end) && typeof end.clientId === 'string'
-        ? this.#gateway.clients.machineOf(end.clientId)
+        ? this.#gateway.clients.ownMachineOf(end.clientId)
         : this.#hostOf(end as Server);
     return { from: hostOf(from), to: hostOf(to) };
   }

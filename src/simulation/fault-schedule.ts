@@ -1,3 +1,5 @@
+import type { PartitionImage } from '../engine/metadata/cluster-image.ts';
+import { violationsOf } from '../engine/invariants/checker.ts';
 import type { FaultSource } from './faults.ts';
 import type { TraceEvent } from '../projection/view.ts';
 import type { Player } from '../runtime/in-process/player.ts';
@@ -76,26 +78,41 @@ interface Schedule {
   readonly undos: TimedCommand[];
 }
 
-/** Plays a random schedule of overlapping faults until the last one has been undone. */
+/** Plays a random schedule of overlapping faults until the last one has been undone. A violated invariant ends it early. */
 export function playSchedule(host: ScheduleHost, prng: Prng, plan: SchedulePlan): void {
   const { world } = host.player;
   const schedule: Schedule = { host, prng, unitMs: sessionTimeoutMs(world), undos: [] };
   const targets = clusterImage(world).partitions.filter(({ topic }) => plan.topics.includes(topic));
   const key = targets.length === 0 ? null : pick(prng, targets).key;
+  // In a cascade, each new leader fails as soon as it has been elected.
+  const isCascade = oneIn(prng, 4);
+  const durations = oneIn(prng, 2) ? DURATIONS : DURATIONS.slice(-1);
   let powerCuts = 0;
-  for (let i = 0; i < plan.faultCount; i++) {
+  for (let i = 0; i < plan.faultCount && violationsOf(host.player.checker).length === 0; i++) {
     let aimedAt: string | null = null;
-    if (i > 0 && oneIn(prng, 2)) aimedAt = waitForMoment(schedule, plan.moments, key);
+    if (i > 0 && isCascade) waitForMoment(schedule, ['LeaderElected', 'BecameLeader'], key);
+    else if (i > 0 && oneIn(prng, 2)) aimedAt = waitForMoment(schedule, plan.moments, key);
     else advanceBy(schedule, drawMs(schedule, i === 0 ? [0, 100] : pick(prng, GAPS)));
     const partition = clusterImage(world).partitions.find((one) => one.key === key);
-    const { commands, undo } = pick(prng, plan.sources)({ world, prng, partition, host: aimedAt });
-    if (commands.some(({ type }) => type === 'powerOff') && ++powerCuts > plan.maxPowerCuts) continue;
-    if (commands.filter((command) => issueCommand(world, command).ok).length === 0) continue;
-    const atMs = nowMs(world) + 1 + drawMs(schedule, pick(prng, DURATIONS));
-    schedule.undos.push(...undo.map((command) => ({ atMs, command })));
-    schedule.undos.sort((a, b) => a.atMs - b.atMs);
+    const source = pick(prng, plan.sources);
+    for (const victim of victimsOf(prng, partition, isCascade)) {
+      const { commands, undo } = source({ world, prng, partition, host: aimedAt, victim });
+      if (commands.some(({ type }) => type === 'powerOff') && ++powerCuts > plan.maxPowerCuts) continue;
+      if (commands.filter((command) => issueCommand(world, command).ok).length === 0) continue;
+      const atMs = nowMs(world) + 1 + drawMs(schedule, pick(prng, durations));
+      schedule.undos.push(...undo.map((command) => ({ atMs, command })));
+      schedule.undos.sort((a, b) => a.atMs - b.atMs);
+    }
   }
   advanceBy(schedule, (schedule.undos.at(-1)?.atMs ?? nowMs(world)) - nowMs(world));
+}
+
+/** Returns the brokers that a fault strikes at once. Null leaves the choice to the fault. */
+function victimsOf(prng: Prng, partition: PartitionImage | undefined, isCascade: boolean): readonly (number | null)[] {
+  const leader = partition?.leader ?? -1;
+  if (isCascade && leader >= 0) return [leader];
+  const followers = partition?.isr.filter((id) => id !== leader) ?? [];
+  return followers.length > 1 && oneIn(prng, 4) ? followers : [null];
 }
 
 export function nowMs(world: World): number {

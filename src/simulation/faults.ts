@@ -24,6 +24,8 @@ export interface Aim {
   readonly partition: PartitionImage | undefined;
   /** The machine that has just started something delicate, if the fault waited for that. */
   readonly host: string | null;
+  /** The broker that a fault of a broker must strike, if the schedule has chosen one. */
+  readonly victim: number | null;
 }
 
 export type FaultSource = (aim: Aim) => Fault;
@@ -47,7 +49,8 @@ export function hostsWith({ topology }: World, ...roles: readonly MachineRole[])
 }
 
 /** Prefers the machine aimed at, then the partition's leader, then its in-sync followers. */
-export function brokerTarget({ world, prng, partition, host }: Aim): string {
+export function brokerTarget({ world, prng, partition, host, victim }: Aim): string {
+  if (victim !== null) return brokerHost(victim);
   const brokers = hostsWith(world, 'broker');
   if (host !== null && brokers.includes(host) && !oneIn(prng, 3)) return host;
   if (partition === undefined) return pick(prng, brokers);

@@ -217,9 +217,9 @@ function sendOrderOf(
 function findDivergence({ world, image, leader, log, records }: PartitionEvidence): Finding | null {
   for (const follower of image.isr) {
     if (follower === leader || currentReplica(world, image, follower) === null) continue;
-    for (const { offset, value, leaderEpoch } of recordsOfReplica(world, follower, image.key) ?? []) {
+    for (const { offset, value } of recordsOfReplica(world, follower, image.key) ?? []) {
       const own = offset < log.highWatermark ? records.get(offset) : undefined;
-      if (own !== undefined && (own.value !== value || own.leaderEpoch !== leaderEpoch))
+      if (own !== undefined && own.value !== value)
         return { offset, value: own.value, otherOffset: offset, otherValue: value, follower };
     }
   }

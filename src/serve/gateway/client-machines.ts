@@ -1,6 +1,7 @@
 import { LIMITS } from '../../engine/kernel/limits.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
 import type { ServedRun } from '../run/served-run.ts';
+import { ClusterError } from '../run/api.ts';
 
 const MAX_NAME_CHARS = 48;
 /** The names that servers have, or may get later. */
@@ -29,6 +30,15 @@ export class ClientMachines {
     this.run.issue({ type: 'addExternalClient', name, clientId });
     this.names.set(clientId, name);
     return name;
+  }
+
+  /** Returns the machine of a client for a fault, which must not strike the other clients of a shared machine. */
+  ownMachineOf(clientId: string): string {
+    if (this.names.has(clientId.slice(0, LIMITS.nameChars)) || this.names.size < this.maxCount)
+      return this.machineOf(clientId);
+    throw new ClusterError(
+      `The client ${JSON.stringify(clientId)} has no links of its own, because ${this.maxCount} other client ids came first.`,
+    );
   }
 
   private freeName(clientId: string): string {

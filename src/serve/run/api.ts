@@ -73,7 +73,7 @@ export interface Cluster extends AsyncDisposable {
   cutLink(from: LinkEnd, to: LinkEnd, options?: { readonly oneWay?: boolean }): Promise<void>;
   /** Sets the latency of a link in each direction. */
   delayLink(from: LinkEnd, to: LinkEnd, latencyMs: number): Promise<void>;
-  /** Removes a link's cut and delay. */
+  /** Removes a link's cut and delay, if it has any. */
   healLink(from: LinkEnd, to: LinkEnd): Promise<void>;
   /** Adds a broker, and resolves to its id once it accepts connections. */
   addBroker(options?: { readonly rack?: string } & WaitOptions): Promise<number>;

@@ -1,0 +1,79 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import type { Scenario } from '../engine/world/scenario.ts';
+import { clusterWith } from '../simulation/search.test-support.ts';
+import { runCli } from './cli.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'highwater-simulate-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+async function run(...args: readonly string[]): Promise<{ status: number; out: string; err: string }> {
+  const out: string[] = [];
+  const err: string[] = [];
+  const status = await runCli(args, { out: (line) => out.push(line), err: (line) => err.push(line) });
+  return { status, out: out.join('\n'), err: err.join('\n') };
+}
+
+function file(name: string, scenario: Scenario): string {
+  writeFileSync(join(folder, name), JSON.stringify(scenario));
+  return join(folder, name);
+}
+
+const acksOne = file('acks-one.json', clusterWith('kraft', { producer: { acks: '1' } }));
+const ONE_PROCESS = ['--jobs', '1'];
+
+test('a loss is shrunk to a few commands, whose file and link both fail when they are run', async () => {
+  const saved = join(folder, 'found.json');
+  const { status, out } = await run('simulate', acksOne, '--guarantee', 'no-loss', '--out', saved, ...ONE_PROCESS);
+  expect(status).toBe(1);
+  expect(out).toContain('allowed by these settings');
+  const { commands } = JSON.parse(readFileSync(saved, 'utf8')) as Scenario;
+  expect(commands.length).toBeLessThanOrEqual(5);
+  for (const argument of [saved, /http:\S+/.exec(out)?.[0] ?? '']) {
+    const replay = await run('run', argument);
+    expect(replay.status).toBe(1);
+    expect(replay.out).toMatch(/was acknowledged at offset \d+ of orders-0, and is lost/);
+  }
+});
+
+test('shards together try each seed once', async () => {
+  const failedSeeds = async (...shard: string[]): Promise<number[]> => {
+    const options = ['--seeds', '1..9', '--keep-going', '--no-shrink', '--json', ...ONE_PROCESS, ...shard];
+    return (JSON.parse((await run('simulate', acksOne, ...options)).out) as { failedSeeds: number[] }).failedSeeds;
+  };
+  const all = await failedSeeds();
+  expect(all.length).toBeGreaterThan(1);
+  const sharded = [...(await failedSeeds('--shard', '1/2')), ...(await failedSeeds('--shard', '2/2'))];
+  expect(sharded.sort((a, b) => a - b)).toEqual(all);
+});
+
+test('without a violation it counts the schedules and says that they prove nothing', async () => {
+  const { status, out } = await run('simulate', 'default-cluster', '--seeds', '1..3', ...ONE_PROCESS);
+  expect(status).toBe(0);
+  expect(out).toMatch(/No violation found in 3 schedules.*not a proof/);
+});
+
+test.each(['kraft', 'zookeeper'])('without a scenario it swarm-tests %s mode and reports rare paths', async (mode) => {
+  const { status, out } = await run('simulate', '--mode', mode, '--seeds', '2..4', '--json', ...ONE_PROCESS);
+  const result = JSON.parse(out) as { rarePaths: Record<string, number> };
+  expect(result).toMatchObject({ schedules: 3, violation: null });
+  expect(result.rarePaths.truncation).toBeGreaterThan(0);
+  expect(status).toBe(0);
+});
+
+const empty = clusterWith('kraft');
+const noTopics = file('empty.json', { ...empty, cluster: { ...empty.cluster, topics: [], producers: [] } });
+
+test.each([
+  [['--guarantee', 'no-loss'], 'need a scenario'],
+  [[acksOne, '--faults', 'kill,flood'], '"flood" is not one of'],
+  [['--shard', '0/2'], 'I from 1 to N'],
+  [[acksOne, '--out', join(folder, 'missing', 'found.json')], 'cannot be written'],
+  [[noTopics], 'no topic to write to'],
+])('invalid arguments %# exit with 2 and name the cause', async (args, cause) => {
+  const { status, err } = await run('simulate', ...args);
+  expect(err).toContain(cause);
+  expect(status).toBe(2);
+});
