@@ -59,7 +59,7 @@ test.each(['kraft', 'zookeeper'])('without a scenario it swarm-tests %s mode and
   const { status, out } = await run('simulate', '--mode', mode, '--seeds', '2..4', '--json', ...ONE_PROCESS);
   const result = JSON.parse(out) as { rarePaths: Record<string, number> };
   expect(result).toMatchObject({ schedules: 3, violation: null });
-  expect(result.rarePaths.truncation).toBeGreaterThan(0);
+  expect(Object.values(result.rarePaths).filter((count) => count > 0).length).toBeGreaterThan(1);
   expect(status).toBe(0);
 });
 

@@ -1,6 +1,6 @@
 import type { PartitionImage } from '../engine/metadata/cluster-image.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
-import type { FaultSource } from './faults.ts';
+import { FAULT_SOURCES, type FaultSource } from './faults.ts';
 import type { TraceEvent } from '../projection/view.ts';
 import type { Player } from '../runtime/in-process/player.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
@@ -70,6 +70,9 @@ const MAX_WAIT_PERCENT = 260;
 
 type Range = readonly [from: number, to: number];
 
+/** In a cascade, each new leader fails as soon as it is elected. Attrition takes the followers first, then the leader. */
+type Pattern = 'random' | 'cascade' | 'attrition';
+
 interface Schedule {
   readonly host: ScheduleHost;
   readonly prng: Prng;
@@ -84,18 +87,22 @@ export function playSchedule(host: ScheduleHost, prng: Prng, plan: SchedulePlan)
   const schedule: Schedule = { host, prng, unitMs: sessionTimeoutMs(world), undos: [] };
   const targets = clusterImage(world).partitions.filter(({ topic }) => plan.topics.includes(topic));
   const key = targets.length === 0 ? null : pick(prng, targets).key;
-  // In a cascade, each new leader fails as soon as it has been elected.
-  const isCascade = oneIn(prng, 4);
-  const durations = oneIn(prng, 2) ? DURATIONS : DURATIONS.slice(-1);
+  const pattern = pick<Pattern>(prng, ['random', 'random', 'cascade', 'attrition']);
+  const durations = pattern !== 'attrition' && oneIn(prng, 2) ? DURATIONS : DURATIONS.slice(-1);
+  // A power cut does the most harm to a cluster that other faults have weakened.
+  const weakening = plan.sources.filter((source) => source !== FAULT_SOURCES.power);
+  const endsWithPowerCut = weakening.length > 0 && weakening.length < plan.sources.length && oneIn(prng, 2);
   let powerCuts = 0;
   for (let i = 0; i < plan.faultCount && violationsOf(host.player.checker).length === 0; i++) {
     let aimedAt: string | null = null;
-    if (i > 0 && isCascade) waitForMoment(schedule, ['LeaderElected', 'BecameLeader'], key);
-    else if (i > 0 && oneIn(prng, 2)) aimedAt = waitForMoment(schedule, plan.moments, key);
+    if (i > 0 && pattern === 'cascade') waitForMoment(schedule, ['LeaderElected', 'BecameLeader'], key);
+    else if (i > 0 && pattern === 'random' && oneIn(prng, 2)) aimedAt = waitForMoment(schedule, plan.moments, key);
     else advanceBy(schedule, drawMs(schedule, i === 0 ? [0, 100] : pick(prng, GAPS)));
     const partition = clusterImage(world).partitions.find((one) => one.key === key);
-    const source = pick(prng, plan.sources);
-    for (const victim of victimsOf(prng, partition, isCascade)) {
+    const isLast = i === plan.faultCount - 1;
+    const source =
+      endsWithPowerCut && isLast ? FAULT_SOURCES.power : pick(prng, endsWithPowerCut ? weakening : plan.sources);
+    for (const victim of victimsOf(prng, partition, pattern === 'attrition' && isLast ? 'cascade' : pattern)) {
       const { commands, undo } = source({ world, prng, partition, host: aimedAt, victim });
       if (commands.some(({ type }) => type === 'powerOff') && ++powerCuts > plan.maxPowerCuts) continue;
       if (commands.filter((command) => issueCommand(world, command).ok).length === 0) continue;
@@ -108,11 +115,13 @@ export function playSchedule(host: ScheduleHost, prng: Prng, plan: SchedulePlan)
 }
 
 /** Returns the brokers that a fault strikes at once. Null leaves the choice to the fault. */
-function victimsOf(prng: Prng, partition: PartitionImage | undefined, isCascade: boolean): readonly (number | null)[] {
+function victimsOf(prng: Prng, partition: PartitionImage | undefined, pattern: Pattern): readonly (number | null)[] {
   const leader = partition?.leader ?? -1;
-  if (isCascade && leader >= 0) return [leader];
   const followers = partition?.isr.filter((id) => id !== leader) ?? [];
-  return followers.length > 1 && oneIn(prng, 4) ? followers : [null];
+  if (leader < 0) return [null];
+  if (pattern === 'random') return followers.length > 1 && oneIn(prng, 4) ? followers : [null];
+  if (pattern === 'cascade' || followers.length === 0) return [leader];
+  return oneIn(prng, 2) ? followers : [pick(prng, followers)];
 }
 
 export function nowMs(world: World): number {

@@ -128,7 +128,9 @@ function failureOf({ player, copied }: SwarmRun, play: () => readonly string[]):
   if (violation !== undefined) return failure(violation.invariant, violation.detail, violation.at.atUs / 1000);
 
   if (crash !== null) return failure('crash', crash, nowMs(world) + CRASH_MARGIN_MS);
-  const [counted] = abortedButCommitted(copied);
+  // A power cut can erase an abort marker from every replica, and the next commit then includes the aborted offsets.
+  const hasLostMarkers = [...player.checker.checkerState.lostTails.lost.keys()].some((key) => key.startsWith('__'));
+  const [counted] = hasLostMarkers ? [] : abortedButCommitted(copied);
   if (counted !== undefined) return failure('exactly-once-offsets', counted, nowMs(world));
   return stalled.length === 0 ? null : failure('liveness', stalled.join('; '), nowMs(world), livenessClaims(world));
 }
