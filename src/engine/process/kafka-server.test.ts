@@ -317,9 +317,10 @@ describe('shutdown', () => {
 
   test('a follower recovers its log after a power cut and refetches the lost records', () => {
     const kafka = withTopic();
+    const { flushSequence } = runnerOf(kafka, 'b3').state.disk;
     for (const value of ['a', 'b', 'c']) send(kafka, 1, value);
     run(kafka, 1);
-    command(kafka, 'b3', { type: 'powerOff', exactDevice: 0, torn: false });
+    command(kafka, 'b3', { type: 'powerOff', exactDevice: flushSequence, torn: false });
     run(kafka, 25);
     command(kafka, 'b3', { type: 'start' });
     run(kafka, 8);

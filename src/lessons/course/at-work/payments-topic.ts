@@ -135,8 +135,8 @@ export const paymentsTopic: Lesson = {
         ko: 'acks는 프로듀서 설정이고 나머지 둘은 토픽 설정입니다. 장애를 일으키기 전에 셋을 모두 바꾸세요.',
       },
       {
-        en: 'Click producer-1, choose “Inspect” and set acks to all. Click payments-0, open “Topic settings” and change the other two; unclean election is under “Other settings”. Then kill brokers 1 and 2.',
-        ko: 'producer-1을 누르고 ‘내부 보기’에서 acks를 all로 바꾸세요. payments-0을 누르고 ‘토픽 설정’에서 나머지 둘을 바꾸세요. 언클린 선출은 ‘그 밖의 설정’에 있습니다. 그다음 브로커 1과 2를 강제 종료하세요.',
+        en: 'Click producer-1, choose “Inspect” and set acks to all. Click payments-0, open “Topic settings…” and change the other two; unclean election is under “Other settings”. Then kill brokers 1 and 2.',
+        ko: 'producer-1을 누르고 ‘내부 보기’에서 acks를 all로 바꾸세요. payments-0을 누르고 ‘토픽 설정…’에서 나머지 둘을 바꾸세요. 언클린 선출은 ‘그 밖의 설정’에 있습니다. 그다음 브로커 1과 2를 강제 종료하세요.',
       },
     ],
   },
