@@ -53,6 +53,7 @@ const CORRECT_ANSWERS: Readonly<Record<string, number>> = {
   'lost-with-acks-1': 1,
   'rebalance-storm': 2,
   'disk-full': 2,
+  'payments-topic': 1,
 };
 
 function solvedOutcome(id: string) {
