@@ -1,6 +1,6 @@
-import { type SearchRequest, prepareSearch, trySchedule } from '../simulation/search.ts';
+import { type SearchRequest, type SearchTopics, prepareSearch, trySchedule } from '../simulation/search.ts';
 import type { ClusterMode } from '../engine/world/scenario.ts';
-import type { Counterexample } from '../simulation/counterexample.ts';
+import { type Counterexample, EngineCrash } from '../simulation/counterexample.ts';
 import { type SwarmFailure, playSwarmSeed } from '../simulation/swarm.ts';
 
 /** What every process of a simulation does with its seeds. */
@@ -15,15 +15,28 @@ export interface SeedOutcome {
   readonly failure: Counterexample | SwarmFailure | null;
 }
 
-/** Prepares a job, and returns the function that plays one of its seeds. */
-export function seedPlayerOf(job: Job): (seed: number) => SeedOutcome {
-  if (job.kind === 'swarm') return (seed) => ({ seed, ...playSwarmSeed(seed, job.mode) });
-  const search = prepareSearch(job.request);
-  return (seed) => {
-    try {
-      return { seed, paths: [], failure: trySchedule(search, seed) };
-    } catch (error) {
-      throw new Error(`seed ${seed}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
-    }
+export interface PreparedJob {
+  /** Null for the swarm, and for a cluster that crashes the engine while it boots. */
+  readonly topics: SearchTopics | null;
+  readonly play: (seed: number) => SeedOutcome;
+}
+
+export function prepareJob(job: Job): PreparedJob {
+  if (job.kind === 'swarm') return { topics: null, play: (seed) => ({ seed, ...playSwarmSeed(seed, job.mode) }) };
+  const search = orCrash(() => prepareSearch(job.request));
+  if ('check' in search) return { topics: null, play: (seed) => ({ seed, paths: [], failure: search }) };
+  return {
+    topics: search.topics,
+    play: (seed) => ({ seed, paths: [], failure: orCrash(() => trySchedule(search, seed)) }),
   };
+}
+
+/** Returns the result of `play`, or else the engine's exception as the failure that the swarm would report. */
+export function orCrash<T>(play: () => T): T | SwarmFailure {
+  try {
+    return play();
+  } catch (error) {
+    if (error instanceof EngineCrash) return { check: 'crash', detail: error.message, scenario: error.scenario };
+    throw error;
+  }
 }

@@ -1,27 +1,29 @@
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { type Job, type SeedOutcome, seedPlayerOf } from './simulate-job.ts';
+import { type Job, type SeedOutcome, prepareJob } from './simulate-job.ts';
+import type { SearchTopics } from '../simulation/search.ts';
 
 /** In the built package, the worker is a bundle next to this one. */
 const WORKER_FILE = import.meta.url.endsWith('.ts') ? './simulate-worker.ts' : './simulate-worker.js';
 
 /**
  * Plays seeds in `processCount` processes until `nextSeed` returns null. Every seed that was
- * handed out is finished, so the lowest failing seed does not depend on the number of cores.
+ * handed out is finished, so the lowest failing seed does not depend on the number of cores. Returns a search's topics.
  */
 export async function playSeeds(
   job: Job,
   processCount: number,
   nextSeed: () => number | null,
   onOutcome: (outcome: SeedOutcome) => void,
-): Promise<void> {
+): Promise<SearchTopics | null> {
   // A cluster that cannot be searched is reported before any process starts.
-  const play = seedPlayerOf(job);
+  const { topics, play } = prepareJob(job);
   if (processCount > 1) {
     const stop = new AbortController();
     const workers = Array.from({ length: processCount }, () => runWorker(job, stop.signal, nextSeed, onOutcome));
     await Promise.all(workers).finally(() => stop.abort());
   } else for (let seed = nextSeed(); seed !== null; seed = nextSeed()) onOutcome(play(seed));
+  return topics;
 }
 
 function runWorker(

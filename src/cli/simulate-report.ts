@@ -8,7 +8,11 @@ import { openingTimeOf } from '../scenario/built-in/opening-time.ts';
 import { ENGINE_VERSION } from '../scenario/engine-version.ts';
 import { DEFAULT_PORT } from './arguments.ts';
 import { formatTime } from '../kafka-tools/output.ts';
-import { commandText } from '../scenario/links/write-command.ts';
+import { writeCommand } from '../scenario/links/write-command.ts';
+import type { Command } from '../engine/world/command.ts';
+import type { SearchTopics } from '../simulation/search.ts';
+import { describeChange } from '../simulation/fixes.ts';
+import type { ConfigChange } from '../simulation/fixes-apply.ts';
 
 type AnyFailure = Counterexample | SwarmFailure;
 
@@ -19,6 +23,7 @@ export interface FailedSeed {
 
 export interface SimulationResult {
   readonly job: Job;
+  readonly topics: SearchTopics | null;
   readonly seedCount: number;
   readonly seconds: number;
   /** How many seeds reached each rare path. */
@@ -27,6 +32,8 @@ export interface SimulationResult {
   readonly failures: readonly FailedSeed[];
   /** The failure of the lowest seed. */
   readonly found: { readonly seed: number; readonly original: AnyFailure; readonly shrunk: AnyFailure } | null;
+  /** The changes with which a rerun of that failure kept the guarantee. */
+  readonly fix: readonly ConfigChange[] | null;
   /** The file that its scenario was written to. */
   readonly out: string | null;
 }
@@ -62,19 +69,29 @@ function linkOf(scenario: Scenario): string | null {
   return encoded.ok ? `http://localhost:${DEFAULT_PORT}/${encoded.link}` : null;
 }
 
-export function resultAsJson({ job, seedCount, seconds, paths, failures, found }: SimulationResult): object {
+export function resultAsJson({
+  job,
+  topics,
+  seedCount,
+  seconds,
+  paths,
+  failures,
+  found,
+  fix,
+}: SimulationResult): object {
   return {
     schedules: seedCount,
     seconds: Number(seconds.toFixed(1)),
     ...(job.kind === 'swarm'
       ? { rarePaths: Object.fromEntries(paths) }
-      : { guarantees: job.request.guarantees, faults: job.request.faults }),
+      : { guarantees: job.request.guarantees, faults: job.request.faults, topics }),
     failedSeeds: failures.map(({ seed }) => seed),
     violation: found && {
       seed: found.seed,
       ...checkOf(found.shrunk),
       verdict: engineBugOf(found.shrunk) === null ? 'allowed' : 'engine-bug',
       engineBug: engineBugOf(found.shrunk),
+      fix,
       link: linkOf(found.shrunk.scenario),
       scenario: found.shrunk.scenario,
     },
@@ -82,13 +99,16 @@ export function resultAsJson({ job, seedCount, seconds, paths, failures, found }
 }
 
 export function resultAsText(result: SimulationResult): readonly string[] {
-  const { job, seedCount, seconds, paths, failures, found, out } = result;
+  const { job, topics, seedCount, seconds, paths, failures, found, fix, out } = result;
   const tried = `${plural(seedCount, 'schedule')} in ${seconds.toFixed(1)} s`;
   const reached = [...paths].map(([name, count]) => `  ${String(count || 'never').padStart(6)}  ${name}`);
   const head =
     job.kind === 'swarm'
       ? ['Seeds that reached each rare path:', ...reached, '']
-      : [`Guarantees: ${job.request.guarantees.join(', ')}. Faults: ${job.request.faults.join(', ')}.`];
+      : [
+          `Guarantees: ${job.request.guarantees.join(', ')}. Faults: ${job.request.faults.join(', ')}.`,
+          ...topicLines(topics),
+        ];
   if (found === null) return [...head, `No violation found in ${tried}. This is not a proof that there is none.`];
   const { scenario } = found.shrunk;
   const engineBug = engineBugOf(found.shrunk);
@@ -102,12 +122,40 @@ export function resultAsText(result: SimulationResult): readonly string[] {
       ? 'This is allowed by these settings and faults: Kafka does not promise more.'
       : `This is an engine bug in Highwater${'violation' in found.shrunk ? `: ${engineBug}` : ''}.`,
     '',
-    `${plural(scenario.commands.length, 'command')}${found.shrunk === found.original ? '' : `, shrunk from ${originalCount}`}:`,
-    ...scenario.commands.map(({ atMs, command }) => `  ${formatTime(atMs * 1000)}  ${commandText(command)}`),
+    `${plural(scenario.commands.length, 'command')}${scenario.commands.length < originalCount ? `, shrunk from ${originalCount}` : ''}:`,
+    ...scenario.commands.map(({ atMs, command }) => `  ${formatTime(atMs * 1000)}  ${commandLine(command)}`),
     '',
+    ...(fix === null
+      ? []
+      : ['A rerun of these commands keeps the guarantee with:', ...fix.map((one) => `  ${describeChange(one)}`), '']),
     ...(link === null ? ['The scenario is too large for a link.'] : [`Open it: ${link}`]),
     out === null ? 'Use --out FILE to save it as a scenario.' : `Saved as ${out}, which 'highwater run' replays.`,
   ];
+}
+
+function topicLines(topics: SearchTopics | null): readonly string[] {
+  if (topics === null) return [];
+  const { searched, withDefaultProducer, similar, unacknowledged } = topics;
+  const lines = [`Topics searched: ${searched.join(', ')}.`];
+  if (withDefaultProducer.length > 0)
+    lines.push(
+      `Added a producer with Kafka's defaults (acks=all) for: ${withDefaultProducer.join(', ')}. The result may differ with other producer configs.`,
+    );
+  if (similar.length > 0)
+    lines.push(
+      `Not searched: ${plural(similar.length, 'topic')} with the same replication factor, min ISR and unclean election setting as a topic that has a producer.`,
+    );
+  if (unacknowledged.length > 0)
+    lines.push(
+      `Not searched: ${plural(unacknowledged.length, 'topic')} whose producer gets no acknowledgment even without faults (${unacknowledged.join(', ')}).`,
+    );
+  return lines;
+}
+
+/** Formats a command as in a readable link, or with its arguments as JSON if it has no such form. */
+function commandLine(command: Command): string {
+  const { type, ...args } = command;
+  return writeCommand(command) ?? `${type}(${JSON.stringify(args)})`;
 }
 
 function plural(count: number, noun: string): string {

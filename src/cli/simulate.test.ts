@@ -1,9 +1,11 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { clusterWith } from '../simulation/search.test-support.ts';
+import { clusterWith, producerSpec, scenarioWith, topicSpec } from '../simulation/search.test-support.ts';
 import { runCli } from './cli.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'highwater-simulate-'));
@@ -29,6 +31,7 @@ test('a loss is shrunk to a few commands, whose file and link both fail when the
   const { status, out } = await run('simulate', acksOne, '--guarantee', 'no-loss', '--out', saved, ...ONE_PROCESS);
   expect(status).toBe(1);
   expect(out).toContain('allowed by these settings');
+  expect(out).toContain('producer: acks=1 -> all');
   const { commands } = JSON.parse(readFileSync(saved, 'utf8')) as Scenario;
   expect(commands.length).toBeLessThanOrEqual(5);
   for (const argument of [saved, /http:\S+/.exec(out)?.[0] ?? '']) {
@@ -48,6 +51,45 @@ test('shards together try each seed once', async () => {
   const sharded = [...(await failedSeeds('--shard', '1/2')), ...(await failedSeeds('--shard', '2/2'))];
   expect(sharded.sort((a, b) => a - b)).toEqual(all);
 });
+
+test('worker processes report the same violation as one process', async () => {
+  const args = ['simulate', acksOne, '--guarantee', 'no-loss', '--no-shrink', '--json'];
+  const program = fileURLToPath(new URL('highwater.ts', import.meta.url));
+  const forked = spawnSync(process.execPath, ['--import', 'tsx', program, ...args, '--jobs', '2'], {
+    encoding: 'utf8',
+  });
+  const { violation } = JSON.parse((await run(...args, ...ONE_PROCESS)).out) as { violation: { seed: number } };
+  expect(violation.seed).toBeGreaterThan(0);
+  expect(forked.status).toBe(1);
+  expect(JSON.parse(forked.stdout)).toMatchObject({ violation });
+}, 120_000);
+
+test('an empty shard says that it has no seeds and exits with 0', async () => {
+  const { status, out } = await run('simulate', acksOne, '--seeds', '1..2', '--shard', '3/4');
+  expect([status, out]).toEqual([0, 'This shard has no seeds, so no schedule was tried.']);
+});
+
+test('the text and the JSON name the topics that were and were not searched', async () => {
+  const topics = [topicSpec('a'), topicSpec('b'), topicSpec('keyed', { 'cleanup.policy': 'compact' })];
+  const path = file('topics.json', scenarioWith({ topics, producers: [producerSpec('keyed')] }));
+  const args = ['simulate', path, '--seeds', '1', ...ONE_PROCESS];
+  expect((await run(...args)).out).toMatch(
+    /Topics searched: a\.\n.*\(acks=all\) for: a\..*\nNot searched: 1 topic with the same.*\nNot searched: 1 topic .*\(keyed\)/,
+  );
+  expect(JSON.parse((await run(...args, '--json')).out)).toMatchObject({
+    topics: { searched: ['a'], withDefaultProducer: ['a'], similar: ['b'], unacknowledged: ['keyed'] },
+  });
+}, 60_000);
+
+test('the report prints the arguments of every command, and does not call a longer schedule shrunk', async () => {
+  const scenario = scenarioWith(
+    { topics: [{ ...topicSpec('a'), assignment: { 0: [1] }, replicationFactor: 1 }], producers: [producerSpec('a')] },
+    [{ type: 'alterPartitionReassignments', topic: 'a', partition: 0, replicas: [2] }],
+  );
+  const { out } = await run('simulate', file('moved.json', scenario), '--faults', 'power', ...ONE_PROCESS);
+  expect(out).toContain('alterPartitionReassignments({"topic":"a","partition":0,"replicas":[2]})');
+  expect(out).toMatch(/^\d commands:$/m);
+}, 60_000);
 
 test('without a violation it counts the schedules and says that they prove nothing', async () => {
   const { status, out } = await run('simulate', 'default-cluster', '--seeds', '1..3', ...ONE_PROCESS);

@@ -10,7 +10,7 @@ import {
   failureSummary,
 } from './simulate-report.ts';
 import { scenarioText } from '../scenario/links/exported-scenario.ts';
-import type { Job, SeedOutcome } from './simulate-job.ts';
+import { type Job, type SeedOutcome, orCrash } from './simulate-job.ts';
 import { DEFAULT_FAULT_KINDS } from '../simulation/fault-kinds.ts';
 import { findScenarioInMode } from './scenario-file.ts';
 import { GUARANTEES } from '../engine/world/claim.ts';
@@ -21,6 +21,8 @@ import type { Counterexample } from '../simulation/counterexample.ts';
 import { type SwarmFailure, shrinkSwarmFailure } from '../simulation/swarm.ts';
 import { smallest } from '../simulation/shrink-scenario.ts';
 import { shrink } from '../simulation/shrink.ts';
+import { suggestFix } from '../simulation/fixes.ts';
+import type { ConfigChange } from '../simulation/fixes-apply.ts';
 import { type SimulateOptions, DEFAULT_LAST_SEED } from './arguments.ts';
 
 const PROGRESS_EVERY_MS = 5000;
@@ -31,18 +33,21 @@ export async function simulate(argument: string | undefined, options: SimulateOp
   const job = jobOf(argument, options);
   if (options.out !== undefined) checkWritable(options.out);
   const startMs = performance.now();
-  const { seedCount, paths, failures } = await playJob(job, options, io);
+  const played = await playJob(job, options, io);
   const seconds = (performance.now() - startMs) / 1000;
-  const [first] = failures;
+  const [first] = played.failures;
   if (first !== undefined && options.shrink) io.err(`Seed ${first.seed} fails. Shrinking its schedule.`);
   const found =
     first === undefined
       ? null
       : { seed: first.seed, original: first.failure, shrunk: options.shrink ? shrunk(first.failure) : first.failure };
-  const result: SimulationResult = { job, seedCount, seconds, paths, failures, found, out: options.out ?? null };
   if (found !== null && options.out !== undefined) writeFileSync(options.out, scenarioText(found.shrunk.scenario));
+  const fix = found !== null && options.shrink ? fixOf(found.shrunk, io) : null;
+  const result: SimulationResult = { ...played, job, seconds, found, fix, out: options.out ?? null };
+  const hasSeeds = seedsOf(job, options).count > 0;
+  if (!hasSeeds) io[options.json ? 'err' : 'out']('This shard has no seeds, so no schedule was tried.');
   if (options.json) io.out(JSON.stringify(resultAsJson(result), null, 2));
-  else for (const line of resultAsText(result)) io.out(printable(line));
+  else if (hasSeeds) for (const line of resultAsText(result)) io.out(printable(line));
   return found === null ? 0 : 1;
 }
 
@@ -85,7 +90,7 @@ async function playJob(
   job: Job,
   options: SimulateOptions,
   io: Io,
-): Promise<Pick<SimulationResult, 'seedCount' | 'paths' | 'failures'>> {
+): Promise<Pick<SimulationResult, 'topics' | 'seedCount' | 'paths' | 'failures'>> {
   const { first, step, count } = seedsOf(job, options);
   const paths = new Map(job.kind === 'swarm' ? rarePathsOf(job.mode).map(({ name }) => [name, 0]) : []);
   const failures: FailedSeed[] = [];
@@ -108,13 +113,23 @@ async function playJob(
     io.err(`${seedCount}${total} schedules tried, ${((1000 * seedCount) / elapsedMs).toFixed(1)} per second`);
   };
   try {
-    await playSeeds(job, Math.min(count, options.jobs ?? availableParallelism()), nextSeed, onOutcome);
+    const topics = await playSeeds(job, Math.min(count, options.jobs ?? availableParallelism()), nextSeed, onOutcome);
+    return { topics, seedCount, paths, failures: failures.sort((a, b) => a.seed - b.seed) };
   } catch (error) {
     throw error instanceof SearchError ? new UsageError(error.message, { cause: error }) : error;
   }
-  return { seedCount, paths, failures: failures.sort((a, b) => a.seed - b.seed) };
 }
 
 function shrunk(failure: Counterexample | SwarmFailure): Counterexample | SwarmFailure {
-  return 'violation' in failure ? smallest(shrink(failure)) : smallest(shrinkSwarmFailure(failure));
+  return 'violation' in failure ? orCrash(() => smallest(shrink(failure))) : smallest(shrinkSwarmFailure(failure));
+}
+
+/** Returns the changes that prevent a violation. An exception in a rerun is printed, so that the violation is still reported. */
+function fixOf(failure: Counterexample | SwarmFailure, io: Io): readonly ConfigChange[] | null {
+  try {
+    return 'violation' in failure ? (suggestFix(failure)?.changes ?? null) : null;
+  } catch (error) {
+    io.err(printable(`Config changes could not be tested: ${error instanceof Error ? error.message : String(error)}`));
+    return null;
+  }
 }

@@ -13,6 +13,13 @@ import type { Guarantee } from '../engine/world/claim.ts';
 import { type Bilingual, bilingual } from '../scenario/claims/bilingual.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
+import { settleTopicConfigs } from '../engine/invariants/requested-configs.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
+
+/** The clock stops at the start of the window in which the engine threw, and no machine is idle for this long. */
+const CRASH_MARGIN_MS = 5000;
+/** `written-once` sees a duplicate only after a request timeout and ten more acknowledgements. */
+const INVARIANT_DELAY_MS = 45_000;
 
 /** A run that violates a guarantee. */
 export interface Counterexample {
@@ -46,9 +53,31 @@ export function newGuaranteeRun(scenario: Scenario, from?: RunCheckpoint): Guara
     world: player.world,
     trace,
     watcher: null,
-    advance: (untilMs) => playUntil(player, untilMs),
+    advance: (untilMs) => withCrashScenario(player.world, () => playUntil(player, untilMs)),
   };
   return run;
+}
+
+/** An exception in the engine, with the scenario that reproduces it. */
+export class EngineCrash extends Error {
+  readonly scenario: Scenario;
+
+  constructor(world: World, cause: unknown) {
+    super(cause instanceof Error ? cause.message : String(cause), { cause });
+    this.name = 'EngineCrash';
+    const untilMs = Math.ceil(nowMs(world)) + CRASH_MARGIN_MS;
+    const claims = [{ type: 'invariantsHold', atMs: untilMs } as const];
+    this.scenario = { ...world.scenario, commands: acceptedCommands(world), claims, untilMs };
+  }
+}
+
+/** Calls `play`, and rethrows any exception as an `EngineCrash` of this world. */
+export function withCrashScenario(world: World, play: () => void): void {
+  try {
+    play();
+  } catch (error) {
+    throw error instanceof EngineCrash ? error : new EngineCrash(world, error);
+  }
 }
 
 export interface RunCheckpoint {
@@ -89,10 +118,14 @@ export function violationIn(scenario: Scenario): GuaranteeViolation | null {
   return findViolation(claim.guarantee, run);
 }
 
-/** Replays a scenario with the invariants, and describes the first one that is violated. */
+/** Replays a counterexample with the invariants, and describes the first one that is violated. Its faults begin after `openMs`. */
 export function engineBugIn(scenario: Scenario): string | null {
   const player = newPlayer(scenario);
-  playUntil(player, scenario.untilMs);
+  withCrashScenario(player.world, () => {
+    playUntil(player, scenario.openMs ?? 0);
+    settleTopicConfigs(player.checker.checkerState.requested, clusterImage(player.world).topics);
+    playUntil(player, scenario.untilMs + INVARIANT_DELAY_MS);
+  });
   const [first] = violationsOf(player.checker);
   return first === undefined ? null : `${first.invariant}: ${first.detail}`;
 }

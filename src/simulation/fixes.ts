@@ -50,8 +50,16 @@ export function suggestFix(counterexample: Counterexample): Fix | null {
   return null;
 }
 
-/** Formats a change as `producer: acks=1 -> all`. */
+const ELR_LIMIT = 'they tolerate min ISR - 1 unclean shutdowns, and a kill is one';
+const CLUSTER_CHANGES = {
+  truncation: 'truncate by leader epoch, as current Kafka does',
+  mode: `use Kafka 4.4 with KRaft, which has eligible leader replicas (${ELR_LIMIT})`,
+  eligibleLeaderReplicas: `enable eligible leader replicas (${ELR_LIMIT})`,
+} as const;
+
+/** Formats a config change as `producer: acks=1 -> all`, and any other change as a phrase. */
 export function describeChange(change: ConfigChange): string {
+  if (change.scope === 'cluster') return `cluster: ${CLUSTER_CHANGES[change.name]}`;
   const subject = change.scope === 'topic' ? `topic ${change.topic}` : change.scope;
   return `${subject}: ${change.name}=${change.from} -> ${change.to}`;
 }

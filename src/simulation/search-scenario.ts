@@ -2,6 +2,9 @@ import type { Command } from '../engine/world/command.ts';
 import type { Scenario, TimedCommand } from '../engine/world/scenario.ts';
 import { openingTimeOf } from '../scenario/built-in/opening-time.ts';
 import type { ProducerSpec } from '../engine/world/command-fields.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
+import { scenarioFeatures } from '../engine/world/scenario-features.ts';
+import type { World } from '../engine/world/world-state.ts';
 
 /** The commands that define a cluster, as opposed to faults, records and queries. */
 const SET_UP_COMMANDS: ReadonlySet<Command['type']> = new Set([
@@ -22,7 +25,8 @@ const MAX_SET_UP_GAP_MS = 3000;
 const MIN_RECORDS_PER_SECOND = 2;
 const MAX_RECORDS_PER_SECOND = 10;
 const MAX_VALUE_BYTES = 1024;
-const MAX_ADDED_PRODUCERS = 3;
+/** A compacted topic rejects records without a key, and many keys reach every partition. */
+const ADDED_KEY_COUNT = 1000;
 
 /**
  * Returns the scenario on which a search injects faults. It has the cluster's settings and its later changes to them,
@@ -41,15 +45,47 @@ export function searchScenarioOf(scenario: Scenario): Scenario {
   return { format: 1, name, title, seed, cluster, commands, claims: [], untilMs: commands.at(-1)?.atMs ?? 0 };
 }
 
-/** Adds a producer with Kafka's default settings for each of the first topics. */
+/** Returns each topic's replication factors, min ISR and unclean election setting as one string. Internal topics are left out. */
+export function durabilitySettingsOf(world: World): ReadonlyMap<string, string> {
+  const image = clusterImage(world);
+  const defaults = {
+    'min.insync.replicas': '1',
+    'unclean.leader.election.enable': String(scenarioFeatures(world.scenario).uncleanByDefault),
+  };
+  const inherited = { ...world.scenario.cluster.brokerConfigs, ...image.brokerConfigs(null) };
+  const topics = image.topics.filter(({ internal, deletion }) => !internal && deletion === null);
+  return new Map(
+    topics.map(({ topic, configs }) => {
+      const counts = image.partitions.flatMap((one) => (one.topic === topic ? [one.replicas.length] : []));
+      const values = Object.entries(defaults).map(([name, fallback]) =>
+        (configs[name] ?? inherited[name] ?? fallback).trim().toLowerCase(),
+      );
+      return [topic, JSON.stringify([[...new Set(counts)].sort((a, b) => a - b), values])];
+    }),
+  );
+}
+
+/** Adds a producer with Kafka's default settings for each topic. */
 export function withProducers(scenario: Scenario, topics: readonly string[]): Scenario {
   const taken = JSON.stringify([scenario.cluster.producers, scenario.commands]);
-  const added = topics.slice(0, MAX_ADDED_PRODUCERS).map((topic, i) => {
+  const producers = [...scenario.cluster.producers];
+  const commands = [...scenario.commands];
+  topics.forEach((topic, i) => {
     let name = `producer-${i + 1}`;
     while (taken.includes(`"${name}"`)) name = `new-${name}`;
-    return { name, config: steadyWorkload({ configs: {}, topic, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 }) };
+    const config = steadyWorkload({
+      configs: {},
+      topic,
+      recordsPerSecond: 0,
+      keyCount: ADDED_KEY_COUNT,
+      valueBytes: 0,
+    });
+    // A producer that starts before its topic exists could auto-create it with other settings.
+    if (scenario.commands.some(({ command }) => command.type === 'createTopic' && command.topic === topic))
+      commands.push({ atMs: scenario.untilMs + MAX_SET_UP_GAP_MS, command: { type: 'addProducer', name, config } });
+    else producers.push({ name, config });
   });
-  return { ...scenario, cluster: { ...scenario.cluster, producers: [...scenario.cluster.producers, ...added] } };
+  return { ...scenario, cluster: { ...scenario.cluster, producers }, commands, untilMs: commands.at(-1)?.atMs ?? 0 };
 }
 
 function withSteadyTraffic(command: Command): Command {

@@ -9,12 +9,14 @@ import {
   type Counterexample,
   scenarioOfViolation,
   engineBugIn,
+  withCrashScenario,
 } from './counterexample.ts';
-import { searchScenarioOf, withProducers } from './search-scenario.ts';
+import { durabilitySettingsOf, searchScenarioOf, withProducers } from './search-scenario.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { nowMs, playSchedule, REPLICATION_MOMENTS, sessionTimeoutMs } from './fault-schedule.ts';
 import { hostsWith, FAULT_SOURCES, restartsOf } from './faults.ts';
 import type { World } from '../engine/world/world-state.ts';
+import type { TraceRecord } from '../engine/machine/contract.ts';
 import type { TraceEvent } from '../projection/view.ts';
 import { findViolation } from '../scenario/claims/guarantees.ts';
 import { createPrng, oneIn } from './prng.ts';
@@ -34,8 +36,18 @@ export interface Search {
   readonly request: SearchRequest;
   readonly scenario: Scenario;
   readonly booted: RunCheckpoint;
-  /** The topics that are being written. */
-  readonly topics: readonly string[];
+  readonly topics: SearchTopics;
+}
+
+/** The topics that a search does and does not cover. */
+export interface SearchTopics {
+  readonly searched: readonly string[];
+  /** The searched topics for which a producer with Kafka's defaults was added. */
+  readonly withDefaultProducer: readonly string[];
+  /** Not searched: they have no producer, and a topic with the same durability settings has one. */
+  readonly similar: readonly string[];
+  /** Not searched: their producer gets no acknowledgement even without faults. */
+  readonly unacknowledged: readonly string[];
 }
 
 const SEARCH_ERRORS = {
@@ -64,14 +76,21 @@ const MAX_RECOVERY_SESSIONS = 8;
 export function prepareSearch(request: SearchRequest): Search {
   let scenario = searchScenarioOf(request.scenario);
   let run = boot(scenario);
-  if (producerCount(run.world) === 0) {
-    const topics = clusterImage(run.world).topics.flatMap(({ topic, internal }) => (internal ? [] : [topic]));
-    if (topics.length === 0) throw new SearchError('no-topic');
-    scenario = withProducers(scenario, topics);
+  const added = topicsNeedingProducer(run);
+  if (added.length > 0) {
+    scenario = withProducers(scenario, added);
     run = boot(scenario);
   }
-  const topics = [...new Set(acknowledgementsSince(run, 0).map(({ topic }) => topic))];
-  if (topics.length === 0) throw new SearchError('not-ready');
+  const written = new Set(producerTopics(run.world));
+  if (written.size === 0) throw new SearchError('no-topic');
+  const searched = acknowledgedTopics(run);
+  if (searched.length === 0) throw new SearchError('not-ready');
+  const topics: SearchTopics = {
+    searched,
+    withDefaultProducer: searched.filter((topic) => added.includes(topic)),
+    similar: [...durabilitySettingsOf(run.world).keys()].filter((one) => !written.has(one) && !searched.includes(one)),
+    unacknowledged: [...written].filter((topic) => !searched.includes(topic)),
+  };
   const startMs = nowMs(run.world);
   return {
     request,
@@ -81,29 +100,58 @@ export function prepareSearch(request: SearchRequest): Search {
   };
 }
 
+/** Returns one topic without a producer for each combination of durability settings that no written topic has. */
+function topicsNeedingProducer(run: GuaranteeRun): readonly string[] {
+  const settings = durabilitySettingsOf(run.world);
+  const written = producerTopics(run.world);
+  const covered = new Set(acknowledgedTopics(run).map((topic) => settings.get(topic)));
+  const topics: string[] = [];
+  for (const [topic, combination] of settings) {
+    if (written.includes(topic) || covered.has(combination)) continue;
+    covered.add(combination);
+    topics.push(topic);
+  }
+  return topics;
+}
+
+/** Returns the topics in which records were acknowledged after the set-up, sorted by name. */
+function acknowledgedTopics(run: GuaranteeRun): readonly string[] {
+  return [...new Set(acknowledgementsSince(run, setUpEndMs(run.world.scenario)).map(({ topic }) => topic))].sort();
+}
+
+/** Returns when the last set-up command has had time to take effect. */
+function setUpEndMs({ untilMs, commands }: Scenario): number {
+  return Math.ceil(untilMs / STEP_MS) * STEP_MS + (commands.length > 0 ? 3 * STEP_MS : 0);
+}
+
 function boot(scenario: Scenario): GuaranteeRun {
   const run = newGuaranteeRun(scenario);
   const { world } = run;
-  // The last set-up command needs some time to take effect.
-  const setUpMs = Math.ceil(scenario.untilMs / STEP_MS) * STEP_MS + (scenario.commands.length > 0 ? 3 * STEP_MS : 0);
+  const setUpMs = setUpEndMs(scenario);
+  const creations = (): readonly TraceRecord[] => run.trace.filter(({ event }) => event.type === 'TopicCreated');
   const isReady = (): boolean => {
-    const { liveBrokers, topics } = clusterImage(world);
+    const created = new Set(creations().map(({ event }) => ('topic' in event ? event.topic : null)));
     const writers = new Set(acknowledgementsSince(run, setUpMs).map(({ client }) => client));
     return (
-      liveBrokers.length === hostsWith(world, 'broker').length &&
-      (topics.length > 0 || scenario.cluster.topics.length === 0) &&
-      writers.size >= producerCount(world) &&
+      clusterImage(world).liveBrokers.length === hostsWith(world, 'broker').length &&
+      scenario.cluster.topics.every(({ topic }) => created.has(topic)) &&
+      writers.size >= producerTopics(world).length &&
       isFullyReplicated(world)
     );
   };
+  // Topics are created one after the other, so a cluster with many of them takes longer.
+  const deadlineMs = (): number => Math.max(setUpMs, (creations().at(-1)?.id.atUs ?? 0) / 1000) + MAX_BOOT_MS;
   run.advance(setUpMs);
   do run.advance(nowMs(world) + STEP_MS);
-  while (!isReady() && nowMs(world) < setUpMs + MAX_BOOT_MS);
+  while (!isReady() && nowMs(world) < deadlineMs());
   return run;
 }
 
-function producerCount({ runners }: World): number {
-  return runners.filter(({ state }) => state.process.state?.kind === 'producer').length;
+/** Returns the topic of each producer. */
+function producerTopics({ runners }: World): readonly string[] {
+  return runners.flatMap(({ state: { process } }) =>
+    process.state?.kind === 'producer' ? [process.state.state.config.workload.topic] : [],
+  );
 }
 
 function isFullyReplicated(world: World): boolean {
@@ -138,14 +186,16 @@ export function playSearchSchedule({ request, scenario, booted, topics }: Search
   // Leaving out some kinds makes schedules likely that need several faults of the others.
   const kinds = FAULT_KINDS.filter((kind) => request.faults.includes(kind));
   const chosen = kinds.filter(() => !oneIn(prng, 3));
-  playSchedule(run, prng, {
-    sources: (chosen.length === 0 ? kinds : chosen).map((kind) => FAULT_SOURCES[kind]),
-    faultCount: 1 + prng.below(MAX_FAULTS),
-    maxPowerCuts: request.powerCuts ?? 1,
-    topics,
-    moments: REPLICATION_MOMENTS,
+  withCrashScenario(run.world, () => {
+    playSchedule(run, prng, {
+      sources: (chosen.length === 0 ? kinds : chosen).map((kind) => FAULT_SOURCES[kind]),
+      faultCount: 1 + prng.below(MAX_FAULTS),
+      maxPowerCuts: request.powerCuts ?? 1,
+      topics: topics.searched,
+      moments: REPLICATION_MOMENTS,
+    });
+    recover(run);
   });
-  recover(run);
   return run;
 }
 

@@ -12,6 +12,8 @@ import { findViolation } from '../scenario/claims/guarantees.ts';
 import type { Scenario, TimedCommand } from '../engine/world/scenario.ts';
 import { parseGeneratedValue } from '../engine/client/producer/workload.ts';
 import { runnerOf } from '../engine/world/world-state.ts';
+import type { Command } from '../engine/world/command.ts';
+import { durabilitySettingsOf } from './search-scenario.ts';
 
 const CHECK_EVERY_MS = 1000;
 const POLL_MS = 50;
@@ -29,20 +31,31 @@ export function* shrink(original: Counterexample): Shrinking<Counterexample> {
   return { ...best, engineBug: engineBugIn(best.scenario) };
 }
 
+interface Booted {
+  readonly setUp: string;
+  readonly checkpoint: RunCheckpoint;
+  readonly settings: ReadonlyMap<string, string>;
+}
+
 /** Returns the function that replays candidates. It boots a cluster again only if its set-up has changed. */
 function replayOf({ scenario: original, violation: { guarantee }, engineBug }: Counterexample): Replay<Counterexample> {
   const openMs = original.openMs ?? 0;
-  let booted: { readonly setUp: string; readonly checkpoint: RunCheckpoint } | null = null;
+  const setUpOf = ({ cluster, commands }: Scenario): string =>
+    JSON.stringify([cluster, commands.filter(({ atMs }) => atMs <= openMs)]);
+  const boot = (scenario: Scenario): Booted => {
+    const run = newGuaranteeRun(scenario);
+    run.advance(openMs);
+    return { setUp: setUpOf(scenario), checkpoint: checkpointRun(run), settings: durabilitySettingsOf(run.world) };
+  };
+  let booted = boot(original);
+  const { settings } = booted;
   return (candidate) => {
     if (!keepsSettings(candidate, original)) return null;
-    const early = candidate.commands.filter(({ atMs }) => atMs <= openMs);
-    const setUp = JSON.stringify([candidate.cluster, early]);
-    if (booted?.setUp !== setUp) {
-      const boot = newGuaranteeRun(candidate);
-      boot.advance(openMs);
-      booted = { setUp, checkpoint: checkpointRun(boot) };
-    }
-    const run = newGuaranteeRun({ ...candidate, commands: candidate.commands.slice(early.length) }, booted.checkpoint);
+    if (booted.setUp !== setUpOf(candidate)) booted = boot(candidate);
+    // With fewer brokers, for example, a command that creates or reassigns a topic may fail.
+    if ([...booted.settings].some(([topic, combination]) => settings.get(topic) !== combination)) return null;
+    const commands = candidate.commands.filter(({ atMs }) => atMs > openMs);
+    const run = newGuaranteeRun({ ...candidate, commands }, booted.checkpoint);
     const firstStep = run.world.commands.length;
     // Without the commands that were removed, the violation may take longer to show.
     const endMs = Math.min(original.untilMs + CHECK_EVERY_MS, candidate.untilMs + 2 * sessionTimeoutMs(run.world));
@@ -59,12 +72,20 @@ function replayOf({ scenario: original, violation: { guarantee }, engineBug }: C
   };
 }
 
-/** Returns whether a candidate has every config change of the producers and topics that remain in it. */
+const SETTING_COMMANDS: ReadonlySet<Command['type']> = new Set([
+  'alterProducer',
+  'alterConfig',
+  'createTopic',
+  'alterPartitionReassignments',
+  'updateFeatures',
+] as const);
+
+/** Returns whether a candidate has every command that sets up the cluster, or a producer or topic that remains in it. */
 function keepsSettings(candidate: Scenario, original: Scenario): boolean {
   const kept = JSON.stringify([candidate.cluster, candidate.commands]);
   return original.commands.every(({ command }) => {
-    if (command.type !== 'alterProducer' && command.type !== 'alterConfig') return true;
-    const subject = command.type === 'alterProducer' ? command.client : command.topic;
+    if (!SETTING_COMMANDS.has(command.type)) return true;
+    const subject = 'client' in command ? command.client : 'topic' in command ? command.topic : undefined;
     return kept.includes(JSON.stringify(command)) || (subject !== undefined && !kept.includes(JSON.stringify(subject)));
   });
 }

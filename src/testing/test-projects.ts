@@ -3,6 +3,8 @@ import type { TestProjectConfiguration } from 'vitest/config';
 
 /** Tests that mock modules, the DOM or IndexedDB. */
 const ISOLATED = [
+  'src/cli/simulate-crash.test.ts',
+  'src/simulation/counterexample.test.ts',
   'src/runtime/{compression,storage,workers}/**/*.test.ts',
   'src/runtime/{run-worker,history-worker}/*.test.ts',
   'src/app/lessons/*.test.ts',

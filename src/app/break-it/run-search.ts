@@ -1,5 +1,6 @@
 import type { Counterexample } from '../../simulation/counterexample.ts';
 import type { Fix } from '../../simulation/fixes.ts';
+import type { SearchError, SearchTopics } from '../../simulation/search.ts';
 import type { Searcher } from './search-pool.ts';
 import type { SearchService } from './search-service.ts';
 import { stepsOf } from './steps.ts';
@@ -10,6 +11,8 @@ export type SearchRequest = Parameters<SearchService['prepare']>[0];
 /** The progress and result of one search. */
 export interface SearchStatus {
   readonly phase: 'booting' | 'searching' | 'shrinking' | 'fixing' | 'done' | 'cancelled';
+  /** Null until the cluster has booted. */
+  readonly topics: SearchTopics | null;
   readonly triedCount: number;
   readonly perSecond: number;
   /** The schedule that failed, and its length before shrinking. */
@@ -18,13 +21,14 @@ export interface SearchStatus {
   readonly result: { readonly counterexample: Counterexample; readonly storyboard: Storyboard } | null;
   readonly fix: Fix | null;
   readonly error: {
-    readonly reason: NonNullable<ReturnType<SearchService['prepare']>> | 'crash';
+    readonly reason: SearchError['reason'] | 'crash';
     readonly message: string;
   } | null;
 }
 
 export const BOOTING: SearchStatus = {
   phase: 'booting',
+  topics: null,
   triedCount: 0,
   perSecond: 0,
   failure: null,
@@ -46,9 +50,9 @@ export async function runSearch(
   { scheduleCount, ...request }: SearchRequest & { readonly scheduleCount: number },
   report: (change: Partial<SearchStatus>) => void,
 ): Promise<void> {
-  const [reason = null] = await Promise.all(searchers.map((one) => one.call('prepare', request)));
-  if (reason !== null) return report({ phase: 'done', error: { reason, message: '' } });
-  report({ phase: 'searching' });
+  const [prepared = null] = await Promise.all(searchers.map((one) => one.call('prepare', request)));
+  if (typeof prepared === 'string') return report({ phase: 'done', error: { reason: prepared, message: '' } });
+  report({ phase: 'searching', topics: prepared });
   const failure = await findFailure(searchers, scheduleCount, report);
   if (failure === null) return report({ phase: 'done' });
 

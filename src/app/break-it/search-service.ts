@@ -1,6 +1,6 @@
 import type { Counterexample } from '../../simulation/counterexample.ts';
 import { suggestFix } from '../../simulation/fixes.ts';
-import { prepareSearch, type Search, SearchError, trySchedule } from '../../simulation/search.ts';
+import { prepareSearch, type Search, SearchError, type SearchTopics, trySchedule } from '../../simulation/search.ts';
 import { shrink } from '../../simulation/shrink.ts';
 import { storyboardOf } from './storyboard.ts';
 
@@ -11,11 +11,11 @@ export function searchService() {
   let search: Search | null = null;
   let shrinking: ReturnType<typeof shrink> | null = null;
   return {
-    /** Boots the cluster. Returns why it cannot be searched, or null if it can. */
-    prepare: (options: Parameters<typeof prepareSearch>[0]): SearchError['reason'] | null => {
+    /** Boots the cluster. Returns the topics that the search covers, or why the cluster cannot be searched. */
+    prepare: (options: Parameters<typeof prepareSearch>[0]): SearchTopics | SearchError['reason'] => {
       try {
         search = prepareSearch(options);
-        return null;
+        return search.topics;
       } catch (error) {
         if (error instanceof SearchError) return error.reason;
         throw error;

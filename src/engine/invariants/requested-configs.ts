@@ -1,4 +1,5 @@
 import type { InstantUs } from '../kernel/units.ts';
+import type { TopicImage } from '../metadata/cluster-image.ts';
 import type { Command } from '../world/command.ts';
 import type { ClusterSpec } from '../world/scenario.ts';
 import type { World } from '../world/world-state.ts';
@@ -9,7 +10,7 @@ export type CheckedRun = Pick<World, 'scenario' | 'commands' | 'firstCommandId'>
 
 type Configs = Readonly<Record<string, string | null>>;
 
-/** All values that were ever requested for each config. Null stands for the inherited value or the default. */
+/** All values that were ever requested for each config, the latest last. Null stands for the inherited value or the default. */
 type ConfigHistory = Map<string, Set<string | null>>;
 
 /**
@@ -22,6 +23,8 @@ export interface RequestedConfigs {
   nextCommandId: number;
   readonly brokers: ConfigHistory;
   readonly topics: Map<string, ConfigHistory>;
+  /** The topics whose configs were compared with the metadata, so that auto-creation cannot have given them others. */
+  readonly settledTopics: Set<string>;
   readonly clients: Map<string, ConfigHistory>;
   /** The partitions for which an operator has requested an unclean election. */
   readonly uncleanElections: Set<string>;
@@ -49,6 +52,7 @@ export function newRequestedConfigs(run: CheckedRun | null): RequestedConfigs {
     nextCommandId: 0,
     brokers: new Map(),
     topics: new Map(),
+    settledTopics: new Set(),
     clients: new Map(),
     uncleanElections: new Set(),
     replicaCounts: new Map(),
@@ -134,8 +138,34 @@ function historyOf(histories: Map<string, ConfigHistory>, name: string): ConfigH
 }
 
 function addValues(history: ConfigHistory, names: readonly string[], configs: Configs): void {
-  for (const name of names)
-    history.set(name, (history.get(name) ?? new Set<string | null>()).add(configs[name]?.trim().toLowerCase() ?? null));
+  for (const name of names) {
+    const values = history.get(name) ?? new Set<string | null>();
+    const value = normalized(configs[name]);
+    values.delete(value);
+    history.set(name, values.add(value));
+  }
+}
+
+function normalized(value: string | null | undefined): string | null {
+  return value?.trim().toLowerCase() ?? null;
+}
+
+/**
+ * Drops the earlier values of each topic config whose latest request is in the committed metadata. The caller must know
+ * that every broker applies that metadata before the next fault, as after the set-up of a search.
+ */
+export function settleTopicConfigs(
+  requested: RequestedConfigs,
+  committed: readonly Pick<TopicImage, 'topic' | 'configs'>[],
+): void {
+  for (const { topic, configs } of committed) {
+    for (const [name, values] of requested.topics.get(topic) ?? []) {
+      const value = normalized(configs[name]);
+      if ([...values].at(-1) === value) values.clear();
+      values.add(value);
+    }
+    requested.settledTopics.add(topic);
+  }
 }
 
 function addChanges(history: ConfigHistory, names: readonly string[], changes: Configs): void {
@@ -147,9 +177,10 @@ function addChanges(history: ConfigHistory, names: readonly string[], changes: C
 }
 
 /** Returns the values that a topic's config may have. A topic that may be auto-created may have the brokers' values. */
-function topicValues({ topics, brokers }: RequestedConfigs, topic: string, name: string): string[] {
+function topicValues({ topics, settledTopics, brokers }: RequestedConfigs, topic: string, name: string): string[] {
   const own = topics.get(plainName(topic))?.get(name) ?? new Set([null]);
-  const inherits = own.has(null) || brokers.get(AUTO_CREATE)?.has('true') === true;
+  const mayBeAutoCreated = brokers.get(AUTO_CREATE)?.has('true') === true && !settledTopics.has(plainName(topic));
+  const inherits = own.has(null) || mayBeAutoCreated;
   return [...own, ...(inherits ? (brokers.get(name) ?? []) : [])].filter((value) => value !== null);
 }
 

@@ -10,7 +10,8 @@ import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { Session } from '../../runtime/api/session.ts';
 import { runOfScenario } from '../../app/break-it/break-it.ts';
 import { mountPage } from '../app/mount.tsx';
-import { startPlayground } from '../../app/playground.ts';
+import { type Playground, startPlayground } from '../../app/playground.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { violationIn } from '../../simulation/counterexample.ts';
 
 const workers = vi.hoisted(() => ({ running: 0, lastSeed: 0 }));
@@ -80,7 +81,9 @@ async function press(name: string): Promise<void> {
 }
 
 /** Opens the view on a page whose run is the given scenario, or on a served cluster. */
-async function openOn(scenario: Scenario | 'served'): Promise<{ readonly opened: SharedRun[] }> {
+async function openOn(
+  scenario: Scenario | 'served',
+): Promise<{ readonly opened: SharedRun[]; readonly playground: Playground }> {
   const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   workers.lastSeed = 2;
   const opened: SharedRun[] = [];
@@ -93,11 +96,12 @@ async function openOn(scenario: Scenario | 'served'): Promise<{ readonly opened:
           openRun: (run) => void opened.push(run),
         };
   const container = document.body.appendChild(document.createElement('div'));
+  const playground = startPlayground(session, { language: 'en', theme: 'dark' });
   await settle(() => {
-    unmount = mountPage(container, startPlayground(session, { language: 'en', theme: 'dark' }));
+    unmount = mountPage(container, playground);
   });
   await press('Try to break it');
-  return { opened };
+  return { opened, playground };
 }
 
 test('finds the acks=1 loss, plays it, and searches again with the suggested fix', async () => {
@@ -128,6 +132,24 @@ test('finds the acks=1 loss, plays it, and searches again with the suggested fix
   });
 }, 120_000);
 
+test('in a lesson, Play opens the counterexample in a new tab', async () => {
+  const { opened, playground } = await openOn(cluster({ acks: '1' }));
+  const open = vi.spyOn(window, 'open').mockReturnValue(null);
+  workers.lastSeed = Infinity;
+  await press('Start search');
+  await until(/Counterexample found/);
+  await settle(() => setUiState(playground.store, { lesson: 'payments-topic' }));
+  await press('Play');
+  expect(opened).toEqual([]);
+  expect(open).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('#/1/'), '_blank', 'noopener');
+}, 120_000);
+
+test('the heading asks about the chosen guarantee', async () => {
+  await openOn(cluster({}));
+  await press('Records stay in order');
+  expect(text()).toContain('Can these settings reorder records?');
+});
+
 test('closing the view stops the search', async () => {
   await openOn(cluster({}));
   await press('Start search');
@@ -153,4 +175,5 @@ test('searches a copy of a served cluster and says so', async () => {
   await press('Start search');
   await until(/2 of 2,000|Counterexample found/);
   expect(text()).not.toContain('could not run');
+  expect(text()).toMatch(/Topics searched: (audit, orders, payments)\..*\(acks=all\) for: \1\./);
 }, 60_000);

@@ -65,6 +65,18 @@ export function AcceptedChanges() {
   );
 }
 
+/** Shows a Kafka config as `name=value`, and a change of the cluster's version or behaviour as a phrase. */
+function Setting({ change, side }: { readonly change: ConfigChange; readonly side: 'before' | 'after' }) {
+  const { clusterChanges } = useBreakItStrings();
+  return change.scope === 'cluster' ? (
+    <b className={side}>{clusterChanges[change.name][side]}</b>
+  ) : (
+    <code className={side}>
+      {change.name}={side === 'before' ? change.from : change.to}
+    </code>
+  );
+}
+
 function ChangeList({ changes }: { readonly changes: readonly ConfigChange[] }) {
   const strings = useBreakItStrings();
   return (
@@ -75,14 +87,10 @@ function ChangeList({ changes }: { readonly changes: readonly ConfigChange[] }) 
             {strings.scopes[change.scope]}
             {change.scope === 'topic' ? ` ${change.topic}` : ''}
           </span>
-          <code className="before">
-            {change.name}={change.from}
-          </code>
+          <Setting change={change} side="before" />
           <span aria-hidden="true">→</span>
           <span className="sr-only">{strings.changeTo}</span>
-          <code className="after">
-            {change.name}={change.to}
-          </code>
+          <Setting change={change} side="after" />
         </li>
       ))}
     </ul>

@@ -34,6 +34,7 @@ export function SearchResult() {
         <StoryboardCards storyboard={result.storyboard} violation={result.counterexample.violation} />
       )}
       {result !== null && isDone && result.counterexample.engineBug === null ? <SuggestedFix /> : null}
+      <SearchedTopics />
       <SearchFailure />
     </div>
   );
@@ -59,7 +60,7 @@ function Summary() {
           <Badge tone="good" icon="shield" text={strings.noViolation} />
         </Badges>
       )}
-      <h2>{heldCount === 0 ? strings.question : strings.held(heldCount)}</h2>
+      <h2>{heldCount === 0 ? strings.questions[guarantee] : strings.held(heldCount)}</h2>
       {scenario === null ? null : (
         <p className="break-lead">
           {strings.cluster(scenario.title[language], brokerCount, controlPlane.versions[scenario.cluster.mode])}
@@ -167,6 +168,22 @@ function ResultActions({ counterexample }: { readonly counterexample: Counterexa
         </label>
       ) : null}
     </>
+  );
+}
+
+/** Lists the topics that the result applies to, and those that it does not. */
+function SearchedTopics() {
+  const strings = useBreakItStrings().topics;
+  const topics = useBreakItState((state) => state.status?.topics ?? null);
+  if (topics === null) return null;
+  const { searched, withDefaultProducer, similar, unacknowledged } = topics;
+  return (
+    <section className="break-card break-topics">
+      <p>{strings.searched(searched)}</p>
+      {withDefaultProducer.length === 0 ? null : <p>{strings.withDefaultProducer(withDefaultProducer)}</p>}
+      {similar.length === 0 ? null : <p>{strings.similar(similar.length)}</p>}
+      {unacknowledged.length === 0 ? null : <p>{strings.unacknowledged(unacknowledged)}</p>}
+    </section>
   );
 }
 

@@ -28,11 +28,12 @@ export function useBreakItStrings(): BreakItStrings {
   return usePlayground((state) => (state.preferences.language === 'ko' ? breakItKo : breakItEn));
 }
 
-/** Returns a function that opens a run on the stage. A page that shows a served cluster opens it in a new tab. */
+/** Returns a function that opens a run on the stage. A new tab opens instead if the stage has a served cluster or a lesson. */
 export function useOpenRun(): (run: SharedRun) => void {
   const { playground } = usePage();
+  const isInLesson = usePlayground((state) => state.uiState.lesson !== null);
   return (run) => {
-    if (playground.session.can.manageRun) return playground.openRun(run);
+    if (playground.session.can.manageRun && !isInLesson) return playground.openRun(run);
     const encoded = encodeLink(run);
     if (encoded.ok) window.open(pageAddress() + encoded.link, '_blank', 'noopener');
     else showNotice({ kind: 'refused', text: encoded.reason });

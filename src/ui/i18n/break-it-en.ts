@@ -4,6 +4,7 @@ const number = (count: number): string => count.toLocaleString('en');
 const steps = (count: number): string =>
   ['The set-up', 'One step', 'Two steps', 'Three steps', 'Four steps', 'Five steps'][count] ?? `${count} steps`;
 const verb = (count: number, stem: string): string => (count > 1 ? stem : `${stem}s`);
+const ELR_LIMIT = 'This tolerates min ISR − 1 unclean shutdowns, and a kill counts as one, just like a power cut.';
 
 /** English strings for "Try to break it". They are loaded with its view. */
 export const breakItEn = {
@@ -39,12 +40,26 @@ export const breakItEn = {
   tried: (all: number) => `of ${number(all)} schedules tried`,
   perSecond: 'per second',
   firstFailure: (seed: number) => `First failure: schedule ${number(seed)}`,
-  question: 'Can these settings lose data?',
+  questions: {
+    'no-loss': 'Can these settings lose data?',
+    'no-duplicates': 'Can these settings write a record twice?',
+    ordered: 'Can these settings reorder records?',
+    'no-divergence': 'Can replicas diverge with these settings?',
+  },
+  topics: {
+    searched: (topics: readonly string[]) => `Topics searched: ${topics.join(', ')}.`,
+    withDefaultProducer: (topics: readonly string[]) =>
+      `Added a producer with Kafka’s defaults (acks=all) for: ${topics.join(', ')}. The result may differ with other producer configs.`,
+    similar: (count: number) =>
+      `Not searched: ${pluralize(count, 'topic')} with the same replication factor, min ISR and unclean election setting as a topic that has a producer.`,
+    unacknowledged: (topics: readonly string[]) =>
+      `Not searched: ${pluralize(topics.length, 'topic')} whose producer gets no acknowledgment even without faults (${topics.join(', ')}).`,
+  },
   howTo:
     'Choose a guarantee and the faults to allow, then start the search. The first schedule that violates the guarantee is shrunk to a few steps and shown here.',
   cluster: (title: string, brokers: number, mode: string) => `${title} · ${pluralize(brokers, 'broker')} · ${mode}`,
   served:
-    'The search runs on a simulated copy of the served cluster’s brokers and topics, and does not affect it. Your real clients are not copied: a test producer writes instead.',
+    'The search runs on a simulated copy of the served cluster’s brokers and topics, and does not affect it. Your real clients are not copied: producers with Kafka’s defaults (acks=all) write instead.',
   changed: 'Searching with these changes. The cluster on the stage does not have them.',
   openChanged: 'Open this cluster',
   undoChanges: 'Undo changes',
@@ -137,6 +152,11 @@ export const breakItEn = {
   retry: 'Retry with this fix',
   changeTo: 'changes to',
   scopes: { producer: 'Producer', topic: 'Topic', cluster: 'Cluster' },
+  clusterChanges: {
+    truncation: { before: 'Legacy log truncation', after: 'Current log truncation' },
+    mode: { before: 'Kafka 3.9, ZooKeeper', after: 'Kafka 4.4, KRaft' },
+    eligibleLeaderReplicas: { before: 'Eligible leader replicas off', after: 'Eligible leader replicas on' },
+  },
   reasons: {
     acks: 'With acks=all, the leader acknowledges a record only after every in-sync replica has it. The cost is higher latency for each write.',
     'enable.idempotence':
@@ -151,9 +171,8 @@ export const breakItEn = {
     'flush.messages':
       'Each record is flushed to disk when it is appended, so it survives a power cut. The cost is much lower throughput.',
     truncation: 'A follower uses leader epochs to find where its log diverges from the leader’s, as in current Kafka.',
-    mode: 'Kafka 4.4 tracks eligible leader replicas (KIP-966), so it prefers a replica with every committed record to one that shut down uncleanly.',
-    eligibleLeaderReplicas:
-      'With eligible leader replicas (KIP-966), the controller prefers a replica with every committed record to one that shut down uncleanly.',
+    mode: `Kafka 4.4 tracks eligible leader replicas (KIP-966), so it prefers a replica with every committed record to one that shut down uncleanly. ${ELR_LIMIT}`,
+    eligibleLeaderReplicas: `With eligible leader replicas (KIP-966), the controller prefers a replica with every committed record to one that shut down uncleanly. ${ELR_LIMIT}`,
   },
 };
 

@@ -4,6 +4,7 @@ import type { BreakItStrings } from './break-it-en.ts';
 const number = (count: number): string => count.toLocaleString('ko');
 const steps = (count: number): string => (count === 0 ? '준비 과정에서' : `${count}단계 만에`);
 const broker = (id: number): string => withParticle(`브로커 ${id}`, '(이)가');
+const ELR_LIMIT = '비정상 종료는 (최소 ISR − 1)번까지 허용되며, 강제 종료도 전원 차단처럼 한 번으로 칩니다.';
 
 /** Korean strings for "Try to break it". */
 export const breakItKo: BreakItStrings = {
@@ -39,12 +40,26 @@ export const breakItKo: BreakItStrings = {
   tried: (all) => `${number(all)}개 중 실행한 수`,
   perSecond: '초당 실행 수',
   firstFailure: (seed) => `첫 위반: ${number(seed)}번째 시나리오`,
-  question: '이 설정에서 데이터가 유실될 수 있을까요?',
+  questions: {
+    'no-loss': '이 설정에서 데이터가 유실될 수 있을까요?',
+    'no-duplicates': '이 설정에서 레코드가 두 번 기록될 수 있을까요?',
+    ordered: '이 설정에서 레코드의 순서가 바뀔 수 있을까요?',
+    'no-divergence': '이 설정에서 복제본이 불일치할 수 있을까요?',
+  },
+  topics: {
+    searched: (topics) => `탐색한 토픽: ${topics.join(', ')}.`,
+    withDefaultProducer: (topics) =>
+      `카프카 기본 설정(acks=all)의 프로듀서를 추가한 토픽: ${topics.join(', ')}. 프로듀서 설정이 다르면 결과도 달라질 수 있습니다.`,
+    similar: (count) =>
+      `탐색하지 않음: 프로듀서가 있는 토픽과 복제 계수, 최소 ISR, 언클린 리더 선출 설정이 같은 토픽 ${count}개.`,
+    unacknowledged: (topics) =>
+      `탐색하지 않음: 장애가 없어도 프로듀서가 ack를 받지 못하는 토픽 ${topics.length}개(${topics.join(', ')}).`,
+  },
   howTo:
     '보장과 허용할 장애를 고르고 탐색을 시작하세요. 보장을 위반하는 첫 시나리오를 몇 단계로 줄여 여기에 보여 줍니다.',
   cluster: (title, brokers, mode) => `${title} · 브로커 ${brokers}대 · ${mode}`,
   served:
-    '실행 중인 클러스터의 브로커와 토픽을 본뜬 시뮬레이션에서 탐색하므로 그 클러스터에는 영향이 없습니다. 실제 클라이언트 대신 테스트용 프로듀서가 레코드를 씁니다.',
+    '실행 중인 클러스터의 브로커와 토픽을 본뜬 시뮬레이션에서 탐색하므로 그 클러스터에는 영향이 없습니다. 실제 클라이언트 대신 카프카 기본 설정(acks=all)의 프로듀서가 레코드를 씁니다.',
   changed: '아래 변경을 적용해 탐색합니다. 화면에 열려 있는 클러스터에는 적용되지 않았습니다.',
   openChanged: '이 클러스터 열기',
   undoChanges: '변경 취소',
@@ -135,6 +150,11 @@ export const breakItKo: BreakItStrings = {
   retry: '이 설정으로 다시 탐색',
   changeTo: '변경 후',
   scopes: { producer: '프로듀서', topic: '토픽', cluster: '클러스터' },
+  clusterChanges: {
+    truncation: { before: '예전 방식의 로그 잘라내기', after: '현재 방식의 로그 잘라내기' },
+    mode: { before: 'Kafka 3.9, ZooKeeper', after: 'Kafka 4.4, KRaft' },
+    eligibleLeaderReplicas: { before: 'ELR 사용 안 함', after: 'ELR 사용' },
+  },
   reasons: {
     acks: 'acks=all이면 리더는 동기화된 모든 복제본이 레코드를 받은 뒤에만 ack를 보냅니다. 대신 쓰기 지연이 늘어납니다.',
     'enable.idempotence':
@@ -149,8 +169,7 @@ export const breakItKo: BreakItStrings = {
     'flush.messages':
       '레코드를 기록할 때마다 디스크에 플러시하므로 전원이 꺼져도 남습니다. 대신 처리량이 크게 떨어집니다.',
     truncation: '현재의 카프카처럼 팔로워가 리더에포크로 리더와 로그가 불일치하는 지점을 찾습니다.',
-    mode: 'Kafka 4.4는 ELR(KIP-966)을 추적하므로, 비정상 종료된 복제본보다 커밋된 레코드를 모두 가진 복제본을 먼저 선출합니다.',
-    eligibleLeaderReplicas:
-      'ELR(KIP-966)을 쓰면 컨트롤러가 비정상 종료된 복제본보다 커밋된 레코드를 모두 가진 복제본을 먼저 선출합니다.',
+    mode: `Kafka 4.4는 ELR(KIP-966)을 추적하므로, 비정상 종료된 복제본보다 커밋된 레코드를 모두 가진 복제본을 먼저 선출합니다. ${ELR_LIMIT}`,
+    eligibleLeaderReplicas: `ELR(KIP-966)을 쓰면 컨트롤러가 비정상 종료된 복제본보다 커밋된 레코드를 모두 가진 복제본을 먼저 선출합니다. ${ELR_LIMIT}`,
   },
 };

@@ -5,7 +5,7 @@ const IS_SAFE =
   'count("RecordsAcknowledged client=producer-1 acks=-1") > 0 && config("payments", "min.insync.replicas") == "2" && config("payments", "unclean.leader.election.enable") != "true"';
 const NOTHING_LOST = 'lost() == 0';
 
-/** The closing lesson. `payments-topic.test.ts` verifies what it says about the search. */
+/** The closing lesson. `src/app/break-it/payments-lesson.test.ts` verifies what it says about the search. */
 export const paymentsTopic: Lesson = {
   format: 1,
   id: 'payments-topic',

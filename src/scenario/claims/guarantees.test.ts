@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { recordsOfReplica } from '../../projection/world-queries.ts';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { producerSpec, scenarioWith, topicSpec } from '../../simulation/search.test-support.ts';
+import { findViolation, type GuaranteeEvidence } from './guarantees.ts';
+
+type Configs = Readonly<Record<string, string>>;
+
+/** Returns a topic whose only replica is on broker 1, and a producer that writes to it with two keys. */
+function scenarioOf(topicConfigs: Configs, acks: string, commands: readonly Command[] = []): Scenario {
+  const { name, config } = producerSpec('a', { acks });
+  const topics = [{ ...topicSpec('a', topicConfigs), replicationFactor: 1, assignment: { 0: [1] } }];
+  const brokerConfigs = { 'log.retention.check.interval.ms': '1000', 'log.cleaner.backoff.ms': '1000' };
+  return scenarioWith({ topics, brokerConfigs, producers: [{ name, config: { ...config, keyCount: 2 } }] }, commands);
+}
+
+function played(scenario: Scenario, untilMs: number): GuaranteeEvidence {
+  const trace: TraceRecord[] = [];
+  const player = newPlayer(scenario, { onTrace: (record) => trace.push(record) });
+  playUntil(player, untilMs);
+  return { world: player.world, trace };
+}
+
+/** Counts the acknowledged records that are not in the log. */
+function missingCount({ world, trace }: GuaranteeEvidence): number {
+  const stored = new Set(recordsOfReplica(world, 1, 'a-0')?.map(({ value }) => value));
+  const acknowledged = trace.flatMap(({ event }) => (event.type === 'RecordsAcknowledged' ? event.values : []));
+  return acknowledged.filter((value) => !stored.has(value)).length;
+}
+
+const RETENTION = { 'segment.ms': '2000', 'retention.ms': '5000' };
+const COMPACTION = { 'segment.ms': '2000', 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0.01' };
+
+test.each([
+  ['retention', 'all', RETENTION],
+  ['retention', '0', RETENTION],
+  ['compaction', 'all', COMPACTION],
+  ['compaction', '0', COMPACTION],
+])('records that %s removes are not lost with acks=%s', (_, acks, configs) => {
+  const run = played(scenarioOf(configs, acks), 60_000);
+  expect(missingCount(run)).toBeGreaterThan(10);
+  expect(findViolation('no-loss', run)).toBeNull();
+});
+
+test('with acks=0, a missing record is lost only once a later one has arrived', () => {
+  const scenario = scenarioOf({}, '0', [
+    { type: 'pauseProcess', machine: 'b1' },
+    { type: 'killProcess', machine: 'b1' },
+    { type: 'start', machine: 'b1' },
+  ]);
+  const paused = played(scenario, 22_900);
+  expect(missingCount(paused)).toBeGreaterThan(0);
+  expect(findViolation('no-loss', paused)).toBeNull();
+  expect(findViolation('no-loss', played(scenario, 70_000))).toMatchObject({ offset: -1, client: 'to-a' });
+});
