@@ -15,7 +15,6 @@ import { abortCleaning } from './logs/log-cleaner.ts';
 import { checkpointHighWatermarks, writeLogStartOffsets, writeRecoveryPoints } from './logs/checkpoints.ts';
 import { LOG_MANAGER } from './contract/owners.ts';
 import type { BrokerEpoch } from '../kernel/units.ts';
-import { NO_EPOCH } from '../kernel/units.ts';
 
 const SHUTDOWN_FLUSH = 1;
 const CLOSE_LOGS_FLUSH = 2;
@@ -26,23 +25,21 @@ const CLOSE_LOGS_FLUSH = 2;
  * and releases the locks. `shutdownComplete` follows once the marker is durable.
  */
 export function shutDown(state: BrokerState, brokerEpoch: BrokerEpoch, scope: BrokerScope): BrokerState {
-  let next: BrokerState = assignFields(copyBroker(state), { shuttingDown: true, stopped: true });
+  let next: BrokerState = assignFields(copyBroker(state), { shuttingDown: true, stopped: true, brokerEpoch });
   for (const fetcher of allFetchers(next)) next = stopFetcher(next, fetcher, scope);
   if (next.cleaner.ongoing !== null) next = abortCleaning(next, next.cleaner.ongoing.key, scope);
   next = checkpointHighWatermarks(next, scope);
   next = closeLogs(next, scope);
-  // In KRaft mode, the controller trusts the marker, so it waits until the logs are durable. `Simplified:` in ZooKeeper
-  // mode it does not, so a power cut in those milliseconds can leave the marker beside a truncated log.
-  if (brokerEpoch === NO_EPOCH) markCleanShutdown(next, brokerEpoch, scope);
-  else flushLast(next, LOCK_FILE, CLOSE_LOGS_FLUSH, scope);
+  // The marker makes the next start skip recovery, so it is written only once the logs are durable.
+  flushLast(next, LOCK_FILE, CLOSE_LOGS_FLUSH, scope);
   return next;
 }
 
-function markCleanShutdown(state: BrokerState, brokerEpoch: BrokerEpoch, scope: BrokerScope): void {
+function markCleanShutdown(state: BrokerState, scope: BrokerScope): void {
   writeRecoveryPoints(state, scope);
   writeLogStartOffsets(state, scope);
   for (const { prefix } of state.logDirs.online) {
-    writeCleanShutdownFile(prefix, scope, brokerEpoch);
+    writeCleanShutdownFile(prefix, scope, state.brokerEpoch);
     scope.effects.push({ type: 'delete', path: prefix + LOCK_FILE });
   }
   flushLast(state, CLEAN_SHUTDOWN_FILE, SHUTDOWN_FLUSH, scope);
@@ -70,6 +67,6 @@ export function onShutdownFlushed(
   scope: BrokerScope,
 ): void {
   if (done.owner !== LOG_MANAGER) return;
-  if (done.operation === CLOSE_LOGS_FLUSH) markCleanShutdown(state, state.brokerEpoch, scope);
+  if (done.operation === CLOSE_LOGS_FLUSH) markCleanShutdown(state, scope);
   if (done.operation === SHUTDOWN_FLUSH) scope.effects.push({ type: 'shutdownComplete' });
 }
