@@ -1,7 +1,7 @@
 import { cleanedBelow } from './cleaned-below.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import { partitionKey, type CheckerState, type EventOf, type Invariant, type Loss } from './invariant.ts';
-import { lossCause } from './lost-tails.ts';
+import { lossCause, wasTruncated } from './lost-tails.ts';
 import { lostToLegacyTruncation, usesLegacyTruncation } from './legacy-truncation.ts';
 import { isRecreated } from './topic-identities.ts';
 import { trimOldest } from './trim.ts';
@@ -14,16 +14,20 @@ import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 export function acknowledgedRecords(): Invariant {
   /** The CRC that the producer sent, by the CRC of each batch that its leader changed. */
   const sentCrcs = new Map<number, number>();
+  /** The batches that a leader acknowledged after an unclean election had deposed it, per partition. */
+  const deposed = new Map<string, ShadowBatch[]>();
   return {
     id: 'acknowledged-records',
-    events: ['RecordsAcknowledged', 'RecordsAppended', 'LeaderElected', 'BecameLeader'],
+    events: ['RecordsAcknowledged', 'RecordsAppended', 'LeaderElected', 'BecameLeader', 'LogTruncated'],
     trim: () => trimOldest(sentCrcs),
     onTrace(record, checkerState) {
       const { event } = record;
       switch (event.type) {
         case 'RecordsAcknowledged':
-          if (event.acks === -1) remember(checkerState, event, { record, sentCrcs });
+          if (event.acks === -1) remember(checkerState, event, { record, sentCrcs, deposed });
           return;
+        case 'LogTruncated':
+          return dropDeposed(checkerState, event, { record, deposed });
         case 'RecordsAppended':
           if (event.sentCrc !== event.batchCrc) sentCrcs.set(event.batchCrc, event.sentCrc);
           return;
@@ -57,10 +61,15 @@ interface Replica {
   readonly partition: number;
 }
 
+interface Observation {
+  readonly record: TraceRecord;
+  readonly deposed: Map<string, ShadowBatch[]>;
+}
+
 function remember(
   checkerState: CheckerState,
   event: EventOf<'RecordsAcknowledged'>,
-  { record, sentCrcs }: { readonly record: TraceRecord; readonly sentCrcs: ReadonlyMap<number, number> },
+  { record, sentCrcs, deposed }: Observation & { readonly sentCrcs: ReadonlyMap<number, number> },
 ): void {
   const key = partitionKey(event);
   const isSent = (batch: ShadowBatch | null): boolean =>
@@ -71,8 +80,9 @@ function remember(
   // The acknowledgement may belong to another topic with the same name.
   if (batch === null && committed !== null && isRecreated(checkerState, event.topic)) return;
   if (batch !== null) {
-    const list = checkerState.acknowledged.get(key);
-    if (list === undefined) checkerState.acknowledged.set(key, [batch]);
+    const lists = batch !== committed && checkerState.unclean.has(key) ? deposed : checkerState.acknowledged;
+    const list = lists.get(key);
+    if (list === undefined) lists.set(key, [batch]);
     else list.push(batch);
   } else if (!mayHaveLost(checkerState, event) && !isTrimmed(checkerState, key, event.baseOffset)) {
     checkerState.violations.push({
@@ -81,6 +91,18 @@ function remember(
       detail: `${key}: the record at offset ${event.baseOffset} was acknowledged with acks=all, and no leader had committed it`,
     });
   }
+}
+
+/** Records a loss when a deposed leader truncates what it has acknowledged. */
+function dropDeposed(checkerState: CheckerState, replica: Replica, { record, deposed }: Observation): void {
+  const partition = partitionKey(replica);
+  const batches = deposed.get(partition) ?? [];
+  const lost = batches.filter((batch) => wasTruncated(checkerState.lostTails, partition, replica.brokerId, batch));
+  if (lost[0] === undefined) return;
+  deposed.delete(partition);
+  const recordCount = lost.reduce((sum, batch) => sum + batch.endOffset - batch.baseOffset, 0);
+  const fromOffset = lost[0].baseOffset;
+  checkerState.losses.push({ at: record.id, kind: 'unclean election', partition, fromOffset, recordCount });
 }
 
 /** Returns whether a fault may have removed a committed batch while its acknowledgement was in flight. */

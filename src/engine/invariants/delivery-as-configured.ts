@@ -2,6 +2,7 @@ import type { EventId } from '../machine/contract.ts';
 import type { MemberTrace } from '../client/trace.ts';
 import type { CheckerState, Invariant } from './invariant.ts';
 import { mayBeRewritten, clientPartitionName } from './client-view.ts';
+import { trimOldest } from './trim.ts';
 import { resetsGroups } from './one-owner-a-generation.ts';
 
 /** A member's progress in one partition. */
@@ -11,6 +12,8 @@ interface DeliveryProgress {
   /** The first offset of the last poll, and the number of its records that are unprocessed. */
   from: number;
   waiting: number;
+  /** The position before the log was truncated under the member. A commit of it may still be in flight. */
+  truncatedFrom: number;
 }
 
 interface Member {
@@ -27,8 +30,8 @@ interface Member {
  */
 export function deliveryAsConfigured(): Invariant {
   const members = new Map<string, Member>();
-  /** The processed offset by group and partition, for groups that commit before processing. */
-  const processed = new Map<string, number>();
+  /** The group, partition and offset of each record processed by a group that commits before processing. */
+  const processed = new Set<string>();
   const reportViolation = (checkerState: CheckerState, at: EventId, detail: string): void =>
     void checkerState.violations.push({ invariant: 'delivery-as-configured', at, detail });
   const progressOf = (client: string, key: string): DeliveryProgress | undefined => members.get(client)?.given.get(key);
@@ -41,7 +44,7 @@ export function deliveryAsConfigured(): Invariant {
     for (const committed of offsets) {
       const key = clientPartitionName(committed);
       const provided = progressOf(client, key);
-      if (provided === undefined) continue;
+      if (provided === undefined || committed.offset <= provided.truncatedFrom) continue;
       if (committed.offset > provided.position)
         reportViolation(
           checkerState,
@@ -78,6 +81,7 @@ export function deliveryAsConfigured(): Invariant {
       'RecordProcessed',
       'PositionsCommitted',
     ],
+    trim: () => trimOldest(processed),
     onTrace(record, checkerState) {
       const { event, id, host } = record;
       if (resetsGroups(checkerState, event)) processed.clear();
@@ -89,7 +93,7 @@ export function deliveryAsConfigured(): Invariant {
             given: new Map<string, DeliveryProgress>(),
           };
           members.set(event.client, member);
-          for (const key of event.added) member.given.set(key, { position: 0, from: 0, waiting: 0 });
+          for (const key of event.added) member.given.set(key, { position: 0, from: 0, waiting: 0, truncatedFrom: 0 });
           return;
         }
         case 'PartitionsRevoked':
@@ -106,8 +110,11 @@ export function deliveryAsConfigured(): Invariant {
           return;
         case 'PositionReset': {
           const provided = progressOf(event.client, clientPartitionName(event));
-          if (provided !== undefined) provided.position = Math.max(provided.position, event.offset);
           if (event.reason.startsWith('seek')) processed.clear();
+          if (provided === undefined) return;
+          if (event.offset < provided.position && !event.reason.startsWith('seek'))
+            provided.truncatedFrom = Math.max(provided.truncatedFrom, provided.position);
+          provided.position = Math.max(provided.position, event.offset);
           return;
         }
         case 'RecordsConsumed': {
@@ -127,14 +134,14 @@ export function deliveryAsConfigured(): Invariant {
           member.works = true;
           if (provided !== undefined) provided.waiting -= 1;
           if (event.commit !== 'beforeProcessing') return;
-          const key = `${member.group} ${clientPartitionName(event)}`;
-          if (event.offset < (processed.get(key) ?? 0) && !mayBeRewritten(checkerState, event))
+          const key = `${member.group} ${clientPartitionName(event)} ${event.offset}`;
+          if (processed.has(key) && !mayBeRewritten(checkerState, event))
             reportViolation(
               checkerState,
               id,
               `${event.client} processed offset ${event.offset} of ${clientPartitionName(event)} again, though group ${member.group} commits beforehand`,
             );
-          processed.set(key, event.offset + 1);
+          processed.add(key);
           return;
         }
         case 'PositionsCommitted':

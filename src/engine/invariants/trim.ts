@@ -2,8 +2,8 @@ import type { Checker } from './checker.ts';
 import { cleanedBelow } from './cleaned-below.ts';
 import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
 
-/** The number of recent control-plane states that are retained for comparison. */
-const MAX_CONTROL_PLANE_ENTRIES = 10_000;
+/** The number of recent entries that an invariant retains for comparison. */
+const MAX_ENTRIES = 10_000;
 
 /**
  * Frees the batches that retention or compaction has removed, which no invariant compares any more. A run without an
@@ -34,10 +34,10 @@ export function trimChecker({ checkerState, invariants }: Checker): void {
   for (const invariant of invariants) invariant.trim?.(checkerState);
 }
 
-/** Removes the oldest entries of a map of control-plane states. */
-export function trimOldest(entries: Map<unknown, unknown>): void {
+/** Removes the oldest entries of a collection that would otherwise grow without a bound. */
+export function trimOldest(entries: Map<unknown, unknown> | Set<unknown>): void {
   for (const key of entries.keys()) {
-    if (entries.size <= MAX_CONTROL_PLANE_ENTRIES) return;
+    if (entries.size <= MAX_ENTRIES) return;
     entries.delete(key);
   }
 }
