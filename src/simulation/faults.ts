@@ -114,7 +114,7 @@ function diskFault({ world, prng }: Aim, machine: string): Fault {
   return pick<Fault>(prng, [
     { commands: [{ type: 'failDisk', machine, ...dir }], undo: [{ type: 'healDisk', machine, ...dir }, ...restart] },
     { commands: [{ type: 'fillDisk', machine }], undo: [{ type: 'freeDisk', machine }, ...restart] },
-    { commands: [{ type: 'slowDisk', machine, factor: 100 }], undo: [{ type: 'slowDisk', machine, factor: 1 }] },
+    { commands: [{ type: 'slowDisk', machine, factor: 20 }], undo: [{ type: 'slowDisk', machine, factor: 1 }] },
   ]);
 }
 

@@ -28,7 +28,7 @@ const BROKER_FAULTS: Partial<SwarmSettings> = {
 };
 const QUORUM_FAULTS: Partial<SwarmSettings> = {
   quorumSize: 3,
-  faults: ['controller', 'controller', 'controller', 'controllerPower', 'operator', 'kill'],
+  faults: ['controller', 'controller', 'controller', 'controllerPower', 'failover', 'failover', 'operator', 'kill'],
 };
 const TRANSACTION_FAULTS: Partial<SwarmSettings> = {
   isTransactional: true,
@@ -49,9 +49,9 @@ const RARE_PATHS: readonly RarePath[] = [
     favouredBy: { ...BROKER_FAULTS, minIsr: 2 },
   },
   {
-    name: 'ISR shrank below min ISR after an append',
-    isReachedBy: on('ProduceRetried', ({ error }) => error === 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'),
-    favouredBy: { ...BROKER_FAULTS, replicationFactor: 2, minIsr: 2, timing: 'kafka' },
+    name: 'preferred election during faults',
+    isReachedBy: on('LeaderElected', ({ strategy }) => strategy === 'preferred'),
+    favouredBy: { ...BROKER_FAULTS, faults: ['election', 'election', 'cut', 'cut', 'stop'], faultCount: 12 },
   },
   { name: 'ISR change rejected', isReachedBy: on('IsrChangeRefused'), favouredBy: BROKER_FAULTS },
   {

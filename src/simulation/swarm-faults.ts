@@ -15,6 +15,7 @@ import type { SwarmFault } from './swarm-settings.ts';
 import { nextProducerFault } from './producers.ts';
 import { nextMemberFault } from './members.ts';
 import { nextOperation } from './operator.ts';
+import { healAll } from './fault-generator.ts';
 import type { World } from '../engine/world/world-state.ts';
 
 /** Returns a fault that is left to the healing phase, unless a later one happens to undo it. */
@@ -45,6 +46,29 @@ function slowLink(aim: Aim): Fault {
   return { commands: [{ ...link, latencyMs }], undo: [{ ...link, latencyMs: usualLatencyMs(world) }] };
 }
 
+/** Kafka does not support adding partitions to an internal topic, after which brokers disagree on the coordinators. */
+function operation({ world, prng }: Aim): Fault {
+  const command = nextOperation(world, prng);
+  return lasting(command?.type === 'createPartitions' && command.topic.startsWith('__') ? null : command);
+}
+
+/** Ends the current faults and strikes a leader at the same moment, so that lagging servers take part in the election. */
+function failover(aim: Aim): Fault {
+  const { world, prng, partition } = aim;
+  const leader = partition?.leader ?? -1;
+  const { commands, undo } =
+    leader < 0 || !oneIn(prng, 3)
+      ? FAULT_SOURCES.controller({ ...aim, host: null })
+      : pick(prng, [FAULT_SOURCES.kill, FAULT_SOURCES.pause])({ ...aim, victim: leader });
+  return { commands: [...repairsOf(world), ...commands], undo };
+}
+
+/** Asks for the preferred leader of the partition that the other faults aim at. */
+function election({ partition: aimed }: Aim): Fault {
+  if (aimed === undefined) return lasting(null);
+  return lasting({ type: 'electLeaders', electionType: 'PREFERRED', topic: aimed.topic, partition: aimed.partition });
+}
+
 export const SWARM_SOURCES: Readonly<Record<SwarmFault, FaultSource>> = {
   ...FAULT_SOURCES,
   stop,
@@ -52,10 +76,32 @@ export const SWARM_SOURCES: Readonly<Record<SwarmFault, FaultSource>> = {
   controllerPower: (aim) => powerCut(aim, controllerTarget(aim)),
   producer: (aim) => clientFault(aim, nextProducerFault(aim.world, aim.prng)),
   member: (aim) => clientFault(aim, nextMemberFault(aim.world, aim.prng)),
-  operator: ({ world, prng }) => lasting(nextOperation(world, prng)),
+  operator: operation,
+  failover,
+  election,
 };
 
 /** Returns the latency that ends a slow link, which is that of the fastest links between servers. */
-export function usualLatencyMs({ profile }: World): number {
+function usualLatencyMs({ profile }: World): number {
   return profile.links.zookeeperToZookeeper.latencyUs / 1000;
+}
+
+/** Returns the commands that end every fault of the servers. */
+export function repairsOf(world: World): Command[] {
+  const undone = new Map<string, Command | null>();
+  for (const { command } of world.commands) {
+    if (command.type === 'slowLink') {
+      const usual = { ...command, latencyMs: usualLatencyMs(world) };
+      undone.set([command.from, command.to].sort().join(), command.latencyMs === usual.latencyMs ? null : usual);
+    }
+    if (command.type === 'slowDisk')
+      undone.set(`slow ${command.machine}`, command.factor === 1 ? null : { ...command, factor: 1 });
+    if (command.type === 'fillDisk' || command.type === 'freeDisk')
+      undone.set(
+        `full ${command.machine}`,
+        command.type === 'freeDisk' ? null : { type: 'freeDisk', machine: command.machine },
+      );
+  }
+  const standard = healAll(world).filter(({ type }) => type !== 'slowLink');
+  return [...[...undone.values()].filter((command) => command !== null), ...standard];
 }

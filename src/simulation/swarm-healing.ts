@@ -6,9 +6,7 @@ import { healMembers, staleStaticLeader, formerCoordinator } from './members.ts'
 import { healProducers } from './producers.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
 import { stuckDeletion, electionsWithoutCandidate } from './operator.ts';
-import type { World } from '../engine/world/world-state.ts';
-import { usualLatencyMs } from './swarm-faults.ts';
-import { healAll } from './fault-generator.ts';
+import { repairsOf } from './swarm-faults.ts';
 
 const STEP_MS = 3000;
 /** A cluster that has made no progress for this long gets the operator's help, in the cases where Kafka needs it. */
@@ -24,7 +22,9 @@ const MAX_HEALING_MS = 420_000;
 export function heal(host: ScheduleHost, progress: Progress): readonly string[] {
   const { player } = host;
   const { world } = player;
-  const deadlineMs = nowMs(world) + MAX_HEALING_MS;
+  // A disk that was slow may still have a long queue.
+  const drainedMs = Math.max(nowMs(world), ...world.runners.map(({ state }) => state.disk.deviceFreeUs / 1000));
+  const deadlineMs = drainedMs + MAX_HEALING_MS;
   let repairedMs = nowMs(world);
   const issue = (commands: readonly Command[]): void => {
     for (const command of commands) if (issueCommand(world, command).ok) repairedMs = nowMs(world);
@@ -42,24 +42,4 @@ export function heal(host: ScheduleHost, progress: Progress): readonly string[] 
     if (machine !== null) issue([{ type: 'stopProcess', machine }]);
     if (machine !== null && machine === staticLeader) host.advance(nowMs(world) + MEMBER_SESSION_MS);
   }
-}
-
-/** Returns the commands that end every fault of the servers. A schedule has none left, but a shrunk one may. */
-function repairsOf(world: World): Command[] {
-  const undone = new Map<string, Command | null>();
-  for (const { command } of world.commands) {
-    if (command.type === 'slowLink') {
-      const usual = { ...command, latencyMs: usualLatencyMs(world) };
-      undone.set([command.from, command.to].sort().join(), command.latencyMs === usual.latencyMs ? null : usual);
-    }
-    if (command.type === 'slowDisk')
-      undone.set(`slow ${command.machine}`, command.factor === 1 ? null : { ...command, factor: 1 });
-    if (command.type === 'fillDisk' || command.type === 'freeDisk')
-      undone.set(
-        `full ${command.machine}`,
-        command.type === 'freeDisk' ? null : { type: 'freeDisk', machine: command.machine },
-      );
-  }
-  const standard = healAll(world).filter(({ type }) => type !== 'slowLink');
-  return [...[...undone.values()].filter((command) => command !== null), ...standard];
 }

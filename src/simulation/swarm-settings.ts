@@ -11,6 +11,8 @@ export const SWARM_FAULTS = [
   'producer',
   'member',
   'operator',
+  'failover',
+  'election',
 ] as const;
 
 export type SwarmFault = (typeof SWARM_FAULTS)[number];
