@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Command } from '../engine/world/command.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
+import { violationIn } from './counterexample.ts';
 import { DEFAULT_FAULT_KINDS } from './fault-kinds.ts';
-import { firstCounterexample, producerSpec, scenarioWith, topicSpec } from './search.test-support.ts';
+import { producerSpec, scenarioWith, topicSpec } from './search.test-support.ts';
 import { prepareSearch, type Search } from './search.ts';
 import { smallest } from './shrink-scenario.ts';
 import { shrink } from './shrink.ts';
@@ -79,8 +80,18 @@ test.each<[string, Scenario]>([
 ])(
   'shrinking keeps %s',
   (_, scenario) => {
-    const found = firstCounterexample({ scenario, guarantees: ['no-loss'], faults: ['power'] }, 100);
-    if (found === null) throw new Error('expected a counterexample');
+    // Cutting the power of the whole cluster loses records with any settings, so the violation needs no set-up command.
+    const powerCut = { atMs: 41_000, command: { type: 'siteReload', flushSequences: {} } } as const;
+    const failing: Scenario = {
+      ...scenario,
+      commands: [...scenario.commands, powerCut],
+      claims: [{ type: 'guaranteeHolds', atMs: 100_000, guarantee: 'no-loss' }],
+      openMs: 40_000,
+      untilMs: 100_000,
+    };
+    const violation = violationIn(failing);
+    if (violation === null) throw new Error('expected a violation');
+    const found = { scenario: failing, violation, engineBug: null, firstStep: scenario.commands.length };
     const typesOf = ({ commands }: Scenario): Command['type'][] => commands.map(({ command }) => command.type);
     expect(typesOf(smallest(shrink(found)).scenario)).toEqual(expect.arrayContaining(typesOf(scenario)));
   },
