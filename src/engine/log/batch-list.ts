@@ -121,7 +121,7 @@ export function bytesAt(list: BatchList, index: number): Uint8Array {
 export function indexOfOffset(list: BatchList, offset: Offset): number {
   const { open } = list;
   // Most lookups are near the log end, which is in the open chunk.
-  const newest = open[open.length - 1];
+  const newest = open.at(-1);
   if (newest !== undefined && newest.lastOffset < offset) return list.length;
   let low = 0;
   let high = list.length;

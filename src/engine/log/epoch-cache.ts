@@ -22,7 +22,7 @@ export interface EpochEnd {
 }
 
 export function latestEpoch(cache: EpochCache): LeaderEpoch {
-  return cache[cache.length - 1]?.epoch ?? NO_EPOCH;
+  return cache.at(-1)?.epoch ?? NO_EPOCH;
 }
 
 /**
@@ -30,7 +30,7 @@ export function latestEpoch(cache: EpochCache): LeaderEpoch {
  * would break the ascending order are removed, so only the last of several empty epochs remains.
  */
 export function assignEpochStart(cache: EpochCache, entry: EpochEntry): EpochCache {
-  const last = cache[cache.length - 1];
+  const last = cache.at(-1);
   if (last !== undefined && last.epoch === entry.epoch && last.startOffset <= entry.startOffset) return cache;
   let retained = cache.length;
   while (retained > 0) {

@@ -1,3 +1,4 @@
+import { partitionName } from '../kernel/partition-name.ts';
 import { assert } from '../kernel/assert.ts';
 import { MAX_INT, type Offset, type PartitionId, type Uuid } from '../kernel/units.ts';
 
@@ -42,13 +43,8 @@ export function offsetOfFileName(name: string): Offset | null {
 
 /** Returns a partition's directory name, such as `orders-0`. */
 export function logDirName(topic: string, partition: PartitionId): string {
-  let names = dirNames.get(topic);
-  if (names === undefined) dirNames.set(topic, (names = []));
-  return (names[partition] ??= `${topic}-${partition}`);
+  return partitionName(topic, partition);
 }
-
-/** Directory names are cached because every request needs them. */
-const dirNames = new Map<string, string[]>();
 
 /** Parses a partition directory name. Returns null for any other name, including `orders-0.1b2…-delete`. */
 export function parseLogDirName(name: string): { readonly topic: string; readonly partition: PartitionId } | null {

@@ -5,6 +5,7 @@ import { PARTITION_METADATA } from './file-names.ts';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 const UUID_BASE64_LENGTH = 22;
+const UUID_HEX_LENGTH = 32;
 
 /** A UUID (32 hex digits) as Kafka prints it: 22 characters of URL-safe base64 without padding. */
 export function uuidToBase64(uuid: Uuid): string {
@@ -33,13 +34,13 @@ export function uuidFromBase64(text: string): Uuid | null {
     if (value < 0) return null;
     bits = (bits << 6) | value;
     bitCount += 6;
-    while (bitCount >= 4) {
+    while (bitCount >= 4 && hex.length < UUID_HEX_LENGTH) {
       bitCount -= 4;
       hex += ((bits >>> bitCount) & 15).toString(16);
       bits &= (1 << bitCount) - 1;
     }
   }
-  return hex.slice(0, 32);
+  return hex;
 }
 
 /** Encodes `partition.metadata`, which has no trailing newline. */

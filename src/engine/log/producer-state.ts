@@ -192,7 +192,8 @@ export function putProducer(producers: Producers, entry: ProducerEntry): Produce
   const put = producers.slice();
   let at = 0;
   while (at < put.length && (put[at]?.producerId ?? 0) < entry.producerId) at += 1;
-  put.splice(at, put[at]?.producerId === entry.producerId ? 1 : 0, entry);
+  if (put[at]?.producerId === entry.producerId) put[at] = entry;
+  else put.splice(at, 0, entry);
   return put;
 }
 
@@ -205,7 +206,7 @@ export function withoutExpired(producers: Producers, nowMs: EpochMs, expirationM
 }
 
 export function lastSequence(entry: ProducerEntry): number {
-  return entry.batches[entry.batches.length - 1]?.lastSequence ?? NO_SEQUENCE;
+  return entry.batches.at(-1)?.lastSequence ?? NO_SEQUENCE;
 }
 
 function newEntry(producerId: number): ProducerEntry {

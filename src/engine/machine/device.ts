@@ -180,8 +180,7 @@ export function changeDevice(draft: Draft, path: string, after: FileImage | null
 
 /** Appends a device version, replacing any from the same step, and drops those that are too old. */
 function withVersion({ recentDevices }: DiskState, version: DeviceVersion): readonly DeviceVersion[] {
-  const end =
-    recentDevices[recentDevices.length - 1]?.step === version.step ? recentDevices.length - 1 : recentDevices.length;
+  const end = recentDevices.at(-1)?.step === version.step ? recentDevices.length - 1 : recentDevices.length;
   let start = Math.max(0, end - (RECENT_DEVICES - 1));
   while (version.atUs - (recentDevices[start + 1] ?? version).atUs > REPLACED_DEVICE_US) start += 1;
   return [...recentDevices.slice(start, end), version];

@@ -67,19 +67,19 @@ export function changeDisk(draft: Draft, fields: Partial<DiskState>): void {
 /** Adds the given amounts to the disk counters. */
 export function count(draft: Draft, more: Partial<DiskCounters>): void {
   const before = draft.state.disk.counters;
-  changeDisk(draft, {
-    counters: {
-      flushedBytes: before.flushedBytes + (more.flushedBytes ?? 0),
-      writtenBackBytes: before.writtenBackBytes + (more.writtenBackBytes ?? 0),
-      cacheReadBytes: before.cacheReadBytes + (more.cacheReadBytes ?? 0),
-      deviceReadBytes: before.deviceReadBytes + (more.deviceReadBytes ?? 0),
-      sendfileBytes: before.sendfileBytes + (more.sendfileBytes ?? 0),
-      sequentialReadCount: before.sequentialReadCount + (more.sequentialReadCount ?? 0),
-      randomReadCount: before.randomReadCount + (more.randomReadCount ?? 0),
-      readWaitUs: before.readWaitUs + (more.readWaitUs ?? 0),
-      throttledUs: before.throttledUs + (more.throttledUs ?? 0),
-    },
-  });
+  const disk = copyDisk(draft.state.disk);
+  disk.counters = {
+    flushedBytes: before.flushedBytes + (more.flushedBytes ?? 0),
+    writtenBackBytes: before.writtenBackBytes + (more.writtenBackBytes ?? 0),
+    cacheReadBytes: before.cacheReadBytes + (more.cacheReadBytes ?? 0),
+    deviceReadBytes: before.deviceReadBytes + (more.deviceReadBytes ?? 0),
+    sendfileBytes: before.sendfileBytes + (more.sendfileBytes ?? 0),
+    sequentialReadCount: before.sequentialReadCount + (more.sequentialReadCount ?? 0),
+    randomReadCount: before.randomReadCount + (more.randomReadCount ?? 0),
+    readWaitUs: before.readWaitUs + (more.readWaitUs ?? 0),
+    throttledUs: before.throttledUs + (more.throttledUs ?? 0),
+  };
+  draft.state.disk = disk;
 }
 
 /**

@@ -154,7 +154,7 @@ function groupByTopic(partitions: readonly SessionPartition[]): readonly FetchRe
   if (partitions.length === 0) return NO_TOPICS;
   const topics: { topic: string; topicId: Uuid; partitions: FetchRequestFetchPartition[] }[] = [];
   for (const { topic, topicId, fetch } of partitions) {
-    const last = topics[topics.length - 1];
+    const last = topics.at(-1);
     if (last !== undefined && last.topic === topic) last.partitions.push(fetch);
     else topics.push({ topic, topicId, partitions: [fetch] });
   }

@@ -118,7 +118,7 @@ export function sizeOfBatch(records: readonly RecordToWrite[]): number {
   const first = records[0]?.timestamp ?? 0;
   let sizeBytes = BATCH_OVERHEAD_BYTES;
   records.forEach((record, i) => {
-    const body = sizeOfRecordBody(record, { timestampDelta: record.timestamp - first, offsetDelta: i });
+    const body = sizeOfRecordBody(record, { timestampDelta: unboxed(record.timestamp - first), offsetDelta: i });
     sizeBytes += sizeOfVarint(body) + body;
   });
   return sizeBytes;
@@ -138,7 +138,7 @@ export function buildBatch(
   let at: number = BATCH_OVERHEAD_BYTES;
   records.forEach((record, i) => {
     max = Math.max(max, record.timestamp);
-    at = writeRecord(batch, at, record, { timestampDelta: record.timestamp - first, offsetDelta: i });
+    at = writeRecord(batch, at, record, { timestampDelta: unboxed(record.timestamp - first), offsetDelta: i });
   });
   assert(at === sizeBytes, 'to write as many bytes as were counted');
   writeHeader(batch, fields, {
@@ -265,7 +265,7 @@ export function rebuildBatch(
 ): Uint8Array {
   const base = deleteHorizonMs ?? records[0]?.timestamp ?? -1;
   const deltas = records.map((record) => ({
-    timestampDelta: record.timestamp - base,
+    timestampDelta: unboxed(record.timestamp - base),
     offsetDelta: record.offset - baseOffset(batch),
   }));
   let sizeBytes = BATCH_OVERHEAD_BYTES;
@@ -366,8 +366,8 @@ function recordsArea(batch: Uint8Array, codecs: Codecs): RecordsArea {
 function decodeRecords(batch: Uint8Array, cursor: Cursor): BatchRecord[] {
   const count = recordCount(batch);
   const info = {
-    offset: baseOffset(batch),
-    timestamp: baseTimestamp(batch),
+    baseOffset: baseOffset(batch),
+    baseTimestamp: baseTimestamp(batch),
     appendTime: isLogAppendTime(batch) ? maxTimestamp(batch) : null,
   };
   const records: BatchRecord[] = [];
@@ -379,15 +379,15 @@ function decodeRecords(batch: Uint8Array, cursor: Cursor): BatchRecord[] {
 
 function decodeRecord(
   cursor: Cursor,
-  info: { offset: number; timestamp: number; appendTime: number | null },
+  info: { baseOffset: number; baseTimestamp: number; appendTime: number | null },
 ): BatchRecord {
   const sizeBytes = readVarint(cursor);
   const end = cursor.at + sizeBytes;
   if (sizeBytes < 0 || end > cursor.bytes.length)
     throw new DecodeError(`a record of ${sizeBytes} bytes at ${cursor.at}`);
   cursor.at += 1;
-  const timestamp = info.timestamp + readVarlong(cursor);
-  const offset = info.offset + readVarint(cursor);
+  const timestamp = info.baseTimestamp + readVarlong(cursor);
+  const offset = info.baseOffset + readVarint(cursor);
   const key = decodeField(cursor);
   const value = decodeField(cursor);
   const headerCount = readVarint(cursor);

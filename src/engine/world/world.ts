@@ -248,15 +248,25 @@ function deliverPackets(world: World, packets: readonly Packet[], window: { endU
   if (packets.length > 0) window.sink.packets?.(packets);
 }
 
-/** Merges the traces of several machines by time, rank and step. */
-function mergeTraces(outputs: readonly Output[]): TraceRecord[] {
-  const withTraces = outputs.filter((output) => output.traces.length > 0);
-  const only = withTraces[0];
-  if (only === undefined) return [];
-  if (withTraces.length === 1) return only.traces;
-  const records: TraceRecord[] = [];
-  for (const output of withTraces) for (const record of output.traces) records.push(record);
-  return records.sort((a, b) => a.id.atUs - b.id.atUs || a.id.machine - b.id.machine || a.id.step - b.id.step);
+/** Merges the traces of several machines by time, rank and step. The outputs must be in rank order. */
+function mergeTraces(outputs: readonly Output[]): readonly TraceRecord[] {
+  let merged: readonly TraceRecord[] = [];
+  for (const { traces } of outputs)
+    if (traces.length > 0) merged = merged.length === 0 ? traces : mergeByTime(merged, traces);
+  return merged;
+}
+
+/** Merges two traces that are sorted by time. At equal times, the records of `first` come first. */
+function mergeByTime(first: readonly TraceRecord[], second: readonly TraceRecord[]): TraceRecord[] {
+  const merged: TraceRecord[] = [];
+  let at = 0;
+  for (const record of second) {
+    while (at < first.length && (first[at] as TraceRecord).id.atUs <= record.id.atUs)
+      merged.push(first[at++] as TraceRecord);
+    merged.push(record);
+  }
+  while (at < first.length) merged.push(first[at++] as TraceRecord);
+  return merged;
 }
 
 /** Returns the run's trace hash as 16 hex digits, combining the machines' hashes by rank. */

@@ -65,7 +65,7 @@ export function sendToController(
   controller: NodeAddress | null,
   scope: NetworkScope,
 ): ControllerChannel {
-  return sendAgain({ ...channel, request }, controller, scope);
+  return sendAgain({ client: channel.client, request, controllerId: channel.controllerId }, controller, scope);
 }
 
 function sendAgain(channel: ControllerChannel, controller: NodeAddress | null, scope: NetworkScope): ControllerChannel {
@@ -78,18 +78,18 @@ function sendAgain(channel: ControllerChannel, controller: NodeAddress | null, s
       name: LOOKUP,
       atUs: scope.context.nowUs + msToUs(CONTROLLER_LOOKUP_BACKOFF_MS),
     });
-    return { ...channel, controllerId: null };
+    return { client, request, controllerId: null };
   }
   const queued = {
-    ...request,
     node: controller,
     // The two APIs that Kafka 3.9 sends have the same newest version in 4.4.
     version: latestVersion({ release: '4.4' }, request.api),
     tag: '',
     expectsResponse: true,
+    ...request,
   };
   const result = queueRequest(client, queued, scope);
-  return { ...channel, client: result.client, controllerId: controller.nodeId };
+  return { client: result.client, request, controllerId: controller.nodeId };
 }
 
 /**
@@ -104,7 +104,7 @@ export function onChannelInput(
   if (input.type === 'timer' && input.name === LOOKUP)
     return { channel: sendAgain(channel, controller, scope), response: null };
   const { client, events } = onNetworkInput(channel.client, input, scope);
-  let next: ControllerChannel = { ...channel, client };
+  let next: ControllerChannel = { client, request: channel.request, controllerId: channel.controllerId };
   let response: ControllerResponse | null = null;
   for (const event of events) {
     if (event.type === 'failed') next = sendAgain(next, controller, scope);
@@ -114,7 +114,7 @@ export function onChannelInput(
     if (hasNotControllerError(frame)) {
       next = sendAgain({ ...next, client: disconnectNode(next.client, event.nodeId, scope).client }, controller, scope);
     } else {
-      next = { ...next, request: null };
+      next = { client: next.client, request: null, controllerId: next.controllerId };
       response = frame;
     }
   }

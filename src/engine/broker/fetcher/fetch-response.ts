@@ -191,7 +191,7 @@ function appendFetched(
   const result = appendAsFollower(log, records, scope, leaderEpoch);
   const [first] = records;
   if (result.error !== 'UNEXPECTED_APPEND_OFFSET' || first === undefined) return result;
-  const [from, to] = [baseOffset(first), lastOffset(records[records.length - 1] ?? first)];
+  const [from, to] = [baseOffset(first), lastOffset(records.at(-1) ?? first)];
   const startsWithin = log.logEndOffset === log.logStartOffset && from < log.logEndOffset && to >= log.logEndOffset;
   if (!startsWithin) return result;
   const restarted = truncateFully(log, { startAt: from }, scope);
@@ -217,7 +217,7 @@ function advanceFetchState(
 ): BrokerState {
   const { fetchState, data, records } = what;
   const fetcher = getFetcher(state, owner);
-  const last = records[records.length - 1];
+  const last = records.at(-1);
   if (fetcher === null || (last === undefined && fetchState.lag !== null)) return state;
   const fetchOffset = requirePartition(state, fetchState.key).log.logEndOffset;
   const lastFetchedEpoch = last === undefined ? fetchState.lastFetchedEpoch : partitionLeaderEpoch(last);

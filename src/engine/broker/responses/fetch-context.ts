@@ -87,10 +87,9 @@ export function touchSession(
   session: FetchSession,
   scope: BrokerScope,
 ): { readonly state: BrokerState; readonly context: FetchContext } {
-  const used = assignFields(copySession(session), {
-    lastUsedMs: scope.context.nowMs,
-    epoch: nextSessionEpoch(session.epoch),
-  });
+  const used = copySession(session);
+  used.lastUsedMs = scope.context.nowMs;
+  used.epoch = nextSessionEpoch(session.epoch);
   const next = copyBroker(state);
   next.fetchSessions = putSession(state.fetchSessions, used);
   return { state: next, context: { kind: 'incremental', session: used } };

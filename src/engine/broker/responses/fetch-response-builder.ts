@@ -231,7 +231,7 @@ function groupByTopic(entries: readonly PartitionResponse[]): readonly FetchResp
   if (entries.length === 0) return NO_RESPONSES;
   const topics: { topic: string; topicId: Uuid; partitions: FetchResponsePartitionData[] }[] = [];
   for (const { requested, data } of entries) {
-    const last = topics[topics.length - 1];
+    const last = topics.at(-1);
     if (last !== undefined && last.topicId === requested.topicId && last.topic === requested.topic)
       last.partitions.push(data);
     else topics.push({ topic: requested.topic, topicId: requested.topicId, partitions: [data] });

@@ -98,7 +98,7 @@ function produceBody(state: BrokerState, statuses: readonly ProduceStatus[]): Pr
   const responses: { name: string; topicId: string; partitionResponses: ProduceResponsePartitionProduceResponse[] }[] =
     [];
   for (const status of statuses) {
-    let topic = responses[responses.length - 1];
+    let topic = responses.at(-1);
     if (topic === undefined || topic.name !== status.topic) {
       topic = { name: status.topic, topicId: status.topicId, partitionResponses: [] };
       responses.push(topic);

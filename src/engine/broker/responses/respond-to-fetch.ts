@@ -1,4 +1,3 @@
-import { assignFields } from '../../kernel/mutable.ts';
 import { fetchResponseCodec, type FetchResponsePartitionData } from '../../protocol/generated/fetch-response.ts';
 import { copyBroker, getPartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
@@ -109,9 +108,8 @@ function respondInSession(
   });
   const counted = countThrottled(state, updates, reading.params, scope);
   if (cached === null || updates.length === 0) return counted;
-  const unserved = assignFields(copySession(session), {
-    partitions: applySentOffsets(session.partitions, updates, refused),
-  });
+  const unserved = copySession(session);
+  unserved.partitions = applySentOffsets(session.partitions, updates, refused);
   const next = copyBroker(counted);
   next.fetchSessions = putSession(counted.fetchSessions, unserved);
   return next;

@@ -1,3 +1,4 @@
+import { partitionName } from '../../kernel/partition-name.ts';
 import { compareStrings } from '../../kernel/order.ts';
 import type { PartitionId } from '../../kernel/units.ts';
 
@@ -62,7 +63,7 @@ export function partitionsOf(assignment: Assignment, memberId: string): TopicPar
 }
 
 export function partitionKey({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
+  return partitionName(topic, partition);
 }
 
 /** Returns the known subscribed topics, sorted by name. */

@@ -1,3 +1,4 @@
+import { partitionName } from '../../kernel/partition-name.ts';
 import { mapGet } from '../../kernel/persistent-map.ts';
 import { scaleDraw } from '../../kernel/random.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
@@ -135,7 +136,7 @@ export function commitOutcome(work: Work): 'waits' | 'committed' | 'refused' {
 export function rewindTo(work: Work, records: readonly PolledRecord[]): void {
   const seen = new Set<string>();
   for (const { topic, partition, offset } of records) {
-    const key = `${topic}-${partition}`;
+    const key = partitionName(topic, partition);
     const part = mapGet(work.state.partitions, key);
     if (seen.has(key) || part === undefined) continue;
     seen.add(key);

@@ -1,3 +1,4 @@
+import { partitionName } from '../../kernel/partition-name.ts';
 import { assert } from '../../kernel/assert.ts';
 import { copyConsumed, NO_PREFERRED_REPLICA, type ConsumedPartition, type Work } from './state/consumer-state.ts';
 import { assignFields } from '../../kernel/mutable.ts';
@@ -155,7 +156,7 @@ function sessionPartition(work: Work, part: ConsumedPartition, last: SessionPart
     last.topicId === topicId &&
     last.fetch.partition === partition &&
     isSameFetch(last.fetch, fetch);
-  return isSame ? last : { key: `${topic}-${partition}`, topic, topicId, fetch };
+  return isSame ? last : { key: partitionName(topic, partition), topic, topicId, fetch };
 }
 
 function fetchEnded(work: Work, nodeId: number): void {
@@ -206,7 +207,7 @@ function onNewLeaders(work: Work, hints: readonly LeaderHint[], response: FetchR
   applyLeaderHints(work, hints, response.nodeEndpoints);
   if (work.state.metadata === before) return;
   for (const { topic, partition } of hints) {
-    const part = mapGet(work.state.partitions, `${topic}-${partition}`);
+    const part = mapGet(work.state.partitions, partitionName(topic, partition));
     if (
       part !== undefined &&
       partitionOf(work.state.metadata, topic, partition) !== partitionOf(before, topic, partition)
@@ -259,7 +260,7 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
 
 /** Handles a partition error in a fetch response (FetchCollector.handleInitializeErrors). */
 function onPartitionError(work: Work, part: ConsumedPartition, error: ErrorName): void {
-  const key = `${part.topic}-${part.partition}`;
+  const key = partitionName(part.topic, part.partition);
   // A follower's log may end earlier or start later than the leader's, so retry on the leader.
   if (error === 'OFFSET_OUT_OF_RANGE' && part.preferredReadReplica !== NO_PREFERRED_REPLICA)
     return returnToLeader(work, key, error);

@@ -205,7 +205,7 @@ function lastBatchWithSpace(
   { partition, upperBound }: AppendTarget,
 ): ProducerBatch | null {
   const queue = mapGet(work.state.queues, queueKey(record.topic, partition));
-  const last = queue?.[queue.length - 1];
+  const last = queue?.at(-1);
   if (last === undefined || last.closed) return null;
   return estimatedBytes(work, last) + exactBytes(last, record, upperBound) <= last.bufferBytes ? last : null;
 }
@@ -219,7 +219,7 @@ function exactBytes(batch: ProducerBatch, { record }: OutgoingRecord, upperBound
 
 /** Closes the last batch before another is queued behind it. */
 function closeLast(batches: ProducerBatch[]): void {
-  const last = batches[batches.length - 1];
+  const last = batches.at(-1);
   if (last !== undefined && !last.closed) batches[batches.length - 1] = assignFields(copyBatch(last), { closed: true });
 }
 
@@ -310,7 +310,7 @@ export function splitBatch(work: Work, batch: ProducerBatch): readonly ProducerB
   for (const { record, value } of arrayToList(batch.records)) {
     const outgoing: OutgoingRecord = { topic: batch.topic, partition: batch.partition, record, value };
     const upperBound = recordSizeUpperBound(record);
-    const last = pieces[pieces.length - 1];
+    const last = pieces.at(-1);
     const sizeBytes = last === undefined ? 0 : exactBytes(last, outgoing, upperBound);
     if (last !== undefined && estimatedBytes(work, last) + sizeBytes <= last.bufferBytes)
       pieces[pieces.length - 1] = withRecord(last, outgoing, sizeBytes);

@@ -1,6 +1,8 @@
+import { partitionName } from '../../kernel/partition-name.ts';
+
 /** Returns a partition key such as `orders-0`. The topic name may itself contain hyphens. */
 export function queueKey(topic: string, partition: number): string {
-  return `${topic}-${partition}`;
+  return partitionName(topic, partition);
 }
 
 export function parseQueueKey(key: string): { readonly topic: string; readonly partition: number } {

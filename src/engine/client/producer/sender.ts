@@ -153,10 +153,9 @@ function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch
   for (const batch of batches) {
     const bytes = encodeBatch(work, batch);
     crcs.push(storedCrc(bytes));
-    topics.set(batch.topic, [
-      ...(topics.get(batch.topic) ?? []),
-      produceRequestPartitionProduceData({ index: batch.partition, records: [bytes] }),
-    ]);
+    const partitionData = topics.get(batch.topic) ?? [];
+    partitionData.push(produceRequestPartitionProduceData({ index: batch.partition, records: [bytes] }));
+    topics.set(batch.topic, partitionData);
   }
   const hasIds = usesTopicIds({ api: 'Produce', version: versionOf(state.net, 'Produce') });
   const topicIdOf = (name: string): Uuid => (hasIds ? topicOf(state.metadata, name)?.topicId : undefined) ?? ZERO_UUID;

@@ -229,7 +229,7 @@ export function leastLoadedNode(state: MetadataAndNetwork, scope: NetworkScope):
   const nodes =
     brokers.length > 0 && !recovery.usesBootstrap
       ? brokers
-      : config.bootstrap.map((address, i): NodeAddress => ({ nodeId: -1 - i, ...address }));
+      : config.bootstrap.map(({ host, port }, i): NodeAddress => ({ nodeId: -1 - i, host, port }));
   const start = scope.context.draw('metadata-node') % Math.max(1, nodes.length);
   let ready: NodeAddress | null = null;
   let connecting: NodeAddress | null = null;

@@ -1,3 +1,4 @@
+import { assignFields, type Mutable } from '../../../kernel/mutable.ts';
 import type { TransitionTable } from '../../../kernel/transition-table.ts';
 import { applyTransition } from '../../../kernel/transition-table.ts';
 import type { InstantUs } from '../../../kernel/units.ts';
@@ -131,7 +132,26 @@ export function isMember(work: Work): work is MemberWork {
 }
 
 export function changeMember(work: MemberWork, fields: Partial<GroupMember>): void {
-  work.state.group = { ...work.state.group, ...fields };
+  work.state.group = assignFields(copyMember(work.state.group), fields);
+}
+
+function copyMember(member: GroupMember): Mutable<GroupMember> {
+  return {
+    settings: member.settings,
+    coordinator: member.coordinator,
+    state: member.state,
+    generation: member.generation,
+    isLeader: member.isLeader,
+    rejoinReason: member.rejoinReason,
+    step: member.step,
+    notBeforeUs: member.notBeforeUs,
+    heartbeats: member.heartbeats,
+    nextAutoCommitUs: member.nextAutoCommitUs,
+    commits: member.commits,
+    lastAssignment: member.lastAssignment,
+    assignedCounts: member.assignedCounts,
+    next: member.next,
+  };
 }
 
 export function transitionMemberTo(work: MemberWork, state: MemberState): void {

@@ -1,3 +1,4 @@
+import { partitionName } from '../../../kernel/partition-name.ts';
 import { copyConsumed } from './consumer-state.ts';
 import { assignFields } from '../../../kernel/mutable.ts';
 import { mapGet, mapMin, mapSet, mapValues } from '../../../kernel/persistent-map.ts';
@@ -50,7 +51,7 @@ export function sendOffsetRequests(work: Work): NetworkResult {
     for (const { node, parts } of byLeader(work, status)) {
       const tag = `${status}-${work.state.nextTag}`;
       const requested: OffsetRequestPartition[] = parts.map((part) => ({
-        key: `${part.topic}-${part.partition}`,
+        key: partitionName(part.topic, part.partition),
         offset: part.position ?? -1,
         reset: resetOf(work, part),
       }));
@@ -234,7 +235,7 @@ export function onEpochEndOffsets(
 ): void {
   for (const topic of response.topics) {
     for (const result of topic.partitions) {
-      const key = `${topic.topic}-${result.partition}`;
+      const key = partitionName(topic.topic, result.partition);
       const part = mapGet(work.state.partitions, key);
       if (part === undefined || part.status !== 'validating' || part.position === null) continue;
       if (errorName(result.errorCode) !== 'NONE') {

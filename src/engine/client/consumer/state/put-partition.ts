@@ -1,3 +1,4 @@
+import { partitionName } from '../../../kernel/partition-name.ts';
 import { assignFields } from '../../../kernel/mutable.ts';
 import { mapSet } from '../../../kernel/persistent-map.ts';
 import type { Offset } from '../../../kernel/units.ts';
@@ -6,7 +7,7 @@ import { copyConsumed, NO_PREFERRED_REPLICA, type ConsumedPartition, type Work }
 
 /** Replaces one assigned partition's state. */
 export function putPartition(work: Work, part: ConsumedPartition): void {
-  work.state.partitions = mapSet(work.state.partitions, `${part.topic}-${part.partition}`, part);
+  work.state.partitions = mapSet(work.state.partitions, partitionName(part.topic, part.partition), part);
 }
 
 /**

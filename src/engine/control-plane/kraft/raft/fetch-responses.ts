@@ -39,7 +39,7 @@ export function respondToRaftFetch(
   const leader = controllerAddress(raft.config, raft.leaderId);
   const body = fetchResponse({
     responses: [{ topic: '', topicId: METADATA_TOPIC_ID, partitions: [partition] }],
-    nodeEndpoints: leader === null ? [] : [{ ...leader, rack: null }],
+    nodeEndpoints: leader === null ? [] : [{ nodeId: leader.nodeId, host: leader.host, port: leader.port, rack: null }],
   });
   respondWhenDurable(work, { type: 'respond', requestId, api: 'Fetch', body });
 }

@@ -10,7 +10,7 @@ import type { RequestFrame, WireMessage } from '../../../protocol/wire.ts';
 import type { SystemInput, SystemEffect } from '../../../kernel/system.ts';
 import type { BrokerEffect } from '../../../broker/contract/contract.ts';
 import type { KRaftTrace, RaftTrace } from '../trace.ts';
-import type { Mutable } from '../../../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../../../kernel/mutable.ts';
 import type { StepContext } from '../../../kernel/machine-contract.ts';
 import { ZERO_UUID } from '../../../protocol/codec.ts';
 import { assert, required } from '../../../kernel/assert.ts';
@@ -248,7 +248,21 @@ export function leaderRoleOf({ role }: RaftState): RaftLeaderRole {
 }
 
 export function updateLeaderRole(raft: Mutable<RaftState>, fields: Partial<RaftLeaderRole>): void {
-  raft.role = { ...leaderRoleOf(raft), ...fields };
+  raft.role = assignFields(copyLeaderRole(leaderRoleOf(raft)), fields);
+}
+
+function copyLeaderRole(role: RaftLeaderRole): Mutable<RaftLeaderRole> {
+  return {
+    name: role.name,
+    epochStartOffset: role.epochStartOffset,
+    replicas: role.replicas,
+    fetchedVoters: role.fetchedVoters,
+    announcedUs: role.announcedUs,
+    parkedFetches: role.parkedFetches,
+    accumulated: role.accumulated,
+    drainUs: role.drainUs,
+    voterChange: role.voterChange,
+  };
 }
 
 /** Returns the high watermark of a leader, which is unknown (-1) until it has committed a record of its own epoch. */

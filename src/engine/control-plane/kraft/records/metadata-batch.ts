@@ -36,7 +36,7 @@ export function encodeMetadataBatch(
 ): Uint8Array {
   const { records, timestampMs: timestamp } = batch;
   return buildBatch(
-    records.map((record) => ({ ...encodeMetadataRecord(record), timestamp, headers: [] })),
+    records.map(encodeMetadataRecord).map(({ key, value }) => ({ timestamp, key, value, headers: [] })),
     { baseOffset: batch.baseOffset, partitionLeaderEpoch: batch.epoch, isControl: records.some(isRaftControlRecord) },
     (sizeBytes) => context.allocate(sizeBytes),
   );
