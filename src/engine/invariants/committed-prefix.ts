@@ -1,6 +1,6 @@
 import { cleanedBelow } from './cleaned-below.ts';
 import { isRewritten } from './lost-tails.ts';
-import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { batchAt, firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 
 /**
@@ -64,7 +64,7 @@ function firstDifference(
 /** Records the batches that are now below the high watermark. */
 function extend(checkerState: CheckerState, key: string, log: readonly ShadowBatch[], highWatermark: number): void {
   const committed = checkerState.committed.get(key) ?? [];
-  let end = committed[committed.length - 1]?.endOffset ?? 0;
+  let end = committed.at(-1)?.endOffset ?? 0;
   while (end < highWatermark) {
     const batch = batchAt(log, end);
     if (batch === null) break;
@@ -81,7 +81,7 @@ function recordLateCommit(
 ): void {
   const late = checkerState.committedLate.get(key) ?? [];
   checkerState.committedLate.set(key, [
-    ...range.log.filter((batch) => batch.endOffset > range.from && batch.endOffset <= range.to),
+    ...range.log.slice(firstWithin(range.log, range.from), firstWithin(range.log, range.to)),
     ...late,
   ]);
 }

@@ -1,3 +1,4 @@
+import { innerMap } from './inner-map.ts';
 import { partitionKey, type Invariant } from './invariant.ts';
 
 /**
@@ -6,6 +7,8 @@ import { partitionKey, type Invariant } from './invariant.ts';
  */
 export function epochsNeverGoBack(): Invariant {
   const highest = new Map<string, number>();
+  /** The high watermark of each leader in its current epoch, by partition and host. */
+  const leaders = new Map<string, Map<string, { readonly leaderEpoch: number; readonly highWatermark: number }>>();
   const controllers = new Set<number>();
   const elections = new Map<string, { readonly controllerEpoch: number; readonly leaderEpoch: number }>();
   return {
@@ -52,14 +55,17 @@ export function epochsNeverGoBack(): Invariant {
           elections.set(partitionKey(event), event);
           return rises(`leader epoch of ${partitionKey(event)}`, event.leaderEpoch, false);
         }
-        case 'HighWatermarkAdvanced':
-          if (event.role === 'leader')
-            rises(
-              `high watermark of ${partitionKey(event)} led by ${event.brokerId} in epoch ${event.leaderEpoch} since ${record.host}`,
-              event.highWatermark,
-              false,
+        case 'HighWatermarkAdvanced': {
+          if (event.role !== 'leader') return;
+          const hosts = innerMap(leaders, partitionKey(event));
+          const before = hosts.get(record.host);
+          if (before?.leaderEpoch === event.leaderEpoch && event.highWatermark < before.highWatermark)
+            reportViolation(
+              `high watermark of ${partitionKey(event)} led by ${event.brokerId} in epoch ${event.leaderEpoch} since ${record.host} went from ${before.highWatermark} to ${event.highWatermark}`,
             );
+          hosts.set(record.host, event);
           return;
+        }
         case 'ReplicaStopped':
           highest.delete(replicaEpoch(event, record.host));
           return;
@@ -68,9 +74,7 @@ export function epochsNeverGoBack(): Invariant {
         case 'BecameLeader':
           rises(replicaEpoch(event, record.host), event.leaderEpoch, false);
           // A restarted broker may lead the same epoch again from an older high watermark checkpoint.
-          highest.delete(
-            `high watermark of ${partitionKey(event)} led by ${event.brokerId} in epoch ${event.leaderEpoch} since ${record.host}`,
-          );
+          leaders.get(partitionKey(event))?.delete(record.host);
           return;
         case 'ProcessStarted':
           // A server that lost its page cache replays its log from the start, and a broker knows no leader epochs.

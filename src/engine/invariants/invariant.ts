@@ -1,3 +1,4 @@
+import { partitionName } from '../kernel/partition-name.ts';
 import type { EventId, Packet, TraceRecord } from '../machine/contract.ts';
 import type { Features } from '../protocol/features.ts';
 import type { LostTails } from './lost-tails.ts';
@@ -150,5 +151,5 @@ export interface Loss {
 }
 
 export function partitionKey(event: { topic: string; partition: number }): string {
-  return `${event.topic}-${event.partition}`;
+  return partitionName(event.topic, event.partition);
 }

@@ -1,3 +1,4 @@
+import { innerMap } from './inner-map.ts';
 import { cleanedBelow } from './cleaned-below.ts';
 import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 import { isRewritten } from './lost-tails.ts';
@@ -9,17 +10,20 @@ import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
  * is enough that each batch has the same predecessor on a follower as on the leader that wrote it.
  */
 export function logMatching(): Invariant {
-  /** The batch before each batch that a leader wrote, by partition, and then by epoch and offset. */
-  const partitions = new Map<string, Map<string, ShadowBatch>>();
+  /** The batch before each batch that a leader wrote, by partition, leader epoch and base offset. */
+  const partitions = new Map<string, Map<number, Map<number, ShadowBatch>>>();
   return {
     id: 'log-matching',
     events: ['RecordsAppended'],
     trim(checkerState) {
-      for (const [key, predecessors] of partitions) {
+      for (const [key, epochs] of partitions) {
         const from = cleanedBelow(checkerState, key);
-        for (const [written, { baseOffset }] of predecessors) {
-          if (baseOffset >= from) break;
-          predecessors.delete(written);
+        for (const [leaderEpoch, predecessors] of epochs) {
+          for (const [offset, { baseOffset }] of predecessors) {
+            if (baseOffset >= from) break;
+            predecessors.delete(offset);
+          }
+          if (predecessors.size === 0) epochs.delete(leaderEpoch);
         }
       }
     },
@@ -28,15 +32,13 @@ export function logMatching(): Invariant {
       if (event.type !== 'RecordsAppended') return;
       const key = partitionKey(event);
       const log = shadowLog(checkerState.logs, event.brokerId, event.topic, event.partition);
-      const previous = log[log.length - 2];
-      const written = `${event.leaderEpoch}/${event.baseOffset}`;
-      let predecessors = partitions.get(key);
-      if (predecessors === undefined) partitions.set(key, (predecessors = new Map<string, ShadowBatch>()));
+      const previous = log.at(-2);
+      const predecessors = innerMap(innerMap(partitions, key), event.leaderEpoch);
       if (event.role === 'leader') {
-        if (previous !== undefined) predecessors.set(written, previous);
+        if (previous !== undefined) predecessors.set(event.baseOffset, previous);
         return;
       }
-      const expected = predecessors.get(written);
+      const expected = predecessors.get(event.baseOffset);
       if (
         previous === undefined ||
         expected === undefined ||

@@ -1,3 +1,4 @@
+import { innerMap } from './inner-map.ts';
 import { partitionKey, type Invariant } from './invariant.ts';
 import { requestsOrder } from './requested-configs.ts';
 
@@ -17,7 +18,8 @@ const MAX_TRACKED_RECORDS = 500;
  */
 export function producedInOrder(): Invariant {
   const idempotent = new Set<string>();
-  const orders = new Map<string, Acknowledged>();
+  /** The acknowledged records by client and partition. */
+  const orders = new Map<string, Map<string, Acknowledged>>();
   let lossCount = 0;
   return {
     id: 'produced-in-order',
@@ -46,7 +48,7 @@ export function producedInOrder(): Invariant {
         const client = 'client' in event ? event.client : record.host;
         if (event.type === 'ProducerIdAssigned' || event.type === 'ProducerEpochBumped') idempotent.add(client);
         else idempotent.delete(client);
-        for (const key of orders.keys()) if (key.startsWith(`${client} `)) orders.delete(key);
+        orders.delete(client);
         return;
       }
       if (
@@ -54,9 +56,10 @@ export function producedInOrder(): Invariant {
         !(idempotent.has(event.client) || requestsOrder(checkerState.requested, event.client))
       )
         return;
-      const key = `${event.client} ${partitionKey(event)}`;
-      const order = orders.get(key) ?? { numbers: [], offsets: [] };
-      orders.set(key, order);
+      const key = partitionKey(event);
+      const partitions = innerMap(orders, event.client);
+      const order = partitions.get(key) ?? { numbers: [], offsets: [] };
+      partitions.set(key, order);
       for (const [i, value] of event.values.entries()) {
         const found = NUMBERED.exec(value);
         if (found === null) continue;
@@ -66,7 +69,7 @@ export function producedInOrder(): Invariant {
           event.baseOffset + i,
         );
         if (wrong) {
-          const detail = `${partitionKey(event)}: ${event.client} was told offset ${event.baseOffset + i} for ${value}, which does not fit its other records`;
+          const detail = `${key}: ${event.client} was told offset ${event.baseOffset + i} for ${value}, which does not fit its other records`;
           checkerState.violations.push({ invariant: 'produced-in-order', at: record.id, detail });
           return;
         }

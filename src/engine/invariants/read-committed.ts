@@ -1,3 +1,4 @@
+import { innerMap } from './inner-map.ts';
 import { mayBeRewritten } from './client-view.ts';
 import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
@@ -12,7 +13,7 @@ import { newAtomicityState, checkAtomicity } from './transaction-atomicity.ts';
  */
 export function readCommitted(): Invariant {
   /** The log end offset of each replica when its broker last started. */
-  const endAtStart = new Map<string, number>();
+  const endAtStart = new Map<string, Map<number, number>>();
   const atomicity = newAtomicityState();
   const offsets = newTransactionOffsets();
   return {
@@ -60,19 +61,21 @@ export function readCommitted(): Invariant {
   };
 }
 
-function recordStart(endAtStart: Map<string, number>, brokerId: number, checkerState: CheckerState): void {
-  for (const [key, log] of checkerState.logs.replicas)
-    if (key.startsWith(`${brokerId}/`)) endAtStart.set(key, log.at(-1)?.endOffset ?? 0);
+function recordStart(endAtStart: Map<string, Map<number, number>>, brokerId: number, checkerState: CheckerState): void {
+  for (const [key, replicas] of checkerState.logs.partitions) {
+    const log = replicas.get(brokerId);
+    if (log !== undefined) innerMap(endAtStart, key).set(brokerId, log.at(-1)?.endOffset ?? 0);
+  }
 }
 
 /** Returns the batches that any replica had at its broker's start and still has. */
 function loadedAtStart(
-  endAtStart: ReadonlyMap<string, number>,
+  endAtStart: ReadonlyMap<string, ReadonlyMap<number, number>>,
   partition: string,
   { logs }: CheckerState,
 ): readonly ShadowBatch[] {
-  return [...endAtStart].flatMap(([key, end]) =>
-    key.endsWith(`/${partition}`) ? (logs.replicas.get(key) ?? []).filter((batch) => batch.endOffset <= end) : [],
+  return [...(endAtStart.get(partition) ?? [])].flatMap(([brokerId, end]) =>
+    (logs.partitions.get(partition)?.get(brokerId) ?? []).filter((batch) => batch.endOffset <= end),
   );
 }
 

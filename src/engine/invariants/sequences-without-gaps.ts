@@ -1,6 +1,6 @@
 import { incrementSequence } from '../protocol/record-batch.ts';
 import { partitionKey, type Invariant } from './invariant.ts';
-import { replicaKey, type ShadowBatch } from './shadow-logs.ts';
+import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
  * Checks that an idempotent producer's batches have contiguous sequences without duplicates in a leader's log. A new
@@ -23,7 +23,7 @@ export function sequencesWithoutGaps(): Invariant {
       // The coordinator writes transactional offsets with sequence 0, which is not validated
       // (AppendOrigin.COORDINATOR).
       if (baseSequence < 0 || event.topic === '__consumer_offsets') return;
-      const log = checkerState.logs.replicas.get(replicaKey(event.brokerId, event.topic, event.partition)) ?? [];
+      const log = shadowLog(checkerState.logs, event.brokerId, event.topic, event.partition);
       const last = lastOf(log, producerId);
       const key = partitionKey(event);
       // The broker may have no producer state for cleaned records.

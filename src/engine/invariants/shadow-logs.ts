@@ -1,3 +1,5 @@
+import { innerMap } from './inner-map.ts';
+import { partitionName } from '../kernel/partition-name.ts';
 import type { BatchProducer } from '../broker/contract/trace.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 
@@ -17,11 +19,12 @@ export interface ShadowBatch {
 
 /** The contents of each replica's log, rebuilt from traced appends, truncations, recoveries and deletions. */
 export interface ShadowLogs {
-  readonly replicas: Map<string, ShadowBatch[]>;
+  /** The logs by partition name, and then by broker id. */
+  readonly partitions: Map<string, Map<number, ShadowBatch[]>>;
 }
 
 export function newShadowLogs(): ShadowLogs {
-  return { replicas: new Map() };
+  return { partitions: new Map() };
 }
 
 export function replicaKey(brokerId: number, topic: string, partition: number): string {
@@ -34,56 +37,59 @@ export function shadowLog(
   topic: string,
   partition: number,
 ): readonly ShadowBatch[] {
-  return logs.replicas.get(replicaKey(brokerId, topic, partition)) ?? [];
+  return logs.partitions.get(partitionName(topic, partition))?.get(brokerId) ?? [];
 }
 
 /** Applies an event, ignoring those that do not affect a log. */
 export function applyToShadowLogs(logs: ShadowLogs, event: TraceRecord['event']): void {
   switch (event.type) {
     case 'RecordsAppended': {
-      const key = replicaKey(event.brokerId, event.topic, event.partition);
-      const log = logs.replicas.get(key) ?? [];
       const { baseOffset, logEndOffset: endOffset, leaderEpoch, batchCrc: crc, sentCrc, producer } = event;
-      log.push({ baseOffset, endOffset, leaderEpoch, crc, sentCrc, producer });
-      logs.replicas.set(key, log);
+      const batch: ShadowBatch = { baseOffset, endOffset, leaderEpoch, crc, sentCrc, producer };
+      const replicas = replicasOf(logs, event);
+      const log = replicas.get(event.brokerId);
+      if (log === undefined) replicas.set(event.brokerId, [batch]);
+      else log.push(batch);
       return;
     }
     case 'LogTruncated':
-      return truncateShadowLog(logs, replicaKey(event.brokerId, event.topic, event.partition), event.to);
+      return truncateShadowLog(replicasOf(logs, event).get(event.brokerId) ?? [], event.to);
     case 'LogRecovered':
-      return truncateShadowLog(logs, replicaKey(event.brokerId, event.topic, event.partition), event.logEndOffset);
+      return truncateShadowLog(replicasOf(logs, event).get(event.brokerId) ?? [], event.logEndOffset);
     case 'ReplicaStopped':
-      if (event.deleted) logs.replicas.delete(replicaKey(event.brokerId, event.topic, event.partition));
+      if (event.deleted) replicasOf(logs, event).delete(event.brokerId);
       return;
     default:
       return;
   }
 }
 
+function replicasOf(
+  logs: ShadowLogs,
+  { topic, partition }: { readonly topic: string; readonly partition: number },
+): Map<number, ShadowBatch[]> {
+  return innerMap(logs.partitions, partitionName(topic, partition));
+}
+
 /** Removes the batches at or beyond `endOffset`. */
-function truncateShadowLog(logs: ShadowLogs, key: string, endOffset: number): void {
-  const log = logs.replicas.get(key);
-  if (log === undefined) return;
+function truncateShadowLog(log: ShadowBatch[], endOffset: number): void {
   while (log.length > 0 && (log[log.length - 1]?.endOffset ?? 0) > endOffset) log.pop();
 }
 
-/** Finds the batch that contains `offset` by binary search. */
+/** Returns the batch that contains `offset`, or null. */
 export function batchAt(log: readonly ShadowBatch[], offset: number): ShadowBatch | null {
-  let low = 0;
-  let high = log.length - 1;
-  while (low <= high) {
-    const middle = (low + high) >> 1;
-    const batch = log[middle] as ShadowBatch;
-    if (offset < batch.baseOffset) high = middle - 1;
-    else if (offset >= batch.endOffset) low = middle + 1;
-    else return batch;
-  }
-  return null;
+  const batch = log[firstWithin(log, offset)];
+  return batch !== undefined && batch.baseOffset <= offset ? batch : null;
 }
 
-/** Returns the index of the first batch that ends above `offset`. */
+/**
+ * Returns the index of the first batch that ends above `offset`. Most offsets are recent, so this is an exponential
+ * search from the end.
+ */
 export function firstWithin(log: readonly ShadowBatch[], offset: number): number {
-  let low = 0;
+  let distance = 1;
+  while (distance <= log.length && (log[log.length - distance] as ShadowBatch).endOffset > offset) distance *= 2;
+  let low = Math.max(0, log.length - distance);
   let high = log.length;
   while (low < high) {
     const middle = (low + high) >> 1;

@@ -14,7 +14,7 @@ export function trimChecker({ checkerState, invariants }: Checker): void {
     Math.min(cleanedBelow(checkerState, key), checkerState.committed.get(key)?.at(-1)?.endOffset ?? 0);
   // The last batch below the floor stays, because the end of a list and the predecessor of a batch are read from it.
   const trimLog = (log: ShadowBatch[], key: string): void => void log.splice(0, firstWithin(log, floorOf(key)) - 1);
-  for (const [replica, log] of checkerState.logs.replicas) trimLog(log, replica.slice(replica.indexOf('/') + 1));
+  for (const [key, replicas] of checkerState.logs.partitions) for (const log of replicas.values()) trimLog(log, key);
   for (const [key, log] of checkerState.committed) trimLog(log, key);
   for (const [key, batches] of checkerState.acknowledged) {
     const floor = floorOf(key);

@@ -1,3 +1,4 @@
+import { innerMap } from './inner-map.ts';
 import { cleanedBelow } from './cleaned-below.ts';
 import { mayBeRewritten } from './client-view.ts';
 import { partitionKey, type CheckerState, type EventOf, type Invariant } from './invariant.ts';
@@ -29,7 +30,7 @@ export function writtenOnce(): Invariant {
   /** The accounts by client and partition. */
   const clients = new Map<string, Map<string, Account>>();
   const accountOf = (event: EventOf<'RecordsAcknowledged' | 'RecordsFailed' | 'ProduceRetried'>): Account => {
-    const accounts = clients.get(event.client) ?? new Map<string, Account>();
+    const accounts = innerMap(clients, event.client);
     const key = partitionKey(event);
     const account = accounts.get(key) ?? {
       endOffset: Infinity,
@@ -37,7 +38,7 @@ export function writtenOnce(): Invariant {
       uncertainCount: 0,
       wasOutOfOrder: false,
     };
-    clients.set(event.client, accounts.set(key, account));
+    accounts.set(key, account);
     return account;
   };
   return {

@@ -25,7 +25,10 @@ test('a served run frees what the invariants hold about records that retention h
   const producer = await connectProducer(kafkaOf(cluster));
   await sendEach(producer, Array.from({ length: 100 }, String));
   const { committed, logs } = run.checker.checkerState;
-  const batchLists = () => [...committed.values(), ...logs.replicas.values()];
+  const batchLists = () => [
+    ...committed.values(),
+    ...[...logs.partitions.values()].flatMap((replicas) => [...replicas.values()]),
+  ];
   expect(batchLists().map((batches) => batches.at(-1)?.endOffset)).toEqual([100, 100, 100, 100]);
   await cluster.waitFor(() => batchLists().every((batches) => batches.length < 50));
   await sendEach(producer, ['after']);
