@@ -5,10 +5,27 @@ import { parseScenarioText } from '../scenario/format/parse-scenario.ts';
 
 const folder = new URL('./regressions/', import.meta.url);
 
-test.each(readdirSync(folder))('%s, which simulate once reported as an engine bug, passes', (name) => {
+function read(name: string) {
   const parsed = parseScenarioText(readFileSync(new URL(name, folder), 'utf8'));
   if (!parsed.ok) throw new Error(`${parsed.path}: ${parsed.reason}`);
-  const { violations, claims } = playScenario(parsed.value);
+  return parsed.value;
+}
+
+test.each(readdirSync(folder))('%s, which simulate once reported as an engine bug, passes', (name) => {
+  const { violations, claims } = playScenario(read(name));
   expect(violations).toEqual([]);
   expect(claims.filter(({ verdict }) => verdict?.holds !== true)).toEqual([]);
+});
+
+test('the losses include what a leader acknowledged after an unclean election had deposed it', () => {
+  let acknowledgedCount = 0;
+  const { losses } = playScenario(read('acknowledged-after-unclean-election.json'), {
+    onTrace: ({ event }) => {
+      // Broker 2 is elected with 15 records.
+      if (event.type === 'RecordsAcknowledged' && event.nodeId === 1 && event.baseOffset >= 15)
+        acknowledgedCount += event.recordCount;
+    },
+  });
+  expect(losses.map(({ kind }) => kind)).toEqual(['unclean election', 'unclean election']);
+  expect(losses.reduce((sum, { recordCount }) => sum + recordCount, 0)).toBe(acknowledgedCount);
 });

@@ -112,8 +112,10 @@ export function deliveryAsConfigured(): Invariant {
           const provided = progressOf(event.client, clientPartitionName(event));
           if (event.reason.startsWith('seek')) processed.clear();
           if (provided === undefined) return;
-          if (event.offset < provided.position && !event.reason.startsWith('seek'))
+          if (event.offset < provided.position && !event.reason.startsWith('seek')) {
             provided.truncatedFrom = Math.max(provided.truncatedFrom, provided.position);
+            processed.clear();
+          }
           provided.position = Math.max(provided.position, event.offset);
           return;
         }

@@ -19,6 +19,8 @@ export function isrWithinReplicas(): Invariant {
       const stranger = event.isr.find((id) => !event.replicas.includes(id));
       if (stranger !== undefined)
         fail(`${stranger} is in the ISR but not among the replicas ${event.replicas.join(',')}`);
+      // A deposed controller may report its write after its successor has reported newer ones.
+      if (event.leaderEpoch < (checkerState.isr.get(key)?.leaderEpoch ?? 0)) return;
       checkerState.isr.set(key, { leader: event.leader, leaderEpoch: event.leaderEpoch, isr: event.isr });
     },
   };

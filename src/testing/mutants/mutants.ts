@@ -254,7 +254,7 @@ export const MUTANTS: readonly Mutant[] = [
     bug: 'A retried batch gets a new sequence number',
     file: 'client/producer/idempotence.ts',
     from: 'if (sequences.inFlight.some((each) => each.batchId === batch.id)) {',
-    to: 'if (batch.attempts > 1 && sequences.inFlight.some((each) => each.batchId === batch.id)) {',
+    to: 'sequences = { ...sequences, inFlight: sequences.inFlight.filter((each) => each.batchId !== batch.id) };\nif (false) {',
   },
   {
     name: 'offsets-not-loaded',
