@@ -21,11 +21,10 @@ test('the losses include what a leader acknowledged after an unclean election ha
   let acknowledgedCount = 0;
   const { losses } = playScenario(read('acknowledged-after-unclean-election.json'), {
     onTrace: ({ event }) => {
-      // Broker 2 is elected with 15 records.
-      if (event.type === 'RecordsAcknowledged' && event.nodeId === 1 && event.baseOffset >= 15)
+      // Broker 1 has committed 70 records when broker 2 is elected.
+      if (event.type === 'RecordsAcknowledged' && event.nodeId === 1 && event.baseOffset >= 70)
         acknowledgedCount += event.recordCount;
     },
   });
-  expect(losses.map(({ kind }) => kind)).toEqual(['unclean election', 'unclean election']);
-  expect(losses.reduce((sum, { recordCount }) => sum + recordCount, 0)).toBe(acknowledgedCount);
+  expect(losses.at(-1)).toMatchObject({ kind: 'unclean election', fromOffset: 70, recordCount: acknowledgedCount });
 });

@@ -32,38 +32,7 @@ export function deliveryAsConfigured(): Invariant {
   const members = new Map<string, Member>();
   /** The group, partition and offset of each record processed by a group that commits before processing. */
   const processed = new Set<string>();
-  const reportViolation = (checkerState: CheckerState, at: EventId, detail: string): void =>
-    void checkerState.violations.push({ invariant: 'delivery-as-configured', at, detail });
   const progressOf = (client: string, key: string): DeliveryProgress | undefined => members.get(client)?.given.get(key);
-  const checkCommit = (
-    checkerState: CheckerState,
-    at: EventId,
-    event: Extract<MemberTrace, { type: 'PositionsCommitted' }>,
-  ): void => {
-    const { client, offsets, when } = event;
-    for (const committed of offsets) {
-      const key = clientPartitionName(committed);
-      const provided = progressOf(client, key);
-      if (provided === undefined || committed.offset <= provided.truncatedFrom) continue;
-      if (committed.offset > provided.position)
-        reportViolation(
-          checkerState,
-          at,
-          `${client} committed ${key} at ${committed.offset}, and was given it up to ${provided.position}`,
-        );
-      else if (
-        when !== 'beforeProcessing' &&
-        members.get(client)?.works === true &&
-        provided.waiting > 0 &&
-        committed.offset > provided.from
-      )
-        reportViolation(
-          checkerState,
-          at,
-          `${client} committed ${key} at ${committed.offset} with ${provided.waiting} records still to process`,
-        );
-    }
-  };
   return {
     id: 'delivery-as-configured',
     events: [
@@ -147,10 +116,33 @@ export function deliveryAsConfigured(): Invariant {
           return;
         }
         case 'PositionsCommitted':
-          return checkCommit(checkerState, id, event);
+          return checkCommit(checkerState, id, event, members.get(event.client));
         default:
           return;
       }
     },
   };
+}
+
+function checkCommit(
+  checkerState: CheckerState,
+  at: EventId,
+  { client, offsets, when }: Extract<MemberTrace, { type: 'PositionsCommitted' }>,
+  member: Member | undefined,
+): void {
+  for (const committed of offsets) {
+    const key = clientPartitionName(committed);
+    const provided = member?.given.get(key);
+    if (provided === undefined || committed.offset <= provided.truncatedFrom) continue;
+    const commit = `${client} committed ${key} at ${committed.offset}`;
+    const mustWait = when !== 'beforeProcessing' && member?.works === true && provided.waiting > 0;
+    if (committed.offset > provided.position)
+      reportViolation(checkerState, at, `${commit}, and was given it up to ${provided.position}`);
+    else if (mustWait && committed.offset > provided.from)
+      reportViolation(checkerState, at, `${commit} with ${provided.waiting} records still to process`);
+  }
+}
+
+function reportViolation(checkerState: CheckerState, at: EventId, detail: string): void {
+  checkerState.violations.push({ invariant: 'delivery-as-configured', at, detail });
 }
