@@ -35,7 +35,8 @@ export function swarmSettingsOf(seed: number, onlyMode: ClusterMode | null): Swa
   const faults = SWARM_FAULTS.flatMap((fault) => Array<SwarmFault>(pick(prng, [0, 0, 0, 0, 1, 1, 2, 4])).fill(fault));
   const drawn: SwarmSettings = {
     mode,
-    timing: oneIn(prng, 8) ? 'kafka' : 'classroom',
+    // A run with Kafka's timing costs about ten times as much.
+    timing: oneIn(prng, 16) ? 'kafka' : 'classroom',
     brokerCount: pick(prng, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5]),
     quorumSize: pick(prng, [1, 3, 3, 3, 3, 5]),
     isCombined: oneIn(prng, 4),
