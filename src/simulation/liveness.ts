@@ -11,6 +11,8 @@ import { brokerHost } from '../engine/metadata/hosts.ts';
 import { brokerInProcess } from '../engine/machine/process-kinds.ts';
 import { mapGet } from '../engine/kernel/persistent-map.ts';
 import { uuidToBase64 } from '../engine/log/partition-metadata.ts';
+import type { CheckerState } from '../engine/invariants/invariant.ts';
+import { TRANSACTION_STATE_TOPIC } from '../engine/broker/metadata/internal-topics.ts';
 import { cleanedBelow } from '../engine/invariants/cleaned-below.ts';
 import { isRewritten } from '../engine/invariants/lost-tails.ts';
 import { type ShadowBatch, firstWithin } from '../engine/invariants/shadow-logs.ts';
@@ -66,6 +68,7 @@ function transactionLivenessFailures(
   hasCommitted: boolean,
   stable: readonly PartitionView[],
 ): string[] {
+  if (hasLostTransactionState(checkerState)) return [];
   // A partition whose followers failed permanently cannot commit a marker, which blocks the next transaction.
   if (
     stable.some(
@@ -76,6 +79,14 @@ function transactionLivenessFailures(
   return runnerOf(world, TRANSACTIONAL_PRODUCER) !== undefined && !hasCommitted
     ? [`${TRANSACTIONAL_PRODUCER} no longer commits transactions after healing`]
     : [];
+}
+
+/**
+ * Returns whether the transaction log has lost committed records. The coordinator's epoch may then be older than the
+ * partitions', which reject its markers. As in Kafka, the transaction hangs and blocks read_committed consumers.
+ */
+function hasLostTransactionState({ lostCommitted }: CheckerState): boolean {
+  return [...lostCommitted].some((key) => key.startsWith(TRANSACTION_STATE_TOPIC));
 }
 
 function partitionLivenessFailures(player: Player, last: Progress, part: PartitionView, sinceUs: number): string[] {
@@ -93,7 +104,7 @@ function partitionLivenessFailures(player: Player, last: Progress, part: Partiti
       problems.push(`${key} has ISR ${isr.join(' ')} of ${replicas.join(' ')} after healing`);
     if (part.topic === STABLE_TOPIC && (last.written.get(key) ?? 0) < sinceUs)
       problems.push(`${key} receives no writes after healing`);
-    if (part.topic === STABLE_TOPIC && (last.read.get(key) ?? 0) < sinceUs)
+    if (part.topic === STABLE_TOPIC && (last.read.get(key) ?? 0) < sinceUs && !hasLostTransactionState(checkerState))
       problems.push(`${key} is no longer read after healing`);
     if (part.topic === STABLE_TOPIC && (last.readInGroup.get(key) ?? 0) < sinceUs)
       problems.push(`${key} is no longer read by group ${GROUP} after healing`);

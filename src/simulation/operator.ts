@@ -146,10 +146,14 @@ function alteration(world: World, prng: Prng): Command {
 
 /**
  * Returns unclean elections for the partitions that no replica may lead. In KRaft mode, changing `min.insync.replicas`
- * clears the ELR, which leaves a partition that is offline at that moment without any candidate.
+ * clears the ELR, which leaves a partition that is offline at that moment without any candidate. In ZooKeeper mode, a
+ * reassignment that replaces another deletes the replicas that the first was adding, even the last one in the ISR.
  */
 export function electionsWithoutCandidate(world: World): Command[] {
   return clusterImage(world)
-    .partitions.filter(({ isr, elr = [], lastKnownElr = [] }) => isr.length + elr.length + lastKnownElr.length === 0)
+    .partitions.filter(
+      ({ replicas, isr, elr = [], lastKnownElr = [] }) =>
+        ![...isr, ...elr, ...lastKnownElr].some((id) => replicas.includes(id)),
+    )
     .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'UNCLEAN', topic, partition }));
 }

@@ -38,7 +38,7 @@ export function heal(host: ScheduleHost, progress: Progress): readonly string[] 
     if (nowMs(world) < repairedMs + STALLED_MS) continue;
     const staticLeader = staleStaticLeader(world);
     const machine = stuckDeletion(world) ?? formerCoordinator(world) ?? staticLeader;
-    if (world.scenario.cluster.mode === 'kraft') issue(electionsWithoutCandidate(world));
+    issue(electionsWithoutCandidate(world));
     if (machine !== null) issue([{ type: 'stopProcess', machine }]);
     if (machine !== null && machine === staticLeader) host.advance(nowMs(world) + MEMBER_SESSION_MS);
   }

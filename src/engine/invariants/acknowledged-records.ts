@@ -159,6 +159,7 @@ function dropMissing(
   const committed = checkerState.committed.get(key) ?? [];
   const first = committed.find((batch) => !isHeld(batch));
   if (first === undefined) return;
+  checkerState.lostCommitted.add(key);
   checkerState.committed.set(key, committed.slice(0, committed.indexOf(first)));
   if (missing.length === 0 && cause.kind(first) === null)
     checkerState.violations.push({

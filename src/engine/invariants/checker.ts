@@ -76,6 +76,7 @@ function createChecker(features: Features, run: CheckedRun | null): Checker {
     committed: new Map(),
     committedLate: new Map(),
     unclean: new Set(),
+    lostCommitted: new Set(),
     acknowledged: new Map(),
     cleanedBelow: new Map(),
     lostTails: newLostTails(),
@@ -160,7 +161,7 @@ const TRACKERS: readonly TraceObserver[] = [
     onTrace: ({ event }, { logs }) => applyToShadowLogs(logs, event),
   },
   {
-    events: ['LogCleaned', 'SegmentsDeleted', 'LogStartOffsetIncremented'],
+    events: ['LogCleaningStarted', 'LogCleaned', 'SegmentsDeleted', 'LogStartOffsetIncremented'],
     onTrace: (record, checkerState) => trackCleaning(checkerState, record),
   },
   { events: PARTITION_STATE_EVENTS, onTrace: trackPartitionStates },

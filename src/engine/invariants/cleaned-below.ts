@@ -7,6 +7,9 @@ import { partitionKey, type CheckerState } from './invariant.ts';
  */
 export function trackCleaning(checkerState: CheckerState, { event }: TraceRecord): void {
   switch (event.type) {
+    // The cleaner swaps in one group of segments after another, so readers see its work before it has finished.
+    case 'LogCleaningStarted':
+      return raise(checkerState, partitionKey(event), event.firstUncleanableOffset);
     case 'LogCleaned':
       return raise(checkerState, partitionKey(event), event.endOffset);
     case 'SegmentsDeleted':

@@ -21,6 +21,7 @@ export function mayBeRewritten(
   return (
     checkerState.unclean.has(key) ||
     checkerState.lostTails.rewritten.has(key) ||
+    checkerState.lostCommitted.has(key) ||
     checkerState.losses.some((loss) => loss.partition === key) ||
     isRecreated(checkerState, topic)
   );

@@ -77,6 +77,8 @@ export interface CheckerState {
   readonly committedLate: Map<string, ShadowBatch[]>;
   /** The partitions that had a permitted unclean election, where acknowledgements from older epochs guarantee nothing. */
   readonly unclean: Set<string>;
+  /** The partitions in which a leader has lacked committed records, whether or not a producer was waiting for them. */
+  readonly lostCommitted: Set<string>;
   /** The batches acknowledged with acks=all that must still exist, per partition. */
   readonly acknowledged: Map<string, ShadowBatch[]>;
   /** The offset below which some replica may have compacted or deleted records, per partition. */
