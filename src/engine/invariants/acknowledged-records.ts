@@ -16,6 +16,8 @@ export function acknowledgedRecords(): Invariant {
   const sentCrcs = new Map<number, number>();
   /** The batches that a leader acknowledged after an unclean election had deposed it, per partition. */
   const deposed = new Map<string, ShadowBatch[]>();
+  /** The leader epoch of each partition's latest unclean election. */
+  const uncleanEpochs = new Map<string, number>();
   return {
     id: 'acknowledged-records',
     events: ['RecordsAcknowledged', 'RecordsAppended', 'LeaderElected', 'BecameLeader', 'LogTruncated'],
@@ -33,6 +35,7 @@ export function acknowledgedRecords(): Invariant {
           return;
         case 'LeaderElected':
           if (checkerState.states.election !== 'permittedUnclean') return;
+          uncleanEpochs.set(partitionKey(event), event.leaderEpoch);
           return dropMissing(
             checkerState,
             { ...event, brokerId: event.leader },
@@ -41,10 +44,14 @@ export function acknowledgedRecords(): Invariant {
         case 'BecameLeader':
           // A stale LeaderAndIsr can still make a broker the leader of an old epoch, which is not checked.
           if (event.leaderEpoch < (checkerState.isr.get(partitionKey(event))?.leaderEpoch ?? 0)) return;
+          if (event.logEndOffset < (checkerState.highWatermarks.get(partitionKey(event)) ?? 0))
+            checkerState.lostCommitted.add(partitionKey(event));
           return dropMissing(checkerState, event, {
             record,
+            // A replica may still truncate its log as a follower after it has been elected.
             kind: (batch) =>
-              checkerState.states.election === 'permittedUnclean'
+              checkerState.states.election === 'permittedUnclean' ||
+              uncleanEpochs.get(partitionKey(event)) === event.leaderEpoch
                 ? 'unclean election'
                 : explain(checkerState, event, batch),
           });

@@ -127,15 +127,7 @@ function createChecker(features: Features, run: CheckedRun | null): Checker {
 /** These update the checker state before the invariants see an event. The first two need the logs from before it. */
 const TRACKERS: readonly TraceObserver[] = [
   {
-    events: [
-      'PoweredOff',
-      'PageCorrupted',
-      'BrokerStarting',
-      'BrokerRegistered',
-      'LogRecovered',
-      'LogTruncated',
-      'BecameLeader',
-    ],
+    events: ['PoweredOff', 'PageCorrupted', 'BrokerStarting', 'LogRecovered', 'LogTruncated', 'BecameLeader'],
     onTrace: (record, checkerState) => trackLostTails(checkerState.lostTails, checkerState, record),
   },
   {

@@ -1,5 +1,6 @@
 import type { TraceRecord } from '../machine/contract.ts';
-import type { CheckerState, Invariant } from './invariant.ts';
+import type { CheckerState, EventOf, Invariant } from './invariant.ts';
+import { javaHashCode, kafkaAbs } from '../protocol/murmur2.ts';
 
 interface KnownGroup {
   generationId: number;
@@ -39,6 +40,7 @@ export function groupsOutliveCoordinators(): Invariant {
           groups.delete(event.groupId);
           return;
         case 'GroupLoaded': {
+          if (isDeposedCoordinator(checkerState, event)) return;
           const group = known(event.groupId);
           const missing = [...group.partitions].filter((key) => event.offsets[key] === undefined);
           if (missing.length === 0 && event.generationId >= group.generationId) return;
@@ -58,6 +60,13 @@ export function groupsOutliveCoordinators(): Invariant {
       }
     },
   };
+}
+
+/** Returns whether the group's partition has moved on, as it may while a broker is paused during loading. */
+function isDeposedCoordinator({ states }: CheckerState, { groupId, brokerId }: EventOf<'GroupLoaded'>): boolean {
+  const partitionCount = [...states.partitions.keys()].filter((key) => key.startsWith('__consumer_offsets-')).length;
+  const state = states.partitions.get(`__consumer_offsets-${kafkaAbs(javaHashCode(groupId)) % partitionCount}`);
+  return state !== undefined && state.leader !== brokerId;
 }
 
 /**

@@ -8,11 +8,8 @@ import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
  * lose nothing, so it is not recorded.
  */
 export interface LostTails {
-  /**
-   * The brokers whose machine lost power, and whether each has opened its logs since. An entry ends with the next
-   * registration after that. In KRaft mode, a broker registers before it opens its logs.
-   */
-  readonly poweredOffBrokers: Map<number, boolean>;
+  /** The partitions whose log has not been recovered since its machine lost power, by broker id. */
+  readonly unrecovered: Map<number, Set<string>>;
   /** The files with a corrupt page that no recovery has read yet, by broker id. */
   readonly corrupt: Map<number, string[]>;
   /** The entries are keyed by partition. */
@@ -44,7 +41,7 @@ export interface RewrittenEpoch {
 }
 
 export function newLostTails(): LostTails {
-  return { poweredOffBrokers: new Map(), corrupt: new Map(), lost: new Map(), cut: new Map(), rewritten: new Map() };
+  return { unrecovered: new Map(), corrupt: new Map(), lost: new Map(), cut: new Map(), rewritten: new Map() };
 }
 
 /** Tracks lost log tails. It must see each event before the shadow logs are updated. */
@@ -57,7 +54,7 @@ export function trackLostTails(
   switch (event.type) {
     case 'PoweredOff': {
       const brokerId = checkerState.brokerOfHost.get(record.host);
-      if (brokerId !== undefined) tails.poweredOffBrokers.set(brokerId, false);
+      if (brokerId !== undefined) tails.unrecovered.set(brokerId, new Set(checkerState.logs.partitions.keys()));
       return;
     }
     case 'PageCorrupted': {
@@ -66,10 +63,7 @@ export function trackLostTails(
       return;
     }
     case 'BrokerStarting':
-      if (tails.poweredOffBrokers.has(event.brokerId)) tails.poweredOffBrokers.set(event.brokerId, true);
-      return;
-    case 'BrokerRegistered':
-      if (tails.poweredOffBrokers.get(event.brokerId) === true) tails.poweredOffBrokers.delete(event.brokerId);
+      if (event.cleanShutdownFound) tails.unrecovered.delete(event.brokerId);
       return;
     case 'LogRecovered': {
       const cause = takeCause(tails, event);
@@ -105,8 +99,9 @@ function takeCause(tails: LostTails, recovery: Recovery): TailCause | null {
     return baseOffset === null || (baseOffset <= recovery.logEndOffset && !recovery.segments.includes(baseOffset));
   };
   tails.corrupt.set(recovery.brokerId, paths.filter(isLeft));
+  const hadPowerCut = tails.unrecovered.get(recovery.brokerId)?.delete(partitionKey(recovery)) === true;
   if (paths.some((path) => stoppedIn(recovery, path))) return 'corruption';
-  return tails.poweredOffBrokers.has(recovery.brokerId) ? 'power cut' : null;
+  return hadPowerCut ? 'power cut' : null;
 }
 
 /** Returns whether recovery truncated the log at an invalid batch in this file. */

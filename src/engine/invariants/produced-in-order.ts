@@ -57,6 +57,8 @@ export function producedInOrder(): Invariant {
       )
         return;
       const key = partitionKey(event);
+      // A leader that an unclean election has deposed uses offsets that its successor uses again.
+      if (checkerState.unclean.has(key) && event.nodeId !== checkerState.states.partitions.get(key)?.leader) return;
       const partitions = innerMap(orders, event.client);
       const order = partitions.get(key) ?? { numbers: [], offsets: [] };
       partitions.set(key, order);
@@ -69,7 +71,7 @@ export function producedInOrder(): Invariant {
           event.baseOffset + i,
         );
         if (wrong) {
-          const detail = `${key}: ${event.client} was told offset ${event.baseOffset + i} for ${value}, which does not fit its other records`;
+          const detail = `${key}: ${event.client} got offset ${event.baseOffset + i} for ${value}, which is out of order with its other records`;
           checkerState.violations.push({ invariant: 'produced-in-order', at: record.id, detail });
           return;
         }

@@ -21,6 +21,7 @@ export function readCommitted(): Invariant {
     events: [
       'GroupDeleted',
       'OffsetsRemoved',
+      'LeaderElected',
       'BecameLeader',
       'ProcessStarting',
       'BrokerStarting',

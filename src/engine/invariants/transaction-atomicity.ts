@@ -36,8 +36,8 @@ export interface AtomicityState {
   /** The time at which each client first had each topic's metadata. */
   readonly knownSinceUs: Map<string, number>;
   /**
-   * Whether a `__transaction_state` leader lost committed records, so that a coordinator may decide a transaction
-   * again.
+   * Whether a coordinator may have decided a transaction again, because its log lost committed records, or may have
+   * skipped a marker.
    */
   hasLostDecisions: boolean;
 }
@@ -92,6 +92,10 @@ export function checkAtomicity(
       return onEnded(atomicity, event, 'COMMIT');
     case 'TransactionAborted':
       return onEnded(atomicity, event, 'ABORT');
+    case 'LeaderElected':
+      if (event.leader < 0 && maySkipMarker(atomicity, partitionKey(event), host, checkerState))
+        atomicity.hasLostDecisions = true;
+      return null;
     case 'BecameLeader':
       if (
         event.topic === '__transaction_state' &&
@@ -110,6 +114,18 @@ export function checkAtomicity(
     default:
       return null;
   }
+}
+
+/**
+ * Returns whether a partition that awaits a marker is taken offline by a ZooKeeper-mode controller that is also a
+ * transaction coordinator. If that broker has just started, its metadata has lacked the partition until now, and as in
+ * Kafka, the coordinator has skipped it as deleted.
+ */
+function maySkipMarker({ unended }: AtomicityState, key: string, host: string, checkerState: CheckerState): boolean {
+  if (checkerState.isKRaft || (unended.get(key)?.length ?? 0) === 0) return false;
+  return [...checkerState.states.partitions].some(
+    ([name, { leader }]) => name.startsWith('__transaction_state') && leader === checkerState.brokerOfHost.get(host),
+  );
 }
 
 function onAcknowledged(atomicity: AtomicityState, event: Extract<ClientTrace, { type: 'RecordsAcknowledged' }>): void {
@@ -149,7 +165,7 @@ function onEnded(atomicity: AtomicityState, { client }: ClientTransaction, outco
     return `${client} committed a transaction without its record ${transaction.failed}`;
   return agrees(atomicity, transaction, outcome)
     ? null
-    : `${client} was told of the ${outcome} of a transaction whose markers say otherwise`;
+    : `${client} saw the ${outcome} of a transaction whose markers say otherwise`;
 }
 
 /** Returns whether an outcome matches the first one recorded for the transaction. */

@@ -9,7 +9,7 @@ import {
 } from '../../protocol/generated/produce-request.ts';
 import { BATCH_OVERHEAD_BYTES, buildBatch, buildCompressedBatch, storedCrc } from '../../protocol/record-batch.ts';
 import { keepMetadataFresh, applyNetworkResult, type RequestEvent } from '../shared/client-network.ts';
-import { METADATA_TAG, nextUpdateUs, topicOf } from '../shared/metadata.ts';
+import { METADATA_TAG, nextUpdateUs, onNodeChange, topicOf } from '../shared/metadata.ts';
 import { recordsOf, takeFromQueues, takeUndrained, unblock } from './accumulator.ts';
 import { resumeCalls } from './calls.ts';
 import { recordCompression } from './compression.ts';
@@ -204,5 +204,9 @@ export function onRequest(work: Work, event: RequestEvent): void {
   else if (event.type === 'sent') onSentWithoutAck(work, event.tag);
   else if (event.type === 'failed')
     onRequestLost(work, event.tag, event.reason === 'timeout' ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION');
-  else if (event.frame.api === 'Produce') onProduced(work, event.tag, event.frame.body);
+  else if (event.frame.api === 'Produce') {
+    // A metadata update that waits for a free connection goes before the next batch (NetworkClient.isReady).
+    work.state.metadata = onNodeChange(work.state.metadata);
+    onProduced(work, event.tag, event.frame.body);
+  }
 }

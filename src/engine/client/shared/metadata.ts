@@ -209,7 +209,7 @@ export function maybeUpdate(state: MetadataAndNetwork, scope: NetworkScope): Met
   };
 }
 
-/** Ends the wait for a node after a connection was made or lost. */
+/** Ends the wait for a node after a connection was made, lost or freed. */
 export function onNodeChange(metadata: ClientMetadata): ClientMetadata {
   return metadata.noNodeUntilUs === 0 ? metadata : assignFields(copyMetadata(metadata), { noNodeUntilUs: 0 });
 }

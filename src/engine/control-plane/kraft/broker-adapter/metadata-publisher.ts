@@ -77,6 +77,9 @@ export function publishImage(
     (difference) =>
       difference.before?.replicas.includes(brokerId) === true && difference.after?.replicas.includes(brokerId) !== true,
   );
+  const offlineIds = state.config.logDirs.flatMap(({ prefix }, i) =>
+    state.logDirs.offline.some((dir) => dir.prefix === prefix) ? (directoryIds[i] ?? []) : [],
+  );
   const delta: MetadataDelta = {
     controllerEpoch: epoch,
     configs: changedConfigs(update),
@@ -85,7 +88,7 @@ export function publishImage(
       ...strayLogs(state, after),
       ...removed.map(({ topic, partition }) => ({ topic: topic.name, partition })),
     ].map(({ topic, partition }) => ({ topic, partition, leaderEpoch: null, deleted: true })),
-    partitionStates: hosted.map((partition) => partitionStateOf(partition, update, brokerId)),
+    partitionStates: hosted.map((partition) => partitionStateOf(partition, update, brokerId, offlineIds)),
     hasAllChanges: true,
   };
   const broker = finishStep(applyDelta(withNewTopicConfigs(state, differences, after), delta, scope).state, scope);
@@ -149,10 +152,13 @@ function partitionStateOf(
   { topic, partition, state }: TopicPartitionState,
   { after, epoch }: ImageUpdate,
   brokerId: BrokerId,
+  offlineIds: readonly Uuid[],
 ): PartitionStateChange {
   const { leader, leaderEpoch, partitionEpoch, isr, replicas, addingReplicas, removingReplicas } = state;
-  // The log may be created unless the controller has it in a failed log dir.
-  const isNew = hasOnlineDirectory(after, state, brokerId);
+  // The log may be created unless it is assigned to a failed log dir. The registration still lists one that failed
+  // while the logs were loading (Partition.createLogInAssignedDirectoryId).
+  const directory = state.directories[replicas.indexOf(brokerId)];
+  const isNew = hasOnlineDirectory(after, state, brokerId) && !offlineIds.some((id) => id === directory);
   return {
     topic: topic.name,
     topicId: topic.topicId,
