@@ -69,3 +69,14 @@ export function transactionStateOf(world: World, machine: string): string | unde
   const process = runnerOf(world, machine)?.state.process.state;
   return process?.kind === 'producer' ? process.state.transactionManager?.state : undefined;
 }
+
+/**
+ * Returns the transactional producer's host if it waits for an epoch bump that it never requested, and otherwise null.
+ * As in Kafka 3.9, that happens when a batch expires during an abort, and only a restart helps.
+ */
+export function stuckProducer(world: World): string | null {
+  const process = runnerOf(world, TRANSACTIONAL_PRODUCER)?.state.process.state;
+  const manager = process?.kind === 'producer' ? process.state.transactionManager : null;
+  const isStuck = manager?.state === 'INITIALIZING' && manager.pending.length === 0 && manager.inFlight === null;
+  return isStuck ? TRANSACTIONAL_PRODUCER : null;
+}

@@ -3,7 +3,7 @@ import { type Progress, livenessFailures } from './liveness.ts';
 import type { Command } from '../engine/world/command.ts';
 import { issueCommand } from '../engine/world/world.ts';
 import { healMembers, staleStaticLeader, formerCoordinator } from './members.ts';
-import { healProducers } from './producers.ts';
+import { healProducers, stuckProducer } from './producers.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
 import { stuckDeletion, electionsWithoutCandidate } from './operator.ts';
 import { repairsOf } from './swarm-faults.ts';
@@ -37,7 +37,7 @@ export function heal(host: ScheduleHost, progress: Progress): readonly string[] 
     if (failures.length === 0 || nowMs(world) > deadlineMs) return failures;
     if (nowMs(world) < repairedMs + STALLED_MS) continue;
     const staticLeader = staleStaticLeader(world);
-    const machine = stuckDeletion(world) ?? formerCoordinator(world) ?? staticLeader;
+    const machine = stuckDeletion(world) ?? formerCoordinator(world) ?? stuckProducer(world) ?? staticLeader;
     issue(electionsWithoutCandidate(world));
     if (machine !== null) issue([{ type: 'stopProcess', machine }]);
     if (machine !== null && machine === staticLeader) host.advance(nowMs(world) + MEMBER_SESSION_MS);

@@ -135,13 +135,9 @@ export function addPartitions(work: Work): void {
 
 /** Resets the state after a transaction has ended or was empty (TransactionManager.completeTransaction). */
 export function completeTransaction(work: Work): void {
-  const { state, epochBumpRequired, transactionVersion, pending } = managerOf(work);
+  const { state, epochBumpRequired, transactionVersion } = managerOf(work);
   traceTransaction(work, state === 'COMMITTING_TRANSACTION' ? 'TransactionCommitted' : 'TransactionAborted');
-  const bumpsEpoch = epochBumpRequired && transactionVersion < 2;
-  transitionTo(work, bumpsEpoch ? 'INITIALIZING' : 'READY');
-  // A batch may have expired after the abort began, when no bump was queued with EndTxn.
-  if (bumpsEpoch && !pending.some(({ kind }) => kind === 'InitProducerId'))
-    enqueue(work, { kind: 'InitProducerId', isEpochBump: true });
+  transitionTo(work, epochBumpRequired && transactionVersion < 2 ? 'INITIALIZING' : 'READY');
   const manager = copyManager(managerOf(work));
   manager.epochBumpRequired = false;
   manager.transactionStarted = false;
