@@ -10,7 +10,7 @@ export type CheckedRun = Pick<World, 'scenario' | 'commands' | 'firstCommandId'>
 
 type Configs = Readonly<Record<string, string | null>>;
 
-/** All values that were ever requested for each config, the latest last. Null stands for the inherited value or the default. */
+/** All values that were ever requested for each config, the latest last. Null means the inherited value or the default. */
 type ConfigHistory = Map<string, Set<string | null>>;
 
 /**
