@@ -82,8 +82,9 @@ function transactionLivenessFailures(
 }
 
 /**
- * Returns whether the transaction log has lost committed records. The coordinator's epoch may then be older than the
- * partitions', which reject its markers. As in Kafka, the transaction hangs and blocks read_committed consumers.
+ * Returns whether the transaction log has lost committed records. The coordinator may then have forgotten an open
+ * transaction, or have an older producer epoch than the partitions, which reject its markers
+ * (ProducerAppendInfo.checkProducerEpoch). As in Kafka, the transaction hangs and blocks read_committed consumers.
  */
 function hasLostTransactionState({ lostCommitted }: CheckerState): boolean {
   return [...lostCommitted].some((key) => key.startsWith(TRANSACTION_STATE_TOPIC));

@@ -77,6 +77,6 @@ export function transactionStateOf(world: World, machine: string): string | unde
 export function stuckProducer(world: World): string | null {
   const process = runnerOf(world, TRANSACTIONAL_PRODUCER)?.state.process.state;
   const manager = process?.kind === 'producer' ? process.state.transactionManager : null;
-  const isStuck = manager?.state === 'INITIALIZING' && manager.pending.length === 0 && manager.inFlight === null;
-  return isStuck ? TRANSACTIONAL_PRODUCER : null;
+  if (manager?.state !== 'INITIALIZING' || manager.transactionVersion >= 2 || manager.producerId < 0) return null;
+  return manager.pending.length === 0 && manager.inFlight === null ? TRANSACTIONAL_PRODUCER : null;
 }

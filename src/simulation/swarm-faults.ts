@@ -46,13 +46,13 @@ function slowLink(aim: Aim): Fault {
   return { commands: [{ ...link, latencyMs }], undo: [{ ...link, latencyMs: usualLatencyMs(world) }] };
 }
 
-/** Kafka does not support adding partitions to an internal topic, after which brokers disagree on the coordinators. */
+/** Returns an admin operation. It adds no partitions to internal topics, because brokers would disagree on coordinators. */
 function operation({ world, prng }: Aim): Fault {
   const command = nextOperation(world, prng);
   return lasting(command?.type === 'createPartitions' && command.topic.startsWith('__') ? null : command);
 }
 
-/** Ends the current faults and strikes a leader at the same moment, so that lagging servers take part in the election. */
+/** Ends the current faults and fails a controller or partition leader, so that lagging servers take part in the election. */
 function failover(aim: Aim): Fault {
   const { world, prng, partition } = aim;
   const leader = partition?.leader ?? -1;
@@ -63,7 +63,7 @@ function failover(aim: Aim): Fault {
   return { commands: [...repairsOf(world), ...commands], undo };
 }
 
-/** Asks for the preferred leader of the partition that the other faults aim at. */
+/** Requests a preferred leader election for the partition that the other faults aim at. */
 function election({ partition: aimed }: Aim): Fault {
   if (aimed === undefined) return lasting(null);
   return lasting({ type: 'electLeaders', electionType: 'PREFERRED', topic: aimed.topic, partition: aimed.partition });

@@ -16,8 +16,6 @@ export function acknowledgedRecords(): Invariant {
   const sentCrcs = new Map<number, number>();
   /** The batches that a leader acknowledged after an unclean election had deposed it, per partition. */
   const deposed = new Map<string, ShadowBatch[]>();
-  /** The leader epoch of each partition's latest unclean election. */
-  const uncleanEpochs = new Map<string, number>();
   return {
     id: 'acknowledged-records',
     events: ['RecordsAcknowledged', 'RecordsAppended', 'LeaderElected', 'BecameLeader', 'LogTruncated'],
@@ -35,7 +33,6 @@ export function acknowledgedRecords(): Invariant {
           return;
         case 'LeaderElected':
           if (checkerState.states.election !== 'permittedUnclean') return;
-          uncleanEpochs.set(partitionKey(event), event.leaderEpoch);
           return dropMissing(
             checkerState,
             { ...event, brokerId: event.leader },
@@ -44,14 +41,17 @@ export function acknowledgedRecords(): Invariant {
         case 'BecameLeader':
           // A stale LeaderAndIsr can still make a broker the leader of an old epoch, which is not checked.
           if (event.leaderEpoch < (checkerState.isr.get(partitionKey(event))?.leaderEpoch ?? 0)) return;
-          if (event.logEndOffset < (checkerState.highWatermarks.get(partitionKey(event)) ?? 0))
+          if (
+            event.logEndOffset < (checkerState.highWatermarks.get(partitionKey(event)) ?? 0) &&
+            mayHaveLost(checkerState, event)
+          )
             checkerState.lostCommitted.add(partitionKey(event));
           return dropMissing(checkerState, event, {
             record,
             // A replica may still truncate its log as a follower after it has been elected.
             kind: (batch) =>
               checkerState.states.election === 'permittedUnclean' ||
-              uncleanEpochs.get(partitionKey(event)) === event.leaderEpoch
+              checkerState.unclean.get(partitionKey(event)) === event.leaderEpoch
                 ? 'unclean election'
                 : explain(checkerState, event, batch),
           });
@@ -87,7 +87,8 @@ function remember(
   // The acknowledgement may belong to another topic with the same name.
   if (batch === null && committed !== null && isRecreated(checkerState, event.topic)) return;
   if (batch !== null) {
-    const lists = batch !== committed && checkerState.unclean.has(key) ? deposed : checkerState.acknowledged;
+    const isDeposed = batch !== committed && batch.leaderEpoch < (checkerState.unclean.get(key) ?? 0);
+    const lists = isDeposed ? deposed : checkerState.acknowledged;
     const list = lists.get(key);
     if (list === undefined) lists.set(key, [batch]);
     else list.push(batch);
@@ -106,7 +107,10 @@ function dropDeposed(checkerState: CheckerState, replica: Replica, { record, dep
   const batches = deposed.get(partition) ?? [];
   const lost = batches.filter((batch) => wasTruncated(checkerState.lostTails, partition, replica.brokerId, batch));
   if (lost[0] === undefined) return;
-  deposed.delete(partition);
+  deposed.set(
+    partition,
+    batches.filter((batch) => !lost.includes(batch)),
+  );
   const recordCount = lost.reduce((sum, batch) => sum + batch.endOffset - batch.baseOffset, 0);
   const fromOffset = lost[0].baseOffset;
   checkerState.losses.push({ at: record.id, kind: 'unclean election', partition, fromOffset, recordCount });

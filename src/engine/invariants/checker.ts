@@ -75,7 +75,7 @@ function createChecker(features: Features, run: CheckedRun | null): Checker {
     highWatermarks: new Map(),
     committed: new Map(),
     committedLate: new Map(),
-    unclean: new Set(),
+    unclean: new Map(),
     lostCommitted: new Set(),
     acknowledged: new Map(),
     cleanedBelow: new Map(),
@@ -127,7 +127,15 @@ function createChecker(features: Features, run: CheckedRun | null): Checker {
 /** These update the checker state before the invariants see an event. The first two need the logs from before it. */
 const TRACKERS: readonly TraceObserver[] = [
   {
-    events: ['PoweredOff', 'PageCorrupted', 'BrokerStarting', 'LogRecovered', 'LogTruncated', 'BecameLeader'],
+    events: [
+      'PoweredOff',
+      'PageCorrupted',
+      'LogDirFailed',
+      'BrokerStarting',
+      'LogRecovered',
+      'LogTruncated',
+      'BecameLeader',
+    ],
     onTrace: (record, checkerState) => trackLostTails(checkerState.lostTails, checkerState, record),
   },
   {

@@ -12,7 +12,7 @@ interface DeliveryProgress {
   /** The first offset of the last poll, and the number of its records that are unprocessed. */
   from: number;
   waiting: number;
-  /** The position before the log was truncated under the member. A commit of it may still be in flight. */
+  /** The member's position before the log was truncated below it. A commit of it may still be in flight. */
   truncatedFrom: number;
 }
 

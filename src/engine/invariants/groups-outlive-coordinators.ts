@@ -62,7 +62,7 @@ export function groupsOutliveCoordinators(): Invariant {
   };
 }
 
-/** Returns whether the group's partition has moved on, as it may while a broker is paused during loading. */
+/** Returns whether the group's partition has another leader, as it may while a broker is paused during loading. */
 function isDeposedCoordinator({ states }: CheckerState, { groupId, brokerId }: EventOf<'GroupLoaded'>): boolean {
   const partitionCount = [...states.partitions.keys()].filter((key) => key.startsWith('__consumer_offsets-')).length;
   const state = states.partitions.get(`__consumer_offsets-${kafkaAbs(javaHashCode(groupId)) % partitionCount}`);

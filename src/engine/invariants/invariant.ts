@@ -75,8 +75,8 @@ export interface CheckerState {
   readonly committed: Map<string, ShadowBatch[]>;
   /** The batches that a stale leader committed with its ISR before it learned of its successor, per partition. */
   readonly committedLate: Map<string, ShadowBatch[]>;
-  /** The partitions that had a permitted unclean election, where acknowledgements from older epochs guarantee nothing. */
-  readonly unclean: Set<string>;
+  /** The epoch of each partition's latest permitted unclean election. Acknowledgements from older epochs guarantee nothing. */
+  readonly unclean: Map<string, number>;
   /** The partitions in which a leader has lacked committed records, whether or not a producer was waiting for them. */
   readonly lostCommitted: Set<string>;
   /** The batches acknowledged with acks=all that must still exist, per partition. */

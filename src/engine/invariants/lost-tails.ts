@@ -10,6 +10,8 @@ import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
 export interface LostTails {
   /** The partitions whose log has not been recovered since its machine lost power, by broker id. */
   readonly unrecovered: Map<number, Set<string>>;
+  /** The brokers on which a log dir has failed since they last loaded their logs. */
+  readonly withFailedLogDir: Set<number>;
   /** The files with a corrupt page that no recovery has read yet, by broker id. */
   readonly corrupt: Map<number, string[]>;
   /** The entries are keyed by partition. */
@@ -41,7 +43,14 @@ export interface RewrittenEpoch {
 }
 
 export function newLostTails(): LostTails {
-  return { unrecovered: new Map(), corrupt: new Map(), lost: new Map(), cut: new Map(), rewritten: new Map() };
+  return {
+    unrecovered: new Map(),
+    withFailedLogDir: new Set(),
+    corrupt: new Map(),
+    lost: new Map(),
+    cut: new Map(),
+    rewritten: new Map(),
+  };
 }
 
 /** Tracks lost log tails. It must see each event before the shadow logs are updated. */
@@ -54,7 +63,9 @@ export function trackLostTails(
   switch (event.type) {
     case 'PoweredOff': {
       const brokerId = checkerState.brokerOfHost.get(record.host);
-      if (brokerId !== undefined) tails.unrecovered.set(brokerId, new Set(checkerState.logs.partitions.keys()));
+      if (brokerId === undefined) return;
+      const hosted = [...checkerState.logs.partitions].filter(([, replicas]) => replicas.has(brokerId));
+      tails.unrecovered.set(brokerId, new Set(hosted.map(([key]) => key)));
       return;
     }
     case 'PageCorrupted': {
@@ -62,8 +73,14 @@ export function trackLostTails(
       if (brokerId !== undefined) push(tails.corrupt, brokerId, event.path);
       return;
     }
+    case 'LogDirFailed':
+      tails.withFailedLogDir.add(event.brokerId);
+      return;
     case 'BrokerStarting':
-      if (event.cleanShutdownFound) tails.unrecovered.delete(event.brokerId);
+      // A clean start says nothing about the logs in a failed log dir.
+      if (event.cleanShutdownFound && !tails.withFailedLogDir.has(event.brokerId))
+        tails.unrecovered.delete(event.brokerId);
+      tails.withFailedLogDir.delete(event.brokerId);
       return;
     case 'LogRecovered': {
       const cause = takeCause(tails, event);

@@ -99,7 +99,7 @@ function onElection(
   // A replica that asked to join may not have been added. Only the controller knows, and a permitted claim is harmless.
   else if ('strategy' in event && event.strategy === 'unclean' && mayElectUnclean(checkerState.requested, event))
     states.election = 'permittedUnclean';
-  if (states.election === 'permittedUnclean') checkerState.unclean.add(key);
+  if (states.election === 'permittedUnclean') checkerState.unclean.set(key, leaderEpoch);
   update(state, event, leader);
 }
 

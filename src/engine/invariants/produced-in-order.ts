@@ -20,6 +20,8 @@ export function producedInOrder(): Invariant {
   const idempotent = new Set<string>();
   /** The acknowledged records by client and partition. */
   const orders = new Map<string, Map<string, Acknowledged>>();
+  /** The epoch in which each broker last became the leader, by partition. */
+  const ledEpochs = new Map<string, Map<number, number>>();
   let lossCount = 0;
   return {
     id: 'produced-in-order',
@@ -38,6 +40,8 @@ export function producedInOrder(): Invariant {
         lossCount = checkerState.losses.length;
         orders.clear();
       }
+      if (event.type === 'BecameLeader')
+        innerMap(ledEpochs, partitionKey(event)).set(event.brokerId, event.leaderEpoch);
       if (event.type === 'LeaderElected' || event.type === 'BecameLeader') {
         const isBehind =
           'logEndOffset' in event && event.logEndOffset < (checkerState.highWatermarks.get(partitionKey(event)) ?? 0);
@@ -58,7 +62,7 @@ export function producedInOrder(): Invariant {
         return;
       const key = partitionKey(event);
       // A leader that an unclean election has deposed uses offsets that its successor uses again.
-      if (checkerState.unclean.has(key) && event.nodeId !== checkerState.states.partitions.get(key)?.leader) return;
+      if ((ledEpochs.get(key)?.get(event.nodeId) ?? 0) < (checkerState.unclean.get(key) ?? 0)) return;
       const partitions = innerMap(orders, event.client);
       const order = partitions.get(key) ?? { numbers: [], offsets: [] };
       partitions.set(key, order);

@@ -6,6 +6,9 @@ import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
 
 type Outcome = 'COMMIT' | 'ABORT';
 
+/** This allows for the previous controller's ZooKeeper session to expire. */
+const JUST_STARTED_US = 30_000_000;
+
 /** A transaction as its application sees it. */
 interface Transaction {
   readonly client: string;
@@ -35,10 +38,11 @@ export interface AtomicityState {
   readonly markerEnds: Map<string, number>;
   /** The time at which each client first had each topic's metadata. */
   readonly knownSinceUs: Map<string, number>;
-  /**
-   * Whether a coordinator may have decided a transaction again, because its log lost committed records, or may have
-   * skipped a marker.
-   */
+  /** The time at which each host last started its process. */
+  readonly startedUs: Map<string, number>;
+  /** The partitions for which a coordinator may have skipped a marker. */
+  readonly skipped: Set<string>;
+  /** Whether a coordinator may have decided a transaction again, because its log lost committed records. */
   hasLostDecisions: boolean;
 }
 
@@ -48,6 +52,8 @@ export function newAtomicityState(): AtomicityState {
     unended: new Map(),
     markerEnds: new Map(),
     knownSinceUs: new Map(),
+    startedUs: new Map(),
+    skipped: new Set(),
     hasLostDecisions: false,
   };
 }
@@ -58,12 +64,14 @@ export function newAtomicityState(): AtomicityState {
  */
 export function checkAtomicity(
   atomicity: AtomicityState,
-  { event, id, host }: TraceRecord,
+  record: TraceRecord,
   checkerState: CheckerState,
 ): string | null {
+  const { event, id, host } = record;
   switch (event.type) {
     case 'ProcessStarting':
       atomicity.open.delete(host);
+      atomicity.startedUs.set(host, id.atUs);
       return null;
     case 'ProducerReplaced':
       atomicity.open.delete(event.client);
@@ -93,8 +101,8 @@ export function checkAtomicity(
     case 'TransactionAborted':
       return onEnded(atomicity, event, 'ABORT');
     case 'LeaderElected':
-      if (event.leader < 0 && maySkipMarker(atomicity, partitionKey(event), host, checkerState))
-        atomicity.hasLostDecisions = true;
+      if (event.leader < 0 && maySkipMarker(atomicity, partitionKey(event), record, checkerState))
+        atomicity.skipped.add(partitionKey(event));
       return null;
     case 'BecameLeader':
       if (
@@ -117,12 +125,18 @@ export function checkAtomicity(
 }
 
 /**
- * Returns whether a partition that awaits a marker is taken offline by a ZooKeeper-mode controller that is also a
- * transaction coordinator. If that broker has just started, its metadata has lacked the partition until now, and as in
- * Kafka, the coordinator has skipped it as deleted.
+ * Returns whether a partition that awaits a marker is taken offline by a ZooKeeper-mode controller that has just started
+ * and is also a transaction coordinator. Its metadata has lacked the partition until now, so it has skipped it as deleted
+ * (TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue).
  */
-function maySkipMarker({ unended }: AtomicityState, key: string, host: string, checkerState: CheckerState): boolean {
+function maySkipMarker(
+  { unended, startedUs }: AtomicityState,
+  key: string,
+  { host, id }: TraceRecord,
+  checkerState: CheckerState,
+): boolean {
   if (checkerState.isKRaft || (unended.get(key)?.length ?? 0) === 0) return false;
+  if (id.atUs > (startedUs.get(host) ?? 0) + JUST_STARTED_US) return false;
   return [...checkerState.states.partitions].some(
     ([name, { leader }]) => name.startsWith('__transaction_state') && leader === checkerState.brokerOfHost.get(host),
   );
@@ -171,7 +185,11 @@ function onEnded(atomicity: AtomicityState, { client }: ClientTransaction, outco
 /** Returns whether an outcome matches the first one recorded for the transaction. */
 function agrees(atomicity: AtomicityState, transaction: Transaction, outcome: Outcome): boolean {
   transaction.outcome ??= outcome;
-  return transaction.outcome === outcome || atomicity.hasLostDecisions;
+  return transaction.outcome === outcome || mayHaveOtherMarkers(atomicity, transaction);
+}
+
+function mayHaveOtherMarkers({ hasLostDecisions, skipped }: AtomicityState, { shares }: Transaction): boolean {
+  return hasLostDecisions || [...skipped].some((key) => shares.has(key));
 }
 
 function onMarkersCommitted(
@@ -194,7 +212,11 @@ function onMarkersCommitted(
     if (logged === null) unended.push(share);
     else if (!agrees(atomicity, transaction, logged.outcome))
       wrong ??= `${what} has a marker of ${logged.outcome}, and ended otherwise`;
-    else if (logged.outcome === 'COMMIT' && logged.recordCount !== recordCount && !atomicity.hasLostDecisions)
+    else if (
+      logged.outcome === 'COMMIT' &&
+      logged.recordCount !== recordCount &&
+      !mayHaveOtherMarkers(atomicity, transaction)
+    )
       wrong ??= `${what} is committed with ${logged.recordCount} records, and ${recordCount} were acknowledged`;
   }
   return wrong;

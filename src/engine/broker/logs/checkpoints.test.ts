@@ -74,9 +74,13 @@ describe('clean shutdown', () => {
     produce(disk.broker, 1);
     disk.note(disk.broker.effects);
     followerFetch(disk.broker, 2, 1);
-    const effects = step(disk.broker, { type: 'shutdown' });
-    disk.note(effects);
+    const flushed = (operation: number) =>
+      step(disk.broker, { type: 'diskDone', owner: 'log-manager', operation, path: '', error: null });
+    disk.note(step(disk.broker, { type: 'shutdown' }));
     expect(text(disk.files, 'replication-offset-checkpoint')).toBe('0\n1\norders 0 1\n');
+    expect(text(disk.files, '.kafka_cleanshutdown')).toBeNull();
+    const effects = flushed(2);
+    disk.note(effects);
     expect(text(disk.files, 'recovery-point-offset-checkpoint')).toBe('0\n1\norders 0 1\n');
     expect(text(disk.files, '.kafka_cleanshutdown')).toBe('{"version":0,"brokerEpoch":-1}');
     const mark = effects.findIndex((effect) => effect.type === 'replace' && effect.path === '.kafka_cleanshutdown');
@@ -85,9 +89,7 @@ describe('clean shutdown', () => {
     );
     expect(mark).toBeGreaterThan(Math.max(...checkpoints));
     expect(effects.some((effect) => effect.type === 'shutdownComplete')).toBe(false);
-    expect(
-      step(disk.broker, { type: 'diskDone', owner: 'log-manager', operation: 1, path: '', error: null }),
-    ).toContainEqual({ type: 'shutdownComplete' });
+    expect(flushed(1)).toContainEqual({ type: 'shutdownComplete' });
   });
 
   test('a restarted broker finds its log, and its replica starts from the checkpointed high watermark', () => {
