@@ -122,10 +122,10 @@ describe('a response that omits a partition', () => {
 });
 
 describe('update timing', () => {
-  test('updates after the maximum age, or on request once the backoff since the response has passed', () => {
+  test('updates after the maximum age, or immediately on request', () => {
     const metadata = metadataFrom(responseWith(1, 0));
     expect(nextUpdateUs(metadata)).toBe(300_000_000);
-    expect(nextUpdateUs(requestUpdate(metadata))).toBe(100_000);
+    expect(nextUpdateUs(requestUpdate(metadata))).toBe(0);
   });
 
   test('doubles the backoff after each failure up to the maximum', () => {

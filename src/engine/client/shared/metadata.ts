@@ -158,9 +158,7 @@ export function replicaIfOnline(
 /** Returns the time of the next update: after the backoff if one was requested, and otherwise at the maximum age. */
 export function nextUpdateUs(metadata: ClientMetadata): InstantUs {
   if (metadata.inFlight) return Infinity;
-  // The backoff starts at the response, or a slow connection would carry nothing but updates (Metadata.update).
-  const sinceUs = Math.max(metadata.lastAttemptUs, metadata.lastSuccessUs ?? -Infinity);
-  const backoffUs = Math.max(sinceUs + msToUs(backOffMs(metadata)), metadata.noNodeUntilUs);
+  const backoffUs = Math.max(metadata.lastAttemptUs + msToUs(backOffMs(metadata)), metadata.noNodeUntilUs);
   if (metadata.needsUpdate) return Math.max(0, backoffUs);
   return metadata.lastSuccessUs === null
     ? 0
