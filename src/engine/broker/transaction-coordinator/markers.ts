@@ -131,9 +131,16 @@ function withoutPartition(state: BrokerState, transactionalId: string, done: Top
   return putTransaction(state, { ...transaction, partitions });
 }
 
-/** Sends the queued markers to each broker that has no request in flight. */
+/**
+ * Sends the queued markers to each broker that has no request in flight. Those for a broker that has left the cluster go
+ * to the current leaders, as they do in Kafka once the request to its last address has failed.
+ */
 function flush(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
+  for (const [key] of mapEntries(state.transactionCoordinator.markers.queues)) {
+    const brokerId = Number(key);
+    if (brokerId !== NO_LEADER && nodeOf(state.metadata, brokerId) === null) next = requeue(next, brokerId, scope);
+  }
   for (const node of state.metadata.brokers) {
     const queue = queueOf(next, node.brokerId);
     if (queue.waiting.length === 0 || queue.sent.length > 0) continue;
@@ -190,7 +197,7 @@ export function onMarkerInput(
   input: SystemInput<WireMessage, never>,
   scope: BrokerScope,
 ): BrokerState {
-  if (input.type === 'timer' && input.name === LEADER_RETRY) return lookForLeaders(state, scope);
+  if (input.type === 'timer' && input.name === LEADER_RETRY) return flush(requeue(state, NO_LEADER, scope), scope);
   if (input.type === 'timer' && input.name.startsWith(APPEND_RETRY))
     return maybeComplete(state, input.name.slice(APPEND_RETRY.length), scope);
   const { network } = state.transactionCoordinator.markers;
@@ -199,11 +206,12 @@ export function onMarkerInput(
     : flush(applyNetworkResult(state, onNetworkInput(network, input, networkScope(scope)), scope), scope);
 }
 
-function lookForLeaders(state: BrokerState, scope: BrokerScope): BrokerState {
-  const { waiting } = queueOf(state, NO_LEADER);
-  let next = putQueue(state, NO_LEADER, EMPTY_QUEUE);
+/** Moves a queue's unsent markers to the queues of their partitions' current leaders. */
+function requeue(state: BrokerState, brokerId: BrokerId, scope: BrokerScope): BrokerState {
+  const { waiting, sent } = queueOf(state, brokerId);
+  let next = putQueue(state, brokerId, { waiting: [], sent });
   for (const marker of waiting) next = maybeComplete(enqueue(next, marker, scope), marker.transactionalId, scope);
-  return flush(next, scope);
+  return next;
 }
 
 function applyNetworkResult(state: BrokerState, result: NetworkResult, scope: BrokerScope): BrokerState {
