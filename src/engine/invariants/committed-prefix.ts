@@ -21,8 +21,9 @@ export function committedPrefix(): Invariant {
       const mayDiffer = (batch: ShadowBatch): boolean =>
         batch.baseOffset < from || checkerState.diverged.has(key) || isRewritten(checkerState.lostTails, key, batch);
       const difference = firstDifference(log, committed, { from: event.previous, to: event.highWatermark, mayDiffer });
-      // A replica that has not heard of an unclean election yet still follows the history that the election discarded.
-      const isDiscarded = checkerState.unclean.has(key) && isStale(checkerState, key, event.leaderEpoch);
+      // A replica in an old epoch still follows the history that an unclean election or a power cut has discarded.
+      const hasLostHistory = checkerState.unclean.has(key) || checkerState.lostCommitted.has(key);
+      const isDiscarded = hasLostHistory && isStale(checkerState, key, event.leaderEpoch);
       if (difference !== null && !isDiscarded) {
         checkerState.violations.push({
           invariant: 'committed-prefix',
