@@ -9,7 +9,7 @@ import {
 } from '../../protocol/generated/produce-request.ts';
 import { BATCH_OVERHEAD_BYTES, buildBatch, buildCompressedBatch, storedCrc } from '../../protocol/record-batch.ts';
 import { keepMetadataFresh, applyNetworkResult, type RequestEvent } from '../shared/client-network.ts';
-import { METADATA_TAG, nextUpdateUs, onNodeChange, topicOf } from '../shared/metadata.ts';
+import { METADATA_TAG, nextUpdateUs, onNodeChange, restartBackoff, topicOf } from '../shared/metadata.ts';
 import { recordsOf, takeFromQueues, takeUndrained, unblock } from './accumulator.ts';
 import { resumeCalls } from './calls.ts';
 import { recordCompression } from './compression.ts';
@@ -132,6 +132,15 @@ function connectTo(work: Work, nodeIds: readonly number[]): InstantUs {
   return retryUs;
 }
 
+/**
+ * Leaves the only slot of a connection to the batches for one backoff (Metadata.update). A connection slower than the
+ * backoff would otherwise carry nothing but metadata updates for as long as any partition has no leader.
+ */
+function onMetadataResponse({ state, scope }: Work): void {
+  if (state.net.config.maxInFlightPerConnection === 1)
+    state.metadata = restartBackoff(state.metadata, scope.context.nowUs);
+}
+
 function setSenderTimer(work: Work, atUs: InstantUs): void {
   if (atUs === Infinity) work.scope.effects.push({ type: 'cancelTimer', owner: OWNER, name: 'sender' });
   else
@@ -200,7 +209,7 @@ export function onRequest(work: Work, event: RequestEvent): void {
   if (event.tag === TRANSACTION_TAG) {
     if (event.type === 'response') onTransactionalResponse(work, event.frame);
     else if (event.type === 'failed') onTransactionalRequestLost(work);
-  } else if (event.tag === METADATA_TAG) return;
+  } else if (event.tag === METADATA_TAG) onMetadataResponse(work);
   else if (event.type === 'sent') onSentWithoutAck(work, event.tag);
   else if (event.type === 'failed')
     onRequestLost(work, event.tag, event.reason === 'timeout' ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION');

@@ -165,6 +165,10 @@ export function nextUpdateUs(metadata: ClientMetadata): InstantUs {
     : Math.max(backoffUs, metadata.lastSuccessUs + msToUs(metadata.config.maxAgeMs));
 }
 
+export function restartBackoff(metadata: ClientMetadata, nowUs: InstantUs): ClientMetadata {
+  return assignFields(copyMetadata(metadata), { lastAttemptUs: nowUs });
+}
+
 function backOffMs(metadata: ClientMetadata): number {
   let waitMs = metadata.config.retryBackoffMs;
   for (let i = 0; i < metadata.failures && waitMs < metadata.config.retryBackoffMaxMs; i++) waitMs *= 2;
