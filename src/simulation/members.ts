@@ -126,8 +126,8 @@ export function staleStaticLeader(world: World): string | null {
 }
 
 /**
- * Returns the host of a broker that still leads a `__consumer_offsets` partition because it was never notified of its
- * reassignment.
+ * Returns the host of a broker that still leads a partition of a coordinator's topic because it was never notified of
+ * its reassignment. As in Kafka, its clients retry there until it is restarted.
  */
 export function formerCoordinator(world: World): string | null {
   const { partitions } = clusterImage(world);
@@ -136,7 +136,7 @@ export function formerCoordinator(world: World): string | null {
     if (process?.kind !== 'kafka' || process.state.broker === null) continue;
     const { brokerId } = process.state.broker.identity;
     const led = mapValues(process.state.broker.partitions).filter(
-      ({ key, role }) => role.kind === 'leader' && key.startsWith('__consumer_offsets-'),
+      ({ key, role }) => role.kind === 'leader' && /^__(consumer_offsets|transaction_state)-/.test(key),
     );
     if (led.some(({ key }) => partitions.some((part) => part.key === key && !part.replicas.includes(brokerId))))
       return environment.spec.host;
