@@ -26,6 +26,20 @@ function file(name: string, scenario: Scenario): string {
 const acksOne = file('acks-one.json', clusterWith('kraft', { producer: { acks: '1' } }));
 const ONE_PROCESS = ['--jobs', '1'];
 
+test('the failing scenario is saved before shrinking starts', async () => {
+  const saved = join(folder, 'early.json');
+  const commandCounts: number[] = [];
+  await runCli(['simulate', acksOne, '--guarantee', 'no-loss', '--out', saved, ...ONE_PROCESS], {
+    out: () => undefined,
+    err: (line) => {
+      if (line.includes('Shrinking its schedule'))
+        commandCounts.push((JSON.parse(readFileSync(saved, 'utf8')) as Scenario).commands.length);
+    },
+  });
+  expect(commandCounts).toHaveLength(1);
+  expect(commandCounts[0]).toBeGreaterThan(0);
+});
+
 test('a loss is shrunk to a few commands, whose file and link both fail when they are run', async () => {
   const saved = join(folder, 'found.json');
   const { status, out } = await run('simulate', acksOne, '--guarantee', 'no-loss', '--out', saved, ...ONE_PROCESS);

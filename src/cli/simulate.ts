@@ -19,7 +19,7 @@ import { playSeeds } from './simulate-pool.ts';
 import { SearchError } from '../simulation/search.ts';
 import type { Counterexample } from '../simulation/counterexample.ts';
 import { type SwarmFailure, shrinkSwarmFailure } from '../simulation/swarm.ts';
-import { smallest } from '../simulation/shrink-scenario.ts';
+import { type Failure, smallest } from '../simulation/shrink-scenario.ts';
 import { shrink } from '../simulation/shrink.ts';
 import { suggestFix } from '../simulation/fixes.ts';
 import type { ConfigChange } from '../simulation/fixes-apply.ts';
@@ -36,12 +36,10 @@ export async function simulate(argument: string | undefined, options: SimulateOp
   const played = await playJob(job, options, io);
   const seconds = (performance.now() - startMs) / 1000;
   const [first] = played.failures;
-  if (first !== undefined && options.shrink) io.err(`Seed ${first.seed} fails. Shrinking its schedule.`);
   const found =
     first === undefined
       ? null
-      : { seed: first.seed, original: first.failure, shrunk: options.shrink ? shrunk(first.failure) : first.failure };
-  if (found !== null && options.out !== undefined) writeFileSync(options.out, scenarioText(found.shrunk.scenario));
+      : { seed: first.seed, original: first.failure, shrunk: shrinkAndSave(first, options, io) };
   const fix = found !== null && options.shrink ? fixOf(found.shrunk, io) : null;
   const result: SimulationResult = { ...played, job, seconds, found, fix, out: options.out ?? null };
   const hasSeeds = seedsOf(job, options).count > 0;
@@ -120,8 +118,27 @@ async function playJob(
   }
 }
 
-function shrunk(failure: Counterexample | SwarmFailure): Counterexample | SwarmFailure {
-  return 'violation' in failure ? orCrash(() => smallest(shrink(failure))) : smallest(shrinkSwarmFailure(failure));
+/** Shrinking can take minutes, so `--out` always has the smallest failure so far in case the user interrupts it. */
+function shrinkAndSave({ seed, failure }: FailedSeed, options: SimulateOptions, io: Io): Counterexample | SwarmFailure {
+  const save = ({ scenario }: Failure): void => {
+    if (options.out !== undefined) writeFileSync(options.out, scenarioText(scenario));
+  };
+  save(failure);
+  if (!options.shrink) return failure;
+  io.err(`Seed ${seed} fails. Shrinking its schedule.`);
+  let reportedMs = performance.now();
+  const onReplay = (best: Failure): void => {
+    save(best);
+    if (performance.now() < reportedMs + PROGRESS_EVERY_MS) return;
+    reportedMs = performance.now();
+    io.err(`Shrinking. Commands left: ${best.scenario.commands.length}`);
+  };
+  const shrunk =
+    'violation' in failure
+      ? orCrash(() => smallest(shrink(failure), onReplay))
+      : smallest(shrinkSwarmFailure(failure), onReplay);
+  save(shrunk);
+  return shrunk;
 }
 
 /** Returns the changes that prevent a violation. An exception in a rerun is printed, so that the violation is still reported. */

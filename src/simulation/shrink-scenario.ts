@@ -110,10 +110,11 @@ function rounded(scenario: Scenario, unitMs: number, isSelected: (atMs: number) 
   return isChanged && isOrdered ? [{ ...scenario, commands }] : [];
 }
 
-/** Shrinks to the end without reporting progress. */
-export function smallest<T>(shrinking: Shrinking<T>): T {
+/** Shrinks to the end. `onReplay` gets the smallest failure so far after each replay. */
+export function smallest<T>(shrinking: Shrinking<T>, onReplay?: (best: T) => void): T {
   for (;;) {
     const { done, value } = shrinking.next();
     if (done === true) return value;
+    onReplay?.(value);
   }
 }
