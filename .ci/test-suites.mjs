@@ -11,11 +11,12 @@ import { programs, root, runPackage } from './run-step.mjs';
  * @property {number} passed
  * @property {number} failed
  * @property {number} skipped
+ * @property {string[]} failedTests The file and title of each failed test.
  * @property {{ name: string, ms: number }[]} files
  */
 
 /** @type {SuiteResult} */
-const NO_REPORT = { status: 1, passed: 0, failed: 0, skipped: 0, files: [] };
+const NO_REPORT = { status: 1, passed: 0, failed: 0, skipped: 0, failedTests: [], files: [] };
 
 /**
  * Runs Vitest on every core. By default it leaves one free, which is half of a small machine.
@@ -36,6 +37,11 @@ export async function unitTests(tier) {
     passed: report.numPassedTests,
     failed: report.numFailedTests,
     skipped: report.numPendingTests + report.numTodoTests,
+    failedTests: report.testResults.flatMap(({ name, assertionResults }) =>
+      assertionResults
+        .filter((test) => test.status === 'failed')
+        .map((test) => `${relative(root, name)}: ${test.fullName}`),
+    ),
     files: report.testResults.map(({ name, startTime, endTime }) => ({
       name: relative(root, name),
       ms: endTime - startTime,
@@ -59,7 +65,23 @@ export async function browserTests(tier) {
   if (report === null) return NO_REPORT;
   const { expected, flaky, unexpected, skipped } = report.stats;
   const files = report.suites.map((suite) => ({ name: `e2e/${suite.file}`, ms: durationOf(suite) }));
-  return { status, passed: expected, failed: unexpected + flaky, skipped, files };
+  return {
+    status,
+    passed: expected,
+    failed: unexpected + flaky,
+    skipped,
+    failedTests: report.suites.flatMap(failedSpecsOf),
+    files,
+  };
+}
+
+/**
+ * @param {import('@playwright/test/reporter').JSONReportSuite} suite
+ * @returns {string[]}
+ */
+function failedSpecsOf({ specs, suites = [] }) {
+  const own = specs.filter(({ ok }) => !ok).map(({ file, title }) => `e2e/${file}: ${title}`);
+  return [...own, ...suites.flatMap(failedSpecsOf)];
 }
 
 /**

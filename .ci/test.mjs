@@ -81,9 +81,10 @@ async function step(name, work) {
  */
 async function suite(name, work) {
   printHeading(name);
-  const { status, passed, failed, skipped, files } = await work();
+  const { status, passed, failed, skipped, failedTests, files } = await work();
   const isBroken = failed === 0 && (status !== 0 || passed === 0);
   count(name, { passed, failed: isBroken ? 1 : failed, skipped });
+  failures.push(...failedTests);
   return files;
 }
 

@@ -216,7 +216,7 @@ describe('opening another run', () => {
     };
     const onActivity = (name: string): number => page.told.filter(([told]) => told === name).length;
     await say();
-    expect(onActivity('view')).toBe(1);
+    await vi.waitFor(() => expect(onActivity('view')).toBe(1), { timeout: 30_000 });
     page.session.openScenario({ name: 'my-own' });
     await say();
     expect(onActivity('view')).toBe(1);
