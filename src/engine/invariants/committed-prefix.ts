@@ -22,7 +22,8 @@ export function committedPrefix(): Invariant {
         batch.baseOffset < from || checkerState.diverged.has(key) || isRewritten(checkerState.lostTails, key, batch);
       const difference = firstDifference(log, committed, { from: event.previous, to: event.highWatermark, mayDiffer });
       // A replica in an old epoch still follows the history that an unclean election or a power cut has discarded.
-      const hasLostHistory = checkerState.unclean.has(key) || checkerState.lostCommitted.has(key);
+      const hasLostHistory =
+        checkerState.unclean.has(key) || checkerState.lostCommitted.has(key) || checkerState.lostTails.lost.has(key);
       const isDiscarded = hasLostHistory && isStale(checkerState, key, event.leaderEpoch);
       if (difference !== null && !isDiscarded) {
         checkerState.violations.push({
