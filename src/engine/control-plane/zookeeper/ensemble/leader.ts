@@ -214,7 +214,7 @@ function synchroniseLearner(work: Work, connection: ConnectionId, peerLastZxid: 
   const { leading, log, tree, committed } = work.state;
   if (leading === null) return;
   changeLearner(work, connection, { synchronised: true });
-  const catchUp = catchUpOf(log, tree.lastZxid, peerLastZxid);
+  const catchUp = catchUpOf(log, tree.lastZxid, peerLastZxid, committed.lastZxid);
   if (catchUp.by === 'diff') sendZab(work, connection, { kind: 'zabDiff', zxid: tree.lastZxid });
   else if (catchUp.by === 'trunc') sendZab(work, connection, { kind: 'zabTrunc', zxid: catchUp.zxid });
   // A snapshot holds only committed state, because it cannot be truncated like a log.

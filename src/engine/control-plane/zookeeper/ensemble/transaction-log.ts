@@ -278,18 +278,26 @@ export function forEachAfter(log: TransactionLog, zxid: Zxid, visit: (transactio
 /** How a follower synchronises with the leader (LearnerHandler.syncFollower). */
 export type CatchUp = { readonly by: 'diff' | 'trunc'; readonly zxid: Zxid } | { readonly by: 'snap' };
 
-export function catchUpOf(log: TransactionLog, treeZxid: Zxid, peerZxid: Zxid): CatchUp {
+/** `committedZxid` is where a snapshot would end. It is behind `treeZxid` in a leader that has just replayed its log. */
+export function catchUpOf(
+  log: TransactionLog,
+  treeZxid: Zxid,
+  peerZxid: Zxid,
+  committedZxid: Zxid = treeZxid,
+): CatchUp {
   const { transactions } = log;
   const zxidAt = (index: number): Zxid | undefined => arrayGet(transactions, index)?.transaction.zxid;
   if (peerZxid === treeZxid) return { by: 'diff', zxid: peerZxid };
   const end = indexAfter(transactions, treeZxid);
   const newest = zxidAt(end - 1) ?? treeZxid;
   if (peerZxid > newest) return { by: 'trunc', zxid: newest };
+  const next = indexAfter(transactions, peerZxid);
+  const common = zxidAt(next - 1) ?? 0;
+  // A snapshot that ends before the common history would make the follower discard transactions that may be committed.
+  if (common > committedZxid) return { by: common === peerZxid ? 'diff' : 'trunc', zxid: common };
   const oldest = zxidAt(Math.max(0, end - COMMITTED_LOG_COUNT));
   if (end === 0 || oldest === undefined || peerZxid < oldest) return { by: 'snap' };
-  const next = indexAfter(transactions, peerZxid);
-  const common = zxidAt(next - 1) ?? oldest;
   if (common === peerZxid) return { by: 'diff', zxid: peerZxid };
-  // TRUNC never crosses an epoch boundary.
+  // ZooKeeper sends no TRUNC across an epoch boundary.
   return epochOf(zxidAt(next) ?? 0) === epochOf(peerZxid) ? { by: 'trunc', zxid: common } : { by: 'snap' };
 }
