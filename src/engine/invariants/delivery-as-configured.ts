@@ -12,8 +12,8 @@ interface DeliveryProgress {
   /** The first offset of the last poll, and the number of its records that are unprocessed. */
   from: number;
   waiting: number;
-  /** The member's position before the log was truncated below it. A commit of it may still be in flight. */
-  truncatedFrom: number;
+  /** The position before a truncation or an earlier loss of the partition. A commit of it may still be in flight. */
+  earlierPosition: number;
 }
 
 interface Member {
@@ -22,6 +22,8 @@ interface Member {
   works: boolean;
   /** The entries are keyed by `topic-partition`. */
   readonly given: Map<string, DeliveryProgress>;
+  /** The positions at which the member lost partitions. */
+  readonly lostAt: Map<string, number>;
 }
 
 /**
@@ -60,15 +62,16 @@ export function deliveryAsConfigured(): Invariant {
             group: event.group,
             works: false,
             given: new Map<string, DeliveryProgress>(),
+            lostAt: new Map<string, number>(),
           };
           members.set(event.client, member);
-          for (const key of event.added) member.given.set(key, { position: 0, from: 0, waiting: 0, truncatedFrom: 0 });
+          for (const key of event.added)
+            member.given.set(key, { position: 0, from: 0, waiting: 0, earlierPosition: member.lostAt.get(key) ?? 0 });
           return;
         }
         case 'PartitionsRevoked':
         case 'PartitionsLost':
-          for (const key of event.partitions) members.get(event.client)?.given.delete(key);
-          return;
+          return removePartitions(members.get(event.client), event);
         case 'ProcessStarting':
           members.delete(host);
           return;
@@ -82,7 +85,7 @@ export function deliveryAsConfigured(): Invariant {
           if (event.reason.startsWith('seek')) processed.clear();
           if (provided === undefined) return;
           if (event.offset < provided.position && !event.reason.startsWith('seek')) {
-            provided.truncatedFrom = Math.max(provided.truncatedFrom, provided.position);
+            provided.earlierPosition = Math.max(provided.earlierPosition, provided.position);
             processed.clear();
           }
           provided.position = Math.max(provided.position, event.offset);
@@ -124,6 +127,21 @@ export function deliveryAsConfigured(): Invariant {
   };
 }
 
+function removePartitions(
+  member: Member | undefined,
+  {
+    type,
+    partitions,
+  }: { readonly type: 'PartitionsRevoked' | 'PartitionsLost'; readonly partitions: readonly string[] },
+): void {
+  for (const key of partitions) {
+    const progress = member?.given.get(key);
+    if (progress !== undefined && type === 'PartitionsLost')
+      member?.lostAt.set(key, Math.max(progress.position, progress.earlierPosition));
+    member?.given.delete(key);
+  }
+}
+
 function checkCommit(
   checkerState: CheckerState,
   at: EventId,
@@ -133,7 +151,7 @@ function checkCommit(
   for (const committed of offsets) {
     const key = clientPartitionName(committed);
     const provided = member?.given.get(key);
-    if (provided === undefined || committed.offset <= provided.truncatedFrom) continue;
+    if (provided === undefined || committed.offset <= provided.earlierPosition) continue;
     const commit = `${client} committed ${key} at ${committed.offset}`;
     const mustWait = when !== 'beforeProcessing' && member?.works === true && provided.waiting > 0;
     if (committed.offset > provided.position)
