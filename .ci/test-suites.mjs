@@ -37,11 +37,12 @@ export async function unitTests(tier) {
     passed: report.numPassedTests,
     failed: report.numFailedTests,
     skipped: report.numPendingTests + report.numTodoTests,
-    failedTests: report.testResults.flatMap(({ name, assertionResults }) =>
-      assertionResults
-        .filter((test) => test.status === 'failed')
-        .map((test) => `${relative(root, name)}: ${test.fullName}`),
-    ),
+    failedTests: report.testResults
+      .filter((file) => file.status === 'failed')
+      .map(({ name, assertionResults }) => {
+        const titles = assertionResults.filter((test) => test.status === 'failed').map((test) => test.fullName);
+        return `${relative(root, name)}: ${titles.join('; ') || 'outside its tests'}`;
+      }),
     files: report.testResults.map(({ name, startTime, endTime }) => ({
       name: relative(root, name),
       ms: endTime - startTime,

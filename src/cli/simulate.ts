@@ -120,15 +120,20 @@ async function playJob(
 
 /** Shrinking can take minutes, so `--out` always has the smallest failure so far in case the user interrupts it. */
 function shrinkAndSave({ seed, failure }: FailedSeed, options: SimulateOptions, io: Io): Counterexample | SwarmFailure {
-  const save = ({ scenario }: Failure): void => {
-    if (options.out !== undefined) writeFileSync(options.out, scenarioText(scenario));
+  const { out } = options;
+  let saved: Failure | null = null;
+  const save = (best: Failure): void => {
+    if (out !== undefined && best !== saved) writeFileSync(out, scenarioText(best.scenario));
+    saved = best;
   };
-  save(failure);
+  // A pipe cannot be rewritten, so it gets only the result.
+  const isFile = out !== undefined && statSync(out, { throwIfNoEntry: false })?.isFile() !== false;
+  if (isFile || !options.shrink) save(failure);
   if (!options.shrink) return failure;
   io.err(`Seed ${seed} fails. Shrinking its schedule.`);
   let reportedMs = performance.now();
   const onReplay = (best: Failure): void => {
-    save(best);
+    if (isFile) save(best);
     if (performance.now() < reportedMs + PROGRESS_EVERY_MS) return;
     reportedMs = performance.now();
     io.err(`Shrinking. Commands left: ${best.scenario.commands.length}`);

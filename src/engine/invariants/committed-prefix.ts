@@ -1,5 +1,5 @@
 import { cleanedBelow } from './cleaned-below.ts';
-import { isRewritten } from './lost-tails.ts';
+import { isRewritten, wasLostInRecovery } from './lost-tails.ts';
 import { batchAt, firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 
@@ -22,9 +22,11 @@ export function committedPrefix(): Invariant {
         batch.baseOffset < from || checkerState.diverged.has(key) || isRewritten(checkerState.lostTails, key, batch);
       const difference = firstDifference(log, committed, { from: event.previous, to: event.highWatermark, mayDiffer });
       // A replica in an old epoch still follows the history that an unclean election or a power cut has discarded.
-      const hasLostHistory =
-        checkerState.unclean.has(key) || checkerState.lostCommitted.has(key) || checkerState.lostTails.lost.has(key);
-      const isDiscarded = hasLostHistory && isStale(checkerState, key, event.leaderEpoch);
+      const isDiscarded =
+        isStale(checkerState, key, event.leaderEpoch) &&
+        (checkerState.unclean.has(key) ||
+          checkerState.lostCommitted.has(key) ||
+          wasLostInRecovery(checkerState.lostTails, key, batchAt(log, difference ?? -1)));
       if (difference !== null && !isDiscarded) {
         checkerState.violations.push({
           invariant: 'committed-prefix',

@@ -22,7 +22,7 @@ interface Member {
   works: boolean;
   /** The entries are keyed by `topic-partition`. */
   readonly given: Map<string, DeliveryProgress>;
-  /** The positions at which the member lost partitions. */
+  /** The position at which each partition was lost, until it is next revoked. */
   readonly lostAt: Map<string, number>;
 }
 
@@ -138,6 +138,7 @@ function removePartitions(
     const progress = member?.given.get(key);
     if (progress !== undefined && type === 'PartitionsLost')
       member?.lostAt.set(key, Math.max(progress.position, progress.earlierPosition));
+    else member?.lostAt.delete(key);
     member?.given.delete(key);
   }
 }

@@ -163,6 +163,11 @@ export function lossCause(tails: LostTails, key: string, brokerId: number, batch
   return (own.at(-1) ?? rewrittenEpochOf(tails, key, batch))?.cause ?? null;
 }
 
+/** Returns whether any replica lost this batch to a power cut or corruption. */
+export function wasLostInRecovery(tails: LostTails, key: string, batch: ShadowBatch | null): boolean {
+  return batch !== null && (tails.lost.get(key) ?? []).some((tail) => isIn(tail, tail.brokerId, batch));
+}
+
 /** Returns whether `brokerId` had this batch and truncated it. */
 export function wasTruncated(tails: LostTails, key: string, brokerId: number, batch: ShadowBatch): boolean {
   return (tails.cut.get(key) ?? []).some((tail) => isIn(tail, brokerId, batch));

@@ -133,7 +133,7 @@ function connectTo(work: Work, nodeIds: readonly number[]): InstantUs {
 }
 
 /**
- * Leaves the only slot of a connection to the batches for one backoff (Metadata.update). A connection slower than the
+ * Restarts the metadata backoff so that batches can use the connection (Metadata.update). A connection slower than the
  * backoff would otherwise carry nothing but metadata updates for as long as any partition has no leader.
  */
 function onMetadataResponse({ state, scope }: Work): void {

@@ -212,13 +212,15 @@ describe('the choice of DIFF, TRUNC and SNAP', () => {
     ['one of an epoch that went on without it', EPOCH + 6, { by: 'snap' }],
     ['nothing', 0, { by: 'snap' }],
   ])('for a follower whose last transaction is %s', (_, peerZxid, expected) => {
-    expect(catchUpOf(log, 2 * EPOCH + 2, peerZxid)).toEqual(expected);
+    expect(catchUpOf(log, 2 * EPOCH + 2, peerZxid, 2 * EPOCH + 2)).toEqual(expected);
   });
 
   test('considers only the latest 501 commits', () => {
     const long = logOf(Array.from({ length: COMMITTED_LOG_COUNT + 10 }, (_, i) => EPOCH + 1 + i));
     const last = EPOCH + COMMITTED_LOG_COUNT + 10;
-    expect(catchUpOf(long, last, last - 500)).toEqual({ by: 'diff', zxid: last - 500 });
-    expect(catchUpOf(long, last, last - 501)).toEqual({ by: 'snap' });
+    expect(catchUpOf(long, last, last - 500, last)).toEqual({ by: 'diff', zxid: last - 500 });
+    expect(catchUpOf(long, last, last - 501, last)).toEqual({ by: 'snap' });
+    // A restarted leader's snapshot would end before the follower's log.
+    expect(catchUpOf(long, last, last - 501, 0)).toEqual({ by: 'diff', zxid: last - 501 });
   });
 });

@@ -279,12 +279,7 @@ export function forEachAfter(log: TransactionLog, zxid: Zxid, visit: (transactio
 export type CatchUp = { readonly by: 'diff' | 'trunc'; readonly zxid: Zxid } | { readonly by: 'snap' };
 
 /** `committedZxid` is where a snapshot would end. It is behind `treeZxid` in a leader that has just replayed its log. */
-export function catchUpOf(
-  log: TransactionLog,
-  treeZxid: Zxid,
-  peerZxid: Zxid,
-  committedZxid: Zxid = treeZxid,
-): CatchUp {
+export function catchUpOf(log: TransactionLog, treeZxid: Zxid, peerZxid: Zxid, committedZxid: Zxid): CatchUp {
   const { transactions } = log;
   const zxidAt = (index: number): Zxid | undefined => arrayGet(transactions, index)?.transaction.zxid;
   if (peerZxid === treeZxid) return { by: 'diff', zxid: peerZxid };
