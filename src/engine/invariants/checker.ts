@@ -161,7 +161,7 @@ const TRACKERS: readonly TraceObserver[] = [
     onTrace: ({ event }, { logs }) => applyToShadowLogs(logs, event),
   },
   {
-    events: ['LogCleaningStarted', 'LogCleaned', 'SegmentsDeleted', 'LogStartOffsetIncremented'],
+    events: ['LogCleaningStarted', 'LogCleaned', 'SegmentsDeleted', 'LogStartOffsetIncremented', 'LogRecovered'],
     onTrace: (record, checkerState) => trackCleaning(checkerState, record),
   },
   { events: PARTITION_STATE_EVENTS, onTrace: trackPartitionStates },

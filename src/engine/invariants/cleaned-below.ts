@@ -1,9 +1,10 @@
 import type { TraceRecord } from '../machine/contract.ts';
+import { takeGapEnd } from './lost-tails.ts';
 import { partitionKey, type CheckerState } from './invariant.ts';
 
 /**
- * Tracks the offset below which logs may legitimately differ, because compaction rewrites batches and deleted records
- * are not replicated. Only offsets that both replicas still have are compared.
+ * Tracks the offset below which logs may legitimately differ, because compaction rewrites batches, deleted records are
+ * not replicated and a power cut can leave a gap. Only offsets that both replicas still have are compared.
  */
 export function trackCleaning(checkerState: CheckerState, { event }: TraceRecord): void {
   switch (event.type) {
@@ -15,6 +16,8 @@ export function trackCleaning(checkerState: CheckerState, { event }: TraceRecord
     case 'SegmentsDeleted':
     case 'LogStartOffsetIncremented':
       return raise(checkerState, partitionKey(event), event.logStartOffset);
+    case 'LogRecovered':
+      return raise(checkerState, partitionKey(event), takeGapEnd(checkerState.lostTails, event));
     default:
       return;
   }

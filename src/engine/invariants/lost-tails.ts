@@ -10,6 +10,8 @@ import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
 export interface LostTails {
   /** The partitions whose log has not been recovered since its machine lost power, by broker id. */
   readonly unrecovered: Map<number, Set<string>>;
+  /** The files that lost data in a power cut, by broker id, until their log is recovered. */
+  readonly shortened: Map<number, string[]>;
   /** The brokers on which a log dir has failed since they last loaded their logs. */
   readonly withFailedLogDir: Set<number>;
   /** The files with a corrupt page that no recovery has read yet, by broker id. */
@@ -45,6 +47,7 @@ export interface RewrittenEpoch {
 export function newLostTails(): LostTails {
   return {
     unrecovered: new Map(),
+    shortened: new Map(),
     withFailedLogDir: new Set(),
     corrupt: new Map(),
     lost: new Map(),
@@ -66,6 +69,7 @@ export function trackLostTails(
       if (brokerId === undefined) return;
       const hosted = [...checkerState.logs.partitions].filter(([, replicas]) => replicas.has(brokerId));
       tails.unrecovered.set(brokerId, new Set(hosted.map(([key]) => key)));
+      for (const path of event.lostFiles) if (path.endsWith('.log')) push(tails.shortened, brokerId, path);
       return;
     }
     case 'PageCorrupted': {
@@ -119,6 +123,21 @@ function takeCause(tails: LostTails, recovery: Recovery): TailCause | null {
   const hadPowerCut = tails.unrecovered.get(recovery.brokerId)?.delete(partitionKey(recovery)) === true;
   if (paths.some((path) => stoppedIn(recovery, path))) return 'corruption';
   return hadPowerCut ? 'power cut' : null;
+}
+
+/**
+ * Returns the offset at which a gap in the recovered log ends, or 0. A power cut can shorten a segment and keep a later
+ * one. As in Kafka, recovery accepts that if the shorter segment ends with a whole batch.
+ */
+export function takeGapEnd(tails: LostTails, recovery: Recovery): number {
+  const paths = tails.shortened.get(recovery.brokerId) ?? [];
+  const shortened = paths.flatMap((path) => segmentOf(recovery, path) ?? []);
+  tails.shortened.set(
+    recovery.brokerId,
+    paths.filter((path) => segmentOf(recovery, path) === null),
+  );
+  const kept = recovery.segments.filter((baseOffset) => baseOffset <= recovery.logEndOffset);
+  return Math.max(0, ...shortened.map((baseOffset) => kept.find((next) => next > baseOffset) ?? 0));
 }
 
 /** Returns whether recovery truncated the log at an invalid batch in this file. */

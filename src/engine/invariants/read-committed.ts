@@ -52,8 +52,12 @@ export function readCommitted(): Invariant {
       const key = partitionKey(event);
       if (event.baseOffset < (checkerState.cleanedBelow.get(key) ?? 0) || checkerState.unclean.has(key)) return;
       const committed = checkerState.committed.get(key) ?? [];
-      const loaded = (): readonly ShadowBatch[] => loadedAtStart(endAtStart, key, checkerState);
-      const visible = visibleCount(committed, event, loaded);
+      // A deposed leader can still commit a marker, which the current leader may not have committed yet.
+      const beyond = (): readonly ShadowBatch[] => [
+        ...(checkerState.committedLate.get(key) ?? []).slice().sort((a, b) => a.baseOffset - b.baseOffset),
+        ...loadedAtStart(endAtStart, key, checkerState),
+      ];
+      const visible = visibleCount(committed, event, beyond);
       if (visible === null || event.values.length === visible) return;
       if (mayBeRewritten(checkerState, event)) return;
       const detail = `${event.client} was given ${event.values.length} records of ${key} between ${event.baseOffset} and ${event.nextOffset}, of which ${visible} are committed`;
@@ -80,11 +84,14 @@ function loadedAtStart(
   );
 }
 
-/** Counts the records visible to `read_committed` in a range. Returns null if the checker lacks part of the range. */
+/**
+ * Counts the records visible to `read_committed` in a range, or returns null if the checker lacks part of it. `beyond`
+ * returns the batches outside the committed log whose markers also count.
+ */
 function visibleCount(
   log: readonly ShadowBatch[],
   range: { readonly baseOffset: number; readonly nextOffset: number },
-  loaded: () => readonly ShadowBatch[],
+  beyond: () => readonly ShadowBatch[],
 ): number | null {
   let count = 0;
   let covered = range.baseOffset;
@@ -100,7 +107,7 @@ function visibleCount(
       (batch.producer === null ||
         !batch.producer.isTransactional ||
         (outcomeOf(log, i) ??
-          outcomeOf([batch, ...loaded().filter((other) => other.baseOffset >= batch.endOffset)], 0)) === 'COMMIT')
+          outcomeOf([batch, ...beyond().filter((other) => other.baseOffset >= batch.endOffset)], 0)) === 'COMMIT')
     )
       count += end - covered;
     covered = end;
