@@ -2,7 +2,7 @@ import type { Features } from '../../../engine/protocol/features.ts';
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Answer, Lesson, LessonRun, Move, Statement, Task } from '../../format/lesson.ts';
 
-const OPEN_MS = 31_500;
+const OPEN_MS = 33_500;
 
 /**
  * The KIP-101 scenario with three replicas. Records arrive every 15 seconds and fetches wait that long, so the last
