@@ -23,7 +23,10 @@ export function stubBrowserStorage(): void {
   vi.stubGlobal('navigator', {
     locks: { request: (_name: string, _options: unknown, held: () => Promise<void>) => held() },
   });
-  beforeEach(() => void vi.stubGlobal('indexedDB', new IDBFactory()));
+  // A run deletes the disks of other runs on a timer. Here that timer outlives its test, and must not find the next
+  // test's disks, so the databases are not listed.
+  const databases = (): Promise<IDBDatabaseInfo[]> => Promise.resolve([]);
+  beforeEach(() => void vi.stubGlobal('indexedDB', Object.assign(new IDBFactory(), { databases })));
 }
 
 export const MOMENT_US = 40_000_000;
