@@ -1,10 +1,10 @@
 /**
- * Imports run one way; docs/architecture.md shows the order. Tests may import anything. `.ci/check-imports.mjs` also
+ * Imports run one way; docs/architecture.md shows the order. Tests may import anything. `scripts/check-imports.mjs` also
  * checks that the folders within each folder form no cycle.
  */
 
 /** Tests, and the files that only tests import. */
-const TEST = '(\\.test|test-support|/test-[a-z-]+|/disk-contract|/runs-suite)\\.tsx?$';
+const TEST = '\\.test(-support)?\\.tsx?$';
 
 /** The engine's folders from the bottom up. A folder imports only from earlier rows. */
 const ENGINE = [

@@ -15,7 +15,7 @@ export default defineConfig(({ mode }) => ({
     target: 'es2022',
     chunkSizeWarningLimit: 1000,
     license: { fileName: 'third-party-licenses.md' },
-    // Read by .ci/check-size.mjs.
+    // Read by scripts/check-size.mjs.
     manifest: true,
     rolldownOptions: {
       input: { index: 'index.html', sw: SERVICE_WORKER },

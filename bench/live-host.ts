@@ -1,5 +1,5 @@
 import { chromium, type Browser } from '@playwright/test';
-import { findBrowser } from '../.ci/browser.mjs';
+import { findBrowser } from '../scripts/browser.mjs';
 import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 import type * as HostsPage from '../e2e/hosts-page.ts';
 import { startHostsServer } from '../e2e/hosts-server.ts';

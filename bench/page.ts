@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page } from '@playwright/test';
 import { build, preview, type PreviewServer } from 'vite';
-import { findBrowser } from '../.ci/browser.mjs';
+import { findBrowser } from '../scripts/browser.mjs';
 import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 import { newPlayer, playUntil } from '../src/runtime/in-process/player.ts';
 import { encodeLink } from '../src/scenario/links/link.ts';

@@ -1,4 +1,4 @@
-import { newLargeGroup, rebalance } from '../src/engine/broker/group-coordinator/test-rebalance.ts';
+import { newLargeGroup, rebalance } from '../src/engine/broker/group-coordinator/rebalance.test-support.ts';
 import { median, cpuMs, formatNumber, type Measurement } from './measure.ts';
 
 const FEW = 500;

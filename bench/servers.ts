@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freePort } from '../.ci/ports.mjs';
+import { freePort } from '../scripts/ports.mjs';
 import { RELEASE_VERSIONS } from '../src/engine/kernel/release.ts';
 import { kafkaClassPath } from '../src/testing/kafka/class-path.ts';
 import { Server } from '../src/testing/kafka/java-process.ts';
@@ -21,7 +21,7 @@ export interface StartedCluster {
 
 /** Builds the package, and the Go programs `client` and `kfake` into `folder`. */
 export function buildPrograms(folder: string): void {
-  execFileSync(process.execPath, [join(ROOT, '.ci', 'build-package.mjs')], { stdio: 'inherit' });
+  execFileSync(process.execPath, [join(ROOT, 'scripts', 'build-package.mjs')], { stdio: 'inherit' });
   execFileSync('go', ['build', '-buildvcs=false', '-o', folder, './...'], {
     cwd: join(ROOT, 'bench', 'go'),
     stdio: 'inherit',

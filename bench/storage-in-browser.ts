@@ -1,6 +1,6 @@
 import { chromium } from '@playwright/test';
 import { build } from 'vite';
-import { findBrowser } from '../.ci/browser.mjs';
+import { findBrowser } from '../scripts/browser.mjs';
 import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 import { median, formatNumber, type Measurement } from './measure.ts';
 import type * as StorageInPage from './storage-in-page.ts';

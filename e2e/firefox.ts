@@ -1,5 +1,5 @@
 import { launch, type Browser, type Page } from 'puppeteer-core';
-import { findFirefox } from '../.ci/firefox.mjs';
+import { findFirefox } from '../scripts/firefox.mjs';
 import { playReferences, validateInThreadRun, validateLiveRun } from './hosts-checks.ts';
 import type { HostReport } from '../src/testing/host-runs.ts';
 import type { LiveReport } from './hosts-page.ts';

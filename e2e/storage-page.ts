@@ -1,5 +1,5 @@
 import type { DeviceBatch } from '../src/runtime/storage/contract.ts';
-import { DISK_CASES } from '../src/runtime/storage/disk-contract.ts';
+import { DISK_CASES } from '../src/runtime/storage/disk-contract.test-support.ts';
 import { openIndexedDbDisk } from '../src/runtime/storage/indexed-db-disk.ts';
 import { openRuns } from '../src/runtime/storage/open-runs.ts';
 

@@ -1,3 +1,3 @@
-import { testSeeds } from './test-seeds.ts';
+import { testSeeds } from './seeds.test-support.ts';
 
 testSeeds(101, 150);

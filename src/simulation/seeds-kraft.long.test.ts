@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { playSeed } from './play-seed.ts';
-import { failureMessage, seedRange } from './test-seeds.ts';
+import { failureMessage, seedRange } from './seeds.test-support.ts';
 
 const reached = new Set<string>();
 

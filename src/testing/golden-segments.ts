@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { emptyTree, replaceFile, type FileTree } from '../engine/kernel/files.ts';
 import type { ConfigTexts, LogConfig } from '../engine/log/log-config.ts';
 import { batchBytesAt } from '../engine/log/recovery.ts';
-import { testConfig } from '../engine/log/test-support.ts';
+import { testConfig } from '../engine/log/log.test-support.ts';
 
 const GOLDENS = new URL('./goldens/segments/', import.meta.url);
 /** The directory that golden files are loaded into. */

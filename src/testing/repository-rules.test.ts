@@ -29,13 +29,13 @@ function filesUnder(folder: string): string[] {
   return found;
 }
 
-const FILES = ['src', 'e2e', 'bench', '.ci'].flatMap(filesUnder).filter((path) => path !== THIS);
+const FILES = ['src', 'e2e', 'bench', 'scripts', '.ci'].flatMap(filesUnder).filter((path) => path !== THIS);
 const SOURCES = FILES.filter((path) => ['.ts', '.tsx', '.mjs', '.cjs'].includes(extname(path)));
 const TEXTS = FILES.filter((path) =>
   ['.ts', '.tsx', '.mjs', '.cjs', '.md', '.css', '.html', '.json', ''].includes(extname(path)),
 );
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
-const isTest = (path: string): boolean => /\.test\.tsx?$|test-support\.tsx?$|\/test-[a-z-]+\.ts$/.test(path);
+const isTest = (path: string): boolean => /\.test(-support)?\.tsx?$/.test(path);
 
 /** Markers of unfinished work or disabled checks. */
 const UNFINISHED = /\b(TODO|FIXME|XXX|HACK)\b|@ts-(ignore|expect-error|nocheck)|(eslint|oxlint)-disable/;

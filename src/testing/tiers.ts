@@ -1,6 +1,6 @@
 /**
  * The slow suites split their cases into two tiers: `npm test` runs a sample, and `npm run test:long` runs the rest.
- * `.ci/test.mjs` selects a tier through this variable. Without it, as in `npx vitest`, every case runs.
+ * `scripts/test.mjs` selects a tier through this variable. Without it, as in `npx vitest`, every case runs.
  */
 const TIER = process.env['HIGHWATER_TIER'];
 

@@ -17,12 +17,12 @@ import {
   sendUpdateMetadata,
   testBatch,
   type TestBroker,
-} from './test-support.ts';
+} from './broker.test-support.ts';
 import { appendAsCoordinator } from './coordinators/coordinator-log.ts';
 import type { CoordinatorEvent } from './state/inbox.ts';
 import { internalTopic, partitionFor } from './metadata/internal-topics.ts';
 import { coordinatorError } from './coordinators/partition-loading.ts';
-import { assignAndLoadPartition, assignCoordinatorPartition } from './coordinators/test-coordinators.ts';
+import { assignAndLoadPartition, assignCoordinatorPartition } from './coordinators/coordinators.test-support.ts';
 
 const GROUPS = '__consumer_offsets';
 const ONE_PARTITION = { 'offsets.topic.num.partitions': '1' };

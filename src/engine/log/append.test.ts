@@ -21,7 +21,7 @@ import {
   testBatch,
   TEST_NOW_MS,
   type TestDisk,
-} from './test-support.ts';
+} from './log.test-support.ts';
 
 function refusalOf(log: LogState, batches: readonly Uint8Array[], disk: TestDisk): string {
   const result = appendAsLeader(log, batches, { leaderEpoch: 0 }, disk.scope);

@@ -20,7 +20,7 @@ import {
   writeCleanShutdownFile,
 } from './meta-properties.ts';
 import { encodePartitionMetadata, readPartitionMetadata, uuidFromBase64, uuidToBase64 } from './partition-metadata.ts';
-import { fileBytes, newTestDisk, perform } from './test-support.ts';
+import { fileBytes, newTestDisk, perform } from './log.test-support.ts';
 
 const PATH = 'replication-offset-checkpoint';
 const text = (bytes: Uint8Array | null): string => new TextDecoder().decode(bytes ?? undefined);

@@ -6,7 +6,7 @@ import { appendAsFollower, appendAsLeader } from './append.ts';
 import { closeLog } from './close.ts';
 import { updateHighWatermark, type LogState } from './log-state.ts';
 import { readLog } from './read.ts';
-import { newTestDisk, newTestLog, perform, reload, testBatch, type TestDisk } from './test-support.ts';
+import { newTestDisk, newTestLog, perform, reload, testBatch, type TestDisk } from './log.test-support.ts';
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 

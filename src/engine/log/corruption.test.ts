@@ -20,7 +20,7 @@ import {
   testBatch,
   TEST_NOW_MS,
   type TestDisk,
-} from './test-support.ts';
+} from './log.test-support.ts';
 import { truncateTo } from './truncate.ts';
 
 const SEGMENT_0 = 'orders-0/00000000000000000000.log';

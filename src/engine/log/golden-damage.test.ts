@@ -17,7 +17,7 @@ import {
   GOLDEN_DIR,
   GOLDEN_FOLDERS,
 } from '../../testing/golden-segments.ts';
-import { appendTestBatch, fileBytes, newTestDisk, perform, type TestDisk } from './test-support.ts';
+import { appendTestBatch, fileBytes, newTestDisk, perform, type TestDisk } from './log.test-support.ts';
 
 /** `npm run test:fuzz` corrupts every byte, and the normal suite only a sample. */
 const EVERY_BYTE = import.meta.env.MODE === 'fuzz';

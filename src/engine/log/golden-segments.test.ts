@@ -13,7 +13,7 @@ import {
   goldenNames,
   goldenTree,
 } from '../../testing/golden-segments.ts';
-import { fileBytes, newTestDisk, perform, type TestDisk } from './test-support.ts';
+import { fileBytes, newTestDisk, perform, type TestDisk } from './log.test-support.ts';
 
 function loadGolden(disk: TestDisk, folder: string, cleanShutdown: boolean): LogState {
   const options = {

@@ -26,7 +26,7 @@ import {
   testBatch,
   TEST_NOW_MS,
   type TestDisk,
-} from './test-support.ts';
+} from './log.test-support.ts';
 import { truncateFully, truncateTo } from './truncate.ts';
 import { encodeTxnIndex } from './txn-index.ts';
 

@@ -5,7 +5,7 @@ import { assignEpoch, positionOf, updateHighWatermark, type LogState } from './l
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, MAX_TIMESTAMP, offsetForTimestamp } from './list-offsets.ts';
 import { batchesBetween, bytesBetween, readLog, type ReadRequest } from './read.ts';
 import { incrementLogStartOffset } from './retention.ts';
-import { appendTestBatch, newTestDisk, newTestLog, testBatch, type TestDisk } from './test-support.ts';
+import { appendTestBatch, newTestDisk, newTestLog, testBatch, type TestDisk } from './log.test-support.ts';
 
 const SIZE = testBatch({ count: 3 }).length;
 

@@ -19,7 +19,7 @@ import {
   testConfig,
   TEST_NOW_MS,
   type TestDisk,
-} from './test-support.ts';
+} from './log.test-support.ts';
 
 const SEGMENT_0 = 'orders-0/00000000000000000000.log';
 const SIZE = testBatch().length;

@@ -14,7 +14,7 @@ import {
   testBatch,
   TEST_NOW_MS,
   type TestDisk,
-} from './test-support.ts';
+} from './log.test-support.ts';
 
 const SIZE = testBatch().length;
 

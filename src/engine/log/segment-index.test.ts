@@ -12,7 +12,7 @@ import {
   type OffsetIndexEntry,
   type TimeIndexEntry,
 } from './segment-index.ts';
-import { appendTestBatch, newTestDisk, newTestLog, TEST_NOW_MS } from './test-support.ts';
+import { appendTestBatch, newTestDisk, newTestLog, TEST_NOW_MS } from './log.test-support.ts';
 
 /** More entries than fit in the warm section, the last 8192 bytes, which is searched first. */
 const MANY = 3000;

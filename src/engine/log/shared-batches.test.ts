@@ -15,7 +15,7 @@ import {
   reload,
   testBatch,
   type TestDisk,
-} from './test-support.ts';
+} from './log.test-support.ts';
 
 const SEGMENT = 'orders-0/00000000000000000000.log';
 const SIZE = testBatch().length;

@@ -16,7 +16,7 @@ import {
   testConfig,
   TEST_NOW_MS,
   type TestDisk,
-} from './test-support.ts';
+} from './log.test-support.ts';
 
 const SIZE = testBatch().length;
 /** An index entry for each batch but the first two. */

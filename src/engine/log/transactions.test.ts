@@ -21,7 +21,7 @@ import {
   testBatch,
   TEST_NOW_MS,
   type TestDisk,
-} from './test-support.ts';
+} from './log.test-support.ts';
 import { truncateTo } from './truncate.ts';
 import { decodeTxnIndex } from './txn-index.ts';
 

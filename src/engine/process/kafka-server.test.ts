@@ -22,7 +22,7 @@ import { errorCode } from '../protocol/errors.ts';
 import { apiVersionsRequest } from '../protocol/generated/api-versions-request.ts';
 import { API_KEYS, type ApiName } from '../protocol/generated/apis.ts';
 import { metadataRequest } from '../protocol/generated/metadata-request.ts';
-import { testBatch } from '../broker/test-support.ts';
+import { testBatch } from '../broker/broker.test-support.ts';
 import { ZERO_UUID } from '../protocol/codec.ts';
 import { API_HANDLERS } from '../protocol/api-handlers.ts';
 

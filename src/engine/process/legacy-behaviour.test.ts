@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { getPartition, requirePartition } from '../broker/state/broker-state.ts';
-import { valuesOf } from '../broker/test-cluster.ts';
-import { testBatch } from '../broker/test-support.ts';
+import { valuesOf } from '../broker/cluster.test-support.ts';
+import { testBatch } from '../broker/broker.test-support.ts';
 import { violationsOf, lossesOf, newTraceChecker, observe } from '../invariants/checker.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import { errorCode } from '../protocol/errors.ts';

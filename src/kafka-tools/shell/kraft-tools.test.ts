@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { completeLine } from './complete-line.ts';
-import { testShell, type TestShell } from './test-shell.ts';
+import { testShell, type TestShell } from './shell.test-support.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 
 const STATUS = 'kafka-metadata-quorum describe --status';

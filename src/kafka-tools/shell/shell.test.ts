@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { testShell } from './test-shell.ts';
+import { testShell } from './shell.test-support.ts';
 
 const { run, host } = testShell();
 const LIST = '--bootstrap-server localhost:9092 --list';

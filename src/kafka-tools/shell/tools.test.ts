@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { testShell } from './test-shell.ts';
+import { testShell } from './shell.test-support.ts';
 
 const SERVER = '--bootstrap-server localhost:9092';
 

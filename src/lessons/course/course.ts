@@ -2,7 +2,7 @@ import type { Chapter, Lesson } from '../format/lesson.ts';
 import { atWork } from './at-work/chapter.ts';
 import { commits } from './commits/chapter.ts';
 import { crashes } from './crashes/chapter.ts';
-import { deciders } from './deciders/chapter.ts';
+import { zookeeper } from './zookeeper/chapter.ts';
 import { incidents } from './incidents/chapter.ts';
 import { kraft } from './kraft/chapter.ts';
 import { partitions } from './partitions/chapter.ts';
@@ -10,7 +10,7 @@ import { thePieces } from './pieces/chapter.ts';
 import { replicas } from './replicas/chapter.ts';
 
 /** The chapters in teaching order. */
-export const COURSE: readonly Chapter[] = [thePieces, partitions, replicas, commits, crashes, deciders, kraft, atWork];
+export const COURSE: readonly Chapter[] = [thePieces, partitions, replicas, commits, crashes, zookeeper, kraft, atWork];
 
 /** Lessons that start from the symptom that an engineer sees. */
 export const INCIDENTS: Chapter = incidents;

@@ -9,7 +9,7 @@ import { loadPrograms } from '../workers/load-programs.ts';
 import { serveMachine } from '../workers/machine-host.ts';
 import type { FromHistory, FromMachine, ToHistory, ToMachine } from '../workers/messages.ts';
 import { openDevice } from '../workers/open-device.ts';
-import { portPair } from '../workers/test-ports.ts';
+import { portPair } from '../workers/ports.test-support.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
 import { historyPort } from './history-port.ts';

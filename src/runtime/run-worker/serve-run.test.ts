@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { portPair } from '../workers/test-ports.ts';
+import { portPair } from '../workers/ports.test-support.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { Branches } from './branches.ts';

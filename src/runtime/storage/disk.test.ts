@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto';
 import type { IDBPDatabase } from 'idb';
 import { describe, expect, test } from 'vitest';
-import { DISK_CASES, type DiskHarness } from './disk-contract.ts';
+import { DISK_CASES, type DiskHarness } from './disk-contract.test-support.ts';
 import { openIndexedDbDisk } from './indexed-db-disk.ts';
 import { MemoryDisk, newMemoryDevice, type MemoryDevice } from './memory-disk.ts';
 

@@ -5,7 +5,7 @@ import { openIndexedDbRuns } from './indexed-db-runs.ts';
 import { MemoryRuns, newMemoryRunsContent, type MemoryRunsContent } from './memory-runs.ts';
 import { destroyOtherDisks, openRuns, openRunsOrMemory, type Locks } from './open-runs.ts';
 import { machineDatabaseName } from './runs-contract.ts';
-import { describeRunsContract, EXAMPLE_SCENARIO } from './runs-suite.ts';
+import { describeRunsContract, EXAMPLE_SCENARIO } from './runs-suite.test-support.ts';
 
 const contents = new Map<string, MemoryRunsContent>();
 

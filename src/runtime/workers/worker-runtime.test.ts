@@ -15,7 +15,7 @@ import { loadPrograms } from './load-programs.ts';
 import { serveMachine } from './machine-host.ts';
 import type { FromHistory, FromMachine, ToHistory, ToMachine } from './messages.ts';
 import { openDevice } from './open-device.ts';
-import { portPair } from './test-ports.ts';
+import { portPair } from './ports.test-support.ts';
 
 const scenario: Scenario = { ...(builtInScenario('first-look') as Scenario), commands: [] };
 

@@ -1,7 +1,7 @@
 import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freePort } from '../../../.ci/ports.mjs';
+import { freePort } from '../../../scripts/ports.mjs';
 import { GROUP_METADATA_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
 import { membersOf } from '../../engine/broker/groups/group.ts';
 import { readGroups } from '../../engine/broker/group-coordinator/load-groups.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freePort } from '../../../.ci/ports.mjs';
+import { freePort } from '../../../scripts/ports.mjs';
 import { findConfig, type ConfigOwner } from '../../engine/configs/config-tables.ts';
 import { validateConfigValue } from '../../engine/configs/validate-config-value.ts';
 import { runProgram, Server } from './java-process.ts';

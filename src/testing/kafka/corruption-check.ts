@@ -10,7 +10,7 @@ import { batchBytesAt } from '../../engine/log/recovery.ts';
 import { encodeOffsetIndex, encodeTimeIndex } from '../../engine/log/segment-index.ts';
 import { encodeTxnIndex } from '../../engine/log/txn-index.ts';
 import { crc32c } from '../../engine/protocol/crc32c.ts';
-import { newTestDisk, reload } from '../../engine/log/test-support.ts';
+import { newTestDisk, reload } from '../../engine/log/log.test-support.ts';
 import { baseOffset } from '../../engine/protocol/record-batch.ts';
 import { runProgram } from './java-process.ts';
 import { difference, type Checks } from './report.ts';

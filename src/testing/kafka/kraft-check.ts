@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort } from '../../../.ci/ports.mjs';
+import { freePort } from '../../../scripts/ports.mjs';
 import { ALL_CODECS } from './written-segments.ts';
 import { Server, runProgram } from './java-process.ts';
 import { difference, type Checks } from './report.ts';

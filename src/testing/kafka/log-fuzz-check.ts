@@ -14,7 +14,7 @@ import { lastStableOffset, updateHighWatermark, type LogState } from '../../engi
 import { batchBytesAt } from '../../engine/log/recovery.ts';
 import { deleteOldSegments, incrementLogStartOffset } from '../../engine/log/retention.ts';
 import { deleteDueFiles } from '../../engine/log/delayed-deletion.ts';
-import { newTestDisk, newTestLog, perform, reload, type TestDisk } from '../../engine/log/test-support.ts';
+import { newTestDisk, newTestLog, perform, reload, type TestDisk } from '../../engine/log/log.test-support.ts';
 import { truncateFully, truncateTo } from '../../engine/log/truncate.ts';
 import { buildEndTxnMarker } from '../../engine/protocol/control-batch.ts';
 import { crc32c } from '../../engine/protocol/crc32c.ts';

@@ -7,7 +7,7 @@ import { parseLogDirName } from '../../engine/log/file-names.ts';
 import { loadLog } from '../../engine/log/load.ts';
 import { batchesBetween } from '../../engine/log/read.ts';
 import { readMetaProperties } from '../../engine/log/meta-properties.ts';
-import { newTestDisk, perform, testConfig } from '../../engine/log/test-support.ts';
+import { newTestDisk, perform, testConfig } from '../../engine/log/log.test-support.ts';
 
 export interface LoadResult {
   readonly title: string;

@@ -4,7 +4,7 @@ import { utf8Encode } from '../../engine/kernel/bytes.ts';
 import { listPaths, readFile } from '../../engine/kernel/files.ts';
 import { closeLog } from '../../engine/log/close.ts';
 import { appendAsFollower } from '../../engine/log/append.ts';
-import { newTestDisk, newTestLog, perform } from '../../engine/log/test-support.ts';
+import { newTestDisk, newTestLog, perform } from '../../engine/log/log.test-support.ts';
 import { buildEndTxnMarker } from '../../engine/protocol/control-batch.ts';
 import { buildBatch, compressBatch, type RecordToWrite } from '../../engine/protocol/record-batch.ts';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';

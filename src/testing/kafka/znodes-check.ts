@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freePort } from '../../../.ci/ports.mjs';
+import { freePort } from '../../../scripts/ports.mjs';
 import { runProgram, Server } from './java-process.ts';
 import { difference, type Checks } from './report.ts';
 

@@ -20,7 +20,7 @@ interface Violation {
 }
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
-const BUILD_CONFIG = '.ci/vite-cli.config.ts';
+const BUILD_CONFIG = 'scripts/vite-cli.config.ts';
 const LAST_SEED = 1_000_000;
 /** The swarm finishes its current seeds after the limit, so only a process that is much later hangs. */
 const HANG_SECONDS = 120;

@@ -22,7 +22,7 @@ import {
   testPartition,
   TOPIC_ID,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 import { findSession } from './session-cache.ts';
 
 interface FetchOptions {

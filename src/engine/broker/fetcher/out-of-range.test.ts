@@ -26,7 +26,7 @@ import {
   TOPIC_ID,
   type OpenConnection,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 import { getFetcher } from './fetcher-state.ts';
 
 interface Following {

@@ -10,7 +10,7 @@ import {
   sendControllerState,
   values,
   type TestCluster,
-} from '../test-cluster.ts';
+} from '../cluster.test-support.ts';
 import { mapEntries } from '../../kernel/persistent-map.ts';
 import {
   leaderRole,
@@ -24,7 +24,7 @@ import {
   testPartition,
   TOPIC,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 import { getFetcher } from './fetcher-state.ts';
 
 const LAG = { 'replica.lag.time.max.ms': '10000' };

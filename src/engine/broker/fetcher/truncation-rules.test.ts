@@ -11,8 +11,8 @@ import {
   sendControllerState,
   values,
   type TestCluster,
-} from '../test-cluster.ts';
-import { offsets, produce, testPartition, type TestBroker } from '../test-support.ts';
+} from '../cluster.test-support.ts';
+import { offsets, produce, testPartition, type TestBroker } from '../broker.test-support.ts';
 
 /**
  * These tests replay the scenarios that motivated leader epochs under each historical truncation rule (KIP-101,

@@ -12,9 +12,9 @@ import {
   updateMetadataRequestUpdateMetadataBroker,
   updateMetadataRequestUpdateMetadataPartitionState,
 } from '../../protocol/generated/update-metadata-request.ts';
-import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
-import { CONTROLLER_EPOCH, request, TOPIC, TOPIC_ID } from '../test-support.ts';
-import { BILLING, Calls, commitErrorOf, GROUPS, newCoordinator } from './test-groups.ts';
+import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';
+import { CONTROLLER_EPOCH, request, TOPIC, TOPIC_ID } from '../broker.test-support.ts';
+import { BILLING, Calls, commitErrorOf, GROUPS, newCoordinator } from './groups.test-support.ts';
 import { consumerGroupState } from '../groups/consumer-group.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { assignOnServer, type MemberToAssign } from './server-assignors.ts';

@@ -1,5 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { assignment, BILLING, Calls, errorOf, newCoordinator, subscription, requireGroup } from './test-groups.ts';
+import {
+  assignment,
+  BILLING,
+  Calls,
+  errorOf,
+  newCoordinator,
+  subscription,
+  requireGroup,
+} from './groups.test-support.ts';
 
 function newCalls(configs: Readonly<Record<string, string>> = {}): Calls {
   return new Calls(newCoordinator(configs));

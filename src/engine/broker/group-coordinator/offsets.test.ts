@@ -10,8 +10,8 @@ import {
 import { recordCount } from '../../protocol/record-batch.ts';
 import { batchesBetween } from '../../log/read.ts';
 import { requirePartition } from '../state/broker-state.ts';
-import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
-import { CONTROLLER_EPOCH, request, runInStep, TOPIC_ID, type TestBroker } from '../test-support.ts';
+import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';
+import { CONTROLLER_EPOCH, request, runInStep, TOPIC_ID, type TestBroker } from '../broker.test-support.ts';
 import {
   assignment,
   BILLING,
@@ -22,7 +22,7 @@ import {
   newCoordinator,
   subscription,
   requireGroup,
-} from './test-groups.ts';
+} from './groups.test-support.ts';
 import { onTransactionCompleted } from './txn-offsets.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 

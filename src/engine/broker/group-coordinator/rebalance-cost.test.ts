@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { newLargeGroup, rebalance } from './test-rebalance.ts';
+import { newLargeGroup, rebalance } from './rebalance.test-support.ts';
 
 const FEW = 150;
 const TIMES = 8;

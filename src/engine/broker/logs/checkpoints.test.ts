@@ -12,8 +12,8 @@ import {
   step,
   writtenFiles,
   type TestBroker,
-} from '../test-support.ts';
-import { newTestDisk } from '../../log/test-support.ts';
+} from '../broker.test-support.ts';
+import { newTestDisk } from '../../log/log.test-support.ts';
 import { resolveLogDirs } from '../contract/log-dirs.ts';
 import { loadLogs } from './log-manager.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';

@@ -16,7 +16,7 @@ import {
   testPartition,
   TOPIC,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 

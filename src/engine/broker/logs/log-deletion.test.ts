@@ -11,7 +11,7 @@ import {
   TOPIC,
   writtenFiles,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 
 const DELAY_MS = 60_000;

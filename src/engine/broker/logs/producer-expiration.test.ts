@@ -10,7 +10,7 @@ import {
   testPartition,
   TOPIC,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 
 function put(broker: TestBroker, producerId: number, baseSequence: number): void {

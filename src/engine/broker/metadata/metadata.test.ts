@@ -16,7 +16,7 @@ import {
   TOPIC,
   TOPIC_ID,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 import { findPartition, topicNameOf } from './metadata-cache.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 

@@ -11,7 +11,7 @@ import {
   produce,
   produceError,
   produceNow,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 
 describe('high watermark of a leader', () => {
   test('advances when the slowest ISR member fetches past a record', () => {

@@ -16,7 +16,7 @@ import {
   sendLeaderAndIsr,
   TOPIC,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 
 function stopReplica(broker: TestBroker, deletePartition: boolean): void {
   const partitionStates = [{ partitionIndex: 0, leaderEpoch: 1, deletePartition }];

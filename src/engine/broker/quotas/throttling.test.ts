@@ -9,7 +9,7 @@ import {
   values,
   bringUp,
   type TestCluster,
-} from '../test-cluster.ts';
+} from '../cluster.test-support.ts';
 import {
   advance,
   fetched,
@@ -20,7 +20,7 @@ import {
   produce,
   testPartition,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 
 const BIG = 'x'.repeat(1000);
 

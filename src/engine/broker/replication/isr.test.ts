@@ -27,7 +27,7 @@ import {
   TOPIC_ID,
   type OpenConnection,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 
 /** Completes the connection to the controller and returns the AlterPartition request sent on it. */
 function openToController(broker: TestBroker): { to: OpenConnection; sent: RequestFrameOf<'AlterPartition'> } {

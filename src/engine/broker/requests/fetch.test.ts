@@ -18,7 +18,7 @@ import {
   testPartition,
   TOPIC,
   TOPIC_ID,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 
 describe('delayed fetches', () => {
   test('delays a fetch without data for its wait time and then returns no records', () => {

@@ -12,7 +12,7 @@ import {
   TOPIC,
   TOPIC_ID,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 import { updateMetadata } from '../metadata/metadata-cache.ts';
 import type { ApiName, RequestBodies, ResponseBodies } from '../../protocol/generated/apis.ts';
 import { required } from '../../kernel/assert.ts';

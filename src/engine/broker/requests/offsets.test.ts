@@ -17,7 +17,7 @@ import {
   sendLeaderAndIsr,
   TOPIC,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 
 function listOffset(
   broker: TestBroker,

@@ -17,7 +17,7 @@ import {
   sendUpdateMetadata,
   testBatch,
   TOPIC,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 
 describe('Produce', () => {

@@ -14,7 +14,7 @@ import {
   sentRequests,
   sendUpdateMetadata,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 
 function initProducerId(broker: TestBroker): ResponseBodies['InitProducerId'] {
   const id = request(broker, 'InitProducerId', initProducerIdRequest({ transactionalId: null }));

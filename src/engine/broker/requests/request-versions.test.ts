@@ -17,7 +17,7 @@ import {
   responseTo,
   sendLeaderAndIsr,
   TOPIC,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 
 /** Sends one request to a Kafka 3.9 broker that leads a partition with one record. */
 function call<Api extends ApiName>(

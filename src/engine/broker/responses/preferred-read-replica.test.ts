@@ -6,7 +6,7 @@ import {
   updateMetadataRequest,
   updateMetadataRequestUpdateMetadataBroker,
 } from '../../protocol/generated/update-metadata-request.ts';
-import { act, brokerOf, elect, newTestCluster, run } from '../test-cluster.ts';
+import { act, brokerOf, elect, newTestCluster, run } from '../cluster.test-support.ts';
 import {
   CONTROLLER_EPOCH,
   followerFetch,
@@ -19,7 +19,7 @@ import {
   TOPIC,
   TOPIC_ID,
   type TestBroker,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 
 const RACK_AWARE = { 'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector' };
 

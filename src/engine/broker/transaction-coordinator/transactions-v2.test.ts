@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { errorName } from '../../protocol/errors.ts';
 import { KRAFT_FEATURES } from '../../protocol/features.ts';
-import { PAY, Transactions } from './test-transactions.ts';
+import { PAY, Transactions } from './transactions.test-support.ts';
 import { putTransaction } from './coordinator-state.ts';
 import { storedBatches } from '../coordinators/partition-loading.ts';
 import { mapGet } from '../../kernel/persistent-map.ts';

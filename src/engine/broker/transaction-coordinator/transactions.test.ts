@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { lastStableOffset } from '../../log/log-state.ts';
 import { errorName } from '../../protocol/errors.ts';
 import { addPartitionsToTxnRequest } from '../../protocol/generated/add-partitions-to-txn-request.ts';
-import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
-import { testPartition, TOPIC } from '../test-support.ts';
-import { PAY, TRANSACTIONS, Transactions } from './test-transactions.ts';
+import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';
+import { testPartition, TOPIC } from '../broker.test-support.ts';
+import { PAY, TRANSACTIONS, Transactions } from './transactions.test-support.ts';
 
 /** Initializes a producer and adds `orders-0` to its transaction. */
 function beginTransaction(transactions: Transactions): { readonly producerId: number; readonly producerEpoch: number } {

@@ -20,8 +20,8 @@ import {
   deleteRecordsResponseDeleteRecordsTopicResult as deletedOf,
 } from '../../protocol/generated/delete-records-response.ts';
 import { listPartitionReassignmentsResponse } from '../../protocol/generated/list-partition-reassignments-response.ts';
-import { newTestBrokers, TOPIC } from '../shared/test-brokers.ts';
-import { EPOCH_MS, newTestCluster, type ScriptedReply, type TestCluster } from '../shared/test-cluster.ts';
+import { newTestBrokers, TOPIC } from '../shared/brokers.test-support.ts';
+import { EPOCH_MS, newTestCluster, type ScriptedReply, type TestCluster } from '../shared/cluster.test-support.ts';
 import type { AdminCommand } from './admin-calls.ts';
 import { adminClient, type AdminConfig, type AdminState } from './admin-client.ts';
 

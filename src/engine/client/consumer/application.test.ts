@@ -3,12 +3,18 @@ import { buildEndTxnMarker } from '../../protocol/control-batch.ts';
 import { utf8Encode } from '../../kernel/bytes.ts';
 import { mapGet } from '../../kernel/persistent-map.ts';
 import { buildBatch, recordCount, stampBatch } from '../../protocol/record-batch.ts';
-import { appendValues, newTestBrokers, TOPIC, type TestBrokers, type TestPartition } from '../shared/test-brokers.ts';
-import { newTestCluster, type TestCluster } from '../shared/test-cluster.ts';
+import {
+  appendValues,
+  newTestBrokers,
+  TOPIC,
+  type TestBrokers,
+  type TestPartition,
+} from '../shared/brokers.test-support.ts';
+import { newTestCluster, type TestCluster } from '../shared/cluster.test-support.ts';
 import type { ClientTrace } from '../trace.ts';
 import type { ConsumerCommand } from './commands.ts';
 import { consumerClient, type ConsumerConfig, type ConsumerState } from './consumer-client.ts';
-import { newTestCoordinator, type TestCoordinator } from './group/test-coordinator.ts';
+import { newTestCoordinator, type TestCoordinator } from './group/coordinator.test-support.ts';
 
 type Cluster = TestCluster<ConsumerState, ConsumerCommand>;
 

@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { mapGet } from '../../kernel/persistent-map.ts';
-import { appendValues, newTestBrokers, TOPIC, type TestBrokers, type TestPartition } from '../shared/test-brokers.ts';
-import { newTestCluster, type TestCluster } from '../shared/test-cluster.ts';
+import {
+  appendValues,
+  newTestBrokers,
+  TOPIC,
+  type TestBrokers,
+  type TestPartition,
+} from '../shared/brokers.test-support.ts';
+import { newTestCluster, type TestCluster } from '../shared/cluster.test-support.ts';
 import type { ClientTrace } from '../trace.ts';
 import { consumerClient, type ConsumerConfig, type ConsumerState } from './consumer-client.ts';
 

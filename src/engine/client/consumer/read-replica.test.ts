@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { appendValues, newTestBrokers, TOPIC, type TestBrokers } from '../shared/test-brokers.ts';
-import { newTestCluster, type TestCluster } from '../shared/test-cluster.ts';
+import { appendValues, newTestBrokers, TOPIC, type TestBrokers } from '../shared/brokers.test-support.ts';
+import { newTestCluster, type TestCluster } from '../shared/cluster.test-support.ts';
 import { consumerClient, type ConsumerConfig, type ConsumerState } from './consumer-client.ts';
 
 type Cluster = TestCluster<ConsumerState, never>;

@@ -2,21 +2,21 @@ import { describe, expect, test } from 'vitest';
 import { scaleDraw, drawAt } from '../../kernel/random.ts';
 import { appendAsLeader } from '../../log/append.ts';
 import type { LogState } from '../../log/log-state.ts';
-import { newTestDisk, newTestLog } from '../../log/test-support.ts';
+import { newTestDisk, newTestLog } from '../../log/log.test-support.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import { produceResponse, produceResponsePartitionProduceResponse } from '../../protocol/generated/produce-response.ts';
 import { baseSequence, producerEpoch, producerId } from '../../protocol/record-batch.ts';
-import { batchValues, newTestBrokers, TOPIC, type TestBrokers } from '../shared/test-brokers.ts';
+import { batchValues, newTestBrokers, TOPIC, type TestBrokers } from '../shared/brokers.test-support.ts';
 import {
   newTestCluster,
   type ScriptedReply,
   type Handler,
   type ReceivedRequest,
   type TestCluster,
-} from '../shared/test-cluster.ts';
+} from '../shared/cluster.test-support.ts';
 import type { ClientTrace } from '../trace.ts';
 import { producerClient, type ProducerCommand, type ProducerConfig, type ProducerState } from './producer-client.ts';
-import { produces } from './test-producer.ts';
+import { produces } from './producer.test-support.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 
 type Cluster = TestCluster<ProducerState, ProducerCommand>;

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Codecs } from '../../kernel/codecs.ts';
 import { recordCount } from '../../protocol/record-batch.ts';
-import { newTestBrokers, valuesOf, type TestBrokers } from '../shared/test-brokers.ts';
-import type { Handler } from '../shared/test-cluster.ts';
-import { produces, put, start, traced } from './test-producer.ts';
+import { newTestBrokers, valuesOf, type TestBrokers } from '../shared/brokers.test-support.ts';
+import type { Handler } from '../shared/cluster.test-support.ts';
+import { produces, put, start, traced } from './producer.test-support.ts';
 
 describe('partitions', () => {
   interface Vector {

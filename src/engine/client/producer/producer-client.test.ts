@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { newTestBrokers, TOPIC, valuesOf } from '../shared/test-brokers.ts';
-import { newTestCluster, type Handler } from '../shared/test-cluster.ts';
+import { newTestBrokers, TOPIC, valuesOf } from '../shared/brokers.test-support.ts';
+import { newTestCluster, type Handler } from '../shared/cluster.test-support.ts';
 import { producerClient, type ProducerCommand, type ProducerConfig, type ProducerState } from './producer-client.ts';
-import { ignoreProduce, produces, put, start, traced } from './test-producer.ts';
+import { ignoreProduce, produces, put, start, traced } from './producer.test-support.ts';
 
 describe('batches', () => {
   test('sends the records of one linger period together when it ends', () => {

@@ -11,9 +11,9 @@ import {
 } from '../../protocol/generated/find-coordinator-response.ts';
 import { produceResponse } from '../../protocol/generated/produce-response.ts';
 import type { Command } from '../../world/command.ts';
-import { newTestBrokers, TOPIC } from '../shared/test-brokers.ts';
-import type { Handler } from '../shared/test-cluster.ts';
-import { put, start as startScripted, traced } from './test-producer.ts';
+import { newTestBrokers, TOPIC } from '../shared/brokers.test-support.ts';
+import type { Handler } from '../shared/cluster.test-support.ts';
+import { put, start as startScripted, traced } from './producer.test-support.ts';
 
 /** Starts an application that reads `in` and writes `out`, with its offsets in the same transaction. */
 function start(

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { drawAt } from '../../kernel/random.ts';
-import { newTestBrokers, TOPIC, valuesOf } from '../shared/test-brokers.ts';
+import { newTestBrokers, TOPIC, valuesOf } from '../shared/brokers.test-support.ts';
 import { exponentialWait, naturalLog, zipf } from './distributions.ts';
 import type { ProducerConfig } from './producer-client.ts';
-import { start, traced, type Cluster } from './test-producer.ts';
+import { start, traced, type Cluster } from './producer.test-support.ts';
 
 /**
  * Runs a workload and returns each record's acknowledgement time, which tracks its creation because there is no linger.

@@ -18,7 +18,7 @@ import { lastStableOffset, segmentList, updateHighWatermark, type LogState } fro
 import { batchesBetween } from '../read.ts';
 import { rollSegment } from '../roll.ts';
 import { truncateTo } from '../truncate.ts';
-import { newTestDisk, newTestLog, perform, reload, TEST_NOW_MS, type TestDisk } from '../test-support.ts';
+import { newTestDisk, newTestLog, perform, reload, TEST_NOW_MS, type TestDisk } from '../log.test-support.ts';
 import { cleanableOf, isDue } from './cleanable.ts';
 import { CLEANER_DEFAULTS, type CleanerConfig } from './cleaner-config.ts';
 import { cleanLog } from './clean-log.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../../testing/golden-segments.ts';
 import { loadLog } from '../load.ts';
 import { updateHighWatermark } from '../log-state.ts';
-import { newTestDisk, perform, type TestDisk } from '../test-support.ts';
+import { newTestDisk, perform, type TestDisk } from '../log.test-support.ts';
 import { cleanableOf } from './cleanable.ts';
 import { cleanLog } from './clean-log.ts';
 import { CLEANER_DEFAULTS } from './cleaner-config.ts';

@@ -10,11 +10,11 @@ import {
   TOPIC_ID,
   type TestBrokers,
   type TestPartition,
-} from '../../shared/test-brokers.ts';
-import { newTestCluster, type TestCluster } from '../../shared/test-cluster.ts';
+} from '../../shared/brokers.test-support.ts';
+import { newTestCluster, type TestCluster } from '../../shared/cluster.test-support.ts';
 import type { ConsumerCommand } from '../commands.ts';
 import { consumerClient, type ConsumerConfig, type ConsumerState } from '../consumer-client.ts';
-import { newTestCoordinator, type TestCoordinator } from './test-coordinator.ts';
+import { newTestCoordinator, type TestCoordinator } from './coordinator.test-support.ts';
 
 /** The scripted responses of a KIP-848 coordinator to its only member. */
 interface Script {

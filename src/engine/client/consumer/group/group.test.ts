@@ -7,13 +7,13 @@ import {
   TOPIC,
   type TestBrokers,
   type TestPartition,
-} from '../../shared/test-brokers.ts';
-import { newTestCluster, type TestCluster } from '../../shared/test-cluster.ts';
+} from '../../shared/brokers.test-support.ts';
+import { newTestCluster, type TestCluster } from '../../shared/cluster.test-support.ts';
 import type { ClientTrace } from '../../trace.ts';
 import type { ConsumerCommand } from '../commands.ts';
 import { consumerClient, type ConsumerConfig, type ConsumerState } from '../consumer-client.ts';
 import { decodeAssignment, encodeAssignment, encodeSubscription } from '../state/consumer-protocol.ts';
-import { newTestCoordinator, type TestCoordinator } from './test-coordinator.ts';
+import { newTestCoordinator, type TestCoordinator } from './coordinator.test-support.ts';
 
 type Cluster = TestCluster<ConsumerState, ConsumerCommand>;
 

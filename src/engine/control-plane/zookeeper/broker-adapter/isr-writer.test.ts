@@ -12,7 +12,7 @@ import {
   step,
   testPartition,
   type TestBroker,
-} from '../../../broker/test-support.ts';
+} from '../../../broker/broker.test-support.ts';
 import type { AdapterEffect } from './contract.ts';
 
 const STATE = '/brokers/topics/orders/partitions/0/state';

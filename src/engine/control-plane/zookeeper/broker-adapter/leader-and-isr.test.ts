@@ -30,7 +30,7 @@ import {
   TOPIC_ID,
   writtenFiles,
   type TestBroker,
-} from '../../../broker/test-support.ts';
+} from '../../../broker/broker.test-support.ts';
 
 const STALE_CONTROLLER = errorCode('STALE_CONTROLLER_EPOCH');
 

@@ -1,6 +1,11 @@
 import type { Codecs } from '../../kernel/codecs.ts';
-import { batchValues, TOPIC, type TestBrokers } from '../shared/test-brokers.ts';
-import { newTestCluster, type Handler, type ReceivedRequest, type TestCluster } from '../shared/test-cluster.ts';
+import { batchValues, TOPIC, type TestBrokers } from '../shared/brokers.test-support.ts';
+import {
+  newTestCluster,
+  type Handler,
+  type ReceivedRequest,
+  type TestCluster,
+} from '../shared/cluster.test-support.ts';
 import type { ClientTrace } from '../trace.ts';
 import { producerClient, type ProducerCommand, type ProducerConfig, type ProducerState } from './producer-client.ts';
 

@@ -4,7 +4,7 @@ import { controllerFailover } from './controller-failover.ts';
 import { isrInZookeeper } from './isr-in-zookeeper.ts';
 import { zookeeperMajority } from './zookeeper-majority.ts';
 
-export const deciders: Chapter = {
+export const zookeeper: Chapter = {
   id: 'deciders',
   title: { en: 'The controller and ZooKeeper', ko: '컨트롤러와 주키퍼' },
   lessons: [controller, isrInZookeeper, zookeeperMajority, controllerFailover],

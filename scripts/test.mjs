@@ -3,7 +3,7 @@ import { setup } from './setup.mjs';
 import { browserTests, unitTests } from './test-suites.mjs';
 
 /**
- * Runs the checks of one tier, or of both: `node .ci/test.mjs quick|long|all`. Every test counts as one result, and so
+ * Runs the checks of one tier, or of both: `node scripts/test.mjs quick|long|all`. Every test counts as one result, and so
  * does every other step. The last line is `N passed, N failed`.
  */
 const selected = process.argv.at(-1);
@@ -41,10 +41,10 @@ async function staticChecks() {
       (output) => runPackage(programs.prettier, ['--check', '--cache', '--log-level', 'warn', '.'], { output }),
     ],
     ['lint', (output) => runPackage(programs.oxlint, ['--type-aware', '--deny-warnings'], { output })],
-    ['imports', (output) => run(process.execPath, [`${root}/.ci/check-imports.mjs`], { output })],
+    ['imports', (output) => run(process.execPath, [`${root}/scripts/check-imports.mjs`], { output })],
     ['engine types', (output) => runPackage(programs.tsc, ['-p', 'src/engine/tsconfig.json'], { output })],
     ['unused code', (output) => runPackage(programs.knip, ['--no-gitignore', '--no-progress'], { output })],
-    ['size of the first scripts', (output) => run(process.execPath, [`${root}/.ci/check-size.mjs`], { output })],
+    ['size of the first scripts', (output) => run(process.execPath, [`${root}/scripts/check-size.mjs`], { output })],
   ];
   const runQueue = async () => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {

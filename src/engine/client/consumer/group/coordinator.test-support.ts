@@ -20,8 +20,8 @@ import {
 } from '../../../protocol/generated/offset-fetch-response.ts';
 import { offsetFetchResponseOffsetFetchResponsePartitions } from '../../../protocol/generated/offset-fetch-response.ts';
 import { syncGroupResponse } from '../../../protocol/generated/sync-group-response.ts';
-import type { TestBrokers } from '../../shared/test-brokers.ts';
-import type { ScriptedReply, Handler, ReceivedRequest } from '../../shared/test-cluster.ts';
+import type { TestBrokers } from '../../shared/brokers.test-support.ts';
+import type { ScriptedReply, Handler, ReceivedRequest } from '../../shared/cluster.test-support.ts';
 import { ZERO_UUID } from '../../../protocol/codec.ts';
 
 /** A scripted group coordinator with one real member and any number of fake ones. */

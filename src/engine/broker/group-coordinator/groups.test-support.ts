@@ -11,8 +11,15 @@ import { offsetCommitRequest } from '../../protocol/generated/offset-commit-requ
 import { offsetFetchRequest } from '../../protocol/generated/offset-fetch-request.ts';
 import { syncGroupRequest, type SyncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
 import { encodeStored } from '../coordinators/stored-record.ts';
-import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
-import { advance, newTestBroker, request, responseTo, sendUpdateMetadata, type TestBroker } from '../test-support.ts';
+import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';
+import {
+  advance,
+  newTestBroker,
+  request,
+  responseTo,
+  sendUpdateMetadata,
+  type TestBroker,
+} from '../broker.test-support.ts';
 import type { Group } from '../groups/group.ts';
 import { findGroup } from './group-work.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';

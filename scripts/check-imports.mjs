@@ -13,7 +13,7 @@ if (stdout === '') throw new Error(`dependency-cruiser wrote no report: ${stderr
 const { summary, modules } = JSON.parse(stdout);
 
 /** Tests and test helpers may import anything. */
-const EXEMPT = /(\.test|test-support|\/test-[a-z-]+|\/disk-contract|\/runs-suite)\.tsx?$|^src\/testing\/|^(?!src\/)/;
+const EXEMPT = /\.test(-support)?\.tsx?$|^src\/testing\/|^(?!src\/)/;
 
 const errors = [
   ...summary.violations.map(

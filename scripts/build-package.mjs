@@ -10,5 +10,5 @@ import { setup } from './setup.mjs';
 if (!existsSync(`${root}/node_modules/${programs.vite}`)) await quietly(setup);
 await quietly(generate);
 await quietly((options) => runPackage(programs.vite, ['build'], options));
-await quietly((options) => runPackage(programs.vite, ['build', '--config', '.ci/vite-cli.config.ts'], options));
-await quietly((options) => runPackage(programs.vite, ['build', '--config', '.ci/vite-library.config.ts'], options));
+await quietly((options) => runPackage(programs.vite, ['build', '--config', 'scripts/vite-cli.config.ts'], options));
+await quietly((options) => runPackage(programs.vite, ['build', '--config', 'scripts/vite-library.config.ts'], options));

@@ -23,7 +23,7 @@ import {
   TOPIC_ID,
   type TestBroker,
   type TestPartitionState,
-} from './test-support.ts';
+} from './broker.test-support.ts';
 import type { AdapterEffect } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 
 /**

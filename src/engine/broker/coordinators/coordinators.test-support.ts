@@ -7,7 +7,7 @@ import {
   updateMetadataRequestUpdateMetadataBroker,
   updateMetadataRequestUpdateMetadataPartitionState,
 } from '../../protocol/generated/update-metadata-request.ts';
-import { CONTROLLER_EPOCH, request, step, type TestBroker } from '../test-support.ts';
+import { CONTROLLER_EPOCH, request, step, type TestBroker } from '../broker.test-support.ts';
 import { partitionKey } from '../state/broker-state.ts';
 import { COORDINATOR_LOADING } from '../contract/owners.ts';
 import type { CoordinatorTopic } from '../metadata/internal-topics.ts';

@@ -1,8 +1,8 @@
 import { joinGroupRequest } from '../../protocol/generated/join-group-request.ts';
 import { syncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
-import { advance, request, type TestBroker } from '../test-support.ts';
+import { advance, request, type TestBroker } from '../broker.test-support.ts';
 import { membersOf } from '../groups/group.ts';
-import { BILLING, newCoordinator, subscription, requireGroup } from './test-groups.ts';
+import { BILLING, newCoordinator, subscription, requireGroup } from './groups.test-support.ts';
 
 /** The last version in which a new member joins with a single request. */
 const JOIN_VERSION = 3;

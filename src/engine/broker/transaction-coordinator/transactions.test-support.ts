@@ -13,8 +13,8 @@ import { buildBatch, isControlBatch } from '../../protocol/record-batch.ts';
 import type { RequestFrame, WireMessage } from '../../protocol/wire.ts';
 import { utf8Encode } from '../../kernel/bytes.ts';
 import { readControlRecord } from '../../protocol/control-batch.ts';
-import { valuesOf } from '../test-cluster.ts';
-import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
+import { valuesOf } from '../cluster.test-support.ts';
+import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';
 import { batchesBetween } from '../../log/read.ts';
 import {
   advance,
@@ -27,7 +27,7 @@ import {
   TOPIC,
   type TestBroker,
   TOPIC_ID,
-} from '../test-support.ts';
+} from '../broker.test-support.ts';
 import type { Transaction } from '../transactions/transaction.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 import type { Features } from '../../protocol/features.ts';

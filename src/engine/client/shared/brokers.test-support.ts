@@ -27,7 +27,7 @@ import {
 } from '../../protocol/record-batch.ts';
 import { utf8Decode, utf8Encode } from '../../kernel/bytes.ts';
 import type { RequestBodies } from '../../protocol/generated/apis.ts';
-import type { ScriptedReply, Handler, ReceivedRequest } from './test-cluster.ts';
+import type { ScriptedReply, Handler, ReceivedRequest } from './cluster.test-support.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 
 export const TOPIC = 'orders';
