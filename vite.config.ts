@@ -31,5 +31,7 @@ export default defineConfig(({ mode }) => ({
     alias: { highwater: fileURLToPath(new URL('src/serve/index.ts', import.meta.url)) },
     environment: 'node',
     testTimeout: 60_000,
+    // Keep transformed modules between runs, under the hash of their source.
+    experimental: { fsModuleCache: true },
   },
 }));

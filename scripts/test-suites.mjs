@@ -19,17 +19,22 @@ import { programs, root, runPackage } from './run-step.mjs';
 const NO_REPORT = { status: 1, passed: 0, failed: 0, skipped: 0, failedTests: [], files: [] };
 
 /**
- * Runs Vitest on every core. By default it leaves one free, which is half of a small machine.
+ * Runs the `*.long.test.*` files in the long tier, and all others in the quick tier.
+ * It uses every core. By default Vitest leaves one free, which is half of a small machine.
  * @param {'quick' | 'long'} tier
  * @returns {Promise<SuiteResult>}
  */
 export async function unitTests(tier) {
+  const files = tier === 'long' ? ['.long.test.'] : ['--exclude=**/*.long.test.*'];
   const { status, report } = await withReport((file) =>
-    runPackage(
-      programs.vitest,
-      ['run', '--maxWorkers=100%', '--reporter=dot', '--reporter=json', `--outputFile.json=${file}`],
-      { env: { HIGHWATER_TIER: tier } },
-    ),
+    runPackage(programs.vitest, [
+      'run',
+      ...files,
+      '--maxWorkers=100%',
+      '--reporter=dot',
+      '--reporter=json',
+      `--outputFile.json=${file}`,
+    ]),
   );
   if (report === null) return NO_REPORT;
   return {

@@ -3,7 +3,6 @@ import type { Chapter } from '../format/lesson.ts';
 import { checkLesson, seedsOf } from '../check-lesson.ts';
 import { inEachMode } from '../modes.ts';
 import { parseLesson } from '../parse-lesson.ts';
-import { sampleOfTier } from '../../testing/tiers.ts';
 
 /** Defines tests that verify each lesson of a chapter against its run. */
 export function playChapter({ id, lessons }: Chapter): void {
@@ -14,7 +13,7 @@ export function playChapter({ id, lessons }: Chapter): void {
       );
     });
     for (const lesson of lessons) {
-      test.each(sampleOfTier(seedsOf(lesson, 5), 1))(
+      test.each(seedsOf(lesson, 5))(
         `${lesson.id}: what it says is true, its solution reaches its goals, and doing nothing reaches none, on seed %i`,
         (seed) => {
           expect(checkLesson(lesson, seed).problems).toEqual([]);

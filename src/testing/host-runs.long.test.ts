@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { describeHostDivergence, HOST_SEEDS, hostRunOf, playHostRun, type HostReport } from './host-runs.ts';
-import { sampleOfTier } from './tiers.ts';
 
 const runs = HOST_SEEDS.map(hostRunOf);
 
@@ -27,7 +26,7 @@ describe('trace hashes are the same on every host', () => {
       ).toBeGreaterThan(0);
   });
 
-  for (const run of sampleOfTier(runs, 5)) {
+  for (const run of runs) {
     test(`seed ${run.seed}: gives equal hashes and states with random window boundaries, a checkpoint restore or single stepping`, () => {
       const reference = playHostRun(run, { digests: true });
       expect(reference.taken).toBe(run.commands.length);

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import { playSeed } from './play-seed.ts';
-import { sampleOfTier } from '../testing/tiers.ts';
 
 const BEFORE_KIP_497: FeatureSwitches = { isrWriter: 'leader', truncation: 'commonEpoch', holdsBelowMinIsr: false };
 const BEFORE_KIP_320: FeatureSwitches = { ...BEFORE_KIP_497, fencesLeaderEpochs: false, fencesBrokerEpochs: false };
@@ -15,9 +14,6 @@ const RULES: readonly (readonly [string, FeatureSwitches])[] = [
 /** Under legacy rules, diverging logs and lost records are expected, and the checker explains them. */
 const EXPECTED_FAILURES = /differ after healing|lacks the acknowledged record|have different latest records/;
 
-test.each(sampleOfTier(RULES, 2))(
-  'recovers from faults and explains all losses under the rules of %s',
-  (_, features) => {
-    expect(playSeed(8, { features }).problems.filter((error) => !EXPECTED_FAILURES.test(error))).toEqual([]);
-  },
-);
+test.each(RULES)('recovers from faults and explains all losses under the rules of %s', (_, features) => {
+  expect(playSeed(8, { features }).problems.filter((error) => !EXPECTED_FAILURES.test(error))).toEqual([]);
+});

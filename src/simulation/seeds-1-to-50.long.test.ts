@@ -1,0 +1,3 @@
+import { seedRange, testEachSeed } from './seeds.test-support.ts';
+
+testEachSeed(seedRange(1, 50), () => undefined);
