@@ -9,7 +9,7 @@ import {
 } from '../../protocol/generated/produce-request.ts';
 import { BATCH_OVERHEAD_BYTES, buildBatch, buildCompressedBatch, storedCrc } from '../../protocol/record-batch.ts';
 import { keepMetadataFresh, applyNetworkResult, type RequestEvent } from '../shared/client-network.ts';
-import { METADATA_TAG, nextUpdateUs, onNodeChange, restartBackoff, topicOf } from '../shared/metadata.ts';
+import { METADATA_TAG, nextUpdateUs, onNodeChange, topicOf } from '../shared/metadata.ts';
 import { recordsOf, takeFromQueues, takeUndrained, unblock } from './accumulator.ts';
 import { resumeCalls } from './calls.ts';
 import { recordCompression } from './compression.ts';
@@ -209,7 +209,7 @@ export function onRequest(work: Work, event: RequestEvent): void {
   if (event.tag === TRANSACTION_TAG) {
     if (event.type === 'response') onTransactionalResponse(work, event.frame);
     else if (event.type === 'failed') onTransactionalRequestLost(work);
-  } else if (event.tag === METADATA_TAG) onMetadataResponse(work);
+  } else if (event.tag === METADATA_TAG) return;
   else if (event.type === 'sent') onSentWithoutAck(work, event.tag);
   else if (event.type === 'failed')
     onRequestLost(work, event.tag, event.reason === 'timeout' ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION');

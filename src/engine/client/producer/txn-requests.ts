@@ -102,8 +102,7 @@ function targetOf(work: Work, request: TxnRequest): NodeAddress | null {
 function findCoordinatorFirst(work: Work, request: TxnRequest): TransactionalPoll {
   const type = coordinatorTypeOf(request, managerOf(work));
   if (type === null) {
-    // A metadata update in flight is enough (Metadata.update). Asking for another would keep the only connection
-    // busy forever if `max.in.flight.requests.per.connection` is 1.
+    // The response to an update in flight satisfies the request (Metadata.update).
     if (!work.state.metadata.inFlight) work.state.metadata = requestUpdate(work.state.metadata);
     return { waits: true, nextUs: work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs) };
   }

@@ -41,7 +41,8 @@ export function applyNetworkResult<Work extends ClientWork>(
   for (const event of result.events) {
     if (event.type === 'nodeLost') state.metadata = onNodeChange(requestUpdate(state.metadata));
     else if (event.type === 'nodeReady') state.metadata = onNodeChange(state.metadata);
-    else if (event.type === 'failed' && event.tag === METADATA_TAG) state.metadata = onUpdateFailed(state.metadata);
+    else if (event.type === 'failed' && event.tag === METADATA_TAG)
+      state.metadata = onUpdateFailed(state.metadata, work.scope.context.nowUs);
     else {
       if (event.type === 'response' && event.frame.api === 'Metadata')
         setMetadata(work, applyMetadata(state.metadata, event.frame.body, work.scope.context.nowUs));

@@ -122,18 +122,18 @@ describe('a response that omits a partition', () => {
 });
 
 describe('update timing', () => {
-  test('updates after the maximum age, or immediately on request', () => {
+  test('updates after the maximum age, or on request once the backoff since the response has passed', () => {
     const metadata = metadataFrom(responseWith(1, 0));
     expect(nextUpdateUs(metadata)).toBe(300_000_000);
-    expect(nextUpdateUs(requestUpdate(metadata))).toBe(0);
+    expect(nextUpdateUs(requestUpdate(metadata))).toBe(100_000);
   });
 
   test('doubles the backoff after each failure up to the maximum', () => {
-    let metadata: ClientMetadata = { ...newMetadata(CONFIG, ['orders']), lastAttemptUs: 0 };
+    let metadata: ClientMetadata = newMetadata(CONFIG, ['orders']);
     const waitsMs: number[] = [];
     for (let i = 0; i < 5; i++) {
-      metadata = onUpdateFailed(metadata);
-      waitsMs.push(nextUpdateUs(metadata) / 1000);
+      metadata = onUpdateFailed(metadata, 5_000_000);
+      waitsMs.push(nextUpdateUs(metadata) / 1000 - 5000);
     }
     expect(waitsMs).toEqual([200, 400, 800, 1000, 1000]);
   });

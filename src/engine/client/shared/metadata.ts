@@ -27,6 +27,8 @@ export interface ClientMetadata {
   readonly needsUpdate: boolean;
   readonly inFlight: boolean;
   readonly lastAttemptUs: InstantUs;
+  /** The time of the last response or failure, at which the backoff starts (Metadata.lastRefreshMs). */
+  readonly lastRefreshUs: InstantUs;
   readonly lastSuccessUs: InstantUs | null;
   readonly failures: number;
   /** The time of the next attempt while no node is connected. A connection change resets it. */
@@ -75,6 +77,7 @@ export function newMetadata(config: MetadataConfig, wanted: readonly string[]): 
     needsUpdate: true,
     inFlight: false,
     lastAttemptUs: -Infinity,
+    lastRefreshUs: -Infinity,
     lastSuccessUs: null,
     failures: 0,
     noNodeUntilUs: 0,
@@ -92,6 +95,7 @@ function copyMetadata(metadata: ClientMetadata): Mutable<ClientMetadata> {
     needsUpdate,
     inFlight,
     lastAttemptUs,
+    lastRefreshUs,
     lastSuccessUs,
     failures,
     noNodeUntilUs,
@@ -106,6 +110,7 @@ function copyMetadata(metadata: ClientMetadata): Mutable<ClientMetadata> {
     needsUpdate,
     inFlight,
     lastAttemptUs,
+    lastRefreshUs,
     lastSuccessUs,
     failures,
     noNodeUntilUs,
@@ -158,15 +163,11 @@ export function replicaIfOnline(
 /** Returns the time of the next update: after the backoff if one was requested, and otherwise at the maximum age. */
 export function nextUpdateUs(metadata: ClientMetadata): InstantUs {
   if (metadata.inFlight) return Infinity;
-  const backoffUs = Math.max(metadata.lastAttemptUs + msToUs(backOffMs(metadata)), metadata.noNodeUntilUs);
+  const backoffUs = Math.max(metadata.lastRefreshUs + msToUs(backOffMs(metadata)), metadata.noNodeUntilUs);
   if (metadata.needsUpdate) return Math.max(0, backoffUs);
   return metadata.lastSuccessUs === null
     ? 0
     : Math.max(backoffUs, metadata.lastSuccessUs + msToUs(metadata.config.maxAgeMs));
-}
-
-export function restartBackoff(metadata: ClientMetadata, nowUs: InstantUs): ClientMetadata {
-  return assignFields(copyMetadata(metadata), { lastAttemptUs: nowUs });
 }
 
 function backOffMs(metadata: ClientMetadata): number {
@@ -251,14 +252,19 @@ export function leastLoadedNode(state: MetadataAndNetwork, scope: NetworkScope):
   return ready ?? connecting ?? connectable;
 }
 
-export function onUpdateFailed(metadata: ClientMetadata): ClientMetadata {
-  return assignFields(copyMetadata(metadata), { inFlight: false, needsUpdate: true, failures: metadata.failures + 1 });
+export function onUpdateFailed(metadata: ClientMetadata, nowUs: InstantUs): ClientMetadata {
+  return assignFields(copyMetadata(metadata), {
+    inFlight: false,
+    needsUpdate: true,
+    failures: metadata.failures + 1,
+    lastRefreshUs: nowUs,
+  });
 }
 
 /** Applies a Metadata response. A partition never goes back to an older leader epoch. */
 export function applyMetadata(metadata: ClientMetadata, response: MetadataResponse, nowUs: InstantUs): ClientMetadata {
   if (errorName(response.errorCode) === 'REBOOTSTRAP_REQUIRED' && metadata.config.rebootstrapTriggerMs !== undefined)
-    return { ...onUpdateFailed(metadata), recovery: { usesBootstrap: true, sinceUs: nowUs } };
+    return { ...onUpdateFailed(metadata, nowUs), recovery: { usesBootstrap: true, sinceUs: nowUs } };
   const brokers = response.brokers.map((broker): NodeAddress => ({
     nodeId: broker.nodeId,
     host: broker.host,
@@ -307,6 +313,7 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
     topics,
     inFlight: false,
     failures: incomplete ? metadata.failures + 1 : 0,
+    lastRefreshUs: nowUs,
     lastSuccessUs: nowUs,
     needsUpdate: metadata.needsUpdate || incomplete,
   });
