@@ -4,12 +4,13 @@ import { isAllReached, noneReached, reachedAfter, type Reached } from './goals.t
 import type { Lesson } from './format/lesson.ts';
 import { openedUsOf } from './lesson-run.ts';
 import { isSolvedBy, OUTAGES } from './outages.ts';
-import { LessonPlayer } from './play-lesson.ts';
+import { playToOpening } from './play-lesson.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 import { anchorIn, realAnchorOf, withSecondRecording } from './recorded/anchor.ts';
 import { solutionExpressions, nextMove, NO_PROGRESS } from './solution.ts';
 import { isOnStage } from './target.ts';
 import { textExpressions, renderTarget, renderLessonText, textsOf, type LessonText, type TextTime } from './texts.ts';
+import type { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
 
 /** An error in a lesson and its location. */
 export interface LessonError {
@@ -50,7 +51,7 @@ export function checkLesson(
   seed: number,
   depth: 'basic' | 'full' = seed === lesson.run.seed ? 'full' : 'basic',
 ): CheckedLesson {
-  const player = LessonPlayer.open(lesson, seed);
+  const player = playToOpening(lesson, seed);
   const idle = player.fork();
   const slow = depth === 'full' ? player.fork() : null;
   const shaken = depth === 'full' ? player.fork() : null;
@@ -70,7 +71,7 @@ export function checkLesson(
 }
 
 /** Plays the solution until the last goal is reached, starting after `lateS` real seconds. */
-export function solve(lesson: Lesson, player: LessonPlayer, lateS = 0): Reached {
+export function solve(lesson: Lesson, player: EvaluatedRun, lateS = 0): Reached {
   const secondUs = 1_000_000 * (lesson.run.speed ?? 1);
   const beginUs = openedUsOf(lesson) + lateS * secondUs;
   const deadlineUs = beginUs + MAX_SOLUTION_S * secondUs;
@@ -94,7 +95,7 @@ function missedGoals(reached: Reached): readonly LessonError[] {
   return reached.flatMap((one, i) => (one === null ? [{ place: `task.goals[${i}]`, reason }] : []));
 }
 
-function checkSlowLearner(lesson: Lesson, player: LessonPlayer, expected: readonly number[]): readonly LessonError[] {
+function checkSlowLearner(lesson: Lesson, player: EvaluatedRun, expected: readonly number[]): readonly LessonError[] {
   const problems = [...missedGoals(solve(lesson, player, READING_S))];
   if (problems.length === 0) {
     problems.push(...checkTexts(textsOf(lesson), player, 'end'));
@@ -108,7 +109,7 @@ function checkSlowLearner(lesson: Lesson, player: LessonPlayer, expected: readon
 }
 
 /** An outage may reach the goals only if it makes the same answer and reply true as the solution does. */
-function checkOutages(lesson: Lesson, opened: LessonPlayer, expected: readonly number[]): readonly LessonError[] {
+function checkOutages(lesson: Lesson, opened: EvaluatedRun, expected: readonly number[]): readonly LessonError[] {
   const replies = textsOf(lesson).filter(({ place }) =>
     expected.some((i) => place === `prediction.answers[${i}].reply`),
   );
@@ -128,14 +129,14 @@ function checkOutages(lesson: Lesson, opened: LessonPlayer, expected: readonly n
   });
 }
 
-function rejectionErrors({ rejections: given }: LessonPlayer, place: string): LessonError[] {
+function rejectionErrors({ rejections: given }: EvaluatedRun, place: string): LessonError[] {
   return given
     .splice(0)
     .map(({ command, reason }) => ({ place, reason: `${JSON.stringify(command)} is rejected: ${reason}` }));
 }
 
 /** Returns errors for the texts of one phase that are false or refer to something missing. */
-function checkTexts(texts: readonly LessonText[], player: LessonPlayer, refersTo: TextTime): readonly LessonError[] {
+function checkTexts(texts: readonly LessonText[], player: EvaluatedRun, refersTo: TextTime): readonly LessonError[] {
   const those = texts.filter((text) => text.refersTo === refersTo);
   const values = player.read(those.flatMap(textExpressions));
   const view = player.view();
@@ -159,12 +160,12 @@ function checkText(text: LessonText, values: Readonly<Record<string, Value>>, vi
 }
 
 /** Returns the indexes of the answers that hold. */
-export function trueAnswers({ prediction: { answers } }: Lesson, player: LessonPlayer): readonly number[] {
+export function trueAnswers({ prediction: { answers } }: Lesson, player: EvaluatedRun): readonly number[] {
   const values = player.read(answers.map(({ holds }) => holds));
   return answers.flatMap(({ holds }, i) => (values[holds] === true ? [i] : []));
 }
 
-function checkAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonError[] {
+function checkAnswers(lesson: Lesson, player: EvaluatedRun): readonly LessonError[] {
   const came = trueAnswers(lesson, player);
   if (came.length === 1) return [];
   return [
@@ -178,7 +179,7 @@ function checkAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonErro
   ];
 }
 
-function checkAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonError[] {
+function checkAnchor(lesson: Lesson, player: EvaluatedRun): readonly LessonError[] {
   if (lesson.run.cluster.mode !== 'zookeeper') return [];
   const loose = (place: string, shown: Lesson): readonly LessonError[] => {
     if (shown.anchor === undefined) return [];
@@ -192,7 +193,7 @@ function checkAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonError
   return [...loose('anchor', lesson), ...(second === null ? [] : loose('alsoRecorded.anchor', second))];
 }
 
-function checkIdleRun(lesson: Lesson, player: LessonPlayer, untilUs: InstantUs): readonly LessonError[] {
+function checkIdleRun(lesson: Lesson, player: EvaluatedRun, untilUs: InstantUs): readonly LessonError[] {
   const { task } = lesson;
   let reached = noneReached(task);
   while (player.nowUs < untilUs) {

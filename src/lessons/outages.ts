@@ -1,7 +1,7 @@
 import type { Command } from '../engine/world/command.ts';
 import { isAllReached, noneReached, reachedAfter } from './goals.ts';
 import type { Task } from './format/lesson.ts';
-import type { LessonPlayer } from './play-lesson.ts';
+import type { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
 
 /** A brute-force attempt at a lesson, which takes machines down and restarts them. */
 export interface Outage {
@@ -49,7 +49,7 @@ function downAndUp(
 }
 
 /** Returns whether the outage reaches all goals, leaving the player at that point. */
-export function isSolvedBy({ faultSteps }: Outage, task: Task, player: LessonPlayer): boolean {
+export function isSolvedBy({ faultSteps }: Outage, task: Task, player: EvaluatedRun): boolean {
   const asked = task.goals.map(({ when }) => when);
   let reached = noneReached(task);
   for (const { commands, thenS } of faultSteps(player.hosts)) {

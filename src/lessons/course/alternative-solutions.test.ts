@@ -4,7 +4,7 @@ import { solve, trueAnswers } from '../check-lesson.ts';
 import { isAllReached } from '../goals.ts';
 import type { Lesson, Move } from '../format/lesson.ts';
 import { expressionsOf } from '../open-lesson.ts';
-import { LessonPlayer } from '../play-lesson.ts';
+import { playToOpening } from '../play-lesson.ts';
 import { alignTimelines } from '../recorded/aligned-timelines.ts';
 import { renderLessonText, textsOf } from '../texts.ts';
 import { newBroker } from './at-work/new-broker.ts';
@@ -23,7 +23,7 @@ import { servers } from '../../testing/servers.ts';
 
 /** Plays a lesson with the given moves and returns its outcome. */
 function playWith(lesson: Lesson, solution: readonly Move[], lateS = 0) {
-  const player = LessonPlayer.open(lesson, lesson.run.seed);
+  const player = playToOpening(lesson, lesson.run.seed);
   const isSolved = isAllReached(solve({ ...lesson, solution }, player, lateS));
   assert(player.rejections.length === 0, 'moves that the cluster takes');
   const values = player.read(expressionsOf(lesson));

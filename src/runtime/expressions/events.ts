@@ -67,7 +67,11 @@ export const EVENT_FUNCTIONS = {
   },
 } satisfies Readonly<Record<string, ExpressionFunction>>;
 
-function eventsOf(evidence: EvaluationContext, source: Scalar | readonly Scalar[] | undefined): readonly TraceRecord[] {
+/** Returns the events since the opening that match a pattern. */
+export function eventsOf(
+  evidence: Pick<EvaluationContext, 'happened'>,
+  source: Scalar | readonly Scalar[] | undefined,
+): readonly TraceRecord[] {
   const pattern = parseEventPattern(String(source));
   if (typeof pattern === 'string') throw new Error(pattern);
   return evidence.happened(pattern.event).filter((record) => matches(record, pattern));

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { highWatermark } from '../../lessons/course/commits/high-watermark.ts';
 import { openedUsOf } from '../../lessons/lesson-run.ts';
-import { LessonPlayer } from '../../lessons/play-lesson.ts';
+import { playToOpening } from '../../lessons/play-lesson.ts';
 import { parseExpression } from './expression.ts';
 import { renderTemplate, validateTemplate } from './template.ts';
 
-const player = LessonPlayer.open(highWatermark, 1);
+const player = playToOpening(highWatermark, 1);
 player.give({ type: 'killProcess', machine: 'b1' });
 player.runTo(openedUsOf(highWatermark) + 20_000_000);
 

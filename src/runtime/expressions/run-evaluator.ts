@@ -6,6 +6,7 @@ import { evaluate } from './evaluate.ts';
 import type { EvaluationContext } from './evaluation-context.ts';
 import { expressionOf } from './expression.ts';
 import type { Value } from './value.ts';
+import { eventsOf } from './events.ts';
 
 /** Evaluates expressions on one branch at its displayed time. */
 export class RunEvaluator {
@@ -24,6 +25,12 @@ export class RunEvaluator {
   read(expressions: readonly string[], view: View = this.shown.project()): Readonly<Record<string, Value>> {
     const evidence = this.evidence(view);
     return Object.fromEntries(expressions.map((source) => [source, evaluate(expressionOf(source), evidence)]));
+  }
+
+  /** Returns the time of the first event since the opening that matches a pattern. */
+  firstTimeOf(pattern: string): InstantUs | undefined {
+    const { nowUs } = this.shown.world();
+    return eventsOf({ happened: (type) => this.events.of(type, nowUs) }, pattern).at(0)?.id.atUs;
   }
 
   private evidence(view: View): EvaluationContext {

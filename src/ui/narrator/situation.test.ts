@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { solve } from '../../lessons/check-lesson.ts';
 import { lessonOf } from '../../lessons/course/course.ts';
-import { LessonPlayer } from '../../lessons/play-lesson.ts';
+import { playToOpening } from '../../lessons/play-lesson.ts';
 import type { View } from '../../projection/view.ts';
 import { builtInScenario } from '../../scenario/built-in/built-in-scenarios.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
@@ -108,7 +108,7 @@ test('reports a loss instead of the election that caused it, in both levels', ()
 
 function endOfLesson(id: string): View {
   const lesson = lessonOf(id) ?? expect.unreachable();
-  const player = LessonPlayer.open(lesson, lesson.run.seed);
+  const player = playToOpening(lesson, lesson.run.seed);
   solve(lesson, player);
   return player.view();
 }
