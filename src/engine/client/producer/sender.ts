@@ -132,15 +132,6 @@ function connectTo(work: Work, nodeIds: readonly number[]): InstantUs {
   return retryUs;
 }
 
-/**
- * Restarts the metadata backoff so that batches can use the connection (Metadata.update). A connection slower than the
- * backoff would otherwise carry nothing but metadata updates for as long as any partition has no leader.
- */
-function onMetadataResponse({ state, scope }: Work): void {
-  if (state.net.config.maxInFlightPerConnection === 1)
-    state.metadata = restartBackoff(state.metadata, scope.context.nowUs);
-}
-
 function setSenderTimer(work: Work, atUs: InstantUs): void {
   if (atUs === Infinity) work.scope.effects.push({ type: 'cancelTimer', owner: OWNER, name: 'sender' });
   else
