@@ -115,7 +115,8 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       lifecycle.send({ type: 'time', standing: time.standing });
     },
     course: (course) => store.setState({ course }),
-    compared: (told) => store.setState((state) => ({ compared: told === null ? null : comparedWith(state, told) })),
+    compared: (update) =>
+      store.setState((state) => ({ compared: update === null ? null : comparedWith(state, update) })),
     linkUiState: (look) => {
       store.setState({ isOpeningLink: true });
       applySharedUiState(store, look);

@@ -30,7 +30,7 @@ export class SentCounts {
   }
 
   /** Returns the changes since the last call. */
-  news(): ListDelta<number> {
+  takeDelta(): ListDelta<number> {
     const keep = this.publishedUntil;
     this.publishedUntil = this.counts.length;
     return { keep, added: this.counts.slice(keep) };

@@ -52,13 +52,13 @@ export function createWhyRun(scenario: Scenario): WhyRun {
   const line = new BranchHistory(player.world);
   const view = (): View => projectView({ world: player.world, checkerState: player.checker.checkerState, events });
   const ask = (question: WhyQuestion): WhyAnswer => {
-    const told = log.filter(isNotable);
+    const notableEvents = log.filter(isNotable);
     const lost = [...player.checker.checkerState.losses, ...player.checker.checkerState.permittedLosses];
     const explanation = explain(
       newExplanationContext({
         world: player.world,
         view: view(),
-        told,
+        notableEvents,
         lost,
         replay: (...range) => line.replay(...range),
       }),

@@ -4,10 +4,10 @@ import { createPlaygroundStore } from '../store/playground-store.ts';
 import { serveEmbedding } from './serve-embedding.ts';
 
 function embedded(origin: string | null = null) {
-  const told: unknown[] = [];
+  const notifications: unknown[] = [];
   const done: unknown[] = [];
   const waiting: (() => void)[] = [];
-  const parent = { postMessage: (message: unknown, target: string) => told.push([message, target]) };
+  const parent = { postMessage: (message: unknown, target: string) => notifications.push([message, target]) };
   let hear: (event: MessageEvent) => void = () => undefined;
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
   const session = {
@@ -28,7 +28,7 @@ function embedded(origin: string | null = null) {
   };
   serveEmbedding({ store, session } as unknown as Playground, window, origin);
   return {
-    told,
+    notifications,
     done,
     store,
     tick: () => waiting.splice(0).forEach((work) => work()),
@@ -50,11 +50,11 @@ test('accepts messages only from the parent window and the configured origin', (
   closed.say({ highwater: 1, type: 'seek', atUs: 5 }, { origin: 'https://lessons.example' });
   closed.say({ highwater: 1 }, { origin: 'https://lessons.example' });
   expect(closed.done).toEqual([5]);
-  expect(closed.told).toEqual([[expect.objectContaining({ type: 'refused' }), 'https://lessons.example']]);
+  expect(closed.notifications).toEqual([[expect.objectContaining({ type: 'refused' }), 'https://lessons.example']]);
 });
 
 test('responds to commands, rejects invalid messages with a path, and ignores foreign ones', async () => {
-  const { say, told, done } = embedded();
+  const { say, notifications, done } = embedded();
   say({ highwater: 1, type: 'command', id: 7, command: { type: 'killProcess', machine: 'b1' } });
   say({ highwater: 1, type: 'command', id: 8, command: { type: 'start', machine: 'b9' } });
   await Promise.resolve();
@@ -64,7 +64,7 @@ test('responds to commands, rejects invalid messages with a path, and ignores fo
   say({ type: 'webpackOk' });
   say('hello');
   expect(done).toHaveLength(2);
-  expect(told.map((one) => (one as unknown[])[0])).toEqual([
+  expect(notifications.map((one) => (one as unknown[])[0])).toEqual([
     { highwater: 1, type: 'answer', id: 7, ok: true },
     { highwater: 1, type: 'answer', id: 8, ok: false, reason: 'b9 does not exist' },
     {
@@ -77,15 +77,15 @@ test('responds to commands, rejects invalid messages with a path, and ignores fo
 });
 
 test('sends ready once and coalesces state changes', () => {
-  const { store, tick, told } = embedded();
+  const { store, tick, notifications } = embedded();
   store.setState({ phase: 'loading' });
   tick();
-  expect(told).toEqual([]);
+  expect(notifications).toEqual([]);
   for (const phase of ['paused', 'playing', 'paused'] as const) store.setState({ phase });
   tick();
   store.setState({ phase: 'paused' });
   tick();
-  expect(told).toEqual([
+  expect(notifications).toEqual([
     [{ highwater: 1, type: 'ready', scenario: '' }, '*'],
     [{ highwater: 1, type: 'state', atUs: 0, playing: false, standing: 'live' }, '*'],
   ]);

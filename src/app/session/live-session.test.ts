@@ -21,7 +21,7 @@ const STATUS = {
 
 /** The page opened at an address, with a run Worker that only listens. */
 function openedAt(hash: string, runId: number | null = null, hasCrashed = false) {
-  const told: (readonly [string, unknown])[] = [];
+  const notifications: (readonly [string, unknown])[] = [];
   const asked: ToRunWorker[] = [];
   const workers: Worker[] = [];
   const views: MessagePort[] = [];
@@ -43,7 +43,7 @@ function openedAt(hash: string, runId: number | null = null, hasCrashed = false)
     hasCrashed,
     link: hash === '' ? null : decodeLink(hash),
     loadScenarios: () => Promise.resolve(builtInScenarios),
-    clearLink: () => told.push(['forgotLink', null]),
+    clearLink: () => notifications.push(['forgotLink', null]),
     runId,
     pushAddress: () => undefined,
     fillAddress: () => undefined,
@@ -57,7 +57,7 @@ function openedAt(hash: string, runId: number | null = null, hasCrashed = false)
       get:
         (_, name: string) =>
         (...args: unknown[]) =>
-          told.push([name, args.at(-1)]),
+          notifications.push([name, args.at(-1)]),
     },
   ) as SessionListener;
   session.open(listener);
@@ -72,7 +72,7 @@ function openedAt(hash: string, runId: number | null = null, hasCrashed = false)
       viewedUs: null,
       skipped: [],
     });
-  return { session, told, asked, workers, views, frames, say, open };
+  return { session, notifications, asked, workers, views, frames, say, open };
 }
 
 describe('a link in the URL', () => {
@@ -82,7 +82,9 @@ describe('a link in the URL', () => {
       type: 'open',
       choice: { kind: 'given', momentUs: 9_000_000, commands: [{ atUs: 8_000_000 }] },
     });
-    expect(page.told).toEqual([['linkUiState', { language: 'ko', selected: { kind: 'machine', host: 'b1' } }]]);
+    expect(page.notifications).toEqual([
+      ['linkUiState', { language: 'ko', selected: { kind: 'machine', host: 'b1' } }],
+    ]);
     const skipped = [{ atUs: 8_000_000, command: { type: 'killProcess', machine: 'b9' } as const }];
     page.say({
       type: 'opened',
@@ -93,7 +95,7 @@ describe('a link in the URL', () => {
       viewedUs: null,
       skipped,
     });
-    expect(page.told.at(-1)).toEqual([
+    expect(page.notifications.at(-1)).toEqual([
       'opened',
       { expectedHash: '00ff00ff12345678', actualHash: '1111111111111111', otherEngine: true, branch: null, skipped },
     ]);
@@ -109,12 +111,12 @@ describe('a link in the URL', () => {
     } as const;
     const other = openedAt(`#/1/first-look?t=9s&v=${ENGINE_VERSION + 1}`);
     other.say({ type: 'failed', failure });
-    expect(other.told.at(-1)).toEqual(['failed', { ...failure, kind: 'otherEngine' }]);
+    expect(other.notifications.at(-1)).toEqual(['failed', { ...failure, kind: 'otherEngine' }]);
     for (const version of [ENGINE_VERSION, ENGINE_VERSION + 1]) {
       const page = openedAt(`#/1/first-look?t=9s&v=${version}`);
       if (version !== ENGINE_VERSION) page.open();
       page.say({ type: 'failed', failure });
-      expect(page.told.at(-1)).toEqual(['failed', failure]);
+      expect(page.notifications.at(-1)).toEqual(['failed', failure]);
     }
   });
 
@@ -123,7 +125,7 @@ describe('a link in the URL', () => {
     expect(page.asked[0]).toMatchObject({
       choice: { kind: 'resume', runId: 7, otherwise: { scenario: { name: 'kill-the-leader' } } },
     });
-    expect(page.told).toEqual([]);
+    expect(page.notifications).toEqual([]);
   });
 
   test.each([7, null])('resumes stored run %s paused only after a crash', (runId) => {
@@ -134,7 +136,7 @@ describe('a link in the URL', () => {
   test('reports an invalid link with its position and opens the fallback run', () => {
     const page = openedAt('#/1/first-look?panel=tarot');
     expect(page.asked[0]).toMatchObject({ type: 'open', choice: { kind: 'resume' } });
-    expect(page.told).toEqual([['linkRejected', { position: 21, reason: expect.stringMatching(/panel/) }]]);
+    expect(page.notifications).toEqual([['linkRejected', { position: 21, reason: expect.stringMatching(/panel/) }]]);
   });
 });
 
@@ -214,7 +216,8 @@ describe('opening another run', () => {
       page.views[0]?.postMessage({ type: 'delta', delta: { nowUs: 1 } });
       await new Promise((resolve) => setTimeout(resolve, 20));
     };
-    const onActivity = (name: string): number => page.told.filter(([told]) => told === name).length;
+    const onActivity = (name: string): number =>
+      page.notifications.filter(([notifications]) => notifications === name).length;
     await say();
     await vi.waitFor(() => expect(onActivity('view')).toBe(1), { timeout: 30_000 });
     page.session.openScenario({ name: 'my-own' });

@@ -37,7 +37,7 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
     hold: () => post({ type: 'hold' }),
     release: (resumePlayback) => post({ type: 'release', resumePlayback }),
     runTo: (atUs) => post({ type: 'runTo', atUs }),
-    tell: (status) => {
+    notify: (status) => {
       wake();
       listener()?.time(status);
     },

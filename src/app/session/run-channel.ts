@@ -33,7 +33,7 @@ export interface RunChannel {
   readonly share: (past: () => PastPosition | null) => Promise<SharedRun>;
 }
 
-export function runChannel({ onMessage: told, died }: RunChannelOptions): RunChannel {
+export function runChannel({ onMessage: notify, died }: RunChannelOptions): RunChannel {
   const commands = newRequests<CommandOutcome>();
   const shares = newRequests<SharedRun | UnavailableReason>();
   const runLists = newRequests<readonly RecentRun[] | null>();
@@ -55,7 +55,7 @@ export function runChannel({ onMessage: told, died }: RunChannelOptions): RunCha
     else if (message.type === 'shared') shares.answer(message.request, message.run);
     else if (message.type === 'recentRuns') runLists.answer(message.request, message.runs);
     else if (message.type === 'closed') worker?.terminate();
-    else told(message);
+    else notify(message);
     if (message.type !== 'opened') return;
     isOpen = true;
     for (const send of waiting.splice(0)) send();

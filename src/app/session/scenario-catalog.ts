@@ -33,15 +33,15 @@ export function createScenarioCatalog(load: () => Promise<readonly Scenario[]>, 
     fill: () => void fetch().catch(() => undefined),
     take: async (name, own, taken) => {
       requestCount += 1;
-      const wish = requestCount;
+      const requestNumber = requestCount;
       const found = find(name);
       if (found !== undefined) return taken(found);
       try {
         await fetch();
         const scenario = find(name) ?? (await own());
-        if (wish === requestCount) taken(scenario);
+        if (requestNumber === requestCount) taken(scenario);
       } catch (error) {
-        if (wish === requestCount) throw error;
+        if (requestNumber === requestCount) throw error;
       }
     },
     cancelRequest: () => void (requestCount += 1),

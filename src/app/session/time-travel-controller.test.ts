@@ -11,25 +11,25 @@ interface Scene {
   readonly time: TimeTravelController;
   readonly looks: SeekTarget[];
   readonly machines: string[];
-  readonly told: TimeStatus[];
+  readonly notifications: TimeStatus[];
   answer(atHead?: boolean): void;
 }
 
 function scene(): Scene {
-  const [looks, machines, told]: [SeekTarget[], string[], TimeStatus[]] = [[], [], []];
+  const [looks, machines, notifications]: [SeekTarget[], string[], TimeStatus[]] = [[], [], []];
   const time = new TimeTravelController({
     showTime: (at) => looks.push(at),
     viewed: () => undefined,
     hold: () => machines.push('hold'),
     release: (resumePlayback) => machines.push(resumePlayback ? 'play on' : 'stand'),
     runTo: (atUs) => machines.push(`run to ${atUs}`),
-    tell: (status) => told.push(status),
+    notify: (status) => notifications.push(status),
   });
   return {
     time,
     looks,
     machines,
-    told,
+    notifications,
     answer: (atHead = false) =>
       time.looked({ type: 'looked', atUs: 5, atHead, headUs: HEAD_US, hash: '00ff', kept: KEPT }),
   };
@@ -55,13 +55,13 @@ describe('time travel controller', () => {
   });
 
   test('holds the machines while history is shown and then resumes them', () => {
-    const { time, machines, told, answer } = scene();
+    const { time, machines, notifications, answer } = scene();
     time.seekTo(5);
     time.seekTo(7);
     answer();
     answer();
     expect(machines).toEqual(['hold']);
-    expect(told[told.length - 1]).toMatchObject({ standing: 'history', headUs: HEAD_US, kept: KEPT });
+    expect(notifications[notifications.length - 1]).toMatchObject({ standing: 'history', headUs: HEAD_US, kept: KEPT });
     time.returnToLive(true);
     answer(true);
     expect(machines).toEqual(['hold', 'play on']);

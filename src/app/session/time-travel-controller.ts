@@ -14,7 +14,7 @@ export interface TimeTravelControllerOptions {
   readonly release: (resumePlayback: boolean) => void;
   /** Fast-forwards the machines to a time and pauses. The response is `ranPast` if they are already beyond it. */
   readonly runTo: (atUs: InstantUs) => void;
-  readonly tell: (status: TimeStatus) => void;
+  readonly notify: (status: TimeStatus) => void;
 }
 
 type SeekResult = Extract<FromViewPort, { type: 'looked' }>;
@@ -84,12 +84,12 @@ export class TimeTravelController {
     if (this.status.standing !== 'history') return;
     this.replayUs = fromUs;
     this.reachTargetUs = null;
-    this.tell({ standing: 'replaying' });
+    this.notify({ standing: 'replaying' });
   }
 
   /** Pauses the replay. */
   stay(): void {
-    if (this.status.standing === 'replaying') this.tell({ standing: 'history' });
+    if (this.status.standing === 'replaying') this.notify({ standing: 'history' });
   }
 
   /** Advances the replay by one frame's virtual time. */
@@ -108,10 +108,10 @@ export class TimeTravelController {
     if (atHead && this.seekTargets.length === 0) {
       this.options.release(this.resumePlayback);
       if (this.reachTargetUs !== null) this.options.runTo(this.reachTargetUs);
-      return this.tell({ standing: 'live', headUs, kept: retained });
+      return this.notify({ standing: 'live', headUs, kept: retained });
     }
     if (headUs !== this.status.headUs || retained.checkpointCount !== this.status.kept.checkpointCount)
-      this.tell({ headUs, kept: retained });
+      this.notify({ headUs, kept: retained });
     this.sendNextSeek();
   }
 
@@ -119,22 +119,22 @@ export class TimeTravelController {
   travel(): void {
     if (this.status.standing !== 'branching') this.leftFrom = this.status.standing === 'live' ? 'live' : 'history';
     this.seekTargets = [];
-    this.tell({ standing: 'branching' });
+    this.notify({ standing: 'branching' });
   }
 
   travelled(arrived: boolean): void {
     if (arrived) this.setPast(null);
-    this.tell({ standing: arrived ? 'live' : this.leftFrom });
+    this.notify({ standing: arrived ? 'live' : this.leftFrom });
   }
 
   branches(branches: BranchesStatus): void {
     const { comparedWith } = this.status;
     const isThere = branches.openBranch !== comparedWith && branches.branches.some((one) => one.id === comparedWith);
-    this.tell({ ...branches, comparedWith: isThere ? comparedWith : null });
+    this.notify({ ...branches, comparedWith: isThere ? comparedWith : null });
   }
 
   compares(comparedWith: BranchId | null): void {
-    this.tell({ comparedWith });
+    this.notify({ comparedWith });
   }
 
   /** Resets the state for another run. */
@@ -144,7 +144,7 @@ export class TimeTravelController {
     this.asked = false;
     if (this.status === INITIAL_TIME_STATUS) return;
     this.status = INITIAL_TIME_STATUS;
-    this.options.tell(this.status);
+    this.options.notify(this.status);
   }
 
   private setPast(past: PastPosition | null): void {
@@ -152,9 +152,9 @@ export class TimeTravelController {
     this.past = past;
   }
 
-  private tell(change: Partial<TimeStatus>): void {
+  private notify(change: Partial<TimeStatus>): void {
     this.status = { ...this.status, ...change };
-    this.options.tell(this.status);
+    this.options.notify(this.status);
   }
 
   private isInPast(): boolean {
@@ -170,7 +170,7 @@ export class TimeTravelController {
       this.options.hold();
       this.resumePlayback = true;
     }
-    if (standing !== 'history') this.tell({ standing: 'history' });
+    if (standing !== 'history') this.notify({ standing: 'history' });
     return true;
   }
 

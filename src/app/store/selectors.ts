@@ -76,13 +76,13 @@ export function linkBetween(view: View, a: string, b: string): View['links'][num
 /** Returns the event with Kafka's response to a command, or null if there is none yet. */
 export function findCommandResult(events: readonly EventView[], commandId: number): EventView | null {
   for (let i = events.length - 1; i >= 0; i--) {
-    const told = events[i];
+    const candidate = events[i];
     if (
-      told !== undefined &&
-      (told.event.type === 'CommandDone' || told.event.type === 'CommandRefused') &&
-      told.event.commandId === commandId
+      candidate !== undefined &&
+      (candidate.event.type === 'CommandDone' || candidate.event.type === 'CommandRefused') &&
+      candidate.event.commandId === commandId
     )
-      return told;
+      return candidate;
   }
   return null;
 }

@@ -168,7 +168,7 @@ describe('read-committed', () => {
     expect(found(...ended, restarted, committedUpTo(2), read(['a', 'b'], 2))).toBe(false);
   });
 
-  const told = (type: 'TransactionBegun' | 'TransactionCommitted' | 'TransactionAborted'): Event => ({
+  const transactionEvent = (type: 'TransactionBegun' | 'TransactionCommitted' | 'TransactionAborted'): Event => ({
     type,
     client: 'p',
     transactionalId: 't',
@@ -177,9 +177,9 @@ describe('read-committed', () => {
     partitions: [],
   });
   const [begun, committed, aborted] = [
-    told('TransactionBegun'),
-    told('TransactionCommitted'),
-    told('TransactionAborted'),
+    transactionEvent('TransactionBegun'),
+    transactionEvent('TransactionCommitted'),
+    transactionEvent('TransactionAborted'),
   ];
 
   test('requires markers to match the result reported to the application, in either order', () => {

@@ -128,7 +128,7 @@ interface LoadState extends LoadOptions {
   readonly snapshots: readonly Snapshot[];
   readonly recovered: RecoveryInfo;
   /** Segments dropped from the log. Their files are renamed once the log state exists. */
-  readonly doomed: readonly Segment[];
+  readonly toDelete: readonly Segment[];
 }
 
 function readEpochs(
@@ -170,7 +170,7 @@ function openSegments(
     segments: [],
     snapshots: snapshotsOf(folder),
     recovered: NOTHING_RECOVERED,
-    doomed: [],
+    toDelete: [],
   };
   const bases = segmentBases(folder);
   const recoverFrom = options.cleanShutdown ? Infinity : floorBase(bases, options.recoveryPoint);
@@ -365,12 +365,12 @@ function recoverUnflushed(loading: LoadState, files: FileTree, scope: LogScope):
 }
 
 function discardAfter(loading: LoadState, position: number): LoadState {
-  const doomed = loading.segments.slice(position + 1);
-  const lostBytes = doomed.reduce((sum, segment) => sum + segment.sizeBytes, 0);
+  const toDelete = loading.segments.slice(position + 1);
+  const lostBytes = toDelete.reduce((sum, segment) => sum + segment.sizeBytes, 0);
   return {
     ...loading,
     segments: loading.segments.slice(0, position + 1),
-    doomed,
+    toDelete,
     recovered: { ...loading.recovered, discardedBytes: loading.recovered.discardedBytes + lostBytes },
   };
 }
@@ -385,16 +385,16 @@ function finish(
   if (last !== undefined) readLogTail(last, scope);
   // If the log ends below logStartOffset, its newer files were lost and none of its segments can be used.
   const segments = keep ? loading.segments : [];
-  const doomed = keep ? loading.doomed : [...loading.segments, ...loading.doomed];
+  const toDelete = keep ? loading.toDelete : [...loading.segments, ...loading.toDelete];
   const log = initialState(loading, { segments, topicId: found.topicId }, scope);
-  const retired = markSegmentsDeleted(log, doomed, scope);
+  const retired = markSegmentsDeleted(log, toDelete, scope);
   const active = preallocateIndexes(
     keep ? log.active : createSegment(loading.dir, loading.logStartOffset, loading.config, scope),
     scope,
   );
   const settled = markSegmentSnapshotsDeleted(
     { ...retired, active },
-    doomed.map((segment) => segment.baseOffset),
+    toDelete.map((segment) => segment.baseOffset),
     scope,
   );
   const leaderEpochs = trimEpochs(settled, loading.logStartOffset, keep);

@@ -328,11 +328,12 @@ function checkTransactions({ log, model }: World): void {
   const read = readLog(log, { startOffset: model.start, maxBytes: 100_000, upperBound: stable, minOneMessage: true });
   if (read.error !== null || read.batches.length === 0) return;
   const readEnd = lastOffset(read.batches[read.batches.length - 1] ?? new Uint8Array(0));
-  const told = abortedTransactions(log, read, model.start).map((txn) => [txn.producerId, txn.firstOffset]);
+  const abortedRanges = abortedTransactions(log, read, model.start).map((txn) => [txn.producerId, txn.firstOffset]);
   for (const txn of known)
-    if (txn.end?.what === 'ABORT' && txn.first <= readEnd) expect(told).toContainEqual([txn.producerId, txn.first]);
+    if (txn.end?.what === 'ABORT' && txn.first <= readEnd)
+      expect(abortedRanges).toContainEqual([txn.producerId, txn.first]);
   const aborted = known.filter((txn) => txn.end?.what === 'ABORT').map((txn) => [txn.producerId, txn.first]);
-  for (const txn of told) if ((txn[1] ?? 0) >= model.start) expect(aborted).toContainEqual(txn);
+  for (const txn of abortedRanges) if ((txn[1] ?? 0) >= model.start) expect(aborted).toContainEqual(txn);
 }
 
 /** Checks that the files match the log state and that there are no extra segment files. */

@@ -53,9 +53,9 @@ export function deleteOldSegments(
 ): { readonly log: LogState; readonly deleted: readonly SegmentsDeleted[] } {
   const deleted: SegmentsDeleted[] = [];
   const run = (current: LogState, reason: DeletionReason): LogState => {
-    const { doomed, firstRetained } = deletableSegments(current, retentionRule(current, reason, scope.context.nowMs));
-    if (doomed.length > 0) deleted.push({ reason, baseOffsets: doomed.map((segment) => segment.baseOffset) });
-    const left = doomed.length === 0 ? current : deleteSegments(current, doomed, scope);
+    const { toDelete, firstRetained } = deletableSegments(current, retentionRule(current, reason, scope.context.nowMs));
+    if (toDelete.length > 0) deleted.push({ reason, baseOffsets: toDelete.map((segment) => segment.baseOffset) });
+    const left = toDelete.length === 0 ? current : deleteSegments(current, toDelete, scope);
     if (reason !== 'retention.ms' || firstRetained !== current.active || current.config.retentionMs < 0) return left;
     const active = openTimeIndex(left.active, scope);
     return active === left.active ? left : assignFields(copyLog(left), { active });
@@ -84,7 +84,7 @@ function retentionRule(log: LogState, reason: DeletionReason, nowMs: EpochMs): R
 }
 
 interface DeletableSegments {
-  readonly doomed: readonly Segment[];
+  readonly toDelete: readonly Segment[];
   /** The first segment that the rule retained, or null if the scan ended before one. */
   readonly firstRetained: Segment | null;
 }
@@ -92,28 +92,28 @@ interface DeletableSegments {
 /** Returns the oldest segments that match the rule and are fully committed. An empty last segment is never included. */
 function deletableSegments(log: LogState, rule: RetentionRule): DeletableSegments {
   const segments = segmentList(log);
-  const doomed: Segment[] = [];
+  const toDelete: Segment[] = [];
   for (const [index, segment] of segments.entries()) {
     const next = segments[index + 1];
     const end = next?.baseOffset ?? log.logEndOffset;
     if (log.highWatermark < end) break;
     if (!rule(segment, next) || (next === undefined && segment.sizeBytes === 0))
-      return { doomed, firstRetained: segment };
-    doomed.push(segment);
+      return { toDelete, firstRetained: segment };
+    toDelete.push(segment);
   }
-  return { doomed, firstRetained: null };
+  return { toDelete, firstRetained: null };
 }
 
-function deleteSegments(log: LogState, doomed: readonly Segment[], scope: LogScope): LogState {
+function deleteSegments(log: LogState, toDelete: readonly Segment[], scope: LogScope): LogState {
   // A log always has a segment, so roll first if all are being deleted.
-  const rolled = doomed.length === log.rolled.length + 1 ? rollSegment(log, 0, scope) : log;
-  const left = arrayToList(rolled.rolled).slice(doomed.length);
+  const rolled = toDelete.length === log.rolled.length + 1 ? rollSegment(log, 0, scope) : log;
+  const left = arrayToList(rolled.rolled).slice(toDelete.length);
   const newStart = left[0]?.baseOffset ?? rolled.active.baseOffset;
   const started = incrementLogStartOffset(rolled, newStart, scope).log;
-  const removed = markSegmentsDeleted({ ...started, rolled: arrayFrom(left) }, doomed, scope);
+  const removed = markSegmentsDeleted({ ...started, rolled: arrayFrom(left) }, toDelete, scope);
   return markSegmentSnapshotsDeleted(
     removed,
-    doomed.map((segment) => segment.baseOffset),
+    toDelete.map((segment) => segment.baseOffset),
     scope,
   );
 }

@@ -37,13 +37,13 @@ export function truncateTo(log: LogState, target: Offset, scope: LogScope): Trun
   if (target >= log.logEndOffset) return { log: dropEpochsBeyondEnd(log, scope), truncated: false };
   const first = arrayGet(log.rolled, 0) ?? log.active;
   if (first.baseOffset > target) return { log: truncateFully(log, { startAt: target }, scope), truncated: true };
-  const doomed = segmentList(log).filter((segment) => segment.baseOffset > target);
-  const retired = markSegmentsDeleted(log, doomed, scope);
-  const shortened = truncateSegments(retired, { target, keptCount: segmentCount(log) - doomed.length }, scope);
+  const toDelete = segmentList(log).filter((segment) => segment.baseOffset > target);
+  const retired = markSegmentsDeleted(log, toDelete, scope);
+  const shortened = truncateSegments(retired, { target, keptCount: segmentCount(log) - toDelete.length }, scope);
   const cut = withEpochs(
     markSegmentSnapshotsDeleted(
       shortened,
-      doomed.map((segment) => segment.baseOffset),
+      toDelete.map((segment) => segment.baseOffset),
       scope,
     ),
     truncateEpochsFromEnd(log.leaderEpochs, target),

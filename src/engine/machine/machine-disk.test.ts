@@ -1,4 +1,13 @@
-import { command, resetPrograms, newNet, programs, run, told, type Effect, type Net } from './machine.test-support.ts';
+import {
+  command,
+  resetPrograms,
+  newNet,
+  programs,
+  run,
+  receivedInputs,
+  type Effect,
+  type Net,
+} from './machine.test-support.ts';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { readFile } from '../kernel/files.ts';
 import { nextEventUs, type Runner } from './runner.ts';
@@ -26,7 +35,7 @@ describe('disk', () => {
     );
     const net = newNet();
     run(net, 200_000);
-    expect(told(net, 0)).toEqual(['init', 'diskDone 7', 'timer more']);
+    expect(receivedInputs(net, 0)).toEqual(['init', 'diskDone 7', 'timer more']);
     command(net, 0, { type: 'kill' }, 200_000);
     run(net, 300_000);
     expect(files(net)[0]).toBe('log:1234');

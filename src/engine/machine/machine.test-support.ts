@@ -22,7 +22,7 @@ function runProgram(
   input: Input | { type: 'init' },
   context: StepContext,
 ): object {
-  const state = { host, told: [...before, { atUs: context.nowUs, what: describeInput(input) }] };
+  const state = { host, receivedInputs: [...before, { atUs: context.nowUs, what: describeInput(input) }] };
   return { state, effects: programs.get(host)?.(input, context) ?? [] };
 }
 
@@ -30,8 +30,8 @@ function runProgram(
 const TEST_PROGRAMS = {
   initProcess: (_spec: unknown, start: { host: string }, context: StepContext) =>
     runProgram(start.host, [], { type: 'init' }, context),
-  stepProcess: (state: { host: string; told: ReceivedInput[] }, input: Input, context: StepContext) =>
-    runProgram(state.host, state.told, input, context),
+  stepProcess: (state: { host: string; receivedInputs: ReceivedInput[] }, input: Input, context: StepContext) =>
+    runProgram(state.host, state.receivedInputs, input, context),
 } as never;
 
 function describeInput(input: Input | { type: 'init' }): string {
@@ -103,11 +103,14 @@ export function run(net: Net, untilUs: number): void {
   }
 }
 
-export function told(net: Net, rank: number): string[] {
+export function receivedInputs(net: Net, rank: number): string[] {
   return receivedWithTimes(net, rank).map((entry) => entry.what);
 }
 export function receivedWithTimes(net: Net, rank: number): ReceivedInput[] {
-  return (net.runners[rank]?.state.process.state as unknown as { told: ReceivedInput[] } | null)?.told ?? [];
+  return (
+    (net.runners[rank]?.state.process.state as unknown as { receivedInputs: ReceivedInput[] } | null)?.receivedInputs ??
+    []
+  );
 }
 export const data = (text: string): never => ({ kind: 'test', text, sizeBytes: 100 }) as never;
 export const connect = (host: string): Effect => ({ type: 'connect', owner: 'me', connection: 100, host, port: 9 });

@@ -9,7 +9,7 @@ import {
   newNet,
   programs,
   run,
-  told,
+  receivedInputs,
   receivedWithTimes,
   type Effect,
   type Net,
@@ -27,8 +27,8 @@ describe('connections', () => {
     helloPrograms();
     const net = newNet();
     run(net, 1_000_000);
-    expect(told(net, 0)).toEqual(['init', 'timer go', 'connected', 'received welcome']);
-    expect(told(net, 1)).toEqual(['init', 'accepted', 'received hello']);
+    expect(receivedInputs(net, 0)).toEqual(['init', 'timer go', 'connected', 'received welcome']);
+    expect(receivedInputs(net, 1)).toEqual(['init', 'accepted', 'received hello']);
     const [, , connected, welcome] = receivedWithTimes(net, 0);
     expect(connected?.atUs).toBeGreaterThanOrEqual(7000);
     expect(connected?.atUs).toBeLessThan(7700);
@@ -45,12 +45,12 @@ describe('connections', () => {
     );
     const net = newNet();
     run(net, 100_000);
-    expect(told(net, 0)).toEqual(['init', 'timer go', 'closed refused', 'closed refused']);
+    expect(receivedInputs(net, 0)).toEqual(['init', 'timer go', 'closed refused', 'closed refused']);
     helloPrograms();
     const second = newNet();
     command(second, 1, { type: 'kill' }, 50_000);
     run(second, 100_000);
-    expect(told(second, 0).at(-1)).toBe('closed closed');
+    expect(receivedInputs(second, 0).at(-1)).toBe('closed closed');
     expect(second.runners[1]?.state.process.status).toBe('killed');
   });
 
@@ -71,13 +71,13 @@ describe('connections', () => {
     command(net, 0, { type: 'setLink', to: 1, cut: true, settings: null }, 20_000);
     command(net, 0, { type: 'setLink', to: 1, cut: false, settings: null }, 700_000);
     run(net, 650_000);
-    expect(told(net, 1)).toEqual(['init', 'accepted']);
+    expect(receivedInputs(net, 1)).toEqual(['init', 'accepted']);
     run(net, 5_000_000);
-    expect(told(net, 1).slice(2)).toEqual(Array.from({ length: 10 }, (_, i) => `received m${i}`));
+    expect(receivedInputs(net, 1).slice(2)).toEqual(Array.from({ length: 10 }, (_, i) => `received m${i}`));
     const second = newNet();
     command(second, 0, { type: 'setLink', to: 1, cut: true, settings: null }, 20_000);
     run(second, 20_000_000);
-    expect(told(second, 0).at(-1)).toBe('closed timeout');
+    expect(receivedInputs(second, 0).at(-1)).toBe('closed timeout');
     expect(second.traces.map((record) => record.event.type)).toContain('ConnectionClosed');
   });
 
@@ -86,7 +86,7 @@ describe('connections', () => {
     const net = newNet();
     command(net, 1, { type: 'powerOff', exactDevice: null, torn: false }, 50_000);
     run(net, 500_000);
-    expect(told(net, 0).at(-1)).toBe('received welcome');
+    expect(receivedInputs(net, 0).at(-1)).toBe('received welcome');
     programs.set('a', (input) =>
       input.type === 'diskDone' ? [{ type: 'send', connection: 100, message: data('anyone?') }] : [],
     );
@@ -99,9 +99,9 @@ describe('connections', () => {
     });
     command(net, 1, { type: 'start' }, 900_000);
     run(net, 800_000);
-    expect(told(net, 0).at(-1)).toBe('diskDone 1');
+    expect(receivedInputs(net, 0).at(-1)).toBe('diskDone 1');
     run(net, 2_000_000);
-    expect(told(net, 0).at(-1)).toBe('closed reset');
+    expect(receivedInputs(net, 0).at(-1)).toBe('closed reset');
   });
 
   test('keeps sockets open during SIGSTOP and handles queued input on SIGCONT', () => {
@@ -109,12 +109,12 @@ describe('connections', () => {
     const net = newNet();
     command(net, 1, { type: 'pause' }, 4000);
     run(net, 300_000);
-    expect(told(net, 0).at(-1)).toBe('connected');
-    expect(told(net, 1)).toEqual(['init']);
+    expect(receivedInputs(net, 0).at(-1)).toBe('connected');
+    expect(receivedInputs(net, 1)).toEqual(['init']);
     command(net, 1, { type: 'resume' }, 300_000);
     run(net, 400_000);
-    expect(told(net, 1)).toEqual(['init', 'accepted', 'received hello']);
-    expect(told(net, 0).at(-1)).toBe('received welcome');
+    expect(receivedInputs(net, 1)).toEqual(['init', 'accepted', 'received hello']);
+    expect(receivedInputs(net, 0).at(-1)).toBe('received welcome');
   });
 });
 
@@ -166,7 +166,9 @@ describe('timers and order', () => {
     ]);
     command(net, 0, { type: 'start' }, 60_000);
     run(net, 95_000);
-    expect(told(net, 0)).toEqual(['init', 'timer once', 'timer once', 'timer late'].filter((_, i) => i !== 2));
+    expect(receivedInputs(net, 0)).toEqual(
+      ['init', 'timer once', 'timer once', 'timer late'].filter((_, i) => i !== 2),
+    );
   });
 
   test('keeps one heap event for a repeatedly reset timer and fires it in its final order', () => {

@@ -49,7 +49,7 @@ type ClientCommand =
 interface ClientState {
   readonly session: ZooKeeperSession;
   readonly network: NetworkClientState;
-  readonly told: readonly ZkEvent[];
+  readonly zkEvents: readonly ZkEvent[];
   readonly events: readonly NetworkEvent[];
 }
 
@@ -95,7 +95,7 @@ function startClient(servers: readonly string[], context: StepContext): object {
     maxInFlightPerConnection: 5,
     discoverApiVersions: false,
   });
-  const state: ClientState = { session, network, told: [], events: [] };
+  const state: ClientState = { session, network, zkEvents: [], events: [] };
   return { state: { kind: 'client', state }, effects };
 }
 
@@ -139,7 +139,7 @@ function nextClient(
   if (!('owner' in input)) return state;
   if (input.owner === 'zk') {
     const result = onZooKeeperInput(state.session, input, scope);
-    return { ...state, session: result.session, told: [...state.told, ...result.told] };
+    return { ...state, session: result.session, zkEvents: [...state.zkEvents, ...result.zkEvents] };
   }
   const result = onNetworkInput(state.network, input, scope);
   return { ...state, network: result.client, events: [...state.events, ...result.events] };

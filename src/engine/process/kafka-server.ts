@@ -228,23 +228,23 @@ function onOwnTimer(work: Work, name: string): void {
 }
 
 function onZooKeeper(work: Work, input: Input): void {
-  const { session, told } = onZooKeeperInput(work.state.session, input, sessionScope(work));
+  const { session, zkEvents } = onZooKeeperInput(work.state.session, input, sessionScope(work));
   updateState(work, { session });
-  for (const each of told) onZkEvent(work, each);
+  for (const each of zkEvents) onZkEvent(work, each);
 }
 
 /** Routes a ZooKeeper event. Watches and session changes go to both components, and responses go to the caller. */
-function onZkEvent(work: Work, told: ZkEvent): void {
-  switch (told.type) {
+function onZkEvent(work: Work, zkEvents: ZkEvent): void {
+  switch (zkEvents.type) {
     case 'zkAnswer':
-      return onZkResponse(work, told);
+      return onZkResponse(work, zkEvents);
     case 'zkWatch':
-      enqueueForBroker(work, told);
-      return enqueueForController(work, told);
+      enqueueForBroker(work, zkEvents);
+      return enqueueForController(work, zkEvents);
     case 'zkSession':
-      return onSession(work, told);
+      return onSession(work, zkEvents);
     default:
-      return unreachable(told);
+      return unreachable(zkEvents);
   }
 }
 

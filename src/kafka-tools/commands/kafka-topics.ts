@@ -151,8 +151,8 @@ function* describe(options: ToolOptions, lines: string[], release: Release): Too
   const texts: string[] = [];
   for (const report of reports.length === 0 ? [{}] : reports)
     texts.push(expectSuccess(yield { type: 'describeTopics', topics, ...report }));
-  const told = texts.flatMap((text) => text.split('\n')).filter((line) => line !== '');
-  lines.push(...(reports.length < 2 ? told : uniquePartitionLines(told, topics)));
+  const textLines = texts.flatMap((text) => text.split('\n')).filter((line) => line !== '');
+  lines.push(...(reports.length < 2 ? textLines : uniquePartitionLines(textLines, topics)));
 }
 
 /** Removes duplicate lines for partitions that match several filters, and sorts by topic and partition. */

@@ -506,8 +506,11 @@ describe('kafka-reassign-partitions', () => {
   test('--verify keeps throttles during any reassignment or with --preserve-throttles', () => {
     const beside = reassign('--verify', { 0: [1, 2] }, ANOTHER);
     expect([beside.printed[1], changes(beside)]).toEqual(['Reassignment of partition a-0 is completed.', []]);
-    const told = reassign('--verify --preserve-throttles', { 0: [1, 2] });
-    expect([told.printed[1], changes(told)]).toEqual(['Reassignment of partition a-0 is completed.', []]);
+    const verification = reassign('--verify --preserve-throttles', { 0: [1, 2] });
+    expect([verification.printed[1], changes(verification)]).toEqual([
+      'Reassignment of partition a-0 is completed.',
+      [],
+    ]);
   });
 
   test('--execute requires --additional during another reassignment', () => {

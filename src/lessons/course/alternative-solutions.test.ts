@@ -34,7 +34,7 @@ function playWith(lesson: Lesson, solution: readonly Move[], lateS = 0) {
       answers: trueAnswers(lesson, player),
       unsaid: texts.filter((text) => renderLessonText(text, 'en', values) === null).map(({ place }) => place),
     },
-    told: texts.map((text) => renderLessonText(text, 'en', values)).join('\n'),
+    renderedText: texts.map((text) => renderLessonText(text, 'en', values)).join('\n'),
     read: (expression: string) => Number(player.read([expression])[expression]),
     clock: () => alignTimelines(servers, lesson, player.view().events, 'en'),
   };
@@ -58,9 +58,9 @@ test.each([
   [45, /after 120 seconds.* to 0 records/],
   [125, /after 120 seconds.* to [1-9]\d* records/],
 ])('not-enough-replicas: reports the cost of the timeout when repaired after %i seconds', (lateS, cost) => {
-  const { end, told } = playWith(notEnoughReplicas, notEnoughReplicas.solution, lateS);
+  const { end, renderedText } = playWith(notEnoughReplicas, notEnoughReplicas.solution, lateS);
   expect(end).toEqual(solvedWith(2));
-  expect(told).toMatch(cost);
+  expect(renderedText).toMatch(cost);
 });
 
 test('rebalance-storm is not solved by consuming nothing', () => {
@@ -78,24 +78,24 @@ test.each([
   const moves = [1, 2].map((i): Move => ({
     command: { type: 'alterConsumer', client: `consumer-${i}`, configs: { [name]: value } },
   }));
-  const { end, told } = playWith(rebalanceStorm, moves);
+  const { end, renderedText } = playWith(rebalanceStorm, moves);
   expect(end).toEqual(solvedWith(2));
-  expect(told).toContain(outcome);
+  expect(renderedText).toContain(outcome);
 });
 
 test('one-replica: reports the records lost in a power cut', () => {
-  const { end, told } = playWith(oneReplica, [move('powerOff', 'b1'), move('start', 'b1', 10_000)]);
+  const { end, renderedText } = playWith(oneReplica, [move('powerOff', 'b1'), move('start', 'b1', 10_000)]);
   expect(end).toEqual(solvedWith(1));
-  expect(told).toMatch(/ [1-9]\d* acknowledged records were lost/);
+  expect(renderedText).toMatch(/ [1-9]\d* acknowledged records were lost/);
 });
 
 test('lost-with-acks-1: a graceful shutdown is not described as a crash', () => {
-  const { end, told } = playWith(lostWithAcks1, [
+  const { end, renderedText } = playWith(lostWithAcks1, [
     ...lostWithAcks1.solution.slice(0, 1),
     move('stopProcess', 'b2', 6000),
   ]);
   expect(end).toEqual(solvedWith(1));
-  expect(told).not.toMatch(/crash|killed/);
+  expect(renderedText).not.toMatch(/crash|killed/);
 });
 
 test('one-replica: a run is not compared with a recording whose action it lacks', () => {
@@ -133,7 +133,7 @@ test.each([1, 3])(
 test('controller-failover: the large topic may be created first', () => {
   // Use fewer partitions for speed, since only the order matters here.
   const smaller = JSON.parse(JSON.stringify(controllerFailover).replaceAll(/\b2000\b/g, '150')) as Lesson;
-  const { end, told } = playWith(smaller, [
+  const { end, renderedText } = playWith(smaller, [
     { command: { type: 'createTopic', topic: 'clicks', partitionCount: 140, replicationFactor: 2 } },
     move('powerOff', 'b1', 1000),
     { ...move('start', 'b1'), when: 'failoverMs(150) > 0' },
@@ -141,7 +141,7 @@ test('controller-failover: the large topic may be created first', () => {
     { ...move('killProcess', 'b{controller()}', 1000), when: 'partitions() == 10' },
   ]);
   expect(end).toEqual(solvedWith(1));
-  expect(told).toContain('with 150 partitions');
+  expect(renderedText).toContain('with 150 partitions');
 });
 
 test.each([

@@ -50,13 +50,13 @@ function simulatedRows(
   events: readonly EventView[],
   language: Language,
 ): readonly AlignedRow[] {
-  const told = eventsShown(lesson, events).filter(({ event }) => importanceOf(event) !== 'quiet');
-  const zero = lesson.anchor === undefined ? told[0] : anchorIn(lesson, events);
+  const notable = eventsShown(lesson, events).filter(({ event }) => importanceOf(event) !== 'quiet');
+  const zero = lesson.anchor === undefined ? notable[0] : anchorIn(lesson, events);
   if (zero === undefined) return [];
-  const before = told
+  const before = notable
     .filter(({ id, event }) => id < zero.id && importanceOf(event) === 'headline')
     .slice(-MAX_ROWS / 2);
-  return [...before, ...told.filter(({ id }) => id >= zero.id).slice(0, MAX_ROWS)].map((one) => ({
+  return [...before, ...notable.filter(({ id }) => id >= zero.id).slice(0, MAX_ROWS)].map((one) => ({
     seconds: (one.atUs - zero.atUs) / 1_000_000,
     text: plainText(narrate(servers, language, one)),
     isReal: false,

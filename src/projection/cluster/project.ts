@@ -215,11 +215,11 @@ function sessionOf(state: KafkaServerState | null): BrokerView['session'] {
  */
 function markDivergence(brokers: readonly BrokerView[], partitions: readonly PartitionView[]): BrokerView[] {
   const byId = new Map(brokers.map((broker) => [broker.brokerId, broker]));
-  const truths = partitionsByKey(partitions);
+  const committed = partitionsByKey(partitions);
   return brokers.map((broker) => {
     let marked: ReplicaView[] | null = null;
     for (const [i, replica] of broker.replicas.entries()) {
-      const leader = replicaOn(byId.get(truths.get(replica.key)?.leader ?? -1), replica.key);
+      const leader = replicaOn(byId.get(committed.get(replica.key)?.leader ?? -1), replica.key);
       const divergedFrom = leader === undefined || leader === replica ? null : divergenceOf(replica, leader);
       if (divergedFrom !== null) (marked ??= broker.replicas.slice())[i] = { ...replica, divergedFrom };
     }

@@ -52,7 +52,7 @@ export function stepText(task: Task): string {
     case 'sendBatch':
       return 'sendRequestsToBrokers';
     case 'sendMetadata':
-    case 'metadataUnlessTold':
+    case 'metadataUnlessSent':
       return 'sendUpdateMetadataRequest';
     case 'deleteZnodes':
       return `delete ${task.paths.join(', ')}`;

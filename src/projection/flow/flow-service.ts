@@ -25,11 +25,11 @@ export class FlowService {
   /** The causes of the last inspected message. They are cached because they are slow to compute and never change. */
   private because: { readonly id: number; readonly steps: readonly WhyStep[] } | null = null;
   /** Identifies the inputs of the last view returned, so that an unchanged view is skipped. */
-  private told = '';
+  private lastSent = '';
 
   look(watch: FlowWatch | null): void {
     this.watch = watch;
-    this.told = '';
+    this.lastSent = '';
     if (watch === null) this.projector = null;
   }
 
@@ -38,7 +38,7 @@ export class FlowService {
     this.because = null;
     this.projector = null;
     this.searched = null;
-    this.told = '';
+    this.lastSent = '';
   }
 
   /** Returns the flow up to `nowUs`, or null if the panel is closed or the view is unchanged. */
@@ -52,8 +52,8 @@ export class FlowService {
       this.projector = new FlowProjector(recording, watch.focus);
     const isOfPast = recording.untilUs > untilUs;
     const shown = `${recording.version} ${isOfPast ? untilUs : Math.floor(untilUs / (watch.screenUs * GRAIN))}`;
-    if (shown === this.told) return null;
-    this.told = shown;
+    if (shown === this.lastSent) return null;
+    this.lastSent = shown;
     return this.projector.project(watch, untilUs, startUs);
   }
 

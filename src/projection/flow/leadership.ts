@@ -37,7 +37,7 @@ export class LeadershipTracker {
     }
   }
 
-  tell({ id: { atUs }, host, event }: TraceRecord): void {
+  onTraceRecord({ id: { atUs }, host, event }: TraceRecord): void {
     switch (event.type) {
       case 'BecameLeader': {
         const key = `${event.topic}-${event.partition}`;
@@ -95,7 +95,8 @@ export class LeadershipTracker {
     return latest?.brokerId === brokerId;
   }
 
-  private end(host: HostName, atUs: InstantUs, isIt: (reign: LeadershipInterval) => boolean): void {
-    for (const reign of this.all) if (reign.host === host && reign.toUs === Infinity && isIt(reign)) reign.toUs = atUs;
+  private end(host: HostName, atUs: InstantUs, isIt: (interval: LeadershipInterval) => boolean): void {
+    for (const interval of this.all)
+      if (interval.host === host && interval.toUs === Infinity && isIt(interval)) interval.toUs = atUs;
   }
 }

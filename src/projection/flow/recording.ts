@@ -67,7 +67,7 @@ export class FlowRecording {
   private readonly known = new Map<number, SentMessage>();
   private readonly open = new Map<string, SentMessage>();
   private readonly held = new Map<WireMessage, SentMessage>();
-  private readonly told = newEventDeduplicator();
+  private readonly deduplicator = newEventDeduplicator();
   private readonly sink: WorldSink;
 
   constructor(again: RunReplayer, fromUs: InstantUs) {
@@ -81,7 +81,7 @@ export class FlowRecording {
     this.sink = {
       beforeStep: (runner, event) => this.arrives(runner, event),
       packets: (packets) => packets.forEach((packet) => this.sends(packet)),
-      trace: (record) => this.tells(record),
+      trace: (record) => this.onTraceRecord(record),
       afterStep: (runner) => this.holds(runner),
     };
   }
@@ -159,11 +159,11 @@ export class FlowRecording {
     this.version += 1;
   }
 
-  private tells(record: TraceRecord): void {
+  private onTraceRecord(record: TraceRecord): void {
     const { event } = record;
-    this.leaderships.tell(record);
+    this.leaderships.onTraceRecord(record);
     this.lives(record);
-    if (!hasFlowMarker(record) || !this.told.isFirstReport(event)) return;
+    if (!hasFlowMarker(record) || !this.deduplicator.isFirstReport(event)) return;
     this.marks.push(record);
     this.version += 1;
   }

@@ -3,8 +3,8 @@ import type { View } from '../view.ts';
 import { isServing } from '../cluster-health.ts';
 
 /** Returns the brokers registered in ZooKeeper, or the running brokers if ZooKeeper is unavailable. */
-export function aliveBrokers({ metadata: truth, brokers }: Pick<View, 'metadata' | 'brokers'>): readonly BrokerId[] {
-  return truth.known
-    ? truth.liveBrokers
+export function aliveBrokers({ metadata, brokers }: Pick<View, 'metadata' | 'brokers'>): readonly BrokerId[] {
+  return metadata.known
+    ? metadata.liveBrokers
     : brokers.flatMap((broker) => (isServing(broker.process) ? [broker.brokerId] : []));
 }

@@ -49,7 +49,7 @@ export interface ReassignmentEpoch {
   readonly leaderEpoch: LeaderEpoch;
   readonly step:
     | { readonly type: 'copies' }
-    | { readonly type: 'told' }
+    | { readonly type: 'announced' }
     | { readonly type: 'leads'; readonly leader: BrokerId }
     | { readonly type: 'leaves'; readonly brokers: readonly BrokerId[] };
 }
@@ -92,7 +92,7 @@ function stepOf(event: EventView['event']): ReassignmentEpoch | null {
     case 'LeaderEpochRaised':
       return {
         leaderEpoch: event.leaderEpoch,
-        step: { type: event.adding.length + event.removing.length > 0 ? 'copies' : 'told' },
+        step: { type: event.adding.length + event.removing.length > 0 ? 'copies' : 'announced' },
       };
     case 'LeaderElected':
       return { leaderEpoch: event.leaderEpoch, step: { type: 'leads', leader: event.leader } };

@@ -61,7 +61,7 @@ export function explainAdminRejection(
   const by = causes.lastStep(isGiven, { atUs: id.atUs + 1, withinUs: id.atUs + 1 - issued.atUs }) ?? refused;
   return [
     ...explanation,
-    factStep(context, { type: 'commandGiven', name: command.type, atUs: issued.atUs }, { host, key: null, by }),
+    factStep(context, { type: 'commandIssued', name: command.type, atUs: issued.atUs }, { host, key: null, by }),
   ];
 }
 
@@ -75,7 +75,11 @@ function outcomeFact(error: string, message: MessageView | null, waitedMs: numbe
   if (isLate && (message === null || isRead)) return { type: 'gaveUp', waitedMs };
   return message === null
     ? null
-    : { type: isLate ? 'answeredLate' : isRead ? 'stoppedAt' : 'turnedDown', host: message.from, api: message.api };
+    : {
+        type: isLate ? 'timeoutResponse' : isRead ? 'stoppedAt' : 'adminRejected',
+        host: message.from,
+        api: message.api,
+      };
 }
 
 /**
@@ -87,10 +91,16 @@ function isAdminCommand(command: Command): command is AdminCommand {
 }
 
 /** Builds the explanation context for an earlier time by replaying the run. */
-function contextAt({ replay, told: entry }: ExplanationContext, atUs: InstantUs): ExplanationContext {
+function contextAt({ replay, notableEvents: entry }: ExplanationContext, atUs: InstantUs): ExplanationContext {
   const world = replay(atUs, atUs + 1, {});
   const view = projectView({ world, checkerState: { violations: [], losses: [], permittedLosses: [] }, events: [] });
-  return newExplanationContext({ world, view, told: entry.filter(({ id }) => id.atUs <= atUs), lost: [], replay });
+  return newExplanationContext({
+    world,
+    view,
+    notableEvents: entry.filter(({ id }) => id.atUs <= atUs),
+    lost: [],
+    replay,
+  });
 }
 
 /**
@@ -107,7 +117,7 @@ function reasonsOf(rejection: AdminRejection): readonly WhyStep[] {
     case 'TopicExistsException':
       return chainIfPresent(
         then,
-        deletionOf(then, topic) ?? findLastEvent(then.told, 'TopicCreated', (one) => one.topic === topic),
+        deletionOf(then, topic) ?? findLastEvent(then.notableEvents, 'TopicCreated', (one) => one.topic === topic),
       );
     case 'InvalidTopicException':
       return chainIfPresent(then, deletionOf(then, topic));
@@ -150,7 +160,7 @@ function absenceSteps(then: ExplanationContext, brokerIds: readonly number[]): r
 }
 
 /** Returns the deletion event of the topic, unless the topic has been recreated since. */
-function deletionOf({ told: entry }: ExplanationContext, topic: string | undefined): TraceRecord | null {
+function deletionOf({ notableEvents: entry }: ExplanationContext, topic: string | undefined): TraceRecord | null {
   const last = entry.findLast(
     ({ event }) => (event.type === 'TopicCreated' || event.type === 'TopicDeletionQueued') && event.topic === topic,
   );
@@ -158,7 +168,7 @@ function deletionOf({ told: entry }: ExplanationContext, topic: string | undefin
 }
 
 /** Returns the start event of a reassignment of the topic that is still in progress. */
-function reassignmentOf({ told: entry }: ExplanationContext, topic: string | undefined): TraceRecord | null {
+function reassignmentOf({ notableEvents: entry }: ExplanationContext, topic: string | undefined): TraceRecord | null {
   const isOver = (move: object, { id }: TraceRecord): boolean =>
     findLastEvent(
       entry,
@@ -206,14 +216,14 @@ function alreadyLeader(rejection: AdminRejection, partition: PartitionView): rea
   const { key, leader } = partition;
   return leader === null || leader < 0
     ? []
-    : [adminStep(rejection, { type: 'ledAlready', key, leader }), ...epochSteps(rejection.then, partition)];
+    : [adminStep(rejection, { type: 'alreadyPreferred', key, leader }), ...epochSteps(rejection.then, partition)];
 }
 
 function preferredUnavailable(rejection: AdminRejection, partition: PartitionView): readonly WhyStep[] {
   const { then } = rejection;
   const [brokerId] = partition.replicas;
   if (brokerId === undefined) return [];
-  const fact = adminStep(rejection, { type: 'preferredUnfit', brokerId });
+  const fact = adminStep(rejection, { type: 'preferredUnavailable', brokerId });
   return [
     fact,
     ...(partition.isr.includes(brokerId)
@@ -227,12 +237,12 @@ function activeGroup(rejection: AdminRejection, group: string): readonly WhyStep
   if (refused.event.error !== 'Error') return [];
   const stays = (memberId: string, { id }: TraceRecord): boolean =>
     findLastEvent(
-      then.told,
+      then.notableEvents,
       'GroupMemberRemoved',
       (one, record) => one.memberId === memberId && record.id.atUs >= id.atUs,
     ) === null;
   const added = findLastEvent(
-    then.told,
+    then.notableEvents,
     'GroupMemberAdded',
     (one, record) => one.groupId === group && stays(one.memberId, record),
   );
@@ -245,7 +255,7 @@ const ANY_BROKER_COMMANDS: ReadonlySet<AdminCommand['type']> = new Set(['listTop
 /** Explains a timeout by finding the required broker that was unreachable when it expired. */
 function timeoutSteps(rejection: AdminRejection, partition: PartitionView | null): readonly WhyStep[] {
   const { then, command, refused } = rejection;
-  const { view, world, told: entry } = then;
+  const { view, world, notableEvents: entry } = then;
   const silence = (brokerId: number | null): readonly WhyStep[] =>
     unreachabilityChain(then, hostOfBroker(then, brokerId ?? -1) ?? '', world.nowUs, [refused.host]);
   const ofLeader = (row: PartitionView): readonly WhyStep[] =>

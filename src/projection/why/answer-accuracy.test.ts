@@ -20,7 +20,7 @@ import { servers } from '../../testing/servers.ts';
 
 const KEY = 'orders-0';
 
-function told({ subject, steps }: WhyAnswer, language: Language = 'en'): string {
+function answerText({ subject, steps }: WhyAnswer, language: Language = 'en'): string {
   return [formatSubject(servers, language, subject), ...steps.map(({ fact }) => formatFact(servers, language, fact))]
     .map(plainText)
     .join(' ');
@@ -61,7 +61,7 @@ describe('an unclean election', () => {
 
   test('explains that a dead broker stays as the last ISR member, and reports a nonzero high watermark', () => {
     run.playTo(53_000);
-    expect(told(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
+    expect(answerText(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
       'The controller removes failed brokers from the ISR, but never the last one.',
     );
     expect(run.ask({ kind: 'highWatermark', key: KEY }).subject).not.toMatchObject({ offset: 0 });
@@ -76,10 +76,10 @@ describe('an unclean election', () => {
       offset: 9,
       end: 9 + run.view().lostRecordCount,
     });
-    expect(told(explanation)).toContain(
+    expect(answerText(explanation)).toContain(
       'in an unclean election. Broker 2 had not replicated offsets 9–17, and was not in the ISR.',
     );
-    expect(told(explanation, 'ko')).toContain(
+    expect(answerText(explanation, 'ko')).toContain(
       '언클린 선출했습니다(리더에포크 3). 브로커 2에는 오프셋 9–17의 레코드가 없었고, ISR에도 들어 있지 않았습니다.',
     );
   });
@@ -94,7 +94,7 @@ test('explains acknowledged records that the last ISR member lost in a power fai
   ]);
   run.playTo(70_000);
   expect(run.view().lostRecordCount).toBeGreaterThan(0);
-  expect(told(run.askEvent('LogTruncated'))).toMatch(
+  expect(answerText(run.askEvent('LogTruncated'))).toMatch(
     /Broker 1 was in the ISR, but had lost offsets \d+–\d+ from its log. Broker 1 lost power\./,
   );
 });
@@ -102,11 +102,11 @@ test('explains acknowledged records that the last ISR member lost in a power fai
 test('explains legacy truncation to the high watermark when the leader still has the record', () => {
   const run = createWhyRun(beforeLeaderEpochs);
   run.playTo(43_000);
-  const explanation = told(run.askEvent('LogTruncated', { brokerId: 2 }));
+  const explanation = answerText(run.askEvent('LogTruncated', { brokerId: 2 }));
   expect(explanation).toContain('a follower truncates to its own high watermark');
   expect(explanation).not.toContain('no copy');
   run.playTo(67_000);
-  expect(told(run.askEvent('LogTruncated', { brokerId: 1 }))).toContain(
+  expect(answerText(run.askEvent('LogTruncated', { brokerId: 1 }))).toContain(
     'Broker 2 was in the ISR, but had lost offset 1 from its log.',
   );
 });
@@ -131,12 +131,12 @@ describe('a cut link between the leader and one follower', () => {
     run.playTo(28_000);
     expect(run.ask({ kind: 'leader', key: KEY }).subject.type).toBe('leads');
     for (const host of ['producer-1', 'consumer-1'])
-      expect(told(run.ask({ kind: 'machine', host }))).not.toContain('says nothing');
+      expect(answerText(run.ask({ kind: 'machine', host }))).not.toContain('says nothing');
   });
 
   test("attributes the records that the other follower truncates to the old leader's acknowledgment", () => {
     run.playTo(42_000);
-    expect(told(run.askEvent('LogTruncated', { brokerId: 3 }))).toContain('so only broker 1 acknowledged');
+    expect(answerText(run.askEvent('LogTruncated', { brokerId: 3 }))).toContain('so only broker 1 acknowledged');
   });
 });
 
@@ -155,12 +155,12 @@ describe('min.insync.replicas without a topic override', () => {
     });
     const tooFew = 'Only 1 replica is in sync, but min.insync.replicas requires 2.';
     expect(labelsOf(run, 'Produce', { fromMs: 37_000, untilMs: 39_000 })).toEqual(['refused']);
-    expect(told(run.ask({ kind: 'highWatermark', key: KEY }))).toContain(tooFew);
+    expect(answerText(run.ask({ kind: 'highWatermark', key: KEY }))).toContain(tooFew);
     expect(clusterHealthOf(run.view(), null)).toMatchObject({ kind: 'belowMinIsr', inSync: 1, wanted: 2 });
     expect(run.view().run.facts).toContain('min.insync.replicas=2');
     run.playTo(45_000);
     expect(clusterHealthOf(run.view(), null).kind).toBe('underReplicated');
-    expect(told(run.askEvent('RequestRefused', { error: 'NOT_ENOUGH_REPLICAS' }))).toContain(tooFew);
+    expect(answerText(run.askEvent('RequestRefused', { error: 'NOT_ENOUGH_REPLICAS' }))).toContain(tooFew);
   });
 });
 
@@ -197,7 +197,7 @@ describe('cut links between ZooKeeper servers', () => {
 test("explains a new controller's ISR change and labels the old controller's requests as rejected", () => {
   const run = createWhyRun(zombieController);
   run.playTo(43_000);
-  expect(told(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
+  expect(answerText(run.ask({ kind: 'replica', key: KEY, brokerId: 1 }))).toContain(
     'The controller left orders-0 without a leader, with ISR {2',
   );
   expect(labelsOf(run, 'UpdateMetadata', { fromMs: 44_000, untilMs: 45_000 })).toContain('UpdateMetadata refused');
@@ -206,7 +206,7 @@ test("explains a new controller's ISR change and labels the old controller's req
 test("reports a leader's failed log directory instead of a pending LeaderAndIsr", () => {
   const run = createWhyRun(oneDiskOfTwo);
   run.playTo(28_500);
-  expect(told(run.ask({ kind: 'highWatermark', key: 'orders-1' }))).toContain(
+  expect(answerText(run.ask({ kind: 'highWatermark', key: 'orders-1' }))).toContain(
     'Broker 1 is the leader, but its log directory has failed.',
   );
 });
@@ -214,7 +214,7 @@ test("reports a leader's failed log directory instead of a pending LeaderAndIsr"
 test('reports lag for a committed record that the consumer has not fetched yet', () => {
   const run = createWhyRun(minIsrRefusal);
   run.playTo(77_000);
-  expect(told(run.ask({ kind: 'machine', host: 'consumer-1' }))).toContain(
+  expect(answerText(run.ask({ kind: 'machine', host: 'consumer-1' }))).toContain(
     'It has read orders-0 up to offset 1; the high watermark is 2.',
   );
 });

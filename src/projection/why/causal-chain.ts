@@ -56,7 +56,7 @@ function withRemovalStep(context: ExplanationContext, chain: WhyStep[]): WhyStep
   const { controllerEpoch } = step.fact.event;
   const isIt = (one: RecordOf<'LeaderElected'>['event']): boolean =>
     keyOf(one) === step.key && one.leader < 0 && one.controllerEpoch === controllerEpoch;
-  const removed = findLastEvent(context.told, 'LeaderElected', isIt, step.event.atUs + 1);
+  const removed = findLastEvent(context.notableEvents, 'LeaderElected', isIt, step.event.atUs + 1);
   if (removed === null) return chain;
   const fact = { type: 'removedFirst', leaderEpoch: removed.event.leaderEpoch } as const;
   return chain.toSpliced(at, 0, factStep(context, fact, { host: removed.host, key: step.key, by: removed }));
@@ -78,7 +78,7 @@ export function walkChain(
 ): WhyStep[] {
   let concern = first;
   /** The time of the last relevant event, and the kinds of message seen since then. */
-  let since = { atUs: start?.id.atUs ?? 0, said: new Set<string>() };
+  let since = { atUs: start?.id.atUs ?? 0, signatures: new Set<string>() };
   const entry: WhyStep[] = [];
   let carried: MessageView | null = null;
   let step = start;
@@ -97,7 +97,7 @@ export function walkChain(
     if (news !== null) {
       attachMessage(entry, carried);
       carried = null;
-      since = { atUs: news.id.atUs, said: new Set() };
+      since = { atUs: news.id.atUs, signatures: new Set() };
       entry.push(stepFor(context, news));
       // Once the chain of a command result reaches a partition, it is restricted to that partition.
       if (concern.isAnswer && keyOf(news.event) !== null) concern = chainSubjectOf(news);
@@ -176,7 +176,7 @@ function matchingExpiry(
       ? closed.ephemerals.includes(CONTROLLER_PATH)
       : brokersIn(event).includes(registeredBroker(closed) ?? -1);
   };
-  const closed = context.told.find(
+  const closed = context.notableEvents.find(
     ({ id, event: one }) => id.atUs >= news.id.atUs && one.type === 'ZooKeeperSessionClosed' && isMeant(one),
   )?.event;
   if (closed?.type !== 'ZooKeeperSessionClosed') return news;
@@ -212,7 +212,7 @@ function brokerChains(context: ExplanationContext, causes: Causes, entry: readon
         record: null,
       });
     const closed = findLastEvent(
-      context.told,
+      context.notableEvents,
       'ZooKeeperSessionClosed',
       (one) => registeredBroker(one) === brokerId,
       before.atUs,
@@ -271,7 +271,7 @@ function hostOf({ world }: ExplanationContext, { id }: CausedStep): string | nul
 }
 
 /** Returns the disk fault that made a log directory fail. */
-function faultOf({ told: entry }: ExplanationContext, { host, id }: TraceRecord): readonly WhyStep[] {
+function faultOf({ notableEvents: entry }: ExplanationContext, { host, id }: TraceRecord): readonly WhyStep[] {
   const fault = entry.findLast(
     (record) => record.host === host && record.id.atUs <= id.atUs && DISK_FAULTS.has(record.event.type),
   );
@@ -295,12 +295,12 @@ export function unreachabilityChain(
   atUs: number,
   peers?: readonly (string | null)[],
 ): WhyStep[] {
-  const silence = unreachabilityCause(context.told, host, atUs, peers);
+  const silence = unreachabilityCause(context.notableEvents, host, atUs, peers);
   if (silence === null) return [];
   if (SELF_DESCRIBING_EVENTS.has(silence.event.type)) return [eventStep(silence)];
   // A broker exits in the same step in which its last log directory fails.
   const failed = findLastEvent(
-    context.told,
+    context.notableEvents,
     'LogDirFailed',
     (_, { id }) => id.machine === silence.id.machine && id.step === silence.id.step,
   );
@@ -309,7 +309,12 @@ export function unreachabilityChain(
 
 /** Explains what stopped a machine before its latest start. */
 export function previousStopChain(context: ExplanationContext, host: string, atUs: number): WhyStep[] {
-  const started = findLastEvent(context.told, 'ProcessStarting', (_, record) => record.host === host, atUs + 1);
+  const started = findLastEvent(
+    context.notableEvents,
+    'ProcessStarting',
+    (_, record) => record.host === host,
+    atUs + 1,
+  );
   return started === null ? [] : unreachabilityChain(context, host, started.id.atUs - 1, []);
 }
 
@@ -320,7 +325,7 @@ function missedTimeoutChain(context: ExplanationContext, host: string, timeOut: 
   if (silence.length > 0 || event.type !== 'ZooKeeperSessionExpiring') return silence;
   const sinceUs = id.atUs - 1000 * (sessionTimeoutMs(context, brokerOfSession(context, event.sessionId) ?? -1) ?? 0);
   const started = findLastEvent(
-    context.told,
+    context.notableEvents,
     'ProcessStarting',
     (_, record) => record.host === host && record.id.atUs > sinceUs,
     id.atUs,
@@ -330,7 +335,7 @@ function missedTimeoutChain(context: ExplanationContext, host: string, timeOut: 
 
 /** Explains why a broker is unavailable: it is unreachable, or it is still starting after an earlier stop. */
 export function absenceChain(context: ExplanationContext, brokerId: number): WhyStep[] {
-  const { told: entry, view, world } = context;
+  const { notableEvents: entry, view, world } = context;
   const host = hostOfBroker(context, brokerId) ?? '';
   const started = findLastEvent(entry, 'ProcessStarting', (_, record) => record.host === host);
   const isStarting = view.brokers.some((broker) => broker.brokerId === brokerId && broker.process === 'starting');
@@ -356,7 +361,7 @@ function releasedQueuedWork({ origin }: CausedStep, cause: CausedStep | null): b
 function isLoop(
   { id, input }: CausedStep,
   cause: CausedStep,
-  { atUs, said }: { readonly atUs: number; readonly said: Set<string> },
+  { atUs, signatures }: { readonly atUs: number; readonly signatures: Set<string> },
 ): boolean {
   const before = cause.input;
   if (input.type === 'processTimer')
@@ -369,8 +374,8 @@ function isLoop(
   const message = input.type === 'packet' ? input.packet.message : null;
   if (input.type !== 'packet' || (message?.kind !== 'request' && message?.kind !== 'response')) return false;
   const words = `${input.packet.from} ${input.packet.to} ${message.kind} ${message.api}`;
-  const isAgain = said.has(words);
-  said.add(words);
+  const isAgain = signatures.has(words);
+  signatures.add(words);
   return isAgain && atUs - id.atUs > LONG_US;
 }
 
@@ -418,7 +423,7 @@ function stepFor(context: ExplanationContext, record: TraceRecord): WhyStep {
   return plain;
 }
 
-function brokerOfSession({ told: entry }: ExplanationContext, sessionId: string): number | null {
+function brokerOfSession({ notableEvents: entry }: ExplanationContext, sessionId: string): number | null {
   const closed = findLastEvent(entry, 'ZooKeeperSessionClosed', (event) => event.sessionId === sessionId);
   return closed === null ? null : registeredBroker(closed.event);
 }
@@ -482,7 +487,7 @@ function unresponsiveHosts(context: ExplanationContext, { event, id }: TraceReco
       return [event.clientId];
     case 'ZooKeeperQuorumLost':
       return context.view.quorum.servers.flatMap(({ host }) =>
-        unreachabilityCause(context.told, host, id.atUs) === null ? [] : [host],
+        unreachabilityCause(context.notableEvents, host, id.atUs) === null ? [] : [host],
       );
     default:
       return [];

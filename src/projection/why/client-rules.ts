@@ -45,7 +45,7 @@ export function explainProducer(context: ExplanationContext, { host }: ProducerV
       steps: [factStep(context, fact, { host, key: null, by: lastStepOf(context, host, () => true) })],
     };
   }
-  const failed = findLastEvent(context.told, 'RecordsFailed', (event) => event.client === host);
+  const failed = findLastEvent(context.notableEvents, 'RecordsFailed', (event) => event.client === host);
   const acknowledged = lastStepOf(context, host, ({ traces }) =>
     traces.some(({ event }) => event.type === 'RecordsAcknowledged'),
   );
@@ -97,7 +97,7 @@ function waitingBatchSteps(
   if (partition === null) return [waits];
   const leader = nodeId ?? partition.leader ?? -1;
   const leaderHost = hostOfBroker(context, leader);
-  const isDown = leaderHost === null || downtimeCause(context.told, leaderHost, context.world.nowUs) !== null;
+  const isDown = leaderHost === null || downtimeCause(context.notableEvents, leaderHost, context.world.nowUs) !== null;
   if (isDown)
     return [
       waits,
@@ -172,7 +172,7 @@ export function explainFailedRecords(context: ExplanationContext, failed: Record
     return { subject, steps: [...lastRejectionSteps(chain), ...fencedProducer(context, client, failed)] };
   const isIt = (event: RecordOf<'RequestRefused'>['event']): boolean =>
     event.error === error && event.from === client && keyOf(event) === keyOf(failed.event);
-  const refused = findLastEvent(context.told, 'RequestRefused', isIt, failed.id.atUs);
+  const refused = findLastEvent(context.notableEvents, 'RequestRefused', isIt, failed.id.atUs);
   return {
     subject,
     steps: refused === null ? chain : [...lastRejectionSteps(chain), ...explainRequest(context, refused)],
@@ -188,7 +188,7 @@ function lastRejectionSteps(chain: readonly WhyStep[]): readonly WhyStep[] {
 /** Explains a delivery timeout by the state of the broker that was leader when the producer gave up. */
 function leaderAtFailure(context: ExplanationContext, { event, id }: RecordOf<'RecordsFailed'>): readonly WhyStep[] {
   const word = lastLeaderOrIsrEvent(
-    { ...context, told: context.told.filter((record) => record.id.atUs <= id.atUs) },
+    { ...context, notableEvents: context.notableEvents.filter((record) => record.id.atUs <= id.atUs) },
     event,
   );
   const leader = word?.event.type === 'IsrChanged' || word?.event.type === 'LeaderElected' ? word.event.leader : -1;
@@ -200,7 +200,7 @@ function leaderAtFailure(context: ExplanationContext, { event, id }: RecordOf<'R
     return [factStep(context, { type: 'leaderDown', leader }, { host, key, by: word }), ...silence];
   // The leader was running and reachable, so its last error response is the cause.
   const refused = findLastEvent(
-    context.told,
+    context.notableEvents,
     'RequestRefused',
     (one) => one.from === event.client && keyOf(one) === key,
     id.atUs,

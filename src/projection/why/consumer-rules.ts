@@ -28,10 +28,10 @@ export function explainConsumer(context: ExplanationContext, consumer: ConsumerV
   );
   if (application.isPaused) {
     const by =
-      findLastEvent(context.told, 'CommandDone', (event) => event.client === host) ??
+      findLastEvent(context.notableEvents, 'CommandDone', (event) => event.client === host) ??
       lastStepOf(context, host, () => true);
     return {
-      subject: { type: 'consumerStands', host },
+      subject: { type: 'consumerNotReading', host },
       steps: [factStep(context, { type: 'paused', client: host }, { host, key: null, by })],
     };
   }
@@ -43,7 +43,7 @@ export function explainConsumer(context: ExplanationContext, consumer: ConsumerV
       { type: 'seeks', client: host },
       { host, key: null, by: lastStepOf(context, host, () => true) },
     );
-    return { subject: { type: 'consumerStands', host }, steps: [fact] };
+    return { subject: { type: 'consumerNotReading', host }, steps: [fact] };
   }
   // Records that were fetched but not yet processed also count as lag.
   const lag = application.waitingCount + positions.reduce((sum, row) => sum + (row.lag ?? 0), 0);
@@ -85,8 +85,8 @@ function withoutPartitions(
         { host, key: null, by: lastStepOf(context, host, () => true) },
       ),
     ];
-  const started = findLastEvent(context.told, 'GroupRebalanceStarted', (event) => event.groupId === groupId);
-  const assigned = findLastEvent(context.told, 'GroupAssigned', (event) => event.groupId === groupId);
+  const started = findLastEvent(context.notableEvents, 'GroupRebalanceStarted', (event) => event.groupId === groupId);
+  const assigned = findLastEvent(context.notableEvents, 'GroupAssigned', (event) => event.groupId === groupId);
   if (started === null)
     return [
       factStep(
@@ -101,7 +101,7 @@ function withoutPartitions(
     return [
       factStep(
         context,
-        { type: 'rebalancing', group: groupId, readsOn: consumesDuringRebalance(group) },
+        { type: 'rebalancing', group: groupId, keepsConsuming: consumesDuringRebalance(group) },
         { host, key: null, by: started },
       ),
       ...why,
@@ -187,14 +187,14 @@ function caughtUpSteps(context: ExplanationContext, { host, positions }: Consume
   const partition = partitionOf(context, key);
   if (partition === null) return [all];
   const leaderHost = context.view.brokers.find((broker) => broker.brokerId === partition.leader)?.host;
-  if (leaderHost === undefined || downtimeCause(context.told, leaderHost, context.world.nowUs) !== null)
+  if (leaderHost === undefined || downtimeCause(context.notableEvents, leaderHost, context.world.nowUs) !== null)
     return [all, ...leaderlessSteps(context, partition)];
   if (max.count === 0) return [all, ...highWatermarkSteps(context, partition)];
   return [
     all,
     factStep(
       context,
-      { type: 'dryRecords', key, count: max.count },
+      { type: 'uncommittedRecords', key, count: max.count },
       { host: leaderHost, key, by: lastWrite(context, leaderHost, key) },
     ),
     ...highWatermarkSteps(context, partition),
@@ -215,7 +215,7 @@ function openTransaction(context: ExplanationContext, host: string, key: Partiti
     { type: 'openTransaction', key, offset: replica.lastStableOffset },
     { host: hostOfBroker(context, leader), key, by: null },
   );
-  const begun = findLastEvent(context.told, 'TransactionBegun', () => true);
+  const begun = findLastEvent(context.notableEvents, 'TransactionBegun', () => true);
   return [fact, ...(begun === null ? [] : [eventStep(begun)])];
 }
 
@@ -236,7 +236,8 @@ function fetchOf(context: ExplanationContext, host: string, key: string): readon
   const partition = partitionOf(context, key);
   const leaderHost = context.view.brokers.find((broker) => broker.brokerId === partition?.leader)?.host;
   if (partition === null || leaderHost === undefined) return [];
-  if (downtimeCause(context.told, leaderHost, context.world.nowUs) !== null) return leaderlessSteps(context, partition);
+  if (downtimeCause(context.notableEvents, leaderHost, context.world.nowUs) !== null)
+    return leaderlessSteps(context, partition);
   const cut = unreachabilityChain(context, leaderHost, context.world.nowUs, [host]);
   if (cut.length > 0) return cut;
   const message = context.view.messages.find((one) => one.api === 'Fetch' && (one.from === host || one.to === host));
@@ -245,7 +246,7 @@ function fetchOf(context: ExplanationContext, host: string, key: string): readon
   );
   const step = factStep(
     context,
-    { type: 'onTheWay', client: host, brokerId: partition.leader ?? -1 },
+    { type: 'fetchInFlight', client: host, brokerId: partition.leader ?? -1 },
     { host: leaderHost, key, by },
   );
   return [message === undefined ? step : { ...step, message }];

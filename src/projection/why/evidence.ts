@@ -25,7 +25,7 @@ export function replicaOn(
 
 /** Returns the controller's latest LeaderElected or IsrChanged event for a partition. */
 export function lastLeaderOrIsrEvent(
-  { told: entry }: Pick<ExplanationContext, 'told'>,
+  { notableEvents: entry }: Pick<ExplanationContext, 'notableEvents'>,
   { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
 ): TraceRecord | null {
   const matches = (event: { readonly topic: string; readonly partition: number }): boolean =>

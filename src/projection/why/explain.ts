@@ -67,7 +67,8 @@ function explainQuestion(context: ExplanationContext, question: WhyQuestion): Ex
 /** Explains an event in `View.events`. The heading shows the event itself, so the steps list only its causes. */
 function explainEvent(context: ExplanationContext, entry: EventView): Explanation | null {
   const isIt = (record: TraceRecord): boolean => record.id.atUs === entry.atUs && record.host === entry.host;
-  const record = context.told.find((one) => isIt(one) && one.event === entry.event) ?? context.told.find(isIt);
+  const record =
+    context.notableEvents.find((one) => isIt(one) && one.event === entry.event) ?? context.notableEvents.find(isIt);
   if (record === undefined) return null;
   const subject = { type: 'event', host: entry.host, event: entry.event } as const;
   if (record.id.atUs < context.startUs)
@@ -109,12 +110,12 @@ function explainEvent(context: ExplanationContext, entry: EventView): Explanatio
     }
     case 'BrokerStopped': {
       const stopping = findLastEvent(
-        context.told,
+        context.notableEvents,
         'ProcessStopping',
         (_, { host }) => host === record.host,
         record.id.atUs,
       );
-      if (stopping !== null && downtimeCause(context.told, record.host, record.id.atUs) === stopping)
+      if (stopping !== null && downtimeCause(context.notableEvents, record.host, record.id.atUs) === stopping)
         return { subject, steps: [eventStep(stopping)] };
       break;
     }
@@ -123,7 +124,7 @@ function explainEvent(context: ExplanationContext, entry: EventView): Explanatio
     case 'GroupAssigned':
     case 'GroupGenerationStarted': {
       const started = findLastEvent(
-        context.told,
+        context.notableEvents,
         'GroupRebalanceStarted',
         (other) => other.groupId === event.groupId,
         record.id.atUs + 1,
@@ -171,7 +172,7 @@ function withFallback(context: ExplanationContext, record: TraceRecord, steps: r
 function explainController(context: ExplanationContext): Explanation {
   const { controller } = context.view.metadata;
   if (isKRaft(context.view.run.servers)) return explainQuorum(context);
-  const elected = findLastEvent(context.told, 'ControllerElected', () => true);
+  const elected = findLastEvent(context.notableEvents, 'ControllerElected', () => true);
   const chain = elected === null ? [] : causalChainOf(context, elected);
   if (controller !== null) return { subject: { type: 'controller', brokerId: controller }, steps: chain };
   return {
@@ -183,19 +184,19 @@ function explainController(context: ExplanationContext): Explanation {
 function explainQuorum(context: ExplanationContext): Explanation {
   const lost = quorumSteps(context);
   if (lost !== null) return { subject: { type: 'noQuorum' }, steps: lost };
-  const activated = findLastEvent(context.told, 'ControllerActivated', () => true);
+  const activated = findLastEvent(context.notableEvents, 'ControllerActivated', () => true);
   if (activated !== null)
     return {
       subject: { type: 'controller', brokerId: activated.event.nodeId },
       steps: causalChainOf(context, activated),
     };
-  const established = findLastEvent(context.told, 'ZooKeeperLeaderEstablished', () => true);
+  const established = findLastEvent(context.notableEvents, 'ZooKeeperLeaderEstablished', () => true);
   return { subject: { type: 'quorum' }, steps: established === null ? [] : causalChainOf(context, established) };
 }
 
 /** Explains any machine: why it is down, or what it is waiting for. */
 function explainMachine(context: ExplanationContext, host: string): Explanation | null {
-  const { view, told: entry, world } = context;
+  const { view, notableEvents: entry, world } = context;
   if (!world.topology.hosts.includes(host)) return null;
   const silence = downtimeCause(entry, host, world.nowUs);
   if (silence !== null)

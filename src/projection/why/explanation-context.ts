@@ -16,7 +16,7 @@ export interface ExplanationContext {
   readonly world: World;
   readonly view: View;
   /** The trace records behind `View.events`, from the start of the run, in order. */
-  readonly told: readonly TraceRecord[];
+  readonly notableEvents: readonly TraceRecord[];
   /** Acknowledged records that the invariant checker found to be lost. */
   readonly lost: readonly PermittedLoss[];
   /** The causal graph that ends at the current time. */
@@ -28,7 +28,9 @@ export interface ExplanationContext {
 }
 
 export function newExplanationContext(
-  facts: Pick<ExplanationContext, 'world' | 'view' | 'told' | 'lost' | 'replay'> & { readonly startUs?: InstantUs },
+  facts: Pick<ExplanationContext, 'world' | 'view' | 'notableEvents' | 'lost' | 'replay'> & {
+    readonly startUs?: InstantUs;
+  },
 ): ExplanationContext {
   return { startUs: 0, ...facts, recent: causesOf(facts.replay, facts.world.nowUs) };
 }
@@ -80,7 +82,7 @@ export interface FactSource {
 export function factStep(context: ExplanationContext, fact: WhyFact, { host, key, by }: FactSource): WhyStep {
   const source =
     by ??
-    context.told.findLast((record) => (host === null ? keyOf(record.event) === key : record.host === host)) ??
+    context.notableEvents.findLast((record) => (host === null ? keyOf(record.event) === key : record.host === host)) ??
     null;
   return {
     fact,

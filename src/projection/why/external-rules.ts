@@ -59,7 +59,7 @@ function errorSteps(context: ExplanationContext, client: ExternalClientView, res
   const meaning = ERROR_MEANINGS.find((known) => known === error);
   const received = stepOn(context, client.host, { type: 'errorResponse', api, error, brokerId, atUs });
   const rejected = findLastEvent(
-    context.told,
+    context.notableEvents,
     'RequestRefused',
     (event, { id }) => event.from === client.name && event.error === error && id.atUs > atUs - DELIVERY_US,
     atUs + 1,
@@ -77,13 +77,18 @@ function groupCauses(
   { name }: ExternalClientView,
   { error, atUs }: ResponseError,
 ): WhyStep[] {
-  const { told } = context;
-  const joined = findLastEvent(told, 'GroupMemberAdded', ({ clientId }) => clientId === name, atUs + 1);
+  const { notableEvents } = context;
+  const joined = findLastEvent(notableEvents, 'GroupMemberAdded', ({ clientId }) => clientId === name, atUs + 1);
   const cause =
     error === 'REBALANCE_IN_PROGRESS' || error === 'ILLEGAL_GENERATION'
-      ? findLastEvent(told, 'GroupRebalanceStarted', ({ groupId }) => groupId === joined?.event.groupId, atUs + 1)
+      ? findLastEvent(
+          notableEvents,
+          'GroupRebalanceStarted',
+          ({ groupId }) => groupId === joined?.event.groupId,
+          atUs + 1,
+        )
       : error === 'UNKNOWN_MEMBER_ID'
-        ? findLastEvent(told, 'GroupMemberRemoved', ({ clientId }) => clientId === name, atUs + 1)
+        ? findLastEvent(notableEvents, 'GroupMemberRemoved', ({ clientId }) => clientId === name, atUs + 1)
         : null;
   return cause === null ? [] : causalChainOf(context, cause);
 }

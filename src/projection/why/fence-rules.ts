@@ -36,7 +36,7 @@ export function staleController(
     step.id.machine === id.machine && controllerEpochOf(step) === latestControllerEpoch;
   const heard = causes.lastStep(isNewer, { atUs: id.atUs + 1, withinUs: SEARCHED_US });
   const sent = { host: hostOfBroker(context, controllerId), key: null, by: causes.stepOf(id) ?? refused };
-  const successor = context.told.find(
+  const successor = context.notableEvents.find(
     ({ event: one }) => one.type === 'ControllerElected' && one.controllerEpoch > controllerEpoch,
   );
   return [
@@ -79,7 +79,7 @@ export function staleBroker(
     withinUs: SEARCHED_US,
   });
   const closed = findLastEvent(
-    context.told,
+    context.notableEvents,
     'ZooKeeperSessionClosed',
     (one) => registeredBroker(one) === brokerId,
     (registered ?? refused).id.atUs,
@@ -133,7 +133,7 @@ export function fencedProducer(
   rejection: TraceRecord,
 ): readonly WhyStep[] {
   const { atUs } = rejection.id;
-  const own = findLastEvent(context.told, 'ProducerIdAssigned', (one) => one.client === client, atUs + 1);
+  const own = findLastEvent(context.notableEvents, 'ProducerIdAssigned', (one) => one.client === client, atUs + 1);
   const transactionalId = own?.event.transactionalId ?? null;
   if (own === null || transactionalId === null) return [];
   const raised = epochBumpOf(context, own, atUs);
@@ -142,7 +142,7 @@ export function fencedProducer(
   if (rival === client) return [];
   // Later calls fail locally, so link to the response that reported the error.
   const failed = findLastEvent(
-    context.told,
+    context.notableEvents,
     'ProducerFailed',
     (one, { id }) => one.client === client && isFence(one.error) && id.atUs > own.id.atUs,
     atUs + 1,
@@ -157,7 +157,12 @@ export function fencedProducer(
   if (raised === null) return [old];
   const timedOut = timeOutIn(raised, transactionalId);
   if (timedOut !== undefined) {
-    const begun = findLastEvent(context.told, 'TransactionBegun', (one) => one.client === client, raised.id.atUs);
+    const begun = findLastEvent(
+      context.notableEvents,
+      'TransactionBegun',
+      (one) => one.client === client,
+      raised.id.atUs,
+    );
     return [old, eventStep(timedOut), ...(begun === null ? [] : [eventStep(begun)])];
   }
   if (rival === null) return [old];
@@ -166,8 +171,18 @@ export function fencedProducer(
     { type: 'idTaken', client: rival, transactionalId },
     { host: rival, key: null, by: raised },
   );
-  const started = findLastEvent(context.told, 'ProcessStarting', (_, record) => record.host === rival, raised.id.atUs);
-  const before = findLastEvent(context.told, 'ProducerIdAssigned', (one) => one.client === rival, raised.id.atUs);
+  const started = findLastEvent(
+    context.notableEvents,
+    'ProcessStarting',
+    (_, record) => record.host === rival,
+    raised.id.atUs,
+  );
+  const before = findLastEvent(
+    context.notableEvents,
+    'ProducerIdAssigned',
+    (one) => one.client === rival,
+    raised.id.atUs,
+  );
   return [
     old,
     taken,
@@ -184,7 +199,7 @@ function epochBumpOf(
   refusedUs: number,
 ): CausedStep | null {
   const { transactionalId, producerEpoch } = own.event;
-  const next = context.told.find(
+  const next = context.notableEvents.find(
     ({ event, id }) =>
       event.type === 'ProducerIdAssigned' &&
       event.transactionalId === transactionalId &&

@@ -19,15 +19,15 @@ export function isr(ids: readonly number[]): Span {
 }
 
 export const highWatermarkEnglish: HighWatermarkTemplates = {
-  waterStands: ({ key, offset }) => say`Why is the high watermark of ${key} at ${watermarkSpan(offset)}?`,
+  highWatermarkAt: ({ key, offset }) => say`Why is the high watermark of ${key} at ${watermarkSpan(offset)}?`,
   facts: {
-    leastEnd: (fact) =>
+    lowestLogEnd: (fact) =>
       say`The high watermark is the lowest log end offset in the ISR ${isr(fact.isr)}, as known to the leader: ${watermarkSpan(fact.offset)}.`,
     notFetched: (fact) =>
       say`Broker ${fact.brokerId} has not fetched from ${leader(fact.leader)} in leader epoch ${fact.leaderEpoch} yet.`,
     fetchedUpTo: (fact) =>
       say`Broker ${fact.brokerId} last fetched from offset ${fact.offset}; the leader’s log end offset is ${fact.logEndOffset}.`,
-    allHave: (fact) =>
+    allCaughtUp: (fact) =>
       fact.offset === 0
         ? say`No records have been written yet.`
         : say`All in-sync replicas are caught up to offset ${watermarkSpan(fact.offset)}.`,
@@ -37,7 +37,7 @@ export const highWatermarkEnglish: HighWatermarkTemplates = {
       say`Only ${fact.count} of ${fact.replicaCount} replicas ${fact.count === 1 ? 'is' : 'are'} in sync, but min.insync.replicas=${fact.minIsr} requires all of them.`,
     leaderDown: (fact) => say`The leader is still ${leader(fact.leader)}, but it is not responding.`,
     justCreated: () => say`The partition is being created, and the controller has not elected its first leader yet.`,
-    hearsLater: (fact) =>
+    leaderNotNotified: (fact) =>
       say`${Leader(fact.leader)} was elected in leader epoch ${fact.leaderEpoch}, but has not been notified yet.`,
     logOffline: (fact) => say`${Leader(fact.leader)} is the leader, but its log directory has failed.`,
     electing: () => say`An in-sync replica is running, but the controller has not elected it yet.`,

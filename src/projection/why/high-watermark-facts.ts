@@ -30,7 +30,7 @@ export function highWatermarkFacts(cluster: Cluster, partition: PartitionView): 
   if (leader === undefined || replica === undefined || (leader.process !== 'running' && leader.process !== 'stopping'))
     return [{ type: 'leaderDown', leader: leaderId }];
   if (replica.role === 'failed') return [{ type: 'logOffline', leader: leaderId }];
-  if (replica.role !== 'leader') return [{ type: 'hearsLater', leader: leaderId, leaderEpoch }];
+  if (replica.role !== 'leader') return [{ type: 'leaderNotNotified', leader: leaderId, leaderEpoch }];
   // Use the leader's own state, which may lag behind ZooKeeper.
   const { highWatermark, logEndOffset, isr } = replica;
   const minIsr = minIsrOf(cluster, partition);
@@ -38,8 +38,8 @@ export function highWatermarkFacts(cluster: Cluster, partition: PartitionView): 
   const needed = Math.min(minIsr, replica.followers.length + 1);
   if (run.features.holdsBelowMinIsr !== false && isr.length < needed)
     return [tooFewInSync({ count: isr.length, needed, minIsr })];
-  if (highWatermark >= logEndOffset) return [{ type: 'allHave', offset: highWatermark }];
-  const facts: HighWatermarkFact[] = [{ type: 'leastEnd', isr, offset: highWatermark }];
+  if (highWatermark >= logEndOffset) return [{ type: 'allCaughtUp', offset: highWatermark }];
+  const facts: HighWatermarkFact[] = [{ type: 'lowestLogEnd', isr, offset: highWatermark }];
   for (const { brokerId, logEndOffset: known } of replica.followers) {
     // The leader also waits for a caught-up follower outside the ISR, so that it can rejoin.
     if (!isr.includes(brokerId) && known !== highWatermark) continue;

@@ -15,15 +15,15 @@ export function isr(ids: readonly number[]): Span {
 }
 
 export const highWatermarkKorean: HighWatermarkTemplates = {
-  waterStands: ({ key, offset }) => koreanSentence`${key}의 하이워터마크가 왜 ${watermarkSpan(offset)}에 있나요?`,
+  highWatermarkAt: ({ key, offset }) => koreanSentence`${key}의 하이워터마크가 왜 ${watermarkSpan(offset)}에 있나요?`,
   facts: {
-    leastEnd: (fact) =>
+    lowestLogEnd: (fact) =>
       koreanSentence`하이워터마크는 리더가 아는 ISR ${isr(fact.isr)}의 로그 끝 오프셋 가운데 가장 작은 ${watermarkSpan(fact.offset)}입니다.`,
     notFetched: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 리더에포크 ${fact.leaderEpoch}에서 아직 ${leader(fact.leader)}에 Fetch 요청을 보내지 않았습니다.`,
     fetchedUpTo: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 마지막으로 오프셋 ${fact.offset}(을)를 요청했고, 리더의 로그는 ${fact.logEndOffset}에서 끝납니다.`,
-    allHave: (fact) =>
+    allCaughtUp: (fact) =>
       fact.offset === 0
         ? koreanSentence`아직 아무것도 쓰이지 않았습니다.`
         : koreanSentence`동기화된 모든 복제본이 오프셋 ${watermarkSpan(fact.offset)} 앞의 레코드를 전부 가지고 있습니다.`,
@@ -33,7 +33,7 @@ export const highWatermarkKorean: HighWatermarkTemplates = {
       koreanSentence`복제본 ${fact.replicaCount}개 중 ${fact.count}개만 동기화되어 있는데, min.insync.replicas가 ${fact.minIsr}이므로 모두 필요합니다.`,
     leaderDown: (fact) => koreanSentence`클러스터는 ${leader(fact.leader)}(을)를 리더로 여기지만 응답이 없습니다.`,
     justCreated: () => koreanSentence`막 만들어지는 중이라, 컨트롤러가 첫 리더를 아직 고르지 않았습니다.`,
-    hearsLater: (fact) =>
+    leaderNotNotified: (fact) =>
       koreanSentence`${leader(fact.leader)}(이)가 리더에포크 ${fact.leaderEpoch}의 리더로 뽑혔지만, 아직 통보를 받지 못했습니다.`,
     logOffline: (fact) => koreanSentence`${leader(fact.leader)}(이)가 리더이지만, 로그가 든 디렉터리가 고장 났습니다.`,
     electing: () => koreanSentence`ISR에 살아 있는 브로커가 있지만, 컨트롤러가 아직 리더로 뽑지 않았습니다.`,

@@ -13,7 +13,7 @@ export function explainHighWatermark(context: ExplanationContext, partition: Par
   const { key } = partition;
   return {
     subject: {
-      type: 'waterStands',
+      type: 'highWatermarkAt',
       key,
       offset: partitionHighWatermark(replicaRows(context.view.brokers, key), partition),
     },
@@ -35,7 +35,7 @@ function stepsOf(context: ExplanationContext, partition: PartitionView, fact: Hi
     case 'electing':
     case 'leaderDown':
       return leaderlessSteps(context, partition);
-    case 'hearsLater':
+    case 'leaderNotNotified':
     case 'logOffline':
       return uninformedLeaderSteps(context, partition);
     case 'underMinIsr':
@@ -44,14 +44,14 @@ function stepsOf(context: ExplanationContext, partition: PartitionView, fact: Hi
         factStep(context, fact, { ...about, by: lastLeaderOrIsrEvent(context, partition) }),
         ...outOfSyncReplicaSteps(context, partition),
       ];
-    case 'allHave': {
+    case 'allCaughtUp': {
       const rise = lastHighWatermarkAdvance(context, partition);
       return [
         factStep(context, fact, { ...about, by: rise }),
         ...(rise === null ? [] : highWatermarkAdvanceChain(context, partition, rise)),
       ];
     }
-    case 'leastEnd':
+    case 'lowestLogEnd':
       return [
         factStep(context, fact, {
           ...about,
@@ -61,6 +61,6 @@ function stepsOf(context: ExplanationContext, partition: PartitionView, fact: Hi
     case 'notFetched':
     case 'fetchedUpTo':
       // Omit the lag limit for followers that are keeping up.
-      return followerBehind(context, partition, fact).filter((step) => step.fact.type !== 'staysWhile');
+      return followerBehind(context, partition, fact).filter((step) => step.fact.type !== 'lagLimit');
   }
 }

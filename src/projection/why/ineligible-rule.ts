@@ -51,14 +51,14 @@ export function ineligibleReplica(
     const brokerId = active === null ? undefined : requested.event.isr.find((member) => !isLive(active, member));
     if (active === null || brokerId === undefined) continue;
     const isStopping = isRegistered(active, brokerId);
-    const judged = factStep(
+    const ineligibleStep = factStep(
       context,
       { type: 'ineligible', brokerId, isStopping },
       { host: hostOfBroker(context, brokerId), key, by: answered },
     );
     return [
       eventStep(requested),
-      { ...judged, message: handledMessage(context, heard) },
+      { ...ineligibleStep, message: handledMessage(context, heard) },
       ...(isStopping
         ? shutdownSteps(context, causes, { brokerId, atUs })
         : unregisteredSteps(context, { brokerId, atUs })),
@@ -80,8 +80,8 @@ function fencedMemberSteps(
   const host = hostOfBroker(context, brokerId);
   const isStopping = registrationOf(image, brokerId)?.inControlledShutdown === true;
   const cause = isStopping
-    ? findLastEvent(context.told, 'ProcessStopping', (_, record) => record.host === host, atUs)
-    : findLastEvent(context.told, 'BrokerFenced', (event) => event.brokerId === brokerId, atUs + 1);
+    ? findLastEvent(context.notableEvents, 'ProcessStopping', (_, record) => record.host === host, atUs)
+    : findLastEvent(context.notableEvents, 'BrokerFenced', (event) => event.brokerId === brokerId, atUs + 1);
   return [
     eventStep(requested),
     factStep(
@@ -117,7 +117,7 @@ function shutdownSteps(
   const heard = causes.lastStep(tells, { atUs, withinUs: SEARCHED_US });
   const host = hostOfBroker(context, brokerId);
   const stopped = findLastEvent(
-    context.told,
+    context.notableEvents,
     'ProcessStopping',
     (_, record) => record.host === host,
     heard?.id.atUs ?? atUs,
@@ -128,7 +128,7 @@ function shutdownSteps(
 /** Explains what ended the broker's registration. */
 function unregisteredSteps(context: ExplanationContext, { brokerId, atUs }: IneligibleBroker): readonly WhyStep[] {
   const closed = findLastEvent(
-    context.told,
+    context.notableEvents,
     'ZooKeeperSessionClosed',
     (one) => registeredBroker(one) === brokerId,
     atUs,
@@ -136,7 +136,7 @@ function unregisteredSteps(context: ExplanationContext, { brokerId, atUs }: Inel
   if (closed === null) return [];
   // A controller elected after the session closed never handled this broker's failure.
   const seen = findLastEvent(
-    context.told,
+    context.notableEvents,
     'BrokerFailureHandled',
     (one, { id }) => one.brokerIds.includes(brokerId) && id.atUs > closed.id.atUs,
     atUs,

@@ -42,14 +42,14 @@ function inSyncSteps(context: ExplanationContext, partition: PartitionView, brok
   const replica = replicaOn(context, leader, key);
   const known = replica?.followers.find((row) => row.brokerId === brokerId)?.logEndOffset ?? null;
   const leaderRuns =
-    downtimeCause(context.told, hostOfBroker(context, leader ?? -1) ?? '', context.world.nowUs) === null;
+    downtimeCause(context.notableEvents, hostOfBroker(context, leader ?? -1) ?? '', context.world.nowUs) === null;
   if (leader !== null && leader >= 0 && leaderRuns && replica?.role !== 'leader')
     return uninformedLeaderSteps(context, partition);
   if (leader === null || leader < 0 || replica?.role !== 'leader')
     return [
       factStep(
         context,
-        { type: 'isrStands', leader: leader ?? -1 },
+        { type: 'isrUnchanged', leader: leader ?? -1 },
         { host, key, by: lastLeaderOrIsrEvent(context, partition) },
       ),
       ...leaderlessSteps(context, partition),
@@ -76,7 +76,7 @@ function inSyncSteps(context: ExplanationContext, partition: PartitionView, brok
 function outOfSyncSteps(context: ExplanationContext, partition: PartitionView, brokerId: BrokerId): readonly WhyStep[] {
   if (partition.leader === null) return leaderlessSteps(context, partition);
   const host = hostOfBroker(context, brokerId);
-  const runs = host !== null && unreachabilityCause(context.told, host, context.world.nowUs) === null;
+  const runs = host !== null && unreachabilityCause(context.notableEvents, host, context.world.nowUs) === null;
   const now = runs ? rejoinSteps(context, partition, brokerId) : [];
   // ZooKeeper commits a change before the controller gets the response and emits its event.
   const commit =
@@ -140,7 +140,7 @@ function allowedLagSteps(
   brokerId: BrokerId,
 ): readonly WhyStep[] {
   const { key, leader } = partition;
-  const { world, told: entry } = context;
+  const { world, notableEvents: entry } = context;
   const caughtUpMs = caughtUpAt(context, partition, brokerId);
   const maxLagMs = leader === null ? undefined : brokerConfig(context, leader)?.replicaLagTimeMaxMs;
   const host = hostOfBroker(context, brokerId);
@@ -152,7 +152,7 @@ function allowedLagSteps(
   if (fenced.length > 0) return fenced;
   const fact: WhyFact = isSilent
     ? { type: 'mayLag', brokerId, maxLagMs, untilUs, isOver: untilUs <= world.nowUs }
-    : { type: 'staysWhile', maxLagMs };
+    : { type: 'lagLimit', maxLagMs };
   return [factStep(context, fact, { host, key, by: lastFetch(context, partition, brokerId) })];
 }
 
@@ -182,7 +182,7 @@ function rejoinSteps(context: ExplanationContext, partition: PartitionView, brok
   if (replica === null || leader === null || leader < 0) return [];
   const isStarting = context.view.brokers.find((broker) => broker.brokerId === brokerId)?.process === 'starting';
   if (isStarting) {
-    const by = findLastEvent(context.told, 'ProcessStarting', (_, record) => record.host === host);
+    const by = findLastEvent(context.notableEvents, 'ProcessStarting', (_, record) => record.host === host);
     return [factStep(context, { type: 'starts', brokerId }, { host, key, by })];
   }
   const offset = replica.followers.find((row) => row.brokerId === brokerId)?.logEndOffset ?? null;
@@ -192,13 +192,13 @@ function rejoinSteps(context: ExplanationContext, partition: PartitionView, brok
       ? { type: 'notFetched', brokerId, leader, leaderEpoch }
       : offset < highWatermark
         ? { type: 'needsHighWatermark', brokerId, offset, highWatermark }
-        : { type: 'askedIn', brokerId, leader };
+        : { type: 'isrExpansionRequested', brokerId, leader };
   return [factStep(context, fact, { host, key, by: lastFetch(context, partition, brokerId) })];
 }
 
 /** Returns the latest ISR change, with or without an election, that matches the predicate. */
 function isrChange(
-  { told: entry }: ExplanationContext,
+  { notableEvents: entry }: ExplanationContext,
   { topic, partition }: PartitionView,
   did: (before: readonly BrokerId[], after: readonly BrokerId[]) => boolean,
 ): TraceRecord | null {

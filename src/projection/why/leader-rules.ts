@@ -29,12 +29,13 @@ import type { Explanation, WhyFact, WhyStep } from './why-view.ts';
 export function explainLeader(context: ExplanationContext, partition: PartitionView): Explanation {
   const { key, leader, leaderEpoch } = partition;
   const host = leader === null || leader < 0 ? null : hostOfBroker(context, leader);
-  const leads = host !== null && leader !== null && downtimeCause(context.told, host, context.world.nowUs) === null;
-  if (!leads) return { subject: { type: 'nobodyLeads', key }, steps: leaderlessSteps(context, partition) };
-  const hasHeard = replicaOn(context, leader, key)?.role === 'leader';
+  const leads =
+    host !== null && leader !== null && downtimeCause(context.notableEvents, host, context.world.nowUs) === null;
+  if (!leads) return { subject: { type: 'hasNoLeader', key }, steps: leaderlessSteps(context, partition) };
+  const isNotified = replicaOn(context, leader, key)?.role === 'leader';
   return {
     subject: { type: 'leads', key, leader, leaderEpoch },
-    steps: hasHeard ? epochSteps(context, partition) : uninformedLeaderSteps(context, partition),
+    steps: isNotified ? epochSteps(context, partition) : uninformedLeaderSteps(context, partition),
   };
 }
 
@@ -47,7 +48,7 @@ export function epochSteps(
   { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
   beforeUs = Infinity,
 ): readonly WhyStep[] {
-  const words = context.told.flatMap((record) => {
+  const words = context.notableEvents.flatMap((record) => {
     const { event, id } = record;
     const isWord = event.type === 'LeaderElected' || event.type === 'LeaderEpochRaised' || event.type === 'IsrChanged';
     return isWord && event.topic === topic && event.partition === partition && id.atUs < beforeUs
@@ -71,7 +72,7 @@ export function uninformedLeaderSteps(context: ExplanationContext, partition: Pa
   const { key, leader, leaderEpoch } = partition;
   const host = hostOfBroker(context, leader ?? -1);
   if (replicaOn(context, leader, key)?.role === 'failed') {
-    const failed = findLastEvent(context.told, 'LogDirFailed', (_, record) => record.host === host);
+    const failed = findLastEvent(context.notableEvents, 'LogDirFailed', (_, record) => record.host === host);
     return [
       factStep(context, { type: 'logOffline', leader: leader ?? -1 }, { host, key, by: failed }),
       ...(failed === null ? [] : causalChainOf(context, failed)),
@@ -80,7 +81,7 @@ export function uninformedLeaderSteps(context: ExplanationContext, partition: Pa
   if (context.view.brokers.some((broker) => broker.host === host && broker.process === 'starting'))
     return leaderlessSteps(context, partition);
   const by = lastCommitOn(context, partition) ?? lastLeaderOrIsrEvent(context, partition);
-  const step = factStep(context, { type: 'hearsLater', leader: leader ?? -1, leaderEpoch }, { host, key, by });
+  const step = factStep(context, { type: 'leaderNotNotified', leader: leader ?? -1, leaderEpoch }, { host, key, by });
   const message = context.view.messages.find(({ api, to }) => api === 'LeaderAndIsr' && to === host);
   return [
     message === undefined ? step : { ...step, message },
@@ -136,10 +137,11 @@ export function fencingSteps(
 ): readonly WhyStep[] {
   const fencing = fencingOf(context.world, brokerId);
   const host = hostOfBroker(context, brokerId);
-  const controller = findLastEvent(context.told, 'ControllerActivated', () => true)?.host;
+  const controller = findLastEvent(context.notableEvents, 'ControllerActivated', () => true)?.host;
   if (fencing === null || fencing.atUs >= beforeUs || host === null || controller === undefined) return [];
   const isStarting = context.view.brokers.some((broker) => broker.host === host && broker.process === 'starting');
-  if (!isStarting && unreachabilityCause(context.told, host, context.world.nowUs, [controller]) === null) return [];
+  if (!isStarting && unreachabilityCause(context.notableEvents, host, context.world.nowUs, [controller]) === null)
+    return [];
   const from = rankOf(context, host);
   const by = lastStepOf(context, controller, (step) => isRequest(step, { from, api: 'BrokerHeartbeat' }));
   return [factStep(context, { type: 'fencedAt', brokerId, ...fencing }, { host, key, by })];
@@ -147,7 +149,7 @@ export function fencingSteps(
 
 /** Explains why ZooKeeper has no quorum, or why KRaft has no working active controller. Returns null otherwise. */
 export function quorumSteps(context: ExplanationContext): readonly WhyStep[] | null {
-  const { told: entry, world, view } = context;
+  const { notableEvents: entry, world, view } = context;
   const hosts = quorumHosts(context);
   const needed = Math.floor(hosts.length / 2) + 1;
   const hasControllers = isKRaft(view.run.servers);

@@ -51,7 +51,7 @@ export function lostRanges(context: ExplanationContext, key: PartitionKey): read
 /** Returns the partition's elections and the process starts of the broker that was leader at the time. */
 function leadershipStarts(context: ExplanationContext, key: PartitionKey): readonly TraceRecord[] {
   let leader: string | null = null;
-  return context.told.filter(({ event, host }) => {
+  return context.notableEvents.filter(({ event, host }) => {
     if (event.type !== 'LeaderElected' || keyOf(event) !== key)
       return event.type === 'ProcessStarting' && host === leader;
     leader = hostOfBroker(context, event.leader);

@@ -31,7 +31,7 @@ export function explainMessage(context: ExplanationContext, id: number): Explana
   const ordinary = {
     ...factStep(
       context,
-      { type: message.answer ? 'answers' : 'saysAgain', from, api },
+      { type: message.answer ? 'answers' : 'periodicRequest', from, api },
       { host: from, key: null, by: sender },
     ),
     message,

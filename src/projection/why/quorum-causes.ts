@@ -108,14 +108,14 @@ function decisionCauses(context: ExplanationContext, record: TraceRecord, decisi
   const heartbeat = handledMessage(context, decision);
   const reported = wantShutDown ? 'ProcessStopping' : 'LogDirFailed';
   const unfenced = findLastEvent(
-    context.told,
+    context.notableEvents,
     'BrokerUnfenced',
     (event, { id }) => event.brokerId === brokerId && id.atUs >= atUs,
     record.id.atUs + 1,
   );
   const cause =
     unfenced === null && (wantShutDown || offlineLogDirs.length > 0)
-      ? findLastEvent(context.told, reported, (_, one) => one.host === host, atUs)
+      ? findLastEvent(context.notableEvents, reported, (_, one) => one.host === host, atUs)
       : lastEventAbout(context, RETURNS, [host], atUs);
   return {
     steps: [
@@ -126,7 +126,7 @@ function decisionCauses(context: ExplanationContext, record: TraceRecord, decisi
 }
 
 /** Returns the brokers that a committed record fenced or took out of an ISR, or whose ELR membership it changed. */
-function affectedBrokers({ told }: ExplanationContext, { event, id }: TraceRecord): readonly number[] {
+function affectedBrokers({ notableEvents }: ExplanationContext, { event, id }: TraceRecord): readonly number[] {
   if (event.type === 'BrokerFenced') return [event.brokerId];
   if (event.type === 'IsrChanged') return isrChange(event).removed;
   if (event.type === 'ElrChanged') {
@@ -136,14 +136,14 @@ function affectedBrokers({ told }: ExplanationContext, { event, id }: TraceRecor
   if (event.type !== 'LeaderElected') return [];
   const isEarlier = (one: RecordOf<'LeaderElected'>['event']): boolean =>
     one.topicId === event.topicId && one.partition === event.partition && one.leaderEpoch < event.leaderEpoch;
-  const previous = findLastEvent(told, 'LeaderElected', isEarlier, id.atUs + 1);
+  const previous = findLastEvent(notableEvents, 'LeaderElected', isEarlier, id.atUs + 1);
   return previous === null ? [] : [previous.event.leader];
 }
 
 /** Explains an election: why the winner stood, what completed the majority, and what became of the previous leader. */
 function electionSteps(context: ExplanationContext, causes: Causes, won: TraceRecord): readonly WhyStep[] {
   const { atUs } = won.id;
-  const previous = findLastEvent(context.told, 'ControllerActivated', () => true, atUs);
+  const previous = findLastEvent(context.notableEvents, 'ControllerActivated', () => true, atUs);
   if (previous === null) return [{ ...eventStep(won), fact: { type: 'scenarioBegan' } }];
   const hosts = quorumHosts(context);
   const returned = lastEventAbout(context, RETURNS, hosts, atUs);
@@ -166,9 +166,9 @@ function electionSteps(context: ExplanationContext, causes: Causes, won: TraceRe
 /** Explains why a controller stopped being active: it was stopped, lost its majority, or had been replaced. */
 function resignationSteps(context: ExplanationContext, causes: Causes, record: TraceRecord): readonly WhyStep[] {
   const { host, id } = record;
-  const own = unreachabilityCause(context.told, host, id.atUs, []);
+  const own = unreachabilityCause(context.notableEvents, host, id.atUs, []);
   if (own !== null) return [eventStep(own)];
-  const successor = findLastEvent(context.told, 'ControllerActivated', () => true, id.atUs);
+  const successor = findLastEvent(context.notableEvents, 'ControllerActivated', () => true, id.atUs);
   return [
     ...roleSteps(causes, record, () => true),
     ...(successor === null || successor.host === host
@@ -180,7 +180,7 @@ function resignationSteps(context: ExplanationContext, causes: Causes, record: T
 /** Returns the faults that kept the other voters from reaching a controller. */
 function absentVoters(context: ExplanationContext, host: HostName, atUs: InstantUs): readonly TraceRecord[] {
   return quorumHosts(context).flatMap((other) =>
-    other === host ? [] : (unreachabilityCause(context.told, other, atUs, [host]) ?? []),
+    other === host ? [] : (unreachabilityCause(context.notableEvents, other, atUs, [host]) ?? []),
   );
 }
 
@@ -208,7 +208,8 @@ function faultSteps(
   peers: readonly HostName[],
 ): readonly WhyStep[] {
   const fault =
-    unreachabilityCause(context.told, host, atUs, peers) ?? lastEventAbout(context, FAULTS, [host], atUs, peers);
+    unreachabilityCause(context.notableEvents, host, atUs, peers) ??
+    lastEventAbout(context, FAULTS, [host], atUs, peers);
   return fault === null ? [] : [eventStep(fault)];
 }
 
@@ -224,5 +225,7 @@ function lastEventAbout(
     event.type === 'LinkCut' || event.type === 'LinkHealed'
       ? (hosts.includes(host) && peers.includes(event.to)) || (hosts.includes(event.to) && peers.includes(host))
       : hosts.includes(host);
-  return context.told.findLast((one) => one.id.atUs <= atUs && types.has(one.event.type) && isAbout(one)) ?? null;
+  return (
+    context.notableEvents.findLast((one) => one.id.atUs <= atUs && types.has(one.event.type) && isAbout(one)) ?? null
+  );
 }

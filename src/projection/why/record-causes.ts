@@ -32,7 +32,7 @@ export function highWatermarkAdvanceChain(
   const brokerId = brokerIdOf(servers, fetch.from) ?? -1;
   const copied = factStep(
     context,
-    { type: 'lastToCopy', brokerId, offset: highWatermark - 1 },
+    { type: 'lastToReplicate', brokerId, offset: highWatermark - 1 },
     { host: fetch.from, key, by: rise },
   );
   return [eventStep(entry), copied, ...appendChain(context, partition, highWatermark - 1)];

@@ -51,7 +51,12 @@ export function explainRequest(context: ExplanationContext, refused: RejectedReq
     case 'FENCED_LEADER_EPOCH':
       return outOfDate(context, refused);
     case 'KAFKA_STORAGE_ERROR': {
-      const failed = findLastEvent(context.told, 'LogDirFailed', (_, record) => record.host === host, id.atUs + 1);
+      const failed = findLastEvent(
+        context.notableEvents,
+        'LogDirFailed',
+        (_, record) => record.host === host,
+        id.atUs + 1,
+      );
       return failed === null ? [] : causalChainOf(context, failed);
     }
     case 'INVALID_PRODUCER_EPOCH':
@@ -78,8 +83,11 @@ function rejectingBroker(context: ExplanationContext, refused: RejectedRequest):
   return brokersAt(context, refused).find(({ identity }) => identity.brokerId === refused.event.brokerId);
 }
 
-function eventsUpTo({ told: entry }: ExplanationContext, { id }: RejectedRequest): Pick<ExplanationContext, 'told'> {
-  return { told: entry.filter((record) => record.id.atUs <= id.atUs) };
+function eventsUpTo(
+  { notableEvents: entry }: ExplanationContext,
+  { id }: RejectedRequest,
+): Pick<ExplanationContext, 'notableEvents'> {
+  return { notableEvents: entry.filter((record) => record.id.atUs <= id.atUs) };
 }
 
 function outOfDate(context: ExplanationContext, refused: RejectedRequest): readonly WhyStep[] {
@@ -97,10 +105,10 @@ function outOfDate(context: ExplanationContext, refused: RejectedRequest): reado
 function notLeader(context: ExplanationContext, refused: RejectedRequest): readonly WhyStep[] {
   const { event, host, id } = refused;
   const key = keyOf(event) ?? '';
-  const elected = findLastEvent(context.told, 'LeaderElected', (one) => keyOf(one) === key, id.atUs);
+  const elected = findLastEvent(context.notableEvents, 'LeaderElected', (one) => keyOf(one) === key, id.atUs);
   if (elected?.event.leader !== event.brokerId) return outOfDate(context, refused);
   const deleted = findLastEvent(
-    context.told,
+    context.notableEvents,
     'TopicDeletionQueued',
     (one, record) => one.topic === event.topic && record.id.atUs > elected.id.atUs,
     id.atUs,
@@ -109,9 +117,9 @@ function notLeader(context: ExplanationContext, refused: RejectedRequest): reado
   const broker = rejectingBroker(context, refused);
   if (broker === undefined || mapGet(broker.partitions, key)?.role.kind === 'leader')
     return epochSteps(context, event, id.atUs);
-  const unaware = factStep(context, { type: 'leadsUnawares', brokerId: event.brokerId }, { host, key, by: refused });
+  const unaware = factStep(context, { type: 'notLeadingYet', brokerId: event.brokerId }, { host, key, by: refused });
   const started = findLastEvent(
-    context.told,
+    context.notableEvents,
     'ProcessStarting',
     (_, record) => record.host === host && record.id.atUs > elected.id.atUs,
     id.atUs,
@@ -147,7 +155,7 @@ function notEnoughReplicas(context: ExplanationContext, refused: RejectedRequest
       // The replica restarted but has not rejoined, or cannot reach ZooKeeper. Use the root cause of its removal from
       // the ISR.
       const left = findLastEvent(
-        context.told,
+        context.notableEvents,
         'IsrChanged',
         (one) => keyOf(one) === key && one.previousIsr.includes(brokerId) && !one.isr.includes(brokerId),
         id.atUs,
@@ -165,7 +173,7 @@ function timedOut(context: ExplanationContext, refused: RejectedRequest): readon
   const { event, host, id } = refused;
   const key = keyOf(event) ?? '';
   const fact = factStep(context, { type: 'timedOut' }, { host, key, by: refused });
-  const elected = findLastEvent(context.told, 'LeaderElected', (one) => keyOf(one) === key, id.atUs);
+  const elected = findLastEvent(context.notableEvents, 'LeaderElected', (one) => keyOf(one) === key, id.atUs);
   if (elected !== null && elected.event.leader >= 0 && elected.event.leader !== event.brokerId) {
     const deposed = { type: 'deposed', brokerId: event.brokerId, leader: elected.event.leader } as const;
     return [fact, factStep(context, deposed, { host, key, by: elected }), ...causalChainOf(context, elected)];
@@ -177,7 +185,7 @@ function timedOut(context: ExplanationContext, refused: RejectedRequest): readon
   if (leader.features.holdsBelowMinIsr && isUnderMinIsr(then, then.role, leader.features))
     return [
       fact,
-      factStep(context, { type: 'waterHeld' }, { host, key, by: refused }),
+      factStep(context, { type: 'highWatermarkHeld' }, { host, key, by: refused }),
       ...notEnoughReplicas(context, refused),
     ];
   const isr = maximalIsr(then.role);
@@ -219,13 +227,13 @@ function outOfOrder(context: ExplanationContext, refused: RejectedRequest): read
     );
     const isSince = (record: TraceRecord): boolean => record.id.atUs > written.id.atUs;
     const off = findLastEvent(
-      context.told,
+      context.notableEvents,
       'PoweredOff',
       (_, record) => record.host === host && isSince(record),
       id.atUs,
     );
     const elected = findLastEvent(
-      context.told,
+      context.notableEvents,
       'LeaderElected',
       (one) => keyOf(one) === key && one.leader === brokerId,
       id.atUs,
@@ -254,8 +262,8 @@ function outOfOrder(context: ExplanationContext, refused: RejectedRequest): read
     const its = sequenceOf(causes, one);
     return its === null || sequence === null ? written !== null : its < sequence;
   };
-  const earlier = context.told
-    .slice(0, context.told.indexOf(refused))
+  const earlier = context.notableEvents
+    .slice(0, context.notableEvents.indexOf(refused))
     .filter((record): record is RejectedRequest => record.event.type === 'RequestRefused' && isIt(record.event, record))
     .findLast(isEarlier);
   if (earlier === undefined) return [gap, ...chain];
@@ -277,8 +285,12 @@ function sequenceOf(causes: Causes, { event, id }: RejectedRequest): number | nu
 
 /** Returns the producer's last batch that any leader of the partition appended. */
 function lastWritten(context: ExplanationContext, { event, id }: RejectedRequest): RecordOf<'RecordsAppended'> | null {
-  const producerId = findLastEvent(context.told, 'ProducerIdAssigned', ({ client }) => client === event.from, id.atUs)
-    ?.event.producerId;
+  const producerId = findLastEvent(
+    context.notableEvents,
+    'ProducerIdAssigned',
+    ({ client }) => client === event.from,
+    id.atUs,
+  )?.event.producerId;
   if (producerId === undefined) return null;
   const isIt = (record: TraceRecord): record is RecordOf<'RecordsAppended'> => {
     const one = record.event;
@@ -334,21 +346,21 @@ function unknownPartition(context: ExplanationContext, refused: RejectedRequest)
   const key = keyOf(meant.event) ?? '';
   const about = { host, key, by: refused };
   const first =
-    context.told.find(
+    context.notableEvents.find(
       (record) =>
         record.event.type === 'LeaderElected' && record.event.topicId === topicId && keyOf(record.event) === key,
     ) ?? meant;
   const deleted = findLastEvent(
-    context.told,
+    context.notableEvents,
     'TopicDeletionQueued',
     (one, record) => one.topic === topic && record.id.atUs > first.id.atUs,
     id.atUs + 1,
   );
   if (deleted !== null)
     return [factStep(context, { type: 'noSuchPartition', brokerId, key }, about), ...causalChainOf(context, deleted)];
-  const unheard = factStep(context, { type: 'unheardOf', brokerId, key }, about);
+  const unheard = factStep(context, { type: 'partitionNotInMetadata', brokerId, key }, about);
   const started = findLastEvent(
-    context.told,
+    context.notableEvents,
     'ProcessStarting',
     (_, record) => record.host === host && record.id.atUs > first.id.atUs,
     id.atUs,
@@ -357,7 +369,7 @@ function unknownPartition(context: ExplanationContext, refused: RejectedRequest)
     return [unheard, ...causalChainOf(context, first), ...unreachabilityChain(context, first.host, id.atUs, [host])];
   return [
     unheard,
-    factStep(context, { type: 'startsBlank' }, { host, key, by: started }),
+    factStep(context, { type: 'startsWithoutMetadata' }, { host, key, by: started }),
     eventStep(started),
     ...previousStopChain(context, host, id.atUs),
   ];
@@ -373,7 +385,7 @@ function requestedPartitionElection(
 ): RecordOf<'LeaderElected'> | null {
   const { event, id } = refused;
   if (event.topic !== '')
-    return findLastEvent(context.told, 'LeaderElected', (one) => keyOf(one) === keyOf(event), id.atUs);
+    return findLastEvent(context.notableEvents, 'LeaderElected', (one) => keyOf(one) === keyOf(event), id.atUs);
   const metadata = rejectingBroker(context, refused)?.metadata;
   if (metadata === undefined) return null;
   // Events hold topic ids in Kafka's base64 form, while metadata and requests hold them in hex.
@@ -387,14 +399,14 @@ function requestedPartitionElection(
     .flatMap(
       ({ topicId }) =>
         findLastEvent(
-          context.told,
+          context.notableEvents,
           'LeaderElected',
           (one) => isUnknown(one) && one.topicId === uuidToBase64(topicId),
           id.atUs,
         ) ?? [],
     );
   // Identical rejections from one fetch are emitted in the order of the request's topics.
-  const alike = context.told.filter(
+  const alike = context.notableEvents.filter(
     (record) =>
       record.id.machine === id.machine &&
       record.id.step === id.step &&
@@ -402,12 +414,12 @@ function requestedPartitionElection(
       keyOf(record.event) === keyOf(event),
   );
   if (named.length === alike.length) return named[alike.indexOf(refused)] ?? null;
-  const latest = findLastEvent(context.told, 'LeaderElected', isUnknown, id.atUs);
+  const latest = findLastEvent(context.notableEvents, 'LeaderElected', isUnknown, id.atUs);
   const isRival = (one: RecordOf<'LeaderElected'>['event']): boolean =>
     isUnknown(one) &&
     one.topic !== latest?.event.topic &&
-    findLastEvent(context.told, 'TopicDeletionQueued', ({ topic }) => topic === one.topic, id.atUs) === null;
-  return findLastEvent(context.told, 'LeaderElected', isRival, id.atUs) === null ? latest : null;
+    findLastEvent(context.notableEvents, 'TopicDeletionQueued', ({ topic }) => topic === one.topic, id.atUs) === null;
+  return findLastEvent(context.notableEvents, 'LeaderElected', isRival, id.atUs) === null ? latest : null;
 }
 
 /** Returns the rejected Fetch request, if it was rejected on arrival. */
@@ -456,7 +468,7 @@ function outOfRange(context: ExplanationContext, refused: RejectedRequest): read
     { host, key, by: refused },
   );
   if (isAbove) return [fact, ...beyondEnd(context, refused, offset)];
-  const deleted = eventsUpTo(context, refused).told.findLast(
+  const deleted = eventsUpTo(context, refused).notableEvents.findLast(
     (record) =>
       record.host === host &&
       keyOf(record.event) === key &&
@@ -475,7 +487,7 @@ function beyondEnd(context: ExplanationContext, refused: RejectedRequest, offset
   if (!leaders.some(({ identity }) => identity.brokerId === event.brokerId)) {
     const isThere = leaders.some(({ partitions }) => (mapGet(partitions, key)?.log.logEndOffset ?? 0) >= offset);
     return isThere
-      ? [factStep(context, { type: 'followsBehind', brokerId: event.brokerId }, { host, key, by: refused })]
+      ? [factStep(context, { type: 'followerBehindOffset', brokerId: event.brokerId }, { host, key, by: refused })]
       : [];
   }
   const reaches = ({ event: one }: TraceRecord): boolean =>
@@ -488,7 +500,7 @@ function beyondEnd(context: ExplanationContext, refused: RejectedRequest, offset
     own === null
       ? null
       : findLastEvent(
-          context.told,
+          context.notableEvents,
           'PoweredOff',
           (_, record) => record.host === host && record.id.atUs >= own.id.atUs,
           id.atUs,

@@ -8,9 +8,9 @@ import { MAX_STEPS, type WhyStep } from './why-view.ts';
 export function shorten(steps: readonly WhyStep[]): readonly WhyStep[] {
   const seen = new Set<string>();
   const distinct = steps.filter((step) => {
-    const said = JSON.stringify(step.fact.type === 'event' ? [step.event, step.fact.event] : step.fact);
-    const isNew = !seen.has(said);
-    seen.add(said);
+    const signature = JSON.stringify(step.fact.type === 'event' ? [step.event, step.fact.event] : step.fact);
+    const isNew = !seen.has(signature);
+    seen.add(signature);
     return isNew;
   });
   const weights = distinct.map((step, i) => (i === 0 || i === distinct.length - 1 ? Infinity : weightOf(step)));

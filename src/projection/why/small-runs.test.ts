@@ -62,7 +62,7 @@ describe('a run with a cut link, a slow consumer and a paused consumer', () => {
   test('explains a follower that lags behind a cut link and is then removed from the ISR', () => {
     run.playTo(31_000);
     const waits = run.ask({ kind: 'highWatermark', key: 'orders-0' });
-    expect(stepTypes(waits)).toEqual(['leastEnd', 'fetchedUpTo', 'mayLag', 'LinkCut']);
+    expect(stepTypes(waits)).toEqual(['lowestLogEnd', 'fetchedUpTo', 'mayLag', 'LinkCut']);
     expect(last(waits, 'en')).toBe('The network link between broker 1 and broker 2 was cut.');
     expect(last(waits, 'ko')).toBe('브로커 1과 브로커 2 사이의 네트워크 연결이 끊겼습니다.');
     run.playTo(44_000);

@@ -26,7 +26,7 @@ export interface WhyTemplates {
 
 /** The templates that explain a high watermark. */
 export interface HighWatermarkTemplates {
-  readonly waterStands: WhyTemplates['subjects']['waterStands'];
+  readonly highWatermarkAt: WhyTemplates['subjects']['highWatermarkAt'];
   readonly facts: Pick<WhyTemplates['facts'], HighWatermarkFact['type']>;
 }
 

@@ -52,14 +52,16 @@ export function explainTruncation(context: ExplanationContext, cut: RecordOf<'Lo
   const key = keyOf(event) ?? '';
   const plain = { type: 'event', host, event } as const;
   const elected = findLastEvent(
-    context.told,
+    context.notableEvents,
     'LeaderElected',
     (one) => keyOf(one) === key && one.leader >= 0 && one.leader !== event.brokerId,
     cut.id.atUs,
   );
   const to = elected === null ? event.from : firstMissingOffset(context, cut, elected);
   const rule =
-    event.reason === 'highWatermark' ? [factStep(context, { type: 'cutsToWater' }, { host, key, by: cut })] : [];
+    event.reason === 'highWatermark'
+      ? [factStep(context, { type: 'truncatesToHighWatermark' }, { host, key, by: cut })]
+      : [];
   if (elected === null || to >= event.from) {
     const chain = causalChainOf(context, cut);
     return { subject: plain, steps: rule.length + chain.length > 1 ? [...rule, ...chain.slice(1)] : chain };
@@ -77,7 +79,7 @@ export function explainTruncation(context: ExplanationContext, cut: RecordOf<'Lo
       subject: plain,
       steps: [
         parted,
-        factStep(context, { type: 'notPromised' }, { host, key, by: cut }),
+        factStep(context, { type: 'notAcknowledged' }, { host, key, by: cut }),
         ...causalChainOf(context, elected),
       ],
     };
@@ -154,7 +156,7 @@ function lossSteps(
   const isOwn = brokerId === leader && acknowledged.id.atUs > elected.id.atUs;
   const as = strategy === 'unclean' && !isOwn ? 'outsider' : acks === -1 || brokerId === leader ? 'loser' : 'member';
   const loss = findLastEvent(
-    context.told,
+    context.notableEvents,
     'PoweredOff',
     (_, record) => record.host === leaderHost && record.id.atUs > acknowledged.id.atUs - IN_FLIGHT_US,
     elected.id.atUs,
@@ -166,7 +168,11 @@ function lossSteps(
         : [eventStep(loss)]
       : unreachabilityChain(context, leaderHost ?? '', acknowledged.id.atUs, [hostOfBroker(context, brokerId)]);
   return [
-    factStep(context, { type: 'notCopied', brokerId: leader, offset, end, as }, { host: leaderHost, key, by: elected }),
+    factStep(
+      context,
+      { type: 'notReplicated', brokerId: leader, offset, end, as },
+      { host: leaderHost, key, by: elected },
+    ),
     ...(as === 'loser' ? corruptionSteps(context, elected, { end, sinceUs: acknowledged.id.atUs, untilUs }) : []),
     ...(ended === null ? [] : [eventStep(ended)]),
     factStep(
@@ -184,7 +190,7 @@ function lossSteps(
  * if there was none.
  */
 function corruptionSteps(
-  { told: entry }: ExplanationContext,
+  { notableEvents: entry }: ExplanationContext,
   elected: RecordOf<'LeaderElected'>,
   { end, sinceUs, untilUs }: { readonly end: Offset; readonly sinceUs: InstantUs; readonly untilUs: InstantUs },
 ): readonly WhyStep[] {
@@ -249,14 +255,17 @@ function acknowledgedBefore(
   for (const election of leaderships.slice(-SEARCHED_TERMS).toReversed()) {
     const copied = election === own ? null : acknowledgedIn(context, election, gone);
     // Records written while the replica was down cannot be the ones that it has at these offsets.
-    if (copied !== null && downtimeCause(context.told, cut.host, copied.acknowledged.id.atUs - IN_FLIGHT_US) === null)
+    if (
+      copied !== null &&
+      downtimeCause(context.notableEvents, cut.host, copied.acknowledged.id.atUs - IN_FLIGHT_US) === null
+    )
       return copied;
   }
   return null;
 }
 
 function electionsOf(
-  { told: entry }: ExplanationContext,
+  { notableEvents: entry }: ExplanationContext,
   key: PartitionKey,
   beforeUs: InstantUs,
 ): readonly RecordOf<'LeaderElected'>[] {
@@ -304,8 +313,8 @@ function acknowledgedIn(
   // A failed restart may have stopped the broker again. Use the end of the process that sent the acknowledgment.
   const isNext = (one: TraceRecord): boolean =>
     one.host === host && one.event.type === 'ProcessStarting' && one.id.atUs > acknowledged.id.atUs;
-  const started = context.told.find((one) => one.id.atUs < atUs && isNext(one));
-  const own = started === undefined ? ended : downtimeCause(context.told, started.host, started.id.atUs - 1);
+  const started = context.notableEvents.find((one) => one.id.atUs < atUs && isNext(one));
+  const own = started === undefined ? ended : downtimeCause(context.notableEvents, started.host, started.id.atUs - 1);
   return { brokerId, acknowledged, offset: Math.max(offset, acknowledged.event.baseOffset), end, ended: own };
 }
 
@@ -318,7 +327,7 @@ function endOf(
   election: RecordOf<'LeaderElected'>,
   gone: MissingRange,
 ): { readonly ended: TraceRecord | null; readonly atUs: InstantUs } {
-  const { told: entry } = context;
+  const { notableEvents: entry } = context;
   const host = hostOfBroker(context, election.event.leader) ?? '';
   const next = entry.find(
     ({ id, event }) => id.atUs > election.id.atUs && event.type === 'LeaderElected' && keyOf(event) === gone.key,

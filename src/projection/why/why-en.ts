@@ -68,10 +68,10 @@ const ELECTION_KINDS: Readonly<Partial<Record<ElectionEvent['strategy'], string>
 
 export const whyEnglish = (servers: Servers): WhyTemplates => ({
   subjects: {
-    waterStands: highWatermarkEnglish.waterStands,
+    highWatermarkAt: highWatermarkEnglish.highWatermarkAt,
     leads: ({ key, leader: id, leaderEpoch }) =>
       say`Why is ${leader(id)} the leader of ${key} in ${span('leader', `leader epoch ${leaderEpoch}`)}?`,
-    nobodyLeads: ({ key }) => say`Why does ${key} have no leader?`,
+    hasNoLeader: ({ key }) => say`Why does ${key} have no leader?`,
     inIsr: ({ key, brokerId }) => say`Why is broker ${brokerId} in the ISR for ${key}?`,
     outOfIsr: ({ key, brokerId }) => say`Why is broker ${brokerId} ${span('out', 'out of the ISR')} for ${key}?`,
     produceWaits: ({ host }) => say`Why is ${host} waiting?`,
@@ -80,7 +80,7 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
     externalFine: ({ name }) => say`Is anything wrong with ${name}?`,
     externalFailing: ({ name }) => say`Why did requests from ${name} fail?`,
     consumerIdle: ({ host }) => say`Why does ${host} have nothing to read?`,
-    consumerStands: ({ host }) => say`Why is ${host} not reading?`,
+    consumerNotReading: ({ host }) => say`Why is ${host} not reading?`,
     consumerLags: ({ host, lag }) => say`Why is ${host} ${pluralize(lag, 'record')} behind?`,
     machineUp: ({ host }) => say`Why is ${machine(servers, host)} running?`,
     machineDown: ({ host }) => say`Why is ${machine(servers, host)} not responding?`,
@@ -104,22 +104,24 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       fact.isOver
         ? say`It exceeded replica.lag.time.max.ms (${seconds(fact.maxLagMs)}) at ${clock(fact.untilUs)}, so the leader is trying to remove it from the ISR.`
         : say`It can stay in the ISR until ${clock(fact.untilUs)} (replica.lag.time.max.ms, ${seconds(fact.maxLagMs)}).`,
-    staysWhile: (fact) =>
+    lagLimit: (fact) =>
       say`It stays in the ISR unless it lags for ${seconds(fact.maxLagMs)} (replica.lag.time.max.ms).`,
     scenarioBegan: () => say`This is part of the scenario’s setup.`,
     ordinary: () => say`This is normal operation, with no special cause.`,
     beforeHistory: () => say`It is older than the history that this cluster keeps, so its causes cannot be traced.`,
     untraced: () => say`No earlier event was found that caused it.`,
     answers: (fact) => say`It is the response to a ${fact.api} request.`,
-    saysAgain: (fact) => say`${Machine(servers, fact.from)} sends this regularly, with no special cause.`,
+    periodicRequest: (fact) => say`${Machine(servers, fact.from)} sends this regularly, with no special cause.`,
     isLeader: (fact) => say`${Leader(fact.brokerId)} is the leader, and the leader is always in sync.`,
     starts: (fact) => say`Broker ${fact.brokerId} is starting and loading its logs.`,
-    askedIn: (fact) => say`Broker ${fact.brokerId} has caught up, and ${leader(fact.leader)} is adding it to the ISR.`,
-    isrStands: (fact) =>
+    isrExpansionRequested: (fact) =>
+      say`Broker ${fact.brokerId} has caught up, and ${leader(fact.leader)} is adding it to the ISR.`,
+    isrUnchanged: (fact) =>
       fact.leader < 0
         ? say`The controller removes failed brokers from the ISR, but never the last one.`
         : say`The ISR is unchanged: ${leader(fact.leader)} cannot update it now, and the controller has not done so yet.`,
-    lastToCopy: (fact) => say`Broker ${fact.brokerId} was the last in-sync replica to replicate offset ${fact.offset}.`,
+    lastToReplicate: (fact) =>
+      say`Broker ${fact.brokerId} was the last in-sync replica to replicate offset ${fact.offset}.`,
     outOfDate: (fact) => say`${sender(fact.from)} had stale metadata about the leader.`,
     ahead: (fact) =>
       say`${sender(fact.from)} had a newer leader epoch, which broker ${fact.brokerId} had not received yet.`,
@@ -131,14 +133,14 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       fact.writer === fact.brokerId
         ? say`Broker ${fact.writer} had appended it, but later lost it.`
         : say`Broker ${fact.writer} had appended it, but broker ${fact.brokerId} had not replicated it.`,
-    unheardOf: (fact) =>
+    partitionNotInMetadata: (fact) =>
       say`Broker ${fact.brokerId} had not yet received metadata for ${fact.key} from the controller (${isKRaft(servers) ? 'the metadata log' : 'UpdateMetadata'}).`,
     noSuchPartition: (fact) => say`Broker ${fact.brokerId} had no metadata for partition ${fact.key}.`,
-    waterHeld: () => say`The high watermark does not advance while too few replicas are in sync.`,
-    leadsUnawares: (fact) =>
+    highWatermarkHeld: () => say`The high watermark does not advance while too few replicas are in sync.`,
+    notLeadingYet: (fact) =>
       say`Broker ${fact.brokerId} had not yet ${isKRaft(servers) ? 'replayed the metadata record that made it the leader' : 'been notified that it is the leader (LeaderAndIsr)'}.`,
-    followsBehind: (fact) => say`Broker ${fact.brokerId} was a follower and had not replicated that far yet.`,
-    startsBlank: () => say`A broker starts without metadata, because it keeps metadata only in memory.`,
+    followerBehindOffset: (fact) => say`Broker ${fact.brokerId} was a follower and had not replicated that far yet.`,
+    startsWithoutMetadata: () => say`A broker starts without metadata, because it keeps metadata only in memory.`,
     deposed: (fact) =>
       say`Broker ${fact.brokerId} had not learned that ${leader(fact.leader)} had replaced it as the leader.`,
     outOfRange: (fact) =>
@@ -159,17 +161,18 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       say`${fact.client} still had producer epoch ${fact.producerEpoch} for ${fact.transactionalId}, and only the latest epoch can write.`,
     idTaken: (fact) =>
       say`${fact.client} had also initialized ${fact.transactionalId} (InitProducerId), so the coordinator bumped the producer epoch.`,
-    turnedDown: (fact) => say`${Machine(servers, fact.host)} rejected the ${fact.api} request.`,
-    answeredLate: (fact) =>
+    adminRejected: (fact) => say`${Machine(servers, fact.host)} rejected the ${fact.api} request.`,
+    timeoutResponse: (fact) =>
       say`${Machine(servers, fact.host)} could not complete ${fact.api} before the request timed out.`,
     stoppedAt: (fact) => say`The command failed on the ${fact.api} response from ${machine(servers, fact.host)}.`,
     gaveUp: (fact) => say`The admin client timed out after ${seconds(fact.waitedMs)} (default.api.timeout.ms).`,
-    commandGiven: (fact) => say`The command ${span('strong', fact.name)} had been issued at ${clock(fact.atUs)}.`,
+    commandIssued: (fact) => say`The command ${span('strong', fact.name)} had been issued at ${clock(fact.atUs)}.`,
     noSuchTopic: (fact) => say`Topic ${fact.topic} did not exist.`,
     tooFewBrokers: (fact) =>
       say`Replication factor ${fact.replicationFactor} needs that many brokers, but only ${pluralize(fact.count, 'broker')} ${fact.count === 1 ? 'was' : 'were'} registered.`,
-    ledAlready: (fact) => say`${Leader(fact.leader)} was already the leader of ${fact.key}, so no election was needed.`,
-    preferredUnfit: (fact) =>
+    alreadyPreferred: (fact) =>
+      say`${Leader(fact.leader)} was already the leader of ${fact.key}, so no election was needed.`,
+    preferredUnavailable: (fact) =>
       say`Broker ${fact.brokerId} is the preferred leader, but can be elected only while it is running and in the ISR.`,
     noReplicaAlive: (fact) => say`No replica of ${fact.key} was running, so even an unclean election had no candidate.`,
     groupActive: (fact) => say`Group ${fact.group} still had members, whose commits would overwrite the new offset.`,
@@ -191,10 +194,10 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
         : say`${fact.running} of ${fact.servers} ${isKRaft(servers) ? 'controllers' : 'ZooKeeper servers'} are connected, but have not elected a leader yet.`,
     epochEnded: (fact) =>
       say`The leader, ${leader(fact.leader)}, does not have these records from offset ${fact.offset} onward.`,
-    cutsToWater: () =>
+    truncatesToHighWatermark: () =>
       say`Without leader epochs, a follower truncates to its own high watermark, regardless of the leader’s log.`,
-    notPromised: () => say`These records had not been acknowledged.`,
-    notCopied: (fact) =>
+    notAcknowledged: () => say`These records had not been acknowledged.`,
+    notReplicated: (fact) =>
       fact.as === 'loser'
         ? say`Broker ${fact.brokerId} was in the ISR, but had lost ${lostOffsets(fact)} from its log.`
         : say`Broker ${fact.brokerId} had not replicated ${lostOffsets(fact)}, and ${fact.as === 'member' ? 'was still in the ISR' : 'was not in the ISR'}.`,
@@ -225,18 +228,18 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       fact.position === 0
         ? say`Nothing is committed in ${fact.key} yet.`
         : say`It has read all committed records in ${fact.key}, up to offset ${watermarkSpan(fact.position)}.`,
-    dryRecords: (fact) =>
+    uncommittedRecords: (fact) =>
       say`${pluralize(fact.count, 'record')} beyond that ${fact.count === 1 ? 'is' : 'are'} not committed, so consumers cannot read ${fact.count === 1 ? 'it' : 'them'} yet.`,
     paused: () => say`The application paused it, so it stays in the group but fetches nothing.`,
     processing: (fact) =>
       say`The application takes ${fact.processingMs} ms per record; ${fact.waiting} ${fact.waiting === 1 ? 'is waiting' : 'are waiting'} to be processed.`,
     behind: (fact) =>
       say`It has read ${fact.key} up to offset ${fact.position}; the high watermark is ${watermarkSpan(fact.highWatermark)}.`,
-    onTheWay: (fact) => say`More records will arrive with the next Fetch response from ${leader(fact.brokerId)}.`,
+    fetchInFlight: (fact) => say`More records will arrive with the next Fetch response from ${leader(fact.brokerId)}.`,
     openTransaction: (fact) =>
       say`A transaction has been open since offset ${fact.offset}, and read_committed waits for it to end.`,
     rebalancing: (fact) =>
-      fact.readsOn
+      fact.keepsConsuming
         ? say`Group ${fact.group} is rebalancing. Its members keep reading, and revoke only the partitions that move.`
         : say`Group ${fact.group} is rebalancing, and no member has partitions until it finishes.`,
     looksUp: () => say`It has just started and is fetching metadata for its topic.`,

@@ -57,10 +57,10 @@ const ELECTION_KINDS: Readonly<Partial<Record<ElectionEvent['strategy'], string>
 
 export const whyKorean = (servers: Servers): WhyTemplates => ({
   subjects: {
-    waterStands: highWatermarkKorean.waterStands,
+    highWatermarkAt: highWatermarkKorean.highWatermarkAt,
     leads: ({ key, leader: id, leaderEpoch }) =>
       koreanSentence`왜 ${leader(id)}(이)가 ${span('leader', `리더에포크 ${leaderEpoch}`)}에서 ${key}의 리더인가요?`,
-    nobodyLeads: ({ key }) => koreanSentence`${key}에 왜 리더가 없나요?`,
+    hasNoLeader: ({ key }) => koreanSentence`${key}에 왜 리더가 없나요?`,
     inIsr: ({ key, brokerId }) => koreanSentence`브로커 ${brokerId}(은)는 왜 ${key}의 ISR에 있나요?`,
     outOfIsr: ({ key, brokerId }) =>
       koreanSentence`브로커 ${brokerId}(은)는 왜 ${key}의 ${span('out', 'ISR에서 빠져')} 있나요?`,
@@ -70,7 +70,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     externalFine: ({ name }) => koreanSentence`${name}에 문제가 있나요?`,
     externalFailing: ({ name }) => koreanSentence`${name}의 요청은 왜 실패했나요?`,
     consumerIdle: ({ host }) => koreanSentence`${host}(은)는 왜 읽을 것이 없나요?`,
-    consumerStands: ({ host }) => koreanSentence`${host}(은)는 왜 아무것도 읽지 않나요?`,
+    consumerNotReading: ({ host }) => koreanSentence`${host}(은)는 왜 아무것도 읽지 않나요?`,
     consumerLags: ({ host, lag }) => koreanSentence`${host}(은)는 왜 레코드 ${lag}개만큼 뒤처졌나요?`,
     machineUp: ({ host }) => koreanSentence`${machine(servers, host)}(은)는 왜 실행 중인가요?`,
     machineDown: ({ host }) => koreanSentence`${machine(servers, host)}(은)는 왜 응답이 없나요?`,
@@ -97,24 +97,24 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       fact.isOver
         ? koreanSentence`${clock(fact.untilUs)}에 허용 시간이 지나(replica.lag.time.max.ms, ${secondsKo(fact.maxLagMs)}) 리더가 ISR에서 빼려고 합니다.`
         : koreanSentence`${clock(fact.untilUs)}까지는 ISR에 남습니다(replica.lag.time.max.ms, ${secondsKo(fact.maxLagMs)}).`,
-    staysWhile: (fact) =>
+    lagLimit: (fact) =>
       koreanSentence`${secondsKo(fact.maxLagMs)} 동안 뒤처지지 않는 한 ISR에 남습니다(replica.lag.time.max.ms).`,
     scenarioBegan: () => koreanSentence`이 시나리오는 그렇게 시작합니다.`,
     ordinary: () => koreanSentence`평소대로 돌아가는 일이며, 특별한 원인은 없습니다.`,
     beforeHistory: () => koreanSentence`이 클러스터가 보관하는 과거보다 오래되어 원인을 추적할 수 없습니다.`,
     untraced: () => koreanSentence`원인이 된 앞선 사건을 찾지 못했습니다.`,
     answers: (fact) => koreanSentence`${fact.api} 요청에 대한 응답입니다.`,
-    saysAgain: (fact) =>
+    periodicRequest: (fact) =>
       koreanSentence`${machine(servers, fact.from)}(이)가 늘 주고받는 메시지이며, 특별한 원인은 없습니다.`,
     isLeader: (fact) => koreanSentence`${leader(fact.brokerId)}(이)가 리더이며, 리더는 항상 동기화된 복제본입니다.`,
     starts: (fact) => koreanSentence`브로커 ${fact.brokerId}(이)가 시작하면서 로그를 읽고 있습니다.`,
-    askedIn: (fact) =>
+    isrExpansionRequested: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(이)가 따라잡아, ${leader(fact.leader)}(이)가 지금 ISR에 넣는 중입니다.`,
-    isrStands: (fact) =>
+    isrUnchanged: (fact) =>
       fact.leader < 0
         ? koreanSentence`컨트롤러는 사라진 브로커를 ISR에서 빼지만, 마지막 하나는 남겨 둡니다.`
         : koreanSentence`${leader(fact.leader)}(은)는 지금 ISR을 바꿀 수 없고, 컨트롤러도 아직 바꾸지 않았습니다.`,
-    lastToCopy: (fact) =>
+    lastToReplicate: (fact) =>
       koreanSentence`ISR에서 브로커 ${fact.brokerId}(이)가 마지막으로 오프셋 ${fact.offset}(을)를 복제했습니다.`,
     outOfDate: (fact) => koreanSentence`${sender(fact.from)}(은)는 리더에 대한 오래된 메타데이터로 요청했습니다.`,
     ahead: (fact) =>
@@ -128,16 +128,16 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       fact.writer === fact.brokerId
         ? koreanSentence`브로커 ${fact.writer}(은)는 그 배치를 썼지만 그 뒤에 잃었습니다.`
         : koreanSentence`그 배치는 브로커 ${fact.writer}(이)가 썼지만, 브로커 ${fact.brokerId}에는 복제되지 않았습니다.`,
-    unheardOf: (fact) =>
+    partitionNotInMetadata: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 컨트롤러에게서 아직 ${fact.key}의 메타데이터를 받지 못했습니다(${isKRaft(servers) ? '메타데이터 로그' : 'UpdateMetadata'}).`,
     noSuchPartition: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}의 메타데이터에는 파티션 ${fact.key}(이)가 없었습니다.`,
-    waterHeld: () => koreanSentence`동기화된 복제본이 모자라는 동안에는 하이워터마크가 오르지 않습니다.`,
-    leadsUnawares: (fact) =>
+    highWatermarkHeld: () => koreanSentence`동기화된 복제본이 모자라는 동안에는 하이워터마크가 오르지 않습니다.`,
+    notLeadingYet: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 자신이 리더라는 통보를 아직 받지 못했습니다(${isKRaft(servers) ? '메타데이터 로그' : 'LeaderAndIsr'}).`,
-    followsBehind: (fact) =>
+    followerBehindOffset: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 팔로워였고, 아직 거기까지 복제하지 못했습니다.`,
-    startsBlank: () => koreanSentence`브로커는 메타데이터를 메모리에만 두므로, 메타데이터 없이 시작합니다.`,
+    startsWithoutMetadata: () => koreanSentence`브로커는 메타데이터를 메모리에만 두므로, 메타데이터 없이 시작합니다.`,
     deposed: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 리더가 ${leader(fact.leader)}(으)로 바뀐 것을 모르고 있었습니다.`,
     outOfRange: (fact) =>
@@ -160,19 +160,19 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       koreanSentence`${fact.client}(은)는 아직 ${fact.transactionalId}의 프로듀서 에포크 ${fact.producerEpoch}(을)를 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.`,
     idTaken: (fact) =>
       koreanSentence`${fact.client}도 ${fact.transactionalId}(을)를 요청해(InitProducerId), 코디네이터가 프로듀서 에포크를 올렸습니다.`,
-    turnedDown: (fact) => koreanSentence`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 거부했습니다.`,
-    answeredLate: (fact) =>
+    adminRejected: (fact) => koreanSentence`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 거부했습니다.`,
+    timeoutResponse: (fact) =>
       koreanSentence`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 제한 시간 안에 끝내지 못했습니다.`,
     stoppedAt: (fact) => koreanSentence`${machine(servers, fact.host)}의 ${fact.api} 응답을 보고 명령을 멈췄습니다.`,
     gaveUp: (fact) =>
       koreanSentence`어드민 클라이언트가 ${secondsKo(fact.waitedMs)} 만에 포기했습니다(default.api.timeout.ms).`,
-    commandGiven: (fact) => koreanSentence`${clock(fact.atUs)}에 ${span('strong', fact.name)} 명령이 실행되었습니다.`,
+    commandIssued: (fact) => koreanSentence`${clock(fact.atUs)}에 ${span('strong', fact.name)} 명령이 실행되었습니다.`,
     noSuchTopic: (fact) => koreanSentence`토픽 ${fact.topic}(이)가 없었습니다.`,
     tooFewBrokers: (fact) =>
       koreanSentence`복제본 ${fact.replicationFactor}개는 저마다 다른 브로커에 있어야 하는데, 등록된 브로커는 ${fact.count}대였습니다.`,
-    ledAlready: (fact) =>
+    alreadyPreferred: (fact) =>
       koreanSentence`${leader(fact.leader)}(이)가 이미 ${fact.key}의 리더여서 선출할 필요가 없었습니다.`,
-    preferredUnfit: (fact) =>
+    preferredUnavailable: (fact) =>
       koreanSentence`선호 리더인 브로커 ${fact.brokerId}(은)는 살아 있고 ISR에 들어 있어야만 리더가 될 수 있습니다.`,
     noReplicaAlive: (fact) =>
       koreanSentence`${fact.key}에 살아 있는 복제본이 없어, 언클린 선출로도 뽑을 수 없었습니다.`,
@@ -197,10 +197,10 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
         : koreanSentence`${isKRaft(servers) ? '컨트롤러' : '주키퍼 서버'} ${fact.servers}대 가운데 ${fact.running}대가 서로 이어져 있지만, 아직 리더를 정하지 못했습니다.`,
     epochEnded: (fact) =>
       koreanSentence`리더인 ${leader(fact.leader)}의 로그에는 오프셋 ${fact.offset}부터 이 레코드들이 없습니다.`,
-    cutsToWater: () =>
+    truncatesToHighWatermark: () =>
       koreanSentence`리더에포크가 없으면 팔로워는 리더에게 무엇이 있든 자기 하이워터마크 위를 모두 잘라 냅니다.`,
-    notPromised: () => koreanSentence`이 레코드의 ack를 받은 클라이언트는 없습니다.`,
-    notCopied: ({ brokerId, offset, end, as }) =>
+    notAcknowledged: () => koreanSentence`이 레코드의 ack를 받은 클라이언트는 없습니다.`,
+    notReplicated: ({ brokerId, offset, end, as }) =>
       as === 'loser'
         ? koreanSentence`브로커 ${brokerId}(은)는 ISR에 있었지만 오프셋 ${offsetRange(offset, end)}의 레코드를 잃은 뒤였습니다.`
         : koreanSentence`브로커 ${brokerId}에는 오프셋 ${offsetRange(offset, end)}의 레코드가 ${as === 'member' ? '없었지만 ISR에는 들어 있었습니다' : '없었고, ISR에도 들어 있지 않았습니다'}.`,
@@ -228,17 +228,18 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       fact.position === 0
         ? koreanSentence`${fact.key}에는 아직 커밋된 것이 없습니다.`
         : koreanSentence`${fact.key}에서 커밋된 것은 ${watermarkSpan(fact.position)}까지 모두 읽었습니다.`,
-    dryRecords: (fact) => koreanSentence`그 위의 레코드 ${fact.count}개는 커밋되지 않아 아직 아무도 읽을 수 없습니다.`,
+    uncommittedRecords: (fact) =>
+      koreanSentence`그 위의 레코드 ${fact.count}개는 커밋되지 않아 아직 아무도 읽을 수 없습니다.`,
     paused: () => koreanSentence`애플리케이션이 일시 정지해, 그룹에는 남아 있지만 가져오지 않습니다.`,
     processing: (fact) =>
       koreanSentence`애플리케이션이 레코드 하나에 ${fact.processingMs} ms를 쓰고, ${fact.waiting}개가 그 안에서 기다립니다.`,
     behind: (fact) =>
       koreanSentence`${fact.key}(을)를 ${fact.position}까지 읽었고, 하이워터마크는 ${watermarkSpan(fact.highWatermark)}입니다.`,
-    onTheWay: (fact) => koreanSentence`다음 레코드는 ${leader(fact.brokerId)}의 다음 응답에 실려 옵니다.`,
+    fetchInFlight: (fact) => koreanSentence`다음 레코드는 ${leader(fact.brokerId)}의 다음 응답에 실려 옵니다.`,
     openTransaction: (fact) =>
       koreanSentence`오프셋 ${fact.offset}부터 트랜잭션이 열려 있고, read_committed는 끝나기를 기다립니다.`,
     rebalancing: (fact) =>
-      fact.readsOn
+      fact.keepsConsuming
         ? koreanSentence`그룹 ${fact.group}(이)가 리밸런스 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.`
         : koreanSentence`그룹 ${fact.group}(이)가 리밸런스 중이라, 끝날 때까지 아무도 파티션을 맡지 않습니다.`,
     looksUp: () => koreanSentence`막 시작해서 자기 토픽을 찾는 중입니다.`,

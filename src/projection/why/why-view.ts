@@ -28,12 +28,13 @@ export type WhyQuestion =
 
 /** The state being explained, as of the time of the question. */
 export type WhySubject =
-  | { readonly type: 'waterStands'; readonly key: PartitionKey; readonly offset: Offset }
+  | { readonly type: 'highWatermarkAt'; readonly key: PartitionKey; readonly offset: Offset }
   | { readonly type: 'leads'; readonly key: PartitionKey; readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch }
-  | { readonly type: 'nobodyLeads'; readonly key: PartitionKey }
+  | { readonly type: 'hasNoLeader'; readonly key: PartitionKey }
   | { readonly type: 'inIsr' | 'outOfIsr'; readonly key: PartitionKey; readonly brokerId: BrokerId }
   | {
-      readonly type: 'produceWaits' | 'produceDone' | 'consumerIdle' | 'consumerStands' | 'machineUp' | 'machineDown';
+      readonly type:
+        'produceWaits' | 'produceDone' | 'consumerIdle' | 'consumerNotReading' | 'machineUp' | 'machineDown';
       readonly host: HostName;
     }
   | { readonly type: 'produceRefused'; readonly host: HostName; readonly error: string }
@@ -92,7 +93,7 @@ export type ExternalFact =
 
 /** A fact that determines a partition's high watermark. */
 export type HighWatermarkFact =
-  | { readonly type: 'leastEnd'; readonly isr: readonly BrokerId[]; readonly offset: Offset }
+  | { readonly type: 'lowestLogEnd'; readonly isr: readonly BrokerId[]; readonly offset: Offset }
   | {
       readonly type: 'notFetched';
       readonly brokerId: BrokerId;
@@ -105,7 +106,7 @@ export type HighWatermarkFact =
       readonly offset: Offset;
       readonly logEndOffset: Offset;
     }
-  | { readonly type: 'allHave'; readonly offset: Offset }
+  | { readonly type: 'allCaughtUp'; readonly offset: Offset }
   | { readonly type: 'underMinIsr'; readonly count: number; readonly minIsr: number }
   /** min.insync.replicas exceeds the replica count, so all replicas are required. */
   | {
@@ -125,7 +126,7 @@ export type HighWatermarkFact =
   /** The controller has not elected the partition's first leader yet. */
   | { readonly type: 'justCreated' }
   /** The elected leader has not received LeaderAndIsr yet. */
-  | { readonly type: 'hearsLater'; readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch };
+  | { readonly type: 'leaderNotNotified'; readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch };
 
 export type ClusterFact =
   /** The follower stays in the ISR until `replica.lag.time.max.ms` expires. */
@@ -154,9 +155,9 @@ export type ClusterFact =
   | { readonly type: 'quorum'; readonly running: number; readonly servers: number; readonly needed: number }
   /** The leader's log diverges from this offset on. */
   | { readonly type: 'epochEnded'; readonly leader: BrokerId; readonly offset: Offset }
-  | { readonly type: 'notPromised' }
+  | { readonly type: 'notAcknowledged' }
   /** Before leader epochs, a follower truncated to its own high watermark. */
-  | { readonly type: 'cutsToWater' }
+  | { readonly type: 'truncatesToHighWatermark' }
   /** A new controller writes the partition state twice: first without the failed leader, then with the new one. */
   | { readonly type: 'removedFirst'; readonly leaderEpoch: LeaderEpoch }
   /** A Produce request expired in the purgatory. */
@@ -170,13 +171,13 @@ export type ClusterFact =
   | { readonly type: 'isLeader'; readonly brokerId: BrokerId }
   /** The message is a plain response, or is sent periodically. */
   | { readonly type: 'answers'; readonly from: HostName; readonly api: string }
-  | { readonly type: 'saysAgain'; readonly from: HostName; readonly api: string }
+  | { readonly type: 'periodicRequest'; readonly from: HostName; readonly api: string }
   | { readonly type: 'starts'; readonly brokerId: BrokerId }
-  | { readonly type: 'askedIn'; readonly brokerId: BrokerId; readonly leader: BrokerId }
+  | { readonly type: 'isrExpansionRequested'; readonly brokerId: BrokerId; readonly leader: BrokerId }
   /** The ISR has not changed since its leader became unreachable. */
-  | { readonly type: 'isrStands'; readonly leader: BrokerId }
-  | { readonly type: 'staysWhile'; readonly maxLagMs: number }
-  | { readonly type: 'lastToCopy'; readonly brokerId: BrokerId; readonly offset: Offset }
+  | { readonly type: 'isrUnchanged'; readonly leader: BrokerId }
+  | { readonly type: 'lagLimit'; readonly maxLagMs: number }
+  | { readonly type: 'lastToReplicate'; readonly brokerId: BrokerId; readonly offset: Offset }
   /** The sender used a stale leader or leader epoch. */
   | { readonly type: 'outOfDate'; readonly from: string }
   /** The sender used a leader epoch that the broker did not know yet. */
@@ -186,7 +187,7 @@ export type ClusterFact =
    * (`member`), or had lost them (`loser`).
    */
   | {
-      readonly type: 'notCopied';
+      readonly type: 'notReplicated';
       readonly brokerId: BrokerId;
       readonly offset: Offset;
       readonly end: Offset;
@@ -208,14 +209,14 @@ export type RejectionFact =
   | { readonly type: 'batchRefused'; readonly brokerId: BrokerId; readonly error: string }
   | { readonly type: 'lacksBatch'; readonly brokerId: BrokerId; readonly writer: BrokerId }
   /** The partition is not in the broker's metadata yet, or does not exist. */
-  | { readonly type: 'unheardOf'; readonly brokerId: BrokerId; readonly key: PartitionKey }
+  | { readonly type: 'partitionNotInMetadata'; readonly brokerId: BrokerId; readonly key: PartitionKey }
   | { readonly type: 'noSuchPartition'; readonly brokerId: BrokerId; readonly key: PartitionKey }
-  | { readonly type: 'startsBlank' }
-  | { readonly type: 'waterHeld' }
+  | { readonly type: 'startsWithoutMetadata' }
+  | { readonly type: 'highWatermarkHeld' }
   /** The broker has been elected but is not acting as leader yet. */
-  | { readonly type: 'leadsUnawares'; readonly brokerId: BrokerId }
+  | { readonly type: 'notLeadingYet'; readonly brokerId: BrokerId }
   /** A follower received a fetch for an offset that only its leader has. */
-  | { readonly type: 'followsBehind'; readonly brokerId: BrokerId }
+  | { readonly type: 'followerBehindOffset'; readonly brokerId: BrokerId }
   /** The broker still acts as leader, although the controller has elected another. */
   | { readonly type: 'deposed'; readonly brokerId: BrokerId; readonly leader: BrokerId }
   /** The controller did not consider the broker live: it was shutting down or was not registered. */
@@ -253,17 +254,17 @@ export type FenceFact =
 
 /** A fact about how an admin command failed, or why. */
 export type AdminFact =
-  | { readonly type: 'turnedDown'; readonly host: HostName; readonly api: string }
+  | { readonly type: 'adminRejected'; readonly host: HostName; readonly api: string }
   /** The response reported only that the request timed out. */
-  | { readonly type: 'answeredLate'; readonly host: HostName; readonly api: string }
+  | { readonly type: 'timeoutResponse'; readonly host: HostName; readonly api: string }
   /** The response had no error, but its content made the tool stop. */
   | { readonly type: 'stoppedAt'; readonly host: HostName; readonly api: string }
   | { readonly type: 'gaveUp'; readonly waitedMs: number }
-  | { readonly type: 'commandGiven'; readonly name: Command['type']; readonly atUs: InstantUs }
+  | { readonly type: 'commandIssued'; readonly name: Command['type']; readonly atUs: InstantUs }
   | { readonly type: 'noSuchTopic'; readonly topic: string }
   | { readonly type: 'tooFewBrokers'; readonly count: number; readonly replicationFactor: number }
-  | { readonly type: 'ledAlready'; readonly key: PartitionKey; readonly leader: BrokerId }
-  | { readonly type: 'preferredUnfit'; readonly brokerId: BrokerId }
+  | { readonly type: 'alreadyPreferred'; readonly key: PartitionKey; readonly leader: BrokerId }
+  | { readonly type: 'preferredUnavailable'; readonly brokerId: BrokerId }
   | { readonly type: 'noReplicaAlive'; readonly key: PartitionKey }
   | { readonly type: 'groupActive'; readonly group: string }
   | { readonly type: 'controllerNeeded'; readonly brokerId: BrokerId };
@@ -291,7 +292,7 @@ export type ClientFact =
   /** The coordinator has assigned these partitions. The consumer learns of them in the next response. */
   | { readonly type: 'assigned'; readonly client: HostName; readonly partitions: readonly PartitionKey[] }
   | { readonly type: 'readAll'; readonly client: HostName; readonly key: PartitionKey; readonly position: Offset }
-  | { readonly type: 'dryRecords'; readonly key: PartitionKey; readonly count: number }
+  | { readonly type: 'uncommittedRecords'; readonly key: PartitionKey; readonly count: number }
   | { readonly type: 'paused'; readonly client: HostName }
   | { readonly type: 'processing'; readonly client: HostName; readonly processingMs: number; readonly waiting: number }
   | {
@@ -301,10 +302,10 @@ export type ClientFact =
       readonly position: Offset;
       readonly highWatermark: Offset;
     }
-  | { readonly type: 'onTheWay'; readonly client: HostName; readonly brokerId: BrokerId }
+  | { readonly type: 'fetchInFlight'; readonly client: HostName; readonly brokerId: BrokerId }
   | { readonly type: 'openTransaction'; readonly key: PartitionKey; readonly offset: Offset }
   /** `readsOn` is true if members keep consuming and revoke only the partitions that move. */
-  | { readonly type: 'rebalancing'; readonly group: string; readonly readsOn: boolean }
+  | { readonly type: 'rebalancing'; readonly group: string; readonly keepsConsuming: boolean }
   | { readonly type: 'noGroupYet' | 'looksUp' | 'seeks'; readonly client: HostName };
 
 /** The result of an explanation rule. */

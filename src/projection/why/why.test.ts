@@ -49,12 +49,12 @@ function sound(run: WhyRun, explanation: WhyAnswer): WhyAnswer {
 /** Asserts that a fact matches the engine's state, independently of the projection. */
 function expectTrue(run: WhyRun, fact: WhyFact, key: string): void {
   switch (fact.type) {
-    case 'leastEnd': {
+    case 'lowestLogEnd': {
       const { log, role } = leaderOf(run, key);
       const ends = role.followers
         .filter(({ brokerId }) => role.committedIsr.includes(brokerId))
         .map(({ logEndOffset }) => logEndOffset);
-      expect(fact).toEqual({ type: 'leastEnd', isr: role.committedIsr, offset: log.highWatermark });
+      expect(fact).toEqual({ type: 'lowestLogEnd', isr: role.committedIsr, offset: log.highWatermark });
       return expect(Math.min(log.logEndOffset, ...ends)).toBeGreaterThanOrEqual(log.highWatermark);
     }
     case 'fetchedUpTo': {
@@ -62,7 +62,7 @@ function expectTrue(run: WhyRun, fact: WhyFact, key: string): void {
       const known = role.followers.find(({ brokerId }) => brokerId === fact.brokerId)?.logEndOffset;
       return expect([fact.offset, fact.logEndOffset]).toEqual([known, log.logEndOffset]);
     }
-    case 'allHave': {
+    case 'allCaughtUp': {
       const { log } = leaderOf(run, key);
       return expect([log.highWatermark, log.logEndOffset]).toEqual([fact.offset, fact.offset]);
     }
@@ -106,7 +106,7 @@ describe('after the leader is killed', () => {
     run.playTo(30_000);
     const water = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-1' }));
     const { log, role } = leaderOf(run, 'orders-1');
-    expect(factOf(water, 'leastEnd')).toMatchObject({ isr: [2, 3, 1], offset: log.highWatermark });
+    expect(factOf(water, 'lowestLogEnd')).toMatchObject({ isr: [2, 3, 1], offset: log.highWatermark });
     expect(factOf(water, 'fetchedUpTo')).toMatchObject({
       brokerId: 1,
       offset: role.followers.find((follower) => follower.brokerId === 1)?.logEndOffset,
@@ -114,7 +114,7 @@ describe('after the leader is killed', () => {
     });
     expect(stepTypes(water).at(-1)).toBe('ProcessKilled');
     const nobody = sound(run, run.ask({ kind: 'leader', key: 'orders-0' }));
-    expect(nobody.subject).toEqual({ type: 'nobodyLeads', key: 'orders-0' });
+    expect(nobody.subject).toEqual({ type: 'hasNoLeader', key: 'orders-0' });
     expect(stepTypes(nobody)).toEqual(['leaderDown', 'sessionLasts', 'ProcessKilled']);
     const waits = sound(run, run.ask({ kind: 'machine', host: 'producer-1' }));
     expect(waits.subject.type).toBe('produceWaits');
@@ -143,7 +143,7 @@ describe('after the leader is killed', () => {
       'sessionExpired',
       'ProcessKilled',
     ]);
-    expect(stepTypes(ask('Metadata'))).toEqual(['saysAgain']);
+    expect(stepTypes(ask('Metadata'))).toEqual(['periodicRequest']);
   });
 
   test('traces the new leader epoch to the session expiry, not to earlier controller work', () => {
@@ -210,7 +210,7 @@ test('explains a lost acks=1 record by the leader that acknowledged it and the r
   expect(explanation.subject).toEqual({ type: 'recordLost', key: 'payments-0', offset: 4, end: 5 });
   expect(factOf(explanation, 'acknowledged')).toMatchObject({ client: 'producer-1', brokerId: 1, offset: 4, acks: 1 });
   expect(factOf(explanation, 'epochEnded')).toMatchObject({ leader: 2, offset: 4 });
-  expect(factOf(explanation, 'notCopied')).toMatchObject({ brokerId: 2, offset: 4 });
+  expect(factOf(explanation, 'notReplicated')).toMatchObject({ brokerId: 2, offset: 4 });
   expect(stepTypes(explanation)).toEqual(expect.arrayContaining(['ProcessPaused', 'ProcessKilled', 'LeaderElected']));
 });
 
@@ -233,7 +233,7 @@ test('traces rejected records and a stalled high watermark to two stopped broker
     'ProcessStopping',
   ]);
   const idle = sound(run, run.ask({ kind: 'machine', host: 'consumer-1' }));
-  expect(factOf(idle, 'dryRecords').count).toBe(1);
+  expect(factOf(idle, 'uncommittedRecords').count).toBe(1);
   expect(stepTypes(sound(run, run.ask({ kind: 'replica', key: 'orders-0', brokerId: 3 })))).toEqual([
     'IsrChanged',
     'ProcessStopping',
@@ -287,7 +287,7 @@ test('traces a ZooKeeper commit that the controller has not seen yet to the kill
   const chain = ['BrokerFailureHandled', 'sessionExpired', 'ProcessKilled'];
   run.playTo(75_000);
   expect(why('orders-0', 1)).toEqual(chain);
-  expect(why('orders-0', 2)).toEqual(['hearsLater', ...chain]);
+  expect(why('orders-0', 2)).toEqual(['leaderNotNotified', ...chain]);
   run.playTo(76_000);
   expect(why('orders-0', 1)).toEqual(['LeaderElected', ...chain]);
   expect(why('orders-1', 1)).toEqual(chain);

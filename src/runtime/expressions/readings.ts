@@ -21,7 +21,7 @@ export interface Readings {
 export class WatchedReadings {
   private readonly watch: ReadingsWatch;
   private reader: RunEvaluator | null = null;
-  private told: string | null = null;
+  private lastSent: string | null = null;
 
   constructor(watch: ReadingsWatch) {
     this.watch = watch;
@@ -34,8 +34,8 @@ export class WatchedReadings {
     if (this.reader?.shown !== shown) this.reader = new RunEvaluator(shown, openedUs);
     const values = this.reader.read(expressions, view);
     const serialized = `${view.nowUs === openedUs}${JSON.stringify(values)}`;
-    if (serialized === this.told) return null;
-    this.told = serialized;
+    if (serialized === this.lastSent) return null;
+    this.lastSent = serialized;
     return { values, atUs: view.nowUs };
   }
 }

@@ -28,13 +28,13 @@ export class RunPublisher implements HistoryObserver {
    * The previously displayed branch. It is retained until the new branch advances, because the switch may be temporary.
    */
   private left: BranchView | null = null;
-  private readonly told = new ViewDiffer();
+  private readonly differ = new ViewDiffer();
   private course: readonly EventView[] | null = null;
   private comparedBranch: ComparedBranchRunner | null = null;
   private readings: WatchedReadings | null = null;
   private messages: MessagesWatch = 'all';
   private wanted = false;
-  private news = false;
+  private isDirty = false;
   private isFirst = true;
 
   constructor(port: Port<FromViewPort, ToViewPort>) {
@@ -75,7 +75,7 @@ export class RunPublisher implements HistoryObserver {
 
   advanced(): void {
     this.left = null;
-    this.news = true;
+    this.isDirty = true;
     this.publishChanges();
   }
 
@@ -102,7 +102,7 @@ export class RunPublisher implements HistoryObserver {
     switch (message.type) {
       case 'want':
         this.wanted = true;
-        if (shown?.recorded.catchUp() === true) this.news = true;
+        if (shown?.recorded.catchUp() === true) this.isDirty = true;
         if (shown?.recorded.catchUpMetrics() === true) {
           this.panels.resetSamples();
           this.panels.show(shown.world());
@@ -148,9 +148,9 @@ export class RunPublisher implements HistoryObserver {
   }
 
   private publishChanges(): void {
-    if (!this.wanted || !this.news || this.shown === null) return;
+    if (!this.wanted || !this.isDirty || this.shown === null) return;
     this.wanted = false;
-    this.news = false;
+    this.isDirty = false;
     if (this.shown.seekUs !== null) this.publishEventHistory(this.shown);
     else this.show(this.shown);
     this.isFirst = false;
@@ -165,8 +165,8 @@ export class RunPublisher implements HistoryObserver {
   }
 
   private tell({ recorded }: BranchView, view: View): void {
-    const delta = this.told.next(this.messages === 'all' ? view : withAdminMessagesOnly(view));
-    this.port.post({ type: 'delta', delta, sent: recorded.sentCounts.news() });
+    const delta = this.differ.next(this.messages === 'all' ? view : withAdminMessagesOnly(view));
+    this.port.post({ type: 'delta', delta, sent: recorded.sentCounts.takeDelta() });
   }
 
   private read(shown: BranchView, view: View): void {

@@ -74,12 +74,12 @@ export class BranchView {
 
   private explanationContext(): ExplanationContext {
     const world = this.world();
-    const told = this.recorded.visibleRecordsBefore(world.nowUs);
+    const notableEvents = this.recorded.visibleRecordsBefore(world.nowUs);
     const lost = [...this.losses(), ...this.permittedLosses()];
     return newExplanationContext({
       world,
       view: this.project(),
-      told,
+      notableEvents,
       lost,
       startUs: this.line.startUs,
       replay: (...range) => this.line.replay(...range),

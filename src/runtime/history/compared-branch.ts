@@ -13,7 +13,7 @@ import { BranchView, ViewDiffer } from './branch-view.ts';
 export class ComparedBranchRunner {
   readonly upcoming: readonly SharedCommand[];
   private readonly shown: BranchView;
-  private readonly told = new ViewDiffer();
+  private readonly differ = new ViewDiffer();
   private next = 0;
 
   constructor(branch: BranchHistory, recorded: RecordedRun, upcoming: readonly SharedCommand[]) {
@@ -26,7 +26,7 @@ export class ComparedBranchRunner {
     this.runTo(atUs);
     this.shown.lookAt(atUs);
     this.shown.recorded.catchUp();
-    return this.told.next(this.shown.project());
+    return this.differ.next(this.shown.project());
   }
 
   private runTo(atUs: InstantUs): void {

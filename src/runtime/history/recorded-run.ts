@@ -54,7 +54,7 @@ export class RecordedRun {
   events: readonly EventView[] = [];
   readonly sentCounts: SentCounts;
   private readonly checker: InvariantResults;
-  private readonly told = newEventDeduplicator();
+  private readonly deduplicator = newEventDeduplicator();
   private readonly metrics: BackfillRecorder;
   /** The client history, computed as far as it has been requested or packed. */
   private head = emptyClientsSnapshot();
@@ -99,7 +99,7 @@ export class RecordedRun {
     this.batches = from.batches.prefix(from.batches.countBelow(timeOfBatch, nowUs));
     this.visibleRecords = from.visibleRecordsBefore(nowUs).slice();
     this.completeFromUs = Math.min(from.completeFromUs, nowUs);
-    for (const { event } of this.visibleRecords) this.told.isFirstReport(event);
+    for (const { event } of this.visibleRecords) this.deduplicator.isFirstReport(event);
     this.checker = new CatchUpChecker(line, {
       records: this.records.prefix(this.records.length),
       fromUs: this.completeFromUs,
@@ -135,7 +135,8 @@ export class RecordedRun {
   private addVisibleRecord(record: TraceRecord, world: World): void {
     const { visibleRecords, maxVisibleRecords } = this;
     visibleRecords.push(record);
-    if (this.told.isFirstReport(record.event)) this.events = appendToEventLog(this.events, record, world.commands);
+    if (this.deduplicator.isFirstReport(record.event))
+      this.events = appendToEventLog(this.events, record, world.commands);
     if (visibleRecords.length < maxVisibleRecords * 1.25) return;
     visibleRecords.splice(0, visibleRecords.length - maxVisibleRecords);
     const firstUs = visibleRecords[0]?.id.atUs ?? 0;

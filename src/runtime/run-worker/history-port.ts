@@ -13,7 +13,7 @@ export interface HistoryPort {
  */
 export function historyPort(): HistoryPort {
   let died: HistoryPort['died'] = () => undefined;
-  const death = new Promise<string>((resolve) => (died = resolve));
+  const crash = new Promise<string>((resolve) => (died = resolve));
   return {
     died,
     over: (end) => {
@@ -22,7 +22,7 @@ export function historyPort(): HistoryPort {
         ...port,
         onMessage: (handle) => {
           port.onMessage(handle);
-          void death.then((message) => handle({ type: 'failed', message, stack: '' }));
+          void crash.then((message) => handle({ type: 'failed', message, stack: '' }));
         },
       };
     },

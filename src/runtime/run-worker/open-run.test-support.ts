@@ -83,13 +83,13 @@ export async function opened(choice: RunChoice, slow: (host: string) => boolean 
   );
   vi.mocked(historyPort).mockReturnValue({ over: () => history, died: () => undefined });
   const [page, worker] = portPair<ToRunWorker, FromRunWorker>();
-  const told: FromRunWorker[] = [];
-  page.onMessage((message) => told.push(message));
+  const notifications: FromRunWorker[] = [];
+  page.onMessage((message) => notifications.push(message));
   serveRun(worker);
   const unused = new MessageChannel().port1;
   page.post({ type: 'open', choice, historyPort: unused, inMemory: false }, [unused]);
   const heard = (is: (message: FromRunWorker) => boolean): Promise<FromRunWorker> =>
-    vi.waitUntil(() => told.findLast(is), 20_000);
+    vi.waitUntil(() => notifications.findLast(is), 20_000);
   await heard(({ type }) => type === 'opened');
   let [wallMs, request] = [-100, 0];
   return {
@@ -99,7 +99,7 @@ export async function opened(choice: RunChoice, slow: (host: string) => boolean 
       return answer.type === 'recentRuns' ? (answer.runs ?? []) : [];
     },
     page,
-    told,
+    notifications,
     heard,
     booted,
     bootedFromDisk,

@@ -70,7 +70,9 @@ test('undoes the queued command, not the previous one', async () => {
 test('does not report reduced speed while machines boot', async () => {
   const run = await opened(linkWith(killOf('b1', MOMENT_US + 150_000)));
   await run.frames(20);
-  expect(run.told.filter((message) => message.type === 'status' && message.status.reachedSpeed !== null)).toEqual([]);
+  expect(
+    run.notifications.filter((message) => message.type === 'status' && message.status.reachedSpeed !== null),
+  ).toEqual([]);
 });
 
 test('resumes a paused run with the same time, commands and trace hash, and stays paused', async () => {
@@ -81,15 +83,15 @@ test('resumes a paused run with the same time, commands and trace hash, and stay
   const before = await first.shared();
   await first.recentRuns();
   const again = await opened(RELOAD, () => false);
-  expect(again.told[0]).toMatchObject({ type: 'opened', status: { playing: false }, viewedUs: null });
+  expect(again.notifications[0]).toMatchObject({ type: 'opened', status: { playing: false }, viewedUs: null });
   expect(before?.momentUs).toBeGreaterThan(MOMENT_US);
   expect(await again.shared()).toEqual(before);
 });
 
 test('resumes a playing run playing, unless it is reopened from the recent runs', async () => {
   await opened(linkWith());
-  expect((await opened(RELOAD)).told[0]).toMatchObject({ status: { playing: true } });
-  expect((await opened({ kind: 'resume', otherwise: given, startsPaused: true })).told[0]).toMatchObject({
+  expect((await opened(RELOAD)).notifications[0]).toMatchObject({ status: { playing: true } });
+  expect((await opened({ kind: 'resume', otherwise: given, startsPaused: true })).notifications[0]).toMatchObject({
     status: { playing: false },
   });
 });
@@ -99,7 +101,7 @@ test('reports the past time that was displayed before a reload', async () => {
   first.page.post({ type: 'hold' });
   first.page.post({ type: 'viewed', atUs: 25_000_000 });
   await first.recentRuns();
-  expect((await opened(RELOAD)).told[0]).toMatchObject({ status: { playing: false }, viewedUs: 25_000_000 });
+  expect((await opened(RELOAD)).notifications[0]).toMatchObject({ status: { playing: false }, viewedUs: 25_000_000 });
 });
 
 test('boots every machine from its stored disk after a power cut of the whole cluster', async () => {
@@ -108,7 +110,7 @@ test('boots every machine from its stored disk after a power cut of the whole cl
   const hosts = run.booted.toSorted();
   run.page.post({ type: 'command', request: 1, command: { type: 'siteReload', flushSequences: {} }, pastUs: null });
   await run.heard(({ type }) => type === 'commandDone');
-  while (run.bootedFromDisk.length < hosts.length && !run.told.some(({ type }) => type === 'failed'))
+  while (run.bootedFromDisk.length < hosts.length && !run.notifications.some(({ type }) => type === 'failed'))
     await run.frames(1);
   expect(run.bootedFromDisk.toSorted()).toEqual(hosts);
 });
@@ -117,7 +119,8 @@ test('pauses exactly at a caption that asks for it, and continues on Play', asyn
   const captions = [{ atMs: MOMENT_US / 1000 + 150, text: { en: 'Look.', ko: '보세요.' }, pauses: true }];
   const run = await opened({ kind: 'given', ...given, scenario: { ...firstLook, captions } }, () => false);
   await run.workersReady();
-  while (!run.told.some((message) => message.type === 'status' && !message.status.playing)) await run.frames(1);
+  while (!run.notifications.some((message) => message.type === 'status' && !message.status.playing))
+    await run.frames(1);
   expect(await run.shared()).toMatchObject({ momentUs: MOMENT_US + 150_000 });
   run.page.post({ type: 'play' });
   await run.frames(3);

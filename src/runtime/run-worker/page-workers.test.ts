@@ -3,11 +3,11 @@ import { pageWorkers } from '../../app/session/page-workers.ts';
 
 class IdleWorker extends EventTarget {
   onmessage: ((event: { data: number }) => void) | null = null;
-  readonly told: object[] = [];
+  readonly notifications: object[] = [];
   hasEnded = false;
 
   postMessage(message: object): void {
-    this.told.push(message);
+    this.notifications.push(message);
   }
 
   terminate(): void {
@@ -16,7 +16,7 @@ class IdleWorker extends EventTarget {
 
   /** The number of runs that this Worker received. */
   runCount(): number {
-    return this.told.filter((message) => 'view' in message).length;
+    return this.notifications.filter((message) => 'view' in message).length;
   }
 
   die(message: string): void {

@@ -83,7 +83,7 @@ test('packing preserves records, metrics and client history, also in a branch', 
       (count) => count >= 480,
     ),
   ).toEqual([]);
-  const [told, toldOfPacked] = [loose, packed].map(({ line, recorded }) => {
+  const [fromLoose, fromPacked] = [loose, packed].map(({ line, recorded }) => {
     const branch = recording(line.fork(100 * SECOND_US), recorded);
     branch.runTo(105);
     while (!branch.recorded.hasCaughtUp()) branch.recorded.catchUp();
@@ -94,7 +94,7 @@ test('packing preserves records, metrics and client history, also in a branch', 
       clientsNow: one.atHead().clients(),
     }));
   });
-  expect(toldOfPacked).toEqual(told);
+  expect(fromPacked).toEqual(fromLoose);
 });
 
 test.each([60, 190])(

@@ -26,10 +26,10 @@ function newHistory() {
   const begin = () => {
     const [conductor, view] = [new MessageChannel(), new MessageChannel()];
     const shown: FromViewPort[] = [];
-    const told: FromHistory[] = [];
+    const notifications: FromHistory[] = [];
     const ask = (message: ToViewPort): void => view.port1.postMessage(message);
     ports.push(conductor.port1, view.port1);
-    conductor.port1.onmessage = (event) => void told.push(event.data as FromHistory);
+    conductor.port1.onmessage = (event) => void notifications.push(event.data as FromHistory);
     view.port1.onmessage = (event) => {
       shown.push(event.data as FromViewPort);
       if (shown.at(-1)?.type === 'readingOn') ask({ type: 'want' });
@@ -53,7 +53,7 @@ function newHistory() {
         commands: commandsUpToOpening(run),
         atUs,
       });
-      await vi.waitUntil(() => told.length > 0 || deaths.length > 0, 20_000);
+      await vi.waitUntil(() => notifications.length > 0 || deaths.length > 0, 20_000);
     };
     return { shown, ask, moment, open };
   };

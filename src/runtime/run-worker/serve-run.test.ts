@@ -42,24 +42,24 @@ vi.mock('./open-run.ts', () => ({
 /** Serves a run paused at 9 s and collects its messages to the page. `early` is sent before the run is open. */
 async function served(early: readonly ToRunWorker[] = []) {
   const [page, worker] = portPair<ToRunWorker, FromRunWorker>();
-  const told: FromRunWorker[] = [];
-  page.onMessage((message) => told.push(message));
+  const notifications: FromRunWorker[] = [];
+  page.onMessage((message) => notifications.push(message));
   serveRun(worker);
   for (const message of early) page.post(message);
   const historyPort = new MessageChannel().port1;
   page.post({ type: 'open', choice: { kind: 'given', ...given, startsPaused: true }, historyPort, inMemory: true }, [
     historyPort,
   ]);
-  await vi.waitUntil(() => told.some(({ type }) => type === 'opened'));
-  return { page, told };
+  await vi.waitUntil(() => notifications.some(({ type }) => type === 'opened'));
+  return { page, notifications };
 }
 
 test('reports an exception during a branch switch with a replay link and ends the switch', async () => {
-  const { page, told } = await served();
+  const { page, notifications } = await served();
   page.post({ type: 'branch', atUs: 5_000_000 });
-  await vi.waitUntil(() => told.some(({ type }) => type === 'travelled'));
-  expect(told).toContainEqual({ type: 'travelled', arrived: false });
-  expect(await vi.waitUntil(() => told.find(({ type }) => type === 'failed'), 20_000)).toMatchObject({
+  await vi.waitUntil(() => notifications.some(({ type }) => type === 'travelled'));
+  expect(notifications).toContainEqual({ type: 'travelled', arrived: false });
+  expect(await vi.waitUntil(() => notifications.find(({ type }) => type === 'failed'), 20_000)).toMatchObject({
     failure: {
       where: 'branch',
       message: 'no such branch is kept',
@@ -70,7 +70,7 @@ test('reports an exception during a branch switch with a replay link and ends th
 
 test('applies a play request that arrives before the machines start', async () => {
   const opened = async (early: readonly ToRunWorker[]): Promise<unknown> =>
-    (await served(early)).told.find(({ type }) => type === 'opened');
+    (await served(early)).notifications.find(({ type }) => type === 'opened');
   expect(await opened([])).toMatchObject({ status: { playing: false } });
   expect(await opened([{ type: 'play' }])).toMatchObject({ status: { playing: true } });
   expect(await opened([{ type: 'play' }, { type: 'pause' }])).toMatchObject({ status: { playing: false } });
@@ -80,9 +80,9 @@ test('reports a failure without a link if the link cannot be encoded', async () 
   vi.mocked(encodeLink).mockImplementationOnce(() => {
     throw new Error('no room');
   });
-  const { page, told } = await served();
+  const { page, notifications } = await served();
   page.post({ type: 'branch', atUs: 5_000_000 });
-  expect(await vi.waitUntil(() => told.find(({ type }) => type === 'failed'), 20_000)).toMatchObject({
+  expect(await vi.waitUntil(() => notifications.find(({ type }) => type === 'failed'), 20_000)).toMatchObject({
     failure: { where: 'branch', replayLink: null },
   });
 });

@@ -23,17 +23,17 @@ export function spawnMachine(host: string): Port<ToMachine, FromMachine> {
  */
 function withCrashMessage<Out, In>(port: Port<Out, In>, worker: Worker, died: (message: string) => In): Port<Out, In> {
   let listener: ((message: In) => void) | null = null;
-  let death: In | null = null;
+  let crash: In | null = null;
   worker.addEventListener('error', (event) => {
-    death = died(crashMessageOf(event));
-    listener?.(death);
+    crash = died(crashMessageOf(event));
+    listener?.(crash);
   });
   return {
     ...port,
     onMessage: (handle) => {
       listener = handle;
       port.onMessage(handle);
-      if (death !== null) queueMicrotask(() => (death === null ? undefined : handle(death)));
+      if (crash !== null) queueMicrotask(() => (crash === null ? undefined : handle(crash)));
     },
   };
 }

@@ -6,7 +6,7 @@ import { toStorageFailure } from './storage-failure.ts';
 export interface WatchedDatabase<Database> {
   readonly database: Database;
   /** Calls the listener at most once, and immediately if the connection is already lost. */
-  onLost(told: (error: StorageError) => void): void;
+  onLost(lossListener: (error: StorageError) => void): void;
 }
 
 /** In private windows and broken profiles, an open request may never complete. */
@@ -34,11 +34,11 @@ export function openDatabase<Schema>(
     }, OPEN_TIMEOUT_MS);
     let database: IDBPDatabase<Schema> | null = null;
     let lost: StorageError | null = null;
-    let told: ((error: StorageError) => void) | null = null;
+    let lossListener: ((error: StorageError) => void) | null = null;
     const lose = (message: string): void => {
       lost ??= new StorageError({ kind: 'lost', message });
-      told?.(lost);
-      told = null;
+      lossListener?.(lost);
+      lossListener = null;
     };
     const callbacks: OpenDBCallbacks<Schema> = {
       blocked() {
@@ -72,7 +72,7 @@ export function openDatabase<Schema>(
           database = opened;
           const onLost = (listener: (error: StorageError) => void): void => {
             if (lost !== null) listener(lost);
-            else told = listener;
+            else lossListener = listener;
           };
           return resolve({ ok: true, store: { database: opened, onLost } });
         },

@@ -54,7 +54,7 @@ export class MachineWorkerHandle {
   private port: Port<ToMachine, FromMachine>;
   private poweredOff: PoweredOffMachine | null = null;
   /** The single request in flight. */
-  private asked: { answer(message: FromMachine): void } | null = null;
+  private pendingRequest: { answer(message: FromMachine): void } | null = null;
   /** Set once the Worker has failed, even if no request was pending. */
   private failed: Extract<FromMachine, { type: 'failed' }> | null = null;
 
@@ -141,15 +141,15 @@ export class MachineWorkerHandle {
 
   /** Terminates the Worker immediately. */
   terminate(): void {
-    this.asked = null;
+    this.pendingRequest = null;
     this.port.close();
   }
 
   private async releaseWorker(poweredOff: PoweredOffMachine, params: BootParams): Promise<void> {
     this.port.close();
     // Imported lazily, because nothing else in this Worker needs the engine.
-    const { servePoweredOff: serveDark } = await import('./serve-powered-off.ts');
-    this.port = this.connect(serveDark());
+    const { servePoweredOff: serveWithoutPower } = await import('./serve-powered-off.ts');
+    this.port = this.connect(serveWithoutPower());
     const booted = await this.ask({
       type: 'boot',
       ...params,
@@ -185,9 +185,9 @@ export class MachineWorkerHandle {
       // Ignore late messages from a terminated Worker.
       if (this.port !== port) return;
       if (message.type === 'failed') this.failed = message;
-      const { asked } = this;
-      this.asked = null;
-      asked?.answer(message);
+      const { pendingRequest } = this;
+      this.pendingRequest = null;
+      pendingRequest?.answer(message);
     });
     return port;
   }
@@ -196,7 +196,7 @@ export class MachineWorkerHandle {
   private ask(message: ToMachine, transfer: Transferable[] = []): Promise<FromMachine> {
     return new Promise((resolve, reject) => {
       if (this.failed !== null) return reject(new MachineFailure(this.host, this.failed));
-      this.asked = {
+      this.pendingRequest = {
         answer: (answer) =>
           answer.type === 'failed' ? reject(new MachineFailure(this.host, answer)) : resolve(answer),
       };

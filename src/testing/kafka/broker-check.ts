@@ -201,11 +201,13 @@ export function checkGroup(site: BrokerSetup, checks: Checks): void {
   const offsets = mapValues(group.offsets).map(
     ({ topic, partition, offset, leaderEpoch }) => `${topic}-${partition} ${offset} ${leaderEpoch}`,
   );
-  const told = client(site, ['group', site.address, '0', HANDOVER_GROUP]);
+  const groupRead = client(site, ['group', site.address, '0', HANDOVER_GROUP]);
   const expected = [`${group.state} ${group.protocolName}`, ...members, ...offsets].join('\n');
   checks.check(
     title,
-    told.status === 0 ? difference(sorted(told.out), sorted(expected)) : told.err.split('\n').slice(-5).join('\n'),
+    groupRead.status === 0
+      ? difference(sorted(groupRead.out), sorted(expected))
+      : groupRead.err.split('\n').slice(-5).join('\n'),
   );
 }
 

@@ -16,8 +16,10 @@ export function recordLines(paths: readonly string[]): readonly string[] {
       const read = readRecords(batch, codecs);
       if (!read.ok) throw new Error(`${path}: a batch cannot be read: ${read.detail}`);
       for (const { offset, timestamp, key, value, headers } of read.records) {
-        const told = headers.map((header) => `${hex(Buffer.from(header.key, 'utf8'))}=${hex(header.value)}`).join(',');
-        lines.push(`${basename(dirname(path))} ${offset} ${timestamp} ${hex(key)} ${hex(value)} [${told}]`);
+        const headerText = headers
+          .map((header) => `${hex(Buffer.from(header.key, 'utf8'))}=${hex(header.value)}`)
+          .join(',');
+        lines.push(`${basename(dirname(path))} ${offset} ${timestamp} ${hex(key)} ${hex(value)} [${headerText}]`);
       }
     }
     return lines;

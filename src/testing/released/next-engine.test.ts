@@ -41,7 +41,7 @@ test('the stored run opens with all its commands and branches, and with a notice
   await restoreReleasedDatabases();
   const run = await opened(RELOAD, () => false);
   expect(await run.workersReady()).toMatchObject({ status: { storage: 'indexeddb', storageReason: 'other-engine' } });
-  expect(run.told[0]).toMatchObject({ skipped: [] });
+  expect(run.notifications[0]).toMatchObject({ skipped: [] });
   const commands = JSON.stringify((await run.shared())?.commands);
   for (const word of expected.commands) expect(commands).toContain(word);
 
@@ -52,7 +52,7 @@ test('the stored run opens with all its commands and branches, and with a notice
   expect(branches.map(({ name }) => name)).toContain(expected.branch);
   run.page.post({ type: 'openBranch', id: branches.find(({ id }) => id !== openBranch)?.id ?? -1 });
   expect(await run.heard(({ type }) => type === 'travelled')).toMatchObject({ arrived: true });
-  expect(run.told.filter(({ type }) => type === 'failed')).toEqual([]);
+  expect(run.notifications.filter(({ type }) => type === 'failed')).toEqual([]);
 });
 
 test.each(released.links)('the link $name replays to another hash', ({ link, shows }) => {

@@ -137,14 +137,14 @@ export function InvariantsPill() {
   const failing = usePlayground(({ view }) => view.invariants.filter((row) => !row.holds).length);
   const hasLoss = usePlayground((state) => state.view.lostRecordCount > 0);
   const isOldBug = usePlayground((state) => state.view.hasLostToOldBug);
-  const keptFocus = usePreservedFocus();
+  const preservedFocus = usePreservedFocus();
   if (failing === 0 && !hasLoss) return null;
   const loss = isOldBug ? strings.lossByOldBug : strings.lossAllowed;
   const text = failing > 0 ? strings.invariantsShort(all - failing, all) : loss;
   return (
     <button
       key={text}
-      ref={keptFocus}
+      ref={preservedFocus}
       type="button"
       className={failing > 0 ? 'pill bad' : 'pill with-loss'}
       onClick={() => showPanel(playground.store, 'configs')}

@@ -39,8 +39,8 @@ export function useCommand(answered: 'byKafka' | 'byWorld', onDone?: () => strin
       setProgress({ step: 'refused', error: answer.event.error, message: answer.event.message });
     else if (answer.event.type === 'CommandDone') {
       setProgress({ step: 'none' });
-      const said = done();
-      if (said !== null) showNotice({ kind: 'done', text: said ?? answer.event.text });
+      const summary = done();
+      if (summary !== null) showNotice({ kind: 'done', text: summary ?? answer.event.text });
     }
   }, [answer]);
   const give = (command: Command): void => {

@@ -27,7 +27,7 @@ function slider(run: 'takes' | 'refuses' = 'takes', { isMixed = false } = {}) {
     Reflect.set(HTMLInputElement.prototype, 'value', String(step), input);
     fire('input');
   };
-  return { told: entry, fire, moveTo, shown: () => container.querySelector('output')?.textContent };
+  return { submitted: entry, fire, moveTo, shown: () => container.querySelector('output')?.textContent };
 }
 
 const rest = (): void => act(() => void vi.advanceTimersByTime(DEBOUNCE_MS));
@@ -39,7 +39,7 @@ beforeEach(() => {
 afterEach(() => void vi.useRealTimers());
 
 test('commits only the value at which the slider stops', () => {
-  const { told: entry, moveTo } = slider();
+  const { submitted: entry, moveTo } = slider();
   for (const step of [1, 2, 3]) moveTo(step);
   expect(entry).toEqual([]);
   rest();
@@ -47,7 +47,7 @@ test('commits only the value at which the slider stops', () => {
 });
 
 test.each(['focusout', 'pointerup'])('commits a pending value once on %s', (leaving) => {
-  const { told: entry, fire, moveTo } = slider();
+  const { submitted: entry, fire, moveTo } = slider();
   moveTo(2);
   fire(leaving);
   expect(entry).toEqual([20]);
@@ -57,7 +57,7 @@ test.each(['focusout', 'pointerup'])('commits a pending value once on %s', (leav
 });
 
 test('commits nothing when the slider returns to its last committed value', () => {
-  const { told: entry, moveTo, shown } = slider();
+  const { submitted: entry, moveTo, shown } = slider();
   const sweep = (...steps: readonly number[]): void => {
     steps.forEach((step) => moveTo(step));
     rest();
@@ -72,7 +72,7 @@ test('commits nothing when the slider returns to its last committed value', () =
 });
 
 test('commits an unchanged value if it represents mixed values', () => {
-  const { told: entry, moveTo } = slider('takes', { isMixed: true });
+  const { submitted: entry, moveTo } = slider('takes', { isMixed: true });
   moveTo(1);
   moveTo(0);
   rest();
@@ -83,7 +83,7 @@ test.each([
   ['refuses', '0', [20, 20]],
   ['takes', '20', [20]],
 ] as const)('when the run %s a value, the slider shows %s', async (run, text, all) => {
-  const { told: entry, moveTo, shown } = slider(run);
+  const { submitted: entry, moveTo, shown } = slider(run);
   moveTo(2);
   await act(() => vi.advanceTimersByTimeAsync(DEBOUNCE_MS));
   expect(shown()).toBe(text);

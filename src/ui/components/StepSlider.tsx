@@ -25,22 +25,22 @@ export function StepSlider({ label, value, steps, format = String, hint, isMixed
   const [moved, setMoved] = useState<number | null>(null);
   const all = steps.includes(value) ? steps : [...steps, value].toSorted((a, b) => a - b);
   const shown = moved ?? value;
-  const debounce = useRef<{ readonly timer: number; readonly tell: () => void } | null>(null);
+  const debounce = useRef<{ readonly timer: number; readonly submit: () => void } | null>(null);
   const settle = (): void => {
     const pending = debounce.current;
     debounce.current = null;
     window.clearTimeout(pending?.timer);
-    pending?.tell();
+    pending?.submit();
   };
   /** The run's value, and any value committed since. */
-  const committed = useRef<{ readonly value: number; readonly told: number | null }>({ value, told: null });
-  const tell = (next: number): void => {
-    const { value: runValue, told: entry } = committed.current;
+  const committed = useRef<{ readonly value: number; readonly submitted: number | null }>({ value, submitted: null });
+  const submit = (next: number): void => {
+    const { value: runValue, submitted: entry } = committed.current;
     if (next === (entry ?? (isMixed ? null : runValue))) return setMoved(entry);
-    committed.current = { value: runValue, told: next };
+    committed.current = { value: runValue, submitted: next };
     void onChange(next).isTaken.then((isTaken) => {
-      if (isTaken || committed.current.told !== next) return;
-      committed.current = { value: committed.current.value, told: null };
+      if (isTaken || committed.current.submitted !== next) return;
+      committed.current = { value: committed.current.value, submitted: null };
       if (debounce.current === null) setMoved(null);
     });
   };
@@ -48,11 +48,11 @@ export function StepSlider({ label, value, steps, format = String, hint, isMixed
   const move = (next: number): void => {
     setMoved(next);
     window.clearTimeout(debounce.current?.timer);
-    debounce.current = { timer: window.setTimeout(settle, DEBOUNCE_MS), tell: () => tell(next) };
+    debounce.current = { timer: window.setTimeout(settle, DEBOUNCE_MS), submit: () => submit(next) };
   };
   // Show the run's new value, unless the user has moved the slider since.
   useEffect(() => {
-    committed.current = { value, told: null };
+    committed.current = { value, submitted: null };
     if (debounce.current === null) setMoved(null);
   }, [value]);
   return (

@@ -80,7 +80,7 @@ function uncleanText({ operator }: Dictionary, outlook: ElectionPreview['unclean
     case 'inSync':
       return operator.uncleanInSync(outlook.brokerId);
     case 'nobody':
-      return operator.uncleanNobody;
+      return operator.uncleanNoCandidate;
     case 'unclean':
       return outlook.lostCount === 0
         ? operator.uncleanCheap(outlook.brokerId)

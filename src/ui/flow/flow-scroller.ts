@@ -23,7 +23,7 @@ const PAGE_FRACTION = 0.8;
  */
 export class FlowScroller {
   private box: HTMLElement | null = null;
-  private stand: FlowViewport | null = null;
+  private lastViewport: FlowViewport | null = null;
   /** The last programmatic scroll position, used to detect scrolling by the user. */
   private placed = 0;
   /** The time at the top edge. */
@@ -34,70 +34,70 @@ export class FlowScroller {
   }
 
   /** Applies a new layout and keeps the visible content in place. */
-  take(stand: FlowViewport, nowUs: number): void {
+  take(lastViewport: FlowViewport, nowUs: number): void {
     const { topUs } = this;
-    this.stand = stand;
-    if (stand.heldUs === null) this.follow(nowUs);
-    else this.put(stand.layout.scale.yOf(topUs));
+    this.lastViewport = lastViewport;
+    if (lastViewport.heldUs === null) this.follow(nowUs);
+    else this.put(lastViewport.layout.scale.yOf(topUs));
   }
 
   /** Keeps the current time visible, unless the user has scrolled and the scroll event is still pending. */
   follow(nowUs: number): void {
-    const { box, stand } = this;
-    if (box === null || stand === null || stand.heldUs !== null) return;
+    const { box, lastViewport } = this;
+    if (box === null || lastViewport === null || lastViewport.heldUs !== null) return;
     if (Math.abs(box.scrollTop - this.placed) >= SLACK && !isAtEnd(box)) return;
-    this.put(stand.layout.scale.yOf(nowUs) + stand.aheadPixels - stand.height);
+    this.put(lastViewport.layout.scale.yOf(nowUs) + lastViewport.aheadPixels - lastViewport.height);
   }
 
   /** Scrolls a message into view. Returns true if it had to scroll away from the current time. */
   reveal(id: number): boolean {
-    const { box, stand } = this;
-    const line = stand?.layout.lines.find(({ message }) => message.id === id);
-    if (box === null || stand === null || line === undefined) return false;
-    if (line.from.y >= box.scrollTop + 8 && line.from.y <= box.scrollTop + stand.height) return false;
-    this.leaveLiveMode(stand);
-    this.put(line.from.y - stand.height / 3);
+    const { box, lastViewport } = this;
+    const line = lastViewport?.layout.lines.find(({ message }) => message.id === id);
+    if (box === null || lastViewport === null || line === undefined) return false;
+    if (line.from.y >= box.scrollTop + 8 && line.from.y <= box.scrollTop + lastViewport.height) return false;
+    this.leaveLiveMode(lastViewport);
+    this.put(line.from.y - lastViewport.height / 3);
     return true;
   }
 
   /** Scrolls back one page. Returns true if less than a page remains above. */
   pageBack(): boolean {
-    const { box, stand } = this;
-    if (box === null || stand === null) return false;
-    this.leaveLiveMode(stand);
-    this.put(box.scrollTop - stand.height * PAGE_FRACTION);
-    return box.scrollTop < stand.height;
+    const { box, lastViewport } = this;
+    if (box === null || lastViewport === null) return false;
+    this.leaveLiveMode(lastViewport);
+    this.put(box.scrollTop - lastViewport.height * PAGE_FRACTION);
+    return box.scrollTop < lastViewport.height;
   }
 
   /** Handles a scroll event. */
   scrolled(): ScrollAction {
-    const { box, stand } = this;
-    if (box === null || stand === null || Math.abs(box.scrollTop - this.placed) < SLACK) return 'nothing';
+    const { box, lastViewport } = this;
+    if (box === null || lastViewport === null || Math.abs(box.scrollTop - this.placed) < SLACK) return 'nothing';
     const isDown = box.scrollTop > this.placed;
     this.placed = box.scrollTop;
-    this.topUs = stand.layout.scale.timeAt(box.scrollTop);
+    this.topUs = lastViewport.layout.scale.timeAt(box.scrollTop);
     // The browser also scrolls when the content shrinks.
-    if (isAtEnd(box)) return isDown && stand.heldUs !== null ? 'follow' : 'nothing';
+    if (isAtEnd(box)) return isDown && lastViewport.heldUs !== null ? 'follow' : 'nothing';
     if (isDown) return 'nothing';
-    if (stand.heldUs === null) {
-      this.leaveLiveMode(stand);
+    if (lastViewport.heldUs === null) {
+      this.leaveLiveMode(lastViewport);
       return 'hold';
     }
-    return box.scrollTop < stand.height / 4 ? 'earlier' : 'nothing';
+    return box.scrollTop < lastViewport.height / 4 ? 'earlier' : 'nothing';
   }
 
   /** Stops following immediately, before React provides the held time. */
-  private leaveLiveMode(stand: FlowViewport): void {
-    if (stand.heldUs === null) this.stand = { ...stand, heldUs: Infinity };
+  private leaveLiveMode(lastViewport: FlowViewport): void {
+    if (lastViewport.heldUs === null) this.lastViewport = { ...lastViewport, heldUs: Infinity };
   }
 
   private put(top: number): void {
-    const { box, stand } = this;
-    if (box === null || stand === null) return;
+    const { box, lastViewport } = this;
+    if (box === null || lastViewport === null) return;
     const whole = Math.max(0, Math.round(top));
     if (Math.abs(box.scrollTop - whole) >= 1) box.scrollTop = whole;
     this.placed = box.scrollTop;
-    this.topUs = stand.layout.scale.timeAt(box.scrollTop);
+    this.topUs = lastViewport.layout.scale.timeAt(box.scrollTop);
   }
 }
 

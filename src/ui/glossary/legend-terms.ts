@@ -5,7 +5,7 @@ type LegendStrings = Dictionary['stage']['legend'];
 
 const EXPLAINED: readonly (readonly [keyof LegendStrings, TermId])[] = [
   ['committed', 'highWatermark'],
-  ['dry', 'highWatermark'],
+  ['uncommitted', 'highWatermark'],
   ['open', 'transaction'],
   ['cleaned', 'compaction'],
   ['segment', 'segment'],

@@ -68,7 +68,7 @@ export const en = {
   why: whyEn,
   flow: flowEn,
   lessons: lessonsEn,
-  oldRules: legacyEn,
+  legacy: legacyEn,
   files: filesEn,
   operator: operatorEn,
   codecs: codecsEn,

@@ -68,7 +68,7 @@ export const ko: Dictionary = {
   why: whyKo,
   flow: flowKo,
   lessons: lessonsKo,
-  oldRules: legacyKo,
+  legacy: legacyKo,
   files: filesKo,
   operator: operatorKo,
   codecs: codecsKo,

@@ -2,7 +2,7 @@ import type { Dictionary } from './en.ts';
 
 /** Returns a dictionary in which the strings about ZooKeeper and its sessions are replaced by their KRaft equivalents. */
 export function withKRaftTerms(strings: Dictionary): Dictionary {
-  const { controlPlane: kraft, stage, flow, header, operator, sharing, oldRules } = strings;
+  const { controlPlane: kraft, stage, flow, header, operator, sharing, legacy } = strings;
   const { fenced } = kraft.registrations;
   return {
     ...strings,
@@ -19,15 +19,15 @@ export function withKRaftTerms(strings: Dictionary): Dictionary {
         none: fenced,
       },
       sessionShort: { ...stage.sessionShort, expired: fenced, cutExpired: fenced, none: fenced },
-      belief: { ...stage.belief, sessionless: fenced, truthUnknown: kraft.unavailable },
+      roleText: { ...stage.roleText, sessionless: fenced, metadataUnknown: kraft.unavailable },
       simple: { ...stage.simple, untilExpiry: kraft.untilFenced },
     },
     flow: { ...flow, ensemble: kraft.controllers, separatesServers: kraft.separateControllers },
-    oldRules: {
-      ...oldRules,
-      title: inRelease44(oldRules.title),
-      note: inRelease44(oldRules.note),
-      playToday: inRelease44(oldRules.playToday),
+    legacy: {
+      ...legacy,
+      title: inRelease44(legacy.title),
+      note: inRelease44(legacy.note),
+      playToday: inRelease44(legacy.playToday),
     },
     header: { ...header, source: kraft.source },
     operator: {

@@ -39,7 +39,7 @@ export const narratorEn = {
     groups: 'consumer groups',
     transactions: 'transactions',
   },
-  standing: {
+  health: {
     whole: 'All replicas are in sync.',
     lost: (count: number) => `${count} acknowledged ${count === 1 ? 'record was' : 'records were'} lost.`,
     undecidable: 'No ZooKeeper quorum: metadata cannot change.',
@@ -59,7 +59,7 @@ export const narratorEn = {
   stageLabel: 'Partition summary',
   leads: (key: string, broker: number, epoch: number) =>
     `${key}: broker ${broker} is the leader in leader epoch ${epoch}.`,
-  nobodyLeads: (key: string) => `${key} has no leader.`,
+  hasNoLeader: (key: string) => `${key} has no leader.`,
   inSync: (brokers: string) => `In sync: ${brokers}.`,
   committed: (highWatermark: number, end: number) =>
     highWatermark === end

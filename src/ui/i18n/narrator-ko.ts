@@ -39,7 +39,7 @@ export const narratorKo: Dictionary['narrator'] = {
     groups: '컨슈머 그룹',
     transactions: '트랜잭션',
   },
-  standing: {
+  health: {
     whole: '모든 복제본이 동기화되어 있습니다.',
     lost: (count) => `ack를 받은 레코드 ${count}개를 잃었습니다.`,
     undecidable: '주키퍼에 쿼럼이 없어 메타데이터를 바꿀 수 없습니다.',
@@ -55,7 +55,7 @@ export const narratorKo: Dictionary['narrator'] = {
   },
   stageLabel: '파티션을 글로 설명',
   leads: (key, broker, epoch) => `${key}의 리더는 브로커 ${broker}, 리더에포크는 ${epoch}입니다.`,
-  nobodyLeads: (key) => `${withParticle(key, '(은)는')} 리더가 없습니다.`,
+  hasNoLeader: (key) => `${withParticle(key, '(은)는')} 리더가 없습니다.`,
   inSync: (brokers) => `동기화된 복제본: ${brokers}.`,
   committed: (highWatermark, end) =>
     `${highWatermark === end ? '로그 끝까지' : `오프셋 ${highWatermark} 앞까지`} 커밋되었습니다. 로그 끝 오프셋은 ${end}입니다.`,

@@ -34,7 +34,7 @@ export const operatorEn = {
   epochSteps: {
     copies: 'a new leader epoch announces the new replica set',
     leads: (leader: number) => `broker ${leader}, one of the target replicas, becomes the leader`,
-    told: 'the leader stays and the final replica set is announced',
+    announced: 'the leader stays and the final replica set is announced',
     leaves: (ids: string) => `broker ${ids} is removed and deletes its log`,
   },
   catchesUp: (id: number, has: number, end: number) => `broker ${id} has ${has} of ${end}`,
@@ -54,7 +54,7 @@ export const operatorEn = {
     `Broker ${id} is the leader and is running. Kafka will report that no election is needed.`,
   uncleanInSync: (id: number) =>
     `Broker ${id} is running and in sync, so it will become the leader and no records will be lost.`,
-  uncleanNobody: 'All replicas are down, so no leader can be elected.',
+  uncleanNoCandidate: 'All replicas are down, so no leader can be elected.',
   uncleanCosts: (id: number, lost: number) =>
     `Broker ${id} was not in sync. It is missing at least ${lost} committed record${lost === 1 ? '' : 's'}: ${lost === 1 ? 'it will be' : 'they will be'} lost permanently, even though ${lost === 1 ? 'it was' : 'they were'} acknowledged.`,
   uncleanCheap: (id: number) =>

@@ -38,7 +38,7 @@ export const operatorKo: OperatorStrings = {
   epochSteps: {
     copies: '새 리더에포크로 새 복제본 구성을 알림',
     leads: (leader: number) => `남는 브로커 중 ${leader}번이 리더`,
-    told: '리더는 그대로, 남은 복제본을 모두에게 알림',
+    announced: '리더는 그대로, 남은 복제본을 모두에게 알림',
     leaves: (ids: string) => `브로커 ${ids} 제외, 로그 삭제`,
   },
   catchesUp: (id: number, has: number, end: number) => `브로커 ${id}: ${end} 중 ${has}까지`,
@@ -56,7 +56,7 @@ export const operatorKo: OperatorStrings = {
   unclean: '언클린 리더 선출',
   uncleanNotNeeded: (id: number) => `리더인 브로커 ${id}번이 살아 있습니다. 카프카는 선출이 필요 없다고 답합니다.`,
   uncleanInSync: (id: number) => `동기화된 브로커 ${id}번이 살아 있어 리더가 되고, 잃는 것은 없습니다.`,
-  uncleanNobody: '살아 있는 복제본이 없어 아무도 리더가 될 수 없습니다.',
+  uncleanNoCandidate: '살아 있는 복제본이 없어 아무도 리더가 될 수 없습니다.',
   uncleanCosts: (id: number, lost: number) =>
     `브로커 ${id}번은 동기화되어 있지 않았습니다. 커밋된 레코드가 적어도 ${lost}개 없으며, 이미 ack를 받은 레코드인데도 영구히 유실됩니다.`,
   uncleanCheap: (id: number) =>

@@ -75,9 +75,9 @@ const FULL_HEIGHT = 380;
 const NUMBERS_HEIGHT = 24;
 
 /** The pixel dimensions for each density. */
-const FULL = { tankTop: 108, fieldTop: 60, belowTank: 126, belief: 42, roleHeight: 38, disk: 98 } as const;
-const COMPACT = { tankTop: 62, fieldTop: 41, belowTank: 66, belief: 34, roleHeight: 24, disk: null } as const;
-const TINY = { tankTop: 62, fieldTop: 41, belowTank: 28, belief: 28, roleHeight: 0, disk: null } as const;
+const FULL = { tankTop: 108, fieldTop: 60, belowTank: 126, roleText: 42, roleHeight: 38, disk: 98 } as const;
+const COMPACT = { tankTop: 62, fieldTop: 41, belowTank: 66, roleText: 34, roleHeight: 24, disk: null } as const;
+const TINY = { tankTop: 62, fieldTop: 41, belowTank: 28, roleText: 28, roleHeight: 0, disk: null } as const;
 const MIN_HEIGHT_FOR_ROLE = 176;
 /** A shorter card cannot show a tank with distinguishable records. */
 export const MIN_HEIGHT_FOR_TANKS = 150;
@@ -111,7 +111,7 @@ export function layoutCard(input: CardInput): CardLayout {
     rows,
     groupGap: 0,
     ...(inOneRow ? layoutSlots(input, band) : layoutTankAndGrid(input, band)),
-    roleTop: tankBottom + sizes.belief,
+    roleTop: tankBottom + sizes.roleText,
     roleHeight: sizes.roleHeight,
     diskTop: sizes.disk === null ? null : tankBottom + sizes.disk,
   };

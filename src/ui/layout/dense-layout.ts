@@ -74,7 +74,7 @@ export function layoutPhoneDense(input: StageInput): StageLayout {
     strip,
     servers: [],
     serverHosts: input.servers,
-    truth: strip,
+    metadataArea: strip,
     matrix: hasMatrix ? matrix : null,
     ...(hasMatrix
       ? {

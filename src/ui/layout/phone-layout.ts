@@ -57,7 +57,7 @@ export function layoutPhone(input: StageInput): StageLayout {
     strip,
     servers: [],
     serverHosts: input.servers,
-    truth: strip,
+    metadataArea: strip,
     cards: input.brokers.map((broker, column) => ({
       ...broker,
       row: 0,

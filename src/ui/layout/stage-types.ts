@@ -42,7 +42,7 @@ export interface StageLayout {
   /** The hosts of all control-plane servers, including those that are not drawn separately. */
   readonly serverHosts: readonly string[];
   /** The area of the strip that shows cluster metadata. */
-  readonly truth: Rect;
+  readonly metadataArea: Rect;
   readonly cards: readonly PlacedCard[];
   readonly card: CardLayout;
   readonly rowCount: number;

@@ -19,7 +19,7 @@ export function layoutStrip(input: {
   top?: number;
   /** Whether each server gets room for its epoch and log end offset, if the strip can be wide enough. */
   hasDetails?: boolean;
-}): Pick<StageLayout, 'strip' | 'servers' | 'truth'> {
+}): Pick<StageLayout, 'strip' | 'servers' | 'metadataArea'> {
   const widthWith = (boxWidth: number): number =>
     STRIP_LABEL + input.servers.length * (boxWidth + 6) + MIN_METADATA_WIDTH;
   const hasDetails = input.hasDetails === true && widthWith(DETAILED_SERVER_WIDTH) <= input.greatest;
@@ -37,6 +37,10 @@ export function layoutStrip(input: {
     width: serverWidth,
     height: 34,
   }));
-  const truthX = places.to + 20;
-  return { strip, servers, truth: { x: truthX, y: top, width: x + width - 12 - truthX, height: STRIP_HEIGHT } };
+  const metadataX = places.to + 20;
+  return {
+    strip,
+    servers,
+    metadataArea: { x: metadataX, y: top, width: x + width - 12 - metadataX, height: STRIP_HEIGHT },
+  };
 }

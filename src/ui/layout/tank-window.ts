@@ -39,12 +39,12 @@ function unfoldedBase(maxEndOffset: number, rows: number): number {
 }
 
 /** Returns the first offset shown. It follows the greatest high watermark, keeping that near the middle of the tank. */
-export function windowBase(maxEndOffset: number, rows: number, water: number): number {
+export function windowBase(maxEndOffset: number, rows: number, watermark: number): number {
   const preferred = Math.max(
     unfoldedBase(maxEndOffset, rows),
-    inSteps(water - Math.round(rows * MAX_WATER_FRACTION), rows),
+    inSteps(watermark - Math.round(rows * MAX_WATER_FRACTION), rows),
   );
-  return Math.max(0, Math.min(preferred, water - committedRowsOf(rows)));
+  return Math.max(0, Math.min(preferred, watermark - committedRowsOf(rows)));
 }
 
 /**
@@ -60,8 +60,8 @@ export function windowFrom(
   return { base, rows, fold: hidden > 0 ? { first, end: first + 1 + hidden } : null };
 }
 
-export function tankWindow(maxEndOffset: number, rows: number, water: number): TankWindow {
-  return windowFrom(windowBase(maxEndOffset, rows, water), { maxEndOffset, rows });
+export function tankWindow(maxEndOffset: number, rows: number, watermark: number): TankWindow {
+  return windowFrom(windowBase(maxEndOffset, rows, watermark), { maxEndOffset, rows });
 }
 
 /**

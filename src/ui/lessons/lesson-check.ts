@@ -21,7 +21,7 @@ const NO_RESULTS: CheckResults = { seed: null, problems: [], solvedS: null };
 type CheckEvent =
   | { readonly type: 'begin'; readonly text: string }
   | { readonly type: 'changed' }
-  | { readonly type: 'told'; readonly message: FromLessonWorker };
+  | { readonly type: 'workerMessage'; readonly message: FromLessonWorker };
 
 /** Plays the lesson in a Worker, which is terminated when the state is exited. */
 const playing = fromCallback<CheckEvent, { readonly text: string }>(({ sendBack, input }) => {
@@ -29,10 +29,10 @@ const playing = fromCallback<CheckEvent, { readonly text: string }>(({ sendBack,
     type: 'module',
     name: 'lesson',
   });
-  worker.onmessage = ({ data }: MessageEvent<FromLessonWorker>) => sendBack({ type: 'told', message: data });
+  worker.onmessage = ({ data }: MessageEvent<FromLessonWorker>) => sendBack({ type: 'workerMessage', message: data });
   worker.onerror = ({ message }) => {
-    sendBack({ type: 'told', message: { type: 'failed', message } });
-    sendBack({ type: 'told', message: { type: 'over' } });
+    sendBack({ type: 'workerMessage', message: { type: 'failed', message } });
+    sendBack({ type: 'workerMessage', message: { type: 'over' } });
   };
   worker.postMessage(input.text);
   return () => worker.terminate();
@@ -42,7 +42,7 @@ const playing = fromCallback<CheckEvent, { readonly text: string }>(({ sendBack,
 export const lessonCheck = setup({
   types: { context: {} as CheckResults & { readonly text: string }, events: {} as CheckEvent },
   actors: { playing },
-  guards: { isOver: ({ event }) => event.type === 'told' && event.message.type === 'over' },
+  guards: { isOver: ({ event }) => event.type === 'workerMessage' && event.message.type === 'over' },
 }).createMachine({
   context: { ...NO_RESULTS, text: '' },
   initial: 'idle',
@@ -55,7 +55,7 @@ export const lessonCheck = setup({
     playing: {
       invoke: { src: 'playing', input: ({ context }) => ({ text: context.text }) },
       on: {
-        told: [
+        workerMessage: [
           { guard: 'isOver', target: 'over' },
           { actions: assign(({ context, event }) => applyMessage(context, event.message)) },
         ],

@@ -37,7 +37,7 @@ export function MachineActions({ host }: { readonly host: string }) {
   const { playground } = usePage();
   const strings = useStrings();
   const send = useSend();
-  const keptFocus = usePreservedFocus();
+  const preservedFocus = usePreservedFocus();
   const isClient = usePlayground((state) => !storesFiles(state.view, host));
   usePlayground((state) => state.view.brokers);
   usePlayground((state) => state.view.quorum);
@@ -45,7 +45,7 @@ export function MachineActions({ host }: { readonly host: string }) {
   const actions = machineActions(playground.store.getState().view, host);
   return (
     // Remount the row when the actions change, so that no button slides under the pointer.
-    <div key={actions.map(({ id }) => id).join()} ref={keptFocus} className="actions">
+    <div key={actions.map(({ id }) => id).join()} ref={preservedFocus} className="actions">
       {isClient ? null : (
         <button type="button" className="btn" onClick={() => showFiles(playground.store, host)}>
           <Icon name="list" size={13} />

@@ -19,7 +19,7 @@ const STYLES = {
 
 /** Shows the cluster's current health, since the narrated event may be old. */
 export function ClusterHealthStatus() {
-  const strings = useStrings().narrator.standing;
+  const strings = useStrings().narrator.health;
   const partitions = usePlayground((state) => state.view.partitions);
   const brokers = usePlayground(brokerOutlines);
   const topics = usePlayground((state) => state.view.topics);
@@ -29,16 +29,16 @@ export function ClusterHealthStatus() {
   const links = usePlayground((state) => state.view.links);
   const lostRecordCount = usePlayground((state) => state.view.lostRecordCount);
   const focus = usePlayground(focusKey);
-  const standing = useMemo(
+  const health = useMemo(
     () => clusterHealthOf({ partitions, brokers, topics, configs, run, quorum, links, lostRecordCount }, focus),
     [partitions, brokers, topics, configs, run, quorum, links, lostRecordCount, focus],
   );
   const isKnown = usePlayground(waitForInvariants);
-  if (standing.kind === 'empty' || !isKnown) return <span className="standing" />;
+  if (health.kind === 'empty' || !isKnown) return <span className="standing" />;
   // Data loss is permanent, so it comes first but does not replace the current status.
   const isLost = lostRecordCount > 0;
-  const text = (isLost ? `${strings.lost(lostRecordCount)}\n` : '') + healthText(standing, strings, run);
-  const { icon, level } = STYLES[isLost ? 'lost' : standing.kind];
+  const text = (isLost ? `${strings.lost(lostRecordCount)}\n` : '') + healthText(health, strings, run);
+  const { icon, level } = STYLES[isLost ? 'lost' : health.kind];
   return (
     <span className={`standing ${level}`} title={text}>
       <Icon name={icon} size={13} />
@@ -48,21 +48,21 @@ export function ClusterHealthStatus() {
 }
 
 function healthText(
-  standing: Exclude<HealthStatus, { kind: 'empty' }>,
-  strings: Dictionary['narrator']['standing'],
+  health: Exclude<HealthStatus, { kind: 'empty' }>,
+  strings: Dictionary['narrator']['health'],
   { servers }: RunView,
 ): string {
-  if (standing.kind === 'undecidable' && isKRaft(servers)) return strings.noActiveController;
-  if (standing.kind === 'undecidable' || standing.kind === 'whole') return strings[standing.kind];
-  if (standing.kind === 'lost') return strings.whole;
-  const [first = ''] = standing.keys;
-  const { length } = standing.keys;
-  if (standing.kind === 'leaderless')
+  if (health.kind === 'undecidable' && isKRaft(servers)) return strings.noActiveController;
+  if (health.kind === 'undecidable' || health.kind === 'whole') return strings[health.kind];
+  if (health.kind === 'lost') return strings.whole;
+  const [first = ''] = health.keys;
+  const { length } = health.keys;
+  if (health.kind === 'leaderless')
     return length === 1
-      ? strings.leaderless(first, standing.isDecidable)
-      : strings.manyLeaderless(length, standing.isDecidable);
+      ? strings.leaderless(first, health.isDecidable)
+      : strings.manyLeaderless(length, health.isDecidable);
   const what = length === 1 ? first : strings.partitions(length);
-  return standing.kind === 'waiting'
-    ? strings.waiting(what, standing.brokerIds)
-    : strings[standing.kind](what, standing.inSync, standing.wanted);
+  return health.kind === 'waiting'
+    ? strings.waiting(what, health.brokerIds)
+    : strings[health.kind](what, health.inSync, health.wanted);
 }

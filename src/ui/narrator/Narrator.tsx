@@ -61,7 +61,7 @@ export function NarratedSentence({ sentence }: { readonly sentence: Sentence }) 
 function SkippedEvents({ count }: { readonly count: number }) {
   const { store } = usePage().playground;
   const strings = useStrings().narrator;
-  const keptFocus = usePreservedFocus();
+  const preservedFocus = usePreservedFocus();
   // On unmount, move focus to the Why? button.
   useLayoutEffect(
     () => () =>
@@ -73,7 +73,7 @@ function SkippedEvents({ count }: { readonly count: number }) {
   return (
     <button
       key={text.length}
-      ref={keptFocus}
+      ref={preservedFocus}
       type="button"
       className="btn ghost passed-over"
       title={name}

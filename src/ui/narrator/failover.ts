@@ -24,9 +24,9 @@ export function lostLeaderOf(entry: EventView, { events, cluster, focus }: Narra
 }
 
 /** Among brokers that fail together, prefers the focused partition's leader. */
-export function leaderFirst(news: EventView | null, now: NarratorInput): EventView | null {
-  if (news === null || !isCrash(news)) return news;
-  return now.events.findLast((entry) => isAlike(entry, news) && lostLeaderOf(entry, now) !== null) ?? news;
+export function leaderFirst(latest: EventView | null, now: NarratorInput): EventView | null {
+  if (latest === null || !isCrash(latest)) return latest;
+  return now.events.findLast((entry) => isAlike(entry, latest) && lostLeaderOf(entry, now) !== null) ?? latest;
 }
 
 function isCrash({ event }: EventView): boolean {

@@ -55,8 +55,8 @@ export function sentenceOf(servers: Servers, language: Language, { entry, lost, 
     : narrateLeaderLoss(servers, language, entry, lost);
 }
 
-export function readingMs(servers: Servers, language: Language, telling: NarratedEvent): number {
-  return Math.max(MIN_READING_MS, letterCount(plainText(sentenceOf(servers, language, telling))) * MS_PER_LETTER);
+export function readingMs(servers: Servers, language: Language, narrated: NarratedEvent): number {
+  return Math.max(MIN_READING_MS, letterCount(plainText(sentenceOf(servers, language, narrated))) * MS_PER_LETTER);
 }
 
 /** Returns the length of a text in Latin letters. */
@@ -106,12 +106,12 @@ export function nextNarration(before: NarrationState, now: NarrationContext): Na
     (entry) =>
       entry.id > before.throughId && entry.id <= throughId && !isAlike(entry, next) && !isAlike(entry, read ?? next),
   );
-  const telling = narratedEventOf(next, now);
+  const narrated = narratedEventOf(next, now);
   return {
-    ...telling,
+    ...narrated,
     skipped: passed.length,
     throughId,
-    untilMs: nowMs + readingMs(now.cluster.run.servers, language, telling),
+    untilMs: nowMs + readingMs(now.cluster.run.servers, language, narrated),
   };
 }
 
@@ -128,13 +128,13 @@ function narratedEventOf(entry: EventView, now: NarratorInput): NarratedEvent {
  */
 function refreshNarration(
   before: NarrationState,
-  telling: NarratedEvent,
+  narrated: NarratedEvent,
   { cluster, language, nowMs }: NarrationContext,
 ): NarrationState {
-  const { others, lost } = telling;
+  const { others, lost } = narrated;
   const hasGrown = lost !== null && lost.producer !== null && before.lost?.producer === null;
   if (others.length === before.others.length && lost?.key === before.lost?.key && !hasGrown) return before;
-  return { ...before, ...telling, untilMs: nowMs + readingMs(cluster.run.servers, language, telling) };
+  return { ...before, ...narrated, untilMs: nowMs + readingMs(cluster.run.servers, language, narrated) };
 }
 
 /** Compares more than ids, because branches reuse them after a fork. */

@@ -71,7 +71,7 @@ export interface SituationInput {
 }
 
 /** A loss outranks everything else for this long. */
-const LOSS_NEWS_US = 15_000_000;
+const RECENT_LOSS_US = 15_000_000;
 /** A follower normally truncates within this time of an election or its start, which is too brief to read about. */
 const TRUNCATION_US = 4_000_000;
 /** A broker that has run for longer than this without joining the ISR is not just catching up. */
@@ -84,7 +84,7 @@ export function situationOf(input: SituationInput): Situation {
   const lost =
     loss === undefined
       ? null
-      : ({ kind: 'lost', ...loss, divergence, isRecent: view.nowUs - loss.atUs < LOSS_NEWS_US } as const);
+      : ({ kind: 'lost', ...loss, divergence, isRecent: view.nowUs - loss.atUs < RECENT_LOSS_US } as const);
   if (lost?.isRecent === true) return lost;
   if (partition === null || partition.leader === null) return { kind: 'empty' };
   const { key, leader, replicas, isr } = partition;

@@ -211,7 +211,7 @@ function dockActions({ store }: Playground, strings: PanelDictionary): readonly 
 function runActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
   const { compared, view, status } = playground.store.getState();
   const isOld =
-    rulesOf(strings.oldRules, view.run.features).length > 0 &&
+    rulesOf(strings.legacy, view.run.features).length > 0 &&
     status?.scenarios.some((one) => one.name === view.run.scenario) === true;
   const stop: ActionDraft = {
     id: 'uncompare',
@@ -222,7 +222,7 @@ function runActions(playground: Playground, strings: PanelDictionary): readonly 
   const today: ActionDraft = {
     id: 'today',
     icon: 'play',
-    text: strings.oldRules.playToday,
+    text: strings.legacy.playToday,
     press: () => restartWithoutLegacy(playground),
   };
   return [...(compared === null ? [] : [stop]), ...(isOld ? [today] : [])];

@@ -14,12 +14,12 @@ export function LegacyBehaviours() {
     (state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true,
   );
   const features = usePlayground((state) => state.view.run.features);
-  const rules = rulesOf(strings.oldRules, features);
+  const rules = rulesOf(strings.legacy, features);
   if (rules.length === 0) return null;
   return (
     <section className="sec">
-      <h3>{strings.oldRules.title}</h3>
-      <p className="note">{strings.oldRules.note}</p>
+      <h3>{strings.legacy.title}</h3>
+      <p className="note">{strings.legacy.note}</p>
       <ul className="plain-list old-rules">
         {rules.map(([text, versions]) => (
           <li key={text}>
@@ -30,7 +30,7 @@ export function LegacyBehaviours() {
       {isOurs ? (
         <button type="button" className="btn" onClick={() => restartWithoutLegacy(playground)}>
           <Icon name="play" size={13} />
-          {strings.oldRules.playToday}
+          {strings.legacy.playToday}
         </button>
       ) : null}
     </section>
@@ -48,11 +48,11 @@ export function LegacyPill() {
       type="button"
       className="pill old"
       onClick={() => showPanel(playground.store, 'configs')}
-      aria-label={`${strings.oldRules.title}: ${strings.oldRules.pill(count)}`}
+      aria-label={`${strings.legacy.title}: ${strings.legacy.pill(count)}`}
     >
       <Icon name="clock" size={14} />
-      <span className="pill-long">{strings.oldRules.pill(count)}</span>
-      <span className="pill-short">{strings.oldRules.pillShort}</span>
+      <span className="pill-long">{strings.legacy.pill(count)}</span>
+      <span className="pill-short">{strings.legacy.pillShort}</span>
     </button>
   );
 }

@@ -195,7 +195,7 @@ function LossNote({ loss: { key, recordCount, fromOffset } }: { readonly loss: L
       <svg width={16} height={17} aria-hidden="true">
         <LostMark x={1} y={8.5} />
       </svg>
-      {`${strings.narrator.standing.lost(recordCount)} ${strings.panel.lostFrom(fromOffset)}`}
+      {`${strings.narrator.health.lost(recordCount)} ${strings.panel.lostFrom(fromOffset)}`}
       <WhyButton question={{ kind: 'lost', key }} about={`${key}, ${strings.stage.lost(recordCount)}`} />
     </p>
   );

@@ -72,19 +72,19 @@ function TankCard({ placed, card, focus, form }: BrokerCardProps) {
   if (broker === null || appearance === null) return null;
   const partition = partitions.find((row) => row.key === focus) ?? null;
   const replica = broker.replicas.find((row) => row.key === focus) ?? null;
-  const isLeaderSilent = silent !== null && silent !== broker.brokerId;
-  const belief =
+  const isLeaderUnresponsive = silent !== null && silent !== broker.brokerId;
+  const roleText =
     partition === null
       ? null
-      : summarizeRole(strings, { broker, replica, partition, metadata, appearance, isLeaderSilent });
+      : summarizeRole(strings, { broker, replica, partition, metadata, appearance, isLeaderUnresponsive });
   return (
     <>
       <CardFrame appearance={appearance} width={card.width} height={card.height} isSelected={isSelected} />
       {differs ? <DiffersMark width={card.width} height={card.height} /> : null}
-      <CardHeader broker={broker} appearance={appearance} card={card} form={form} belief={belief} />
+      <CardHeader broker={broker} appearance={appearance} card={card} form={form} roleText={roleText} />
       <Replicas broker={broker} appearance={appearance} card={card} focus={focus} form={form} />
-      {belief === null || card.roleHeight === 0 ? null : (
-        <RoleBox belief={belief} card={card} form={form} appearance={appearance} strings={strings} />
+      {roleText === null || card.roleHeight === 0 ? null : (
+        <RoleBox roleText={roleText} card={card} form={form} appearance={appearance} strings={strings} />
       )}
       {card.diskTop === null ? null : (
         <DiskBar
@@ -104,11 +104,11 @@ interface HeaderProps {
   readonly appearance: BrokerAppearance;
   readonly card: CardLayout;
   readonly form: 'wide' | 'phone';
-  readonly belief: RoleSummary | null;
+  readonly roleText: RoleSummary | null;
 }
 
 /** Draws the state, name and button. Chips go below, or after the name on a compact card. */
-function CardHeader({ broker, appearance, card, form, belief }: HeaderProps) {
+function CardHeader({ broker, appearance, card, form, roleText }: HeaderProps) {
   const { playground } = usePage();
   const strings = useStrings();
   const chips = useChips(broker, appearance);
@@ -123,7 +123,7 @@ function CardHeader({ broker, appearance, card, form, belief }: HeaderProps) {
   const label = strings.stage.brokerAria({
     id: broker.brokerId,
     process: strings.stage.processes[broker.process],
-    belief: belief === null ? '' : `${belief.title}. ${belief.detail}`,
+    roleText: roleText === null ? '' : `${roleText.title}. ${roleText.detail}`,
   });
   // A narrow card has a button only if it does something other than the header does.
   const hasButton = form === 'wide' && (isDead || card.width >= MIN_WIDTH_FOR_BUTTON);
@@ -224,7 +224,7 @@ function CompactMarks({ broker, x, y }: { readonly broker: BrokerView; readonly 
       {broker.isController ? <ControllerMark brokerId={broker.brokerId} x={x} y={y} size={16} /> : null}
       {fault === null ? null : (
         <g>
-          <title>{`${strings.stage.diskTrouble.word(fault)}: ${strings.stage.diskTrouble.meaning(fault)}`}</title>
+          <title>{`${strings.stage.diskFault.word(fault)}: ${strings.stage.diskFault.meaning(fault)}`}</title>
           <Glyph name="warning" x={x - (broker.isController ? 19 : 0)} y={y} size={16} color={faultColor(fault)} />
         </g>
       )}

@@ -65,11 +65,11 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   // The width of the second line, which shows an unhealthy state if the first has no space for it.
   const lineWidth = card.width - (hasButton ? 26 : 0);
   const own = losses.filter(({ key }) => partitionsByKey(partitions).get(key)?.leader === brokerId);
-  const belief = [
+  const roleText = [
     strings.stage.crowd.counts(counts),
     ...own.map(({ key, recordCount }) => `${key}: ${strings.stage.lost(recordCount)}`),
   ].join(' ');
-  const spoken = strings.stage.brokerAria({ id: brokerId, process: strings.stage.processes[process], belief });
+  const spoken = strings.stage.brokerAria({ id: brokerId, process: strings.stage.processes[process], roleText });
   return (
     <>
       <CardFrame appearance={appearance} width={card.width} height={card.height} isSelected={isSelected} />

@@ -42,7 +42,7 @@ export const DetailedStage = memo(function DetailedStage({ frame }: { readonly f
   const strings = useStrings();
   const cast = usePlayground(useMemo(() => createNodesSelector(), []));
   const focus = usePlayground(focusKey);
-  const [isLegendRequested, setIsLegendAsked] = useState(false);
+  const [isLegendRequested, setIsLegendRequested] = useState(false);
   const { width, height, scale } = useMemo(
     () => fitStage({ ...frame, focus: null, isLegendRequested, ...cast }),
     [frame, isLegendRequested, cast],
@@ -134,7 +134,7 @@ export const DetailedStage = memo(function DetailedStage({ frame }: { readonly f
         layout={layout}
         zoom={zoom}
         step={step}
-        legend={{ isOn: isLegendRequested, turn: () => setIsLegendAsked(!isLegendRequested) }}
+        legend={{ isOn: isLegendRequested, turn: () => setIsLegendRequested(!isLegendRequested) }}
       />
     </>
   );

@@ -45,7 +45,7 @@ export function DiskBar({ broker, isDead, top, width, strings }: DiskBarProps) {
           <SvgText
             x={CARD_PAD + 16}
             y={top}
-            text={strings.stage.diskTrouble.meaning(fault)}
+            text={strings.stage.diskFault.meaning(fault)}
             size={11}
             bold
             color={faultColor(fault)}

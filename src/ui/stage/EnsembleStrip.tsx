@@ -58,8 +58,8 @@ export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly 
         const server = ensemble.servers.find((row) => row.host === placed.host);
         return server === undefined ? null : <Server key={placed.host} server={server} box={placed} />;
       })}
-      <path d={`M${layout.truth.x - 8} ${strip.y + 10}v${strip.height - 20}`} stroke="var(--line)" />
-      <MetadataSummary bounds={layout.truth} />
+      <path d={`M${layout.metadataArea.x - 8} ${strip.y + 10}v${strip.height - 20}`} stroke="var(--line)" />
+      <MetadataSummary bounds={layout.metadataArea} />
     </g>
   );
 });

@@ -21,7 +21,7 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
       : state === 'Stable'
         ? 'stable'
         : 'rebalancing';
-  const said =
+  const summary =
     generationId === undefined ? groupStates[appearance] : `${groupStates[appearance]}, ${generation(generationId)}`;
   const open = (): void => {
     const member = store.getState().view.consumers.find((row) => row.group === group);
@@ -41,7 +41,7 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
       />
       <Pressable
         press={open}
-        label={`${groupWord} ${group}: ${said}`}
+        label={`${groupWord} ${group}: ${summary}`}
         hit={
           <rect
             className="hit"
@@ -58,7 +58,7 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
         <SvgText
           x={x + 12}
           y={y + 30}
-          text={said}
+          text={summary}
           size={11}
           color={COLORS[appearance]}
           maxWidth={width - 16}

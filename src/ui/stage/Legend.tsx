@@ -192,8 +192,8 @@ function useTankEntries(): Entry[] {
   return [
     { text: legend.committed, short: legend.committedShort, markWidth: 16, mark: (y) => <WaterMark y={y} /> },
     {
-      text: legend.dry,
-      short: legend.dryShort,
+      text: legend.uncommitted,
+      short: legend.uncommittedShort,
       markWidth: 16,
       mark: (y) => (
         <rect

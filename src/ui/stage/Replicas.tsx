@@ -104,7 +104,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
       press={press}
       onClickCapture={isFocus ? (event) => showClickedRecord(playground.store, brokerId, event) : undefined}
       data-partition={slot.key}
-      label={loss === undefined ? label : `${label} ${strings.narrator.standing.lost(loss.recordCount)}`}
+      label={loss === undefined ? label : `${label} ${strings.narrator.health.lost(loss.recordCount)}`}
       hasMenu={isFocus}
       hit={<HitArea slot={slot} card={card} form={form} isDead={isDead} />}
     >

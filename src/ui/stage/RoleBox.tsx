@@ -12,7 +12,7 @@ const ROLE_STYLES = {
   hollow: { icon: 'warning', color: 'var(--dirty)', ground: 'none', opacity: 0.7, dash: undefined },
   stale: { icon: 'clock', color: 'var(--stale)', ground: 'var(--stale-soft)', opacity: 1, dash: undefined },
   disk: { icon: 'disk', color: 'var(--dead)', ground: 'none', opacity: 0.55, dash: '4 3' },
-  untold: { icon: 'info', color: 'var(--ink-3)', ground: 'none', opacity: 0.45, dash: '2 3' },
+  noMetadata: { icon: 'info', color: 'var(--ink-3)', ground: 'none', opacity: 0.45, dash: '2 3' },
 } as const;
 
 /** A narrower card has little space around the text. */
@@ -32,7 +32,7 @@ function termIn(text: string): 'leaderEpoch' | undefined {
 }
 
 interface RoleBoxProps {
-  readonly belief: RoleSummary;
+  readonly roleText: RoleSummary;
   readonly card: CardLayout;
   readonly form: 'wide' | 'phone';
   readonly appearance: BrokerAppearance;
@@ -40,12 +40,12 @@ interface RoleBoxProps {
 }
 
 /** Shows the broker's own view of its role for the focused partition. */
-export function RoleBox({ belief, card, form, appearance, strings }: RoleBoxProps) {
-  const style = ROLE_STYLES[belief.kind];
+export function RoleBox({ roleText, card, form, appearance, strings }: RoleBoxProps) {
+  const style = ROLE_STYLES[roleText.kind];
   const pad = form === 'wide' ? CARD_PAD : card.width < ROOMY_PHONE_CARD ? 4 : 7;
   const width = card.width - 2 * pad;
   const top = card.roleTop;
-  const ink = belief.kind === 'stale' ? 'var(--stale)' : appearance === 'dead' ? 'var(--ink-2)' : 'var(--ink)';
+  const ink = roleText.kind === 'stale' ? 'var(--stale)' : appearance === 'dead' ? 'var(--ink-2)' : 'var(--ink)';
   const frame = (
     <rect
       x={pad + 0.5}
@@ -60,14 +60,15 @@ export function RoleBox({ belief, card, form, appearance, strings }: RoleBoxProp
     />
   );
   if (form === 'phone') {
-    const captions = strings.stage.belief.least;
-    const isHollow = belief.kind === 'hollow';
+    const captions = strings.stage.roleText.least;
+    const isHollow = roleText.kind === 'hollow';
     // Move both lines up to fit a third.
     const y = top + (isHollow ? 15 : 20);
-    const text = belief.least.replace(LAST_EPOCH, '');
+    const text = roleText.least.replace(LAST_EPOCH, '');
     // Only a role that needs a comment is captioned as the broker's metadata.
-    const isPlain = belief.kind === 'agrees' || belief.least === captions.nothing || belief.least === captions.untold;
-    const caption = belief.kind === 'disk' ? captions.disk : isPlain ? captions.role : captions.believes;
+    const isPlain =
+      roleText.kind === 'agrees' || roleText.least === captions.nothing || roleText.least === captions.noMetadata;
+    const caption = roleText.kind === 'disk' ? captions.disk : isPlain ? captions.role : captions.metadata;
     return (
       <g>
         {frame}
@@ -86,7 +87,7 @@ export function RoleBox({ belief, card, form, appearance, strings }: RoleBoxProp
           <SvgText
             x={pad + 7}
             y={top + 44}
-            text={belief.shortDetail ?? ''}
+            text={roleText.shortDetail ?? ''}
             size={11}
             color={style.color}
             maxWidth={width - 12}
@@ -98,8 +99,8 @@ export function RoleBox({ belief, card, form, appearance, strings }: RoleBoxProp
   const single = card.roleHeight < 30;
   const indent = card.width < NARROW_CARD ? 23 : 29;
   const space = width - indent - 5;
-  const detail = fitting([belief.detail, belief.shortDetail ?? belief.detail], { size: 11 }, space);
-  const title = fitting([belief.title, belief.short, belief.least], { size: 12, bold: true }, space);
+  const detail = fitting([roleText.detail, roleText.shortDetail ?? roleText.detail], { size: 11 }, space);
+  const title = fitting([roleText.title, roleText.short, roleText.least], { size: 12, bold: true }, space);
   return (
     <g>
       {frame}

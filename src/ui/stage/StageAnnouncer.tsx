@@ -23,14 +23,14 @@ export function StageAnnouncer() {
   );
   // A paused run can be explored at leisure, so the text must then agree with the stage.
   const isAdvancing = usePlayground(isTimeAdvancing);
-  const water = useThrottledText(
+  const watermark = useThrottledText(
     partition === null ? '' : describeHighWatermark(partition, brokers, strings),
     isAdvancing ? WATERMARK_INTERVAL_MS : LEADERSHIP_INTERVAL_MS,
   );
   return (
     <div className="sr-only" role="status" aria-label={strings.narrator.stageLabel}>
       <p>{who}</p>
-      <p>{water}</p>
+      <p>{watermark}</p>
     </div>
   );
 }
@@ -57,7 +57,7 @@ function describeLeadership(
   const { key, leader, leaderEpoch, isr } = partition;
   const down = brokers.filter((broker) => !isServing(broker.process)).map((broker) => broker.brokerId);
   return [
-    leader === null || leader < 0 ? narrator.nobodyLeads(key) : narrator.leads(key, leader, leaderEpoch),
+    leader === null || leader < 0 ? narrator.hasNoLeader(key) : narrator.leads(key, leader, leaderEpoch),
     narrator.inSync(idList(isr, '–')),
     ...(down.length === 0 ? [] : [narrator.brokersDown(idList(down, ''))]),
   ].join(' ');

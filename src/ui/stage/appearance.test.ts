@@ -76,7 +76,7 @@ describe("a broker's role summary", () => {
       partition,
       metadata: view.metadata,
       appearance: brokerAppearance(broker, view.metadata),
-      isLeaderSilent: false,
+      isLeaderUnresponsive: false,
     });
   };
 
@@ -100,38 +100,44 @@ describe("a broker's role summary", () => {
     const picked = pick(FAILOVER, 1);
     const replica = { ...picked.replica, divergedFrom: null, logStartOffset: 0, flushedOffset, logEndOffset: 8 };
     expect(
-      summarizeRole(en, { ...picked, replica, metadata: FAILOVER.metadata, appearance: 'dead', isLeaderSilent: false }),
+      summarizeRole(en, {
+        ...picked,
+        replica,
+        metadata: FAILOVER.metadata,
+        appearance: 'dead',
+        isLeaderUnresponsive: false,
+      }),
     ).toMatchObject({ detail });
   });
 
   test('reports an empty disk as having no records, not as epoch -1', () => {
     const { broker, replica, partition } = pick(FAILOVER, 1);
     const empty = { ...replica, role: 'none' as const, epochs: [], leaderEpoch: -1 };
-    const belief = summarizeRole(en, {
+    const roleText = summarizeRole(en, {
       broker,
       replica: empty,
       partition,
       metadata: FAILOVER.metadata,
       appearance: 'dead',
-      isLeaderSilent: false,
+      isLeaderUnresponsive: false,
     });
-    expect(belief).toEqual({
+    expect(roleText).toEqual({
       kind: 'disk',
       title: 'no records stored',
       detail: '',
       short: 'no records stored',
-      least: en.stage.belief.least.empty,
+      least: en.stage.roleText.least.empty,
     });
   });
 
   test('warns without reporting stale metadata when a broker agrees with ZooKeeper but is a zombie or its leader is unresponsive', () => {
     const { partition, ...two } = pick(FAILOVER, 2);
     const input = { ...two, partition, metadata: FAILOVER.metadata };
-    expect(summarizeRole(en, { ...input, appearance: 'live', isLeaderSilent: true })).toMatchObject({
+    expect(summarizeRole(en, { ...input, appearance: 'live', isLeaderUnresponsive: true })).toMatchObject({
       kind: 'hollow',
       detail: 'leader is not responding',
     });
-    expect(summarizeRole(en, { ...input, appearance: 'zombie', isLeaderSilent: false })).toMatchObject({
+    expect(summarizeRole(en, { ...input, appearance: 'zombie', isLeaderUnresponsive: false })).toMatchObject({
       kind: 'hollow',
       detail: 'no ZooKeeper session',
     });
@@ -144,7 +150,7 @@ describe("a broker's role summary", () => {
 
   test("does not report stale metadata while ZooKeeper's state is unknown", () => {
     const blind = { ...ZOMBIE, metadata: { ...ZOMBIE.metadata, known: false } };
-    expect(believe(blind, 1).kind).toBe('untold');
+    expect(believe(blind, 1).kind).toBe('noMetadata');
   });
 });
 

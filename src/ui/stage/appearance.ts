@@ -107,7 +107,7 @@ export interface RoleSummary {
    * `stale`: differs from ZooKeeper. `hollow`: matches ZooKeeper, but the leader is unresponsive or this broker is a
    * zombie.
    */
-  readonly kind: 'agrees' | 'hollow' | 'stale' | 'disk' | 'untold';
+  readonly kind: 'agrees' | 'hollow' | 'stale' | 'disk' | 'noMetadata';
   readonly title: string;
   readonly detail: string;
   /** A shorter detail for narrow cards. */
@@ -127,63 +127,63 @@ export function summarizeRole(
     partition: PartitionView;
     metadata: MetadataView;
     appearance: BrokerAppearance;
-    isLeaderSilent: boolean;
+    isLeaderUnresponsive: boolean;
   },
 ): RoleSummary {
   const { replica, partition, metadata } = input;
-  const belief = strings.stage.belief;
+  const roleText = strings.stage.roleText;
   if (replica === null)
     return {
-      kind: 'untold',
-      title: belief.nothing,
-      detail: belief.nothingOf(partition.key),
-      short: belief.nothing,
-      least: belief.least.nothing,
+      kind: 'noMetadata',
+      title: roleText.nothing,
+      detail: roleText.nothingOf(partition.key),
+      short: roleText.nothing,
+      least: roleText.least.nothing,
     };
   if (input.appearance === 'dead') return summarizeDisk(strings, replica);
   if (replica.role === 'failed')
     return {
       ...summarizeDisk(strings, replica),
-      title: belief.dirOffline,
-      short: belief.short.dirOffline,
-      least: belief.short.dirOffline,
+      title: roleText.dirOffline,
+      short: roleText.short.dirOffline,
+      least: roleText.short.dirOffline,
     };
   if (replica.role === 'none')
     return {
-      kind: 'untold',
-      title: belief.untold,
+      kind: 'noMetadata',
+      title: roleText.noMetadata,
       ...committedDetail(strings, partition, metadata),
-      short: belief.untold,
-      least: belief.least.untold,
+      short: roleText.noMetadata,
+      least: roleText.least.noMetadata,
     };
   const leads = replica.role === 'leader';
   const agrees = metadata.known && partition.leader === replica.leader && partition.leaderEpoch === replica.leaderEpoch;
-  const but = input.isLeaderSilent
-    ? { detail: belief.leaderSilent, shortDetail: belief.short.leaderSilent }
+  const but = input.isLeaderUnresponsive
+    ? { detail: roleText.leaderUnresponsive, shortDetail: roleText.short.leaderUnresponsive }
     : input.appearance === 'zombie'
-      ? { detail: belief.sessionless, shortDetail: strings.stage.session.none }
+      ? { detail: roleText.sessionless, shortDetail: strings.stage.session.none }
       : null;
   const min = leads
-    ? belief.least.leads(replica.leaderEpoch)
-    : belief.least.follows(replica.leader, replica.leaderEpoch);
+    ? roleText.least.leads(replica.leaderEpoch)
+    : roleText.least.follows(replica.leader, replica.leaderEpoch);
   // Metadata that agrees with the controller's needs no comment.
   if (agrees && but === null && replica.leader >= 0) {
-    const title = leads ? belief.leader : belief.follower;
+    const title = leads ? roleText.leader : roleText.follower;
     return {
       kind: 'agrees',
       title,
-      detail: leads ? belief.takesWrites : belief.leaderIs(replica.leader),
+      detail: leads ? roleText.takesWrites : roleText.leaderIs(replica.leader),
       short: title,
       least: title,
     };
   }
   return {
-    kind: agrees ? 'hollow' : metadata.known ? 'stale' : 'untold',
+    kind: agrees ? 'hollow' : metadata.known ? 'stale' : 'noMetadata',
     title: leads
-      ? belief.leads(replica.leaderEpoch)
+      ? roleText.leads(replica.leaderEpoch)
       : replica.leader < 0
-        ? belief.leaderless(replica.leaderEpoch)
-        : belief.follows(replica.leader, replica.leaderEpoch),
+        ? roleText.leaderless(replica.leaderEpoch)
+        : roleText.follows(replica.leader, replica.leaderEpoch),
     ...(agrees ? (but ?? { detail: '' }) : committedDetail(strings, partition, metadata)),
     short: min,
     least: min,
@@ -191,29 +191,30 @@ export function summarizeRole(
 }
 
 function summarizeDisk(strings: Dictionary, replica: ReplicaView): RoleSummary {
-  const belief = strings.stage.belief;
+  const roleText = strings.stage.roleText;
   const lastEpoch = replica.epochs[replica.epochs.length - 1]?.epoch ?? replica.leaderEpoch;
   const [detail, shortDetail] = [
-    diskDetail(belief, replica),
-    diskDetail({ ...belief.short, empty: belief.least.empty }, replica),
+    diskDetail(roleText, replica),
+    diskDetail({ ...roleText.short, empty: roleText.least.empty }, replica),
   ];
   if (lastEpoch < 0)
-    return { kind: 'disk', title: belief.empty, detail: '', short: belief.empty, least: belief.least.empty };
-  const title = replica.role === 'leader' ? belief.diskLeads(replica.leaderEpoch) : belief.diskKept(lastEpoch);
-  const min = replica.role === 'leader' ? belief.least.leads(replica.leaderEpoch) : strings.stage.epoch(lastEpoch);
-  return { kind: 'disk', title, detail, shortDetail, short: `${belief.least.disk} ${min}`, least: min };
+    return { kind: 'disk', title: roleText.empty, detail: '', short: roleText.empty, least: roleText.least.empty };
+  const title =
+    replica.role === 'leader' ? roleText.diskLeads(replica.leaderEpoch) : roleText.lastEpochOnDisk(lastEpoch);
+  const min = replica.role === 'leader' ? roleText.least.leads(replica.leaderEpoch) : strings.stage.epoch(lastEpoch);
+  return { kind: 'disk', title, detail, shortDetail, short: `${roleText.least.disk} ${min}`, least: min };
 }
 
-type DiskStrings = Pick<Dictionary['stage']['belief'], 'diverged' | 'empty' | 'keeps' | 'cachedOnly'>;
+type DiskStrings = Pick<Dictionary['stage']['roleText'], 'diverged' | 'empty' | 'keeps' | 'cachedOnly'>;
 
 function diskDetail(
-  belief: DiskStrings,
+  roleText: DiskStrings,
   { divergedFrom, logStartOffset, flushedOffset, logEndOffset }: ReplicaView,
 ): string {
-  if (divergedFrom !== null) return belief.diverged(divergedFrom);
-  if (logEndOffset <= logStartOffset) return belief.empty;
+  if (divergedFrom !== null) return roleText.diverged(divergedFrom);
+  if (logEndOffset <= logStartOffset) return roleText.empty;
   const [first, last] = [Math.max(logStartOffset, flushedOffset), logEndOffset - 1];
-  return first > last ? belief.keeps(last) : belief.cachedOnly(first === last ? String(last) : `${first}–${last}`);
+  return first > last ? roleText.keeps(last) : roleText.cachedOnly(first === last ? String(last) : `${first}–${last}`);
 }
 
 function committedDetail(
@@ -221,12 +222,12 @@ function committedDetail(
   partition: PartitionView,
   metadata: MetadataView,
 ): Pick<RoleSummary, 'detail' | 'shortDetail'> {
-  const belief = strings.stage.belief;
+  const roleText = strings.stage.roleText;
   const { leader, leaderEpoch } = partition;
-  if (!metadata.known || leader === null) return { detail: belief.truthUnknown };
+  if (!metadata.known || leader === null) return { detail: roleText.metadataUnknown };
   return {
-    detail: leader < 0 ? belief.clusterNobody(leaderEpoch) : belief.cluster(leader, leaderEpoch),
-    shortDetail: belief.short.cluster(leader, leaderEpoch),
+    detail: leader < 0 ? roleText.staleLeaderless(leaderEpoch) : roleText.cluster(leader, leaderEpoch),
+    shortDetail: roleText.short.cluster(leader, leaderEpoch),
   };
 }
 

@@ -61,7 +61,7 @@ export function useFaultChips(broker: BrokerView, appearance: BrokerAppearance):
   if (appearance === 'isolated') chips.push({ text: stage.chips.cut, icon: 'cut', color: 'var(--out)', bold: true });
   const fault = diskFaultOf(broker);
   if (fault !== null)
-    chips.push({ text: stage.diskTrouble.word(fault), icon: 'warning', color: faultColor(fault), bold: true });
+    chips.push({ text: stage.diskFault.word(fault), icon: 'warning', color: faultColor(fault), bold: true });
   if (broker.process === 'paused')
     chips.push({ text: stage.chips.paused, icon: 'pause', color: 'var(--ink-2)', bold: true });
   if (broker.process === 'starting' && !broker.recovering)

@@ -11,7 +11,7 @@ import { diskFaultOf } from '../../app/store/disk-fault.ts';
 /** Returns the disk status on a broker's card: the chip and the line above the bar. */
 function diskStatus(broker: BrokerView | undefined, { stage }: typeof en | typeof ko = en): string | null {
   const fault = broker === undefined ? null : diskFaultOf(broker);
-  return fault === null ? null : `${stage.diskTrouble.word(fault)}: ${stage.diskTrouble.meaning(fault)}`;
+  return fault === null ? null : `${stage.diskFault.word(fault)}: ${stage.diskFault.meaning(fault)}`;
 }
 
 test('describes a full, broken or slow disk and its effect on the replicas', () => {

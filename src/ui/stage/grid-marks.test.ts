@@ -33,8 +33,11 @@ describe('a broker in the dense layout', () => {
     const partitions = VIEW.partitions.map((row) => ({ ...row, leader: null, isr: [] }));
     const [broker] = VIEW.brokers;
     if (broker === undefined) throw new Error('expected a broker');
-    const untold = { ...broker, replicas: broker.replicas.map((replica) => ({ ...replica, role: 'none' as const })) };
-    const marks = gridMarks(untold, gridCells(FIELD, { brokerId: 1, partitions }), { ...VIEW, partitions });
+    const noMetadata = {
+      ...broker,
+      replicas: broker.replicas.map((replica) => ({ ...replica, role: 'none' as const })),
+    };
+    const marks = gridMarks(noMetadata, gridCells(FIELD, { brokerId: 1, partitions }), { ...VIEW, partitions });
     expect(countReplicas(1, partitions)).toEqual({ leaders: 0, inSync: 0, out: 0 });
     expect(new Set(marks.map((mark) => mark.appearance))).toEqual(new Set(['coming']));
   });

@@ -63,8 +63,8 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   );
 });
 
-function eventMarker({ event, marker, x, label, told }: PlacedMarker): DrawnMarker {
-  const tooltip = told.map((one) => `${clockText(one.event.atUs, 'millis')} ${one.marker.label}`).join('\n');
+function eventMarker({ event, marker, x, label, tooltipEvents }: PlacedMarker): DrawnMarker {
+  const tooltip = tooltipEvents.map((one) => `${clockText(one.event.atUs, 'millis')} ${one.marker.label}`).join('\n');
   return {
     key: `event ${event.id}`,
     x,

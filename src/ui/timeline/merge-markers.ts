@@ -23,7 +23,7 @@ export interface PlacedMarker extends MarkedEvent {
   readonly x: number;
   readonly label: string;
   /** The last few events of the group. */
-  readonly told: readonly MarkedEvent[];
+  readonly tooltipEvents: readonly MarkedEvent[];
 }
 
 /**
@@ -55,7 +55,7 @@ export function mergeMarkers(
     ...head,
     x,
     label: labelOf(head.marker, all, maxNames),
-    told: all.slice(-MAX_TOOLTIP_EVENTS),
+    tooltipEvents: all.slice(-MAX_TOOLTIP_EVENTS),
   }));
 }
 

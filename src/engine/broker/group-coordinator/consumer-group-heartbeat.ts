@@ -218,7 +218,7 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
     (body.rebalanceTimeoutMs !== -1 &&
       (body.subscribedTopicNames ?? body.subscribedTopicRegex) !== null &&
       body.topicPartitions !== null);
-  const tellsAssignment = isFull || !sameKeys(reconciled.assigned, before.assigned);
+  const includesAssignment = isFull || !sameKeys(reconciled.assigned, before.assigned);
   return {
     throttleTimeMs: 0,
     errorCode: 0,
@@ -226,7 +226,7 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
     memberId,
     memberEpoch: reconciled.memberEpoch,
     heartbeatIntervalMs: groups.consumerHeartbeatIntervalMs,
-    assignment: tellsAssignment ? { topicPartitions: byTopicId(reconciled.assigned) } : null,
+    assignment: includesAssignment ? { topicPartitions: byTopicId(reconciled.assigned) } : null,
   };
 }
 

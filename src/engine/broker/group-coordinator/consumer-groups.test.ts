@@ -103,10 +103,10 @@ describe('consumer protocol groups (KIP-848)', () => {
     const b = members.join('b');
     expect([b.memberEpoch, partitionsOf(b)]).toEqual([2, []]);
     expect(members.state).toBe('Reconciling');
-    const told = members.beat({ memberId: 'a', ...owning(a) });
-    expect([told.memberEpoch, partitionsOf(told)]).toEqual([1, [0, 1]]);
+    const revoking = members.beat({ memberId: 'a', ...owning(a) });
+    expect([revoking.memberEpoch, partitionsOf(revoking)]).toEqual([1, [0, 1]]);
     expect(partitionsOf(members.beat({ memberId: 'b', memberEpoch: 2 }))).toBeNull();
-    const acknowledged = members.beat({ memberId: 'a', ...owning(told) });
+    const acknowledged = members.beat({ memberId: 'a', ...owning(revoking) });
     expect(acknowledged.memberEpoch).toBe(2);
     expect(partitionsOf(members.beat({ memberId: 'b', memberEpoch: 2 }))).toEqual([2, 3]);
     expect(members.state).toBe('Stable');
@@ -137,9 +137,9 @@ describe('consumer protocol groups (KIP-848)', () => {
     const a = members.join('a');
     expect(errorName(members.beat({ memberId: 'a', memberEpoch: 7 }).errorCode)).toBe('FENCED_MEMBER_EPOCH');
     members.join('b');
-    const told = members.beat({ memberId: 'a', ...owning(a) });
-    members.beat({ memberId: 'a', ...owning(told) });
-    expect(members.beat({ memberId: 'a', ...owning(told) })).toMatchObject({ errorCode: 0, memberEpoch: 2 });
+    const revoking = members.beat({ memberId: 'a', ...owning(a) });
+    members.beat({ memberId: 'a', ...owning(revoking) });
+    expect(members.beat({ memberId: 'a', ...owning(revoking) })).toMatchObject({ errorCode: 0, memberEpoch: 2 });
     expect(errorName(members.beat({ memberId: 'a', ...owning(a) }).errorCode)).toBe('FENCED_MEMBER_EPOCH');
   });
 

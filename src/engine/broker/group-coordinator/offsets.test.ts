@@ -128,8 +128,8 @@ describe('committed offsets', () => {
       'UpdateMetadata',
       updateMetadataRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, topicStates }),
     );
-    const told = calls.broker.traces.map((event) => event.type);
-    expect(told.filter((type) => type === 'OffsetsRemoved' || type === 'GroupDeleted')).toEqual([
+    const eventTypes = calls.broker.traces.map((event) => event.type);
+    expect(eventTypes.filter((type) => type === 'OffsetsRemoved' || type === 'GroupDeleted')).toEqual([
       'OffsetsRemoved',
       'GroupDeleted',
     ]);

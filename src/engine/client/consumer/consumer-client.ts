@@ -76,7 +76,7 @@ function initialState(config: ConsumerConfig): ConsumerState {
     fetching: [],
     sessions: emptyMap(),
     nextTag: 1,
-    asked: emptyMap(),
+    pendingOffsetRequests: emptyMap(),
     group: config.group === undefined ? null : newGroupMember(groupSettings(config, config.group)),
     application: NEW_APPLICATION,
     consumedBefore: 0,
@@ -172,8 +172,8 @@ function onResponse(work: Work, event: Extract<RequestEvent, { type: 'response' 
   if (frame.api === 'Fetch')
     return isClosing(work) ? onFetchWhileClosing(work, event) : onFetchResponse(work, nodeId, frame.body);
   if (isMember(work) && onGroupResponse(work, tag, frame)) return;
-  const requested = mapGet(work.state.asked, tag) ?? [];
-  work.state.asked = mapDelete(work.state.asked, tag);
+  const requested = mapGet(work.state.pendingOffsetRequests, tag) ?? [];
+  work.state.pendingOffsetRequests = mapDelete(work.state.pendingOffsetRequests, tag);
   switch (frame.api) {
     case 'Metadata':
       return onNewMetadata(work);
@@ -190,8 +190,8 @@ function onFailed(work: Work, event: Extract<RequestEvent, { type: 'failed' }>):
   if (event.api === 'Fetch')
     return isClosing(work) ? onFetchWhileClosing(work, event) : onFetchFailed(work, event.nodeId);
   if (isMember(work) && onGroupRequestFailed(work, event)) return;
-  const requested = mapGet(work.state.asked, event.tag) ?? [];
-  work.state.asked = mapDelete(work.state.asked, event.tag);
+  const requested = mapGet(work.state.pendingOffsetRequests, event.tag) ?? [];
+  work.state.pendingOffsetRequests = mapDelete(work.state.pendingOffsetRequests, event.tag);
   for (const { key } of requested) {
     const part = mapGet(work.state.partitions, key);
     if (part !== undefined)

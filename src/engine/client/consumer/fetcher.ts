@@ -238,11 +238,11 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
     lastStableOffset === part.lastStableOffset &&
     logStartOffset === part.logStartOffset;
   if (batches.length === 0 && isSame) return;
-  const told = copyConsumed(part);
-  told.highWatermark = highWatermark;
-  told.lastStableOffset = lastStableOffset;
-  told.logStartOffset = logStartOffset;
-  if (batches.length === 0) return putPartition(work, told);
+  const updated = copyConsumed(part);
+  updated.highWatermark = highWatermark;
+  updated.lastStableOffset = lastStableOffset;
+  updated.logStartOffset = logStartOffset;
+  if (batches.length === 0) return putPartition(work, updated);
   const fetched = {
     order: work.state.nextTag,
     nextOffset: part.position ?? 0,
@@ -250,12 +250,12 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
     aborted: data.abortedTransactions ?? NONE_ABORTED,
   };
   if (!part.paused && !hasWork(work) && remainingRecords(work) === Infinity && !isPendingRevocation(work.state)) {
-    takeRecords(work, told, fetched, Infinity);
+    takeRecords(work, updated, fetched, Infinity);
     return;
   }
-  told.fetched = fetched;
+  updated.fetched = fetched;
   work.state.nextTag += 1;
-  putPartition(work, told);
+  putPartition(work, updated);
 }
 
 /** Handles a partition error in a fetch response (FetchCollector.handleInitializeErrors). */

@@ -95,8 +95,8 @@ export function onProduced(work: Work, tag: string, response: ProduceResponse): 
         logStartOffset: result?.logStartOffset ?? -1,
         ...sentAt(request, i),
       });
-    const tellsLeader = error === 'NOT_LEADER_OR_FOLLOWER' || error === 'FENCED_LEADER_EPOCH';
-    if (tellsLeader && result !== undefined)
+    const includesLeader = error === 'NOT_LEADER_OR_FOLLOWER' || error === 'FENCED_LEADER_EPOCH';
+    if (includesLeader && result !== undefined)
       hints.push({ topic: batch.topic, partition: batch.partition, ...result.currentLeader });
   }
   applyLeaderHints(work, hints, response.nodeEndpoints);

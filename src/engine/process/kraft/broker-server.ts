@@ -200,9 +200,9 @@ export function onBrokerLogsRecovered(work: KRaftWork): void {
   reportLifecycle(work, { readyToUnfence: true, offlineLogDirs: directoryIdsOf(work, loaded.logDirs.offline) });
 }
 
-function reportLifecycle(work: KRaftWork, news: Parameters<typeof reportToController>[1]): void {
+function reportLifecycle(work: KRaftWork, update: Parameters<typeof reportToController>[1]): void {
   const { lifecycle } = required(work.state.brokerServer, 'a broker');
-  updateBrokerServer(work, { lifecycle: reportToController(lifecycle, news, lifecycleContextOf(work)) });
+  updateBrokerServer(work, { lifecycle: reportToController(lifecycle, update, lifecycleContextOf(work)) });
 }
 
 /** Gives the broker the latest committed metadata and the address of the quorum's leader. */

@@ -13,11 +13,11 @@ const SHOWN: readonly MachineActionId[] = ['kill', 'powerOff', 'tearPages', 'sta
 export function DiskActions({ host }: { readonly host: string }) {
   const strings = useStrings();
   const send = useSend();
-  const keptFocus = usePreservedFocus();
+  const preservedFocus = usePreservedFocus();
   const view = usePlayground((state) => state.view);
   const actions = machineActions(view, host).filter((action) => SHOWN.includes(action.id));
   return (
-    <div key={actions.map(({ id }) => id).join()} ref={keptFocus} className="disk-actions">
+    <div key={actions.map(({ id }) => id).join()} ref={preservedFocus} className="disk-actions">
       {actions.map((action) => (
         <button
           key={action.id + (action.dir ?? '')}

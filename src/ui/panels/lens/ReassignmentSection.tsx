@@ -49,8 +49,8 @@ function stepText({ operator }: Dictionary, { step }: ReassignmentEpoch): string
   switch (step.type) {
     case 'copies':
       return operator.epochSteps.copies;
-    case 'told':
-      return operator.epochSteps.told;
+    case 'announced':
+      return operator.epochSteps.announced;
     case 'leads':
       return operator.epochSteps.leads(step.leader);
     case 'leaves':

@@ -16,8 +16,8 @@ const LENS_LEFT = 34;
 const LENS_WIDTH = 292;
 
 /** Memoised, so that a tank renders again only when its own replica changes. */
-const windowOf = memoize((_partition: PartitionView, maxEndOffset: number, water: number) =>
-  tankWindow(maxEndOffset, LENS_ROWS, water),
+const windowOf = memoize((_partition: PartitionView, maxEndOffset: number, watermark: number) =>
+  tankWindow(maxEndOffset, LENS_ROWS, watermark),
 );
 
 interface ReplicaComparisonProps {

@@ -21,7 +21,7 @@ interface Script {
   epoch: number;
   partitions: readonly number[];
   /** Whether the current assignment has already been sent. */
-  isTold: boolean;
+  hasSentAssignment: boolean;
   errors: ErrorName[];
 }
 
@@ -37,7 +37,7 @@ function start(setup: Partial<ConsumerConfig> = {}): Started {
   const brokers = newTestBrokers([1, 2], 2);
   for (const partition of brokers.partitions) appendValues(partition, ['a', 'b']);
   const coordinator = newTestCoordinator(brokers);
-  const script: Script = { epoch: 1, partitions: [0, 1], isTold: false, errors: [] };
+  const script: Script = { epoch: 1, partitions: [0, 1], hasSentAssignment: false, errors: [] };
   const heartbeats: ConsumerGroupHeartbeatRequest[] = [];
   const configs = { 'auto.offset.reset': 'earliest', 'group.protocol': 'consumer', ...setup.configs };
   const bootstrap = [{ host: 'b1', port: 9092 }];
@@ -60,10 +60,12 @@ function start(setup: Partial<ConsumerConfig> = {}): Started {
 
 function answer(script: Script, request: ConsumerGroupHeartbeatRequest): ConsumerGroupHeartbeatResponse {
   const error = script.errors.shift() ?? 'NONE';
-  const tells = error === 'NONE' && (!script.isTold || request.subscribedTopicNames !== null);
+  const includesAssignment = error === 'NONE' && (!script.hasSentAssignment || request.subscribedTopicNames !== null);
   // The coordinator considers the assignment sent even if the response is replaced by an error.
-  script.isTold = true;
-  const assignment = tells ? { topicPartitions: [{ topicId: TOPIC_ID, partitions: script.partitions }] } : null;
+  script.hasSentAssignment = true;
+  const assignment = includesAssignment
+    ? { topicPartitions: [{ topicId: TOPIC_ID, partitions: script.partitions }] }
+    : null;
   return {
     throttleTimeMs: 0,
     errorCode: errorCode(error),
@@ -104,7 +106,7 @@ describe('consumer protocol member (KIP-848)', () => {
 
   test('commits and revokes removed partitions and keeps reading the rest', () => {
     const run = start();
-    Object.assign(run.script, { partitions: [1], isTold: false });
+    Object.assign(run.script, { partitions: [1], hasSentAssignment: false });
     run.cluster.runUntilMs(5000);
     expect(owned(run)).toEqual(['orders-1']);
     expect(eventTypes(run, /^(PositionsCommitted|Partitions)/)).toEqual([
@@ -121,7 +123,7 @@ describe('consumer protocol member (KIP-848)', () => {
   test('revokes immediately when the commit fails because the topic was deleted', () => {
     const run = start();
     run.coordinator.errors.OffsetCommit = Array.from({ length: 50 }, () => 'UNKNOWN_TOPIC_OR_PARTITION' as const);
-    Object.assign(run.script, { partitions: [1], isTold: false });
+    Object.assign(run.script, { partitions: [1], hasSentAssignment: false });
     run.cluster.runUntilMs(5000);
     expect(eventTypes(run, /^(CommitFailed|PartitionsRevoked)/)).toEqual(['CommitFailed', 'PartitionsRevoked']);
   });
@@ -129,7 +131,7 @@ describe('consumer protocol member (KIP-848)', () => {
   test('returns records during the commit before a revocation', () => {
     const run = start();
     run.coordinator.commitAfterUs = 3_000_000;
-    Object.assign(run.script, { partitions: [1], isTold: false });
+    Object.assign(run.script, { partitions: [1], hasSentAssignment: false });
     run.cluster.runUntilMs(4500);
     expect(run.cluster.state().group?.step).toMatchObject({ type: 'committing', state: 'sent' });
     appendValues(run.brokers.partitions[1] as TestPartition, ['c']);
@@ -140,7 +142,7 @@ describe('consumer protocol member (KIP-848)', () => {
 
   test('sends a full heartbeat after an error and receives its assignment again', () => {
     const run = start();
-    Object.assign(run.script, { partitions: [0], isTold: false, errors: ['COORDINATOR_NOT_AVAILABLE'] });
+    Object.assign(run.script, { partitions: [0], hasSentAssignment: false, errors: ['COORDINATOR_NOT_AVAILABLE'] });
     run.cluster.runUntilMs(8000);
     expect(owned(run)).toEqual(['orders-0']);
   });
@@ -190,7 +192,7 @@ describe('consumer protocol member (KIP-848)', () => {
 
   test('delays a revocation so that it does not commit unprocessed records', () => {
     const run = start({ processingMs: 3000 });
-    Object.assign(run.script, { partitions: [1], isTold: false });
+    Object.assign(run.script, { partitions: [1], hasSentAssignment: false });
     run.cluster.runUntilMs(5000);
     expect(run.cluster.state().application.status).toBe('processing');
     expect(eventTypes(run, /^(PositionsCommitted|PartitionsRevoked)/)).toEqual([]);
@@ -245,7 +247,7 @@ describe('consumer protocol member (KIP-848)', () => {
     run.coordinator.errors.OffsetCommit = ['STALE_MEMBER_EPOCH', 'STALE_MEMBER_EPOCH'];
     run.cluster.runUntilMs(4800);
     expect(commits() - before).toBe(1);
-    Object.assign(run.script, { partitions: [1], isTold: false });
+    Object.assign(run.script, { partitions: [1], hasSentAssignment: false });
     run.cluster.runUntilMs(5900);
     expect(commits() - before).toBe(3);
     expect(owned(run)).toEqual(['orders-1']);

@@ -96,7 +96,7 @@ function sendHeartbeat(work: MembershipWork): void {
   ensureMemberId(work);
   const { settings, generation, next } = work.state.group;
   const isJoining = generation.id <= 0;
-  const isFullHeartbeat = next.tells === 'all';
+  const isFullHeartbeat = next.reportedFields === 'all';
   const body = consumerGroupHeartbeatRequest({
     groupId: settings.groupId,
     memberId: generation.memberId,
@@ -106,10 +106,10 @@ function sendHeartbeat(work: MembershipWork): void {
     rebalanceTimeoutMs: isFullHeartbeat ? settings.maxPollIntervalMs : -1,
     subscribedTopicNames: isFullHeartbeat ? subscribedTopics(work.state.config) : null,
     serverAssignor: isFullHeartbeat ? settings.remoteAssignor : null,
-    topicPartitions: isJoining ? [] : next.tells === 'nothing' ? null : ownedById(work),
+    topicPartitions: isJoining ? [] : next.reportedFields === 'nothing' ? null : ownedById(work),
   });
   sendToCoordinator(work, { api: 'ConsumerGroupHeartbeat', body, tag: generationTag(generation) });
-  changeMembership(work, { isHeartbeatInFlight: true, tells: 'nothing' });
+  changeMembership(work, { isHeartbeatInFlight: true, reportedFields: 'nothing' });
   if (isJoining) traceMember(work, { type: 'GroupJoining', ...memberTraceFields(work), reason: '' });
 }
 
@@ -141,7 +141,7 @@ export function onConsumerGroupHeartbeatResponse(
     generation: { id: response.memberEpoch, memberId: response.memberId ?? generation.memberId, protocol: null },
   });
   const target = response.assignment?.topicPartitions ?? next.target;
-  const nextUs = next.tells === 'owned' ? nowUs : nowUs + msToUs(response.heartbeatIntervalMs);
+  const nextUs = next.reportedFields === 'owned' ? nowUs : nowUs + msToUs(response.heartbeatIntervalMs);
   changeMembership(work, { isHeartbeatInFlight: false, failures: 0, nextUs, target });
 }
 
@@ -149,7 +149,7 @@ function onHeartbeatRejected(work: MembershipWork, error: ErrorName): void {
   const { failures } = work.state.group.next;
   changeMembership(work, {
     isHeartbeatInFlight: false,
-    tells: 'all',
+    reportedFields: 'all',
     nextUs: retryUs(work, failures),
     failures: failures + 1,
   });
@@ -171,7 +171,7 @@ function endMembership(work: MembershipWork): void {
   const { memberId } = work.state.group.generation;
   transitionMemberTo(work, 'UNJOINED');
   changeMember(work, { generation: { ...NO_GENERATION, memberId }, step: { type: 'idle' } });
-  changeMembership(work, { target: null, tells: 'all', isHeartbeatInFlight: false, nextUs: 0 });
+  changeMembership(work, { target: null, reportedFields: 'all', isHeartbeatInFlight: false, nextUs: 0 });
   releasePartitions(work, ownedPartitions(work), 'lost');
 }
 
@@ -225,7 +225,11 @@ function reconcile(work: MembershipWork, target: readonly TopicPartition[]): voi
   changeMember(work, { step: { type: 'idle' } });
   releasePartitions(work, revoked, 'revoked');
   addAssignedPartitions(work, target);
-  changeMembership(work, { target: null, tells: next.tells === 'all' ? 'all' : 'owned', nextUs: nowUs });
+  changeMembership(work, {
+    target: null,
+    reportedFields: next.reportedFields === 'all' ? 'all' : 'owned',
+    nextUs: nowUs,
+  });
   if (settings.autoCommitIntervalMs !== null)
     changeMember(work, { nextAutoCommitUs: nowUs + msToUs(settings.autoCommitIntervalMs) });
 }

@@ -57,7 +57,7 @@ export function onGroupRequestFailed(work: MemberWork, event: Extract<RequestEve
   }
   // A heartbeat may still have been waiting for a coordinator that a later lookup has replaced.
   if (event.api === 'ConsumerGroupHeartbeat' && next !== null)
-    changeMember(work, { next: { ...next, isHeartbeatInFlight: false, tells: 'all' } });
+    changeMember(work, { next: { ...next, isHeartbeatInFlight: false, reportedFields: 'all' } });
   if (event.nodeId !== coordinator.node?.nodeId) return false;
   loseCoordinator(work, event.reason === 'timeout' ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION');
   return true;

@@ -56,7 +56,7 @@ export function loseCoordinator(work: MemberWork, error: ErrorName): void {
   changeMember(work, {
     coordinator: markCoordinatorUnknown(work, coordinator),
     commits: [],
-    next: next === null ? null : { ...next, isHeartbeatInFlight: false, tells: 'all' },
+    next: next === null ? null : { ...next, isHeartbeatInFlight: false, reportedFields: 'all' },
   });
   if (step.type === 'joining' || step.type === 'answered' || step.type === 'syncing')
     retryRebalance(work, error, 'afterBackoff');

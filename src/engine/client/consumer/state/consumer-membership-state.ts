@@ -12,7 +12,7 @@ export interface ConsumerMembership {
    * The optional fields of the next heartbeat: the owned partitions after a change, or all fields when joining or after
    * a possibly lost heartbeat. The coordinator repeats the assignment only in response to a full heartbeat.
    */
-  readonly tells: 'nothing' | 'owned' | 'all';
+  readonly reportedFields: 'nothing' | 'owned' | 'all';
   readonly isHeartbeatInFlight: boolean;
   readonly nextUs: InstantUs;
   readonly failures: number;
@@ -20,7 +20,7 @@ export interface ConsumerMembership {
 
 export const NEW_CONSUMER_MEMBERSHIP: ConsumerMembership = {
   target: null,
-  tells: 'all',
+  reportedFields: 'all',
   isHeartbeatInFlight: false,
   nextUs: 0,
   failures: 0,

@@ -114,7 +114,7 @@ export interface ConsumerState {
   readonly sessions: PersistentMap<FetchSessionHandler>;
   readonly nextTag: number;
   /** The partitions of each offset request in flight, keyed by tag. */
-  readonly asked: PersistentMap<readonly OffsetRequestPartition[]>;
+  readonly pendingOffsetRequests: PersistentMap<readonly OffsetRequestPartition[]>;
   /** This is null if partitions are assigned manually. */
   readonly group: GroupMember | null;
   readonly application: Application;
@@ -142,7 +142,7 @@ export function copyConsumer(state: ConsumerState): Mutable<ConsumerState> {
     fetching,
     sessions,
     nextTag,
-    asked: requested,
+    pendingOffsetRequests: requested,
     group,
     application,
     consumedBefore,
@@ -156,7 +156,7 @@ export function copyConsumer(state: ConsumerState): Mutable<ConsumerState> {
     fetching,
     sessions,
     nextTag,
-    asked: requested,
+    pendingOffsetRequests: requested,
     group,
     application,
     consumedBefore,

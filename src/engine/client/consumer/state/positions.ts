@@ -61,7 +61,7 @@ export function sendOffsetRequests(work: Work): NetworkResult {
           assignFields(copyConsumed(part), { status: status === 'needsOffset' ? 'listing' : 'validating' }),
         );
       work.state.nextTag = work.state.nextTag + 1;
-      work.state.asked = mapSet(work.state.asked, tag, requested);
+      work.state.pendingOffsetRequests = mapSet(work.state.pendingOffsetRequests, tag, requested);
       net = queueRequest(
         net,
         status === 'needsOffset' ? listRequest(work, node, parts, tag) : validationRequest(work, node, parts, tag),

@@ -32,7 +32,7 @@ export interface BrokerLifecycle {
   readonly offlineLogDirs: readonly Uuid[];
   readonly channel: ControllerChannel;
   /** Whether there is news that the request in flight does not carry. */
-  readonly hasNews: boolean;
+  readonly hasUpdate: boolean;
   readonly hasShutdownResponse: boolean;
 }
 
@@ -51,7 +51,7 @@ export function startLifecycle(
     brokerEpoch: NO_EPOCH,
     readyToUnfence: false,
     offlineLogDirs: [],
-    hasNews: false,
+    hasUpdate: false,
     hasShutdownResponse: false,
   } as const;
   return communicate(lifecycle, context);
@@ -60,16 +60,16 @@ export function startLifecycle(
 /** Changes what heartbeats report, and sends one as soon as possible. */
 export function reportToController(
   lifecycle: BrokerLifecycle,
-  news: Partial<Pick<BrokerLifecycle, 'state' | 'readyToUnfence' | 'offlineLogDirs'>>,
+  update: Partial<Pick<BrokerLifecycle, 'state' | 'readyToUnfence' | 'offlineLogDirs'>>,
   context: LifecycleContext,
 ): BrokerLifecycle {
-  return communicate({ ...lifecycle, ...news }, context);
+  return communicate({ ...lifecycle, ...update }, context);
 }
 
 function communicate(lifecycle: BrokerLifecycle, context: LifecycleContext): BrokerLifecycle {
   const { state, channel, registration, brokerEpoch, readyToUnfence, offlineLogDirs } = lifecycle;
   if (state === 'SHUTTING_DOWN') return lifecycle;
-  if (channel.request !== null) return { ...lifecycle, hasNews: true };
+  if (channel.request !== null) return { ...lifecycle, hasUpdate: true };
   const heartbeat: BrokerHeartbeatRequest = {
     brokerId: registration.brokerId,
     brokerEpoch,
@@ -83,7 +83,7 @@ function communicate(lifecycle: BrokerLifecycle, context: LifecycleContext): Bro
     brokerEpoch === NO_EPOCH
       ? { api: 'BrokerRegistration', body: registration }
       : { api: 'BrokerHeartbeat', body: heartbeat };
-  return { ...lifecycle, channel: sendToQuorum(channel, request, context), hasNews: false };
+  return { ...lifecycle, channel: sendToQuorum(channel, request, context), hasUpdate: false };
 }
 
 /** Handles a timer or network input. The process acts on the changes of `state` and `brokerEpoch`. */
@@ -97,7 +97,7 @@ export function onLifecycleInput(
   const next: Mutable<BrokerLifecycle> = { ...lifecycle, channel };
   if (response === null) return next;
   const waitMs = response.body.errorCode === 0 ? applyResponse(next, response) : next.heartbeatIntervalMs;
-  if (waitMs === 0 || (next.hasNews && response.body.errorCode === 0)) return communicate(next, context);
+  if (waitMs === 0 || (next.hasUpdate && response.body.errorCode === 0)) return communicate(next, context);
   const { scope } = context;
   scope.effects.push({
     type: 'setTimer',

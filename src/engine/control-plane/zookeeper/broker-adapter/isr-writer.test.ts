@@ -70,10 +70,10 @@ describe('ISR writes by the leader (before KIP-497)', () => {
     expect([testPartition(leader).partitionEpoch, offsets(leader).hw]).toEqual([4, 1]);
     expect(callsOf(advance(leader, 4999))).toEqual([]);
     const data = '{"version":1,"partitions":[{"topic":"orders","partition":0}]}';
-    const told = [
+    const expectedCall = [
       { op: 'create', path: '/isr_change_notification/isr_change_', data, ephemeral: false, sequential: true },
     ];
-    expect(callsOf(advance(leader, 2501))).toEqual([told]);
+    expect(callsOf(advance(leader, 2501))).toEqual([expectedCall]);
   });
 
   test('keeps the old ISR and retries after a version conflict', () => {

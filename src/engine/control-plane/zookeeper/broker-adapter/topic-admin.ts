@@ -112,7 +112,7 @@ function validateDeletions(work: AdminWork, body: DeleteTopicsRequest): TopicRes
     if (!params.deletesTopics) return topicError(known ?? '', 'TOPIC_DELETION_DISABLED', null);
     if (known === null) return { ...topicError('', 'UNKNOWN_TOPIC_ID', null), topicId: uuidToBase64(topicId) };
     if (!params.knowsTopic(known)) return topicError(known, 'UNKNOWN_TOPIC_OR_PARTITION', null);
-    const wish: ZkOperation = {
+    const createOperation: ZkOperation = {
       op: 'create',
       path: deletionPath(known),
       data: '',
@@ -122,7 +122,7 @@ function validateDeletions(work: AdminWork, body: DeleteTopicsRequest): TopicRes
     return {
       ...topicError(known, 'NONE', null),
       topicId: topicId === ZERO_UUID ? '' : uuidToBase64(topicId),
-      operations: [wish],
+      operations: [createOperation],
     };
   });
 }

@@ -23,7 +23,7 @@ interface Lone {
   session: ZooKeeperSession;
   nowMs: number;
   effects: Effect[];
-  told: readonly ZkEvent[];
+  zkEvents: readonly ZkEvent[];
   draws: number;
   readonly scope: SessionScope;
 }
@@ -45,7 +45,7 @@ const STAT: WireStat = {
 
 function start(serverCount = 3): Lone {
   let connections = 0;
-  const lone = { nowMs: 0, effects: [], told: [], draws: 0 } as unknown as Lone & { scope: SessionScope };
+  const lone = { nowMs: 0, effects: [], zkEvents: [], draws: 0 } as unknown as Lone & { scope: SessionScope };
   const context: StepContext = {
     get nowUs() {
       return lone.nowMs * 1000;
@@ -70,8 +70,8 @@ function start(serverCount = 3): Lone {
 
 function feed(lone: Lone, input: SystemInput<WireMessage, never>): void {
   lone.effects = [];
-  const { session, told } = onZooKeeperInput(lone.session, input, lone.scope);
-  Object.assign(lone, { session, told });
+  const { session, zkEvents } = onZooKeeperInput(lone.session, input, lone.scope);
+  Object.assign(lone, { session, zkEvents });
 }
 
 /** Advances the clock to the session timer and fires it. */
@@ -177,7 +177,7 @@ describe('connecting', () => {
     });
     expect(lone.session).toBe(before);
     hear(lone, { kind: 'zabPing' } as unknown as Unsized<ZkServerMessage>);
-    expect(lone.told).toMatchObject([{ type: 'zkSession', state: 'disconnected' }]);
+    expect(lone.zkEvents).toMatchObject([{ type: 'zkSession', state: 'disconnected' }]);
   });
 });
 
@@ -195,7 +195,7 @@ describe('an open session', () => {
     expect([lone.nowMs, said(lone)]).toEqual([12_000, ['zkPing']]);
     ring(lone);
     expect(lone.nowMs).toBe(12_100);
-    expect(lone.told).toEqual([{ type: 'zkSession', state: 'disconnected', sessionId: SESSION }]);
+    expect(lone.zkEvents).toEqual([{ type: 'zkSession', state: 'disconnected', sessionId: SESSION }]);
   });
 
   test('postpones the ping after a request without resetting the timer', () => {
@@ -221,9 +221,9 @@ describe('an open session', () => {
     call(lone, 'second', [{ op: 'sync', path: '/' }]);
     expect(said(lone)).toEqual(['3 sync']);
     reply(lone, 1, { error: null, path: '/a', stat: STAT });
-    expect(lone.told).toEqual([]);
+    expect(lone.zkEvents).toEqual([]);
     reply(lone, 2, { error: 'BADVERSION' });
-    expect(lone.told).toEqual([
+    expect(lone.zkEvents).toEqual([
       {
         type: 'zkAnswer',
         tag: 'first',
@@ -234,7 +234,7 @@ describe('an open session', () => {
       },
     ]);
     reply(lone, 3, { error: null });
-    expect(lone.told).toEqual([{ type: 'zkAnswer', tag: 'second', results: [{ ok: true, op: 'sync' }] }]);
+    expect(lone.zkEvents).toEqual([{ type: 'zkAnswer', tag: 'second', results: [{ ok: true, op: 'sync' }] }]);
   });
 
   test('limits requests in flight to ten and sends one queued request per response', () => {
@@ -269,12 +269,12 @@ describe('an open session', () => {
     expect(said(lone)).toEqual([]);
     ring(lone);
     reconnect(lone);
-    expect(lone.told).toEqual([{ type: 'zkSession', state: 'connected', sessionId: SESSION }]);
+    expect(lone.zkEvents).toEqual([{ type: 'zkSession', state: 'connected', sessionId: SESSION }]);
     expect(said(lone)).toEqual(['3 delete', '4 sync']);
     reply(lone, 2, { error: null });
-    expect(lone.told).toEqual([]);
+    expect(lone.zkEvents).toEqual([]);
     reply(lone, 3, { error: 'NONODE' });
-    expect(lone.told).toMatchObject([{ tag: 'first', results: [{ ok: true }, { ok: false, error: 'NONODE' }] }]);
+    expect(lone.zkEvents).toMatchObject([{ tag: 'first', results: [{ ok: true }, { ok: false, error: 'NONODE' }] }]);
   });
 
   test('fails calls, drops watches and opens a new session when a reconnect reveals expiry', () => {
@@ -293,7 +293,7 @@ describe('an open session', () => {
       { type: 'send', message: { kind: 'zkConnect', sessionId: SESSION, lastZxidSeen: 5 } },
     ]);
     hear(lone, { kind: 'zkConnected', timeoutMs: 0, sessionId: '0000000000000000' });
-    expect(lone.told).toEqual([
+    expect(lone.zkEvents).toEqual([
       { type: 'zkSession', state: 'expired', sessionId: null },
       {
         type: 'zkAnswer',
@@ -310,7 +310,7 @@ describe('an open session', () => {
       { type: 'send', message: { kind: 'zkConnect', sessionId: '0000000000000000', lastZxidSeen: 0 } },
     ]);
     hear(lone, { kind: 'zkConnected', timeoutMs: TIMEOUT_MS, sessionId: '0200000000000001' });
-    expect(lone.told).toEqual([{ type: 'zkSession', state: 'established', sessionId: '0200000000000001' }]);
+    expect(lone.zkEvents).toEqual([{ type: 'zkSession', state: 'established', sessionId: '0200000000000001' }]);
     expect(said(lone)).toEqual([]);
   });
 });
@@ -333,7 +333,7 @@ describe('watches', () => {
     reply(lone, 5, { error: null, stat: STAT });
     reply(lone, 6, { error: null, data: '', stat: STAT }, 77);
     hear(lone, { kind: 'zkWatchEvent', event: 'dataChanged', path: '/there' });
-    expect(lone.told).toEqual([{ type: 'zkWatch', kind: 'dataChanged', path: '/there' }]);
+    expect(lone.zkEvents).toEqual([{ type: 'zkWatch', kind: 'dataChanged', path: '/there' }]);
     lose(lone);
     ring(lone);
     reconnect(lone);
@@ -370,7 +370,7 @@ describe('closing', () => {
     lone.session = closeSession(lone.session, lone.scope);
     expect(said(lone)).toEqual(['2 closeSession']);
     reply(lone, 1, { error: null });
-    expect([lone.session.status, lone.told]).toEqual(['closing', []]);
+    expect([lone.session.status, lone.zkEvents]).toEqual(['closing', []]);
     reply(lone, 2, { error: null });
     expect(lone.session.status).toBe('closed');
   });
@@ -380,7 +380,7 @@ describe('closing', () => {
     lone.session = closeSession(lone.session, lone.scope);
     if (how === 'hangs up') lose(lone);
     else for (let rings = 0; rings < 3 && lone.session.status === 'closing'; rings++) ring(lone);
-    expect([lone.session.status, lone.told]).toEqual(['closed', []]);
+    expect([lone.session.status, lone.zkEvents]).toEqual(['closed', []]);
     expect(lone.nowMs).toBe(how === 'hangs up' ? 0 : 12_000);
   });
 

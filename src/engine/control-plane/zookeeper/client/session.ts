@@ -61,7 +61,7 @@ export interface Watch {
 
 export interface SessionResult {
   readonly session: ZooKeeperSession;
-  readonly told: readonly ZkEvent[];
+  readonly zkEvents: readonly ZkEvent[];
 }
 
 /** Any scope that accepts system effects. */
@@ -259,7 +259,7 @@ export function onZooKeeperInput(
 }
 
 function withoutEvents(session: ZooKeeperSession): SessionResult {
-  return { session, told: [] };
+  return { session, zkEvents: [] };
 }
 
 function onConnected(session: ZooKeeperSession, scope: SessionScope): SessionResult {
@@ -290,7 +290,7 @@ function onTimer(session: ZooKeeperSession, scope: SessionScope): SessionResult 
 function onConnectionLost(session: ZooKeeperSession, scope: SessionScope): SessionResult {
   if (session.status === 'closing' || session.status === 'closed')
     return withoutEvents({ ...session, status: 'closed' });
-  const told: ZkEvent[] =
+  const zkEvents: ZkEvent[] =
     session.status === 'connected' ? [{ type: 'zkSession', state: 'disconnected', sessionId: session.sessionId }] : [];
   const { servers } = session.config;
   const failedTries = session.failedTries + 1;
@@ -306,7 +306,7 @@ function onConnectionLost(session: ZooKeeperSession, scope: SessionScope): Sessi
   const limitMs = Math.max(1, Math.min(MAX_RECONNECT_DELAY_MS, connectTimeoutMs(session)));
   const roundMs = failedTries % servers.length === 0 ? Math.min(ROUND_DELAY_MS, limitMs) : 0;
   const pauseMs = roundMs + (scope.context.draw('zookeeper-reconnect') % limitMs);
-  return { session: setTimerAt(waiting, scope.context.nowUs + msToUs(pauseMs), scope), told };
+  return { session: setTimerAt(waiting, scope.context.nowUs + msToUs(pauseMs), scope), zkEvents };
 }
 
 function onMessage(session: ZooKeeperSession, message: WireMessage, scope: SessionScope): SessionResult {
@@ -352,10 +352,10 @@ function onEstablished(
   if (current.watches.size > 0)
     current = sendMessage(current, scope, { kind: 'zkRequest', xid: SET_WATCHES_XID, operation: setWatches(current) });
   current = sendQueued(current, scope);
-  const told: ZkEvent[] = [
+  const zkEvents: ZkEvent[] = [
     { type: 'zkSession', state: isNew ? 'established' : 'connected', sessionId: message.sessionId },
   ];
-  return { session: armTimer(current, scope), told };
+  return { session: armTimer(current, scope), zkEvents };
 }
 
 function setWatches(session: ZooKeeperSession): WireOperation {
@@ -372,9 +372,9 @@ function setWatches(session: ZooKeeperSession): WireOperation {
 
 /** Handles session expiry: fails pending calls, drops all watches and opens a new session, as KafkaZkClient does. */
 function onExpired(session: ZooKeeperSession, scope: SessionScope): SessionResult {
-  const told: ZkEvent[] = [{ type: 'zkSession', state: 'expired', sessionId: null }];
+  const zkEvents: ZkEvent[] = [{ type: 'zkSession', state: 'expired', sessionId: null }];
   for (const { call, results } of session.calls)
-    told.push({
+    zkEvents.push({
       type: 'zkAnswer',
       tag: call.tag,
       results: [...results, ...call.operations.slice(results.length).map(expiredResult)],
@@ -385,7 +385,7 @@ function onExpired(session: ZooKeeperSession, scope: SessionScope): SessionResul
       { ...left, sessionId: NO_SESSION, lastZxid: 0, watches: emptyMap(), timeoutMs: session.config.sessionTimeoutMs },
       scope,
     ),
-    told,
+    zkEvents,
   };
 }
 
@@ -403,7 +403,7 @@ function onWatchEvent(
   if (event !== 'childrenChanged')
     for (const kind of ['data', 'exists'] as const) watches = mapDelete(watches, keyOf({ kind, path }));
   if (event === 'childrenChanged' || event === 'deleted') watches = mapDelete(watches, keyOf({ kind: 'child', path }));
-  return { session: { ...session, watches }, told: [{ type: 'zkWatch', kind: event, path }] };
+  return { session: { ...session, watches }, zkEvents: [{ type: 'zkWatch', kind: event, path }] };
 }
 
 function keyOf(watch: Watch): string {
@@ -429,7 +429,7 @@ function onReply(
     return withoutEvents(sendQueued({ ...watched, calls: withCall(session.calls, index, answered) }, scope));
   return {
     session: sendQueued({ ...watched, calls: session.calls.filter((_, i) => i !== index) }, scope),
-    told: [{ type: 'zkAnswer', tag: pending.call.tag, results: answered.results }],
+    zkEvents: [{ type: 'zkAnswer', tag: pending.call.tag, results: answered.results }],
   };
 }
 

@@ -99,7 +99,7 @@ function brokerFailureTasks(brokers: readonly BrokerId[]): Task[] {
     { type: 'triggerOnline', topic: null },
     { type: 'hostedTo', brokers, state: 'OfflineReplica' },
     { type: 'failDeletionOn', brokers },
-    { type: 'metadataUnlessTold', brokers },
+    { type: 'metadataUnlessSent', brokers },
   ];
 }
 

@@ -95,10 +95,10 @@ export function addMetadata(work: Work, brokers: readonly BrokerId[], parts: rea
   for (const part of parts) {
     const entry = forBroker(active, part, false);
     if (entry === null) continue;
-    const told = isBeingDeleted(active, part.topic)
+    const announced = isBeingDeleted(active, part.topic)
       ? { ...entry, version: 0, leaderAndIsr: duringDelete(entry.leaderAndIsr) }
       : entry;
-    metadata = mapSet(metadata, keyOf(part), told);
+    metadata = mapSet(metadata, keyOf(part), announced);
   }
   const metadataBrokers = [...batch.metadataBrokers, ...brokers.filter((id) => !batch.metadataBrokers.includes(id))];
   updateCurrent(work, { batch: { ...batch, metadata, metadataBrokers } });

@@ -73,7 +73,7 @@ export type Task =
       readonly partitions: readonly string[] | 'withLeaders';
     }
   /** Sends the list of live brokers if the failure of these brokers caused no other request. */
-  | { readonly type: 'metadataUnlessTold'; readonly brokers: readonly BrokerId[] }
+  | { readonly type: 'metadataUnlessSent'; readonly brokers: readonly BrokerId[] }
   /** Deletes processed znodes, ignoring any that no longer exist. */
   | { readonly type: 'deleteZnodes'; readonly paths: readonly string[] }
   | { readonly type: 'stopFollowers'; readonly brokerId: BrokerId; readonly keys: readonly string[] }

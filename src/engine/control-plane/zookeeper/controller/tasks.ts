@@ -60,7 +60,7 @@ export function runTask(work: Work, task: Task): void {
       return sendBatch(work);
     case 'sendMetadata':
       return sendMetadata(work, task);
-    case 'metadataUnlessTold':
+    case 'metadataUnlessSent':
       return sendMetadataIfNoneSent(work, task.brokers);
     case 'deleteZnodes':
       return deleteZnodes(work, task.paths);
@@ -137,7 +137,7 @@ type ShortTaskType =
   | 'changeStates'
   | 'sendBatch'
   | 'sendMetadata'
-  | 'metadataUnlessTold'
+  | 'metadataUnlessSent'
   | 'deleteZnodes'
   | 'stopFollowers'
   | 'answerShutdown'

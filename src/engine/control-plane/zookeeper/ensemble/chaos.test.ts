@@ -11,7 +11,7 @@ import {
   run,
   runnerOf,
   serverState,
-  told,
+  zkEvents,
   treeText,
   type Ensemble,
 } from './ensemble.test-support.ts';
@@ -148,27 +148,27 @@ function checkHealed(ensemble: Ensemble): void {
 /** Asserts that a client receives the watch event before it reads the changed data. */
 function checkWatches(ensemble: Ensemble, client: string): void {
   let lastPzxid: number | null = null;
-  let wasTold = false;
-  for (const one of told(ensemble, client)) {
+  let wasNotified = false;
+  for (const one of zkEvents(ensemble, client)) {
     if (one.type === 'zkSession' && one.state === 'expired') lastPzxid = null;
-    if (one.type === 'zkWatch') wasTold = true;
+    if (one.type === 'zkWatch') wasNotified = true;
     const result = one.type === 'zkAnswer' ? one.results[0] : undefined;
     if (result?.ok !== true || result.op !== 'getChildren') continue;
     const { pzxid } = result.stat;
     if (lastPzxid !== null) {
       expect(pzxid, `${client} never reads what is older`).toBeGreaterThanOrEqual(lastPzxid);
-      expect(pzxid === lastPzxid || wasTold, `${client} is told before it reads zxid 0x${pzxid.toString(16)}`).toBe(
+      expect(pzxid === lastPzxid || wasNotified, `${client} is told before it reads zxid 0x${pzxid.toString(16)}`).toBe(
         true,
       );
     }
     lastPzxid = pzxid;
-    wasTold = false;
+    wasNotified = false;
   }
 }
 
 /** Asserts that every write got a response and that acknowledged znodes exist, except ephemerals of closed sessions. */
 function checkResponses(ensemble: Ensemble, client: string, tree: ZnodeTree): void {
-  const responses = told(ensemble, client).flatMap((one) => (one.type === 'zkAnswer' ? [one] : []));
+  const responses = zkEvents(ensemble, client).flatMap((one) => (one.type === 'zkAnswer' ? [one] : []));
   expect(responses.length, `answers to ${client}`).toBe(2 * ROUNDS);
   for (const { tag, results } of responses) {
     const [result] = results;

@@ -31,7 +31,7 @@ import { withEnsemble, type ZnodeTree } from './znode-tree.ts';
 type ClientCommand = { readonly operations: readonly ZkOperation[]; readonly tag: string } | { readonly close: true };
 interface ClientState {
   readonly session: ZooKeeperSession;
-  readonly told: readonly ZkEvent[];
+  readonly zkEvents: readonly ZkEvent[];
 }
 
 const TEST_PROGRAMS = {
@@ -42,7 +42,7 @@ const TEST_PROGRAMS = {
     }
     const effects: SystemEffect<WireMessage, never>[] = [];
     const session = startSession(newZooKeeperSession(spec.config as never), { context, effects });
-    return { state: { kind: 'client', state: { session, told: [] } }, effects };
+    return { state: { kind: 'client', state: { session, zkEvents: [] } }, effects };
   },
   stepProcess: (
     process: { kind: string; state: never },
@@ -69,7 +69,7 @@ function stepClient(state: ClientState, input: SystemInput<WireMessage, ClientCo
   }
   const result = onZooKeeperInput(state.session, input, scope);
   return {
-    state: { kind: 'client', state: { session: result.session, told: [...state.told, ...result.told] } },
+    state: { kind: 'client', state: { session: result.session, zkEvents: [...state.zkEvents, ...result.zkEvents] } },
     effects,
   };
 }
@@ -186,12 +186,12 @@ export function serverState(ensemble: Ensemble, host: string): ZooKeeperState | 
   return process?.state ?? null;
 }
 
-export function told(ensemble: Ensemble, client: string): readonly ZkEvent[] {
-  return (runnerOf(ensemble, client).state.process.state as unknown as { state: ClientState }).state.told;
+export function zkEvents(ensemble: Ensemble, client: string): readonly ZkEvent[] {
+  return (runnerOf(ensemble, client).state.process.state as unknown as { state: ClientState }).state.zkEvents;
 }
 
 export function resultsOf(ensemble: Ensemble, client: string, tag: string): readonly ZkResult[] | null {
-  const found = told(ensemble, client).find((one) => one.type === 'zkAnswer' && one.tag === tag);
+  const found = zkEvents(ensemble, client).find((one) => one.type === 'zkAnswer' && one.tag === tag);
   return found?.type === 'zkAnswer' ? found.results : null;
 }
 

@@ -11,7 +11,7 @@ import {
   run,
   serverOf,
   serverState,
-  told,
+  zkEvents,
   znode,
   znodes,
 } from './ensemble.test-support.ts';
@@ -57,7 +57,7 @@ describe('election and broadcast', () => {
     expect(
       eventsOf(ensemble, 'ZooKeeperLeaderEstablished').map((record) => 'epoch' in record.event && record.event.epoch),
     ).toEqual([1, 2]);
-    expect(told(ensemble, 'c1').some((one) => one.type === 'zkSession' && one.state === 'expired')).toBe(false);
+    expect(zkEvents(ensemble, 'c1').some((one) => one.type === 'zkSession' && one.state === 'expired')).toBe(false);
   });
 
   test('commits an unacknowledged proposal only if the next leader has it', () => {
@@ -200,7 +200,7 @@ describe('znodes', () => {
     sendCall(ensemble, 'c2', 'w', [create('/w', '1'), { op: 'setData', path: '/w', data: '2', version: -1 }]);
     run(ensemble, 1);
     const fired = (): string[] =>
-      told(ensemble, 'c1').flatMap((one) => (one.type === 'zkWatch' ? [`${one.kind} ${one.path}`] : []));
+      zkEvents(ensemble, 'c1').flatMap((one) => (one.type === 'zkWatch' ? [`${one.kind} ${one.path}`] : []));
     expect(fired()).toEqual(['created /w', 'childrenChanged /']);
     sendCall(ensemble, 'c1', 'r2', [read('/w', true)]);
     run(ensemble, 1);
@@ -281,7 +281,7 @@ describe('sessions', () => {
     );
     expect(kinds).toEqual(['createSession', 'create', 'setData', 'setData', 'error']);
     expect(
-      told(ensemble, 'c1')
+      zkEvents(ensemble, 'c1')
         .filter((one) => one.type === 'zkSession')
         .map((one) => one.state),
     ).toEqual(['established', 'disconnected', 'connected']);
@@ -306,13 +306,13 @@ describe('sessions', () => {
     run(ensemble, 3);
     for (const host of ['zk1', 'zk2', 'zk3']) link(ensemble, 'c1', host, true);
     run(ensemble, 40);
-    expect(told(ensemble, 'c1').map((one) => one.type === 'zkSession' && one.state)).toEqual([
+    expect(zkEvents(ensemble, 'c1').map((one) => one.type === 'zkSession' && one.state)).toEqual([
       'established',
       'disconnected',
     ]);
     for (const host of ['zk1', 'zk2', 'zk3']) link(ensemble, 'c1', host, false);
     run(ensemble, 20);
-    expect(told(ensemble, 'c1').map((one) => one.type === 'zkSession' && one.state)).toEqual([
+    expect(zkEvents(ensemble, 'c1').map((one) => one.type === 'zkSession' && one.state)).toEqual([
       'established',
       'disconnected',
       'expired',

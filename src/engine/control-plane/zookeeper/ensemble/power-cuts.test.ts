@@ -6,7 +6,7 @@ import {
   leaders,
   newEnsemble,
   run,
-  told,
+  zkEvents,
   trees,
   znodes,
   type Ensemble,
@@ -16,7 +16,7 @@ const SEEDS = 40;
 const WRITES = 30;
 
 function acknowledged(ensemble: Ensemble): readonly string[] {
-  return told(ensemble, 'c1').flatMap((one) =>
+  return zkEvents(ensemble, 'c1').flatMap((one) =>
     one.type === 'zkAnswer'
       ? one.results.flatMap((result) => (result.ok && result.op === 'create' ? [result.path] : []))
       : [],

@@ -12,7 +12,7 @@ import {
   runnerOf,
   serverOf,
   serverState,
-  told,
+  zkEvents,
   trees,
   znode,
   znodes,
@@ -60,11 +60,11 @@ describe('reads', () => {
     run(ensemble, 3);
     const states = (one: readonly ZkEvent[]): string[] =>
       one.flatMap((each) => (each.type === 'zkSession' ? [each.state] : []));
-    expect(states(told(ensemble, 'c1')).at(-1)).toBe('disconnected');
+    expect(states(zkEvents(ensemble, 'c1')).at(-1)).toBe('disconnected');
     for (const host of SERVERS) link(ensemble, 'c1', host, false);
     sendCall(ensemble, 'c1', 'fresh', [read('/n')]);
     run(ensemble, 5);
-    expect([seen(ensemble, 'c1', 'fresh'), states(told(ensemble, 'c1')).at(-1)]).toEqual(['new', 'connected']);
+    expect([seen(ensemble, 'c1', 'fresh'), states(zkEvents(ensemble, 'c1')).at(-1)]).toEqual(['new', 'connected']);
     expect(serverOf(ensemble, 'c1')).not.toBe('zk1');
   });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sendCall, link, newEnsemble, run, told, type Ensemble } from './ensemble.test-support.ts';
+import { sendCall, link, newEnsemble, run, zkEvents, type Ensemble } from './ensemble.test-support.ts';
 
 const create = (path: string) => ({ op: 'create', path, data: '', ephemeral: false, sequential: false }) as const;
 const remove = (path: string) => ({ op: 'delete', path, version: -1 }) as const;
@@ -8,7 +8,7 @@ const watchOf = (op: 'getData' | 'exists' | 'getChildren', path: string) => ({ o
 const SERVERS = ['zk1', 'zk2', 'zk3'];
 
 function fired(ensemble: Ensemble, client: string): string[] {
-  return told(ensemble, client).flatMap((one) => (one.type === 'zkWatch' ? [`${one.kind} ${one.path}`] : []));
+  return zkEvents(ensemble, client).flatMap((one) => (one.type === 'zkWatch' ? [`${one.kind} ${one.path}`] : []));
 }
 
 /** Sets watches from c1, performs writes from c2 and returns the events that fired. */

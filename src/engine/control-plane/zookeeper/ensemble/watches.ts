@@ -73,13 +73,13 @@ function fire(work: Work, connection: ConnectionId, event: WatchEventType, path:
  * deletion the znode's own.
  */
 export function fireWatches(work: Work, change: TreeChange): void {
-  const told = takeWatchers(work, keyOf('data', change.path));
-  for (const connection of told) fire(work, connection, change.event, change.path);
+  const notified = takeWatchers(work, keyOf('data', change.path));
+  for (const connection of notified) fire(work, connection, change.event, change.path);
   if (change.event === 'dataChanged') return;
   // A connection that watches both the data and the children of a deleted znode gets one event.
   if (change.event === 'deleted')
     for (const connection of takeWatchers(work, keyOf('child', change.path)))
-      if (!told.includes(connection)) fire(work, connection, 'deleted', change.path);
+      if (!notified.includes(connection)) fire(work, connection, 'deleted', change.path);
   const parent = parentOf(change.path);
   for (const connection of takeWatchers(work, keyOf('child', parent)))
     fire(work, connection, 'childrenChanged', parent);
