@@ -2,7 +2,7 @@ import type { KeyboardEvent } from 'react';
 import { closeSidePanel, showPanel, switchLevel } from '../../app/store/panels.ts';
 import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
 import { DETAIL_LEVELS, isDefaultCluster, isSimple, isBreakItOpen } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import { usePaletteHandle } from '../context/palette-handles.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import { ViewSwitch } from '../flow/ViewSwitch.tsx';
@@ -48,8 +48,9 @@ export function Header() {
 
 export function Brand() {
   const strings = useStrings();
+  const modeStrings = useModeStrings();
   return (
-    <div className="logo" title={strings.header.source}>
+    <div className="logo" title={modeStrings.source}>
       <Logo />
       <span className="logo-word">{strings.appName}</span>
     </div>

@@ -1,4 +1,4 @@
-import { createContext, useContext, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { createContext, useContext, useEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Playground } from '../../app/playground.ts';
@@ -9,7 +9,7 @@ import type { Dictionary } from '../i18n/en.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { FrameLoop, FrameWork } from './frame-loop.ts';
 import type { DrawingContext } from '../layout/pen.ts';
-import { withKRaftTerms } from '../i18n/kraft-terms.ts';
+import type { ModeStrings } from '../i18n/mode-strings.ts';
 
 export interface PageTools {
   readonly playground: Playground;
@@ -52,7 +52,6 @@ const StringsContext = createContext<Dictionary | null>(null);
 /** Provides the translations, also to the error boundary. The language switches once its dictionary has loaded. */
 export function StringsProvider({ children }: { readonly children: ReactNode }) {
   const language = usePlayground((state) => state.preferences.language);
-  const mode = usePlayground((state) => state.view.run.mode);
   const [, setArrived] = useState<Language | null>(null);
   useEffect(() => {
     loadStrings(language).then(
@@ -62,13 +61,9 @@ export function StringsProvider({ children }: { readonly children: ReactNode }) 
     );
   }, [language]);
   const strings = stringsOf(language);
-  const inMode = useMemo(
-    () => (mode === 'kraft' && strings !== null ? withKRaftTerms(strings) : strings),
-    [mode, strings],
-  );
   if (strings === null) return null;
   return (
-    <StringsContext value={inMode}>
+    <StringsContext value={strings}>
       <ErrorBoundary strings={strings}>{children}</ErrorBoundary>
     </StringsContext>
   );
@@ -78,6 +73,11 @@ export function useStrings(): Dictionary {
   const strings = useContext(StringsContext);
   if (strings === null) throw new Error('expected to be rendered inside the page');
   return strings;
+}
+
+/** Returns the strings of the open cluster's mode. */
+export function useModeStrings(): ModeStrings {
+  return useStrings().modes[usePlayground((state) => state.view.run.mode)];
 }
 
 /** Calls the latest `work` closure on every drawn frame. */

@@ -61,7 +61,9 @@ export function ElectLeaderDialog() {
           </button>
         ))}
       </div>
-      {view.quorum.inQuorumCount === 0 ? <p className="outlook bad">{strings.operator.electWithoutQuorum}</p> : null}
+      {view.quorum.inQuorumCount === 0 ? (
+        <p className="outlook bad">{strings.modes[view.run.mode].electWithoutQuorum}</p>
+      ) : null}
       <Progress progress={progress} />
     </Modal>
   );

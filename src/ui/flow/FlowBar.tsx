@@ -1,7 +1,7 @@
 import { type FlowGroup, flowGroupsOf } from '../../projection/flow/flow-view.ts';
 import { setUiState, type FlowUiState } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
@@ -108,6 +108,7 @@ interface BarPart {
 
 function ColumnPicks({ look, change }: BarPart) {
   const strings = useStrings();
+  const modeStrings = useModeStrings();
   const columns = useColumns(look.separatesServers);
   const shown = columns.filter(({ id }) => !look.hidden.includes(id));
   return (
@@ -139,7 +140,7 @@ function ColumnPicks({ look, change }: BarPart) {
             checked={look.separatesServers}
             onChange={() => change({ separatesServers: !look.separatesServers })}
           />
-          {strings.flow.separatesServers}
+          {modeStrings.eachServer}
         </label>
       </div>
     </details>

@@ -72,6 +72,7 @@ function columnsOf({ view }: PlaygroundState, strings: Dictionary, separatesServ
         ? [{ ...column(row.host, externalName(row, strings.served.external), side, 'running'), shortName: `E${i + 1}` }]
         : [],
     );
+  const modeStrings = strings.modes[view.run.mode];
   const servers = dedicatedServers(view);
   const leading = view.quorum.servers.find((server) => server.role === 'leading');
   return [
@@ -91,12 +92,12 @@ function columnsOf({ view }: PlaygroundState, strings: Dictionary, separatesServ
     ),
     ...(separatesServers || servers.length === 0
       ? servers.map((row) =>
-          column(row.host, row.host, 'zookeeper', row.process, row.role === 'leading' ? stage.roles.leading : ''),
+          column(row.host, row.host, 'zookeeper', row.process, row.role === 'leading' ? modeStrings.roles.leading : ''),
         )
       : [
           {
             id: ENSEMBLE,
-            name: flow.ensemble,
+            name: modeStrings.servers,
             shortName: view.run.mode === 'kraft' ? 'KRaft' : 'ZK',
             kind: 'zookeeper' as const,
             state: leading === undefined ? stage.noQuorum : flow.leads(leading.host),

@@ -13,12 +13,10 @@ export const controlPlaneEn = {
     failures === 0
       ? 'One controller stores the metadata. If it fails, no leader can be elected.'
       : `${controllers} controllers store the metadata and tolerate ${failures} ${failures === 1 ? 'failure' : 'failures'}.`,
-  roles: { leading: 'active', following: 'standby', looking: 'electing', none: 'down' },
   observer: 'observer',
   electing: 'electing',
   activeController: 'active controller',
   unfencedBrokers: 'unfenced brokers',
-  controllerFact: (id: number, epoch: number) => `${id}, epoch ${epoch}`,
   epoch: 'Epoch',
   logEndOffset: 'Log end offset',
   registration: 'Registration',
@@ -27,15 +25,4 @@ export const controlPlaneEn = {
   metadataAt: (offset: number) => `metadata ${offset}`,
   stale: (offset: string) => `${offset} · stale`,
   inElr: 'in ELR',
-
-  cutAndFenced: 'link cut, fenced',
-  noHeartbeats: 'no heartbeats',
-  unavailable: 'no controller is running',
-  fencedIn: (state: string, seconds: number) => `${state}, fenced in ${seconds} s`,
-  untilFenced: 'until it is fenced',
-  separateControllers: 'each controller',
-  showLog: 'Show the metadata log',
-  electWithoutQuorum: 'There is no active controller. No leader can be elected until there is one.',
-  composeHint: 'The same brokers, topics, replicas and clients on Apache Kafka 4.4 with KRaft.',
-  source: 'A model of Apache Kafka 4.4 with KRaft',
 };

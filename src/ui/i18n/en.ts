@@ -19,6 +19,7 @@ import { newClusterEn } from './new-cluster-en.ts';
 import { servedEn } from './served-en.ts';
 import { terminalEn } from './terminal-en.ts';
 import { controlPlaneEn } from './control-plane-en.ts';
+import { modesEn } from './modes-en.ts';
 
 /** The English strings, except those loaded with lazy panels. They define the shape of every dictionary. */
 export const en = {
@@ -55,11 +56,11 @@ export const en = {
     lossByOldBug: 'Data loss (old bug)',
     invariantsHint: 'Conditions that must always hold, checked while the cluster runs.',
     more: 'More',
-    source: 'A model of Apache Kafka 3.9 with ZooKeeper',
   },
   timing: { classroom: 'Slow motion', kafka: 'Real time' },
   stage: stageEn,
   controlPlane: controlPlaneEn,
+  modes: modesEn,
   menu: menuEn,
   panel: panelEn,
   panels: panelsEn,

@@ -10,7 +10,6 @@ export const flowEn = {
   listLabel: (count: number) =>
     `${pluralize(count, 'message')}, oldest first. Use the arrow keys to move and Enter to open.`,
   route: (from: string, to: string) => `${from} to ${to}`,
-  ensemble: 'ZooKeeper',
   leads: (server: string) => `leader: ${server}`,
   controller: 'controller',
   produce: (records: number) => `Produce, ${pluralize(records, 'record')}`,
@@ -62,7 +61,6 @@ export const flowEn = {
   allPartitions: 'all partitions',
   onlyFocus: (key: string) => `only ${key}`,
   foldAgain: 'Collapse',
-  separatesServers: 'each ZooKeeper server',
   pulseHint: 'Pings and heartbeats, which only show that the sender is alive',
   zoomIn: 'Zoom in on time',
   zoomOut: 'Zoom out on time',

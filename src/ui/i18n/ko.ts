@@ -20,6 +20,7 @@ import { newClusterKo } from './new-cluster-ko.ts';
 import { servedKo } from './served-ko.ts';
 import { terminalKo } from './terminal-ko.ts';
 import { controlPlaneKo } from './control-plane-ko.ts';
+import { modesKo } from './modes-ko.ts';
 
 export const ko: Dictionary = {
   appName: 'highwater',
@@ -55,11 +56,11 @@ export const ko: Dictionary = {
     lossByOldBug: '옛 카프카의 버그로 유실',
     invariantsHint: '클러스터가 언제나 지켜야 하는 조건을 실행 내내 검사합니다.',
     more: '더 보기',
-    source: 'ZooKeeper 모드의 Apache Kafka 3.9 모델',
   },
   timing: { classroom: '슬로 모션', kafka: '실시간' },
   stage: stageKo,
   controlPlane: controlPlaneKo,
+  modes: modesKo,
   menu: menuKo,
   panel: panelKo,
   panels: panelsKo,

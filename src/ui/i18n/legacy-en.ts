@@ -7,9 +7,6 @@ export type Rule = readonly [text: string, versions: string];
 export interface LegacyStrings {
   readonly pill: (count: number) => string;
   readonly pillShort: string;
-  readonly title: string;
-  readonly note: string;
-  readonly playToday: string;
   readonly truncation: Readonly<Record<Exclude<TruncationRule, 'fetch'>, Rule>>;
   readonly fencesLeaderEpochs: Rule;
   readonly isrWriter: Rule;
@@ -23,9 +20,6 @@ export interface LegacyStrings {
 export const legacyEn: LegacyStrings = {
   pill: (count: number) => (count === 1 ? '1 rule differs' : `${count} rules differ`),
   pillShort: 'Legacy',
-  title: 'Differences from Kafka 3.9',
-  note: 'This scenario uses behavior that differs from Kafka 3.9.',
-  playToday: 'Replay with Kafka 3.9 behavior',
   truncation: {
     highWatermark: [
       'After a leader change, a follower truncates its log to its own high watermark.',

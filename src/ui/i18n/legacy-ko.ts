@@ -4,9 +4,6 @@ import type { LegacyStrings } from './legacy-en.ts';
 export const legacyKo: LegacyStrings = {
   pill: (count) => `다른 규칙 ${count}개`,
   pillShort: '옛 규칙',
-  title: 'Kafka 3.9와 다른 동작',
-  note: 'Kafka 3.9는 이렇게 하지 않습니다. 시나리오가 정한 동작입니다.',
-  playToday: '3.9의 규칙으로 똑같이 재생',
   truncation: {
     highWatermark: ['새 리더를 따르는 팔로워가 자기 하이워터마크까지 로그를 잘라 냅니다.', '0.10.2까지, KIP-101 이전'],
     epochEnd: [

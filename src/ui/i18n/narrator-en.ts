@@ -42,8 +42,6 @@ export const narratorEn = {
   health: {
     whole: 'All replicas are in sync.',
     lost: (count: number) => `${count} acknowledged ${count === 1 ? 'record was' : 'records were'} lost.`,
-    undecidable: 'No ZooKeeper quorum: metadata cannot change.',
-    noActiveController: 'No active controller: metadata cannot change.',
     leaderless: (key: string, isDecidable: boolean) =>
       `${key} is unavailable: ${isDecidable ? 'its leader is down.' : 'no leader can be elected.'}`,
     manyLeaderless: (count: number, isDecidable: boolean) =>

@@ -42,8 +42,6 @@ export const narratorKo: Dictionary['narrator'] = {
   health: {
     whole: '모든 복제본이 동기화되어 있습니다.',
     lost: (count) => `ack를 받은 레코드 ${count}개를 잃었습니다.`,
-    undecidable: '주키퍼에 쿼럼이 없어 메타데이터를 바꿀 수 없습니다.',
-    noActiveController: '액티브 컨트롤러가 없어 메타데이터를 바꿀 수 없습니다.',
     leaderless: (key, isDecidable) =>
       `${key}: ${isDecidable ? '리더가 다운되어 사용 불가' : '리더를 선출할 수 없어 사용 불가'}`,
     manyLeaderless: (count, isDecidable) =>

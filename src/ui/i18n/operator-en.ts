@@ -7,8 +7,6 @@ export const operatorEn = {
   cancelMoveHint: 'keep the original replicas',
   elect: 'Elect a leader…',
   electHint: 'preferred or unclean',
-  znode: 'Show znode',
-  znodeHint: 'its state in ZooKeeper',
   topicHead: (topic: string) => `Topic ${topic}`,
   addPartitions: 'Add partitions…',
   deleteTopic: 'Delete the topic…',
@@ -42,7 +40,6 @@ export const operatorEn = {
 
   electOf: (key: string) => `Elect the leader of ${key}`,
   electNow: 'Elect',
-  electWithoutQuorum: 'ZooKeeper has no quorum. No leader can be elected until it is restored.',
   preferred: 'Preferred election',
   preferredFree: (id: number) => `Broker ${id}, the preferred leader, is in sync, so no records will be lost.`,
   preferredLeads: (id: number) =>

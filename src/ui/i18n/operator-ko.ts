@@ -10,8 +10,6 @@ export const operatorKo: OperatorStrings = {
   cancelMoveHint: '원래대로 둠',
   elect: '리더 선출…',
   electHint: '선호 리더 또는 언클린',
-  znode: 'znode 보기',
-  znodeHint: '주키퍼에 저장된 상태',
   topicHead: (topic: string) => `토픽 ${topic}`,
   addPartitions: '파티션 늘리기…',
   deleteTopic: '토픽 삭제…',
@@ -46,7 +44,6 @@ export const operatorKo: OperatorStrings = {
 
   electOf: (key: string) => `${key} 리더 선출`,
   electNow: '선출',
-  electWithoutQuorum: '주키퍼에 쿼럼이 없습니다. 쿼럼이 복구될 때까지 리더를 선출할 수 없습니다.',
   preferred: '선호 리더 선출',
   preferredFree: (id: number) => `첫 번째 복제본인 브로커 ${id}. 동기화되어 있어 잃는 것이 없습니다.`,
   preferredLeads: (id: number) =>

@@ -35,6 +35,10 @@ export function quorumStatusOf(
 }
 
 /** Returns the role of a running ZooKeeper server or controller. */
-export function serverRoleText({ stage, controlPlane }: Dictionary, { role, isObserver }: QuorumServerView): string {
-  return isObserver === true && role !== 'leading' && role !== 'none' ? controlPlane.observer : stage.roles[role];
+export function serverRoleText(
+  { modes, controlPlane }: Dictionary,
+  { role, isObserver }: QuorumServerView,
+  mode: ClusterMode,
+): string {
+  return isObserver === true && role !== 'leading' && role !== 'none' ? controlPlane.observer : modes[mode].roles[role];
 }

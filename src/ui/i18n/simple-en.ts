@@ -35,7 +35,6 @@ export const simpleEn = {
   leaderEpoch: (epoch: number) => (epoch < 0 ? 'no leader epoch yet' : `leader epoch ${epoch}`),
   notFlushed: (count: number) => (count <= 0 ? 'all flushed' : `${count} not flushed`),
   seconds: (seconds: number) => `${seconds} s`,
-  untilExpiry: 'until its session expires',
   timeout: (seconds: number) => `timeout: ${seconds} s`,
   producer: 'Producer',
   alsoSends: (rate: number) => `Also sends ${pluralize(rate, 'record')} per second`,

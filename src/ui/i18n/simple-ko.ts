@@ -35,7 +35,6 @@ export const simpleKo: typeof simpleEn = {
   leaderEpoch: (epoch) => (epoch < 0 ? '리더에포크 없음' : `리더에포크 ${epoch}`),
   notFlushed: (count) => (count <= 0 ? '모두 플러시됨' : `${count}개 플러시 전`),
   seconds: (seconds) => `${seconds}초`,
-  untilExpiry: '뒤에 세션 만료',
   timeout: (seconds) => `타임아웃: ${seconds}초`,
   producer: '프로듀서',
   alsoSends: (rate) => `예제 레코드도 초당 ${rate}개 보냅니다`,

@@ -23,23 +23,13 @@ export const situationEn = {
   untilElection: 'The partition is unavailable until a new leader is elected.',
   unavailable: 'The partition is unavailable.',
   noLeader: (key: string) => `${key} has no leader and is unavailable.`,
-  awaitsExpiry: (id: number) =>
-    `The controller waits for broker ${id}’s session to expire, then elects an in-sync follower.`,
   electing: 'The controller is about to elect an in-sync follower.',
   safeOn: (ids: readonly number[]) => `Every committed record is safe on ${brokers(ids)}.`,
   areDown: (ids: readonly number[]) => `${are(ids)} down.`,
   noCandidate: 'No in-sync replica is available to take over, and only those are sure to have every committed record.',
   onlyReplica: 'The partition has only one replica, so no other broker can take over.',
   restart: (ids: readonly number[]) => `Restart broker ${ids.join(' or ')}.`,
-  noElection: 'ZooKeeper has no quorum, so the controller cannot elect a new leader.',
-  noQuorum: 'ZooKeeper has no quorum.',
   noQuorumDetail: 'Current leaders keep working, but no leader can be elected and no ISR can change.',
-  kraft: {
-    awaitsExpiry: (id: number) =>
-      `The controller fences broker ${id} when its heartbeats time out, then elects an in-sync follower.`,
-    noElection: 'There is no active controller, so no new leader can be elected.',
-    noQuorum: 'There is no active controller.',
-  },
   diverged: (id: number, offset: number) => `Broker ${id}’s log diverges from the leader’s at offset ${offset}.`,
   divergedDetail: (key: string) => `Two replicas of ${key} do not have the same records from that offset on.`,
   waiting: (ids: readonly number[]) => `New records cannot be committed without ${brokers(ids)}.`,

@@ -20,7 +20,6 @@ export const situationKo: Dictionary['narrator']['situation'] = {
   untilElection: '새 리더가 선출될 때까지 파티션을 쓸 수 없습니다.',
   unavailable: '파티션을 쓸 수 없습니다.',
   noLeader: (key) => `${withParticle(key, '(은)는')} 리더가 없어 쓸 수 없습니다.`,
-  awaitsExpiry: (id) => `컨트롤러는 브로커 ${id}의 세션이 만료되면 동기화된 팔로워를 리더로 선출합니다.`,
   electing: '컨트롤러가 곧 동기화된 팔로워를 리더로 선출합니다.',
   safeOn: (ids) => `커밋된 레코드는 모두 ${brokers(ids)}에 있습니다.`,
   areDown: (ids) => `${brokers(ids, '(이)가')} 다운되었습니다.`,
@@ -28,15 +27,7 @@ export const situationKo: Dictionary['narrator']['situation'] = {
   onlyReplica: '복제본이 하나뿐이어서 리더를 맡을 다른 브로커가 없습니다.',
   restart: (ids) =>
     ids.length === 1 ? `${brokers(ids, '(을)를')} 재시작하세요.` : `${brokers(ids)} 중 하나를 재시작하세요.`,
-  noElection: '주키퍼에 쿼럼이 없어 컨트롤러가 새 리더를 선출할 수 없습니다.',
-  noQuorum: '주키퍼에 쿼럼이 없습니다.',
   noQuorumDetail: '현재 리더는 계속 동작하지만, 리더를 선출하거나 ISR을 바꿀 수 없습니다.',
-  kraft: {
-    awaitsExpiry: (id) =>
-      `컨트롤러는 브로커 ${id}의 하트비트가 끊긴 채 제한 시간이 지나면 펜싱하고, 동기화된 팔로워를 리더로 선출합니다.`,
-    noElection: '액티브 컨트롤러가 없어 새 리더를 선출할 수 없습니다.',
-    noQuorum: '액티브 컨트롤러가 없습니다.',
-  },
   diverged: (id, offset) => `브로커 ${id}의 로그가 오프셋 ${offset}부터 리더와 불일치합니다.`,
   divergedDetail: (key) => `${key}의 두 복제본이 그 오프셋부터 서로 다른 내용을 갖고 있습니다.`,
   waiting: (ids) => `${brokers(ids)} 없이는 새 레코드를 커밋할 수 없습니다.`,

@@ -59,7 +59,7 @@ function visible(text: string): string {
 const NAMES: ReadonlySet<string> = new Set(
   [
     'highwater, Highwater, kafka, Kafka, Kafka:, ZooKeeper, KRaft, Znodes, IndexedDB, API, SIGCONT, SIGTERM, KafkaConsumer.resume(), zxid, v, HW, LSO, LEO, ISR, acks, ack, all, HW / LEO',
-    'Produce, Fetch, correlation id, client id, ms, KiB, MiB, GiB, compression.type, min.insync.replicas, broker.id, auto.offset.reset',
+    'Produce, Fetch, correlation id, client id, ms, KiB, MiB, GiB, compression.type, min.insync.replicas, broker.id, __cluster_metadata, auto.offset.reset',
   ].flatMap((names) => names.split(', ')),
 );
 

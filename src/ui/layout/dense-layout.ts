@@ -112,7 +112,7 @@ function matrixSize(brokerCount: number): number {
 
 type Cards = Omit<
   StageLayout,
-  'form' | 'strip' | 'servers' | 'serverHosts' | 'truth' | 'matrix' | 'left' | 'right' | 'legend'
+  'form' | 'strip' | 'servers' | 'serverHosts' | 'metadataArea' | 'matrix' | 'left' | 'right' | 'legend'
 >;
 
 /** Chooses the column count that brings the cards closest to the preferred size. */

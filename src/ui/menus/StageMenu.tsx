@@ -136,7 +136,9 @@ function EnsembleMenu({ at }: { readonly at: ViewportPoint }) {
           icon={server.role === 'leading' ? 'hexagon' : 'disk'}
           text={server.host}
           hint={
-            server.process === 'running' ? serverRoleText(strings, server) : strings.stage.processes[server.process]
+            server.process === 'running'
+              ? serverRoleText(strings, server, mode)
+              : strings.stage.processes[server.process]
           }
           onPress={() => setUiState(playground.store, { menu: { kind: 'machine', host: server.host, peer: null, at } })}
         />

@@ -156,7 +156,9 @@ export function partitionItems(playground: Playground, strings: Dictionary, row:
   const { operator, why, panel } = strings;
   const { topic, partition, key } = row;
   const isMoving = row.adding.length + row.removing.length > 0;
-  const hasLost = playground.store.getState().view.losses.some((loss) => loss.key === key);
+  const { view } = playground.store.getState();
+  const { showMetadata, showMetadataHint } = strings.modes[view.run.mode];
+  const hasLost = view.losses.some((loss) => loss.key === key);
   const takeBack = (): void =>
     sendCommands(playground, [{ type: 'alterPartitionReassignments', topic, partition, replicas: null }]);
   const znode = (): void => showZnode(playground.store, `/brokers/topics/${topic}/partitions/${partition}/state`);
@@ -203,7 +205,7 @@ export function partitionItems(playground: Playground, strings: Dictionary, row:
       hint: operator.electHint,
       press: dialogOpener(playground, 'electLeader', key),
     },
-    { id: 'znode', icon: 'tree', text: operator.znode, hint: operator.znodeHint, press: znode },
+    { id: 'znode', icon: 'tree', text: showMetadata, hint: showMetadataHint, press: znode },
     {
       id: 'deleteRecords',
       icon: 'cut',

@@ -1,11 +1,10 @@
-import { isKRaft } from '../../projection/narration/format.ts';
-import type { RunView } from '../../projection/view.ts';
 import { useMemo } from 'react';
 import { clusterHealthOf, type HealthStatus } from '../../projection/cluster-health.ts';
 import { brokerOutlines, focusKey, waitForInvariants } from '../../app/store/selectors.ts';
-import { usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';
+import type { ModeStrings } from '../i18n/mode-strings.ts';
 
 const STYLES = {
   leaderless: { icon: 'cross', level: 'bad' },
@@ -20,6 +19,7 @@ const STYLES = {
 /** Shows the cluster's current health, since the narrated event may be old. */
 export function ClusterHealthStatus() {
   const strings = useStrings().narrator.health;
+  const modeStrings = useModeStrings();
   const partitions = usePlayground((state) => state.view.partitions);
   const brokers = usePlayground(brokerOutlines);
   const topics = usePlayground((state) => state.view.topics);
@@ -37,7 +37,7 @@ export function ClusterHealthStatus() {
   if (health.kind === 'empty' || !isKnown) return <span className="standing" />;
   // Data loss is permanent, so it comes first but does not replace the current status.
   const isLost = lostRecordCount > 0;
-  const text = (isLost ? `${strings.lost(lostRecordCount)}\n` : '') + healthText(health, strings, run);
+  const text = (isLost ? `${strings.lost(lostRecordCount)}\n` : '') + healthText(health, strings, modeStrings);
   const { icon, level } = STYLES[isLost ? 'lost' : health.kind];
   return (
     <span className={`standing ${level}`} title={text}>
@@ -50,10 +50,10 @@ export function ClusterHealthStatus() {
 function healthText(
   health: Exclude<HealthStatus, { kind: 'empty' }>,
   strings: Dictionary['narrator']['health'],
-  { servers }: RunView,
+  { noQuorumStatus }: ModeStrings,
 ): string {
-  if (health.kind === 'undecidable' && isKRaft(servers)) return strings.noActiveController;
-  if (health.kind === 'undecidable' || health.kind === 'whole') return strings[health.kind];
+  if (health.kind === 'undecidable') return noQuorumStatus;
+  if (health.kind === 'whole') return strings[health.kind];
   if (health.kind === 'lost') return strings.whole;
   const [first = ''] = health.keys;
   const { length } = health.keys;

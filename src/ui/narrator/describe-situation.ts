@@ -1,5 +1,6 @@
 import type { Dictionary } from '../i18n/en.ts';
 import type { LeaderDown, Situation } from './situation.ts';
+import type { ModeStrings } from '../i18n/mode-strings.ts';
 
 /** A headline and the line that explains it. */
 export interface Report {
@@ -14,7 +15,7 @@ interface ReportContext {
   readonly userKillsUs: readonly number[];
 }
 
-type Strings = Dictionary['narrator']['situation'];
+type Strings = Dictionary['narrator']['situation'] & ModeStrings;
 
 const SPECIAL_ELECTIONS = ['unclean', 'preferred', 'eligible', 'lastKnownLeader'] as const;
 
@@ -39,7 +40,7 @@ export function describeSituation(
       return describeLeaderDown(situation, userKillsUs, strings);
     case 'noQuorum':
       return {
-        headline: situation.isKRaft ? strings.kraft.noQuorum : strings.noQuorum,
+        headline: strings.noQuorum,
         detail: strings.noQuorumDetail,
       };
     case 'diverged':
@@ -82,19 +83,19 @@ export function describeSituation(
 }
 
 function describeLeaderDown(
-  { key, leader, candidates, downInSync, replicaCount, isKRaft, next }: LeaderDown,
+  { key, leader, candidates, downInSync, replicaCount, next }: LeaderDown,
   userKillsUs: readonly number[],
   strings: Strings,
 ): Report {
   const safe = strings.safeOn(candidates);
   const detail = {
-    noQuorum: (isKRaft ? strings.kraft : strings).noElection,
+    noQuorum: strings.noElection,
     noCandidate: [
       replicaCount === 1 ? strings.onlyReplica : strings.noCandidate,
       ...(downInSync.length === 0 ? [] : [strings.restart(downInSync)]),
     ].join(' '),
     election: `${strings.electing} ${safe}`,
-    sessionExpiry: `${(isKRaft ? strings.kraft : strings).awaitsExpiry(leader?.brokerId ?? -1)} ${safe}`,
+    sessionExpiry: `${strings.awaitsExpiry(leader?.brokerId ?? -1)} ${safe}`,
   }[next];
   if (next === 'noCandidate' && downInSync.length > 1)
     return { headline: `${strings.areDown(downInSync)} ${strings.unavailable}`, detail };

@@ -7,12 +7,12 @@ import type { View } from '../../projection/view.ts';
 import { builtInScenario } from '../../scenario/built-in/built-in-scenarios.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
-import { situationEn } from '../i18n/situation-en.ts';
-import { situationKo } from '../i18n/situation-ko.ts';
 import { mergeMarkers } from '../timeline/merge-markers.ts';
 import { describeSituation, type Report } from './describe-situation.ts';
 import { headlineOf } from './headline.ts';
 import { outranksEvent, questionAbout, situationOf, waitingPreferredLeader, type Situation } from './situation.ts';
+import { en, type Dictionary } from '../i18n/en.ts';
+import { ko } from '../i18n/ko.ts';
 
 const focusOf = (view: View) => view.partitions.find(({ topic }) => !topic.startsWith('__')) ?? null;
 
@@ -20,11 +20,11 @@ function situationIn(view: View): Situation {
   return situationOf({ view, partition: focusOf(view), oldestUs: view.nowUs - 10_000_000, isPlaying: false });
 }
 
-function reportOn(view: View, strings = situationEn, userKillsUs: readonly number[] = []): Report {
+function reportOn(view: View, strings: Dictionary = en, userKillsUs: readonly number[] = []): Report {
   return describeSituation(
     situationIn(view),
     { preferred: waitingPreferredLeader(view, focusOf(view)), userKillsUs },
-    strings,
+    { ...strings.narrator.situation, ...strings.modes[view.run.mode] },
   );
 }
 
@@ -66,12 +66,12 @@ describe('a failover in the default cluster', () => {
   });
 
   test('addresses the user only for their own kill, and names the brokers that have the records', () => {
-    expect(reportOn(at(32), situationEn, [30_000_000])).toEqual({
+    expect(reportOn(at(32), en, [30_000_000])).toEqual({
       headline: 'You killed broker 1. The partition is unavailable until a new leader is elected.',
       detail:
         'The controller waits for broker 1’s session to expire, then elects an in-sync follower. Every committed record is safe on brokers 2 and 3.',
     });
-    expect(reportOn(at(32), situationKo, [30_000_000]).headline).toMatch(/^브로커 1을 강제 종료했습니다/);
+    expect(reportOn(at(32), ko, [30_000_000]).headline).toMatch(/^브로커 1을 강제 종료했습니다/);
   });
 
   test('offers a preferred leader election only while the preferred leader is an in-sync follower', () => {

@@ -4,7 +4,7 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { focusPartition, isTimeAdvancing } from '../../app/store/selectors.ts';
 import type { Sentence } from '../../projection/narration/sentence.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import { describeSituation, type Report } from './describe-situation.ts';
 import { sentenceOf } from './narration-state.ts';
 import { isStillTrue, narratorInputOf } from './select-event.ts';
@@ -31,6 +31,7 @@ const LOADING = { headline: '', detail: '', hasEvent: false, canExplain: false, 
 export function useReport(level: 'simple' | 'detailed'): NarratorReport {
   const { playground } = usePage();
   const strings = useStrings().narrator.situation;
+  const modeStrings = useModeStrings();
   const language = usePlayground((state) => state.preferences.language);
   const servers = usePlayground((state) => state.view.run.servers);
   const narration = useNarration();
@@ -51,7 +52,7 @@ export function useReport(level: 'simple' | 'detailed'): NarratorReport {
       const isRoutine =
         !hasEvent && isTimeAdvancing(state) && (situation.kind === 'healthy' || situation.kind === 'underReplicated');
       return {
-        ...describeSituation(situation, context, strings),
+        ...describeSituation(situation, context, { ...strings, ...modeStrings }),
         hasEvent,
         isRoutine,
         canExplain: hasEvent || situation.kind !== 'empty',

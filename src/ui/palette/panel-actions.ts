@@ -139,7 +139,7 @@ function stepActions(
 
 function flowActions(
   { store }: Playground,
-  { flow: strings, palette, stage }: PanelDictionary,
+  { flow: strings, modes, palette, stage }: PanelDictionary,
 ): readonly ActionDraft[] {
   const { uiState } = store.getState();
   const { without, separatesServers, unfolded } = uiState.flow;
@@ -162,7 +162,7 @@ function flowActions(
     {
       id: 'apart',
       icon: 'eye',
-      text: strings.separatesServers,
+      text: modes[store.getState().view.run.mode].eachServer,
       hint: separatesServers ? palette.hide : palette.show,
       press: changing({ separatesServers: !separatesServers }),
     },
@@ -222,7 +222,7 @@ function runActions(playground: Playground, strings: PanelDictionary): readonly 
   const today: ActionDraft = {
     id: 'today',
     icon: 'play',
-    text: strings.legacy.playToday,
+    text: strings.modes[view.run.mode].legacy.replay,
     press: () => restartWithoutLegacy(playground),
   };
   return [...(compared === null ? [] : [stop]), ...(isOld ? [today] : [])];

@@ -207,7 +207,7 @@ function ServerDetails({ server, strings }: { readonly server: QuorumServerView;
       <Pairs
         rows={[
           [details.process, strings.stage.processes[server.process]],
-          [details.role, serverRoleText(strings, server)],
+          [details.role, serverRoleText(strings, server, mode)],
           [mode === 'kraft' ? controlPlane.epoch : details.zabEpoch, isUp ? server.epoch : UNKNOWN],
           mode === 'kraft'
             ? [controlPlane.logEndOffset, isUp ? server.logPosition : UNKNOWN]

@@ -1,7 +1,7 @@
 import type { Playground } from '../../app/playground.ts';
 import type { FeatureSwitches } from '../../engine/protocol/features.ts';
 import { showPanel } from '../../app/store/panels.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import { sameChoice } from '../context/timing-choice.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { LegacyStrings, Rule } from '../i18n/legacy-en.ts';
@@ -10,6 +10,7 @@ import type { LegacyStrings, Rule } from '../i18n/legacy-en.ts';
 export function LegacyBehaviours() {
   const { playground } = usePage();
   const strings = useStrings();
+  const modeStrings = useModeStrings();
   const isOurs = usePlayground(
     (state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true,
   );
@@ -18,8 +19,8 @@ export function LegacyBehaviours() {
   if (rules.length === 0) return null;
   return (
     <section className="sec">
-      <h3>{strings.legacy.title}</h3>
-      <p className="note">{strings.legacy.note}</p>
+      <h3>{modeStrings.legacy.title}</h3>
+      <p className="note">{modeStrings.legacy.note}</p>
       <ul className="plain-list old-rules">
         {rules.map(([text, versions]) => (
           <li key={text}>
@@ -30,7 +31,7 @@ export function LegacyBehaviours() {
       {isOurs ? (
         <button type="button" className="btn" onClick={() => restartWithoutLegacy(playground)}>
           <Icon name="play" size={13} />
-          {strings.legacy.playToday}
+          {modeStrings.legacy.replay}
         </button>
       ) : null}
     </section>
@@ -41,6 +42,7 @@ export function LegacyBehaviours() {
 export function LegacyPill() {
   const { playground } = usePage();
   const strings = useStrings();
+  const modeStrings = useModeStrings();
   const count = usePlayground((state) => Object.keys(state.view.run.features).length);
   if (count === 0) return null;
   return (
@@ -48,7 +50,7 @@ export function LegacyPill() {
       type="button"
       className="pill old"
       onClick={() => showPanel(playground.store, 'configs')}
-      aria-label={`${strings.legacy.title}: ${strings.legacy.pill(count)}`}
+      aria-label={`${modeStrings.legacy.title}: ${strings.legacy.pill(count)}`}
     >
       <Icon name="clock" size={14} />
       <span className="pill-long">{strings.legacy.pill(count)}</span>

@@ -71,13 +71,14 @@ function Server({ server, box }: { readonly server: QuorumServerView; readonly b
     (state) => state.uiState.selected?.kind === 'machine' && state.uiState.selected.host === server.host,
   );
   const appearance = usePlayground((state) => machineAppearance(server, state.view.quorum.servers, state.view.links));
+  const mode = usePlayground((state) => state.view.run.mode);
   const alive = appearance === 'live' || appearance === 'isolated';
   const leads = alive && server.role === 'leading';
   const word =
     appearance === 'isolated'
       ? strings.stage.chips.cut
       : alive
-        ? serverRoleText(strings, server)
+        ? serverRoleText(strings, server, mode)
         : strings.stage.processes[server.process];
   const ink =
     appearance === 'isolated'
@@ -262,7 +263,7 @@ function factsOf(
       text:
         metadata.controller === null
           ? stage.nobody
-          : stage.controllerFact(metadata.controller, metadata.controllerEpoch),
+          : strings.modes[mode].controllerFact(metadata.controller, metadata.controllerEpoch),
       color: metadata.controller === null ? 'var(--out)' : 'var(--control)',
     },
     {

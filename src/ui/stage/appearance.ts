@@ -3,6 +3,7 @@ import { isServing } from '../../projection/cluster-health.ts';
 import { brokerByHost, isCut } from '../../app/store/selectors.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { nextOffsetsOf } from '../../projection/leading-replica.ts';
+import type { ModeStrings, SessionFault } from '../i18n/mode-strings.ts';
 
 /**
  * A broker's displayed state. A `zombie` still acts as leader although it is no longer registered in ZooKeeper. An
@@ -131,6 +132,7 @@ export function summarizeRole(
   },
 ): RoleSummary {
   const { replica, partition, metadata } = input;
+  const modeStrings = strings.modes[input.broker.registration === undefined ? 'zookeeper' : 'kraft'];
   const roleText = strings.stage.roleText;
   if (replica === null)
     return {
@@ -152,7 +154,7 @@ export function summarizeRole(
     return {
       kind: 'noMetadata',
       title: roleText.noMetadata,
-      ...committedDetail(strings, partition, metadata),
+      ...committedDetail(strings, modeStrings, partition, metadata),
       short: roleText.noMetadata,
       least: roleText.least.noMetadata,
     };
@@ -161,7 +163,7 @@ export function summarizeRole(
   const but = input.isLeaderUnresponsive
     ? { detail: roleText.leaderUnresponsive, shortDetail: roleText.short.leaderUnresponsive }
     : input.appearance === 'zombie'
-      ? { detail: roleText.sessionless, shortDetail: strings.stage.session.none }
+      ? { detail: modeStrings.sessionless, shortDetail: modeStrings.session.none }
       : null;
   const min = leads
     ? roleText.least.leads(replica.leaderEpoch)
@@ -184,7 +186,7 @@ export function summarizeRole(
       : replica.leader < 0
         ? roleText.leaderless(replica.leaderEpoch)
         : roleText.follows(replica.leader, replica.leaderEpoch),
-    ...(agrees ? (but ?? { detail: '' }) : committedDetail(strings, partition, metadata)),
+    ...(agrees ? (but ?? { detail: '' }) : committedDetail(strings, modeStrings, partition, metadata)),
     short: min,
     least: min,
   };
@@ -219,12 +221,13 @@ function diskDetail(
 
 function committedDetail(
   strings: Dictionary,
+  modeStrings: ModeStrings,
   partition: PartitionView,
   metadata: MetadataView,
 ): Pick<RoleSummary, 'detail' | 'shortDetail'> {
   const roleText = strings.stage.roleText;
   const { leader, leaderEpoch } = partition;
-  if (!metadata.known || leader === null) return { detail: roleText.metadataUnknown };
+  if (!metadata.known || leader === null) return { detail: modeStrings.metadataUnknown };
   return {
     detail: leader < 0 ? roleText.staleLeaderless(leaderEpoch) : roleText.cluster(leader, leaderEpoch),
     shortDetail: roleText.short.cluster(leader, leaderEpoch),
@@ -259,7 +262,7 @@ export function sessionAppearance(
   view: Pick<View, 'links' | 'quorum' | 'metadata'>,
 ): {
   readonly whole: boolean;
-  readonly word: 'expired' | 'cut' | 'cutExpired' | 'lost' | 'none' | 'connecting' | null;
+  readonly word: SessionFault | null;
 } {
   const registered = view.metadata.liveBrokers.includes(broker.brokerId);
   const servers = view.quorum.servers.filter(({ host }) => host !== broker.host);

@@ -1,5 +1,5 @@
 import type { BrokerView, ProcessView } from '../../projection/view.ts';
-import { usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import { agoText } from '../i18n/dictionary.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { BrokerAppearance } from './appearance.ts';
@@ -13,11 +13,12 @@ const SECOND_US = 1_000_000;
 /** Returns the status chips shown below a broker's name, most important first. */
 export function useChips(broker: BrokerView, appearance: BrokerAppearance): readonly Chip[] {
   const strings = useStrings();
+  const modeStrings = useModeStrings();
   const metadata = usePlayground((state) => state.view.metadata);
   const secondsLeft = useSessionSecondsLeft(broker);
   const chips = useFaultChips(broker, appearance);
   if (secondsLeft !== null) {
-    const text = strings.stage.sessionEndsIn(strings.stage.processes[broker.process], secondsLeft);
+    const text = modeStrings.sessionEndsIn(strings.stage.processes[broker.process], secondsLeft);
     chips[0] = { text, color: 'var(--out)' };
   }
   if (broker.isController && appearance !== 'dead')

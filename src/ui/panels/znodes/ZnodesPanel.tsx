@@ -72,7 +72,9 @@ function ServerPicks({ host }: { readonly host: string | null }) {
         >
           {server.host}
           <small>
-            {server.process === 'running' ? strings.stage.roles[server.role] : strings.stage.processes[server.process]}
+            {server.process === 'running'
+              ? strings.modes.zookeeper.roles[server.role]
+              : strings.stage.processes[server.process]}
           </small>
         </button>
       ))}

@@ -1,7 +1,7 @@
 import { memo, useMemo, type MouseEvent } from 'react';
 import type { SimpleCard, SimpleLayout } from '../../layout/simple-layout.ts';
 import type { PartitionView, BrokerView, ReplicaView } from '../../../projection/view.ts';
-import { usePlayground, useStrings, usePage } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings, usePage, useModeStrings } from '../../context/playground-context.tsx';
 import { brokerByHost } from '../../../app/store/selectors.ts';
 import { appearanceOfHost, type BrokerAppearance, replicaAppearance } from '../appearance.ts';
 import { useFaultChips, useSessionSecondsLeft } from '../broker-chips.ts';
@@ -187,6 +187,7 @@ function simplified(replica: ReplicaView, highWatermark: number, revealed: Revea
 /** A stacked card has no room above the newest record, so there the countdown covers the oldest rows. */
 function SessionCountdown({ broker, top }: { readonly broker: BrokerView; readonly top: number }) {
   const { simple } = useStrings().stage;
+  const modeStrings = useModeStrings();
   const secondsLeft = useSessionSecondsLeft(broker);
   if (secondsLeft === null || broker.sessionExpiry === undefined) return null;
   const timeout = Math.ceil(broker.sessionExpiry.timeoutMs / 1000);
@@ -198,7 +199,7 @@ function SessionCountdown({ broker, top }: { readonly broker: BrokerView; readon
         <span>{simple.seconds(secondsLeft)}</span>
       </b>
       <p>
-        {simple.untilExpiry}
+        {modeStrings.untilExpiry}
         <small>{simple.timeout(timeout)}</small>
       </p>
     </div>
