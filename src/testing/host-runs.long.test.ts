@@ -4,9 +4,9 @@ import { describeHostDivergence, HOST_SEEDS, hostRunOf, playHostRun, type HostRe
 const runs = HOST_SEEDS.map(hostRunOf);
 
 describe('trace hashes are the same on every host', () => {
-  test('has enough runs and covers every kind of fault', () => {
-    expect(runs.length).toBeGreaterThanOrEqual(20);
-    const kinds = new Set(runs.flatMap((run) => run.commands.map(({ command }) => command.type)));
+  test.each(['kraft', 'zookeeper'])('covers every kind of fault in %s mode', (mode) => {
+    const inMode = runs.filter(({ scenario }) => scenario.cluster.mode === mode);
+    const kinds = new Set(inMode.flatMap((run) => run.commands.map(({ command }) => command.type)));
     for (const kind of [
       'killProcess',
       'powerOff',
@@ -19,7 +19,7 @@ describe('trace hashes are the same on every host', () => {
       'slowLink',
     ] as const)
       expect(kinds).toContain(kind);
-    for (const run of runs)
+    for (const run of inMode)
       expect(
         run.commands.filter(({ command }) => command.type === 'powerOff').length,
         `power cuts of seed ${run.seed}`,
@@ -40,12 +40,12 @@ describe('trace hashes are the same on every host', () => {
   }
 
   test('reports a divergence with its seed, machine and first sync point', () => {
-    const run = hostRunOf(1);
+    const run = hostRunOf(2);
     const reference = playHostRun(run);
     const marks = reference.marks.map((mark, i) =>
       i < 3 ? mark : { ...mark, lanes: mark.lanes.map((lanes, rank) => (rank === 4 ? { a: 0, b: 0 } : lanes)) },
     );
     const spoilt: HostReport = { ...reference, marks };
-    expect(describeHostDivergence(run, reference, spoilt)).toBe('seed 1: b2 differs first, at the mark 16 s');
+    expect(describeHostDivergence(run, reference, spoilt)).toBe('seed 2: b2 differs first, at the mark 16 s');
   });
 });

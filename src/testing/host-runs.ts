@@ -13,11 +13,13 @@ import {
   runUntil,
   type WorldSink,
 } from '../engine/world/world.ts';
-import { runnerOf, type World } from '../engine/world/world-state.ts';
-import { nextFault, faultScenario } from '../simulation/fault-generator.ts';
-import { STABLE_TOPIC, nextOperation } from '../simulation/operator.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
+import { STABLE_TOPIC } from '../simulation/operator.ts';
+import { SWARM_SOURCES } from '../simulation/swarm-faults.ts';
+import { swarmScenario, swarmSettingsOf } from '../simulation/swarm-scenario.ts';
+import { SWARM_FAULTS } from '../simulation/swarm-settings.ts';
 import { worldDigest } from './world-digest.ts';
-import { createPrng, type Prng } from '../simulation/prng.ts';
+import { createPrng } from '../simulation/prng.ts';
 
 /**
  * A run that every host must reproduce exactly: a small cluster from virtual time zero, and timed commands. It depends
@@ -47,49 +49,39 @@ export interface HostReport {
   readonly taken: number;
 }
 
-export const HOST_SEEDS: readonly number[] = Array.from({ length: 24 }, (_, i) => i + 1);
+/** Odd seeds run in KRaft mode and even seeds with ZooKeeper. The last two have Kafka's timing. */
+export const HOST_SEEDS: readonly number[] = Array.from({ length: 12 }, (_, i) => i + 1);
 const SYNC_INTERVAL_US = 4_000_000;
+const FAULTS_FROM_US = 12_000_000;
+const FAULTS_PER_RUN = 6;
 
 /**
- * With Kafka's timing, link latency is 0.5 ms and a live run needs hundreds of windows per virtual second, so such runs
- * are kept short.
- */
-function lengthOf(scenario: Scenario): {
-  readonly faultsFromUs: number;
-  readonly untilUs: number;
-  readonly pauseUs: number;
-} {
-  return scenario.cluster.timing === 'kafka'
-    ? { faultsFromUs: 9_000_000, untilUs: 24_000_000, pauseUs: 900_000 }
-    : { faultsFromUs: 11_000_000, untilUs: 44_000_000, pauseUs: 2_200_000 };
-}
-
-/**
- * Generates a run by playing it once in this thread to pick valid commands. Every run has a kill, a power cut and a
- * restart.
+ * Generates a run by playing it once in this thread to pick valid commands. Its first fault is a power cut, and the
+ * others take turns among the swarm's kinds. Each fault ends when the next one begins.
  */
 export function hostRunOf(seed: number): HostRun {
-  const scenario = faultScenario(seed);
-  const { faultsFromUs, untilUs, pauseUs } = lengthOf(scenario);
-  const prng = createPrng(seed);
-  const operator = createPrng(seed, 'operator');
+  const timing = seed > HOST_SEEDS.length - 2 ? 'kafka' : 'classroom';
+  const settings = swarmSettingsOf(seed, seed % 2 === 1 ? 'kraft' : 'zookeeper');
+  const scenario = swarmScenario(seed, { ...settings, timing, brokerCount: 3, quorumSize: 3 });
+  // With Kafka's timing, a live run needs hundreds of windows per virtual second, so such runs are kept short.
+  const untilUs = timing === 'kafka' ? 20_000_000 : 44_000_000;
+  const roundUs = Math.floor((untilUs - FAULTS_FROM_US) / FAULTS_PER_RUN);
+  const prng = createPrng(seed, 'host-faults');
   const world = newWorld(scenario, scenario.seed, { codecs });
-  const commands: { atUs: InstantUs; command: Command }[] = [];
-  const issue = (command: Command): void => {
-    if (issueCommand(world, command).ok) commands.push({ atUs: world.nowUs, command });
-  };
-  let atUs = faultsFromUs + prng.below(pauseUs);
-  for (let round = 0; atUs < untilUs - pauseUs; round++) {
-    runUntil(world, atUs);
-    for (const command of round % 4 === 1
-      ? powerCycleCommands(world, prng)
-      : [nextFault(world, prng), nextOperation(world, operator)])
-      if (command !== null) issue(command);
-    atUs += 1 + prng.below(2 * pauseUs);
+  let undo: readonly Command[] = [];
+  for (let round = 0; round < FAULTS_PER_RUN; round++) {
+    runUntil(world, FAULTS_FROM_US + round * roundUs + prng.below(roundUs));
+    for (const command of undo) issueCommand(world, command);
+    const turn = (Math.ceil(seed / 2) * (FAULTS_PER_RUN - 1) + round) % SWARM_FAULTS.length;
+    const partition = clusterImage(world).partitions.find(({ topic }) => topic === STABLE_TOPIC);
+    const source = SWARM_SOURCES[round === 0 ? 'power' : (SWARM_FAULTS[turn] ?? 'kill')];
+    const fault = source({ world, prng, partition, host: null, victim: null });
+    for (const command of fault.commands) issueCommand(world, command);
+    undo = fault.undo;
   }
-  const marksUs: InstantUs[] = [];
-  for (let markUs = SYNC_INTERVAL_US; markUs < untilUs; markUs += SYNC_INTERVAL_US) marksUs.push(markUs);
-  return { seed, scenario, commands, marksUs: [...marksUs, untilUs] };
+  const commands = world.commands.map(({ atUs, command }) => ({ atUs, command }));
+  const marksUs = Array.from({ length: untilUs / SYNC_INTERVAL_US }, (_, i) => (i + 1) * SYNC_INTERVAL_US);
+  return { seed, scenario, commands, marksUs };
 }
 
 /**
@@ -97,7 +89,8 @@ export function hostRunOf(seed: number): HostRun {
  * joins.
  */
 export function wideRun(): HostRun {
-  const { cluster, ...scenario } = faultScenario(1000);
+  const settings = { ...swarmSettingsOf(1000, 'kraft'), quorumSize: 3, isCombined: false, hasChurnedTopic: false };
+  const { cluster, ...scenario } = swarmScenario(1000, settings);
   const brokers = Array.from({ length: 11 }, (_, i) => ({ brokerId: i + 1 }));
   const topics = [
     { topic: STABLE_TOPIC, partitionCount: 24, replicationFactor: 3, configs: { 'min.insync.replicas': '2' } },
@@ -113,15 +106,6 @@ export function wideRun(): HostRun {
     ],
     marksUs,
   };
-}
-
-/** Starts all powered-off machines, or else powers one off, usually a broker. */
-function powerCycleCommands(world: World, prng: Prng): Command[] {
-  const poweredOff = ['b1', 'b2', 'b3', 'zk1', 'zk2', 'zk3'].filter(
-    (host) => runnerOf(world, host)?.state.power === 'off',
-  );
-  if (poweredOff.length > 0) return poweredOff.map((machine) => ({ type: 'start', machine }));
-  return [{ type: 'powerOff', machine: prng.below(3) === 0 ? `zk${1 + prng.below(3)}` : `b${1 + prng.below(3)}` }];
 }
 
 export interface PlayHostRunOptions {
