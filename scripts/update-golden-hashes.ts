@@ -1,50 +1,73 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { ENGINE_VERSION } from '../src/scenario/engine-version.ts';
+import { format, resolveConfig } from 'prettier';
+import { timesOfCues } from '../src/runtime/cues/resolve-cues.ts';
 import { passed, playScenario } from '../src/runtime/in-process/play-scenario.ts';
 import { builtInScenarios } from '../src/scenario/built-in/built-in-scenarios.ts';
+import { variantsOf, type Variant } from '../src/scenario/built-in/built-in.ts';
+import { describeClaim } from '../src/scenario/claims/describe-claim.ts';
+import { ENGINE_VERSION } from '../src/scenario/engine-version.ts';
+import { replaceCues } from '../src/scenario/format/cue.ts';
 
 /**
- * `npm run goldens` plays every built-in scenario and records its trace hash. If a hash changes, the engine version
- * rises by one, which marks older links and stored runs. A scenario with a failed claim is not recorded.
+ * `npm run goldens` plays every built-in scenario in each of its modes, and records the times of its cues and its trace
+ * hash. If a hash changes, the engine version rises by one, which marks older links and stored runs.
  */
-const HASHES = fileURLToPath(new URL('../src/scenario/golden-hashes.json', import.meta.url));
-const VERSION = fileURLToPath(new URL('../src/scenario/engine-version.ts', import.meta.url));
-
-interface GoldenHashes {
-  readonly engineVersion: number;
-  readonly traceHashes: Readonly<Record<string, string>>;
-}
+const HASHES = 'src/scenario/golden-hashes.json';
+const TIMES = 'src/scenario/built-in/cue-times.json';
+const VERSION = 'src/scenario/engine-version.ts';
 
 function say(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-function renew(): number {
-  const before = JSON.parse(readFileSync(HASHES, 'utf8')) as GoldenHashes;
+/** Returns what is recorded for a variant, or why it fails. */
+function play({ source }: Variant): { readonly times: readonly number[]; readonly traceHash: string } | string {
+  const times = timesOfCues(source);
+  if (!times.ok) return `${times.path} ${times.reason}`;
+  const run = playScenario(replaceCues(source, (_, path) => times.value.get(path) ?? 0));
+  if (passed(run)) return { times: [...times.value.values()], traceHash: run.traceHash };
+  return [
+    ...run.claims
+      .filter(({ verdict }) => verdict?.holds !== true)
+      .map(({ claim, verdict }) => `${describeClaim(claim).en} Found: ${verdict?.found.en ?? 'the run had ended'}`),
+    ...[...run.violations, ...run.unexpected].map((problem) => JSON.stringify(problem)),
+  ].join('\n  ');
+}
+
+async function writeJson(path: string, value: object): Promise<void> {
+  writeFileSync(path, await format(JSON.stringify(value, null, 2), { ...(await resolveConfig(path)), filepath: path }));
+}
+
+async function update(): Promise<number> {
+  const before = (JSON.parse(readFileSync(HASHES, 'utf8')) as { traceHashes: Record<string, string> }).traceHashes;
+  const variants = builtInScenarios.flatMap(variantsOf);
   const traceHashes: Record<string, string> = {};
-  let changed = 0;
-  for (const scenario of builtInScenarios) {
-    const run = playScenario(scenario);
-    if (!passed(run)) {
+  const times: Record<string, readonly number[]> = {};
+  for (const variant of variants) {
+    const { key } = variant;
+    const result = play(variant);
+    if (typeof result === 'string') say(`${key} FAILED\n  ${result}`);
+    else {
+      [traceHashes[key], times[key]] = [result.traceHash, result.times];
       say(
-        `${scenario.name} does not keep its claims (npm run -s highwater -- run ${scenario.name}); nothing was recorded.`,
+        `${key}: ${before[key] === result.traceHash ? 'unchanged' : `${before[key] ?? 'new'} -> ${result.traceHash}`}`,
       );
-      return 1;
     }
-    const known = before.traceHashes[scenario.name];
-    traceHashes[scenario.name] = run.traceHash;
-    if (known !== undefined && known !== run.traceHash) changed++;
-    say(`${scenario.name}: ${known === run.traceHash ? 'as it was' : `${known ?? 'new'} -> ${run.traceHash}`}`);
   }
-  const engineVersion = changed === 0 ? ENGINE_VERSION : ENGINE_VERSION + 1;
-  writeFileSync(HASHES, `${JSON.stringify({ engineVersion, traceHashes } satisfies GoldenHashes, null, 2)}\n`);
+  if (Object.keys(traceHashes).length < variants.length) {
+    say('Nothing was recorded.');
+    return 1;
+  }
+  const hasChanged = Object.entries(before).some(([key, hash]) => traceHashes[key] !== hash);
+  const engineVersion = hasChanged ? ENGINE_VERSION + 1 : ENGINE_VERSION;
+  await writeJson(HASHES, { engineVersion, traceHashes });
+  await writeJson(TIMES, times);
   writeFileSync(
     VERSION,
     readFileSync(VERSION, 'utf8').replace(/ENGINE_VERSION = \d+/, `ENGINE_VERSION = ${engineVersion}`),
   );
-  say(changed === 0 ? `Engine version ${engineVersion}, as it was.` : `The engine version rises to ${engineVersion}.`);
+  say(`The engine version ${hasChanged ? 'rises to' : 'stays at'} ${engineVersion}.`);
   return 0;
 }
 
-process.exitCode = renew();
+process.exitCode = await update();

@@ -9,6 +9,7 @@ import { scenarioOfRun, scenarioText } from '../scenario/links/exported-scenario
 import { reportCluster } from './cluster-report.ts';
 import { isLink } from './scenario-file.ts';
 import { readTextFile } from './text-file.ts';
+import { readScenarioText } from '../runtime/cues/read-scenario.ts';
 
 export interface ImportOptions {
   /** The file to write the scenario to. */
@@ -19,7 +20,10 @@ export interface ImportOptions {
 
 /** Converts a file to a scenario as the page's import dialog does, and writes, prints or plays that scenario. */
 export function importFile(path: string, { output, json, lang }: ImportOptions, io: Io): ExitStatus {
-  const result = parseImport(isLink(path) ? path : readTextFile(path), { withProducers: true });
+  const result = parseImport(isLink(path) ? path : readTextFile(path), {
+    withProducers: true,
+    readScenario: readScenarioText,
+  });
   if (!result.ok) {
     io.err(printable(`highwater: ${path}: ${describePlace(result.place)}${result.reason}`));
     return 2;

@@ -20,7 +20,7 @@ import type { World } from '../engine/world/world-state.ts';
  * everything holds.
  */
 export function runScenario(args: RunArguments, io: Io): ExitStatus {
-  const { scenario, recording } = findRun(args.scenario);
+  const { scenario, recording } = findRun(args.scenario, args.seed ?? undefined);
   const { language } = args;
   if (args.diskOut !== null) checkDiskOut(args.diskOut);
   const untilMs = args.untilMs ?? scenario.untilMs;

@@ -1,14 +1,14 @@
 import { existsSync, statSync } from 'node:fs';
 import type { Scenario, ClusterMode } from '../engine/world/scenario.ts';
 import { builtInScenario, builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
-import { parseScenarioText } from '../scenario/format/parse-scenario.ts';
+import { readScenarioText } from '../runtime/cues/read-scenario.ts';
 import type { Parsed } from '../scenario/format/schema.ts';
 import { parseRecording } from '../scenario/recording/parse-recording.ts';
 import { isRecording, type Recording } from '../scenario/recording/recording.ts';
 import { UsageError } from '../kafka-tools/output.ts';
 import { decodeLessonLink } from '../lessons/lesson-link.ts';
 import { decodeLink } from '../scenario/links/link.ts';
-import { runOfLesson } from '../lessons/lesson-run.ts';
+import { resolveLesson } from '../lessons/resolve-lesson.ts';
 import { scenarioOfRun } from '../scenario/links/exported-scenario.ts';
 import { readTextFile } from './text-file.ts';
 import { toRunRequest } from '../runtime/api/run-request.ts';
@@ -23,12 +23,15 @@ export interface FoundRun {
   readonly recording: Recording | null;
 }
 
-/** Returns the built-in scenario with this name, the run of this share link, or else the file at this path. */
-export function findRun(argument: string): FoundRun {
+/**
+ * Returns the built-in scenario with this name, the run of this share link, or else the file at this path. A file's cues
+ * get the times that they have on `seed`.
+ */
+export function findRun(argument: string, seed?: number): FoundRun {
   const scenario = isLink(argument) ? scenarioOfLink(argument, argument.search(LINK_START)) : builtInScenario(argument);
   if (scenario !== undefined) return { scenario, recording: null };
   const text = readScenarioFile(argument);
-  if (!isRecording(text)) return { scenario: valueOf(argument, parseScenarioText(text)), recording: null };
+  if (!isRecording(text)) return { scenario: valueOf(argument, readScenarioText(text, seed)), recording: null };
   const recording = valueOf(argument, parseRecording(text));
   return { scenario: scenarioOfRecording(recording), recording };
 }
@@ -63,7 +66,7 @@ function scenarioOfLink(address: string, start: number): Scenario {
   const decoded = link.startsWith('#/1/lesson/') ? decodeLessonLink(link) : decodeLink(link);
   if (!decoded.ok)
     throw new UsageError(`the link is invalid at character ${start + decoded.position + 1}: ${decoded.reason}`);
-  const run = 'run' in decoded ? decoded.run : runOfLesson(decoded.lesson, decoded.seed);
+  const run = 'run' in decoded ? decoded.run : valueOf(decoded.lesson.id, resolveLesson(decoded.lesson, decoded.seed));
   const scenario = scenarioOfRun(run);
   const openMs = toRunRequest(run).momentUs / 1000;
   return { ...scenario, openMs, untilMs: Math.max(scenario.untilMs, openMs) };

@@ -2,15 +2,14 @@ import type { InstantUs } from '../engine/kernel/units.ts';
 import type { View } from '../projection/view.ts';
 import { isAllReached, noneReached, reachedAfter, type Reached } from './goals.ts';
 import type { Lesson } from './format/lesson.ts';
-import { openedUsOf } from './lesson-run.ts';
 import { isSolvedBy, OUTAGES } from './outages.ts';
-import { playToOpening } from './play-lesson.ts';
+import { resolveLesson } from './resolve-lesson.ts';
 import type { Value } from '../runtime/expressions/value.ts';
-import { anchorIn, realAnchorOf, withSecondRecording } from './recorded/anchor.ts';
+import { anchorIn, eventsShown, realAnchorOf, withSecondRecording } from './recorded/anchor.ts';
 import { solutionExpressions, nextMove, NO_PROGRESS } from './solution.ts';
 import { isOnStage } from './target.ts';
 import { textExpressions, renderTarget, renderLessonText, textsOf, type LessonText, type TextTime } from './texts.ts';
-import type { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
+import { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
 
 /** An error in a lesson and its location. */
 export interface LessonError {
@@ -51,7 +50,9 @@ export function checkLesson(
   seed: number,
   depth: 'basic' | 'full' = seed === lesson.run.seed ? 'full' : 'basic',
 ): CheckedLesson {
-  const player = playToOpening(lesson, seed);
+  const run = resolveLesson(lesson, seed);
+  if (!run.ok) return { problems: [{ place: run.path, reason: run.reason }], solvedS: null };
+  const player = EvaluatedRun.start(run.value.scenario, seed, run.value.momentUs);
   const idle = player.fork();
   const slow = depth === 'full' ? player.fork() : null;
   const shaken = depth === 'full' ? player.fork() : null;
@@ -61,19 +62,19 @@ export function checkLesson(
   problems.push(...rejectionErrors(player, 'solution'), ...missed);
   if (missed.length > 0) return { problems, solvedS: null };
   problems.push(...checkTexts(texts, player, 'end'), ...checkAnswers(lesson, player), ...checkAnchor(lesson, player));
-  problems.push(...checkIdleRun(lesson, idle, openedUsOf(lesson) + 2 * (player.nowUs - openedUsOf(lesson))));
+  problems.push(...checkIdleRun(lesson, idle, player.openedUs + 2 * (player.nowUs - player.openedUs)));
   // Skip the variants after an error, since they would only repeat it.
   if (slow !== null && problems.length === 0)
     problems.push(...checkSlowLearner(lesson, slow, trueAnswers(lesson, player)));
   if (shaken !== null && problems.length === 0)
     problems.push(...checkOutages(lesson, shaken, trueAnswers(lesson, player)));
-  return { problems, solvedS: (player.nowUs - openedUsOf(lesson)) / 1_000_000 };
+  return { problems, solvedS: (player.nowUs - player.openedUs) / 1_000_000 };
 }
 
 /** Plays the solution until the last goal is reached, starting after `lateS` real seconds. */
 export function solve(lesson: Lesson, player: EvaluatedRun, lateS = 0): Reached {
   const secondUs = 1_000_000 * (lesson.run.speed ?? 1);
-  const beginUs = openedUsOf(lesson) + lateS * secondUs;
+  const beginUs = player.openedUs + lateS * secondUs;
   const deadlineUs = beginUs + MAX_SOLUTION_S * secondUs;
   const asked = [...lesson.task.goals.map(({ when }) => when), ...solutionExpressions(lesson)];
   let reached = noneReached(lesson.task);
@@ -185,7 +186,7 @@ function checkAnchor(lesson: Lesson, player: EvaluatedRun): readonly LessonError
     if (shown.anchor === undefined) return [];
     if (realAnchorOf(shown) === undefined)
       return [{ place: `${place}.real`, reason: 'is not an action in the recorded timeline' }];
-    return anchorIn(shown, player.view().events) === undefined
+    return anchorIn(shown, eventsShown(shown, player.view().events, player.openedUs)) === undefined
       ? [{ place: `${place}.here`, reason: 'does not happen in the solution' }]
       : [];
   };

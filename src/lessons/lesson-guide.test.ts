@@ -6,9 +6,16 @@ import { fixtureSession } from '../testing/fixtures/fixture-session.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
 import type { ReadingsWatch } from '../runtime/expressions/readings.ts';
 import { highWatermark } from './course/commits/high-watermark.ts';
-import { openedUsOf, runOfLesson } from './lesson-run.ts';
+import { runOfLesson, scriptOfLesson } from './lesson-run.ts';
 import { lessonGuide, replyAt, textsAt } from '../app/lessons/lesson-guide.ts';
 import { expressionsOf, type OpenLesson } from './open-lesson.ts';
+import { replaceCues } from '../scenario/format/cue.ts';
+
+const RUN = runOfLesson(
+  highWatermark,
+  1,
+  replaceCues(scriptOfLesson(highWatermark), () => 30_000),
+);
 
 /** Opens a lesson on a fake session whose readings the test controls. */
 function opened({ hasReadings = true } = {}) {
@@ -33,16 +40,16 @@ function opened({ hasReadings = true } = {}) {
   };
   const playground = startPlayground(session, { language: 'en', theme: 'dark' });
   const guide = lessonGuide(playground, { read: () => [], write: (ids) => finished.push(ids) });
-  guide.open(highWatermark);
+  guide.open(highWatermark, RUN);
   const readAtOpening = (): void => {
     const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, false]));
-    listener?.readings({ values, atUs: openedUsOf(highWatermark) });
+    listener?.readings({ values, atUs: RUN.momentUs });
   };
   if (hasReadings) readAtOpening();
   /** Reports all of the lesson's expressions as true, except `untrue`. */
   const reachAll = (untrue?: string): void => {
     const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, source !== untrue]));
-    listener?.readings({ values, atUs: openedUsOf(highWatermark) + 1 });
+    listener?.readings({ values, atUs: RUN.momentUs + 1 });
   };
   const predict = (): void => {
     guide.choose(1);
@@ -82,7 +89,7 @@ test('closes the lesson and stops evaluating it when another run is opened', () 
 
 test('opens one lesson directly after another', () => {
   const { playground, guide, watched } = opened();
-  guide.open({ ...highWatermark, id: 'next-one' });
+  guide.open({ ...highWatermark, id: 'next-one' }, RUN);
   expect(guide.store.getState().open?.lesson.id).toBe('next-one');
   expect(playground.store.getState().uiState.lesson).toBe('next-one');
   expect(watched.at(-1)).not.toBeNull();
@@ -108,7 +115,7 @@ test('does not pass the prediction before the first readings, which would reset 
   expect(step()).toBe('task');
 });
 
-const OPENED_US = openedUsOf(highWatermark);
+const OPENED_US = RUN.momentUs;
 
 test('rewinds a run that advances before the prediction, and reaches no goal', () => {
   const { finished, asked, reachAll, open, step } = opened();
@@ -151,5 +158,5 @@ test('resumes at the saved step without opening the run again', () => {
   expect(open()).toBe(saved);
   expect(playground.store.getState().uiState.lesson).toBe(highWatermark.id);
   expect(watched.at(-1)).not.toBeNull();
-  expect(runs).toEqual([runOfLesson(highWatermark)]);
+  expect(runs).toEqual([RUN]);
 });

@@ -3,7 +3,7 @@ import type { Command } from '../engine/world/command.ts';
 import type { Readings } from '../runtime/expressions/readings.ts';
 import { isAllReached, noneReached, reachedAfter, type Reached } from './goals.ts';
 import type { Lesson } from './format/lesson.ts';
-import { openedUsOf } from './lesson-run.ts';
+import type { SharedRun } from '../scenario/links/shared-run.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 import { solutionExpressions, nextMove, NO_PROGRESS, type Progress } from './solution.ts';
 import { phaseOfStep, stepsOf, type LessonPhase, type Step } from './steps.ts';
@@ -13,6 +13,7 @@ import { textExpressions, textsOf } from './texts.ts';
 export interface OpenLesson {
   readonly lesson: Lesson;
   readonly seed: number;
+  readonly openedUs: InstantUs;
   readonly steps: readonly Step[];
   /** The current index in `steps`. */
   readonly at: number;
@@ -31,10 +32,11 @@ export interface OpenLesson {
   readonly isShowing: boolean;
 }
 
-export function openLesson(lesson: Lesson, seed: number): OpenLesson {
+export function openLesson(lesson: Lesson, { seed, momentUs }: SharedRun): OpenLesson {
   return {
     lesson,
     seed,
+    openedUs: momentUs,
     steps: stepsOf(lesson),
     at: 0,
     chosen: null,
@@ -80,7 +82,7 @@ export function withReadings(
   { values, atUs }: Readings,
 ): { readonly open: OpenLesson; readonly command: Command | null } {
   const { lesson } = open;
-  if (atUs === openedUsOf(lesson)) return { open: { ...resetProgress(open), values }, command: null };
+  if (atUs === open.openedUs) return { open: { ...resetProgress(open), values }, command: null };
   if (currentPhase(open) === 'before') return { open: { ...atPrediction(open), values }, command: null };
   if (open.end !== null) return { open: { ...open, values }, command: null };
   const reached = reachedAfter(open.reached, lesson.task, values, atUs);

@@ -2,12 +2,11 @@ import { SPEEDS, type Speed } from '../runtime/api/session.ts';
 import { findJsonSyntaxError } from '../scenario/format/json-syntax-error.ts';
 import { unwrapJson } from '../scenario/format/saved-text.ts';
 import { commandParser, instantMs } from '../scenario/format/parse-command.ts';
-import { clusterParser, MAX_COMMANDS, MAX_SCENARIO_CHARS, timedCommand } from '../scenario/format/parse-scenario.ts';
+import { clusterParser, MAX_SCENARIO_CHARS } from '../scenario/format/parse-scenario.ts';
 import {
   refine,
   fieldPath,
   flag,
-  integer,
   isObject,
   list,
   object,
@@ -34,11 +33,17 @@ import type {
   Task,
   LocalizedText,
 } from './format/lesson.ts';
-import { parseExpression } from '../runtime/expressions/expression.ts';
-import { parseEventPattern } from '../runtime/expressions/pattern.ts';
+import {
+  cueParser,
+  expressionParser,
+  eventParser,
+  SCRIPT_FIELDS,
+  validateTimeFields,
+} from '../runtime/cues/parse-cues.ts';
 import { validateTemplate } from '../runtime/expressions/template.ts';
 import { inEachMode, modesOf } from './modes.ts';
 import { RECORDED_NAMES } from './recorded/recorded.ts';
+import { SUBJECTS } from './format/subjects.ts';
 
 const MAX_CHARS = 1000;
 
@@ -52,32 +57,36 @@ const plain: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) 
     ? { path: '', reason: 'must not contain expressions, because it is shown before the lesson runs' }
     : null,
 );
-const expression: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) => {
-  const parsed = parseExpression(source);
-  return parsed.ok ? null : { path: '', reason: parsed.reason };
-});
-const event: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) => {
-  const pattern = parseEventPattern(source);
-  return rootError(typeof pattern === 'string' ? pattern : null);
-});
 const plainLocalized: Parser<LocalizedText> = object({ en: plain, ko: plain });
 const inBoth = { en: templateText, ko: templateText } as const;
 const words: Parser<LocalizedText> = object(inBoth);
 const mode = oneOf('zookeeper', 'kraft');
-const replyFields = { ...inBoth, holds: optional(expression), general: optional(flag), at: optional(templateText) };
-const statement: Parser<Statement> = object({ ...replyFields, mode: optional(mode) });
-const answer: Parser<Answer> = object({ ...inBoth, holds: expression, reply: object(replyFields) });
-const goal: Parser<Goal> = object({ ...inBoth, when: expression });
-const move: Parser<Move> = object({ when: optional(expression), afterMs: optional(instantMs), command: commandParser });
-
-const run: Parser<LessonRun> = object({
-  seed: integer({ min: 0, max: 4_294_967_295 }),
-  cluster: clusterParser,
-  commands: list(timedCommand, MAX_COMMANDS),
-  // The opening time must fit in a link.
-  openMs: real({ min: 0, max: LINK_LIMITS.momentUs / 1000 }),
-  speed: optional<Speed>(oneOf(...SPEEDS)),
+const reveals = optional(list(oneOf(...SUBJECTS), SUBJECTS.length));
+const replyFields = {
+  ...inBoth,
+  holds: optional(expressionParser),
+  general: optional(flag),
+  at: optional(templateText),
+};
+const statement: Parser<Statement> = object({ ...replyFields, mode: optional(mode), reveals });
+const answer: Parser<Answer> = object({ ...inBoth, holds: expressionParser, reply: object(replyFields) });
+const goal: Parser<Goal> = object({ ...inBoth, when: expressionParser });
+const move: Parser<Move> = object({
+  when: optional(expressionParser),
+  afterMs: optional(instantMs),
+  command: commandParser,
 });
+
+const run: Parser<LessonRun> = refine(
+  object({
+    ...SCRIPT_FIELDS,
+    open: optional(cueParser),
+    // The opening time must fit in a link.
+    openMs: optional(real({ min: 0, max: LINK_LIMITS.momentUs / 1000 })),
+    speed: optional<Speed>(oneOf(...SPEEDS)),
+  }),
+  (value) => validateTimeFields(value, 'open'),
+);
 const prediction: Parser<Prediction> = object({ question: words, answers: list(answer, 5, 2) });
 /** The third hint is the next move of the solution, so a lesson provides exactly two. */
 const twoHints = list(words, 2, 2) as Parser<readonly [LocalizedText, LocalizedText]>;
@@ -87,10 +96,11 @@ const task: Parser<Task> = object({
   goals: list(goal, 4, 1),
   inOrder: optional(flag),
   hints: twoHints,
+  reveals,
 });
 const anchor: Parser<Anchor> = object({
   real: text({ min: 1, max: 60 }),
-  here: list(event, 5, 1),
+  here: list(eventParser, 5, 1),
   sinceMs: optional(instantMs),
 });
 
@@ -109,6 +119,7 @@ export const LESSON_FIELDS: {
   modes: optional(list(mode, 2, 1)),
   look: optional(uiStateParser),
   search: optional(flag),
+  reveals,
   situation: list(statement, 5, 1),
   prediction,
   task,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lessonOf } from './course/course.ts';
+import { ALL_LESSONS, lessonOf } from './course/course.ts';
 import type { Lesson, Statement } from './format/lesson.ts';
 import { revealedBy } from './revealed.ts';
 
@@ -9,11 +9,20 @@ function lesson(id: string): Lesson {
   return found;
 }
 
-const textsOf = (statements: readonly Statement[]) =>
-  statements.map((words) => ({ words, ...(words.at === undefined ? {} : { at: words.at }) }));
+const textsOf = (statements: readonly Statement[]) => statements.map((words) => ({ ...words, words }));
 
-test('the first lesson introduces the producer, then the consumer, and never the control plane', () => {
-  const first = lesson('the-cast');
+const undeclared = (one: Lesson): Lesson =>
+  JSON.parse(JSON.stringify(one, (key, value: unknown) => (key === 'reveals' ? undefined : value))) as Lesson;
+
+test('every built-in lesson declares what it reveals, so that its wording does not change the stage', () => {
+  const text = { words: { en: 'A producer, a consumer, an epoch, a flush and the controller.', ko: '' } };
+  for (const one of ALL_LESSONS) expect(revealedBy(one, [text], false), one.id).toEqual(revealedBy(one, [], false));
+});
+
+test.each([
+  ['declarations', lesson('the-cast')],
+  ['English text alone', undeclared(lesson('the-cast'))],
+])('by its %s, the first lesson introduces the producer, then the consumer, and nothing else', (_, first) => {
   const after = (count: number) => revealedBy(first, textsOf(first.situation.slice(0, count)), false);
   expect(after(1)).toMatchObject({ producers: true, consumers: false });
   expect(after(3)).toMatchObject({ producers: true, consumers: true });

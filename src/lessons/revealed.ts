@@ -1,17 +1,10 @@
 import type { Command } from '../engine/world/command.ts';
 import type { Lesson } from './format/lesson.ts';
 import type { LessonText } from './texts.ts';
+import { SUBJECTS, type Subject } from './format/subjects.ts';
 
-/** The parts of the Simple stage that a lesson has introduced. The brokers and their replicas are always shown. */
-export interface Revealed {
-  readonly producers: boolean;
-  readonly consumers: boolean;
-  readonly controlPlane: boolean;
-  /** Each replica's own log end offset and high watermark. */
-  readonly offsets: boolean;
-  readonly epochs: boolean;
-  /** Segment boundaries and unflushed records. */
-  readonly disk: boolean;
+/** The parts of the Simple stage that a lesson has introduced. */
+export interface Revealed extends Readonly<Record<Subject, boolean>> {
   /** The dialogs that the task needs a button for. */
   readonly dialogs: readonly AddDialog[];
 }
@@ -24,7 +17,7 @@ const ADD_DIALOGS = [
 ] as const satisfies readonly Command['type'][];
 type AddDialog = (typeof ADD_DIALOGS)[number];
 
-const SUBJECTS = {
+const MENTIONS: Readonly<Partial<Record<Subject, RegExp>>> = {
   producers: /produc/i,
   consumers: /consum|group/i,
   controlPlane: /zookeeper|\bzk\d|controller|\bquorum/i,
@@ -32,31 +25,37 @@ const SUBJECTS = {
     /log end offset|\bLEO\b|(own|its|follower[’']s|broker \S+[’']s) high watermark|which replica[^.]*high watermark/i,
   epochs: /epoch/i,
   disk: /page cache|flush|segment|checkpoint/i,
-} as const;
+  elr: /\bELR\b|eligible/i,
+};
+
+type SeenText = Pick<LessonText, 'words' | 'at' | 'reveals'>;
 
 /**
- * Returns what the texts so far talk about. Subjects are recognised in the English text, so that a custom lesson needs
- * no extra fields. Once the task has begun, all clients are shown, because their work is part of the outcome.
+ * Returns what the lesson reveals up to the given texts. Once the task has begun, all clients are shown, because their
+ * work is part of the outcome.
  */
-export function revealedBy(
-  lesson: Lesson,
-  texts: readonly Pick<LessonText, 'words' | 'at'>[],
-  hasTaskBegun: boolean,
-): Revealed {
-  const task = hasTaskBegun ? [lesson.task, ...lesson.task.goals, ...lesson.task.hints] : [];
-  const all = [...texts.map(({ words, at = '' }) => `${words.en} ${at}`), ...task.map(({ en }) => en)].join(' ');
-  const { producers, consumers } = lesson.run.cluster;
-  const pointsAt = (clients: readonly { readonly name: string }[]): boolean =>
-    texts.some(({ at }) => clients.some(({ name }) => name === at));
+export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBegun: boolean): Revealed {
+  const { situation, task, explanation, solution } = lesson;
+  const isDeclared = [lesson, ...situation, task, ...explanation].some(({ reveals }) => reveals !== undefined);
+  const subjects = new Set<Subject>(
+    isDeclared
+      ? [lesson, ...texts, ...(hasTaskBegun ? [task] : [])].flatMap(({ reveals = [] }) => reveals)
+      : mentionedIn(lesson, texts, hasTaskBegun),
+  );
+  if (hasTaskBegun) subjects.add('producers').add('consumers');
+  if (subjects.has('quorum')) subjects.add('controlPlane');
   return {
-    producers: hasTaskBegun || SUBJECTS.producers.test(all) || pointsAt(producers),
-    consumers: hasTaskBegun || SUBJECTS.consumers.test(all) || pointsAt(consumers),
-    controlPlane: SUBJECTS.controlPlane.test(all),
-    offsets: SUBJECTS.offsets.test(all),
-    epochs: SUBJECTS.epochs.test(all),
-    disk: SUBJECTS.disk.test(all),
-    dialogs: hasTaskBegun
-      ? ADD_DIALOGS.filter((type) => lesson.solution.some(({ command }) => command.type === type))
-      : [],
+    ...(Object.fromEntries(SUBJECTS.map((subject) => [subject, subjects.has(subject)])) as Record<Subject, boolean>),
+    dialogs: hasTaskBegun ? ADD_DIALOGS.filter((type) => solution.some(({ command }) => command.type === type)) : [],
   };
+}
+
+/** Returns the subjects that the English texts mention, for an older lesson file that declares none. */
+function mentionedIn({ run, task }: Lesson, texts: readonly SeenText[], hasTaskBegun: boolean): readonly Subject[] {
+  const taskTexts = hasTaskBegun ? [task, ...task.goals, ...task.hints] : [];
+  const all = [...texts.map(({ words, at = '' }) => `${words.en} ${at}`), ...taskTexts.map(({ en }) => en)].join(' ');
+  const marked = (['producers', 'consumers'] as const).filter((kind) =>
+    run.cluster[kind].some(({ name }) => texts.some(({ at }) => at === name)),
+  );
+  return [...SUBJECTS.filter((subject) => MENTIONS[subject]?.test(all) === true), ...marked];
 }

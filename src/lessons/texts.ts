@@ -2,6 +2,7 @@ import type { Language } from '../projection/narration/sentence.ts';
 import type { Lesson, Statement, LocalizedText } from './format/lesson.ts';
 import { expressionsIn, renderTemplate } from '../runtime/expressions/template.ts';
 import type { Value } from '../runtime/expressions/value.ts';
+import type { Subject } from './format/subjects.ts';
 
 /**
  * The time that a text refers to: the opening, or when the goals are reached. `never` means that it does not refer to
@@ -16,6 +17,7 @@ export interface LessonText {
   readonly refersTo: TextTime;
   readonly holds?: string;
   readonly at?: string;
+  readonly reveals?: readonly Subject[];
 }
 
 /** Returns the texts of a lesson in its cluster's mode, in reading order. */
@@ -45,13 +47,14 @@ export function textsOf(lesson: Lesson): readonly LessonText[] {
   ];
 }
 
-function statement(place: string, { holds, at, en, ko }: Statement, refersTo: TextTime): LessonText {
+function statement(place: string, { holds, at, reveals, en, ko }: Statement, refersTo: TextTime): LessonText {
   return {
     place,
     words: { en, ko },
     refersTo,
     ...(holds === undefined ? {} : { holds }),
     ...(at === undefined ? {} : { at }),
+    ...(reveals === undefined ? {} : { reveals }),
   };
 }
 

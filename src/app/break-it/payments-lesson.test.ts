@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { inEachMode } from '../../lessons/modes.ts';
 import { paymentsTopic } from '../../lessons/course/at-work/payments-topic.ts';
-import { scenarioOf } from '../../lessons/lesson-run.ts';
+import { lessonRun } from '../../lessons/play-lesson.test-support.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { type Counterexample, violationIn } from '../../simulation/counterexample.ts';
 import { prepareSearch, trySchedule } from '../../simulation/search.ts';
@@ -10,10 +10,10 @@ import { DEFAULT_FAULT_KINDS } from '../../simulation/fault-kinds.ts';
 const SAFE_SCHEDULES = 30;
 
 describe.each(inEachMode(paymentsTopic))('the closing lesson in $run.cluster.mode mode', (lesson) => {
-  const scenario = scenarioOf(lesson);
+  const scenario = lessonRun(lesson).scenario;
   const solved = {
     ...scenario,
-    commands: lesson.solution.map(({ command }, i) => ({ atMs: lesson.run.openMs + 1000 * (i + 1), command })),
+    commands: lesson.solution.map(({ command }, i) => ({ atMs: (scenario.openMs ?? 0) + 1000 * (i + 1), command })),
   };
   const firstLoss = (of: Scenario, count: number): Counterexample | null => {
     const search = prepareSearch({ scenario: of, guarantees: ['no-loss'], faults: DEFAULT_FAULT_KINDS });

@@ -9,6 +9,7 @@ import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { ImportNote } from '../../kafka-tools/import/import-notes.ts';
 import { importCluster } from '../../kafka-tools/import/imported-scenario.ts';
 import { NOT_TOOL_OUTPUT, readToolOutput } from '../../kafka-tools/import/read-tool-output.ts';
+import type { Parsed } from '../../scenario/format/schema.ts';
 
 /** The result of parsing pasted text or a file that the user wants to open. */
 export type ImportResult =
@@ -27,8 +28,14 @@ export type ImportErrorLocation =
   | { readonly kind: 'character'; readonly character: number }
   | { readonly kind: 'field'; readonly path: string };
 
+interface ImportOptions {
+  readonly withProducers: boolean;
+  /** Reads a scenario file. The default needs no engine, and therefore rejects cues. */
+  readonly readScenario?: (source: string) => Parsed<Scenario>;
+}
+
 /** Parses a link, a scenario, a recording or the output of Kafka's tools, detecting the format from the text. */
-export function parseImport(source: string, options: { readonly withProducers: boolean }): ImportResult {
+export function parseImport(source: string, options: ImportOptions): ImportResult {
   if (isRecording(source)) {
     const parsed = parseRecording(source);
     return parsed.ok
@@ -51,13 +58,7 @@ export function parseImport(source: string, options: { readonly withProducers: b
   const isPlan = /"(version|partitions|topics)"\s*:/.test(text.slice(0, 200)) && !/"format"\s*:/.test(text);
   const hasScenarioFields = /"format"\s*:/.test(text) && /"cluster"\s*:/.test(text);
   if (hasScenarioFields || (text.startsWith('{') && !isPlan)) {
-    const parsed = parseScenarioText(source);
-    if (parsed.ok) return { ok: true, kind: 'scenario', run: runOfScenario(parsed.value, 0), notes: [] };
-    return {
-      ok: false,
-      place: parsed.path === '' ? null : { kind: 'field', path: parsed.path },
-      reason: parsed.reason,
-    };
+    return importOfScenario((options.readScenario ?? parseScenarioText)(source));
   }
   const read = readToolOutput(source);
   if (!read.ok) return { ok: false, place: { kind: 'line', line: read.line }, reason: read.reason };
@@ -70,6 +71,11 @@ export function parseImport(source: string, options: { readonly withProducers: b
         notes: imported.notes,
       }
     : { ok: false, place: null, reason: imported.reason };
+}
+
+export function importOfScenario(parsed: Parsed<Scenario>): ImportResult {
+  if (parsed.ok) return { ok: true, kind: 'scenario', run: runOfScenario(parsed.value, 0), notes: [] };
+  return { ok: false, place: parsed.path === '' ? null : { kind: 'field', path: parsed.path }, reason: parsed.reason };
 }
 
 /** Returns whether the text is in a format that can be imported, even if it has errors. */

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
 import { setUiState, type StageMark } from '../store/playground-store.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { openedUsOf, runOfLesson } from '../../lessons/lesson-run.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import {
   atPrediction,
   expressionsOf,
@@ -30,8 +30,8 @@ export interface LessonsState {
 /** Guides the user through lessons on the page's cluster. */
 export interface LessonGuide {
   readonly store: StoreApi<LessonsState>;
-  /** Opens a lesson. `hasRun` means that a link has already opened the lesson's run. */
-  open(lesson: Lesson, seed?: number, hasRun?: boolean): void;
+  /** Opens a lesson on the run of `runOfLesson`. `hasRun` means that a link has already opened that run. */
+  open(lesson: Lesson, run: SharedRun, hasRun?: boolean): void;
   /** Resumes a saved lesson on the run that the page restored. */
   resume(left: OpenLesson): void;
   choose(answer: number): void;
@@ -65,7 +65,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
   };
   const again = (): void => {
     const { open } = store.getState();
-    if (open !== null) session.seekTo(openedUsOf(open.lesson));
+    if (open !== null) session.seekTo(open.openedUs);
   };
   const next = (): void => {
     const { open } = store.getState();
@@ -79,13 +79,13 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
   const begin = (open: OpenLesson): void => {
     setUiState(playground.store, { lesson: open.lesson.id, level: 'simple' });
     change(open);
-    playground.watchReadings({ expressions: expressionsOf(open.lesson), openedUs: openedUsOf(open.lesson) });
+    playground.watchReadings({ expressions: expressionsOf(open.lesson), openedUs: open.openedUs });
   };
   return {
     store,
-    open: (lesson, seed = lesson.run.seed, hasRun = false) => {
-      if (!hasRun) playground.openRun(runOfLesson(lesson, seed), encodeLessonLink(lesson, seed));
-      begin(openLesson(lesson, seed));
+    open: (lesson, run, hasRun = false) => {
+      if (!hasRun) playground.openRun(run, encodeLessonLink(lesson, run.seed));
+      begin(openLesson(lesson, run));
     },
     resume: (left) => {
       applySharedUiState(playground.store, left.lesson.look ?? {});
@@ -161,7 +161,7 @@ function followRun(
     if (open === null || (!hasNewReadings && !isDue)) return;
     const { open: now, command } = hasNewReadings ? withReadings(open, readings) : withNextMove(open, view.nowUs);
     change(now);
-    if (hasNewReadings && currentPhase(open) === 'before' && readings.atUs > openedUsOf(open.lesson)) {
+    if (hasNewReadings && currentPhase(open) === 'before' && readings.atUs > open.openedUs) {
       session.pause();
       again();
     }

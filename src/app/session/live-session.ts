@@ -23,6 +23,7 @@ import type {
   SessionStatus,
 } from '../../runtime/api/session.ts';
 import type { RunId } from '../../runtime/storage/runs-contract.ts';
+import { builtInForMode } from '../../scenario/built-in/built-in.ts';
 
 /** The browser facilities that the session depends on. */
 export interface BrowserEnvironment {
@@ -252,8 +253,7 @@ function workersFor({ takeWorkers }: BrowserEnvironment, post: RunChannel['post'
 
 /** Returns a request for a scenario at its opening time, with the user's overrides. */
 function scenarioRequest({ preferredMode }: BrowserEnvironment, wanted: ScenarioChoice, own: Scenario): RunRequest {
-  const mode = (own === defaultCluster ? preferredMode?.() : undefined) ?? own.cluster.mode;
-  const scenario = scenarioAsChosen(own, { mode, ...wanted });
+  const scenario = scenarioAsChosen(builtInForMode(own, preferredMode?.() ?? own.cluster.mode) ?? own, wanted);
   return {
     scenario,
     seed: wanted.seed ?? scenario.seed,

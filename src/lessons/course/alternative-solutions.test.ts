@@ -4,7 +4,7 @@ import { solve, trueAnswers } from '../check-lesson.ts';
 import { isAllReached } from '../goals.ts';
 import type { Lesson, Move } from '../format/lesson.ts';
 import { expressionsOf } from '../open-lesson.ts';
-import { playToOpening } from '../play-lesson.ts';
+import { playToOpening } from '../play-lesson.test-support.ts';
 import { alignTimelines } from '../recorded/aligned-timelines.ts';
 import { renderLessonText, textsOf } from '../texts.ts';
 import { newBroker } from './at-work/new-broker.ts';

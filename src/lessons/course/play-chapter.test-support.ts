@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Chapter } from '../format/lesson.ts';
 import { checkLesson, seedsOf } from '../check-lesson.ts';
-import { inEachMode } from '../modes.ts';
+import { inEachMode, inMode } from '../modes.ts';
 import { parseLesson } from '../parse-lesson.ts';
 
 /** Defines tests that verify each lesson of a chapter against its run. */
@@ -12,7 +12,7 @@ export function playChapter({ id, lessons }: Chapter): void {
         lessons.map((lesson) => ({ ok: true, lesson })),
       );
     });
-    for (const lesson of lessons) {
+    for (const lesson of lessons.map((one) => inMode(one, 'kraft'))) {
       test.each(seedsOf(lesson, 5))(
         `${lesson.id}: what it says is true, its solution reaches its goals, and doing nothing reaches none, on seed %i`,
         (seed) => {

@@ -1,7 +1,9 @@
 import type { Command } from '../../engine/world/command.ts';
-import type { ClusterMode, ClusterSpec, TimedCommand } from '../../engine/world/scenario.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
 import type { Speed } from '../../runtime/api/session.ts';
 import type { SharedUiState } from '../../scenario/links/shared-run.ts';
+import type { CuedScenario } from '../../scenario/format/cue.ts';
+import type { Subject } from './subjects.ts';
 
 /**
  * A lesson in format 1: a situation on a running cluster, a prediction, a task and an explanation, all as data.
@@ -22,6 +24,8 @@ export interface Lesson {
   readonly look?: SharedUiState;
   /** Adds a button for "Try to break it" to the task and the explanation. */
   readonly search?: boolean;
+  /** What Simple shows from the first page on. Statements and the task can reveal more. */
+  readonly reveals?: readonly Subject[];
   /** One to three sentences that describe the cluster before it runs. */
   readonly situation: readonly Statement[];
   readonly prediction: Prediction;
@@ -58,13 +62,8 @@ export interface Anchor {
 
 export type LocalizedText = Readonly<Record<'en' | 'ko', string>>;
 
-export interface LessonRun {
-  readonly seed: number;
-  readonly cluster: ClusterSpec;
-  /** The scripted commands, both before and after the opening. */
-  readonly commands: readonly TimedCommand[];
-  /** The time at which the lesson opens, paused. */
-  readonly openMs: number;
+/** The cluster and its script, which can continue after the opening. The lesson opens paused, at `open` or `openMs`. */
+export interface LessonRun extends Pick<CuedScenario, 'seed' | 'cluster' | 'cues' | 'commands' | 'open' | 'openMs'> {
   /** The playback speed during the task. Defaults to 1. */
   readonly speed?: Speed;
 }
@@ -79,6 +78,8 @@ export interface Statement extends LocalizedText {
   readonly mode?: ClusterMode;
   /** The subject to mark on the stage. */
   readonly at?: Target;
+  /** What Simple shows from this statement of the situation or the explanation on. */
+  readonly reveals?: readonly Subject[];
 }
 
 /**
@@ -107,6 +108,8 @@ export interface Task extends LocalizedText {
   readonly inOrder?: boolean;
   /** A gentle hint and a concrete one. A third hint performs the next move of the solution. */
   readonly hints: readonly [LocalizedText, LocalizedText];
+  /** What Simple shows from the task on, besides the clients. */
+  readonly reveals?: readonly Subject[];
 }
 
 export interface Goal extends LocalizedText {

@@ -2,7 +2,7 @@ import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Language } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
 import type { Lesson } from '../format/lesson.ts';
-import { anchorIn, eventsShown, realAnchorOf } from './anchor.ts';
+import { anchorIn, realAnchorOf } from './anchor.ts';
 import { isRecorded, recordedEvents } from './recorded.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 
@@ -17,7 +17,7 @@ export interface AlignedRow {
 const MAX_ROWS = 40;
 
 /**
- * Merges the recorded and simulated timelines, aligned at the anchor. A run without the anchor action contributes no
+ * Merges the recording with the events of `eventsShown`, aligned at the anchor. A run without the anchor action contributes no
  * rows.
  */
 export function alignTimelines(
@@ -50,7 +50,7 @@ function simulatedRows(
   events: readonly EventView[],
   language: Language,
 ): readonly AlignedRow[] {
-  const notable = eventsShown(lesson, events).filter(({ event }) => importanceOf(event) !== 'quiet');
+  const notable = events.filter(({ event }) => importanceOf(event) !== 'quiet');
   const zero = lesson.anchor === undefined ? notable[0] : anchorIn(lesson, events);
   if (zero === undefined) return [];
   const before = notable

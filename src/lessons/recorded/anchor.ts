@@ -19,12 +19,12 @@ export function realAnchorOf({ recorded = '', anchor }: Lesson): RecordedEvent |
     : undefined;
 }
 
-/** Returns the matching action in the lesson's run. */
+/** Returns the matching action among the events of `eventsShown`. */
 export function anchorIn(lesson: Lesson, events: readonly EventView[]): EventView | undefined {
   const patterns = (lesson.anchor?.here ?? []).map(parseEventPattern).filter((pattern) => typeof pattern !== 'string');
-  return eventsShown(lesson, events).find((one) => patterns.some((pattern) => matches(one, pattern)));
+  return events.find((one) => patterns.some((pattern) => matches(one, pattern)));
 }
 
-export function eventsShown({ anchor, run }: Lesson, events: readonly EventView[]): readonly EventView[] {
-  return events.filter(({ atUs }) => atUs >= (anchor?.sinceMs ?? run.openMs) * 1000);
+export function eventsShown({ anchor }: Lesson, events: readonly EventView[], openedUs: number): readonly EventView[] {
+  return events.filter(({ atUs }) => atUs >= (anchor?.sinceMs === undefined ? openedUs : anchor.sinceMs * 1000));
 }

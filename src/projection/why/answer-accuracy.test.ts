@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { uncleanElection } from '../../lessons/course/commits/unclean-election.ts';
-import { scenarioOf } from '../../lessons/lesson-run.ts';
+import { lessonRun } from '../../lessons/play-lesson.test-support.ts';
 import { beforeLeaderEpochs } from '../../scenario/built-in/before-leader-epochs.ts';
 import { controllerFirst, steadyProducer, threeBrokers } from '../../scenario/format/building-blocks.ts';
 import { minIsrRefusal } from '../../scenario/built-in/min-isr-refusal.ts';
@@ -26,9 +26,10 @@ function answerText({ subject, steps }: WhyAnswer, language: Language = 'en'): s
     .join(' ');
 }
 
+const lesson = lessonRun(uncleanElection).scenario;
+
 /** Creates a run in which broker 3 is the controller and broker 1 the leader. Command times are in seconds. */
 function runOf(commands: readonly (readonly [number, Command])[], cluster: Partial<Scenario['cluster']> = {}): WhyRun {
-  const lesson = scenarioOf(uncleanElection);
   return createWhyRun({
     ...lesson,
     cluster: { ...lesson.cluster, ...cluster },

@@ -3,7 +3,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { uncleanElection } from '../../lessons/course/commits/unclean-election.ts';
 import { lessonOf } from '../../lessons/course/course.ts';
-import { scenarioOf } from '../../lessons/lesson-run.ts';
+import { lessonRun } from '../../lessons/play-lesson.test-support.ts';
 import { addABroker } from '../../scenario/built-in/add-a-broker.ts';
 import { beforeLeaderEpochs } from '../../scenario/built-in/before-leader-epochs.ts';
 import { duplicatesAndIdempotence } from '../../scenario/built-in/duplicates-and-idempotence.ts';
@@ -13,14 +13,14 @@ import { plainText, type Language } from '../narration/sentence.ts';
 import { formatFact } from './format-why.ts';
 import { servers } from '../../testing/servers.ts';
 
-function lessonRun(
+function whyRunOfLesson(
   id: string,
   commands: readonly (readonly [number, Command])[],
   cluster: Partial<Scenario['cluster']> = {},
 ): WhyRun {
   const lesson = lessonOf(id);
   if (lesson === undefined) throw new Error(`no lesson ${id}`);
-  const scenario = scenarioOf(lesson);
+  const scenario = lessonRun(lesson).scenario;
   return createWhyRun({
     ...scenario,
     cluster: { ...scenario.cluster, ...cluster },
@@ -64,7 +64,7 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
   });
 
   test('is explained by a previous batch lost with the page cache', () => {
-    const run = lessonRun('page-cache', [
+    const run = whyRunOfLesson('page-cache', [
       [36, { type: 'powerOff', machine: 'b1' }],
       [37, { type: 'start', machine: 'b1' }],
     ]);
@@ -76,7 +76,7 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
   });
 
   test('is explained by a previous batch lost in an unclean election', () => {
-    const run = lessonRun(uncleanElection.id, [
+    const run = whyRunOfLesson(uncleanElection.id, [
       [30, { type: 'stopProcess', machine: 'b2' }],
       [40, { type: 'killProcess', machine: 'b1' }],
       [41, { type: 'start', machine: 'b2' }],
@@ -94,7 +94,7 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
 
 describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
   test('is explained by a broker restart before UpdateMetadata, as are the out-of-order batches that follow', () => {
-    const run = lessonRun('page-cache', [
+    const run = whyRunOfLesson('page-cache', [
       [23.5, { type: 'killProcess', machine: 'b1' }],
       [24.5, { type: 'start', machine: 'b1' }],
     ]);
@@ -117,7 +117,7 @@ describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
   });
 
   test('is explained by the deletion of the topic', () => {
-    const run = lessonRun('page-cache', [[24, { type: 'deleteTopic', topic: 'orders' }]]);
+    const run = whyRunOfLesson('page-cache', [[24, { type: 'deleteTopic', topic: 'orders' }]]);
     run.playTo(30_000);
     const explanation = why(run, 'UNKNOWN_TOPIC_OR_PARTITION');
     expect([explanation[0], explanation.at(-1)]).toEqual([
@@ -163,7 +163,7 @@ test('explains OFFSET_OUT_OF_RANGE for an offset that only the previous leader h
 });
 
 test('blames the fault that stopped a follower while that follower is restarting', () => {
-  const run = lessonRun('disk-full', [[30, { type: 'fillDisk', machine: 'b3' }]]);
+  const run = whyRunOfLesson('disk-full', [[30, { type: 'fillDisk', machine: 'b3' }]]);
   run.playTo(42_000);
   expect(why(run, 'REQUEST_TIMED_OUT').at(-1)).toBe('The disk of broker 3 was full.');
   expect(why(run, 'UNKNOWN_LEADER_EPOCH')).toContain('The disk of broker 3 was full.');
@@ -186,7 +186,9 @@ describe('two brokers that fail and restart at the same time', () => {
   test.each([1, 3] as const)(
     "explains each broker's ISR removal and return by its own events, with %i ZooKeeper servers",
     (zookeeperServers) => {
-      const run = lessonRun('three-replicas', [...both(30, 'powerOff'), ...both(50, 'start')], { zookeeperServers });
+      const run = whyRunOfLesson('three-replicas', [...both(30, 'powerOff'), ...both(50, 'start')], {
+        zookeeperServers,
+      });
       run.playTo(45_000);
       expect([2, 3].map((brokerId) => lastOfReplica(run, brokerId))).toEqual([
         'Broker 2 lost power.',

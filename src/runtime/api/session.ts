@@ -114,7 +114,7 @@ export interface ScenarioChoice {
   readonly name: string;
   readonly timing?: 'classroom' | 'kafka';
   readonly seed?: number;
-  /** The control plane. Defaults to the scenario's. */
+  /** The control plane. It defaults to the user's mode for a built-in scenario that has it, and else to the scenario's. */
   readonly mode?: ClusterMode;
   /** The number of ZooKeeper servers or controllers. Defaults to the scenario's. */
   readonly zookeeperServers?: EnsembleSize;

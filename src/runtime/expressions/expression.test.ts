@@ -1,13 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { highWatermark } from '../../lessons/course/commits/high-watermark.ts';
-import { openedUsOf } from '../../lessons/lesson-run.ts';
-import { playToOpening } from '../../lessons/play-lesson.ts';
+import { playToOpening } from '../../lessons/play-lesson.test-support.ts';
 import { parseExpression } from './expression.ts';
 import { renderTemplate, validateTemplate } from './template.ts';
 
 const player = playToOpening(highWatermark, 1);
 player.give({ type: 'killProcess', machine: 'b1' });
-player.runTo(openedUsOf(highWatermark) + 20_000_000);
+player.runTo(player.openedUs + 20_000_000);
 
 function read(source: string): unknown {
   return player.read([source])[source];

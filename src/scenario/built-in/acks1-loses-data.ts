@@ -2,17 +2,14 @@ import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
-
-const FOLLOWER_STOPS_MS = 32_000;
-const KILLED_MS = FOLLOWER_STOPS_MS + 2000;
-const BACK_MS = FOLLOWER_STOPS_MS + 22_000;
-const END_MS = FOLLOWER_STOPS_MS + 40_000;
+import { after, type Cue, type Cued } from '../format/cue.ts';
+import { builtIn } from './built-in.ts';
 
 const payments0 = { topic: 'payments', partition: 0 } as const;
 
-function send(atMs: number, value: string): TimedCommand {
+function send(at: Cue, value: string): Cued<TimedCommand> {
   const command: Command = { type: 'produce', client: 'producer-1', topic: 'payments', partition: 0, key: null, value };
-  return { atMs, command };
+  return { at, command };
 }
 
 /**
@@ -20,7 +17,7 @@ function send(atMs: number, value: string): TimedCommand {
  * `classroom` timing. The stopped follower's fetch is waiting at the leader, so the first of the two records still
  * reaches its socket buffer.
  */
-export const acks1LosesData: Scenario = {
+export const acks1LosesData: Scenario = builtIn(() => ({
   format: 1,
   name: 'acks1-loses-data',
   title: { en: 'acks=1 loses data', ko: 'acks=1에서의 데이터 유실' },
@@ -40,17 +37,25 @@ export const acks1LosesData: Scenario = {
     ],
     consumers: [{ name: 'consumer-1', config: consumerOf('payments') }],
   }),
+  cues: {
+    ready: { event: 'BecameFollower', afterMs: 3000, notBeforeMs: 24_000 },
+    pause: { after: 'ready', event: 'RecordsConsumed values=a2', notBeforeMs: 32_000 },
+    kill: { after: 'pause', event: 'RecordsAcknowledged values=lost1', notBeforeMs: 34_000 },
+    newRecord: { after: 'kill', event: 'BecameLeader brokerId=2', notBeforeMs: 48_000 },
+    restart: { after: 'newRecord', event: 'RecordsAcknowledged values=b0', notBeforeMs: 54_000 },
+    end: { after: 'restart', when: "size(isr('payments-0')) == 2", notBeforeMs: 72_000 },
+  },
   commands: [
-    send(24_000, 'a0'),
-    send(25_500, 'a1'),
-    send(27_000, 'a2'),
-    { atMs: FOLLOWER_STOPS_MS, command: { type: 'pauseProcess', machine: 'b2' } },
-    send(FOLLOWER_STOPS_MS + 200, 'lost0'),
-    send(FOLLOWER_STOPS_MS + 1000, 'lost1'),
-    { atMs: KILLED_MS, command: { type: 'killProcess', machine: 'b1' } },
-    { atMs: KILLED_MS + 200, command: { type: 'resumeProcess', machine: 'b2' } },
-    send(FOLLOWER_STOPS_MS + 16_000, 'b0'),
-    { atMs: BACK_MS, command: { type: 'start', machine: 'b1' } },
+    send('ready', 'a0'),
+    send({ afterMs: 1500 }, 'a1'),
+    send({ afterMs: 1500 }, 'a2'),
+    { at: 'pause', command: { type: 'pauseProcess', machine: 'b2' } },
+    send(after('pause', 200), 'lost0'),
+    send(after('pause', 1000), 'lost1'),
+    { at: 'kill', command: { type: 'killProcess', machine: 'b1' } },
+    { at: after('kill', 200), command: { type: 'resumeProcess', machine: 'b2' } },
+    send('newRecord', 'b0'),
+    { at: 'restart', command: { type: 'start', machine: 'b1' } },
   ],
   ...story({
     summary: {
@@ -66,14 +71,14 @@ export const acks1LosesData: Scenario = {
         },
       },
       {
-        atMs: 34_100,
+        at: { event: 'ProcessKilled' },
         text: {
           en: 'While broker 2 was paused for two seconds, broker 1 acknowledged “lost0” and “lost1”. Now broker 1 is killed, and “lost1” has not been replicated.',
           ko: '브로커 2가 2초간 일시 정지된 사이에 브로커 1이 “lost0”과 “lost1”에 ack를 보냈습니다. “lost1”이 복제되기 전에 브로커 1이 강제 종료되었습니다.',
         },
       },
       {
-        atMs: 43_000,
+        at: { event: 'BecameLeader brokerId=2' },
         pauses: true,
         text: {
           en: 'Broker 2 is the new leader, because it is an in-sync replica. It has “lost0” but not “lost1”: an acknowledged record is lost, which acks=1 allows.',
@@ -81,14 +86,14 @@ export const acks1LosesData: Scenario = {
         },
       },
       {
-        atMs: 52_000,
+        at: { event: 'RecordsAcknowledged baseOffset=4 values=b0' },
         text: {
           en: 'A new record, “b0”, takes offset 4, which “lost1” had.',
           ko: '새 레코드 “b0”이 “lost1”이 있던 오프셋 4에 기록됩니다.',
         },
       },
       {
-        atMs: 64_500,
+        at: { event: 'LogTruncated brokerId=1 to=4' },
         text: {
           en: 'Broker 1 is back as a follower. Its log diverges from the leader’s at offset 4, so it truncates “lost1”. With acks=all, that record would not have been acknowledged.',
           ko: '브로커 1이 팔로워로 돌아왔습니다. 로그가 오프셋 4부터 리더와 불일치하므로 “lost1”을 잘라냅니다. acks=all이었다면 이 레코드는 ack를 받지 못했을 것입니다.',
@@ -98,26 +103,26 @@ export const acks1LosesData: Scenario = {
   }),
   claims: [
     // Five records are acknowledged, while the follower is still in the ISR and lacks two.
-    { type: 'acknowledged', atMs: KILLED_MS, ...payments0, acks: 1, atLeast: 5, atMost: 5 },
-    { type: 'isr', atMs: KILLED_MS, ...payments0, isr: [1, 2] },
-    { type: 'replica', atMs: KILLED_MS, ...payments0, brokerId: 1, role: 'leader', highWatermark: 3, logEndOffset: 5 },
-    { type: 'replica', atMs: KILLED_MS, ...payments0, brokerId: 2, role: 'follower', logEndOffset: 3 },
-    { type: 'highWatermarkUnchanged', fromMs: FOLLOWER_STOPS_MS, atMs: KILLED_MS, ...payments0 },
+    { type: 'acknowledged', at: 'kill', ...payments0, acks: 1, atLeast: 5, atMost: 5 },
+    { type: 'isr', at: 'kill', ...payments0, isr: [1, 2] },
+    { type: 'replica', at: 'kill', ...payments0, brokerId: 1, role: 'leader', highWatermark: 3, logEndOffset: 5 },
+    { type: 'replica', at: 'kill', ...payments0, brokerId: 2, role: 'follower', logEndOffset: 3 },
+    { type: 'highWatermarkUnchanged', from: 'pause', at: 'kill', ...payments0 },
     // The logs diverge at offset 4. The dead broker's log is read from its disk.
     {
       type: 'logEquals',
-      atMs: KILLED_MS + 2000,
+      at: after('kill', 2000),
       ...payments0,
       brokerId: 1,
       records: ['a0', 'a1', 'a2', 'lost0', 'lost1'],
     },
-    { type: 'logEquals', atMs: KILLED_MS + 2000, ...payments0, brokerId: 2, records: ['a0', 'a1', 'a2', 'lost0'] },
-    { type: 'leader', atMs: FOLLOWER_STOPS_MS + 15_000, ...payments0, leader: 2, leaderEpoch: 1 },
-    { type: 'isr', atMs: FOLLOWER_STOPS_MS + 15_000, ...payments0, isr: [2] },
-    { type: 'traceCount', atMs: END_MS, event: 'LeaderElected', where: { strategy: 'unclean' }, atMost: 0 },
+    { type: 'logEquals', at: after('kill', 2000), ...payments0, brokerId: 2, records: ['a0', 'a1', 'a2', 'lost0'] },
+    { type: 'leader', at: 'newRecord', ...payments0, leader: 2, leaderEpoch: 1 },
+    { type: 'isr', at: 'newRecord', ...payments0, isr: [2] },
+    { type: 'traceCount', at: 'end', event: 'LeaderElected', where: { strategy: 'unclean' }, atMost: 0 },
     {
       type: 'traceCount',
-      atMs: BACK_MS,
+      at: 'restart',
       event: 'RecordsAcknowledged',
       where: { ...payments0, baseOffset: 4, values: 'b0' },
       atLeast: 1,
@@ -125,22 +130,22 @@ export const acks1LosesData: Scenario = {
     },
     {
       type: 'inOrder',
-      sinceMs: BACK_MS,
-      atMs: END_MS,
+      since: 'restart',
+      at: 'end',
       events: [
         { event: 'ProcessStarting', where: { host: 'b1' } },
         { event: 'BecameFollower', where: { ...payments0, brokerId: 1, leader: 2, leaderEpoch: 1 } },
         { event: 'LogTruncated', where: { ...payments0, brokerId: 1, from: 5, to: 4, reason: 'divergingEpoch' } },
-        { event: 'IsrChanged', where: { ...payments0, isr: [2, 1] } },
+        { event: 'IsrChanged', where: { ...payments0, isr: 1 } },
       ],
     },
-    { type: 'isr', atMs: END_MS, ...payments0, isr: [2, 1] },
-    { type: 'recordLost', atMs: END_MS, ...payments0, value: 'lost1' },
-    { type: 'logEquals', atMs: END_MS, ...payments0, records: ['a0', 'a1', 'a2', 'lost0', 'b0'] },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsConsumed', where: { values: 'lost1' }, atMost: 0 },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsConsumed', where: { values: 'lost0' }, atLeast: 1, atMost: 1 },
-    { type: 'consumed', atMs: END_MS, ...payments0, client: 'consumer-1', atLeast: 5, atMost: 5 },
-    { type: 'invariantsHold', atMs: END_MS },
+    { type: 'isr', at: 'end', ...payments0, isr: [2, 1], anyOrder: true },
+    { type: 'recordLost', at: 'end', ...payments0, value: 'lost1' },
+    { type: 'logEquals', at: 'end', ...payments0, records: ['a0', 'a1', 'a2', 'lost0', 'b0'] },
+    { type: 'traceCount', at: 'end', event: 'RecordsConsumed', where: { values: 'lost1' }, atMost: 0 },
+    { type: 'traceCount', at: 'end', event: 'RecordsConsumed', where: { values: 'lost0' }, atLeast: 1, atMost: 1 },
+    { type: 'consumed', at: 'end', ...payments0, client: 'consumer-1', atLeast: 5, atMost: 5 },
+    { type: 'invariantsHold', at: 'end' },
   ],
-  untilMs: END_MS,
-};
+  until: 'end',
+}));

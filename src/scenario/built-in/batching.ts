@@ -1,22 +1,19 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
-
-const LINGERS_MS = 45_000;
-const SMALL_MS = 75_000;
-const BUSY_MS = 105_000;
-const END_MS = 130_000;
+import { after, type Cue, type Cued, type CuedScenario } from '../format/cue.ts';
+import { builtIn } from './built-in.ts';
 
 const orders0 = { topic: 'orders', partition: 0 } as const;
 
 function alter(
-  atMs: number,
+  at: Cue,
   change: { readonly configs?: Readonly<Record<string, string>>; readonly recordsPerSecond?: number },
-): TimedCommand {
+): Cued<TimedCommand> {
   const { configs, recordsPerSecond } = change;
   const workload = recordsPerSecond === undefined ? {} : { workload: { recordsPerSecond } };
   return {
-    atMs,
+    at,
     command: {
       type: 'alterProducer',
       client: 'producer-1',
@@ -28,14 +25,14 @@ function alter(
 
 /** Returns a claim on the number of produce requests in an interval, counted by acknowledgments. */
 function requests(
-  sinceMs: number,
-  atMs: number,
+  since: Cue,
+  at: Cue,
   bounds: { readonly atLeast?: number; readonly atMost?: number },
-): Scenario['claims'][number] {
+): CuedScenario['claims'][number] {
   return {
     type: 'traceCount',
-    sinceMs,
-    atMs,
+    since,
+    at,
     event: 'RecordsAcknowledged',
     where: { client: 'producer-1' },
     ...bounds,
@@ -43,7 +40,7 @@ function requests(
 }
 
 /** Sends the same records in many requests, in few, and in batches limited by size. */
-export const batching: Scenario = {
+export const batching: Scenario = builtIn(() => ({
   format: 1,
   name: 'batching',
   title: { en: 'Batching with linger.ms and batch.size', ko: 'linger.ms와 batch.size를 이용한 배치' },
@@ -58,10 +55,17 @@ export const batching: Scenario = {
     ],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
+  cues: {
+    steady: { event: 'RecordsConsumed', afterMs: 3000, notBeforeMs: 30_000 },
+    linger: { after: 'steady', afterMs: 15_000 },
+    smallBatches: { after: 'linger', afterMs: 30_000 },
+    busy: { after: 'smallBatches', afterMs: 30_000 },
+    end: { after: 'busy', afterMs: 25_000 },
+  },
   commands: [
-    alter(LINGERS_MS, { configs: { 'linger.ms': '4000' } }),
-    alter(SMALL_MS, { configs: { 'linger.ms': '4000', 'batch.size': '250' } }),
-    alter(BUSY_MS, { configs: { 'linger.ms': '0', 'batch.size': '16384' }, recordsPerSecond: 40 }),
+    alter('linger', { configs: { 'linger.ms': '4000' } }),
+    alter('smallBatches', { configs: { 'linger.ms': '4000', 'batch.size': '250' } }),
+    alter('busy', { configs: { 'linger.ms': '0', 'batch.size': '16384' }, recordsPerSecond: 40 }),
   ],
   ...story({
     summary: {
@@ -77,29 +81,31 @@ export const batching: Scenario = {
         },
       },
       {
-        atMs: 46_000,
+        at: { event: 'ProducerReplaced' },
         text: {
           en: 'The application replaces its producer with one that has linger.ms=4000. A batch now waits up to four seconds for more records.',
           ko: '애플리케이션이 프로듀서를 linger.ms=4000인 것으로 교체합니다. 이제 배치는 다른 레코드를 최대 4초 기다립니다.',
         },
       },
       {
-        atMs: 63_500,
+        at: {
+          when: "now() > 10 && since('RecordsAcknowledged') < 1 && latest('RecordsAcknowledged', 'recordCount') >= 4",
+        },
         pauses: true,
         text: {
-          en: 'Five records were sent in one batch. There are fewer requests, but each record waits longer.',
-          ko: '레코드 5개가 배치 하나로 전송되었습니다. 요청은 줄지만 레코드는 더 오래 기다립니다.',
+          en: 'The records of four seconds were sent in one batch. There are fewer requests, but each record waits longer.',
+          ko: '4초 동안 모인 레코드가 배치 하나로 전송되었습니다. 요청은 줄지만 레코드는 더 오래 기다립니다.',
         },
       },
       {
-        atMs: 77_000,
+        at: { after: 'smallBatches', event: 'ProducerReplaced' },
         text: {
           en: 'Now batch.size is 250 bytes. A full batch is sent at once, with about three records, before linger.ms is over.',
           ko: '이제 batch.size가 250바이트입니다. 가득 찬 배치는 linger.ms가 지나기 전에 레코드 3개 정도를 담고 바로 전송됩니다.',
         },
       },
       {
-        atMs: 107_000,
+        at: { after: 'busy', event: 'ProducerReplaced' },
         text: {
           en: 'Now linger.ms is 0 again, at 40 records per second. Only five requests may be in flight, so records queue up and form batches anyway.',
           ko: '이제 linger.ms는 다시 0이고 초당 레코드는 40개입니다. 동시에 보낼 수 있는 요청이 5개뿐이라 레코드가 쌓여 자연스럽게 배치가 만들어집니다.',
@@ -109,35 +115,35 @@ export const batching: Scenario = {
   }),
   claims: [
     // One record per second, each in its own request.
-    requests(30_000, LINGERS_MS, { atLeast: 13, atMost: 17 }),
+    requests('steady', 'linger', { atLeast: 13, atMost: 17 }),
     {
       type: 'traceCount',
-      sinceMs: 30_000,
-      atMs: LINGERS_MS,
+      since: 'steady',
+      at: 'linger',
       event: 'RecordsAcknowledged',
       where: { client: 'producer-1', recordCount: 1 },
       atLeast: 13,
     },
     {
       type: 'traceCount',
-      sinceMs: LINGERS_MS,
-      atMs: SMALL_MS,
+      since: 'linger',
+      at: 'smallBatches',
       event: 'ProducerReplaced',
       where: { client: 'producer-1' },
       atLeast: 1,
       atMost: 1,
     },
-    requests(LINGERS_MS + 10_000, SMALL_MS, { atLeast: 3, atMost: 7 }),
-    { type: 'acknowledged', sinceMs: LINGERS_MS + 10_000, atMs: SMALL_MS, client: 'producer-1', atLeast: 13 },
-    requests(SMALL_MS + 10_000, BUSY_MS, { atLeast: 5, atMost: 12 }),
-    { type: 'acknowledged', sinceMs: SMALL_MS + 10_000, atMs: BUSY_MS, client: 'producer-1', atLeast: 15 },
-    requests(BUSY_MS + 8000, END_MS, { atLeast: 10, atMost: 100 }),
-    { type: 'acknowledged', sinceMs: BUSY_MS + 8000, atMs: END_MS, client: 'producer-1', atLeast: 400 },
-    { type: 'traceCount', atMs: END_MS, event: 'ProducerReplaced', atLeast: 3, atMost: 3 },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 0 },
-    { type: 'logsAgree', atMs: END_MS, ...orders0 },
-    { type: 'noAcknowledgedRecordLost', atMs: END_MS },
-    { type: 'invariantsHold', atMs: END_MS },
+    requests(after('linger', 10_000), 'smallBatches', { atLeast: 3, atMost: 7 }),
+    { type: 'acknowledged', since: after('linger', 10_000), at: 'smallBatches', client: 'producer-1', atLeast: 13 },
+    requests(after('smallBatches', 10_000), 'busy', { atLeast: 5, atMost: 12 }),
+    { type: 'acknowledged', since: after('smallBatches', 10_000), at: 'busy', client: 'producer-1', atLeast: 15 },
+    requests(after('busy', 8000), 'end', { atLeast: 10, atMost: 100 }),
+    { type: 'acknowledged', since: after('busy', 8000), at: 'end', client: 'producer-1', atLeast: 400 },
+    { type: 'traceCount', at: 'end', event: 'ProducerReplaced', atLeast: 3, atMost: 3 },
+    { type: 'traceCount', at: 'end', event: 'RecordsFailed', atMost: 0 },
+    { type: 'logsAgree', at: 'end', ...orders0 },
+    { type: 'noAcknowledgedRecordLost', at: 'end' },
+    { type: 'invariantsHold', at: 'end' },
   ],
-  untilMs: END_MS,
-};
+  until: 'end',
+}));

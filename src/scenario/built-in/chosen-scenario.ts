@@ -2,6 +2,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, ClusterMode } from '../../engine/world/scenario.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
+import { builtInForMode } from './built-in.ts';
 
 /** The scenario settings that the user can override before a run starts. */
 export interface ClusterChoice {
@@ -17,10 +18,15 @@ export interface ClusterChoice {
   readonly groupProtocol?: 'consumer';
 }
 
-/** Applies the overrides to a scenario. If they change the cluster, its captions no longer hold and are removed. */
+/**
+ * Applies the overrides to a scenario. If they give a cluster that it was not written for, its captions no longer hold
+ * and are removed.
+ */
 export function scenarioAsChosen(chosen: Scenario, choice: ClusterChoice): Scenario {
-  const scenario = withOverrides(withMode(chosen, choice.mode ?? chosen.cluster.mode), choice);
-  if (JSON.stringify(scenario.cluster) === JSON.stringify(chosen.cluster)) return scenario;
+  const mode = choice.mode ?? chosen.cluster.mode;
+  const written = builtInForMode(chosen, mode) ?? chosen;
+  const scenario = withOverrides(withMode(written, mode), choice);
+  if (JSON.stringify(scenario.cluster) === JSON.stringify(written.cluster)) return scenario;
   const { captions: _, ...rest } = scenario;
   return rest;
 }

@@ -1,26 +1,30 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
+import { after, type Cued } from '../format/cue.ts';
+import { builtIn } from './built-in.ts';
 
-const TOMBSTONE_MS = 31_000;
-const END_MS = 100_000;
 const prices0 = { topic: 'prices', partition: 0 } as const;
 const clicks0 = { topic: 'clicks', partition: 0 } as const;
 
-function price(atMs: number, key: string, value: string | null): TimedCommand {
-  return { atMs, command: { type: 'produce', client: 'prices', topic: 'prices', partition: 0, key, value } };
+function price(
+  delayMs: number,
+  key: string,
+  value: string | null,
+): { delayMs: number; command: TimedCommand['command'] } {
+  return { delayMs, command: { type: 'produce', client: 'prices', topic: 'prices', partition: 0, key, value } };
 }
 
 /** Repeatedly updates the prices of five items, one of which is eventually deleted. */
-function prices(): readonly TimedCommand[] {
-  const sent: TimedCommand[] = [];
-  for (let i = 0; i < 60; i++) sent.push(price(20_500 + i * 1200, `thing-${i % 5}`, `${i % 5} costs ${10 + i}`));
-  sent.push(price(21_000, 'relic', 'relic costs 7'), price(TOMBSTONE_MS, 'relic', null));
-  return sent.sort((a, b) => a.atMs - b.atMs);
+function prices(): readonly Cued<TimedCommand>[] {
+  const updates = Array.from({ length: 60 }, (_, i) => price(i * 1200, `thing-${i % 5}`, `${i % 5} costs ${10 + i}`));
+  return [...updates, price(500, 'relic', 'relic costs 7'), price(10_500, 'relic', null)]
+    .toSorted((a, b) => a.delayMs - b.delayMs)
+    .map(({ delayMs, command }) => ({ at: after('ready', delayMs), command }));
 }
 
 /** Removes old records by retention time in one topic and by compaction in the other. */
-export const compaction: Scenario = {
+export const compaction: Scenario = builtIn(() => ({
   format: 1,
   name: 'compaction',
   title: { en: 'Retention and compaction', ko: '보존 기간과 컴팩션' },
@@ -56,6 +60,10 @@ export const compaction: Scenario = {
     ],
     consumers: [{ name: 'consumer-1', config: consumerOf('clicks') }],
   }),
+  cues: {
+    ready: { event: 'BecameLeader topic=prices', notBeforeMs: 20_500 },
+    end: { after: 'ready', afterMs: 79_500 },
+  },
   commands: prices(),
   ...story({
     summary: {
@@ -71,29 +79,29 @@ export const compaction: Scenario = {
         },
       },
       {
-        atMs: 32_500,
+        at: { event: 'LogCleaned brokerId=1' },
         pauses: true,
         text: {
-          en: 'The log cleaner has compacted a segment of “prices”: it removed 3 of 9 records, because their keys have newer ones. Offsets never change, so the log now has gaps.',
-          ko: '로그 클리너가 “prices”의 세그먼트를 컴팩션했습니다. 같은 키에 더 새로운 레코드가 있는 3개를 9개 중에서 제거했습니다. 오프셋은 바뀌지 않으므로 로그에 빈 구간이 생깁니다.',
+          en: 'The log cleaner has compacted a segment of “prices”: it removed the records whose keys have newer ones. Offsets never change, so the log now has gaps.',
+          ko: '로그 클리너가 “prices”의 세그먼트를 컴팩션했습니다. 같은 키에 더 새로운 레코드가 있는 레코드를 제거했습니다. 오프셋은 바뀌지 않으므로 로그에 빈 구간이 생깁니다.',
         },
       },
       {
-        atMs: 40_500,
+        at: { event: 'LogCleaned brokerId=1 tombstones=1' },
         text: {
           en: 'A record with a null value is a tombstone. It has deleted the key “relic”, and stays for delete.retention.ms so that slow consumers see it.',
           ko: '값이 null인 레코드는 툼스톤입니다. 툼스톤이 키 “relic”을 삭제했고, 느린 컨슈머도 볼 수 있도록 delete.retention.ms 동안 남습니다.',
         },
       },
       {
-        atMs: 48_500,
+        at: { event: 'SegmentsDeleted topic=clicks', when: 'now() > 5' },
         text: {
-          en: 'Every record in the first segment of “clicks” is older than 15 seconds, so the whole segment is deleted. The log now starts at offset 16.',
-          ko: '“clicks” 첫 세그먼트의 레코드가 모두 15초보다 오래되어 세그먼트 전체가 삭제됩니다. 로그는 이제 오프셋 16에서 시작합니다.',
+          en: 'Every record in the first segment of “clicks” is older than 15 seconds, so the whole segment is deleted. The log no longer starts at offset 0.',
+          ko: '“clicks” 첫 세그먼트의 레코드가 모두 15초보다 오래되어 세그먼트 전체가 삭제됩니다. 로그는 이제 오프셋 0에서 시작하지 않습니다.',
         },
       },
       {
-        atMs: 57_000,
+        at: { event: 'LogCleaned brokerId=1 tombstones=0', when: 'now() > 5' },
         text: {
           en: 'A later compaction removes the tombstone too. To see the segments, open a broker’s files in Detailed.',
           ko: '이후의 컴팩션에서 툼스톤도 제거됩니다. 세그먼트를 보려면 자세히 보기에서 브로커의 파일을 여세요.',
@@ -102,34 +110,34 @@ export const compaction: Scenario = {
     ],
   }),
   claims: [
-    { type: 'acknowledged', atMs: 30_000, topic: 'prices', acks: -1, atLeast: 8 },
-    { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: { ...prices0, brokerId: 1 }, atLeast: 3 },
-    { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: { ...prices0, brokerId: 2 }, atLeast: 3 },
-    { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: { ...prices0, brokerId: 3 }, atLeast: 3 },
+    { type: 'acknowledged', at: after('ready', 12_000), topic: 'prices', acks: -1, atLeast: 8 },
+    { type: 'traceCount', at: 'end', event: 'LogCleaned', where: { ...prices0, brokerId: 1 }, atLeast: 3 },
+    { type: 'traceCount', at: 'end', event: 'LogCleaned', where: { ...prices0, brokerId: 2 }, atLeast: 3 },
+    { type: 'traceCount', at: 'end', event: 'LogCleaned', where: { ...prices0, brokerId: 3 }, atLeast: 3 },
     // The tombstone survives one cleaning and is then removed, like the record that it deleted.
     {
       type: 'traceCount',
-      atMs: END_MS,
+      at: 'end',
       event: 'LogCleaned',
       where: { ...prices0, brokerId: 1, tombstones: 1 },
       atLeast: 1,
     },
-    { type: 'recordLost', atMs: END_MS, ...prices0, value: 'relic costs 7' },
-    { type: 'recordLost', atMs: END_MS, ...prices0, value: '0 costs 10' },
-    { type: 'logsAgree', atMs: END_MS, ...prices0 },
-    { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: clicks0, atMost: 0 },
+    { type: 'recordLost', at: 'end', ...prices0, value: 'relic costs 7' },
+    { type: 'recordLost', at: 'end', ...prices0, value: '0 costs 10' },
+    { type: 'logsAgree', at: 'end', ...prices0 },
+    { type: 'traceCount', at: 'end', event: 'LogCleaned', where: clicks0, atMost: 0 },
     {
       type: 'traceCount',
-      atMs: END_MS,
+      at: 'end',
       event: 'SegmentsDeleted',
       where: { ...clicks0, brokerId: 2, reason: 'retention.ms' },
       atLeast: 3,
     },
-    { type: 'traceCount', atMs: END_MS, event: 'SegmentsDeleted', where: prices0, atMost: 0 },
-    { type: 'consumed', atMs: END_MS, ...clicks0, client: 'consumer-1', atLeast: 100 },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 0 },
-    { type: 'noAcknowledgedRecordLost', atMs: END_MS },
-    { type: 'invariantsHold', atMs: END_MS },
+    { type: 'traceCount', at: 'end', event: 'SegmentsDeleted', where: prices0, atMost: 0 },
+    { type: 'consumed', at: 'end', ...clicks0, client: 'consumer-1', atLeast: 100 },
+    { type: 'traceCount', at: 'end', event: 'RecordsFailed', atMost: 0 },
+    { type: 'noAcknowledgedRecordLost', at: 'end' },
+    { type: 'invariantsHold', at: 'end' },
   ],
-  untilMs: END_MS,
-};
+  until: 'end',
+}));

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
+import { builtIn } from './built-in.ts';
 
-const END_MS = 90_000;
 const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 
 /** Returns repetitive web server log lines. */
@@ -20,7 +20,7 @@ const LINES = logLines();
 /**
  * Five producers send the same lines to separate topics with different codecs, so that the log sizes can be compared.
  */
-export const compressionRace: Scenario = {
+export const compressionRace: Scenario = builtIn(() => ({
   format: 1,
   name: 'compression-race',
   title: { en: 'Comparing compression codecs', ko: '압축 코덱 비교' },
@@ -47,6 +47,10 @@ export const compressionRace: Scenario = {
     })),
     consumers: [],
   }),
+  cues: {
+    sending: { event: 'RecordsAppended' },
+    end: { after: 'sending', afterMs: 65_000, notBeforeMs: 90_000 },
+  },
   commands: [],
   ...story({
     summary: {
@@ -62,41 +66,49 @@ export const compressionRace: Scenario = {
         },
       },
       {
-        atMs: 31_500,
+        at: {
+          when: "first('SegmentRolled topic=lines-none', 'baseOffset') > 100 && first('SegmentRolled topic=lines-none', 'baseOffset') < 200",
+          afterMs: 3000,
+        },
         text: {
-          en: 'The uncompressed topic has filled a 16 KiB segment with 151 records. A codec compresses a whole batch, and brokers store the compressed bytes unchanged.',
-          ko: '압축하지 않은 토픽은 레코드 151개로 16KiB 세그먼트를 채웠습니다. 코덱은 배치 전체를 압축하고, 브로커는 압축된 바이트를 그대로 저장합니다.',
+          en: 'The uncompressed topic has filled a 16 KiB segment with fewer than 200 records. A codec compresses a whole batch, and brokers store the compressed bytes unchanged.',
+          ko: '압축하지 않은 토픽은 200개가 안 되는 레코드로 16KiB 세그먼트를 채웠습니다. 코덱은 배치 전체를 압축하고, 브로커는 압축된 바이트를 그대로 저장합니다.',
         },
       },
       {
-        atMs: 58_500,
+        at: {
+          when: "first('SegmentRolled topic=lines-snappy', 'baseOffset') > 400 && first('SegmentRolled topic=lines-lz4', 'baseOffset') > 400",
+        },
         text: {
-          en: 'With snappy and lz4, 451 records fit in the first segment.',
-          ko: 'snappy와 lz4에서는 첫 세그먼트에 레코드 451개가 들어갑니다.',
+          en: 'With snappy and lz4, more than 400 records fit in the first segment.',
+          ko: 'snappy와 lz4에서는 첫 세그먼트에 레코드가 400개 넘게 들어갑니다.',
         },
       },
       {
-        atMs: 70_000,
+        at: {
+          after: 'sending',
+          when: "first('SegmentRolled topic=lines-gzip', 'baseOffset') > 600 && first('SegmentRolled topic=lines-zstd', 'baseOffset') > 600",
+        },
         pauses: true,
         text: {
-          en: 'gzip fits 656 records in a segment, and zstd 725: almost five times as many as without compression. Select a producer in Detailed to see its ratio and CPU cost.',
-          ko: 'gzip은 세그먼트 하나에 레코드 656개, zstd는 725개를 담습니다. 압축하지 않을 때의 5배에 가깝습니다. 자세히 보기에서 프로듀서를 선택하면 압축률과 CPU 비용을 볼 수 있습니다.',
+          en: 'gzip and zstd each fit more than 600 records in a segment. Select a producer in Detailed to see its ratio and CPU cost.',
+          ko: 'gzip과 zstd는 세그먼트 하나에 레코드를 600개 넘게 담습니다. 자세히 보기에서 프로듀서를 선택하면 압축률과 CPU 비용을 볼 수 있습니다.',
         },
       },
     ],
   }),
   claims: [
-    ...CODECS.map((codec) => ({ type: 'acknowledged', atMs: END_MS, client: codec, acks: -1, atLeast: 900 }) as const),
+    ...CODECS.map((codec) => ({ type: 'acknowledged', at: 'end', client: codec, acks: -1, atLeast: 900 }) as const),
     {
       type: 'traceCount',
-      atMs: END_MS,
+      at: 'end',
       event: 'SegmentRolled',
       where: { topic: 'lines-none', brokerId: 1 },
       atLeast: 6,
     },
     {
       type: 'traceCount',
-      atMs: END_MS,
+      at: 'end',
       event: 'SegmentRolled',
       where: { topic: 'lines-snappy', brokerId: 1 },
       atLeast: 1,
@@ -104,7 +116,7 @@ export const compressionRace: Scenario = {
     },
     {
       type: 'traceCount',
-      atMs: END_MS,
+      at: 'end',
       event: 'SegmentRolled',
       where: { topic: 'lines-lz4', brokerId: 1 },
       atLeast: 1,
@@ -112,22 +124,22 @@ export const compressionRace: Scenario = {
     },
     {
       type: 'traceCount',
-      atMs: END_MS,
+      at: 'end',
       event: 'SegmentRolled',
       where: { topic: 'lines-gzip', brokerId: 1 },
       atMost: 2,
     },
     {
       type: 'traceCount',
-      atMs: END_MS,
+      at: 'end',
       event: 'SegmentRolled',
       where: { topic: 'lines-zstd', brokerId: 1 },
       atMost: 2,
     },
-    ...CODECS.map((codec) => ({ type: 'logsAgree', atMs: END_MS, topic: `lines-${codec}`, partition: 0 }) as const),
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 0 },
-    { type: 'noAcknowledgedRecordLost', atMs: END_MS },
-    { type: 'invariantsHold', atMs: END_MS },
+    ...CODECS.map((codec) => ({ type: 'logsAgree', at: 'end', topic: `lines-${codec}`, partition: 0 }) as const),
+    { type: 'traceCount', at: 'end', event: 'RecordsFailed', atMost: 0 },
+    { type: 'noAcknowledgedRecordLost', at: 'end' },
+    { type: 'invariantsHold', at: 'end' },
   ],
-  untilMs: END_MS,
-};
+  until: 'end',
+}));

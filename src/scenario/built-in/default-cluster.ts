@@ -1,14 +1,14 @@
 import { consumerOf, controllerFirst, ordersTopic, threeBrokers } from '../format/building-blocks.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
+import { builtIn } from './built-in.ts';
 
-const END_MS = 40_000;
 const orders0 = { topic: 'orders', partition: 0 } as const;
 
 /**
  * The cluster of a first visit. The leader is not the controller, so killing the leader shows one failover instead of
  * two at once.
  */
-export const defaultCluster: Scenario = {
+export const defaultCluster: Scenario = builtIn((mode) => ({
   format: 1,
   name: 'default-cluster',
   title: { en: 'Default cluster', ko: '기본 클러스터' },
@@ -31,6 +31,10 @@ export const defaultCluster: Scenario = {
     ],
     consumers: [{ name: 'consumer-1', config: { ...consumerOf('orders'), group: 'billing' } }],
   }),
+  cues: {
+    caughtUp: { when: "position('consumer-1', 'orders-0') >= 8", notBeforeMs: 33_000 },
+    end: { after: 'caughtUp', afterMs: 7000 },
+  },
   commands: [],
   text: {
     en: [
@@ -43,21 +47,20 @@ export const defaultCluster: Scenario = {
     ].join('\n\n'),
   },
   claims: [
-    { type: 'leader', atMs: END_MS, ...orders0, leader: 1, leaderEpoch: 0 },
-    { type: 'controller', atMs: END_MS, brokerId: 3, epoch: 1 },
-    { type: 'isr', atMs: END_MS, ...orders0, isr: [1, 2, 3] },
-    { type: 'consumed', atMs: END_MS, client: 'consumer-1', ...orders0, atLeast: 10 },
-    { type: 'liveBrokers', atMs: END_MS, brokerIds: [1, 2, 3] },
-    { type: 'zooKeeperQuorum', atMs: END_MS, holds: true },
-    { type: 'acknowledged', atMs: END_MS, topic: 'orders', acks: -1, atLeast: 10 },
-    { type: 'highWatermark', atMs: END_MS, ...orders0, atLeast: 10 },
-    { type: 'traceCount', atMs: END_MS, event: 'GroupAssigned', atLeast: 1, atMost: 1 },
-    { type: 'traceCount', atMs: END_MS, event: 'IsrChanged', atMost: 0 },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 0 },
-    { type: 'noAcknowledgedRecordLost', atMs: END_MS },
-    { type: 'invariantsHold', atMs: END_MS },
+    { type: 'leader', at: 'end', ...orders0, leader: 1, leaderEpoch: 0 },
+    { type: 'controller', at: 'end', ...(mode === 'kraft' ? { epochAtLeast: 1 } : { brokerId: 3, epoch: 1 }) },
+    { type: 'isr', at: 'end', ...orders0, isr: [1, 2, 3] },
+    { type: 'consumed', at: 'end', client: 'consumer-1', ...orders0, atLeast: 10 },
+    { type: 'liveBrokers', at: 'end', brokerIds: [1, 2, 3] },
+    { type: 'zooKeeperQuorum', at: 'end', holds: true },
+    { type: 'acknowledged', at: 'end', topic: 'orders', acks: -1, atLeast: 10 },
+    { type: 'highWatermark', at: 'end', ...orders0, atLeast: 10 },
+    { type: 'traceCount', at: 'end', event: 'GroupAssigned', atLeast: 1, atMost: 1 },
+    { type: 'traceCount', at: 'end', event: 'IsrChanged', where: orders0, atMost: 0 },
+    { type: 'traceCount', at: 'end', event: 'RecordsFailed', atMost: 0 },
+    { type: 'noAcknowledgedRecordLost', at: 'end' },
+    { type: 'invariantsHold', at: 'end' },
   ],
-  // By then the consumer has joined its group and caught up.
-  openMs: 33_000,
-  untilMs: END_MS,
-};
+  open: 'caughtUp',
+  until: 'end',
+}));

@@ -1,18 +1,24 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import type { Cued } from '../format/cue.ts';
+import { builtIn } from './built-in.ts';
 
 /** A healthy cluster without faults. */
-export const firstLook: Scenario = {
+export const firstLook: Scenario = builtIn((mode) => ({
   format: 1,
   name: 'first-look',
-  title: { en: 'A first look', ko: '첫 만남' },
+  title: { en: 'A first look', ko: '둘러보기' },
   seed: 1,
   cluster: threeBrokers({
     topics: [ordersTopic(3)],
     producers: [{ name: 'producer-1', config: steadyProducer(4) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
+  cues: {
+    serving: { event: 'RecordsConsumed', notBeforeMs: 20_000 },
+    end: { after: 'serving', afterMs: 20_000 },
+  },
   commands: [],
   text: {
     en: [
@@ -27,44 +33,44 @@ export const firstLook: Scenario = {
     ].join('\n\n'),
   },
   claims: [
-    { type: 'leader', atMs: 20_000, topic: 'orders', partition: 0, leader: 1, leaderEpoch: 0 },
-    { type: 'leader', atMs: 20_000, topic: 'orders', partition: 1, leader: 2, leaderEpoch: 0 },
-    { type: 'leader', atMs: 20_000, topic: 'orders', partition: 2, leader: 3, leaderEpoch: 0 },
-    { type: 'isr', atMs: 40_000, topic: 'orders', partition: 0, isr: [1, 2, 3] },
-    { type: 'isr', atMs: 40_000, topic: 'orders', partition: 1, isr: [2, 3, 1] },
-    { type: 'isr', atMs: 40_000, topic: 'orders', partition: 2, isr: [3, 1, 2] },
-    { type: 'liveBrokers', atMs: 40_000, brokerIds: [1, 2, 3] },
-    { type: 'zooKeeperQuorum', atMs: 40_000, holds: true },
-    { type: 'controller', atMs: 40_000, epoch: 1 },
+    { type: 'leader', at: 'serving', topic: 'orders', partition: 0, leader: 1, leaderEpoch: 0 },
+    { type: 'leader', at: 'serving', topic: 'orders', partition: 1, leader: 2, leaderEpoch: 0 },
+    { type: 'leader', at: 'serving', topic: 'orders', partition: 2, leader: 3, leaderEpoch: 0 },
+    { type: 'isr', at: 'end', topic: 'orders', partition: 0, isr: [1, 2, 3] },
+    { type: 'isr', at: 'end', topic: 'orders', partition: 1, isr: [2, 3, 1] },
+    { type: 'isr', at: 'end', topic: 'orders', partition: 2, isr: [3, 1, 2] },
+    { type: 'liveBrokers', at: 'end', brokerIds: [1, 2, 3] },
+    { type: 'zooKeeperQuorum', at: 'end', holds: true },
+    { type: 'controller', at: 'end', ...(mode === 'kraft' ? { epochAtLeast: 1 } : { epoch: 1 }) },
     recordPath({ follower: 2 }),
     recordPath({ follower: 3 }),
-    { type: 'acknowledged', atMs: 40_000, topic: 'orders', acks: -1, atLeast: 40 },
-    { type: 'highWatermark', atMs: 40_000, topic: 'orders', partition: 0, atLeast: 10 },
-    { type: 'consumed', atMs: 40_000, client: 'consumer-1', topic: 'orders', partition: 0, atLeast: 10 },
-    { type: 'consumed', atMs: 40_000, client: 'consumer-1', topic: 'orders', partition: 1, atLeast: 10 },
-    { type: 'consumed', atMs: 40_000, client: 'consumer-1', topic: 'orders', partition: 2, atLeast: 10 },
-    { type: 'logsAgree', atMs: 40_000, topic: 'orders', partition: 0 },
-    { type: 'logsAgree', atMs: 40_000, topic: 'orders', partition: 1 },
-    { type: 'logsAgree', atMs: 40_000, topic: 'orders', partition: 2 },
-    { type: 'traceCount', atMs: 40_000, event: 'LeaderElected', atLeast: 3, atMost: 3 },
-    { type: 'traceCount', atMs: 40_000, event: 'IsrChanged', atMost: 0 },
-    { type: 'traceCount', atMs: 40_000, event: 'LogTruncated', atMost: 0 },
-    { type: 'traceCount', atMs: 40_000, event: 'RecordsFailed', atMost: 0 },
-    { type: 'noAcknowledgedRecordLost', atMs: 40_000 },
-    { type: 'invariantsHold', atMs: 40_000 },
+    { type: 'acknowledged', at: 'end', topic: 'orders', acks: -1, atLeast: 40 },
+    { type: 'highWatermark', at: 'end', topic: 'orders', partition: 0, atLeast: 10 },
+    { type: 'consumed', at: 'end', client: 'consumer-1', topic: 'orders', partition: 0, atLeast: 10 },
+    { type: 'consumed', at: 'end', client: 'consumer-1', topic: 'orders', partition: 1, atLeast: 10 },
+    { type: 'consumed', at: 'end', client: 'consumer-1', topic: 'orders', partition: 2, atLeast: 10 },
+    { type: 'logsAgree', at: 'end', topic: 'orders', partition: 0 },
+    { type: 'logsAgree', at: 'end', topic: 'orders', partition: 1 },
+    { type: 'logsAgree', at: 'end', topic: 'orders', partition: 2 },
+    { type: 'traceCount', at: 'end', event: 'LeaderElected', atLeast: 3, atMost: 3 },
+    { type: 'traceCount', at: 'end', event: 'IsrChanged', atMost: 0 },
+    { type: 'traceCount', at: 'end', event: 'LogTruncated', atMost: 0 },
+    { type: 'traceCount', at: 'end', event: 'RecordsFailed', atMost: 0 },
+    { type: 'noAcknowledgedRecordLost', at: 'end' },
+    { type: 'invariantsHold', at: 'end' },
   ],
-  untilMs: 40_000,
-};
+  until: 'end',
+}));
 
 /**
  * Claims that the first record of orders-0 is appended, fetched by a follower, committed and acknowledged, and consumed
  * only after the commit.
  */
-function recordPath(by: { readonly follower: 2 | 3 }): Claim {
+function recordPath(by: { readonly follower: 2 | 3 }): Cued<Claim> {
   const first = { topic: 'orders', partition: 0, baseOffset: 0 };
   return {
     type: 'inOrder',
-    atMs: 40_000,
+    at: 'end',
     events: [
       { event: 'RecordsAppended', where: { ...first, brokerId: 1, role: 'leader' } },
       { event: 'RecordsAppended', where: { ...first, brokerId: by.follower, role: 'follower' } },

@@ -1,21 +1,17 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, manualProducer, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
-
-const FIRST_STOPS_MS = 28_000;
-const SECOND_STOPS_MS = 38_000;
-const ALONE_MS = 50_000;
-const BACK_MS = 66_000;
-const END_MS = 102_000;
+import { after, type Cue, type Cued } from '../format/cue.ts';
+import { builtIn } from './built-in.ts';
 
 const orders0 = { topic: 'orders', partition: 0 } as const;
 
-function send(atMs: number, client: string, value: string): TimedCommand {
-  return { atMs, command: { type: 'produce', client, topic: 'orders', partition: 0, key: null, value } };
+function send(at: Cue, client: string, value: string): Cued<TimedCommand> {
+  return { at, command: { type: 'produce', client, topic: 'orders', partition: 0, key: null, value } };
 }
 
 /** Shows min.insync.replicas. This is the recorded timeline of the same name with `classroom` timing. */
-export const minIsrRefusal: Scenario = {
+export const minIsrRefusal: Scenario = builtIn((mode) => ({
   format: 1,
   name: 'min-isr-refusal',
   title: { en: 'Too few in-sync replicas', ko: '동기화된 복제본 부족' },
@@ -37,15 +33,24 @@ export const minIsrRefusal: Scenario = {
     ],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
+  cues: {
+    ready: { event: 'BecameFollower', afterMs: 3000, notBeforeMs: 24_000 },
+    firstStop: { after: 'ready', event: 'RecordsAcknowledged', notBeforeMs: 28_000 },
+    secondStop: { after: 'firstStop', event: 'ProcessExited', notBeforeMs: 38_000 },
+    alone: { after: 'secondStop', event: 'ProcessExited', notBeforeMs: 50_000 },
+    restart: { after: 'alone', event: 'RecordsFailed', notBeforeMs: 66_000 },
+    inSync: { after: 'restart', when: "size(isr('orders-0')) == 3", notBeforeMs: 87_000 },
+    end: { after: 'inSync', afterMs: 15_000 },
+  },
   commands: [
-    send(24_000, 'producer-all', 'a0'),
-    { atMs: FIRST_STOPS_MS, command: { type: 'stopProcess', machine: 'b2' } },
-    { atMs: SECOND_STOPS_MS, command: { type: 'stopProcess', machine: 'b3' } },
-    send(ALONE_MS, 'producer-all', 'b-all'),
-    send(ALONE_MS + 2000, 'producer-one', 'b-one'),
-    { atMs: BACK_MS, command: { type: 'start', machine: 'b2' } },
-    { atMs: BACK_MS, command: { type: 'start', machine: 'b3' } },
-    send(BACK_MS + 21_000, 'producer-all', 'c0'),
+    send('ready', 'producer-all', 'a0'),
+    { at: 'firstStop', command: { type: 'stopProcess', machine: 'b2' } },
+    { at: 'secondStop', command: { type: 'stopProcess', machine: 'b3' } },
+    send('alone', 'producer-all', 'b-all'),
+    send(after('alone', 2000), 'producer-one', 'b-one'),
+    { at: 'restart', command: { type: 'start', machine: 'b2' } },
+    { at: 'restart', command: { type: 'start', machine: 'b3' } },
+    send('inSync', 'producer-all', 'c0'),
   ],
   ...story({
     summary: {
@@ -61,21 +66,21 @@ export const minIsrRefusal: Scenario = {
         },
       },
       {
-        atMs: 31_000,
+        at: { after: 'firstStop', when: "isr('orders-0') == [1, 3]" },
         text: {
           en: 'Broker 2 has left the in-sync replicas (ISR). Two remain, which is enough.',
           ko: '브로커 2가 동기화된 복제본(ISR)에서 빠졌습니다. 2개가 남아 있어 아직 충분합니다.',
         },
       },
       {
-        atMs: 41_000,
+        at: { when: "isr('orders-0') == [1]" },
         text: {
           en: 'Broker 3 has left too. Only the leader is in sync, which is fewer than min.insync.replicas.',
           ko: '브로커 3도 빠졌습니다. ISR에 리더만 남아 min.insync.replicas보다 적습니다.',
         },
       },
       {
-        atMs: 54_000,
+        at: { event: 'RecordsFailed error=NOT_ENOUGH_REPLICAS', when: "acknowledged('producer-one') == 1" },
         pauses: true,
         text: {
           en: 'A write with acks=all is rejected with NOT_ENOUGH_REPLICAS. A write with acks=1 is accepted, but it is not committed, so consumers cannot read it.',
@@ -83,21 +88,21 @@ export const minIsrRefusal: Scenario = {
         },
       },
       {
-        atMs: 66_100,
+        at: { after: 'restart', event: 'ProcessStarting' },
         text: {
           en: 'Brokers 2 and 3 restart and catch up with the leader.',
           ko: '브로커 2와 브로커 3이 재시작해 리더를 따라잡습니다.',
         },
       },
       {
-        atMs: 77_500,
+        at: { event: 'RecordsConsumed values=b-one' },
         text: {
-          en: 'The ISR has two replicas again, so the waiting record is committed and read.',
-          ko: 'ISR이 다시 2개가 되어, 대기하던 레코드가 커밋되고 컨슈머가 읽습니다.',
+          en: 'The ISR has enough replicas again, so the waiting record is committed and read.',
+          ko: 'ISR의 복제본이 다시 충분해져, 대기하던 레코드가 커밋되고 컨슈머가 읽습니다.',
         },
       },
       {
-        atMs: 89_000,
+        at: { event: 'RecordsAcknowledged acks=-1' },
         text: {
           en: 'Writes with acks=all succeed again.',
           ko: 'acks=all 쓰기가 다시 성공합니다.',
@@ -106,17 +111,17 @@ export const minIsrRefusal: Scenario = {
     ],
   }),
   claims: [
-    { type: 'acknowledged', atMs: FIRST_STOPS_MS, ...orders0, client: 'producer-all', atLeast: 1, atMost: 1 },
-    { type: 'isr', atMs: SECOND_STOPS_MS, ...orders0, isr: [1, 3] },
-    { type: 'isr', atMs: ALONE_MS, ...orders0, isr: [1] },
-    { type: 'leader', atMs: ALONE_MS, ...orders0, leader: 1, leaderEpoch: 2 },
-    { type: 'traceCount', atMs: ALONE_MS, event: 'BrokerStopped', where: { clean: true }, atLeast: 2, atMost: 2 },
+    { type: 'acknowledged', at: 'firstStop', ...orders0, client: 'producer-all', atLeast: 1, atMost: 1 },
+    { type: 'isr', at: 'secondStop', ...orders0, isr: [1, 3] },
+    { type: 'isr', at: 'alone', ...orders0, isr: [1] },
+    { type: 'leader', at: 'alone', ...orders0, leader: 1, leaderEpoch: mode === 'kraft' ? 0 : 2 },
+    { type: 'traceCount', at: 'alone', event: 'BrokerStopped', where: { clean: true }, atLeast: 2, atMost: 2 },
     // The acks=all record is rejected, retried twice and fails. Nothing is written.
-    { type: 'refused', sinceMs: ALONE_MS, atMs: BACK_MS, error: 'NOT_ENOUGH_REPLICAS', client: 'producer-all' },
+    { type: 'refused', since: 'alone', at: 'restart', error: 'NOT_ENOUGH_REPLICAS', client: 'producer-all' },
     {
       type: 'traceCount',
-      sinceMs: ALONE_MS,
-      atMs: BACK_MS,
+      since: 'alone',
+      at: 'restart',
       event: 'RequestRefused',
       where: { ...orders0, brokerId: 1, api: 'Produce', from: 'producer-all', error: 'NOT_ENOUGH_REPLICAS' },
       atLeast: 3,
@@ -124,31 +129,31 @@ export const minIsrRefusal: Scenario = {
     },
     {
       type: 'traceCount',
-      atMs: END_MS,
+      at: 'end',
       event: 'RecordsFailed',
       where: { ...orders0, client: 'producer-all', values: 'b-all', error: 'NOT_ENOUGH_REPLICAS' },
       atLeast: 1,
       atMost: 1,
     },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 1 },
+    { type: 'traceCount', at: 'end', event: 'RecordsFailed', atMost: 1 },
     // The acks=1 record is accepted, but the high watermark does not advance.
     {
       type: 'acknowledged',
-      sinceMs: ALONE_MS,
-      atMs: BACK_MS,
+      since: 'alone',
+      at: 'restart',
       ...orders0,
       client: 'producer-one',
       acks: 1,
       atLeast: 1,
       atMost: 1,
     },
-    { type: 'replica', atMs: BACK_MS, ...orders0, brokerId: 1, role: 'leader', highWatermark: 1, logEndOffset: 2 },
-    { type: 'highWatermarkUnchanged', fromMs: SECOND_STOPS_MS, atMs: BACK_MS, ...orders0 },
-    { type: 'consumed', atMs: BACK_MS, ...orders0, client: 'consumer-1', atLeast: 1, atMost: 1 },
+    { type: 'replica', at: 'restart', ...orders0, brokerId: 1, role: 'leader', highWatermark: 1, logEndOffset: 2 },
+    { type: 'highWatermarkUnchanged', from: 'secondStop', at: 'restart', ...orders0 },
+    { type: 'consumed', at: 'restart', ...orders0, client: 'consumer-1', atLeast: 1, atMost: 1 },
     {
       type: 'inOrder',
-      sinceMs: BACK_MS,
-      atMs: END_MS,
+      since: 'restart',
+      at: 'end',
       events: [
         { event: 'IsrChanged', where: { ...orders0, previousIsr: [1] } },
         {
@@ -159,11 +164,11 @@ export const minIsrRefusal: Scenario = {
         { event: 'RecordsAcknowledged', where: { ...orders0, client: 'producer-all', acks: -1, values: 'c0' } },
       ],
     },
-    { type: 'isr', atMs: BACK_MS + 20_000, ...orders0, isr: [1, 2, 3], anyOrder: true },
-    { type: 'logEquals', atMs: END_MS, ...orders0, records: ['a0', 'b-one', 'c0'] },
-    { type: 'consumed', atMs: END_MS, ...orders0, client: 'consumer-1', atLeast: 3, atMost: 3 },
-    { type: 'noAcknowledgedRecordLost', atMs: END_MS },
-    { type: 'invariantsHold', atMs: END_MS },
+    { type: 'isr', at: 'inSync', ...orders0, isr: [1, 2, 3], anyOrder: true },
+    { type: 'logEquals', at: 'end', ...orders0, records: ['a0', 'b-one', 'c0'] },
+    { type: 'consumed', at: 'end', ...orders0, client: 'consumer-1', atLeast: 3, atMost: 3 },
+    { type: 'noAcknowledgedRecordLost', at: 'end' },
+    { type: 'invariantsHold', at: 'end' },
   ],
-  untilMs: END_MS,
-};
+  until: 'end',
+}));

@@ -1,12 +1,8 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { consumerOf, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
-
-const FAILED_MS = 26_000;
-const NEW_TOPIC_MS = 41_000;
-const HEALED_MS = 51_000;
-const STOPPED_MS = 53_000;
-const END_MS = 84_000;
+import { after } from '../format/cue.ts';
+import { builtIn } from './built-in.ts';
 
 /**
  * Broker 1, which is notified first, places orders-0 and orders-2 in its first log dir and orders-1 and orders-3 in its
@@ -18,7 +14,7 @@ const onSecond = { topic: 'orders', partition: 1 } as const;
 /**
  * A broker with two log dirs loses one disk and continues on the other. Only the partitions on the failed disk move.
  */
-export const oneDiskOfTwo: Scenario = {
+export const oneDiskOfTwo: Scenario = builtIn((mode) => ({
   format: 1,
   name: 'one-disk-of-two',
   title: { en: 'One of two disks fails', ko: '디스크 2개 중 1개 장애' },
@@ -37,12 +33,24 @@ export const oneDiskOfTwo: Scenario = {
     producers: [{ name: 'producer-1', config: steadyProducer(4) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
+  cues: {
+    failure: { event: 'RecordsConsumed', notBeforeMs: 26_000 },
+    newTopic: { after: 'failure', event: 'BecameLeader', afterMs: 8000, notBeforeMs: 41_000 },
+    repair: { after: 'newTopic', afterMs: 10_000 },
+    stop: { after: 'repair', afterMs: 2000 },
+    restart: { after: 'stop', event: 'ProcessExited', notBeforeMs: 59_000 },
+    end: {
+      after: 'restart',
+      when: "size(isr('orders-0')) == 3 && size(isr('orders-1')) == 3 && size(isr('orders-2')) == 3 && size(isr('orders-3')) == 3",
+      notBeforeMs: 84_000,
+    },
+  },
   commands: [
-    { atMs: FAILED_MS, command: { type: 'failDisk', machine: 'b1', dir: '/data-2' } },
-    { atMs: NEW_TOPIC_MS, command: { type: 'createTopic', topic: 'later', partitionCount: 1, replicationFactor: 3 } },
-    { atMs: HEALED_MS, command: { type: 'healDisk', machine: 'b1', dir: '/data-2' } },
-    { atMs: STOPPED_MS, command: { type: 'stopProcess', machine: 'b1' } },
-    { atMs: STOPPED_MS + 6000, command: { type: 'start', machine: 'b1' } },
+    { at: 'failure', command: { type: 'failDisk', machine: 'b1', dir: '/data-2' } },
+    { at: 'newTopic', command: { type: 'createTopic', topic: 'later', partitionCount: 1, replicationFactor: 3 } },
+    { at: 'repair', command: { type: 'healDisk', machine: 'b1', dir: '/data-2' } },
+    { at: 'stop', command: { type: 'stopProcess', machine: 'b1' } },
+    { at: 'restart', command: { type: 'start', machine: 'b1' } },
   ],
   ...story({
     summary: {
@@ -58,14 +66,14 @@ export const oneDiskOfTwo: Scenario = {
         },
       },
       {
-        atMs: 26_200,
+        at: { event: 'LogDirFailed brokerId=1' },
         text: {
           en: '/data-2 fails on broker 1. The broker takes it offline and notifies the controller.',
           ko: '브로커 1의 /data-2에 장애가 났습니다. 브로커는 이를 오프라인으로 전환하고 컨트롤러에 알립니다.',
         },
       },
       {
-        atMs: 31_000,
+        at: { when: "leader('orders-1') == 3 && isr('orders-3') == [3, 2] && now() > 4" },
         pauses: true,
         text: {
           en: 'Only the replicas on that disk are affected: orders-1 has a new leader, and broker 1 is out of sync for orders-1 and orders-3. It is still the leader of orders-0. With one disk, it would have halted.',
@@ -73,21 +81,24 @@ export const oneDiskOfTwo: Scenario = {
         },
       },
       {
-        atMs: 44_000,
+        at: { event: 'TopicCreated topic=later' },
         text: {
           en: 'A new topic is created. Broker 1 stores its replica in /data-1.',
           ko: '새 토픽을 만듭니다. 브로커 1은 그 복제본을 /data-1에 저장합니다.',
         },
       },
       {
-        atMs: 51_100,
+        at: { event: 'DiskHealed' },
         text: {
           en: 'The disk is repaired. A broker uses it again only after a restart, so broker 1 is restarted.',
           ko: '디스크가 복구되었습니다. 브로커는 재시작해야 이 디스크를 다시 사용하므로 브로커 1을 재시작합니다.',
         },
       },
       {
-        atMs: 73_000,
+        at: {
+          after: 'restart',
+          when: "size(isr('orders-0')) == 3 && size(isr('orders-1')) == 3 && size(isr('orders-2')) == 3 && size(isr('orders-3')) == 3 && size(isr('later-0')) == 3",
+        },
         text: {
           en: 'Broker 1 has caught up, and all its replicas are in sync again.',
           ko: '브로커 1이 리더를 따라잡아 모든 복제본이 다시 동기화되었습니다.',
@@ -96,36 +107,36 @@ export const oneDiskOfTwo: Scenario = {
     ],
   }),
   claims: [
-    { type: 'leader', atMs: FAILED_MS, ...onSecond, leader: 1, leaderEpoch: 0 },
-    { type: 'isr', atMs: FAILED_MS, ...onSecond, isr: [1, 3, 2] },
+    { type: 'leader', at: 'failure', ...onSecond, leader: 1, leaderEpoch: 0 },
+    { type: 'isr', at: 'failure', ...onSecond, isr: [1, 3, 2] },
     {
       type: 'inOrder',
-      sinceMs: FAILED_MS,
-      atMs: NEW_TOPIC_MS,
+      since: 'failure',
+      at: 'newTopic',
       events: [
         { event: 'LogDirFailed', where: { brokerId: 1, dir: '/data-2', error: 'EIO' } },
-        { event: 'LogDirFailureHandled', where: { brokerIds: [1] } },
+        ...(mode === 'kraft' ? [] : [{ event: 'LogDirFailureHandled', where: { brokerIds: [1] } }]),
         { event: 'LeaderElected', where: { ...onSecond, leader: 3, strategy: 'offline' } },
         { event: 'BecameLeader', where: { ...onSecond, brokerId: 3 } },
       ],
     },
-    { type: 'process', atMs: NEW_TOPIC_MS, machine: 'b1', is: 'running' },
-    { type: 'liveBrokers', atMs: NEW_TOPIC_MS, brokerIds: [1, 2, 3] },
-    { type: 'isr', atMs: NEW_TOPIC_MS, ...onSecond, isr: [3, 2] },
-    { type: 'isr', atMs: NEW_TOPIC_MS, topic: 'orders', partition: 3, isr: [3, 2] },
-    { type: 'leader', atMs: NEW_TOPIC_MS, ...onFirst, leader: 1, leaderEpoch: 0 },
-    { type: 'isr', atMs: NEW_TOPIC_MS, ...onFirst, isr: [1, 2, 3] },
-    { type: 'acknowledged', sinceMs: FAILED_MS + 2000, atMs: NEW_TOPIC_MS, ...onFirst, acks: -1, atLeast: 3 },
-    { type: 'acknowledged', sinceMs: FAILED_MS + 2000, atMs: NEW_TOPIC_MS, ...onSecond, acks: -1, atLeast: 2 },
-    { type: 'replica', atMs: HEALED_MS, topic: 'later', partition: 0, brokerId: 1, role: 'follower' },
-    { type: 'isr', atMs: STOPPED_MS, ...onSecond, isr: [3, 2] },
-    { type: 'isr', atMs: END_MS, ...onSecond, isr: [3, 2, 1] },
-    { type: 'traceCount', atMs: END_MS, event: 'LeaderElected', where: { strategy: 'unclean' }, atMost: 0 },
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 0 },
-    { type: 'logsAgree', atMs: END_MS, ...onFirst },
-    { type: 'logsAgree', atMs: END_MS, ...onSecond },
-    { type: 'noAcknowledgedRecordLost', atMs: END_MS },
-    { type: 'invariantsHold', atMs: END_MS },
+    { type: 'process', at: 'newTopic', machine: 'b1', is: 'running' },
+    { type: 'liveBrokers', at: 'newTopic', brokerIds: [1, 2, 3] },
+    { type: 'isr', at: 'newTopic', ...onSecond, isr: [3, 2] },
+    { type: 'isr', at: 'newTopic', topic: 'orders', partition: 3, isr: [3, 2] },
+    { type: 'leader', at: 'newTopic', ...onFirst, leader: 1, leaderEpoch: 0 },
+    { type: 'isr', at: 'newTopic', ...onFirst, isr: [1, 2, 3] },
+    { type: 'acknowledged', since: after('failure', 2000), at: 'newTopic', ...onFirst, acks: -1, atLeast: 3 },
+    { type: 'acknowledged', since: after('failure', 2000), at: 'newTopic', ...onSecond, acks: -1, atLeast: 2 },
+    { type: 'isr', at: 'repair', topic: 'later', partition: 0, isr: [1, 2, 3], anyOrder: true },
+    { type: 'isr', at: 'stop', ...onSecond, isr: [3, 2] },
+    { type: 'isr', at: 'end', ...onSecond, isr: [3, 2, 1], anyOrder: true },
+    { type: 'traceCount', at: 'end', event: 'LeaderElected', where: { strategy: 'unclean' }, atMost: 0 },
+    { type: 'traceCount', at: 'end', event: 'RecordsFailed', atMost: 0 },
+    { type: 'logsAgree', at: 'end', ...onFirst },
+    { type: 'logsAgree', at: 'end', ...onSecond },
+    { type: 'noAcknowledgedRecordLost', at: 'end' },
+    { type: 'invariantsHold', at: 'end' },
   ],
-  untilMs: END_MS,
-};
+  until: 'end',
+}));

@@ -3,9 +3,8 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { steadyProducer, threeBrokers } from '../format/building-blocks.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { story } from './story.ts';
-
-const JOIN_MS = 44_000;
-const END_MS = 100_000;
+import type { Cued } from '../format/cue.ts';
+import { builtIn } from './built-in.ts';
 
 const ASSIGNORS = { eager: 'RangeAssignor', cooperative: 'CooperativeStickyAssignor' } as const;
 type Group = keyof typeof ASSIGNORS;
@@ -37,7 +36,7 @@ function membersOf(group: Group): { name: string; config: ConsumerSpec }[] {
  * A third member joins each of two groups. The eager group stops until all members have rejoined, while the cooperative
  * group keeps consuming.
  */
-export const rebalance: Scenario = {
+export const rebalance: Scenario = builtIn(() => ({
   format: 1,
   name: 'rebalance',
   title: { en: 'Eager and cooperative rebalancing', ko: 'eager 리밸런싱과 cooperative 리밸런싱' },
@@ -47,9 +46,13 @@ export const rebalance: Scenario = {
     producers: [{ name: 'producer-1', config: steadyProducer(3) }],
     consumers: [...membersOf('eager'), ...membersOf('cooperative')],
   }),
+  cues: {
+    join: { when: "processed('eager-2') > 0 && processed('coop-2') > 0", notBeforeMs: 44_000 },
+    end: { after: 'join', event: 'RecordsConsumed client=coop-3', notBeforeMs: 100_000 },
+  },
   commands: [
-    { atMs: JOIN_MS, command: { type: 'addConsumer', name: 'eager-3', config: member('eager') } },
-    { atMs: JOIN_MS, command: { type: 'addConsumer', name: 'coop-3', config: member('cooperative') } },
+    { at: 'join', command: { type: 'addConsumer', name: 'eager-3', config: member('eager') } },
+    { at: 'join', command: { type: 'addConsumer', name: 'coop-3', config: member('cooperative') } },
   ],
   ...story({
     summary: {
@@ -65,14 +68,14 @@ export const rebalance: Scenario = {
         },
       },
       {
-        atMs: 44_100,
+        at: { after: 'join', event: 'ProcessStarting' },
         text: {
           en: 'A third member joins each group, which starts a rebalance. All members must rejoin, and a slow member does so only at its next poll.',
           ko: '각 그룹에 세 번째 멤버가 참여해 리밸런싱이 시작됩니다. 모든 멤버가 다시 참여해야 하며, 느린 멤버는 다음 poll 때에야 참여합니다.',
         },
       },
       {
-        atMs: 53_500,
+        at: { when: "count('PartitionsRevoked group=eager') == 2" },
         pauses: true,
         text: {
           en: 'The eager group (RangeAssignor) has revoked all its partitions and reads nothing. The cooperative group (CooperativeStickyAssignor) keeps reading.',
@@ -80,21 +83,21 @@ export const rebalance: Scenario = {
         },
       },
       {
-        atMs: 55_500,
+        at: { event: 'PartitionsAssigned client=eager-3' },
         text: {
           en: 'The eager group has new assignments and continues from its committed offsets. The cooperative group keeps its partitions while it waits for its slow member.',
           ko: 'eager 그룹은 파티션을 새로 할당받아 커밋된 오프셋부터 이어서 읽습니다. cooperative 그룹은 느린 멤버를 기다리는 동안에도 파티션을 유지합니다.',
         },
       },
       {
-        atMs: 75_500,
+        at: { event: 'PartitionsRevoked group=cooperative partitions=orders-3' },
         text: {
           en: 'In the cooperative group, only orders-3 is revoked. Assigning it takes a second rebalance.',
           ko: 'cooperative 그룹에서는 orders-3만 반납됩니다. 이를 할당하려면 리밸런싱이 한 번 더 필요합니다.',
         },
       },
       {
-        atMs: 90_500,
+        at: { event: 'PartitionsAssigned client=coop-3 partitions=orders-3' },
         text: {
           en: 'The new member gets orders-3. It took two rebalances, but the other three partitions never changed owner.',
           ko: '새 멤버가 orders-3을 맡습니다. 리밸런싱은 두 번 일어났지만 나머지 세 파티션의 담당은 바뀌지 않았습니다.',
@@ -108,8 +111,8 @@ export const rebalance: Scenario = {
     ...movedBy('cooperative', { revocations: { atLeast: 1, atMost: 1 }, generations: 3 }),
     {
       type: 'traceCount',
-      sinceMs: JOIN_MS,
-      atMs: END_MS,
+      since: 'join',
+      at: 'end',
       event: 'PartitionsAssigned',
       where: { client: 'coop-3', partitions: [] },
       atLeast: 1,
@@ -117,8 +120,8 @@ export const rebalance: Scenario = {
     },
     {
       type: 'inOrder',
-      sinceMs: JOIN_MS,
-      atMs: END_MS,
+      since: 'join',
+      at: 'end',
       events: [
         { event: 'GroupRebalanceStarted', where: { groupId: 'eager', reason: 'memberJoined' } },
         { event: 'PartitionsRevoked', where: { client: 'eager-1' } },
@@ -130,8 +133,8 @@ export const rebalance: Scenario = {
     },
     {
       type: 'inOrder',
-      sinceMs: JOIN_MS,
-      atMs: END_MS,
+      since: 'join',
+      at: 'end',
       events: [
         { event: 'PartitionsAssigned', where: { client: 'coop-3', partitions: [] } },
         { event: 'PartitionsRevoked', where: { client: 'coop-2', partitions: ['orders-3'] } },
@@ -141,8 +144,8 @@ export const rebalance: Scenario = {
     // While the fast eager member waits for the slow one, the fast cooperative member keeps consuming.
     {
       type: 'inOrder',
-      sinceMs: JOIN_MS,
-      atMs: END_MS,
+      since: 'join',
+      at: 'end',
       events: [
         { event: 'PartitionsRevoked', where: { client: 'eager-1' } },
         { event: 'RecordsConsumed', where: { client: 'coop-1' } },
@@ -150,11 +153,11 @@ export const rebalance: Scenario = {
         { event: 'PartitionsAssigned', where: { client: 'eager-1' } },
       ],
     },
-    { type: 'traceCount', atMs: END_MS, event: 'PartitionsRevoked', where: { client: 'coop-1' }, atMost: 0 },
-    { type: 'invariantsHold', atMs: END_MS },
+    { type: 'traceCount', at: 'end', event: 'PartitionsRevoked', where: { client: 'coop-1' }, atMost: 0 },
+    { type: 'invariantsHold', at: 'end' },
   ],
-  untilMs: END_MS,
-};
+  until: 'end',
+}));
 
 function movedBy(
   group: Group,
@@ -162,13 +165,13 @@ function movedBy(
     readonly revocations: { readonly atLeast: number; readonly atMost: number };
     readonly generations: number;
   },
-): readonly Claim[] {
-  const since = { sinceMs: JOIN_MS, atMs: END_MS } as const;
+): readonly Cued<Claim>[] {
+  const since = { since: 'join', at: 'end' } as const;
   return [
     { type: 'traceCount', ...since, event: 'PartitionsRevoked', where: { group }, ...expected.revocations },
     {
       type: 'traceCount',
-      atMs: END_MS,
+      at: 'end',
       event: 'GroupAssigned',
       where: { groupId: group, generationId: expected.generations },
       atLeast: 1,

@@ -2,57 +2,50 @@ import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
+import { after, type Cued } from '../format/cue.ts';
+import { builtIn } from './built-in.ts';
 
 const BROKERS = [1, 2, 3] as const;
-const FIRST_MS = 24_000;
-/** The time between two brokers' SIGTERMs, in which one stops, restarts, catches up and rejoins every ISR. */
-const TURN_MS = 24_000;
-const DOWN_MS = 8000;
-const PREFERRED_MS = FIRST_MS + BROKERS.length * TURN_MS;
-const END_MS = PREFERRED_MS + 12_000;
+const ALL_IN_SYNC = "size(isr('orders-0')) == 3 && size(isr('orders-1')) == 3 && size(isr('orders-2')) == 3";
 
 /** Returns the operator's steps for one broker: stop it, confirm that it is down, start it and wait for full ISRs. */
-function turnOf(brokerId: number): readonly TimedCommand[] {
+function turnOf(brokerId: number): readonly Cued<TimedCommand>[] {
   const machine = `b${brokerId}`;
   return [
-    { atMs: stopMs(brokerId), command: { type: 'stopProcess', machine } },
-    { atMs: stopMs(brokerId) + DOWN_MS, command: { type: 'start', machine } },
+    { at: `stop${brokerId}`, command: { type: 'stopProcess', machine } },
+    { at: `start${brokerId}`, command: { type: 'start', machine } },
   ];
 }
 
-function stopMs(brokerId: number): number {
-  return FIRST_MS + BROKERS.indexOf(brokerId as 1) * TURN_MS;
-}
-
-function claimsOf(brokerId: number): readonly Claim[] {
-  const downMs = stopMs(brokerId) + DOWN_MS;
-  const nextMs = stopMs(brokerId) + TURN_MS;
+function claimsOf(brokerId: number): readonly Cued<Claim>[] {
+  const down = `start${brokerId}`;
+  const next = brokerId === BROKERS.length ? 'election' : `stop${brokerId + 1}`;
   const others = BROKERS.filter((id) => id !== brokerId);
   return [
-    { type: 'liveBrokers', atMs: downMs, brokerIds: others },
-    { type: 'isr', atMs: downMs, topic: 'orders', partition: brokerId - 1, isr: others, anyOrder: true },
+    { type: 'liveBrokers', at: down, brokerIds: others },
+    { type: 'isr', at: down, topic: 'orders', partition: brokerId - 1, isr: others, anyOrder: true },
     {
       type: 'traceCount',
-      sinceMs: stopMs(brokerId),
-      atMs: downMs,
+      since: `stop${brokerId}`,
+      at: down,
       event: 'ProcessExited',
       where: { host: `b${brokerId}`, reason: 'SIGTERM' },
       atLeast: 1,
       atMost: 1,
     },
     // Records are still accepted, committed and consumed while the broker is down.
-    { type: 'acknowledged', sinceMs: downMs, atMs: nextMs, topic: 'orders', acks: -1, atLeast: 40 },
+    { type: 'acknowledged', since: down, at: next, topic: 'orders', acks: -1, atLeast: 40 },
     {
       type: 'traceCount',
-      sinceMs: downMs,
-      atMs: nextMs,
+      since: down,
+      at: next,
       event: 'RecordsConsumed',
       where: { client: 'consumer-1' },
       atLeast: 10,
     },
-    ...[0, 1, 2].map((partition): Claim => ({
+    ...[0, 1, 2].map((partition): Cued<Claim> => ({
       type: 'isr',
-      atMs: nextMs,
+      at: next,
       topic: 'orders',
       partition,
       isr: BROKERS,
@@ -62,7 +55,7 @@ function claimsOf(brokerId: number): readonly Claim[] {
 }
 
 /** Restarts every broker in turn under load. This repeats the recorded timeline `controlled-shutdown` three times. */
-export const rollingRestart: Scenario = {
+export const rollingRestart: Scenario = builtIn((mode) => ({
   format: 1,
   name: 'rolling-restart',
   title: { en: 'Rolling restart', ko: '롤링 재시작' },
@@ -72,9 +65,19 @@ export const rollingRestart: Scenario = {
     producers: [{ name: 'producer-1', config: steadyProducer(4) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
+  cues: {
+    stop1: { event: 'RecordsConsumed', notBeforeMs: 24_000 },
+    start1: { after: 'stop1', event: 'ProcessExited', when: '!has(brokers(), 1)', notBeforeMs: 32_000 },
+    stop2: { after: 'start1', when: ALL_IN_SYNC, notBeforeMs: 48_000 },
+    start2: { after: 'stop2', event: 'ProcessExited', when: '!has(brokers(), 2)', notBeforeMs: 56_000 },
+    stop3: { after: 'start2', when: ALL_IN_SYNC, notBeforeMs: 72_000 },
+    start3: { after: 'stop3', event: 'ProcessExited', when: '!has(brokers(), 3)', notBeforeMs: 80_000 },
+    election: { after: 'start3', when: ALL_IN_SYNC, notBeforeMs: 96_000 },
+    end: { after: 'election', afterMs: 12_000 },
+  },
   commands: [
     ...BROKERS.flatMap(turnOf),
-    { atMs: PREFERRED_MS, command: { type: 'electLeaders', electionType: 'PREFERRED', topic: 'orders', partition: 2 } },
+    { at: 'election', command: { type: 'electLeaders', electionType: 'PREFERRED', topic: 'orders', partition: 2 } },
   ],
   ...story({
     summary: {
@@ -90,43 +93,49 @@ export const rollingRestart: Scenario = {
         },
       },
       {
-        atMs: 27_000,
+        at: { after: 'stop1', event: 'LeaderElected partition=0 leader=2', when: 'now() >= 2' },
         pauses: true,
         text: {
-          en: 'Broker 1 is shutting down gracefully (SIGTERM). It asked the controller to move its leadership first, so there is no session timeout to wait for. The producer retries at the new leader.',
+          en: 'Broker 1 shuts down gracefully (SIGTERM). It asked the controller to move its leadership first, so there is no session timeout to wait for. The producer retries at the new leader.',
           ko: '브로커 1이 정상 종료 중입니다(SIGTERM). 먼저 컨트롤러에 리더 이전을 요청했으므로 세션 타임아웃을 기다릴 필요가 없습니다. 프로듀서는 새 리더에 재시도합니다.',
         },
       },
       {
-        atMs: 32_100,
+        at: { after: 'start1', event: 'ProcessStarting' },
         text: {
           en: 'Broker 1 restarts. With min.insync.replicas=2, only one of three replicas may be missing, so the next broker waits until broker 1 is in sync again.',
           ko: '브로커 1이 재시작합니다. min.insync.replicas=2에서는 복제본 3개 중 1개만 빠질 수 있으므로, 다음 브로커는 브로커 1이 다시 동기화될 때까지 기다립니다.',
         },
       },
       {
-        atMs: 48_100,
+        at: after('stop2', 100),
         text: {
           en: 'Broker 1 is in sync again. Now broker 2 shuts down and restarts.',
           ko: '브로커 1이 다시 동기화되었습니다. 이제 브로커 2를 정상 종료하고 재시작합니다.',
         },
       },
       {
-        atMs: 72_100,
-        text: {
-          en: 'Broker 3 is last. It is also the controller, so another broker takes over that role.',
-          ko: '마지막은 브로커 3입니다. 컨트롤러이기도 하므로 다른 브로커가 그 역할을 이어받습니다.',
-        },
+        at: after('stop3', 100),
+        text:
+          mode === 'kraft'
+            ? {
+                en: 'Broker 3 is last. The controllers run on machines of their own, so the restarts do not affect them.',
+                ko: '마지막은 브로커 3입니다. 컨트롤러는 별도의 머신에서 실행되므로 재시작의 영향을 받지 않습니다.',
+              }
+            : {
+                en: 'Broker 3 is last. It is also the controller, so another broker takes over that role.',
+                ko: '마지막은 브로커 3입니다. 컨트롤러이기도 하므로 다른 브로커가 그 역할을 이어받습니다.',
+              },
       },
       {
-        atMs: 93_500,
+        at: { after: 'start3', when: ALL_IN_SYNC },
         text: {
           en: 'All replicas are in sync again, but broker 3 is not the leader of any partition.',
           ko: '모든 복제본이 다시 동기화되었지만, 브로커 3이 리더인 파티션은 없습니다.',
         },
       },
       {
-        atMs: 103_000,
+        at: { when: "leader('orders-2') == 3 && now() > 4" },
         text: {
           en: 'A preferred leader election makes broker 3 the leader of orders-2 again. No write has failed.',
           ko: '선호 리더 선출로 브로커 3이 다시 orders-2의 리더가 되었습니다. 실패한 쓰기는 없습니다.',
@@ -137,23 +146,23 @@ export const rollingRestart: Scenario = {
   claims: [
     ...BROKERS.flatMap(claimsOf),
     // Every election was a controlled handover, not the result of a failure.
-    { type: 'traceCount', atMs: END_MS, event: 'LeaderElected', where: { strategy: 'controlledShutdown' }, atLeast: 3 },
-    { type: 'traceCount', atMs: END_MS, event: 'LeaderElected', where: { strategy: 'offline' }, atMost: 0 },
-    { type: 'controller', atMs: END_MS, epochAtLeast: 2 },
-    { type: 'leader', atMs: PREFERRED_MS, topic: 'orders', partition: 2, leader: 1 },
-    ...[0, 1, 2].map((partition): Claim => ({
+    { type: 'traceCount', at: 'end', event: 'LeaderElected', where: { strategy: 'controlledShutdown' }, atLeast: 3 },
+    { type: 'traceCount', at: 'end', event: 'LeaderElected', where: { strategy: 'offline' }, atMost: 0 },
+    { type: 'controller', at: 'end', epochAtLeast: mode === 'kraft' ? 1 : 2 },
+    { type: 'leader', at: 'election', topic: 'orders', partition: 2, leader: 1 },
+    ...[0, 1, 2].map((partition): Cued<Claim> => ({
       type: 'leader',
-      atMs: END_MS,
+      at: 'end',
       topic: 'orders',
       partition,
       leader: partition + 1,
     })),
     // No record fails or is lost.
-    { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 0 },
-    { type: 'acknowledged', atMs: END_MS, topic: 'orders', acks: -1, atLeast: 300 },
-    ...[0, 1, 2].map((partition): Claim => ({ type: 'logsAgree', atMs: END_MS, topic: 'orders', partition })),
-    { type: 'noAcknowledgedRecordLost', atMs: END_MS },
-    { type: 'invariantsHold', atMs: END_MS },
+    { type: 'traceCount', at: 'end', event: 'RecordsFailed', atMost: 0 },
+    { type: 'acknowledged', at: 'end', topic: 'orders', acks: -1, atLeast: 300 },
+    ...[0, 1, 2].map((partition): Cued<Claim> => ({ type: 'logsAgree', at: 'end', topic: 'orders', partition })),
+    { type: 'noAcknowledgedRecordLost', at: 'end' },
+    { type: 'invariantsHold', at: 'end' },
   ],
-  untilMs: END_MS,
-};
+  until: 'end',
+}));

@@ -45,7 +45,7 @@ export const MAX_SCENARIO_CHARS = 2_000_000;
 
 const inBothLanguages = (max: number): Parser<{ readonly en: string; readonly ko: string }> =>
   object({ en: text({ max }), ko: text({ max }) });
-export const timedCommand: Parser<TimedCommand> = object({ atMs: instantMs, command: commandParser });
+const timedCommand: Parser<TimedCommand> = object({ atMs: instantMs, command: commandParser });
 
 const topicSpec = object({
   topic: text({ min: 1, max: LIMITS.nameChars }),
@@ -195,8 +195,14 @@ export function parseScenario(value: unknown): Parsed<Scenario> {
   return parseWith(scenarioParser, value);
 }
 
-/** Parses the text of a scenario file. */
+/** Parses the text of a scenario file that has no cues. */
 export function parseScenarioText(source: string): Parsed<Scenario> {
+  const json = parseScenarioJson(source);
+  return json.ok ? parseScenario(json.value) : json;
+}
+
+/** Returns the JSON value in the text of a scenario file. */
+export function parseScenarioJson(source: string): Parsed<unknown> {
   if (source.length > MAX_SCENARIO_CHARS)
     return parseFailure('', `the file has ${source.length} characters; at most ${MAX_SCENARIO_CHARS} are allowed`);
   const json = unwrapJson(source);
@@ -209,5 +215,5 @@ export function parseScenarioText(source: string): Parsed<Scenario> {
   } catch (error) {
     return parseFailure('', `invalid JSON: ${error instanceof Error ? error.message : 'unknown error'}`);
   }
-  return parseScenario(value);
+  return { ok: true, value };
 }

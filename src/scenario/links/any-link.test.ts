@@ -7,7 +7,7 @@ import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 import { highWatermark } from '../../lessons/course/commits/high-watermark.ts';
 import { ALL_LESSONS } from '../../lessons/course/course.ts';
 import { decodeLessonLink, encodeLessonLink } from '../../lessons/lesson-link.ts';
-import { runOfLesson } from '../../lessons/lesson-run.ts';
+import { lessonRun } from '../../lessons/play-lesson.test-support.ts';
 import { builtInScenarios } from '../built-in/built-in-scenarios.ts';
 import { commandsOf } from '../../runtime/api/script.ts';
 import { decodeLink, encodeLink } from './link.ts';
@@ -214,7 +214,7 @@ describe('arbitrary links', () => {
       const again = encodeLessonLink(decoded.lesson, decoded.seed);
       expect(again).toMatch(/^#\/1\/lesson\/[\w~?&=-]+$/);
       expect(decodeLessonLink(again)).toEqual(decoded);
-      return link.includes('~') ? [runOfLesson(decoded.lesson, decoded.seed)] : [];
+      return link.includes('~') ? [lessonRun(decoded.lesson, decoded.seed)] : [];
     });
     expect(runs.length).toBeGreaterThan(20);
     for (const run of someOf(runs, 8)) playALittle(run);

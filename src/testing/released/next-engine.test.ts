@@ -14,7 +14,7 @@ import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { decodeLessonLink } from '../../lessons/lesson-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
-import { runOfLesson } from '../../lessons/lesson-run.ts';
+import { lessonRun } from '../../lessons/play-lesson.test-support.ts';
 import { scenarioOfRun } from '../../scenario/links/exported-scenario.ts';
 
 /** What release c74dcc64 left must also open in a later engine, whose version and timing constants differ. */
@@ -88,7 +88,7 @@ test('a siteReload whose flush numbers do not fit plays as a plain power cut', (
 function runOf(link: string): SharedRun {
   const decoded = link.startsWith('#/1/lesson/') ? decodeLessonLink(link) : decodeLink(link);
   if (!decoded.ok) throw new Error(decoded.reason);
-  return 'run' in decoded ? decoded.run : runOfLesson(decoded.lesson, decoded.seed);
+  return 'run' in decoded ? decoded.run : lessonRun(decoded.lesson, decoded.seed);
 }
 
 function replay(run: SharedRun) {

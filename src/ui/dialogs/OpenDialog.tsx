@@ -1,12 +1,13 @@
-import { useDeferredValue, useMemo, useState } from 'react';
+import { useDeferredValue, useState } from 'react';
 import { noteStrings } from '../../kafka-tools/import/import-notes.ts';
-import { parseImport, type ImportResult } from '../../app/files/parse-import.ts';
+import type { ImportResult } from '../../app/files/parse-import.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { isRecording } from '../../scenario/recording/recording.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
+import { useImport } from './use-import.ts';
 
 /** A longer recording is not put into the text area, where it would freeze the page. */
 const MAX_SHOWN_RECORDING_CHARS = 100_000;
@@ -18,10 +19,7 @@ export function OpenDialog() {
   const [text, setText] = useState(() => playground.store.getState().uiState.given);
   const [withProducers, setWithProducers] = useState(true);
   const read = useDeferredValue(text);
-  const given = useMemo(
-    () => (read.trim() === '' ? null : parseImport(read, { withProducers })),
-    [read, withProducers],
-  );
+  const { given, isResolving } = useImport(read, withProducers);
   const open = (): void => {
     if (given?.ok !== true) return;
     setUiState(playground.store, { dialog: null });
@@ -54,6 +52,11 @@ export function OpenDialog() {
           />
           <span>{strings.openProducers}</span>
         </label>
+      ) : null}
+      {isResolving ? (
+        <p className="note" role="status">
+          {strings.openResolving}
+        </p>
       ) : null}
       {given === null ? null : given.ok ? <ImportPreview given={given} /> : <ImportError given={given} />}
     </Modal>

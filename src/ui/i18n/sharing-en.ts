@@ -35,6 +35,7 @@ export const sharingEn = {
   openText: 'Scenario, link, or Kafka tool output',
   openFile: 'Choose a file…',
   openNoText: (name: string) => `${name} is not a text file, or is too large for a scenario.`,
+  openResolving: 'Playing the scenario to find the events that it waits for…',
   openProducers: 'Add producers to generate traffic',
   openCounts: (count: { brokers: number; topics: number; partitions: number; clients: number; commands: number }) =>
     `${counted(count.brokers, 'broker')}, ${counted(count.topics, 'topic')} with ${counted(count.partitions, 'partition')}, ${counted(count.clients, 'client')}, ${counted(count.commands, 'command')}.`,

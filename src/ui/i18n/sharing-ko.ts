@@ -37,6 +37,7 @@ export const sharingKo: Dictionary['sharing'] = {
   openText: '시나리오, 링크 또는 카프카 도구의 출력',
   openFile: '파일 선택…',
   openNoText: (name) => `${name}: 텍스트가 아니거나 시나리오로는 너무 깁니다.`,
+  openResolving: '기다리는 이벤트의 시각을 찾기 위해 시나리오를 실행하는 중…',
   openProducers: '트래픽을 만들 프로듀서 추가',
   openCounts: (count) =>
     `브로커 ${count.brokers}개, 토픽 ${count.topics}개(파티션 ${count.partitions}개), 클라이언트 ${count.clients}개, 명령 ${count.commands}개.`,

@@ -7,6 +7,7 @@ import { positionInCourse } from '../../lessons/position-in-course.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { SeedChoice } from './SeedChoice.tsx';
+import { inMode } from '../../lessons/modes.ts';
 
 interface HandoutProps {
   readonly language: 'en' | 'ko';
@@ -63,7 +64,8 @@ interface HandoutChapterProps {
 }
 
 function HandoutChapter({ chapter, language, seed }: HandoutChapterProps) {
-  const address = (lesson: Lesson): string => pageAddress() + encodeLessonLink(lesson, seed ?? lesson.run.seed);
+  const address = (lesson: Lesson): string =>
+    pageAddress() + encodeLessonLink(inMode(lesson, 'kraft'), seed ?? lesson.run.seed);
   return (
     <section>
       <h3>{chapter.title[language]}</h3>

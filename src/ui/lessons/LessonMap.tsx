@@ -6,7 +6,8 @@ import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
-import { useGuide, useLocalize, useLessons } from './use-lesson.ts';
+import { useLocalize, useLessons } from './use-lesson.ts';
+import { startCourseLesson } from './start-lesson.ts';
 
 /** Lists all lessons in course order or by question. */
 export function LessonMap() {
@@ -74,12 +75,8 @@ interface MapEntryProps {
 function MapEntry({ lesson, number, order, isFinished }: MapEntryProps) {
   const { playground } = usePage();
   const strings = useStrings().lessons;
-  const guide = useGuide();
   const inLanguage = useLocalize();
-  const open = (): void => {
-    setUiState(playground.store, { dialog: null });
-    guide.open(lesson);
-  };
+  const open = (): void => startCourseLesson(playground, lesson);
   const [first, second] = order === 'byOrder' ? [lesson.title, lesson.question] : [lesson.question, lesson.title];
   return (
     <button type="button" className={isFinished ? 'lesson-entry finished' : 'lesson-entry'} onClick={open}>

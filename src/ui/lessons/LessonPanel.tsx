@@ -3,7 +3,7 @@ import { canAdvance, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { firstStepOf, currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { inMode, modesOf } from '../../lessons/modes.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
-import { usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
@@ -12,6 +12,7 @@ import { Prediction } from './Prediction.tsx';
 import { Task } from './Task.tsx';
 import { useArrowKeys } from './use-arrow-keys.ts';
 import { useGuide, useLocalize, useLessons, useLessonText } from './use-lesson.ts';
+import { startCourseLesson, startLesson } from './start-lesson.ts';
 
 /** Shows the open lesson to the left of the cluster. */
 export function LessonPanel() {
@@ -60,7 +61,7 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
 /** Restarts the lesson in another mode, if it has one. */
 function ModeChoice({ open: { lesson, seed } }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
-  const guide = useGuide();
+  const { playground } = usePage();
   const modes = modesOf(lesson);
   return modes.length === 1 ? null : (
     <select
@@ -69,7 +70,11 @@ function ModeChoice({ open: { lesson, seed } }: { readonly open: OpenLesson }) {
       title={strings.mode}
       value={lesson.run.cluster.mode}
       onChange={({ currentTarget }) =>
-        guide.open(inMode(lesson, modes[currentTarget.selectedIndex] ?? lesson.run.cluster.mode), seed)
+        void startLesson(
+          playground,
+          inMode(lesson, modes[currentTarget.selectedIndex] ?? lesson.run.cluster.mode),
+          seed,
+        )
       }
     >
       {modes.map((mode) => (
@@ -144,6 +149,7 @@ function Statements({ open }: { readonly open: OpenLesson }) {
 function LessonFoot({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const guide = useGuide();
+  const { playground } = usePage();
   const isPrediction = open.steps[open.at]?.kind === 'prediction';
   const isLast = open.at === open.steps.length - 1;
   const may = canAdvance(open);
@@ -155,11 +161,7 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
         {strings.back}
       </button>
       {following === null ? null : (
-        <button
-          type="button"
-          className="btn pri"
-          onClick={() => guide.open(inMode(following, open.lesson.run.cluster.mode))}
-        >
+        <button type="button" className="btn pri" onClick={() => startCourseLesson(playground, following)}>
           <span className="lesson-next">{strings.nextLesson(inLanguage(following.title))}</span>
           <Icon name="next" size={13} />
         </button>

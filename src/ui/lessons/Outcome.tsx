@@ -91,7 +91,7 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
           <Prose text={inLanguage(lesson.remember)} />
         </p>
       </div>
-      <RecordedComparison lesson={lesson} />
+      <RecordedComparison lesson={lesson} openedUs={open.openedUs} />
       {lesson.simplified === undefined ? null : (
         <details className="lesson-more">
           <summary>{strings.simplified}</summary>

@@ -1,31 +1,34 @@
 import { useMemo } from 'react';
-import type { Lesson } from '../../lessons/format/lesson.ts';
-import { withSecondRecording } from '../../lessons/recorded/anchor.ts';
+import type { OpenLesson } from '../../lessons/open-lesson.ts';
+import { eventsShown, withSecondRecording } from '../../lessons/recorded/anchor.ts';
 import { alignTimelines } from '../../lessons/recorded/aligned-timelines.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useLocalize } from './use-lesson.ts';
 
 /** Shows a real cluster's timeline aligned with this run's, in a collapsed section. */
-export function RecordedComparison({ lesson }: { readonly lesson: Lesson }) {
+export function RecordedComparison({ lesson, openedUs }: Pick<OpenLesson, 'lesson' | 'openedUs'>) {
   const inLanguage = useLocalize();
   const second = useMemo(() => withSecondRecording(lesson), [lesson]);
   if (lesson.run.cluster.mode !== 'zookeeper') return null;
   return (
     <>
-      {lesson.recorded === undefined ? null : <Timeline lesson={lesson} />}
+      {lesson.recorded === undefined ? null : <Timeline openedUs={openedUs} lesson={lesson} />}
       {second?.alsoRecorded === undefined ? null : (
-        <Timeline lesson={second} title={inLanguage(second.alsoRecorded.title)} />
+        <Timeline openedUs={openedUs} lesson={second} title={inLanguage(second.alsoRecorded.title)} />
       )}
     </>
   );
 }
 
-function Timeline({ lesson, title }: { readonly lesson: Lesson; readonly title?: string }) {
+function Timeline({ lesson, openedUs, title }: Pick<OpenLesson, 'lesson' | 'openedUs'> & { readonly title?: string }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const strings = useStrings().lessons;
   const language = usePlayground((state) => state.preferences.language);
   const events = usePlayground((state) => state.view.events);
-  const rows = useMemo(() => alignTimelines(servers, lesson, events, language), [servers, lesson, events, language]);
+  const rows = useMemo(
+    () => alignTimelines(servers, lesson, eventsShown(lesson, events, openedUs), language),
+    [servers, lesson, events, openedUs, language],
+  );
   return (
     <details className="lesson-more recorded">
       <summary>{title ?? strings.recorded}</summary>

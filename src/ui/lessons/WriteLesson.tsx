@@ -1,21 +1,20 @@
 import { useMachine } from '@xstate/react';
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
-import { ALL_LESSONS } from '../../lessons/course/course.ts';
+import { theCast } from '../../lessons/course/pieces/the-cast.ts';
 import { parseLessonText } from '../../lessons/parse-lesson.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
 import { saveFile } from '../interactions/save-file.ts';
 import { lessonCheck, type SeedError } from './lesson-check.ts';
-import { useGuide } from './use-lesson.ts';
+import { startLesson } from './start-lesson.ts';
+import { inMode } from '../../lessons/modes.ts';
 
 /** The lesson editor, which shows parse errors while typing, verifies the lesson by playing it, and opens it. */
 export function WriteLesson() {
   const { playground } = usePage();
   const strings = useStrings().lessons;
-  const guide = useGuide();
   const [text, setText] = useState(() => playground.store.getState().uiState.given);
   const read = useDeferredValue(text);
   const parsed = useMemo(() => (read.trim() === '' ? null : parseLessonText(read)), [read]);
@@ -24,8 +23,7 @@ export function WriteLesson() {
   const isPlaying = check.matches('playing');
   const play = (): void => {
     if (parsed?.ok !== true) return;
-    setUiState(playground.store, { dialog: null });
-    guide.open(parsed.lesson);
+    void startLesson(playground, parsed.lesson);
   };
   return (
     <Modal title={strings.write} submit={strings.play} disabled={parsed?.ok !== true} onSubmit={play}>
@@ -48,7 +46,11 @@ export function WriteLesson() {
       />
       <div className="lesson-map-foot">
         <TextFileButton onText={setText} />
-        <button type="button" className="btn" onClick={() => setText(JSON.stringify(ALL_LESSONS[0], null, 2))}>
+        <button
+          type="button"
+          className="btn"
+          onClick={() => setText(JSON.stringify(inMode(theCast, 'kraft'), null, 2))}
+        >
           {strings.template}
         </button>
         <button

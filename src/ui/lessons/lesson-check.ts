@@ -1,6 +1,7 @@
 import { assign, fromCallback, setup } from 'xstate';
 import type { LessonError } from '../../lessons/check-lesson.ts';
 import type { FromLessonWorker } from '../../app/lessons/lesson-worker.ts';
+import { newLessonWorker } from '../../app/lessons/resolve-in-worker.ts';
 
 export interface SeedError extends LessonError {
   /** The seed on which the error occurred, or null if it does not depend on one. */
@@ -25,10 +26,7 @@ type CheckEvent =
 
 /** Plays the lesson in a Worker, which is terminated when the state is exited. */
 const playing = fromCallback<CheckEvent, { readonly text: string }>(({ sendBack, input }) => {
-  const worker = new Worker(new URL('../../app/lessons/lesson-worker.ts', import.meta.url), {
-    type: 'module',
-    name: 'lesson',
-  });
+  const worker = newLessonWorker();
   worker.onmessage = ({ data }: MessageEvent<FromLessonWorker>) => sendBack({ type: 'workerMessage', message: data });
   worker.onerror = ({ message }) => {
     sendBack({ type: 'workerMessage', message: { type: 'failed', message } });
@@ -76,6 +74,7 @@ function applyMessage({ seed, problems, solvedS }: CheckResults, message: FromLe
       };
     case 'failed':
       return { problems: [...problems, { place: 'run', reason: message.message, seed }] };
+    case 'resolved':
     case 'over':
       return {};
   }

@@ -1,26 +1,29 @@
 import { decodeLessonLink } from '../../lessons/lesson-link.ts';
-import { runOfLesson } from '../../lessons/lesson-run.ts';
+import { prepareLesson } from '../../app/lessons/prepare-lesson.ts';
 import type { Playground } from '../../app/playground.ts';
 import type { DecodedLink } from '../../scenario/links/shared-run.ts';
 import { guideOf } from './guide.ts';
 import { hasSavedLesson, readSavedLesson } from './saved-lesson.ts';
 
 /** Decodes a lesson link into the run to start and a callback that opens the lesson once the page exists. */
-export function openLessonAddress(hash: string): {
+export async function openLessonAddress(hash: string): Promise<{
   readonly link: DecodedLink;
   readonly isUnsavedLesson?: boolean;
   readonly begin: (playground: Playground) => void;
-} {
+}> {
   const decoded = decodeLessonLink(hash);
   if (!decoded.ok) return { link: decoded, begin: () => undefined };
   const { lesson, seed } = decoded;
+  const run = await prepareLesson(lesson, seed);
+  if (!run.ok)
+    return { link: { ok: false, position: 0, reason: `${run.path} ${run.reason}`.trim() }, begin: () => undefined };
   const saved = hasSavedLesson() ? readSavedLesson() : null;
   return {
-    link: { ok: true, run: runOfLesson(lesson, seed) },
+    link: { ok: true, run: run.value },
     isUnsavedLesson:
       saved?.lesson.id !== lesson.id ||
       saved.seed !== seed ||
       saved.lesson.run.cluster.mode !== lesson.run.cluster.mode,
-    begin: (playground) => guideOf(playground).open(lesson, seed, true),
+    begin: (playground) => guideOf(playground).open(lesson, run.value, true),
   };
 }

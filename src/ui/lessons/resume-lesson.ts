@@ -2,6 +2,8 @@ import type { Playground } from '../../app/playground.ts';
 import { guideOf } from './guide.ts';
 import { readSavedLesson } from './saved-lesson.ts';
 import { stepsOf } from '../../lessons/steps.ts';
+import { openLesson } from '../../lessons/open-lesson.ts';
+import { runOfLesson } from '../../lessons/lesson-run.ts';
 
 /** Resumes the saved lesson after a reload, if the restored run belongs to it. */
 export function resumeLesson(playground: Playground): void {
@@ -17,7 +19,15 @@ export function resumeLesson(playground: Playground): void {
           run.seed === saved.seed &&
           run.scenario.cluster.mode === saved.lesson.run.cluster.mode
         )
-          guideOf(playground).resume({ ...saved, steps: stepsOf(saved.lesson) });
+          guideOf(playground).resume({
+            // An earlier release saved fewer fields, and its lessons all had `openMs`.
+            ...openLesson(
+              saved.lesson,
+              runOfLesson(saved.lesson, saved.seed, { ...run.scenario, openMs: saved.lesson.run.openMs ?? 0 }),
+            ),
+            ...saved,
+            steps: stepsOf(saved.lesson),
+          });
       },
       // The page already reports why the run is unavailable.
       () => undefined,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { solve } from '../../lessons/check-lesson.ts';
 import { lessonOf } from '../../lessons/course/course.ts';
-import { playToOpening } from '../../lessons/play-lesson.ts';
+import { playToOpening } from '../../lessons/play-lesson.test-support.ts';
 import type { View } from '../../projection/view.ts';
 import { builtInScenario } from '../../scenario/built-in/built-in-scenarios.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';

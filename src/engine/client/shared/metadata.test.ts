@@ -166,8 +166,8 @@ describe('node selection', () => {
     let connection = 0;
     return {
       context: {
-        nowUs: 0,
-        nowMs: 0,
+        nowUs: 1_000_000,
+        nowMs: 1000,
         draw: () => 1,
         allocate: (sizeBytes) => new Uint8Array(sizeBytes),
         codecs: NO_CODECS,

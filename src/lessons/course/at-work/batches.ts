@@ -39,10 +39,14 @@ export const batches: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 30_000,
+    open: {
+      when: 'round(metric("producer-1", "record-send-rate")) > 1 && metric("producer-1", "records-per-request-avg") == 1',
+      afterMs: 2000,
+    },
     speed: 2,
   },
   look: { selected: { kind: 'machine', host: 'producer-1' } },
+  reveals: ['producers'],
   situation: [
     {
       en: `The application produces {round(${RATE})} records per second.`,

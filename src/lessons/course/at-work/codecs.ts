@@ -57,9 +57,10 @@ export const codecs: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 30_000,
+    open: { when: 'count("BecameLeader") >= 4', afterMs: 6000 },
     speed: 5,
   },
+  reveals: ['producers'],
   situation: [
     {
       en: 'Four producers are waiting for text. Each is named after its compression codec and writes to its own topic.',

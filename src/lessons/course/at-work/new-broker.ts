@@ -1,5 +1,6 @@
 import { consumerOf, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { READING } from '../../format/openings.ts';
 
 const TO_ORDER = 'seconds("BrokerRegistered brokerId=3", "ReassignmentStarted topic=orders")';
 const toReplica = (partition: number): string =>
@@ -31,8 +32,9 @@ export const newBroker: Lesson = {
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],
-    openMs: 30_000,
+    open: READING,
   },
+  reveals: [],
   situation: [
     {
       en: 'Brokers {brokers()} host two partitions. Each broker has a replica of both.',
@@ -45,6 +47,7 @@ export const newBroker: Lesson = {
       ko: '곧 레코드가 더 많이 들어옵니다. 서비스를 멈추지 않고 세 번째 브로커를 넣어 일을 나누려 합니다.',
       general: true,
       at: 'producer-1',
+      reveals: ['producers'],
     },
   ],
   prediction: {

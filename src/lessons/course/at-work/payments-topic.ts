@@ -1,5 +1,6 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
 
 const IS_SAFE =
   'count("RecordsAcknowledged client=producer-1 acks=-1") > 0 && config("payments", "min.insync.replicas") == "2" && config("payments", "unclean.leader.election.enable") != "true"';
@@ -45,9 +46,10 @@ export const paymentsTopic: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 26_000,
+    open: WRITING,
   },
   search: true,
+  reveals: [],
   situation: [
     {
       en: 'Your team is about to store payments in this topic. It has {size(replicas("payments-0"))} replicas, and an acknowledged payment must never be lost.',
@@ -61,6 +63,7 @@ export const paymentsTopic: Lesson = {
       holds:
         'setting("producer-1", "acks") == 1 && config("payments", "min.insync.replicas") == "1" && config("payments", "unclean.leader.election.enable") == "true"',
       at: 'producer-1',
+      reveals: ['producers'],
     },
   ],
   prediction: {

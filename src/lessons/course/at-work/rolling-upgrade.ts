@@ -1,5 +1,6 @@
 import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson, Move } from '../../format/lesson.ts';
+import { READING } from '../../format/openings.ts';
 
 const BROKERS = [1, 2, 3] as const;
 const ELECTED = 'LeaderElected topic=orders partition=0';
@@ -47,9 +48,10 @@ export const rollingUpgrade: Lesson = {
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],
-    openMs: 30_000,
+    open: READING,
     speed: 2,
   },
+  reveals: [],
   situation: [
     {
       en: 'Broker {leader("orders-0")} is the leader of orders-0, and brokers {isr("orders-0")} are in sync.',
@@ -62,6 +64,7 @@ export const rollingUpgrade: Lesson = {
       ko: '오늘 밤 모든 브로커를 새 버전으로 바꿉니다. 그러려면 브로커를 재시작해야 하는데, 레코드는 계속 들어옵니다.',
       holds: 'metric("producer-1", "record-send-rate") > 0',
       at: 'producer-1',
+      reveals: ['producers'],
     },
     {
       en: 'A write with acks=all needs at least {config("orders", "min.insync.replicas")} in-sync replicas.',

@@ -3,6 +3,7 @@ import { oneBroker, orderProducer } from '../../../scenario/format/building-bloc
 import type { Lesson } from '../../format/lesson.ts';
 import { keptRunning } from '../../format/kept-running.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
+import type { Cued } from '../../../scenario/format/cue.ts';
 
 /** The names are short enough to fit in a client's box. */
 const GROUPS = { eager: 'RangeAssignor', coop: 'CooperativeStickyAssignor' } as const;
@@ -28,9 +29,9 @@ const membersOf = (group: Group): { name: string; config: ConsumerSpec }[] => [
 ];
 
 /** The third member exists but has never run. */
-const thirdOf = (group: Group): readonly TimedCommand[] => [
-  { atMs: 40_000, command: { type: 'addConsumer', name: `${group}-3`, config: member(group, 0) } },
-  { atMs: 40_100, command: { type: 'killProcess', machine: `${group}-3` } },
+const thirdOf = (group: Group): readonly Cued<TimedCommand>[] => [
+  { at: 'reading', command: { type: 'addConsumer', name: `${group}-3`, config: member(group, 0) } },
+  { at: { afterMs: 100 }, command: { type: 'killProcess', machine: `${group}-3` } },
 ];
 
 /** The stage shows an assignment only after the members have received it. */
@@ -52,9 +53,11 @@ export const whoStops: Lesson = {
       producers: [{ name: 'producer-1', config: orderProducer(3) }],
       consumers: [...membersOf('eager'), ...membersOf('coop')],
     }),
+    cues: { reading: { when: 'processed("eager-2") > 0 && processed("coop-2") > 0', afterMs: 5000 } },
     commands: [...thirdOf('eager'), ...thirdOf('coop')],
-    openMs: 44_000,
+    open: { event: 'ProcessKilled', afterMs: 4000 },
   },
+  reveals: ['consumers'],
   situation: [
     {
       en: 'Two groups read the {partitions("orders")} partitions of orders. Each has {members("eager")} members, and the second member is slow, taking {work("eager-2")} ms per record.',

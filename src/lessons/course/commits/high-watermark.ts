@@ -6,6 +6,7 @@ import {
   threeBrokers,
 } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { READING } from '../../format/openings.ts';
 
 /** Broker 3 has left the ISR, and the consumer has since read records written after the opening. */
 const WITHOUT_B3 =
@@ -28,8 +29,9 @@ export const highWatermark: Lesson = {
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],
-    openMs: 30_000,
+    open: READING,
   },
+  reveals: [],
   situation: [
     {
       en: 'Broker {leader("orders-0")} is the leader of orders-0, so every write goes to it first.',
@@ -48,6 +50,7 @@ export const highWatermark: Lesson = {
       ko: '컨슈머는 하이워터마크까지만 읽습니다.',
       holds: 'position("consumer-1", "orders-0") <= highWatermark("orders-0")',
       at: 'consumer-1',
+      reveals: ['consumers'],
     },
   ],
   prediction: {
@@ -126,6 +129,7 @@ export const highWatermark: Lesson = {
       holds:
         'logEndOffset("orders-0") > logEndOffset("orders-0", 3) && count("IsrChanged topic=orders partition=0") > 0',
       at: 'orders-0@b{leader("orders-0")}',
+      reveals: ['offsets'],
     },
     {
       en: `After ${SILENT_S} seconds without a Fetch request from broker 3, the leader removed it from the ISR. Brokers {isr("orders-0")} remain.`,

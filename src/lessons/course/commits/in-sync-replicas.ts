@@ -1,5 +1,6 @@
 import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
 
 const IN_AND_UP_TO_DATE = 'has(isr("orders-0"), 3) && logEndOffset("orders-0", 3) >= highWatermark("orders-0")';
 
@@ -20,8 +21,9 @@ export const inSyncReplicas: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 30_000,
+    open: WRITING,
   },
+  reveals: ['controlPlane'],
   situation: [
     {
       en: 'The ISR of orders-0 lists the replicas that keep up with the leader: brokers {isr("orders-0")}. It is stored in ZooKeeper.',
@@ -128,6 +130,7 @@ export const inSyncReplicas: Lesson = {
       ko: '기준은 레코드 수가 아니라 시간입니다. replica.lag.time.max.ms 동안 리더의 로그 끝을 한 번도 따라잡지 못한 팔로워를 뺍니다.',
       general: true,
       at: 'orders-0@b3',
+      reveals: ['offsets'],
     },
     {
       en: 'Broker 3 caught up and rejoined, so the ISR contains brokers {isr("orders-0")} again.',

@@ -29,12 +29,13 @@ export const nextFetchTells: Lesson = {
       consumers: [],
     }),
     commands: [
-      { atMs: 26_000, command: send('first') },
-      { atMs: 28_000, command: send('second') },
+      { at: { event: 'BecameLeader', afterMs: 3000 }, command: send('first') },
+      { at: { event: 'RecordsAcknowledged' }, command: send('second') },
     ],
-    openMs: 34_000,
+    open: { when: 'highWatermark("orders-0", 2) == 2', afterMs: 2000 },
     speed: 0.25,
   },
+  reveals: [],
   situation: [
     {
       en: 'Both replicas of orders-0 have {logEndOffset("orders-0")} records, all committed. Nothing is being written.',
@@ -48,6 +49,7 @@ export const nextFetchTells: Lesson = {
       ko: '브로커 2의 Fetch가 브로커 1에서 기다리고 있습니다. 아직 없는 오프셋 {logEndOffset("orders-0", 2)}(을)를 달라는 요청입니다.',
       holds: 'leader("orders-0") == 1 && logEndOffset("orders-0", 2) == logEndOffset("orders-0", 1)',
       at: 'orders-0@b2',
+      reveals: ['offsets'],
     },
   ],
   prediction: {

@@ -1,5 +1,6 @@
 import { consumerOf, controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { READING } from '../../format/openings.ts';
 
 const END = 'logEndOffset("orders-0")';
 const WRITTEN = 'sum("RecordsAcknowledged client=producer-1", "recordCount")';
@@ -30,8 +31,9 @@ export const pullNotPush: Lesson = {
       ],
     }),
     commands: [],
-    openMs: 32_000,
+    open: READING,
   },
+  reveals: ['consumers'],
   situation: [
     {
       en: 'Two consumers read orders-0 independently. Both are near the end of the log, at offsets {position("consumer-1", "orders-0")} and {position("consumer-2", "orders-0")}.',

@@ -1,5 +1,6 @@
 import { controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
 
 /** The first offset that broker 2 lacks when the lesson opens. */
 const MISSING = 'opening(logEndOffset("orders-0", 2))';
@@ -8,6 +9,7 @@ const SAME_THERE = `value("orders-0", ${MISSING}, 1) == value("orders-0", ${MISS
 export const uncleanElection: Lesson = {
   format: 1,
   id: 'unclean-election',
+  modes: ['zookeeper', 'kraft'],
   title: { en: 'Unclean leader election', ko: '언클린 리더 선출' },
   question: { en: 'What does an unclean leader election cost?', ko: '언클린 리더 선출을 하면 무엇을 잃을까요?' },
   run: {
@@ -19,17 +21,22 @@ export const uncleanElection: Lesson = {
       consumers: [],
     }),
     commands: [
-      { atMs: 30_000, command: { type: 'stopProcess', machine: 'b2' } },
-      { atMs: 40_000, command: { type: 'killProcess', machine: 'b1' } },
-      { atMs: 41_000, command: { type: 'start', machine: 'b2' } },
+      { at: WRITING, command: { type: 'stopProcess', machine: 'b2' } },
+      { at: { when: 'size(isr("orders-0")) == 1', afterMs: 8000 }, command: { type: 'killProcess', machine: 'b1' } },
+      { at: { afterMs: 1000 }, command: { type: 'start', machine: 'b2' } },
     ],
-    openMs: 54_000,
+    open: {
+      event: 'ProcessKilled',
+      when: 'leader("orders-0") == -1 && process("b2") == "running" && has(brokers(), 2)',
+      afterMs: 3000,
+    },
   },
+  reveals: [],
   situation: [
     {
       en: 'Broker 2 was down for a while. Broker 1 accepted writes alone, and then it failed too.',
       ko: '브로커 2가 한동안 꺼져 있었습니다. 브로커 1이 혼자 쓰기를 받다가 역시 다운되었습니다.',
-      holds: 'process("b1") == "killed" && isr("orders-0") == [1]',
+      holds: 'process("b1") == "killed" && !has(isr("orders-0"), 2)',
       at: 'orders-0@b1',
     },
     {
@@ -37,12 +44,14 @@ export const uncleanElection: Lesson = {
       ko: '브로커 2는 다시 실행 중입니다. 브로커 2의 로그는 {logEndOffset("orders-0", 2)}에서, 브로커 1의 로그는 {logEndOffset("orders-0", 1)}에서 끝납니다.',
       holds: 'process("b2") == "running" && logEndOffset("orders-0", 2) < logEndOffset("orders-0", 1)',
       at: 'orders-0@b2',
+      reveals: ['offsets'],
     },
     {
-      en: 'orders-0 has no leader: broker {isr("orders-0")} is the only member of the ISR, and it is down. Electing a leader from outside the ISR is called an unclean election.',
-      ko: 'orders-0에는 리더가 없습니다. ISR에는 브로커 {isr("orders-0")}뿐인데 다운되어 있습니다. ISR 밖에서 리더를 뽑는 것을 언클린 선출이라고 합니다.',
-      holds: 'leader("orders-0") == -1 && isr("orders-0") == [1]',
-      at: 'zookeeper',
+      en: 'orders-0 has no leader: broker 1 was the last member of the ISR, and it is down. Electing a leader from outside the ISR is called an unclean election.',
+      ko: 'orders-0에는 리더가 없습니다. ISR에 마지막까지 남아 있던 브로커 1이 다운되었기 때문입니다. ISR 밖의 복제본을 리더로 뽑는 것을 언클린 선출이라고 합니다.',
+      holds: 'leader("orders-0") == -1 && (isr("orders-0") == [1] || elr("orders-0") == [1])',
+      at: 'quorum',
+      reveals: ['controlPlane'],
     },
   ],
   prediction: {
@@ -124,8 +133,8 @@ export const uncleanElection: Lesson = {
     {
       en: 'Only replicas in the ISR are guaranteed to have every committed record. That is why Kafka was waiting for broker 1.',
       ko: '커밋된 레코드를 모두 가졌다고 믿을 수 있는 것은 ISR에 있는 복제본뿐입니다. 그래서 카프카는 브로커 1을 기다렸습니다.',
-      holds: 'opening(isr("orders-0")) == [1]',
-      at: 'zookeeper',
+      holds: '!has(opening(isr("orders-0")), 2)',
+      at: 'quorum',
     },
     {
       en: 'Broker 2 wrote new records starting at offset {opening(logEndOffset("orders-0", 2))}. Broker 1 had different records at those offsets.',

@@ -38,9 +38,13 @@ export const acks: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 28_000,
+    open: {
+      when: 'acknowledged("producer-0") > 0 && acknowledged("producer-1") > 0 && acknowledged("producer-all") > 0',
+      afterMs: 5000,
+    },
   },
   look: { partition: 'clicks-0' },
+  reveals: ['producers'],
   situation: [
     {
       en: 'Broker 1 is the leader of three partitions, and broker 2 replicates them. Each partition has its own producer.',

@@ -2,8 +2,6 @@ import type { Features } from '../../../engine/protocol/features.ts';
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Answer, Lesson, LessonRun, Move, Statement, Task } from '../../format/lesson.ts';
 
-const OPEN_MS = 33_500;
-
 /**
  * The KIP-101 scenario with three replicas. Records arrive every 15 seconds and fetches wait that long, so the last
  * acknowledged record stays above the followers' high watermarks while the learner acts. Broker 2 cannot reach broker
@@ -43,8 +41,15 @@ function runBy(features: Partial<Features>): LessonRun {
       ],
       consumers: [],
     }),
-    commands: [{ atMs: OPEN_MS - 500, command: { type: 'cutLink', from: 'b1', to: 'b2', oneWay: true } }],
-    openMs: OPEN_MS,
+    commands: [
+      {
+        at: {
+          when: 'acknowledged("producer-1") >= 2 && highWatermark("payments-0", 3) == logEndOffset("payments-0", 3) && waiting("producer-1") == 0',
+        },
+        command: { type: 'cutLink', from: 'b1', to: 'b2', oneWay: true },
+      },
+    ],
+    open: { event: 'LinkCut', afterMs: 400 },
   };
 }
 
@@ -119,6 +124,7 @@ export const beforeLeaderEpochs: Lesson = {
   title: { en: 'Data loss before leader epochs', ko: '리더에포크 도입 전의 데이터 유실' },
   question: { en: 'Why do records carry a leader epoch?', ko: '레코드에는 왜 리더에포크가 붙어 있을까요?' },
   run: runBy({ truncation: 'highWatermark', fencesLeaderEpochs: false, holdsBelowMinIsr: false }),
+  reveals: ['offsets'],
   situation: [
     {
       en: 'This cluster behaves like Kafka 0.10. When the leader changes, each follower truncates its log to its own high watermark.',
@@ -211,6 +217,7 @@ export const leaderEpochs: Lesson = {
   title: { en: 'The same failure with leader epochs', ko: '리더에포크가 있을 때의 같은 장애' },
   question: { en: 'How does a follower know what to truncate?', ko: '팔로워는 무엇을 잘라 낼지 어떻게 알까요?' },
   run: runBy({}),
+  reveals: ['epochs'],
   situation: [
     {
       en: 'The cluster and the cut network link are the same as in the previous lesson, but truncation now uses leader epochs. Each record carries the leader epoch in which it was written.',
@@ -223,6 +230,7 @@ export const leaderEpochs: Lesson = {
       ko: '이번에도 브로커 2에는 레코드가 {logEndOffset("payments-0", 2)}개 있지만, 커밋된 줄 아는 것은 {highWatermark("payments-0", 2)}개뿐입니다.',
       holds: 'highWatermark("payments-0", 2) < logEndOffset("payments-0", 2)',
       at: 'payments-0@b2',
+      reveals: ['offsets'],
     },
   ],
   prediction: {

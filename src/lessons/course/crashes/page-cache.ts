@@ -38,8 +38,9 @@ export const pageCache: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 23_500,
+    open: { when: 'acknowledged("producer-1") >= 20' },
   },
+  reveals: ['producers'],
   situation: [
     {
       en: 'There is one broker with one replica, and the producer uses acks=all. Broker 1 has acknowledged {acknowledged("producer-1")} records.',
@@ -52,6 +53,7 @@ export const pageCache: Lesson = {
       ko: '그 가운데 디스크에 있는 것은 처음 {flushedOffset("orders-0", 1)}개뿐입니다. 나머지는 페이지 캐시, 곧 운영체제의 메모리에 있고 나중에 디스크로 플러시됩니다.',
       holds: 'flushedOffset("orders-0", 1) < acknowledged("producer-1")',
       at: 'b1',
+      reveals: ['disk'],
     },
   ],
   prediction: {

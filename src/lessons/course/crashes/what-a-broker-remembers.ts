@@ -23,9 +23,15 @@ export const whatABrokerRemembers: Lesson = {
       producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [],
     }),
-    commands: [{ atMs: 35_500, command: { type: 'killProcess', machine: 'b2' } }],
-    openMs: 50_000,
+    commands: [
+      {
+        at: { when: 'checkpoint("orders-0", 2, "replication-offset-checkpoint") > 10', afterMs: 2000 },
+        command: { type: 'killProcess', machine: 'b2' },
+      },
+    ],
+    open: { when: 'size(isr("orders-0")) == 1', afterMs: 6000 },
   },
+  reveals: ['offsets'],
   situation: [
     {
       en: 'Broker 2 was killed, but its files are intact. Its log end offset for orders-0 is {logEndOffset("orders-0", 2)}.',
@@ -38,6 +44,7 @@ export const whatABrokerRemembers: Lesson = {
       ko: `로그 옆에는 replication-offset-checkpoint 파일이 있습니다. 적힌 값은 {${HIGH_WATERMARK}}입니다. 이 파일을 마지막으로 썼을 때의 하이워터마크입니다.`,
       holds: `${HIGH_WATERMARK} < logEndOffset("orders-0", 2) && ${HIGH_WATERMARK} > 0 && highWatermark("orders-0", 2) == ${HIGH_WATERMARK}`,
       at: 'orders-0@b2',
+      reveals: ['disk'],
     },
     {
       en: 'Broker 1 continued alone, and its log end offset is now {logEndOffset("orders-0", 1)}.',
@@ -119,6 +126,7 @@ export const whatABrokerRemembers: Lesson = {
       ko: '리더에포크는 리더가 바뀔 때마다 커지는 번호입니다. leader-epoch-checkpoint에는 리더에포크별 시작 오프셋이 적혀 있고, 팔로워는 이것으로 로그 불일치를 찾아냅니다.',
       general: true,
       at: 'b2',
+      reveals: ['epochs'],
     },
   ],
   remember: {

@@ -1,7 +1,7 @@
 import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
 
-const FILLED_MS = 30_000;
 const STARTED = 'count("ProcessStarting host=b3") > 0';
 const MISSED = 'opening(logEndOffset("orders-0")) - opening(logEndOffset("orders-0", 3))';
 
@@ -22,11 +22,12 @@ export const diskFull: Lesson = {
       producers: [{ name: 'producer-1', config: orderProducer(2) }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
-    commands: [{ atMs: FILLED_MS, command: { type: 'fillDisk', machine: 'b3' } }],
+    commands: [{ at: WRITING, command: { type: 'fillDisk', machine: 'b3' } }],
     // The supervisor has stopped restarting the broker by then.
-    openMs: 88_000,
+    open: { when: 'process("b3") == "stopped" && size(isr("orders-0")) == 2 && quiet("ProcessStarting host=b3") > 25' },
     speed: 2,
   },
+  reveals: [],
   situation: [
     {
       en: 'Broker 3’s disk is full. The broker halted, and it halted again each time it was restarted.',
@@ -45,6 +46,7 @@ export const diskFull: Lesson = {
       ko: '클라이언트는 계속 일합니다. 이 토픽은 동기화된 복제본이 둘이면 됩니다. 하나만 더 빠지면 쓰기가 멈춥니다.',
       holds: 'config("orders", "min.insync.replicas") == "2"',
       at: 'producer-1',
+      reveals: ['producers'],
     },
   ],
   prediction: {

@@ -1,8 +1,8 @@
 import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
+import { READING } from '../../format/openings.ts';
 
-const DEPLOY_MS = 36_000;
 const MEMBER: ConsumerSpec = {
   configs: {
     'auto.offset.reset': 'earliest',
@@ -36,13 +36,15 @@ export const lagAfterDeploy: Lesson = {
       ],
       consumers: [1, 2].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
     }),
+    cues: { deploy: READING },
     commands: [1, 2].map((i) => ({
-      atMs: DEPLOY_MS,
+      at: 'deploy',
       command: { type: 'alterConsumer', client: `consumer-${i}`, processingMs: 1000 },
     })),
-    openMs: 60_000,
+    open: { after: 'deploy', when: 'lag("billing") > 50' },
     speed: 2,
   },
+  reveals: ['consumers'],
   situation: [
     {
       en: 'A new version of billing was deployed. Its lag has been growing ever since and is now {lag("billing")} records.',
@@ -55,6 +57,7 @@ export const lagAfterDeploy: Lesson = {
       ko: '브로커는 전과 같아 보입니다. producer-1은 늘 그랬듯 초당 {round(metric("producer-1", "record-send-rate"))}개를 보냅니다.',
       holds: `round(${COME}) == 4 && process("b1") == "running"`,
       at: 'producer-1',
+      reveals: ['producers'],
     },
   ],
   prediction: {

@@ -42,13 +42,14 @@ export const lostWithAcks1: Lesson = {
       consumers: [],
     }),
     commands: [
-      { atMs: 22_000, command: { type: 'cutLink', from: 'b1', to: 'b2' } },
-      { atMs: 27_000, command: { type: 'killProcess', machine: 'b1' } },
-      { atMs: 28_000, command: { type: 'healLink', from: 'b1', to: 'b2' } },
-      { atMs: 37_000, command: { type: 'start', machine: 'b1' } },
+      { at: { event: 'RecordsAcknowledged', afterMs: 3000 }, command: { type: 'cutLink', from: 'b1', to: 'b2' } },
+      { at: { afterMs: 5000 }, command: { type: 'killProcess', machine: 'b1' } },
+      { at: { afterMs: 1000 }, command: { type: 'healLink', from: 'b1', to: 'b2' } },
+      { at: { event: 'BecameLeader', afterMs: 2000 }, command: { type: 'start', machine: 'b1' } },
     ],
-    openMs: 52_000,
+    open: { event: 'IsrExpanded added=1', when: 'size(isr("orders-0")) == 3', afterMs: 4000 },
   },
+  reveals: [],
   situation: [
     {
       en: 'Broker 1 crashed a while ago and has restarted. Broker {leader("orders-0")} is now the leader of orders-0, and all replicas are in sync.',
@@ -61,6 +62,7 @@ export const lostWithAcks1: Lesson = {
       ko: 'producer-1은 ack를 {acknowledged("producer-1")}번 받았고 오류는 {failed("producer-1")}번입니다. 그런데 orders-0은 오프셋 {logEndOffset("orders-0")}에서 끝납니다.',
       holds: 'acknowledged("producer-1") > logEndOffset("orders-0") && failed("producer-1") == 0',
       at: 'producer-1',
+      reveals: ['producers', 'offsets'],
     },
   ],
   prediction: {

@@ -1,5 +1,6 @@
 import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
 
 const REFUSED = 'ProduceRetried topic=orders error=NOT_ENOUGH_REPLICAS';
 const TIMEOUT_S = 'setting("producer-1", "delivery.timeout.ms") / 1000';
@@ -29,11 +30,15 @@ export const notEnoughReplicas: Lesson = {
       consumers: [],
     }),
     commands: [
-      { atMs: 32_000, command: { type: 'stopProcess', machine: 'b2' } },
-      { atMs: 33_000, command: { type: 'stopProcess', machine: 'b3' } },
+      { at: WRITING, command: { type: 'stopProcess', machine: 'b2' } },
+      { at: { afterMs: 1000 }, command: { type: 'stopProcess', machine: 'b3' } },
     ],
-    openMs: 42_000,
+    open: {
+      when: 'count("ProcessExited") == 2 && size(isr("orders-0")) == 1 && waiting("producer-1") > 5',
+      afterMs: 2000,
+    },
   },
+  reveals: [],
   situation: [
     {
       en: 'Brokers 2 and 3 were shut down for maintenance at the same time.',
@@ -46,6 +51,7 @@ export const notEnoughReplicas: Lesson = {
       ko: 'orders-0의 리더인 브로커 {leader("orders-0")}(은)는 살아 있습니다. 하지만 프로듀서에는 레코드 {waiting("producer-1")}개가 밀려 있습니다.',
       holds: 'leader("orders-0") == 1 && waiting("producer-1") > 5',
       at: 'producer-1',
+      reveals: ['producers'],
     },
     {
       en: 'Only {size(isr("orders-0"))} replica is in sync, and the topic requires {config("orders", "min.insync.replicas")} (min.insync.replicas).',

@@ -33,9 +33,10 @@ export const rebalanceStorm: Lesson = {
       consumers: [1, 2].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
     }),
     commands: [],
-    openMs: 60_000,
+    open: { when: 'generation("billing") > 3', afterMs: 2000 },
     speed: 2,
   },
+  reveals: ['consumers'],
   situation: [
     {
       en: 'Each rebalance starts a new generation, and billing is already at generation {generation("billing")}. Its members keep leaving and rejoining, which stops the whole group each time.',

@@ -1,5 +1,6 @@
 import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
 
 /** Broker 3 still cannot fetch from the leader of orders-0. */
 const STILL_APART = 'isCut("b1", "b3") && leader("orders-0") == 1';
@@ -22,12 +23,13 @@ export const underReplicated: Lesson = {
       consumers: [],
     }),
     commands: [
-      { atMs: 32_000, command: { type: 'stopProcess', machine: 'b3' } },
-      { atMs: 35_000, command: { type: 'cutLink', from: 'b1', to: 'b3' } },
-      { atMs: 36_000, command: { type: 'start', machine: 'b3' } },
+      { at: WRITING, command: { type: 'stopProcess', machine: 'b3' } },
+      { at: { event: 'ProcessExited' }, command: { type: 'cutLink', from: 'b1', to: 'b3' } },
+      { at: { afterMs: 1000 }, command: { type: 'start', machine: 'b3' } },
     ],
-    openMs: 52_000,
+    open: { event: 'IsrExpanded partition=1 added=3', when: 'size(isr("orders-1")) == 3', afterMs: 4000 },
   },
+  reveals: ['controlPlane'],
   situation: [
     {
       en: 'Broker 3 was restarted and is running. ZooKeeper lists brokers {brokers()} as registered.',

@@ -1,5 +1,6 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { ACKNOWLEDGED, kraftCluster, SLOW_MOTION_TIMEOUTS } from './cluster.ts';
+import { WRITING } from '../../format/openings.ts';
 
 const OLD = 'opening(controller())';
 const IS_REPLACED = `quorum() && controller() != ${OLD}`;
@@ -14,7 +15,8 @@ export const activeController: Lesson = {
     en: 'What happens when the active KRaft controller fails?',
     ko: 'KRaft의 액티브 컨트롤러에 장애가 나면 어떻게 될까요?',
   },
-  run: { seed: 42, cluster: kraftCluster(), commands: [], openMs: 30_000 },
+  run: { seed: 42, cluster: kraftCluster(), commands: [], open: WRITING },
+  reveals: ['controlPlane', 'quorum'],
   situation: [
     {
       en: 'Controller {controller()} is the active controller in epoch {controllerEpoch()}. The other two are standbys, which fetch its metadata log.',
@@ -27,6 +29,7 @@ export const activeController: Lesson = {
       ko: 'producer-1은 orders-0에 쓰고 있고, 그 리더는 브로커 1입니다.',
       holds: 'leader("orders-0") == 1 && acknowledged("producer-1") > 0',
       at: 'orders-0@b1',
+      reveals: ['producers'],
     },
   ],
   prediction: {

@@ -29,10 +29,11 @@ export const failoverCost: Lesson = {
       producers: [],
     }),
     commands: [],
-    openMs: 12_000,
+    open: { when: 'partitions() == 10 && unavailable() == 0', afterMs: 3000 },
     speed: 2,
   },
   modes: ['zookeeper', 'kraft'],
+  reveals: ['controlPlane'],
   situation: [
     {
       en: 'The cluster has {partitions()} partitions. This lesson runs in both modes, and the answer depends on the mode that you choose above.',
@@ -45,6 +46,7 @@ export const failoverCost: Lesson = {
       mode: 'kraft',
       holds: 'inQuorum() == 3',
       at: 'quorum',
+      reveals: ['quorum'],
     },
     {
       en: 'Broker {controller()} is the controller. The state of each partition is stored in its own znode in ZooKeeper.',

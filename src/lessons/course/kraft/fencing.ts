@@ -1,5 +1,6 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { kraftCluster, SLOW_MOTION_TIMEOUTS } from './cluster.ts';
+import { WRITING } from '../../format/openings.ts';
 
 const EXPIRED = '"BrokerSessionExpired brokerId=1"';
 const SESSION_S = `first(${EXPIRED}, "sessionTimeoutMs") / 1000`;
@@ -13,7 +14,8 @@ export const fencing: Lesson = {
     en: 'How does a KRaft controller notice that a broker has failed?',
     ko: 'KRaft 컨트롤러는 브로커의 장애를 어떻게 알아챌까요?',
   },
-  run: { seed: 44, cluster: kraftCluster(), commands: [], openMs: 30_000 },
+  run: { seed: 44, cluster: kraftCluster(), commands: [], open: WRITING },
+  reveals: ['controlPlane'],
   situation: [
     {
       en: 'Each broker registers with the active controller and then sends it heartbeats.',

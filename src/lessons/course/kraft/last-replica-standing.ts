@@ -1,6 +1,7 @@
 import { orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { kraftCluster, SLOW_MOTION_TIMEOUTS } from './cluster.ts';
+import { WRITING } from '../../format/openings.ts';
 
 const FEATURE = 'eligible.leader.replicas.version';
 const FROM_ELR = '"LeaderElected topic=orders strategy=eligible"';
@@ -27,14 +28,18 @@ export const lastReplicaStanding: Lesson = {
       producers: [{ name: 'producer-1', config: { ...orderProducer(1), keyCount: 0 } }],
     }),
     commands: [
-      { atMs: 18_000, command: { type: 'updateFeatures', levels: { [FEATURE]: 0 }, downgrade: 'safe' } },
-      { atMs: 30_000, command: { type: 'stopProcess', machine: 'b2' } },
-      { atMs: 35_000, command: { type: 'killProcess', machine: 'b1' } },
-      { atMs: 42_000, command: { type: 'start', machine: 'b2' } },
+      {
+        at: { event: 'BecameLeader' },
+        command: { type: 'updateFeatures', levels: { [FEATURE]: 0 }, downgrade: 'safe' },
+      },
+      { at: WRITING, command: { type: 'stopProcess', machine: 'b2' } },
+      { at: { event: 'ProcessExited', afterMs: 3000 }, command: { type: 'killProcess', machine: 'b1' } },
+      { at: { when: 'leader("orders-0") == -1' }, command: { type: 'start', machine: 'b2' } },
     ],
-    openMs: 50_000,
+    open: { event: 'ProcessKilled', when: 'leader("orders-0") == -1 && has(brokers(), 2)', afterMs: 2000 },
     speed: 2,
   },
+  reveals: ['elr'],
   situation: [
     {
       en: 'orders-0 has two replicas and min.insync.replicas=2. Broker 2 shut down and left the ISR, and then broker 1, the last in-sync replica, was killed.',
@@ -53,6 +58,7 @@ export const lastReplicaStanding: Lesson = {
       ko: '그런데도 컨트롤러는 ISR만 알기 때문에 파티션에 리더가 없습니다. 리더 자격 복제본(ELR)을 기록하는 기능이 여기서는 꺼져 있습니다.',
       holds: `leader("orders-0") == -1 && featureLevel("${FEATURE}") == 0`,
       at: 'orders-0',
+      reveals: ['controlPlane'],
     },
   ],
   prediction: {

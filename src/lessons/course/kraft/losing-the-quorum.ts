@@ -1,5 +1,6 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { ACKNOWLEDGED, kraftCluster, SLOW_MOTION_TIMEOUTS } from './cluster.ts';
+import { WRITING } from '../../format/openings.ts';
 
 /** The ids of the two standbys at the opening, among the controllers 101 to 103. */
 const LOW_STANDBY = '{max(101, 203 - opening(controller()))}';
@@ -15,7 +16,8 @@ export const losingTheQuorum: Lesson = {
     en: 'What still works without a majority of the controllers?',
     ko: '컨트롤러의 과반수가 없어도 되는 일은 무엇일까요?',
   },
-  run: { seed: 43, cluster: kraftCluster(), commands: [], openMs: 30_000, speed: 2 },
+  run: { seed: 43, cluster: kraftCluster(), commands: [], open: WRITING, speed: 2 },
+  reveals: ['controlPlane', 'quorum'],
   situation: [
     {
       en: 'Every metadata change needs a quorum: two of the three controllers. Controller {controller()} is active.',

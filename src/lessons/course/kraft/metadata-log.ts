@@ -13,7 +13,13 @@ export const metadataLog: Lesson = {
     en: 'Where does Kafka store its metadata without ZooKeeper?',
     ko: '주키퍼가 없으면 메타데이터는 어디에 저장될까요?',
   },
-  run: { seed: 41, cluster: kraftCluster({ producers: [] }), commands: [], openMs: 24_000 },
+  run: {
+    seed: 41,
+    cluster: kraftCluster({ producers: [] }),
+    commands: [],
+    open: { event: 'BecameLeader', afterMs: 3000 },
+  },
+  reveals: ['controlPlane', 'quorum'],
   situation: [
     {
       en: 'This cluster runs in KRaft mode. Three controllers store its metadata as records in a replicated log, __cluster_metadata.',

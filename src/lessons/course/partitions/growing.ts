@@ -1,5 +1,6 @@
 import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
 
 const NOW_IN = 'latest("RecordsAppended topic=orders role=leader", "partition")';
 const REFUSAL = 'CommandRefused error=InvalidPartitionsException';
@@ -26,8 +27,9 @@ export const growing: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 17_000,
+    open: WRITING,
   },
+  reveals: ['producers'],
   situation: [
     {
       en: 'Every record from producer-1 has the same key, {key("orders-0", 0)}. The records are related and must be read in order.',

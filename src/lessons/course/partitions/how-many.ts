@@ -42,11 +42,18 @@ export const howMany: Lesson = {
       consumers: [1, 2, 3, 4].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
     }),
     commands: [
-      { atMs: 32_000, command: { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 4 } } },
+      {
+        at: {
+          when: 'members("billing") == 4 && idle("billing") == 3 && committed("billing", "orders-0") > 0',
+          afterMs: 3000,
+        },
+        command: { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 4 } },
+      },
     ],
-    openMs: 44_000,
+    open: { when: 'round(metric("producer-1", "record-send-rate")) == 4 && lag("billing") > 10', afterMs: 2000 },
     speed: 5,
   },
+  reveals: ['producers'],
   situation: [
     {
       en: `Traffic has grown. producer-1 now sends {round(${COME})} records per second to orders-0, the only partition.`,
@@ -59,6 +66,7 @@ export const howMany: Lesson = {
       ko: `컨슈머는 레코드 하나를 {work("consumer-1")}ms 동안 처리하므로 초당 {round(${ONE_MANAGES}, 1)}개를 소화합니다. 그룹이 아직 처리하지 못한 레코드 수를 랙이라고 하는데, 벌써 {lag("billing")}입니다.`,
       holds: 'lag("billing") > 10',
       at: 'orders-0',
+      reveals: ['consumers'],
     },
     {
       en: 'The group billing has {members("billing")} members, and {idle("billing")} of them are idle.',

@@ -1,6 +1,7 @@
 import { consumerOf, oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
+import { READING } from '../../format/openings.ts';
 
 const MEMBER: ConsumerSpec = { ...consumerOf('orders'), group: 'billing' };
 /** The stage shows an assignment only after the members have received it from the coordinator. */
@@ -21,8 +22,9 @@ export const idleConsumer: Lesson = {
       consumers: [{ name: 'consumer-1', config: MEMBER }],
     }),
     commands: [],
-    openMs: 30_000,
+    open: READING,
   },
+  reveals: [],
   situation: [
     {
       en: 'orders has {partitions("orders")} partitions, and both are receiving records.',
@@ -35,6 +37,7 @@ export const idleConsumer: Lesson = {
       ko: '한 컨슈머 그룹의 컨슈머들은 토픽을 나누어 읽습니다. 그룹 billing에는 consumer-1뿐이라 혼자서 {assigned("consumer-1")}(을)를 읽습니다.',
       holds: 'members("billing") == 1 && size(assigned("consumer-1")) == 2',
       at: 'group:billing',
+      reveals: ['consumers'],
     },
   ],
   prediction: {

@@ -24,8 +24,9 @@ export const oneRecord: Lesson = {
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],
-    openMs: 24_000,
+    open: { when: 'position("consumer-1", "orders-0") == 0', afterMs: 3000 },
   },
+  reveals: [],
   situation: [
     {
       en: 'Each of the {size(replicas("orders-0"))} brokers stores a replica of orders-0, which is still empty. The replica on broker {leader("orders-0")} is the leader, and the others are followers.',
@@ -38,6 +39,7 @@ export const oneRecord: Lesson = {
       ko: 'producer-1은 직접 입력한 레코드만 보내고, consumer-1은 레코드를 기다립니다. 여기서는 시간을 느리게 했습니다. 운영 클러스터에서는 전 과정이 몇 밀리초면 끝납니다.',
       holds: 'acknowledged("producer-1") == 0 && has(assigned("consumer-1"), "orders-0")',
       at: 'producer-1',
+      reveals: ['producers', 'consumers'],
     },
   ],
   prediction: {

@@ -1,10 +1,11 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { consumerOf, manualProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import type { Cued } from '../../../scenario/format/cue.ts';
 
 /** The records are named A to F, because numbers would be mistaken for offsets. */
-const written: readonly TimedCommand[] = [0, 0, 1, 1, 0, 1].map((partition, i) => ({
-  atMs: 13_000 + 1000 * i,
+const written: readonly Cued<TimedCommand>[] = [0, 0, 1, 1, 0, 1].map((partition, i) => ({
+  at: i === 0 ? { event: 'BecameLeader', afterMs: 3000 } : { event: 'RecordsAcknowledged' },
   command: { type: 'produce', client: 'producer-1', topic: 'orders', partition, key: null, value: 'ABCDEF'.charAt(i) },
 }));
 
@@ -28,9 +29,10 @@ export const order: Lesson = {
       producers: [{ name: 'producer-1', config: manualProducer('orders', { acks: 'all' }) }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
-    commands: [{ atMs: 9000, command: { type: 'stopProcess', machine: 'consumer-1' } }, ...written],
-    openMs: 21_000,
+    commands: [{ at: { event: 'TopicCreated' }, command: { type: 'stopProcess', machine: 'consumer-1' } }, ...written],
+    open: { when: 'acknowledged("producer-1") == 6', afterMs: 1000 },
   },
+  reveals: [],
   situation: [
     {
       en: `Six records, A to F, were sent in that order. orders-0 contains ${listOf('orders-0')}.`,
@@ -43,6 +45,7 @@ export const order: Lesson = {
       ko: `orders-1에는 ${listOf('orders-1')}(이)가 있습니다. consumer-1은 멈춰 있어서 아직 하나도 읽지 않았습니다.`,
       holds: 'logEndOffset("orders-1") == 3 && process("consumer-1") == "stopped"',
       at: 'orders-1',
+      reveals: ['consumers'],
     },
   ],
   prediction: {

@@ -1,18 +1,19 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { oneBroker, manualProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import type { Cued } from '../../../scenario/format/cue.ts';
 
 const SEGMENT_BYTES = '400';
 const NEW_FILE = 'latest("SegmentRolled topic=orders", "baseOffset")';
 
-const sent: readonly TimedCommand[] = [
+const sent: readonly Cued<TimedCommand>[] = [
   ['mina', 'coffee'],
   ['jisu', 'tea'],
   ['mina', 'cake'],
   ['noah', 'coffee'],
   ['jisu', 'juice'],
 ].map(([key = '', value = ''], i) => ({
-  atMs: 14_000 + 1000 * i,
+  at: i === 0 ? { event: 'BecameLeader', afterMs: 3000 } : { event: 'RecordsAcknowledged' },
   command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key, value },
 }));
 
@@ -32,8 +33,9 @@ export const segments: Lesson = {
       consumers: [],
     }),
     commands: sent,
-    openMs: 21_000,
+    open: { when: 'acknowledged("producer-1") == 5', afterMs: 1000 },
   },
+  reveals: [],
   situation: [
     {
       en: 'orders-0 contains {logEndOffset("orders-0")} records, each with an offset, a size, a timestamp, a key and a value. The record at offset {logEndOffset("orders-0") - 1} has the key {key("orders-0", logEndOffset("orders-0") - 1)} and the value {value("orders-0", logEndOffset("orders-0") - 1)}.',
@@ -47,6 +49,7 @@ export const segments: Lesson = {
       holds: `segments("orders-0", 1) == 1 && bytes("orders-0", 1) > ${SEGMENT_BYTES} - 68 && bytes("orders-0", 1) <= ${SEGMENT_BYTES}`,
       at: 'b1',
       mode: 'zookeeper',
+      reveals: ['disk'],
     },
     {
       en: 'On disk, a log is split into files called segments. This log has one segment of {bytes("orders-0", 1)} bytes. The limit is {config("orders", "internal.segment.bytes")} bytes (internal.segment.bytes, because Kafka 4 requires a segment.bytes of at least 1 MiB). The next record will not fit.',
@@ -54,6 +57,7 @@ export const segments: Lesson = {
       holds: `segments("orders-0", 1) == 1 && bytes("orders-0", 1) > ${SEGMENT_BYTES} - 68 && bytes("orders-0", 1) <= ${SEGMENT_BYTES}`,
       at: 'b1',
       mode: 'kraft',
+      reveals: ['disk'],
     },
   ],
   prediction: {

@@ -1,5 +1,6 @@
 import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { READING } from '../../format/openings.ts';
 
 const WRITTEN = 'logEndOffset("orders-0") - opening(logEndOffset("orders-0"))';
 
@@ -21,8 +22,9 @@ export const theCast: Lesson = {
       consumers: [{ name: 'consumer-1', config: { ...consumerOf('orders'), group: 'billing' } }],
     }),
     commands: [],
-    openMs: 40_000,
+    open: READING,
   },
+  reveals: ['producers'],
   situation: [
     {
       en: 'Kafka passes data between applications as records, such as one record for each order. An application that sends records is a producer, like producer-1.',
@@ -41,6 +43,7 @@ export const theCast: Lesson = {
       ko: '레코드를 읽는 애플리케이션은 컨슈머라고 합니다. consumer-1은 로그를 오프셋 순서대로 읽습니다.',
       holds: 'position("consumer-1", "orders-0") > 0',
       at: 'consumer-1',
+      reveals: ['consumers'],
     },
   ],
   prediction: {

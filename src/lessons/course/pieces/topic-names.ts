@@ -18,8 +18,9 @@ export const topicNames: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 16_000,
+    open: { when: 'logEndOffset("orders-0") > 2 && logEndOffset("orders-1") > 2' },
   },
+  reveals: [],
   situation: [
     {
       en: 'The topic orders is split into {partitions("orders")} partitions, orders-0 and orders-{partitions("orders") - 1}. Each is a separate log, and both contain records.',

@@ -1,5 +1,6 @@
 import { consumerOf, controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { READING } from '../../format/openings.ts';
 
 const READ = 'quiet("RecordsConsumed client=consumer-1") < 2';
 const WRITTEN = 'quiet("RecordsAcknowledged client=producer-1") < 2';
@@ -19,8 +20,9 @@ export const leaderServes: Lesson = {
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],
-    openMs: 30_000,
+    open: READING,
   },
+  reveals: [],
   situation: [
     {
       en: 'Broker {leader("orders-0")} is the leader of orders-0. Broker 2 is a follower and has the same records.',
@@ -33,6 +35,7 @@ export const leaderServes: Lesson = {
       ko: '프로듀서는 acks=all로 쓰고, 컨슈머는 읽습니다.',
       holds: 'acknowledged("producer-1") > 0 && position("consumer-1", "orders-0") > 0',
       at: 'producer-1',
+      reveals: ['producers', 'consumers'],
     },
   ],
   prediction: {

@@ -1,5 +1,6 @@
 import { consumerOf, controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { READING } from '../../format/openings.ts';
 
 const FIRST_IS_THERE = 'value("orders-0", 0) == opening(value("orders-0", 0))';
 const WENT_ON = `leader("orders-0") == 1 && ${FIRST_IS_THERE}`;
@@ -19,9 +20,10 @@ export const oneReplica: Lesson = {
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],
-    openMs: 30_000,
+    open: READING,
     speed: 2,
   },
+  reveals: [],
   situation: [
     {
       en: 'The replication factor is the number of replicas of each partition. For orders it is 1, so the only replica of orders-0 is on broker {leader("orders-0")}.',

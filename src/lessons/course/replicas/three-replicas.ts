@@ -1,5 +1,6 @@
 import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
 
 const BYTES = 'bytes("orders-0", leader("orders-0"))';
 
@@ -21,9 +22,10 @@ export const threeReplicas: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 30_000,
+    open: WRITING,
     speed: 2,
   },
+  reveals: ['producers'],
   situation: [
     {
       en: 'All {size(replicas("orders-0"))} replicas of orders-0 are in the ISR, the set of in-sync replicas. The producer uses acks=all, so each write waits for the whole ISR, which must have at least {config("orders", "min.insync.replicas")} members.',
@@ -36,6 +38,7 @@ export const threeReplicas: Lesson = {
       ko: '브로커는 레코드를 먼저 메모리에 있는 페이지 캐시에 씁니다. 운영체제가 몇 초 뒤에 디스크로 플러시합니다.',
       holds: 'flushedOffset("orders-0", 1) < logEndOffset("orders-0", 1)',
       at: 'b1',
+      reveals: ['disk'],
     },
   ],
   prediction: {

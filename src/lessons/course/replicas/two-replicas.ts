@@ -1,5 +1,6 @@
 import { controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
 
 /** The last in-sync replica stays in the ISR with ZooKeeper, and moves to the ELR with KRaft. */
 const LAST_COUNT = 'size(isr("orders-0")) + size(elr("orders-0"))';
@@ -22,9 +23,10 @@ export const twoReplicas: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 30_000,
+    open: WRITING,
     speed: 2,
   },
+  reveals: [],
   situation: [
     {
       en: 'orders-0 has replicas on brokers {replicas("orders-0")}, and both are in sync. A write needs at least min.insync.replicas in-sync replicas, which is 1 by default.',

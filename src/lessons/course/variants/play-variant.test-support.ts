@@ -1,15 +1,14 @@
 import { solve, trueAnswers } from '../../check-lesson.ts';
 import type { Lesson, Move } from '../../format/lesson.ts';
 import { isAllReached } from '../../goals.ts';
-import { openedUsOf } from '../../lesson-run.ts';
 import { expressionsOf } from '../../open-lesson.ts';
-import { playToOpening } from '../../play-lesson.ts';
+import { playToOpening } from '../../play-lesson.test-support.ts';
 import { renderLessonText, textExpressions, textsOf } from '../../texts.ts';
 
 /** Waits for `waitS` seconds of the learner's time, plays the moves and returns the lesson's outcome. */
 export function playVariant(lesson: Lesson, solution: readonly Move[], waitS = 0) {
   const player = playToOpening(lesson, lesson.run.seed);
-  player.runTo(openedUsOf(lesson) + waitS * 1_000_000 * (lesson.run.speed ?? 1));
+  player.runTo(player.openedUs + waitS * 1_000_000 * (lesson.run.speed ?? 1));
   const goals = lesson.task.goals.map(({ when }) => when);
   const idle = player.read(goals);
   const isSolved = isAllReached(solve({ ...lesson, solution }, player, waitS));

@@ -28,9 +28,10 @@ export const controllerFailover: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 12_000,
+    open: { when: 'partitions() == 10 && unavailable() == 0', afterMs: 3000 },
     speed: 1,
   },
+  reveals: ['controlPlane'],
   situation: [
     {
       en: 'The cluster has {partitions()} partitions, and broker {controller()} is the controller.',

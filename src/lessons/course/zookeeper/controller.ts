@@ -1,6 +1,7 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { keptRunning } from '../../format/kept-running.ts';
+import { WRITING } from '../../format/openings.ts';
 
 /** At two records per second, this detects a pause of four seconds. */
 const FLOWED = 'acknowledged("producer-1") - opening(acknowledged("producer-1")) > 2 * now() - 8';
@@ -32,8 +33,9 @@ export const controller: Lesson = {
       consumers: [],
     }),
     commands: [],
-    openMs: 22_000,
+    open: WRITING,
   },
+  reveals: ['controlPlane'],
   situation: [
     {
       en: 'Broker {controller()} is the controller: it elects the leader of each partition and notifies the other brokers.',
@@ -46,6 +48,7 @@ export const controller: Lesson = {
       ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, 1초에 레코드를 {round(metric("producer-1", "record-send-rate"))}개씩 받습니다.',
       holds: 'leader("orders-0") == 2',
       at: 'orders-0@b{leader("orders-0")}',
+      reveals: ['producers'],
     },
   ],
   prediction: {

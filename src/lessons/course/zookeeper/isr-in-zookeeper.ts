@@ -30,9 +30,10 @@ export const isrInZookeeper: Lesson = {
       ],
       consumers: [],
     }),
-    commands: [{ atMs: 20_000, command: { type: 'cutLink', from: 'b1', to: 'b3' } }],
-    openMs: 38_000,
+    commands: [{ at: { event: 'RecordsAcknowledged' }, command: { type: 'cutLink', from: 'b1', to: 'b3' } }],
+    open: { when: 'isr("orders-0") == [1, 2]', afterMs: 5000 },
   },
+  reveals: ['controlPlane'],
   situation: [
     {
       en: 'Broker 1 is both the leader of orders-0 and the controller.',

@@ -1,5 +1,6 @@
 import { consumerOf, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { READING } from '../../format/openings.ts';
 
 /** The time from the loss of quorum to the next acknowledgment. */
 const NEXT_RECORD_S = 'seconds("ZooKeeperQuorumLost", "RecordsAcknowledged topic=orders")';
@@ -32,9 +33,10 @@ export const zookeeperMajority: Lesson = {
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],
-    openMs: 26_000,
+    open: READING,
     speed: 2,
   },
+  reveals: ['controlPlane', 'quorum'],
   situation: [
     {
       en: 'Three ZooKeeper servers store the cluster’s metadata. Every change needs a quorum, which is a majority of the servers: two of three.',

@@ -1,0 +1,18 @@
+/** The parts of the Simple stage that a lesson can reveal. The brokers and their replicas are always shown. */
+export const SUBJECTS = [
+  'producers',
+  'consumers',
+  // The summary of the control plane, and which broker is the controller.
+  'controlPlane',
+  // The controllers or ZooKeeper servers, each as a card.
+  'quorum',
+  // Each replica's own log end offset and high watermark.
+  'offsets',
+  'epochs',
+  // Segment boundaries and unflushed records.
+  'disk',
+  // The eligible leader replicas.
+  'elr',
+] as const;
+
+export type Subject = (typeof SUBJECTS)[number];

@@ -1,0 +1,30 @@
+import { prepareLesson } from '../../app/lessons/prepare-lesson.ts';
+import type { Playground } from '../../app/playground.ts';
+import { preferredMode, setUiState } from '../../app/store/playground-store.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { inMode } from '../../lessons/modes.ts';
+import { showNotice } from '../components/notices.ts';
+import { guideOf } from './guide.ts';
+
+let pending: AbortController | null = null;
+
+/** Finds a lesson's opening, then closes any dialog and opens the lesson. A later call cancels this one. */
+export async function startLesson(
+  playground: Playground,
+  lesson: Lesson,
+  seed: number = lesson.run.seed,
+): Promise<void> {
+  pending?.abort();
+  pending = new AbortController();
+  document.body.setAttribute('aria-busy', 'true');
+  const run = await prepareLesson(lesson, seed, pending.signal);
+  document.body.removeAttribute('aria-busy');
+  if (!run.ok) return showNotice({ kind: 'refused', text: `${lesson.id}: ${run.path} ${run.reason}` });
+  setUiState(playground.store, { dialog: null });
+  guideOf(playground).open(lesson, run.value);
+}
+
+/** Opens a lesson of the course in the user's mode, which is KRaft by default, if the lesson can run in it. */
+export function startCourseLesson(playground: Playground, lesson: Lesson): void {
+  void startLesson(playground, inMode(lesson, preferredMode(playground.store.getState().preferences)));
+}
