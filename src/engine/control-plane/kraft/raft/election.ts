@@ -214,7 +214,10 @@ export function pollResigned(
   const { nowUs } = work.scope.context;
   const { config, epoch, deadlineUs } = raft;
   if (deadlineUs <= nowUs && !raft.shuttingDown) {
-    changeRaftRole(work, { role: { name: 'Unattached' }, epoch: epoch + 1, deadlineUs, reason: 'electionTimeout' });
+    // The only voter starts its election at once after a restart, and skips no epoch (KafkaRaftClient.initialize).
+    if (otherVoters(raft).length === 0) becomeProspective(work, 'electionTimeout');
+    else
+      changeRaftRole(work, { role: { name: 'Unattached' }, epoch: epoch + 1, deadlineUs, reason: 'electionTimeout' });
     return nowUs;
   }
   const partition = endQuorumEpochRequestPartitionData({
