@@ -140,7 +140,7 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
 
   program
     .command('conformance')
-    .description('compare the engine with recordings of Apache Kafka (see docs/cli.md for the formats)')
+    .description('compare the engine with recordings of Apache Kafka (see src/conformance/README.md for the formats)')
     .argument('<folder>')
     .action(async (folder: string) => {
       const { runConformance } = await import('./conformance.ts');
@@ -149,7 +149,7 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
 
   program
     .command('seed')
-    .description('inject random faults, repair them, then check recovery and the invariants')
+    .description('play a swarm seed: inject random faults, repair them, then check recovery and the invariants')
     .argument('<seeds>', 'a seed such as 7, or a range such as 1..20', parseSeedRange)
     .addOption(new Option('--mode <mode>', 'the control plane').choices(['zookeeper', 'kraft']).default('zookeeper'))
     .addOption(languageOption())

@@ -1,42 +1,54 @@
-import { playSeed } from '../simulation/play-seed.ts';
+import { lossesOf } from '../engine/invariants/checker.ts';
+import type { TraceRecord } from '../engine/machine/contract.ts';
+import { printable, type ExitStatus, type Io } from '../kafka-tools/output.ts';
+import { hashOf } from '../runtime/in-process/player.ts';
+import { playSwarmSeed, type SwarmFailure } from '../simulation/swarm.ts';
 import type { SeedArguments } from './arguments.ts';
 import { newNarrator } from './narrator.ts';
-import { printable, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 
-/** Runs a range of seeds and prints one line for each. Returns 0 if the cluster recovered in all of them. */
+const RECENT_EVENT_COUNT = 25;
+
+/** Plays and narrates one seed of the swarm. Returns 0 if the cluster recovered and no invariant was violated. */
+export function runSeed(args: SeedArguments, io: Io): ExitStatus {
+  if (args.last !== null) return runSeeds(args, args.last, io);
+  const { seed, mode, language } = args;
+  const narrate = newNarrator({ language, trace: false, scenario: null }, io);
+  const recent: TraceRecord[] = [];
+  const { failure, player } = playSwarmSeed(seed, mode, (record, world) => {
+    narrate(record, world);
+    if (recent.push(record) > RECENT_EVENT_COUNT) recent.shift();
+  });
+  io.out('');
+  for (const { kind } of lossesOf(player.checker)) io.out(`Data loss (expected with these faults): ${kind}`);
+  if (failure !== null) {
+    io.out(problemLine(failure));
+    io.out('Most recent events:');
+    for (const { id, host, event } of recent)
+      io.out(printable(`  ${(id.atUs / 1e6).toFixed(3)} ${host} ${JSON.stringify(event)}`));
+  }
+  io.out(`trace hash ${hashOf(player)}`);
+  io.out(
+    failure === null
+      ? `seed ${seed}: recovered, and no invariant was violated`
+      : `seed ${seed}: FAILED. To shrink it: highwater simulate --seeds ${seed} --mode ${mode}`,
+  );
+  return failure === null ? 0 : 1;
+}
+
+/** Plays a range of seeds and prints one line for each. Returns 0 if the cluster recovered in all of them. */
 function runSeeds({ seed: first, mode }: SeedArguments, last: number, io: Io): ExitStatus {
   let failed = 0;
   for (let seed = first; seed <= last; seed++) {
-    const { problems, hash } = playSeed(seed, { mode });
-    io.out(`seed ${seed}: ${problems.length === 0 ? 'recovered' : 'FAILED'}, trace hash ${hash}`);
-    for (const error of problems) io.out(`  PROBLEM ${printable(error)}`);
-    if (problems.length > 0) failed += 1;
+    const { failure, player } = playSwarmSeed(seed, mode);
+    io.out(`seed ${seed}: ${failure === null ? 'recovered' : 'FAILED'}, trace hash ${hashOf(player)}`);
+    if (failure === null) continue;
+    io.out(`  ${problemLine(failure)}`);
+    failed += 1;
   }
   io.out(`${last - first + 1 - failed} passed, ${failed} failed`);
   return failed === 0 ? 0 : 1;
 }
 
-/**
- * Runs and narrates the random faults of one seed. Returns 0 if the cluster recovered and no invariant was violated.
- */
-export function runSeed(args: SeedArguments, io: Io): ExitStatus {
-  if (args.last !== null) return runSeeds(args, args.last, io);
-  const report = playSeed(args.seed, {
-    mode: args.mode,
-    onTrace: newNarrator({ language: args.language, trace: false, scenario: null }, io),
-  });
-  io.out('');
-  for (const error of report.problems) io.out(`PROBLEM ${printable(error)}`);
-  for (const loss of report.losses) io.out(`Data loss (expected with these faults): ${loss}`);
-  if (report.problems.length > 0) {
-    io.out('Most recent events:');
-    for (const line of report.lastLines) io.out(`  ${printable(line)}`);
-  }
-  io.out(`trace hash ${report.hash}`);
-  io.out(
-    report.problems.length === 0
-      ? `seed ${args.seed}: recovered, and no invariant was violated`
-      : `seed ${args.seed}: ${report.problems.length} problems. To reproduce: npm run -s highwater -- seed ${args.seed} --mode ${args.mode}`,
-  );
-  return report.problems.length === 0 ? 0 : 1;
+function problemLine({ check, detail }: SwarmFailure): string {
+  return printable(`PROBLEM ${check}: ${detail}`);
 }

@@ -22,7 +22,14 @@ export interface PreparedJob {
 }
 
 export function prepareJob(job: Job): PreparedJob {
-  if (job.kind === 'swarm') return { topics: null, play: (seed) => ({ seed, ...playSwarmSeed(seed, job.mode) }) };
+  if (job.kind === 'swarm')
+    return {
+      topics: null,
+      play: (seed) => {
+        const { paths, failure } = playSwarmSeed(seed, job.mode);
+        return { seed, paths, failure };
+      },
+    };
   const search = orCrash(() => prepareSearch(job.request));
   if ('check' in search) return { topics: null, play: (seed) => ({ seed, paths: [], failure: search }) };
   return {

@@ -1,6 +1,5 @@
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { issueCommandNow, playUntil, type Player } from '../runtime/in-process/player.ts';
-import { isTransactional } from './fault-generator.ts';
 import { STABLE_TOPIC } from './operator.ts';
 import { TRANSACTIONAL_PRODUCER, transactionStateOf } from './producers.ts';
 
@@ -10,10 +9,6 @@ import { TRANSACTIONAL_PRODUCER, transactionStateOf } from './producers.ts';
  */
 const GROUP = 'copiers';
 const EVERY_MS = 250;
-
-export function copiesOffsets(seed: number): boolean {
-  return isTransactional(seed) && (seed % 5 === 2 || seed % 5 === 3);
-}
 
 /**
  * Returns the function that advances a seed's run. With `copies`, it adds an offset to each transaction and restarts

@@ -60,11 +60,6 @@ export function nextOperation(world: World, prng: Prng): Command | null {
   }
 }
 
-/** Returns the command that recreates the churned topic after healing, or null if it exists. */
-export function recreateChurnedTopic(world: World, prng: Prng): Command | null {
-  return clusterImage(world).topics.some((one) => one.topic === CHURNED_TOPIC) ? null : creation(prng);
-}
-
 /**
  * Returns the host to restart to unblock a stuck topic deletion, or null. After a controller failover, a deletion can
  * wait for a reassignment that needs a leader, which is never elected for a topic being deleted

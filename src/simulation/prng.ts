@@ -5,7 +5,7 @@ export interface Prng {
   below(bound: number): number;
 }
 
-export function createPrng(seed: number, purpose = 'trouble'): Prng {
+export function createPrng(seed: number, purpose: string): Prng {
   const key = streamKey({ seed, owner: 'fault-generator', purpose });
   let n = 0;
   return { below: (bound) => drawAt(key, n++) % bound };

@@ -57,14 +57,6 @@ export function healProducers(world: World): Command[] {
   return commands;
 }
 
-/** Returns whether a producer is in close(), waiting for records in flight. */
-export function isProducerClosing(world: World): boolean {
-  return producersOf(world).some((machine) => {
-    const process = runnerOf(world, machine)?.state.process.state;
-    return process?.kind === 'producer' && process.state.successor === 'nobody';
-  });
-}
-
 export function transactionStateOf(world: World, machine: string): string | undefined {
   const process = runnerOf(world, machine)?.state.process.state;
   return process?.kind === 'producer' ? process.state.transactionManager?.state : undefined;

@@ -1,30 +1,149 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { playScenario } from '../runtime/in-process/play-scenario.ts';
+import { required } from '../engine/kernel/assert.ts';
+import { mapEntries } from '../engine/kernel/persistent-map.ts';
+import { brokerInProcess } from '../engine/machine/process-kinds.ts';
+import { runnerOf } from '../engine/world/world-state.ts';
+import type { TraceRecord } from '../engine/machine/contract.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
+import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import { parseScenarioText } from '../scenario/format/parse-scenario.ts';
+import { nowMs } from './fault-schedule.ts';
+import { RegressionScript } from './regression-script.test-support.ts';
 
-const folder = new URL('./regressions/', import.meta.url);
+const FOLDER = new URL('./regressions/', import.meta.url);
+const ORDERS = { topic: 'orders' } as const;
 
-function read(name: string) {
-  const parsed = parseScenarioText(readFileSync(new URL(name, folder), 'utf8'));
-  if (!parsed.ok) throw new Error(`${parsed.path}: ${parsed.reason}`);
-  return parsed.value;
+/**
+ * For each scenario that the swarm shrank from a failure, the path that it must still take. Where a fault must hit a
+ * short window, the script issues it instead of the file.
+ */
+const PATHS: Readonly<Record<string, (run: RegressionScript) => void>> = {
+  'acknowledged-after-unclean-election'(run) {
+    run.next('LeaderElected', { strategy: 'unclean' });
+    const fromOffset = run.earlier('HighWatermarkAdvanced', { brokerId: 1 }).at(-1)?.highWatermark ?? 0;
+    run.next('RecordsAcknowledged', { nodeId: 1 });
+    run.next('LogTruncated', { brokerId: 1 });
+    const late = run.earlier('RecordsAcknowledged', (ack) => ack.nodeId === 1 && ack.baseOffset >= fromOffset);
+    const recordCount = late.reduce((sum, ack) => sum + ack.recordCount, 0);
+    expect(run.player.checker.checkerState.losses.at(-1)).toMatchObject({
+      kind: 'unclean election',
+      fromOffset,
+      recordCount,
+    });
+  },
+  'batches-starved-by-metadata'(run) {
+    run.next('LinkChanged');
+    for (let i = 0; i < 10; i++) run.next('RecordsAcknowledged', { ...ORDERS, partition: 0 });
+    expect(clusterImage(run.player.world).partitions.map(({ leader }) => leader)).toContain(-1);
+  },
+  'commit-completes-after-lost-partition-returns'(run) {
+    const { client } = run.next('PartitionsLost');
+    run.next('PartitionsAssigned', ({ client: member, added }) => member === client && added.length > 0);
+    const pollCount = run.earlier('RecordsConsumed', { client }).length;
+    run.next('PositionsCommitted', { client });
+    expect(run.earlier('RecordsConsumed', { client })).toHaveLength(pollCount);
+  },
+  'deposed-controller-reports-late'(run) {
+    run.next('ProcessResumed');
+    run.next('LeaderElected', ({ topic, partition, leaderEpoch }) =>
+      run.earlier('LeaderElected', { topic, partition }).some((newer) => newer.leaderEpoch > leaderEpoch),
+    );
+  },
+  'deposed-leader-after-unclean-election'(run) {
+    run.next('LeaderElected', { strategy: 'unclean' });
+    nextStaleHighWatermark(run);
+  },
+  'find-coordinator-starved-by-metadata'(run) {
+    run.next('ProducerIdAssigned', { client: 'payer' });
+    run.next('TransactionCommitted');
+  },
+  'log-dir-fails-during-loading'(run) {
+    run.next('ProcessKilled');
+    run.next('BrokerRegistered', { brokerId: 2 });
+    const loadCount = run.earlier('LogRecovered').length;
+    run.issue({ type: 'failDisk', machine: 'b2', dir: '/data-2' });
+    run.next('LogDirFailed');
+    expect(run.earlier('LogRecovered', { partition: 1 })).toHaveLength(loadCount);
+    run.next('DiskHealed');
+    run.next('BrokerRegistered', { brokerId: 2 });
+    run.until(() => clusterImage(run.player.world).partitions.every(({ isr }) => isr.length === 2));
+  },
+  'markers-queued-for-a-broker-that-left'(run) {
+    const { host } = run.next('TransactionStateChanged', { state: 'CompleteCommit' });
+    const queuedFor = (): string[] => {
+      const broker = brokerInProcess(runnerOf(run.player.world, host)?.state.process.state);
+      return mapEntries(required(broker, 'the coordinator').transactionCoordinator.markers.queues).flatMap(
+        ([id, { waiting }]) => (waiting.length > 0 && `b${id}` !== host ? [`b${id}`] : []),
+      );
+    };
+    run.until(() => queuedFor().length > 0);
+    const [leader = ''] = queuedFor();
+    run.links('cutLink', leader, host);
+    run.each('pauseProcess', leader);
+    run.next('ZooKeeperSessionClosed');
+    expect(queuedFor()).toContain(leader);
+    for (const { name } of run.player.world.scenario.cluster.producers)
+      run.next('TransactionCommitted', { client: name });
+  },
+  'metadata-starved-by-batches'(run) {
+    run.next('PartitionsAdded');
+    run.next('RecordsAcknowledged', { ...ORDERS, partition: 1 });
+  },
+  'power-cut-and-offline-log-dir'(run) {
+    run.next('PoweredOff', ({ lostBytes }) => lostBytes > 0);
+    run.next('LogDirFailed');
+    run.next('BrokerStopped', { clean: true });
+    run.next('DiskHealed');
+    nextShortenedLog(run);
+  },
+  'power-cut-leaves-a-gap'(run) {
+    const { lostFiles } = run.next('PoweredOff');
+    run.next('LogRecovered', ({ topic, partition, segments, logEndOffset }) =>
+      segments
+        .filter((offset) => offset <= logEndOffset)
+        .slice(0, -1)
+        .some((offset) => lostFiles.includes(`${topic}-${partition}/${String(offset).padStart(20, '0')}.log`)),
+    );
+  },
+  'restarted-zookeeper-leader-sends-old-snapshot'(run) {
+    run.next('PoweredOn', { host: 'zk1' });
+    run.next('ZooKeeperFollowing', { server: 2, leader: 1 });
+  },
+  'stale-replica-after-power-cut'(run) {
+    run.until(() => run.player.checker.checkerState.lostCommitted.size > 0);
+    nextStaleHighWatermark(run);
+  },
+};
+
+/** Waits until a replica advances its high watermark in a leader epoch that has ended. */
+function nextStaleHighWatermark(run: RegressionScript): void {
+  run.next('HighWatermarkAdvanced', ({ topic, partition, leaderEpoch }) =>
+    run.earlier('BecameLeader', { topic, partition }).some((newer) => newer.leaderEpoch > leaderEpoch),
+  );
 }
 
-test.each(readdirSync(folder))('%s, which simulate once reported as an engine bug, passes', (name) => {
-  const { violations, claims } = playScenario(read(name));
-  expect(violations).toEqual([]);
-  expect(claims.filter(({ verdict }) => verdict?.holds !== true)).toEqual([]);
+/** Waits until a broker loads a log that has lost records. */
+function nextShortenedLog(run: RegressionScript): void {
+  run.next('LogRecovered', ({ brokerId, topic, partition, logEndOffset }) =>
+    run.earlier('RecordsAppended', { brokerId, topic, partition }).some((lost) => lost.logEndOffset > logEndOffset),
+  );
+}
+
+test('every regression scenario has a path', () => {
+  expect(readdirSync(FOLDER).sort()).toEqual(
+    Object.keys(PATHS)
+      .map((name) => `${name}.json`)
+      .sort(),
+  );
 });
 
-test('the losses include what a leader acknowledged after an unclean election had deposed it', () => {
-  let acknowledgedCount = 0;
-  const { losses } = playScenario(read('acknowledged-after-unclean-election.json'), {
-    onTrace: ({ event }) => {
-      // Broker 1 has committed 70 records when broker 2 is elected.
-      if (event.type === 'RecordsAcknowledged' && event.nodeId === 1 && event.baseOffset >= 70)
-        acknowledgedCount += event.recordCount;
-    },
-  });
-  expect(losses.at(-1)).toMatchObject({ kind: 'unclean election', fromOffset: 70, recordCount: acknowledgedCount });
+test.each(Object.entries(PATHS))('%s reaches the repaired path and violates no invariant', (name, followPath) => {
+  const parsed = parseScenarioText(readFileSync(new URL(`${name}.json`, FOLDER), 'utf8'));
+  if (!parsed.ok) throw new Error(`${parsed.path}: ${parsed.reason}`);
+  const trace: TraceRecord[] = [];
+  const player = newPlayer(parsed.value, { onTrace: (record) => trace.push(record) });
+  followPath(new RegressionScript(player, trace));
+  playUntil(player, Math.max(parsed.value.untilMs, nowMs(player.world)));
+  expect(player.checker.checkerState.violations).toEqual([]);
 });

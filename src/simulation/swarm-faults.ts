@@ -7,16 +7,16 @@ import {
   type FaultSource,
   FAULT_SOURCES,
   powerCut,
+  restartsOf,
 } from './faults.ts';
 import { oneIn, pick } from './prng.ts';
 import { serversOf } from '../engine/world/cluster-image.ts';
 import { sessionTimeoutMs } from './fault-schedule.ts';
 import type { SwarmFault } from './swarm-settings.ts';
 import { nextProducerFault } from './producers.ts';
-import { nextMemberFault } from './members.ts';
+import { isLinkCut, nextMemberFault } from './members.ts';
 import { nextOperation } from './operator.ts';
-import { healAll } from './fault-generator.ts';
-import type { World } from '../engine/world/world-state.ts';
+import { runnerOf, type World } from '../engine/world/world-state.ts';
 
 /** Returns a fault that is left to the healing phase, unless a later one happens to undo it. */
 function lasting(command: Command | null): Fault {
@@ -102,6 +102,16 @@ export function repairsOf(world: World): Command[] {
         command.type === 'freeDisk' ? null : { type: 'freeDisk', machine: command.machine },
       );
   }
-  const standard = healAll(world).filter(({ type }) => type !== 'slowLink');
-  return [...[...undone.values()].filter((command) => command !== null), ...standard];
+  const hosts = serversOf(world).map(({ host }) => host);
+  const links = hosts.flatMap((from, i) =>
+    hosts.slice(i + 1).flatMap((to): Command[] => (isLinkCut(world, from, to) ? [{ type: 'healLink', from, to }] : [])),
+  );
+  const disks = hosts.flatMap((machine) =>
+    (runnerOf(world, machine)?.state.disk.faults?.failedDirs ?? []).map((folder): Command => ({
+      type: 'healDisk',
+      machine,
+      dir: `/${folder}`,
+    })),
+  );
+  return [...[...undone.values()].filter((command) => command !== null), ...links, ...disks, ...restartsOf(world)];
 }

@@ -3,17 +3,35 @@ import type { ClusterMode, Scenario, ClusterSpec } from '../engine/world/scenari
 import { type SwarmSettings, SWARM_FAULTS, type SwarmFault } from './swarm-settings.ts';
 import { createPrng, pick, oneIn, type Prng } from './prng.ts';
 import { rarePathsOf } from './rare-paths.ts';
-import {
-  COMPACTED,
-  FAST_METADATA_REFRESH,
-  SMALL_REPLICA_FETCH,
-  FREQUENT_SNAPSHOTS,
-  LOG_DIRS,
-} from './fault-generator.ts';
 import { CHURNED_TOPIC, STABLE_TOPIC } from './operator.ts';
 import { groupOf } from './members.ts';
 import type { ProducerSpec } from '../engine/world/command-fields.ts';
 import { TRANSACTIONAL_PRODUCER } from './producers.ts';
+
+/** These settings make the metadata log roll and lose its start, so that a node that falls behind needs a snapshot. */
+const FREQUENT_SNAPSHOTS = {
+  'metadata.log.max.record.bytes.between.snapshots': '1200',
+  'metadata.max.retention.bytes': '1',
+  'metadata.log.segment.ms': '5000',
+  'controller.quorum.fetch.snapshot.max.bytes': '500',
+};
+
+/** By default, a client without errors discovers new partitions only every five minutes. */
+const FAST_METADATA_REFRESH = { 'metadata.max.age.ms': '15000' };
+
+/**
+ * A follower that receives more than `segment.bytes` at once fails permanently (RecordBatchTooLargeException in
+ * UnifiedLog.append).
+ */
+const SMALL_REPLICA_FETCH = { 'replica.fetch.max.bytes': '1000' };
+
+/** These settings make segments roll and get compacted within a run. */
+const COMPACTED = {
+  'cleanup.policy': 'compact',
+  'segment.bytes': '1500',
+  'min.cleanable.dirty.ratio': '0.1',
+  'delete.retention.ms': '5000',
+};
 
 /** The events that begin a change of the control plane, a reassignment, a commit or a rebalance. */
 const OTHER_MOMENTS: readonly (readonly EventType[])[] = [
@@ -30,6 +48,7 @@ const OTHER_MOMENTS: readonly (readonly EventType[])[] = [
  */
 export function swarmSettingsOf(seed: number, onlyMode: ClusterMode | null): SwarmSettings {
   const prng = createPrng(seed, 'swarm-settings');
+  const clients = createPrng(seed, 'swarm-client-settings');
   const drawnMode = pick<ClusterMode>(prng, ['kraft', 'zookeeper']);
   const mode = onlyMode ?? drawnMode;
   const faults = SWARM_FAULTS.flatMap((fault) => Array<SwarmFault>(pick(prng, [0, 0, 0, 0, 1, 1, 2, 4])).fill(fault));
@@ -50,9 +69,11 @@ export function swarmSettingsOf(seed: number, onlyMode: ClusterMode | null): Swa
     allowsUnclean: oneIn(prng, 6),
     isCompacted: oneIn(prng, 8),
     hasChurnedTopic: oneIn(prng, 3),
+    readsChurnedTopic: oneIn(clients, 3),
+    autoCreatesTopics: oneIn(clients, 9),
     isTransactional: oneIn(prng, 3),
     copiesOffsets: oneIn(prng, 2),
-    groupProtocol: mode === 'kraft' && oneIn(prng, 2) ? 'consumer' : 'classic',
+    groupProtocol: (mode === 'kraft' ? oneIn(prng, 2) : oneIn(clients, 8)) ? 'consumer' : 'classic',
     faults: faults.length > 0 ? faults : ['kill'],
     faultCount: pick(prng, [4, 8, 8, 12, 20]),
     moments: [...(oneIn(prng, 3) ? [] : REPLICATION_MOMENTS), ...pick(prng, OTHER_MOMENTS)],
@@ -91,6 +112,9 @@ export function swarmScenario(seed: number, settings: SwarmSettings): Scenario {
       producers: producersOf(prng, settings),
       consumers: [
         { name: 'reader', config: { topic: STABLE_TOPIC, configs: readerConfigs } },
+        ...(hasChurnedTopic && settings.readsChurnedTopic
+          ? [{ name: 'other-reader', config: { topic: CHURNED_TOPIC, configs: readerConfigs } }]
+          : []),
         ...groupOf(prng.below(48), FAST_METADATA_REFRESH, settings.groupProtocol),
       ],
     },
@@ -104,7 +128,12 @@ function controlPlaneOf(
   settings: SwarmSettings,
 ): Pick<ClusterSpec, 'mode' | 'zookeeperServers' | 'controllers' | 'dynamicQuorum' | 'features'> {
   const { mode, quorumSize, brokerCount } = settings;
-  if (mode === 'zookeeper') return { mode, zookeeperServers: quorumSize };
+  if (mode === 'zookeeper')
+    return {
+      mode,
+      zookeeperServers: quorumSize,
+      ...(settings.groupProtocol === 'consumer' ? { features: { consumerGroupProtocol: true } } : {}),
+    };
   const firstId = settings.isCombined && quorumSize <= brokerCount ? 1 : 101;
   return {
     mode,
@@ -114,7 +143,14 @@ function controlPlaneOf(
   };
 }
 
-function brokerConfigsOf({ mode, brokerCount, snapshotsOften, hasTwoDisks }: SwarmSettings): Record<string, string> {
+function brokerConfigsOf(settings: SwarmSettings): Record<string, string> {
+  const { mode, brokerCount, snapshotsOften, hasTwoDisks } = settings;
+  // A client may also create the stable topic, so the defaults must suit it.
+  const autoCreation = {
+    'auto.create.topics.enable': 'true',
+    'num.partitions': String(settings.partitionCount),
+    'default.replication.factor': String(Math.min(brokerCount, settings.replicationFactor)),
+  };
   const internalReplicas = String(Math.min(3, brokerCount));
   return {
     ...SMALL_REPLICA_FETCH,
@@ -124,7 +160,8 @@ function brokerConfigsOf({ mode, brokerCount, snapshotsOften, hasTwoDisks }: Swa
     'transaction.state.log.replication.factor': internalReplicas,
     'transaction.state.log.min.isr': String(Math.min(2, brokerCount)),
     ...(mode === 'kraft' && snapshotsOften ? FREQUENT_SNAPSHOTS : {}),
-    ...(hasTwoDisks ? { 'log.dirs': LOG_DIRS.join(',') } : {}),
+    ...(hasTwoDisks ? { 'log.dirs': '/data-1,/data-2' } : {}),
+    ...(settings.autoCreatesTopics ? autoCreation : {}),
   };
 }
 

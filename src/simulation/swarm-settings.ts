@@ -35,6 +35,9 @@ export interface SwarmSettings {
   readonly allowsUnclean: boolean;
   readonly isCompacted: boolean;
   readonly hasChurnedTopic: boolean;
+  readonly readsChurnedTopic: boolean;
+  /** Whether clients recreate a topic that is deleted while they use it. */
+  readonly autoCreatesTopics: boolean;
   readonly isTransactional: boolean;
   readonly copiesOffsets: boolean;
   readonly groupProtocol: 'classic' | 'consumer';

@@ -7,9 +7,10 @@ import { swarmSettingsOf, swarmScenario } from './swarm-scenario.ts';
 import { createPrng } from './prng.ts';
 import { SWARM_SOURCES } from './swarm-faults.ts';
 import { STABLE_TOPIC } from './operator.ts';
+import type { SwarmSettings } from './swarm-settings.ts';
 import { heal } from './swarm-healing.ts';
 import { rarePathsOf } from './rare-paths.ts';
-import { newPlayer } from '../runtime/in-process/player.ts';
+import { newPlayer, type Player, type PlayerOptions } from '../runtime/in-process/player.ts';
 import type { Claim, EventPattern } from '../engine/world/claim.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
 import { type World, runnerOf } from '../engine/world/world-state.ts';
@@ -28,6 +29,14 @@ export interface SwarmReport {
   /** The names of the rare paths that the run reached. */
   readonly paths: readonly string[];
   readonly failure: SwarmFailure | null;
+  /** The run at its end. */
+  readonly player: Player;
+}
+
+interface SwarmOptions {
+  /** Whether each transaction also commits an offset. */
+  readonly copiesOffsets?: boolean;
+  readonly onTrace?: PlayerOptions['onTrace'];
 }
 
 interface SwarmRun extends ScheduleHost {
@@ -43,22 +52,38 @@ const RECENT_MS = 30_000;
 const CRASH_MARGIN_MS = 5000;
 
 /** Plays one seed: it draws a cluster, injects faults, heals them and checks that the cluster works again. */
-export function playSwarmSeed(seed: number, mode: ClusterMode | null): SwarmReport {
+export function playSwarmSeed(seed: number, mode: ClusterMode | null, onTrace?: PlayerOptions['onTrace']): SwarmReport {
   const settings = swarmSettingsOf(seed, mode);
-  const run = newSwarmRun(swarmScenario(seed, settings), settings.isTransactional && settings.copiesOffsets);
-  const failure = failureOf(run, () => {
-    while (run.progress.read.size === 0 && nowMs(run.player.world) < MAX_BOOT_MS)
-      run.advance(nowMs(run.player.world) + 1000);
-    playSchedule(run, createPrng(seed, 'swarm-faults'), {
+  const copiesOffsets = settings.isTransactional && settings.copiesOffsets;
+  return playAndHeal(swarmScenario(seed, settings), randomFaults(seed, settings), { copiesOffsets, onTrace });
+}
+
+/** Returns the function that injects a seed's faults. */
+export function randomFaults(seed: number, settings: SwarmSettings): (host: ScheduleHost) => void {
+  return (host) =>
+    playSchedule(host, createPrng(seed, 'swarm-faults'), {
       sources: settings.faults.map((fault) => SWARM_SOURCES[fault]),
       faultCount: settings.faultCount,
       maxPowerCuts: Infinity,
       topics: [STABLE_TOPIC],
       moments: settings.moments,
     });
+}
+
+/** Boots a swarm's cluster, calls `injectFaults`, heals what is left and checks that the cluster works again. */
+export function playAndHeal(
+  scenario: Scenario,
+  injectFaults: (host: ScheduleHost) => void,
+  options: SwarmOptions = {},
+): SwarmReport {
+  const run = newSwarmRun(scenario, options);
+  const failure = failureOf(run, () => {
+    while (run.progress.read.size === 0 && nowMs(run.player.world) < MAX_BOOT_MS)
+      run.advance(nowMs(run.player.world) + 1000);
+    injectFaults(run);
     return heal(run, run.progress);
   });
-  return { paths: [...run.paths], failure };
+  return { paths: [...run.paths], failure, player: run.player };
 }
 
 /** Shrinks a failure for as long as the same check fails. */
@@ -70,7 +95,7 @@ export function* shrinkSwarmFailure(original: SwarmFailure): Shrinking<SwarmFail
     const { cluster } = original.scenario;
     if (isLiveness && (consumers.length < cluster.consumers.length || producers.length < cluster.producers.length))
       return null;
-    const run = newSwarmRun(candidate, false);
+    const run = newSwarmRun(candidate, {});
     const failure = failureOf(run, () => {
       run.advance(isLiveness ? (candidate.commands.at(-1)?.atMs ?? 0) + 1 : original.scenario.untilMs);
       return isLiveness ? heal(run, run.progress) : [];
@@ -89,17 +114,18 @@ function sizeOf({ commands, cluster }: Scenario): number {
   return JSON.stringify([commands, cluster]).length;
 }
 
-function newSwarmRun(scenario: Scenario, copiesOffsets: boolean): SwarmRun {
+function newSwarmRun(scenario: Scenario, { copiesOffsets = false, onTrace }: SwarmOptions): SwarmRun {
   const progress = newProgress();
   const copied: CopiedOffsets = { open: [], aborted: [], counted: [] };
   const paths = new Set<string>();
   const rarePaths = rarePathsOf(scenario.cluster.mode);
   const player = newPlayer(scenario, {
-    onTrace: (record) => {
+    onTrace: (record, world) => {
       trackProgress(progress, record);
       trackCopiedOffsets(copied, record);
       for (const path of rarePaths) if (path.isReachedBy(record.event)) paths.add(path.name);
       run.watcher?.(record);
+      onTrace?.(record, world);
     },
   });
   const advance = createSeedPlayer(player, copiesOffsets);

@@ -1,0 +1,551 @@
+import { describe, expect, test } from 'vitest';
+import { findTopic } from '../engine/broker/metadata/metadata-cache.ts';
+import { required } from '../engine/kernel/assert.ts';
+import { mapValues } from '../engine/kernel/persistent-map.ts';
+import type { TraceRecord } from '../engine/machine/contract.ts';
+import { brokerInProcess } from '../engine/machine/process-kinds.ts';
+import { recordsOfReplica } from '../projection/world-queries.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
+import type { ConsumerSpec } from '../engine/world/command-fields.ts';
+import { runnerOf } from '../engine/world/world-state.ts';
+import { GROUP, staleStaticLeader } from './members.ts';
+import { electionsWithoutCandidate } from './operator.ts';
+import { transactionStateOf } from './producers.ts';
+import { RegressionScript } from './regression-script.test-support.ts';
+import { swarmScenario } from './swarm-scenario.ts';
+import type { SwarmSettings } from './swarm-settings.ts';
+import { playAndHeal } from './swarm.ts';
+
+const BROKERS = ['b1', 'b2', 'b3'];
+const ORDERS = { topic: 'orders' } as const;
+const SMALL_CLUSTER: SwarmSettings = {
+  mode: 'kraft',
+  timing: 'classroom',
+  brokerCount: 3,
+  quorumSize: 1,
+  isCombined: false,
+  hasDynamicQuorum: false,
+  hasElr: true,
+  snapshotsOften: false,
+  hasTwoDisks: false,
+  partitionCount: 1,
+  replicationFactor: 3,
+  minIsr: 1,
+  allowsUnclean: false,
+  isCompacted: false,
+  hasChurnedTopic: false,
+  readsChurnedTopic: false,
+  autoCreatesTopics: false,
+  isTransactional: false,
+  copiesOffsets: false,
+  groupProtocol: 'classic',
+  faults: [],
+  faultCount: 0,
+  moments: [],
+};
+
+type Setup = Partial<SwarmSettings> & {
+  readonly member?: Partial<ConsumerSpec>;
+  readonly brokerConfigs?: Readonly<Record<string, string>>;
+};
+
+/** Follows a path on which a random run once failed, and then heals the cluster. Returns the failure, or null. */
+function failureAfter(
+  { member, brokerConfigs, ...settings }: Setup,
+  followPath: (run: RegressionScript) => void,
+): string | null {
+  const { cluster, ...scenario } = swarmScenario(1, { ...SMALL_CLUSTER, ...settings });
+  const configs = { 'auto.offset.reset': 'earliest', ...member?.configs };
+  const clients = {
+    producers: cluster.producers.filter(({ name }) => name !== 'other'),
+    consumers: [
+      ...cluster.consumers.filter(({ name }) => name === 'reader'),
+      { name: 'member-1', config: { ...ORDERS, group: GROUP, ...member, configs } },
+    ],
+  };
+  const trace: TraceRecord[] = [];
+  const { failure } = playAndHeal(
+    { ...scenario, cluster: { ...cluster, ...clients, brokerConfigs: { ...cluster.brokerConfigs, ...brokerConfigs } } },
+    ({ player }) => followPath(new RegressionScript(player, trace)),
+    { onTrace: (record) => trace.push(record) },
+  );
+  return failure && `${failure.check}: ${failure.detail}`;
+}
+
+function partitionOf({ player }: RegressionScript, topic = 'orders') {
+  const { leader, replicas = [] } = clusterImage(player.world).partitions.find((one) => one.topic === topic) ?? {};
+  return { leader: `b${leader}`, followers: replicas.filter((id) => id !== leader).map((id) => `b${id}`) };
+}
+
+function brokerOn({ player }: RegressionScript, host: string) {
+  return required(brokerInProcess(runnerOf(player.world, host)?.state.process.state), 'a running broker');
+}
+
+function memberOf({ player }: RegressionScript) {
+  const process = runnerOf(player.world, 'member-1')?.state.process.state;
+  if (process?.kind !== 'consumer') throw new Error('the member is not running');
+  return process.state;
+}
+
+/** Cuts a machine's power while its disk is still behind with what was written during `play`. */
+function loseWrites(run: RegressionScript, machine: string, play: () => void): void {
+  run.issue({ type: 'slowDisk', machine, factor: 1000 });
+  play();
+  run.issue({ type: 'powerOff', machine, tornPages: true });
+  run.issue({ type: 'slowDisk', machine, factor: 1 });
+  run.next('PoweredOff', ({ lostBytes }) => lostBytes > 0);
+}
+
+/** Waits until a new batch has been appended and acknowledged, and returns its offset. */
+function nextAcknowledgedWrite(run: RegressionScript): number {
+  const { baseOffset } = run.next('RecordsAppended', { ...ORDERS, role: 'leader' });
+  return run.next('RecordsAcknowledged', (ack) => ack.baseOffset >= baseOffset).baseOffset;
+}
+
+/** Makes a partition lose records that the member has read, while the coordinator keeps running. Returns the partition. */
+function truncateUnderMember(run: RegressionScript, coordinator: string, whileDown?: () => void): number {
+  const { host, partition } = run.next(
+    'RecordsAppended',
+    (append) => append.topic === 'orders' && append.host !== coordinator,
+  );
+  loseWrites(run, host, () => {
+    for (let i = 0; i < 4; i++) run.next('RecordsAppended', { ...ORDERS, partition });
+    const { logEndOffset } = run.next('RecordsAppended', { ...ORDERS, partition });
+    run.next(
+      'RecordsConsumed',
+      (read) => read.client === 'member-1' && read.partition === partition && read.nextOffset >= logEndOffset,
+    );
+  });
+  whileDown?.();
+  run.next('BrokerFenced');
+  run.each('start', host);
+  return partition;
+}
+
+/** Restarts all brokers together, the leader after a power cut, so that no controller sees a reason for a new epoch. */
+function loseTailInSameEpoch(run: RegressionScript, whileDown: () => void = () => undefined): void {
+  const { leader, followers } = partitionOf(run);
+  loseWrites(run, leader, () => nextAcknowledgedWrite(run));
+  run.each('killProcess', ...followers);
+  whileDown();
+  for (let i = 0; i < BROKERS.length; i++) run.next('ZooKeeperSessionClosed', { server: 1 });
+  run.each('start', ...BROKERS);
+  run.until(() => run.player.checker.checkerState.lostTails.rewritten.has('orders-0'));
+}
+
+/** A follower cannot append a batch that begins before the end of its log. */
+const ONE_BATCH = { 'linger.ms': '100' };
+
+/** Makes the leader lose its tail, and write past the end of its followers' logs before they fetch again. */
+function overwriteTail(run: RegressionScript, configs: Readonly<Record<string, string>>): void {
+  const { leader, followers } = partitionOf(run);
+  const producers = run.player.world.scenario.cluster.producers.map(({ name }) => name);
+  loseTailInSameEpoch(run, () => run.each('pauseProcess', ...producers));
+  run.until(() => findTopic(brokerOn(run, leader).metadata, 'orders') !== null);
+  run.links('cutLink', leader, ...followers);
+  const workload = { ...ORDERS, recordsPerSecond: 1000, recordCount: 30, keyCount: 0, valueBytes: 5 };
+  run.issue({ type: 'addProducer', name: 'bulk', config: { ...workload, configs: { acks: '1', ...configs } } });
+  for (let left = workload.recordCount; left > 0;)
+    left -= run.next('RecordsAcknowledged', { client: 'bulk' }).recordCount;
+  run.links('healLink', leader, ...followers);
+  run.each('resumeProcess', ...producers);
+}
+
+function haveFollowersFailed(run: RegressionScript): boolean {
+  return partitionOf(run).followers.every((host) => brokerOn(run, host).failedPartitions.includes('orders-0'));
+}
+
+const CASES: Readonly<Record<string, readonly [Setup, (run: RegressionScript) => void]>> = {
+  'a broker is still stopping when the healing begins': [
+    { mode: 'zookeeper' },
+    (run) => {
+      run.each('stopProcess', 'b1');
+      run.next('ControlledShutdownStarted');
+    },
+  ],
+  'a controlled shutdown waits for the quorum when the healing begins': [
+    {},
+    (run) => {
+      run.each('killProcess', 'c101');
+      run.each('stopProcess', 'b1');
+      run.next('ControlledShutdownStarted');
+    },
+  ],
+  'a producer is still closing when the healing begins': [
+    {},
+    (run) => {
+      run.links('cutLink', 'all', ...BROKERS);
+      run.next('ProduceRetried');
+      run.each('stopProcess', 'all');
+      run.next('ProcessStopping');
+      expect(run.earlier('ProcessExited')).toEqual([]);
+    },
+  ],
+  'a producer learns only during the healing that it was fenced': [
+    { isTransactional: true },
+    (run) => {
+      run.next('TransactionStateChanged', { state: 'Ongoing' });
+      run.each('pauseProcess', 'payer');
+      run.next('TransactionTimedOut');
+      expect(run.earlier('ProducerFailed')).toEqual([]);
+    },
+  ],
+  'a leader loses its log tail within its epoch, so its followers fail permanently': [
+    { mode: 'zookeeper' },
+    (run) => {
+      overwriteTail(run, ONE_BATCH);
+      run.until(() => haveFollowersFailed(run));
+    },
+  ],
+  'a leader loses its log tail within its epoch, so min.insync.replicas cannot be met': [
+    { mode: 'zookeeper', minIsr: 2 },
+    (run) => {
+      overwriteTail(run, ONE_BATCH);
+      run.until(() => haveFollowersFailed(run));
+      run.next('RequestRefused', { error: 'NOT_ENOUGH_REPLICAS' });
+    },
+  ],
+  'a leader loses its log tail within its epoch, so its partition accepts no marker': [
+    { mode: 'zookeeper', minIsr: 2, isTransactional: true },
+    (run) => {
+      overwriteTail(run, ONE_BATCH);
+      run.until(() => haveFollowersFailed(run));
+      run.next('TransactionStateChanged', ({ state }) => state.startsWith('Prepare'));
+    },
+  ],
+  'a leader loses its log tail within its epoch, and the replicas diverge unnoticed': [
+    { mode: 'zookeeper' },
+    (run) => {
+      overwriteTail(run, { 'batch.size': '0' });
+      run.next('RecordsAppended', { ...ORDERS, role: 'follower' });
+    },
+  ],
+  'a leader loses its log tail within its epoch while ZooKeeper has no quorum': [
+    { mode: 'zookeeper', quorumSize: 3 },
+    (run) =>
+      loseTailInSameEpoch(run, () => {
+        run.each('killProcess', 'zk2', 'zk3');
+        run.next('ZooKeeperLooking', { server: 1 });
+        run.each('start', 'zk2', 'zk3');
+      }),
+  ],
+  'a new leader has a transaction marker above its high watermark': [
+    { mode: 'zookeeper', isTransactional: true, replicationFactor: 2 },
+    (run) => {
+      const marker = run.next(
+        'RecordsAppended',
+        ({ topic, role, producer }) => topic === 'orders' && role === 'follower' && producer?.marker === 'COMMIT',
+      );
+      run.each('killProcess', partitionOf(run).leader);
+      expect(run.next('BecameLeader', ORDERS).highWatermark).toBeLessThan(marker.logEndOffset);
+    },
+  ],
+  'a coordinator starts with a prepared commit, and must still write its markers': [
+    { mode: 'zookeeper', isTransactional: true, brokerCount: 1 },
+    (run) => {
+      run.next('TransactionStateChanged', { state: 'PrepareCommit' });
+      run.each('killProcess', 'b1');
+      run.next('ZooKeeperSessionClosed');
+      run.each('start', 'b1');
+      run.next('RecordsAppended', ({ producer }) => producer?.marker === 'COMMIT');
+      expect(run.earlier('TransactionStateChanged').at(-1)?.state).toBe('PrepareCommit');
+    },
+  ],
+  'batches expire during a commit, so the producer must abort': [
+    { mode: 'zookeeper', isTransactional: true, brokerCount: 1 },
+    (run) => {
+      run.next('TransactionBegun');
+      run.until(() => transactionStateOf(run.player.world, 'payer') === 'COMMITTING_TRANSACTION');
+      run.each('pauseProcess', 'b1');
+      run.next('ProducerFailed', { client: 'payer', severity: 'abortable' });
+    },
+  ],
+  'only one replica has cleaned away the aborted records of a key': [
+    { isTransactional: true, isCompacted: true },
+    (run) => {
+      const abort = run.next('RecordsAppended', ({ producer }) => producer?.marker === 'ABORT');
+      run.each('killProcess', ...partitionOf(run).followers.slice(0, 1));
+      run.next('LogCleaned', ({ topic, endOffset }) => topic === 'orders' && endOffset > abort.baseOffset);
+    },
+  ],
+  'partitions are added while the static leader of a group is down': [
+    { mode: 'zookeeper', brokerCount: 1, member: { configs: { 'group.instance.id': 'one' } } },
+    (run) => {
+      run.next('RecordsConsumed', { client: 'member-1' });
+      run.each('killProcess', 'member-1');
+      run.issue({ type: 'createPartitions', ...ORDERS, totalCount: 2 });
+      run.next('BecameLeader', { ...ORDERS, partition: 1 });
+      run.each('start', 'member-1');
+      run.until(() => staleStaticLeader(run.player.world) !== null);
+    },
+  ],
+  'a commit is retried while the position awaits validation': [
+    {
+      partitionCount: 3,
+      member: { commit: 'beforeProcessing', processingMs: 20, configs: { 'metadata.max.age.ms': '500' } },
+    },
+    (run) => {
+      const coordinator = run.next('OffsetsCommitted', ({ offsets }) => offsets.length === 3).host;
+      run.next('RecordsConsumed', { client: 'member-1' });
+      run.each('killProcess', coordinator);
+      run.until(
+        () =>
+          memberOf(run).application.commit !== 'committed' &&
+          mapValues(memberOf(run).partitions).some(
+            ({ status }) => status === 'needsValidation' || status === 'validating',
+          ),
+      );
+      expect(run.next('PositionsCommitted').offsets).toHaveLength(3);
+    },
+  ],
+  'a leader asks to change the ISR of a topic that has been deleted': [
+    { mode: 'zookeeper' },
+    (run) => {
+      const controller = clusterImage(run.player.world).controller ?? 0;
+      const [leader = 0, follower = 0] = [1, 2, 3].filter((id) => id !== controller);
+      run.issue({ type: 'createTopic', topic: 'carts', assignment: { 0: [leader, follower] } });
+      run.next('BecameFollower', { topic: 'carts' });
+      // The leader misses the news that it has lost its replica.
+      run.links('cutLink', `b${leader}`, `b${controller}`, 'zk1');
+      run.next('BecameLeader', { topic: 'carts', brokerId: follower });
+      run.issue({ type: 'alterPartitionReassignments', topic: 'carts', partition: 0, replicas: [follower] });
+      run.next('ReassignmentCompleted');
+      run.issue({ type: 'deleteTopic', topic: 'carts' });
+      run.next('TopicDeleted');
+      run.links('healLink', `b${leader}`, `b${controller}`, 'zk1');
+      run.next('IsrChangeRefused', { topic: 'carts', error: 'UNKNOWN_TOPIC_ID' });
+    },
+  ],
+  'a broker registers after a power cut, before it has recovered its logs': [
+    { brokerCount: 1 },
+    (run) => {
+      let baseOffset = 0;
+      loseWrites(run, 'b1', () => (baseOffset = nextAcknowledgedWrite(run)));
+      run.next('BrokerFenced');
+      run.each('start', 'b1');
+      run.next('BrokerRegistered');
+      expect(run.next('BecameLeader', ORDERS).logEndOffset).toBeLessThanOrEqual(baseOffset);
+    },
+  ],
+  'a controller restarts with a log that begins at the end of its snapshot': [
+    { quorumSize: 3, brokerCount: 1, snapshotsOften: true },
+    (run) => {
+      const standby = clusterImage(run.player.world).controller === 101 ? 'c102' : 'c101';
+      run.each('killProcess', standby);
+      for (let i = 0; i < 3; i++) run.next('MetadataSnapshotWritten', { nodeId: 103 });
+      run.each('start', standby);
+      run.next('MetadataSnapshotFetched', { host: standby });
+      const { endOffset } = run.next('MetadataBatchAppended', { host: standby });
+      // A follower fetches more only after it has flushed.
+      run.next('MetadataBatchAppended', { host: standby });
+      run.each('powerOff', standby);
+      run.next('PoweredOff');
+      run.each('start', standby);
+      expect(run.next('MetadataLogOpened', { host: standby }).logEndOffset).toBeGreaterThanOrEqual(endOffset);
+    },
+  ],
+  'a KIP-848 heartbeat fails after its coordinator has been replaced': [
+    {
+      member: {
+        configs: { 'group.protocol': 'consumer', 'reconnect.backoff.ms': '5000', 'reconnect.backoff.max.ms': '5000' },
+      },
+    },
+    (run) => {
+      const { host } = run.next('OffsetsCommitted');
+      run.each('killProcess', host);
+      // The heartbeat waits for the reconnect backoff, while the member looks for another coordinator.
+      run.until(
+        () => memberOf(run).group?.next?.isHeartbeatInFlight === true && memberOf(run).group?.coordinator.node === null,
+      );
+      run.until(() => memberOf(run).group?.next?.isHeartbeatInFlight === false);
+      expect(run.earlier('GroupMemberRemoved')).toEqual([]);
+    },
+  ],
+  'a change of min.insync.replicas clears the ELR of an offline partition': [
+    { replicationFactor: 2, minIsr: 2 },
+    (run) => {
+      const { leader, followers } = partitionOf(run);
+      run.each('stopProcess', leader, ...followers);
+      run.next('ElrChanged', ({ topic, elr }) => topic === 'orders' && elr.length === 2);
+      run.next('ProcessExited');
+      run.next('ProcessExited');
+      run.issue({ type: 'alterConfig', ...ORDERS, set: { 'min.insync.replicas': '1' } });
+      run.until(() => electionsWithoutCandidate(run.player.world).length > 0);
+    },
+  ],
+  'a topic with an ELR is deleted and created again': [
+    {},
+    (run) => {
+      run.issue({
+        type: 'createTopic',
+        topic: 'carts',
+        assignment: { 0: [1, 2] },
+        configs: { 'min.insync.replicas': '2' },
+      });
+      run.next('BecameFollower', { topic: 'carts' });
+      run.each('killProcess', 'b2');
+      run.next('ElrChanged', { topic: 'carts', elr: [2] });
+      run.issue({ type: 'deleteTopic', topic: 'carts' });
+      run.next('TopicDeleted');
+      run.issue({ type: 'createTopic', topic: 'carts', assignment: { 0: [1, 3] } });
+      run.next('BecameLeader', { topic: 'carts' });
+      run.issue({ type: 'produce', client: 'all', topic: 'carts', partition: 0, key: null, value: 'new' });
+      run.next('RecordsAcknowledged', { topic: 'carts' });
+    },
+  ],
+  'a commit is in flight while its member detects a truncation': [
+    {
+      brokerConfigs: { 'offsets.topic.replication.factor': '1' },
+      partitionCount: 3,
+      replicationFactor: 1,
+      member: {
+        configs: { 'auto.commit.interval.ms': '1000', 'request.timeout.ms': '60000', 'session.timeout.ms': '60000' },
+      },
+    },
+    (run) => {
+      const coordinator = run.next('OffsetsCommitted').host;
+      const partition = truncateUnderMember(run, coordinator, () => {
+        run.each('killProcess', 'all');
+        run.issue({ type: 'cutLink', from: coordinator, to: 'member-1', oneWay: true });
+      });
+      run.issue({
+        type: 'addProducer',
+        name: 'idle',
+        config: { ...ORDERS, configs: {}, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 },
+      });
+      run.next('PositionReset', { client: 'member-1', partition });
+      run.issue({ type: 'produce', client: 'idle', ...ORDERS, partition, key: null, value: 'new' });
+      const { nextOffset } = run.next('RecordsConsumed', { client: 'member-1', partition });
+      run.links('healLink', coordinator, 'member-1');
+      run.next('PositionsCommitted', ({ offsets }) =>
+        offsets.some((one) => one.partition === partition && one.offset > nextOffset),
+      );
+    },
+  ],
+  'a group processes an offset that was reused after a power cut': [
+    { partitionCount: 3, replicationFactor: 1, member: { commit: 'beforeProcessing', processingMs: 20 } },
+    (run) => {
+      const partition = truncateUnderMember(run, run.next('OffsetsCommitted').host);
+      run.next(
+        'RecordProcessed',
+        (again) =>
+          again.partition === partition &&
+          run.earlier('RecordProcessed', { partition, offset: again.offset }).length > 1,
+      );
+    },
+  ],
+  'a paused member finishes its records after another member has moved on': [
+    { brokerCount: 1, member: { commit: 'beforeProcessing', processingMs: 20 } },
+    (run) => {
+      run.next('PositionsCommitted');
+      run.each('pauseProcess', 'member-1');
+      run.issue({
+        type: 'addConsumer',
+        name: 'member-2',
+        config: { ...ORDERS, group: GROUP, commit: 'beforeProcessing', processingMs: 20, configs: {} },
+      });
+      const { offset } = run.next('RecordProcessed', { client: 'member-2' });
+      run.each('resumeProcess', 'member-1');
+      expect(run.next('RecordProcessed', { client: 'member-1' }).offset).toBeLessThan(offset);
+    },
+  ],
+  'a consumer reads a transaction whose marker a deposed leader committed': [
+    {
+      brokerCount: 1,
+      isTransactional: true,
+      member: {
+        partitions: [0],
+        processingMs: 1,
+        configs: { 'isolation.level': 'read_committed', 'max.poll.records': '1' },
+      },
+    },
+    (run) => {
+      run.next('RecordsConsumed', { client: 'member-1' });
+      run.next('TransactionStateChanged', { state: 'PrepareCommit' });
+      run.links('cutLink', 'b1', 'c101');
+      run.each('pauseProcess', 'b1');
+      run.each('killProcess', 'all');
+      run.next('LeaderElected', { ...ORDERS, leader: -1 });
+      run.each('resumeProcess', 'b1');
+      const marker = run.next('RecordsAppended', ({ producer }) => producer?.marker === 'COMMIT');
+      run.next('RecordsConsumed', ({ client, nextOffset }) => client === 'member-1' && nextOffset >= marker.baseOffset);
+    },
+  ],
+  'a deposed leader commits records that its follower has since lost in a power cut': [
+    { replicationFactor: 2, hasElr: false },
+    (run) => {
+      const {
+        leader,
+        followers: [follower = ''],
+      } = partitionOf(run);
+      loseWrites(run, follower, () => {
+        run.next('RecordsAppended', { ...ORDERS, host: follower });
+        run.each('pauseProcess', leader);
+        run.each('killProcess', 'all');
+        run.next('LeaderElected', ORDERS);
+      });
+      run.each('start', follower, 'all');
+      run.next('RecordsAcknowledged');
+      run.links('cutLink', leader, 'c101');
+      run.each('resumeProcess', leader);
+      run.next('HighWatermarkAdvanced', { ...ORDERS, host: leader, role: 'leader', leaderEpoch: 0 });
+    },
+  ],
+  'a consumer reads segments that an unfinished cleaning has compacted': [
+    { brokerCount: 1, isCompacted: true, isTransactional: true },
+    (run) => {
+      run.issue({ type: 'pauseConsumer', client: 'reader' });
+      run.issue({ type: 'slowLink', from: 'reader', to: 'b1', latencyMs: 1, jitterMs: 0 });
+      const { firstDirtyOffset: to } = run.next(
+        'LogCleaningStarted',
+        (cleaning) => cleaning.firstUncleanableOffset - cleaning.firstDirtyOffset > 30,
+      );
+      const cleanedCount = run.earlier('LogCleaned').length;
+      const nextOffsets = (): string | undefined =>
+        recordsOfReplica(run.player.world, 1, 'orders-0')
+          ?.flatMap(({ offset }) => (offset >= to && offset < to + 10 ? [offset] : []))
+          .join();
+      const before = nextOffsets();
+      run.issue({ type: 'seek', client: 'reader', ...ORDERS, partition: 0, to });
+      run.until(() => nextOffsets() !== before);
+      run.issue({ type: 'resumeConsumer', client: 'reader' });
+      run.next('RecordsConsumed', { client: 'reader' });
+      expect(run.earlier('LogCleaned')).toHaveLength(cleanedCount);
+    },
+  ],
+  'a broker in ZooKeeper mode loses power while it flushes its logs to shut down': [
+    { mode: 'zookeeper' },
+    (run) => {
+      loseWrites(run, 'b1', () => {
+        run.each('stopProcess', 'b1');
+        run.until(() => {
+          const process = runnerOf(run.player.world, 'b1')?.state.process.state;
+          return process?.kind === 'kafka' && process.state.phase.name === 'stopping';
+        });
+      });
+      run.next('ZooKeeperSessionClosed');
+      run.each('start', 'b1');
+      expect(run.next('BrokerStarting').cleanShutdownFound).toBe(false);
+    },
+  ],
+  'a KRaft broker loses power while it flushes its logs to shut down': [
+    {},
+    (run) => {
+      run.each('stopProcess', 'b1');
+      run.until(() => {
+        const process = runnerOf(run.player.world, 'b1')?.state.process.state;
+        return process?.kind === 'kraft' && process.state.brokerServer?.phase.name === 'stopping';
+      });
+      run.issue({ type: 'powerOff', machine: 'b1', tornPages: true });
+      run.next('PoweredOff', ({ lostBytes }) => lostBytes > 0);
+      run.each('start', 'b1');
+      run.next('UncleanShutdownDetected', { brokerId: 1 });
+    },
+  ],
+};
+
+describe('the cluster recovers and violates no invariant', () => {
+  test.each(Object.entries(CASES))('when %s', (_, [setup, followPath]) => {
+    expect(failureAfter(setup, followPath)).toBeNull();
+  });
+});

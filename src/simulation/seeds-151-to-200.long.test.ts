@@ -1,3 +1,0 @@
-import { testSeeds } from './seeds.test-support.ts';
-
-testSeeds(151, 200);
