@@ -2,45 +2,91 @@ import { field, type Field } from './fields.ts';
 import type { Workload } from '../client/producer/producer-state.ts';
 import { LIMITS } from '../kernel/limits.ts';
 
-const { text, integer, number, choice, numberOr, list, table, nullable, optional, object, variant } = field;
+const { described, text, integer, number, choice, numberOr, list, table, nullable, optional, object, variant } = field;
 
 /** The fields that several commands and the scenario format share. */
 export const MACHINE = text(1, 60);
-export const TOPIC = text(0, LIMITS.nameChars);
-export const GROUP = text(1, LIMITS.nameChars);
-export const BROKER_ID = integer(0, LIMITS.brokerId);
-export const PARTITION = integer(0, 1_000_000);
+export const TOPIC = described(text(0, LIMITS.nameChars), 'The name of the topic.');
+export const GROUP = described(text(1, LIMITS.nameChars), 'The id of the consumer group.');
+export const BROKER_ID = described(integer(0, LIMITS.brokerId), 'The id of the broker.');
+export const PARTITION = described(integer(0, 1_000_000), 'The number of the partition.');
 /** A partition number that may be -1, so that Kafka gets to reject it. */
-export const ANY_PARTITION = integer(-1, 1_000_000);
-export const POSITION = numberOr(integer(0), 'earliest', 'latest');
+export const ANY_PARTITION = described(integer(-1, 1_000_000), 'The number of the partition.');
+export const POSITION = described(
+  numberOr(integer(0), 'earliest', 'latest'),
+  'An offset, or the start or end of the log.',
+);
 export const TEXT = text(0, LIMITS.textChars);
-export const CONFIGS = table(TEXT, LIMITS.configEntries);
+export const CONFIGS = described(table(TEXT, LIMITS.configEntries), "Kafka's configs by name.");
 /** Configs to change. Null restores the default. */
-export const CONFIG_CHANGES = table(nullable(TEXT), LIMITS.configEntries);
-export const REPLICAS = list(BROKER_ID, LIMITS.replicas);
-export const ASSIGNMENT = table(REPLICAS, LIMITS.partitions);
-export const PARTITION_COUNT = integer(-1, LIMITS.partitions);
+export const CONFIG_CHANGES = described(
+  table(nullable(TEXT), LIMITS.configEntries),
+  'The configs to change. Null restores the default.',
+);
+export const REPLICAS = described(list(BROKER_ID, LIMITS.replicas), 'The ids of the brokers that hold the partition.');
+export const ASSIGNMENT = described(
+  table(REPLICAS, LIMITS.partitions),
+  'The broker ids for each partition number, with the preferred leader first.',
+);
+export const PARTITION_COUNT = described(
+  integer(-1, LIMITS.partitions),
+  "The number of partitions. -1 means the broker's default.",
+);
 /** Any value that fits the protocol's 16 bits. Kafka rejects one that exceeds the number of brokers. */
-export const REPLICATION_FACTOR = integer(-1, 32_767);
+export const REPLICATION_FACTOR = described(
+  integer(-1, 32_767),
+  "The number of replicas of each partition. -1 means the broker's default.",
+);
 
-const RATE = number(0, LIMITS.recordsPerSecond);
-const KEY_COUNT = integer(0, 1_000_000);
-const VALUE_BYTES = integer(0, LIMITS.valueBytes);
+const RATE = described(
+  number(0, LIMITS.recordsPerSecond),
+  'The mean rate of records. With 0, only commands send records.',
+);
+const KEY_COUNT = described(integer(0, 1_000_000), 'The number of different keys. With 0, records have no key.');
+const VALUE_BYTES = described(integer(0, LIMITS.valueBytes), 'The size of each value.');
 const WORKLOAD_OPTIONS = {
-  recordCount: optional(integer(0, 1_000_000_000)),
-  arrivals: optional(
-    variant('an arrival pattern', {
-      constant: {},
-      bursty: { burstRecords: integer(1, 100_000) },
-      poisson: {},
-      ramp: { toRecordsPerSecond: number(0.01, LIMITS.recordsPerSecond), overMs: integer(1, LIMITS.timeMs) },
-    }),
+  recordCount: described(
+    optional(integer(0, 1_000_000_000)),
+    'The number of records to send. By default there is no limit.',
   ),
-  keySkew: optional(number(0, 5)),
-  maxValueBytes: optional(VALUE_BYTES),
-  valueLabel: optional(text(1, 60)),
-  lines: optional(list(text(0, LIMITS.valueBytes), 100_000)),
-  transaction: optional(object({ recordCount: integer(1, 1_000_000), abortEvery: optional(integer(1, 1_000_000)) })),
+  arrivals: described(
+    optional(
+      variant('an arrival pattern', {
+        constant: {},
+        bursty: {
+          burstRecords: described(integer(1, 100_000), 'For `bursty`, the number of records that are sent at once.'),
+        },
+        poisson: {},
+        ramp: {
+          toRecordsPerSecond: described(number(0.01, LIMITS.recordsPerSecond), 'For `ramp`, the final rate.'),
+          overMs: described(integer(1, LIMITS.timeMs), 'For `ramp`, the time until the final rate is reached.'),
+        },
+      }),
+    ),
+    'How records are spread over time: evenly (the default), in bursts, at random or at a changing rate.',
+  ),
+  keySkew: described(
+    optional(number(0, 5)),
+    'The Zipf exponent of the keys. With 0, the default, all are equally frequent. With 1, the second is half as frequent as the first.',
+  ),
+  maxValueBytes: described(optional(VALUE_BYTES), 'Makes the sizes of values random, from `valueBytes` up to this.'),
+  valueLabel: described(optional(text(1, 60)), 'The label for readable values, such as `order #1042`.'),
+  lines: described(
+    optional(list(text(0, LIMITS.valueBytes), 100_000)),
+    'The values to send once each, in place of generated ones.',
+  ),
+  transaction: described(
+    optional(
+      object({
+        recordCount: described(integer(1, 1_000_000), 'The number of records in each transaction.'),
+        abortEvery: described(
+          optional(integer(1, 1_000_000)),
+          'Aborts every nth transaction. By default none is aborted.',
+        ),
+      }),
+    ),
+    'Makes a producer with a `transactional.id` begin and end transactions by itself.',
+  ),
 };
 
 export const WORKLOAD_CHANGE: Field<Partial<Workload>> = object({
@@ -93,13 +139,33 @@ export const CONSUMER_SPEC: Field<ConsumerSpec> = object(
   {
     configs: CONFIGS,
     topic: TOPIC,
-    moreTopics: optional(list(TOPIC, LIMITS.partitions)),
-    group: optional(GROUP),
-    partitions: optional(list(ANY_PARTITION, LIMITS.partitions)),
-    processingMs: optional(integer(0, LIMITS.timeMs)),
-    failEvery: optional(integer(1, 1_000_000)),
-    commit: optional(choice('beforeProcessing', 'afterProcessing')),
-    console: optional(object({ maxRecords: optional(integer(0)), startOffset: optional(integer(0)) })),
+    moreTopics: described(optional(list(TOPIC, LIMITS.partitions)), 'Further topics to read.'),
+    group: described(optional(GROUP), 'The group to join. Without one, the consumer commits no offsets.'),
+    partitions: described(
+      optional(list(ANY_PARTITION, LIMITS.partitions)),
+      'The partitions to read with `assign()`, without joining the group.',
+    ),
+    processingMs: described(
+      optional(integer(0, LIMITS.timeMs)),
+      'The processing time for each record. The default is 0.',
+    ),
+    failEvery: described(
+      optional(integer(1, 1_000_000)),
+      'On average, one in this many records fails and is read again.',
+    ),
+    commit: described(
+      optional(choice('beforeProcessing', 'afterProcessing')),
+      'When the application commits the records of a poll. By default `enable.auto.commit` applies.',
+    ),
+    console: described(
+      optional(
+        object({
+          maxRecords: described(optional(integer(0)), 'The number of records after which it stops.'),
+          startOffset: described(optional(integer(0)), 'The offset from which it reads its `partitions`.'),
+        }),
+      ),
+      'Makes it a console consumer.',
+    ),
   },
   ({ group, commit }) => {
     return commit !== undefined && group === undefined ? { path: 'commit', reason: 'requires a "group"' } : null;

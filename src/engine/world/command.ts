@@ -20,17 +20,39 @@ import {
 } from './command-fields.ts';
 import { LIMITS } from '../kernel/limits.ts';
 
-const { text, integer, number, boolean, bytes, choice, numberOr, list, table, nullable, optional, object } = field;
+const { described, text, integer, number, boolean, bytes, choice, numberOr, list, table, nullable, optional, object } =
+  field;
 
-const machine = MACHINE;
-const client = MACHINE;
+const machine = described(MACHINE, "The name of the machine, such as `b1`, `c101`, `zk1` or a client's name.");
+const client = described(MACHINE, 'The name of the client.');
 const topic = TOPIC;
 const partition = ANY_PARTITION;
 const flag = optional(boolean());
-const topicPartitions = optional(list(object({ topic, partition: PARTITION }), LIMITS.partitions));
-const connection = integer(1, 2_147_483_647);
-const voter = { controllerId: BROKER_ID, directoryId: optional(text(22, 22)) };
-const configResource = { topic: optional(TOPIC), broker: optional(numberOr(BROKER_ID, 'default')) };
+const from = described(MACHINE, 'The machine at one end of the link.');
+const to = described(MACHINE, 'The machine at the other end.');
+const oneWay = described(flag, 'Affects only the packets that `from` sends to `to`.');
+const dir = described(optional(text(1, 60)), "One of the broker's `log.dirs`. The default is the whole disk.");
+const name = described(MACHINE, 'The name of the new client and its machine.');
+const validateOnly = described(flag, 'Checks the change without making it.');
+const topicPartitions = described(
+  optional(list(object({ topic, partition: PARTITION }), LIMITS.partitions)),
+  'The partitions. The default is all of them.',
+);
+const connection = described(integer(1, 2_147_483_647), 'The number that identifies the connection.');
+const voter = {
+  controllerId: described(BROKER_ID, 'The node id of the controller.'),
+  directoryId: described(
+    optional(text(22, 22)),
+    "The id of its metadata log directory. The default is the one that the quorum's leader reports.",
+  ),
+};
+const configResource = {
+  topic: optional(TOPIC),
+  broker: described(
+    optional(numberOr(BROKER_ID, 'default')),
+    'A broker id, or `default` for all brokers. Give either this or `topic`.',
+  ),
+};
 
 const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
   (resource.topic === undefined) === (resource.broker === undefined)
@@ -49,14 +71,19 @@ export interface CommandSpec {
 }
 
 /**
- * Every command, declared once. Clicks, the terminal, scenarios, links, lessons and the fault generator all use these.
+ * Every command, declared once. Clicks, the terminal, scenarios, links, lessons and the fault search all use these.
  * The `Command` type, validation, the link syntax and `docs/commands.md` are derived from this table.
  */
 export const COMMANDS = {
   siteReload: {
     target: 'site',
     summary: 'Cuts the power of every machine and starts it again. Each disk keeps what it held after the given flush.',
-    fields: { flushSequences: table(integer(0), 200) },
+    fields: {
+      flushSequences: described(
+        table(integer(0), 200),
+        "For each machine's name, the number of the last flush that its disk keeps.",
+      ),
+    },
   },
   stopProcess: {
     target: 'process',
@@ -73,76 +100,85 @@ export const COMMANDS = {
   powerOff: {
     target: 'process',
     summary: 'Cuts the power. Unflushed data may be lost, and `tornPages` tears a page of every dirty file.',
-    fields: { machine, tornPages: flag },
+    fields: {
+      machine,
+      tornPages: described(flag, 'Leaves a partly written page in every file that had unflushed data.'),
+    },
   },
   start: { target: 'process', summary: 'Powers the machine on and starts its process.', fields: { machine } },
   fillDisk: {
     target: 'disk',
     summary: 'Leaves `freeBytes` (default 0) of space. Larger writes fail with ENOSPC.',
-    fields: { machine, freeBytes: optional(integer(0)) },
+    fields: { machine, freeBytes: described(optional(integer(0)), 'The space that remains.') },
   },
   freeDisk: { target: 'disk', summary: 'Removes the space limit.', fields: { machine } },
   failDisk: {
     target: 'disk',
     summary: 'Makes one log directory, or the whole disk, fail with EIO.',
-    fields: { machine, dir: optional(text(1, 60)) },
+    fields: { machine, dir },
   },
   healDisk: {
     target: 'disk',
     summary: 'Repairs one log directory, or the whole disk.',
-    fields: { machine, dir: optional(text(1, 60)) },
+    fields: { machine, dir },
   },
   corruptPage: {
     target: 'disk',
     summary: 'Flips a bit in a stored page of a file, in the given byte or a random one.',
     fields: {
       machine,
-      path: text(1, LIMITS.nameChars),
-      page: integer(0, LIMITS.pages),
-      byte: optional(integer(0, 4095)),
+      path: described(text(1, LIMITS.nameChars), 'The file, such as `orders-0/00000000000000000000.log`.'),
+      page: described(integer(0, LIMITS.pages), 'The number of the 4 KiB page in the file.'),
+      byte: described(optional(integer(0, 4095)), 'The position within the page.'),
     },
   },
   slowDisk: {
     target: 'disk',
     summary: 'Multiplies the time of every disk operation. A factor of 1 restores it.',
-    fields: { machine, factor: integer(1, 1000) },
+    fields: { machine, factor: described(integer(1, 1000), 'How many times longer each operation takes.') },
   },
   cutLink: {
     target: 'link',
     summary: 'Cuts a network link, in both directions unless `oneWay` is set.',
-    fields: { from: MACHINE, to: MACHINE, oneWay: flag },
+    fields: { from, to, oneWay },
   },
   healLink: {
     target: 'link',
     summary: 'Restores a network link.',
-    fields: { from: MACHINE, to: MACHINE, oneWay: flag },
+    fields: { from, to, oneWay },
   },
   slowLink: {
     target: 'link',
     summary: 'Sets the latency, jitter, loss or bandwidth of a link in both directions.',
     fields: {
-      from: MACHINE,
-      to: MACHINE,
-      latencyMs: number(0.001, LIMITS.latencyMs),
-      jitterMs: optional(number(0, LIMITS.latencyMs)),
-      lossPercent: optional(number(0, 100)),
-      bytesPerSecond: optional(integer(1)),
+      from,
+      to,
+      latencyMs: described(number(0.001, LIMITS.latencyMs), 'The delay in each direction.'),
+      jitterMs: described(
+        optional(number(0, LIMITS.latencyMs)),
+        'The longest random delay that is added. By default it is unchanged.',
+      ),
+      lossPercent: described(
+        optional(number(0, 100)),
+        'The share of packets that are lost and retransmitted. By default it is unchanged.',
+      ),
+      bytesPerSecond: described(optional(integer(1)), 'The bandwidth. By default it is unchanged.'),
     },
   },
   addBroker: {
     target: 'topology',
     summary: 'Adds a broker and starts it.',
-    fields: { brokerId: BROKER_ID, rack: optional(text(1, 60)) },
+    fields: { brokerId: BROKER_ID, rack: described(optional(text(1, 60)), 'The value of `broker.rack`.') },
   },
   addProducer: {
     target: 'topology',
     summary: 'Adds a producer on a machine of its own.',
-    fields: { name: MACHINE, config: PRODUCER_SPEC },
+    fields: { name, config: described(PRODUCER_SPEC, "The producer's configs and workload.") },
   },
   addConsumer: {
     target: 'topology',
     summary: 'Adds a consumer on a machine of its own.',
-    fields: { name: MACHINE, config: CONSUMER_SPEC },
+    fields: { name, config: described(CONSUMER_SPEC, "The consumer's configs and the behaviour of its application.") },
   },
   removeClient: {
     target: 'topology',
@@ -163,25 +199,31 @@ export const COMMANDS = {
   createPartitions: {
     target: 'admin',
     summary: 'Raises the partition count of a topic.',
-    fields: { topic, totalCount: PARTITION_COUNT },
+    fields: {
+      topic,
+      totalCount: described(PARTITION_COUNT, 'The number of partitions afterwards, including the existing ones.'),
+    },
   },
   alterConfig: {
     target: 'admin',
     summary: 'Changes the configs of a topic, a broker or all brokers (`default`) with IncrementalAlterConfigs.',
     fields: {
       ...configResource,
-      set: optional(CONFIGS),
-      remove: optional(list(text(0, LIMITS.nameChars), LIMITS.configEntries)),
-      append: optional(CONFIGS),
-      subtract: optional(CONFIGS),
-      validateOnly: flag,
+      set: described(optional(CONFIGS), 'The new values by config name.'),
+      remove: described(
+        optional(list(text(0, LIMITS.nameChars), LIMITS.configEntries)),
+        'The names of the configs that return to their defaults.',
+      ),
+      append: described(optional(CONFIGS), 'The items to add to list configs, such as `cleanup.policy`.'),
+      subtract: described(optional(CONFIGS), 'The items to remove from list configs.'),
+      validateOnly,
     },
     check: namesOneResource,
   },
   describeConfigs: {
     target: 'admin',
     summary: 'Shows the dynamic configs of a topic or broker, or every config with `all`.',
-    fields: { ...configResource, all: flag },
+    fields: { ...configResource, all: described(flag, 'Includes static configs and defaults.') },
     check: namesOneResource,
   },
   resetOffsets: {
@@ -194,7 +236,11 @@ export const COMMANDS = {
     target: 'admin',
     summary:
       'Shows where the committed records of a partition end, or with `timestampMs` the first offset from that time on (-1 if there is none).',
-    fields: { topic, partition, timestampMs: optional(integer(0)) },
+    fields: {
+      topic,
+      partition,
+      timestampMs: described(optional(integer(0)), 'The time to look up, in milliseconds since 1970.'),
+    },
   },
   deleteGroup: {
     target: 'admin',
@@ -204,7 +250,7 @@ export const COMMANDS = {
   deleteRecords: {
     target: 'admin',
     summary: 'Deletes the records before an offset. -1 means the high watermark.',
-    fields: { topic, partition, beforeOffset: integer(-1) },
+    fields: { topic, partition, beforeOffset: described(integer(-1), 'The first offset to keep.') },
   },
   deleteTopic: { target: 'admin', summary: 'Deletes a topic once all its replicas are reachable.', fields: { topic } },
   alterPartitionReassignments: {
@@ -216,21 +262,37 @@ export const COMMANDS = {
   describeCluster: {
     target: 'admin',
     summary: 'Lists the unfenced brokers, or with `report` all registered brokers or the cluster id.',
-    fields: { report: optional(choice('id', 'brokers', 'allBrokers')) },
+    fields: {
+      report: described(
+        optional(choice('id', 'brokers', 'allBrokers')),
+        'What to show: the cluster id, the unfenced brokers or all registered brokers.',
+      ),
+    },
   },
   describeMetadataQuorum: {
     target: 'admin',
     summary: 'Describes the controller quorum of a KRaft cluster. The default `report` is `status`.',
-    fields: { report: optional(choice('status', 'replication', 'relativeReplication', 'endpoints')) },
+    fields: {
+      report: described(
+        optional(choice('status', 'replication', 'relativeReplication', 'endpoints')),
+        "What to show: a summary, each replica's progress with absolute or relative times, or the controllers' addresses.",
+      ),
+    },
   },
   describeFeatures: { target: 'admin', summary: 'Lists the supported and finalized feature levels.', fields: {} },
   updateFeatures: {
     target: 'admin',
     summary: 'Raises feature levels of a KRaft cluster, or lowers them with `downgrade`.',
     fields: {
-      levels: table(integer(0, 32_767), LIMITS.configEntries),
-      downgrade: optional(choice('safe', 'unsafe')),
-      validateOnly: flag,
+      levels: described(
+        table(integer(0, 32_767), LIMITS.configEntries),
+        'The new levels by feature name, such as `kraft.version`.',
+      ),
+      downgrade: described(
+        optional(choice('safe', 'unsafe')),
+        'The kind of downgrade to request. An unsafe one may lose metadata.',
+      ),
+      validateOnly,
     },
   },
   unregisterBroker: {
@@ -241,7 +303,7 @@ export const COMMANDS = {
   addRaftVoter: {
     target: 'admin',
     summary: 'Makes the controller that runs on `host` a voter of a dynamic quorum.',
-    fields: { ...voter, host: MACHINE },
+    fields: { ...voter, host: described(MACHINE, "The controller's machine, such as `c104`.") },
   },
   removeRaftVoter: {
     target: 'admin',
@@ -252,19 +314,33 @@ export const COMMANDS = {
     target: 'admin',
     summary: 'Describes topics, or only the partitions that match `report`.',
     fields: {
-      topics: list(TOPIC, LIMITS.partitions),
-      report: optional(choice('underReplicated', 'unavailable', 'underMinIsr', 'atMinIsr')),
+      topics: described(list(TOPIC, LIMITS.partitions), 'The names of the topics.'),
+      report: described(
+        optional(choice('underReplicated', 'unavailable', 'underMinIsr', 'atMinIsr')),
+        'Selects the partitions that have replicas outside the ISR, no leader, or an ISR below or at the minimum.',
+      ),
     },
   },
   electLeaders: {
     target: 'admin',
     summary: 'Requests a preferred or unclean leader election.',
-    fields: { electionType: choice('PREFERRED', 'UNCLEAN'), topic, partition },
+    fields: {
+      electionType: described(
+        choice('PREFERRED', 'UNCLEAN'),
+        '`PREFERRED` elects the first replica if it is in sync. `UNCLEAN` elects any live replica if there is no leader.',
+      ),
+      topic,
+      partition,
+    },
   },
   alterProducer: {
     target: 'producer',
     summary: 'Changes the workload at once. Changing configs closes the producer and creates a new one.',
-    fields: { client, workload: optional(WORKLOAD_CHANGE), configs: optional(CONFIG_CHANGES) },
+    fields: {
+      client,
+      workload: described(optional(WORKLOAD_CHANGE), 'The fields of the workload to change.'),
+      configs: optional(CONFIG_CHANGES),
+    },
   },
   beginTransaction: {
     target: 'producer',
@@ -279,8 +355,18 @@ export const COMMANDS = {
     fields: {
       client,
       group: GROUP,
-      consumer: optional(MACHINE),
-      offsets: list(object({ topic, partition: PARTITION, offset: integer(0) }), LIMITS.partitions),
+      consumer: described(optional(MACHINE), 'The name of the consumer whose member id and generation are sent.'),
+      offsets: described(
+        list(
+          object({
+            topic,
+            partition: PARTITION,
+            offset: described(integer(0), 'The offset of the next record to read.'),
+          }),
+          LIMITS.partitions,
+        ),
+        'The offsets to commit with the transaction.',
+      ),
     },
   },
   produce: {
@@ -291,10 +377,24 @@ export const COMMANDS = {
       client,
       topic,
       partition: nullable(partition),
-      key: nullable(TEXT),
-      value: nullable(TEXT),
-      headers: optional(list(object({ key: text(0, LIMITS.nameChars), value: TEXT }), LIMITS.configEntries)),
-      timestampMs: optional(integer(0, LIMITS.timestampMs)),
+      key: described(nullable(TEXT), 'The key of the record.'),
+      value: described(nullable(TEXT), 'The value of the record.'),
+      headers: described(
+        optional(
+          list(
+            object({
+              key: described(text(0, LIMITS.nameChars), 'The name of the header.'),
+              value: described(TEXT, 'The value of the header.'),
+            }),
+            LIMITS.configEntries,
+          ),
+        ),
+        'The headers of the record.',
+      ),
+      timestampMs: described(
+        optional(integer(0, LIMITS.timestampMs)),
+        'The timestamp of the record, in milliseconds since 1970.',
+      ),
     },
   },
   pauseConsumer: {
@@ -313,9 +413,15 @@ export const COMMANDS = {
     fields: {
       client,
       configs: optional(CONFIG_CHANGES),
-      processingMs: optional(integer(0, 3_600_000)),
-      failEvery: optional(integer(0, 1_000_000)),
-      commit: optional(choice('auto', 'beforeProcessing', 'afterProcessing', 'never')),
+      processingMs: described(optional(integer(0, 3_600_000)), 'The processing time for each record.'),
+      failEvery: described(
+        optional(integer(0, 1_000_000)),
+        'On average, one in this many records fails and is read again. With 0, none fails.',
+      ),
+      commit: described(
+        optional(choice('auto', 'beforeProcessing', 'afterProcessing', 'never')),
+        'When offsets are committed: periodically, before or after the records of a poll are processed, or never.',
+      ),
     },
   },
   seek: {
@@ -326,7 +432,7 @@ export const COMMANDS = {
   addExternalClient: {
     target: 'external',
     summary: 'Adds a machine that represents the real clients with one `client.id`.',
-    fields: { name: MACHINE, clientId: text(0, LIMITS.nameChars) },
+    fields: { name, clientId: described(text(0, LIMITS.nameChars), 'The `client.id` of the real clients.') },
   },
   externalConnect: {
     target: 'external',
@@ -336,7 +442,7 @@ export const COMMANDS = {
   externalSend: {
     target: 'external',
     summary: 'Sends one complete request, with its length prefix. An invalid request closes the connection.',
-    fields: { client, connection, frame: bytes(LIMITS.requestBytes) },
+    fields: { client, connection, frame: described(bytes(LIMITS.requestBytes), 'The bytes of the request.') },
   },
   externalClose: { target: 'external', summary: "Closes a real client's connection.", fields: { client, connection } },
 } as const satisfies Readonly<Record<string, CommandSpec>>;

@@ -2,7 +2,12 @@
  * Descriptions of the fields of a command, as plain data, because the engine imports no validation library. A command's
  * TypeScript type, its validation, its JSON Schema and its link syntax are all derived from these.
  */
-export type FieldSpec =
+export type FieldSpec = FieldType & {
+  /** What the field means, for the command reference. */
+  readonly meaning?: string;
+};
+
+type FieldType =
   | { readonly kind: 'text' | 'integer' | 'number'; readonly min: number; readonly max: number }
   | { readonly kind: 'boolean' }
   | { readonly kind: 'bytes'; readonly max: number }
@@ -31,6 +36,7 @@ export type ObjectOf<F, Extra = unknown> = Flatten<
 >;
 
 export const field = {
+  described: <F extends FieldSpec>(spec: F, meaning: string): F => ({ ...spec, meaning }),
   text: (min: number, max: number): Field<string> => ({ kind: 'text', min, max }),
   integer: (min: number, max = Number.MAX_SAFE_INTEGER): Field<number> => ({ kind: 'integer', min, max }),
   number: (min: number, max: number): Field<number> => ({ kind: 'number', min, max }),

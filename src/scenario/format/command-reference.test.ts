@@ -54,9 +54,15 @@ function nestedFields(spec: FieldSpec): FieldSpecs {
   return 'inner' in spec ? nestedFields(spec.inner) : 'item' in spec ? nestedFields(spec.item) : {};
 }
 
+function meaningOf(name: string, spec: FieldSpec): string {
+  if (spec.meaning !== undefined) return spec.meaning;
+  if ('inner' in spec) return meaningOf(name, spec.inner);
+  throw new Error(`The field ${name} needs a description. Wrap it in described().`);
+}
+
 function fieldLines(fields: FieldSpecs, indent: string): string[] {
   return Object.entries(fields).flatMap(([name, spec]) => [
-    `${indent}- \`${name}\`: ${describeField(spec)}`,
+    `${indent}- \`${name}\` (${describeField(spec)}): ${meaningOf(name, spec)}`,
     ...fieldLines(nestedFields(spec), `${indent}  `),
   ]);
 }

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { supportedConfigs } from './supported-configs.ts';
+
+const INTRODUCTION = `# Configs that have an effect
+
+Highwater validates and describes all of Kafka's configs, but only these change what a run does.
+This page is generated from \`src/engine/configs/supported-configs.ts\`.`;
+
+test('docs/configs.md lists the supported configs (update it with vitest -u)', async () => {
+  const sections = (['topic', 'broker', 'producer', 'consumer'] as const).map((owner) => {
+    const kraft = supportedConfigs(owner, '4.4');
+    const zooKeeper = supportedConfigs(owner, '3.9');
+    const lines = [...new Set([...kraft, ...zooKeeper])].sort().map((name) => {
+      if (kraft.includes(name) && zooKeeper.includes(name)) return `- \`${name}\``;
+      return `- \`${name}\` (${kraft.includes(name) ? 'KRaft' : 'ZooKeeper'} mode only)`;
+    });
+    return `## Configs of a ${owner}\n\n${lines.join('\n')}`;
+  });
+  await expect(`${[INTRODUCTION, ...sections].join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/configs.md');
+});
