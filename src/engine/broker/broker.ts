@@ -13,7 +13,7 @@ import { onLoadingTimer, dispatchCoordinatorEvents } from './coordinators.ts';
 import { onFindCoordinator } from './coordinators/find-coordinator.ts';
 import { NO_FETCH_SESSIONS } from './fetch-sessions/session-cache.ts';
 import { onFetcherInput } from './fetcher/replica-fetcher.ts';
-import { isGroupRequest, onGroupRequest, onGroupTimer } from './group-coordinator/group-coordinator.ts';
+import { onGroupRequest, onGroupTimer } from './group-coordinator/group-coordinator.ts';
 import { NEW_GROUP_COORDINATOR } from './groups/group-state.ts';
 import { allLogs } from './logs/checkpoints.ts';
 import { newLogCleaner } from './state/cleaner-state.ts';
@@ -71,6 +71,7 @@ import { usesTopicIds } from '../protocol/api-versions.ts';
 import { withTopicNames } from './metadata/topic-ids.ts';
 import { onDescribeTopicPartitions } from './requests/describe-topic-partitions.ts';
 import { NO_EPOCH } from '../kernel/units.ts';
+import { isHandledBy } from '../protocol/api-handlers.ts';
 
 /** The inputs that the process prepares before it starts the broker component. */
 export interface BrokerStart {
@@ -218,6 +219,9 @@ function onTimer(
 
 function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScope): BrokerState {
   const { requestId, frame } = request;
+  if (isHandledBy(frame, 'groupCoordinator'))
+    return onGroupRequest(state, { requestId, frame, clientHost: request.clientHost }, scope);
+  assert(isHandledBy(frame, 'broker'), 'a request for the broker');
   switch (frame.api) {
     case 'Produce': {
       const named = usesTopicIds(frame)
@@ -258,8 +262,6 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
     case 'DescribeCluster':
       return onDescribeCluster(state, requestId, frame, scope);
     default:
-      if (isGroupRequest(frame))
-        return onGroupRequest(state, { requestId, frame, clientHost: request.clientHost }, scope);
-      assert(false, `a request that the broker part serves, got ${frame.api}`);
+      return unreachable(frame);
   }
 }

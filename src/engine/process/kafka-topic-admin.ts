@@ -14,17 +14,16 @@ import { findTopic, partitionsOf } from '../broker/metadata/metadata-cache.ts';
 import { flagConfig } from '../configs/effective-configs.ts';
 import { isBeingDeleted } from '../control-plane/zookeeper/controller/state.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
-import type { RequestFrame } from '../protocol/wire.ts';
 import { unreachable } from '../kernel/assert.ts';
 import { updateState, type TopicAdminInput, type Work } from './kafka-server-state.ts';
-import { API_HANDLERS } from '../protocol/api-handlers.ts';
+import { isHandledBy } from '../protocol/api-handlers.ts';
 
 /** Runs the topic admin component and passes its effects to `perform`. */
 export function runTopicAdmin(work: Work, input: TopicAdminInput, perform: (effect: TopicAdminEffect) => void): void {
   const admin = adminWork(work);
   switch (input.type) {
     case 'request':
-      if (isAdminFrame(input.frame)) beginAdminRequest(admin, input.requestId, input.frame);
+      if (isHandledBy(input.frame, 'topicAdmin')) beginAdminRequest(admin, input.requestId, input.frame);
       break;
     case 'createTopics':
       beginInternalCreation(admin, input.creation, input.topics);
@@ -39,12 +38,6 @@ export function runTopicAdmin(work: Work, input: TopicAdminInput, perform: (effe
       return unreachable(input);
   }
   finish(work, admin, perform);
-}
-
-type AdminFrame = Parameters<typeof beginAdminRequest>[2];
-
-function isAdminFrame(frame: RequestFrame): frame is AdminFrame {
-  return API_HANDLERS[frame.api] === 'topicAdmin';
 }
 
 /** Completes delayed admin requests after the metadata cache may have changed. */

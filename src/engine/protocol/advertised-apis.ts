@@ -36,13 +36,16 @@ export function isServedByBroker(api: ApiName, release: Release): boolean {
 }
 
 /** Brokers and controllers send these requests to each other, in the latest version only. */
-const INTER_BROKER: readonly ApiName[] = [
-  ...CONTROLLER_ONLY,
+const INTER_BROKER = [
+  'AlterPartition',
+  'AllocateProducerIds',
   'LeaderAndIsr',
   'StopReplica',
   'UpdateMetadata',
   'ControlledShutdown',
-];
+] as const;
+export type InterBrokerApi = (typeof INTER_BROKER)[number];
+
 const CONSUMER_PROTOCOL: readonly ApiName[] = ['ConsumerGroupHeartbeat', 'ConsumerGroupDescribe'];
 
 /**
@@ -65,7 +68,7 @@ export function acceptedVersions(api: ApiName, features: Features): readonly [nu
   // The consumer protocol of Kafka 3.9 is a preview, whose versions current clients no longer speak.
   const release = isConsumerProtocol ? '4.4' : features.release;
   const versions = API_VERSIONS[release][api];
-  if (versions === undefined || !isServedByBroker(api, release) || INTER_BROKER.includes(api)) return null;
+  if (versions === undefined || !isServedByBroker(api, release) || INTER_BROKER.some((one) => one === api)) return null;
   return [Math.max(versions[0], LOWEST_VERSIONS[api] ?? 0), versions[1]];
 }
 

@@ -54,7 +54,7 @@ export const API_HANDLERS = {
   DescribeQuorum: 'raft',
   AddRaftVoter: 'raft',
   RemoveRaftVoter: 'raft',
-  UpdateRaftVoter: 'raft',
+  UpdateRaftVoter: 'unserved',
   BrokerRegistration: 'quorumController',
   BrokerHeartbeat: 'quorumController',
   ControllerRegistration: 'quorumController',
@@ -73,3 +73,14 @@ type ApiHandlers = typeof API_HANDLERS;
 export type ApiOf<Handler extends ApiHandlers[keyof ApiHandlers]> = {
   [Api in keyof ApiHandlers]: ApiHandlers[Api] extends Handler ? Api : never;
 }[keyof ApiHandlers];
+
+/**
+ * Returns whether a request is for this part. It narrows the request, so that the part's switch can be exhaustive and an
+ * API without a handler does not compile.
+ */
+export function isHandledBy<
+  Frame extends { readonly api: keyof ApiHandlers },
+  Handler extends ApiHandlers[keyof ApiHandlers],
+>(frame: Frame, handler: Handler): frame is Extract<Frame, { readonly api: ApiOf<Handler> }> {
+  return API_HANDLERS[frame.api] === handler;
+}

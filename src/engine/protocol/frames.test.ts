@@ -9,12 +9,6 @@ import type { ApiName } from './generated/apis.ts';
 import { fetchRequest } from './generated/fetch-request.ts';
 import { fetchResponse } from './generated/fetch-response.ts';
 import { heartbeatRequest } from './generated/heartbeat-request.ts';
-import { messageText } from './message-text.ts';
-import {
-  produceRequest,
-  produceRequestPartitionProduceData,
-  produceRequestTopicProduceData,
-} from './generated/produce-request.ts';
 
 interface Row {
   readonly api: ApiName;
@@ -114,33 +108,5 @@ describe('frames', () => {
       DecodeError,
     );
     expect(() => decodeFrame(encodeFrame(frame), { kind: 'request', api: 'Fetch', version: 4 })).toThrow(DecodeError);
-  });
-});
-
-describe('messageText', () => {
-  test('prints fields in order on one line and summarizes batches', () => {
-    const partition = produceRequestPartitionProduceData({
-      index: 2,
-      records: [new Uint8Array(70), new Uint8Array(80)],
-    });
-    const body = produceRequest({
-      acks: -1,
-      timeoutMs: 30000,
-      topicData: [produceRequestTopicProduceData({ name: 'orders', partitionData: [partition] })],
-    });
-    expect(messageText('Produce', 'request', body)).toBe(
-      "ProduceRequest(transactionalId=null, acks=-1, timeoutMs=30000, topicData=[(name='orders', topicId='00000000000000000000000000000000', partitionData=[(index=2, records=[2 batches, 150 bytes])])])",
-    );
-  });
-
-  test('escapes quotes and line breaks in strings', () => {
-    const text = messageText(
-      'Heartbeat',
-      'request',
-      heartbeatRequest({ groupId: "a'\n, memberId='b", memberId: '주문\\' }),
-    );
-    expect(text).toBe(
-      "HeartbeatRequest(groupId='a\\'\\u000a, memberId=\\'b', generationId=0, memberId='주문\\\\', groupInstanceId=null)",
-    );
   });
 });

@@ -37,13 +37,9 @@ import { onRebalanceTimer, onSyncTimer, prepareRebalance } from './rebalance.ts'
 import { onStaticMemberStored } from './static-members.ts';
 import { storeGroupError } from './store-group.ts';
 import { onAssignmentStored, onSyncGroup } from './sync-group.ts';
-import { type ApiOf, API_HANDLERS } from '../../protocol/api-handlers.ts';
+import type { ApiOf } from '../../protocol/api-handlers.ts';
 
 type GroupRequest = Extract<RequestFrame, { readonly api: ApiOf<'groupCoordinator'> }>;
-
-export function isGroupRequest(frame: RequestFrame): frame is GroupRequest {
-  return API_HANDLERS[frame.api] === 'groupCoordinator';
-}
 
 export function onGroupRequest(
   state: BrokerState,

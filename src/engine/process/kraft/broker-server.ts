@@ -25,7 +25,7 @@ import {
 import {
   FORWARDING,
   onForwardingInput,
-  FORWARDED_APIS,
+  isForwarded,
   forwardRequest,
   forwardTopicCreation,
 } from '../../control-plane/kraft/broker-adapter/forwarding.ts';
@@ -51,12 +51,13 @@ import { startBroker, stepBroker } from '../../broker/broker.ts';
 import { assignFields } from '../../kernel/mutable.ts';
 import { copyBroker } from '../../broker/state/broker-state.ts';
 import type { AcceptedConnection } from '../socket-server.ts';
-import { API_HANDLERS } from '../../protocol/api-handlers.ts';
+import { type ApiOf, isHandledBy } from '../../protocol/api-handlers.ts';
 import { findTopic } from '../../broker/metadata/metadata-cache.ts';
 import { buildDescribeConfigsResponse } from '../../broker/configs/describe-configs-response.ts';
 import { topicOverrides } from '../../broker/metadata/topic-configs.ts';
 import { takeLogDirOffline } from '../../broker/replication/log-dir-failure.ts';
 import { asControllerEpoch } from '../../control-plane/kraft/raft/raft-state.ts';
+import type { InterBrokerApi } from '../../protocol/advertised-apis.ts';
 
 export const REGISTRATION_TIMER = 'initial-registration';
 export const LOG_RECOVERY_TIMER = 'log-recovery';
@@ -246,6 +247,9 @@ function applyImage(work: KRaftWork, image: MetadataImage): void {
   performBrokerEffects(work, scope);
 }
 
+/** The APIs that a KRaft broker neither serves nor forwards. */
+type NotForClients = ApiOf<'raft' | 'quorumController' | 'unserved'> | InterBrokerApi;
+
 /** Serves a client's request, or forwards it to the active controller (KafkaApis). */
 export function onBrokerListenerRequest(
   work: KRaftWork,
@@ -253,15 +257,17 @@ export function onBrokerListenerRequest(
   frame: RequestFrame,
 ): void {
   const { broker, brokerServer } = work.state;
-  const handler = API_HANDLERS[frame.api];
-  if (handler === 'broker' || handler === 'groupCoordinator')
+  if (isHandledBy(frame, 'broker') || isHandledBy(frame, 'groupCoordinator'))
     return runKRaftBroker(work, { type: 'request', requestId, frame, clientHost: peer });
   assert(broker !== null && brokerServer !== null, 'a broker behind its listener');
-  if (FORWARDED_APIS.has(frame.api))
+  if (isForwarded(frame))
     return updateBrokerServer(work, {
       forwarding: forwardRequest(brokerServer.forwarding, { requestId, frame }, lifecycleContextOf(work)),
     });
-  if (frame.api !== 'DescribeConfigs') return kraftSockets.close(work, requestId);
+  if (frame.api !== 'DescribeConfigs') {
+    frame.api satisfies NotForClients;
+    return kraftSockets.close(work, requestId);
+  }
   const context = {
     brokerId: broker.identity.brokerId,
     sources: broker.config.sources,

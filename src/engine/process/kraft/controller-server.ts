@@ -26,10 +26,11 @@ import { allocateProducerIdsResponse } from '../../protocol/generated/allocate-p
 import { assignReplicasToDirsResponse } from '../../protocol/generated/assign-replicas-to-dirs-response.ts';
 import { envelopeResponse } from '../../protocol/generated/envelope-response.ts';
 import { errorCode } from '../../protocol/errors.ts';
-import { API_HANDLERS } from '../../protocol/api-handlers.ts';
+import { API_HANDLERS, type ApiOf } from '../../protocol/api-handlers.ts';
 import { type ApiVersionsResponse, apiVersionsResponse } from '../../protocol/generated/api-versions-response.ts';
 import { latestVersion } from '../../protocol/api-versions.ts';
 import { FEATURE_RANGES } from '../../control-plane/kraft/records/feature-levels.ts';
+import type { ForwardedApi } from '../../control-plane/kraft/broker-adapter/forwarding.ts';
 
 type ControllerScope = Scope<QuorumControllerEffect>;
 
@@ -115,7 +116,7 @@ const NODE_APIS: Readonly<
   AllocateProducerIds: allocateProducerIdsResponse,
   AssignReplicasToDirs: assignReplicasToDirsResponse,
   Envelope: envelopeResponse,
-};
+} satisfies Record<Exclude<ApiOf<'quorumController' | 'controller'>, ForwardedApi | 'ControlledShutdown'>, unknown>;
 
 function respondNotController(work: KRaftWork, requestId: number): void {
   const request = currentRequest(work, requestId);
@@ -124,7 +125,7 @@ function respondNotController(work: KRaftWork, requestId: number): void {
 }
 
 function isRaftRequest({ api }: { readonly api: ApiName }): boolean {
-  return api === 'Fetch' || (API_HANDLERS[api] === 'raft' && api !== 'UpdateRaftVoter');
+  return api === 'Fetch' || API_HANDLERS[api] === 'raft';
 }
 
 /**

@@ -22,7 +22,7 @@ export const FORWARDING = 'forwarding';
 const RETRY_TIMEOUT_MS = 60_000;
 
 /** The requests that a broker passes on to the active controller. */
-export const FORWARDED_APIS: ReadonlySet<ApiName> = new Set([
+const FORWARDED_APIS = [
   'CreateTopics',
   'CreatePartitions',
   'DeleteTopics',
@@ -36,7 +36,13 @@ export const FORWARDED_APIS: ReadonlySet<ApiName> = new Set([
   'RemoveRaftVoter',
   'UnregisterBroker',
   'UpdateFeatures',
-]);
+] as const satisfies readonly ApiName[];
+
+export type ForwardedApi = (typeof FORWARDED_APIS)[number];
+
+export function isForwarded(frame: RequestFrame): frame is Extract<RequestFrame, { readonly api: ForwardedApi }> {
+  return FORWARDED_APIS.some((api) => api === frame.api);
+}
 
 /** Forwards admin requests one at a time (ForwardingManager). The first in the queue is in flight. */
 export interface ForwardingManager {

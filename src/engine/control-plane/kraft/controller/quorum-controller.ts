@@ -32,6 +32,7 @@ import type { ResponseBodies, ApiName } from '../../../protocol/generated/apis.t
 import { alterReassignments, listOngoingReassignments } from './reassignments.ts';
 import { createRequestedTopics, createRequestedPartitions, deleteRequestedTopics } from './topics.ts';
 import { alterRequestedConfigs } from './configs.ts';
+import type { ApiOf } from '../../../protocol/api-handlers.ts';
 
 const FENCE_TIMER = 'maybeFenceStaleBroker';
 /** Kafka looks for expired sessions this many times per session timeout. */
@@ -236,6 +237,9 @@ function handleRequest(operation: ControllerOperation, frame: RequestFrame): Res
     case 'UpdateFeatures':
       return updateFeatureLevels(operation, frame.body);
     default:
+      // The controller's listener unwraps envelopes, and only ZooKeeper mode has ControlledShutdown.
+      frame.api satisfies
+        Exclude<ApiName, ApiOf<'quorumController' | 'controller' | 'topicAdmin'>> | 'Envelope' | 'ControlledShutdown';
       assert(false, `a request for the quorum controller, got ${frame.api}`);
   }
 }

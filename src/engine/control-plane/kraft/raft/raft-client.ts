@@ -33,6 +33,7 @@ import { onFetchSnapshot, onDescribeQuorum, onVoterChange } from './leader-reque
 import { adoptLeaderAndEpoch } from './transitions.ts';
 import { mapSet } from '../../../kernel/persistent-map.ts';
 import type { Mutable } from '../../../kernel/mutable.ts';
+import { isHandledBy } from '../../../protocol/api-handlers.ts';
 
 const POLL_TIMER = 'poll';
 
@@ -144,6 +145,7 @@ function onRaftInput(work: RaftWork, input: RaftInput): void {
 }
 
 function onRaftRequest(work: RaftWork, requestId: number, frame: RequestFrame): void {
+  assert(frame.api === 'Fetch' || isHandledBy(frame, 'raft'), 'a request for the Raft client');
   switch (frame.api) {
     case 'Fetch':
       return onRaftFetch(work, requestId, frame.body);
@@ -161,7 +163,7 @@ function onRaftRequest(work: RaftWork, requestId: number, frame: RequestFrame): 
     case 'RemoveRaftVoter':
       return onVoterChange(work, requestId, frame);
     default:
-      assert(false, `a request for the Raft client, got ${frame.api}`);
+      return unreachable(frame);
   }
 }
 

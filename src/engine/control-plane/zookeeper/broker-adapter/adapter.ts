@@ -14,6 +14,8 @@ import { CONFIG_CHANGES_PATH } from '../../../protocol/znodes.ts';
 import type { BrokerRequest, BrokerInput } from '../../../broker/contract/contract.ts';
 import type { ZkResponse, ZkCall } from '../client/contract.ts';
 import type { BrokerId } from '../../../kernel/units.ts';
+import { isHandledBy } from '../../../protocol/api-handlers.ts';
+import { unreachable } from '../../../kernel/assert.ts';
 
 /** LogDirEventNotificationSequenceZNode: the controller watches these znodes for failed log directories. */
 const LOG_DIR_EVENT_PATH = '/log_dir_event_notification/log_dir_event_';
@@ -51,6 +53,7 @@ function onInput(state: ZkBroker, input: AdapterInput, scope: AdapterScope): ZkB
 
 function onRequest(state: ZkBroker, request: BrokerRequest, scope: AdapterScope): ZkBroker {
   const { requestId, frame } = request;
+  if (!isHandledBy(frame, 'brokerAdapter')) return passToBroker(state, request, scope);
   switch (frame.api) {
     case 'LeaderAndIsr':
     case 'StopReplica':
@@ -62,7 +65,7 @@ function onRequest(state: ZkBroker, request: BrokerRequest, scope: AdapterScope)
     case 'DescribeConfigs':
       return onDescribeConfigs(state, requestId, frame, scope);
     default:
-      return passToBroker(state, request, scope);
+      return unreachable(frame);
   }
 }
 

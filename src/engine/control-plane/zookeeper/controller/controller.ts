@@ -1,4 +1,4 @@
-import { unreachable } from '../../../kernel/assert.ts';
+import { assert, unreachable } from '../../../kernel/assert.ts';
 import { onNetworkInput } from '../../../network-client/network-client.ts';
 import {
   BROKER_IDS_PATH,
@@ -60,6 +60,7 @@ import type { ReadStep } from './steps.ts';
 import { runTask } from './tasks.ts';
 import { onTopicData, onTopicList, readTopicList, readTopics } from './topic-changes.ts';
 import { isFenced } from './zookeeper-calls.ts';
+import { isHandledBy } from '../../../protocol/api-handlers.ts';
 
 export { newController };
 export type { ControllerState };
@@ -240,6 +241,7 @@ function begin(work: Work, event: ControllerEvent): void {
 function beginRequest(work: Work, event: Extract<ControllerEvent, { type: 'Request' }>): void {
   const { frame, requestId } = event;
   if (work.state.active === null) return respondNotController(work, requestId, frame);
+  assert(isHandledBy(frame, 'controller'), 'a request for the controller');
   switch (frame.api) {
     case 'AlterPartition':
       return startAlterPartition(work, requestId, frame);
@@ -254,7 +256,7 @@ function beginRequest(work: Work, event: Extract<ControllerEvent, { type: 'Reque
     case 'AllocateProducerIds':
       return allocateProducerIds(work, requestId, frame);
     default:
-      return respondNotController(work, requestId, frame);
+      return unreachable(frame);
   }
 }
 

@@ -8,6 +8,8 @@ import { listPartitionReassignmentsResponse } from '../../../protocol/generated/
 import type { RequestFrame } from '../../../protocol/wire.ts';
 import { closeAllChannels } from './channels.ts';
 import { CONTROLLER_OWNER, enqueue, type Work } from './state.ts';
+import { isHandledBy } from '../../../protocol/api-handlers.ts';
+import { assert, unreachable } from '../../../kernel/assert.ts';
 
 /** Resigns without writing to ZooKeeper and rejects all pending requests (onControllerResignation). */
 export function resign(work: Work): void {
@@ -40,6 +42,7 @@ export function onControllerMoved(work: Work): void {
 export function respondNotController(work: Work, requestId: number, frame: RequestFrame): void {
   const code = errorCode('NOT_CONTROLLER');
   const { effects } = work.scope;
+  assert(isHandledBy(frame, 'controller'), 'a request for the controller');
   switch (frame.api) {
     case 'AlterPartition':
       effects.push({
@@ -81,12 +84,15 @@ export function respondNotController(work: Work, requestId: number, frame: Reque
         body: listPartitionReassignmentsResponse({ errorCode: code }),
       });
       return;
-    default:
+    case 'AllocateProducerIds':
       effects.push({
         type: 'respond',
         requestId,
         api: 'AllocateProducerIds',
         body: allocateProducerIdsResponse({ errorCode: code }),
       });
+      return;
+    default:
+      return unreachable(frame);
   }
 }
