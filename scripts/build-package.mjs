@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { buildLib } from './build-lib.mjs';
 import { generate, programs, quietly, root, runPackage } from './run-step.mjs';
 import { setup } from './setup.mjs';
 
@@ -10,5 +11,4 @@ import { setup } from './setup.mjs';
 if (!existsSync(`${root}/node_modules/${programs.vite}`)) await quietly(setup);
 await quietly(generate);
 await quietly((options) => runPackage(programs.vite, ['build'], options));
-await quietly((options) => runPackage(programs.vite, ['build', '--config', 'scripts/vite-cli.config.ts'], options));
-await quietly((options) => runPackage(programs.vite, ['build', '--config', 'scripts/vite-library.config.ts'], options));
+await quietly(buildLib);

@@ -1,3 +1,4 @@
+import { buildLib } from './build-lib.mjs';
 import { programs, generate, root, run, runPackage } from './run-step.mjs';
 import { setup } from './setup.mjs';
 import { browserTests, unitTests } from './test-suites.mjs';
@@ -18,7 +19,10 @@ const failures = [];
 const startedMs = Date.now();
 
 if ((await step('packages', setup)) && (await step('generated code', generate))) {
-  const isBuilt = await step('build', () => runPackage(programs.vite, ['build', '--logLevel', 'warn']));
+  const [isBuilt] = await Promise.all([
+    step('build of the page', () => runPackage(programs.vite, ['build', '--logLevel', 'warn'])),
+    step('build of the command and the library', buildLib),
+  ]);
   for (const tier of tiers) {
     if (tier === 'quick') await staticChecks();
     const unit = await suite(`unit tests (${tier})`, () => unitTests(tier));

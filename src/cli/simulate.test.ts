@@ -1,8 +1,6 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { clusterWith, producerSpec, scenarioWith, topicSpec } from '../simulation/search.test-support.ts';
@@ -65,18 +63,6 @@ test('shards together try each seed once', async () => {
   const sharded = [...(await failedSeeds('--shard', '1/2')), ...(await failedSeeds('--shard', '2/2'))];
   expect(sharded.sort((a, b) => a - b)).toEqual(all);
 });
-
-test('worker processes report the same violation as one process', async () => {
-  const args = ['simulate', acksOne, '--guarantee', 'no-loss', '--no-shrink', '--json'];
-  const program = fileURLToPath(new URL('highwater.ts', import.meta.url));
-  const forked = spawnSync(process.execPath, ['--import', 'tsx', program, ...args, '--jobs', '2'], {
-    encoding: 'utf8',
-  });
-  const { violation } = JSON.parse((await run(...args, ...ONE_PROCESS)).out) as { violation: { seed: number } };
-  expect(violation.seed).toBeGreaterThan(0);
-  expect(forked.status).toBe(1);
-  expect(JSON.parse(forked.stdout)).toMatchObject({ violation });
-}, 120_000);
 
 test('an empty shard says that it has no seeds and exits with 0', async () => {
   const { status, out } = await run('simulate', acksOne, '--seeds', '1..2', '--shard', '3/4');

@@ -15,6 +15,7 @@ const GENERATED = [
   'src/testing/goldens',
   'src/testing/goldens-kraft',
   'src/testing/released/c74dcc64',
+  'src/testing/released/9c408ad2',
   'src/engine/protocol/spec',
 ];
 

@@ -13,13 +13,14 @@ const NEEDS_ISOLATION = /\bvi\.mock\(|fake-indexeddb\/auto/;
  */
 export function testProjects(mode: string): TestProjectConfiguration[] {
   const files = ['src', 'examples'].flatMap(testFilesIn).map((path) => ({ path, project: projectOf(path) }));
-  return ['node', 'dom', 'isolated'].map((name) => ({
+  return ['node', 'dom', 'isolated', 'built'].map((name) => ({
     extends: true,
     mode,
     plugins: [bindImports()],
     test: {
       name,
       include: files.filter(({ project }) => project === name).map(({ path }) => path),
+      globalSetup: name === 'built' ? ['scripts/build-lib.mjs'] : [],
       isolate: name === 'isolated',
     },
   }));
@@ -33,6 +34,7 @@ function testFilesIn(folder: string): string[] {
 
 function projectOf(path: string): string {
   const source = readFileSync(new URL(path, ROOT), 'utf8');
+  if (source.includes('/built-command.ts')) return 'built';
   if (NEEDS_ISOLATION.test(source)) return 'isolated';
   return source.includes('@vitest-environment') ? 'dom' : 'node';
 }

@@ -7,7 +7,8 @@ import { mapGet, mapKeys } from '../kernel/persistent-map.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
-import { issueCommand, newWorld, runUntil } from './world.ts';
+import { bootedPlayer } from '../../testing/booted-player.ts';
+import { issueCommand, runUntil } from './world.ts';
 import { runnerOf, type World } from './world-state.ts';
 import type { PartitionMetadata } from '../metadata/metadata-delta.ts';
 
@@ -53,8 +54,7 @@ class Cluster {
   readonly traces: TraceRecord[] = [];
 
   constructor(scenario: Scenario = SCENARIO) {
-    this.world = newWorld(scenario);
-    this.run(25_000_000);
+    this.world = bootedPlayer(scenario, 25_000, { onTrace: (record) => this.traces.push(record) }).world;
   }
 
   run(untilUs: number): void {

@@ -243,7 +243,7 @@ describe('bad input', () => {
           expect(err.join('\n')).not.toMatch(/engine stopped/);
         },
       ),
-      { numRuns: 2000 },
+      { numRuns: import.meta.env.MODE === 'fuzz' ? 2000 : 200 },
     );
   });
 });

@@ -11,6 +11,7 @@ import { composeFile } from './compose-file.ts';
 import { scenarioOfRun, scenarioText } from '../../scenario/links/exported-scenario.ts';
 import { realClusterOf } from './real-cluster.ts';
 import { traceLine, traceRun } from '../../runtime/in-process/run-trace.ts';
+import { bootedPlayer } from '../../testing/booted-player.ts';
 
 const RUN: SharedRun = {
   scenario: firstLook,
@@ -81,8 +82,7 @@ describe('exporting a run as a scenario', () => {
 
 describe('exporting a cluster for Docker Compose', () => {
   test('contains the current brokers, replicas and clients', () => {
-    const player = newPlayer(scenarioOfRun(RUN));
-    playUntil(player, 27_000);
+    const player = bootedPlayer(scenarioOfRun(RUN), 27_000);
     const text = composeFile(
       realClusterOf(RUN, projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] })),
     );
@@ -112,8 +112,7 @@ describe('exporting a cluster for Docker Compose', () => {
       { atUs: 22_000_000, command: { type: 'alterConfig', broker: 2, set: { 'log.retention.ms': '60000' } } },
     ];
     const run = { ...RUN, commands };
-    const player = newPlayer(scenarioOfRun(run));
-    playUntil(player, 27_000);
+    const player = bootedPlayer(scenarioOfRun(run), 27_000);
     const cluster = realClusterOf(
       run,
       projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] }),
@@ -151,8 +150,7 @@ describe('exporting a cluster for Docker Compose', () => {
       ...RUN,
       scenario: { ...firstLook, cluster: { ...firstLook.cluster, mode: 'kraft', ...quorum } },
     };
-    const player = newPlayer(scenarioOfRun(run));
-    playUntil(player, 27_000);
+    const player = bootedPlayer(scenarioOfRun(run), 27_000);
     const text = composeFile(
       realClusterOf(run, projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] })),
     );

@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { mapEntries, mapKeys } from '../../engine/kernel/persistent-map.ts';
-import { issueCommandNow, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
+import { issueCommandNow, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectZnodes, type ZnodesSnapshot } from './project-znodes.ts';
 import { applyZnodes, rowAt, treeLines, type ZnodesView } from './znodes-state.ts';
 import type { ZnodesDelta } from './znodes-view.ts';
+import { bootedPlayer } from '../../testing/booted-player.ts';
 
 /** Simulates a panel that watches one server and applies its deltas. */
 function panelOf(player: Player, host: string): { look(): ZnodesDelta | null; view(): ZnodesView } {
@@ -33,17 +34,22 @@ function wholeOf(player: Player, host: string): ZnodesView {
 
 describe('the znode tree of a server', () => {
   test('equals a full projection after applying deltas through a kill, an expiry, a new topic and a restart', () => {
-    const player = newPlayer({
-      ...firstLook,
-      commands: [
-        { atMs: 24_000, command: { type: 'killProcess', machine: 'b1' } },
-        { atMs: 26_000, command: { type: 'killProcess', machine: 'zk2' } },
-        { atMs: 27_000, command: { type: 'createTopic', topic: 'payments', partitionCount: 12, replicationFactor: 2 } },
-        { atMs: 34_000, command: { type: 'start', machine: 'zk2' } },
-        { atMs: 35_000, command: { type: 'start', machine: 'b1' } },
-      ],
-    });
-    playUntil(player, 22_000);
+    const player = bootedPlayer(
+      {
+        ...firstLook,
+        commands: [
+          { atMs: 24_000, command: { type: 'killProcess', machine: 'b1' } },
+          { atMs: 26_000, command: { type: 'killProcess', machine: 'zk2' } },
+          {
+            atMs: 27_000,
+            command: { type: 'createTopic', topic: 'payments', partitionCount: 12, replicationFactor: 2 },
+          },
+          { atMs: 34_000, command: { type: 'start', machine: 'zk2' } },
+          { atMs: 35_000, command: { type: 'start', machine: 'b1' } },
+        ],
+      },
+      22_000,
+    );
     const panels = ['zk1', 'zk2', 'zk3'].map((host) => ({ host, panel: panelOf(player, host) }));
     for (let ms = 22_000; ms <= 48_000; ms += 100) {
       playUntil(player, ms);
@@ -60,8 +66,7 @@ describe('the znode tree of a server', () => {
   });
 
   test('produces no delta when nothing changed, and only the written path after a write', () => {
-    const player = newPlayer(firstLook);
-    playUntil(player, 24_000);
+    const player = bootedPlayer(firstLook, 24_000);
     const panel = panelOf(player, 'zk1');
     expect(panel.look()?.rows.length).toBeGreaterThan(30);
     expect(panel.look()).toBeNull();
@@ -79,8 +84,7 @@ describe('the znode tree of a server', () => {
   });
 
   test("shows a paused server's stale tree and marks where the leader's differs", () => {
-    const player = newPlayer(firstLook);
-    playUntil(player, 22_000);
+    const player = bootedPlayer(firstLook, 22_000);
     const leader = wholeOf(player, 'zk1').head.leader?.host;
     const behind = leader === 'zk1' ? 'zk2' : 'zk1';
     issueCommandNow(player, { type: 'pauseProcess', machine: behind });
@@ -99,8 +103,7 @@ describe('the znode tree of a server', () => {
   });
 
   test('shows an ephemeral znode disappearing with its session, and lists watchers even of missing paths', () => {
-    const player = newPlayer(firstLook);
-    playUntil(player, 22_000);
+    const player = bootedPlayer(firstLook, 22_000);
     const panel = panelOf(player, 'zk1');
     panel.look();
     const owner = rowAt(panel.view(), '/brokers/ids/1')?.stat?.ephemeralOwner;
@@ -131,11 +134,13 @@ describe('the znode tree of a server', () => {
 });
 
 test('lists the children of expanded paths, with numeric names in numeric order', () => {
-  const player = newPlayer({
-    ...firstLook,
-    commands: [{ atMs: 21_000, command: { type: 'createPartitions', topic: 'orders', totalCount: 12 } }],
-  });
-  playUntil(player, 26_000);
+  const player = bootedPlayer(
+    {
+      ...firstLook,
+      commands: [{ atMs: 21_000, command: { type: 'createPartitions', topic: 'orders', totalCount: 12 } }],
+    },
+    26_000,
+  );
   const { children } = wholeOf(player, 'zk1');
   const open = new Set(['/brokers', '/brokers/topics', '/brokers/topics/orders', '/brokers/topics/orders/partitions']);
   const lines = treeLines(children, (path) => open.has(path));

@@ -4,7 +4,7 @@ import { restoreReleasedDatabases } from '../../testing/released/released-storag
 import { openIndexedDbDisk } from './indexed-db-disk.ts';
 
 test('a disk written by release c74dcc64 loads with its contents and preallocated sizes', async () => {
-  await restoreReleasedDatabases();
+  await restoreReleasedDatabases('c74dcc64');
   const opened = await openIndexedDbDisk('highwater-run-1-b1');
   if (!opened.ok) throw new Error(opened.problem.message);
   const { files } = await opened.store.load();

@@ -138,7 +138,18 @@ function readIntro(fields: ReadonlyMap<string, Field>): RunIntro {
 }
 
 const INTRO_FIELDS = ['title', 'note'] as const;
-const FIELD_NAMES = ['seed', 'mode', 'script', 'do', 'branch', ...INTRO_FIELDS, ...UI_STATE_FIELDS, 't', 'v', 'hash'];
+export const FIELD_NAMES = [
+  'seed',
+  'mode',
+  'script',
+  'do',
+  'branch',
+  ...INTRO_FIELDS,
+  ...UI_STATE_FIELDS,
+  't',
+  'v',
+  'hash',
+];
 
 function splitFields(source: string, start: number): Field[] {
   const fields: Field[] = [];

@@ -28,9 +28,9 @@ async function testKafka(): Promise<number> {
   const missing = missingPrograms();
   if (missing !== null) {
     printLine(
-      `SKIPPED: test:kafka starts a real Kafka ${KAFKA_VERSION}, which needs Java and Maven, and there is no ${missing} here.`,
+      `FAILED: test:kafka starts a real Kafka ${KAFKA_VERSION}, which needs Java and Maven, and there is no ${missing} here.`,
     );
-    return 0;
+    return 1;
   }
   const folder = mkdtempSync(join(tmpdir(), 'highwater-kafka-'));
   const checks = new Checks();

@@ -11,11 +11,15 @@ interface SavedDatabase {
   }[];
 }
 
-/** Writes the IndexedDB databases that release c74dcc64 left behind into the current `indexedDB`. */
-export async function restoreReleasedDatabases(): Promise<void> {
-  const text = readFileSync(new URL('./c74dcc64/storage.json', import.meta.url), 'utf8');
-  const { indexedDB: databases } = JSON.parse(text, (_key, value: { $bytes?: string } | null) =>
-    value?.$bytes === undefined ? value : Uint8Array.from(Buffer.from(value.$bytes, 'base64')),
+/** Writes the IndexedDB databases that a release left behind into the current `indexedDB`. */
+export async function restoreReleasedDatabases(release: string): Promise<void> {
+  const text = readFileSync(new URL(`./${release}/storage.json`, import.meta.url), 'utf8');
+  const { indexedDB: databases } = JSON.parse(text, (_key, value: { $bytes?: string; $undefined?: true } | null) =>
+    value?.$undefined
+      ? undefined
+      : value?.$bytes === undefined
+        ? value
+        : Uint8Array.from(Buffer.from(value.$bytes, 'base64')),
   ) as { indexedDB: readonly SavedDatabase[] };
   for (const { name, version, stores } of databases) {
     const database = await openDB(name, version, {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { issueCommandNow, newPlayer, playUntil, type Player } from '../../../runtime/in-process/player.ts';
+import { issueCommandNow, playUntil, type Player } from '../../../runtime/in-process/player.ts';
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import { violationsOf } from '../../invariants/checker.ts';
 import type { Packet, TraceRecord } from '../../machine/contract.ts';
@@ -14,6 +14,7 @@ import type { Command } from '../../world/command.ts';
 import { newTestBrokers, TOPIC } from '../shared/brokers.test-support.ts';
 import type { Handler } from '../shared/cluster.test-support.ts';
 import { put, start as startScripted, traced } from './producer.test-support.ts';
+import { bootedPlayer } from '../../../testing/booted-player.ts';
 
 /** Starts an application that reads `in` and writes `out`, with its offsets in the same transaction. */
 function start(
@@ -45,12 +46,11 @@ function start(
     claims: [],
     untilMs: 60_000,
   } as const;
-  const player = newPlayer(scenario, {
+  let atMs = 15_000;
+  const player = bootedPlayer(scenario, atMs, {
     onTrace: ({ event }) => void events.push(event),
     sink: { packets: (sent) => void packets.push(...sent) },
   });
-  let atMs = 15_000;
-  playUntil(player, atMs);
   const issue = (command: Command, thenMs = 3000): void => {
     expect(issueCommandNow(player, command)).toBeNull();
     playUntil(player, (atMs += thenMs));

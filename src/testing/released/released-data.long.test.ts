@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import { clusterImage } from '../../engine/world/cluster-image.ts';
+import { parseLessonText } from '../../lessons/parse-lesson.ts';
+import { playScenario } from '../../runtime/in-process/play-scenario.ts';
+import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
+import { scenarioOfRun } from '../../scenario/links/exported-scenario.ts';
+import { temporaryPath } from '../temporary-path.ts';
+import results from './9c408ad2/scenarios.json';
+import { cli, LINKS, pathOf, read, RELEASES, runOf, SCENARIOS } from './releases.ts';
+
+test.each(SCENARIOS)('$path ends as it did, with the same hash on the same engine version', async (released) => {
+  const { status, output } = await cli('run', pathOf(released.path));
+  expect(status).toBe(released.exitStatus);
+  if (released.engineVersion === ENGINE_VERSION) expect(output).toContain(released.traceHash);
+});
+
+test.each(LINKS)('the link $name of $release keeps its mode, commands and leader', ({ link, shows }) => {
+  const run = runOf(link);
+  const { violations, traceHash, world } = playScenario({
+    ...scenarioOfRun(run),
+    claims: [],
+    untilMs: run.momentUs / 1000,
+  });
+  expect(violations).toEqual([]);
+  expect(world.scenario.cluster.mode).toBe(shows.mode ?? 'zookeeper');
+  expect(world.commands.map(({ command }) => command)).toEqual(
+    expect.arrayContaining(run.commands.filter(({ atUs }) => atUs < run.momentUs).map(({ command }) => command)),
+  );
+  expect(clusterImage(world).partitions.find(({ key }) => key === shows.partition)).toMatchObject({
+    leader: shows.leader,
+    leaderEpoch: shows.epoch,
+    isr: shows.isr,
+  });
+  if (shows.engineVersion === ENGINE_VERSION) expect(traceHash).toBe(shows.traceHash);
+});
+
+test('the links of 9c408ad2 keep the texts that their authors wrote', () => {
+  for (const { link, shows } of LINKS.filter(({ release }) => release === '9c408ad2'))
+    for (const text of shows.texts) expect(JSON.stringify(runOf(link))).toContain(text);
+});
+
+test.each(RELEASES)('the lesson file of %s is accepted unchanged, and its statements are true', async (release) => {
+  const name = `${release}/lesson.json`;
+  const { $schema: _, ...lesson } = JSON.parse(read(name)) as Record<string, unknown>;
+  expect(parseLessonText(read(name))).toEqual({ ok: true, lesson });
+  expect(await cli('lessons', '--check', pathOf(name), '--seeds', '1')).toMatchObject({ status: 0 });
+});
+
+test('the recording of 9c408ad2 replays with its clients, records and committed offset', async () => {
+  const { log, clients, records, committedOffset } = results['recording.jsonl'];
+  const disks = temporaryPath('disks');
+  const { output } = await cli(
+    'run',
+    pathOf('9c408ad2/recording.jsonl'),
+    '--disk-out',
+    disks,
+    '--describe-group',
+    'billing',
+    '--trace',
+  );
+  for (const client of clients) expect(output).toContain(client);
+  expect(output).toMatch(new RegExp(`^billing +orders +0 +${committedOffset} `, 'm'));
+  const dump = await cli('dump-log', `${disks}/${log}/00000000000000000000.log`, '--print-data-log');
+  expect(dump.output.match(/(?<=payload: ).*/g)).toEqual(records);
+});
+
+test('a recording of kcat from engine version 41 replays', async () => {
+  const { status, output } = await cli('run', pathOf('recordings/engine-41.jsonl'));
+  expect(output).toContain('Group billing finished rebalancing: orders-0 is assigned to rdkafka.');
+  expect(output).toContain('made by engine version 41');
+  expect(status).toBe(0);
+});

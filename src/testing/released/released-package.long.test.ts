@@ -1,0 +1,71 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { highwater, node } from '../built-command.ts';
+import { temporaryPath } from '../temporary-path.ts';
+import released from './9c408ad2/interfaces.json';
+
+const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
+
+const DESCRIBED_CLUSTER = `Topic: orders\tPartitionCount: 1\tReplicationFactor: 2\tConfigs:
+\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\tElr: \tLastKnownElr: 
+
+GROUP    TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  CONSUMER-ID  HOST       CLIENT-ID
+billing  orders  0          1               1               0    reader-1     /10.0.0.1  reader
+
+{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,1]}]}
+`;
+
+/** Returns the paths that a JSON text lacks. In a path, `*` stands for any key or index. */
+function missingPaths(json: string, paths: readonly string[]): string[] {
+  const has = (value: unknown, [key, ...rest]: readonly string[]): boolean =>
+    key === undefined ||
+    Object.entries(value ?? {}).some(([name, inner]) => (key === '*' || key === name) && has(inner, rest));
+  return paths.filter((path) => !has(JSON.parse(json), path.split('.')));
+}
+
+test('a program that uses every export, option and method of the released library still runs', () => {
+  const { status, out, err } = node([pathOf('9c408ad2/library.mjs')]);
+  expect({ status, out }, err).toEqual({ status: 0, out: 'every method works\n' });
+}, 120_000);
+
+test('the library declares every released type', () => {
+  const declared = readFileSync(pathOf('../../../lib/api/index.d.ts'), 'utf8').match(
+    /(?<=export (type|interface) )\w+/g,
+  );
+  expect(declared).toEqual(expect.arrayContaining(released.library.types));
+});
+
+test.each([
+  ['import', ['import', '-'], DESCRIBED_CLUSTER],
+  ['simulate', ['simulate', '--seeds', '1'], ''],
+  ['simulate <scenario>', ['simulate', 'acks1-loses-data', '--guarantee', 'no-loss', '--jobs', '1'], ''],
+] as const)(
+  'the JSON of %s has every released key',
+  (name, args, input) => {
+    expect(missingPaths(highwater([...args, '--json'], input).out, released.json[name])).toEqual([]);
+  },
+  120_000,
+);
+
+test('a line of --trace-out has every released key', () => {
+  const path = temporaryPath('trace.jsonl');
+  highwater(['run', 'first-look', '--until', '1s', '--trace-out', path]);
+  const [line = ''] = readFileSync(path, 'utf8').split('\n');
+  expect(missingPaths(line, released.json['run --trace-out'])).toEqual([]);
+});
+
+test('serve prints the bootstrap servers, and passes them to its command', () => {
+  const { prints, environment } = released.cli.serve;
+  const { status, out, err } = highwater([
+    'serve',
+    '--port',
+    '0',
+    '--no-open',
+    '--run',
+    `node -p process.env.${environment}`,
+  ]);
+  const [servers] = /^127\.0\.0\.1:.*/m.exec(out) ?? [];
+  expect(out + err).toContain(`${prints}${servers}`);
+  expect(status).toBe(0);
+});

@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { runCli } from '../../cli/cli.ts';
+import { decodeLessonLink } from '../../lessons/lesson-link.ts';
+import { lessonRun } from '../../lessons/play-lesson.test-support.ts';
+import { decodeLink } from '../../scenario/links/link.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+
+/** The folders with the data of each release. Their files never change. */
+export const RELEASES = ['c74dcc64', '9c408ad2'];
+
+interface Recorded {
+  readonly engineVersion: number;
+  readonly traceHash: string;
+}
+
+interface ReleasedLink {
+  readonly name: string;
+  readonly link: string;
+  readonly shows: Recorded & {
+    readonly mode?: string;
+    readonly partition: string;
+    readonly leader: number;
+    readonly epoch: number;
+    readonly isr: readonly number[];
+    readonly texts: readonly string[];
+  };
+}
+
+export const LINKS = RELEASES.flatMap((release) =>
+  (JSON.parse(read(`${release}/links.json`)) as { links: ReleasedLink[] }).links.map((link) => ({ release, ...link })),
+);
+
+/** The scenario files and recordings, with the results that their release gave. */
+export const SCENARIOS = RELEASES.flatMap((release) =>
+  Object.entries(
+    JSON.parse(read(`${release}/scenarios.json`)) as Record<string, Recorded & { exitStatus: number }>,
+  ).map(([name, result]) => ({ path: `${release}/${name}`, ...result })),
+);
+
+export function pathOf(name: string): string {
+  return fileURLToPath(new URL(name, import.meta.url));
+}
+
+export function read(name: string): string {
+  return readFileSync(pathOf(name), 'utf8');
+}
+
+export function runOf(link: string): SharedRun {
+  const decoded = link.startsWith('#/1/lesson/') ? decodeLessonLink(link) : decodeLink(link);
+  if (!decoded.ok) throw new Error(decoded.reason);
+  return 'run' in decoded ? decoded.run : lessonRun(decoded.lesson, decoded.seed);
+}
+
+/** Runs a command line in this process, and returns its exit status and standard output. */
+export async function cli(...args: string[]): Promise<{ status: number; output: string }> {
+  const lines: string[] = [];
+  const status = await runCli(args, { out: (line) => lines.push(line), err: () => undefined });
+  return { status, output: lines.join('\n') };
+}
