@@ -173,6 +173,9 @@ function withCommandTracking(store: PlaygroundStore, session: Session): Session 
   return {
     ...session,
     send: (command) => {
+      const { uiState, preferences } = store.getState();
+      const reason = uiState.commandsRejected?.[preferences.language];
+      if (reason !== undefined) return Promise.resolve({ ok: false, reason });
       store.setState(({ view }) => ({ lastEventBeforeCommand: view.events.at(-1)?.id ?? -1 }));
       return session.send(command);
     },

@@ -6,7 +6,7 @@ import { isSolvedBy, OUTAGES } from './outages.ts';
 import { resolveLesson } from './resolve-lesson.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 import { anchorIn, eventsShown, realAnchorOf, withSecondRecording } from './recorded/anchor.ts';
-import { solutionExpressions, nextMove, NO_PROGRESS } from './solution.ts';
+import { solutionExpressions, nextMove, NO_PROGRESS, MAX_SOLUTION_S } from './solution.ts';
 import { isOnStage } from './target.ts';
 import { textExpressions, renderTarget, renderLessonText, textsOf, type LessonText, type TextTime } from './texts.ts';
 import { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
@@ -26,8 +26,6 @@ export interface CheckedLesson {
 
 /** The interval in the learner's time at which goals are checked and the solution's commands are issued. */
 const STEP_US = 100_000;
-/** The limit is in real seconds at the lesson's speed. */
-const MAX_SOLUTION_S = 60;
 /** The time that a slow learner spends reading the task while the cluster runs. */
 const READING_S = 20;
 /** Matches an unresolved Korean particle or a non-finite number. */

@@ -43,13 +43,13 @@ function opened({ hasReadings = true } = {}) {
   guide.open(highWatermark, RUN);
   const readAtOpening = (): void => {
     const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, false]));
-    listener?.readings({ values, atUs: RUN.momentUs });
+    listener?.readings({ values, commands: [], isPast: false, atUs: RUN.momentUs });
   };
   if (hasReadings) readAtOpening();
   /** Reports all of the lesson's expressions as true, except `untrue`. */
   const reachAll = (untrue?: string): void => {
     const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, source !== untrue]));
-    listener?.readings({ values, atUs: RUN.momentUs + 1 });
+    listener?.readings({ values, commands: [], isPast: false, atUs: RUN.momentUs + 1 });
   };
   const predict = (): void => {
     guide.choose(1);
@@ -113,6 +113,19 @@ test('does not pass the prediction before the first readings, which would reset 
   readAtOpening();
   predict();
   expect(step()).toBe('task');
+});
+
+test('rejects a command with a reason until the task begins, and stays on the page', async () => {
+  const { playground, guide, open, predict } = opened();
+  const send = () => playground.session.send({ type: 'killProcess', machine: 'b2' });
+  const rejection = { ok: false, reason: expect.stringContaining('prediction') as string };
+  expect(await send()).toEqual(rejection);
+  expect(open().at).toBe(0);
+  predict();
+  expect(await send()).not.toEqual(rejection);
+  guide.previous();
+  playground.openScenario({ name: 'first-look' });
+  expect(await send()).not.toEqual(rejection);
 });
 
 const OPENED_US = RUN.momentUs;

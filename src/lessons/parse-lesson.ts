@@ -94,6 +94,8 @@ const twoHints = list(words, 2, 2) as Parser<readonly [LocalizedText, LocalizedT
 const task: Parser<Task> = object({
   ...inBoth,
   goals: list(goal, 4, 1),
+  deadEnds: optional(list(object({ en: plain, ko: plain, when: expressionParser }), 8)),
+  showsActions: optional(flag),
   inOrder: optional(flag),
   hints: twoHints,
   reveals,

@@ -2,12 +2,16 @@ import { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
 import type { Lesson } from './format/lesson.ts';
 import { resolveLesson } from './resolve-lesson.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
+import type { Parsed } from '../scenario/format/schema.ts';
 
+const RUNS = new Map<string, Parsed<SharedRun>>();
 const OPENINGS = new Map<string, EvaluatedRun>();
 
 /** Returns the run that a lesson opens, and throws if one of its cues does not happen. */
 export function lessonRun(lesson: Lesson, seed: number = lesson.run.seed): SharedRun {
-  const run = resolveLesson(lesson, seed);
+  const key = JSON.stringify([lesson, seed]);
+  const run = RUNS.get(key) ?? resolveLesson(lesson, seed);
+  RUNS.set(key, run);
   if (!run.ok) throw new Error(`${lesson.id}: ${run.path} ${run.reason}`);
   return run.value;
 }

@@ -12,6 +12,9 @@ export interface Progress {
   readonly readyUs: InstantUs | null;
 }
 
+/** A solution reaches its goals within this many seconds of playback at the lesson's speed. */
+export const MAX_SOLUTION_S = 60;
+
 export const NO_PROGRESS: Progress = { given: 0, readyUs: null };
 
 /** Returns the expressions that the solution uses. */
@@ -40,10 +43,15 @@ export function nextMove(
   const since = readyUs ?? (isReady(move, values) ? nowUs : null);
   if (since === null || nowUs < since + (move.afterMs ?? 0) * 1000)
     return { progress: { given, readyUs: since }, command: null };
-  return { progress: { given: given + 1, readyUs: null }, command: resolveTemplates(move.command, values) };
+  return { progress: { given: given + 1, readyUs: null }, command: commandOfMove(move, values) };
 }
 
-function isReady({ when }: Move, values: Readonly<Record<string, Value>>): boolean {
+/** Returns a move's command with its expressions replaced by their values. */
+export function commandOfMove({ command }: Move, values: Readonly<Record<string, Value>>): Command {
+  return resolveTemplates(command, values);
+}
+
+export function isReady({ when }: Move, values: Readonly<Record<string, Value>>): boolean {
   return when === undefined || values[when] === true;
 }
 

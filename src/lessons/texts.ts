@@ -1,7 +1,7 @@
 import type { Language } from '../projection/narration/sentence.ts';
 import type { Lesson, Statement, LocalizedText } from './format/lesson.ts';
 import { expressionsIn, renderTemplate } from '../runtime/expressions/template.ts';
-import type { Value } from '../runtime/expressions/value.ts';
+import { isList, type Value } from '../runtime/expressions/value.ts';
 import type { Subject } from './format/subjects.ts';
 
 /**
@@ -72,6 +72,17 @@ export function textExpressions({ words, refersTo, holds, at }: LessonText): rea
     ...(holds === undefined ? [] : [holds]),
   ];
   return sources.map((source) => expressionAt(source, refersTo));
+}
+
+/** Returns whether a text holds in the learner's run, and has a value for each expression in its words. */
+export function isShowable(text: LessonText, values: Readonly<Record<string, Value>>): boolean {
+  const shown = expressionsIn(text.words.en + text.words.ko).map(
+    (source) => values[expressionAt(source, text.refersTo)] ?? null,
+  );
+  return (
+    renderLessonText(text, 'en', values) !== null &&
+    shown.every((value) => value !== null && !(isList(value) && value.length === 0))
+  );
 }
 
 /** Renders a text, or returns null if its condition does not hold. */

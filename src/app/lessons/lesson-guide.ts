@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
 import { setUiState, type StageMark } from '../store/playground-store.ts';
-import type { Lesson } from '../../lessons/format/lesson.ts';
+import type { Lesson, LocalizedText } from '../../lessons/format/lesson.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import {
   atPrediction,
@@ -15,11 +15,16 @@ import {
   type OpenLesson,
 } from '../../lessons/open-lesson.ts';
 import { expandTarget, resolveTarget } from '../../lessons/target.ts';
-import { renderTarget, renderLessonText, textsOf, type LessonText } from '../../lessons/texts.ts';
+import { renderTarget, isShowable, textsOf, type LessonText } from '../../lessons/texts.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { applySharedUiState } from '../sharing/shared-ui-state.ts';
 import { share } from '../../projection/share.ts';
 import { revealedBy } from '../../lessons/revealed.ts';
+
+const NOT_YET: LocalizedText = {
+  en: 'The cluster is paused until the task begins. Make your prediction first, then press “Try it”.',
+  ko: '과제가 시작될 때까지 클러스터는 멈춰 있습니다. 먼저 예측을 고른 뒤 과제를 시작하세요.',
+};
 
 export interface LessonsState {
   readonly open: OpenLesson | null;
@@ -46,6 +51,8 @@ export interface LessonGuide {
   showMove(): void;
   /** Resets the cluster to the lesson's start. */
   again(): void;
+  /** Continues on a new branch from an earlier time of the task. */
+  rewind(atUs: number): void;
   /** Closes the lesson and leaves the cluster unchanged. */
   leave(): void;
 }
@@ -114,8 +121,12 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
       session.play();
     },
     again,
+    rewind: (atUs) => {
+      session.seekTo(atUs);
+      if (atUs !== store.getState().open?.openedUs) session.play();
+    },
     leave: () => {
-      setUiState(playground.store, { lesson: null, marks: [], revealed: null });
+      setUiState(playground.store, { lesson: null, marks: [], revealed: null, commandsRejected: null });
       session.clearLink();
     },
   };
@@ -203,7 +214,7 @@ export function replyAt(open: OpenLesson): LessonText | undefined {
 }
 
 function appliesToRun(open: OpenLesson, text: LessonText): boolean {
-  return renderLessonText(text, 'en', valuesAt(open)) !== null;
+  return isShowable(text, valuesAt(open));
 }
 
 /**
@@ -228,6 +239,8 @@ function updateStage(playground: Playground, open: OpenLesson): void {
     );
   const revealed = share(uiState.revealed, revealedBy(lesson, seen, currentPhase(open) !== 'before'));
   if (revealed !== uiState.revealed) setUiState(playground.store, { revealed });
+  const commandsRejected = currentPhase(open) === 'before' ? NOT_YET : null;
+  if (commandsRejected !== uiState.commandsRejected) setUiState(playground.store, { commandsRejected });
   if (JSON.stringify(marks) === JSON.stringify(uiState.marks)) return;
   const newest = marks.at(-1)?.target;
   setUiState(playground.store, { marks, ...(newest?.kind === 'partition' ? { chosenPartition: newest.key } : {}) });

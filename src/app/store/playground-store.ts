@@ -153,6 +153,8 @@ export interface UiState {
   readonly marks: readonly StageMark[];
   /** What the open lesson has introduced so far, or null outside a lesson. */
   readonly revealed: Revealed | null;
+  /** Why the open lesson accepts no commands yet, or null if it does. */
+  readonly commandsRejected: Readonly<Record<Preferences['language'], string>> | null;
 }
 
 export interface StageMark {
@@ -306,6 +308,7 @@ const INITIAL_UI_STATE: UiState = {
   lesson: null,
   marks: [],
   revealed: null,
+  commandsRejected: null,
 };
 
 export function createPlaygroundStore(preferences: Preferences): PlaygroundStore {

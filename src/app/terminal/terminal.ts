@@ -82,6 +82,14 @@ export class Terminal {
     }));
   }
 
+  /** Types a command into a session that is at its prompt, or else into a new one. */
+  run(line: string): void {
+    const idle = this.store.getState().sessions.find(({ status }) => !status.isRunning && status.prompt !== '> ');
+    if (idle === undefined) this.addSession();
+    else this.select(idle.id);
+    (idle ?? this.store.getState().sessions.at(-1))?.shell.type(line);
+  }
+
   select(activeId: number): void {
     this.store.setState({ activeId });
   }

@@ -104,6 +104,10 @@ export interface Answer extends LocalizedText {
 export interface Task extends LocalizedText {
   /** One to four goals. Any way of reaching them counts, but doing nothing must not reach them. */
   readonly goals: readonly Goal[];
+  /** Mistakes after which the learner should rewind. Each text is shown while its condition holds. */
+  readonly deadEnds?: readonly Goal[];
+  /** Shows buttons for the solution's actions at once, instead of with the second hint. */
+  readonly showsActions?: boolean;
   /** Requires the goals to be reached in order. */
   readonly inOrder?: boolean;
   /** A gentle hint and a concrete one. A third hint performs the next move of the solution. */

@@ -8,6 +8,7 @@ import type { EvaluationContext } from './evaluation-context.ts';
 import type { ExpressionFunction } from './functions.ts';
 import { countMissingRecords } from './partitions.ts';
 import type { Value } from './value.ts';
+import { consumerLagOf } from '../../projection/leading-replica.ts';
 
 /** Expression functions for producers, consumers, groups and their metrics. */
 export const CLIENT_FUNCTIONS = {
@@ -48,6 +49,14 @@ export const CLIENT_FUNCTIONS = {
     read: ({ view }, [group, key]) => {
       const found = view.groups.find((one) => one.groupId === group);
       return (key === undefined ? found?.lag : found?.offsets.find((one) => one.key === key)?.lag) ?? null;
+    },
+  },
+  positionLag: {
+    min: 1,
+    max: 1,
+    read: ({ view }, [group]) => {
+      const lags = view.consumers.filter((one) => one.group === group).map((one) => consumerLagOf(view, one));
+      return lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag);
     },
   },
   peakLag: {

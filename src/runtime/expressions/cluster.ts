@@ -3,6 +3,7 @@ import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import { mostAdvancedLoader } from '../../engine/world/quorum-image.ts';
 import { hasQuorum, type BrokerView, type ProcessView, type View } from '../../projection/view.ts';
 import type { ExpressionFunction } from './functions.ts';
+import { configRows } from '../../projection/configs/config-rows.ts';
 
 /** Expression functions for machines and the cluster. */
 export const CLUSTER_FUNCTIONS = {
@@ -72,8 +73,10 @@ export const CLUSTER_FUNCTIONS = {
     min: 2,
     max: 2,
     read: ({ view }, [topic, name]) => {
-      const configs = view.topics.find((one) => one.topic === topic)?.configs ?? {};
-      return typeof name === 'string' && Object.hasOwn(configs, name) ? (configs[name] ?? null) : null;
+      const configs = view.topics.find((one) => one.topic === topic)?.configs;
+      if (configs === undefined || typeof name !== 'string') return null;
+      if (Object.hasOwn(configs, name)) return configs[name] ?? null;
+      return configRows(view, { kind: 'topic', topic: String(topic) }).find((row) => row.name === name)?.value ?? null;
     },
   },
   dirtyBytes: {

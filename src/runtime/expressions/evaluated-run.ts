@@ -40,10 +40,10 @@ export class EvaluatedRun {
     return run;
   }
 
-  /** Returns an independent copy that continues from the current time. */
-  fork(): EvaluatedRun {
+  /** Returns an independent copy that continues from now, or from before the commands of an earlier time. */
+  fork(atUs: InstantUs = this.nowUs): EvaluatedRun {
     const { line, recorded } = this.shown;
-    const other = line.fork(line.world.nowUs);
+    const other = line.fork(atUs);
     return new EvaluatedRun(other, new RecordedRun(other, recorded), this.reader.openedUs, this.pending);
   }
 

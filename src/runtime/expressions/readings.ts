@@ -3,6 +3,7 @@ import type { View } from '../../projection/view.ts';
 import { RunEvaluator } from './run-evaluator.ts';
 import type { Value } from './value.ts';
 import type { BranchView } from '../history/branch-view.ts';
+import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 
 /** A subscription to the values of expressions (see `docs/teaching.md`). */
 export interface ReadingsWatch {
@@ -15,6 +16,10 @@ export interface Readings {
   readonly values: Readonly<Record<string, Value>>;
   /** The time at which the values were evaluated. */
   readonly atUs: InstantUs;
+  /** The commands that were issued up to that time. */
+  readonly commands: readonly SharedCommand[];
+  /** Whether the branch has already been played beyond that time. */
+  readonly isPast: boolean;
 }
 
 /** Evaluates one subscription's expressions on the displayed branch. */
@@ -33,9 +38,11 @@ export class WatchedReadings {
     if (view.nowUs < openedUs) return null;
     if (this.reader?.shown !== shown) this.reader = new RunEvaluator(shown, openedUs);
     const values = this.reader.read(expressions, view);
-    const serialized = `${view.nowUs === openedUs}${JSON.stringify(values)}`;
+    const commands = shown.world().commands.slice();
+    const isPast = shown.seekUs !== null;
+    const serialized = JSON.stringify([view.nowUs === openedUs, isPast, commands.length, values]);
     if (serialized === this.lastSent) return null;
     this.lastSent = serialized;
-    return { values, atUs: view.nowUs };
+    return { values, atUs: view.nowUs, commands, isPast };
   }
 }

@@ -4,6 +4,7 @@ import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import type { BranchId, TimeStatus } from '../api/time.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import { includesCommand, pendingCommands } from '../api/script.ts';
+import { READ_ONLY_COMMANDS } from '../api/read-only-commands.ts';
 
 /** A branch's commands since time zero, and the point where it forks from its parent. */
 export interface BranchState {
@@ -28,18 +29,6 @@ export interface UndoEntry {
   /** The branch that the undo created, or null once it has been deleted. */
   readonly made: BranchId | null;
 }
-
-/** Undo skips read-only commands. */
-const NOT_UNDOABLE: ReadonlySet<Command['type']> = new Set([
-  'listTopics',
-  'listOffsets',
-  'listPartitionReassignments',
-  'describeTopics',
-  'describeConfigs',
-  'describeCluster',
-  'describeMetadataQuorum',
-  'describeFeatures',
-]);
 
 /**
  * Tracks the branches of a run and which one is open. A branch omits all commands that its parent issued after the
@@ -119,8 +108,9 @@ export class Branches {
   /** Returns the user's last undoable command in the open branch, or null. */
   lastUserCommand(): IssuedCommand | null {
     return (
-      this.open.commands.findLast((issued) => !NOT_UNDOABLE.has(issued.command.type) && this.isUserCommand(issued)) ??
-      null
+      this.open.commands.findLast(
+        (issued) => !READ_ONLY_COMMANDS.has(issued.command.type) && this.isUserCommand(issued),
+      ) ?? null
     );
   }
 

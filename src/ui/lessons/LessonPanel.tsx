@@ -1,18 +1,18 @@
 import { useEffect, useRef } from 'react';
 import { canAdvance, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { firstStepOf, currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
-import { inMode, modesOf } from '../../lessons/modes.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { Prose } from '../glossary/Prose.tsx';
+import { LessonProse } from './LessonProse.tsx';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
 import { Outcome } from './Outcome.tsx';
 import { Prediction } from './Prediction.tsx';
-import { Task } from './Task.tsx';
+import { Task, TaskHelp } from './Task.tsx';
 import { useArrowKeys } from './use-arrow-keys.ts';
 import { useGuide, useLocalize, useLessons, useLessonText } from './use-lesson.ts';
-import { startCourseLesson, startLesson } from './start-lesson.ts';
+import { startCourseLesson } from './start-lesson.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 
 /** Shows the open lesson to the left of the cluster. */
 export function LessonPanel() {
@@ -37,7 +37,6 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
     <header className="lesson-head">
       <div className="lesson-place">
         <span>{place === null ? strings.lesson : strings.number(place.number, place.all)}</span>
-        <ModeChoice open={open} />
         <button
           type="button"
           className="btn icon ghost"
@@ -55,34 +54,6 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
       </div>
       <h2>{inLanguage(open.lesson.title)}</h2>
     </header>
-  );
-}
-
-/** Restarts the lesson in another mode, if it has one. */
-function ModeChoice({ open: { lesson, seed } }: { readonly open: OpenLesson }) {
-  const strings = useStrings().lessons;
-  const { playground } = usePage();
-  const modes = modesOf(lesson);
-  return modes.length === 1 ? null : (
-    <select
-      className="lesson-mode"
-      aria-label={strings.mode}
-      title={strings.mode}
-      value={lesson.run.cluster.mode}
-      onChange={({ currentTarget }) =>
-        void startLesson(
-          playground,
-          inMode(lesson, modes[currentTarget.selectedIndex] ?? lesson.run.cluster.mode),
-          seed,
-        )
-      }
-    >
-      {modes.map((mode) => (
-        <option key={mode} value={mode}>
-          {strings.modes[mode]}
-        </option>
-      ))}
-    </select>
   );
 }
 
@@ -137,7 +108,7 @@ function Statements({ open }: { readonly open: OpenLesson }) {
               {i + 1}
             </span>
             <p>
-              <Prose text={sentence} />
+              <LessonProse text={sentence} />
             </p>
           </li>
         );
@@ -153,6 +124,7 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
   const isPrediction = open.steps[open.at]?.kind === 'prediction';
   const isLast = open.at === open.steps.length - 1;
   const may = canAdvance(open);
+  const isWorking = currentPhase(open) === 'doing' && !may;
   const following = isLast ? (positionInCourse(open.lesson)?.next ?? null) : null;
   const inLanguage = useLocalize();
   return (
@@ -166,7 +138,13 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
           <Icon name="next" size={13} />
         </button>
       )}
-      {isLast ? null : (
+      {isLast && following === null ? (
+        <button type="button" className="btn pri" onClick={() => setUiState(playground.store, { dialog: 'lessons' })}>
+          {strings.toCourse}
+        </button>
+      ) : null}
+      {isWorking ? <TaskHelp open={open} /> : null}
+      {isLast || isWorking ? null : (
         <button
           type="button"
           className="btn pri"

@@ -3,17 +3,19 @@ import { replyAt, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { correctAnswerIndex, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
-import { useStrings } from '../context/playground-context.tsx';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { showNotice } from '../components/notices.ts';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
-import { Prose } from '../glossary/Prose.tsx';
+import { LessonProse } from './LessonProse.tsx';
 import { copyText } from '../interactions/copy-text.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import { RecordedComparison } from './RecordedComparison.tsx';
 import { SeedChoice } from './SeedChoice.tsx';
 import { useGuide, useLocalize, useLessonText } from './use-lesson.ts';
 import { SearchButton } from './SearchButton.tsx';
+import { inEachMode } from '../../lessons/modes.ts';
+import { startLesson } from './start-lesson.ts';
 
 /** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
 export function Outcome({ open, children }: { readonly open: OpenLesson; readonly children: ReactNode }) {
@@ -65,7 +67,7 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
         )}
         {reply === undefined ? null : (
           <p className="lesson-reply">
-            <Prose text={say(reply) ?? ''} />
+            <LessonProse text={say(reply) ?? ''} />
           </p>
         )}
       </div>
@@ -75,6 +77,7 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
 
 function Takeaway({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
+  const { playground } = usePage();
   const guide = useGuide();
   const inLanguage = useLocalize();
   const { lesson, seed } = open;
@@ -88,7 +91,7 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
       <div className="lesson-remember" data-newest="">
         <h3>{strings.remember}</h3>
         <p>
-          <Prose text={inLanguage(lesson.remember)} />
+          <LessonProse text={inLanguage(lesson.remember)} />
         </p>
       </div>
       <RecordedComparison lesson={lesson} openedUs={open.openedUs} />
@@ -122,6 +125,18 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
         <button type="button" className="btn" onClick={guide.leave}>
           {strings.freePlay}
         </button>
+        {inEachMode(lesson)
+          .slice(1)
+          .map((other) => (
+            <button
+              key={other.run.cluster.mode}
+              type="button"
+              className="btn ghost"
+              onClick={() => void startLesson(playground, other, seed)}
+            >
+              {strings.repeatIn(strings.modes[other.run.cluster.mode])}
+            </button>
+          ))}
       </div>
     </>
   );

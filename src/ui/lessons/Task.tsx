@@ -1,39 +1,42 @@
 import { useEffect, useRef } from 'react';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
-import { textsOf, type LessonText } from '../../lessons/texts.ts';
-import { useStrings } from '../context/playground-context.tsx';
+import { textsOf } from '../../lessons/texts.ts';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
-import { Prose } from '../glossary/Prose.tsx';
-import { useGuide, useLessonText } from './use-lesson.ts';
+import { DeadEndNotice } from './DeadEndNotice.tsx';
+import { LessonProse } from './LessonProse.tsx';
 import { SearchButton } from './SearchButton.tsx';
+import { taskActions } from './task-actions.ts';
+import { useGuide, useLessonText } from './use-lesson.ts';
 
-/** Shows the task, its goals and three levels of hints. Hints appear below the buttons, which do not move. */
+/** Shows the task and its hints, which scroll, above its buttons and goals, which stay in view. */
 export function Task({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const say = useLessonText(open);
   const texts = textsOf(open.lesson);
-  const at = (place: string): LessonText | undefined => texts.find((text) => text.place === place);
-  const sayAt = (place: string): string => {
-    const text = at(place);
-    return text === undefined ? '' : (say(text) ?? '');
-  };
+  const sayAt = (place: string): string =>
+    texts.flatMap((text) => (text.place === place ? (say(text) ?? []) : [])).join();
   const task = useRef<HTMLElement>(null);
-  // Scroll to the start of the task, or to a new hint. The task is sticky, so it stays visible.
   useEffect(() => {
     const newest = Array.from(task.current?.querySelectorAll('.lesson-turn, .lesson-hint') ?? []).at(-1);
     newest?.scrollIntoView({ block: 'nearest' });
   }, [open.hints]);
   return (
     <section ref={task} className="lesson-task">
-      <div className="lesson-turn">
-        <Icon name="hexagon" size={16} />
-        <p>
-          <b>{strings.doing}</b> <Prose text={sayAt('task')} />
+      <div className="lesson-instructions" tabIndex={0} role="group" aria-label={strings.doing}>
+        <p className="lesson-turn">
+          <b>{strings.doing}</b> <LessonProse text={sayAt('task')} />
         </p>
+        {open.lesson.task.hints.slice(0, open.hints).map((_, i) => (
+          <p key={i} className="lesson-hint">
+            <LessonProse text={sayAt(`task.hints[${i}]`)} />
+          </p>
+        ))}
+        <DeadEndNotice open={open} />
       </div>
-      <h3>{strings.goals}</h3>
-      <ul className="lesson-goals">
+      <Actions open={open} />
+      <ul className="lesson-goals" aria-label={strings.goals}>
         {open.reached.map((reached, i) => (
           <li key={i} className={reached === null ? '' : 'goal-reached'}>
             <Icon name={reached === null ? 'clock' : 'check'} size={13} />
@@ -44,39 +47,46 @@ export function Task({ open }: { readonly open: OpenLesson }) {
           </li>
         ))}
       </ul>
-      <Help open={open} />
-      {open.lesson.task.hints.slice(0, open.hints).map((_, i) => (
-        <p key={i} className="lesson-hint">
-          <Prose text={sayAt(`task.hints[${i}]`)} />
-        </p>
-      ))}
     </section>
   );
 }
 
-function Help({ open }: { readonly open: OpenLesson }) {
+function Actions({ open }: { readonly open: OpenLesson }) {
+  const { playground } = usePage();
+  const strings = useStrings();
+  const { task } = open.lesson;
+  const isGivenAway = task.showsActions === true || open.hints === task.hints.length;
+  return (
+    <div className="lesson-actions">
+      <SearchButton lesson={open.lesson} />
+      {(isGivenAway ? taskActions(playground, strings, open) : []).map(({ label, press }) => (
+        <button key={label} type="button" className="btn" onClick={press}>
+          {label}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** The footer during the task. The button for the next hint keeps its place when it runs out of hints. */
+export function TaskHelp({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const guide = useGuide();
-  const hasMove = open.progress.given < open.lesson.solution.length;
+  const hint = [strings.hint1, strings.hint2][open.hints];
+  const canShow = open.progress.given < open.lesson.solution.length && !open.isShowing;
   return (
-    <div className="lesson-help">
-      <SearchButton lesson={open.lesson} />
-      {open.hints < open.lesson.task.hints.length ? (
-        <button type="button" className="btn" onClick={guide.hint}>
-          <Icon name="info" size={14} />
-          {open.hints === 0 ? strings.hint1 : strings.hint2}
-        </button>
-      ) : hasMove ? (
-        <button type="button" className="btn" onClick={guide.showMove} disabled={open.isShowing}>
-          <Icon name="eye" size={14} />
-          {strings.show}
-        </button>
-      ) : null}
-      <button type="button" className="btn ghost" onClick={guide.again}>
+    <>
+      <button type="button" className="btn icon" onClick={guide.again} aria-label={strings.again} title={strings.again}>
         <Icon name="undo" size={14} />
-        {strings.again}
       </button>
-      {open.isShowing ? <small role="status">{strings.showing}</small> : null}
-    </div>
+      <button
+        type="button"
+        className="btn lesson-help"
+        onClick={hint === undefined ? guide.showMove : guide.hint}
+        disabled={hint === undefined && !canShow}
+      >
+        {open.isShowing ? strings.showing : (hint ?? strings.show)}
+      </button>
+    </>
   );
 }

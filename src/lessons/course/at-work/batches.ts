@@ -105,6 +105,7 @@ export const batches: Lesson = {
   task: {
     en: 'Make the producer batch its records, and wait for 20 of them to arrive.',
     ko: '프로듀서가 레코드를 배치로 묶어 보내게 하고, 스무 개가 도착할 때까지 지켜보세요.',
+    showsActions: true,
     goals: [
       {
         en: 'A request from producer-1 carries at least five records',

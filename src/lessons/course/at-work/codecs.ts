@@ -119,6 +119,7 @@ export const codecs: Lesson = {
   task: {
     en: `Send at least ${ENOUGH} lines of your own text through gzip or zstd, and the same text through lz4 or snappy.`,
     ko: `${ENOUGH}줄 이상인 내 텍스트를 gzip과 zstd 중 하나, lz4와 snappy 중 하나에 주세요.`,
+    showsActions: true,
     goals: [
       {
         en: `gzip or zstd has sent ${ENOUGH} lines`,

@@ -94,6 +94,7 @@ export const newBroker: Lesson = {
   task: {
     en: 'Add broker 3 and reassign a partition to it.',
     ko: '브로커 3을 추가하고 파티션 하나를 재할당하세요.',
+    showsActions: true,
     goals: [
       { en: 'Broker 3 is registered', ko: '브로커 3이 등록된다', when: 'has(brokers(), 3)' },
       {

@@ -1,9 +1,9 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { WRITING } from '../../format/openings.ts';
+import { usesAcksAll } from '../../format/conditions.ts';
 
-const IS_SAFE =
-  'count("RecordsAcknowledged client=producer-1 acks=-1") > 0 && config("payments", "min.insync.replicas") == "2" && config("payments", "unclean.leader.election.enable") != "true"';
+const IS_SAFE = `${usesAcksAll('producer-1')} && config("payments", "min.insync.replicas") == "2" && config("payments", "unclean.leader.election.enable") != "true"`;
 const NOTHING_LOST = 'lost() == 0';
 
 /** The closing lesson. `src/app/break-it/payments-lesson.test.ts` verifies what it says about the search. */
@@ -110,11 +110,12 @@ export const paymentsTopic: Lesson = {
   task: {
     en: 'Use “Try to break it” to see how these settings lose a payment, and close it to come back. Then choose safe settings and kill two brokers.',
     ko: '‘깨뜨려 보기’로 이 설정에서 결제가 어떻게 유실되는지 보고, 닫아서 돌아오세요. 그다음 안전한 설정을 고르고 브로커 두 대를 강제 종료하세요.',
+    showsActions: true,
     goals: [
       {
         en: 'producer-1 sends with acks=all',
         ko: 'producer-1이 acks=all로 보낸다',
-        when: 'count("RecordsAcknowledged client=producer-1 acks=-1") > 0',
+        when: usesAcksAll('producer-1'),
       },
       {
         en: 'The topic has min.insync.replicas=2',
@@ -127,9 +128,9 @@ export const paymentsTopic: Lesson = {
         when: 'config("payments", "unclean.leader.election.enable") != "true"',
       },
       {
-        en: 'With these settings, only one replica is left in the ISR',
-        ko: '이 설정에서 ISR에 복제본이 하나만 남는다',
-        when: `${IS_SAFE} && size(isr("payments-0")) == 1 && quiet("RecordsAcknowledged client=producer-1") >= 3`,
+        en: 'The last replica in the ISR answers the producer',
+        ko: 'ISR에 남은 마지막 복제본이 프로듀서에 응답한다',
+        when: `${IS_SAFE} && size(isr("payments-0")) == 1 && since("ProduceRetried error=NOT_ENOUGH_REPLICAS") < 3 && quiet("RecordsAcknowledged client=producer-1") >= 3`,
       },
     ],
     hints: [
@@ -138,8 +139,8 @@ export const paymentsTopic: Lesson = {
         ko: 'acks는 프로듀서 설정이고 나머지 둘은 토픽 설정입니다. 장애를 일으키기 전에 셋을 모두 바꾸세요.',
       },
       {
-        en: 'Click producer-1, choose “Inspect” and set acks to all. Click payments-0, open “Topic settings…” and change the other two; unclean election is under “Other settings”. Then kill brokers 1 and 2.',
-        ko: 'producer-1을 누르고 ‘내부 보기’에서 acks를 all로 바꾸세요. payments-0을 누르고 ‘토픽 설정…’에서 나머지 둘을 바꾸세요. 언클린 선출은 ‘그 밖의 설정’에 있습니다. 그다음 브로커 1과 2를 강제 종료하세요.',
+        en: 'Use the buttons below to set acks to all on producer-1, and to change the other two on payments; unclean election is under “Other settings”. Then kill brokers 1 and 2.',
+        ko: '아래 버튼으로 producer-1의 acks를 all로 바꾸고, payments에서 나머지 둘을 바꾸세요. 언클린 선출은 ‘그 밖의 설정’에 있습니다. 그다음 브로커 1과 2를 강제 종료하세요.',
       },
     ],
   },
@@ -152,7 +153,11 @@ export const paymentsTopic: Lesson = {
         set: { 'min.insync.replicas': '2', 'unclean.leader.election.enable': 'false' },
       },
     },
-    { when: IS_SAFE, afterMs: 2000, command: { type: 'killProcess', machine: 'b1' } },
+    {
+      when: `${IS_SAFE} && count("RecordsAcknowledged client=producer-1 acks=-1") > 0`,
+      afterMs: 2000,
+      command: { type: 'killProcess', machine: 'b1' },
+    },
     { afterMs: 500, command: { type: 'killProcess', machine: 'b2' } },
   ],
   explanation: [

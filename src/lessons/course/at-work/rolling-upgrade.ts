@@ -117,12 +117,25 @@ export const rollingUpgrade: Lesson = {
   task: {
     en: 'Restart all three brokers without disrupting the clients.',
     ko: '클라이언트에 영향을 주지 않고 브로커 세 대를 모두 재시작하세요.',
+    showsActions: true,
     goals: [
       ...BROKERS.map((id) => ({ en: `Broker ${id} has restarted`, ko: `브로커 ${id} 재시작`, when: isBack(id) })),
       {
         en: 'Every broker shut down gracefully and is back in sync, with no leader failure and no write rejected for too few replicas',
         ko: '모두 정상 종료했다가 다시 동기화된다. 리더 장애도, 복제본이 모자라 거부된 쓰기도 없다',
         when: `${BROKERS.map(tookItsTurn).join(' && ')} && ${ALL_IN_SYNC} && ${UNNOTICED}`,
+      },
+    ],
+    deadEnds: [
+      {
+        en: 'The leader went down without handing over, so clients had to wait. Shut down one broker at a time, gracefully.',
+        ko: '리더가 역할을 넘기지 못한 채 다운되어 클라이언트가 기다려야 했습니다. 한 번에 한 대씩 정상 종료하세요.',
+        when: 'count("LeaderElected strategy=offline") > 0',
+      },
+      {
+        en: 'Too few replicas were in sync, so writes were rejected. Wait for a full ISR before you shut down the next broker.',
+        ko: '동기화된 복제본이 부족해 쓰기가 거부되었습니다. ISR이 다 찬 뒤에 다음 브로커를 종료하세요.',
+        when: 'count("ProduceRetried error=NOT_ENOUGH_REPLICAS") > 0',
       },
     ],
     hints: [

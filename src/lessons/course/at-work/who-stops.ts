@@ -1,7 +1,7 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
-import { keptRunning } from '../../format/kept-running.ts';
+import { keptRunning } from '../../format/conditions.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 import type { Cued } from '../../../scenario/format/cue.ts';
 
@@ -116,6 +116,7 @@ export const whoStops: Lesson = {
   task: {
     en: 'Start the third member of each group, and watch which members keep reading.',
     ko: '두 그룹의 세 번째 멤버를 시작하고, 누가 계속 읽는지 보세요.',
+    showsActions: true,
     goals: [
       {
         en: 'Three members of eager have partitions, without restarting eager-1',

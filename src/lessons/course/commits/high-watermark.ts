@@ -98,6 +98,7 @@ export const highWatermark: Lesson = {
     en: 'Cut the network link between brokers 1 and 3, and watch the high watermark.',
     ko: '브로커 1과 3 사이의 네트워크 연결을 끊고 하이워터마크(HW)를 지켜보세요.',
     inOrder: true,
+    showsActions: true,
     goals: [
       {
         en: 'New records are waiting to be committed',

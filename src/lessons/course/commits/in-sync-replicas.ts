@@ -91,6 +91,7 @@ export const inSyncReplicas: Lesson = {
     en: 'Make broker 3 fall behind until it leaves the ISR. Then let it catch up.',
     ko: '브로커 3이 ISR에서 빠질 때까지 뒤처지게 한 다음, 돌아오게 하세요.',
     inOrder: true,
+    showsActions: true,
     goals: [
       {
         en: 'Broker 3 has left the ISR',

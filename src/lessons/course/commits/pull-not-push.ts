@@ -93,6 +93,7 @@ export const pullNotPush: Lesson = {
     en: 'Make consumer-2 fall behind while consumer-1 keeps up. Then let it catch up.',
     ko: 'consumer-1은 잘 따라가는 동안 consumer-2만 뒤처지게 하세요. 그런 다음 따라잡게 하세요.',
     inOrder: true,
+    showsActions: true,
     goals: [
       {
         en: 'consumer-2 is 12 records behind consumer-1',

@@ -99,6 +99,7 @@ export const uncleanElection: Lesson = {
     en: 'Elect broker 2 with an unclean election. Once it has accepted new records, restart broker 1.',
     ko: '브로커 2를 언클린 선출로 리더로 만드세요. 새 레코드를 받으면 브로커 1을 재시작하세요.',
     inOrder: true,
+    showsActions: true,
     goals: [
       {
         en: 'Broker 2 is the leader and accepts records',
@@ -109,6 +110,13 @@ export const uncleanElection: Lesson = {
         en: 'Broker 1 has rejoined the ISR',
         ko: '브로커 1이 ISR에 돌아왔다',
         when: 'leader("orders-0") == 2 && has(isr("orders-0"), 1)',
+      },
+    ],
+    deadEnds: [
+      {
+        en: 'Broker 1 returned and became the leader, so there is no need to elect broker 2. Hold the election while broker 1 is down.',
+        ko: '브로커 1이 돌아와 리더가 되었으므로 브로커 2를 선출할 일이 없습니다. 브로커 1이 다운된 동안 선출하세요.',
+        when: 'leader("orders-0") == 1 && count("LeaderElected topic=orders leader=2") == 0',
       },
     ],
     hints: [

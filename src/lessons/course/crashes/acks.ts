@@ -110,6 +110,7 @@ export const acks: Lesson = {
   task: {
     en: 'Cut the network link between brokers 1 and 2. After a few more records, kill broker 1.',
     ko: '브로커 1과 2 사이의 네트워크 연결을 끊고, 레코드가 몇 개 쌓이면 브로커 1을 강제 종료하세요.',
+    showsActions: true,
     goals: [
       {
         en: 'Records acknowledged with acks=1 are lost',

@@ -1,5 +1,5 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../format/lesson.ts';
+import type { Lesson, Move } from '../../format/lesson.ts';
 
 /** The log end offset when the broker first became the leader again, after the kill. */
 const AFTER_KILL = 'first("BecameLeader topic=orders", "logEndOffset")';
@@ -100,6 +100,7 @@ export const pageCache: Lesson = {
   task: {
     en: 'Kill broker 1 and restart it. Once it has accepted new records, power it off and restart it again.',
     ko: '브로커 1을 강제 종료하고 다시 시작하세요. 새 레코드를 받기 시작하면 전원을 끄고 다시 시작하세요.',
+    showsActions: true,
     goals: [
       {
         en: 'The broker has restarted after a kill, which lost no records',
@@ -126,11 +127,14 @@ export const pageCache: Lesson = {
   solution: [
     { command: { type: 'killProcess', machine: 'b1' } },
     { afterMs: 1000, command: { type: 'start', machine: 'b1' } },
-    {
-      when: 'count("BecameLeader topic=orders") > 0 && waiting("producer-1") == 0 && dirtyBytes("b1") > 80000',
-      command: { type: 'powerOff', machine: 'b1' },
-    },
-    { afterMs: 1000, command: { type: 'start', machine: 'b1' } },
+    // Write-back may by chance have saved everything, and then the power has to fail again.
+    ...[1, 2].flatMap((restarts): Move[] => [
+      {
+        when: `count("ProcessStarted host=b1") >= ${restarts} && since("RecordsAcknowledged") < 1 && waiting("producer-1") == 0 && dirtyBytes("b1") > 80000`,
+        command: { type: 'powerOff', machine: 'b1' },
+      },
+      { afterMs: 1000, command: { type: 'start', machine: 'b1' } },
+    ]),
   ],
   explanation: [
     {

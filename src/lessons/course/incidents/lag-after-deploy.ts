@@ -47,8 +47,8 @@ export const lagAfterDeploy: Lesson = {
   reveals: ['consumers'],
   situation: [
     {
-      en: 'A new version of billing was deployed. Its lag has been growing ever since and is now {lag("billing")} records.',
-      ko: 'billing의 새 버전을 배포했습니다. 그 뒤로 랙이 늘어 레코드 {lag("billing")}개가 밀려 있습니다.',
+      en: 'A new version of billing was deployed. Its lag has been growing ever since and now adds up to {positionLag("billing")} records.',
+      ko: 'billing의 새 버전을 배포했습니다. 그 뒤로 랙이 늘어 레코드 {positionLag("billing")}개가 밀려 있습니다.',
       holds: 'lag("billing") > 20',
       at: 'group:billing',
     },

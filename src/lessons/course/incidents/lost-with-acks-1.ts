@@ -1,5 +1,6 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { usesAcksAll } from '../../format/conditions.ts';
 
 export const lostWithAcks1: Lesson = {
   format: 1,
@@ -110,11 +111,12 @@ export const lostWithAcks1: Lesson = {
     en: 'Set acks=all on producer-1. Then repeat the failure: cut the network link between brokers 1 and 2, and kill the leader a few seconds later.',
     ko: 'producer-1을 acks=all로 바꾸세요. 그다음 장애를 되풀이하세요. 브로커 1과 2 사이의 네트워크 연결을 끊고, 몇 초 뒤 리더를 강제 종료하면 됩니다.',
     inOrder: true,
+    showsActions: true,
     goals: [
       {
         en: 'producer-1 sends with acks=all',
         ko: 'producer-1이 acks=all로 보낸다',
-        when: 'count("RecordsAcknowledged client=producer-1 acks=-1") > 0',
+        when: usesAcksAll('producer-1'),
       },
       {
         en: 'A new leader acknowledges records, and none are lost',

@@ -36,8 +36,8 @@ export const failoverCost: Lesson = {
   reveals: ['controlPlane'],
   situation: [
     {
-      en: 'The cluster has {partitions()} partitions. This lesson runs in both modes, and the answer depends on the mode that you choose above.',
-      ko: '클러스터에 파티션이 {partitions()}개 있습니다. 이 레슨은 두 모드에서 모두 실행되고, 정답은 위에서 고른 모드에 따라 다릅니다.',
+      en: 'The cluster has {partitions()} partitions. This lesson runs in both modes, and the answer depends on the mode, which the stage shows.',
+      ko: '클러스터에 파티션이 {partitions()}개 있습니다. 이 레슨은 두 모드에서 모두 실행되고, 정답은 화면에 표시된 모드에 따라 다릅니다.',
       holds: `partitions() == ${FEW} && unavailable() == 0`,
     },
     {
@@ -164,8 +164,8 @@ export const failoverCost: Lesson = {
       at: 'b{controller()}',
     },
     {
-      en: 'A failed broker needs a change for each of its partitions in both modes. To compare the numbers, choose the other mode above and repeat the task.',
-      ko: '브로커에 장애가 나면 어느 모드에서나 그 브로커의 파티션마다 변경이 필요합니다. 숫자를 비교하려면 위에서 다른 모드를 고르고 과제를 되풀이하세요.',
+      en: 'A failed broker needs a change for each of its partitions in both modes. To compare the numbers, repeat the lesson in the other mode from its last page.',
+      ko: '브로커에 장애가 나면 어느 모드에서나 그 브로커의 파티션마다 변경이 필요합니다. 숫자를 비교하려면 마지막 페이지에서 다른 모드로 다시 해 보세요.',
       general: true,
     },
   ],

@@ -103,9 +103,10 @@ export const lastReplicaStanding: Lesson = {
     ],
   },
   task: {
-    en: `Restart broker 1. In the terminal, run: kafka-features upgrade --feature ${FEATURE}=1. Then shut down broker 2, kill broker 1 and restart broker 2.`,
-    ko: `브로커 1을 재시작하세요. 터미널에서 kafka-features upgrade --feature ${FEATURE}=1 명령을 실행하세요. 그런 다음 브로커 2를 정상 종료하고, 브로커 1을 강제 종료하고, 브로커 2를 재시작하세요.`,
+    en: `Restart broker 1 and enable ELR: \`kafka-features upgrade --feature ${FEATURE}=1\` Then shut down broker 2, kill broker 1 and restart broker 2.`,
+    ko: `브로커 1을 재시작하고 ELR을 켜세요. \`kafka-features upgrade --feature ${FEATURE}=1\` 그런 다음 브로커 2를 정상 종료하고, 브로커 1을 강제 종료하고, 브로커 2를 재시작하세요.`,
     inOrder: true,
+    showsActions: true,
     goals: [
       {
         en: 'Both replicas are in sync, and ELR is enabled',
@@ -124,14 +125,21 @@ export const lastReplicaStanding: Lesson = {
         when: `${IS_ELECTED} && leader("orders-0") == 2 && believedLeader("orders-0", 2) == 2`,
       },
     ],
+    deadEnds: [
+      {
+        en: 'Broker 2 crashed, and a broker that crashed leaves the ELR when it returns. Try a graceful shutdown.',
+        ko: '브로커 2가 비정상 종료되었습니다. 비정상 종료된 브로커는 돌아올 때 ELR에서 빠집니다. 정상 종료를 해 보세요.',
+        when: 'min(quiet("ProcessKilled host=b2"), quiet("PoweredOff host=b2")) < quiet("IsrExpanded added=2") && leader("orders-0") != 2',
+      },
+    ],
     hints: [
       {
         en: 'Wait for each goal before the next step. Broker 2 must shut down gracefully, because a broker that crashed leaves the ELR when it returns.',
         ko: '목표를 하나 이룬 뒤에 다음 단계로 가세요. 비정상 종료된 브로커는 돌아올 때 ELR에서 빠지므로 브로커 2는 정상 종료해야 합니다.',
       },
       {
-        en: 'Choose “Restart” on broker 1, and run the command in “Terminal”. Then choose “Graceful shutdown” on broker 2, “Kill” on broker 1 and “Restart” on broker 2.',
-        ko: '브로커 1에서 ‘재시작’을 고르고 ‘터미널’에서 명령을 실행하세요. 이어서 브로커 2에서 ‘정상 종료’, 브로커 1에서 ‘강제 종료’, 브로커 2에서 ‘재시작’을 고르세요.',
+        en: 'Choose “Restart” on broker 1, and press “Run” under the command. Then choose “Graceful shutdown” on broker 2, “Kill” on broker 1 and “Restart” on broker 2.',
+        ko: '브로커 1에서 ‘재시작’을 고르고 명령 아래의 ‘실행’을 누르세요. 이어서 브로커 2에서 ‘정상 종료’, 브로커 1에서 ‘강제 종료’, 브로커 2에서 ‘재시작’을 고르세요.',
       },
     ],
   },

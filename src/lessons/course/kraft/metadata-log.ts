@@ -85,6 +85,7 @@ export const metadataLog: Lesson = {
     en: 'Pause broker 3 and create a topic. Then resume broker 3.',
     ko: '브로커 3을 일시 정지하고 토픽을 만드세요. 그런 다음 브로커 3을 재개하세요.',
     inOrder: true,
+    showsActions: true,
     goals: [
       {
         en: 'A new topic exists, but broker 3 does not know it',

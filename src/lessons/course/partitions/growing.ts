@@ -88,6 +88,7 @@ export const growing: Lesson = {
   task: {
     en: 'Add a second partition to orders. Once new records go there, try to remove it.',
     ko: 'orders에 두 번째 파티션을 만드세요. 새 레코드가 그쪽으로 가면 파티션을 다시 줄여 보세요.',
+    showsActions: true,
     goals: [
       {
         en: 'New records with the key go to another partition',

@@ -62,8 +62,8 @@ export const howMany: Lesson = {
       at: 'producer-1',
     },
     {
-      en: `A consumer takes {work("consumer-1")} ms per record, so it can process {round(${ONE_MANAGES}, 1)} per second. The lag, the number of records that the group has yet to process, is already {lag("billing")}.`,
-      ko: `컨슈머는 레코드 하나를 {work("consumer-1")}ms 동안 처리하므로 초당 {round(${ONE_MANAGES}, 1)}개를 소화합니다. 그룹이 아직 처리하지 못한 레코드 수를 랙이라고 하는데, 벌써 {lag("billing")}입니다.`,
+      en: `A consumer takes {work("consumer-1")} ms per record, so it can process {round(${ONE_MANAGES}, 1)} per second. The lag, the number of records that the group has yet to process, is already {positionLag("billing")}.`,
+      ko: `컨슈머는 레코드 하나를 {work("consumer-1")}ms 동안 처리하므로 초당 {round(${ONE_MANAGES}, 1)}개를 소화합니다. 그룹이 아직 처리하지 못한 레코드 수를 랙이라고 하는데, 벌써 {positionLag("billing")}입니다.`,
       holds: 'lag("billing") > 10',
       at: 'orders-0',
       reveals: ['consumers'],
@@ -109,8 +109,8 @@ export const howMany: Lesson = {
         ko: '셋. 파티션마다 컨슈머 하나가 읽으니까',
         holds: 'partitions("orders") >= 3',
         reply: {
-          en: `Correct: three consumers can process {round(3 * ${ONE_MANAGES}, 1)} records per second, and {round(${COME})} arrive. The group’s lag fell from {${PEAK}} to {lag("billing")}.`,
-          ko: `예측대로 컨슈머 셋이면 초당 {round(3 * ${ONE_MANAGES}, 1)}개를 처리해, 들어오는 {round(${COME})}개를 앞지릅니다. 그룹의 랙이 {${PEAK}}에서 {lag("billing")}(으)로 줄었습니다.`,
+          en: `Correct: three consumers can process {round(3 * ${ONE_MANAGES}, 1)} records per second, and {round(${COME})} arrive. Counted from the committed offsets, the lag fell from {${PEAK}} to {lag("billing")}.`,
+          ko: `예측대로 컨슈머 셋이면 초당 {round(3 * ${ONE_MANAGES}, 1)}개를 처리해, 들어오는 {round(${COME})}개를 앞지릅니다. 커밋된 오프셋 기준으로 그룹의 랙이 {${PEAK}}에서 {lag("billing")}(으)로 줄었습니다.`,
           holds: `3 * ${ONE_MANAGES} > ${COME} && ${HAS_FALLEN}`,
           at: 'group:billing',
         },
@@ -120,6 +120,7 @@ export const howMany: Lesson = {
   task: {
     en: 'Add as many partitions as orders needs, and let the group catch up.',
     ko: 'orders에 필요한 만큼 파티션을 만들고, 그룹이 따라잡게 하세요.',
+    showsActions: true,
     goals: [
       {
         en: 'At least three members are reading',

@@ -92,6 +92,7 @@ export const order: Lesson = {
   task: {
     en: 'Start the consumer and see what it reads first.',
     ko: '컨슈머를 시작하고, 무엇부터 읽는지 보세요.',
+    showsActions: true,
     goals: [
       { en: 'All records in orders-0 have been read', ko: 'orders-0을 모두 읽었다', when: allOf(0) },
       { en: 'All records in orders-1 have been read', ko: 'orders-1을 모두 읽었다', when: allOf(1) },

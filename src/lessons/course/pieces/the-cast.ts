@@ -91,6 +91,7 @@ export const theCast: Lesson = {
     en: 'Stop the consumer, wait for a few records to arrive, then restart it.',
     ko: '컨슈머를 멈추고, 레코드가 좀 쌓이면 다시 시작하세요.',
     inOrder: true,
+    showsActions: true,
     goals: [
       {
         en: 'Records arrive but are not read',

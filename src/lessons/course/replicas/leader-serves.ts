@@ -83,6 +83,7 @@ export const leaderServes: Lesson = {
     en: 'Cut the network links between broker 2 and both clients, and see where records still arrive.',
     ko: '브로커 2와 두 클라이언트 사이의 네트워크 연결을 끊고, 누가 계속 레코드를 받는지 보세요.',
     inOrder: true,
+    showsActions: true,
     goals: [
       {
         en: 'Neither client can reach broker 2',

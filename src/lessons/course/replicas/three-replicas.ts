@@ -85,6 +85,7 @@ export const threeReplicas: Lesson = {
   task: {
     en: 'Power off one broker, then a second one. Once writes are rejected, restart both.',
     ko: '브로커 한 대의 전원을 끄고, 이어서 또 한 대의 전원을 끄세요. 쓰기가 거부되면 둘 다 재시작하세요.',
+    showsActions: true,
     goals: [
       {
         en: 'Two replicas are in sync, and writes are acknowledged',
@@ -128,9 +129,9 @@ export const threeReplicas: Lesson = {
   ],
   explanation: [
     {
-      en: 'The power failures lost {sum("PoweredOff", "lostBytes")} bytes that were only in the page cache. The brokers fetched those records again from the one that stayed up.',
-      ko: '전원이 나가면서 페이지 캐시에만 있던 {sum("PoweredOff", "lostBytes")}바이트가 사라졌습니다. 두 브로커는 남아 있던 브로커에서 레코드를 다시 가져왔습니다.',
-      holds: 'sum("PoweredOff", "lostBytes") > 0 && lost() == 0',
+      en: 'A power failure can lose what is only in the page cache: {sum("PoweredOff", "lostBytes")} bytes this time. The brokers fetched what they lacked from the one that stayed up.',
+      ko: '정전이 나면 페이지 캐시에만 있던 데이터는 사라질 수 있고, 이번에는 {sum("PoweredOff", "lostBytes")}바이트였습니다. 두 브로커는 남아 있던 브로커에서 모자란 레코드를 가져왔습니다.',
+      holds: 'count("PoweredOff") > 0 && lost() == 0',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {

@@ -1,6 +1,6 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
-import { keptRunning } from '../../format/kept-running.ts';
+import { keptRunning } from '../../format/conditions.ts';
 import { WRITING } from '../../format/openings.ts';
 
 /** At two records per second, this detects a pause of four seconds. */

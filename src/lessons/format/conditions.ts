@@ -2,3 +2,8 @@
 export function keptRunning(host: string): string {
   return `process("${host}") == "running" && count("ProcessStarting host=${host}") == 0`;
 }
+
+/** Returns an expression that holds if a producer has acks=all, in either spelling. */
+export function usesAcksAll(producer: string): string {
+  return `has(["all", -1], setting("${producer}", "acks"))`;
+}

@@ -1,0 +1,53 @@
+import type { Command } from '../engine/world/command.ts';
+import type { Value } from '../runtime/expressions/value.ts';
+import { isObject } from '../scenario/format/schema.ts';
+import type { SharedCommand } from '../scenario/links/shared-run.ts';
+import type { Lesson } from './format/lesson.ts';
+import { commandOfMove, isReady } from './solution.ts';
+
+/** A command of the learner, compared with the lesson's solution. */
+export interface LearnerAction extends SharedCommand {
+  /** `move` is the solution's next move, `early` is that move before its condition held, and `other` is anything else. */
+  readonly kind: 'move' | 'early' | 'other';
+}
+
+/** Returns the number of the solution's moves that the actions include. */
+export function countMoves(actions: readonly LearnerAction[]): number {
+  return actions.filter(({ kind }) => kind !== 'other').length;
+}
+
+/**
+ * Returns an action for each of the learner's commands. Known actions keep their kind, and new ones are judged by the
+ * values from before them. `isDue` says that the next move's condition has held at some earlier time.
+ */
+export function actionsOf(
+  { solution }: Lesson,
+  known: readonly LearnerAction[],
+  commands: readonly SharedCommand[],
+  before: { readonly values: Readonly<Record<string, Value>>; readonly isDue: boolean },
+): readonly LearnerAction[] {
+  const actions: LearnerAction[] = [];
+  for (const [i, { atUs, command }] of commands.entries()) {
+    const move = solution[countMoves(actions)];
+    const same = known[i];
+    if (same?.atUs === atUs && includes(command, same.command)) actions.push(same);
+    else if (move === undefined || !performs(command, commandOfMove(move, before.values)))
+      actions.push({ atUs, command, kind: 'other' });
+    else actions.push({ atUs, command, kind: before.isDue || isReady(move, before.values) ? 'move' : 'early' });
+  }
+  return actions;
+}
+
+/** A form adds fields that a solution leaves out, a link has no direction, and the learner chooses a message's text. */
+function performs(command: Command, move: Command): boolean {
+  if (command.type === 'produce' && move.type === 'produce') return command.client === move.client;
+  const isReversed =
+    'from' in move && !('oneWay' in move) && includes(command, { ...move, from: move.to, to: move.from });
+  return isReversed || includes(command, move);
+}
+
+function includes(whole: unknown, part: unknown): boolean {
+  return isObject(whole) && isObject(part)
+    ? Object.entries(part).every(([name, value]) => includes(whole[name], value))
+    : JSON.stringify(whole) === JSON.stringify(part);
+}

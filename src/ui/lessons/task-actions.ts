@@ -1,0 +1,67 @@
+import type { Playground } from '../../app/playground.ts';
+import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { OpenLesson } from '../../lessons/open-lesson.ts';
+import { commandOfMove } from '../../lessons/solution.ts';
+import type { Dictionary } from '../i18n/en.ts';
+import { sendCommands } from '../menus/use-send.ts';
+import { showClient } from '../../app/store/panels.ts';
+
+/** The commands whose values the learner chooses in a dialog. */
+const DIALOGS: Readonly<Partial<Record<Command['type'], DialogName>>> = {
+  createPartitions: 'addPartitions',
+  alterConfig: 'topicSettings',
+  electLeaders: 'electLeader',
+  alterPartitionReassignments: 'reassign',
+  deleteRecords: 'deleteRecords',
+  resetOffsets: 'resetOffsets',
+};
+
+/** Names a command as a button does, with the machine or topic that it acts on. */
+export function actionLabel(servers: Servers, { lessons, menu }: Dictionary, command: Command): string {
+  const names: Readonly<Partial<Record<Command['type'], (subject: string) => string>>> = lessons.actions;
+  const nameOf = (host: string): string => {
+    const brokerId = brokerIdOf(servers, host);
+    return brokerId === null ? host : menu.broker(brokerId);
+  };
+  const subject = subjectsOf(command).map(nameOf).join(' – ');
+  return names[command.type]?.(subject) ?? `${command.type} ${subject}`.trim();
+}
+
+function subjectsOf(command: Command): readonly string[] {
+  if ('machine' in command) return [command.machine];
+  if ('from' in command) return [command.from, command.to];
+  if ('client' in command && command.client !== undefined) return [command.client];
+  return 'topic' in command && typeof command.topic === 'string' ? [command.topic] : [];
+}
+
+/** Returns what a button does for a command, or null if the command has no button in the task. */
+function pressOf(playground: Playground, command: Command): (() => void) | null {
+  const { store } = playground;
+  const dialog = DIALOGS[command.type];
+  if (dialog !== undefined && 'topic' in command) {
+    const chosenPartition = `${command.topic}-${('partition' in command ? command.partition : 0) ?? 0}`;
+    return () => setUiState(store, { dialog, chosenPartition });
+  }
+  if (command.type === 'alterProducer' || command.type === 'alterConsumer')
+    return () => showClient(store, command.client);
+  return 'machine' in command || 'from' in command ? () => sendCommands(playground, [command]) : null;
+}
+
+/** Returns a button for each of the solution's actions that the stage has no button for. */
+export function taskActions(
+  playground: Playground,
+  strings: Dictionary,
+  { lesson, values }: OpenLesson,
+): readonly { readonly label: string; readonly press: () => void }[] {
+  const { servers } = playground.store.getState().view.run;
+  const clients = playground.store.getState().view.configs.clients.map(({ name }) => name);
+  const buttons = lesson.solution.flatMap((move) => {
+    const command = commandOfMove(move, values);
+    const isOnCard = (command.type === 'killProcess' || command.type === 'start') && !clients.includes(command.machine);
+    const press = isOnCard ? null : pressOf(playground, command);
+    return press === null ? [] : [{ label: actionLabel(servers, strings, command), press }];
+  });
+  return buttons.filter(({ label }, i) => buttons.findIndex((other) => other.label === label) === i);
+}
