@@ -32,7 +32,7 @@ export function Records({ replica, isDead, first, fold, contents, hasEpochs, ...
   const blocks = (from: number, end: number) =>
     runsOf(replica, { first: Math.max(first, from), end: Math.min(end, replica.logEndOffset) }, isDead).map(
       (run, i) => (
-        <g key={i}>
+        <g key={i} data-state={run.state}>
           <Blocks {...run} {...sizes} hasEpochs={hasEpochs} />
           {sizes.numbered && !run.isGone
             ? range(run.first, run.end).map((offset) => (

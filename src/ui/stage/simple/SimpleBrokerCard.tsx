@@ -53,6 +53,7 @@ function Card({
       className={`simple-card simple-broker ${appearance}${isStacked ? ' stacked' : ''}`}
       style={{ left: card.x, top: card.y, width: card.width, height: card.height }}
       aria-label={name}
+      data-host={card.host}
     >
       <LessonMarks
         isAt={(target) =>

@@ -1,0 +1,94 @@
+import type { Command } from '../../engine/world/command.ts';
+import { issueCommand } from '../../engine/world/world.ts';
+import { projectFocus } from '../../projection/focus/project-focus.ts';
+import type { CommandOutcome, Session, SessionListener } from '../../runtime/api/session.ts';
+import { INITIAL_TIME_STATUS } from '../../runtime/api/time.ts';
+import { BranchView, ViewDiffer } from '../../runtime/history/branch-view.ts';
+import { RecordedRun } from '../../runtime/history/recorded-run.ts';
+import { fixtureSession, INITIAL_STATUS } from '../fixtures/fixture-session.ts';
+
+/** Runs a branch in this thread and publishes it to a page, as the history Worker does. */
+export class LearnerSession {
+  shown: BranchView;
+  readonly openedUs: number;
+  private readonly differ = new ViewDiffer();
+  private listener: SessionListener | null = null;
+  private focus: string | null = null;
+
+  /** The page's side of the session. The methods that no learner uses are the fixture's. */
+  readonly api: Session = {
+    ...fixtureSession('loading', { nowMs: () => 0, everyFrame: () => () => undefined }),
+    open: (listener) => {
+      this.listener = listener;
+      this.publish();
+      listener.opened({ ...INITIAL_STATUS, playing: true }, null);
+    },
+    presentUs: () => this.nowUs,
+    play: () => this.listener?.status({ ...INITIAL_STATUS, playing: true }),
+    pause: () => this.listener?.status(INITIAL_STATUS),
+    watchFocus: (key) => {
+      this.focus = key;
+      this.publishFocus();
+    },
+    send: (command) => Promise.resolve(this.issue(command)),
+    requestExplanation: (question) => Promise.resolve(this.shown.explain(question)),
+  };
+
+  constructor(booted: BranchView) {
+    this.shown = forkOf(booted);
+    this.openedUs = this.nowUs;
+  }
+
+  get nowUs(): number {
+    return this.shown.seekUs ?? this.shown.line.world.nowUs;
+  }
+
+  /** Moves the displayed time. In the past it replays, and beyond the head it runs the engine. */
+  advance(ms: number): void {
+    const { line, recorded } = this.shown;
+    const untilUs = Math.max(this.openedUs, this.nowUs + ms * 1000);
+    line.run(untilUs, {
+      trace: (record) => recorded.traced(record, line.world),
+      packets: (packets) => recorded.sent(line.world, packets),
+    });
+    this.shown.lookAt(untilUs);
+  }
+
+  /** Starts a branch if the past is displayed, which drops the later commands. */
+  branch(): void {
+    if (this.shown.seekUs !== null) this.shown = forkOf(this.shown);
+  }
+
+  publish(): void {
+    const { seekUs, line } = this.shown;
+    this.listener?.time({
+      ...INITIAL_TIME_STATUS,
+      standing: seekUs === null ? 'live' : 'history',
+      headUs: line.world.nowUs,
+      userCommands: line.world.commands
+        .filter(({ atUs }) => atUs >= this.openedUs)
+        .map(({ atUs, command }) => ({ atUs, type: command.type })),
+    });
+    this.listener?.view(this.differ.next(this.shown.project()));
+    this.publishFocus();
+  }
+
+  private publishFocus(): void {
+    if (this.focus === null) return;
+    this.listener?.focus(projectFocus(this.shown.world(), this.shown.written().clients(), this.focus, null));
+  }
+
+  private issue(command: Command): CommandOutcome {
+    this.branch();
+    const { world } = this.shown.line;
+    const outcome = issueCommand(world, command);
+    return outcome.ok ? { ok: true, commandId: world.commands.at(-1)?.id ?? 0 } : outcome;
+  }
+}
+
+function forkOf(parent: BranchView): BranchView {
+  const line = parent.line.fork(parent.world().nowUs);
+  const recorded = new RecordedRun(line, parent.recorded);
+  while (!recorded.catchUp());
+  return new BranchView(line, recorded);
+}

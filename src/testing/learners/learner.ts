@@ -1,0 +1,203 @@
+import { changePreferences, type DetailLevel } from '../../app/store/playground-store.ts';
+import { COMMANDS, type Command } from '../../engine/world/command.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
+import { encodeLink } from '../../scenario/links/link.ts';
+import { createPrng, oneIn, pick, type Prng } from '../../simulation/prng.ts';
+import { ACTION_WEIGHTS, offeredActions, type Action } from './actions.ts';
+import { adviceIn } from './advice.ts';
+import { bootedRun, CLUSTER_NAMES, type ClusterName } from './clusters.ts';
+import { LearnerPage } from './learner-page.tsx';
+import { LearnerSession } from './learner-session.ts';
+import { Oracle } from './oracle.ts';
+import { check, checkScreen, checkTranslation, PropertyFailure } from './properties.ts';
+import { readScreen, type Screen } from './screen.ts';
+import { toSharedUiState } from '../../app/sharing/shared-ui-state.ts';
+
+/** One learner's visit to the page. */
+export interface Visit {
+  readonly cluster: ClusterName;
+  readonly mode: ClusterMode;
+  readonly level: DetailLevel;
+  readonly steps: readonly Step[];
+}
+
+export interface Step {
+  /** The id of an action, `follow advice` or `read Korean`. Without it, `seed` chooses among the offered actions. */
+  readonly action?: string;
+  /** Decides the values that the learner enters. */
+  readonly seed?: number;
+  readonly waitMs: number;
+}
+
+export interface Failure {
+  readonly property: string;
+  readonly detail: string;
+  /** The visit up to the failure, with every action named. */
+  readonly visit: Visit;
+  /** Opens the page at the failure. */
+  readonly link: string;
+}
+
+/** Learners click at once, during a failover, or after it. */
+const MAX_WAITS_MS = [1, 1, 1000, 3000, 3000, 12_000, 20_000];
+/** This is enough for a session to expire, a broker to restart and catch up, and an admin call to time out. */
+const PROMISE_TIMEOUT_MS = 130_000;
+
+export function visitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'learner');
+  const steps = Array.from({ length: 3 + prng.below(6) }, (): Step => ({
+    ...(oneIn(prng, 12) ? { action: 'follow advice' } : {}),
+    seed: prng.below(1e9),
+    waitMs: prng.below(oneIn(prng, 150) ? 150_000 : pick(prng, MAX_WAITS_MS)),
+  }));
+  return {
+    cluster: pick(prng, ['default', ...CLUSTER_NAMES]),
+    mode: seed % 2 === 1 ? 'kraft' : 'zookeeper',
+    level: oneIn(prng, 5) ? 'detailed' : 'simple',
+    steps: [...steps, { action: 'read Korean', waitMs: 0 }, { action: 'follow advice', waitMs: 0 }],
+  };
+}
+
+/** Plays a visit, and returns the first property that the page breaks, or null. */
+export async function playVisit(visit: Visit): Promise<Failure | null> {
+  const learner = new Learner(visit);
+  try {
+    await learner.look();
+    for (const step of visit.steps) await learner.take(step);
+    return null;
+  } catch (error) {
+    const [property, detail] =
+      error instanceof PropertyFailure ? [error.property, error.message] : ['nothing throws', (error as Error).stack];
+    return {
+      property,
+      detail: `${detail}\n  Narrator: ${learner.screen.narrator}`,
+      visit: { ...visit, steps: learner.taken },
+      link: learner.link(),
+    };
+  } finally {
+    learner.page.close();
+  }
+}
+
+class Learner {
+  readonly page: LearnerPage;
+  readonly taken: Step[] = [];
+  screen: Screen;
+
+  constructor({ cluster, mode, level }: Visit) {
+    this.page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), level);
+    this.screen = readScreen(this.page);
+  }
+
+  async take(step: Step): Promise<void> {
+    const offered = offeredActions(this.page, this.screen);
+    const id = step.action ?? chooseAction(offered, createPrng(step.seed ?? 0, 'action'));
+    this.taken.push({ ...step, action: id });
+    const action = offered.find((one) => one.id === id);
+    if (id === 'follow advice') await this.followAdvice();
+    else if (id === 'read Korean') await this.readKorean();
+    // After shrinking, an action may no longer be offered.
+    else if (action !== undefined) await this.perform(action, createPrng(step.seed ?? 0, 'values'));
+    await this.wait(step.waitMs);
+  }
+
+  async look(elapsedMs = 0): Promise<void> {
+    await this.page.draw(elapsedMs);
+    this.screen = readScreen(this.page);
+    checkScreen(this.screen, this.oracle());
+  }
+
+  link(): string {
+    const { shown, nowUs, openedUs } = this.page.session;
+    const { scenario, seed, commands } = shown.line.world;
+    const encoded = encodeLink({
+      scenario,
+      seed,
+      script: 'played',
+      commands: commands.filter(({ atUs }) => atUs >= openedUs).map(({ atUs, command }) => ({ atUs, command })),
+      momentUs: nowUs,
+      engineVersion: null,
+      traceHash: null,
+      branch: null,
+      look: toSharedUiState(this.page.playground.store.getState()),
+    });
+    return encoded.ok ? encoded.link : encoded.reason;
+  }
+
+  private oracle(): Oracle {
+    const { shown, nowUs } = this.page.session;
+    return new Oracle(shown.world(), shown.recorded.recordsBetween(0, nowUs));
+  }
+
+  private async perform(action: Action, prng: Prng): Promise<void> {
+    const { session, playground } = this.page;
+    const before = { text: this.screen.text, command: session.shown.line.world.commands.at(-1) };
+    action.perform(prng);
+    const issued = session.shown.line.world.commands.at(-1);
+    if (issued !== before.command) session.advance(1);
+    await this.look();
+    // Dialogs and panels show the results of their own commands.
+    if (issued !== undefined && issued !== before.command && !hasOwnResult(issued.command))
+      check(this.screen.text !== before.text, 'an action has a visible result', action.id);
+    if (playground.store.getState().why === null) return;
+    check(this.screen.why.includes('|'), 'Why? has an answer', `${action.id}: ${this.screen.why}`);
+    await this.readKorean();
+    playground.requestExplanation(null);
+  }
+
+  /** Lets time pass, or until a condition holds. Looks at the end, and soon after each event that the page reports. */
+  private async wait(totalMs: number, isOver: () => boolean = () => false): Promise<void> {
+    const { session } = this.page;
+    const eventCount = (): number => session.shown.written().events.length;
+    let [passedMs, lookedMs, gapMs, seen] = [0, 0, 0, eventCount()];
+    while (passedMs < totalMs && !isOver()) {
+      const stepMs = Math.min(250, totalMs - passedMs);
+      session.advance(stepMs);
+      passedMs += stepMs;
+      if (eventCount() === seen || passedMs - lookedMs < gapMs) continue;
+      await this.look(passedMs - lookedMs);
+      // The gaps grow, because a producer that retries makes events without end.
+      [lookedMs, gapMs, seen] = [passedMs, 2 * gapMs + 500, eventCount()];
+    }
+    if (passedMs > lookedMs) await this.look(passedMs - lookedMs);
+  }
+
+  private async readKorean(): Promise<void> {
+    const { store } = this.page.playground;
+    const english = readScreen(this.page);
+    changePreferences(store, { language: 'ko' });
+    await this.page.draw();
+    checkTranslation(readScreen(this.page), english);
+    changePreferences(store, { language: 'en' });
+    await this.look();
+  }
+
+  private async followAdvice(): Promise<void> {
+    const { session } = this.page;
+    const { narrator, key } = this.screen;
+    const advice = key === null ? null : adviceIn(narrator, key, this.oracle());
+    if (advice === null) return;
+    session.branch();
+    for (const id of advice.actions) {
+      const action = offeredActions(this.page, this.screen).find((one) => one.id === id);
+      check(action !== undefined, 'advice can be followed', `${id} is not offered after: ${narrator}`);
+      await this.perform(action, createPrng(0));
+    }
+    const isFulfilled = (): boolean => advice.isFulfilled(new Oracle(session.shown.world(), []));
+    await this.wait(PROMISE_TIMEOUT_MS, isFulfilled);
+    check(isFulfilled(), 'advice works', narrator);
+  }
+}
+
+function hasOwnResult({ type }: Command): boolean {
+  return COMMANDS[type].target === 'admin' || type === 'alterProducer' || type === 'produce';
+}
+
+function chooseAction(offered: readonly Action[], prng: Prng): string {
+  const kinds = ACTION_WEIGHTS.flatMap(([pattern, weight]) => Array.from({ length: weight }, () => pattern));
+  for (;;) {
+    const pattern = pick(prng, kinds);
+    const matching = offered.filter(({ id }) => pattern.test(id));
+    if (matching.length > 0) return pick(prng, matching).id;
+  }
+}

@@ -1,0 +1,153 @@
+import { isUnderMinIsr, type Partition } from '../../engine/broker/partition/partition.ts';
+import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
+import type { Runner } from '../../engine/machine/runner.ts';
+import type { ClusterImage, PartitionImage } from '../../engine/metadata/cluster-image.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { resolveFeatures } from '../../engine/protocol/features.ts';
+import { clusterImage, serversOf } from '../../engine/world/cluster-image.ts';
+import { isCut } from '../../engine/world/commands.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { required } from '../../engine/kernel/assert.ts';
+
+/** Answers questions about one moment from the engine's state and trace. It uses nothing of the projection. */
+export class Oracle {
+  readonly world: World;
+  readonly trace: readonly TraceRecord[];
+  readonly image: ClusterImage;
+
+  constructor(world: World, trace: readonly TraceRecord[]) {
+    this.world = world;
+    this.trace = trace;
+    this.image = clusterImage(world);
+  }
+
+  partition(key: string): PartitionImage | undefined {
+    return this.image.partitions.find((row) => row.key === key);
+  }
+
+  userPartitions(): readonly PartitionImage[] {
+    return this.image.partitions.filter(({ topic, leader }) => !topic.startsWith('__') && leader !== null);
+  }
+
+  /** Returns a machine by its host, or by its broker or controller id. */
+  runner(machine: string | number): Runner {
+    const controller = serversOf(this.world).find(({ quorumId }) => this.isKRaft && quorumId === machine);
+    const host = typeof machine === 'string' ? machine : (controller?.host ?? brokerHost(machine));
+    return required(this.world.runners[this.world.topology.hosts.indexOf(host)], `a machine named ${host}`);
+  }
+
+  get isKRaft(): boolean {
+    return this.world.scenario.cluster.mode === 'kraft';
+  }
+
+  status(machine: string | number): Runner['state']['process']['status'] {
+    const { power, process } = this.runner(machine).state;
+    return power === 'off' ? 'off' : process.status;
+  }
+
+  isDown(machine: string | number): boolean {
+    return ['off', 'killed', 'exited'].includes(this.status(machine));
+  }
+
+  isCut(a: string | number, b: string | number): boolean {
+    return a !== b && (isCut(this.runner(a), this.runner(b)) || isCut(this.runner(b), this.runner(a)));
+  }
+
+  replica(key: string, brokerId: number): Partition | undefined {
+    const broker = brokerInProcess(this.runner(brokerId).state.process.state);
+    return broker === null ? undefined : mapGet(broker.partitions, key);
+  }
+
+  /** Returns the elected leader if it is running and acts as the leader, otherwise null. */
+  workingLeader(key: string): number | null {
+    const leader = this.partition(key)?.leader ?? -1;
+    return leader >= 0 && this.status(leader) === 'running' && this.replica(key, leader)?.role.kind === 'leader'
+      ? leader
+      : null;
+  }
+
+  acceptsWrites(key: string): boolean {
+    const leader = this.workingLeader(key);
+    const replica = leader === null ? undefined : this.replica(key, leader);
+    const { features = {}, mode } = this.world.scenario.cluster;
+    return replica?.role.kind === 'leader' && !isUnderMinIsr(replica, replica.role, resolveFeatures(features, mode));
+  }
+
+  /** Returns the ISR as the working leader knows it. */
+  leaderIsr(key: string): readonly number[] {
+    const leader = this.workingLeader(key);
+    const role = leader === null ? undefined : this.replica(key, leader)?.role;
+    return role?.kind === 'leader' ? role.committedIsr : [];
+  }
+
+  /** Returns the followers that the leader waits for although they are stopped or cut off from it. */
+  stalledFollowers(key: string): readonly number[] {
+    const leader = this.workingLeader(key) ?? -1;
+    return this.leaderIsr(key).filter((id) => this.status(id) !== 'running' || this.isCut(id, leader));
+  }
+
+  /** Returns how many running quorum servers a running quorum leader can reach, including itself. */
+  quorumReach(): number {
+    const running = serversOf(this.world).flatMap(({ host, quorumId }) =>
+      quorumId !== null && this.status(host) === 'running' ? [host] : [],
+    );
+    const leaders = running.filter((host) => {
+      const process = this.runner(host).state.process.state;
+      return process?.kind === 'kraft'
+        ? process.state.activeController !== null
+        : process?.kind === 'zooKeeper' && process.state.leading?.stage === 'broadcast';
+    });
+    return Math.max(0, ...leaders.map((leader) => running.filter((host) => !this.isCut(leader, host)).length));
+  }
+
+  hasQuorum(): boolean {
+    return this.quorumReach() > serversOf(this.world).filter(({ quorumId }) => quorumId !== null).length / 2;
+  }
+
+  /** Rebuilds a partition's logs from the trace, record by record. */
+  logs(key: string): TracedLogs {
+    const replicas = new Map<number, string[]>();
+    const logOf = (id: number): string[] => replicas.get(id) ?? replicas.set(id, []).get(id) ?? [];
+    const committed: string[] = [];
+    let leader = { brokerId: -1, leaderEpoch: -1, topicId: '' };
+    let lostAtUs: number | null = null;
+    const commit = (brokerId: number, end: number): void => {
+      const [own, current] = [logOf(brokerId), logOf(leader.brokerId)];
+      for (let at = committed.length; at < end && own[at] === current[at]; at++) committed.push(own[at] ?? '');
+    };
+    for (const { event, id } of this.trace) {
+      if (!('partition' in event && 'topic' in event) || `${event.topic}-${event.partition}` !== key) continue;
+      if (event.type === 'RecordsAppended') {
+        const log = logOf(event.brokerId);
+        log.length = event.logEndOffset;
+        log.fill(`${event.leaderEpoch} ${event.batchCrc}`, event.baseOffset);
+      } else if (event.type === 'HighWatermarkAdvanced' && event.role === 'leader')
+        commit(event.brokerId, event.highWatermark);
+      else if (event.type === 'BecameLeader') {
+        if (event.topicId !== leader.topicId) committed.length = 0;
+        else if (event.leaderEpoch < leader.leaderEpoch) continue;
+        leader = event;
+        const log = logOf(event.brokerId);
+        log.length = event.logEndOffset;
+        // A gap is a range that was deleted before the replica could fetch it.
+        const missing = committed.findIndex((record, at) => at >= log.length || (log[at] ?? record) !== record);
+        if (missing >= 0) [committed.length, lostAtUs] = [missing, id.atUs];
+        commit(event.brokerId, event.highWatermark);
+      }
+    }
+    return {
+      highWatermark: committed.length,
+      lostAtUs,
+      isCommitted: (brokerId, offset) => offset < committed.length && logOf(brokerId)[offset] === committed[offset],
+    };
+  }
+}
+
+export interface TracedLogs {
+  readonly highWatermark: number;
+  /** When a leader last took over without some committed records. */
+  readonly lostAtUs: number | null;
+  isCommitted(brokerId: number, offset: number): boolean;
+}

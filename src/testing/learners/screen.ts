@@ -1,0 +1,82 @@
+import { focusKey } from '../../app/store/selectors.ts';
+import { plainText } from '../../projection/narration/sentence.ts';
+import { formatFact, formatSubject } from '../../projection/why/format-why.ts';
+import { notices } from '../../ui/components/notices.ts';
+import type { LearnerPage } from './learner-page.tsx';
+
+/** What a learner sees. In its texts, `|` separates labels. */
+export interface Screen {
+  /** The partition on the stage. */
+  readonly key: string | null;
+  readonly narrator: string;
+  readonly status: string;
+  /** The open explanation, or an empty string. */
+  readonly why: string;
+  /** All visible text except the records. */
+  readonly text: string;
+  readonly accessibleNames: string;
+  readonly cards: readonly Card[];
+  readonly buttons: readonly HTMLElement[];
+}
+
+interface Card {
+  readonly host: string;
+  readonly text: string;
+  readonly records: readonly DrawnRecord[];
+}
+
+interface DrawnRecord {
+  readonly offset: number;
+  readonly isCommitted: boolean;
+  /** Null if the tank is too narrow for values. */
+  readonly value: string | null;
+}
+
+/** Reads the page in one pass over its DOM. */
+export function readScreen({ container, playground }: LearnerPage): Screen {
+  const state = playground.store.getState();
+  const parts = { narrator: '', status: '', accessibleNames: '' };
+  const cards: Card[] = [];
+  const buttons: HTMLElement[] = [];
+  const read = (element: Element, records: DrawnRecord[]): string => {
+    const [name] = (element.getAttribute('class') ?? '').split(' ');
+    if (name === 'record') records.push(drawnRecord(element));
+    // Announcements for screen readers are throttled, so they may be out of date.
+    if (name === 'record' || name === 'sr-only') return '';
+    if (name === 'narrator-line') return (parts.narrator = normalized(element.textContent));
+    if (name === 'standing') return (parts.status = normalized(element.textContent));
+    if (element.localName === 'button') buttons.push(element as HTMLElement);
+    parts.accessibleNames += `${element.getAttribute('aria-label') ?? ''}|`;
+    const host = element.getAttribute('data-host');
+    const own = host === null ? records : [];
+    let text = '';
+    for (let child = element.firstChild; child !== null; child = child.nextSibling)
+      text += child instanceof Element ? `|${read(child, own)}|` : (child.nodeValue ?? '');
+    if (host !== null) cards.push({ host, text: normalized(text), records: own });
+    return text;
+  };
+  const { answer = null } = state.why ?? {};
+  const [{ servers }, { language }] = [state.view.run, state.preferences];
+  const sentences =
+    answer === null
+      ? []
+      : [
+          formatSubject(servers, language, answer.subject),
+          ...answer.steps.map(({ fact }) => formatFact(servers, language, fact)),
+        ];
+  const why = sentences.map(plainText).join('|');
+  const text = normalized([read(container, []), ...notices.getState().map((notice) => notice.text)].join('|'));
+  return { ...parts, key: focusKey(state), why, text, cards, buttons };
+}
+
+function drawnRecord(element: Element): DrawnRecord {
+  return {
+    offset: Number(element.getAttribute('data-offset')),
+    isCommitted: ['wet', 'dead'].includes(element.parentElement?.getAttribute('data-state') ?? ''),
+    value: element.firstChild?.nextSibling?.nextSibling?.textContent ?? null,
+  };
+}
+
+function normalized(text: string): string {
+  return text.replaceAll(/\|+/g, '|').replaceAll(/\s/g, ' ');
+}
