@@ -28,6 +28,7 @@ export function applyDelta(view: View, delta: ViewDelta): View {
     invariants: applySection(view.invariants, delta.invariants),
     lostRecordCount: delta.lostRecordCount ?? view.lostRecordCount,
     hasLostToOldBug: delta.hasLostToOldBug ?? view.hasLostToOldBug,
+    commits: applySection(view.commits, delta.commits),
     losses: applySection(view.losses, delta.losses),
     configs: applySection(view.configs, delta.configs),
   };

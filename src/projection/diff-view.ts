@@ -17,6 +17,7 @@ export function diffViews(previous: View, next: View): ViewDelta {
     ...diffSection('invariants', previous, next),
     ...diffSection('lostRecordCount', previous, next),
     ...diffSection('hasLostToOldBug', previous, next),
+    ...diffSection('commits', previous, next),
     ...diffSection('losses', previous, next),
     ...diffSection('configs', previous, next),
     ...diffRows('partitions', previous.partitions, next.partitions, ROW_KEYS.partitions),

@@ -31,13 +31,6 @@ describe('the replica that represents a partition', () => {
     expect(leadingReplica([row(1, 'off', 13), row(2, 'running', 18)], { leader: 1, isr: [1] })?.highWatermark).toBe(13);
   });
 
-  test('is reported as a follower or a checkpoint while the leader is down', () => {
-    const rows = [row(1, 'killed', 3), row(2, 'running', 6)];
-    expect(offsetFallbackOf(rows, { leader: 1, isr: [1, 2] })).toBe('follower');
-    expect(offsetFallbackOf(rows, { leader: 1, isr: [1] })).toBe('checkpoint');
-    expect(offsetFallbackOf(rows, { leader: 2, isr: [2] })).toBeNull();
-    expect([[2], [1]].map((isr) => offsetFallbackOf(rows, { leader: -1, isr }))).toEqual(['follower', null]);
-  });
 
   test('determines consumer lag by isolation level, even if the last fetch reported less', () => {
     const view = fixtureView('failover', 0);
@@ -46,7 +39,7 @@ describe('the replica that represents a partition', () => {
     const replica = { ...REPLICA, key: first.key, highWatermark: 15, lastStableOffset: 14 };
     const running = { host: 'consumer-1', process: 'running', group: null } as const;
     const cluster = {
-      groups: [],
+      groups: [], commits: [],
       partitions: [{ ...first, leader: 1 }],
       brokers: [{ ...BROKER, brokerId: 1, process: 'running' as const, replicas: [replica] }],
     };

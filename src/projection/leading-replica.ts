@@ -1,6 +1,7 @@
 import type { ConsumerView, PositionView } from './machines-view.ts';
 import { partitionsByKey, replicaOn } from './lookup.ts';
-import type { BrokerOutline, BrokerView, PartitionKey, PartitionView, ReplicaView, View } from './view.ts';
+import type { BrokerOutline, BrokerView, PartitionKey, PartitionView, ReplicaView, View, ProcessView } from './view.ts';
+import { highWatermarkOf } from './committed.ts';
 
 export interface ReplicaRow {
   readonly broker: BrokerOutline;
@@ -8,9 +9,8 @@ export interface ReplicaRow {
 }
 
 /**
- * Returns the replica whose offsets represent the partition, normally the leader. A stopped leader's files have only
- * its last checkpoint, so the running ISR member with the highest high watermark is used instead. This keeps the
- * displayed high watermark from moving backwards.
+ * Returns the replica whose log represents the partition: the leader, or while that is down, the running ISR member
+ * with the highest high watermark.
  */
 export function leadingReplica(
   rows: readonly ReplicaRow[],
@@ -24,21 +24,6 @@ export function leadingReplica(
     if (highest === undefined || replica.highWatermark > highest.highWatermark) highest = replica;
   }
   return highest ?? leader?.replica;
-}
-
-/**
- * Returns where `leadingReplica` takes its offsets from while the leader is down or removed. Returns null if the leader
- * is up or no replica is available.
- */
-export function offsetFallbackOf(
-  rows: readonly ReplicaRow[],
-  partition: Pick<PartitionView, 'leader' | 'isr'>,
-): 'follower' | 'checkpoint' | null {
-  const leader = rows.find((row) => row.broker.brokerId === partition.leader);
-  if (partition.leader !== null && partition.leader < 0)
-    return leadingReplica(rows, partition) === undefined ? null : 'follower';
-  if (leader === undefined || !isDown(leader.broker)) return null;
-  return leadingReplica(rows, partition) === leader.replica ? 'checkpoint' : 'follower';
 }
 
 /** Returns all replicas of a partition with their brokers. */
@@ -84,16 +69,19 @@ export function nextOffsetsOf(
  * `read_committed`, it counts only up to the last stable offset.
  */
 export function consumerLagOf(
-  view: Pick<View, 'partitions' | 'brokers' | 'groups'>,
+  view: Pick<View, 'partitions' | 'brokers' | 'groups' | 'commits'>,
   consumer: Pick<ConsumerView, 'host' | 'process' | 'group' | 'positions' | 'isolation'>,
   only: PartitionKey | null = null,
 ): number {
-  const end = consumer.isolation === 'read_committed' ? 'lastStableOffset' : 'highWatermark';
+  const endOf = (key: PartitionKey): number =>
+    consumer.isolation === 'read_committed'
+      ? (leadingReplicaOf(view, key)?.lastStableOffset ?? 0)
+      : highWatermarkOf(view, key);
   return nextOffsetsOf(view, consumer).reduce(
     (sum, { key, position, lag }) =>
       position === null || (only !== null && key !== only)
         ? sum
-        : sum + Math.max(lag ?? 0, (leadingReplicaOf(view, key)?.[end] ?? 0) - position),
+        : sum + Math.max(consumer.isolation === 'read_committed' ? (lag ?? 0) : 0, endOf(key) - position),
     0,
   );
 }
@@ -101,4 +89,12 @@ export function consumerLagOf(
 /** Returns whether a machine's process is not running. Its files still exist. */
 export function isDown({ process }: Pick<BrokerOutline, 'process'>): boolean {
   return process === 'killed' || process === 'stopped' || process === 'off';
+}
+
+/**
+ * Returns whether a broker process is serving. It keeps serving during a graceful shutdown, until its leadership has
+ * moved.
+ */
+export function isServing(process: ProcessView): boolean {
+  return process === 'running' || process === 'stopping';
 }

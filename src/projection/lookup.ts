@@ -1,5 +1,13 @@
 import { memoize } from './memoize.ts';
-import type { BrokerView, PartitionKey, PartitionView, ReplicaView, View, QuorumServerView } from './view.ts';
+import type {
+  BrokerView,
+  PartitionKey,
+  PartitionView,
+  ReplicaView,
+  View,
+  QuorumServerView,
+  ProcessView,
+} from './view.ts';
 
 /** Indexes a view's partitions by key. The index is cached per array. */
 export const partitionsByKey = memoize(
@@ -57,4 +65,27 @@ export function peersOf(view: View, host: string): string[] {
       ? [...servers, ...brokers]
       : brokers;
   return [...new Set(peers)].filter((peer) => peer !== host);
+}
+
+/** Returns whether at least one direction of the network link between two machines is cut. */
+export function isCut(links: View['links'], a: string, b: string): boolean {
+  return links.some((link) => link.cut !== 'no' && ((link.a === a && link.b === b) || (link.a === b && link.b === a)));
+}
+
+export function brokerById({ brokers }: Pick<View, 'brokers'>, id: number | null): BrokerView | undefined {
+  return brokers.find(({ brokerId }) => brokerId === id);
+}
+
+/** Filters out the partitions of internal topics, except the selected one. */
+export function shownPartitions<Row extends Pick<PartitionView, 'topic' | 'key'>>(
+  partitions: readonly Row[],
+  chosen: string | null,
+): readonly Row[] {
+  const isHidden = ({ topic, key }: Row): boolean => topic.startsWith('__') && key !== chosen;
+  return partitions.some(isHidden) ? partitions.filter((row) => !isHidden(row)) : partitions;
+}
+
+export function processOnHost(view: View, host: string): ProcessView | null {
+  const all = [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers, ...view.admins];
+  return all.find((row) => row.host === host)?.process ?? null;
 }

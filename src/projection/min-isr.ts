@@ -2,27 +2,39 @@ import type { BrokerConfigSources } from '../engine/configs/broker-sources.ts';
 import type { ConfigTexts } from '../engine/configs/config-def.ts';
 import type { PartitionView, View } from './view.ts';
 
-const NAME = 'min.insync.replicas';
+type Sources = readonly [topic: ConfigTexts | undefined, leader: BrokerConfigSources | undefined];
 
-/**
- * Returns the effective `min.insync.replicas`. In order of precedence: the topic's, the leader's dynamic config, the
- * cluster default, server.properties, and Kafka's default.
- */
-export function effectiveMinIsr(topic: ConfigTexts | undefined, leader: BrokerConfigSources | undefined): number {
-  return Number(
-    topic?.[NAME] ??
-      leader?.dynamicBrokerConfigs[NAME] ??
-      leader?.dynamicDefaultConfigs[NAME] ??
-      leader?.staticConfigs[NAME] ??
-      1,
+/** Returns a config from the topic, or else from the leader's dynamic config, the cluster default or server.properties. */
+function configOf(name: string, [topic, leader]: Sources): string | undefined {
+  return (
+    topic?.[name] ??
+    leader?.dynamicBrokerConfigs[name] ??
+    leader?.dynamicDefaultConfigs[name] ??
+    leader?.staticConfigs[name]
   );
 }
 
-/** Returns the effective `min.insync.replicas` of a partition. */
-export function minIsrOf(
+function sourcesOf(
   { topics, configs }: Pick<View, 'topics' | 'configs'>,
   { topic, leader }: Pick<PartitionView, 'topic' | 'leader'>,
-): number {
+): Sources {
   const broker = configs.brokers.find(({ brokerId }) => brokerId === leader) ?? configs.brokers[0];
-  return effectiveMinIsr(topics.find((row) => row.topic === topic)?.configs, broker?.sources);
+  return [topics.find((row) => row.topic === topic)?.configs, broker?.sources];
+}
+
+export function effectiveMinIsr(...sources: Sources): number {
+  return Number(configOf('min.insync.replicas', sources) ?? 1);
+}
+
+/** Returns the effective `min.insync.replicas` of a partition. */
+export function minIsrOf(...partition: Parameters<typeof sourcesOf>): number {
+  return effectiveMinIsr(...sourcesOf(...partition));
+}
+
+export function allowsUncleanElection(...partition: Parameters<typeof sourcesOf>): boolean {
+  return (
+    configOf('unclean.leader.election.enable', sourcesOf(...partition))
+      ?.trim()
+      .toLowerCase() === 'true'
+  );
 }

@@ -25,7 +25,7 @@ import { findPartition } from '../engine/broker/metadata/metadata-cache.ts';
 import type { DiskState } from '../engine/machine/contract.ts';
 import { holesOf, NEWEST_OFFSETS, NO_HOLES, type LogPart } from './log-holes.ts';
 import { memoize } from './memoize.ts';
-import type { DiskView, EpochSpan, FollowerView, PartitionView, ReplicaView } from './view.ts';
+import type { DiskView, EpochSpan, FollowerView, PartitionView, ReplicaView, OffsetRange } from './view.ts';
 
 /** The files and codecs from which a broker's replicas are read. */
 export interface ReplicaSource {
@@ -119,6 +119,7 @@ const replicaRow = memoize(
       flushedOffset: flushed,
       epochs: log.leaderEpochs.map((entry): EpochSpan => ({ epoch: entry.epoch, startOffset: entry.startOffset })),
       divergedFrom: null,
+      ...(role.kind === 'leader' ? { minIsr: log.config.minInsyncReplicas } : {}),
       followers:
         role.kind === 'leader'
           ? role.followers.map((follower): FollowerView => ({
@@ -317,17 +318,8 @@ export function diskOf(disk: DiskState): DiskView {
 export function divergence(replica: ReplicaView, leader: ReplicaView): number | null {
   const from = Math.max(replica.logStartOffset, leader.logStartOffset);
   const end = Math.min(replica.logEndOffset, leader.logEndOffset);
-  let first = Infinity;
-  // Epochs change only at the start of a span, so only those offsets need to be compared.
-  for (const offset of [from, ...startsOf(replica), ...startsOf(leader)]) {
-    if (
-      offset >= from &&
-      offset < Math.min(end, first) &&
-      epochAt(replica.epochs, offset) !== epochAt(leader.epochs, offset)
-    )
-      first = offset;
-  }
-  if (first < Infinity) return first;
+  const first = firstEpochMismatch(replica.epochs, leader.epochs, { from, end });
+  if (first !== null) return first;
   const behind = Math.max(from, end);
   return behind < replica.logEndOffset &&
     epochAt(replica.epochs, behind) < (leader.epochs[leader.epochs.length - 1]?.epoch ?? -1)
@@ -335,8 +327,18 @@ export function divergence(replica: ReplicaView, leader: ReplicaView): number | 
     : null;
 }
 
-function startsOf({ epochs }: ReplicaView): readonly number[] {
-  return epochs.map((span) => span.startOffset);
+/** Returns the first offset in a range at which two leader epoch caches differ, or null if there is none. */
+export function firstEpochMismatch(
+  a: readonly EpochSpan[],
+  b: readonly EpochSpan[],
+  { from, end }: OffsetRange,
+): Offset | null {
+  let first = end;
+  // Epochs change only at the start of a span, so only those offsets need to be compared.
+  for (const { startOffset } of [{ startOffset: from }, ...a, ...b])
+    if (startOffset >= from && startOffset < first && epochAt(a, startOffset) !== epochAt(b, startOffset))
+      first = startOffset;
+  return first < end ? first : null;
 }
 
 function epochAt(epochs: readonly EpochSpan[], offset: number): number {

@@ -27,6 +27,8 @@ export interface View {
   /** Each partition's committed metadata. */
   readonly partitions: readonly PartitionView[];
   readonly brokers: readonly BrokerView[];
+  /** The partitions whose high watermark is not their leader's own, or has fallen. Read it with `highWatermarkOf`. */
+  readonly commits: readonly CommitView[];
   readonly producers: readonly ProducerView[];
   readonly consumers: readonly ConsumerView[];
   /** The real clients of a served or recorded run. */
@@ -126,6 +128,14 @@ export type PartitionView = PartitionImage;
 /** A topic and partition number, such as `orders-0`. */
 export type PartitionKey = string;
 
+export interface CommitView {
+  readonly key: PartitionKey;
+  /** The offset below which records are committed. It stays known while the partition has no leader. */
+  readonly highWatermark: Offset;
+  /** The committed records that were last lost, because a leader took over without them. */
+  readonly rollback: (OffsetRange & { readonly atUs: InstantUs }) | null;
+}
+
 export interface LossView {
   readonly key: PartitionKey;
   /** The lowest offset of a lost record. A different record may have that offset now. */
@@ -170,6 +180,8 @@ export interface RegistrationView {
   /** The offset of the last replayed record, or null if the broker is down or has replayed none. */
   readonly metadataOffset: Offset | null;
   readonly isStale: boolean;
+  /** This is set after an unclean shutdown, until the broker registers again and thereby leaves every ISR and ELR. */
+  readonly hasCrashed?: true;
 }
 
 /** The broker fields that do not change with every record. */
@@ -201,7 +213,10 @@ export interface ReplicaView {
   /** The ISR according to this broker. Only the leader's is up to date. */
   readonly isr: readonly BrokerId[];
   readonly logStartOffset: Offset;
+  /** The broker's own value. A follower learns it one fetch late, and a stopped broker has only its last checkpoint. */
   readonly highWatermark: Offset;
+  /** The end of this replica's committed records, if that is not `highWatermark`. Read it with `committedOffsetOf`. */
+  readonly committedOffset?: Offset;
   /**
    * The first offset of the oldest open transaction, or else the high watermark. `read_committed` consumers read only
    * below it.
@@ -220,6 +235,8 @@ export interface ReplicaView {
   readonly epochs: readonly EpochSpan[];
   /** The first offset at which this log diverges from the leader's, or null if it does not. */
   readonly divergedFrom: Offset | null;
+  /** The `min.insync.replicas` that a leader applies. It lags behind a config change. */
+  readonly minIsr?: number;
   /** The follower state that a leader tracks. Empty for other roles. */
   readonly followers: readonly FollowerView[];
 }
@@ -396,6 +413,7 @@ export interface ViewDelta {
   readonly invariants?: readonly InvariantView[];
   readonly lostRecordCount?: number;
   readonly hasLostToOldBug?: boolean;
+  readonly commits?: readonly CommitView[];
   readonly losses?: readonly LossView[];
   readonly configs?: ConfigsView;
 }
@@ -443,5 +461,6 @@ export const EMPTY_VIEW: View = {
   lostRecordCount: 0,
   hasLostToOldBug: false,
   losses: [],
+  commits: [],
   configs: { brokers: [], clients: [], timing: { broker: {}, producer: {}, consumer: {} } },
 };

@@ -1,5 +1,4 @@
 import type { EventId, TraceRecord } from '../engine/machine/contract.ts';
-import { isNotable } from '../engine/world/markers.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { BranchHistory } from '../runtime/history/branch-history.ts';
@@ -12,6 +11,8 @@ import type { EventView, View } from '../projection/view.ts';
 import { explain } from '../projection/why/explain.ts';
 import { newExplanationContext } from '../projection/why/explanation-context.ts';
 import type { WhyAnswer, WhyQuestion } from '../projection/why/why-view.ts';
+import { isNotable } from '../projection/event-classes.ts';
+import { CommitHistory } from '../projection/commit-history.ts';
 
 const CHECKPOINT_INTERVAL_MS = 5000;
 const SEQUENCE_SPAN = 4294967296;
@@ -40,6 +41,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
   const player = newPlayer(scenario, {
     onTrace: (record) => {
       log.push(record);
+      commits.traced(record, player.world);
       if (isNotable(record) && once.isFirstReport(record.event))
         events = appendToEventLog(events, record, player.world.commands);
     },
@@ -49,8 +51,15 @@ export function createWhyRun(scenario: Scenario): WhyRun {
         steps.add(nameOf({ atUs: lastUs, machine: environment.spec.rank, step: state.stepCount - 1 })),
     },
   });
+  const commits = new CommitHistory(player.world);
   const line = new BranchHistory(player.world);
-  const view = (): View => projectView({ world: player.world, checkerState: player.checker.checkerState, events });
+  const view = (): View =>
+    projectView({
+      world: player.world,
+      checkerState: player.checker.checkerState,
+      events,
+      commits: commits.before(Infinity),
+    });
   const ask = (question: WhyQuestion): WhyAnswer => {
     const notableEvents = log.filter(isNotable);
     const lost = [...player.checker.checkerState.losses, ...player.checker.checkerState.permittedLosses];
@@ -88,7 +97,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
         event.type === type &&
         Object.entries(where).every(([name, value]) => event[name as keyof typeof event] === value);
       const found = events.findLast(isIt);
-      if (found === undefined) throw new Error(`No ${type} was told.`);
+      if (found === undefined) throw new Error(`No ${type} occurred.`);
       return ask({ kind: 'event', id: found.id });
     },
     hasStep: (id) => steps.has(nameOf(id)),

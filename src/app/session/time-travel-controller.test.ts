@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ANY_EVENT } from '../../engine/world/markers.ts';
+import { ANY_EVENT } from '../../projection/event-filter.ts';
 import type { SeekTarget } from '../../runtime/api/messages.ts';
 import type { TimeStatus } from '../../runtime/api/time.ts';
 import { TimeTravelController } from './time-travel-controller.ts';

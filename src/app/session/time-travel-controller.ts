@@ -1,5 +1,5 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { EventFilter } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../projection/event-filter.ts';
 import type { BranchesStatus, FromViewPort, SeekTarget } from '../../runtime/api/messages.ts';
 import { INITIAL_TIME_STATUS, type BranchId, type TimeStatus } from '../../runtime/api/time.ts';
 

@@ -9,7 +9,6 @@ import {
   type View,
 } from '../../projection/view.ts';
 import type { PlaygroundState } from './playground-store.ts';
-import { leadingReplicaOf } from '../../projection/leading-replica.ts';
 
 /**
  * Returns the focused partition's key. Selectors return values that already exist in the state, so unchanged data
@@ -64,11 +63,6 @@ export function brokerOutlines({ view }: Pick<PlaygroundState, 'view'>): readonl
   return outlinesOf(view.run, view.brokers);
 }
 
-/** Returns whether at least one direction of the network link between two machines is cut. */
-export function isCut(links: View['links'], a: string, b: string): boolean {
-  return links.some((link) => link.cut !== 'no' && ((link.a === a && link.b === b) || (link.a === b && link.b === a)));
-}
-
 export function linkBetween(view: View, a: string, b: string): View['links'][number] | null {
   return view.links.find((link) => (link.a === a && link.b === b) || (link.a === b && link.b === a)) ?? null;
 }
@@ -96,17 +90,6 @@ export function isSimple({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean
 /** Returns whether the run is the one that a first visit opens, outside a lesson. */
 export function isDefaultCluster({ view, uiState }: Pick<PlaygroundState, 'view' | 'uiState'>): boolean {
   return view.run.scenario === 'default-cluster' && uiState.lesson === null;
-}
-
-/**
- * Returns the offset below which a partition's records are committed. Followers learn the high watermark one fetch late,
- * so during a failover the old leader's still counts, as far as the next leader has its records.
- */
-export function committedOffsetOf({ view, focus }: Pick<PlaygroundState, 'view' | 'focus'>, key: string): number {
-  const replica = leadingReplicaOf(view, key);
-  if (replica === undefined) return 0;
-  const inherited = replica.role === 'leader' ? (replica.epochs.at(-1)?.startOffset ?? 0) : replica.logEndOffset;
-  return Math.max(replica.highWatermark, focus?.key === key ? Math.min(focus.lastHighWatermark, inherited) : 0);
 }
 
 /** Returns whether the open run stays in Recent runs when another one is opened. */

@@ -1,11 +1,11 @@
 import { describeGroup, inPrintedOrder, type GroupReport } from '../../projection/groups/describe-group.ts';
 import type { GroupView } from '../../projection/groups-view.ts';
-import { isServing } from '../../projection/cluster-health.ts';
 import type { ReplicaView } from '../../projection/view.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { ToolError, type ToolStep, type ToolRun, type ToolContext, expectSuccess } from './tool.ts';
 import { resetTimeOf } from './reset-time.ts';
 import { listGroups } from './list-groups.ts';
+import { isServing } from '../../projection/leading-replica.ts';
 
 const PORT = 9092;
 const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';

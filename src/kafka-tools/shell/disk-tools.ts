@@ -1,4 +1,3 @@
-import { isServing } from '../../projection/cluster-health.ts';
 import type { FileContent } from '../../projection/disk/files-view.ts';
 import type { BrokerView } from '../../projection/view.ts';
 import { UsageError, type ToolOptions } from '../commands/tool-options.ts';
@@ -11,6 +10,7 @@ import { findMachine } from './faults.ts';
 import { ShellError, type Process } from './process.ts';
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
 import { METADATA_TOPIC } from '../../engine/log/file-names.ts';
+import { isServing } from '../../projection/leading-replica.ts';
 
 /** Returns the files of a partition in one of a broker's log directories. */
 function readPartition(

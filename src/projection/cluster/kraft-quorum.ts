@@ -7,6 +7,9 @@ import type { World } from '../../engine/world/world-state.ts';
 import { activeControllerOf } from '../../engine/world/quorum-image.ts';
 import { processOf } from './process-view.ts';
 import type { MetadataLoader } from '../../engine/control-plane/kraft/loader/metadata-loader.ts';
+import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
+import { brokerOfProgram } from '../../engine/machine/process-kinds.ts';
+import { readCleanShutdownEpoch } from '../../engine/log/meta-properties.ts';
 
 /** A broker's metadata is stale if its newest record is this much older than the newest committed one. */
 const STALE_METADATA_MS = 3000;
@@ -69,8 +72,10 @@ export function controllerQuorumOf(world: World, links: readonly LinkView[]): Qu
 export function withRegistration(broker: BrokerView, runner: Runner, committed: MetadataLoader | null): BrokerView {
   const record = committed === null ? undefined : registrationOf(committed.image, broker.brokerId);
   const state = record === undefined ? 'unregistered' : record.fenced ? 'fenced' : 'unfenced';
+  const crash = record !== undefined && hasCrashed(runner, record) ? ({ hasCrashed: true } as const) : {};
   const loader = serverOf(runner)?.loader;
-  if (loader === undefined) return { ...broker, registration: { state, metadataOffset: null, isStale: false } };
+  if (loader === undefined)
+    return { ...broker, registration: { state, metadataOffset: null, isStale: false, ...crash } };
   const hasMetadata = loader.endOffset > 0;
   return {
     ...broker,
@@ -84,6 +89,19 @@ export function withRegistration(broker: BrokerView, runner: Runner, committed: 
       state,
       metadataOffset: hasMetadata ? loader.endOffset - 1 : null,
       isStale: hasMetadata && committed !== null && committed.timestampMs - loader.timestampMs > STALE_METADATA_MS,
+      ...crash,
     },
   };
+}
+
+/** Returns whether the process that made a registration has ended without a clean shutdown. */
+function hasCrashed(
+  runner: Runner,
+  { brokerEpoch, incarnationId }: NonNullable<ReturnType<typeof registrationOf>>,
+): boolean {
+  const request = serverOf(runner)?.brokerServer?.lifecycle.registration;
+  if (request !== undefined)
+    return request.incarnationId !== incarnationId && request.previousBrokerEpoch !== brokerEpoch;
+  const logDirs = resolveLogDirs(brokerOfProgram(runner.environment.spec.process)?.configs ?? {});
+  return logDirs.some(({ prefix }) => readCleanShutdownEpoch(runner.state.disk.cache, prefix) !== brokerEpoch);
 }

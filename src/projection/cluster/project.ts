@@ -13,23 +13,20 @@ import { consumerOf, producerOf } from '../clients/project-machines.ts';
 import { externalsOf } from '../clients/project-externals.ts';
 import { groupsOf } from '../groups/project-groups.ts';
 import { linksOf } from '../links.ts';
-import { partitionsByKey, replicaOn } from '../lookup.ts';
 import { lossesOf } from '../losses.ts';
 import { messagesOf } from '../messages.ts';
 import { effectiveMinIsr, minIsrOf } from '../min-isr.ts';
 import { memoize } from '../memoize.ts';
-import { diskOf, divergence, replicasOfFiles, replicasOfRunning } from '../replica-rows.ts';
+import { diskOf, replicasOfFiles, replicasOfRunning } from '../replica-rows.ts';
 import type {
   AdminView,
   BrokerView,
-  QuorumView,
   EventView,
   InvariantView,
   PartitionView,
   ReplicaView,
   RunView,
   View,
-  QuorumServerView,
 } from '../view.ts';
 import { clusterImage, serversOf, sessionExpiryOf } from '../../engine/world/cluster-image.ts';
 import { isDown } from '../leading-replica.ts';
@@ -38,11 +35,16 @@ import { withRegistration, controllerQuorumOf } from './kraft-quorum.ts';
 import { processOf } from './process-view.ts';
 import { modeSwitchError } from '../other-mode.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
+import { compareReplicas } from './compare-replicas.ts';
+import type { CommitLookup } from '../commit-history.ts';
+import { ensembleOf } from './zookeeper-quorum.ts';
 
 export interface ProjectionInput {
   readonly world: World;
   readonly checkerState: Pick<CheckerState, 'violations' | 'losses' | 'permittedLosses'>;
   readonly events: readonly EventView[];
+  /** Without it, a partition that has no leader gets the highest high watermark of its replicas. */
+  readonly commits?: CommitLookup;
 }
 
 /**
@@ -55,7 +57,7 @@ export function projectView(input: ProjectionInput): View {
   const isKRaft = world.scenario.cluster.mode === 'kraft';
   const loader = isKRaft ? mostAdvancedLoader(world) : null;
   const links = linksOf(world);
-  const brokers = markDivergence(
+  const { brokers, commits } = compareReplicas(
     world.runners
       .flatMap((runner) =>
         brokerRows(runner, runner.state, partitions, world.codecs).map((broker) =>
@@ -64,6 +66,7 @@ export function projectView(input: ProjectionInput): View {
       )
       .map((broker) => withSessionExpiry(world, broker)),
     partitions,
+    input.commits,
   );
   const configs = configsOf(world, image);
   const killed = killedOf(world.scenario, brokers);
@@ -71,11 +74,12 @@ export function projectView(input: ProjectionInput): View {
   return {
     nowUs: world.nowUs,
     run: runOf(world, { topics, partitions, configs }),
-    quorum: isKRaft ? controllerQuorumOf(world, links) : ensembleOf(world),
+    quorum: isKRaft ? controllerQuorumOf(world, links) : ensembleOf(world, links),
     metadata: { known, controller, controllerEpoch, liveBrokers },
     topics,
     partitions,
     brokers,
+    commits,
     producers: world.runners.flatMap((runner) => producerRows(runner, runner.state, killed)),
     consumers: world.runners.flatMap((runner) => consumerRows(runner, runner.state)),
     externals: externalsOf(world),
@@ -147,28 +151,6 @@ const otherModeOf = memoize((scenario: World['scenario']): Pick<RunView, 'otherM
   return modeSwitchError(scenario, otherMode) === null ? { otherMode } : {};
 });
 
-function ensembleOf(world: World): QuorumView {
-  const servers: QuorumServerView[] = [];
-  let inQuorumCount = 0;
-  for (const runner of world.runners) {
-    if (runner.environment.spec.process.kind !== 'zooKeeper') continue;
-    const process = runner.state.process.state;
-    const state = process?.kind === 'zooKeeper' ? process.state : null;
-    const role = state === null ? 'none' : state.phase;
-    if (state?.leading?.stage === 'broadcast')
-      inQuorumCount = 1 + state.leading.learners.filter((learner) => learner.upToDate).length;
-    servers.push({
-      host: runner.environment.spec.host,
-      serverId: runner.environment.spec.process.config.myid,
-      process: processOf(runner),
-      role,
-      epoch: state?.currentEpoch ?? 0,
-      logPosition: state?.tree.lastZxid ?? 0,
-    });
-  }
-  return { servers, inQuorumCount };
-}
-
 function brokerOf(runner: Runner, partitions: readonly PartitionView[], codecs: Codecs): BrokerView[] {
   const { spec } = runner.environment;
   const program = brokerOfProgram(spec.process);
@@ -208,26 +190,6 @@ function sessionOf(state: KafkaServerState | null): BrokerView['session'] {
   if (status === 'connected' || status === 'closing') return 'connected';
   return /^0+$/.test(state.session.sessionId) && state.registeredSessionId !== null ? 'expired' : 'connecting';
 }
-
-/**
- * Sets `divergedFrom` on replicas whose log diverges from the leader's. Brokers without such replicas keep their
- * identity.
- */
-function markDivergence(brokers: readonly BrokerView[], partitions: readonly PartitionView[]): BrokerView[] {
-  const byId = new Map(brokers.map((broker) => [broker.brokerId, broker]));
-  const committed = partitionsByKey(partitions);
-  return brokers.map((broker) => {
-    let marked: ReplicaView[] | null = null;
-    for (const [i, replica] of broker.replicas.entries()) {
-      const leader = replicaOn(byId.get(committed.get(replica.key)?.leader ?? -1), replica.key);
-      const divergedFrom = leader === undefined || leader === replica ? null : divergenceOf(replica, leader);
-      if (divergedFrom !== null) (marked ??= broker.replicas.slice())[i] = { ...replica, divergedFrom };
-    }
-    return marked === null ? broker : { ...broker, replicas: marked };
-  });
-}
-
-const divergenceOf = memoize(divergence);
 
 function adminOf(runner: Runner): AdminView[] {
   const { spec } = runner.environment;

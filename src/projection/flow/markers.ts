@@ -1,22 +1,5 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { isMarker } from '../../engine/world/markers.ts';
-
-type EventType = TraceRecord['event']['type'];
-
-/** Events that duplicate a simultaneous event, or are too frequent to show as markers. */
-const EXCLUDED_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
-  'CommandDone',
-  'ConnectionClosed',
-  'BrokerFailureHandled',
-  'BrokerStartupHandled',
-  'LeaderEpochRaised',
-  'ProcessExited',
-  'BrokerStopped',
-  'ZooKeeperSessionLost',
-  'GroupAssigned',
-  'LinkChanged',
-  'PositionReset',
-]);
+import { isStop, hasTag } from '../event-classes.ts';
 
 /** Returns whether an event gets a marker in the diagram. The time around a marker stays expanded. */
 export function hasFlowMarker(record: TraceRecord): boolean {
@@ -25,7 +8,7 @@ export function hasFlowMarker(record: TraceRecord): boolean {
   if (event.type === 'BecameLeader') return event.leaderEpoch > 0;
   if (event.type === 'LeaderElected') return event.leader < 0;
   if (event.type === 'ZooKeeperSessionClosed') return event.expired;
-  return isMarker(record) && !EXCLUDED_EVENTS.has(event.type);
+  return isStop(record) && !hasTag(record, 'noFlowMarker');
 }
 
 /** Returns the partition that an event concerns, or null if it does not concern exactly one. */

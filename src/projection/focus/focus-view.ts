@@ -6,8 +6,6 @@ import type { PartitionKey } from '../view.ts';
 export interface FocusView {
   readonly key: PartitionKey;
   readonly replicas: readonly ReplicaRecords[];
-  /** The high watermark that a leader last reached. Unlike a replica's, it is still known after that leader has died. */
-  readonly lastHighWatermark: Offset;
   /** The last values that each consumer read from the partition, newest first. */
   readonly lastRead: Readonly<Record<HostName, readonly ReadValue[]>>;
   /** Each producer's records for the partition that are not acknowledged yet. */

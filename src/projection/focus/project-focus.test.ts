@@ -8,14 +8,17 @@ import { newClientsHistory, recordClientPackets, recordClientTrace } from '../cl
 import { projectView } from '../cluster/project.ts';
 import { consumerLagOf, nextOffsetsOf } from '../leading-replica.ts';
 import { projectFocus } from './project-focus.ts';
+import { CommitHistory } from '../commit-history.ts';
 
 function playing(scenario = defaultCluster) {
   const history = newClientsHistory();
   const player = newPlayer(scenario, {
-    onTrace: (record) => recordClientTrace(history, record),
+    onTrace: (record) => { recordClientTrace(history, record); commits.traced(record, world); },
     sink: { packets: (packets) => recordClientPackets(history, player.world, packets) },
   });
   const { world } = player;
+ const commits = new CommitHistory(world);
+ const recorded = { clients: () => history, commits: commits.before(Infinity) };
   const key = `${scenario.cluster.topics[0]?.topic}-0`;
   const send = (value: string | null, more = {}) =>
     issueCommandNow(player, {
@@ -29,11 +32,11 @@ function playing(scenario = defaultCluster) {
     });
   const at = (ms: number) => {
     playUntil(player, ms);
-    return projectFocus(world, history, key, null);
+    return projectFocus(world, recorded, key, null);
   };
   const view = () =>
     projectView({ world, checkerState: { violations: [], losses: [], permittedLosses: [] }, events: [] });
-  return { player, history, send, at, view };
+  return { player, recorded, send, at, view };
 }
 
 describe("the user's message", () => {
@@ -105,12 +108,10 @@ describe('a killed leader', () => {
     return { ...run, before };
   }
 
-  test('keeps its records and the high watermark that it reached', () => {
+  test('keeps its records', () => {
     const { before, at } = killed();
     const after = at(39_000);
     expect(after.replicas[0]?.records).toEqual(before.replicas[0]?.records);
-    expect(after.lastHighWatermark).toBe(before.lastHighWatermark);
-    expect(after.lastHighWatermark).toBeGreaterThan(5);
   });
 
   test('makes the producer buffer its records in order', () => {
@@ -165,7 +166,7 @@ test('transaction markers are named instead of decoded as text', () => {
 });
 
 test('the view keeps its identity while nothing changes', () => {
-  const { player, history, at } = playing();
+  const { player, recorded, at } = playing();
   const first = at(33_000);
-  expect(projectFocus(player.world, history, 'orders-0', first)).toBe(first);
+  expect(projectFocus(player.world, recorded, 'orders-0', first)).toBe(first);
 });

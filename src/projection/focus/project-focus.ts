@@ -26,6 +26,8 @@ import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
 import { brokerOfProgram, brokerInProcess } from '../../engine/machine/process-kinds.ts';
 import type { LogPart } from '../log-holes.ts';
+import { currentHighWatermark, type CommitLookup } from '../commit-history.ts';
+import { leaderOf, runningBrokers } from '../leaders.ts';
 
 /** No tank has more rows than this. */
 const TANK_ROWS = 24;
@@ -38,14 +40,14 @@ const US_PER_MS = 1000;
 /** Projects the records of one partition. The view keeps its identity if nothing in it changed. */
 export function projectFocus(
   world: World,
-  history: ClientsHistory,
+  { clients, commits }: { readonly clients: () => ClientsHistory; readonly commits: CommitLookup },
   key: PartitionKey,
   before: FocusView | null,
 ): FocusView {
+  const history = clients();
   const message = latestMessage(world, history);
   const mine = message === null ? null : { value: message.value, timestampMs: message.timestampMs };
-  const lastCommit = lastCommitOf(history, key);
-  const times = { nowUs: world.nowUs, committedUs: lastCommit.atUs, sentUs: message?.atUs ?? 0 };
+  const times = { nowUs: world.nowUs, committedUs: lastCommitUs(history, key), sentUs: message?.atUs ?? 0 };
   const buffers: Record<string, BufferView> = {};
   for (const { environment, state } of world.runners) {
     const process = state.process.state;
@@ -53,8 +55,7 @@ export function projectFocus(
   }
   const view = {
     key,
-    replicas: replicasOf(world, key, mine),
-    lastHighWatermark: lastCommit.highWatermark,
+    replicas: replicasOf(world, key, mine, commits),
     lastRead: lastReadOf(history, key, message),
     buffers,
     message,
@@ -86,14 +87,23 @@ function latestMessage(world: World, history: ClientsHistory): SentMessage | nul
   };
 }
 
-function replicasOf(world: World, key: PartitionKey, mine: MessageIdentity | null): ReplicaRecords[] {
+function replicasOf(
+  world: World,
+  key: PartitionKey,
+  mine: MessageIdentity | null,
+  commits: CommitLookup,
+): ReplicaRecords[] {
   const brokers = world.runners.flatMap((runner) => {
     const config = brokerOfProgram(runner.environment.spec.process);
     if (config === null) return [];
     const broker = brokerInProcess(runner.state.process.state);
     return [{ runner, config, log: broker === null ? undefined : mapGet(broker.partitions, key)?.log }];
   });
-  const highWatermark = Math.max(0, ...brokers.map(({ log }) => log?.highWatermark ?? 0));
+  const leader = leaderOf(runningBrokers(world), key);
+  const highWatermark = currentHighWatermark(
+    commits(key),
+    leader === null ? undefined : { leaderEpoch: leader.leaderEpoch, highWatermark: leader.log.highWatermark },
+  );
   return brokers.map(({ runner, config, log }) => ({
     brokerId: config.brokerId,
     records: shownRecords(
@@ -156,18 +166,13 @@ function logParts(runner: Runner, source: LogState | FileTree, key: PartitionKey
   return storedSegments(source, program === null ? [] : resolveLogDirs(program.configs), key);
 }
 
-/** Returns the high watermark that a leader of the partition last reached, and when. */
-function lastCommitOf(
-  { steps }: ClientsHistory,
-  key: PartitionKey,
-): { readonly highWatermark: number; readonly atUs: number } {
+/** Returns when a leader of the partition last advanced the high watermark. */
+function lastCommitUs({ steps }: ClientsHistory, key: PartitionKey): number {
   const last = steps.items.findLast(
     ({ event }) =>
       event.type === 'HighWatermarkAdvanced' && event.role === 'leader' && `${event.topic}-${event.partition}` === key,
   );
-  return last?.event.type === 'HighWatermarkAdvanced'
-    ? { highWatermark: last.event.highWatermark, atUs: last.id.atUs }
-    : { highWatermark: 0, atUs: 0 };
+  return last?.id.atUs ?? 0;
 }
 
 function lastReadOf({ steps }: ClientsHistory, key: PartitionKey, message: SentMessage | null): FocusView['lastRead'] {

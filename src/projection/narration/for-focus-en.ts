@@ -12,6 +12,5 @@ export const forFocusEn = {
     say` ${brokerCount === 1 ? 'It' : 'They'} also joined the ISR for ${names}.`,
   alsoUnchanged: (names: string) => say` The ISR for ${names} is also unchanged.`,
   alsoChanged: (names: string) => say` The ISR for ${names} also changed.`,
-  commandDone: () => say`The command succeeded.`,
   commandRejected: (error: string) => say`The command was rejected: ${span('out', error)}.`,
 };

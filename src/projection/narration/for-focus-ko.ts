@@ -11,6 +11,5 @@ export const forFocusKo: typeof forFocusEn = {
   alsoJoined: (names) => say` ${names}의 ISR에도 들어왔습니다.`,
   alsoUnchanged: (names) => say` ${names}의 ISR도 바뀌지 않습니다.`,
   alsoChanged: (names) => say` ${names}의 ISR도 바뀌었습니다.`,
-  commandDone: () => say`명령이 성공했습니다.`,
   commandRejected: (error) => say`명령이 거부되었습니다: ${span('out', error)}.`,
 };

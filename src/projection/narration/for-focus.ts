@@ -45,8 +45,7 @@ export function narrateSimilarIsrChanges(language: Language, { event }: EventVie
   return added.length === 0 ? strings.alsoUnchanged(names) : strings.alsoChanged(names);
 }
 
-/** Returns a short sentence about a command's result, without the tool's output. Other events return null. */
+/** Returns a short sentence about a rejected command, without the tool's output. Other events return null. */
 export function narrateCommandResult(language: Language, { event }: EventView): Sentence | null {
-  if (event.type === 'CommandDone') return STRINGS[language].commandDone();
   return event.type === 'CommandRefused' ? STRINGS[language].commandRejected(event.error) : null;
 }

@@ -1,6 +1,7 @@
 import type { BrokerId } from '../../engine/kernel/units.ts';
 import type { BrokerView, PartitionView, ReplicaView, View } from '../view.ts';
 import { aliveBrokers } from './alive-brokers.ts';
+import { committedOffsetOf, highWatermarkOf } from '../committed.ts';
 
 /** The predicted outcomes of a preferred and an unclean election in the current state. */
 export interface ElectionPreview {
@@ -14,16 +15,13 @@ export type UncleanPreview =
   /** A live ISR member becomes leader, and no records are lost. */
   | { readonly outcome: 'inSync'; readonly brokerId: BrokerId }
   | { readonly outcome: 'nobody' }
-  /**
-   * `lostCount` is a lower bound on the committed records lost, because a stopped broker's disk has only its last
-   * checkpoint.
-   */
+  /** `lostCount` is the number of committed records that the broker lacks. */
   | { readonly outcome: 'unclean'; readonly brokerId: BrokerId; readonly lostCount: number };
 
 /**
  * Predicts elections with the controller's rules: the first live in-sync replica wins, or else the first live replica.
  */
-export function previewElections(view: Pick<View, 'brokers' | 'metadata'>, partition: PartitionView): ElectionPreview {
+export function previewElections(view: View, partition: PartitionView): ElectionPreview {
   const { brokers } = view;
   const alive = aliveBrokers(view);
   const isAlive = (id: BrokerId): boolean => alive.includes(id) && replicaOn(brokers, id, partition)?.role !== 'failed';
@@ -32,12 +30,12 @@ export function previewElections(view: Pick<View, 'brokers' | 'metadata'>, parti
   const preferred = leader === first ? 'leads' : partition.isr.includes(first) && isAlive(first) ? 'free' : 'refused';
   return {
     preferred: { brokerId: first, outcome: preferred },
-    unclean: previewUncleanElection(brokers, partition, isAlive),
+    unclean: previewUncleanElection(view, partition, isAlive),
   };
 }
 
 function previewUncleanElection(
-  brokers: readonly BrokerView[],
+  view: View,
   partition: PartitionView,
   isAlive: (id: BrokerId) => boolean,
 ): UncleanPreview {
@@ -48,13 +46,11 @@ function previewUncleanElection(
   if (inSync !== undefined) return { outcome: 'inSync', brokerId: inSync };
   const [next] = alive;
   if (next === undefined) return { outcome: 'nobody' };
-  // Use the highest known high watermark. Records above it are not committed if the ISR was too small.
-  const committed = Math.max(0, ...replicas.flatMap((id) => replicaOn(brokers, id, partition)?.highWatermark ?? []));
-  const own = replicaOn(brokers, next, partition);
+  const own = replicaOn(view.brokers, next, partition);
   return {
     outcome: 'unclean',
     brokerId: next,
-    lostCount: Math.max(0, committed - (own === null ? 0 : (own.divergedFrom ?? own.logEndOffset))),
+    lostCount: Math.max(0, highWatermarkOf(view, partition.key) - (own === null ? 0 : committedOffsetOf(own))),
   };
 }
 

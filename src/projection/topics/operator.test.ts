@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { isNotable } from '../../engine/world/markers.ts';
 import { newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import { appendToEventLog } from '../narration/event-log.ts';
 import { projectView } from '../cluster/project.ts';
@@ -10,6 +9,7 @@ import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { previewElections } from './elections.ts';
 import { leavesSomeWithoutRack, rackForNewBroker, rackSpread } from './rack-spread.ts';
 import { latestReassignment, previewReassignment } from './reassignment.ts';
+import { isNotable } from '../event-classes.ts';
 
 /** Starts a run and provides its current view. */
 function watched(scenario: Scenario): { readonly player: Player; view(): View } {

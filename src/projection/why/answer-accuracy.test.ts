@@ -13,7 +13,7 @@ import { cut } from '../../testing/why-helpers.ts';
 import { markerOf } from '../narration/markers.ts';
 import { narrate } from '../narration/narrate.ts';
 import { plainText, type Language } from '../narration/sentence.ts';
-import { clusterHealthOf } from '../cluster-health.ts';
+import { clusterHealthOf } from '../diagnosis/cluster-health.ts';
 import { formatFact, formatSubject } from './format-why.ts';
 import type { WhyAnswer } from './why-view.ts';
 import { servers } from '../../testing/servers.ts';

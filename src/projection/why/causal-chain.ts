@@ -4,7 +4,7 @@ import type { CausedStep, Causes } from '../../engine/world/causes.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { MessageView, DisplayEvent, TraceEvent } from '../view.ts';
 import { registeredBroker } from '../narration/format.ts';
-import { brokersIn, chainSubjectOf, SELF_DESCRIBING_EVENTS, mostRelevant, type ChainSubject } from './relevance.ts';
+import { brokersIn, chainSubjectOf, mostRelevant, type ChainSubject } from './relevance.ts';
 import {
   causesOfEvent,
   commandFact,
@@ -22,6 +22,7 @@ import { quorumCausesOf } from './quorum-causes.ts';
 import { unreachabilityCause } from './unreachability.ts';
 import type { WhyStep } from './why-view.ts';
 import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
+import { isInjected } from '../event-classes.ts';
 
 /** The limit on simulation steps to walk. Longer chains only lead back through cluster startup. */
 const MAX_CHAIN_STEPS = 400;
@@ -123,11 +124,7 @@ export function walkChain(
       const { commandId } = step.origin;
       const command = issuedCommand(context, commandId)?.command;
       // Skip the command if its event (a kill, stop or link cut) already describes it.
-      if (
-        command !== undefined &&
-        !createsOtherTopic(command, entry) &&
-        (news === null || !SELF_DESCRIBING_EVENTS.has(news.event.type))
-      )
+      if (command !== undefined && !createsOtherTopic(command, entry) && (news === null || !isInjected(news)))
         entry.push({
           fact: commandFact(command),
           event: step.id,
@@ -297,7 +294,7 @@ export function unreachabilityChain(
 ): WhyStep[] {
   const silence = unreachabilityCause(context.notableEvents, host, atUs, peers);
   if (silence === null) return [];
-  if (SELF_DESCRIBING_EVENTS.has(silence.event.type)) return [eventStep(silence)];
+  if (isInjected(silence)) return [eventStep(silence)];
   // A broker exits in the same step in which its last log directory fails.
   const failed = findLastEvent(
     context.notableEvents,

@@ -28,6 +28,7 @@ import { absenceChain, unreachabilityChain, causalChainOf } from './causal-chain
 import { explainLoss, explainTruncation } from './truncation-rule.ts';
 import { explainHighWatermark } from './high-watermark-rules.ts';
 import type { Explanation, WhyAnswer, WhyQuestion, WhyStep } from './why-view.ts';
+import { hasTag } from '../event-classes.ts';
 
 /** Answers a "Why?" question for the world's current time. Returns null if its subject no longer exists. */
 export function explain(context: ExplanationContext, question: WhyQuestion): WhyAnswer | null {
@@ -148,14 +149,6 @@ function causesOnly(context: ExplanationContext, record: TraceRecord): readonly 
   );
 }
 
-const REJECTION_EVENTS: ReadonlySet<TraceRecord['event']['type']> = new Set([
-  'RequestRefused',
-  'ControlRequestRefused',
-  'IsrChangeRefused',
-  'CommandRefused',
-  'ProducerFailed',
-]);
-
 /** Adds a fallback sentence if no cause was found: "untraced" for a rejection, and "ordinary" for any other event. */
 function withFallback(context: ExplanationContext, record: TraceRecord, steps: readonly WhyStep[]): readonly WhyStep[] {
   return steps.length > 0
@@ -163,7 +156,7 @@ function withFallback(context: ExplanationContext, record: TraceRecord, steps: r
     : [
         factStep(
           context,
-          { type: REJECTION_EVENTS.has(record.event.type) ? 'untraced' : 'ordinary' },
+          { type: hasTag(record, 'rejection') ? 'untraced' : 'ordinary' },
           { host: record.host, key: null, by: record },
         ),
       ];

@@ -17,6 +17,8 @@ export function isr(ids: readonly number[]): Span {
 export const highWatermarkKorean: HighWatermarkTemplates = {
   highWatermarkAt: ({ key, offset }) => koreanSentence`${key}의 하이워터마크가 왜 ${watermarkSpan(offset)}에 있나요?`,
   facts: {
+    committedEarlier: (fact) =>
+      koreanSentence`오프셋 ${watermarkSpan(fact.offset)} 앞의 레코드는 선출 전에 커밋되었습니다. 새 리더인 ${leader(fact.leader)}(은)는 아직 ${fact.own}까지만 확인했고, 읽기도 거기까지만 허용합니다.`,
     lowestLogEnd: (fact) =>
       koreanSentence`하이워터마크는 리더가 아는 ISR ${isr(fact.isr)}의 로그 끝 오프셋 가운데 가장 작은 ${watermarkSpan(fact.offset)}입니다.`,
     notFetched: (fact) =>
@@ -36,11 +38,12 @@ export const highWatermarkKorean: HighWatermarkTemplates = {
     leaderNotNotified: (fact) =>
       koreanSentence`${leader(fact.leader)}(이)가 리더에포크 ${fact.leaderEpoch}의 리더로 뽑혔지만, 아직 통보를 받지 못했습니다.`,
     logOffline: (fact) => koreanSentence`${leader(fact.leader)}(이)가 리더이지만, 로그가 든 디렉터리가 고장 났습니다.`,
-    electing: () => koreanSentence`ISR에 살아 있는 브로커가 있지만, 컨트롤러가 아직 리더로 뽑지 않았습니다.`,
+    electing: () => koreanSentence`선출할 수 있는 복제본이 실행 중이지만, 컨트롤러가 아직 리더로 뽑지 않았습니다.`,
     emptyIsr: ({ elr, lastKnownElr }) =>
       elr.length > 0
-        ? koreanSentence`ISR이 비었고 ELR ${isr(elr)}의 브로커는 모두 펜싱되어 있습니다. 먼저 돌아오는 브로커를 선출할 수 있습니다.`
+        ? koreanSentence`ISR이 비었고 ELR ${isr(elr)}의 브로커는 모두 펜싱되어 있습니다. 돌아온 브로커는 선출할 수 있지만, 비정상 종료했다면 레코드를 잃었을 수 있어 제외됩니다.`
         : koreanSentence`ISR과 ELR이 모두 비어 있어 컨트롤러가 마지막 리더 ${isr(lastKnownElr)}의 복귀를 기다립니다.`,
-    noLeader: (fact) => koreanSentence`리더는 ISR ${isr(fact.isr)}에서만 나올 수 있는데 살아 있는 브로커가 없습니다.`,
+    noLeader: (fact) =>
+      koreanSentence`커밋된 레코드를 모두 가졌다고 보장되는 ISR ${isr(fact.isr)}에 사용할 수 있는 복제본이 없습니다.`,
   },
 };

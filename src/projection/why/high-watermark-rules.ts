@@ -1,12 +1,12 @@
-import { replicaRows } from '../leading-replica.ts';
 import type { PartitionView } from '../view.ts';
 import { lastHighWatermarkAdvance, lastLeaderOrIsrEvent } from './evidence.ts';
 import { factStep, hostOfBroker, type ExplanationContext } from './explanation-context.ts';
 import { followerBehind, outOfSyncReplicaSteps } from './isr-rules.ts';
 import { leaderlessSteps, uninformedLeaderSteps } from './leader-rules.ts';
 import { highWatermarkAdvanceChain } from './record-causes.ts';
-import { highWatermarkFacts, partitionHighWatermark } from './high-watermark-facts.ts';
+import { highWatermarkFacts } from './high-watermark-facts.ts';
 import type { Explanation, HighWatermarkFact, WhyStep } from './why-view.ts';
+import { highWatermarkOf } from '../committed.ts';
 
 /** Explains what is holding the high watermark back, or what last advanced it. */
 export function explainHighWatermark(context: ExplanationContext, partition: PartitionView): Explanation {
@@ -15,7 +15,7 @@ export function explainHighWatermark(context: ExplanationContext, partition: Par
     subject: {
       type: 'highWatermarkAt',
       key,
-      offset: partitionHighWatermark(replicaRows(context.view.brokers, key), partition),
+      offset: highWatermarkOf(context.view, key),
     },
     steps: highWatermarkSteps(context, partition),
   };
@@ -51,6 +51,7 @@ function stepsOf(context: ExplanationContext, partition: PartitionView, fact: Hi
         ...(rise === null ? [] : highWatermarkAdvanceChain(context, partition, rise)),
       ];
     }
+    case 'committedEarlier':
     case 'lowestLogEnd':
       return [
         factStep(context, fact, {

@@ -22,20 +22,20 @@ import {
 } from './explanation-context.ts';
 import { downtimeCause, unreachabilityCause } from './unreachability.ts';
 import { absenceChain, sessionTimeoutMs, unreachabilityChain, causalChainOf } from './causal-chain.ts';
-import { withoutLeader } from './high-watermark-facts.ts';
+import { outageFact } from './high-watermark-facts.ts';
 import type { Explanation, WhyFact, WhyStep } from './why-view.ts';
+import { diagnosisOf } from '../diagnosis/diagnose.ts';
 
 /** Explains the election of the current leader, or why the partition has no leader. */
 export function explainLeader(context: ExplanationContext, partition: PartitionView): Explanation {
   const { key, leader, leaderEpoch } = partition;
-  const host = leader === null || leader < 0 ? null : hostOfBroker(context, leader);
-  const leads =
-    host !== null && leader !== null && downtimeCause(context.notableEvents, host, context.world.nowUs) === null;
-  if (!leads) return { subject: { type: 'hasNoLeader', key }, steps: leaderlessSteps(context, partition) };
-  const isNotified = replicaOn(context, leader, key)?.role === 'leader';
+  const diagnosis = diagnosisOf(partition, context.view);
+  const cause = diagnosis.kind === 'unavailable' ? diagnosis.cause : null;
+  if (leader === null || cause === 'noLeader' || cause === 'leaderDown')
+    return { subject: { type: 'hasNoLeader', key }, steps: leaderlessSteps(context, partition) };
   return {
     subject: { type: 'leads', key, leader, leaderEpoch },
-    steps: isNotified ? epochSteps(context, partition) : uninformedLeaderSteps(context, partition),
+    steps: cause === null ? epochSteps(context, partition) : uninformedLeaderSteps(context, partition),
   };
 }
 
@@ -102,9 +102,12 @@ export function leaderlessSteps(context: ExplanationContext, partition: Partitio
     const chain = created === null ? [] : causalChainOf(context, created).slice(1);
     return [factStep(context, { type: 'justCreated' }, { host: null, key, by: created }), ...chain];
   }
-  if (leader < 0) {
-    const fact = withoutLeader(view, partition);
+  const diagnosis = diagnosisOf(partition, view);
+  if (diagnosis.kind === 'unavailable' && leader < 0) {
+    const fact = outageFact(partition, diagnosis);
     const step = factStep(context, fact, { host: null, key, by });
+    const noQuorum = diagnosis.awaits === 'quorum' ? quorumSteps(context) : null;
+    if (noQuorum !== null) return [step, ...noQuorum];
     if (fact.type === 'electing') return [step, ...(by === null ? [] : causalChainOf(context, by))];
     const awaited = fact.type !== 'emptyIsr' ? isr : fact.elr.length > 0 ? fact.elr : fact.lastKnownElr;
     return [step, ...awaited.flatMap((id) => absenceChain(context, id))];

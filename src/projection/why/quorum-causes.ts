@@ -13,6 +13,7 @@ import {
 } from './explanation-context.ts';
 import { unreachabilityCause } from './unreachability.ts';
 import type { WhyStep } from './why-view.ts';
+import { voteSteps } from './vote-steps.ts';
 
 /** The causes of a KRaft event. If they end at a request, the causal graph continues from the step that handled it. */
 export interface QuorumCauses {
@@ -48,7 +49,7 @@ export function quorumCausesOf(context: ExplanationContext, causes: Causes, reco
   const { event, id, host } = record;
   switch (event.type) {
     case 'ControllerActivated':
-      return { steps: electionSteps(context, causes, record) };
+      return { steps: [...voteSteps(context, { ...record, event }), ...electionSteps(context, causes, record)] };
     case 'ControllerDeactivated':
       return { steps: resignationSteps(context, causes, record) };
     case 'BrokerSessionExpired':

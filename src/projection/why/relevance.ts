@@ -2,25 +2,7 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { isrChange } from '../narration/format.ts';
 import type { PartitionKey, DisplayEvent, TraceEvent } from '../view.ts';
 import { keyOf } from './explanation-context.ts';
-
-/** Events that already describe the command that caused them, so the command needs no sentence of its own. */
-export const SELF_DESCRIBING_EVENTS: ReadonlySet<TraceEvent['type']> = new Set([
-  'ProcessKilled',
-  'ProcessStopping',
-  'ProcessPaused',
-  'ProcessResumed',
-  'ProcessStarting',
-  'PoweredOff',
-  'LinkCut',
-  'LinkHealed',
-  'LinkChanged',
-  'DiskFilled',
-  'DiskBroken',
-  'DiskFreed',
-  'DiskHealed',
-  'DiskSlowed',
-  'PageCorrupted',
-]);
+import { classOf } from '../event-classes.ts';
 
 /** The topic of a causal chain, derived from the event being explained. It decides which other events are relevant. */
 export interface ChainSubject {
@@ -64,34 +46,5 @@ export function relevance(event: TraceEvent, { key, isAnswer }: ChainSubject): n
   const about = keyOf(event);
   if (about !== null && !isAnswer && about !== key) return 0;
   if (event.type === 'TopicCreated' && key !== null && !key.startsWith(`${event.topic}-`)) return 0;
-  switch (event.type) {
-    case 'LeaderElected':
-    case 'LogTruncated':
-    case 'ControllerElected':
-    case 'ControllerActivated':
-    case 'BrokerSessionExpired':
-    case 'LogDirFailed':
-    case 'ZooKeeperQuorumLost':
-    case 'ZooKeeperSessionExpiring':
-      return 5;
-    case 'IsrChanged':
-    case 'BrokerFailureHandled':
-    case 'LogDirFailureHandled':
-    case 'ReassignmentStarted':
-    case 'RequestRefused':
-    case 'GroupRebalanceStarted':
-    case 'GroupMemberRemoved':
-      return 4;
-    case 'IsrChangeRequested':
-    case 'ElrChanged':
-    case 'BrokerStartupHandled':
-    case 'ZooKeeperLeaderEstablished':
-    case 'TopicCreated':
-      return 3;
-    case 'BecameFollower':
-    case 'BecameLeader':
-      return 2;
-    default:
-      return SELF_DESCRIBING_EVENTS.has(event.type) ? 6 : 0;
-  }
+  return classOf({ event }).relevance;
 }

@@ -196,6 +196,10 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       say`The leader, ${leader(fact.leader)}, does not have these records from offset ${fact.offset} onward.`,
     truncatesToHighWatermark: () =>
       say`Without leader epochs, a follower truncates to its own high watermark, regardless of the leader’s log.`,
+    votes: ({ nodeId, epoch, voters, voterCount }) =>
+      say`Controller ${nodeId} won quorum epoch ${epoch} with ${voters.length} of ${pluralize(voterCount, 'vote')}: ${voters.map((id) => (id === nodeId ? 'its own' : `controller ${id}’s`)).join(' and ')}.`,
+    skippedEpochs: ({ first, last, candidates }) =>
+      say`Each election raises the epoch, and ${first === last ? `quorum epoch ${last}` : `quorum epochs ${first}–${last}`} had no active controller${candidates.length > 1 ? `: controllers ${candidates.join(' and ')} each voted for themselves` : candidates.length === 1 ? `: controller ${candidates.join()} stood, but could not gather a majority` : ''}.`,
     notAcknowledged: () => say`These records had not been acknowledged.`,
     notReplicated: (fact) =>
       fact.as === 'loser'

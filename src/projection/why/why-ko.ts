@@ -199,6 +199,10 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       koreanSentence`리더인 ${leader(fact.leader)}의 로그에는 오프셋 ${fact.offset}부터 이 레코드들이 없습니다.`,
     truncatesToHighWatermark: () =>
       koreanSentence`리더에포크가 없으면 팔로워는 리더에게 무엇이 있든 자기 하이워터마크 위를 모두 잘라 냅니다.`,
+    votes: ({ nodeId, epoch, voters, voterCount }) =>
+      koreanSentence`컨트롤러 ${nodeId}(이)가 쿼럼 에포크 ${epoch}에서 ${voterCount}표 중 ${voters.length}표를 얻었습니다(${voters.map((id) => (id === nodeId ? '자신' : `컨트롤러 ${id}`)).join(', ')}).`,
+    skippedEpochs: ({ first, last, candidates }) =>
+      koreanSentence`에포크는 선거마다 올라가는데, 쿼럼 에포크 ${first === last ? last : `${first}–${last}`}에는 액티브 컨트롤러가 없었습니다.${candidates.length === 0 ? '' : ` 후보(컨트롤러 ${candidates.join(', ')})가 ${candidates.length > 1 ? '저마다 자신에게 투표했습니다' : '과반수를 모으지 못했습니다'}.`}`,
     notAcknowledged: () => koreanSentence`이 레코드의 ack를 받은 클라이언트는 없습니다.`,
     notReplicated: ({ brokerId, offset, end, as }) =>
       as === 'loser'

@@ -93,6 +93,8 @@ export type ExternalFact =
 
 /** A fact that determines a partition's high watermark. */
 export type HighWatermarkFact =
+  /** A new leader's `own` high watermark has not reached what was committed before its election. */
+  | { readonly type: 'committedEarlier'; readonly leader: BrokerId; readonly offset: Offset; readonly own: Offset }
   | { readonly type: 'lowestLogEnd'; readonly isr: readonly BrokerId[]; readonly offset: Offset }
   | {
       readonly type: 'notFetched';
@@ -129,6 +131,21 @@ export type HighWatermarkFact =
   | { readonly type: 'leaderNotNotified'; readonly leader: BrokerId; readonly leaderEpoch: LeaderEpoch };
 
 export type ClusterFact =
+  /** The votes that elected a KRaft controller. `voters` includes the winner. */
+  | {
+      readonly type: 'votes';
+      readonly nodeId: number;
+      readonly epoch: number;
+      readonly voters: readonly number[];
+      readonly voterCount: number;
+    }
+  /** The quorum epochs from `first` to `last` had no active controller. `candidates` stood in the last of them. */
+  | {
+      readonly type: 'skippedEpochs';
+      readonly first: number;
+      readonly last: number;
+      readonly candidates: readonly number[];
+    }
   /** The follower stays in the ISR until `replica.lag.time.max.ms` expires. */
   | {
       readonly type: 'mayLag';

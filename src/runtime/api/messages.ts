@@ -1,6 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
-import type { EventFilter } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../projection/event-filter.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { ClientsView, ClientsWatch } from '../../projection/clients/panel-view.ts';
 import type { ControllersView, ControllersWatch } from '../../projection/controller/controller-view.ts';

@@ -1,9 +1,9 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
-import type { EventFilter } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../projection/event-filter.ts';
 import type { EventView, ViewDelta } from '../../projection/view.ts';
 
-export { ANY_EVENT } from '../../engine/world/markers.ts';
+export { ANY_EVENT } from '../../projection/event-filter.ts';
 
 /**
  * The time mode of the view. `live`: at the head. `history`: paused at an earlier time. `replaying`: playing recorded

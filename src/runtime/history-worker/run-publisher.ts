@@ -1,4 +1,4 @@
-import { matchesFilter, isStop } from '../../engine/world/markers.ts';
+import { matchesFilter } from '../../projection/event-filter.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { traceHash } from '../../engine/world/world.ts';
@@ -16,6 +16,7 @@ import { WatchedReadings } from '../expressions/readings.ts';
 import { RecordedRun } from '../history/recorded-run.ts';
 import { BranchView, ViewDiffer } from '../history/branch-view.ts';
 import { watchedPanels, type WatchedPanels } from './watched-panels.ts';
+import { isStop } from '../../projection/event-classes.ts';
 
 /** Publishes a run to the page: the view at the head or at a past time, the open panels and the compared branch. */
 export class RunPublisher implements HistoryObserver {

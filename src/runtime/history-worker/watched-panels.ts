@@ -80,7 +80,7 @@ export function watchedPanels(
   };
   const showFocus = (world: World): void => {
     if (focus === null) return;
-    const view = projectFocus(world, recorded().clients(), focus.key, focus.view);
+    const view = projectFocus(world, recorded(), focus.key, focus.view);
     if (view !== focus.view) post({ type: 'focus', view });
     focus = { ...focus, view };
   };

@@ -45,7 +45,7 @@ export class BranchView {
   }
 
   project(): View {
-    const { events, violations } = this.written();
+    const { events, violations, commits } = this.written();
     const world = this.world();
     return projectView({
       world,
@@ -55,6 +55,7 @@ export class BranchView {
         permittedLosses: this.permittedLosses(),
       },
       events,
+      commits,
     });
   }
 

@@ -1,7 +1,6 @@
 import type { InvariantViolation, PermittedLoss, Loss } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
-import { isNotable } from '../../engine/world/markers.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { BranchHistory } from './branch-history.ts';
 import {
@@ -19,6 +18,8 @@ import { countBelow, PackedList } from '../../projection/packed-list.ts';
 import { SentCounts } from '../../projection/sent-counts.ts';
 import type { EventView } from '../../projection/view.ts';
 import { CatchUpChecker } from './catch-up-checker.ts';
+import { isNotable } from '../../projection/event-classes.ts';
+import { CommitHistory, type CommitLookup } from '../../projection/commit-history.ts';
 
 /** The data recorded up to the displayed time, which a view needs in addition to the world. */
 export interface Recorded {
@@ -27,6 +28,7 @@ export interface Recorded {
   readonly metrics: Pick<BackfillRecorder, 'soFar' | 'whole'>;
   /** Samples after this time must not be displayed. */
   readonly untilUs: InstantUs;
+  readonly commits: CommitLookup;
   /** Computed on demand. */
   readonly clients: () => ClientsHistory;
 }
@@ -55,6 +57,7 @@ export class RecordedRun {
   readonly sentCounts: SentCounts;
   private readonly checker: InvariantResults;
   private readonly deduplicator = newEventDeduplicator();
+  private readonly commits: CommitHistory;
   private readonly metrics: BackfillRecorder;
   /** The client history, computed as far as it has been requested or packed. */
   private head = emptyClientsSnapshot();
@@ -82,6 +85,7 @@ export class RecordedRun {
     this.maxRecords = isFork ? from.maxRecords : maxRecords;
     const { nowUs } = line.world;
     this.sentCounts = isFork ? from.sentCounts.fork(nowUs) : new SentCounts();
+    this.commits = new CommitHistory(line.world, isFork ? from.commits : undefined);
     if (from === null) {
       this.metrics = BackfillRecorder.fromZero(line.again(), shownUs);
       this.checker = new CatchUpChecker(line, null);
@@ -129,6 +133,7 @@ export class RecordedRun {
     this.records.push(record);
     if (this.dropOldest(this.records, this.maxRecords)) this.completeFromUs = this.records.at(0)?.id.atUs ?? 0;
     this.metrics.traced(record);
+    this.commits.traced(record, world);
     if (isNotable(record)) this.addVisibleRecord(record, world);
   }
 
@@ -177,6 +182,7 @@ export class RecordedRun {
       violations: this.checker.violations(),
       metrics: this.metrics,
       untilUs: Infinity,
+      commits: this.commits.before(Infinity),
       clients: () => (this.head = this.rememberUntil(this.head, Infinity)).memory,
     };
   }
@@ -191,6 +197,7 @@ export class RecordedRun {
       violations: this.checker.violations().filter((violation) => violation.at.atUs < atUs),
       metrics: this.metrics,
       untilUs: atUs,
+      commits: this.commits.before(atUs),
       clients: () => this.clientsBefore(atUs),
     };
   }

@@ -1,6 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
-import type { EventFilter } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../projection/event-filter.ts';
 import type { RunFailure } from '../workers/conductor.ts';
 import type { Port } from '../workers/messages.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';

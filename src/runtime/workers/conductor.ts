@@ -4,7 +4,7 @@ import { combinedHash, type TraceHashState } from '../../engine/kernel/hash.ts';
 import type { Topology } from '../../engine/machine/contract.ts';
 import type { RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { ANY_EVENT, type EventFilter } from '../../engine/world/markers.ts';
+import { ANY_EVENT, type EventFilter } from '../../projection/event-filter.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import { mentionsZstd } from '../compression/mentions-zstd.ts';

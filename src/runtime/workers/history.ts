@@ -4,7 +4,7 @@ import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { checkpointRunner, type RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { checkCommand, machineEventsOf } from '../../engine/world/commands.ts';
-import { isMarker, matchesFilter } from '../../engine/world/markers.ts';
+import { matchesFilter } from '../../projection/event-filter.ts';
 import {
   applyIssued,
   checkpointWorld,
@@ -19,6 +19,7 @@ import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import { BranchHistory } from '../history/branch-history.ts';
 import { CHECKPOINT_LIMITS, newCheckpoints, evictToFit } from '../history/checkpoints.ts';
 import type { CommandChecked, FromHistory, Port, ToHistory } from './messages.ts';
+import { isStop } from '../../projection/event-classes.ts';
 
 /**
  * Observes the history Worker's copy of the simulation. It is called for each trace event and each time the clock
@@ -241,7 +242,7 @@ function findNext(
   let found: InstantUs | null = null;
   const sink = {
     trace: (record: TraceRecord): void => {
-      if (found === null && isMarker(record) && matchesFilter(record, of)) found = record.id.atUs;
+      if (found === null && isStop(record) && matchesFilter(record, of)) found = record.id.atUs;
     },
   };
   while (found === null && ahead.nowUs < limitUs) runUntil(ahead, Math.min(limitUs, ahead.nowUs + FIND_STEP_US), sink);

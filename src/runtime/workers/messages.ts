@@ -6,7 +6,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { StorageFailure } from '../storage/contract.ts';
 import type { ContentHashes } from '../storage/offloaded-content.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import type { EventFilter } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../projection/event-filter.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 
 /** A message from the conductor to a machine Worker. */

@@ -1,5 +1,4 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { isNotable } from '../../engine/world/markers.ts';
 import { checkpointWorld, restoreWorld, type WorldCheckpoint } from '../../engine/world/world.ts';
 import { nextCommandId, type IssuedCommand, type World } from '../../engine/world/world-state.ts';
 import { newRing, pushToRing } from '../../projection/clients/ring.ts';
@@ -7,6 +6,7 @@ import { BranchHistory } from '../../runtime/history/branch-history.ts';
 import { CHECKPOINT_LIMITS } from '../../runtime/history/checkpoints.ts';
 import { RecordedRun } from '../../runtime/history/recorded-run.ts';
 import type { ServedRun } from '../run/served-run.ts';
+import { isNotable } from '../../projection/event-classes.ts';
 
 /** The size of a range of history. */
 export interface WindowSize {

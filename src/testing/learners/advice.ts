@@ -13,10 +13,10 @@ const PROMISES: readonly (readonly [RegExp, Outcome])[] = [
   [/To accept them again/, (oracle, key) => oracle.acceptsWrites(key)],
   [/To restore the quorum|are electing/, (oracle) => oracle.hasQuorum()],
   [
-    /To get a leader|Restart broker|until a new leader is elected|Waiting for brokers? [^.]* to start/,
+    /To get a leader|is unavailable until|controller will elect|to rejoin the cluster/,
     (oracle, key) => oracle.workingLeader(key) !== null,
   ],
-  [/removed from the ISR after a timeout/, (oracle, key) => oracle.stalledFollowers(key).length === 0],
+  [/removed from the ISR after a timeout|To end the wait/, (oracle, key) => oracle.stalledFollowers(key).length === 0],
   [/^Broker (\d+) is back.*then rejoins/, (oracle, key, id) => oracle.partition(key)?.isr.includes(id) === true],
   [/Broker (\d+) is the preferred leader, but/, (oracle, key, id) => oracle.workingLeader(key) === id],
 ];
@@ -26,7 +26,6 @@ const VERBS = {
   resume: 'resume',
   kill: 'kill',
   'restore the links of': 'rejoin',
-  'remove the network delay of': 'speed',
   'repair the disk of': 'healDisk',
   'free the disk of': 'freeDisk',
 } as const;

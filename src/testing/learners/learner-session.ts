@@ -13,6 +13,7 @@ export class LearnerSession {
   readonly openedUs: number;
   private readonly differ = new ViewDiffer();
   private listener: SessionListener | null = null;
+  private publishedTime = '';
   private focus: string | null = null;
 
   /** The page's side of the session. The methods that no learner uses are the fixture's. */
@@ -61,7 +62,8 @@ export class LearnerSession {
 
   publish(): void {
     const { seekUs, line } = this.shown;
-    this.listener?.time({
+ const time = `${seekUs === null} ${line.world.commands.length} ${line.world.commands.at(-1)?.atUs}`;
+ if (time !== this.publishedTime) this.listener?.time({
       ...INITIAL_TIME_STATUS,
       standing: seekUs === null ? 'live' : 'history',
       headUs: line.world.nowUs,
@@ -69,13 +71,14 @@ export class LearnerSession {
         .filter(({ atUs }) => atUs >= this.openedUs)
         .map(({ atUs, command }) => ({ atUs, type: command.type })),
     });
+this.publishedTime = time;
     this.listener?.view(this.differ.next(this.shown.project()));
     this.publishFocus();
   }
 
   private publishFocus(): void {
     if (this.focus === null) return;
-    this.listener?.focus(projectFocus(this.shown.world(), this.shown.written().clients(), this.focus, null));
+    this.listener?.focus(projectFocus(this.shown.world(), this.shown.written(), this.focus, null));
   }
 
   private issue(command: Command): CommandOutcome {

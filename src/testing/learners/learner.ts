@@ -39,22 +39,22 @@ export interface Failure {
 }
 
 /** Learners click at once, during a failover, or after it. */
-const MAX_WAITS_MS = [1, 1, 1000, 3000, 3000, 12_000, 20_000];
+const MAX_WAITS_MS = [1, 1, 1000, 1000, 3000, 3000, 10_000, 16_000];
 /** This is enough for a session to expire, a broker to restart and catch up, and an admin call to time out. */
 const PROMISE_TIMEOUT_MS = 130_000;
 
 export function visitOf(seed: number): Visit {
   const prng = createPrng(seed, 'learner');
-  const steps = Array.from({ length: 3 + prng.below(6) }, (): Step => ({
+  const steps = Array.from({ length: 2 + prng.below(6) }, (): Step => ({
     ...(oneIn(prng, 12) ? { action: 'follow advice' } : {}),
     seed: prng.below(1e9),
-    waitMs: prng.below(oneIn(prng, 150) ? 150_000 : pick(prng, MAX_WAITS_MS)),
+    waitMs: prng.below(oneIn(prng, 300) ? 150_000 : pick(prng, MAX_WAITS_MS)),
   }));
   return {
     cluster: pick(prng, ['default', ...CLUSTER_NAMES]),
     mode: seed % 2 === 1 ? 'kraft' : 'zookeeper',
     level: oneIn(prng, 5) ? 'detailed' : 'simple',
-    steps: [...steps, { action: 'read Korean', waitMs: 0 }, { action: 'follow advice', waitMs: 0 }],
+    steps: [...steps, ...(oneIn(prng, 2) ? [{ action: 'read Korean', waitMs: 0 }] : []), { action: 'follow advice', waitMs: 0 }],
   };
 }
 
@@ -90,7 +90,8 @@ class Learner {
   }
 
   async take(step: Step): Promise<void> {
-    const offered = offeredActions(this.page, this.screen);
+    const isReading = step.action === 'follow advice' || step.action === 'read Korean';
+ const offered = isReading ? [] : offeredActions(this.page, this.screen);
     const id = step.action ?? chooseAction(offered, createPrng(step.seed ?? 0, 'action'));
     this.taken.push({ ...step, action: id });
     const action = offered.find((one) => one.id === id);

@@ -119,13 +119,18 @@ function lossesAreReported({ narrator, status }: Screen, { oracle, logs: { lostA
   check(isSuperseded || /lost \d+ \w+ record|records? w\w+ lost/.test(narrator + status), 'a loss is reported', status);
 }
 
-function waitsAreExplained({ narrator, status }: Screen, { oracle, key }: Subject): void {
-  const text = `${narrator} ${status}`;
-  if (oracle.workingLeader(key) === null) check(/unavailable/.test(text), 'an outage is reported', text);
+function waitsAreExplained({ narrator, status, level }: Screen, { oracle, key }: Subject): void {
+  // Simple has no status line on a wide screen. There, a loss takes the narrator's place for a while.
+  const text = level === 'simple' && !/ lost \d/.test(narrator) ? narrator : `${narrator} ${status}`;
+  if (oracle.workingLeader(key) === null) check(/unavailable|new leader/.test(text), 'an outage is reported', text);
   else if (oracle.stalledFollowers(key).length > 0)
     check(/waiting for|cannot|unavailable|acks=all/.test(text), 'stalled commits are reported', text);
-  if (/^[^.]*\. The partition is unavailable|^\S+ has no leader and/.test(narrator))
-    check(/To get a leader|[Rr]estart|elect|Waiting for/.test(narrator), 'an outage says what it waits for', narrator);
+  if (/^(?:All|You|Broker)[^.]*\. The partition is unavailable|^\S+ has no leader and/.test(narrator))
+    check(
+      /To get a leader|unavailable until|will elect|are electing|Waiting for/.test(narrator),
+      'an outage says what it waits for',
+      narrator,
+    );
 }
 
 function failedSendsAreCounted({ text }: Screen, { oracle }: Subject): void {

@@ -3,11 +3,13 @@ import { plainText } from '../../projection/narration/sentence.ts';
 import { formatFact, formatSubject } from '../../projection/why/format-why.ts';
 import { notices } from '../../ui/components/notices.ts';
 import type { LearnerPage } from './learner-page.tsx';
+import type { DetailLevel } from '../../app/store/playground-store.ts';
 
 /** What a learner sees. In its texts, `|` separates labels. */
 export interface Screen {
   /** The partition on the stage. */
   readonly key: string | null;
+  readonly level: DetailLevel;
   readonly narrator: string;
   readonly status: string;
   /** The open explanation, or an empty string. */
@@ -66,7 +68,7 @@ export function readScreen({ container, playground }: LearnerPage): Screen {
         ];
   const why = sentences.map(plainText).join('|');
   const text = normalized([read(container, []), ...notices.getState().map((notice) => notice.text)].join('|'));
-  return { ...parts, key: focusKey(state), why, text, cards, buttons };
+  return { ...parts, key: focusKey(state), level: state.uiState.level, why, text, cards, buttons };
 }
 
 function drawnRecord(element: Element): DrawnRecord {

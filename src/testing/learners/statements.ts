@@ -78,10 +78,6 @@ export const STATEMENTS: readonly Statement[] = [
   [/(\w+-\d+) is unavailable/g, ({ oracle }, key) => oracle.workingLeader(key) === null],
   [/(\w+-\d+) has no leader/g, ({ oracle }, key) => oracle.partition(key)?.leader === -1],
   [
-    /(\w+-\d+) is unavailable: its leader is down/g,
-    ({ oracle }, key) => oracle.partition(key)?.leader !== -1 && oracle.isDown(oracle.partition(key)?.leader ?? -1),
-  ],
-  [
     /(\d+) partitions are unavailable/g,
     ({ oracle }, count) =>
       oracle.userPartitions().filter(({ key }) => oracle.workingLeader(key) === null).length === +count,

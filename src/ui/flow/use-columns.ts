@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'react';
 import { ENSEMBLE, type FlowMessage } from '../../projection/flow/flow-view.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { isServing } from '../../projection/cluster-health.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import type { ExternalClientView } from '../../projection/machines-view.ts';
 import { externalName } from '../stage/external-status.ts';
 import { dedicatedServers } from '../../projection/lookup.ts';
+import { isServing } from '../../projection/leading-replica.ts';
 
 /** A column of the flow and its node's current state. */
 export interface FlowColumn {

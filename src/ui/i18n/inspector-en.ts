@@ -18,8 +18,7 @@ export const panelEn = {
   epoch: 'Leader epoch',
   isr: 'ISR',
   highWatermarkAndEnd: 'HW / LEO',
-  standIn: { follower: 'leader down: followers’ HW', checkpoint: 'leader down: checkpointed HW' },
-  standInHint: 'The leader is down. Its own high watermark may have been higher, and consumers may have read that far.',
+  unavailable: 'unavailable: last known HW',
   noPartition: 'There is no topic yet. Create one.',
   lostFrom: (offset: number) => `The loss began at offset ${offset}; a different record may have that offset now.`,
   holes: (gone: number, left: number) =>

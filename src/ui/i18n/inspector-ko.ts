@@ -20,9 +20,7 @@ export const panelKo: Dictionary['panel'] = {
   epoch: '리더에포크',
   isr: 'ISR',
   highWatermarkAndEnd: 'HW / LEO',
-  standIn: { follower: '리더 다운: 팔로워가 아는 HW', checkpoint: '리더 다운: 저장된 HW' },
-  standInHint:
-    '리더가 다운되었습니다. 리더의 하이워터마크는 이보다 높았을 수 있고, 컨슈머도 그만큼 읽었을 수 있습니다.',
+  unavailable: '사용 불가: 마지막 HW',
   noPartition: '아직 토픽이 없습니다. 하나 만들어 보세요.',
   lostFrom: (offset) => `유실은 오프셋 ${offset}에서 시작됐고, 지금은 다른 레코드가 그 자리에 있을 수 있습니다.`,
   holes: (gone: number, left: number) =>

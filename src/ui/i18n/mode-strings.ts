@@ -23,7 +23,7 @@ export interface ModeStrings {
   readonly showMetadataHint: string;
   readonly electWithoutQuorum: string;
   /** The narrator's sentences. */
-  readonly awaitsExpiry: (brokerId: number) => string;
+  readonly awaitsExpiry: (brokerId: number, successor: string) => string;
   readonly noElection: string;
   readonly noQuorum: string;
   readonly noQuorumStatus: string;

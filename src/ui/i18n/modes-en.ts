@@ -38,8 +38,8 @@ export const modesEn: StringsByMode = {
     showMetadata: 'Show the metadata log',
     showMetadataHint: '__cluster_metadata',
     electWithoutQuorum: 'There is no active controller. No leader can be elected until there is one.',
-    awaitsExpiry: (id) =>
-      `The controller fences broker ${id} when its heartbeats time out, then elects an in-sync follower.`,
+    awaitsExpiry: (id, successor) =>
+      `The controller fences broker ${id} when its heartbeats time out, then elects ${successor}.`,
     noElection: 'There is no active controller, so no new leader can be elected.',
     noQuorum: 'There is no active controller.',
     noQuorumStatus: 'No active controller: metadata cannot change.',
@@ -74,7 +74,8 @@ export const modesEn: StringsByMode = {
     showMetadata: 'Show znode',
     showMetadataHint: 'its state in ZooKeeper',
     electWithoutQuorum: 'ZooKeeper has no quorum. No leader can be elected until it is restored.',
-    awaitsExpiry: (id) => `The controller waits for broker ${id}’s session to expire, then elects an in-sync follower.`,
+    awaitsExpiry: (id, successor) =>
+      `The controller waits for broker ${id}’s session to expire, then elects ${successor}.`,
     noElection: 'ZooKeeper has no quorum, so the controller cannot elect a new leader.',
     noQuorum: 'ZooKeeper has no quorum.',
     noQuorumStatus: 'No ZooKeeper quorum: metadata cannot change.',

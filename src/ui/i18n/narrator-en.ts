@@ -43,9 +43,9 @@ export const narratorEn = {
     whole: 'All replicas are in sync.',
     lost: (count: number) => `${count} acknowledged ${count === 1 ? 'record was' : 'records were'} lost.`,
     leaderless: (key: string, isDecidable: boolean) =>
-      `${key} is unavailable: ${isDecidable ? 'its leader is down.' : 'no leader can be elected.'}`,
+      `${key} is unavailable: ${isDecidable ? 'no working leader.' : 'no leader can be elected.'}`,
     manyLeaderless: (count: number, isDecidable: boolean) =>
-      `${count} partitions are unavailable: ${isDecidable ? 'their leaders are down.' : 'no leader can be elected.'}`,
+      `${count} partitions are unavailable: ${isDecidable ? 'no working leaders.' : 'no leader can be elected.'}`,
     belowMinIsr: (what: string, inSync: number, wanted: number) =>
       `${what}: ${inSync} in sync, ${wanted} needed for acks=all.`,
     waiting: (what: string, ids: readonly number[]) =>

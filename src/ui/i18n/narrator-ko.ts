@@ -43,9 +43,9 @@ export const narratorKo: Dictionary['narrator'] = {
     whole: '모든 복제본이 동기화되어 있습니다.',
     lost: (count) => `ack를 받은 레코드 ${count}개를 잃었습니다.`,
     leaderless: (key, isDecidable) =>
-      `${key}: ${isDecidable ? '리더가 다운되어 사용 불가' : '리더를 선출할 수 없어 사용 불가'}`,
+      `${key}: ${isDecidable ? '동작하는 리더가 없어 사용 불가' : '리더를 선출할 수 없어 사용 불가'}`,
     manyLeaderless: (count, isDecidable) =>
-      `파티션 ${count}개: ${isDecidable ? '리더가 다운되어 사용 불가' : '리더를 선출할 수 없어 사용 불가'}`,
+      `파티션 ${count}개: ${isDecidable ? '동작하는 리더가 없어 사용 불가' : '리더를 선출할 수 없어 사용 불가'}`,
     belowMinIsr: (what, inSync, wanted) => `${what}: 동기화 ${inSync}개, acks=all에는 ${wanted}개가 필요합니다.`,
     waiting: (what, ids) => `${what}: 브로커 ${ids.length === 1 ? ids[0] : `${ids.length}대`} 때문에 커밋 대기 중`,
     underReplicated: (what, inSync, wanted) => `${what}: 복제본 ${wanted}개 중 ${inSync}개만 동기화됨`,

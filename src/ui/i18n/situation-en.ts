@@ -1,6 +1,10 @@
+function list(items: readonly (number | string)[]): string {
+  return items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+}
+
 /** Formats ids as `broker 1` or `brokers 1, 2 and 3`. */
 function brokers(ids: readonly number[], noun = 'broker'): string {
-  return ids.length === 1 ? `${noun} ${ids.join()}` : `${noun}s ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
+  return `${noun}${ids.length === 1 ? '' : 's'} ${list(ids)}`;
 }
 
 function are(ids: readonly number[]): string {
@@ -18,17 +22,61 @@ export const situationEn = {
     killed: (id: number) => `Broker ${id} was killed.`,
     paused: (id: number) => `Broker ${id} is paused.`,
     starting: (id: number) => `Broker ${id} is starting.`,
+    logOffline: (id: number) => `Broker ${id}’s log directory has failed.`,
+    notNotified: (id: number) => `Broker ${id} was elected but has not been notified.`,
     down: (id: number) => `Broker ${id} is down.`,
   },
   untilElection: 'The partition is unavailable until a new leader is elected.',
   unavailable: 'The partition is unavailable.',
   noLeader: (key: string) => `${key} has no leader and is unavailable.`,
-  electing: 'The controller is about to elect an in-sync follower.',
+  successors: {
+    isr: 'an in-sync follower',
+    elr: 'a follower that has every committed record',
+    lastKnownLeader: 'the last leader',
+    unclean: 'an out-of-sync replica, which may lack committed records',
+  },
+  electing: (successor: string) => `The controller will elect ${successor}.`,
+  notifying: 'The partition is unavailable until the controller’s decision reaches that broker.',
+  allDown: 'All brokers are down.',
+  allCrashed:
+    'A crashed broker may have lost records, so the controller first hears from each one that was in sync, then elects the last leader.',
+  noReplica: 'No replica is available to take over.',
+  cutFromController: (id: number) => `The leader, broker ${id}, cannot reach the controller.`,
+  isrFrozen: 'So the leader cannot shrink the ISR.',
+  rolledBack: (key: string, count: number) => `${key} lost ${count} committed ${count === 1 ? 'record' : 'records'}.`,
+  rolledBackDetail: (before: number, after: number) =>
+    `A broker with a shorter log became the leader, so the high watermark fell from ${before} to ${after}.`,
+  moving: (key: string) => `${key} is being reassigned.`,
+  repair: {
+    advice: (goal: string, steps: readonly string[]) => `${goal}, ${steps.join(', then ')}.`,
+    goals: {
+      leader: 'To get a leader',
+      quorum: 'To restore the quorum',
+      writes: 'To accept them again',
+      commits: 'To end the wait',
+    },
+    actions: {
+      healDisk: (names: string) => `repair the disk of ${names}`,
+      freeDisk: (names: string) => `free the disk of ${names}`,
+      rejoin: (names: string) => `restore the links of ${names}`,
+      resume: (names: string) => `resume ${names}`,
+      kill: (names: string) => `kill ${names}`,
+      start: (names: string) => `restart ${names}`,
+    },
+    machines: (brokerIds: readonly number[], controllerIds: readonly number[], hosts: readonly string[]) =>
+      list([
+        ...hosts,
+        ...(controllerIds.length === 0 ? [] : [brokers(controllerIds, 'controller')]),
+        ...(brokerIds.length === 0 ? [] : [brokers(brokerIds)]),
+      ]),
+    awaitsShutdown: (names: string) => `Waiting for ${names} to shut down.`,
+    awaitsBrokers: (ids: readonly number[]) => `Waiting for ${brokers(ids)} to rejoin the cluster.`,
+    awaitsQuorum: 'The quorum’s servers are electing their leader.',
+  },
   safeOn: (ids: readonly number[]) => `Every committed record is safe on ${brokers(ids)}.`,
   areDown: (ids: readonly number[]) => `${are(ids)} down.`,
   noCandidate: 'No in-sync replica is available to take over, and only those are sure to have every committed record.',
   onlyReplica: 'The partition has only one replica, so no other broker can take over.',
-  restart: (ids: readonly number[]) => `Restart broker ${ids.join(' or ')}.`,
   noQuorumDetail: 'Current leaders keep working, but no leader can be elected and no ISR can change.',
   diverged: (id: number, offset: number) => `Broker ${id}’s log diverges from the leader’s at offset ${offset}.`,
   divergedDetail: (key: string) => `Two replicas of ${key} do not have the same records from that offset on.`,

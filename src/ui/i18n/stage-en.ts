@@ -73,7 +73,6 @@ export const stageEn = {
     lastEpochOnDisk: (epoch: number) => `log ends in epoch ${epoch}`,
     leader: 'Leader',
     follower: 'Follower',
-    takesWrites: 'takes writes',
     leaderIs: (leader: number) => `leader: broker ${leader}`,
     leaderUnresponsive: 'leader is not responding',
     cluster: (leader: number, epoch: number) => `stale: leader is ${leader}, epoch ${epoch}`,

@@ -73,7 +73,6 @@ export const stageKo: Dictionary['stage'] = {
     lastEpochOnDisk: (epoch) => `디스크는 에포크 ${epoch}까지`,
     leader: '리더',
     follower: '팔로워',
-    takesWrites: '쓰기 처리 중',
     leaderIs: (leader) => `리더: 브로커 ${leader}`,
     leaderUnresponsive: '그러나 그 브로커는 응답 없음',
     cluster: (leader, epoch) => `클러스터: 리더 ${leader}, 에포크 ${epoch}`,

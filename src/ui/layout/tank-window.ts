@@ -1,5 +1,6 @@
 import type { ReplicaView } from '../../projection/view.ts';
 import { clamp } from './geometry.ts';
+import { committedOffsetOf } from '../../projection/committed.ts';
 
 /** The offset range that a partition's tanks show. All replicas share it, so that their levels can be compared. */
 export interface TankWindow {
@@ -71,10 +72,11 @@ export function tankWindow(maxEndOffset: number, rows: number, watermark: number
  */
 export function ownWindow(
   shared: TankWindow,
-  replica: Pick<ReplicaView, 'logStartOffset' | 'highWatermark' | 'logEndOffset'>,
+  replica: Pick<ReplicaView, 'logStartOffset' | 'highWatermark' | 'committedOffset' | 'logEndOffset'>,
 ): TankWindow {
   const { base, rows, fold } = shared;
-  const { logStartOffset, highWatermark, logEndOffset } = replica;
+  const { logStartOffset, logEndOffset } = replica;
+  const highWatermark = committedOffsetOf(replica);
   const wetRows = Math.min(highWatermark, Math.max(1, Math.min(committedRowsOf(rows) - 1, logEndOffset - base - 2)));
   if (highWatermark <= logStartOffset) {
     const hasSunk = logStartOffset < Math.min(base, logEndOffset) && logEndOffset < base + 2;

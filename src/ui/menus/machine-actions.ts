@@ -1,7 +1,6 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { BrokerView, ProcessView, View } from '../../projection/view.ts';
-import { peersOf } from '../../projection/lookup.ts';
-import { isCut } from '../../app/store/selectors.ts';
+import { peersOf, isCut, processOnHost } from '../../projection/lookup.ts';
 
 export type MachineActionId =
   'stop' | 'kill' | 'pause' | 'resume' | 'powerOff' | 'start' | 'isolate' | 'rejoin' | 'remove' | DiskActionId;
@@ -26,7 +25,7 @@ export interface MachineAction {
 export function machineActions(view: View, host: string): MachineAction[] {
   // A real client's process is not part of the simulation, but its network links are.
   if (view.externals.some((row) => row.host === host)) return networkActions(view, host);
-  const process = processOf(view, host);
+  const process = processOnHost(view, host);
   if (process === null) return [];
   const actions: MachineAction[] = [];
   const add = (
@@ -101,11 +100,6 @@ export function actionText(
 
 function isDown(process: ProcessView): boolean {
   return process === 'killed' || process === 'stopped' || process === 'off';
-}
-
-function processOf(view: View, host: string): ProcessView | null {
-  const all = [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers, ...view.admins];
-  return all.find((row) => row.host === host)?.process ?? null;
 }
 
 /** Returns whether a machine stores files. Brokers and ZooKeeper servers do, and clients do not. */

@@ -1,13 +1,12 @@
 import type { Playground } from '../../app/playground.ts';
 import { showClient, showFiles, showPanel, showZnode } from '../../app/store/panels.ts';
 import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
-import { isCut } from '../../app/store/selectors.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import type { IconName } from '../components/icons.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { restoreLinkCommand, isSlow, slowLinkCommand, type LinkEnds } from '../../projection/configs/link-speed.ts';
 import { actionText, isDiskFault, storesFiles, machineActions } from './machine-actions.ts';
-import { peersOf } from '../../projection/lookup.ts';
+import { peersOf, isCut } from '../../projection/lookup.ts';
 import { ACTION_ICONS, hintOf } from './MachineActions.tsx';
 import { sendCommands } from './use-send.ts';
 import { focusControl } from '../interactions/focus-control.ts';

@@ -1,10 +1,11 @@
-import { useMemo } from 'react';
-import { clusterHealthOf, type HealthStatus } from '../../projection/cluster-health.ts';
-import { brokerOutlines, focusKey, waitForInvariants } from '../../app/store/selectors.ts';
+import { clusterHealthOf, type HealthStatus } from '../../projection/diagnosis/cluster-health.ts';
+import { focusKey, waitForInvariants } from '../../app/store/selectors.ts';
 import { usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { ModeStrings } from '../i18n/mode-strings.ts';
+import { memoize } from '../../projection/memoize.ts';
+import type { View } from '../../projection/view.ts';
 
 const STYLES = {
   leaderless: { icon: 'cross', level: 'bad' },
@@ -16,23 +17,14 @@ const STYLES = {
   whole: { icon: 'check', level: 'good' },
 } as const;
 
+const healthOf = memoize((_run: View['run'], view: View, focus: string | null) => clusterHealthOf(view, focus));
+
 /** Shows the cluster's current health, since the narrated event may be old. */
 export function ClusterHealthStatus() {
   const strings = useStrings().narrator.health;
   const modeStrings = useModeStrings();
-  const partitions = usePlayground((state) => state.view.partitions);
-  const brokers = usePlayground(brokerOutlines);
-  const topics = usePlayground((state) => state.view.topics);
-  const configs = usePlayground((state) => state.view.configs);
-  const run = usePlayground((state) => state.view.run);
-  const quorum = usePlayground((state) => state.view.quorum);
-  const links = usePlayground((state) => state.view.links);
   const lostRecordCount = usePlayground((state) => state.view.lostRecordCount);
-  const focus = usePlayground(focusKey);
-  const health = useMemo(
-    () => clusterHealthOf({ partitions, brokers, topics, configs, run, quorum, links, lostRecordCount }, focus),
-    [partitions, brokers, topics, configs, run, quorum, links, lostRecordCount, focus],
-  );
+  const health = usePlayground((state) => healthOf(state.view.run, state.view, focusKey(state)));
   const isKnown = usePlayground(waitForInvariants);
   if (health.kind === 'empty' || !isKnown) return <span className="standing" />;
   // Data loss is permanent, so it comes first but does not replace the current status.

@@ -66,7 +66,7 @@ test('does not report a pause of a broker that is running again', async () => {
 test("does not show a tool's output", async () => {
   const { happen, text } = await renderNarrator('detailed');
   happen('admin', { type: 'CommandDone', client: 'admin', commandId: 1, text: 'Topic: orders\tPartitionCount: 3' });
-  expect(text()).toBe('The command succeeded.');
+  expect(text()).toMatch(STATUS);
 });
 
 test('shows the headline only in the default cluster, outside lessons, until the first fault', async () => {

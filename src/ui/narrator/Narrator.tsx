@@ -9,10 +9,11 @@ import { markTerms } from '../glossary/mark-terms.ts';
 import { Marked } from '../glossary/Prose.tsx';
 import type { TermId } from '../i18n/terms.ts';
 import { letterCount } from './narration-state.ts';
-import { isFault } from '../../projection/narration/faults.ts';
-import { useReport } from './use-report.ts';
+import { useReport, type NarratorReport } from './use-report.ts';
 import { NarratorButtons } from './NarratorButtons.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
+import { isFault } from '../../projection/event-classes.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 
 const TONES: Readonly<Record<Tone, string | undefined>> = {
   plain: undefined,
@@ -100,7 +101,7 @@ interface NarratorProps {
 export function Narrator({ isEmbedded = false, onStartCourse, children }: NarratorProps) {
   const strings = useStrings().narrator;
   const isLarge = usePlayground(isSimple) && !isEmbedded;
-  const isWelcome = usePlayground(isDefaultCluster) && isLarge;
+  const isWelcome = usePlayground((state) => isDefaultCluster(state) && !hasChangedCluster(state)) && isLarge;
   const events = usePlayground((state) => state.view.events);
   const showsWelcome = useMemo(() => isWelcome && !events.some(isFault), [isWelcome, events]);
   const report = useReport(isLarge ? 'simple' : 'detailed');
@@ -131,9 +132,15 @@ export function Narrator({ isEmbedded = false, onStartCourse, children }: Narrat
   );
 }
 
+/** Returns whether the user has done more than send messages, up to the displayed time. */
+function hasChangedCluster({ time, view }: PlaygroundState): boolean {
+  return time.userCommands.some(({ type, atUs }) => type !== 'produce' && atUs <= view.nowUs);
+}
+
 /** Uses an event's first sentence as the headline, and the rest of it or else the situation as the second line. */
-function splitEvent(event: Sentence, situation: Report): Report {
+function splitEvent(event: Sentence, situation: NarratorReport): Report {
   const [headline = '', ...rest] = plainText(event).split(/(?<=\.) /);
+  if (situation.isBlocked) return { headline, detail: situation.headline };
   return { headline, detail: rest.length === 0 ? situation.headline : rest.join(' ') };
 }
 

@@ -1,6 +1,12 @@
 import type { Dictionary } from '../i18n/en.ts';
 import type { LeaderDown, Situation } from './situation.ts';
 import type { ModeStrings } from '../i18n/mode-strings.ts';
+import type { Outage } from '../../projection/diagnosis/diagnose.ts';
+import type { Repair } from '../../projection/diagnosis/repair.ts';
+import { isDown } from '../../projection/leading-replica.ts';
+import { hasQuorum, type View } from '../../projection/view.ts';
+import { brokerIdOf } from '../../engine/metadata/hosts.ts';
+import { controllerIdOf } from '../../projection/narration/format.ts';
 
 /** A headline and the line that explains it. */
 export interface Report {
@@ -13,6 +19,8 @@ interface ReportContext {
   readonly preferred: number | null;
   /** The times at which the user killed a process. */
   readonly userKillsUs: readonly number[];
+  /** What to do or what to wait for, from `describeRepair`. It may be empty. */
+  readonly advice: string;
 }
 
 type Strings = Dictionary['narrator']['situation'] & ModeStrings;
@@ -21,7 +29,7 @@ const SPECIAL_ELECTIONS = ['unclean', 'preferred', 'eligible', 'lastKnownLeader'
 
 export function describeSituation(
   situation: Situation,
-  { preferred, userKillsUs }: ReportContext,
+  { preferred, userKillsUs, advice }: ReportContext,
   strings: Strings,
 ): Report {
   const offer = preferred === null ? null : strings.preferredDetail(preferred);
@@ -37,11 +45,23 @@ export function describeSituation(
       return { headline: strings.lost(key, recordCount), detail };
     }
     case 'leaderDown':
-      return describeLeaderDown(situation, userKillsUs, strings);
+      return describeLeaderDown(situation, { userKillsUs, advice }, strings);
+    case 'rolledBack':
+      return {
+        headline: strings.rolledBack(situation.key, situation.end - situation.from),
+        detail: strings.rolledBackDetail(situation.end, situation.from),
+      };
+    case 'notifying':
+      return { headline: strings.elected(situation.key, situation.brokerId), detail: strings.notifying };
+    case 'moving':
+      return {
+        headline: strings.moving(situation.key),
+        detail: strings.underReplicatedDetail(situation.leader, situation.missing),
+      };
     case 'noQuorum':
       return {
         headline: strings.noQuorum,
-        detail: strings.noQuorumDetail,
+        detail: sentences(strings.noQuorumDetail, advice),
       };
     case 'diverged':
       return {
@@ -51,7 +71,14 @@ export function describeSituation(
     case 'waiting':
       return {
         headline: strings[situation.areDown ? 'waitingForDown' : 'waiting'](situation.brokerIds),
-        detail: strings.waitingDetail,
+        detail:
+          situation.isrBlockedBy === null
+            ? strings.waitingDetail
+            : sentences(
+                situation.isrBlockedBy === 'quorum' ? strings.noQuorum : strings.cutFromController(situation.leader),
+                strings.isrFrozen,
+                advice,
+              ),
       };
     case 'catchingUp':
       return { headline: strings.catchingUp(situation.brokerId), detail: strings.catchingUpDetail };
@@ -67,7 +94,7 @@ export function describeSituation(
     case 'belowMinIsr':
       return {
         headline: strings.belowMinIsr(situation.key),
-        detail: strings.belowMinIsrDetail(situation.inSync, situation.wanted),
+        detail: sentences(strings.belowMinIsrDetail(situation.inSync, situation.wanted), advice),
       };
     case 'underReplicated':
       return {
@@ -82,30 +109,76 @@ export function describeSituation(
   }
 }
 
+function sentences(...parts: readonly string[]): string {
+  return parts.filter((part) => part !== '').join(' ');
+}
+
 function describeLeaderDown(
-  { key, leader, candidates, downInSync, replicaCount, next }: LeaderDown,
-  userKillsUs: readonly number[],
+  situation: LeaderDown,
+  { userKillsUs, advice }: Omit<ReportContext, 'preferred'>,
   strings: Strings,
 ): Report {
-  const safe = strings.safeOn(candidates);
-  const detail = {
-    noQuorum: strings.noElection,
-    noCandidate: [
-      replicaCount === 1 ? strings.onlyReplica : strings.noCandidate,
-      ...(downInSync.length === 0 ? [] : [strings.restart(downInSync)]),
-    ].join(' '),
-    election: `${strings.electing} ${safe}`,
-    sessionExpiry: `${strings.awaitsExpiry(leader?.brokerId ?? -1)} ${safe}`,
-  }[next];
-  if (next === 'noCandidate' && downInSync.length > 1)
-    return { headline: `${strings.areDown(downInSync)} ${strings.unavailable}`, detail };
-  if (leader === null) return { headline: strings.noLeader(key), detail };
-  const { brokerId, process, processSinceUs } = leader;
-  const state = process === 'killed' || process === 'paused' || process === 'starting' ? process : 'down';
-  const cause =
-    strings.leaderIs[state === 'killed' && userKillsUs.includes(processSinceUs) ? 'killedByUser' : state](brokerId);
+  const { key, leader, outage, safeOn, down } = situation;
+  const headlineWith = (consequence: string): string =>
+    leader === null
+      ? strings.noLeader(key)
+      : sentences(strings.leaderIs[leaderState(leader, outage, userKillsUs)](leader.brokerId), consequence);
+  if (outage.awaits === 'sessionExpiry' || outage.awaits === 'election') {
+    const successor = strings.successors[outage.pool];
+    const next =
+      leader !== null && outage.awaits === 'sessionExpiry'
+        ? strings.awaitsExpiry(leader.brokerId, successor)
+        : strings.electing(successor);
+    return {
+      headline: headlineWith(strings.untilElection),
+      detail: sentences(next, safeOn.length === 0 ? '' : strings.safeOn(safeOn)),
+    };
+  }
   return {
-    headline: `${cause} ${next === 'election' || next === 'sessionExpiry' ? strings.untilElection : strings.unavailable}`,
-    detail,
+    headline:
+      down.length > 1
+        ? sentences(situation.areAllBrokersDown ? strings.allDown : strings.areDown(down), strings.unavailable)
+        : headlineWith(strings.unavailable),
+    detail: sentences(obstacleToElection(situation, strings), advice),
   };
+}
+
+function leaderState(
+  { process, processSinceUs }: NonNullable<LeaderDown['leader']>,
+  { cause }: Outage,
+  userKillsUs: readonly number[],
+): keyof Strings['leaderIs'] {
+  if (cause === 'logOffline' || cause === 'notNotified') return cause;
+  if (process === 'killed') return userKillsUs.includes(processSinceUs) ? 'killedByUser' : 'killed';
+  return isDown({ process }) ? 'down' : process === 'paused' ? 'paused' : 'starting';
+}
+
+function obstacleToElection({ outage, replicaCount, haveAllCrashed }: LeaderDown, strings: Strings): string {
+  if (outage.awaits === 'quorum') return strings.noElection;
+  if (outage.cause === 'notNotified') return strings.notifying;
+  if (replicaCount === 1) return strings.onlyReplica;
+  if (outage.pool === 'unclean') return strings.noReplica;
+  return haveAllCrashed ? strings.allCrashed : strings.noCandidate;
+}
+
+/** Returns the sentence that tells the user what to do, or what the cluster is waiting for. */
+export function describeRepair(repair: Repair | null, view: View, { repair: strings }: Strings): string {
+  if (repair === null) return '';
+  const { servers } = view.run;
+  const namesOf = (hosts: readonly string[]): string => {
+    const others = hosts.filter((host) => brokerIdOf(servers, host) === null);
+    return strings.machines(
+      hosts.flatMap((host) => brokerIdOf(servers, host) ?? []),
+      others.flatMap((host) => controllerIdOf(servers, host) ?? []),
+      others.filter((host) => controllerIdOf(servers, host) === null),
+    );
+  };
+  if (repair.stopping.length > 0) return strings.awaitsShutdown(namesOf(repair.stopping));
+  if (repair.steps.length > 0)
+    return strings.advice(
+      strings.goals[repair.goal],
+      repair.steps.map(({ action, hosts }) => strings.actions[action](namesOf(hosts))),
+    );
+  if (!hasQuorum(view.quorum)) return strings.awaitsQuorum;
+  return repair.goal === 'leader' ? strings.awaitsBrokers(repair.brokerIds) : '';
 }

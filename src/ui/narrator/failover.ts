@@ -5,6 +5,7 @@ import type { EventView } from '../../projection/view.ts';
 import { isAlike } from './headline.ts';
 import type { NarratorInput } from './select-event.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
+import { diagnosisOf } from '../../projection/diagnosis/diagnose.ts';
 
 /** Returns the lost leader if the event takes down the focused partition's registered leader, otherwise null. */
 export function lostLeaderOf(entry: EventView, { events, cluster, focus }: NarratorInput): LostLeader | null {
@@ -40,16 +41,12 @@ function hasEnded(entry: EventView): boolean {
 /**
  * Returns whether a leaderless state is transient because a successor is available. The election is narrated instead.
  */
-export function isTransient({ event }: EventView, { cluster }: NarratorInput): boolean {
-  if (event.type !== 'LeaderElected' || event.leader >= 0) return false;
-  // The last ISR member stays in the ISR even if it is isolated or has lost its disk.
-  return cluster.brokers.some(
-    ({ brokerId, process, offlineLogDirs }) =>
-      event.isr.includes(brokerId) &&
-      process === 'running' &&
-      offlineLogDirs.length === 0 &&
-      cluster.metadata.liveBrokers.includes(brokerId),
-  );
+export function isTransient(entry: EventView, { cluster }: NarratorInput): boolean {
+  if (entry.event.type !== 'LeaderElected' || entry.event.leader >= 0) return false;
+  const partition = cluster.partitions.find(({ key }) => key === partitionOf(entry));
+  if (partition === undefined) return false;
+  const diagnosis = diagnosisOf(partition, cluster);
+  return diagnosis.kind !== 'unavailable' || diagnosis.candidates.length > 0;
 }
 
 /**

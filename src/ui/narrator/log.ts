@@ -1,8 +1,9 @@
-import { partitionOf, subjectOf, type EventSubject } from '../../projection/narration/event-subject.ts';
+import { partitionOf, subjectOf } from '../../projection/narration/event-subject.ts';
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Language } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
+import type { EventSubject } from '../../projection/event-classes.ts';
 
 /** The event log filter. Null and empty values match everything. */
 export interface LogFilter {

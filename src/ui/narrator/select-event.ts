@@ -3,12 +3,16 @@ import { focusKey } from '../../app/store/selectors.ts';
 import type { EventView, DisplayEvent, View, ProcessView } from '../../projection/view.ts';
 import { headlineOf } from './headline.ts';
 import { partitionOf } from '../../projection/narration/event-subject.ts';
+import { hasTag } from '../../projection/event-classes.ts';
+import { memoize } from '../../projection/memoize.ts';
+import { isCut, processOnHost } from '../../projection/lookup.ts';
+import { isServing } from '../../projection/leading-replica.ts';
 
 /** The input from which the narrator selects an event. */
 export interface NarratorInput {
   readonly events: readonly EventView[];
   /** The current cluster state. */
-  readonly cluster: Pick<View, 'partitions' | 'brokers' | 'producers' | 'metadata' | 'run'>;
+  readonly cluster: View;
   readonly focus: string | null;
   /** The id of the last event before the user's latest command, as in the store. */
   readonly lastEventBeforeCommand: number | null;
@@ -19,24 +23,17 @@ export interface NarratorInput {
 /** Only events this recent are narrated. It is longer than the session timeout in slow motion. */
 const FRESH_US = 10_000_000;
 
-/** The only events that some commands produce. */
-const COMMAND_RESULTS: ReadonlySet<DisplayEvent['type']> = new Set(['CommandDone', 'LinkChanged']);
-/** Minor events that are narrated when there is no recent headline. */
-const MINOR_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
-  ...COMMAND_RESULTS,
-  'SegmentRolled',
-  'LogCleaned',
-  'LogRecovered',
-  'BrokerStartupHandled',
-  'ProcessExited',
-]);
+/** Omits the events of partitions that the stage hides. */
+const shownEvents = memoize((events: readonly EventView[], focus: string | null) =>
+  events.filter((entry) => partitionOf(entry) === focus || partitionOf(entry)?.startsWith('__') !== true),
+);
 
 export function narratorInputOf(state: PlaygroundState): NarratorInput {
   const { view, lastEventBeforeCommand, linkVerification, arrivedUs } = state;
   // A link to a moment is about what just happened, and so is a seek to before the arrival.
   const hasArrivalLimit = linkVerification === null && view.nowUs >= arrivedUs;
   return {
-    events: view.events,
+    events: shownEvents(view.events, focusKey(state)),
     cluster: view,
     focus: focusKey(state),
     lastEventBeforeCommand,
@@ -58,36 +55,54 @@ export function selectNarratedEvent({
   const fresh = headline !== null && headline.atUs >= oldestUs ? headline : null;
   const afterId = fresh === null ? (headline?.id ?? -1) : lastEventBeforeCommand;
   if (afterId === null || (fresh !== null && fresh.id > afterId)) return fresh;
-  const wanted = fresh === null ? MINOR_EVENTS : COMMAND_RESULTS;
   for (let i = events.length - 1; i >= 0; i--) {
     const entry = events[i];
     if (entry === undefined || entry.id <= afterId || entry.atUs < oldestUs) break;
-    if (wanted.has(entry.event.type)) return entry;
+    if (fresh === null ? hasTag(entry, 'filler') : isCommandResult(entry)) return entry;
   }
   return fresh;
 }
 
+/** Returns whether an event is the only result of a command, although it is no headline. */
 export function isCommandResult(entry: EventView): boolean {
-  return COMMAND_RESULTS.has(entry.event.type);
+  return entry.event.type === 'LinkChanged';
 }
 
 /** Returns false if the state that an event reports has changed since, so that its sentence would mislead. */
-export function isStillTrue(entry: EventView, { brokers, partitions }: Pick<View, 'brokers' | 'partitions'>): boolean {
+export function isStillTrue(entry: EventView, view: View): boolean {
   const { event, host } = entry;
-  const broker = brokers.find((row) => row.host === host);
-  const partition = partitions.find(({ key }) => key === partitionOf(entry));
-  if (event.type === 'LeaderElected') return partition?.leader === event.leader;
-  if (event.type === 'IsrChanged') return partition?.isr.join() === event.isr.join();
-  if (broker === undefined) return true;
-  if (event.type === 'ZooKeeperSessionLost') return broker.session !== 'connected';
-  const process = REPORTED_STATES[event.type];
-  return process === undefined || process === broker.process;
+  const { brokers, metadata } = view;
+  const partition = view.partitions.find(({ key }) => key === partitionOf(entry));
+  switch (event.type) {
+    case 'LeaderElected':
+      return partition?.leader === event.leader;
+    case 'IsrChanged':
+      return partition?.isr.join() === event.isr.join();
+    case 'BrokerFenced':
+    case 'BrokerUnfenced':
+      return metadata.liveBrokers.includes(event.brokerId) === (event.type === 'BrokerUnfenced');
+    case 'ControllerElected':
+      return metadata.controller === event.brokerId;
+    case 'ControllerActivated':
+      return metadata.controller === event.nodeId;
+    case 'LinksCut':
+    case 'LinksHealed':
+      return event.peers.every((peer) => isCut(view.links, host, peer) === (event.type === 'LinksCut'));
+    case 'ZooKeeperSessionLost':
+      return brokers.find((row) => row.host === host)?.session !== 'connected';
+    case 'ProcessStopping':
+      // A client or ZooKeeper server counts as running while it shuts down.
+      return isServing(processOnHost(view, host) ?? 'stopped');
+    default: {
+      const reported = REPORTED_STATES[event.type];
+      return reported === undefined || reported === processOnHost(view, host);
+    }
+  }
 }
 
 const REPORTED_STATES: Readonly<Partial<Record<DisplayEvent['type'], ProcessView>>> = {
   ProcessKilled: 'killed',
   PoweredOff: 'off',
   ProcessPaused: 'paused',
-  ProcessStopping: 'stopping',
   ProcessStarting: 'starting',
 };

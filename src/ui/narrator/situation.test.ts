@@ -8,11 +8,12 @@ import { builtInScenario } from '../../scenario/built-in/built-in-scenarios.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
 import { mergeMarkers } from '../timeline/merge-markers.ts';
-import { describeSituation, type Report } from './describe-situation.ts';
+import { describeSituation, type Report, describeRepair } from './describe-situation.ts';
 import { headlineOf } from './headline.ts';
 import { outranksEvent, questionAbout, situationOf, waitingPreferredLeader, type Situation } from './situation.ts';
 import { en, type Dictionary } from '../i18n/en.ts';
 import { ko } from '../i18n/ko.ts';
+import { repairOf } from '../../projection/diagnosis/repair.ts';
 
 const focusOf = (view: View) => view.partitions.find(({ topic }) => !topic.startsWith('__')) ?? null;
 
@@ -21,10 +22,11 @@ function situationIn(view: View): Situation {
 }
 
 function reportOn(view: View, strings: Dictionary = en, userKillsUs: readonly number[] = []): Report {
+  const all = { ...strings.narrator.situation, ...strings.modes[view.run.mode] };
+ const advice = describeRepair(repairOf(focusOf(view) ?? expect.unreachable(), view), view, all);
   return describeSituation(
     situationIn(view),
-    { preferred: waitingPreferredLeader(view, focusOf(view)), userKillsUs },
-    { ...strings.narrator.situation, ...strings.modes[view.run.mode] },
+    { preferred: waitingPreferredLeader(view, focusOf(view)), userKillsUs, advice }, all
   );
 }
 
@@ -86,7 +88,7 @@ test.each([
   [
     'three killed brokers',
     ['b1', 'b2', 'b3'].map(kill),
-    /^Brokers 1, 2 and 3 are down\..* Restart broker 1 or 2 or 3\.$/,
+    /^All brokers are down\..* To get a leader, restart brokers 1, 2 and 3\.$/,
   ],
   ['a lost quorum', ['zk1', 'zk2'].map(kill), /^ZooKeeper has no quorum/],
 ] as const)('describes %s, and Why? has an answer', (_, commands, text) => {
@@ -102,8 +104,8 @@ test('reports a loss instead of the election that caused it, in both levels', ()
   const view = viewAt(createWhyRun(scenario), 47);
   const election = view.events.findLast(({ event }) => event.type === 'LeaderElected') ?? expect.unreachable();
   expect(reportOn(view).headline).toBe('payments-0 lost 1 acknowledged record.');
-  expect(outranksEvent(situationIn(view), election, 'simple')).toBe(true);
-  expect(outranksEvent(situationIn(view), election, 'detailed')).toBe(true);
+  expect(outranksEvent(situationIn(view), election, 'simple', view.run.servers)).toBe(true);
+  expect(outranksEvent(situationIn(view), election, 'detailed', view.run.servers)).toBe(true);
 });
 
 function endOfLesson(id: string): View {
@@ -126,7 +128,7 @@ test('reports diverged logs instead of the last start at the end of the lesson b
   expect(reportOn(view).detail).toMatch(diverged);
   // Once the loss is no longer news, the divergence becomes the headline.
   expect(reportOn({ ...view, nowUs: view.nowUs + 20_000_000 }).headline).toMatch(diverged);
-  expect(outranksEvent(situationIn(view), headlineOf(view.events, null) ?? expect.unreachable(), 'detailed')).toBe(
+  expect(outranksEvent(situationIn(view), headlineOf(view.events, null) ?? expect.unreachable(), 'detailed', view.run.servers)).toBe(
     true,
   );
 });

@@ -1,9 +1,18 @@
-import { clusterHealthOf, isServing } from '../../projection/cluster-health.ts';
 import { partitionOf } from '../../projection/narration/event-subject.ts';
-import { isKRaft } from '../../projection/narration/format.ts';
-import { isIntervention } from '../../projection/narration/faults.ts';
-import type { BrokerView, ElectionEvent, EventView, PartitionView, ProcessView, View } from '../../projection/view.ts';
+import type { BrokerView, ElectionEvent, EventView, PartitionView, View } from '../../projection/view.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
+import { isIntervention, hasTag, isFault } from '../../projection/event-classes.ts';
+import { isDown } from '../../projection/leading-replica.ts';
+import {
+  diagnosisOf,
+  replicationFactorOf,
+  type Availability,
+  type Outage,
+} from '../../projection/diagnosis/diagnose.ts';
+import { canCatchUp } from '../../projection/diagnosis/repair.ts';
+import { brokerById, replicaOn } from '../../projection/lookup.ts';
+import { committedOffsetOf, highWatermarkOf } from '../../projection/committed.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** The most important thing that is true now about the focused partition. It is derived from the view, so it is never stale. */
 export type Situation =
@@ -18,11 +27,26 @@ export type Situation =
       readonly isRecent: boolean;
       readonly divergence: Divergence | null;
     }
+  /** A leader took over without committed records for which no producer had an acknowledgment. */
+  | {
+      readonly kind: 'rolledBack';
+      readonly key: string;
+      readonly from: number;
+      readonly end: number;
+      readonly atUs: number;
+    }
   | LeaderDown
-  | { readonly kind: 'noQuorum'; readonly isKRaft: boolean }
+  | { readonly kind: 'noQuorum' }
   | Divergence
-  | { readonly kind: 'waiting'; readonly key: string; readonly brokerIds: readonly number[]; readonly areDown: boolean }
-  | { readonly kind: 'catchingUp' | 'rejoined'; readonly key: string; readonly brokerId: number }
+  | {
+      readonly kind: 'waiting';
+      readonly key: string;
+      readonly brokerIds: readonly number[];
+      readonly areDown: boolean;
+      readonly leader: number;
+      readonly isrBlockedBy: Availability['isrBlockedBy'];
+    }
+  | { readonly kind: 'catchingUp' | 'rejoined' | 'notifying'; readonly key: string; readonly brokerId: number }
   | {
       readonly kind: 'elected';
       readonly key: string;
@@ -39,6 +63,8 @@ export type Situation =
       readonly wanted: number;
       readonly missing: readonly number[];
     }
+  /** A reassignment is adding replicas that are not in sync yet. */
+  | { readonly kind: 'moving'; readonly key: string; readonly leader: number; readonly missing: readonly number[] }
   | { readonly kind: 'healthy'; readonly key: string; readonly leader: number; readonly replicaCount: number };
 
 interface Divergence {
@@ -53,13 +79,15 @@ export interface LeaderDown {
   readonly key: string;
   /** The broker that the metadata still names as the leader, or null once the controller has removed it. */
   readonly leader: Pick<BrokerView, 'brokerId' | 'process' | 'processSinceUs'> | null;
-  /** The running in-sync replicas, one of which can take over. */
-  readonly candidates: readonly number[];
-  /** The members of the ISR or the ELR that are down. The partition recovers when one of them returns. */
-  readonly downInSync: readonly number[];
+  readonly outage: Outage;
+  /** The candidates that have every committed record. */
+  readonly safeOn: readonly number[];
+  /** The replicas whose brokers are down. */
+  readonly down: readonly number[];
+  readonly areAllBrokersDown: boolean;
+  /** Whether every broker that could be elected has crashed, so that the KRaft controller will trust none of them. */
+  readonly haveAllCrashed: boolean;
   readonly replicaCount: number;
-  readonly isKRaft: boolean;
-  readonly next: 'sessionExpiry' | 'election' | 'noCandidate' | 'noQuorum';
 }
 
 export interface SituationInput {
@@ -82,62 +110,64 @@ export function situationOf(input: SituationInput): Situation {
   const divergence = partition === null ? null : divergenceOf(input, partition);
   const loss = view.losses.toSorted((a, b) => a.atUs - b.atUs).at(-1);
   const lost =
-    loss === undefined
-      ? null
-      : ({ kind: 'lost', ...loss, divergence, isRecent: view.nowUs - loss.atUs < RECENT_LOSS_US } as const);
+    loss === undefined ? null : ({ kind: 'lost', ...loss, divergence, isRecent: isNews(view, loss.atUs) } as const);
   if (lost?.isRecent === true) return lost;
   if (partition === null || partition.leader === null) return { kind: 'empty' };
   const { key, leader, replicas, isr } = partition;
-  const health = clusterHealthOf({ ...view, partitions: [partition] }, key);
-  if (health.kind === 'leaderless') return leaderDown(view, partition, health);
-  if (health.kind === 'undecidable') return { kind: 'noQuorum', isKRaft: isKRaft(view.run.servers) };
-  if (health.kind === 'waiting') {
-    const areDown = health.brokerIds.every((id) => isDown(brokerOf(view, id)?.process));
-    return { kind: 'waiting', key, brokerIds: health.brokerIds, areDown };
-  }
+  const rollback = view.commits.find((row) => row.key === key)?.rollback ?? null;
+  const diagnosis = diagnosisOf(partition, view);
+  if (rollback !== null && isNews(view, rollback.atUs)) return { kind: 'rolledBack', key, ...rollback };
+  if (diagnosis.kind === 'unavailable')
+    return diagnosis.awaits === 'notification'
+      ? { kind: 'notifying', key, brokerId: leader }
+      : leaderDown(view, partition, diagnosis);
+  const { stalledFollowers: brokerIds, isrBlockedBy } = diagnosis;
+  if (diagnosis.kind === 'stalled')
+    return {
+      kind: 'waiting',
+      key,
+      leader,
+      brokerIds,
+      isrBlockedBy,
+      areDown: downAmong(view, brokerIds).length === brokerIds.length,
+    };
+  if (isrBlockedBy === 'quorum' && diagnosis.kind !== 'belowMinIsr') return { kind: 'noQuorum' };
   const urgent = divergence ?? catchingUp(view, partition);
   if (urgent !== null) return urgent;
-  if (health.kind === 'belowMinIsr') return { kind: 'belowMinIsr', key, inSync: health.inSync, wanted: health.wanted };
+  if (diagnosis.kind === 'belowMinIsr')
+    return { kind: 'belowMinIsr', key, inSync: isr.length, wanted: diagnosis.minIsr };
   const change = recentChange(input, partition);
   if (change !== null) return change;
-  if (health.kind !== 'underReplicated') return lost ?? { kind: 'healthy', key, leader, replicaCount: isr.length };
   const missing = replicas.filter((id) => !isr.includes(id));
-  return { kind: 'underReplicated', key, leader, inSync: health.inSync, wanted: health.wanted, missing };
+  if (missing.length === 0) return lost ?? { kind: 'healthy', key, leader, replicaCount: isr.length };
+  if (diagnosis.kind === 'healthy') return { kind: 'moving', key, leader, missing };
+  return { kind: 'underReplicated', key, leader, inSync: isr.length, wanted: replicationFactorOf(partition), missing };
 }
 
-function brokerOf({ brokers }: View, id: number | null): BrokerView | undefined {
-  return brokers.find(({ brokerId }) => brokerId === id);
+/** Returns whether a loss is recent, and no fault has happened since. */
+function isNews({ nowUs, events }: View, lostUs: number): boolean {
+  return nowUs - lostUs < RECENT_LOSS_US && (events.findLast(isFault)?.atUs ?? 0) <= lostUs;
 }
 
-function isDown(process: ProcessView | undefined): boolean {
-  return process === 'killed' || process === 'stopped' || process === 'off';
+function downAmong({ brokers }: View, ids: readonly number[]): readonly number[] {
+  return brokers.flatMap((broker) => (ids.includes(broker.brokerId) && isDown(broker) ? [broker.brokerId] : []));
 }
 
-function leaderDown(
-  view: View,
-  { key, leader, isr, replicas, elr = [], lastKnownElr = [] }: PartitionView,
-  { isDecidable }: { readonly isDecidable: boolean },
-): LeaderDown {
-  const { liveBrokers } = view.metadata;
-  const candidates = view.brokers
-    .filter(
-      ({ brokerId, process, offlineLogDirs }) =>
-        isr.includes(brokerId) && liveBrokers.includes(brokerId) && isServing(process) && offlineLogDirs.length === 0,
-    )
-    .map(({ brokerId }) => brokerId);
-  const step = liveBrokers.some((id) => id === leader) ? 'sessionExpiry' : 'election';
-  const next = isDecidable ? (candidates.length === 0 ? 'noCandidate' : step) : 'noQuorum';
-  const awaited = isr.length + elr.length > 0 ? [...isr, ...elr] : lastKnownElr;
-  const downInSync = awaited.filter((id) => isDown(brokerOf(view, id)?.process)).toSorted((a, b) => a - b);
+function leaderDown(view: View, { key, leader, isr, replicas, elr = [] }: PartitionView, outage: Outage): LeaderDown {
+  const hasAll = (id: number): boolean => {
+    const replica = replicaOn(brokerById(view, id), key);
+    return replica !== undefined && committedOffsetOf(replica) === highWatermarkOf(view, key);
+  };
   return {
     kind: 'leaderDown',
     key,
-    leader: brokerOf(view, leader) ?? null,
-    candidates,
-    downInSync,
+    leader: brokerById(view, leader) ?? null,
+    outage,
+    safeOn: outage.candidates.filter(hasAll),
+    down: downAmong(view, replicas),
+    areAllBrokersDown: view.brokers.every(isDown),
+    haveAllCrashed: [...isr, ...elr].every((id) => brokerById(view, id)?.registration?.hasCrashed === true),
     replicaCount: replicas.length,
-    isKRaft: isKRaft(view.run.servers),
-    next,
   };
 }
 
@@ -155,20 +185,24 @@ function divergenceOf({ view, isPlaying }: SituationInput, { key }: PartitionVie
   return null;
 }
 
-function catchingUp(view: View, { key, replicas, isr, adding }: PartitionView): Situation | null {
+function catchingUp(view: View, partition: PartitionView): Situation | null {
+  const { key, replicas, isr, adding } = partition;
   const broker = view.brokers.find(
-    ({ brokerId, host, process, processSinceUs }) =>
+    ({ brokerId, process, processSinceUs }) =>
       replicas.includes(brokerId) &&
       !isr.includes(brokerId) &&
       !adding.includes(brokerId) &&
       (process === 'starting' || (process === 'running' && view.nowUs - processSinceUs < CATCH_UP_US)) &&
-      !view.links.some(({ a, b, cut }) => cut !== 'no' && (a === host || b === host)),
+      canCatchUp(partition, view, brokerId),
   );
   return broker === undefined ? null : { kind: 'catchingUp', key, brokerId: broker.brokerId };
 }
 
 /** Returns the partition's latest election or ISR expansion, if it is recent and nothing has changed since. */
-function recentChange({ view, oldestUs }: SituationInput, { key, leader }: PartitionView): Situation | null {
+function recentChange({ view, oldestUs }: SituationInput, { key, leader, isr }: PartitionView): Situation | null {
+  // The metadata changes shortly before the controller reports the event and notifies the leader.
+  const joining = isr.find((id) => replicaOn(brokerById(view, leader), key)?.isr.includes(id) === false);
+  if (joining !== undefined) return { kind: 'rejoined', key, brokerId: joining };
   const last = view.events.findLast(
     (entry) => entry.atUs < oldestUs || (isPartitionChange(entry) && partitionOf(entry) === key),
   );
@@ -183,7 +217,7 @@ function recentChange({ view, oldestUs }: SituationInput, { key, leader }: Parti
       hasLoss: view.lostRecordCount > 0,
     };
   const added = event.type === 'IsrChanged' ? event.isr.find((id) => !event.previousIsr.includes(id)) : undefined;
-  return added === undefined ? null : { kind: 'rejoined', key, brokerId: added };
+  return added === undefined || !isr.includes(added) ? null : { kind: 'rejoined', key, brokerId: added };
 }
 
 function isPartitionChange({ event }: EventView): boolean {
@@ -195,56 +229,42 @@ export function waitingPreferredLeader(view: View, partition: PartitionView | nu
   const preferred = partition?.replicas[0];
   if (partition === null || preferred === undefined || partition.adding.length + partition.removing.length > 0)
     return null;
-  const isRunning = (id: number | null): boolean => brokerOf(view, id)?.process === 'running';
-  return partition.leader !== preferred &&
-    partition.isr.includes(preferred) &&
-    isRunning(preferred) &&
-    isRunning(partition.leader)
+  if (partition.leader === preferred || !partition.isr.includes(preferred)) return null;
+  const diagnosis = diagnosisOf(partition, view);
+  return diagnosis.kind !== 'unavailable' && diagnosis.kind !== 'stalled' && canCatchUp(partition, view, preferred)
     ? preferred
     : null;
 }
 
-/** The steps of a failover, which Simple summarises as a situation. */
-const FAILOVER_STEPS: ReadonlySet<EventView['event']['type']> = new Set([
-  'BrokerStarting',
-  'BrokerRegistered',
-  'BrokerStopped',
-  'BrokerStartupHandled',
-  'BrokerFailureHandled',
-  'BrokerSessionExpired',
-  'BrokerFenced',
-  'BrokerUnfenced',
-  'LogRecovered',
-  'ControllerElected',
-  'ControllerResigned',
-  'ZooKeeperSessionLost',
-  'ZooKeeperSessionBack',
-  'ZooKeeperSessionClosed',
-  'LeaderElected',
-  'IsrChanged',
-]);
-
 /** Returns whether the narrator reports the situation instead of the given event. */
-export function outranksEvent(situation: Situation, entry: EventView, level: 'simple' | 'detailed'): boolean {
+export function outranksEvent(
+  situation: Situation,
+  entry: EventView,
+  level: 'simple' | 'detailed',
+  servers: Servers,
+): boolean {
   if (situation.kind === 'lost' && situation.isRecent)
     return (
       !isIntervention(entry) ||
       entry.atUs <= situation.atUs ||
       (situation.divergence !== null && entry.event.type === 'ProcessStarting')
     );
+  if (situation.kind === 'rolledBack') return !isIntervention(entry) || entry.atUs <= situation.atUs;
   if (situation.kind === 'diverged') return !isIntervention(entry) || entry.event.type === 'ProcessStarting';
   // A new partition's first leader is part of the setup, and the situation names it too.
   if (entry.event.type === 'LeaderElected' && entry.event.strategy === 'newPartition') return true;
   if (level === 'detailed' || situation.kind === 'empty') return false;
   const { type } = entry.event;
+  const isOnBroker = brokerIdOf(servers, entry.host) !== null;
   // No situation describes a failover of the KRaft controller.
   if (type === 'ControllerActivated' && situation.kind !== 'leaderDown' && situation.kind !== 'waiting') return false;
   if (situation.kind === 'healthy' || situation.kind === 'lost')
     return isPartitionChange(entry) || type.startsWith('Broker');
   if (situation.kind === 'leaderDown' || situation.kind === 'waiting' || situation.kind === 'catchingUp')
-    return !isIntervention(entry) || type.startsWith('Process');
-  if (situation.kind === 'elected' || situation.kind === 'rejoined') return !isIntervention(entry);
-  return FAILOVER_STEPS.has(type);
+    return !isIntervention(entry) || (type.startsWith('Process') && isOnBroker);
+  if (situation.kind === 'notifying' || situation.kind === 'elected' || situation.kind === 'rejoined')
+    return !isIntervention(entry);
+  return hasTag(entry, 'failover');
 }
 
 /** Returns the question that Why? asks about a situation. */
@@ -256,6 +276,8 @@ export function questionAbout(situation: Situation): WhyQuestion | null {
       return { kind: 'quorum' };
     case 'lost':
       return { kind: 'lost', key: situation.key };
+    case 'rolledBack':
+    case 'notifying':
     case 'leaderDown':
     case 'elected':
       return { kind: 'leader', key: situation.key };
@@ -263,6 +285,7 @@ export function questionAbout(situation: Situation): WhyQuestion | null {
     case 'catchingUp':
     case 'rejoined':
       return { kind: 'replica', key: situation.key, brokerId: situation.brokerId };
+    case 'moving':
     case 'underReplicated':
       return { kind: 'replica', key: situation.key, brokerId: situation.missing[0] ?? situation.leader };
     default:

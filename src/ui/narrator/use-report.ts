@@ -1,37 +1,37 @@
-import { useEffect, useState } from 'react';
+import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { focusPartition, isTimeAdvancing } from '../../app/store/selectors.ts';
 import type { Sentence } from '../../projection/narration/sentence.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
 import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
-import { describeSituation, type Report } from './describe-situation.ts';
+import { describeSituation, type Report, describeRepair } from './describe-situation.ts';
 import { sentenceOf } from './narration-state.ts';
 import { isStillTrue, narratorInputOf } from './select-event.ts';
 import { outranksEvent, questionAbout, situationOf, waitingPreferredLeader, type Situation } from './situation.ts';
 import { useNarration } from './use-narration.ts';
+import { repairOf } from '../../projection/diagnosis/repair.ts';
 
 /** The narrator's content: the current situation, and an event if one matters more. */
 export interface NarratorReport extends Report {
   readonly event: Sentence | null;
   /** The number of events skipped while the previous one was shown. */
   readonly skipped: number;
+  /** Whether the situation is a wait, which must stay in view beside an event. */
+  readonly isBlocked: boolean;
   readonly canExplain: boolean;
   explain(): void;
 }
 
-/**
- * The metadata changes shortly before the controller reports why. During playback, a routine status waits this long, so
- * that it does not flash between two steps of a failover.
- */
-const SETTLE_MS = 900;
+const BLOCKED: ReadonlySet<Situation['kind']> = new Set(['leaderDown', 'waiting', 'belowMinIsr', 'noQuorum']);
 
-const LOADING = { headline: '', detail: '', hasEvent: false, canExplain: false, isRoutine: false };
+const LOADING = { headline: '', detail: '', hasEvent: false, canExplain: false, isBlocked: false };
 
 export function useReport(level: 'simple' | 'detailed'): NarratorReport {
   const { playground } = usePage();
   const strings = useStrings().narrator.situation;
   const modeStrings = useModeStrings();
+  const allStrings = useMemo(() => ({ ...strings, ...modeStrings }), [strings, modeStrings]);
   const language = usePlayground((state) => state.preferences.language);
   const servers = usePlayground((state) => state.view.run.servers);
   const narration = useNarration();
@@ -44,37 +44,33 @@ export function useReport(level: 'simple' | 'detailed'): NarratorReport {
       // Events may concern clients that a lesson has not introduced yet.
       const isIntroduced = state.uiState.revealed?.consumers !== false;
       const hasEvent =
-        isIntroduced && entry !== null && isStillTrue(entry, state.view) && !outranksEvent(situation, entry, level);
+        isIntroduced &&
+        entry !== null &&
+        isStillTrue(entry, state.view) &&
+        !outranksEvent(situation, entry, level, servers);
+      const partition = focusPartition(state);
+      // In a lesson, the task says what to do.
+      const repair = partition === null || state.uiState.lesson !== null ? null : repairOf(partition, state.view);
       const context = {
-        preferred: waitingPreferredLeader(state.view, focusPartition(state)),
+        preferred: waitingPreferredLeader(state.view, partition),
         userKillsUs: userKillsUs(state),
+        advice: describeRepair(repair, state.view, allStrings),
       };
-      const isRoutine =
-        !hasEvent && isTimeAdvancing(state) && (situation.kind === 'healthy' || situation.kind === 'underReplicated');
       return {
-        ...describeSituation(situation, context, { ...strings, ...modeStrings }),
+        ...describeSituation(situation, context, allStrings),
         hasEvent,
-        isRoutine,
+        isBlocked: BLOCKED.has(situation.kind),
         canExplain: hasEvent || situation.kind !== 'empty',
       };
     }),
   );
-  const [previous, setPrevious] = useState(current);
-  useEffect(() => {
-    const timer = setTimeout(() => setPrevious(current), current.isRoutine ? SETTLE_MS : 0);
-    return () => clearTimeout(timer);
-  }, [current]);
-  const { hasEvent, canExplain } = current;
-  const isSettling = current.isRoutine && !previous.isRoutine && !previous.hasEvent && previous !== LOADING;
-  const { headline, detail } = isSettling ? previous : current;
+  const { hasEvent, ...report } = current;
   const question = (): WhyQuestion | null =>
     hasEvent && entry !== null
       ? { kind: 'event', id: entry.id }
       : questionAbout(currentSituation(playground.store.getState()));
   return {
-    headline,
-    detail,
-    canExplain,
+    ...report,
     event: hasEvent ? sentenceOf(servers, language, narration) : null,
     skipped: hasEvent ? narration.skipped : 0,
     explain: () => playground.requestExplanation(question()),

@@ -1,4 +1,4 @@
-import type { EventFilter } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../projection/event-filter.ts';
 import { configSubjects } from '../../projection/configs/config-rows.ts';
 import type { Playground } from '../../app/playground.ts';
 import { closeLower, dockOf, dockPanel, openPanels, showPanel } from '../../app/store/panels.ts';

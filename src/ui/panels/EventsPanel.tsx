@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { EVENT_SUBJECTS, partitionOf, subjectOf } from '../../projection/narration/event-subject.ts';
+import { partitionOf, subjectOf } from '../../projection/narration/event-subject.ts';
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
@@ -10,6 +10,7 @@ import { NarratedSentence } from '../narrator/Narrator.tsx';
 import { NO_FILTER, filterLog, type LogFilter } from '../narrator/log.ts';
 import { showEvent } from './why/show-step.ts';
 import { WhyButton } from './why/WhyButton.tsx';
+import { EVENT_SUBJECTS } from '../../projection/event-classes.ts';
 
 const SHOWN = 60;
 

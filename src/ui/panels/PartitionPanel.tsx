@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { leadingReplica, offsetFallbackOf, type ReplicaRow } from '../../projection/leading-replica.ts';
+import { leadingReplica, type ReplicaRow } from '../../projection/leading-replica.ts';
 import { memoize } from '../../projection/memoize.ts';
 import type { BrokerView, LossView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/format.ts';
@@ -22,6 +22,8 @@ import { ReplicaComparison } from './lens/ReplicaComparison.tsx';
 import { RackSpread } from './lens/RackSpread.tsx';
 import { IsrRings } from './why/IsrRings.tsx';
 import { WhyButton } from './why/WhyButton.tsx';
+import { diagnosisOf } from '../../projection/diagnosis/diagnose.ts';
+import { committedOffsetOf, highWatermarkOf } from '../../projection/committed.ts';
 
 /** Shows a partition's leader, ISR and offsets, and on request its replicas side by side. */
 export function PartitionPanel() {
@@ -75,12 +77,12 @@ function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
 function PartitionSummary({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
   const strings = useStrings();
-  const standIn = usePlayground((state) => offsetFallbackOf(rowsIn(state, partition), partition));
+  const isAvailable = usePlayground(({ view }) => diagnosisOf(partition, view).kind !== 'unavailable');
   return (
     <section className="sec">
       <h3 className="f15">
         {partition.key}
-        {standIn === null ? null : <small className="stand-in">{strings.panel.standIn[standIn]}</small>}
+        {isAvailable ? null : <small className="stand-in">{strings.panel.unavailable}</small>}
         <button
           type="button"
           className="btn icon small menu-button"
@@ -98,8 +100,8 @@ function PartitionSummary({ partition }: { readonly partition: PartitionView }) 
           <dt>
             <Term id="leader" text={strings.panel.leader} isStop={false} />
           </dt>
-          <dd className={standIn === null ? 'gold' : 'down'}>
-            <Icon name={standIn === null ? 'crown' : 'cross'} size={16} />
+          <dd className={isAvailable ? 'gold' : 'down'}>
+            <Icon name={isAvailable ? 'crown' : 'cross'} size={16} />
             <span className="ink">{partition.leader === null || partition.leader < 0 ? '–' : partition.leader}</span>
           </dd>
         </div>
@@ -148,7 +150,12 @@ function PartitionSummary({ partition }: { readonly partition: PartitionView }) 
 /** A separate component, because it changes with every record. */
 function Levels({ partition }: { readonly partition: PartitionView }) {
   const leading = leadingReplica(useReplicas(partition), partition);
-  return <dd>{leading === undefined ? '–' : `${leading.highWatermark} / ${leading.logEndOffset}`}</dd>;
+  // Sampled replicas may be older than the view, so the high watermark comes from the same sample while there is a leader.
+  const lastKnown = usePlayground(({ view }) =>
+    diagnosisOf(partition, view).kind === 'unavailable' ? highWatermarkOf(view, partition.key) : null,
+  );
+  const highWatermark = lastKnown ?? (leading === undefined ? '–' : committedOffsetOf(leading));
+  return <dd>{`${highWatermark} / ${leading?.logEndOffset ?? '–'}`}</dd>;
 }
 
 function placeBelow(element: HTMLElement): { readonly x: number; readonly y: number } {
@@ -177,7 +184,6 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
         <span>{strings.panel.compareReplicas}</span>
       </button>
       {isOpen ? <ReplicaComparison partition={partition} rows={rows} loss={loss} /> : null}
-      {offsetFallbackOf(rows, partition) === null ? null : <p className="note">{strings.panel.standInHint}</p>}
       {loss === undefined ? null : <LossNote loss={loss} />}
       {leading === undefined || leading.lastStableOffset >= leading.highWatermark ? null : (
         <p className="note">{strings.panel.openTransaction(leading.lastStableOffset)}</p>

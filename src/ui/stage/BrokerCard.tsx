@@ -26,6 +26,8 @@ import { diskFaultOf } from '../../app/store/disk-fault.ts';
 import { Pressable } from './Pressable.tsx';
 import { Replicas } from './Replicas.tsx';
 import { SvgText } from './SvgText.tsx';
+import { partitionsByKey } from '../../projection/lookup.ts';
+import { replicaStatusOf } from '../../projection/diagnosis/replica-status.ts';
 
 interface BrokerCardProps {
   readonly placed: PlacedCard;
@@ -62,21 +64,23 @@ function TankCard({ placed, card, focus, form }: BrokerCardProps) {
   const broker = usePlayground((state) => brokerByHost(state.view, placed.host));
   const appearance = usePlayground((state) => appearanceOfHost(state.view, placed.host));
   const metadata = usePlayground((state) => state.view.metadata);
-  const partitions = usePlayground((state) => state.view.partitions);
+  const partition = usePlayground(({ view }) => partitionsByKey(view.partitions).get(focus ?? '') ?? null);
+  const activity = usePlayground(({ view }) =>
+    partition === null || broker === null ? 'unavailable' : replicaStatusOf(partition, view, broker).activity,
+  );
   const isSelected = usePlayground(
     (state) => state.uiState.selected?.kind === 'machine' && state.uiState.selected.host === placed.host,
   );
-  const silent = usePlayground((state) => unresponsiveLeader(state.view, focus));
+  const unresponsive = usePlayground((state) => unresponsiveLeader(state.view, focus));
   const differs = usePlayground((state) => state.compared?.hosts.has(placed.host) === true);
   const strings = useStrings();
   if (broker === null || appearance === null) return null;
-  const partition = partitions.find((row) => row.key === focus) ?? null;
   const replica = broker.replicas.find((row) => row.key === focus) ?? null;
-  const isLeaderUnresponsive = silent !== null && silent !== broker.brokerId;
+  const isLeaderUnresponsive = unresponsive !== null && unresponsive !== broker.brokerId;
   const roleText =
     partition === null
       ? null
-      : summarizeRole(strings, { broker, replica, partition, metadata, appearance, isLeaderUnresponsive });
+      : summarizeRole(strings, { broker, replica, partition, metadata, appearance, isLeaderUnresponsive, activity });
   return (
     <>
       <CardFrame appearance={appearance} width={card.width} height={card.height} isSelected={isSelected} />

@@ -15,7 +15,7 @@ import { AddButton } from './AddButton.tsx';
 import { machineAppearance } from './appearance.ts';
 import { stateLabel } from './broker-chips.ts';
 import { STATE_COLORS } from './CardFrame.tsx';
-import { partitionTexts, rebalances, shownPositions } from './client-status.ts';
+import { partitionTexts, rebalances, shownPositions, consumerStateOf } from './client-status.ts';
 import { consumerHead, MIN_WIDTH_FOR_NAME, MIN_WIDTH_FOR_LONG_NAME, lineY, nameY } from './client-sizes.ts';
 import { ExternalBox } from './ExternalBox.tsx';
 import { GroupBox } from './GroupBox.tsx';
@@ -130,7 +130,7 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   const shown = useMemo(() => shownPositions(assignment, focus), [assignment, focus]);
   const partitions = useMemo(() => partitionTexts(assignment), [assignment]);
   const rows = shown.map(({ key }) => positionRow(consumer, key));
-  const word = stateLabel(strings, appearance, consumer.process);
+  const word = stateLabel(strings, consumerStateOf(consumer) === 'paused' ? 'paused' : appearance, consumer.process);
   const differ = usePlayground(({ view }) => view.consumers.some(({ isolation }) => isolation !== consumer.isolation));
   const isNarrow = box.form === 'line' && box.width < (differ ? MIN_WIDTH_FOR_LONG_NAME : MIN_WIDTH_FOR_NAME);
   const { idle, joining } = isNarrow ? strings.stage.memberShort : strings.stage;

@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react';
-import { partitionsByKey } from '../../projection/lookup.ts';
+import { partitionsByKey, shownPartitions } from '../../projection/lookup.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { brokerByHost } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -18,7 +18,6 @@ import { ReplicaGridOverlay } from './ReplicaGridOverlay.tsx';
 import { LostMark } from './LostMark.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
-import { shownPartitions } from './stage-nodes.ts';
 
 interface DenseCardProps {
   readonly placed: PlacedCard;

@@ -1,9 +1,8 @@
 import { memo } from 'react';
 import type { View } from '../../projection/view.ts';
 import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
-import { isDown } from '../../projection/leading-replica.ts';
-import { isServing } from '../../projection/cluster-health.ts';
-import { brokerByHost, brokerOutlines, isCut } from '../../app/store/selectors.ts';
+import { isDown, isServing } from '../../projection/leading-replica.ts';
+import { brokerByHost, brokerOutlines } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
@@ -24,6 +23,7 @@ import { pointAlong, trackPath } from '../layout/track.ts';
 import { sessionAppearance } from './appearance.ts';
 import { SvgText } from './SvgText.tsx';
 import { sessionLabels } from './session-labels.ts';
+import { isCut } from '../../projection/lookup.ts';
 
 /** Draws the network links beneath everything else. Clicking a link opens its menu. */
 export const NetworkLinks = memo(function NetworkLinks({ layout }: { readonly layout: StageLayout }) {

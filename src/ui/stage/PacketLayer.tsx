@@ -1,7 +1,7 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import type { MessageView, View } from '../../projection/view.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { focusKey, isCut } from '../../app/store/selectors.ts';
+import { focusKey } from '../../app/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { useMedia } from '../interactions/use-media.ts';
@@ -21,6 +21,7 @@ import {
   type RouteCache,
 } from './packet-painter.ts';
 import { PacketSurface, paintFrame } from './packet-sprites.ts';
+import { isCut } from '../../projection/lookup.ts';
 
 /** Returns the message drawn at a point of the stage, if any. */
 export type PacketHitTest = (at: Point) => MessageView | null;

@@ -8,6 +8,7 @@ import { roundedBox } from './shapes.ts';
 import type { RecordView } from '../../projection/focus/focus-view.ts';
 import { RecordLabel } from './RecordLabel.tsx';
 import { MIN_WIDTH_FOR_VALUES, recordBox, type RecordBox } from '../layout/record-box.ts';
+import { committedOffsetOf } from '../../projection/committed.ts';
 
 interface RecordsProps {
   readonly replica: ReplicaView;
@@ -139,7 +140,7 @@ type BlockState = 'wet' | 'dry' | 'diverged' | 'dead' | 'deadDry';
 
 function blockState(replica: ReplicaView, offset: number, isDead: boolean): BlockState {
   if (replica.divergedFrom !== null && offset >= replica.divergedFrom) return 'diverged';
-  const wet = offset < replica.highWatermark;
+  const wet = offset < committedOffsetOf(replica);
   if (isDead) return wet ? 'dead' : 'deadDry';
   return wet ? 'wet' : 'dry';
 }

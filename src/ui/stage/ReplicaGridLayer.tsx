@@ -7,7 +7,6 @@ import { overlaps } from '../layout/geometry.ts';
 import { gridCells, type ReplicaGrid } from '../layout/replica-grid.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { visibleArea, type ZoomedCard, type Zoom } from '../layout/zoom.ts';
-import { shownPartitions } from './stage-nodes.ts';
 import { changedMarks, gridMarks, markOf, updateMarks } from './grid-marks.ts';
 import { GRID_TOKENS, onStage, type GridColors } from './grid-painter.ts';
 import {
@@ -19,6 +18,7 @@ import {
 import { LayerCanvas, pixelRatio, readTokens } from './layer-canvas.ts';
 import { MAX_SVG_MARKS, SpritePool, type Sprite } from './sprites.ts';
 import type { StageZoom } from './use-zoom.ts';
+import { shownPartitions } from '../../projection/lookup.ts';
 
 interface Painted {
   readonly scene: Scene;

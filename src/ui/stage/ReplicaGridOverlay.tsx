@@ -12,9 +12,9 @@ import {
   type GridCell,
   type ReplicaGrid,
 } from '../layout/replica-grid.ts';
-import { shownPartitions } from './stage-nodes.ts';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
+import { shownPartitions } from '../../projection/lookup.ts';
 
 interface ReplicaGridOverlayProps {
   readonly brokerId: number;

@@ -19,6 +19,7 @@ import { recordsOnBroker } from '../../projection/focus/focus-view.ts';
 import { MIN_WIDTH_FOR_VALUES } from '../layout/record-box.ts';
 import { showClickedRecord } from '../menus/show-record.ts';
 import { TopicBrackets, TOPIC_GAP } from './TopicBrackets.tsx';
+import { highWatermarkOf } from '../../projection/committed.ts';
 
 interface ReplicasProps {
   readonly broker: BrokerView;
@@ -59,13 +60,12 @@ interface ReplicaTankProps {
   readonly form: 'wide' | 'phone';
 }
 
-/** Returns the maximum of an offset over all replicas of a partition, whose tanks show the same offset range. */
-export function maxReplicaOffset(
-  brokers: readonly BrokerView[],
-  key: string,
-  mark: 'logEndOffset' | 'highWatermark',
-): number {
-  return brokers.reduce((end, broker) => Math.max(end, broker.replicas.find((row) => row.key === key)?.[mark] ?? 0), 0);
+/** Returns the highest log end offset of all replicas of a partition, whose tanks show the same offset range. */
+export function maxLogEndOffset(brokers: readonly BrokerView[], key: string): number {
+  return brokers.reduce(
+    (end, broker) => Math.max(end, broker.replicas.find((row) => row.key === key)?.logEndOffset ?? 0),
+    0,
+  );
 }
 
 const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
@@ -73,11 +73,9 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const { playground } = usePage();
   const strings = useStrings();
   const partition = usePlayground((state) => state.view.partitions.find((row) => row.key === slot.key) ?? null);
-  const end = usePlayground((state) => maxReplicaOffset(state.view.brokers, slot.key, 'logEndOffset'));
+  const end = usePlayground((state) => maxLogEndOffset(state.view.brokers, slot.key));
   // Select only the base offset, so that a high watermark that rises within the visible range causes no re-render.
-  const base = usePlayground((state) =>
-    windowBase(end, card.rows, maxReplicaOffset(state.view.brokers, slot.key, 'highWatermark')),
-  );
+  const base = usePlayground((state) => windowBase(end, card.rows, highWatermarkOf(state.view, slot.key)));
   // Show lost records on the authoritative log: the leader's, or the last in-sync replica's while there is no leader.
   const counts = partition !== null && brokerId === (partition.leader === -1 ? partition.isr[0] : partition.leader);
   const loss = usePlayground((state) => (counts ? state.view.losses.find((row) => row.key === slot.key) : undefined));

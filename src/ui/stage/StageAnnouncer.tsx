@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
-import { leadingReplica, replicaRows } from '../../projection/leading-replica.ts';
+import { leadingReplica, replicaRows, isServing } from '../../projection/leading-replica.ts';
 import { idList } from '../../projection/narration/format.ts';
 import type { BrokerView, PartitionView } from '../../projection/view.ts';
-import { isServing } from '../../projection/cluster-health.ts';
 import { focusPartition, isTimeAdvancing } from '../../app/store/selectors.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useSampled } from '../context/use-sampled.ts';
 import type { Dictionary } from '../i18n/en.ts';
+import { committedOffsetOf } from '../../projection/committed.ts';
 
 /** Minimum intervals between screen reader announcements. A rising high watermark rarely justifies an interruption. */
 const LEADERSHIP_INTERVAL_MS = 2000;
@@ -69,5 +69,5 @@ function describeHighWatermark(
   { narrator }: Dictionary,
 ): string {
   const leading = leadingReplica(replicaRows(brokers, partition.key), partition);
-  return leading === undefined ? '' : narrator.committed(leading.highWatermark, leading.logEndOffset);
+  return leading === undefined ? '' : narrator.committed(committedOffsetOf(leading), leading.logEndOffset);
 }

@@ -9,6 +9,7 @@ import { Records } from './Records.tsx';
 import type { RecordView } from '../../projection/focus/focus-view.ts';
 import { LARGE_ROW_HEIGHT, MIN_WIDTH_FOR_VALUES } from '../layout/record-box.ts';
 import { useStrings } from '../context/playground-context.tsx';
+import { committedOffsetOf } from '../../projection/committed.ts';
 
 interface TankProps {
   readonly replica: ReplicaView;
@@ -51,7 +52,7 @@ const BAR_RIMS = {
 } as const;
 
 /**
- * Draws a replica's log as a tank. Records stack upwards by offset, and water reaches this replica's high watermark.
+ * Draws a replica's log as a tank. Records stack upwards by offset, and water covers the committed ones.
  * The contents move together when the visible range advances. Only wide tanks animate: narrow ones are many, and the
  * effect would not be noticed.
  */
@@ -157,10 +158,10 @@ function Water({ replica, window, isDead, width, rowHeight, wide, depth }: Water
       : 0;
   const stripes = (y: number) =>
     flushedHeight > 0 ? <rect x={0} y={y} width={width} height={flushedHeight} fill="url(#dead-water)" /> : null;
-  if (replica.highWatermark <= replica.logStartOffset) return stripes(-flushedHeight);
+  if (committedOffsetOf(replica) <= replica.logStartOffset) return stripes(-flushedHeight);
   // Only a small wave fits between two numbers.
   const amplitude = wide && rowHeight < LARGE_ROW_HEIGHT ? 0.7 : 1.3;
-  const surface = replica.highWatermark * rowHeight;
+  const surface = committedOffsetOf(replica) * rowHeight;
   return (
     <Eased x={0} y={-surface} scale={wide ? `${replica.key} ${rowHeight}` : null}>
       <path
@@ -197,8 +198,10 @@ interface UnstableRangeProps {
  * Hatches the records between the last stable offset and the high watermark, which `read_committed` consumers cannot
  * read yet.
  */
-function UnstableRange({ replica: { lastStableOffset, highWatermark }, width, rowHeight }: UnstableRangeProps) {
-  if (lastStableOffset >= highWatermark) return null;
+function UnstableRange({ replica, width, rowHeight }: UnstableRangeProps) {
+  const { lastStableOffset } = replica;
+  const highWatermark = committedOffsetOf(replica);
+  if (lastStableOffset >= Math.min(highWatermark, replica.highWatermark)) return null;
   return (
     <g>
       <rect
@@ -239,7 +242,7 @@ interface SummaryRowProps {
 function SummaryRow({ replica, base, isDead, x, y, width, height, numbered }: SummaryRowProps) {
   const end = Math.min(base + 1, replica.logEndOffset);
   if (end <= replica.logStartOffset) return null;
-  const isWet = replica.highWatermark >= end;
+  const isWet = committedOffsetOf(replica) >= end;
   const ink = isDead ? 'var(--ink-2)' : isWet ? 'var(--on-water)' : 'var(--on-dry)';
   const box = { x, y: y - height, width, height };
   const isLarge = height >= LARGE_ROW_HEIGHT && width >= MIN_WIDTH_FOR_VALUES;

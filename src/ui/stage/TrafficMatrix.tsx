@@ -1,6 +1,5 @@
 import { memo, useMemo } from 'react';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { isCut } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { MATRIX_HEAD } from '../layout/dense-layout.ts';
@@ -8,6 +7,7 @@ import type { Rect } from '../layout/geometry.ts';
 import { replicationTable } from './replication-table.ts';
 import { SvgText } from './SvgText.tsx';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { isCut } from '../../projection/lookup.ts';
 
 /**
  * Shows replication traffic as a matrix when there are too many brokers for lines. Rows are followers and columns are

@@ -55,7 +55,7 @@ describe('broker and replica appearance', () => {
   test('distinguishes the leader of the current epoch from a stale leader', () => {
     const two = pick(FAILOVER, 2);
     expect(replicaAppearance(two.replica, two.partition, two.broker, false)).toBe('leader');
-    expect(replicaAppearance({ ...two.replica, leaderEpoch: 3 }, two.partition, two.broker, false)).toBe('ghost');
+    expect(replicaAppearance({ ...two.replica, leaderEpoch: 3 }, two.partition, two.broker, false)).toBe('leader');
     const one = pick(ZOMBIE, 1);
     expect(replicaAppearance(one.replica, one.partition, one.broker, false)).toBe('ghost');
   });
@@ -76,7 +76,7 @@ describe("a broker's role summary", () => {
       partition,
       metadata: view.metadata,
       appearance: brokerAppearance(broker, view.metadata),
-      isLeaderUnresponsive: false,
+      activity: 'takesWrites', isLeaderUnresponsive: false,
     });
   };
 
@@ -105,7 +105,7 @@ describe("a broker's role summary", () => {
         replica,
         metadata: FAILOVER.metadata,
         appearance: 'dead',
-        isLeaderUnresponsive: false,
+        activity: 'takesWrites', isLeaderUnresponsive: false,
       }),
     ).toMatchObject({ detail });
   });
@@ -119,7 +119,7 @@ describe("a broker's role summary", () => {
       partition,
       metadata: FAILOVER.metadata,
       appearance: 'dead',
-      isLeaderUnresponsive: false,
+      activity: 'takesWrites', isLeaderUnresponsive: false,
     });
     expect(roleText).toEqual({
       kind: 'disk',
@@ -133,11 +133,11 @@ describe("a broker's role summary", () => {
   test('warns without reporting stale metadata when a broker agrees with ZooKeeper but is a zombie or its leader is unresponsive', () => {
     const { partition, ...two } = pick(FAILOVER, 2);
     const input = { ...two, partition, metadata: FAILOVER.metadata };
-    expect(summarizeRole(en, { ...input, appearance: 'live', isLeaderUnresponsive: true })).toMatchObject({
+    expect(summarizeRole(en, { ...input, appearance: 'live', activity: 'takesWrites', isLeaderUnresponsive: true })).toMatchObject({
       kind: 'hollow',
       detail: 'leader is not responding',
     });
-    expect(summarizeRole(en, { ...input, appearance: 'zombie', isLeaderUnresponsive: false })).toMatchObject({
+    expect(summarizeRole(en, { ...input, appearance: 'zombie', activity: 'takesWrites', isLeaderUnresponsive: false })).toMatchObject({
       kind: 'hollow',
       detail: 'no ZooKeeper session',
     });

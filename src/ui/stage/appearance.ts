@@ -1,9 +1,11 @@
 import type { BrokerView, PartitionView, ProcessView, ReplicaView, MetadataView, View } from '../../projection/view.ts';
-import { isServing } from '../../projection/cluster-health.ts';
-import { brokerByHost, isCut } from '../../app/store/selectors.ts';
+import { brokerByHost } from '../../app/store/selectors.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { nextOffsetsOf } from '../../projection/leading-replica.ts';
 import type { ModeStrings, SessionFault } from '../i18n/mode-strings.ts';
+import { isCut, partitionsByKey } from '../../projection/lookup.ts';
+import { diagnosisOf } from '../../projection/diagnosis/diagnose.ts';
+import type { ReplicaStatus } from '../../projection/diagnosis/replica-status.ts';
 
 /**
  * A broker's displayed state. A `zombie` still acts as leader although it is no longer registered in ZooKeeper. An
@@ -79,7 +81,7 @@ export function replicaAppearance(
   broker: Pick<BrokerView, 'brokerId'>,
   isDead: boolean,
 ): ReplicaAppearance {
-  const isCurrentLeader = partition.leader === broker.brokerId && partition.leaderEpoch === replica.leaderEpoch;
+  const isCurrentLeader = partition.leader === broker.brokerId;
   if (isDead || replica.role === 'failed')
     return partition.leader === broker.brokerId ? 'ghost' : inIsr(partition, broker);
   if (replica.role === 'leader') return isCurrentLeader ? 'leader' : 'ghost';
@@ -94,13 +96,12 @@ function inIsr(partition: PartitionView, broker: Pick<BrokerView, 'brokerId'>): 
   return partition.isr.includes(broker.brokerId) ? 'isr' : 'out';
 }
 
-/** Returns the partition's leader according to ZooKeeper if that broker is unresponsive, otherwise null. */
-export function unresponsiveLeader(
-  { partitions, brokers }: Pick<View, 'partitions' | 'brokers'>,
-  key: string | null,
-): number | null {
-  const leader = partitions.find((row) => row.key === key)?.leader;
-  return brokers.find((one) => one.brokerId === leader && !isServing(one.process))?.brokerId ?? null;
+/** Returns the leader that the metadata names if that broker is unresponsive, otherwise null. */
+export function unresponsiveLeader(view: View, key: string | null): number | null {
+  const partition = partitionsByKey(view.partitions).get(key ?? '');
+  if (partition === undefined) return null;
+  const diagnosis = diagnosisOf(partition, view);
+  return diagnosis.kind === 'unavailable' && diagnosis.cause === 'leaderDown' ? partition.leader : null;
 }
 
 export interface RoleSummary {
@@ -129,6 +130,7 @@ export function summarizeRole(
     metadata: MetadataView;
     appearance: BrokerAppearance;
     isLeaderUnresponsive: boolean;
+    activity: ReplicaStatus['activity'];
   },
 ): RoleSummary {
   const { replica, partition, metadata } = input;
@@ -150,7 +152,7 @@ export function summarizeRole(
       short: roleText.short.dirOffline,
       least: roleText.short.dirOffline,
     };
-  if (replica.role === 'none')
+  if (replica.role === 'none' || replica.leaderEpoch < 0)
     return {
       kind: 'noMetadata',
       title: roleText.noMetadata,
@@ -174,7 +176,7 @@ export function summarizeRole(
     return {
       kind: 'agrees',
       title,
-      detail: leads ? roleText.takesWrites : roleText.leaderIs(replica.leader),
+      detail: leads ? strings.stage.simple.statuses[input.activity] : roleText.leaderIs(replica.leader),
       short: title,
       least: title,
     };

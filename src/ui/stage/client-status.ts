@@ -1,6 +1,6 @@
-import type { PositionView } from '../../projection/machines-view.ts';
+import type { PositionView, ConsumerView } from '../../projection/machines-view.ts';
 import { idRanges } from '../../projection/narration/format.ts';
-import type { View } from '../../projection/view.ts';
+import type { View, ProcessView } from '../../projection/view.ts';
 import { MAX_POSITIONS } from './client-sizes.ts';
 
 /**
@@ -49,4 +49,9 @@ export function rebalances({ groups }: Pick<View, 'groups'>, group: string | nul
   return groups.some(
     ({ groupId, state }) => groupId === group && state !== 'Stable' && state !== 'Empty' && state !== 'Dead',
   );
+}
+
+/** Returns a consumer's process state. A consumer whose application has called pause() counts as paused. */
+export function consumerStateOf({ process, application }: ConsumerView): ProcessView {
+  return process === 'running' && application.isPaused ? 'paused' : process;
 }

@@ -1,7 +1,6 @@
 import type { Command } from '../../engine/world/command.ts';
-import { isCut } from '../../app/store/selectors.ts';
 import type { View } from '../../projection/view.ts';
-import { peersOf } from '../../projection/lookup.ts';
+import { peersOf, isCut } from '../../projection/lookup.ts';
 
 /** What is being dragged from one machine to another: the end of a network link, or a replica. */
 export type DragItem =

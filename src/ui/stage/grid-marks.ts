@@ -5,6 +5,7 @@ import type { Rect } from '../layout/geometry.ts';
 import type { GridCell } from '../layout/replica-grid.ts';
 import { windowBase } from '../layout/tank-window.ts';
 import { brokerAppearance, replicaAppearance, type ReplicaAppearance } from './appearance.ts';
+import { committedOffsetOf } from '../../projection/committed.ts';
 
 /** One replica in the replica grid: its position in the card, its role and its fill level. */
 export interface GridMark extends Rect {
@@ -124,7 +125,7 @@ function markFactory(broker: BrokerView, view: GridView): (place: Rect & { reado
       height,
       appearance: replicaAppearance(replica, partition, broker, isDead),
       isDead: isDead || replica.role === 'failed',
-      wet: shareOf(replica.highWatermark),
+      wet: shareOf(committedOffsetOf(replica)),
       full: shareOf(replica.logEndOffset),
     };
   };

@@ -4,18 +4,10 @@ import type { ExternalClientView } from '../../projection/machines-view.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import type { StageInput } from '../layout/stage-types.ts';
 import { consumerHeight, PRODUCER_HEIGHT } from './client-sizes.ts';
+import { shownPartitions } from '../../projection/lookup.ts';
 
 /** The machines and partitions of a run, which is all that the layout depends on. */
 export type StageNodes = Omit<StageInput, 'width' | 'height' | 'focus'>;
-
-/** Filters out the partitions of internal topics, except the selected one. */
-export function shownPartitions<Row extends Pick<PartitionView, 'topic' | 'key'>>(
-  partitions: readonly Row[],
-  chosen: string | null,
-): readonly Row[] {
-  const isHidden = ({ topic, key }: Row): boolean => topic.startsWith('__') && key !== chosen;
-  return partitions.some(isHidden) ? partitions.filter((row) => !isHidden(row)) : partitions;
-}
 
 /**
  * Creates a selector that returns the same object until a machine or partition is added or removed, which avoids a new

@@ -3,10 +3,11 @@ import type { Point } from '../layout/geometry.ts';
 import type { StageInput, StageLayout } from '../layout/stage-types.ts';
 import { levelOf, ownWindow, tankWindow } from '../layout/tank-window.ts';
 import { centredOn, zoomedCard, clampZoom, zoomedBy, type Zoom } from '../layout/zoom.ts';
-import { maxReplicaOffset } from './Replicas.tsx';
+import { maxLogEndOffset } from './Replicas.tsx';
+import { committedOffsetOf, highWatermarkOf } from '../../projection/committed.ts';
 
 interface Scene {
-  readonly view: Pick<View, 'brokers' | 'partitions'>;
+  readonly view: Pick<View, 'brokers' | 'partitions' | 'commits'>;
   readonly layout: StageLayout;
   readonly input: StageInput;
 }
@@ -44,13 +45,9 @@ function waterline({ view, layout, input }: Scene, k: number): Point | null {
     ?.replicas.find(({ key }) => key === input.focus);
   if (slot === undefined || replica === undefined)
     return { x: placed.x + placed.width / 2, y: placed.y + placed.height / 2 };
-  const shared = tankWindow(
-    maxReplicaOffset(view.brokers, slot.key, 'logEndOffset'),
-    card.rows,
-    maxReplicaOffset(view.brokers, slot.key, 'highWatermark'),
-  );
+  const shared = tankWindow(maxLogEndOffset(view.brokers, slot.key), card.rows, highWatermarkOf(view, slot.key));
   const window = ownWindow(shared, replica);
-  const wet = Math.max(0, levelOf(window, replica.highWatermark) - window.base) / window.rows;
+  const wet = Math.max(0, levelOf(window, committedOffsetOf(replica)) - window.base) / window.rows;
   return {
     x: placed.x + ((slot.x + slot.width) * scale) / k,
     y: placed.y + ((slot.top + slot.height * (1 - wet)) * scale) / k,

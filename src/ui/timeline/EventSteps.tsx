@@ -1,4 +1,4 @@
-import type { EventFilter } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../projection/event-filter.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';

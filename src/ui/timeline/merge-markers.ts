@@ -3,7 +3,7 @@ import type { Language } from '../../projection/narration/sentence.ts';
 import type { EventView, DisplayEvent } from '../../projection/view.ts';
 import { xAtTime, type Span } from './span.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
-import { isFault } from '../../projection/narration/faults.ts';
+import { isFault } from '../../projection/event-classes.ts';
 
 /** The width of the largest marker. Closer markers are merged. */
 const MERGE_PIXELS = 16;
@@ -73,6 +73,8 @@ function labelOf({ label, weight }: Marker, all: readonly MarkedEvent[], maxName
 const SETUP_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
   'ZooKeeperLeaderEstablished',
   'ControllerElected',
+  'ControllerActivated',
+  'BrokerUnfenced',
   'TopicCreated',
   'GroupRebalanceStarted',
 ]);

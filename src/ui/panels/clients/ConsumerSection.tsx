@@ -1,4 +1,4 @@
-import { leadingReplicaOf, consumerLagOf } from '../../../projection/leading-replica.ts';
+import { consumerLagOf } from '../../../projection/leading-replica.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { usePanelStrings } from '../../context/use-panel-strings.ts';
@@ -6,6 +6,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { LagSection } from './LagSection.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { LastReadSection } from './LastReadSection.tsx';
+import { highWatermarkOf } from '../../../projection/committed.ts';
 
 /** Shows a consumer that assigns its own partitions. */
 export function ConsumerSection({ host }: { readonly host: string }) {
@@ -14,6 +15,7 @@ export function ConsumerSection({ host }: { readonly host: string }) {
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host));
   const brokers = usePlayground((state) => state.view.brokers);
   const partitions = usePlayground((state) => state.view.partitions);
+  const commits = usePlayground((state) => state.view.commits);
   if (consumer === undefined) return null;
   const { clients, stage, details } = strings;
   return (
@@ -48,15 +50,12 @@ export function ConsumerSection({ host }: { readonly host: string }) {
                 </th>
                 <td className="num">{row.position ?? '–'}</td>
                 <td className="num">
-                  {row.position === null
-                    ? '–'
-                    : Math.max(
-                        row.highWatermark ?? 0,
-                        leadingReplicaOf({ brokers, partitions }, row.key)?.highWatermark ?? 0,
-                      )}
+                  {row.position === null ? '–' : highWatermarkOf({ brokers, partitions, commits }, row.key)}
                 </td>
                 <td className="num">
-                  {row.position === null ? '–' : consumerLagOf({ brokers, partitions, groups: [] }, consumer, row.key)}
+                  {row.position === null
+                    ? '–'
+                    : consumerLagOf({ brokers, partitions, commits, groups: [] }, consumer, row.key)}
                 </td>
               </tr>
             ))}

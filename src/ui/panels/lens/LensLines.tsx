@@ -2,6 +2,7 @@ import type { LossView, ReplicaView } from '../../../projection/view.ts';
 import { useStrings, usePage } from '../../context/playground-context.tsx';
 import { epochAt, spreadLabels } from '../../layout/tank-window.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
+import { committedOffsetOf } from '../../../projection/committed.ts';
 
 export const LENS_HEIGHT = 198;
 export const LENS_TOP = 26;
@@ -69,8 +70,8 @@ export function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesPr
   }
   labels.push({
     kind: 'water',
-    y: heightOf(leading.highWatermark),
-    text: strings.stage.highWatermark(leading.highWatermark),
+    y: heightOf(committedOffsetOf(leading)),
+    text: strings.stage.highWatermark(committedOffsetOf(leading)),
     color: 'var(--surf)',
     x0,
     dash: '5 3',

@@ -8,6 +8,7 @@ import { SvgText } from '../../stage/SvgText.tsx';
 import { EpochStripes } from '../../stage/Records.tsx';
 import { Tank } from '../../stage/Tank.tsx';
 import { LensLines, LABELS_WIDTH, LENS_HEIGHT, LENS_TOP } from './LensLines.tsx';
+import { committedOffsetOf } from '../../../projection/committed.ts';
 
 const LENS_ROWS = 11;
 
@@ -30,7 +31,7 @@ interface ReplicaComparisonProps {
 export function ReplicaComparison({ partition, rows, loss }: ReplicaComparisonProps) {
   const strings = useStrings();
   const maxEndOffset = rows.reduce((end, row) => Math.max(end, row.replica.logEndOffset), 0);
-  const window = windowOf(partition, maxEndOffset, Math.max(0, ...rows.map((row) => row.replica.highWatermark)));
+  const window = windowOf(partition, maxEndOffset, Math.max(0, ...rows.map((row) => committedOffsetOf(row.replica))));
   const leading = leadingReplica(rows, partition);
   const step = Math.min(64, (LENS_WIDTH - LENS_LEFT - LABELS_WIDTH) / Math.max(1, rows.length));
   const tankWidth = Math.min(52, step - 10);

@@ -6,9 +6,8 @@ import { Icon } from '../../components/Icon.tsx';
 import { LastRead } from '../../messages/LastRead.tsx';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
 import { consumerLagOf, leadingReplica, nextOffsetsOf, replicaRows } from '../../../projection/leading-replica.ts';
-import { rebalances, partitionTexts } from '../client-status.ts';
-import { obstacleToLeader } from './replica-role.ts';
-import { committedOffsetOf } from '../../../app/store/selectors.ts';
+import { rebalances, partitionTexts, consumerStateOf } from '../client-status.ts';
+import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
 
 /** Shows what the consumer of the partition in focus last read and its lag, and lists all consumers if there are several. */
 export function ConsumerCard({ partition }: { readonly partition: PartitionView | null }) {
@@ -63,7 +62,9 @@ function ConsumerRow({ consumer }: { readonly consumer: ConsumerView }) {
     <div className="other-client marked">
       <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === consumer.host} />
       <MachineButton host={consumer.host} name={consumer.name} />
-      <span className="note">{consumer.process === 'running' ? working : stage.processes[consumer.process]}</span>
+      <span className="note">
+        {consumerStateOf(consumer) === 'running' ? working : stage.processes[consumerStateOf(consumer)]}
+      </span>
     </div>
   );
 }
@@ -72,26 +73,24 @@ function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonl
   const { stage } = useStrings();
   const { simple } = stage;
   const next = usePlayground(({ view }) => nextOffsetIn(view, consumer, partition.key));
-  const lag = usePlayground((state) =>
-    consumer.isolation === 'read_committed'
-      ? consumerLagOf(state.view, consumer, partition.key)
-      : Math.max(0, committedOffsetOf(state, partition.key) - (next ?? 0)),
-  );
+  const lag = usePlayground(({ view }) => consumerLagOf(view, consumer, partition.key));
   const obstacle = usePlayground(({ view }) => obstacleToLeader(view, partition, consumer.host));
   const leaderEnd = usePlayground(
     ({ view }) => leadingReplica(replicaRows(view.brokers, partition.key), partition)?.logEndOffset ?? Infinity,
   );
   const hasOthers = usePlayground(({ view }) => nextOffsetsOf(view, consumer).length > 1);
-  const isRunning = consumer.process === 'running';
+  const isRunning = consumerStateOf(consumer) === 'running';
   if (next === null) {
     const waiting =
       consumer.member !== null && consumer.member.state !== 'STABLE'
         ? simple.joining
         : simple.notReading(partition.key);
-    return <p className="lag note">{isRunning ? waiting : simple.consumerIs(stage.processes[consumer.process])}</p>;
+    return (
+      <p className="lag note">{isRunning ? waiting : simple.consumerIs(stage.processes[consumerStateOf(consumer)])}</p>
+    );
   }
   const reading = obstacle === null ? (next > leaderEnd ? simple.pastLogEnd : null) : simple.stalled[obstacle];
-  const problem = isRunning ? reading : simple.resumesAt(stage.processes[consumer.process], next);
+  const problem = isRunning ? reading : simple.resumesAt(stage.processes[consumerStateOf(consumer)], next);
   return (
     <div className="lag">
       <p className="figure-line">

@@ -7,8 +7,8 @@ import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { SendBox } from '../../messages/SendBox.tsx';
 import type { ProducerView } from '../../../projection/machines-view.ts';
-import { obstacleToLeader } from './replica-role.ts';
 import { MessageStatus, MessageTrace } from '../../messages/MessageTrace.tsx';
+import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
 
 /** Shows the producer of the partition in focus with the send box, and lists any other producers. */
 export function ProducerCard({ partition }: { readonly partition: PartitionView | null }) {
@@ -18,6 +18,7 @@ export function ProducerCard({ partition }: { readonly partition: PartitionView 
   const isNamed = usePlayground((state) => state.uiState.revealed !== null) || producers.length > 1;
   const rate = usePlayground(({ focus }) => focus?.buffers[producer?.host ?? '']?.recordsPerSecond ?? 0);
   const error = usePlayground(({ view }) => recentProduceError(view, producer?.name ?? ''));
+  const isMineFailed = usePlayground(({ focus }) => focus?.message?.journey.steps.at(-1)?.type === 'failed');
   if (producer === undefined) return null;
   const isRunning = producer.process === 'running';
   return (
@@ -33,6 +34,9 @@ export function ProducerCard({ partition }: { readonly partition: PartitionView 
       <SendBox producer={producer} partition={partition} />
       <MessageStatus />
       {error === null ? null : <p className="note bad">{stage.simple.rejected(error)}</p>}
+      {producer.failedCount === 0 ? null : (
+        <p className="note bad">{stage.simple.gaveUp(producer.failedCount, isMineFailed)}</p>
+      )}
       {isRunning ? null : <ProcessButton machine={producer} name={producer.name} ends="stop" />}
       {error === null && isRunning && rate > 0 ? <p className="note rate">{stage.simple.alsoSends(rate)}</p> : null}
       {producers
@@ -60,8 +64,6 @@ export function ProducerProgress({ partition }: { readonly partition: PartitionV
   const host = usePlayground(({ view }) => writerOf(view, partition?.topic)?.host ?? '');
   const buffer = usePlayground(({ focus }) => (focus?.key === partition?.key ? focus?.buffers[host] : undefined));
   const obstacle = usePlayground(({ view }) => (partition === null ? null : obstacleToLeader(view, partition, host)));
-  const failedCount = usePlayground(({ view }) => writerOf(view, partition?.topic)?.failedCount ?? 0);
-  const isMineFailed = usePlayground(({ focus }) => focus?.message?.journey.steps.at(-1)?.type === 'failed');
   if (buffer === undefined || buffer.count === 0 || (obstacle === null && !buffer.isDelayed)) return <MessageTrace />;
   return (
     <section className="simple-card buffered" aria-label={simple.buffered}>
@@ -79,7 +81,6 @@ export function ProducerProgress({ partition }: { readonly partition: PartitionV
         ))}
       </ul>
       <p className="note">{obstacle === 'noLeader' ? simple.holdsForNextLeader : simple.holdsUntilAcknowledged}</p>
-      {failedCount === 0 ? null : <p className="note bad">{simple.gaveUp(failedCount, isMineFailed)}</p>}
     </section>
   );
 }

@@ -1,4 +1,5 @@
 import { memo, useMemo, type MouseEvent } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { SimpleCard, SimpleLayout } from '../../layout/simple-layout.ts';
 import type { PartitionView, BrokerView, ReplicaView } from '../../../projection/view.ts';
 import { usePlayground, useStrings, usePage, useModeStrings } from '../../context/playground-context.tsx';
@@ -8,13 +9,13 @@ import { useFaultChips, useSessionSecondsLeft } from '../broker-chips.ts';
 import { LessonMarks, MachineButton, ProcessButton, below } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { recordsOnBroker } from '../../../projection/focus/focus-view.ts';
-import { obstacleToLeader, replicaRoleOf } from './replica-role.ts';
-import { minIsrOf } from '../../../projection/min-isr.ts';
+import { ROLE_CHIPS } from './replica-role.ts';
 import { useSharedWindow } from './use-shared-window.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { Tank } from '../Tank.tsx';
-import type { Revealed } from '../../../lessons/revealed.ts';
 import { showRecord, showClickedRecord } from '../../menus/show-record.ts';
+import { replicaStatusOf } from '../../../projection/diagnosis/replica-status.ts';
+import { OwnWatermark } from './OwnWatermark.tsx';
 
 interface CardProps {
   readonly card: SimpleCard;
@@ -38,7 +39,7 @@ function Card({
 }: CardProps & { readonly broker: BrokerView; readonly appearance: BrokerAppearance }) {
   const { stage, controlPlane } = useStrings();
   const revealed = usePlayground((state) => state.uiState.revealed);
-  const isInElr = partition?.elr?.includes(broker.brokerId) === true;
+  const isInElr = revealed?.elr === true && partition?.elr?.includes(broker.brokerId) === true;
   const fenced = broker.registration?.state === 'fenced' ? controlPlane.registrations.fenced : undefined;
   const status = useFaultChips(broker, appearance)[0]?.text ?? fenced;
   const fault = isInElr
@@ -104,15 +105,20 @@ function Replica({ card, layout: { tank }, partition, broker, replica, fault }: 
   const { brokerId } = broker;
   const revealed = usePlayground((state) => state.uiState.revealed);
   const contents = usePlayground((state) => recordsOnBroker(state.focus, partition.key, brokerId));
-  const obstacle = usePlayground(({ view }) => obstacleToLeader(view, partition, card.host));
-  const isBelowMinIsr = usePlayground(
-    ({ view }) => partition.isr.length < Math.min(minIsrOf(view, partition), partition.replicas.length),
-  );
-  const { window, highWatermark } = useSharedWindow(partition.key, tank.rows);
+  const status = usePlayground(useShallow(({ view }) => replicaStatusOf(partition, view, broker)));
+  const { window } = useSharedWindow(partition.key, tank.rows);
   const isDead = isDown(broker) || replica.role === 'failed';
   const appearance = replicaAppearance(replica, partition, broker, isDead);
-  const role = replicaRoleOf(stage.simple, { appearance, replica, isDown: isDead, obstacle, isBelowMinIsr });
-  const shown = useMemo(() => simplified(replica, highWatermark, revealed), [replica, highWatermark, revealed]);
+  const role = ROLE_CHIPS[status.role];
+  const { statuses } = stage.simple;
+  const activity = replica.divergedFrom === null ? statuses[status.activity] : statuses.diverged(replica.divergedFrom);
+  const showsDisk = revealed?.disk === true;
+  const shown = useMemo(
+    () => (showsDisk ? replica : { ...replica, flushedOffset: replica.logEndOffset, rolledAt: [] }),
+    [replica, showsDisk],
+  );
+  const hasOwnWatermark =
+    revealed?.offsets === true && (status.role !== 'leader' || replica.committedOffset !== undefined);
   const width = card.width - 2 * card.pad - 2;
   const open = (event: MouseEvent): void => void showRecord(store, { brokerId, offset: null }, below(event));
   return (
@@ -120,9 +126,9 @@ function Replica({ card, layout: { tank }, partition, broker, replica, fault }: 
       <p className="role">
         <span className={`role-chip ${role.style}`}>
           <Icon name={role.icon} size={12} />
-          {role.name}
+          {stage.simple.roles[role.name]}
         </span>
-        <span>{fault ?? role.status}</span>
+        <span>{fault ?? activity}</span>
       </p>
       <div
         className="tank"
@@ -144,6 +150,9 @@ function Replica({ card, layout: { tank }, partition, broker, replica, fault }: 
             contents={contents}
             hidesEpochs={revealed?.epochs !== true}
           />
+          {hasOwnWatermark ? (
+            <OwnWatermark replica={replica} window={window} width={width} height={tank.height} />
+          ) : null}
         </svg>
         <button
           type="button"
@@ -167,22 +176,6 @@ function Replica({ card, layout: { tank }, partition, broker, replica, fault }: 
       )}
     </>
   );
-}
-
-/**
- * Returns a replica without the details that have not been introduced. A follower learns the high watermark one fetch
- * late, so it is drawn with the leader's, which is what decides whether its records are committed.
- */
-function simplified(replica: ReplicaView, highWatermark: number, revealed: Revealed | null): ReplicaView {
-  const committed = Math.min(highWatermark, replica.divergedFrom ?? replica.logEndOffset);
-  const hasOpenTransaction = replica.lastStableOffset < replica.highWatermark;
-  return {
-    ...replica,
-    ...(revealed?.offsets === true
-      ? {}
-      : { highWatermark: committed, lastStableOffset: hasOpenTransaction ? replica.lastStableOffset : committed }),
-    ...(revealed?.disk === true ? {} : { flushedOffset: replica.logEndOffset, rolledAt: [] }),
-  };
 }
 
 /** A stacked card has no room above the newest record, so there the countdown covers the oldest rows. */

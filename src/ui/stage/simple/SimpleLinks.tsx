@@ -12,9 +12,9 @@ import type { PartitionView } from '../../../projection/view.ts';
 import { useStrings, usePlayground, usePage, useFrame } from '../../context/playground-context.tsx';
 import { readerOf } from './partition-clients.ts';
 import type { Point } from '../../layout/geometry.ts';
-import { isCut } from '../../../app/store/selectors.ts';
-import { isServing } from '../../../projection/cluster-health.ts';
 import { useMedia } from '../../interactions/use-media.ts';
+import { isServing } from '../../../projection/leading-replica.ts';
+import { isCut } from '../../../projection/lookup.ts';
 
 interface Link {
   readonly kind: 'produce' | 'replication' | 'fetch';

@@ -1,6 +1,6 @@
 import { memo, useMemo, useRef } from 'react';
 import { useStrings, usePlayground } from '../../context/playground-context.tsx';
-import { focusPartition, brokerOutlines, focusKey, committedOffsetOf } from '../../../app/store/selectors.ts';
+import { focusPartition, brokerOutlines, focusKey } from '../../../app/store/selectors.ts';
 import { TopicLine } from './TopicLine.tsx';
 import { ProducerCard, ProducerProgress } from './ProducerCard.tsx';
 import { ConsumerCard } from './ConsumerCard.tsx';
@@ -11,6 +11,7 @@ import { layoutSimple } from '../../layout/simple-layout.ts';
 import { SimpleBrokerCard } from './SimpleBrokerCard.tsx';
 import { SimpleLinks } from './SimpleLinks.tsx';
 import { WatermarkLine } from './WatermarkLine.tsx';
+import { highWatermarkOf } from '../../../projection/committed.ts';
 
 /** Draws one partition: its producer, its replica on each broker, and its consumer. */
 export const SimpleStage = memo(function SimpleStage({ isNarrow }: { readonly isNarrow: boolean }) {
@@ -104,7 +105,7 @@ function Brokers({ partition, isNarrow, ...clients }: BrokersProps) {
 
 function Legend() {
   const { simple } = useStrings().stage;
-  const highWatermark = usePlayground((state) => committedOffsetOf(state, focusKey(state) ?? ''));
+  const highWatermark = usePlayground((state) => highWatermarkOf(state.view, focusKey(state) ?? ''));
   const hiddenCount = usePlayground((state) =>
     state.view.brokers.length <= MAX_BROKERS
       ? 0

@@ -4,9 +4,9 @@ import { usePage, useStrings, usePlayground } from '../../context/playground-con
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { below, LessonMarks } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import { shownPartitions } from '../stage-nodes.ts';
 import type { SimpleLayout } from '../../layout/simple-layout.ts';
 import { quorumStatusOf } from '../../i18n/quorum-status.ts';
+import { shownPartitions } from '../../../projection/lookup.ts';
 
 const ADD_LABELS = {
   createTopic: 'topic',

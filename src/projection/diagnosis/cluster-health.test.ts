@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../engine/world/command.ts';
-import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
-import { acks1LosesData } from '../scenario/built-in/acks1-loses-data.ts';
-import { beforeLeaderEpochs } from '../scenario/built-in/before-leader-epochs.ts';
-import { ordersTopic } from '../scenario/format/building-blocks.ts';
-import { firstLook } from '../scenario/built-in/first-look.ts';
-import { fixtureView } from '../testing/fixtures/fixture-view.ts';
-import { createWhyRun } from '../testing/why-run.ts';
-import { applyDelta } from './apply-delta.ts';
-import { diffViews } from './diff-view.ts';
-import { projectView } from './cluster/project.ts';
+import type { Command } from '../../engine/world/command.ts';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { acks1LosesData } from '../../scenario/built-in/acks1-loses-data.ts';
+import { beforeLeaderEpochs } from '../../scenario/built-in/before-leader-epochs.ts';
+import { ordersTopic } from '../../scenario/format/building-blocks.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
+import { createWhyRun } from '../../testing/why-run.ts';
+import { applyDelta } from '../apply-delta.ts';
+import { diffViews } from '../diff-view.ts';
+import { projectView } from '../cluster/project.ts';
 import { clusterHealthOf } from './cluster-health.ts';
-import { EMPTY_VIEW, type PartitionView, type ProcessView, type View } from './view.ts';
+import { EMPTY_VIEW, type PartitionView, type ProcessView, type View, type ReplicaView } from '../view.ts';
 
 const VIEW = fixtureView('failover', 0);
 const ORDERS = VIEW.partitions[0] as PartitionView;
@@ -22,7 +22,7 @@ function cluster(provided: {
   readonly partition?: Partial<PartitionView>;
   readonly servers?: number;
   readonly minIsr?: string;
-}): Pick<View, 'partitions' | 'brokers' | 'topics' | 'configs' | 'run' | 'quorum' | 'links' | 'lostRecordCount'> {
+}): View {
   const partition = {
     ...ORDERS,
     leader: 1,
@@ -33,8 +33,10 @@ function cluster(provided: {
     ...provided.partition,
   };
   return {
+...VIEW,
     partitions: [partition, { ...partition, key: 'orders-1', partition: 1 }],
-    brokers: VIEW.brokers.map((broker) => ({ ...broker, process: provided.down?.[broker.brokerId] ?? 'running' })),
+    brokers: VIEW.brokers.map((broker) => ({ ...broker, process: provided.down?.[broker.brokerId] ?? 'running',
+ replicas: ['orders-0', 'orders-1', 'orders-2'].map((key) => ({ ...(broker.replicas[0] as ReplicaView), key, role: broker.brokerId === 1 ? 'leader' : 'follower', isr: partition.isr, followers: partition.replicas.slice(1).map((brokerId) => ({ brokerId, logEndOffset: 0 })) })) })),
     topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': provided.minIsr ?? '2' } })),
     quorum: { ...VIEW.quorum, inQuorumCount: provided.servers ?? 3 },
     configs: VIEW.configs,

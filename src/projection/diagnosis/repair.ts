@@ -1,0 +1,132 @@
+import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
+import { isDown } from '../leading-replica.ts';
+import { brokerById, isCut } from '../lookup.ts';
+import { allowsUncleanElection } from '../min-isr.ts';
+import { hasQuorum, type BrokerView, type PartitionView, type QuorumServerView, type View } from '../view.ts';
+import { diagnosisOf, fatalDiskFault, hasFailedLog, type Outage } from './diagnose.ts';
+import { reachesController } from './reachability.ts';
+
+/** The actions of a repair, in the order in which they must be taken. */
+const ACTIONS = ['healDisk', 'freeDisk', 'rejoin', 'resume', 'kill', 'start'] as const;
+export type RepairAction = (typeof ACTIONS)[number];
+
+/** Actions that are sure to reach a goal. With lucky timing, fewer may do. */
+export interface Repair {
+  readonly goal: 'leader' | 'quorum' | 'writes' | 'commits';
+  /** The list is empty if the cluster recovers by itself. */
+  readonly steps: readonly { readonly action: RepairAction; readonly hosts: readonly HostName[] }[];
+  /** The brokers that the goal depends on. */
+  readonly brokerIds: readonly BrokerId[];
+  /** The needed machines that are shutting down. The repair cannot begin until they have stopped. */
+  readonly stopping: readonly HostName[];
+}
+
+type Machine = BrokerView | QuorumServerView;
+type Step = readonly [RepairAction, HostName];
+
+/** Returns what would repair the most severe problem of a partition, or null if it has none that needs the user. */
+export function repairOf(partition: PartitionView, view: View): Repair | null {
+  const diagnosis = diagnosisOf(partition, view);
+  const plan = (goal: Repair['goal'], ids: readonly BrokerId[]): Repair => planRepair(view, partition, goal, ids);
+  if (diagnosis.kind === 'unavailable') return plan('leader', brokersForLeader(view, partition, diagnosis));
+  const { kind, leader, minIsr, isrBlockedBy } = diagnosis;
+  if (isrBlockedBy === 'quorum') return plan('quorum', []);
+  if (kind === 'stalled' && isrBlockedBy !== null) return plan('commits', [leader]);
+  if (kind !== 'belowMinIsr' || minIsr > partition.replicas.length) return null;
+  const followers = partition.replicas.filter((id) => id !== leader);
+  return plan('writes', [leader, ...cheapest(followers, minIsr - 1, (id) => costOf(plan('writes', [leader, id])))]);
+}
+
+/** Returns whether a follower will join the ISR without the user's help. */
+export function canCatchUp(partition: PartitionView, view: View, brokerId: BrokerId): boolean {
+  return costOf(planRepair(view, partition, 'writes', [partition.leader ?? -1, brokerId])) === 0;
+}
+
+/** Returns the brokers whose return is sure to give the partition a leader. */
+function brokersForLeader(view: View, partition: PartitionView, { cause, candidates }: Outage): readonly BrokerId[] {
+  const { leader, replicas, isr, elr = [], lastKnownElr = [] } = partition;
+  const oneOf = (ids: readonly BrokerId[]): BrokerId[] =>
+    cheapest(ids, 1, (id) => costOf(planRepair(view, partition, 'leader', [id])));
+  if (cause === 'notNotified' && leader !== null) return [leader];
+  if (candidates.length > 0) return oneOf(candidates);
+  if (cause === 'creating') return oneOf(replicas);
+  // Until the controller has noticed every failure, their order decides which member remains.
+  const isSettled = view.metadata.known && !isr.some((id) => view.metadata.liveBrokers.includes(id));
+  const trusted = [...isr, ...elr].filter((id) => brokerById(view, id)?.registration?.hasCrashed !== true);
+  // In KRaft, a crashed broker leaves the ELR when it returns. Only when that is empty is the last leader elected.
+  const safe = isSettled && trusted.length > 0 ? oneOf(trusted) : [...new Set([...isr, ...elr, ...lastKnownElr])];
+  if (!allowsUncleanElection(view, partition)) return safe;
+  const returning = replicas.filter((id) => costOf(planRepair(view, partition, 'leader', [id])) === 0);
+  return returning.length > 0 ? returning : oneOf(safe);
+}
+
+function planRepair(view: View, { key }: PartitionView, goal: Repair['goal'], ids: readonly BrokerId[]): Repair {
+  const brokers = view.brokers.filter(({ brokerId }) => ids.includes(brokerId));
+  const servers = hasQuorum(view.quorum) ? [] : serversForQuorum(view);
+  const machines = [...servers, ...brokers];
+  const all = [
+    ...linkSteps(view, machines),
+    ...brokers.flatMap((broker) => diskSteps(broker, key)),
+    ...machines.flatMap(processSteps),
+  ];
+  return {
+    goal,
+    steps: ACTIONS.flatMap((action) => {
+      const hosts = [...new Set(all.flatMap(([one, host]) => (one === action ? [host] : [])))];
+      return hosts.length === 0 ? [] : [{ action, hosts }];
+    }),
+    brokerIds: brokers.map(({ brokerId }) => brokerId),
+    stopping: machines.flatMap(({ process, host }) => (process === 'stopping' ? [host] : [])),
+  };
+}
+
+/** Returns the majority of the voters that takes the fewest actions to bring together. */
+function serversForQuorum({ quorum, links }: View): readonly QuorumServerView[] {
+  const voters = quorum.servers.filter(({ isObserver }) => isObserver !== true);
+  const cutCount = ({ host }: Machine): number => voters.filter((other) => isCut(links, host, other.host)).length;
+  return cheapest(
+    voters,
+    Math.floor(voters.length / 2) + 1,
+    (server) => (server.process === 'stopping' ? 3 : processSteps(server).length) + cutCount(server) / voters.length,
+  );
+}
+
+function processSteps(machine: Machine): Step[] {
+  return isDown(machine) ? [['start', machine.host]] : machine.process === 'paused' ? [['resume', machine.host]] : [];
+}
+
+function diskSteps(broker: BrokerView, key: string): Step[] {
+  const { faults } = broker.disk;
+  const hasFailed = hasFailedLog(broker, key);
+  const actions: RepairAction[] = [];
+  if (fatalDiskFault(broker) === 'failed' || (hasFailed && (faults?.failedDirs.length ?? 0) > 0))
+    actions.push('healDisk');
+  if ((faults?.freeBytes ?? null) !== null) actions.push('freeDisk');
+  // A broker does not use a failed log directory again until it restarts.
+  if (hasFailed) actions.push('kill', 'start');
+  return actions.map((action) => [action, broker.host]);
+}
+
+/** Restores the links between the machines and to the controller, beginning with the machine that has lost the most. */
+function linkSteps(view: View, machines: readonly Machine[]): Step[] {
+  let links = view.links.filter(({ cut }) => cut !== 'no');
+  const linksWithout = ({ host }: Machine): typeof links => links.filter(({ a, b }) => a !== host && b !== host);
+  const steps: Step[] = [];
+  for (const machine of machines.toSorted((a, b) => linksWithout(a).length - linksWithout(b).length)) {
+    const isCutOff = 'brokerId' in machine && !reachesController({ ...view, links }, machine);
+    if (!isCutOff && !machines.some(({ host }) => isCut(links, host, machine.host))) continue;
+    steps.push(['rejoin', machine.host]);
+    links = linksWithout(machine);
+  }
+  return steps;
+}
+
+function costOf({ steps, stopping }: Repair): number {
+  return steps.flatMap(({ hosts }) => hosts).length + ACTIONS.length * stopping.length;
+}
+
+/** Returns the `count` items of the lowest cost, in their original order. */
+function cheapest<T>(items: readonly T[], count: number, cost: (item: T) => number): T[] {
+  const chosen = items.toSorted((a, b) => cost(a) - cost(b)).slice(0, count);
+  return items.filter((item) => chosen.includes(item));
+}

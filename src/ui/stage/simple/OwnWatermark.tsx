@@ -1,0 +1,42 @@
+import type { ReplicaView } from '../../../projection/view.ts';
+import { useStrings } from '../../context/playground-context.tsx';
+import { measure } from '../../interactions/measure.ts';
+import { clamp } from '../../layout/geometry.ts';
+import { levelOf, ownWindow, type TankWindow } from '../../layout/tank-window.ts';
+
+interface OwnWatermarkProps {
+  readonly replica: ReplicaView;
+  readonly window: TankWindow;
+  readonly width: number;
+  readonly height: number;
+}
+
+const LABEL_HEIGHT = 16;
+const FONT = { size: 11, bold: true } as const;
+
+/** Marks the high watermark that a replica's broker knows, which can be below the water. */
+export function OwnWatermark({ replica, window: shared, width, height }: OwnWatermarkProps) {
+  const text = useStrings().stage.simple.ownWatermark(replica.highWatermark);
+  const window = ownWindow(shared, replica);
+  const level = (levelOf(window, replica.highWatermark) - window.base) / window.rows;
+  const y = clamp(height * (1 - level), LABEL_HEIGHT / 2, height - LABEL_HEIGHT / 2);
+  const labelWidth = measure(text, FONT) + 10;
+  const x = width - labelWidth - 2;
+  return (
+    <g className="own-watermark" transform={`translate(0 ${y})`} pointerEvents="none">
+      {level > 0 ? <path d={`M0 0H${x}`} stroke="var(--ink)" strokeWidth={2} /> : null}
+      <rect
+        x={x}
+        y={-LABEL_HEIGHT / 2}
+        width={labelWidth}
+        height={LABEL_HEIGHT}
+        rx={4}
+        fill="var(--raised)"
+        stroke="var(--ink)"
+      />
+      <text x={x + 5} y={4} style={{ fill: 'var(--ink)', fontSize: FONT.size, fontWeight: 700 }}>
+        {text}
+      </text>
+    </g>
+  );
+}
