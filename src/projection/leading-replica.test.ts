@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { fixtureView } from '../testing/fixtures/fixture-view.ts';
 import type { BrokerView, ProcessView } from './view.ts';
-import { leadingReplica, offsetFallbackOf, consumerLagOf, type ReplicaRow } from './leading-replica.ts';
+import { leadingReplica, consumerLagOf, type ReplicaRow } from './leading-replica.ts';
 
 const BROKER = fixtureView('failover', 0).brokers[0] as BrokerView;
 const REPLICA = BROKER.replicas[0];
@@ -31,7 +31,6 @@ describe('the replica that represents a partition', () => {
     expect(leadingReplica([row(1, 'off', 13), row(2, 'running', 18)], { leader: 1, isr: [1] })?.highWatermark).toBe(13);
   });
 
-
   test('determines consumer lag by isolation level, even if the last fetch reported less', () => {
     const view = fixtureView('failover', 0);
     const [first] = view.partitions;
@@ -39,7 +38,8 @@ describe('the replica that represents a partition', () => {
     const replica = { ...REPLICA, key: first.key, highWatermark: 15, lastStableOffset: 14 };
     const running = { host: 'consumer-1', process: 'running', group: null } as const;
     const cluster = {
-      groups: [], commits: [],
+      groups: [],
+      commits: [],
       partitions: [{ ...first, leader: 1 }],
       brokers: [{ ...BROKER, brokerId: 1, process: 'running' as const, replicas: [replica] }],
     };

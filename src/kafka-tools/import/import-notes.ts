@@ -144,7 +144,7 @@ const TEXTS: { readonly [Type in ImportNote['type']]: (note: ImportNote & { read
   }),
   unread: (note) => ({
     en: `Line ${note.line} could not be parsed: ${note.text}`,
-    ko: `${note.line}번째 줄은 해석하지 못했습니다: ${note.text}`,
+    ko: `${note.line}행은 해석하지 못했습니다: ${note.text}`,
   }),
 };
 

@@ -128,11 +128,11 @@ function describeZnode(path: string, data: unknown): LocalizedText | null {
   if (data.leader === -1)
     return {
       en: `Partition ${key}: no leader, leader epoch ${epoch}, ISR ${listed(data.isr)}`,
-      ko: `파티션 ${key}: 리더 없음, 리더에포크 ${epoch}, ISR ${listed(data.isr)}`,
+      ko: `파티션 ${key}: 리더 없음, 리더 에포크 ${epoch}, ISR ${listed(data.isr)}`,
     };
   return {
     en: `Partition ${key}: leader is broker ${String(data.leader)}, leader epoch ${epoch}, ISR ${listed(data.isr)}`,
-    ko: `파티션 ${key}: 리더 브로커 ${String(data.leader)}, 리더에포크 ${epoch}, ISR ${listed(data.isr)}`,
+    ko: `파티션 ${key}: 리더 브로커 ${String(data.leader)}, 리더 에포크 ${epoch}, ISR ${listed(data.isr)}`,
   };
 }
 

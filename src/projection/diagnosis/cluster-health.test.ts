@@ -33,10 +33,19 @@ function cluster(provided: {
     ...provided.partition,
   };
   return {
-...VIEW,
+    ...VIEW,
     partitions: [partition, { ...partition, key: 'orders-1', partition: 1 }],
-    brokers: VIEW.brokers.map((broker) => ({ ...broker, process: provided.down?.[broker.brokerId] ?? 'running',
- replicas: ['orders-0', 'orders-1', 'orders-2'].map((key) => ({ ...(broker.replicas[0] as ReplicaView), key, role: broker.brokerId === 1 ? 'leader' : 'follower', isr: partition.isr, followers: partition.replicas.slice(1).map((brokerId) => ({ brokerId, logEndOffset: 0 })) })) })),
+    brokers: VIEW.brokers.map((broker) => ({
+      ...broker,
+      process: provided.down?.[broker.brokerId] ?? 'running',
+      replicas: ['orders-0', 'orders-1', 'orders-2'].map((key) => ({
+        ...(broker.replicas[0] as ReplicaView),
+        key,
+        role: broker.brokerId === 1 ? 'leader' : 'follower',
+        isr: partition.isr,
+        followers: partition.replicas.slice(1).map((brokerId) => ({ brokerId, logEndOffset: 0 })),
+      })),
+    })),
     topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': provided.minIsr ?? '2' } })),
     quorum: { ...VIEW.quorum, inQuorumCount: provided.servers ?? 3 },
     configs: VIEW.configs,

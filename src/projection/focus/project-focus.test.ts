@@ -13,12 +13,15 @@ import { CommitHistory } from '../commit-history.ts';
 function playing(scenario = defaultCluster) {
   const history = newClientsHistory();
   const player = newPlayer(scenario, {
-    onTrace: (record) => { recordClientTrace(history, record); commits.traced(record, world); },
+    onTrace: (record) => {
+      recordClientTrace(history, record);
+      commits.traced(record, world);
+    },
     sink: { packets: (packets) => recordClientPackets(history, player.world, packets) },
   });
   const { world } = player;
- const commits = new CommitHistory(world);
- const recorded = { clients: () => history, commits: commits.before(Infinity) };
+  const commits = new CommitHistory(world);
+  const recorded = { clients: () => history, commits: commits.before(Infinity) };
   const key = `${scenario.cluster.topics[0]?.topic}-0`;
   const send = (value: string | null, more = {}) =>
     issueCommandNow(player, {

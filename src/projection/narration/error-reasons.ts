@@ -13,7 +13,7 @@ const REASONS: Readonly<Record<string, { readonly en: string; readonly ko: strin
     en: 'acks=all timed out waiting for an in-sync replica',
     ko: 'acks=all인데 ISR의 복제본이 제때 받아 가지 않음',
   },
-  FENCED_LEADER_EPOCH: { en: 'the request’s leader epoch is stale', ko: '더 새로운 리더에포크가 시작됨' },
+  FENCED_LEADER_EPOCH: { en: 'the request’s leader epoch is stale', ko: '더 새로운 리더 에포크가 시작됨' },
   UNKNOWN_TOPIC_OR_PARTITION: { en: 'the broker has no metadata for that partition', ko: '그 파티션을 아직 모름' },
   OUT_OF_ORDER_SEQUENCE_NUMBER: { en: 'earlier records are missing', ko: '앞선 레코드가 빠져 있음' },
   MESSAGE_TOO_LARGE: { en: 'over the size limit', ko: '허용된 크기보다 큼' },

@@ -25,7 +25,7 @@ function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
   if (brokerId !== null) return `브로커 ${brokerId}`;
   if (controllerIdOf(servers, host) !== null) return `컨트롤러 ${controllerIdOf(servers, host)}`;
-  return quorumIdOf(servers, host) === null ? host : `ZooKeeper 서버 ${host}`;
+  return quorumIdOf(servers, host) === null ? host : `주키퍼 서버 ${host}`;
 }
 
 function leader(id: number): Span {
@@ -135,11 +135,11 @@ export const korean = (servers: Servers): Templates => ({
     koreanSentence`브로커 ${event.brokerId}(이)가 ${isKRaft(servers) ? '컨트롤러' : '주키퍼'}에 등록되었습니다(브로커 에포크 ${event.brokerEpoch}).`,
   ZooKeeperSessionLost: (event) =>
     event.state === 'expired'
-      ? koreanSentence`브로커 ${event.brokerId}(이)가 자기 ZooKeeper 세션이 ${span('out', '만료')}된 것을 알았습니다.`
+      ? koreanSentence`브로커 ${event.brokerId}(이)가 자기 주키퍼 세션이 ${span('out', '만료')}된 것을 알았습니다.`
       : koreanSentence`브로커 ${event.brokerId}(과)와 주키퍼의 연결이 ${span('out', '끊겼습니다')}. 다시 연결을 시도합니다.`,
   ZooKeeperSessionBack: (event) =>
     event.state === 'established'
-      ? koreanSentence`브로커 ${event.brokerId}(이)가 새 ZooKeeper 세션을 얻었습니다.`
+      ? koreanSentence`브로커 ${event.brokerId}(이)가 새 주키퍼 세션을 얻었습니다.`
       : koreanSentence`브로커 ${event.brokerId}(이)가 같은 세션으로 주키퍼에 다시 연결되었습니다.`,
   ControlledShutdownStarted: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 멈추기 전에 리더를 옮겨 달라고 컨트롤러에 요청합니다.`,
@@ -212,7 +212,7 @@ export const korean = (servers: Servers): Templates => ({
   ControllerResigned: (event) =>
     koreanSentence`브로커 ${event.brokerId}(은)는 이제 컨트롤러가 아닙니다(에포크 ${event.controllerEpoch}).`,
   BrokerFailureHandled: (event) =>
-    koreanSentence`컨트롤러가 ${brokers(event.brokerIds)}의 ZooKeeper 등록이 ${span('out', '사라진')} 것을 감지하고 장애 처리를 시작합니다.`,
+    koreanSentence`컨트롤러가 ${brokers(event.brokerIds)}의 주키퍼 등록이 ${span('out', '사라진')} 것을 감지하고 장애 처리를 시작합니다.`,
   BrokerStartupHandled: (event) =>
     koreanSentence`컨트롤러가 ${brokers(event.brokerIds)}(을)를 발견하고 맡을 복제본을 알려 줍니다.`,
   LogDirFailureHandled: (event) =>
@@ -252,9 +252,9 @@ export const korean = (servers: Servers): Templates => ({
   ReassignmentCompleted: (event) =>
     koreanSentence`${partitionName(event)}의 이동이 끝났습니다. 복제본은 ${span('isr', idList(event.replicas, '없음'))}입니다.`,
 
-  ZooKeeperLooking: (event) => koreanSentence`zk${event.server}(이)가 ${event.round}번째 라운드에서 리더를 찾습니다.`,
+  ZooKeeperLooking: (event) => koreanSentence`zk${event.server}(이)가 ${event.round}라운드에서 리더를 찾습니다.`,
   ZooKeeperVoted: (event) =>
-    koreanSentence`zk${event.server}(이)가 ${event.round}번째 라운드에서 zk${event.forServer}에 투표합니다.`,
+    koreanSentence`zk${event.server}(이)가 ${event.round}라운드에서 zk${event.forServer}에 투표합니다.`,
   ZooKeeperLeaderEstablished: (event) =>
     event.epoch === 0
       ? koreanSentence`${span('control', `zk${event.server}`)}(이)가 혼자 서비스합니다. 데이터를 나눠 가진 다른 서버는 없습니다.`
@@ -267,10 +267,10 @@ export const korean = (servers: Servers): Templates => ({
     koreanSentence`zk${event.server}의 디스크가 ${span('out', '쓰기를 거부합니다')}(${event.error}). 디스크가 다시 쓰기를 받을 때까지 이 서버는 아무에게도 답하지 않습니다. 나머지는 과반수인 동안 계속합니다.`,
   ZooKeeperTransactionApplied: (event) =>
     koreanSentence`zk${event.server}(이)가 ${event.kind}${event.path === null ? '' : ` ${event.path}`}(을)를 적용합니다.`,
-  ZooKeeperSessionCreated: (event) => koreanSentence`타임아웃이 ${event.timeoutMs}ms인 ZooKeeper 세션이 시작됩니다.`,
+  ZooKeeperSessionCreated: (event) => koreanSentence`타임아웃이 ${event.timeoutMs}ms인 주키퍼 세션이 시작됩니다.`,
   ZooKeeperSessionExpiring: () => koreanSentence`주키퍼가 하트비트가 끊긴 세션을 ${span('out', '만료')}시킵니다.`,
   ZooKeeperSessionClosed: (event) =>
-    koreanSentence`${registeredBroker(event) === null ? '' : `브로커 ${registeredBroker(event)}의 `}ZooKeeper 세션이 ${event.expired ? span('out', '만료되었습니다') : '닫혔습니다'}.${event.ephemerals.length === 0 ? '' : ` 함께 사라진 노드: ${event.ephemerals.join(', ')}.`}`,
+    koreanSentence`${registeredBroker(event) === null ? '' : `브로커 ${registeredBroker(event)}의 `}주키퍼 세션이 ${event.expired ? span('out', '만료되었습니다') : '닫혔습니다'}.${event.ephemerals.length === 0 ? '' : ` 함께 사라진 노드: ${event.ephemerals.join(', ')}.`}`,
 
   ...producersInKorean,
   ...consumersInKorean,

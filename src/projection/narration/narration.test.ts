@@ -171,7 +171,7 @@ describe('event importance and markers', () => {
       /^The ZooKeeper session of broker 1 expired/,
     );
     expect(plainText(narrate(servers, 'ko', { host: 'zk1', event: registered }))).toMatch(
-      /^브로커 1의 ZooKeeper 세션이 만료/,
+      /^브로커 1의 주키퍼 세션이 만료/,
     );
     expect(markerOf(servers, 'en', { host: 'zk1', event: registered })?.label).toBe('Broker 1 session expired');
   });

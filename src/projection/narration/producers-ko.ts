@@ -31,7 +31,7 @@ export const producersInKorean = {
   RecordsFailed: (event) =>
     koreanSentence`${event.client}(이)가 ${partitionName(event)}에 보낼 레코드 ${event.recordCount}개를 포기했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko')}.`,
   ProduceRetried: (event) =>
-    koreanSentence`${event.client}(이)가 ${event.error} 때문에 ${partitionName(event)}에 다시 보냅니다(${event.attempt}번째 시도).`,
+    koreanSentence`${event.client}(이)가 ${event.error} 때문에 ${partitionName(event)}에 다시 보냅니다(${event.attempt}차 시도).`,
   ProducerReplaced: (event) =>
     koreanSentence`${event.client}(이)가 프로듀서를 닫고 새로 만들었습니다. 프로듀서 설정은 만들 때 정해지고 나중에 바꿀 수 없습니다.`,
   BatchSplit: (event) =>

@@ -81,7 +81,7 @@ describe('an unclean election', () => {
       'in an unclean election. Broker 2 had not replicated offsets 9–17, and was not in the ISR.',
     );
     expect(answerText(explanation, 'ko')).toContain(
-      '언클린 선출했습니다(리더에포크 3). 브로커 2에는 오프셋 9–17의 레코드가 없었고, ISR에도 들어 있지 않았습니다.',
+      '언클린 선출했습니다(리더 에포크 3). 브로커 2에는 오프셋 9–17의 레코드가 없었고, ISR에도 들어 있지 않았습니다.',
     );
   });
 });

@@ -81,7 +81,7 @@ test.each([{}, { isrWriter: 'leader' }] as const)(
     expect(plainText(formatSubject(servers, 'en', explanation.subject))).toMatch(
       /^Broker 1’s ISR change for orders-0 was rejected/,
     );
-    expect(sentencesOf(explanation, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더에포크로 요청했습니다.');
+    expect(sentencesOf(explanation, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더 에포크로 요청했습니다.');
   },
 );
 
@@ -168,7 +168,7 @@ describe('leader election after the leader is killed', () => {
     ]);
     expect(sentencesOf(explanation).at(-1)).toBe('Broker 1 was killed (SIGKILL).');
     expect(sentencesOf(explanation, 'ko')[2]).toBe(
-      '새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 리더에포크 1을 썼습니다.',
+      '새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 리더 에포크 1을 썼습니다.',
     );
     const { subject } = run.askEvent('LeaderElected', { leader: -1 });
     expect(plainText(formatSubject(servers, 'en', subject))).toContain(

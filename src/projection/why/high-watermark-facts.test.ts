@@ -32,7 +32,7 @@ describe('high watermark facts', () => {
       'Broker 3 has not fetched from broker 2 in leader epoch 4 yet.',
     ]);
     expect(notableEvents(VIEW, PARTITION, 'ko')[1]).toBe(
-      '브로커 3은 리더에포크 4에서 아직 브로커 2에 Fetch 요청을 보내지 않았습니다.',
+      '브로커 3은 리더 에포크 4에서 아직 브로커 2에 Fetch 요청을 보내지 않았습니다.',
     );
   });
 

@@ -22,7 +22,7 @@ export const highWatermarkKorean: HighWatermarkTemplates = {
     lowestLogEnd: (fact) =>
       koreanSentence`하이워터마크는 리더가 아는 ISR ${isr(fact.isr)}의 로그 끝 오프셋 가운데 가장 작은 ${watermarkSpan(fact.offset)}입니다.`,
     notFetched: (fact) =>
-      koreanSentence`브로커 ${fact.brokerId}(은)는 리더에포크 ${fact.leaderEpoch}에서 아직 ${leader(fact.leader)}에 Fetch 요청을 보내지 않았습니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 리더 에포크 ${fact.leaderEpoch}에서 아직 ${leader(fact.leader)}에 Fetch 요청을 보내지 않았습니다.`,
     fetchedUpTo: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 마지막으로 오프셋 ${fact.offset}(을)를 요청했고, 리더의 로그는 ${fact.logEndOffset}에서 끝납니다.`,
     allCaughtUp: (fact) =>
@@ -36,7 +36,7 @@ export const highWatermarkKorean: HighWatermarkTemplates = {
     leaderDown: (fact) => koreanSentence`클러스터는 ${leader(fact.leader)}(을)를 리더로 여기지만 응답이 없습니다.`,
     justCreated: () => koreanSentence`막 만들어지는 중이라, 컨트롤러가 첫 리더를 아직 고르지 않았습니다.`,
     leaderNotNotified: (fact) =>
-      koreanSentence`${leader(fact.leader)}(이)가 리더에포크 ${fact.leaderEpoch}의 리더로 뽑혔지만, 아직 통보를 받지 못했습니다.`,
+      koreanSentence`${leader(fact.leader)}(이)가 리더 에포크 ${fact.leaderEpoch}의 리더로 뽑혔지만, 아직 통보를 받지 못했습니다.`,
     logOffline: (fact) => koreanSentence`${leader(fact.leader)}(이)가 리더이지만, 로그가 든 디렉터리가 고장 났습니다.`,
     electing: () => koreanSentence`선출할 수 있는 복제본이 실행 중이지만, 컨트롤러가 아직 리더로 뽑지 않았습니다.`,
     emptyIsr: ({ elr, lastKnownElr }) =>

@@ -9,7 +9,7 @@ const ELECTION_US = 20_000_000;
 /** Names the votes that elected a KRaft controller, and explains the epochs that passed without one. */
 export function voteSteps(context: ExplanationContext, won: RecordOf<'ControllerActivated'>): readonly WhyStep[] {
   const { nodeId } = won.event;
- const epoch: number = won.event.controllerEpoch;
+  const epoch: number = won.event.controllerEpoch;
   const { atUs } = won.id;
   const records: TraceRecord[] = [];
   context.replay(Math.max(0, atUs - ELECTION_US), atUs, { trace: (record) => void records.push(record) });

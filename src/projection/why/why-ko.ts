@@ -59,7 +59,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
   subjects: {
     highWatermarkAt: highWatermarkKorean.highWatermarkAt,
     leads: ({ key, leader: id, leaderEpoch }) =>
-      koreanSentence`왜 ${leader(id)}(이)가 ${span('leader', `리더에포크 ${leaderEpoch}`)}에서 ${key}의 리더인가요?`,
+      koreanSentence`왜 ${leader(id)}(이)가 ${span('leader', `리더 에포크 ${leaderEpoch}`)}에서 ${key}의 리더인가요?`,
     hasNoLeader: ({ key }) => koreanSentence`${key}에 왜 리더가 없나요?`,
     inIsr: ({ key, brokerId }) => koreanSentence`브로커 ${brokerId}(은)는 왜 ${key}의 ISR에 있나요?`,
     outOfIsr: ({ key, brokerId }) =>
@@ -118,7 +118,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       koreanSentence`ISR에서 브로커 ${fact.brokerId}(이)가 마지막으로 오프셋 ${fact.offset}(을)를 복제했습니다.`,
     outOfDate: (fact) => koreanSentence`${sender(fact.from)}(은)는 리더에 대한 오래된 메타데이터로 요청했습니다.`,
     ahead: (fact) =>
-      koreanSentence`${sender(fact.from)}(은)는 브로커 ${fact.brokerId}(이)가 아직 받지 못한 새 리더에포크로 요청했습니다.`,
+      koreanSentence`${sender(fact.from)}(은)는 브로커 ${fact.brokerId}(이)가 아직 받지 못한 새 리더 에포크로 요청했습니다.`,
     timedOut: () => koreanSentence`레코드가 커밋되기 전에 요청의 제한 시간이 지났습니다(acks=all).`,
     sequenceGap: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 ${fact.client}의 배치를 순서대로만 받는데, 앞선 배치가 로그에 없었습니다.`,
@@ -143,7 +143,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     outOfRange: (fact) =>
       koreanSentence`${sender(fact.from)}(은)는 오프셋 ${fact.offset}(을)를 요청했지만, 브로커 ${fact.brokerId}의 로그는 ${fact.bound}에서 ${fact.offset > fact.bound ? '끝났습니다' : '시작했습니다'}.`,
     removedFirst: (fact) =>
-      koreanSentence`새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 리더에포크 ${fact.leaderEpoch}(을)를 썼습니다.`,
+      koreanSentence`새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 리더 에포크 ${fact.leaderEpoch}(을)를 썼습니다.`,
     oldController: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(이)가 컨트롤러 에포크 ${fact.controllerEpoch}(으)로 보낸 요청입니다.`,
     newerController: (fact) =>
@@ -153,7 +153,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     registeredAgain: (fact) =>
       koreanSentence`브로커 ${fact.brokerId}(은)는 그사이 주키퍼에 다시 등록해 브로커 에포크 ${fact.brokerEpoch}(을)를 받았습니다.`,
     oldLeader: (fact) =>
-      koreanSentence`브로커 ${fact.brokerId}(은)는 이미 끝난 ${fact.key}의 리더에포크로 요청했습니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 이미 끝난 ${fact.key}의 리더 에포크로 요청했습니다.`,
     ineligible: (fact) =>
       koreanSentence`컨트롤러가 보기에 브로커 ${fact.brokerId}(은)는 ${fact.isStopping ? '종료하는 중이었고' : isKRaft(servers) ? '펜싱되어 있었고' : '등록되어 있지 않았고'}, 그런 브로커가 든 ISR은 받아 주지 않습니다.`,
     oldProducer: (fact) =>
@@ -198,7 +198,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     epochEnded: (fact) =>
       koreanSentence`리더인 ${leader(fact.leader)}의 로그에는 오프셋 ${fact.offset}부터 이 레코드들이 없습니다.`,
     truncatesToHighWatermark: () =>
-      koreanSentence`리더에포크가 없으면 팔로워는 리더에게 무엇이 있든 자기 하이워터마크 위를 모두 잘라 냅니다.`,
+      koreanSentence`리더 에포크가 없으면 팔로워는 리더에게 무엇이 있든 자기 하이워터마크 위를 모두 잘라 냅니다.`,
     votes: ({ nodeId, epoch, voters, voterCount }) =>
       koreanSentence`컨트롤러 ${nodeId}(이)가 쿼럼 에포크 ${epoch}에서 ${voterCount}표 중 ${voters.length}표를 얻었습니다(${voters.map((id) => (id === nodeId ? '자신' : `컨트롤러 ${id}`)).join(', ')}).`,
     skippedEpochs: ({ first, last, candidates }) =>
@@ -274,7 +274,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     LeaderElected: (event) =>
       event.leader < 0
         ? koreanSentence`컨트롤러가 ${partitionName(event)}의 리더 자리를 비웠고, ISR은 ${event.isr.length === 0 ? '빈 상태' : isr(event.isr)}입니다.`
-        : koreanSentence`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 ${ELECTION_KINDS[event.strategy] ?? '선출'}했습니다(리더에포크 ${event.leaderEpoch}).`,
+        : koreanSentence`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 ${ELECTION_KINDS[event.strategy] ?? '선출'}했습니다(리더 에포크 ${event.leaderEpoch}).`,
     IsrChanged: (event) => {
       const { removed, added } = isrChange(event);
       if (removed.length > 0)
@@ -288,11 +288,11 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
         ? koreanSentence`브로커 ${idList(event.replicas, '?')}(이)가 따라잡아, ${leader(event.brokerId)}(이)가 ISR에 넣어 달라고 했습니다.`
         : koreanSentence`${leader(event.brokerId)}(이)가 브로커 ${idList(event.replicas, '?')}(을)를 ISR에서 빼 달라고 했습니다.`,
     BecameLeader: (event) =>
-      koreanSentence`${leader(event.brokerId)}(이)가 리더에포크 ${event.leaderEpoch}의 리더가 되었습니다.`,
+      koreanSentence`${leader(event.brokerId)}(이)가 리더 에포크 ${event.leaderEpoch}의 리더가 되었습니다.`,
     BecameFollower: (event) =>
       koreanSentence`브로커 ${event.brokerId}(은)는 ${leader(event.leader)}의 팔로워가 되었습니다.`,
     LeaderEpochRaised: (event) =>
-      koreanSentence`${partitionName(event)}(이)가 같은 리더로 리더에포크 ${event.leaderEpoch}(을)를 시작했습니다.`,
+      koreanSentence`${partitionName(event)}(이)가 같은 리더로 리더 에포크 ${event.leaderEpoch}(을)를 시작했습니다.`,
     ReassignmentStarted: (event) =>
       koreanSentence`${partitionName(event)} 재할당이 시작되었습니다${event.adding.length === 0 ? '' : `(들어옴: ${brokers(event.adding)})`}${event.removing.length === 0 ? '' : `(나감: ${brokers(event.removing)})`}.`,
     LogDirFailed: (event) =>

@@ -157,7 +157,7 @@ describe('after the leader is killed', () => {
       'Broker 1 was killed (SIGKILL).',
     ]);
     expect(sentencesOf(explanation, 'ko')).toEqual([
-      '컨트롤러가 브로커 2를 orders-0의 리더로 선출했습니다(리더에포크 1).',
+      '컨트롤러가 브로커 2를 orders-0의 리더로 선출했습니다(리더 에포크 1).',
       '컨트롤러인 브로커 3이 브로커 1의 이탈을 감지했습니다.',
       '주키퍼가 6초 동안 브로커 1의 하트비트를 받지 못해 세션을 만료시켰습니다.',
       '브로커 1이 강제 종료되었습니다(SIGKILL).',

@@ -20,7 +20,7 @@ export const beforeLeaderEpochs: Scenario = builtIn(
   () => ({
     format: 1,
     name: 'before-leader-epochs',
-    title: { en: 'Before leader epochs', ko: '리더에포크 도입 이전' },
+    title: { en: 'Before leader epochs', ko: '리더 에포크 도입 이전' },
     seed: 3,
     cluster: threeBrokers({
       features: { truncation: 'highWatermark', fencesLeaderEpochs: false, holdsBelowMinIsr: false },
@@ -74,7 +74,7 @@ export const beforeLeaderEpochs: Scenario = builtIn(
           atMs: 0,
           text: {
             en: 'This cluster behaves like Kafka 0.10, before leader epochs. Two records are sent with acks=all, and all three brokers store both.',
-            ko: '이 클러스터는 리더에포크가 도입되기 전인 Kafka 0.10처럼 동작합니다. 레코드 2개를 acks=all로 보내고, 브로커 3대가 모두 저장합니다.',
+            ko: '이 클러스터는 리더 에포크가 도입되기 전인 Kafka 0.10처럼 동작합니다. 레코드 2개를 acks=all로 보내고, 브로커 3대가 모두 저장합니다.',
           },
         },
         {
@@ -103,7 +103,7 @@ export const beforeLeaderEpochs: Scenario = builtIn(
           at: { after: 'restart', when: "count('LogTruncated') == 2" },
           text: {
             en: 'Brokers 1 and 3 return and truncate “m2” too. Since Kafka 0.11 (KIP-101), followers compare leader epochs and truncate only what diverges, so the same failures lose nothing.',
-            ko: '브로커 1과 브로커 3도 돌아와 “m2”를 잘라냅니다. Kafka 0.11(KIP-101)부터는 팔로워가 리더에포크를 비교해 불일치하는 부분만 잘라내므로, 같은 장애에도 유실이 없습니다.',
+            ko: '브로커 1과 브로커 3도 돌아와 “m2”를 잘라냅니다. Kafka 0.11(KIP-101)부터는 팔로워가 리더 에포크를 비교해 불일치하는 부분만 잘라내므로, 같은 장애에도 유실이 없습니다.',
           },
         },
       ],

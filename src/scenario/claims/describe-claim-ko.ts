@@ -29,7 +29,7 @@ export function claimInKorean(claim: Claim): string {
   const at = `${seconds(claim.atMs)}에`;
   switch (claim.type) {
     case 'leader': {
-      const epoch = claim.leaderEpoch === undefined ? '' : `(리더에포크 ${claim.leaderEpoch})`;
+      const epoch = claim.leaderEpoch === undefined ? '' : `(리더 에포크 ${claim.leaderEpoch})`;
       return claim.leader < 0
         ? `${at} ${keyOf(claim)}의 리더는 없습니다${epoch}.`
         : `${at} ${keyOf(claim)}의 리더는 브로커 ${claim.leader}입니다${epoch}.`;
@@ -40,7 +40,7 @@ export function claimInKorean(claim: Claim): string {
       const fields = [
         claim.role === undefined ? '' : `역할 ${claim.role}`,
         claim.leader === undefined ? '' : `리더 ${claim.leader}`,
-        claim.leaderEpoch === undefined ? '' : `리더에포크 ${claim.leaderEpoch}`,
+        claim.leaderEpoch === undefined ? '' : `리더 에포크 ${claim.leaderEpoch}`,
         claim.highWatermark === undefined ? '' : `하이워터마크 ${claim.highWatermark}`,
         claim.logEndOffset === undefined ? '' : `로그 끝 오프셋 ${claim.logEndOffset}`,
       ];

@@ -49,8 +49,8 @@ export function noPartition(claim: { readonly topic: string; readonly partition:
 function leaderText(leader: number | null, leaderEpoch: number): Bilingual {
   if (leader === null) return bilingual('no leader has been elected yet', '아직 리더가 선출되지 않았습니다');
   return leader < 0
-    ? bilingual(`no leader, leader epoch ${leaderEpoch}`, `리더 없음, 리더에포크 ${leaderEpoch}`)
-    : bilingual(`leader ${leader}, leader epoch ${leaderEpoch}`, `리더 ${leader}, 리더에포크 ${leaderEpoch}`);
+    ? bilingual(`no leader, leader epoch ${leaderEpoch}`, `리더 없음, 리더 에포크 ${leaderEpoch}`)
+    : bilingual(`leader ${leader}, leader epoch ${leaderEpoch}`, `리더 ${leader}, 리더 에포크 ${leaderEpoch}`);
 }
 
 function noReplica(claim: {

@@ -62,16 +62,17 @@ export class LearnerSession {
 
   publish(): void {
     const { seekUs, line } = this.shown;
- const time = `${seekUs === null} ${line.world.commands.length} ${line.world.commands.at(-1)?.atUs}`;
- if (time !== this.publishedTime) this.listener?.time({
-      ...INITIAL_TIME_STATUS,
-      standing: seekUs === null ? 'live' : 'history',
-      headUs: line.world.nowUs,
-      userCommands: line.world.commands
-        .filter(({ atUs }) => atUs >= this.openedUs)
-        .map(({ atUs, command }) => ({ atUs, type: command.type })),
-    });
-this.publishedTime = time;
+    const time = `${seekUs === null} ${line.world.commands.length} ${line.world.commands.at(-1)?.atUs}`;
+    if (time !== this.publishedTime)
+      this.listener?.time({
+        ...INITIAL_TIME_STATUS,
+        standing: seekUs === null ? 'live' : 'history',
+        headUs: line.world.nowUs,
+        userCommands: line.world.commands
+          .filter(({ atUs }) => atUs >= this.openedUs)
+          .map(({ atUs, command }) => ({ atUs, type: command.type })),
+      });
+    this.publishedTime = time;
     this.listener?.view(this.differ.next(this.shown.project()));
     this.publishFocus();
   }

@@ -54,7 +54,11 @@ export function visitOf(seed: number): Visit {
     cluster: pick(prng, ['default', ...CLUSTER_NAMES]),
     mode: seed % 2 === 1 ? 'kraft' : 'zookeeper',
     level: oneIn(prng, 5) ? 'detailed' : 'simple',
-    steps: [...steps, ...(oneIn(prng, 2) ? [{ action: 'read Korean', waitMs: 0 }] : []), { action: 'follow advice', waitMs: 0 }],
+    steps: [
+      ...steps,
+      ...(oneIn(prng, 2) ? [{ action: 'read Korean', waitMs: 0 }] : []),
+      { action: 'follow advice', waitMs: 0 },
+    ],
   };
 }
 
@@ -91,7 +95,7 @@ class Learner {
 
   async take(step: Step): Promise<void> {
     const isReading = step.action === 'follow advice' || step.action === 'read Korean';
- const offered = isReading ? [] : offeredActions(this.page, this.screen);
+    const offered = isReading ? [] : offeredActions(this.page, this.screen);
     const id = step.action ?? chooseAction(offered, createPrng(step.seed ?? 0, 'action'));
     this.taken.push({ ...step, action: id });
     const action = offered.find((one) => one.id === id);

@@ -159,7 +159,7 @@ export const CARD_STATEMENTS: readonly Statement<Subject & { readonly id: number
   [/\|under min ISR\|/g, ({ oracle, key }) => !oracle.acceptsWrites(key)],
   [/\|in sync\|/g, ({ oracle, partition, id }) => partition.isr.includes(id) && oracle.status(id) === 'running'],
   [/\|out of sync\|/g, ({ partition, id }) => !partition.isr.includes(id)],
-  [/\|leader: broker (\d+)\|/g, ({ partition }, leader) => partition.leader === +leader],
+  [/\|leader: broker (\d+)\|(?!stale|actual)/g, ({ partition }, leader) => partition.leader === +leader],
   [/\|link to leader cut\|/g, ({ oracle, partition, id }) => oracle.isCut(id, partition.leader ?? -1)],
   [/\|(killed|paused)\b/g, ({ oracle, id }, status) => oracle.status(id) === status],
   [/\|fenced\|/g, ({ oracle, id }) => !oracle.image.liveBrokers.includes(id)],

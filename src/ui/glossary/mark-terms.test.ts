@@ -26,8 +26,8 @@ describe('marking terms', () => {
       'controller epoch: controllerEpoch',
       'min.insync.replicas=2: minIsr',
     ]);
-    expect(marked('ko', '리더에포크와 컨슈머 그룹은 다릅니다.')).toEqual([
-      '리더에포크: leaderEpoch',
+    expect(marked('ko', '리더 에포크와 컨슈머 그룹은 다릅니다.')).toEqual([
+      '리더 에포크: leaderEpoch',
       '컨슈머 그룹: consumerGroup',
     ]);
   });

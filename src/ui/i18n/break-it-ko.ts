@@ -8,13 +8,13 @@ const ELR_LIMIT = '비정상 종료는 (최소 ISR − 1)번까지 허용되며,
 
 /** Korean strings for "Try to break it". */
 export const breakItKo: BreakItStrings = {
-  intro: '보장이 깨질 때까지 클러스터에 무작위 장애 시나리오를 실행합니다.',
+  intro: '보장이 깨질 때까지 클러스터에 무작위 장애 스케줄을 실행합니다.',
   guarantee: '보장',
   guarantees: {
     'no-loss': 'ack를 받은 레코드는 유실되지 않는다',
     'no-duplicates': '레코드가 두 번 기록되지 않는다',
     ordered: '레코드의 순서가 유지된다',
-    'no-divergence': '복제본이 불일치하지 않는다',
+    'no-divergence': '복제본은 항상 일치한다',
   },
   faultsLabel: '허용할 장애',
   faults: {
@@ -30,7 +30,7 @@ export const breakItKo: BreakItStrings = {
   again: '다시 탐색',
   phases: {
     booting: '클러스터 시작 중…',
-    searching: '장애 시나리오 실행 중…',
+    searching: '장애 스케줄 실행 중…',
     shrinking: '단계를 줄이는 중…',
     fixing: '설정 변경 검증 중…',
     done: '탐색 완료',
@@ -39,7 +39,7 @@ export const breakItKo: BreakItStrings = {
   number,
   tried: (all) => `${number(all)}개 중 실행한 수`,
   perSecond: '초당 실행 수',
-  firstFailure: (seed) => `첫 위반: ${number(seed)}번째 시나리오`,
+  firstFailure: (seed) => `첫 위반: 스케줄 ${number(seed)}`,
   questions: {
     'no-loss': '이 설정에서 데이터가 유실될 수 있을까요?',
     'no-duplicates': '이 설정에서 레코드가 두 번 기록될 수 있을까요?',
@@ -56,7 +56,7 @@ export const breakItKo: BreakItStrings = {
       `탐색하지 않음: 장애가 없어도 프로듀서가 ack를 받지 못하는 토픽 ${topics.length}개(${topics.join(', ')}).`,
   },
   howTo:
-    '보장과 허용할 장애를 고르고 탐색을 시작하세요. 보장을 위반하는 첫 시나리오를 몇 단계로 줄여 여기에 보여 줍니다.',
+    '보장과 허용할 장애를 고르고 탐색을 시작하세요. 보장을 위반하는 첫 스케줄을 몇 단계로 줄여 여기에 보여 줍니다.',
   cluster: (title, brokers, mode) => `${title} · 브로커 ${brokers}대 · ${mode}`,
   served:
     '실행 중인 클러스터의 브로커와 토픽을 본뜬 시뮬레이션에서 탐색하므로 그 클러스터에는 영향이 없습니다. 실제 클라이언트 대신 카프카 기본 설정(acks=all)의 프로듀서가 레코드를 씁니다.',
@@ -64,8 +64,8 @@ export const breakItKo: BreakItStrings = {
   openChanged: '이 클러스터 열기',
   undoChanges: '변경 취소',
   noViolation: '위반을 찾지 못함',
-  held: (count) => `장애 시나리오 ${number(count)}개에서 보장이 지켜졌습니다`,
-  notAProof: '이것은 증명이 아닙니다. 다른 시나리오나 허용하지 않은 장애에서는 깨질 수 있습니다.',
+  held: (count) => `장애 스케줄 ${number(count)}개에서 보장이 지켜졌습니다`,
+  notAProof: '이것은 증명이 아닙니다. 다른 스케줄이나 허용하지 않은 장애에서는 깨질 수 있습니다.',
   failed: '탐색을 실행할 수 없습니다',
   errors: {
     'no-topic': '이 클러스터에는 레코드를 쓸 토픽이 없습니다. 토픽을 추가한 뒤 다시 탐색하세요.',
@@ -78,11 +78,11 @@ export const breakItKo: BreakItStrings = {
   engineBug: '엔진 버그',
   engineBugNote: '카프카에서는 일어날 수 없는 일이므로 Highwater의 버그입니다. 링크와 함께 알려 주세요.',
   headlines: {
-    neverArrived: (count) => `${steps(count)} 레코드가 오류 없이 유실됩니다`,
-    'no-loss': (count) => `${steps(count)} ack를 받은 레코드가 유실됩니다`,
-    'no-duplicates': (count) => `${steps(count)} 레코드가 두 번 기록됩니다`,
-    ordered: (count) => `${steps(count)} 레코드의 순서가 바뀝니다`,
-    'no-divergence': (count) => `${steps(count)} 복제본이 불일치합니다`,
+    neverArrived: (count) => `레코드가 ${steps(count)} 오류 없이 유실됩니다`,
+    'no-loss': (count) => `ack를 받은 레코드가 ${steps(count)} 유실됩니다`,
+    'no-duplicates': (count) => `레코드가 ${steps(count)} 두 번 기록됩니다`,
+    ordered: (count) => `레코드의 순서가 ${steps(count)} 바뀝니다`,
+    'no-divergence': (count) => `복제본이 ${steps(count)} 불일치합니다`,
   },
   shrunkFrom: (count) => `${count}단계에서 줄임`,
   settings: (brokers, replicationFactor, minIsr) =>
@@ -145,7 +145,7 @@ export const breakItKo: BreakItStrings = {
   },
   fix: () => '이렇게 바꾸면 막을 수 있었습니다',
   verified:
-    '같은 단계를 다시 실행하니 보장이 지켜졌고 레코드도 ack를 받았습니다. 다른 시나리오도 확인하려면 다시 탐색하세요.',
+    '같은 단계를 다시 실행하니 보장이 지켜졌고 레코드도 ack를 받았습니다. 다른 스케줄도 확인하려면 다시 탐색하세요.',
   noFix: 'Highwater가 시도하는 설정 변경으로는 이 반례를 막지 못했습니다.',
   retry: '이 설정으로 다시 탐색',
   changeTo: '변경 후',
@@ -168,7 +168,7 @@ export const breakItKo: BreakItStrings = {
     'replication.factor': '레코드를 더 많은 브로커에 저장합니다. 대신 디스크 공간과 네트워크 트래픽이 늘어납니다.',
     'flush.messages':
       '레코드를 기록할 때마다 디스크에 플러시하므로 전원이 꺼져도 남습니다. 대신 처리량이 크게 떨어집니다.',
-    truncation: '현재의 카프카처럼 팔로워가 리더에포크로 리더와 로그가 불일치하는 지점을 찾습니다.',
+    truncation: '현재의 카프카처럼 팔로워가 리더 에포크로 리더와 로그가 불일치하는 지점을 찾습니다.',
     mode: `Kafka 4.4는 ELR(KIP-966)을 추적하므로, 비정상 종료된 복제본보다 커밋된 레코드를 모두 가진 복제본을 먼저 선출합니다. ${ELR_LIMIT}`,
     eligibleLeaderReplicas: `ELR(KIP-966)을 쓰면 컨트롤러가 비정상 종료된 복제본보다 커밋된 레코드를 모두 가진 복제본을 먼저 선출합니다. ${ELR_LIMIT}`,
   },

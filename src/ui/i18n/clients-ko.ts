@@ -202,7 +202,7 @@ export const clientsKo: PanelStrings['clients'] = {
     classic:
       '멤버 하나가 모두의 몫을 정합니다(클래식 프로토콜). 컨슈머 프로토콜(KIP-848)에서는 코디네이터가 정하고, 그룹은 계속 읽습니다.',
     consumer:
-      '코디네이터가 정하고, 멤버는 각자 자기 몫으로 옮겨 갑니다(KIP-848). Kafka 3.9에서는 KRaft에서만 되며, ZooKeeper 모드에서는 쓸 수 없습니다.',
+      '코디네이터가 정하고, 멤버는 각자 자기 몫으로 옮겨 갑니다(KIP-848). Kafka 3.9에서는 KRaft에서만 되며, 주키퍼 모드에서는 쓸 수 없습니다.',
   },
   playOtherProtocol: {
     classic: '코디네이터가 할당하는 방식으로 다시 실행',

@@ -39,7 +39,7 @@ export const flowKo: Dictionary['flow'] = {
     produce: (count) => `Produce ${count}개`,
     fetch: (count) => `Fetch ${count}개`,
     control: (count) => `컨트롤러 ${count}개`,
-    zk: (count) => `ZooKeeper ${count}개`,
+    zk: (count) => `주키퍼 ${count}개`,
     pulse: (count) => `핑 ${count}개`,
     lost: (count) => `유실 ${count}개`,
   },

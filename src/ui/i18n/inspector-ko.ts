@@ -17,7 +17,7 @@ export const panelKo: Dictionary['panel'] = {
     metadata: '메타데이터',
   },
   leader: '리더',
-  epoch: '리더에포크',
+  epoch: '리더 에포크',
   isr: 'ISR',
   highWatermarkAndEnd: 'HW / LEO',
   unavailable: '사용 불가: 마지막 HW',
@@ -62,7 +62,7 @@ export const panelsKo: Dictionary['panels'] = {
 export const chartsKo: Dictionary['charts'] = {
   hint: '선택한 머신과 파티션이 카프카의 상태 머신에서 지금 어디에 있는지 보여 줍니다.',
   process: (name) => `${name}의 프로세스`,
-  session: (name) => `${name}의 ZooKeeper 세션`,
+  session: (name) => `${name}의 주키퍼 세션`,
   member: (name) => `그룹 멤버로서의 ${name}`,
   group: (id) => `${id} 그룹`,
   partition: (key) => `${key} 파티션`,
@@ -76,7 +76,7 @@ export const chartsKo: Dictionary['charts'] = {
 export const detailsKo: Dictionary['details'] = {
   process: '프로세스',
   since: '시작 시각',
-  session: 'ZooKeeper 세션',
+  session: '주키퍼 세션',
   controller: '컨트롤러로 동작 중',
   yes: '예',
   no: '아니요',

@@ -2,7 +2,7 @@ import type { invariantsEn } from './invariants-en.ts';
 
 /** A one-sentence Korean description of each invariant. */
 export const invariantsKo: typeof invariantsEn = {
-  'one-leader-an-epoch': '한 리더에포크에서 파티션의 리더는 많아야 하나입니다.',
+  'one-leader-an-epoch': '한 리더 에포크에서 파티션의 리더는 많아야 하나입니다.',
   'epochs-never-go-back': '에포크와 한 리더의 하이워터마크는 뒤로 가지 않습니다.',
   'isr-within-replicas': 'ISR에는 리더가 들어 있고, 복제본만 들어갑니다.',
   'committed-prefix': '하이워터마크 아래에서는 복제본들의 레코드가 같습니다.',

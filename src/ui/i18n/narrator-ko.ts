@@ -6,7 +6,7 @@ export const narratorKo: Dictionary['narrator'] = {
   label: '해설',
   why: '왜?',
   welcome: {
-    headline: '아파치 카프카의 동작을 보고, 직접 망가뜨려 보세요',
+    headline: '아파치 카프카의 동작을 보고, 직접 깨뜨려 보세요',
     detail: '이 탭에서 카프카 클러스터 모델이 실행 중입니다. 메시지를 보낸 다음 리더를 강제 종료해 보세요.',
   },
   killLeader: '리더 강제 종료',
@@ -52,7 +52,7 @@ export const narratorKo: Dictionary['narrator'] = {
     partitions: (count) => `파티션 ${count}개`,
   },
   stageLabel: '파티션을 글로 설명',
-  leads: (key, broker, epoch) => `${key}의 리더는 브로커 ${broker}, 리더에포크는 ${epoch}입니다.`,
+  leads: (key, broker, epoch) => `${key}의 리더는 브로커 ${broker}, 리더 에포크는 ${epoch}입니다.`,
   hasNoLeader: (key) => `${withParticle(key, '(은)는')} 리더가 없습니다.`,
   inSync: (brokers) => `동기화된 복제본: ${brokers}.`,
   committed: (highWatermark, end) =>

@@ -7,7 +7,7 @@ export const newClusterKo: typeof newClusterEn = {
       ? '서버 한 대가 메타데이터를 저장합니다. 이 서버가 다운되면 리더를 선출할 수 없습니다.'
       : `서버 ${servers}대가 메타데이터를 저장하며 ${failures}대 장애를 허용합니다.`,
   fields: {
-    zookeeperServers: 'ZooKeeper 서버',
+    zookeeperServers: '주키퍼 서버',
     brokers: '브로커',
     topic: '토픽',
     partitions: '파티션',

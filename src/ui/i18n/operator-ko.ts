@@ -34,7 +34,7 @@ export const operatorKo: OperatorStrings = {
   takenBack: '재할당 취소됨',
   moved: '재할당 완료',
   epochSteps: {
-    copies: '새 리더에포크로 새 복제본 구성을 알림',
+    copies: '새 리더 에포크로 새 복제본 구성을 알림',
     leads: (leader: number) => `남는 브로커 중 ${leader}번이 리더`,
     announced: '리더는 그대로, 남은 복제본을 모두에게 알림',
     leaves: (ids: string) => `브로커 ${ids} 제외, 로그 삭제`,

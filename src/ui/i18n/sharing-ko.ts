@@ -41,8 +41,8 @@ export const sharingKo: Dictionary['sharing'] = {
   openProducers: '트래픽을 만들 프로듀서 추가',
   openCounts: (count) =>
     `브로커 ${count.brokers}개, 토픽 ${count.topics}개(파티션 ${count.partitions}개), 클라이언트 ${count.clients}개, 명령 ${count.commands}개.`,
-  atLine: (line) => `${line}번째 줄`,
-  atCharacter: (character) => `${character}번째 글자`,
+  atLine: (line) => `${line}행`,
+  atCharacter: (character) => `글자 위치 ${character}`,
   saveAsKind: (kind) => `${kind} 형식으로 저장`,
   scenarioFile: '시나리오',
   scenarioFileHint: '모든 명령과 그 시각이 담깁니다. 이 페이지와 명령줄 프로그램에서 열 수 있습니다.',

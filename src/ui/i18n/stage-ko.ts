@@ -70,7 +70,7 @@ export const stageKo: Dictionary['stage'] = {
     nothingOf: (key) => `${key} 기준`,
     dirOffline: '로그 디렉터리 오프라인',
     diskLeads: (epoch) => `에포크 ${epoch}의 리더였음`,
-    lastEpochOnDisk: (epoch) => `디스크는 에포크 ${epoch}까지`,
+    lastEpochOnDisk: (epoch) => `로그의 마지막 에포크: ${epoch}`,
     leader: '리더',
     follower: '팔로워',
     leaderIs: (leader) => `리더: 브로커 ${leader}`,

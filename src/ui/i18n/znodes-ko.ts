@@ -2,7 +2,7 @@ import type { ZnodesStrings } from './znodes-en.ts';
 
 /** Korean strings for the Znodes panel. */
 export const znodesKo: ZnodesStrings = {
-  servers: 'ZooKeeper 서버',
+  servers: '주키퍼 서버',
   treeLabel: (host: string) => `${host}에 있는 znode`,
   reading: '읽는 중…',
   down: (host: string) => `${host} 서버가 다운되어 조회할 수 없습니다. 데이터는 디스크에 남아 있습니다.`,
@@ -78,7 +78,7 @@ export const znodesKo: ZnodesStrings = {
     topic: '파티션마다 어느 브로커가 맡는지 적혀 있습니다. 목록의 첫 번째가 선호 리더입니다.',
     partitions: '이 토픽의 파티션이 자식으로 하나씩 있습니다.',
     partition: '파티션 하나입니다. 내용은 자식인 state에 있습니다.',
-    state: '이 파티션의 리더, 리더에포크, ISR입니다. znode의 버전은 파티션 에포크이며, 오래된 ISR 변경을 막습니다.',
+    state: '이 파티션의 리더, 리더 에포크, ISR입니다. znode의 버전은 파티션 에포크이며, 오래된 ISR 변경을 막습니다.',
     cluster: '클러스터 전체에 관한 것입니다.',
     clusterId: '이 클러스터의 id입니다. 브로커는 meta.properties에 적어 두고 다른 클러스터에는 들어가지 않습니다.',
     config: '브로커 기본값과 다르게 정한 설정이 대상별로 있습니다.',

@@ -23,10 +23,11 @@ function situationIn(view: View): Situation {
 
 function reportOn(view: View, strings: Dictionary = en, userKillsUs: readonly number[] = []): Report {
   const all = { ...strings.narrator.situation, ...strings.modes[view.run.mode] };
- const advice = describeRepair(repairOf(focusOf(view) ?? expect.unreachable(), view), view, all);
+  const advice = describeRepair(repairOf(focusOf(view) ?? expect.unreachable(), view), view, all);
   return describeSituation(
     situationIn(view),
-    { preferred: waitingPreferredLeader(view, focusOf(view)), userKillsUs, advice }, all
+    { preferred: waitingPreferredLeader(view, focusOf(view)), userKillsUs, advice },
+    all,
   );
 }
 
@@ -128,7 +129,12 @@ test('reports diverged logs instead of the last start at the end of the lesson b
   expect(reportOn(view).detail).toMatch(diverged);
   // Once the loss is no longer news, the divergence becomes the headline.
   expect(reportOn({ ...view, nowUs: view.nowUs + 20_000_000 }).headline).toMatch(diverged);
-  expect(outranksEvent(situationIn(view), headlineOf(view.events, null) ?? expect.unreachable(), 'detailed', view.run.servers)).toBe(
-    true,
-  );
+  expect(
+    outranksEvent(
+      situationIn(view),
+      headlineOf(view.events, null) ?? expect.unreachable(),
+      'detailed',
+      view.run.servers,
+    ),
+  ).toBe(true);
 });

@@ -100,7 +100,12 @@ export function RoleBox({ roleText, card, form, appearance, strings }: RoleBoxPr
   const indent = card.width < NARROW_CARD ? 23 : 29;
   const space = width - indent - 5;
   const detail = fitting([roleText.detail, roleText.shortDetail ?? roleText.detail], { size: 11 }, space);
-  const title = fitting([roleText.title, roleText.short, roleText.least], { size: 12, bold: true }, space);
+  // A single line has no room for the correction, without which stale metadata would read as a fact.
+  const titles =
+    single && roleText.kind === 'stale'
+      ? [strings.stage.simple.statuses.staleMetadata]
+      : [roleText.title, roleText.short, roleText.least];
+  const title = fitting(titles, { size: 12, bold: true }, space);
   return (
     <g>
       {frame}

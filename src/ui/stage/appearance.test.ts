@@ -76,7 +76,8 @@ describe("a broker's role summary", () => {
       partition,
       metadata: view.metadata,
       appearance: brokerAppearance(broker, view.metadata),
-      activity: 'takesWrites', isLeaderUnresponsive: false,
+      activity: 'takesWrites',
+      isLeaderUnresponsive: false,
     });
   };
 
@@ -105,7 +106,8 @@ describe("a broker's role summary", () => {
         replica,
         metadata: FAILOVER.metadata,
         appearance: 'dead',
-        activity: 'takesWrites', isLeaderUnresponsive: false,
+        activity: 'takesWrites',
+        isLeaderUnresponsive: false,
       }),
     ).toMatchObject({ detail });
   });
@@ -119,7 +121,8 @@ describe("a broker's role summary", () => {
       partition,
       metadata: FAILOVER.metadata,
       appearance: 'dead',
-      activity: 'takesWrites', isLeaderUnresponsive: false,
+      activity: 'takesWrites',
+      isLeaderUnresponsive: false,
     });
     expect(roleText).toEqual({
       kind: 'disk',
@@ -133,11 +136,15 @@ describe("a broker's role summary", () => {
   test('warns without reporting stale metadata when a broker agrees with ZooKeeper but is a zombie or its leader is unresponsive', () => {
     const { partition, ...two } = pick(FAILOVER, 2);
     const input = { ...two, partition, metadata: FAILOVER.metadata };
-    expect(summarizeRole(en, { ...input, appearance: 'live', activity: 'takesWrites', isLeaderUnresponsive: true })).toMatchObject({
+    expect(
+      summarizeRole(en, { ...input, appearance: 'live', activity: 'takesWrites', isLeaderUnresponsive: true }),
+    ).toMatchObject({
       kind: 'hollow',
       detail: 'leader is not responding',
     });
-    expect(summarizeRole(en, { ...input, appearance: 'zombie', activity: 'takesWrites', isLeaderUnresponsive: false })).toMatchObject({
+    expect(
+      summarizeRole(en, { ...input, appearance: 'zombie', activity: 'takesWrites', isLeaderUnresponsive: false }),
+    ).toMatchObject({
       kind: 'hollow',
       detail: 'no ZooKeeper session',
     });

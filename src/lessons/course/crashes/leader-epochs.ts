@@ -121,8 +121,8 @@ const NO_MAJORITY: Statement = {
 export const beforeLeaderEpochs: Lesson = {
   format: 1,
   id: 'before-leader-epochs',
-  title: { en: 'Data loss before leader epochs', ko: '리더에포크 도입 전의 데이터 유실' },
-  question: { en: 'Why do records carry a leader epoch?', ko: '레코드에는 왜 리더에포크가 붙어 있을까요?' },
+  title: { en: 'Data loss before leader epochs', ko: '리더 에포크 도입 전의 데이터 유실' },
+  question: { en: 'Why do records carry a leader epoch?', ko: '레코드에는 왜 리더 에포크가 붙어 있을까요?' },
   run: runBy({ truncation: 'highWatermark', fencesLeaderEpochs: false, holdsBelowMinIsr: false }),
   reveals: ['offsets'],
   situation: [
@@ -214,14 +214,14 @@ export const leaderEpochs: Lesson = {
   format: 1,
   id: 'leader-epochs',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'The same failure with leader epochs', ko: '리더에포크가 있을 때의 같은 장애' },
+  title: { en: 'The same failure with leader epochs', ko: '리더 에포크가 있을 때의 같은 장애' },
   question: { en: 'How does a follower know what to truncate?', ko: '팔로워는 무엇을 잘라 낼지 어떻게 알까요?' },
   run: runBy({}),
   reveals: ['epochs'],
   situation: [
     {
       en: 'The cluster and the cut network link are the same as in the previous lesson, but truncation now uses leader epochs. Each record carries the leader epoch in which it was written.',
-      ko: '클러스터도 끊긴 네트워크 연결도 앞의 레슨과 같지만, 이번에는 리더에포크를 기준으로 잘라 냅니다. 레코드마다 기록될 때의 리더에포크가 붙어 있습니다.',
+      ko: '클러스터도 끊긴 네트워크 연결도 앞의 레슨과 같지만, 이번에는 리더 에포크를 기준으로 잘라 냅니다. 레코드마다 기록될 때의 리더 에포크가 붙어 있습니다.',
       holds: 'truncation() == "fetch" && isCut("b1", "b2") && leaderEpoch("payments-0") == 0',
       at: 'payments-0',
     },
@@ -270,20 +270,20 @@ export const leaderEpochs: Lesson = {
   explanation: [
     {
       en: 'Every Fetch request includes the leader epoch of the follower’s last record. If the logs diverge, the leader returns the offset where that leader epoch ends, and the follower truncates there.',
-      ko: '팔로워는 Fetch 요청마다 자기 마지막 레코드의 리더에포크를 알립니다. 로그가 서로 다르면 리더는 그 리더에포크가 자기 로그의 어디에서 끝났는지 답하고, 팔로워는 그 뒤만 잘라 냅니다.',
+      ko: '팔로워는 Fetch 요청마다 자기 마지막 레코드의 리더 에포크를 알립니다. 로그가 서로 다르면 리더는 그 리더 에포크가 자기 로그의 어디에서 끝났는지 답하고, 팔로워는 그 뒤만 잘라 냅니다.',
       general: true,
       at: 'payments-0',
     },
     {
       en: 'Broker 2 is the leader in leader epoch {leaderEpoch("payments-0")} and has every acknowledged record.',
-      ko: '브로커 2는 ack를 받은 레코드를 모두 가진 채 리더에포크 {leaderEpoch("payments-0")}의 리더가 되었습니다.',
+      ko: '브로커 2는 ack를 받은 레코드를 모두 가진 채 리더 에포크 {leaderEpoch("payments-0")}의 리더가 되었습니다.',
       holds: NOTHING_LOST,
       at: 'payments-0@b2',
     },
   ],
   remember: {
     en: 'A follower compares leader epochs and truncates only the records that its leader does not have.',
-    ko: '팔로워는 리더에포크를 비교해 리더에게 없는 레코드만 잘라 냅니다.',
+    ko: '팔로워는 리더 에포크를 비교해 리더에게 없는 레코드만 잘라 냅니다.',
   },
   simplified: {
     en: 'As in the previous lesson, followers learn of commits up to 20 seconds late.',

@@ -123,7 +123,7 @@ export const whatABrokerRemembers: Lesson = {
     },
     {
       en: 'The leader epoch is a number that increases with each new leader. leader-epoch-checkpoint stores the first offset of each leader epoch, which lets a follower detect a diverged log.',
-      ko: '리더에포크는 리더가 바뀔 때마다 커지는 번호입니다. leader-epoch-checkpoint에는 리더에포크별 시작 오프셋이 적혀 있고, 팔로워는 이것으로 로그 불일치를 찾아냅니다.',
+      ko: '리더 에포크는 리더가 바뀔 때마다 커지는 번호입니다. leader-epoch-checkpoint에는 리더 에포크별 시작 오프셋이 적혀 있고, 팔로워는 이것으로 로그 불일치를 찾아냅니다.',
       general: true,
       at: 'b2',
       reveals: ['epochs'],
@@ -131,7 +131,7 @@ export const whatABrokerRemembers: Lesson = {
   ],
   remember: {
     en: 'The log stores the records. Checkpoint files store how far they were committed and flushed, and where each leader epoch began.',
-    ko: '레코드는 로그에 저장됩니다. 어디까지 커밋되고 디스크에 쓰였는지, 리더에포크가 어디서 시작했는지는 체크포인트 파일에 저장됩니다.',
+    ko: '레코드는 로그에 저장됩니다. 어디까지 커밋되고 디스크에 쓰였는지, 리더 에포크가 어디서 시작했는지는 체크포인트 파일에 저장됩니다.',
   },
   simplified: {
     en: 'replication-offset-checkpoint is written every 10 seconds here. The default is 5.',

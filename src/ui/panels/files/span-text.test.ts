@@ -38,7 +38,7 @@ describe('field descriptions', () => {
     expect(rows(ko, 'g-txn-0/00000000000000000004.log')[1]).toMatch(/^배치 오프셋 \d+, 컨트롤 배치$/);
     expect(rows(en, 'g-none-0/00000000000000000120.index')[0]).toBe('offset 159 at byte 1499 of the .log');
     expect(rows(ko, 'g-none-0/00000000000000000120.index')[0]).toBe('오프셋 159 .log의 바이트 1499');
-    expect(rows(ko, 'g-none-0/leader-epoch-checkpoint')).toEqual(['버전 0', '항목 수 1', '리더에포크 0 오프셋 0부터']);
+    expect(rows(ko, 'g-none-0/leader-epoch-checkpoint')).toEqual(['버전 0', '항목 수 1', '리더 에포크 0 오프셋 0부터']);
     const crc = [...everySpan(spansOf('g-none-0/00000000000000000000.log'))].find((span) => span.field === 'crc');
     if (crc === undefined) throw new Error('a crc expected');
     expect([nameOf(ko.fields, crc), valueOf(ko.fields, crc)]).toEqual(['crc', expect.stringMatching(/^\d+, 맞음$/)]);
