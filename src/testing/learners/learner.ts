@@ -186,7 +186,7 @@ class Learner {
     for (const id of advice.actions) {
       const action = offeredActions(this.page, this.screen).find((one) => one.id === id);
       check(action !== undefined, 'advice can be followed', `${id} is not offered after: ${narrator}`);
-      await this.perform(action, createPrng(0));
+      await this.perform(action, createPrng(0, 'values'));
     }
     const isFulfilled = (): boolean => advice.isFulfilled(new Oracle(session.shown.world(), []));
     await this.wait(PROMISE_TIMEOUT_MS, isFulfilled);

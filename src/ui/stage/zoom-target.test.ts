@@ -19,6 +19,7 @@ const view = {
     ...row,
     replicas: row.replicas.map((one) => ({ ...one, logStartOffset: 0, highWatermark: 0, logEndOffset: 1 })),
   })),
+  commits: [],
   partitions: state.view.partitions.map((row) => ({ ...row, leader: 3 })),
 };
 
