@@ -25,6 +25,8 @@ if ((await step('packages', setup)) && (await step('generated code', generate)))
   ]);
   for (const tier of tiers) {
     if (tier === 'quick') await staticChecks();
+    // The linter skips generated files, so the slower compiler checks the engine with them.
+    else await step('types of the generated code', () => runPackage(programs.tsc, ['-p', 'src/engine/tsconfig.json']));
     const unit = await suite(`unit tests (${tier})`, () => unitTests(tier));
     const browser = isBuilt ? await suite(`browser tests (${tier})`, () => browserTests(tier)) : [];
     printSlowest(tier, [...unit, ...browser]);
@@ -39,14 +41,15 @@ process.exitCode = total.failed === 0 && total.passed > 0 ? 0 : 1;
 async function staticChecks() {
   /** @type {[name: string, work: (output: Buffer[]) => Promise<number>][]} */
   const queue = [
-    ['types', (output) => runPackage(programs.tsc, ['-p', 'tsconfig.json'], { output })],
+    [
+      'types and lint',
+      (output) => runPackage(programs.oxlint, ['--type-aware', '--type-check', '--deny-warnings'], { output }),
+    ],
     [
       'format',
       (output) => runPackage(programs.prettier, ['--check', '--cache', '--log-level', 'warn', '.'], { output }),
     ],
-    ['lint', (output) => runPackage(programs.oxlint, ['--type-aware', '--deny-warnings'], { output })],
     ['imports', (output) => run(process.execPath, [`${root}/scripts/check-imports.mjs`], { output })],
-    ['engine types', (output) => runPackage(programs.tsc, ['-p', 'src/engine/tsconfig.json'], { output })],
     ['unused code', (output) => runPackage(programs.knip, ['--no-gitignore', '--no-progress'], { output })],
     ['size of the first scripts', (output) => run(process.execPath, [`${root}/scripts/check-size.mjs`], { output })],
   ];

@@ -6,7 +6,7 @@ const NAMED_IMPORT = /^import \{(.+)\} from ("\.[^"]+");$/gm;
 /**
  * Makes each module copy its imports into constants when it loads. Vitest otherwise calls a getter at every use of an
  * import, which makes the engine several times slower. The copy is exact because the project has no import cycles and
- * no mutable exports, which the linter checks. `vi.mock` works as usual, but `vi.spyOn` on a module has no effect.
+ * no mutable exports, as the static checks ensure. `vi.mock` works, but `vi.spyOn` on a module has no effect.
  */
 export function bindImports(): Plugin {
   return {

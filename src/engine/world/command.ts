@@ -1,8 +1,8 @@
 import { field, type ObjectOf, type Check, type FieldSpecs } from './fields.ts';
 import {
   MACHINE,
-  TOPIC,
-  ANY_PARTITION,
+  TOPIC as topic,
+  ANY_PARTITION as partition,
   PARTITION,
   BROKER_ID,
   PRODUCER_SPEC,
@@ -25,8 +25,6 @@ const { described, text, integer, number, boolean, bytes, choice, numberOr, list
 
 const machine = described(MACHINE, "The name of the machine, such as `b1`, `c101`, `zk1` or a client's name.");
 const client = described(MACHINE, 'The name of the client.');
-const topic = TOPIC;
-const partition = ANY_PARTITION;
 const flag = optional(boolean());
 const from = described(MACHINE, 'The machine at one end of the link.');
 const to = described(MACHINE, 'The machine at the other end.');
@@ -47,7 +45,7 @@ const voter = {
   ),
 };
 const configResource = {
-  topic: optional(TOPIC),
+  topic: optional(topic),
   broker: described(
     optional(numberOr(BROKER_ID, 'default')),
     'A broker id, or `default` for all brokers. Give either this or `topic`.',
@@ -314,7 +312,7 @@ export const COMMANDS = {
     target: 'admin',
     summary: 'Describes topics, or only the partitions that match `report`.',
     fields: {
-      topics: described(list(TOPIC, LIMITS.partitions), 'The names of the topics.'),
+      topics: described(list(topic, LIMITS.partitions), 'The names of the topics.'),
       report: described(
         optional(choice('underReplicated', 'unavailable', 'underMinIsr', 'atMinIsr')),
         'Selects the partitions that have replicas outside the ISR, no leader, or an ISR below or at the minimum.',

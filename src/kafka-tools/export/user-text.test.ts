@@ -36,7 +36,8 @@ function substitute(value = ''): string {
 /** Returns the arguments that bash passes to the tools in a service's script. */
 function argumentsOf(service: Services[string] | undefined): string[] {
   const script = substitute(service?.command[2]).replaceAll(/\/opt\/kafka\/bin\/\S+/g, String.raw`printf '%s\0'`);
-  return execFileSync('bash', ['-c', script], { encoding: 'utf8' }).split('\0');
+  // Bash would read the user's .bashrc, because Node connects its input to a socket.
+  return execFileSync('bash', ['--norc', '-c', script], { encoding: 'utf8' }).split('\0');
 }
 
 test('the compose file passes any text to the tools unchanged, and gains no service from it', () => {

@@ -26,11 +26,12 @@ test.each(LINKS)('the link $name of $release keeps its mode, commands and leader
   expect(world.commands.map(({ command }) => command)).toEqual(
     expect.arrayContaining(run.commands.filter(({ atUs }) => atUs < run.momentUs).map(({ command }) => command)),
   );
-  expect(clusterImage(world).partitions.find(({ key }) => key === shows.partition)).toMatchObject({
-    leader: shows.leader,
-    leaderEpoch: shows.epoch,
-    isr: shows.isr,
-  });
+  if (shows.partition !== null)
+    expect(clusterImage(world).partitions.find(({ key }) => key === shows.partition)).toMatchObject({
+      leader: shows.leader,
+      leaderEpoch: shows.epoch,
+      isr: shows.isr,
+    });
   if (shows.engineVersion === ENGINE_VERSION) expect(traceHash).toBe(shows.traceHash);
 });
 

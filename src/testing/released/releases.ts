@@ -19,7 +19,7 @@ interface ReleasedLink {
   readonly link: string;
   readonly shows: Recorded & {
     readonly mode?: string;
-    readonly partition: string;
+    readonly partition: string | null;
     readonly leader: number;
     readonly epoch: number;
     readonly isr: readonly number[];
