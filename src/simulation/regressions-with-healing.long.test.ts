@@ -143,7 +143,7 @@ function overwriteTail(run: RegressionScript, configs: Readonly<Record<string, s
   loseTailInSameEpoch(run, () => run.each('pauseProcess', ...producers));
   run.until(() => findTopic(brokerOn(run, leader).metadata, 'orders') !== null);
   run.links('cutLink', leader, ...followers);
-  const workload = { ...ORDERS, recordsPerSecond: 1000, recordCount: 30, keyCount: 0, valueBytes: 5 };
+  const workload = { ...ORDERS, recordsPerSecond: 1000, recordCount: 30, keyCount: 0, valueBytes: 100 };
   run.issue({ type: 'addProducer', name: 'bulk', config: { ...workload, configs: { acks: '1', ...configs } } });
   for (let left = workload.recordCount; left > 0;)
     left -= run.next('RecordsAcknowledged', { client: 'bulk' }).recordCount;
@@ -347,16 +347,23 @@ const CASES: Readonly<Record<string, readonly [Setup, (run: RegressionScript) =>
   'a KIP-848 heartbeat fails after its coordinator has been replaced': [
     {
       member: {
-        configs: { 'group.protocol': 'consumer', 'reconnect.backoff.ms': '5000', 'reconnect.backoff.max.ms': '5000' },
+        processingMs: 1000,
+        configs: {
+          'max.poll.records': '1',
+          'group.protocol': 'consumer',
+          'reconnect.backoff.ms': '9000',
+          'reconnect.backoff.max.ms': '9000',
+        },
       },
     },
     (run) => {
       const { host } = run.next('OffsetsCommitted');
       run.each('killProcess', host);
-      // The heartbeat waits for the reconnect backoff, while the member looks for another coordinator.
+      // While the application is busy, a heartbeat is queued for the dead coordinator. The next poll looks for another.
       run.until(
         () => memberOf(run).group?.next?.isHeartbeatInFlight === true && memberOf(run).group?.coordinator.node === null,
       );
+      run.next('CoordinatorFound', (found) => found.host !== host);
       run.until(() => memberOf(run).group?.next?.isHeartbeatInFlight === false);
       expect(run.earlier('GroupMemberRemoved')).toEqual([]);
     },

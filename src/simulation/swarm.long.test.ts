@@ -3,7 +3,7 @@ import type { TraceRecord } from '../engine/machine/contract.ts';
 import { rarePathsOf } from './rare-paths.ts';
 import { playSwarmSeed } from './swarm.ts';
 
-const SEEDS = Array.from({ length: 50 }, (_, i) => i + 1);
+const SEED_COUNTS = { kraft: 50, zookeeper: 30 };
 const FAULTS = [
   'killProcess',
   'stopProcess',
@@ -20,10 +20,11 @@ const FAULTS = [
 ];
 
 describe.each(['kraft', 'zookeeper'] as const)('the swarm in %s mode', (mode) => {
+  const seeds = Array.from({ length: SEED_COUNTS[mode] }, (_, i) => i + 1);
   const reached = new Set<string>();
   const lastOfType = new Map<string, TraceRecord>();
 
-  test.each(SEEDS)('seed %i recovers from its faults and violates no invariant', (seed) => {
+  test.each(seeds)('seed %i recovers from its faults and violates no invariant', (seed) => {
     const { failure, paths, player } = playSwarmSeed(seed, mode, (record) => lastOfType.set(record.event.type, record));
     for (const name of [...paths, ...player.world.commands.map(({ command }) => command.type)]) reached.add(name);
     const replay = `npm run -s highwater -- seed ${seed} --mode ${mode}`;

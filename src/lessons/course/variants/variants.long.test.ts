@@ -115,7 +115,7 @@ const rollingRestart =
     ]);
 
 /**
- * The lessons whose actions can be reordered. `alternative-solutions.test.ts` reorders page-cache and
+ * The lessons whose actions can be reordered. `alternative-solutions.long.test.ts` reorders page-cache and
  * controller-failover. In the remaining lessons, each action depends on the previous one.
  */
 const OTHER_ORDERS: readonly (readonly [id: string, order: string, reorder: Reorder])[] = [
