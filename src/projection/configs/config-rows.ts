@@ -76,6 +76,11 @@ export function configRows(view: Configured, subject: ConfigSubject): readonly C
   }
 }
 
+/** Returns the value in effect of one client config, which is much cheaper than listing them all. */
+export function clientConfigValue({ configs }: Configured, client: string, name: string): string | null {
+  return clientRows(configs, client, name)[0]?.value ?? null;
+}
+
 /** Returns the Kafka release whose config definitions apply to a cluster and its clients. */
 export function releaseOfCluster({ brokers }: ConfigsView): Release {
   return releaseOf(brokers[0]?.sources.staticConfigs ?? {});
@@ -174,7 +179,7 @@ function definitionOf(
   };
 }
 
-function clientRows(view: ConfigsView, name: string): readonly ConfigRow[] {
+function clientRows(view: ConfigsView, name: string, only?: string): readonly ConfigRow[] {
   const { clients, timing } = view;
   const release = releaseOfCluster(view);
   const client = clients.find((one) => one.name === name);
@@ -182,6 +187,7 @@ function clientRows(view: ConfigsView, name: string): readonly ConfigRow[] {
   const { kind, configs } = client;
   const names = [
     ...configTable(kind, release)
+      .filter((def) => only === undefined || def.name === only)
       .filter((def) => def.internal !== true)
       .map((def) => def.name),
     ...Object.keys(configs).filter((one) => findConfig(kind, one, release) === undefined),

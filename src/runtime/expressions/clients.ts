@@ -3,7 +3,7 @@ import type { GroupView } from '../../projection/groups-view.ts';
 import { valuesOf } from '../../projection/metrics/history.ts';
 import { committedSeries, offsetSeries, seriesOf } from '../../projection/metrics/jmx.ts';
 import { countBelow } from '../../projection/packed-list.ts';
-import { configRows } from '../../projection/configs/config-rows.ts';
+import { clientConfigValue } from '../../projection/configs/config-rows.ts';
 import type { EvaluationContext } from './evaluation-context.ts';
 import type { ExpressionFunction } from './functions.ts';
 import { countMissingRecords } from './partitions.ts';
@@ -33,9 +33,7 @@ export const CLIENT_FUNCTIONS = {
     min: 2,
     max: 2,
     read: ({ view }, [name, config]) => {
-      if (!view.configs.clients.some((one) => one.name === name)) return null;
-      const value =
-        configRows(view, { kind: 'client', name: String(name) }).find((one) => one.name === config)?.value ?? null;
+      const value = clientConfigValue(view, String(name), String(config));
       return value === null || value === '' || Number.isNaN(Number(value)) ? value : Number(value);
     },
   },
