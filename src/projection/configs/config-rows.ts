@@ -187,12 +187,12 @@ function clientRows(view: ConfigsView, name: string, only?: string): readonly Co
   const { kind, configs } = client;
   const names = [
     ...configTable(kind, release)
-      .filter((def) => only === undefined || def.name === only)
       .filter((def) => def.internal !== true)
       .map((def) => def.name),
     ...Object.keys(configs).filter((one) => findConfig(kind, one, release) === undefined),
   ];
   return names
+    .filter((one) => only === undefined || one === only)
     .sort((a, b) => (a < b ? -1 : 1))
     .map((one): ConfigRow => {
       const definition = definitionOf(kind, one, release);

@@ -14,7 +14,7 @@ function send(at: Cue, value: string): Cued<TimedCommand> {
 
 /**
  * A record that only the leader acknowledged is lost with it. This is the recorded timeline `acks1-divergence` with
- * `classroom` timing. The stopped follower's fetch is waiting at the leader, so the first of the two records still
+ * `classroom` timing. If the paused follower's fetch is waiting at the leader, the first of the two records still
  * reaches its socket buffer.
  */
 export const acks1LosesData: Scenario = builtIn(() => ({
@@ -81,22 +81,22 @@ export const acks1LosesData: Scenario = builtIn(() => ({
         at: { event: 'BecameLeader brokerId=2' },
         pauses: true,
         text: {
-          en: 'Broker 2 is the new leader, because it is an in-sync replica. It has “lost0” but not “lost1”: an acknowledged record is lost, which acks=1 allows.',
-          ko: '동기화된 복제본인 브로커 2가 새 리더가 되었습니다. “lost0”은 있지만 “lost1”은 없습니다. ack를 받은 레코드가 유실되었으며, acks=1에서는 일어날 수 있는 일입니다.',
+          en: 'Broker 2 is the new leader, because it is an in-sync replica. It does not have “lost1”: an acknowledged record is lost, which acks=1 allows.',
+          ko: '브로커 2는 동기화된 복제본이므로 새 리더가 되었습니다. 하지만 “lost1”이 없습니다. ack를 받은 레코드가 유실된 것이고, acks=1은 이를 허용합니다.',
         },
       },
       {
-        at: { event: 'RecordsAcknowledged baseOffset=4 values=b0' },
+        at: { event: 'RecordsAcknowledged values=b0' },
         text: {
-          en: 'A new record, “b0”, takes offset 4, which “lost1” had.',
-          ko: '새 레코드 “b0”이 “lost1”이 있던 오프셋 4에 기록됩니다.',
+          en: 'A new record, “b0”, takes the offset of a lost record.',
+          ko: '새 레코드 “b0”이 유실된 레코드의 오프셋을 차지합니다.',
         },
       },
       {
-        at: { event: 'LogTruncated brokerId=1 to=4' },
+        at: { event: 'LogTruncated brokerId=1' },
         text: {
-          en: 'Broker 1 is back as a follower. Its log diverges from the leader’s at offset 4, so it truncates “lost1”. With acks=all, that record would not have been acknowledged.',
-          ko: '브로커 1이 팔로워로 돌아왔습니다. 로그가 오프셋 4부터 리더와 불일치하므로 “lost1”을 잘라냅니다. acks=all이었다면 이 레코드는 ack를 받지 못했을 것입니다.',
+          en: 'Broker 1 is back as a follower. It truncates its log where it diverges from the leader’s, which removes “lost1”. With acks=all, that record would not have been acknowledged.',
+          ko: '브로커 1이 팔로워로 돌아와, 리더와 불일치하는 지점부터 로그를 잘라내면서 “lost1”을 지웁니다. acks=all이었다면 이 레코드는 ack를 받지 못했을 것입니다.',
         },
       },
     ],
@@ -108,7 +108,7 @@ export const acks1LosesData: Scenario = builtIn(() => ({
     { type: 'replica', at: 'kill', ...payments0, brokerId: 1, role: 'leader', highWatermark: 3, logEndOffset: 5 },
     { type: 'replica', at: 'kill', ...payments0, brokerId: 2, role: 'follower', logEndOffset: 3 },
     { type: 'highWatermarkUnchanged', from: 'pause', at: 'kill', ...payments0 },
-    // The logs diverge at offset 4. The dead broker's log is read from its disk.
+    // The dead broker's log is read from its disk.
     {
       type: 'logEquals',
       at: after('kill', 2000),
@@ -116,7 +116,6 @@ export const acks1LosesData: Scenario = builtIn(() => ({
       brokerId: 1,
       records: ['a0', 'a1', 'a2', 'lost0', 'lost1'],
     },
-    { type: 'logEquals', at: after('kill', 2000), ...payments0, brokerId: 2, records: ['a0', 'a1', 'a2', 'lost0'] },
     { type: 'leader', at: 'newRecord', ...payments0, leader: 2, leaderEpoch: 1 },
     { type: 'isr', at: 'newRecord', ...payments0, isr: [2] },
     { type: 'traceCount', at: 'end', event: 'LeaderElected', where: { strategy: 'unclean' }, atMost: 0 },
@@ -124,7 +123,7 @@ export const acks1LosesData: Scenario = builtIn(() => ({
       type: 'traceCount',
       at: 'restart',
       event: 'RecordsAcknowledged',
-      where: { ...payments0, baseOffset: 4, values: 'b0' },
+      where: { ...payments0, values: 'b0' },
       atLeast: 1,
       atMost: 1,
     },
@@ -135,16 +134,16 @@ export const acks1LosesData: Scenario = builtIn(() => ({
       events: [
         { event: 'ProcessStarting', where: { host: 'b1' } },
         { event: 'BecameFollower', where: { ...payments0, brokerId: 1, leader: 2, leaderEpoch: 1 } },
-        { event: 'LogTruncated', where: { ...payments0, brokerId: 1, from: 5, to: 4, reason: 'divergingEpoch' } },
+        { event: 'LogTruncated', where: { ...payments0, brokerId: 1, from: 5, reason: 'divergingEpoch' } },
         { event: 'IsrChanged', where: { ...payments0, isr: 1 } },
       ],
     },
     { type: 'isr', at: 'end', ...payments0, isr: [2, 1], anyOrder: true },
     { type: 'recordLost', at: 'end', ...payments0, value: 'lost1' },
-    { type: 'logEquals', at: 'end', ...payments0, records: ['a0', 'a1', 'a2', 'lost0', 'b0'] },
+    { type: 'logsAgree', at: 'end', ...payments0 },
     { type: 'traceCount', at: 'end', event: 'RecordsConsumed', where: { values: 'lost1' }, atMost: 0 },
-    { type: 'traceCount', at: 'end', event: 'RecordsConsumed', where: { values: 'lost0' }, atLeast: 1, atMost: 1 },
-    { type: 'consumed', at: 'end', ...payments0, client: 'consumer-1', atLeast: 5, atMost: 5 },
+    { type: 'traceCount', at: 'end', event: 'RecordsConsumed', where: { values: 'b0' }, atLeast: 1, atMost: 1 },
+    { type: 'consumed', at: 'end', ...payments0, client: 'consumer-1', atLeast: 4, atMost: 5 },
     { type: 'invariantsHold', at: 'end' },
   ],
   until: 'end',

@@ -66,7 +66,7 @@ export const addABroker: Scenario = builtIn((mode) => ({
         },
       },
       {
-        at: { event: 'ReassignmentCompleted partition=0', afterMs: 1500 },
+        at: { event: 'ReassignmentCompleted partition=0', when: 'now() > 4.2' },
         text: {
           en: 'Broker 4 is in sync, so broker 3 deletes its replica. There were never fewer than three replicas.',
           ko: '브로커 4가 동기화되어 브로커 3이 자신의 복제본을 삭제합니다. 복제본이 3개보다 적었던 적은 없습니다.',
@@ -80,7 +80,7 @@ export const addABroker: Scenario = builtIn((mode) => ({
         },
       },
       {
-        at: { event: 'LeaderElected partition=1 leader=3', afterMs: 1500 },
+        at: { event: 'LeaderElected partition=1 leader=3', when: 'now() > 4.2' },
         text: {
           en: 'Broker 3, the first of the new replicas, becomes the leader of orders-1.',
           ko: '새 복제본 목록의 첫 번째인 브로커 3이 orders-1의 리더가 됩니다.',

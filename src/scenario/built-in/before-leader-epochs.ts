@@ -51,7 +51,13 @@ export const beforeLeaderEpochs: Scenario = builtIn(
       secondKill: { after: 'firstKill', event: 'BecameLeader brokerId=1', notBeforeMs: 42_500 },
       restart: { after: 'secondKill', event: 'BecameLeader brokerId=2', notBeforeMs: 55_500 },
       lastRecord: { after: 'restart', when: "size(isr('payments-0')) >= 2", notBeforeMs: 67_500 },
-      end: { after: 'lastRecord', afterMs: 8000 },
+      end: {
+        after: 'lastRecord',
+        event: 'RecordsAcknowledged',
+        when: "size(isr('payments-0')) == 3",
+        afterMs: 4000,
+        notBeforeMs: 75_500,
+      },
     },
     commands: [
       send('ready', 'm1'),
@@ -164,7 +170,7 @@ export const beforeLeaderEpochs: Scenario = builtIn(
         since: 'restart',
         at: 'end',
         event: 'LogTruncated',
-        where: { ...payments0, reason: 'highWatermark' },
+        where: { ...payments0, from: 2, to: 1 },
         atLeast: 2,
         atMost: 2,
       },

@@ -54,7 +54,7 @@ export const duplicatesAndIdempotence: Scenario = builtIn(() => ({
     ready: { event: 'BecameFollower topic=careful', afterMs: 3000, notBeforeMs: 28_000 },
     cut: { after: 'ready', when: "count('RecordsAcknowledged') == 2", notBeforeMs: 32_000 },
     heal: { after: 'cut', afterMs: 14_000 },
-    kill: { after: 'heal', afterMs: 2000 },
+    kill: { after: 'heal', when: "count('RecordsAcknowledged') == 2", notBeforeMs: 48_000 },
     slow: { after: 'kill', when: "size(isr('careless-0')) == 2 && size(isr('careful-0')) == 2", notBeforeMs: 62_000 },
     order: { after: 'slow', afterMs: 8000 },
     cancel: { after: 'order', afterMs: 5200 },
