@@ -8,7 +8,8 @@ import type { CuedScenario } from '../scenario/format/cue.ts';
 const AFTERWARDS_MS = 600_000;
 
 /** Returns a lesson's cluster and script as a scenario, whose cues `resolveCues` can resolve. */
-export function scriptOfLesson({ id, title, run: { speed: _, ...script } }: Lesson): CuedScenario {
+export function scriptOfLesson({ id, title, run }: Lesson): CuedScenario {
+  const { speed: _, ...script } = run;
   return { format: 1, name: id, title, ...script, claims: [], untilMs: 0 };
 }
 
