@@ -1,7 +1,7 @@
 import { launch, type Browser, type Page } from 'puppeteer-core';
 import { findFirefox } from '../scripts/firefox.mjs';
-import { playReferences, validateInThreadRun, validateLiveRun } from './hosts-checks.ts';
-import type { HostReport } from '../src/testing/host-runs.ts';
+import { playReference, validateInThreadRun, validateLiveRun } from './hosts-checks.ts';
+import { HOST_SEEDS, type HostReport } from '../src/testing/host-runs.ts';
 import type { LiveReport } from './hosts-page.ts';
 import type * as HostsPage from './hosts-page.ts';
 import { startHostsServer } from './hosts-server.ts';
@@ -43,7 +43,7 @@ async function runTests(path: string): Promise<number> {
     await page.goto(server.address);
     await page.waitForFunction(() => typeof highwaterHosts !== 'undefined');
     await check('IndexedDB keeps every rule of the device port', () => storageRules(page));
-    for (const reference of playReferences()) {
+    for (const reference of HOST_SEEDS.map(playReference)) {
       const { run } = reference;
       // Return JSON text, because WebDriver BiDi serialises a repeated object only once.
       await check(`seed ${run.seed} in one thread`, async () => {

@@ -1,11 +1,5 @@
-import {
-  describeHostDivergence,
-  HOST_SEEDS,
-  hostRunOf,
-  playHostRun,
-  type HostReport,
-  type HostRun,
-} from '../src/testing/host-runs.ts';
+import type { HostReport, HostRun } from '../src/testing/host-runs.ts';
+import { describeHostDivergence, hostRunOf, playHostRun } from './bundled.ts';
 import type { LiveReport } from './hosts-page.ts';
 
 /** A run and its reference result from Node. */
@@ -14,8 +8,9 @@ export interface Reference {
   readonly expected: HostReport;
 }
 
-export function playReferences(seeds: readonly number[] = HOST_SEEDS): Reference[] {
-  return seeds.map(hostRunOf).map((run) => ({ run, expected: playHostRun(run, { digests: true }) }));
+export function playReference(seed: number): Reference {
+  const run = hostRunOf(seed);
+  return { run, expected: playHostRun(run, { digests: true }) };
 }
 
 /** Checks a run that a browser played in one thread. Returns the error, or null. */

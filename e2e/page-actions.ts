@@ -39,24 +39,68 @@ export async function waitForMachines(page: Page): Promise<void> {
 
 export async function waitUntilRunning(page: Page): Promise<void> {
   await waitForMachines(page);
-  await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
 }
 
-export async function openPage(page: Page, path = '/'): Promise<void> {
-  page.on('pageerror', (error) => {
-    throw error;
-  });
-  await page.goto(path);
-  await waitUntilRunning(page);
-  await expect.poll(async () => (await readPartitionState(page)).highWatermark, { timeout: 60_000 }).toBeGreaterThan(3);
+function rethrow(error: Error): never {
+  throw error;
 }
 
-/** Opens a link such as `first-look?t=24s` paused, so that the state does not depend on the machine's speed. */
+/** Loads an address afresh. An uncaught error in the page fails the test. */
+export async function loadPage(page: Page, address: string): Promise<void> {
+  page.off('pageerror', rethrow).on('pageerror', rethrow);
+  if (page.url() !== 'about:blank') await page.goto('about:blank');
+  await page.goto(address);
+}
+
+/** Opens a link from `scenes.ts` paused, so that the state does not depend on the machine's speed. */
 export async function openPaused(page: Page, link: string, query = ''): Promise<void> {
-  await page.goto('about:blank');
-  await page.goto(`/?paused${query === '' ? '' : `&${query}`}#/1/${link}`);
+  await loadPage(page, `/?paused&${query}#/1/${link}`);
   await waitForMachines(page);
   await expect(playhead(page)).toHaveText(/[1-9]/);
+}
+
+/** Opens a link and plays it at five times the usual speed. */
+export async function openPlaying(page: Page, link: string): Promise<void> {
+  await openPaused(page, link);
+  await setSpeed(page, 5);
+  await play(page);
+}
+
+/** Keeps the machines' Workers from starting, which almost halves the cost of a page that is only looked at. */
+export async function holdMachines(page: Page): Promise<void> {
+  await page.route(/\/assets\/machine-worker-/, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+}
+
+export function button(scope: Page | Locator, name: string): Locator {
+  return scope.getByRole('button', { name, exact: true });
+}
+
+export async function play(page: Page): Promise<void> {
+  await button(page.locator('.transport'), 'Play').click();
+}
+
+export async function pause(page: Page): Promise<void> {
+  await button(page.locator('.transport'), 'Pause').click();
+  await expect(button(page.locator('.transport'), 'Play')).toBeVisible();
+}
+
+/** Clicks a button that seeks, and waits until the new time is shown. */
+export async function seekWith(page: Page, name: string): Promise<void> {
+  const from = await playhead(page).innerText();
+  await button(page, name).click();
+  await expect(playhead(page)).not.toHaveText(from);
+}
+
+/** Waits until the high watermark of the partition in focus has risen. */
+export async function expectProgress(page: Page): Promise<void> {
+  const highWatermark = async (): Promise<number> => (await readPartitionState(page)).highWatermark;
+  await expect.poll(highWatermark).toBeGreaterThanOrEqual(0);
+  await expect.poll(highWatermark).toBeGreaterThan(await highWatermark());
+}
+
+export function lessonPanel(page: Page): Locator {
+  return page.getByRole('complementary', { name: 'Lesson', exact: true });
 }
 
 /** Returns the clock, which shows `00:24`, or `00:24.000` while the run is paused in Detailed. */
@@ -64,14 +108,36 @@ export function playhead(page: Page): Locator {
   return page.locator('.timeline .clock');
 }
 
-/** Sets the playback speed, for tests that wait for virtual time to pass. */
+/** Runs in the page: skips animation frames, so that there are about ten a second. Virtual time passes just as fast. */
+function limitFrameRate(): void {
+  if ('hasLimitedFrameRate' in window) return;
+  const request = window.requestAnimationFrame.bind(window);
+  const cancel = window.cancelAnimationFrame.bind(window);
+  const waiting = new Set<number>();
+  Object.assign(window, {
+    hasLimitedFrameRate: true,
+    requestAnimationFrame: (callback: FrameRequestCallback): number => {
+      // A negative id cannot be confused with that of a frame that was requested earlier.
+      const id: number = -window.setTimeout(
+        () => request((nowMs) => waiting.delete(id) && callback(nowMs)),
+        100 - (performance.now() % 100),
+      );
+      waiting.add(id);
+      return id;
+    },
+    cancelAnimationFrame: (id: number) => (id < 0 ? waiting.delete(id) : cancel(id)),
+  });
+}
+
+/** Sets the playback speed and draws fewer frames, for tests that wait for virtual time to pass. */
 export async function setSpeed(page: Page, speed: 1 | 2 | 5 | 10): Promise<void> {
   if ((await page.locator('.app').getAttribute('data-level')) === 'detailed') {
     await page.locator('.speed select').selectOption(String(speed));
-    return;
+  } else {
+    await page.locator('.timing-menu').click();
+    await page.getByRole('menuitemradio', { name: `${speed}×`, exact: true }).click();
   }
-  await page.locator('.timing-menu').click();
-  await page.getByRole('menuitemradio', { name: `${speed}×`, exact: true }).click();
+  await page.evaluate(limitFrameRate);
 }
 
 /** Runs the first palette action that matches a query. */
@@ -82,21 +148,8 @@ export async function runPaletteAction(page: Page, wanted: string): Promise<void
   await page.keyboard.press('Enter');
 }
 
-/** The palette queries for the partition, topic and client dialogs. */
-export const RESOURCE_DIALOGS = [
-  'Reassign replicas',
-  'Elect a leader',
-  'Delete records',
-  'Add partitions',
-  'Topic settings',
-  'Delete the topic',
-  'Add a producer',
-  'Add a consumer',
-  'Corrupt a page',
-] as const;
-
 /** For each panel, a selector that matches only once its chunk and data have loaded. */
-const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
+export const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
   lens: '.lens',
   events: '.event-moment',
   clients: '.follow-offset',
@@ -110,11 +163,6 @@ const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
   files: '.meaning-row',
   flow: '.flow [role=option]',
 };
-
-/** The entries of `LOADED_SELECTORS` for the panels of ZooKeeper mode, in which the scenes run. */
-export const ZOOKEEPER_PANELS = Object.fromEntries(
-  Object.entries(LOADED_SELECTORS).filter(([panel]) => panel !== 'metadata'),
-);
 
 /** Opens a panel and waits for its content. */
 export async function openLoadedPanel(
@@ -162,7 +210,7 @@ export async function chooseTiming(page: Page, name: 'Slow motion' | 'Real time'
   await page.getByRole('menuitemradio', { name }).click();
 }
 
-/** Asserts that the header's menu reports that all invariants hold. */
+/** Asserts that the header's menu in Detailed reports that all invariants hold. */
 export async function expectAllInvariantsHold(page: Page): Promise<void> {
   await page.locator('.more-menu').click();
   await expect(page.getByRole('menuitem', { name: /invariants hold/ })).toHaveText(/^([1-9]\d*) of \1 /);
@@ -186,8 +234,8 @@ export async function sharedLink(page: Page): Promise<string> {
 
 /** Advances the open lesson to its prediction step. */
 export async function toPrediction(page: Page): Promise<void> {
-  const lesson = page.getByRole('complementary', { name: 'Lesson', exact: true });
-  await expect(lesson.getByRole('listitem').first()).toBeVisible({ timeout: 60_000 });
+  const lesson = lessonPanel(page);
+  await expect(lesson.getByRole('listitem').first()).toBeVisible();
   while ((await lesson.getByRole('radio').count()) === 0) await lesson.getByRole('button', { name: 'Next' }).click();
 }
 
@@ -216,8 +264,9 @@ export async function switchLanguage(page: Page, language: 'en' | 'ko'): Promise
   await expect(page.locator('html')).toHaveAttribute('lang', language);
 }
 
-/** Waits until the page has laid out and drawn a change of the window's size. */
-export async function nextFrames(page: Page): Promise<void> {
+/** Resizes the window and waits until the page has laid out and drawn the change. */
+export async function resize(page: Page, width: number, height: number): Promise<void> {
+  await page.setViewportSize({ width, height });
   await page.evaluate(async () => {
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
   });

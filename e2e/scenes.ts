@@ -1,39 +1,48 @@
-import { firstLook } from '../src/scenario/built-in/first-look.ts';
-import { consumerOf, steadyProducer } from '../src/scenario/format/building-blocks.ts';
-import { encodeLink } from '../src/scenario/links/link.ts';
+import type { Wait } from '../src/scenario/format/cue.ts';
+import { firstLook, consumerOf, steadyProducer, encodeLink, sceneLink } from './bundled.ts';
 
-/** Links that several specs open with `openPaused`, without the leading `#/1/`. */
+/** Links that several specs open, without the leading `#/1/`. Each function plays its run in Node to find the time. */
 
-/** Three running brokers. */
-export const HEALTHY = 'first-look?t=24s';
+export const FIRST_LOOK = 'first-look?mode=kraft';
+export const DEFAULT_CLUSTER = 'default-cluster?mode=kraft';
+export const SERVING: Wait = { when: "highWatermark('orders-0') >= 8" };
 
-/** Broker 1 is dead, and broker 2 leads orders-0 in epoch 1. */
-export const FAILOVER = 'kill-the-leader?t=45500ms';
+let healthyLink: string | undefined;
 
-export const ZOMBIE = 'zombie-controller?t=47s';
+/** Three running brokers. Broker 1 leads orders-0. */
+export function healthy(): string {
+  return (healthyLink ??= sceneLink(FIRST_LOOK, SERVING));
+}
+
+/** The user has killed broker 1, and broker 2 leads orders-0 in epoch 1. */
+export function failover(link: string = FIRST_LOOK): string {
+  return sceneLink(link, { event: 'BecameLeader topic=orders partition=0 brokerId=2', afterMs: 4000 }, [
+    { at: SERVING, command: { type: 'killProcess', machine: 'b1' } },
+  ]);
+}
+
+/** Broker 2 has become the leader of payments-0 without a record that broker 1 acknowledged. */
+export function lostRecord(): string {
+  return sceneLink('acks1-loses-data?mode=kraft', { event: 'BecameLeader topic=payments brokerId=2', afterMs: 1000 });
+}
+
+/** The groups `eager` and `cooperative` are each taking in a third member. */
+export function rebalancing(): string {
+  return sceneLink('rebalance?mode=kraft', { event: 'GroupMemberAdded clientId=coop-3', afterMs: 500 });
+}
 
 interface ClusterSize {
   readonly brokerCount?: number;
-  readonly zookeeperCount?: number;
   readonly partitionCount?: number;
   readonly consumerCount?: number;
-  readonly atSeconds?: number;
 }
 
 /** Returns a link to the first scenario with a cluster of another size. */
-export function clusterLink({
-  brokerCount = 3,
-  zookeeperCount = 3,
-  partitionCount = 3,
-  consumerCount = 1,
-  atSeconds = 24,
-}: ClusterSize): string {
+export function clusterLink({ brokerCount = 3, partitionCount = 3, consumerCount = 1 }: ClusterSize): string {
   const cluster = {
     ...firstLook.cluster,
-    zookeeperServers: zookeeperCount,
+    mode: 'kraft' as const,
     brokers: Array.from({ length: brokerCount }, (_, i) => ({ brokerId: i + 1 })),
-    // With the default of 10, creating many partitions takes minutes in classroom timing.
-    brokerConfigs: { ...firstLook.cluster.brokerConfigs, 'zookeeper.max.in.flight.requests': '200' },
     topics: [{ topic: 'orders', partitionCount, replicationFactor: Math.min(3, brokerCount) }],
     producers: [
       {
@@ -51,21 +60,17 @@ export function clusterLink({
     seed: 1,
     script: 'played',
     commands: [],
-    momentUs: atSeconds * 1_000_000,
+    momentUs: 0,
     engineVersion: null,
     traceHash: null,
     branch: null,
     look: {},
   });
   if (!encoded.ok) throw new Error(encoded.reason);
-  return encoded.link.replace('#/1/', '');
+  return sceneLink(encoded.link.replace('#/1/', ''), { event: 'RecordsConsumed', afterMs: 2000 });
 }
 
 /** Twelve brokers with too many replicas to draw as tanks. */
-export const LARGE_CLUSTER = clusterLink({
-  brokerCount: 12,
-  zookeeperCount: 5,
-  partitionCount: 200,
-  consumerCount: 4,
-  atSeconds: 30,
-});
+export function largeCluster(): string {
+  return clusterLink({ brokerCount: 12, partitionCount: 200, consumerCount: 4 });
+}

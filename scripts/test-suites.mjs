@@ -56,7 +56,7 @@ export async function unitTests(tier) {
 }
 
 /**
- * Runs Playwright: the tests tagged `@journey` in the quick tier, and all others in the long tier.
+ * Runs Playwright: the `*.long.spec.ts` files in the long tier, and all others in the quick tier.
  * @param {'quick' | 'long'} tier
  * @returns {Promise<SuiteResult>}
  */
@@ -64,7 +64,7 @@ export async function browserTests(tier) {
   const browser = await findBrowser();
   if (browser === null) return NO_REPORT;
   const env = { HIGHWATER_BROWSER: browser, HIGHWATER_PORT: String(await freePort()) };
-  const args = ['test', '--reporter=list,json', tier === 'quick' ? '--grep' : '--grep-invert', '@journey'];
+  const args = ['test', '--reporter=list,json', `--project=${tier}`];
   const { status, report } = await withReport((file) =>
     runPackage(programs.playwright, args, { env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: file } }),
   );

@@ -1,0 +1,276 @@
+import { expect, test, type Page } from '@playwright/test';
+import { findings } from './axe-findings.ts';
+import {
+  chooseMenuItem,
+  expectAllInvariantsHold,
+  expectProgress,
+  openLoading,
+  openPaused,
+  openWithDelayedScript,
+  readPartitionState,
+  setSpeed,
+  waitUntilRunning,
+} from './page-actions.ts';
+import { startPageServer } from './page-server.ts';
+import { healthy } from './scenes.ts';
+
+/** Browser failures: missing or full storage, a second tab, and errors in a Worker. */
+
+async function highWatermark(page: Page): Promise<number> {
+  return (await readPartitionState(page)).highWatermark;
+}
+
+async function expectMemoryNotice(page: Page, reason: string): Promise<void> {
+  await expect(page.locator('.banner')).toHaveText(new RegExp(`This run is in memory only: ${reason}`));
+}
+
+async function withWorkerFaults(
+  spoil: Readonly<Record<string, string>>,
+  page: Page,
+  story: (address: string) => Promise<void>,
+): Promise<void> {
+  const server = await startPageServer({ spoil });
+  try {
+    await page.goto(`${server.address}?level=detailed`);
+    await story(server.address);
+  } finally {
+    await page.goto('about:blank');
+    server.close();
+  }
+}
+
+const THROWING = `indexedDB.open = () => { throw new DOMException('no storage in this window', 'SecurityError'); }`;
+const SILENT = `indexedDB.open = () => Object.create(IDBOpenDBRequest.prototype, { addEventListener: { value() {} }, removeEventListener: { value() {} } })`;
+/** Returns Worker code that allows this many writes and then reports that storage is full. */
+const fullAfter = (writes: number): string => `
+  const put = IDBObjectStore.prototype.put;
+  let left = ${writes};
+  IDBObjectStore.prototype.put = function (...values) {
+    if (left-- <= 0) throw new DOMException('the disk is full', 'QuotaExceededError');
+    return put.apply(this, values);
+  }`;
+
+/** Wraps Worker code so that it runs when the test calls `arm`. */
+const whenArmed = (fault: string): string =>
+  `new BroadcastChannel('fault').addEventListener('message', () => { ${fault} }, { once: true })`;
+
+async function arm(page: Page): Promise<void> {
+  await page.evaluate(`new BroadcastChannel('fault').postMessage('now')`);
+}
+
+test('shows a notice and runs in memory if the browser blocks storage', async ({ page }) => {
+  await withWorkerFaults({ 'run-worker': THROWING }, page, async () => {
+    await waitUntilRunning(page);
+    await expectMemoryNotice(page, 'this browser blocks storage');
+    await expectProgress(page);
+  });
+});
+
+test('times out, shows a notice and runs in memory if storage never responds', async ({ page }) => {
+  await withWorkerFaults({ 'run-worker': SILENT }, page, async () => {
+    await waitUntilRunning(page);
+    await expectMemoryNotice(page, 'this browser blocks storage');
+    await expectProgress(page);
+  });
+});
+
+test('shows a notice and runs in memory if a disk cannot be opened', async ({ page }) => {
+  await withWorkerFaults({ 'machine-worker': THROWING }, page, async () => {
+    await waitUntilRunning(page);
+    await expectMemoryNotice(page, 'this browser blocks storage');
+    await expectProgress(page);
+  });
+});
+
+test('shows a notice and continues in memory without losing state if storage fills up mid-run', async ({ page }) => {
+  await withWorkerFaults({ 'machine-worker': whenArmed(fullAfter(0)) }, page, async () => {
+    await waitUntilRunning(page);
+    await expect(page.locator('.banner')).toHaveCount(0);
+    await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
+    await page.getByRole('menuitem', { name: /^Kill/ }).click();
+    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+    const reached = await highWatermark(page);
+    await arm(page);
+    await expectMemoryNotice(page, 'the browser’s storage is full');
+    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+    expect(await highWatermark(page)).toBeGreaterThanOrEqual(reached);
+    // Nothing is committed until the dead broker has left the ISR.
+    await setSpeed(page, 10);
+    await expectProgress(page);
+  });
+});
+
+test('accepts commands in memory if the run store is full', async ({ page }) => {
+  await withWorkerFaults({ 'run-worker': fullAfter(12) }, page, async () => {
+    await waitUntilRunning(page);
+    await expectMemoryNotice(page, 'the browser’s storage is full');
+    await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
+    await page.getByRole('menuitem', { name: /^Kill/ }).click();
+    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+    await setSpeed(page, 10);
+    await expectProgress(page);
+  });
+});
+
+test('runs a second tab in memory and says that another tab holds the run', async ({ context }) => {
+  const [first, second] = [await context.newPage(), await context.newPage()];
+  await openPaused(first, healthy());
+  await second.goto('/');
+  await waitUntilRunning(second);
+  await expectMemoryNotice(second, 'another tab is using the stored run');
+  await expectProgress(second);
+  await expect(first.locator('.banner')).toHaveCount(0);
+});
+
+/** A corrupted packet triggers an assertion in the engine. */
+const CORRUPT_PACKET = `
+  if (self.name === 'machine b2') {
+    let faults = 0;
+    ${whenArmed('faults = 1')};
+    const { get, set } = Object.getOwnPropertyDescriptor(self, 'onmessage');
+    Object.defineProperty(self, 'onmessage', { get, set(handle) {
+      set.call(self, (event) => {
+        if (event.data.type === 'window' && faults-- > 0) event.data.events.push({ atUs: 1, class: 0, source: -1, sequence: 0, input: { type: 'command', command: { type: 'kill' } } });
+        return handle(event);
+      });
+    } });
+  }`;
+
+test('stops the run on an assertion in a Worker, shows the error and offers a replay link', async ({
+  page,
+  browser,
+}) => {
+  await withWorkerFaults({ 'machine-worker': CORRUPT_PACKET }, page, async () => {
+    await waitUntilRunning(page);
+    await arm(page);
+    const alert = page.getByRole('alert');
+    await expect(alert).toContainText('This run has stopped');
+    await expect(alert).toContainText('b2');
+    await expect(alert).toContainText('time to go forward');
+    const href = (await alert.getByRole('link', { name: 'Replay this run' }).getAttribute('href')) ?? '';
+    expect(href).toMatch(/^#\/1\/default-cluster/);
+    // Without the injected fault, the link opens just before the failure and plays past it.
+    const context = await browser.newContext();
+    const other = await context.newPage();
+    await other.goto(`/${href}`);
+    await waitUntilRunning(other);
+    await expectProgress(other);
+    await context.close();
+  });
+});
+
+test('stops the run and names a Worker that fails to start', async ({ page }) => {
+  await withWorkerFaults(
+    { 'machine-worker': `if (self.name === 'machine c101') throw new Error('no such luck')` },
+    page,
+    async () => {
+      await expect(page.getByRole('alert')).toContainText('c101');
+      await expect(page.getByRole('alert')).toContainText('no such luck');
+      await expect(page.getByRole('link', { name: 'Replay this run' })).toBeVisible();
+    },
+  );
+});
+
+test('explains that a run that failed to open cannot be shared or saved', async ({ page }) => {
+  await withWorkerFaults({ 'history-worker': `throw new Error('no such luck')` }, page, async () => {
+    await expect(page.getByRole('alert')).toContainText('no such luck');
+    await page.getByRole('button', { name: 'Share' }).click();
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The cluster did not start');
+    await page.getByRole('button', { name: 'Save as a file…' }).click();
+    await page.getByRole('button', { name: 'Save as YAML' }).click();
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The cluster did not start');
+  });
+});
+
+const WRONG_HASH = `
+  if (self.name === 'machine b2') {
+    const post = self.postMessage.bind(self);
+    self.postMessage = (message, ...rest) => post(message.lanes === undefined ? message : { ...message, lanes: { a: 1, b: 2 } }, ...rest);
+  }`;
+
+test('reports a hash mismatch between a machine and its replay, with a link', async ({ page }) => {
+  await withWorkerFaults({ 'machine-worker': WRONG_HASH }, page, async () => {
+    const alert = page.getByRole('alert');
+    await expect(alert).toContainText(/A machine’s state differs from its replay.*b2/);
+    await expect(alert.getByRole('link', { name: 'Replay this run' })).toHaveAttribute(
+      'href',
+      /^#\/1\/default-cluster.*t=/,
+    );
+  });
+});
+
+test('stops the run with an error if the history Worker crashes, and can still open another scenario', async ({
+  page,
+}) => {
+  await withWorkerFaults({ 'history-worker': whenArmed(`throw new Error('no memory left')`) }, page, async () => {
+    await waitUntilRunning(page);
+    await arm(page);
+    await expect(page.getByRole('alert')).toContainText('no memory left');
+    await page.getByRole('button', { name: 'Scenarios' }).click();
+    await page
+      .getByRole('button', { name: /Kill the leader/ })
+      .last()
+      .click();
+    await waitUntilRunning(page);
+    await expectProgress(page);
+  });
+});
+
+test('reports blocked or missing Workers without blaming the engine', async ({ page, browser }) => {
+  await page.addInitScript(`window.Worker = function () { throw new DOMException('not here', 'SecurityError'); }`);
+  const other = await (await browser.newContext()).newPage();
+  await other.route(/-worker-/, (route) => route.abort());
+  for (const one of [page, other]) {
+    await one.goto('/?lang=en');
+    await expect(one.getByRole('alert')).toContainText('Part of Highwater failed to load');
+    await expect(one.getByRole('button', { name: 'Reload' })).toBeVisible();
+  }
+  expect(await findings(page, 'html')).toEqual([]);
+  await other.context().close();
+});
+
+test('shows a skeleton while loading, and a message in an unsupported browser', async ({ page }) => {
+  await openLoading(page);
+  await expect(page.locator('.skeleton rect').nth(4)).toBeVisible();
+  await expect(page.locator('.transport .play')).toBeDisabled();
+  expect(await findings(page, 'html')).toEqual([]);
+  await page.addInitScript('delete Array.prototype.toSorted');
+  await page.reload();
+  await expect(page.getByText(/This browser is too old for Highwater/)).toBeVisible();
+});
+
+test('shows notices after the tab was hidden and when the network is lost', async ({ page, context }) => {
+  await page.addInitScript(() => {
+    const hidden = { value: false };
+    Object.defineProperty(document, 'hidden', { get: () => hidden.value });
+    Object.assign(window, {
+      hide: (value: boolean) => {
+        hidden.value = value;
+        document.dispatchEvent(new Event('visibilitychange'));
+      },
+    });
+  });
+  await page.clock.install();
+  await openPaused(page, healthy());
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  const hide = (value: boolean): Promise<void> =>
+    page.evaluate((is) => (window as unknown as { hide: (is: boolean) => void }).hide(is), value);
+  await hide(true);
+  await page.clock.fastForward(5000);
+  await hide(false);
+  await expect(page.getByText(/The cluster was paused while this tab was hidden/)).toBeVisible();
+  await context.setOffline(true);
+  await expect(page.getByText(/You are offline. The cluster keeps running/)).toBeVisible();
+});
+
+test('the cluster is shown while the machines start, and a command waits until they run', async ({ page }) => {
+  const releaseScript = await openWithDelayedScript(page, /\/assets\/machine-worker-/);
+  await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  await chooseMenuItem(page, 'Menu of Broker 2', /^Kill/);
+  releaseScript();
+  await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible();
+  await setSpeed(page, 10);
+  await expect.poll(async () => (await readPartitionState(page)).isr).toBe('1 3');
+  await expectAllInvariantsHold(page);
+});

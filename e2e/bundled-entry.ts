@@ -1,0 +1,16 @@
+/** What the tests use from `src/` in Node. They import it from `bundled.ts`. */
+
+export { highWatermark } from '../src/lessons/course/commits/high-watermark.ts';
+export { inSyncReplicas } from '../src/lessons/course/commits/in-sync-replicas.ts';
+export { twoReplicas } from '../src/lessons/course/replicas/two-replicas.ts';
+export { scenarioAsChosen } from '../src/scenario/built-in/chosen-scenario.ts';
+export { firstLook } from '../src/scenario/built-in/first-look.ts';
+export { consumerOf, steadyProducer } from '../src/scenario/format/building-blocks.ts';
+export { decodeLink, encodeLink } from '../src/scenario/links/link.ts';
+export { packJson } from '../src/scenario/links/packed-link.ts';
+export { HOST_SEEDS, describeHostDivergence, hostRunOf, playHostRun, wideRun } from '../src/testing/host-runs.ts';
+export { sceneLink, timeOf } from '../src/testing/scenes.ts';
+export { en } from '../src/ui/i18n/en.ts';
+export { ko } from '../src/ui/i18n/ko.ts';
+export { lessonsKo } from '../src/ui/i18n/lessons-ko.ts';
+export { panelText } from '../src/ui/panels/frame/panel-text.ts';

@@ -1,0 +1,2 @@
+/** The built command. */
+export const COMMAND = 'lib/cli/highwater.js';

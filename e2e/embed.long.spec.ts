@@ -1,0 +1,74 @@
+import { expect, test } from '@playwright/test';
+import { scenarioAsChosen, firstLook, timeOf } from './bundled.ts';
+import { startPageServer, type PageServer } from './page-server.ts';
+import { healthy } from './scenes.ts';
+
+/** Tests Highwater embedded at 600 by 400 pixels in a page of another origin (`embedding.html`). */
+
+/** Returns the address of the embedding page. The same server under another host name is another origin. */
+function embeddingUrl(server: PageServer, link: string): string {
+  return `${server.address.replace('localhost', '127.0.0.1')}embedding.html?${encodeURIComponent(server.address + link)}`;
+}
+
+test('lets the embedding page play, receive the time, kill the leader, and seek backwards and past the head', async ({
+  page,
+}) => {
+  const server = await startPageServer({ beside: 'e2e/embedding.html' });
+  try {
+    await page.goto(embeddingUrl(server, `?embed=minimal&lang=en#/1/${healthy()}&select=b1`));
+    const frame = page.frameLocator('#highwater');
+    await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+    await expect(page.locator('#clock')).toHaveText(/^\d\d\.\d s$/);
+    // The embed shows only the stage, the narrator and three controls.
+    await expect(frame.getByRole('button', { name: 'Share' })).toHaveCount(0);
+    const overflow = await frame
+      .locator('body')
+      .evaluate((body) => [body.scrollWidth - body.clientWidth, body.scrollHeight - body.clientHeight]);
+    expect(overflow).toEqual([0, 0]);
+    await page.getByRole('button', { name: 'Kill broker 1' }).click();
+    await expect(page.locator('#answer')).toHaveText('done');
+    await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
+    await frame.getByRole('button', { name: 'Pause' }).click();
+    await expect.poll(() => page.evaluate('received.at(-1).playing')).toBe(false);
+
+    const seek = async (atUs: number, standing: string): Promise<void> => {
+      await page.evaluate(`say({ type: 'seek', atUs: ${atUs} })`);
+      await expect
+        .poll(() => page.evaluate('received.at(-1)'))
+        .toEqual({ highwater: 1, type: 'state', atUs, playing: false, standing });
+    };
+    const headUs = await page.evaluate<number>('received.at(-1).atUs');
+    await seek(timeOf(scenarioAsChosen(firstLook, { mode: 'kraft' }), { event: 'RecordsConsumed' }) * 1000, 'history');
+    await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+    await seek(headUs + 15_000_000, 'live');
+    await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
+  } finally {
+    await page.goto('about:blank');
+    server.close();
+  }
+});
+
+test('exchanges no messages with an embedding page that is not the configured origin', async ({ page }) => {
+  const server = await startPageServer({ beside: 'e2e/embedding.html' });
+  try {
+    await page.goto(embeddingUrl(server, '?embed&lang=en&origin=https://lessons.example'));
+    const frame = page.frameLocator('#highwater');
+    await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+    const tank = frame.getByRole('button', { name: /^orders-0: leader/ });
+    const rises = async (): Promise<void> => {
+      const highWatermark = async (): Promise<number> =>
+        Number(/high watermark (\d+)/.exec((await tank.getAttribute('aria-label')) ?? '')?.[1]);
+      await expect.poll(highWatermark).toBeGreaterThan(await highWatermark());
+    };
+    // Check that the run is playing both before and after the message.
+    await rises();
+    await page.getByRole('button', { name: 'Kill broker 1' }).click();
+    await rises();
+    await expect(frame.getByRole('button', { name: 'Play' })).toHaveCount(0);
+    await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+    expect(await page.evaluate('received')).toEqual([]);
+  } finally {
+    await page.goto('about:blank');
+    server.close();
+  }
+});

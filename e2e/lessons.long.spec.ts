@@ -1,0 +1,113 @@
+import { expect, test } from '@playwright/test';
+import { inSyncReplicas, twoReplicas, packJson, lessonsKo } from './bundled.ts';
+import { findings } from './axe-findings.ts';
+import { lessonPanel, openCourse, openPaused, setSpeed, toPrediction } from './page-actions.ts';
+import { healthy } from './scenes.ts';
+
+/** Plays lessons through the UI. */
+
+test('gives three hints, the last of which does the task, survives a reload, and can restart', async ({ page }) => {
+  await openPaused(page, 'lesson/high-watermark?seed=7&mode=kraft');
+  await toPrediction(page);
+  await lessonPanel(page)
+    .getByLabel(/Nothing at first/)
+    .check();
+  await lessonPanel(page).getByRole('button', { name: 'Try it' }).click();
+  await lessonPanel(page).getByRole('button', { name: 'Give me a hint' }).click();
+  await lessonPanel(page).getByRole('button', { name: 'Tell me what to press' }).click();
+  await lessonPanel(page).getByRole('button', { name: 'Show me the next step' }).click();
+  const cutLink = page.getByText('link to leader cut');
+  await expect(cutLink).toBeVisible();
+  expect(await findings(page, '.left-dock')).toEqual([]);
+  // A reload keeps both the run and the lesson's progress.
+  await page.reload();
+  await expect(lessonPanel(page).getByRole('button', { name: 'Restart the task' })).toBeVisible();
+  await expect(cutLink).toBeVisible();
+  await setSpeed(page, 10);
+  await expect(lessonPanel(page).getByText('As you predicted')).toBeVisible();
+  expect(await findings(page, '.left-dock')).toEqual([]);
+  await lessonPanel(page).getByRole('button', { name: 'Back', exact: true }).click();
+  await lessonPanel(page).getByRole('button', { name: 'Restart the task' }).click();
+  await expect(lessonPanel(page).getByRole('button', { name: 'Try it' })).toBeVisible();
+  await expect(cutLink).toBeHidden();
+});
+
+test('opens a custom lesson from a link, completes it by keyboard, and shares it with another seed', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const own = {
+    ...inSyncReplicas,
+    run: { ...inSyncReplicas.run, speed: 10 },
+    title: { en: 'For my class', ko: '우리 반 레슨' },
+  };
+  // The recordings from Apache Kafka are shown only in ZooKeeper mode.
+  await openPaused(page, `lesson/~${packJson(own)}?mode=zookeeper`);
+  await expect(lessonPanel(page).getByRole('heading', { name: own.title.en })).toBeVisible();
+  for (let step = 0; step < 2; step++) await page.keyboard.press('ArrowRight');
+  for (let answer = 0; answer < 3; answer++) {
+    await expect(lessonPanel(page).getByRole('radio').nth(answer)).not.toBeChecked();
+    await page.keyboard.press('ArrowDown');
+    await expect(lessonPanel(page).getByRole('radio').nth(answer)).toBeChecked();
+  }
+  await page.keyboard.press('ArrowRight');
+  await expect(lessonPanel(page).getByText('Your turn')).toBeVisible();
+  await page.keyboard.press('ArrowRight');
+  await expect(lessonPanel(page).locator('.goal-reached')).toHaveCount(1);
+  await page.keyboard.press('ArrowRight');
+  await expect(lessonPanel(page).getByText('As you predicted')).toBeVisible();
+  for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
+  await lessonPanel(page)
+    .getByText(/^Compare with a recording/)
+    .click();
+  await expect(lessonPanel(page).locator('.recorded .deed', { hasText: '+0.0 s' })).toHaveText([
+    /Broker 3 paused/,
+    /SIGSTOP/,
+  ]);
+  await expect(lessonPanel(page).getByLabel(/^Seed/)).toBeHidden();
+  await lessonPanel(page).getByText('For teachers').click();
+  await lessonPanel(page).getByLabel(/^Seed/).selectOption('3');
+  await lessonPanel(page).getByRole('button', { name: 'Copy a link to this lesson' }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~.+\?seed=3/);
+});
+
+test("lists a custom lesson's errors by location, and opens a lesson from a file", async ({ page }) => {
+  await openPaused(page, healthy());
+  await openCourse(page);
+  await page.getByRole('button', { name: 'Open or write your own' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: 'Start from an example' }).click();
+  await expect(dialog.getByText('The lesson is valid.')).toBeVisible();
+  const text = dialog.getByRole('textbox', { name: 'The lesson as JSON' });
+  const example = await text.inputValue();
+  await text.fill(
+    JSON.stringify({ ...(JSON.parse(example) as object), remember: { en: 'Broker {leader("x")}', ko: '' }, seed: 3 }),
+  );
+  await expect(dialog.getByText(/^2 problems$/)).toBeVisible();
+  await expect(dialog.getByRole('listitem').filter({ hasText: 'remember.en' })).toBeVisible();
+  const chooser = page.waitForEvent('filechooser');
+  await dialog.getByRole('button', { name: 'Choose a file…' }).click();
+  await (await chooser).setFiles({ name: 'lesson.json', mimeType: 'application/json', buffer: Buffer.from(example) });
+  await expect(text).toHaveValue(example);
+  await dialog.getByRole('button', { name: 'Check with five seeds' }).click();
+  await expect(dialog.getByRole('status')).toContainText('All claims hold with five seeds');
+  await dialog.getByRole('button', { name: 'Play it', exact: true }).click();
+  await expect(lessonPanel(page)).toBeVisible();
+});
+
+test('includes every lesson with its link and a 50-minute plan in the handout', async ({ page }) => {
+  await page.goto('/?handout&lang=en');
+  await expect(page.getByRole('heading', { name: 'A 50-minute class' })).toBeVisible();
+  const links = page.getByRole('link');
+  expect(await links.count()).toBeGreaterThan(30);
+  await expect(links.first()).toHaveAttribute('href', /#\/1\/lesson\/[a-z0-9-]+/);
+  await expect(page.getByRole('rowheader').last()).toHaveText(/–50 min$/);
+  await page.getByLabel(/^Seed/).selectOption('4');
+  await expect(links.first()).toHaveAttribute('href', /\?seed=4/);
+  expect(await findings(page, 'html')).toEqual([]);
+  await page.goto('/?handout&lang=ko');
+  await expect(page.getByRole('heading', { name: lessonsKo.paper.plan })).toBeVisible();
+  await expect(page.getByText(twoReplicas.remember.ko).first()).toBeVisible();
+  await expect(page.getByText(twoReplicas.title.en)).toHaveCount(0);
+});

@@ -1,0 +1,71 @@
+import { expect, test } from '@playwright/test';
+import { waitUntilRunning } from './page-actions.ts';
+import { startPageServer } from './page-server.ts';
+import { healthy } from './scenes.ts';
+
+/** Tests offline use after the first visit, and updates while a run is open. */
+
+test.use({ serviceWorkers: 'allow' });
+
+test('opens offline after one visit, from any folder, without requests to other origins', async ({ page, context }) => {
+  // Many static hosts redirect index.html or send this header, and either can defeat a cache.
+  const server = await startPageServer({
+    folder: '/some/deep%20folder/',
+    redirectsIndex: true,
+    headers: { vary: 'Origin' },
+  });
+  const elsewhere: string[] = [];
+  context.on('request', (request) =>
+    request.url().startsWith(server.address) || /^(blob|data):/.test(request.url())
+      ? undefined
+      : elsewhere.push(request.url()),
+  );
+  await page.goto(`${server.address}?level=detailed`);
+  await waitUntilRunning(page);
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  server.close();
+  await page.goto(`${server.address}?level=detailed&lang=ko#/1/${healthy()}&panel=metadata`);
+  await expect(page.getByRole('button', { name: /^브로커 1, / })).toBeVisible();
+  // Lazy chunks are cached too.
+  await expect(page.locator('.metadata-record').first()).toBeVisible();
+  const manifest = await page.evaluate(
+    async () => (await fetch('manifest.webmanifest')).json() as Promise<{ display: string; icons: { src: string }[] }>,
+  );
+  expect(manifest.display).toBe('standalone');
+  for (const { src } of manifest.icons)
+    expect(await page.evaluate(async (address) => (await fetch(address)).ok, src)).toBe(true);
+  expect(elsewhere).toEqual([]);
+});
+
+test('announces a new version while a run is open and keeps the run on the old one', async ({ page, context }) => {
+  const server = await startPageServer({});
+  try {
+    await page.goto(`${server.address}?level=detailed`);
+    await waitUntilRunning(page);
+    await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+    await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+    const version = (): Promise<string> => page.evaluate(async () => (await caches.keys()).join());
+    const first = await version();
+    server.change('/sw.js', (code) => code.replace(/"[0-9a-f]{16}"/, '"0123456789abcdef"'));
+    // A busy tab delays the update check, so open an idle one to trigger it.
+    await (await context.newPage()).goto(`${server.address}?handout`);
+    await expect(page.getByText(/A new version of Highwater is available/)).toBeVisible();
+    // Both versions are cached, and the open page keeps using its own.
+    expect(await version()).toContain(first);
+    expect(await version()).toContain('0123456789abcdef');
+    expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state)).toBe(
+      'installed',
+    );
+  } finally {
+    await page.goto('about:blank');
+    server.close();
+  }
+});
+
+test('has no installability errors in Chromium', async ({ page, context }) => {
+  await page.goto('/');
+  const chromium = await context.newCDPSession(page);
+  const { installabilityErrors } = await chromium.send('Page.getInstallabilityErrors');
+  // A test context is incognito, where nothing can be installed.
+  expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito']);
+});

@@ -1,0 +1,185 @@
+import { readFile } from 'node:fs/promises';
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { findings } from './axe-findings.ts';
+import {
+  button,
+  chooseMenuItem,
+  expectProgress,
+  openPaused,
+  openPlaying,
+  pause,
+  play,
+  readPartitionState,
+  setSpeed,
+  switchLanguage,
+  waitForMachines,
+  waitUntilRunning,
+} from './page-actions.ts';
+import { DEFAULT_CLUSTER, failover, healthy } from './scenes.ts';
+
+/** Tests export and import: links, files, and clusters described by Kafka's tools. */
+
+async function saved(
+  page: Page,
+  kind: string,
+): Promise<{ readonly name: string; readonly text: string; readonly bytes: Buffer }> {
+  const waiting = page.waitForEvent('download');
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: `Save as ${kind}`, exact: true })
+    .click();
+  const download = await waiting;
+  const bytes = await readFile(await download.path());
+  return { name: download.suggestedFilename(), text: bytes.toString('utf8'), bytes };
+}
+
+/** Decodes a PNG in the browser and returns its size and the fraction of pixels that differ from its corner. */
+function inspectPng(
+  page: Page,
+  png: Buffer,
+): Promise<{ readonly size: readonly number[]; readonly drawnShare: number }> {
+  return page.evaluate(async (base64) => {
+    const image = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))]));
+    const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
+    if (context === null) throw new Error('a canvas expected');
+    context.drawImage(image, 0, 0);
+    const pixels = new Uint32Array(context.getImageData(0, 0, image.width, image.height).data.buffer);
+    return {
+      size: [image.width, image.height],
+      drawnShare: pixels.filter((pixel) => pixel !== pixels[0]).length / pixels.length,
+    };
+  }, png.toString('base64'));
+}
+
+const banner = (page: Page): Locator => page.getByRole('region', { name: 'About this run' });
+
+test('a run can be printed, exported and imported', async ({ page }) => {
+  const printScript = page.waitForResponse(/print-sheet/);
+  await openPaused(page, DEFAULT_CLUSTER, 'theme=dark');
+
+  await test.step('prints one sheet with every broker, then restores the page', async () => {
+    await page.evaluate(`import('${(await printScript).url()}')`);
+    await page.evaluate(`var sheet;
+    new MutationObserver(() => (sheet ??= document.querySelector('.print-sheet')?.textContent)).observe(document.body, { childList: true })`);
+    const pdf = (await page.pdf({ format: 'A4' })).toString('latin1');
+    expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1);
+    expect(await page.evaluate('sheet')).toMatch(/Broker 1.*Broker 2.*Broker 3.*Default cluster/s);
+    await expect(page.locator('.print-sheet')).toHaveCount(0);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  });
+
+  await test.step('exports a scenario, trace, image and docker-compose file, and plays the scenario when it is dropped on the page', async () => {
+    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByRole('button', { name: 'Save as a file…' }).click();
+    const scenario = await saved(page, 'JSON');
+    expect(JSON.parse(scenario.text)).toMatchObject({ format: 1, name: 'default-cluster' });
+    const trace = await saved(page, 'JSON Lines');
+    expect(
+      trace.text
+        .trimEnd()
+        .split('\n')
+        .map((line) => (JSON.parse(line) as { event: { type: string } }).event.type),
+    ).toContain('BecameLeader');
+    expect((await saved(page, 'YAML')).text).toContain('--replica-assignment 1:2:3');
+    const picture = await saved(page, 'SVG');
+    // The SVG is self-contained, with no variables, classes or URLs.
+    expect(picture.text).not.toMatch(/var\(| class=| style=|https?:\/\/(?!www\.w3\.org)|<script/);
+    expect(picture.text).toMatch(/>Broker 1<[\s\S]*>orders-0</);
+    const png = await saved(page, 'PNG');
+    expect([png.name, png.bytes.toString('hex', 0, 8)]).toEqual(['default-cluster.png', '89504e470d0a1a0a']);
+    const { size, drawnShare } = await inspectPng(page, png.bytes);
+    expect(size).toEqual(
+      ['width', 'height'].map((side) =>
+        Math.floor(2 * Number(new RegExp(`<svg[^>]* ${side}="([\\d.]+)"`).exec(picture.text)?.[1])),
+      ),
+    );
+    expect(drawnShare).toBeGreaterThan(0.1);
+    await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+
+    const dropped = await page.evaluateHandle(
+      ([name, text]) => {
+        const transfer = new DataTransfer();
+        transfer.items.add(new File([text ?? ''], name ?? ''));
+        return transfer;
+      },
+      ['mine.json', scenario.text.replace('"Default cluster"', '"Mine <b>own</b>"')] as const,
+    );
+    await page.dispatchEvent('body', 'drop', { dataTransfer: dropped });
+    await expect(page.getByRole('dialog').getByRole('heading', { name: 'Mine <b>own</b>' })).toBeVisible();
+    await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+    await expect(page.getByRole('banner').getByText('Mine <b>own</b>')).toBeVisible();
+    await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  });
+
+  await test.step('builds a cluster from pasted kafka-topics.sh --describe output', async () => {
+    await page.getByRole('button', { name: 'Scenarios' }).click();
+    await page.getByRole('button', { name: /cluster description/ }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('textbox').fill('Topic: pay\tPartition: 0\tLeader: 2\tReplicas: x\tIsr: 2');
+    await expect(dialog.getByRole('alert')).toHaveText(
+      /Line 1.*expected brokers such as 1,2,3 after "Replicas:", got "x"/,
+    );
+    await dialog.getByRole('textbox').fill('Topic: pay\tPartition: 0\tLeader: 5\tReplicas: 5,4\tIsr: 5,4');
+    await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+    await expect(page.getByRole('button', { name: /^Broker 5, running/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: /pay.*: leader 5, epoch 0, ISR 5,4/ })).toBeVisible({
+      timeout: 60_000,
+    });
+  });
+});
+
+test('a link opens with its title and note, from this moment or from the beginning', async ({ page }) => {
+  await openPaused(page, failover());
+  await page.getByRole('button', { name: 'Share' }).click();
+  const dialog = page.getByRole('dialog');
+  const link = dialog.getByRole('textbox', { name: 'Link', exact: true });
+  await dialog.getByRole('textbox', { name: 'Title' }).fill('Week <b>3</b>');
+  await dialog.getByRole('textbox', { name: 'Note' }).fill('Watch the ISR.');
+  await expect(link).toHaveValue(/note=Watch.*hash=/);
+  const fromMoment = await link.inputValue();
+  await dialog.getByRole('radio', { name: 'From the beginning' }).click();
+  const fromBeginning = await link.inputValue();
+
+  await page.goto(fromMoment);
+  await expect(banner(page)).toHaveText(/^Week <b>3<\/b>Paused at .*Watch the ISR\.$/);
+  await expect(page.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
+
+  await page.goto(fromBeginning);
+  await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  await waitForMachines(page);
+  await setSpeed(page, 10);
+  await play(page);
+  await expect(page.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
+  await expect(banner(page)).toHaveText('Week <b>3</b>Watch the ISR.');
+});
+
+test('a link restores the panel and language, warns of another trace hash, and is rejected if it is malformed', async ({
+  page,
+}) => {
+  await openPaused(page, `${healthy()}&panel=metadata&lang=ko&v=1&hash=0123456789abcdef`);
+  await expect(page.locator('.metadata-record').first()).toBeVisible();
+  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+  await expect(page.locator('.story-warning')).toBeVisible();
+  await switchLanguage(page, 'en');
+  await page.evaluate(() => (location.hash = '#/1/no-such-scenario'));
+  const refusal = page.getByRole('alert');
+  await expect(refusal).toContainText('no-such-scenario');
+  await refusal.getByRole('button', { name: /^Back/ }).click();
+  await expect(refusal).toBeHidden();
+  await waitUntilRunning(page);
+});
+
+test("a scenario's captions pause at its key event, continue, and end when the user changes the run", async ({
+  page,
+}) => {
+  await openPlaying(page, 'kill-the-leader?mode=kraft');
+  await expect(button(banner(page), 'Continue')).toBeVisible();
+  await expect.poll(() => readPartitionState(page)).toMatchObject({ leader: 2 });
+  expect(await findings(page, '.story')).toEqual([]);
+  await button(banner(page), 'Continue').click();
+  await expectProgress(page);
+  await pause(page);
+  await expect(banner(page)).toBeVisible();
+  await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
+  await expect(banner(page)).toHaveCount(0);
+});

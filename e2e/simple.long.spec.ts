@@ -1,0 +1,99 @@
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { findings } from './axe-findings.ts';
+import { button, chooseFromMore, chooseTiming, openPaused, play, playhead, resize, setSpeed } from './page-actions.ts';
+import { clusterLink, DEFAULT_CLUSTER, healthy } from './scenes.ts';
+
+/** Tests Simple, and the switch to Detailed. */
+
+// A fresh profile opens in Simple.
+test.use({ storageState: { cookies: [], origins: [] } });
+
+const card = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
+
+test('Simple shows records, panels and images on request, and switches to Detailed', async ({ page }) => {
+  await openPaused(page, healthy());
+  const side = page.getByRole('complementary', { name: 'Inspector' });
+  const time = await playhead(page).innerText();
+
+  await test.step('shows the fields of a record', async () => {
+    await page.locator('.record[data-offset="7"]').first().click();
+    await expect(page.getByRole('dialog', { name: 'Record at offset 7' })).toContainText(/Key.*Value.*Leader epoch0/);
+    expect(await findings(page, 'body')).toEqual([]);
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('opens a panel from the menu', async () => {
+    await expect(side).toBeHidden();
+    await chooseFromMore(page, 'Event log');
+    await expect(side.getByRole('tabpanel', { name: 'Events' })).toBeVisible();
+    await button(page, 'Close the side panel').click();
+    await expect(side).toBeHidden();
+  });
+
+  await test.step('an image can be saved from Simple', async () => {
+    await chooseFromMore(page, /^Save/);
+    const download = page.waitForEvent('download');
+    await page.getByRole('dialog').getByRole('button', { name: 'SVG' }).click();
+    const text = Buffer.concat(await (await (await download).createReadStream()).toArray()).toString();
+    expect(text).toContain('Broker 1');
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.simple-stage')).toBeAttached();
+  });
+
+  await test.step('switches the level by keyboard without changing the run, and remembers it', async () => {
+    await page.getByRole('radio', { name: 'Simple' }).press('ArrowRight');
+    await expect(page.getByRole('radio', { name: 'Detailed', checked: true })).toBeFocused();
+    await expect(playhead(page)).toContainText(time);
+    await page.reload();
+    await expect(side).toBeVisible();
+  });
+});
+
+test("the narrator's buttons lead through a failover, and the first screen's other controls work", async ({ page }) => {
+  await openPaused(page, DEFAULT_CLUSTER);
+  const narrator = await page.getByRole('status', { name: 'Narrator' }).elementHandle();
+  await button(page, 'Kill the leader').press('Enter');
+  await expect(button(page, 'Why?')).toBeFocused();
+  // Screen readers announce only a live region that already existed.
+  expect(await narrator.evaluate((element) => element.isConnected)).toBe(true);
+  await setSpeed(page, 5);
+  await play(page);
+  await expect(card(page, 'Broker 2')).toContainText('Leader');
+  await button(card(page, 'Broker 1'), 'Restart broker 1').click();
+  await button(page, 'Run preferred leader election').click();
+  await expect(card(page, 'Broker 1')).toContainText('Leader');
+
+  await test.step('a stopped consumer keeps its committed offset while its lag grows', async () => {
+    await button(page, 'Stop consumer').click();
+    await setSpeed(page, 10);
+    await expect(card(page, 'Consumer')).toContainText(/stopped/);
+    const marker = await page.locator('.committed-offset').textContent();
+    await expect(card(page, 'Consumer')).toContainText(/Lag\s*[1-9]\d/);
+    await expect(page.locator('.committed-offset')).toHaveText(marker ?? '');
+  });
+
+  await test.step('restarts the run in real time', async () => {
+    await setSpeed(page, 1);
+    await chooseTiming(page, 'Real time');
+    await expect(page.getByRole('button', { name: 'Timing: Real time' })).toBeVisible();
+  });
+});
+
+test('seven brokers each have a Kill button, nothing scrolls sideways, and a message goes to the chosen partition', async ({
+  page,
+}) => {
+  await openPaused(page, clusterLink({ brokerCount: 7 }));
+  for (const width of [390, 1366]) {
+    await resize(page, width, 768);
+    await expect(page.getByRole('button', { name: /^Kill broker/ })).toHaveCount(7);
+    const overflowing = await page
+      .locator('.simple-stage, .simple-broker > header')
+      .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.textContent));
+    expect(overflowing).toEqual([]);
+  }
+  await page.getByRole('combobox', { name: 'Partition' }).selectOption('orders-2');
+  await page.getByRole('textbox', { name: 'Message' }).fill('to two');
+  await play(page);
+  await button(page, 'Send').click();
+  await expect(page.locator('.record.mine')).toHaveCount(3);
+});

@@ -1,0 +1,140 @@
+import { expect, test, type Page } from '@playwright/test';
+import { findings } from './axe-findings.ts';
+import {
+  button,
+  chooseMenuItem,
+  openPaused,
+  pause,
+  play,
+  playhead,
+  readPartitionState,
+  seekWith,
+  setSpeed,
+  sharedLink,
+  waitForMachines,
+  waitUntilRunning,
+} from './page-actions.ts';
+import { failover, FIRST_LOOK, healthy } from './scenes.ts';
+
+/** Tests seeking to the past and branching from it. */
+
+const slider = (page: Page) => page.getByRole('slider', { name: 'Displayed time' });
+const clock = (page: Page): Promise<string> => playhead(page).innerText();
+
+test('the past can be sought, stepped through and replayed', async ({ page }) => {
+  await openPaused(page, healthy());
+  const stage = (): Promise<string> => page.getByRole('group', { name: 'Cluster' }).ariaSnapshot();
+  const pastBar = page.locator('.past-bar');
+  await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
+  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+  const [killedAt, live] = [await clock(page), await stage()];
+  await setSpeed(page, 5);
+  await play(page);
+  await expect.poll(() => readPartitionState(page)).toMatchObject({ isr: '1 2' });
+  await pause(page);
+
+  await test.step('seeks by dragging the timeline and by keyboard', async () => {
+    const line = await slider(page).boundingBox();
+    if (line === null) throw new Error('a timeline expected');
+    await page.mouse.move(line.x + line.width * 0.55, line.y + 34);
+    await page.mouse.down();
+    await page.mouse.move(line.x + line.width * 0.2, line.y + 34, { steps: 8 });
+    await page.mouse.up();
+    await expect(pastBar).toBeVisible();
+    await slider(page).press('Home');
+    await expect(playhead(page)).toHaveText('00:00.000');
+  });
+
+  await test.step('shows a past time exactly as it was live, also after a reload', async () => {
+    while ((await clock(page)) < killedAt) await seekWith(page, 'Run to the next event');
+    await expect.poll(stage).toBe(live);
+    await page.reload();
+    await waitForMachines(page);
+    await expect(playhead(page)).toHaveText(killedAt);
+    await expect.poll(stage).toBe(live);
+  });
+
+  await test.step("steps through one partition's events, replays, and returns to the present", async () => {
+    await seekWith(page, 'Previous event in orders-0');
+    await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.1');
+    await seekWith(page, 'Replay');
+    await pastBar.getByRole('button', { name: /^Back to the present/ }).click();
+    await expect(pastBar).toBeHidden();
+    await expect.poll(() => readPartitionState(page)).toMatchObject({ isr: '1 2' });
+  });
+});
+
+test('a branch has its own disks, and can be compared, undone, renamed, shared and deleted', async ({ page }) => {
+  /** Lists the databases of broker 1 that contain the file written at its first start. */
+  const disks = (): Promise<string[]> =>
+    page.evaluate(async () => {
+      const result = <T>(request: IDBRequest<T>): Promise<T> =>
+        new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+      const found: string[] = [];
+      for (const { name = '' } of await indexedDB.databases()) {
+        if (!name.endsWith('b1')) continue;
+        const database = await result(indexedDB.open(name));
+        const files = await result(database.transaction('inodes').objectStore('inodes').getAllKeys());
+        database.close();
+        if (JSON.stringify(files).includes('meta.properties')) found.push(name);
+      }
+      return found;
+    });
+  await openPaused(page, healthy());
+  const before = await disks();
+  expect(before).toHaveLength(1);
+  await seekWith(page, 'Back to the previous event');
+  await play(page);
+  await pause(page);
+  await expect(page.getByRole('button', { name: '2 branches' })).toBeEnabled();
+  const names = (): Promise<unknown[]> =>
+    page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
+  await expect.poll(names).not.toContain(before[0]);
+  expect(await disks()).toHaveLength(1);
+
+  await test.step('compares it, and undoes and redoes a command', async () => {
+    await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
+    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+
+    await page.getByRole('button', { name: '2 branches' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Compare' }).click();
+    const other = page.getByRole('region', { name: 'the original run' });
+    await expect(other.getByText(/^Broker 3: killed here, running there/)).toBeVisible();
+    const markedCards = page.getByRole('group', { name: 'Cluster' }).getByText('≠').locator('xpath=../..');
+    // The card is marked on both stages.
+    await expect(markedCards.filter({ hasText: 'Broker 3' })).toHaveCount(2);
+    expect(await findings(page, 'main')).toEqual([]);
+    await other.getByRole('button', { name: 'Stop comparing' }).click();
+    await expect(markedCards).toHaveCount(0);
+
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible();
+    await page.getByRole('button', { name: 'Redo' }).click();
+    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+  });
+
+  await test.step('renames, shares and deletes it', async () => {
+    await button(page, '2 branches').click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('button', { name: /^Rename: what if/ }).click();
+    await dialog.getByRole('textbox', { name: 'Name' }).fill('quiet');
+    await page.keyboard.press('Enter');
+    await expect(dialog.getByText('quiet')).toBeVisible();
+    await button(page, 'Close').click();
+    expect(await sharedLink(page)).toContain('branch=quiet@');
+
+    await button(page, '2 branches').click();
+    await button(page, 'Switch').click();
+    await button(page, '2 branches').click();
+    await button(page, 'Delete: quiet').click();
+    await expect(dialog.getByRole('listitem')).toHaveText([/^the original run/]);
+  });
+});
+
+test('restarting a run drops its commands but keeps its seed', async ({ page }) => {
+  await openPaused(page, failover(`${FIRST_LOOK}&seed=7`));
+  await button(page, 'Restart run').click();
+  await waitUntilRunning(page);
+  expect(await sharedLink(page)).toMatch(/first-look\?seed=7&mode=kraft(?!.*killProcess)/);
+});
