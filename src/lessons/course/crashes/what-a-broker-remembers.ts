@@ -25,7 +25,10 @@ export const whatABrokerRemembers: Lesson = {
     }),
     commands: [
       {
-        at: { when: 'checkpoint("orders-0", 2, "replication-offset-checkpoint") > 10', afterMs: 2000 },
+        at: {
+          when: 'checkpoint("orders-0", 2, "replication-offset-checkpoint") > 10 && checkpoint("orders-0", 2, "recovery-point-offset-checkpoint") >= 0',
+          afterMs: 2000,
+        },
         command: { type: 'killProcess', machine: 'b2' },
       },
     ],
