@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { changePreferences, type DetailLevel } from '../../app/store/playground-store.ts';
 import { COMMANDS, type Command } from '../../engine/world/command.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
@@ -141,8 +142,12 @@ class Learner {
     const issued = session.shown.line.world.commands.at(-1);
     if (issued !== before.command) session.advance(1);
     await this.look();
-    // Dialogs and panels show the results of their own commands.
-    if (issued !== undefined && issued !== before.command && !hasOwnResult(issued.command))
+    // Dialogs and panels show the results of their own commands, and a repeated command has its result already.
+    if (
+      issued !== undefined &&
+      !isDeepStrictEqual(issued.command, before.command?.command) &&
+      !hasOwnResult(issued.command)
+    )
       check(this.screen.text !== before.text, 'an action has a visible result', action.id);
     if (playground.store.getState().why === null) return;
     check(this.screen.why.includes('|'), 'Why? has an answer', `${action.id}: ${this.screen.why}`);

@@ -1,4 +1,4 @@
-import { playVisit, type Failure, type Step } from './learner.ts';
+import { playVisit, type Failure, type Step, type Visit } from './learner.ts';
 
 /** Removes steps, and then waits, for as long as the same property fails. */
 export async function shrinkVisit(failure: Failure): Promise<Failure> {
@@ -21,4 +21,10 @@ export function describeFailure({ property, detail, visit, link }: Failure): str
     `${visit.cluster}, ${visit.mode}, ${visit.level}: ${steps.join('; ')}`,
     link,
   ].join('\n  ');
+}
+
+/** Plays a visit, and describes its shrunk failure. Returns null if it has none. */
+export async function failureReport(visit: Visit): Promise<string | null> {
+  const failure = await playVisit(visit);
+  return failure === null ? null : describeFailure(await shrinkVisit(failure));
 }

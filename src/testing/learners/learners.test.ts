@@ -1,0 +1,43 @@
+// @vitest-environment happy-dom
+import { expect, test } from 'vitest';
+import { decodeLink } from '../../scenario/links/link.ts';
+import { en } from '../../ui/i18n/en.ts';
+import { playVisit, visitOf, type Visit } from './learner.ts';
+import { failureReport, shrinkVisit } from './shrink-visit.ts';
+
+/** A visit to the default cluster, in which each action is followed by a wait. */
+function visit(...steps: readonly (readonly [action: string, waitMs: number])[]): Visit {
+  return {
+    cluster: 'default',
+    mode: 'kraft',
+    level: 'simple',
+    steps: steps.map(([action, waitMs]) => ({ action, waitMs })),
+  };
+}
+
+test.each([1, 2])('the page shows and says only what is true to learner %i', async (seed) => {
+  expect(await failureReport(visitOf(seed))).toBeNull();
+});
+
+test('committed records stay drawn after all brokers are killed, and the advice restores a leader', async () => {
+  // The log first grows beyond the records that a tank can show.
+  const outage = visit(
+    ['send', 40_000],
+    ['Broker 1 kill', 3000],
+    ['Broker 2 kill', 3000],
+    ['Broker 3 kill', 30_000],
+    ['follow advice', 0],
+  );
+  expect(await failureReport(outage)).toBeNull();
+});
+
+test('a false sentence fails, and shrinks to a link with the one action that shows it', async ({ onTestFinished }) => {
+  const { leaderIs } = en.narrator.situation;
+  const { killedByUser } = leaderIs;
+  onTestFinished(() => void (leaderIs.killedByUser = killedByUser));
+  leaderIs.killedByUser = (id) => killedByUser(id + 1);
+  const failure = await playVisit(visit(['send', 500], ['click Kill broker 1', 1000]));
+  const { detail, link } = await shrinkVisit(failure ?? expect.unreachable());
+  expect(detail).toContain('You killed broker 2');
+  expect(decodeLink(link)).toMatchObject({ run: { commands: [{ command: { type: 'killProcess', machine: 'b1' } }] } });
+});
