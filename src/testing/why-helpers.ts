@@ -99,3 +99,11 @@ export function linkedApis(run: WhyRun, { steps }: WhyAnswer): readonly string[]
       throw new Error(`${JSON.stringify(fact)} leads nowhere.`);
   return steps.flatMap(({ message }) => message?.api ?? []);
 }
+
+/** Plays until broker 1 has flushed once, and has committed several more records that are only in its page cache. */
+export function playUntilUnflushed(run: WhyRun): void {
+  run.playUntil(() => {
+    const { flushedOffset = 0, highWatermark = 0 } = run.view().brokers[0]?.replicas[0] ?? {};
+    return flushedOffset > 0 && highWatermark > flushedOffset + 4;
+  });
+}

@@ -33,7 +33,7 @@ export function compareReplicas(
       const known = facts.get(replica.key);
       return known === undefined ? replica : compareReplica(replica, ...known);
     });
-    return replicas.every((replica, i) => replica === broker.replicas[i]) ? broker : { ...broker, replicas };
+    return replicas.every((replica, i) => replica === broker.replicas[i]) ? broker : withReplicas(broker, replicas);
   });
   return { brokers: compared, commits };
 }
@@ -67,3 +67,8 @@ const compareReplica = memoize(
     return committedOffset === replica.highWatermark ? marked : { ...marked, committedOffset };
   },
 );
+
+const withReplicas = memoize((broker: BrokerView, replicas: readonly ReplicaView[]): BrokerView => ({
+  ...broker,
+  replicas,
+}));

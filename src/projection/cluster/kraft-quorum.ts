@@ -11,7 +11,7 @@ import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
 import { brokerOfProgram } from '../../engine/machine/process-kinds.ts';
 import { readCleanShutdownEpoch } from '../../engine/log/meta-properties.ts';
 
-/** A broker's metadata is stale if its newest record is this much older than the newest committed one. */
+/** A broker's metadata is stale if it lacks a committed record that was due this long ago. */
 const STALE_METADATA_MS = 3000;
 
 const ROLES: Readonly<Record<RaftRole['name'], QuorumServerView['role']>> = {
@@ -69,13 +69,21 @@ export function controllerQuorumOf(world: World, links: readonly LinkView[]): Qu
 }
 
 /** Adds a broker's registration, as the node with the newest committed metadata has it. */
-export function withRegistration(broker: BrokerView, runner: Runner, committed: MetadataLoader | null): BrokerView {
+export function withRegistration(
+  broker: BrokerView,
+  runner: Runner,
+  committed: MetadataLoader | null,
+  nowMs: number,
+): BrokerView {
   const record = committed === null ? undefined : registrationOf(committed.image, broker.brokerId);
   const state = record === undefined ? 'unregistered' : record.fenced ? 'fenced' : 'unfenced';
   const crash = record !== undefined && hasCrashed(runner, record) ? ({ hasCrashed: true } as const) : {};
-  const loader = serverOf(runner)?.loader;
-  if (loader === undefined)
-    return { ...broker, registration: { state, metadataOffset: null, isStale: false, ...crash } };
+  const server = serverOf(runner);
+  if (server === null) return { ...broker, registration: { state, metadataOffset: null, isStale: false, ...crash } };
+  const { loader, settings } = server;
+  // In an idle cluster, the record after the broker's newest one is written only an interval later.
+  const behindMs =
+    Math.min(committed?.timestampMs ?? 0, nowMs - settings.controller.noOpIntervalMs) - loader.timestampMs;
   const hasMetadata = loader.endOffset > 0;
   return {
     ...broker,
@@ -88,7 +96,7 @@ export function withRegistration(broker: BrokerView, runner: Runner, committed: 
     registration: {
       state,
       metadataOffset: hasMetadata ? loader.endOffset - 1 : null,
-      isStale: hasMetadata && committed !== null && committed.timestampMs - loader.timestampMs > STALE_METADATA_MS,
+      isStale: hasMetadata && behindMs > STALE_METADATA_MS,
       ...crash,
     },
   };

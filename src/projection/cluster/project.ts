@@ -61,7 +61,9 @@ export function projectView(input: ProjectionInput): View {
     world.runners
       .flatMap((runner) =>
         brokerRows(runner, runner.state, partitions, world.codecs).map((broker) =>
-          isKRaft ? withRegistration(broker, runner, loader) : broker,
+          isKRaft
+            ? withRegistration(broker, runner, loader, world.scenario.cluster.epochMs + world.nowUs / 1000)
+            : broker,
         ),
       )
       .map((broker) => withSessionExpiry(world, broker)),

@@ -63,7 +63,17 @@ function isOpenAt({ ranges }: FlowView, atUs: number): boolean {
 }
 
 describe('the message flow of a leader failover', () => {
-  const recording = recorded(killTheLeader, 24, 41);
+  // A record that is sent linger.ms and half a latency before the kill is in flight when the leader dies.
+  const send = {
+    type: 'produce',
+    client: 'producer-1',
+    topic: 'orders',
+    partition: 0,
+    key: null,
+    value: 'last',
+  } as const;
+  const commands = [{ atMs: (killTheLeader.commands[0]?.atMs ?? NaN) - 575, command: send }, ...killTheLeader.commands];
+  const recording = recorded({ ...killTheLeader, commands }, 24, 41);
   const projector = new FlowProjector(recording, 'orders-0');
   const view = projector.project({ ...WATCH, screens: 4 }, 40 * SECOND_US);
 

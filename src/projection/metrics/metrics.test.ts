@@ -8,9 +8,10 @@ import { MAX_SAMPLES, addSample, newHistory, packHistory } from './history.ts';
 import { METRICS, offsetSeries, partitionMetrics, positionSeries, seriesOf } from './jmx.ts';
 import { metricsSince } from './metrics-since.ts';
 import { applyMetrics, type MetricsView } from './metrics-view.ts';
-import { newMetricsRecorder, SAMPLE_US, type MetricsRecorder } from './recorder.ts';
+import { newMetricsRecorder, SAMPLE_US, type MetricsRecorder, WINDOW_US } from './recorder.ts';
 import type { Tally } from './tally.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
+import { timeOf } from '../../testing/scenes.ts';
 
 interface Measured {
   readonly player: Player;
@@ -20,13 +21,13 @@ interface Measured {
   at(atMs: number, series: string): number | undefined;
 }
 
-function measured(cluster: Partial<ClusterSpec> = {}): Measured {
+function measured(cluster: Partial<ClusterSpec> = {}, killMs = 30_000): Measured {
   const recorder = newMetricsRecorder();
   const player = newPlayer(
     {
       ...firstLook,
       cluster: { ...firstLook.cluster, ...cluster },
-      commands: [{ atMs: 30_000, command: { type: 'killProcess', machine: 'b1' } }],
+      commands: [{ atMs: killMs, command: { type: 'killProcess', machine: 'b1' } }],
     },
     { onTrace: recorder.traced, sink: { packets: (packets) => recorder.sent(player.world, packets) } },
   );
@@ -97,26 +98,29 @@ describe('metrics', () => {
   });
 
   test('reports consistent rates for producer, leader, followers and consumer, and none for a killed broker', () => {
-    const run = measured();
-    run.play(45_000);
+    // The rates' window must no longer include the backlog from before the first acknowledgment.
+    const killMs =
+      Math.ceil(timeOf(firstLook, { event: 'RecordsConsumed', afterMs: (2 * WINDOW_US) / 1000 }) / 1000) * 1000;
+    const run = measured({}, killMs);
+    run.play(killMs + 15_000);
     const rate = firstLook.cluster.producers[0]?.config.recordsPerSecond ?? 0;
-    expect(run.at(30_000, seriesOf('producer-1', 'record-send-rate'))).toBeCloseTo(rate, 0);
+    expect(run.at(killMs, seriesOf('producer-1', 'record-send-rate'))).toBeCloseTo(rate, 0);
     const messagesIn = ['b1', 'b2', 'b3'].reduce(
-      (sum, host) => sum + (run.at(30_000, seriesOf(host, 'MessagesInPerSec')) ?? 0),
+      (sum, host) => sum + (run.at(killMs, seriesOf(host, 'MessagesInPerSec')) ?? 0),
       0,
     );
     expect(messagesIn).toBeCloseTo(rate, 0);
     const bytes = (name: string): number =>
-      ['b1', 'b2', 'b3'].reduce((sum, host) => sum + (run.at(30_000, seriesOf(host, name)) ?? 0), 0);
+      ['b1', 'b2', 'b3'].reduce((sum, host) => sum + (run.at(killMs, seriesOf(host, name)) ?? 0), 0);
     expect(bytes('ReplicationBytesInPerSec') / bytes('BytesInPerSec')).toBeCloseTo(2, 0);
-    expect(run.at(30_000, seriesOf('consumer-1', 'records-consumed-rate'))).toBeCloseTo(rate, 0);
+    expect(run.at(killMs, seriesOf('consumer-1', 'records-consumed-rate'))).toBeCloseTo(rate, 0);
     // Client latency adds the network round trip to the broker's time, which includes two fetches by each follower.
-    expect(run.at(30_000, seriesOf('producer-1', 'request-latency-avg'))).toBeGreaterThan(
-      run.at(30_000, seriesOf('b1', 'TotalTimeMs.Produce')) ?? Infinity,
+    expect(run.at(killMs, seriesOf('producer-1', 'request-latency-avg'))).toBeGreaterThan(
+      run.at(killMs, seriesOf('b1', 'TotalTimeMs.Produce')) ?? Infinity,
     );
-    expect(run.at(30_000, seriesOf('b2', 'UnderReplicatedPartitions'))).toBe(0);
-    expect(run.at(45_000, seriesOf('b2', 'UnderReplicatedPartitions'))).toBeGreaterThan(0);
-    expect(run.at(45_000, seriesOf('b1', 'LeaderCount'))).toBeUndefined();
+    expect(run.at(killMs, seriesOf('b2', 'UnderReplicatedPartitions'))).toBe(0);
+    expect(run.at(killMs + 15_000, seriesOf('b2', 'UnderReplicatedPartitions'))).toBeGreaterThan(0);
+    expect(run.at(killMs + 15_000, seriesOf('b1', 'LeaderCount'))).toBeUndefined();
   });
 
   test('records the same series for any frame length, with offsets in a consistent order', () => {

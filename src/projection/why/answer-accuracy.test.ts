@@ -9,7 +9,7 @@ import { minIsrRefusal } from '../../scenario/built-in/min-isr-refusal.ts';
 import { oneDiskOfTwo } from '../../scenario/built-in/one-disk-of-two.ts';
 import { zombieController } from '../../scenario/built-in/zombie-controller.ts';
 import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
-import { cut } from '../../testing/why-helpers.ts';
+import { cut, playUntilUnflushed, playWhyRun, SINGLE_REPLICA } from '../../testing/why-helpers.ts';
 import { markerOf } from '../narration/markers.ts';
 import { narrate } from '../narration/narrate.ts';
 import { plainText, type Language } from '../narration/sentence.ts';
@@ -71,32 +71,35 @@ describe('an unclean election', () => {
   test('reports that the new leader was outside the ISR and that all truncated records are lost', () => {
     run.playTo(76_000);
     const explanation = run.askEvent('LogTruncated');
-    expect(explanation.subject).toEqual({
-      type: 'recordLost',
-      key: KEY,
-      offset: 9,
-      end: 9 + run.view().lostRecordCount,
-    });
+    const { fromOffset: offset, recordCount } = run.view().losses[0] ?? expect.unreachable();
+    const range = `${offset}–${offset + recordCount - 1}`;
+    expect(explanation.subject).toEqual({ type: 'recordLost', key: KEY, offset, end: offset + recordCount });
     expect(answerText(explanation)).toContain(
-      'in an unclean election. Broker 2 had not replicated offsets 9–17, and was not in the ISR.',
+      `in an unclean election. Broker 2 had not replicated offsets ${range}, and was not in the ISR.`,
     );
     expect(answerText(explanation, 'ko')).toContain(
-      '언클린 선출했습니다(리더 에포크 3). 브로커 2에는 오프셋 9–17의 레코드가 없었고, ISR에도 들어 있지 않았습니다.',
+      `언클린 선출했습니다(리더 에포크 3). 브로커 2에는 오프셋 ${range}의 레코드가 없었고, ISR에도 들어 있지 않았습니다.`,
     );
   });
 });
 
 test('explains acknowledged records that the last ISR member lost in a power failure', () => {
-  const run = runOf([
-    [24, { type: 'stopProcess', machine: 'b2' }],
-    [25.5, { type: 'powerOff', machine: 'b1' }],
-    [45, { type: 'start', machine: 'b1' }],
-    [55, { type: 'start', machine: 'b2' }],
-  ]);
-  run.playTo(70_000);
+  const run = playWhyRun(0, [], {
+    topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
+    producers: SINGLE_REPLICA.producers ?? [],
+  });
+  playUntilUnflushed(run);
+  run.issue({ type: 'stopProcess', machine: 'b2' });
+  run.playToEvent('IsrChanged');
+  run.issue({ type: 'powerOff', machine: 'b1' });
+  run.playToEvent('LeaderElected', { leader: -1 });
+  run.issue({ type: 'start', machine: 'b1' });
+  run.playToEvent('BecameLeader');
+  run.issue({ type: 'start', machine: 'b2' });
+  run.playToEvent('LogTruncated');
   expect(run.view().lostRecordCount).toBeGreaterThan(0);
   expect(answerText(run.askEvent('LogTruncated'))).toMatch(
-    /Broker 1 was in the ISR, but had lost offsets \d+–\d+ from its log. Broker 1 lost power\./,
+    /Broker 1 was in the ISR, but had lost offsets? [\d–]+ from its log. Broker 1 lost power\./,
   );
 });
 

@@ -66,12 +66,15 @@ describe('the explanation of a rejection blames only real causes', () => {
   });
 
   test('does not blame stale metadata when the new leader has not received LeaderAndIsr', () => {
-    const run = playWhyRun(30, [
-      [24, cut('b3', 'b2')],
-      [25, stop('b1')],
-    ]);
+    const run = playWhyRun(0, []);
+    run.playToEvent('RecordsAcknowledged');
+    run.issue({ type: 'alterPartitionReassignments', topic: 'orders', partition: 0, replicas: [2, 1, 3] });
+    run.playToEvent('ReassignmentCompleted');
+    run.issue(cut('b3', 'b2'));
+    run.issue({ type: 'electLeaders', electionType: 'PREFERRED', topic: 'orders', partition: 0 });
+    run.playToEvent('RequestRefused', { error: 'NOT_LEADER_OR_FOLLOWER', brokerId: 2, from: 'p' });
     const why = (brokerId: number): WhyAnswer =>
-      run.askEvent('RequestRefused', { error: 'NOT_LEADER_OR_FOLLOWER', brokerId });
+      run.askEvent('RequestRefused', { error: 'NOT_LEADER_OR_FOLLOWER', brokerId, from: 'p' });
     expect(sentencesOf(why(1))[0]).toBe('p had stale metadata about the leader.');
     expect(sentencesOf(why(2))[0]).toBe('Broker 2 had not yet been notified that it is the leader (LeaderAndIsr).');
     expect(sentencesOf(why(2), 'ko')[0]).toBe('브로커 2는 자신이 리더라는 통보를 아직 받지 못했습니다(LeaderAndIsr).');

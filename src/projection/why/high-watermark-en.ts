@@ -22,7 +22,7 @@ export const highWatermarkEnglish: HighWatermarkTemplates = {
   highWatermarkAt: ({ key, offset }) => say`Why is the high watermark of ${key} at ${watermarkSpan(offset)}?`,
   facts: {
     committedEarlier: (fact) =>
-      say`Records below ${watermarkSpan(fact.offset)} were committed before the election. The new leader, ${leader(fact.leader)}, has confirmed only ${fact.own} so far, and serves reads up to there.`,
+      say`Records below ${watermarkSpan(fact.offset)} were committed before the election. ${Leader(fact.leader)} has confirmed only ${fact.own} so far, and serves reads up to there.`,
     lowestLogEnd: (fact) =>
       say`The high watermark is the lowest log end offset in the ISR ${isr(fact.isr)}, as known to the leader: ${watermarkSpan(fact.offset)}.`,
     notFetched: (fact) =>
@@ -45,7 +45,7 @@ export const highWatermarkEnglish: HighWatermarkTemplates = {
     electing: () => say`An eligible replica is running, but the controller has not elected it yet.`,
     emptyIsr: ({ elr, lastKnownElr }) =>
       elr.length > 0
-        ? say`The ISR is empty, and every eligible leader replica (ELR) ${isr(elr)} is fenced. One that returns can be elected, unless it crashed and so may have lost records.`
+        ? say`The ISR is empty, and every eligible leader replica (ELR) ${isr(elr)} is fenced. One that did not crash can return and lead.`
         : say`The ISR and the ELR are empty, so the controller waits for the last known leader ${isr(lastKnownElr)}.`,
     noLeader: (fact) =>
       say`Every replica in the ISR ${isr(fact.isr)} is unavailable, and only an in-sync replica is sure to have every committed record.`,

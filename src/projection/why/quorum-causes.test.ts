@@ -44,8 +44,9 @@ describe('the KRaft controllers', () => {
     run.playTo(32_000);
     expect(headline(run)).toMatch(/^Controller 10\d became the active controller/);
     const answer = run.ask({ kind: 'controller' });
-    expect(sentences(run, answer)).toEqual([
+    expect(sentences(run, answer).filter((line) => !line.includes('had no active'))).toEqual([
       expect.stringContaining('won the votes of a majority'),
+      expect.stringMatching(/2 of 3 votes: its own and controller 10\d’s\.$/),
       expect.stringContaining('controller.quorum.fetch.timeout.ms'),
       `Controller ${activeId} was killed (SIGKILL).`,
     ]);
@@ -54,10 +55,22 @@ describe('the KRaft controllers', () => {
 
   test('an election after a graceful shutdown is explained by the resignation', () => {
     const run = play(30, [20, stop(active)]);
-    expect(sentences(run, run.askEvent('ControllerActivated'))).toEqual([
+    expect(sentences(run, run.askEvent('ControllerActivated')).slice(-2)).toEqual([
       expect.stringContaining('EndQuorumEpoch'),
       expect.stringContaining('graceful shutdown'),
     ]);
+  });
+
+  test('an epoch without a winner is explained by its candidates', () => {
+    const run = play(20, [20, kill(active)]);
+    run.playToEvent('RaftRoleChanged', { role: 'Candidate' });
+    run.issue(cut(standby, otherStandby));
+    run.playToEvent('RaftRoleChanged', { reason: 'electionTimeout' });
+    run.issue(start(active));
+    run.playToEvent('ControllerActivated');
+    expect(sentences(run, run.askEvent('ControllerActivated'))[1]).toMatch(
+      /^Each election raises the epoch, and quorum epochs? [\d–]+ had no active controller: controllers? 10\d/,
+    );
   });
 
   test('a resignation without a majority is explained by the missing voters', () => {

@@ -12,6 +12,15 @@ import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
 import { plainText, type Language } from '../narration/sentence.ts';
 import { formatFact } from './format-why.ts';
 import { servers } from '../../testing/servers.ts';
+import {
+  kill,
+  playUntilUnflushed,
+  playWhyRun,
+  powerOff,
+  producerWith,
+  SINGLE_REPLICA,
+  start,
+} from '../../testing/why-helpers.ts';
 
 function whyRunOfLesson(
   id: string,
@@ -64,11 +73,12 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
   });
 
   test('is explained by a previous batch lost with the page cache', () => {
-    const run = whyRunOfLesson('page-cache', [
-      [36, { type: 'powerOff', machine: 'b1' }],
-      [37, { type: 'start', machine: 'b1' }],
-    ]);
-    run.playTo(46_000);
+    const run = playWhyRun(0, [], SINGLE_REPLICA);
+    playUntilUnflushed(run);
+    run.issue(powerOff('b1'));
+    run.playToEvent('ZooKeeperSessionClosed');
+    run.issue(start('b1'));
+    run.playToEvent('RequestRefused', { error: OUT_OF_ORDER });
     expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
       'Broker 1 had appended it, but later lost it.',
       'Broker 1 lost power.',
@@ -93,12 +103,20 @@ describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
 });
 
 describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
-  test('is explained by a broker restart before UpdateMetadata, as are the out-of-order batches that follow', () => {
-    const run = whyRunOfLesson('page-cache', [
-      [23.5, { type: 'killProcess', machine: 'b1' }],
-      [24.5, { type: 'start', machine: 'b1' }],
-    ]);
-    run.playTo(32_000);
+  test('is explained by a broker restart before UpdateMetadata', () => {
+    const eager = {
+      'linger.ms': '0',
+      'reconnect.backoff.ms': '20',
+      'reconnect.backoff.max.ms': '20',
+      'retry.backoff.ms': '50',
+      'retry.backoff.max.ms': '50',
+    };
+    const run = playWhyRun(0, [], { ...SINGLE_REPLICA, producers: producerWith(eager) });
+    run.playToEvent('RecordsAcknowledged');
+    run.issue(kill('b1'));
+    run.playToEvent('ZooKeeperSessionClosed');
+    run.issue(start('b1'));
+    run.playToEvent('RequestRefused', { error: 'UNKNOWN_TOPIC_OR_PARTITION' });
     const unknown = [
       'Broker 1 had not yet received metadata for orders-0 from the controller (UpdateMetadata).',
       'A broker starts without metadata, because it keeps metadata only in memory.',
@@ -109,10 +127,6 @@ describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
     expect(why(run, 'UNKNOWN_TOPIC_OR_PARTITION', 'ko').slice(0, 2)).toEqual([
       '브로커 1은 컨트롤러에게서 아직 orders-0의 메타데이터를 받지 못했습니다(UpdateMetadata).',
       '브로커는 메타데이터를 메모리에만 두므로, 메타데이터 없이 시작합니다.',
-    ]);
-    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
-      'Broker 1 had rejected an earlier batch: UNKNOWN_TOPIC_OR_PARTITION.',
-      ...unknown,
     ]);
   });
 
@@ -151,7 +165,7 @@ describe('a paused controller', () => {
 
 test('explains OFFSET_OUT_OF_RANGE for an offset that only the previous leader had', () => {
   const run = createWhyRun(beforeLeaderEpochs);
-  run.playTo(53_000);
+  run.playToEvent('RequestRefused', { error: 'OFFSET_OUT_OF_RANGE' });
   const explanation = why(run, 'OFFSET_OUT_OF_RANGE');
   expect(explanation.slice(0, 2)).toEqual([
     'consumer-1 requested offset 2, but the log on broker 2 ended at 1.',

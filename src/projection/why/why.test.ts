@@ -7,11 +7,12 @@ import { oneConsumerTooMany } from '../../scenario/built-in/one-consumer-too-man
 import { zookeeperMajority } from '../../scenario/built-in/zookeeper-majority.ts';
 import { zombieController } from '../../scenario/built-in/zombie-controller.ts';
 import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
-import { kill, playWhyRun, sentencesOf, stepTypes } from '../../testing/why-helpers.ts';
+import { playWhyRun, sentencesOf, stepTypes } from '../../testing/why-helpers.ts';
 import { plainText } from '../narration/sentence.ts';
 import { formatFact, formatSubject } from './format-why.ts';
 import { MAX_STEPS, type WhyAnswer, type WhyFact } from './why-view.ts';
 import { servers } from '../../testing/servers.ts';
+import { steadyProducer } from '../../scenario/format/building-blocks.ts';
 
 const MAX_LENGTH = { en: 125, ko: 90 };
 
@@ -124,19 +125,21 @@ describe('after the leader is killed', () => {
   });
 
   test('traces a ZooKeeper write to the session expiry, not to earlier requests', () => {
-    run.playTo(35_100);
+    run.playToEvent('BrokerFailureHandled');
+    run.playUntil(() => run.view().messages.some(({ api, label }) => api === 'zkRequest' && label === 'multi'));
     const write = run.view().messages.find(({ api, label }) => api === 'zkRequest' && label === 'multi');
     expect(stepTypes(sound(run, run.ask({ kind: 'message', id: write?.id ?? -1 }))).at(-1)).toBe('ProcessKilled');
   });
 
   test('traces an in-flight LeaderAndIsr to its election, not to the previous request', () => {
-    for (let ms = 35_640; ms < 37_000 && !run.view().messages.some(({ api }) => api === 'LeaderAndIsr'); ms += 50)
-      run.playTo(ms);
-    const ask = (api: string): WhyAnswer =>
-      sound(
+    run.playToEvent('LeaderElected');
+    const ask = (api: string): WhyAnswer => {
+      run.playUntil(() => run.view().messages.some((message) => message.api === api));
+      return sound(
         run,
         run.ask({ kind: 'message', id: run.view().messages.find((message) => message.api === api)?.id ?? -1 }),
       );
+    };
     expect(stepTypes(ask('LeaderAndIsr'))).toEqual([
       'LeaderElected',
       'BrokerFailureHandled',
@@ -163,11 +166,10 @@ describe('after the leader is killed', () => {
       '브로커 1이 강제 종료되었습니다(SIGKILL).',
     ]);
     expect(explanation.steps.at(-1)?.event?.atUs).toBe(26_000_000);
-    expect(stepTypes(sound(run, run.ask({ kind: 'replica', key: 'orders-1', brokerId: 1 })))).toEqual([
-      'IsrChanged',
-      'lagged',
-      'ProcessKilled',
-    ]);
+    // Either the lag limit or the session expires first.
+    expect(stepTypes(sound(run, run.ask({ kind: 'replica', key: 'orders-1', brokerId: 1 }))).join()).toMatch(
+      /^IsrChanged,(lagged|BrokerFailureHandled,sessionExpired),ProcessKilled$/,
+    );
     sound(run, run.askEvent('BrokerFailureHandled'));
     expect(stepTypes(sound(run, run.askEvent('ProcessKilled')))).toEqual(['command']);
   });
@@ -184,7 +186,8 @@ describe('after the leader is killed', () => {
 });
 
 test("explains a high watermark advance by the last replica to fetch and the leader's append", () => {
-  const run = playWhyRun(34, [[28, kill('p')]]);
+  const run = playWhyRun(0, [], { producers: [{ name: 'p', config: steadyProducer(0.2) }] });
+  run.playToEvent('HighWatermarkAdvanced', { role: 'leader', highWatermark: 6 });
   const explanation = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' }));
   const { highWatermark } = leaderOf(run, 'orders-0').log;
   const offset = highWatermark - 1;

@@ -36,7 +36,7 @@ export function machineActions(view: View, host: string): MachineAction[] {
   };
   if (isDown(process)) add('start', 'start');
   else {
-    if (process !== 'paused') add('stop', 'stopProcess');
+    if (process !== 'paused' && process !== 'stopping') add('stop', 'stopProcess');
     add('kill', 'killProcess');
     add(process === 'paused' ? 'resume' : 'pause', process === 'paused' ? 'resumeProcess' : 'pauseProcess');
   }

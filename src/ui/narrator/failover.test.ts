@@ -28,8 +28,10 @@ function viewsOf(scenario: Scenario, untilMs = UNTIL_MS): readonly View[] {
 /** Broker 1 leads orders-0. In the first scenario it is also the controller. */
 const FIRST_LOOK = viewsOf({ ...firstLook, commands: killTheLeader.commands.slice(0, 2) });
 const KILL_THE_LEADER = viewsOf(killTheLeader);
+/** The last frame in which the old leader's removal is the latest election. */
+const LEADERLESS_MS = (FIRST_LOOK.findLast(({ partitions }) => partitions[0]?.leader === -1)?.nowUs ?? NaN) / 1000;
 
-function hearing(
+function contextOf(
   view: View | undefined,
   focus: string,
   language: Language = 'en',
@@ -53,7 +55,7 @@ function textOf(reading: NarrationState, language: Language = 'en'): string {
 
 function pausedAt(atMs: number, focus: string, language: Language = 'en'): string {
   return textOf(
-    nextNarration(NO_NARRATION, hearing(FIRST_LOOK[(atMs - FROM_MS) / FRAME_MS - 1], focus, language)),
+    nextNarration(NO_NARRATION, contextOf(FIRST_LOOK[(atMs - FROM_MS) / FRAME_MS - 1], focus, language)),
     language,
   );
 }
@@ -65,7 +67,7 @@ function narrated(views: readonly View[], speed: number): readonly string[] {
   let dueMs = 0;
   for (let i = 0; i < views.length + 150 * speed; i++) {
     const nowMs = (i * FRAME_MS) / speed;
-    const next = nextNarration(reading, { ...hearing(views[i] ?? views.at(-1), 'orders-0'), nowMs, isPlaying: true });
+    const next = nextNarration(reading, { ...contextOf(views[i] ?? views.at(-1), 'orders-0'), nowMs, isPlaying: true });
     if (next === reading) continue;
     expect(nowMs).toBeGreaterThanOrEqual(dueMs);
     dueMs = nowMs + readingMs(servers, 'en', next);
@@ -96,8 +98,8 @@ describe('failover narration', () => {
   });
 
   test('narrates the focused partition first when paused', () => {
-    expect(pausedAt(37_000, 'orders-0')).toMatch(/^orders-0 has no leader/);
-    expect(pausedAt(37_000, 'orders-1')).toBe(
+    expect(pausedAt(LEADERLESS_MS, 'orders-0')).toMatch(/^orders-0 has no leader/);
+    expect(pausedAt(LEADERLESS_MS, 'orders-1')).toBe(
       'The ISR for orders-1 shrank to [2, 3]: broker 1 was removed. It also left the ISR for orders-2.',
     );
     expect(pausedAt(62_000, 'orders-2')).toMatch(
@@ -111,7 +113,7 @@ describe('failover narration', () => {
   test("reports a lost leader only for the dead broker's partitions, and retries only for running producers", () => {
     expect(pausedAt(28_000, 'orders-0', 'ko')).toContain('orders-0이 리더를 잃었습니다. producer-1은');
     expect(pausedAt(28_000, 'orders-1')).not.toContain('leader');
-    const now = hearing(FIRST_LOOK[0], 'orders-0');
+    const now = contextOf(FIRST_LOOK[0], 'orders-0');
     const producers = now.cluster.producers.map((row) => ({ ...row, process: 'paused' }) as const);
     expect(textOf(nextNarration(NO_NARRATION, { ...now, cluster: { ...now.cluster, producers } }))).toMatch(
       /lost its leader\.$/,
@@ -121,8 +123,12 @@ describe('failover narration', () => {
   test.each([{ process: 'killed' }, { offlineLogDirs: ['/tmp/kafka-logs'] }] as const)(
     'reports during playback that no replica can lead (%o)',
     (fault) => {
-      const now = hearing(FIRST_LOOK[(37_000 - FROM_MS) / FRAME_MS], 'orders-0');
-      const brokers = now.cluster.brokers.map((row) => ({ ...row, ...fault }));
+      const now = contextOf(FIRST_LOOK[(LEADERLESS_MS - FROM_MS) / FRAME_MS - 1], 'orders-0');
+      const brokers = now.cluster.brokers.map((row) => ({
+        ...row,
+        ...fault,
+        replicas: row.replicas.map((one) => ({ ...one, role: 'failed' as const })),
+      }));
       expect(
         textOf(nextNarration(NO_NARRATION, { ...now, cluster: { ...now.cluster, brokers }, isPlaying: true })),
       ).toMatch(/^orders-0 has no leader/);
@@ -186,7 +192,7 @@ describe('narration accuracy', () => {
       41_000,
     );
     const said = (language: Language): string =>
-      textOf(nextNarration(NO_NARRATION, hearing(views.at(-1), 'orders-1', language)), language);
+      textOf(nextNarration(NO_NARRATION, contextOf(views.at(-1), 'orders-1', language)), language);
     expect(said('en')).toBe('Broker 2 is disconnected from ZooKeeper and is trying to reconnect.');
     expect(said('ko')).toMatch(/다시 연결을 시도합니다.$/);
   });
@@ -243,7 +249,7 @@ describe('narration accuracy', () => {
   test("narrates the focused partition's leader among brokers killed together", () => {
     const [view] = viewsOf(sceneOf(['b1', 'b2', 'b3'].map((host) => kill(host))), 27_000);
     for (const partition of [0, 1, 2]) {
-      const reading = nextNarration(NO_NARRATION, hearing(view, `orders-${partition}`));
+      const reading = nextNarration(NO_NARRATION, contextOf(view, `orders-${partition}`));
       expect(textOf(reading)).toContain(
         `Broker ${partition + 1} was killed (SIGKILL): orders-${partition} lost its leader.`,
       );

@@ -64,8 +64,8 @@ const KILLED: EventView = { id: 1, atUs: 100_000, host: 'b1', event: { type: 'Pr
 const DONE: EventView = {
   id: 1,
   atUs: 100_000,
-  host: 'admin',
-  event: { type: 'CommandDone', client: 'admin', commandId: 1, text: 'Completed.' },
+  host: 'b1',
+  event: { type: 'LinkChanged', to: 'b2' },
 };
 const PLAYING = { ...UNTOUCHED, focus: null, language: 'ko', nowMs: 100, isPlaying: true } as const;
 const OPENING = nextNarration(NO_NARRATION, { ...PLAYING, events: [OLD], nowMs: 0 });

@@ -260,10 +260,9 @@ export function outranksEvent(
   if (type === 'ControllerActivated' && situation.kind !== 'leaderDown' && situation.kind !== 'waiting') return false;
   if (situation.kind === 'healthy' || situation.kind === 'lost')
     return isPartitionChange(entry) || type.startsWith('Broker');
-  if (situation.kind === 'leaderDown' || situation.kind === 'waiting' || situation.kind === 'catchingUp')
+  if (['leaderDown', 'notifying', 'waiting', 'catchingUp'].includes(situation.kind))
     return !isIntervention(entry) || (type.startsWith('Process') && isOnBroker);
-  if (situation.kind === 'notifying' || situation.kind === 'elected' || situation.kind === 'rejoined')
-    return !isIntervention(entry);
+  if (situation.kind === 'elected' || situation.kind === 'rejoined') return !isIntervention(entry);
   return hasTag(entry, 'failover');
 }
 

@@ -23,7 +23,13 @@ export interface NarratorReport extends Report {
   explain(): void;
 }
 
-const BLOCKED: ReadonlySet<Situation['kind']> = new Set(['leaderDown', 'waiting', 'belowMinIsr', 'noQuorum']);
+const BLOCKED: ReadonlySet<Situation['kind']> = new Set([
+  'leaderDown',
+  'notifying',
+  'waiting',
+  'belowMinIsr',
+  'noQuorum',
+]);
 
 const LOADING = { headline: '', detail: '', hasEvent: false, canExplain: false, isBlocked: false };
 

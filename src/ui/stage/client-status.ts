@@ -51,7 +51,8 @@ export function rebalances({ groups }: Pick<View, 'groups'>, group: string | nul
   );
 }
 
-/** Returns a consumer's process state. A consumer whose application has called pause() counts as paused. */
+/** Returns a consumer's process state. It counts as paused or stopping once its application has called pause() or close(). */
 export function consumerStateOf({ process, application }: ConsumerView): ProcessView {
-  return process === 'running' && application.isPaused ? 'paused' : process;
+  if (process !== 'running') return process;
+  return application.status === 'closing' ? 'stopping' : application.isPaused ? 'paused' : process;
 }

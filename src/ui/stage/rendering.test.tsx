@@ -413,8 +413,8 @@ test('draws the lost-records block on a narrow tank, and lists it in the legend 
 
 test.each([
   [{ width: 1000, height: 712 }, 'leader: broker 1'],
-  [{ width: 1000, height: 489 }, 'leader: broker 1'],
-])('names the leader on a card that is too narrow for the epoch: %o', (size, said) => {
+  [{ width: 1000, height: 489 }, 'stale metadata'],
+])('names a stale leader on a narrow card only if the correction fits too: %o', (size, said) => {
   const texts = draw(size, cardsAndStrip, ({ partitions }) => ({ partitions: partitions.slice(0, 1) })).all(
     '[data-host=b3] text',
   );
