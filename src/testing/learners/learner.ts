@@ -44,6 +44,9 @@ const MAX_WAITS_MS = [1, 1, 1000, 1000, 3000, 3000, 10_000, 16_000];
 /** This is enough for a session to expire, a broker to restart and catch up, and an admin call to time out. */
 const PROMISE_TIMEOUT_MS = 130_000;
 
+/** How often advice or a prediction was followed to its result. */
+export const keptPromises = { count: 0 };
+
 export function visitOf(seed: number): Visit {
   const prng = createPrng(seed, 'learner');
   const steps = Array.from({ length: 2 + prng.below(6) }, (): Step => ({
@@ -186,7 +189,8 @@ class Learner {
     const { session } = this.page;
     const { narrator, key } = this.screen;
     const advice = key === null ? null : adviceIn(narrator, key, this.oracle());
-    if (advice === null) return;
+    // An admin command that is still on its way can change the cluster that the advice is about.
+    if (advice === null || this.oracle().hasPendingAdminCommand()) return;
     session.branch();
     for (const id of advice.actions) {
       const action = offeredActions(this.page, this.screen).find((one) => one.id === id);
@@ -196,6 +200,7 @@ class Learner {
     const isFulfilled = (): boolean => advice.isFulfilled(new Oracle(session.shown.world(), []));
     await this.wait(PROMISE_TIMEOUT_MS, isFulfilled);
     check(isFulfilled(), 'advice works', narrator);
+    keptPromises.count++;
   }
 }
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { en } from '../../ui/i18n/en.ts';
-import { playVisit, visitOf, type Visit } from './learner.ts';
+import { keptPromises, playVisit, visitOf, type Visit } from './learner.ts';
 import { failureReport, shrinkVisit } from './shrink-visit.ts';
 
 /** A visit to the default cluster, in which each action is followed by a wait. */
@@ -28,7 +28,9 @@ test('committed records stay drawn after all brokers are killed, and the advice 
     ['Broker 3 kill', 30_000],
     ['follow advice', 0],
   );
+  const { count } = keptPromises;
   expect(await failureReport(outage)).toBeNull();
+  expect(keptPromises.count).toBe(count + 1);
 });
 
 test('a false sentence fails, and shrinks to a link with the one action that shows it', async ({ onTestFinished }) => {

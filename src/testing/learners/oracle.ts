@@ -10,6 +10,7 @@ import { clusterImage, serversOf } from '../../engine/world/cluster-image.ts';
 import { isCut } from '../../engine/world/commands.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { required } from '../../engine/kernel/assert.ts';
+import { COMMANDS } from '../../engine/world/command.ts';
 
 /** Answers questions about one moment from the engine's state and trace. It uses nothing of the projection. */
 export class Oracle {
@@ -104,6 +105,15 @@ export class Oracle {
 
   hasQuorum(): boolean {
     return this.quorumReach() > serversOf(this.world).filter(({ quorumId }) => quorumId !== null).length / 2;
+  }
+
+  hasPendingAdminCommand(): boolean {
+    const answered = this.trace.flatMap(({ event }) =>
+      event.type === 'CommandDone' || event.type === 'CommandRefused' ? [event.commandId] : [],
+    );
+    return this.world.commands.some(
+      ({ id, command }) => COMMANDS[command.type].target === 'admin' && !answered.includes(id),
+    );
   }
 
   /** Rebuilds a partition's logs from the trace, record by record. */
