@@ -109,6 +109,10 @@ export interface QuorumServerView {
   readonly epoch: number;
   /** The last zxid of a ZooKeeper server, or the metadata log end offset of a controller. */
   readonly logPosition: number;
+  /** The id of the server that has this one's vote in its latest election, if it has voted. */
+  readonly votedFor?: number;
+  /** The votes that a controller has collected while it stands for election. A pre-vote does not raise the epoch. */
+  readonly candidacy?: { readonly isPreVote: boolean; readonly grantedCount: number };
   /** This is set for a controller that is not a voter. */
   readonly isObserver?: true;
 }

@@ -12,6 +12,7 @@ import type { Playground } from '../playground.ts';
 import { BOOTING, isRunning, runSearch, type SearchStatus } from './run-search.ts';
 import type { Searcher } from './search-pool.ts';
 import { copyOfServedCluster } from './served-copy.ts';
+import { topicSettingsOf, type TopicSettings } from './topic-settings.ts';
 
 export const SCHEDULE_COUNT = 2000;
 
@@ -20,6 +21,9 @@ export interface BreakItState {
   readonly faults: readonly FaultKind[];
   /** The user's cluster, or null until it has been read from the stage. */
   readonly scenario: Scenario | null;
+  readonly settings: readonly TopicSettings[];
+  /** The link of the run that plays in place of the result, because a lesson has the stage. */
+  readonly replayLink: string | null;
   /** The suggested fixes that the user has accepted. They apply to the search, not to the stage. */
   readonly changes: readonly ConfigChange[];
   readonly status: SearchStatus | null;
@@ -47,6 +51,8 @@ export function createBreakIt(
     guarantee: 'no-loss',
     faults: DEFAULT_FAULT_KINDS,
     scenario: null,
+    settings: [],
+    replayLink: null,
     changes: [],
     status: null,
   }));
@@ -95,7 +101,7 @@ export function createBreakIt(
     const known = [scenario, status?.result?.counterexample.scenario];
     if (known.some((one) => one !== null && one !== undefined && identityOf(one) === identityOf(onStage))) return;
     choose({ changes: [] });
-    store.setState({ scenario: onStage });
+    store.setState({ scenario: onStage, settings: topicSettingsOf(playground.store.getState().view) });
   };
 
   return {
@@ -113,10 +119,12 @@ export function createBreakIt(
       const { phase, view } = playground.store.getState();
       const pauses = session.can.manageRun && phase === 'playing';
       if (pauses) session.pause();
-      if (session.can.manageRun) session.requestRun().then((run) => adopt(scenarioOfRun(run)), fail);
+      if (session.can.manageRun)
+        session.requestRun().then((run) => adopt({ ...scenarioOfRun(run), title: run.scenario.title }), fail);
       else adopt(copyOfServedCluster(view));
       return () => {
         cancel();
+        store.setState({ replayLink: null });
         // A run that was opened meanwhile decides for itself whether it plays.
         if (pauses && playground.store.getState().phase !== 'loading') session.play();
       };

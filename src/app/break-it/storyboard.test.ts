@@ -36,3 +36,16 @@ test('follows a lost record from its acknowledgment to its truncation', () => {
     { role: 'leader', record: 'other', isCommitted: true, isRemoved: false },
   ]);
 });
+
+test('keeps what happened before the first step apart from its effects', () => {
+  const scenario: Scenario = {
+    ...acks1LosesData,
+    claims: [{ type: 'guaranteeHolds', atMs: acks1LosesData.untilMs, guarantee: 'no-loss' }],
+  };
+  const violation = violationIn(scenario);
+  if (violation === null) throw new Error('expected a violation');
+  const firstStep = scenario.commands.findIndex(({ command }) => command.type === 'killProcess');
+  const [kill] = storyboardOf({ scenario, violation, engineBug: null, firstStep }).frames;
+  expect(kill?.earlier.map(({ type }) => type)).toEqual(['appended', 'acknowledged']);
+  expect(kill?.events.map(({ type }) => type)).not.toContain('appended');
+});

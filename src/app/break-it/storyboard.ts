@@ -24,6 +24,8 @@ export interface Storyboard {
 export interface Frame {
   readonly atMs: number;
   readonly commands: readonly Command[];
+  /** What happened to the record during the set-up. Only the first frame has any. */
+  readonly earlier: readonly FrameEvent[];
   readonly events: readonly FrameEvent[];
   readonly replicas: readonly FrameReplica[];
   /** The pairs of brokers with a replica whose network link is cut. */
@@ -34,7 +36,7 @@ export interface Frame {
 
 export type FrameEvent =
   | {
-      readonly type: 'appended' | 'appendedByOldLeader' | 'truncated' | 'recovered';
+      readonly type: 'appended' | 'appendedByOldLeader' | 'replicated' | 'truncated' | 'recovered';
       readonly brokerId: number;
       readonly offset: number;
     }
@@ -77,12 +79,11 @@ export function storyboardOf(counterexample: Counterexample): Storyboard {
   };
   const steps = stepsOf(counterexample);
   const first = viewAt(steps[0]?.atMs ?? scenario.untilMs);
-  // What happened to the record during the set-up belongs to the first frame.
-  log.events = log.events.filter(({ type }) => type === 'appended' || type === 'acknowledged');
+  const earlier = log.events.splice(0).filter(({ type }) => type === 'appended' || type === 'acknowledged');
   const frames = steps.map((step, i): Frame => {
     for (const command of step.commands) issueCommandNow(player, command);
     const view = viewAt(steps[i + 1]?.atMs ?? scenario.untilMs);
-    return { ...step, ...log.frame(view, player.world) };
+    return { ...step, earlier: i === 0 ? earlier : [], ...log.frame(view, player.world) };
   });
   const { topic } = violation;
   const settings = {
@@ -96,7 +97,7 @@ export function storyboardOf(counterexample: Counterexample): Storyboard {
 
 /** Collects the events of the violation's partition, and follows the records that the violation names. */
 class PartitionLog {
-  events: FrameEvent[] = [];
+  readonly events: FrameEvent[] = [];
   private readonly violation: GuaranteeViolation;
   private readonly key: string;
   /** The value of each marked record by offset. */
@@ -134,6 +135,7 @@ class PartitionLog {
               brokerId,
               offset,
             });
+          else this.events.push({ type: 'replicated', brokerId, offset });
         }
         return;
       case 'HighWatermarkAdvanced':
@@ -176,7 +178,7 @@ class PartitionLog {
   }
 
   /** Returns the partition's state, with the events since the previous frame. */
-  frame(view: View, world: World): Omit<Frame, 'atMs' | 'commands'> {
+  frame(view: View, world: World): Omit<Frame, 'atMs' | 'commands' | 'earlier'> {
     const partition = view.partitions.find(({ key }) => key === this.key);
     const brokers = view.brokers.filter(({ brokerId }) => partition?.replicas.includes(brokerId) === true);
     const replicas = brokers.map(({ brokerId, process, replicas: logs }): FrameReplica => {
@@ -195,7 +197,13 @@ class PartitionLog {
       const [one, other] = brokers.filter(({ host }) => host === a || host === b);
       return cut === 'no' || one === undefined || other === undefined ? [] : [[one.brokerId, other.brokerId] as const];
     });
-    return { events: this.events.splice(0), replicas, cuts, isAcknowledged: this.isAcknowledged };
+    // The tanks show a replicated record, unless the follower has lost it again within this frame.
+    const events = this.events
+      .splice(0)
+      .filter(
+        (event) => event.type !== 'replicated' || this.recordAt(world, event.brokerId, event.offset) !== 'marked',
+      );
+    return { events, replicas, cuts, isAcknowledged: this.isAcknowledged };
   }
 
   private recordAt(world: World, brokerId: number, offset: number): Cell['record'] {

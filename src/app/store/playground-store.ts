@@ -153,6 +153,8 @@ export interface UiState {
   readonly marks: readonly StageMark[];
   /** What the open lesson has introduced so far, or null outside a lesson. */
   readonly revealed: Revealed | null;
+  /** Whether Simple shows the controllers or ZooKeeper servers as cards. Null leaves it to the lesson. */
+  readonly showsQuorum: boolean | null;
   /** Why the open lesson accepts no commands yet, or null if it does. */
   readonly commandsRejected: Readonly<Record<Preferences['language'], string>> | null;
 }
@@ -308,6 +310,7 @@ const INITIAL_UI_STATE: UiState = {
   lesson: null,
   marks: [],
   revealed: null,
+  showsQuorum: null,
   commandsRejected: null,
 };
 

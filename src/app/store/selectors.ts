@@ -100,3 +100,8 @@ export function isRunStored({ status }: PlaygroundState): boolean {
 export function isBreakItOpen({ uiState }: PlaygroundState): boolean {
   return uiState.dialog === 'breakIt';
 }
+
+/** Returns whether Simple shows the controllers or ZooKeeper servers as cards. */
+export function isQuorumShown({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean {
+  return uiState.showsQuorum ?? uiState.revealed?.quorum ?? false;
+}

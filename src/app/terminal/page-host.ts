@@ -2,7 +2,7 @@ import { RunEnded, type ShellHost } from '../../kafka-tools/shell/host.ts';
 import type { ZnodesView } from '../../projection/znodes/znodes-state.ts';
 import { fileCodecs } from '../files/file-codecs.ts';
 import type { Playground } from '../playground.ts';
-import type { PlaygroundState, PlaygroundStore } from '../store/playground-store.ts';
+import { setUiState, type PlaygroundState, type PlaygroundStore } from '../store/playground-store.ts';
 
 export type TerminalPlayground = Pick<Playground, 'store' | 'session' | 'watchZnodes'>;
 
@@ -13,7 +13,12 @@ export function pageHost(playground: TerminalPlayground): ShellHost {
     isInteractive: true,
     nowUs: () => store.getState().view.nowUs,
     view: () => store.getState().view,
-    issue: (command) => session.send(command),
+    issue: (command) => {
+      // The stage follows a new topic as soon as it exists. A lesson chooses the partition itself.
+      if (command.type === 'createTopic' && store.getState().uiState.lesson === null)
+        setUiState(store, { chosenPartition: `${command.topic}-0` });
+      return session.send(command);
+    },
     advance: (signal) => {
       const { nowUs } = store.getState().view;
       // Commands wait while the past is shown, so that seeking does not print records again.

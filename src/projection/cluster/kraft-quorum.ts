@@ -1,5 +1,5 @@
 import { registrationOf } from '../../engine/control-plane/kraft/image/metadata-image.ts';
-import { type RaftRole, votersOf } from '../../engine/control-plane/kraft/raft/raft-state.ts';
+import { type RaftRole, type RaftState, votersOf } from '../../engine/control-plane/kraft/raft/raft-state.ts';
 import type { QuorumServerView, LinkView, QuorumView, BrokerView } from '../view.ts';
 import { type Runner, rolesOf } from '../../engine/machine/runner.ts';
 import type { KRaftServerState } from '../../engine/process/kraft/kraft-state.ts';
@@ -27,6 +27,14 @@ function serverOf({ state: { process } }: Runner): KRaftServerState | null {
   return process.state?.kind === 'kraft' ? process.state.state : null;
 }
 
+function votesOf({ role, votedKey, leaderId, config }: RaftState): Pick<QuorumServerView, 'votedFor' | 'candidacy'> {
+  if ('granted' in role)
+    return { candidacy: { isPreVote: role.name === 'Prospective', grantedCount: role.granted.length } };
+  // The winner no longer stores the vote that it gave itself as a candidate.
+  const votedFor = leaderId === config.local.id ? leaderId : votedKey?.id;
+  return votedFor === undefined ? {} : { votedFor };
+}
+
 /** Returns the KRaft controllers. A voter is in the quorum while it follows a running leader that it can reach. */
 export function controllerQuorumOf(world: World, links: readonly LinkView[]): QuorumView {
   const active = activeControllerOf(world);
@@ -48,6 +56,7 @@ export function controllerQuorumOf(world: World, links: readonly LinkView[]): Qu
         role: raft === undefined ? 'none' : ROLES[raft.role.name],
         epoch: raft?.epoch ?? 0,
         logPosition: raft?.log.logEndOffset ?? 0,
+        ...(raft === undefined ? {} : votesOf(raft)),
         ...(voters.some(({ id }) => id === nodeId) ? {} : { isObserver: true }),
       },
     ];

@@ -21,6 +21,7 @@ export function ensembleOf(world: World, links: readonly LinkView[]): QuorumView
       role: state === null ? 'none' : state.phase,
       epoch: state?.currentEpoch ?? 0,
       logPosition: state?.tree.lastZxid ?? 0,
+      ...(state === null ? {} : { votedFor: state.election.vote.leader }),
     });
   }
   const running = servers.filter(({ process }) => process === 'running');

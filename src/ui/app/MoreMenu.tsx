@@ -22,7 +22,7 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
   const strings = useStrings();
   const preferences = usePlayground((state) => state.preferences);
   const level = usePlayground((state) => state.uiState.level);
-  const hasHistoryButtons = !usePlayground(isSimple) && !isPhone;
+  const isDetailed = !usePlayground(isSimple);
   const history = useHistoryActions();
   const timing = useTimingActions();
   const checks = useChecksAction();
@@ -58,6 +58,7 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
           ] as const,
         ]
       : []),
+    appearanceActions(playground, strings, preferences),
     ifManaged(
       { icon: 'clock', text: runs.title, press: opens('recentRuns') },
       { icon: 'open', text: header.open, press: () => setUiState(store, { dialog: 'open', given: '' }) },
@@ -74,11 +75,12 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
         press: () => sendCommands(playground, [{ type: 'siteReload', flushSequences: {} }]),
       },
     ],
-    hasHistoryButtons ? [] : history,
+    isDetailed ? (isPhone ? history : []) : history.filter(({ isOff }) => isOff !== true),
     [
       { icon: 'list', text: header.eventLog, press: () => showPanel(store, 'events') },
-      checks,
-      { icon: 'layers', text: strings.codecs.title, press: opens('compareCodecs') },
+      ...(isDetailed
+        ? [checks, { icon: 'layers', text: strings.codecs.title, press: opens('compareCodecs') } as const]
+        : []),
       ...(showLegend === undefined
         ? []
         : [{ icon: 'info', text: strings.stage.legend.label, press: showLegend } as const]),
@@ -87,7 +89,6 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
       { icon: 'info', text: strings.shortcuts.title, press: opens('shortcuts') },
     ],
     isPhone ? ifManaged(...timing) : [],
-    appearanceActions(playground, strings, preferences),
   ];
   const actions = groups.flatMap((group) => group.map((action, i) => (i === 0 ? { heading: '', ...action } : action)));
   return (
@@ -111,7 +112,7 @@ function useHistoryActions(): readonly MenuAction[] {
     {
       icon: 'branch',
       text: strings.branchCount(branchCount),
-      isOff,
+      isOff: isOff || branchCount <= 1,
       press: () => setUiState(store, { dialog: 'branches' }),
     },
   ];

@@ -38,7 +38,10 @@ function OpenStory({ story: { intro, captions } }: { readonly story: RunStory })
   if (intro === null && captionText === '' && warnings.length === 0 && pausedAt === null) return null;
   const branch = verification?.branch ?? null;
   return (
-    <section className={captions.length > 0 ? 'story with-captions' : 'story'} aria-label={strings.states.story}>
+    <section
+      className={captions.length > 0 ? `story with-captions${isAtKeyEvent ? ' at-key-event' : ''}` : 'story'}
+      aria-label={strings.states.story}
+    >
       <div className="story-text" role="status">
         <p>
           <b>{intro?.title || scenarioTitle}</b>
@@ -46,9 +49,6 @@ function OpenStory({ story: { intro, captions } }: { readonly story: RunStory })
             <small>{strings.states.momentBranch(branch.name, clockText(branch.forkUs, 'seconds'))}</small>
           )}
           {pausedAt === null ? null : <small>{strings.states.pausedAt(pausedAt)}</small>}
-          {verification?.isRecording === true && verification.expectedHash === verification.actualHash ? (
-            <small>{strings.states.recordingMatches(verification.actualHash)}</small>
-          ) : null}
           {isAtKeyEvent && pausedAt === null ? <small>{strings.states.keyEvent}</small> : null}
         </p>
         {note === '' ? null : (

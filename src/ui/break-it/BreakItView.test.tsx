@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @vitest-environment-options { "width": 1440, "height": 900, "settings": { "navigation": { "disableChildFrameNavigation": true } } }
 import { act } from 'react';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Searcher } from '../../app/break-it/search-pool.ts';
@@ -113,7 +114,7 @@ test('finds the acks=1 loss, plays it, and searches again with the suggested fix
   await until(/Search finished/);
   expect(workers.running).toBe(0);
   expect(text()).toMatch(
-    /Allowed by these settings.*an acknowledged record.*min ISR 2, acks=1.*is lost.*acks=1→changes toacks=all/,
+    /Allowed by these settings.*an acknowledged record.*min ISR 2, acks=1.*acks=1→changes toacks=all.*is lost/,
   );
 
   await press('Play');
@@ -122,9 +123,10 @@ test('finds the acks=1 loss, plays it, and searches again with the suggested fix
   workers.lastSeed = 10;
   await press('Retry with this fix');
   await until(/10 of 2,000/);
+  expect(text()).not.toContain('start the search');
   await press('Cancel');
   expect(workers.running).toBe(0);
-  expect(text()).toMatch(/The guarantee held in 10 schedules.*This is not a proof/);
+  expect(text()).toMatch(/The guarantee held in 10 schedules.*min ISR \d, acks=all.*This is not a proof/);
   await press('Open this cluster');
   expect(opened.at(-1)?.scenario.cluster).toMatchObject({
     consumers: [{}],
@@ -132,16 +134,17 @@ test('finds the acks=1 loss, plays it, and searches again with the suggested fix
   });
 }, 120_000);
 
-test('in a lesson, Play opens the counterexample in a new tab', async () => {
+test('in a lesson, Play embeds the counterexample and keeps the lesson', async () => {
   const { opened, playground } = await openOn(cluster({ acks: '1' }));
-  const open = vi.spyOn(window, 'open').mockReturnValue(null);
   workers.lastSeed = Infinity;
   await press('Start search');
   await until(/Counterexample found/);
   await settle(() => setUiState(playground.store, { lesson: 'payments-topic' }));
   await press('Play');
   expect(opened).toEqual([]);
-  expect(open).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('#/1/'), '_blank', 'noopener');
+  expect(document.querySelector('iframe')?.getAttribute('src')).toMatch(/\?embed=minimal.*#\/1\//);
+  await press('Back to the result');
+  expect(text()).toContain('Counterexample found');
 }, 120_000);
 
 test('the heading asks about the chosen guarantee', async () => {

@@ -9,6 +9,7 @@ import type { Guarantee } from '../../engine/world/claim.ts';
 import { FAULT_KINDS } from '../../simulation/fault-kinds.ts';
 import { isRunning } from '../../app/break-it/run-search.ts';
 import { SCHEDULE_COUNT } from '../../app/break-it/break-it.ts';
+import { Replay } from './Replay.tsx';
 
 /** The view that searches for faults that violate a guarantee. It takes the place of the stage. */
 export function BreakItView() {
@@ -18,6 +19,7 @@ export function BreakItView() {
   const { enter } = useBreakIt();
   const heading = useRef<HTMLHeadingElement>(null);
   const id = useId();
+  const replayLink = useBreakItState((state) => state.replayLink);
   const close = (): void => setUiState(store, { dialog: null });
   useEffect(enter, [enter]);
   useEffect(() => {
@@ -31,6 +33,7 @@ export function BreakItView() {
       if (document.activeElement === document.body && opener instanceof HTMLElement) opener.focus();
     };
   }, [store]);
+  if (replayLink !== null) return <Replay link={replayLink} />;
   return (
     <main className="break-it" aria-labelledby={id}>
       <div className="break-side">

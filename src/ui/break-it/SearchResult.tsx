@@ -13,6 +13,7 @@ import { runOfCounterexample } from '../../app/break-it/break-it.ts';
 import { showNotice } from '../components/notices.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import { copyText } from '../interactions/copy-text.ts';
+import { withChanges } from '../../app/break-it/topic-settings.ts';
 
 /** Shows the counterexample, or else what is being searched and why there is no counterexample. */
 export function SearchResult() {
@@ -30,10 +31,10 @@ export function SearchResult() {
         {result === null ? null : <ResultActions counterexample={result.counterexample} />}
       </div>
       <AcceptedChanges />
+      {result !== null && isDone && result.counterexample.engineBug === null ? <SuggestedFix /> : null}
       {result === null ? null : (
         <StoryboardCards storyboard={result.storyboard} violation={result.counterexample.violation} />
       )}
-      {result !== null && isDone && result.counterexample.engineBug === null ? <SuggestedFix /> : null}
       <SearchedTopics />
       <SearchFailure />
     </div>
@@ -50,6 +51,7 @@ function Summary() {
   const heldCount = useBreakItState(({ status }) =>
     status !== null && !isRunning(status) && status.failure === null && status.error === null ? status.triedCount : 0,
   );
+  const phase = useBreakItState(({ status }) => (status !== null && isRunning(status) ? status.phase : null));
   const brokerCount =
     (scenario?.cluster.brokers.length ?? 0) +
     (scenario?.commands.filter(({ command }) => command.type === 'addBroker').length ?? 0);
@@ -66,14 +68,36 @@ function Summary() {
           {strings.cluster(scenario.title[language], brokerCount, controlPlane.versions[scenario.cluster.mode])}
         </p>
       )}
+      <Settings />
       <p>
         {heldCount === 0
-          ? strings.howTo
+          ? `${phase === null ? strings.howTo : strings.phases[phase]} ${strings.shownHere}`
           : `${strings.guarantee}: ${strings.guarantees[guarantee]}. ${strings.notAProof}`}
       </p>
       {manageRun ? null : <p>{strings.served}</p>}
     </>
   );
+}
+
+const MAX_LISTED_TOPICS = 4;
+
+/** States the settings that the search tests. */
+function Settings() {
+  const strings = useBreakItStrings();
+  const settings = useBreakItState((state) => state.settings);
+  const changes = useBreakItState((state) => state.changes);
+  const lines = settings.slice(0, MAX_LISTED_TOPICS).map((one) => {
+    const { topic, replicationFactor, minIsr, acks } = withChanges(one, changes);
+    return [strings.topicSettings(topic, replicationFactor, minIsr), ...acks.map((value) => `acks=${value}`)].join(
+      ', ',
+    );
+  });
+  if (settings.length > lines.length) lines.push(strings.moreTopics(settings.length - lines.length));
+  return lines.map((line) => (
+    <p key={line} className="break-settings">
+      {line}
+    </p>
+  ));
 }
 
 function Headline({

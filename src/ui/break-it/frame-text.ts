@@ -30,11 +30,14 @@ export function commandTitle(strings: BreakItStrings, servers: Servers, command:
 /** Says what happens to the partition during a frame. */
 export function frameCaption(
   strings: BreakItStrings,
-  { events, commands }: Frame,
+  { earlier, events, commands }: Frame,
   violation: GuaranteeViolation,
 ): string {
-  if (events.length > 0) return events.map((event) => eventText(strings, event, violation)).join(' ');
-  return commands.some(({ type }) => type === 'produce') ? strings.events.sent : strings.events.none;
+  const textOf = (list: readonly FrameEvent[]): string =>
+    list.map((event) => eventText(strings, event, violation)).join(' ');
+  const uneventful = commands.some(({ type }) => type === 'produce') ? strings.events.sent : strings.events.none;
+  const caption = events.length > 0 ? textOf(events) : uneventful;
+  return earlier.length > 0 ? strings.events.beforeAndAfter(textOf(earlier), caption) : caption;
 }
 
 function eventText({ events }: BreakItStrings, event: FrameEvent, violation: GuaranteeViolation): string {
@@ -44,6 +47,7 @@ function eventText({ events }: BreakItStrings, event: FrameEvent, violation: Gua
       const { offset, value, otherValue = value } = violation;
       return events[event.type](event.brokerId, valueText(event.offset === offset ? value : otherValue), event.offset);
     }
+    case 'replicated':
     case 'truncated':
     case 'recovered':
       return events[event.type](event.brokerId, event.offset);

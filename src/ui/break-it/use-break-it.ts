@@ -28,14 +28,19 @@ export function useBreakItStrings(): BreakItStrings {
   return usePlayground((state) => (state.preferences.language === 'ko' ? breakItKo : breakItEn));
 }
 
-/** Returns a function that opens a run on the stage. A new tab opens instead if the stage has a served cluster or a lesson. */
+/**
+ * Returns a function that opens a run on the stage.
+ * A lesson keeps the stage, so the run then plays in this view. A served cluster needs a new tab.
+ */
 export function useOpenRun(): (run: SharedRun) => void {
   const { playground } = usePage();
+  const { store } = useBreakIt();
   const isInLesson = usePlayground((state) => state.uiState.lesson !== null);
   return (run) => {
     if (playground.session.can.manageRun && !isInLesson) return playground.openRun(run);
     const encoded = encodeLink(run);
-    if (encoded.ok) window.open(pageAddress() + encoded.link, '_blank', 'noopener');
-    else showNotice({ kind: 'refused', text: encoded.reason });
+    if (!encoded.ok) showNotice({ kind: 'refused', text: encoded.reason });
+    else if (isInLesson) store.setState({ replayLink: encoded.link });
+    else window.open(pageAddress() + encoded.link, '_blank', 'noopener');
   };
 }

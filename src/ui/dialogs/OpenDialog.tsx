@@ -8,6 +8,7 @@ import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
 import { useImport } from './use-import.ts';
+import { clockText } from '../layout/timeline-layout.ts';
 
 /** A longer recording is not put into the text area, where it would freeze the page. */
 const MAX_SHOWN_RECORDING_CHARS = 100_000;
@@ -82,7 +83,11 @@ function ImportPreview({ given }: { readonly given: Extract<ImportResult, { ok: 
   return (
     <section className="carried" role="status">
       <h3>{scenario.title[language]}</h3>
-      <p>{strings.openCounts(counts)}</p>
+      <p>
+        {given.kind === 'recording'
+          ? strings.recordingCounts(counts.brokers, counts.clients, clockText(given.run.momentUs, 'seconds'))
+          : strings.openCounts(counts)}
+      </p>
       {given.notes.length === 0 ? null : (
         <ul className="plan">
           {given.notes.map((note) => {

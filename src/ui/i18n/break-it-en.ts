@@ -55,8 +55,8 @@ export const breakItEn = {
     unacknowledged: (topics: readonly string[]) =>
       `Not searched: ${pluralize(topics.length, 'topic')} whose producer gets no acknowledgment even without faults (${topics.join(', ')}).`,
   },
-  howTo:
-    'Choose a guarantee and the faults to allow, then start the search. The first schedule that violates the guarantee is shrunk to a few steps and shown here.',
+  howTo: 'Choose a guarantee and the faults to allow, then start the search.',
+  shownHere: 'The first schedule that violates the guarantee is shrunk to a few steps and shown here.',
   cluster: (title: string, brokers: number, mode: string) => `${title} · ${pluralize(brokers, 'broker')} · ${mode}`,
   served:
     'The search runs on a simulated copy of the served cluster’s brokers and topics, and does not affect it. Your real clients are not copied: producers with Kafka’s defaults (acks=all) write instead.',
@@ -87,6 +87,11 @@ export const breakItEn = {
   shrunkFrom: (count: number) => `Shrunk from ${count} steps`,
   settings: (brokers: number, replicationFactor: number, minIsr: number) =>
     `${pluralize(brokers, 'broker')}, replication factor ${replicationFactor}, min ISR ${minIsr}`,
+  topicSettings: (topic: string, replicationFactor: number, minIsr: number) =>
+    `Topic ${topic}: replication factor ${replicationFactor}, min ISR ${minIsr}`,
+  moreTopics: (count: number) => `and ${pluralize(count, 'more topic')}`,
+  replay: 'Replay',
+  backToResult: 'Back to the result',
   play: 'Play',
   share: 'Share link',
   copied: 'Link copied',
@@ -119,6 +124,8 @@ export const breakItEn = {
       `Broker ${brokerId} appends “${value}” at offset ${offset}.`,
     appendedByOldLeader: (brokerId: number, value: string, offset: number) =>
       `Broker ${brokerId} still acts as the leader, and appends “${value}” at offset ${offset}.`,
+    replicated: (brokerId: number, offset: number) => `Broker ${brokerId} replicates offset ${offset}.`,
+    beforeAndAfter: (before: string, after: string) => `Before this step: ${before} After it: ${after}`,
     sent: 'The application passes the record to the producer.',
     acknowledged: (client: string) => `${client} gets the acknowledgment.`,
     retried: (client: string) => `${client} sends a batch again.`,

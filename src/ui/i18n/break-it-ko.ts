@@ -55,8 +55,8 @@ export const breakItKo: BreakItStrings = {
     unacknowledged: (topics) =>
       `탐색하지 않음: 장애가 없어도 프로듀서가 ack를 받지 못하는 토픽 ${topics.length}개(${topics.join(', ')}).`,
   },
-  howTo:
-    '보장과 허용할 장애를 고르고 탐색을 시작하세요. 보장을 위반하는 첫 스케줄을 몇 단계로 줄여 여기에 보여 줍니다.',
+  howTo: '보장과 허용할 장애를 고르고 탐색을 시작하세요.',
+  shownHere: '보장을 위반하는 첫 스케줄을 몇 단계로 줄여 여기에 보여 줍니다.',
   cluster: (title, brokers, mode) => `${title} · 브로커 ${brokers}대 · ${mode}`,
   served:
     '실행 중인 클러스터의 브로커와 토픽을 본뜬 시뮬레이션에서 탐색하므로 그 클러스터에는 영향이 없습니다. 실제 클라이언트 대신 카프카 기본 설정(acks=all)의 프로듀서가 레코드를 씁니다.',
@@ -87,6 +87,11 @@ export const breakItKo: BreakItStrings = {
   shrunkFrom: (count) => `${count}단계에서 줄임`,
   settings: (brokers, replicationFactor, minIsr) =>
     `브로커 ${brokers}대, 복제 계수 ${replicationFactor}, 최소 ISR ${minIsr}`,
+  topicSettings: (topic, replicationFactor, minIsr) =>
+    `토픽 ${topic}: 복제 계수 ${replicationFactor}, 최소 ISR ${minIsr}`,
+  moreTopics: (count) => `그 밖의 토픽 ${count}개`,
+  replay: '다시 보기',
+  backToResult: '결과로 돌아가기',
   play: '재생',
   share: '링크 공유',
   copied: '링크 복사됨',
@@ -118,6 +123,8 @@ export const breakItKo: BreakItStrings = {
     appended: (brokerId, value, offset) => `${broker(brokerId)} 오프셋 ${offset}에 “${value}” 레코드를 기록합니다.`,
     appendedByOldLeader: (brokerId, value, offset) =>
       `${broker(brokerId)} 아직 리더로 동작하며 오프셋 ${offset}에 “${value}” 레코드를 기록합니다.`,
+    replicated: (brokerId, offset) => `${broker(brokerId)} 오프셋 ${offset}의 레코드를 복제합니다.`,
+    beforeAndAfter: (before, after) => `이 단계 전: ${before} 이 단계 후: ${after}`,
     sent: '애플리케이션이 프로듀서에 레코드를 넘깁니다.',
     acknowledged: (client) => `${withParticle(client, '(이)가')} ack를 받습니다.`,
     retried: (client) => `${withParticle(client, '(이)가')} 배치를 다시 보냅니다.`,

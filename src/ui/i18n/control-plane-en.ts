@@ -13,6 +13,12 @@ export const controlPlaneEn = {
     failures === 0
       ? 'One controller stores the metadata. If it fails, no leader can be elected.'
       : `${controllers} controllers store the metadata and tolerate ${failures} ${failures === 1 ? 'failure' : 'failures'}.`,
+  showServers: { zookeeper: 'Show the ZooKeeper servers', kraft: 'Show the controllers' },
+  hideServers: { zookeeper: 'Hide the ZooKeeper servers', kraft: 'Hide the controllers' },
+  votedFor: (name: string) => `voted for ${name.toLowerCase()}`,
+  votedForItself: 'voted for itself',
+  votes: (count: number, voters: number) => `has ${count} of ${voters} votes`,
+  preVotes: (count: number, voters: number) => `has ${count} of ${voters} pre-votes`,
   observer: 'observer',
   electing: 'electing',
   activeController: 'active controller',

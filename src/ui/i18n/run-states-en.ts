@@ -26,7 +26,6 @@ export const runStatesEn = {
     'This recording was made by another engine version, so its replay may differ from the recorded run.',
   recordingDiffers: (expectedHash: string, actualHash: string) =>
     `The replay differs from the recorded run: the recording has trace hash ${expectedHash}, but the replay produced ${actualHash}.`,
-  recordingMatches: (hash: string) => `The trace hash matches the recording (${hash}).`,
   momentUnknown:
     'This link was created with a different engine version and has no trace hash, so this run may differ from the original.',
   momentBranch: (name: string, fork: string) => `Branch “${name}”, created at ${fork}.`,

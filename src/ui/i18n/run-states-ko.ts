@@ -27,7 +27,6 @@ export const runStatesKo: Dictionary['states'] = {
   recordingOtherEngine: '다른 버전의 엔진에서 만든 기록이어서 재생 결과가 기록된 실행과 다를 수 있습니다.',
   recordingDiffers: (expectedHash, actualHash) =>
     `재생 결과가 기록된 실행과 다릅니다. 기록의 트레이스 해시는 ${expectedHash}, 재생 결과는 ${actualHash}입니다.`,
-  recordingMatches: (hash) => `트레이스 해시가 기록과 일치합니다(${hash}).`,
   momentUnknown: '다른 버전의 엔진에서 만든 링크이고 트레이스 해시가 없어, 원래 실행과 다를 수 있습니다.',
   momentBranch: (name, fork) => `분기 “${name}”입니다. ${fork}에 원래 실행에서 갈라졌습니다.`,
   passedOver: (count, first, at) =>

@@ -39,6 +39,8 @@ export const sharingEn = {
   openProducers: 'Add producers to generate traffic',
   openCounts: (count: { brokers: number; topics: number; partitions: number; clients: number; commands: number }) =>
     `${counted(count.brokers, 'broker')}, ${counted(count.topics, 'topic')} with ${counted(count.partitions, 'partition')}, ${counted(count.clients, 'client')}, ${counted(count.commands, 'command')}.`,
+  recordingCounts: (brokers: number, clients: number, end: string) =>
+    `${counted(brokers, 'broker')} and ${counted(clients, 'client')}, recorded until ${end}. The topics appear when it is replayed.`,
   atLine: (line: number) => `Line ${line}`,
   atCharacter: (character: number) => `Character ${character}`,
   saveAsKind: (kind: string) => `Save as ${kind}`,

@@ -41,6 +41,8 @@ export const sharingKo: Dictionary['sharing'] = {
   openProducers: '트래픽을 만들 프로듀서 추가',
   openCounts: (count) =>
     `브로커 ${count.brokers}개, 토픽 ${count.topics}개(파티션 ${count.partitions}개), 클라이언트 ${count.clients}개, 명령 ${count.commands}개.`,
+  recordingCounts: (brokers, clients, end) =>
+    `브로커 ${brokers}개, 클라이언트 ${clients}개, ${end}까지의 기록입니다. 토픽은 기록을 열면 나타납니다.`,
   atLine: (line) => `${line}행`,
   atCharacter: (character) => `글자 위치 ${character}`,
   saveAsKind: (kind) => `${kind} 형식으로 저장`,

@@ -57,3 +57,9 @@ test('a point moves along a link at constant speed', () => {
     { x: 30, y: 10 },
   ]);
 });
+
+test('the cards and lanes fit between a lesson and the terminal', () => {
+  const { height, header, lanes } = layout({ width: 640, height: 230, isNarrow: false }, 3);
+  expect({ height, header }).toEqual({ height: 230, header: 'compact' });
+  expect(lanes?.clients).toBeLessThan(height);
+});

@@ -1,8 +1,12 @@
 import { path as d3Path } from 'd3-path';
 import { clamp, type Point, type Rect, bottomOf } from './geometry.ts';
 
-/** A narrower stage puts the clients above and below the brokers instead of beside them. */
-export const MIN_WIDTH_FOR_COLUMNS = 840;
+/** Where the clients are: at both sides of the brokers, in one column to their left, or above and below them. */
+export type SimpleForm = 'wide' | 'medium' | 'narrow';
+
+export function simpleFormOf(stageWidth: number): SimpleForm {
+  return stageWidth >= 840 ? 'wide' : stageWidth >= 620 ? 'medium' : 'narrow';
+}
 
 export interface SimpleInput {
   readonly width: number;
@@ -17,13 +21,15 @@ export interface SimpleInput {
 export interface SimpleLayout {
   readonly width: number;
   readonly height: number;
+  /** The height below which the tanks would have too few rows, so that the stage scrolls instead. */
+  readonly minHeight: number;
   readonly cards: readonly SimpleCard[];
   /** The space beside the cards for links. The right gutter also holds the label of the high watermark. */
   readonly gutters: { readonly left: number; readonly right: number };
   /** The tank's position within its card, and its number of record rows. */
   readonly tank: { readonly top: number; readonly height: number; readonly rows: number };
-  /** Whether the cards are too narrow for a name and a button side by side. */
-  readonly isStacked: boolean;
+  /** A compact header has no icons, and a stacked one has the button below the name. */
+  readonly header: 'full' | 'compact' | 'stacked';
   /** The y positions of the network lanes, or null if the cards are in several rows and have no lanes. */
   readonly lanes: { readonly replication: number; readonly clients: number } | null;
 }
@@ -35,56 +41,69 @@ export interface SimpleCard extends Rect {
   readonly pad: number;
 }
 
-const MIN_CARD_HEIGHT = 270;
+const MIN_TANK_HEIGHT = 90;
 const MAX_CARD_HEIGHT = 560;
 const NARROW_CARD_HEIGHT = 316;
 const EMPTY_CARD_HEIGHT = 168;
 const MAX_CARD_WIDTH = 280;
-const MIN_WIDTH_FOR_ONE_LINE_HEADER = 200;
+const MIN_WIDTH_FOR_FULL_HEADER = 200;
+const MIN_WIDTH_FOR_COMPACT_HEADER = 136;
+const HEADER_HEIGHTS = { full: 86, compact: 78, stacked: 116, narrow: 140 } as const;
 const MIN_NARROW_CARD_WIDTH = 104;
 /** The width of a broker without a replica, relative to one with a replica. */
 const EMPTY_WEIGHT = 0.5;
 const MIN_EMPTY_WIDTH = 76;
 const DETAIL_ROW_HEIGHT = 18;
-const LANE = 22;
+/** A lower area moves the network lanes closer together. */
+const MIN_HEIGHT_FOR_WIDE_LANES = 420;
 /** The height at which a link meets a client's card. */
-const PORT_Y = 72;
+const PORT_Y = 64;
 
 export function layoutSimple(input: SimpleInput): SimpleLayout {
   const { width, isNarrow, brokers, detailRows } = input;
-  const gap = isNarrow ? 6 : brokers.length > 4 ? 8 : clamp(Math.floor(width / 38), 10, 24);
+  const gap = isNarrow ? 6 : brokers.length > 4 || width < 700 ? 8 : clamp(Math.floor(width / 38), 10, 24);
   const columns = isNarrow ? Math.max(1, Math.floor((width + gap) / (MIN_NARROW_CARD_WIDTH + gap))) : brokers.length;
   const rowCount = Math.max(1, Math.ceil(brokers.length / columns));
-  const lanesHeight = rowCount > 1 ? 0 : isNarrow ? LANE + 10 : 2 * LANE + 12;
-  const height = isNarrow ? NARROW_CARD_HEIGHT : clamp(input.height - lanesHeight, MIN_CARD_HEIGHT, MAX_CARD_HEIGHT);
-  const boxes =
-    rowCount === 1 ? oneRow(input, gap).map((box) => ({ ...box, y: 0, height })) : severalRows(input, columns, gap);
+  const lane = isNarrow || input.height >= MIN_HEIGHT_FOR_WIDE_LANES ? 22 : 15;
+  const lanesHeight = rowCount > 1 ? 0 : (isNarrow ? lane : 2 * lane) + 10;
+  const row = oneRow(input, gap);
+  // A phone's buttons are too tall for a one-line header.
+  const header = isNarrow ? 'stacked' : headerOf(Math.max(0, ...row.map((box) => box.width)));
+  const top = HEADER_HEIGHTS[isNarrow ? 'narrow' : header];
+  const frameHeight = top + (header === 'full' ? 14 : 6) + detailRows * DETAIL_ROW_HEIGHT;
+  const height = isNarrow
+    ? NARROW_CARD_HEIGHT
+    : clamp(input.height - lanesHeight, frameHeight + MIN_TANK_HEIGHT, MAX_CARD_HEIGHT);
+  const boxes = rowCount === 1 ? row.map((box) => ({ ...box, y: 0, height })) : severalRows(input, columns, gap);
   const cards = brokers.map((broker, i): SimpleCard => {
     const box = boxes[i] ?? { x: 0, y: 0, width: 0, height: 0 };
-    return { ...broker, ...box, pad: box.width < MIN_WIDTH_FOR_ONE_LINE_HEADER ? 5 : 14 };
+    return { ...broker, ...box, pad: box.width < MIN_WIDTH_FOR_FULL_HEADER ? 5 : 14 };
   });
-  // A phone's buttons are too tall for a one-line header.
-  const isStacked = isNarrow || Math.max(0, ...cards.map((card) => card.width)) < MIN_WIDTH_FOR_ONE_LINE_HEADER;
-  const top = isStacked ? (isNarrow ? 128 : 116) : 86;
-  const tankHeight = height - top - (isStacked ? 6 : 14) - detailRows * DETAIL_ROW_HEIGHT;
+  const tankHeight = height - frameHeight;
   return {
     width,
     height: Math.max(0, ...cards.map(bottomOf)) + lanesHeight,
+    minHeight: frameHeight + MIN_TANK_HEIGHT + lanesHeight,
     cards,
     gutters: guttersOf(input),
     tank: {
       top,
       height: tankHeight,
-      rows: Math.max(4, Math.floor(tankHeight / (isStacked || tankHeight < 280 ? 22.5 : 30))),
+      rows: Math.max(4, Math.floor(tankHeight / (header !== 'full' || tankHeight < 280 ? 22.5 : 30))),
     },
-    isStacked,
-    lanes: rowCount > 1 ? null : { replication: height + LANE, clients: height + 2 * LANE },
+    header,
+    lanes: rowCount > 1 ? null : { replication: height + lane, clients: height + 2 * lane },
   };
+}
+
+function headerOf(cardWidth: number): SimpleLayout['header'] {
+  if (cardWidth >= MIN_WIDTH_FOR_FULL_HEADER) return 'full';
+  return cardWidth >= MIN_WIDTH_FOR_COMPACT_HEADER ? 'compact' : 'stacked';
 }
 
 function guttersOf({ width, isNarrow, brokers }: SimpleInput): SimpleLayout['gutters'] {
   if (isNarrow) return { left: 0, right: 0 };
-  return width > 760 && brokers.length <= 4 ? { left: 48, right: 128 } : { left: 28, right: 96 };
+  return width > 760 && brokers.length <= 4 ? { left: 48, right: 128 } : { left: 24, right: 92 };
 }
 
 /** Spreads the cards between the gutters. */

@@ -45,3 +45,14 @@ describe('canvas text measurement', () => {
     expect(asked.map((texts) => texts.length)).toEqual([MAX_CACHED_TEXTS, 2]);
   });
 });
+
+test('a shortened value keeps the number at its end', () => {
+  const space = { width: 8, measure: (text: string) => text.length };
+  const values = ['order #1042', 'order #1', 'hello, Kafka', '1234567890'];
+  expect(values.map((value) => fitValue(value, { size: 11 }, space))).toEqual([
+    '…#1042',
+    'order #1',
+    'hello,…',
+    '1234567…',
+  ]);
+});

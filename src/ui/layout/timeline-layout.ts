@@ -31,6 +31,13 @@ export function timeWindow({ nowUs, headUs, spanUs }: TimelinePosition): TimeWin
   return { fromUs, toUs: fromUs + spanUs };
 }
 
+/** Returns a duration that holds the whole run with some space ahead. It grows in steps, so that markers mostly stay still. */
+export function wholeRunSpan(headUs: number, minSpanUs: number): number {
+  let spanUs = minSpanUs;
+  while (headUs + spanUs / 8 > spanUs) spanUs *= 1.5;
+  return spanUs;
+}
+
 /** Returns the visible duration for a timing profile and zoom level. */
 export function spanOf(timing: 'classroom' | 'kafka', zoom: number): number {
   const base = timing === 'classroom' ? 40 * SECOND_US : 20 * SECOND_US;

@@ -9,6 +9,7 @@ import { LessonProse } from './LessonProse.tsx';
 import { SearchButton } from './SearchButton.tsx';
 import { taskActions } from './task-actions.ts';
 import { useGuide, useLessonText } from './use-lesson.ts';
+import { useTaskControl } from './use-task-control.ts';
 
 /** Shows the task and its hints, which scroll, above its buttons and goals, which stay in view. */
 export function Task({ open }: { readonly open: OpenLesson }) {
@@ -17,6 +18,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
   const texts = textsOf(open.lesson);
   const sayAt = (place: string): string =>
     texts.flatMap((text) => (text.place === place ? (say(text) ?? []) : [])).join();
+  useTaskControl(open.lesson);
   const task = useRef<HTMLElement>(null);
   useEffect(() => {
     const newest = Array.from(task.current?.querySelectorAll('.lesson-turn, .lesson-hint') ?? []).at(-1);

@@ -4,7 +4,7 @@ import { showZnode, showPanel } from '../../app/store/panels.ts';
 import { setUiState, type MachineMenuTarget, type ViewportPoint } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { peersOf, isCut } from '../../projection/lookup.ts';
+import { dedicatedServers, peersOf, isCut } from '../../projection/lookup.ts';
 import { linkItems, machineItems, type MenuItem, type Submenu } from './menu-items.ts';
 import { MachineTerms } from './MachineTerms.tsx';
 import { PartitionMenu } from './PartitionMenu.tsx';
@@ -14,6 +14,7 @@ import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { RecordDetails } from './RecordDetails.tsx';
 import { modeSwitchAction } from './mode-switch.ts';
 import { serverRoleText } from '../i18n/quorum-status.ts';
+import { isQuorumShown, isSimple } from '../../app/store/selectors.ts';
 
 /** Shows the menu of the item that was clicked on the stage. */
 export function StageMenu() {
@@ -96,13 +97,16 @@ function LinkChips({ host }: { readonly host: string }) {
   const strings = useStrings();
   const send = useSend();
   const view = usePlayground((state) => state.view);
+  const hidesServers = usePlayground((state) => isSimple(state) && state.uiState.revealed?.controlPlane === false);
+  const hidden = hidesServers ? dedicatedServers(view).map((server) => server.host) : [];
+  const peers = peersOf(view, host).filter((peer) => !hidden.includes(peer) || isCut(view.links, host, peer));
   const nameOf = (peer: string): string => {
     const brokerId = brokerIdOf(view.run.servers, peer);
     return brokerId === null ? peer : strings.menu.broker(brokerId);
   };
   return (
     <div className="cables" role="presentation">
-      {peersOf(view, host).map((peer) => {
+      {peers.map((peer) => {
         const cut = isCut(view.links, host, peer);
         return (
           <Menu.Item
@@ -119,17 +123,27 @@ function LinkChips({ host }: { readonly host: string }) {
   );
 }
 
-/** Lists the ZooKeeper servers or controllers, and offers the other mode. */
+/** Lists the ZooKeeper servers or controllers, or in Simple shows their cards, and offers the other mode. */
 function EnsembleMenu({ at }: { readonly at: ViewportPoint }) {
   const { playground } = usePage();
   const strings = useStrings();
   const servers = usePlayground((state) => state.view.quorum.servers);
   const mode = usePlayground((state) => state.view.run.mode);
   const switchMode = modeSwitchAction(playground, strings);
+  const hasCards = usePlayground(isSimple);
+  const isShown = usePlayground(isQuorumShown);
   const panel = mode === 'kraft' ? 'metadata' : 'znodes';
   return (
     <Popover at={at} title={mode === 'kraft' ? strings.controlPlane.quorum : 'ZooKeeper'}>
-      {servers.map((server) => (
+      {hasCards ? (
+        <Item
+          icon="eye"
+          text={strings.controlPlane[isShown ? 'hideServers' : 'showServers'][mode]}
+          hint=""
+          onPress={() => setUiState(playground.store, { menu: null, showsQuorum: !isShown })}
+        />
+      ) : null}
+      {(hasCards ? [] : servers).map((server) => (
         <Item
           key={server.host}
           icon={server.role === 'leading' ? 'hexagon' : 'disk'}

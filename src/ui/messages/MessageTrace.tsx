@@ -57,7 +57,7 @@ export function MessageTrace() {
       {problem !== null ? (
         <p className="note bad">{problem}</p>
       ) : isWaiting || isSlowMotion ? (
-        <p className="note">{isWaiting ? messages.paused : messages.slowMotion}</p>
+        <p className={isWaiting ? 'note' : 'note timing'}>{isWaiting ? messages.paused : messages.slowMotion}</p>
       ) : null}
     </section>
   );

@@ -20,7 +20,7 @@ import { viewActions } from './view-actions.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { restartRun } from '../timeline/playback-actions.ts';
-import { dedicatedServers, peersOf } from '../../projection/lookup.ts';
+import { dedicatedServers, peersOf, shownPartitions } from '../../projection/lookup.ts';
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -29,7 +29,7 @@ export function paletteActions(
   ports: PaletteHandles = {},
 ): readonly PaletteAction[] {
   const strings = withPanelStrings(pageWords);
-  const { view } = playground.store.getState();
+  const { view, uiState } = playground.store.getState();
   return [
     ...withSubject(strings.palette.time, timeActions(playground, strings)),
     ...withSubject(strings.palette.cluster, clusterActions(playground, strings)),
@@ -45,7 +45,7 @@ export function paletteActions(
     ...withSubject(strings.palette.panels, panelActions(playground, strings)),
     ...machineActionsOf(playground, strings, view),
     ...withSubject(strings.palette.time, speedActions(playground, strings)),
-    ...view.partitions.flatMap((row) => [
+    ...shownPartitions(view.partitions, uiState.chosenPartition).flatMap((row) => [
       ...withSubject(row.key, [
         {
           id: 'focus',

@@ -64,11 +64,7 @@ function controlsOf(
     });
 }
 
-function producerActions(
-  playground: Playground,
-  { clients, stage }: PanelDictionary,
-  host: string,
-): readonly ActionDraft[] {
+function producerActions(playground: Playground, { clients }: PanelDictionary, host: string): readonly ActionDraft[] {
   const control = controlsOf(playground, host);
   return [
     ...[clients.rate, clients.rhythm, clients.keys, clients.skew, clients.lines].map((label) =>
@@ -77,7 +73,6 @@ function producerActions(
     ...[clients.burst, clients.rampTo, clients.rampOver].map((label) => control(clients.rhythm, label, clients.rhythm)),
     control(clients.workload, clients.valueSize, clients.lines),
     ...PRODUCER_CONFIGS.map((name) => control(clients.configs, name)),
-    control('', stage.messages.sendBox),
   ];
 }
 

@@ -3,7 +3,7 @@ import type { RecordView } from '../../projection/focus/focus-view.ts';
 import { useStrings } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { LARGE_ROW_HEIGHT, MIN_WIDTH_FOR_VALUES, recordBox } from '../layout/record-box.ts';
-import { fitText } from '../layout/text-measure.ts';
+import { fitValue } from '../layout/text-measure.ts';
 
 interface RecordLabelProps {
   readonly offset: number;
@@ -81,7 +81,7 @@ function OffsetAndValue({
         {offset}
       </text>
       <text x={valueX} y={y} style={{ fill, fontSize: size, fontWeight: bold ? 700 : 400 }}>
-        {fitText(value.slice(0, MAX_VALUE_CHARS).trimEnd(), { size, bold }, { width: space, measure })}
+        {fitValue(value.slice(0, MAX_VALUE_CHARS).trimEnd(), { size, bold }, { width: space, measure })}
       </text>
       {yours === '' ? null : (
         <text x={box.x + box.width - pad} y={y} textAnchor="end" style={{ fill, fontSize: 11 }}>

@@ -55,7 +55,8 @@ function ZoomButtons() {
 }
 
 function TimelineTrack({ width }: { readonly width: number }) {
-  const window = useTimeWindow();
+  // Simple has no zoom buttons. A served cluster keeps only its recent past.
+  const window = useTimeWindow(usePlayground((state) => isSimple(state) && state.status?.host !== 'served'));
   const size = usePlayground(labelSize);
   const span = useMemo(() => ({ window, x0: PAD_X, x1: width - PAD_X }), [window, width]);
   const isDetailed = !usePlayground(isSimple);

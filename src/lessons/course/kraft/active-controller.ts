@@ -22,7 +22,7 @@ export const activeController: Lesson = {
       en: 'Controller {controller()} is the active controller in epoch {controllerEpoch()}. The other two are standbys, which fetch its metadata log.',
       ko: '에포크 {controllerEpoch()}의 액티브 컨트롤러는 {controller()}입니다. 나머지 두 대는 스탠바이로, 액티브의 메타데이터 로그를 복제합니다.',
       holds: 'inQuorum() == 3',
-      at: 'quorum',
+      at: '{controllerHost()}',
     },
     {
       en: 'producer-1 is writing to orders-0, whose leader is broker 1.',
@@ -74,8 +74,8 @@ export const activeController: Lesson = {
     ],
   },
   task: {
-    en: 'Kill controller {controller()}, and watch the quorum and the producer.',
-    ko: '컨트롤러 {controller()}(을)를 강제 종료하고 쿼럼과 프로듀서를 지켜보세요.',
+    en: `Kill controller {${OLD}}, and watch the votes of the other two and the producer.`,
+    ko: `컨트롤러 {${OLD}}(을)를 강제 종료하고 나머지 두 대의 투표와 프로듀서를 지켜보세요.`,
     goals: [
       { en: 'Another controller is active', ko: '다른 컨트롤러가 액티브가 되었다', when: IS_REPLACED },
       {
@@ -90,8 +90,8 @@ export const activeController: Lesson = {
         ko: '컨트롤러는 브로커와 별개의 머신입니다. 브로커는 그대로 두세요.',
       },
       {
-        en: 'Click “KRaft”, then {controllerHost()}, and choose “Kill”.',
-        ko: '‘KRaft’를 누른 다음 {controllerHost()}(을)를 누르고 ‘강제 종료’를 고르세요.',
+        en: `Press “Kill” on the card of controller {${OLD}}, above the brokers.`,
+        ko: `브로커 위쪽에 있는 컨트롤러 {${OLD}}의 카드에서 ‘강제 종료’를 누르세요.`,
       },
     ],
   },
@@ -113,7 +113,12 @@ export const activeController: Lesson = {
       ko: '강제 종료 {seconds("ProcessKilled", "ControllerActivated")}초 뒤에 컨트롤러 {controller()}(이)가 에포크 {controllerEpoch()}의 액티브가 되었습니다. 리더가 바뀐 파티션은 없습니다.',
       holds:
         'seconds("ProcessKilled", "ControllerActivated") > 0 && count("ControllerActivated") == 1 && count("LeaderElected") == 0',
-      at: 'quorum',
+      at: '{controllerHost()}',
+    },
+    {
+      en: 'Every election raises the epoch, even one without a winner. If both standbys vote for themselves, neither has a majority, so that epoch is skipped.',
+      ko: '당선자가 없는 선거도 에포크를 올립니다. 두 스탠바이가 각자 자신에게 투표하면 누구도 과반수를 얻지 못해 그 에포크는 건너뜁니다.',
+      general: true,
     },
   ],
   remember: {

@@ -123,8 +123,8 @@ export const failoverCost: Lesson = {
         ko: '머신이 모자라지 않도록, 두 번째 컨트롤러를 강제 종료하기 전에 첫 번째를 재시작하세요.',
       },
       {
-        en: `Choose “Kill” for {controllerHost()}, and “Restart” after the first goal. Click “+ topic” and enter ${MANY - FEW} partitions with replication factor 2. Then kill the new controller.`,
-        ko: `{controllerHost()}에서 ‘강제 종료’를 고르고, 첫 목표를 이루면 ‘재시작’을 고르세요. ‘+ 토픽’을 눌러 파티션 ${MANY - FEW}개, 복제 계수 2로 만드세요. 그다음 새 컨트롤러를 강제 종료하세요.`,
+        en: `Press “Kill” on the active controller’s card, and “Restart” after the first goal. Click “+ topic” and enter ${MANY - FEW} partitions with replication factor 2. Then kill the new controller.`,
+        ko: `액티브 컨트롤러의 카드에서 ‘강제 종료’를 누르고, 첫 목표를 이루면 ‘재시작’을 누르세요. ‘+ 토픽’을 눌러 파티션 ${MANY - FEW}개, 복제 계수 2로 만드세요. 그다음 새 컨트롤러를 강제 종료하세요.`,
       },
     ],
   },

@@ -100,8 +100,8 @@ export const losingTheQuorum: Lesson = {
         ko: '마지막 스탠바이가 Fetch 요청을 멈추고 몇 초가 지나면 액티브 컨트롤러가 사임합니다.',
       },
       {
-        en: `Click “KRaft”, then c${LOW_STANDBY}, and choose “Kill”. Do the same for c${HIGH_STANDBY}. After the first goal, kill broker 1. After the second, choose “Restart” for either controller.`,
-        ko: `‘KRaft’를 누른 다음 c${LOW_STANDBY}(을)를 누르고 ‘강제 종료’를 고르세요. c${HIGH_STANDBY}도 똑같이 하세요. 첫 목표를 이루면 브로커 1을 강제 종료하고, 둘째 목표를 이루면 컨트롤러 한 대에서 ‘재시작’을 고르세요.`,
+        en: `Press “Kill” on controllers ${LOW_STANDBY} and ${HIGH_STANDBY}. After the first goal, kill broker 1. After the second, press “Restart” on either controller.`,
+        ko: `컨트롤러 ${LOW_STANDBY}, ${HIGH_STANDBY}의 카드에서 ‘강제 종료’를 누르세요. 첫 목표를 이루면 브로커 1을 강제 종료하고, 둘째 목표를 이루면 컨트롤러 한 대에서 ‘재시작’을 누르세요.`,
       },
     ],
   },

@@ -123,8 +123,8 @@ export const zookeeperMajority: Lesson = {
         ko: '주키퍼 상태 표시에 쿼럼이 있는지 나옵니다. 단계마다 몇 초씩 걸립니다.',
       },
       {
-        en: 'Click “ZooKeeper”, then zk1, and choose “Kill”. Do the same for zk2. After a few more records, kill broker 1. Ten seconds later, restart zk1 the same way.',
-        ko: '‘ZooKeeper’에서 zk1을 누르고 ‘강제 종료’를 고르고, zk2도 똑같이 하세요. 레코드가 몇 개 더 들어온 뒤 브로커 1을 강제 종료하고, 10초 뒤 zk1을 누르고 ‘재시작’을 고르세요.',
+        en: 'Press “Kill” on zk1 and zk2. After a few more records, kill broker 1. Ten seconds later, press “Restart” on zk1.',
+        ko: 'zk1과 zk2의 카드에서 ‘강제 종료’를 누르세요. 레코드가 몇 개 더 들어온 뒤 브로커 1을 강제 종료하고, 10초 뒤 zk1의 ‘재시작’을 누르세요.',
       },
     ],
   },

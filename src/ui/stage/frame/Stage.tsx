@@ -6,7 +6,7 @@ import { useFocusSubscription } from '../use-focus-view.ts';
 import { StageAnnouncer } from '../StageAnnouncer.tsx';
 import { StageSkeleton } from '../StageSkeleton.tsx';
 import { SimpleStage } from '../simple/SimpleStage.tsx';
-import { MIN_WIDTH_FOR_COLUMNS } from '../../layout/simple-layout.ts';
+import { simpleFormOf } from '../../layout/simple-layout.ts';
 import { DetailedStage } from '../DetailedStage.tsx';
 
 /**
@@ -25,7 +25,7 @@ export function Stage() {
       {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? (
         <StageSkeleton size={size} />
       ) : level === 'simple' ? (
-        <SimpleStage isNarrow={size.width < MIN_WIDTH_FOR_COLUMNS} />
+        <SimpleStage form={simpleFormOf(size.width)} />
       ) : (
         <DetailedStage frame={size} />
       )}

@@ -29,7 +29,8 @@ export function LessonMarks({ isAt }: { readonly isAt: (target: ResolvedTarget) 
     <span ref={element} className="lesson-marks" aria-hidden="true">
       {numbers.map((number) => (
         <span key={number} className="stage-mark">
-          {number}
+          {/* The feedback on the prediction has no numbered paragraph. */}
+          {number === 0 ? '•' : number}
         </span>
       ))}
     </span>

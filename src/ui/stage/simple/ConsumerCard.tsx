@@ -20,7 +20,7 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
   const isAlone = consumers.length === 1;
   return (
     <section className="simple-card simple-client consumer" aria-label={simple.consumer}>
-      {isAlone ? <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === reader.host} /> : null}
+      <LessonMarks isAt={(target) => target.kind === 'machine' && consumers.some(({ host }) => host === target.host)} />
       <header>
         <span className="glyph">
           <Icon name="drop" size={14} />
@@ -51,6 +51,13 @@ function ConsumerRow({ consumer }: { readonly consumer: ConsumerView }) {
   const { stage } = useStrings();
   const lag = usePlayground(({ view }) => consumerLagOf(view, consumer));
   const isRebalancing = usePlayground(({ view }) => rebalances(view, consumer.group));
+  // A number beside a consumer would read as its partition, so the card has the number and the row is highlighted.
+  const isMarked = usePlayground(({ uiState: { marks } }) =>
+    marks.some(
+      ({ number, target }) =>
+        number === marks.at(-1)?.number && target.kind === 'machine' && target.host === consumer.host,
+    ),
+  );
   const [partitions] = partitionTexts(consumer.positions);
   const working =
     partitions === undefined
@@ -59,8 +66,7 @@ function ConsumerRow({ consumer }: { readonly consumer: ConsumerView }) {
         : stage.idle
       : `${partitions} · ${stage.unread} ${lag}`;
   return (
-    <div className="other-client marked">
-      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === consumer.host} />
+    <div className={isMarked ? 'other-client highlighted' : 'other-client'}>
       <MachineButton host={consumer.host} name={consumer.name} />
       <span className="note">
         {consumerStateOf(consumer) === 'running' ? working : stage.processes[consumerStateOf(consumer)]}

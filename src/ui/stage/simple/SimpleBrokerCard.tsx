@@ -47,11 +47,11 @@ function Card({
     : status;
   const name = stage.broker(broker.brokerId);
   const replica = card.hasReplica ? broker.replicas.find(({ key }) => key === partition?.key) : undefined;
-  const isStacked = layout.isStacked || !card.hasReplica;
+  const header = card.hasReplica ? layout.header : 'stacked';
   const isController = broker.isController && appearance !== 'dead' && revealed?.controlPlane === true;
   return (
     <section
-      className={`simple-card simple-broker ${appearance}${isStacked ? ' stacked' : ''}`}
+      className={`simple-card simple-broker ${appearance} ${header}`}
       style={{ left: card.x, top: card.y, width: card.width, height: card.height }}
       aria-label={name}
       data-host={card.host}
@@ -76,7 +76,7 @@ function Card({
       )}
       <SessionCountdown
         broker={broker}
-        top={layout.tank.top + (layout.isStacked && card.hasReplica ? layout.tank.height : 0)}
+        top={layout.tank.top + (header !== 'full' && card.hasReplica ? layout.tank.height : 0)}
       />
     </section>
   );
@@ -178,7 +178,7 @@ function Replica({ card, layout: { tank }, partition, broker, replica, fault }: 
   );
 }
 
-/** A stacked card has no room above the newest record, so there the countdown covers the oldest rows. */
+/** A small card has no room above the newest record, so there the countdown covers the oldest rows. */
 function SessionCountdown({ broker, top }: { readonly broker: BrokerView; readonly top: number }) {
   const { simple } = useStrings().stage;
   const modeStrings = useModeStrings();

@@ -1,20 +1,22 @@
 import { memo, useMemo, useRef } from 'react';
 import { useStrings, usePlayground } from '../../context/playground-context.tsx';
-import { focusPartition, brokerOutlines, focusKey } from '../../../app/store/selectors.ts';
+import { focusPartition, brokerOutlines, focusKey, isQuorumShown } from '../../../app/store/selectors.ts';
 import { TopicLine } from './TopicLine.tsx';
 import { ProducerCard, ProducerProgress } from './ProducerCard.tsx';
 import { ConsumerCard } from './ConsumerCard.tsx';
 import { ExternalCards, NoClientsCard } from './ExternalCards.tsx';
 import type { PartitionView } from '../../../projection/view.ts';
 import { useSize } from '../../interactions/use-size.ts';
-import { layoutSimple } from '../../layout/simple-layout.ts';
+import { layoutSimple, type SimpleForm } from '../../layout/simple-layout.ts';
 import { SimpleBrokerCard } from './SimpleBrokerCard.tsx';
 import { SimpleLinks } from './SimpleLinks.tsx';
 import { WatermarkLine } from './WatermarkLine.tsx';
 import { highWatermarkOf } from '../../../projection/committed.ts';
+import { QuorumCards } from './QuorumCards.tsx';
 
 /** Draws one partition: its producer, its replica on each broker, and its consumer. */
-export const SimpleStage = memo(function SimpleStage({ isNarrow }: { readonly isNarrow: boolean }) {
+export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: SimpleForm }) {
+  const showsQuorum = usePlayground(isQuorumShown);
   const strings = useStrings();
   const partition = usePlayground(focusPartition);
   const revealed = usePlayground((state) => state.uiState.revealed);
@@ -34,7 +36,8 @@ export const SimpleStage = memo(function SimpleStage({ isNarrow }: { readonly is
   // A client that a lesson has not introduced yet keeps its column, so that the brokers do not move when it appears.
   const classes = [
     'simple-stage',
-    isNarrow && 'narrow',
+    form,
+    revealed !== null && 'in-lesson',
     anyProducer && 'with-producer',
     anyConsumer && 'with-consumer',
   ];
@@ -44,7 +47,13 @@ export const SimpleStage = memo(function SimpleStage({ isNarrow }: { readonly is
         {hasProducer ? <ProducerCard partition={partition} /> : null}
         {awaitsClients ? <NoClientsCard /> : <ExternalCards side="producer" />}
       </div>
-      <Brokers partition={partition} isNarrow={isNarrow} hasProducer={hasProducer} hasConsumer={hasConsumer} />
+      <Brokers
+        partition={partition}
+        isNarrow={form === 'narrow'}
+        hasProducer={hasProducer && form !== 'narrow'}
+        hasConsumer={hasConsumer && form === 'wide'}
+      />
+      {showsQuorum ? <QuorumCards /> : null}
       <div className="simple-progress">{hasProducer ? <ProducerProgress partition={partition} /> : null}</div>
       <div className="simple-consumer">
         {hasConsumer ? <ConsumerCard partition={partition} /> : null}
@@ -61,6 +70,7 @@ const MAX_BROKERS = 7;
 interface BrokersProps {
   readonly partition: PartitionView | null;
   readonly isNarrow: boolean;
+  /** Whether the client is at its side of the brokers, where a link can reach it. */
   readonly hasProducer: boolean;
   readonly hasConsumer: boolean;
 }
@@ -83,7 +93,11 @@ function Brokers({ partition, isNarrow, ...clients }: BrokersProps) {
   return (
     <>
       <TopicLine partition={partition} gutters={layout?.gutters} />
-      <div ref={area} className="simple-brokers" style={isNarrow ? { height: layout?.height } : undefined}>
+      <div
+        ref={area}
+        className="simple-brokers"
+        style={isNarrow ? { height: layout?.height } : { minHeight: layout?.minHeight }}
+      >
         {layout?.cards.map((card) => (
           <SimpleBrokerCard key={card.host} card={card} layout={layout} partition={partition} />
         ))}
@@ -92,8 +106,8 @@ function Brokers({ partition, isNarrow, ...clients }: BrokersProps) {
             <SimpleLinks
               layout={layout}
               partition={partition}
-              hasProducer={clients.hasProducer && !isNarrow}
-              hasConsumer={clients.hasConsumer && !isNarrow}
+              hasProducer={clients.hasProducer}
+              hasConsumer={clients.hasConsumer}
             />
             <WatermarkLine layout={layout} partition={partition} hasLabels={!isNarrow} />
           </svg>

@@ -7,6 +7,7 @@ import { Icon } from '../../components/Icon.tsx';
 import type { SimpleLayout } from '../../layout/simple-layout.ts';
 import { quorumStatusOf } from '../../i18n/quorum-status.ts';
 import { shownPartitions } from '../../../projection/lookup.ts';
+import { isQuorumShown } from '../../../app/store/selectors.ts';
 
 const ADD_LABELS = {
   createTopic: 'topic',
@@ -30,7 +31,7 @@ export function TopicLine({
   return (
     <div
       className="simple-topic"
-      style={{ paddingLeft: gutters?.left, paddingRight: revealed === null ? gutters?.right : 0 }}
+      style={revealed === null ? { paddingLeft: gutters?.left, paddingRight: gutters?.right } : undefined}
     >
       {partition === null ? <span>{stage.simple.noTopic}</span> : <PartitionPicker partition={partition} />}
       {partition === null || revealed === null ? null : (
@@ -93,7 +94,8 @@ function ControlPlanePill() {
   const strings = useStrings();
   const mode = usePlayground((state) => state.view.run.mode);
   const quorum = usePlayground((state) => state.view.quorum);
-  const { servers } = quorum;
+  // A server that has a card is marked there.
+  const servers = usePlayground(isQuorumShown) ? [] : quorum.servers;
   return (
     <span className="marked">
       <LessonMarks

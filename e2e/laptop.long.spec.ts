@@ -1,0 +1,82 @@
+import { expect, test, type Page } from '@playwright/test';
+import { clippedTexts } from './clipped-texts.ts';
+import { outOfView } from './out-of-view.ts';
+import {
+  button,
+  lessonPanel,
+  openPaused,
+  pause,
+  play,
+  resize,
+  runPaletteAction,
+  setSpeed,
+  toPrediction,
+} from './page-actions.ts';
+
+/** A lesson's goals, its stage and its controls are visible together on a laptop and on a projector. */
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+/** Opens a lesson's task with both hints, paused. */
+async function openTask(page: Page, id: string): Promise<void> {
+  await openPaused(page, `lesson/${id}?mode=kraft`);
+  await toPrediction(page);
+  await lessonPanel(page).getByRole('radio').first().check();
+  for (const name of ['Try it', 'Give me a hint', 'Tell me what to press'])
+    await button(lessonPanel(page), name).click();
+  await pause(page);
+}
+
+/** Checks the laptop's size, and then switches to projector mode and checks that. */
+async function expectAllInView(page: Page): Promise<void> {
+  const problems = async (): Promise<string[]> => [...(await outOfView(page)), ...(await clippedTexts(page))];
+  await expect.poll(problems).toEqual([]);
+  await runPaletteAction(page, 'Projector mode');
+  await resize(page, 1280, 720);
+  await expect(page.locator('html')).toHaveAttribute('data-projector', 'true');
+  await expect.poll(problems).toEqual([]);
+}
+
+test('the controllers elect a new active controller on their cards', async ({ page }) => {
+  await openTask(page, 'active-controller');
+  await expectAllInView(page);
+  await expect(page.locator('.break-it-link .btn-word')).toBeVisible();
+  const active = page.locator('.simple-server[data-role=leading]');
+  await active.getByRole('button', { name: /^Kill controller/ }).click();
+  await setSpeed(page, 10);
+  await play(page);
+  await expect(page.locator('.lesson-verdict')).toBeVisible();
+  await expect(page.locator('.simple-server[data-role=following]')).toContainText(
+    `voted for ${await active.getAttribute('aria-label')}`,
+    { ignoreCase: true },
+  );
+});
+
+test('Inspect shows the slider that the task needs beside the consumers', async ({ page }) => {
+  await openTask(page, 'lag-after-deploy');
+  await button(page, 'consumer-1').click();
+  await page.getByRole('menuitem', { name: /^Inspect/ }).click();
+  await expect(page.getByRole('slider', { name: /processing time/i })).toBeInViewport();
+  await expectAllInView(page);
+});
+
+test('a command runs from the task, and a dead end rewinds to before its cause', async ({ page }) => {
+  await openTask(page, 'last-replica-standing');
+  const reached = page.locator('.goal-reached');
+  await button(page, 'Restart broker 1').click();
+  await button(lessonPanel(page), 'Run').click();
+  await expect(page.locator('.terminal')).toContainText('kafka-features');
+  await expectAllInView(page);
+  await setSpeed(page, 5);
+  await play(page);
+  await expect(reached).toHaveCount(1);
+  await button(page, 'Kill broker 2').click();
+  await expect(page.locator('.lesson-dead-end')).toContainText('ELR');
+  await expect(button(page, 'Rewind and try again')).toBeInViewport();
+  await button(page, 'Rewind and try again').click();
+  await expect(button(page, 'Kill broker 2')).toBeVisible();
+  await expect(page.locator('.past-bar')).toBeHidden();
+  await expect(reached).toHaveCount(1);
+  await button(page, 'Shut down broker 2').click();
+  await expect(reached).toHaveCount(2);
+});

@@ -1,0 +1,92 @@
+// @vitest-environment happy-dom
+// @vitest-environment-options { "width": 1440, "height": 900 }
+import { act } from 'react';
+import { expect, onTestFinished, test } from 'vitest';
+import { startPlayground, type Playground } from '../../app/playground.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { pageHost } from '../../app/terminal/page-host.ts';
+import { activeController } from '../../lessons/course/kraft/active-controller.ts';
+import { playToOpening } from '../../lessons/play-lesson.test-support.ts';
+import { revealedBy } from '../../lessons/revealed.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import { preloadChunks } from './lazy-chunks.ts';
+import { mountPage } from './mount.tsx';
+
+await preloadChunks();
+
+function settle(work: () => unknown): Promise<void> {
+  return act(async () => void (await work()));
+}
+
+async function show(): Promise<Playground> {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
+  Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => 712 });
+  const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const playground = startPlayground(session, { language: 'en', theme: 'dark', level: 'simple' });
+  const container = document.body.appendChild(document.createElement('div'));
+  await settle(() => {
+    const unmount = mountPage(container, playground);
+    onTestFinished(() => {
+      act(unmount);
+      container.remove();
+    });
+  });
+  return playground;
+}
+
+const texts = (selector: string): string[] => Array.from(document.querySelectorAll(selector), (one) => one.textContent);
+const click = (selector: string): Promise<void> => settle(() => document.querySelector<HTMLElement>(selector)?.click());
+
+test('the pill shows the servers as cards, and the marks move to them', async () => {
+  const { store } = await show();
+  await settle(() => setUiState(store, { marks: [{ number: 0, target: { kind: 'machine', host: 'zk2' } }] }));
+  expect(texts('.simple-server')).toEqual([]);
+  expect(texts('.simple-topic .stage-mark')).toEqual(['•']);
+  await click('.control-pill');
+  await click('[role=menuitem]');
+  expect(texts('.simple-server h2')).toEqual(['zk1', 'zk2', 'zk3']);
+  expect(texts('.simple-topic .stage-mark')).toEqual([]);
+  expect(texts('[aria-label=zk2] .stage-mark')).toEqual(['•']);
+});
+
+test('the cards follow an election of the controllers', async () => {
+  const { store } = await show();
+  const run = playToOpening(activeController, activeController.run.seed);
+  const active = () => run.view().quorum.servers.find(({ role }) => role === 'leading');
+  await settle(() => setUiState(store, { revealed: revealedBy(activeController, [], true) }));
+  run.give({ type: 'killProcess', machine: active()?.host ?? '' });
+  const seen: string[] = [];
+  for (let steps = 0; steps < 400 && seen.every((text) => !text.startsWith('active')); steps++) {
+    run.runTo(run.nowUs + 100_000);
+    await settle(() => store.setState({ view: run.view() }));
+    seen.push(...texts('.simple-server p'));
+  }
+  expect(seen.join()).toMatch(/has 1 of 3 pre-votes.*has 1 of 3 votes/);
+  expect(texts('.simple-server p').toSorted()).toEqual([
+    `active · epoch ${active()?.epoch} · voted for itself`,
+    `electing · epoch ${active()?.epoch} · voted for controller ${active()?.serverId}`,
+    'killed',
+  ]);
+});
+
+test('the timeline keeps early events in view', async () => {
+  const { store } = await show();
+  await settle(() => store.setState(({ view }) => ({ view: { ...view, nowUs: view.nowUs + 200_000_000 } })));
+  expect(texts('.timeline').join()).toContain('killed');
+});
+
+test('the menu starts with the appearance, and leaves out the tools of Detailed', async () => {
+  await show();
+  await click('.more-menu');
+  expect(texts('[role=menuitem]').slice(0, 3)).toContain('한국어');
+  expect(texts('[role=menuitem]').join()).not.toMatch(/codecs|invariants|none yet/);
+});
+
+test('the stage follows a topic that is created in the terminal', async () => {
+  const playground = await show();
+  await settle(() =>
+    pageHost(playground).issue({ type: 'createTopic', topic: 'news', partitionCount: 1, replicationFactor: 1 }),
+  );
+  expect(playground.store.getState().uiState.chosenPartition).toBe('news-0');
+});

@@ -1,0 +1,22 @@
+import { useEffect } from 'react';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { usePage } from '../context/playground-context.tsx';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { focusControl } from '../interactions/focus-control.ts';
+
+/** Scrolls the Clients panel to the control that the task needs, whenever the learner inspects a client. */
+export function useTaskControl({ solution }: Lesson): void {
+  const { store } = usePage().playground;
+  const { clients, dialog } = usePanelStrings();
+  useEffect(() => {
+    const names = solution.flatMap(({ command }) => {
+      if (command.type !== 'alterProducer' && command.type !== 'alterConsumer') return [];
+      if (command.configs !== undefined) return Object.keys(command.configs);
+      if (command.type === 'alterConsumer') return [dialog.processing];
+      return [command.workload?.lines === undefined ? clients.rate : clients.lines];
+    });
+    return store.subscribe(({ uiState: { clients: now } }, before) => {
+      if (names.length > 0 && now.record === null && now.shown !== before.uiState.clients.shown) focusControl(names);
+    });
+  }, [store, solution, clients, dialog]);
+}
