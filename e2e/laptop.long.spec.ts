@@ -53,7 +53,7 @@ test('the controllers elect a new active controller on their cards', async ({ pa
 });
 
 test('Inspect shows the slider that the task needs beside the consumers', async ({ page }) => {
-  await openTask(page, 'lag-after-deploy');
+  await openTask(page, 'consumers-lag-after-deploy');
   await button(page, 'consumer-1').click();
   await page.getByRole('menuitem', { name: /^Inspect/ }).click();
   await expect(page.getByRole('slider', { name: /processing time/i })).toBeInViewport();

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { canvasMeasure, MAX_CACHED_TEXTS, type Measure } from './text-measure.ts';
+import { canvasMeasure, fitValue, MAX_CACHED_TEXTS, type Measure } from './text-measure.ts';
 
 const STYLE = { size: 10 };
 
