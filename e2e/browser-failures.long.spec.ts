@@ -208,8 +208,8 @@ test('stops the run with an error if the history Worker crashes, and can still o
     await expect(page.getByRole('alert')).toContainText('no memory left');
     await page.getByRole('button', { name: 'Scenarios' }).click();
     await page
+      .getByRole('dialog')
       .getByRole('button', { name: /Kill the leader/ })
-      .last()
       .click();
     await waitUntilRunning(page);
     await expectProgress(page);

@@ -77,6 +77,8 @@ test('the Files panel decodes, exports and imports files', async ({ page }, info
     await expect(page.locator('.meaning-row[aria-selected="true"]')).toHaveText(/^attributes/);
 
     const tree = page.getByRole('tree', { name: 'Log directory' });
+    // Collapse the metadata log, so that the files of orders-0 come first.
+    await tree.getByRole('treeitem', { name: /^__cluster_metadata-0/ }).click();
     const files: readonly (readonly [RegExp, RegExp])[] = [
       [/^leader-epoch-checkpoint/, /epoch 0 starts at offset 0/],
       [/^partition\.metadata/, /topic_id [\w-]{22}/],
@@ -157,7 +159,7 @@ test('the Files panel decodes, exports and imports files', async ({ page }, info
 
 test('the Files panel shows what a power cut loses, a corrupted batch and its recovery', async ({ page }) => {
   await openFiles(page);
-  await expect(page.locator('.hex i.unwritten').first()).toBeAttached();
+  await expect(page.getByRole('treeitem', { name: /\.log.*page cache/, selected: true })).toBeVisible();
   await button(page, 'Power off mid-write').click();
   await expect(page.getByRole('list', { name: 'Lost with the page cache' }).first()).toContainText('.log');
   await page.locator('.hex-cells [data-at="70"]').click();

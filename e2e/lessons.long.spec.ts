@@ -39,7 +39,6 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const own = {
     ...inSyncReplicas,
-    run: { ...inSyncReplicas.run, speed: 10 },
     title: { en: 'For my class', ko: '우리 반 레슨' },
   };
   // The recordings from Apache Kafka are shown only in ZooKeeper mode.

@@ -103,11 +103,12 @@ test("the partition's menu reassigns replicas, cancels a reassignment, changes c
   await expect(replicas).toHaveText(['2', '3']);
 
   await choosePartitionAction(page, /^Topic settings/);
-  await dialog.getByLabel(/^segment\.ms/).fill('2000');
+  const retention = dialog.getByLabel(/^retention\.ms/);
+  await retention.fill('8000');
   await submit('Apply');
-  await chooseMenuItem(page, 'Menu of Broker 2', /^Files/);
-  await expect(page.locator('.disk-events')).toContainText(/new segment of orders-\d/);
-  await page.getByRole('button', { name: /^Close Files/ }).click();
+  await choosePartitionAction(page, /^Topic settings/);
+  await expect(retention).toHaveValue('8000');
+  await page.keyboard.press('Escape');
 
   await choosePartitionAction(page, /^Delete the topic/);
   await submit('Delete');

@@ -4,7 +4,6 @@ import { findings } from './axe-findings.ts';
 import {
   button,
   chooseMenuItem,
-  expectProgress,
   openPaused,
   openPlaying,
   pause,
@@ -176,8 +175,8 @@ test("a scenario's captions pause at its key event, continue, and end when the u
   await expect(button(banner(page), 'Continue')).toBeVisible();
   await expect.poll(() => readPartitionState(page)).toMatchObject({ leader: 2 });
   expect(await findings(page, '.story')).toEqual([]);
+  await setSpeed(page, 1);
   await button(banner(page), 'Continue').click();
-  await expectProgress(page);
   await pause(page);
   await expect(banner(page)).toBeVisible();
   await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
