@@ -3,7 +3,7 @@ import { isServing } from '../leading-replica.ts';
 import { brokerById, isCut, replicaOn } from '../lookup.ts';
 import { memoize } from '../memoize.ts';
 import { allowsUncleanElection, minIsrOf } from '../min-isr.ts';
-import { hasQuorum, type BrokerView, type PartitionView, type View } from '../view.ts';
+import { hasQuorum, type BrokerView, type PartitionView, type View, type TopicView } from '../view.ts';
 import { reachesController, reachesQuorum } from './reachability.ts';
 
 /** Whether a partition can be read and written, and why not. `repairOf` returns what would change that. */
@@ -14,12 +14,14 @@ export interface Outage {
   readonly kind: 'unavailable';
   /** With the last three causes, the metadata still or already names a leader. */
   readonly cause: 'creating' | 'noLeader' | 'leaderDown' | 'logOffline' | 'notNotified';
-  /** What has to happen next. Only `quorum` and `replica` can require the user's help. */
-  readonly awaits: 'notification' | 'sessionExpiry' | 'election' | 'quorum' | 'replica';
+  /** What has to happen next. A topic that awaits its deletion gets no more leaders. */
+  readonly awaits: 'notification' | 'sessionExpiry' | 'election' | 'quorum' | 'replica' | 'deletion';
   /** Where the next leader will come from. Without a candidate, this is the last place where the controller may look. */
   readonly pool: 'isr' | 'elr' | 'lastKnownLeader' | 'unclean';
   /** The members of the pool that can take over now. */
   readonly candidates: readonly BrokerId[];
+  /** The broker that is or will be elected, if its link to the controller is cut so that it cannot be notified. */
+  readonly cutOffChoice: BrokerId | null;
 }
 
 /** The partition has a working leader, so it can be read. `kind` is its most severe problem. */
@@ -88,6 +90,11 @@ export function obstacleToLeader(view: View, partition: PartitionView, host: Hos
   return isCut(view.links, host, brokerById(view, partition.leader)?.host ?? '') ? 'linkCut' : null;
 }
 
+/** Returns what the deletion of a partition's topic waits for, or null if it is not being deleted. */
+export function deletionOf({ topic }: PartitionView, { topics }: View): TopicView['deletion'] {
+  return topics.find((row) => row.topic === topic)?.deletion ?? null;
+}
+
 function isWorking({ process, recovering }: BrokerView): boolean {
   return isServing(process) && !recovering;
 }
@@ -127,16 +134,17 @@ function outageOf(view: View, partition: PartitionView, cause: Outage['cause']):
   const [pool, members] = pools.find(([, ids]) => ids.some(canLead)) ??
     pools.findLast(([, ids]) => ids.length > 0) ?? ['isr', []];
   const candidates = members.filter(canLead).sort((a, b) => a - b);
+  // The controller takes the first registered replica, and does not replace it while it keeps its ZooKeeper session.
+  const choice = (cause === 'notNotified' ? [leader] : replicas.filter((id) => members.includes(id)))
+    .flatMap((id) => brokerById(view, id) ?? [])
+    .find((broker) => isWorking(broker) && liveBrokers.includes(broker.brokerId) && reachesQuorum(view, broker));
+  const cutOffChoice = choice === undefined || reachesController(view, choice) ? null : choice.brokerId;
   const awaited = (): Outage['awaits'] => {
+    if (deletionOf(partition, view) !== null) return 'deletion';
     if (!hasQuorum(view.quorum)) return 'quorum';
-    const elected = brokerById(view, leader);
-    if (cause === 'notNotified' && elected !== undefined) {
-      if (canLead(elected.brokerId)) return 'notification';
-      // A leader that keeps its session is not replaced, even if the controller cannot notify it.
-      if (liveBrokers.includes(elected.brokerId) && reachesQuorum(view, elected)) return 'replica';
-    }
-    if (candidates.length === 0) return 'replica';
+    if (cause === 'notNotified' && canLead(leader ?? -1)) return 'notification';
+    if (candidates.length === 0 || cutOffChoice !== null) return 'replica';
     return cause !== 'logOffline' && liveBrokers.includes(leader ?? -1) ? 'sessionExpiry' : 'election';
   };
-  return { kind: 'unavailable', cause, awaits: awaited(), pool, candidates };
+  return { kind: 'unavailable', cause, awaits: awaited(), pool, candidates, cutOffChoice };
 }

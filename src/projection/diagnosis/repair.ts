@@ -3,7 +3,7 @@ import { isDown } from '../leading-replica.ts';
 import { brokerById, isCut } from '../lookup.ts';
 import { allowsUncleanElection } from '../min-isr.ts';
 import { hasQuorum, type BrokerView, type PartitionView, type QuorumServerView, type View } from '../view.ts';
-import { diagnosisOf, fatalDiskFault, hasFailedLog, type Outage } from './diagnose.ts';
+import { diagnosisOf, fatalDiskFault, hasFailedLog, type Outage, deletionOf } from './diagnose.ts';
 import { reachesController } from './reachability.ts';
 
 /** The actions of a repair, in the order in which they must be taken. */
@@ -26,6 +26,7 @@ type Step = readonly [RepairAction, HostName];
 
 /** Returns what would repair the most severe problem of a partition, or null if it has none that needs the user. */
 export function repairOf(partition: PartitionView, view: View): Repair | null {
+  if (deletionOf(partition, view) !== null) return null;
   const diagnosis = diagnosisOf(partition, view);
   const plan = (goal: Repair['goal'], ids: readonly BrokerId[]): Repair => planRepair(view, partition, goal, ids);
   if (diagnosis.kind === 'unavailable') return plan('leader', brokersForLeader(view, partition, diagnosis));
@@ -43,10 +44,15 @@ export function canCatchUp(partition: PartitionView, view: View, brokerId: Broke
 }
 
 /** Returns the brokers whose return is sure to give the partition a leader. */
-function brokersForLeader(view: View, partition: PartitionView, { cause, candidates }: Outage): readonly BrokerId[] {
+function brokersForLeader(
+  view: View,
+  partition: PartitionView,
+  { cause, candidates, cutOffChoice }: Outage,
+): readonly BrokerId[] {
   const { leader, replicas, isr, elr = [], lastKnownElr = [] } = partition;
   const oneOf = (ids: readonly BrokerId[]): BrokerId[] =>
     cheapest(ids, 1, (id) => costOf(planRepair(view, partition, 'leader', [id])));
+  if (cutOffChoice !== null) return [cutOffChoice];
   if (cause === 'notNotified' && leader !== null) return [leader];
   if (candidates.length > 0) return oneOf(candidates);
   if (cause === 'creating') return oneOf(replicas);

@@ -42,6 +42,7 @@ export const highWatermarkEnglish: HighWatermarkTemplates = {
     leaderNotNotified: (fact) =>
       say`${Leader(fact.leader)} was elected in leader epoch ${fact.leaderEpoch}, but has not been notified yet.`,
     logOffline: (fact) => say`${Leader(fact.leader)} is the leader, but its log directory has failed.`,
+    beingDeleted: () => say`The topic is being deleted, so the controller elects no leader for it.`,
     electing: () => say`An eligible replica is running, but the controller has not elected it yet.`,
     emptyIsr: ({ elr, lastKnownElr }) =>
       elr.length > 0

@@ -62,11 +62,12 @@ export function tooFewInSync({
 }
 
 /** Returns the fact that states why a partition has no working leader. */
-export function outageFact(partition: PartitionView, { cause, candidates }: Outage): HighWatermarkFact {
+export function outageFact(partition: PartitionView, { cause, awaits, candidates }: Outage): HighWatermarkFact {
   const { leader, leaderEpoch, isr, elr = [], lastKnownElr = [] } = partition;
   if (cause === 'creating' || leader === null) return { type: 'justCreated' };
   if (cause === 'notNotified') return { type: 'leaderNotNotified', leader, leaderEpoch };
   if (cause !== 'noLeader') return { type: cause, leader };
+  if (awaits === 'deletion') return { type: 'beingDeleted' };
   if (candidates.length > 0) return { type: 'electing' };
   return isr.length === 0 ? { type: 'emptyIsr', elr, lastKnownElr } : { type: 'noLeader', isr };
 }

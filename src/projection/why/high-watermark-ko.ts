@@ -38,6 +38,7 @@ export const highWatermarkKorean: HighWatermarkTemplates = {
     leaderNotNotified: (fact) =>
       koreanSentence`${leader(fact.leader)}(이)가 리더 에포크 ${fact.leaderEpoch}의 리더로 뽑혔지만, 아직 통보를 받지 못했습니다.`,
     logOffline: (fact) => koreanSentence`${leader(fact.leader)}(이)가 리더이지만, 로그가 든 디렉터리가 고장 났습니다.`,
+    beingDeleted: () => koreanSentence`토픽을 삭제하는 중이어서 컨트롤러가 리더를 선출하지 않습니다.`,
     electing: () => koreanSentence`선출할 수 있는 복제본이 실행 중이지만, 컨트롤러가 아직 리더로 뽑지 않았습니다.`,
     emptyIsr: ({ elr, lastKnownElr }) =>
       elr.length > 0

@@ -33,6 +33,7 @@ function stepsOf(context: ExplanationContext, partition: PartitionView, fact: Hi
     case 'noLeader':
     case 'emptyIsr':
     case 'electing':
+    case 'beingDeleted':
     case 'leaderDown':
       return leaderlessSteps(context, partition);
     case 'leaderNotNotified':

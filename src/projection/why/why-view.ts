@@ -125,6 +125,7 @@ export type HighWatermarkFact =
   | { readonly type: 'emptyIsr'; readonly elr: readonly BrokerId[]; readonly lastKnownElr: readonly BrokerId[] }
   /** There is no leader, although an eligible replica is alive. */
   | { readonly type: 'electing' }
+  | { readonly type: 'beingDeleted' }
   /** The controller has not elected the partition's first leader yet. */
   | { readonly type: 'justCreated' }
   /** The elected leader has not received LeaderAndIsr yet. */

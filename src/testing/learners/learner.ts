@@ -151,7 +151,11 @@ class Learner {
       !isDeepStrictEqual(issued.command, before.command?.command) &&
       !hasOwnResult(issued.command)
     )
-      check(this.screen.text !== before.text, 'an action has a visible result', action.id);
+      check(
+        this.screen.text !== before.text || isAlreadyClosing(issued.command, this.screen),
+        'an action has a visible result',
+        action.id,
+      );
     if (playground.store.getState().why === null) return;
     check(this.screen.why.includes('|'), 'Why? has an answer', `${action.id}: ${this.screen.why}`);
     await this.readKorean();
@@ -206,6 +210,13 @@ class Learner {
 
 function hasOwnResult({ type }: Command): boolean {
   return COMMANDS[type].target === 'admin' || type === 'alterProducer' || type === 'produce';
+}
+
+/** Returns whether a command ends a client whose shutdown the narrator already reports. */
+function isAlreadyClosing(command: Command, { narrator }: Screen): boolean {
+  const host =
+    command.type === 'removeClient' ? command.client : command.type === 'stopProcess' ? command.machine : null;
+  return narrator.startsWith(`${host} is shutting down`);
 }
 
 function chooseAction(offered: readonly Action[], prng: Prng): string {

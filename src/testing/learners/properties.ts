@@ -122,6 +122,7 @@ function lossesAreReported({ narrator, status }: Screen, { oracle, logs: { lostA
 function waitsAreExplained({ narrator, status, level }: Screen, { oracle, key }: Subject): void {
   // Simple has no status line on a wide screen. There, a loss takes the narrator's place for a while.
   const text = level === 'simple' && !/ lost \d/.test(narrator) ? narrator : `${narrator} ${status}`;
+  if (text.includes('is being deleted')) return;
   if (oracle.workingLeader(key) === null) check(/unavailable|new leader/.test(text), 'an outage is reported', text);
   else if (oracle.stalledFollowers(key).length > 0)
     check(/waiting for|cannot|unavailable|acks=all/.test(text), 'stalled commits are reported', text);

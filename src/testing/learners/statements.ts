@@ -134,6 +134,7 @@ export const STATEMENTS: readonly Statement[] = [
     /is safe on brokers? ((?:\d|, | and )+)/g,
     (subject, ids) => numbersIn(ids).every((id) => hasEveryCommittedRecord(subject, id)),
   ],
+  [/Topic (\S+) is being deleted/g, ({ oracle }, topic) => oracle.image.pendingDeletions.includes(topic)],
   [/only (?:one )?replica/g, ({ partition }) => partition.replicas.length === 1],
   [/(?:KRaft|ZooKeeper)(?: quorum)?[ |](\d)\/\d/g, ({ oracle }, count) => +count <= oracle.quorumReach()],
   [/Lag[^|]*\|(\d+)\|next offset (\d+)/g, ({ logs }, lag, next) => +lag === Math.max(0, logs.highWatermark - +next)],

@@ -46,6 +46,11 @@ export const situationEn = {
   rolledBack: (key: string, count: number) => `${key} lost ${count} committed ${count === 1 ? 'record' : 'records'}.`,
   rolledBackDetail: (before: number, after: number) =>
     `A broker with a shorter log became the leader, so the high watermark fell from ${before} to ${after}.`,
+  deleting: (topic: string) => `Topic ${topic} is being deleted.`,
+  deletingDetail: 'It disappears once every replica has deleted its log.',
+  deletionWaits: (ids: readonly number[]) =>
+    `Every replica must delete its log, so the deletion waits for ${brokers(ids)} to return.`,
+  choiceCutOff: (id: number) => `The controller’s choice is broker ${id}, but the link between them is cut.`,
   moving: (key: string) => `${key} is being reassigned.`,
   repair: {
     advice: (goal: string, steps: readonly string[]) => `${goal}, ${steps.join(', then ')}.`,

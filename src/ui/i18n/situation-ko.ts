@@ -39,6 +39,10 @@ export const situationKo: Dictionary['narrator']['situation'] = {
   rolledBack: (key, count) => `${key}에서 커밋된 레코드 ${count}개가 유실되었습니다.`,
   rolledBackDetail: (before, after) =>
     `로그가 더 짧은 브로커가 리더가 되어 하이워터마크가 ${before}에서 ${after}까지 내려갔습니다.`,
+  deleting: (topic) => `${topic} 토픽을 삭제하는 중입니다.`,
+  deletingDetail: '모든 복제본이 로그를 지우면 토픽이 사라집니다.',
+  deletionWaits: (ids) => `모든 복제본이 로그를 지워야 하므로 ${brokers(ids, '(이)가')} 돌아오기를 기다립니다.`,
+  choiceCutOff: (id) => `컨트롤러는 ${brokers(id, '(을)를')} 리더로 고르지만, 둘 사이의 연결이 끊겨 있습니다.`,
   moving: (key) => `${key} 파티션을 재할당하는 중입니다.`,
   repair: {
     advice: (goal, steps) => `${goal} ${steps.join('하고, ')}하세요.`,

@@ -53,6 +53,11 @@ export function describeSituation(
       };
     case 'notifying':
       return { headline: strings.elected(situation.key, situation.brokerId), detail: strings.notifying };
+    case 'deleting':
+      return {
+        headline: strings.deleting(situation.topic),
+        detail: situation.waitsFor.length === 0 ? strings.deletingDetail : strings.deletionWaits(situation.waitsFor),
+      };
     case 'moving':
       return {
         headline: strings.moving(situation.key),
@@ -155,7 +160,7 @@ function leaderState(
 
 function obstacleToElection({ outage, replicaCount, haveAllCrashed }: LeaderDown, strings: Strings): string {
   if (outage.awaits === 'quorum') return strings.noElection;
-  if (outage.cause === 'notNotified') return strings.notifying;
+  if (outage.cutOffChoice !== null) return strings.choiceCutOff(outage.cutOffChoice);
   if (replicaCount === 1) return strings.onlyReplica;
   if (outage.pool === 'unclean') return strings.noReplica;
   return haveAllCrashed ? strings.allCrashed : strings.noCandidate;

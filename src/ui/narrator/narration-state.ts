@@ -100,7 +100,11 @@ export function nextNarration(before: NarrationState, now: NarrationContext): Na
       ? events.filter(({ id, event }) => id > read.id && importanceOf(event) === 'headline')
       : [];
   const waiting = isCommandEffect ? [] : unread.filter(({ id, atUs }) => id <= latest.id && atUs >= now.oldestUs);
-  const next = nextKeyEvent(waiting, now) ?? latest;
+  // A resumed process reacts in the same instant, which must not hide the user's own action.
+  const action = isCommandEffect
+    ? unread.findLast((entry) => entry.event.type === 'ProcessResumed' && entry.id > lastEventBeforeCommand)
+    : undefined;
+  const next = action ?? nextKeyEvent(waiting, now) ?? latest;
   const throughId = next === latest ? (events.at(-1)?.id ?? -1) : next.id;
   const passed = unread.filter(
     (entry) =>

@@ -8,6 +8,7 @@ import {
   replicationFactorOf,
   type Availability,
   type Outage,
+  deletionOf,
 } from '../../projection/diagnosis/diagnose.ts';
 import { canCatchUp } from '../../projection/diagnosis/repair.ts';
 import { brokerById, replicaOn } from '../../projection/lookup.ts';
@@ -36,6 +37,7 @@ export type Situation =
       readonly atUs: number;
     }
   | LeaderDown
+  | { readonly kind: 'deleting'; readonly key: string; readonly topic: string; readonly waitsFor: readonly number[] }
   | { readonly kind: 'noQuorum' }
   | Divergence
   | {
@@ -114,6 +116,8 @@ export function situationOf(input: SituationInput): Situation {
   if (lost?.isRecent === true) return lost;
   if (partition === null || partition.leader === null) return { kind: 'empty' };
   const { key, leader, replicas, isr } = partition;
+  const deletion = deletionOf(partition, view);
+  if (deletion !== null) return { kind: 'deleting', key, topic: partition.topic, waitsFor: deletion.waitsFor };
   const rollback = view.commits.find((row) => row.key === key)?.rollback ?? null;
   const diagnosis = diagnosisOf(partition, view);
   if (rollback !== null && isNews(view, rollback.atUs)) return { kind: 'rolledBack', key, ...rollback };
@@ -275,6 +279,7 @@ export function questionAbout(situation: Situation): WhyQuestion | null {
       return { kind: 'quorum' };
     case 'lost':
       return { kind: 'lost', key: situation.key };
+    case 'deleting':
     case 'rolledBack':
     case 'notifying':
     case 'leaderDown':

@@ -26,6 +26,7 @@ export interface NarratorReport extends Report {
 const BLOCKED: ReadonlySet<Situation['kind']> = new Set([
   'leaderDown',
   'notifying',
+  'deleting',
   'waiting',
   'belowMinIsr',
   'noQuorum',

@@ -166,7 +166,8 @@ function Water({ replica, window, isDead, width, rowHeight, wide, depth }: Water
     <Eased x={0} y={-surface} scale={wide ? `${replica.key} ${rowHeight}` : null}>
       <path
         d={waveClosed(width, amplitude, depth + surface)}
-        fill={isDead ? 'var(--dead-fill)' : 'url(#water)'}
+        // Without stripes, grey would look like the legend's uncommitted records.
+        fill={isDead && width < MIN_WIDTH_FOR_VALUES ? 'var(--dead-fill)' : 'url(#water)'}
         fillOpacity={isDead ? 0.45 : 1}
       />
       {stripes(surface - flushedHeight)}
@@ -251,6 +252,9 @@ function SummaryRow({ replica, base, isDead, x, y, width, height, numbered }: Su
   return (
     <g>
       <rect {...box} fill={isDead ? deadFill : isWet ? 'var(--water-2)' : 'var(--well)'} />
+      {isDead && isWet && width >= MIN_WIDTH_FOR_VALUES ? (
+        <rect {...box} fill="var(--water-2)" fillOpacity={0.45} />
+      ) : null}
       {isWet ? null : (
         <rect
           {...box}
