@@ -54,7 +54,7 @@ test('exchanges no messages with an embedding page that is not the configured or
     await page.goto(embeddingUrl(server, '?embed&lang=en&origin=https://lessons.example'));
     const frame = page.frameLocator('#highwater');
     await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
-    const tank = frame.getByRole('button', { name: /^orders-0: leader/ });
+    const tank = frame.getByRole('button', { name: /^orders-0: leader, high watermark/ });
     const rises = async (): Promise<void> => {
       const highWatermark = async (): Promise<number> =>
         Number(/high watermark (\d+)/.exec((await tank.getAttribute('aria-label')) ?? '')?.[1]);

@@ -83,7 +83,7 @@ test('a large cluster is drawn as bars', async ({ page }) => {
   await openPaused(page, largeCluster());
 
   await test.step('zooms from bars to tanks with the wheel, shows the minimap, and resets with 0', async () => {
-    const tank = page.getByRole('button', { name: /^orders-0: / });
+    const tank = page.getByRole('button', { name: /^orders-0: .*high watermark/ });
     const map = page.getByRole('img', { name: /^Overview of the stage/ });
     await expect(tank).toHaveCount(0);
     await expect(map).toBeHidden();

@@ -31,7 +31,7 @@ async function takePictures() {
 async function shrink(file) {
   const { default: sharp } = await import('sharp');
   const before = await readFile(file);
-  const { paletteBitDepth } = await sharp(before).metadata();
-  if (paletteBitDepth === undefined)
+  const { isPalette } = await sharp(before).metadata();
+  if (!isPalette)
     await writeFile(file, await sharp(before).png({ palette: true, colours: 128, dither: 0, effort: 10 }).toBuffer());
 }
