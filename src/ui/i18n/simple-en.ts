@@ -39,7 +39,10 @@ export const simpleEn = {
   seconds: (seconds: number) => `${seconds} s`,
   timeout: (seconds: number) => `timeout: ${seconds} s`,
   producer: 'Producer',
-  alsoSends: (rate: number) => `Also sends ${pluralize(rate, 'record')} per second`,
+  alsoSends: (rate: number) =>
+    rate <= 0.5
+      ? `Also sends a record every ${Number((1 / rate).toFixed(1))} seconds`
+      : `Also sends ${pluralize(Number(rate.toFixed(2)), 'record')} per second`,
   rejected: (error: string) => `Rejected: ${error}`,
   buffered: 'Buffered',
   notAcknowledged: 'not acknowledged',

@@ -39,7 +39,10 @@ export const simpleKo: typeof simpleEn = {
   seconds: (seconds) => `${seconds}초`,
   timeout: (seconds) => `타임아웃: ${seconds}초`,
   producer: '프로듀서',
-  alsoSends: (rate) => `예제 레코드도 초당 ${rate}개 보냅니다`,
+  alsoSends: (rate) =>
+    rate <= 0.5
+      ? `예제 레코드도 ${Number((1 / rate).toFixed(1))}초마다 하나씩 보냅니다`
+      : `예제 레코드도 초당 ${Number(rate.toFixed(2))}개 보냅니다`,
   rejected: (error) => `거부됨: ${error}`,
   buffered: '버퍼',
   notAcknowledged: 'ack 대기 중',

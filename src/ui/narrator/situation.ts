@@ -170,7 +170,10 @@ function leaderDown(view: View, { key, leader, isr, replicas, elr = [] }: Partit
     safeOn: outage.candidates.filter(hasAll),
     down: downAmong(view, replicas),
     areAllBrokersDown: view.brokers.every(isDown),
-    haveAllCrashed: [...isr, ...elr].every((id) => brokerById(view, id)?.registration?.hasCrashed === true),
+    // Without ELR, a leaderless partition keeps its last ISR member, which is elected even after a crash.
+    haveAllCrashed:
+      (leader !== -1 || isr.length === 0) &&
+      [...isr, ...elr].every((id) => brokerById(view, id)?.registration?.hasCrashed === true),
     replicaCount: replicas.length,
   };
 }

@@ -144,7 +144,7 @@ export const howMany: Lesson = {
   solution: [{ command: { type: 'createPartitions', topic: 'orders', totalCount: 3 } }],
   explanation: [
     {
-      en: `{round(${COME})} records arrive per second, and one consumer can process {round(${ONE_MANAGES}, 1)}. {round(${COME})} / {round(${ONE_MANAGES}, 1)} is {round(round(${COME}) / (${ONE_MANAGES}), 1)}, so the topic needs three partitions.`,
+      en: `{round(${COME})} records arrive per second, and one consumer can process {round(${ONE_MANAGES}, 1)} of them. The ratio {round(${COME})} / {round(${ONE_MANAGES}, 1)} is {round(round(${COME}) / (${ONE_MANAGES}), 1)}, so the topic needs three partitions.`,
       ko: `레코드는 초당 {round(${COME})}개 오고 컨슈머 하나는 {round(${ONE_MANAGES}, 1)}개를 처리합니다. {round(${COME})} / {round(${ONE_MANAGES}, 1)}(은)는 {round(round(${COME}) / (${ONE_MANAGES}), 1)}이므로 셋이 필요했습니다.`,
       holds: `round(${COME}) / (${ONE_MANAGES}) > 2 && round(${COME}) / (${ONE_MANAGES}) <= 3`,
       at: 'group:billing',

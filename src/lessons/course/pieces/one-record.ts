@@ -136,8 +136,8 @@ export const oneRecord: Lesson = {
       at: 'orders-0@b2',
     },
     {
-      en: `Finally, the leader acknowledged the record to the producer and returned it to the consumer. That took ${READ_S} seconds in slow motion; in production it takes milliseconds.`,
-      ko: `끝으로 리더는 프로듀서에 저장을 확인하는 응답(ack)을 보내고 컨슈머에 레코드를 전달했습니다. 슬로 모션으로 ${READ_S}초가 걸렸지만 운영 환경에서는 몇 밀리초면 됩니다.`,
+      en: `Finally, the leader acknowledged the record to the producer and returned it to the consumer. It was read ${READ_S} seconds after the append; in production that takes milliseconds.`,
+      ko: `끝으로 리더는 프로듀서에 저장을 확인하는 응답(ack)을 보내고 컨슈머에 레코드를 전달했습니다. 기록된 뒤 읽히기까지 ${READ_S}초가 걸렸지만 운영 환경에서는 몇 밀리초면 됩니다.`,
       holds: `acknowledged("producer-1") > 0 && seconds("${APPENDED} role=leader", "${READ}") > 0`,
       at: 'consumer-1',
     },

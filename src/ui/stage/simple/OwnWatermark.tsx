@@ -19,8 +19,10 @@ export function OwnWatermark({ replica, window: shared, width, height }: OwnWate
   const text = useStrings().stage.simple.ownWatermark(replica.highWatermark);
   const window = ownWindow(shared, replica);
   const level = (levelOf(window, replica.highWatermark) - window.base) / window.rows;
-  const y = clamp(height * (1 - level), LABEL_HEIGHT / 2, height - LABEL_HEIGHT / 2);
-  const labelWidth = measure(text, FONT) + 10;
+  // A mark among the folded offsets replaces their label, instead of covering half of it.
+  const isFolded = window.base > 0 && level * window.rows < 1;
+  const y = clamp(height * (1 - (isFolded ? 0.5 / window.rows : level)), LABEL_HEIGHT / 2, height - LABEL_HEIGHT / 2);
+  const labelWidth = isFolded ? width - 4 : measure(text, FONT) + 10;
   const x = width - labelWidth - 2;
   return (
     <g className="own-watermark" transform={`translate(0 ${y})`} pointerEvents="none">

@@ -38,7 +38,9 @@ export function ProducerCard({ partition }: { readonly partition: PartitionView 
         <p className="note bad">{stage.simple.gaveUp(producer.failedCount, isMineFailed)}</p>
       )}
       {isRunning ? null : <ProcessButton machine={producer} name={producer.name} ends="stop" />}
-      {error === null && isRunning && rate > 0 ? <p className="note rate">{stage.simple.alsoSends(rate)}</p> : null}
+      {error === null && isRunning && rate > 0 && producer.topic === partition?.topic ? (
+        <p className="note rate">{stage.simple.alsoSends(rate)}</p>
+      ) : null}
       {producers
         .filter(({ host }) => host !== producer.host)
         .map((other) => (

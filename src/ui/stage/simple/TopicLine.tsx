@@ -84,7 +84,7 @@ function PartitionPicker({ partition: { key, topic, partition, replicas } }: { r
           ))}
         </select>
       </label>{' '}
-      {simple.oneOf(choices.length)} · {simple.replicas(replicas.length)}
+      {simple.oneOf(all.filter((row) => row.topic === topic).length)} · {simple.replicas(replicas.length)}
     </span>
   );
 }
