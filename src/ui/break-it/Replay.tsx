@@ -16,7 +16,6 @@ export function Replay({ link }: { readonly link: string }) {
         <Icon name="chevronLeft" size={14} />
         {strings.backToResult}
       </button>
-      {/* oxlint-disable-next-line react/iframe-missing-sandbox -- This is our own page, and its Workers need its origin. */}
       <iframe title={strings.replay} src={`${pageAddress()}?embed=minimal&lang=${language}&theme=${theme}${link}`} />
     </main>
   );

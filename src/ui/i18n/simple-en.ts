@@ -6,7 +6,7 @@ export const simpleEn = {
   partition: (partition: number) => `partition ${partition}`,
   replicas: (count: number) => pluralize(count, 'replica'),
   pick: 'Partition',
-  oneOf: (count: number) => `of ${count}`,
+  oneOf: (inTopic: number, all: number) => (inTopic === all ? `of ${all}` : `of ${inTopic} (${all} in all topics)`),
   noTopic: 'There is no topic yet.',
   moreBrokers: (count: number) => `${pluralize(count, 'more broker')} in Detailed`,
   highWatermark: 'High watermark',

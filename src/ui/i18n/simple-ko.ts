@@ -6,7 +6,7 @@ export const simpleKo: typeof simpleEn = {
   partition: (partition) => `파티션 ${partition}`,
   replicas: (count) => `복제본 ${count}개`,
   pick: '파티션',
-  oneOf: (count) => `전체 ${count}개`,
+  oneOf: (inTopic, all) => (inTopic === all ? `전체 ${all}개` : `토픽에 ${inTopic}개(전체 ${all}개)`),
   noTopic: '아직 토픽이 없습니다.',
   moreBrokers: (count) => `브로커 ${count}대는 자세히 보기에 있습니다`,
   highWatermark: '하이워터마크',

@@ -98,10 +98,10 @@ export function fitText(
   return low === 0 ? ELLIPSIS : letters.slice(0, low).join('').trimEnd() + ELLIPSIS;
 }
 
-/** Shortens a record's value. A number at its end is kept, because it tells the record from its neighbours. */
+/** Shortens a record's value. A serial number at its end is kept, because it tells the record from its neighbours. */
 export function fitValue(...[text, style, space]: Parameters<typeof fitText>): string {
   const fitted = fitText(text, style, space);
-  const number = fitted === text ? undefined : /#?\d+$/.exec(text)?.[0];
+  const number = fitted === text ? undefined : /#\d+$/.exec(text)?.[0];
   if (number === undefined || space.measure(ELLIPSIS + number, style) > space.width) return fitted;
   return ELLIPSIS + number;
 }

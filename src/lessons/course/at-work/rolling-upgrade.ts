@@ -172,6 +172,13 @@ export const rollingUpgrade: Lesson = {
     {
       en: 'An upgrade takes two rolling restarts. The first installs the new software and keeps inter.broker.protocol.version at the old version. The second raises it.',
       ko: '버전을 올릴 때는 이런 롤링 재시작을 두 번 합니다. 첫 번째에는 inter.broker.protocol.version을 이전 버전에 둔 채 소프트웨어만 바꾸고, 두 번째에 그 값을 올립니다.',
+      mode: 'zookeeper',
+      general: true,
+    },
+    {
+      en: 'An upgrade takes one rolling restart, which installs the new software. Then kafka-features.sh raises metadata.version, without another restart.',
+      ko: '버전을 올릴 때는 롤링 재시작을 한 번 해서 소프트웨어를 바꿉니다. 그다음 재시작 없이 kafka-features.sh로 metadata.version을 올립니다.',
+      mode: 'kraft',
       general: true,
     },
   ],

@@ -125,7 +125,7 @@ export const losingTheQuorum: Lesson = {
       at: 'b1',
     },
     {
-      en: 'The new active controller gave every broker a full session to send a heartbeat. It elected broker {leader("orders-0")} {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)} seconds after taking over.',
+      en: 'The new active controller gave every broker a full session to send a heartbeat. It elected broker {leader("orders-0")} as the leader {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)} seconds after taking over.',
       ko: '새 액티브 컨트롤러는 모든 브로커의 하트비트를 세션 시간만큼 새로 기다렸습니다. 이어받고 {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)}초 뒤에 브로커 {leader("orders-0")}(을)를 선출했습니다.',
       holds: 'since("ControllerActivated") > since("BrokerSessionExpired brokerId=1")',
       at: 'orders-0@b{leader("orders-0")}',

@@ -84,7 +84,7 @@ function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonl
   const leaderEnd = usePlayground(
     ({ view }) => leadingReplica(replicaRows(view.brokers, partition.key), partition)?.logEndOffset ?? Infinity,
   );
-  const hasOthers = usePlayground(({ view }) => nextOffsetsOf(view, consumer).length > 1);
+  const hasOthers = usePlayground(({ view }) => view.consumers.length > 1 || nextOffsetsOf(view, consumer).length > 1);
   const isRunning = consumerStateOf(consumer) === 'running';
   if (next === null) {
     const waiting =

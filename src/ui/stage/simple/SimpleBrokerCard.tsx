@@ -61,7 +61,12 @@ function Card({
           'host' in target && target.host === card.host && (target.kind === 'machine' || target.key === partition?.key)
         }
       />
-      {isController ? <span className="controller-tag">{stage.chips.controller}</span> : null}
+      {isController ? (
+        <span className="controller-tag">
+          <Icon name="hexagon" size={10} />
+          {stage.chips.controller}
+        </span>
+      ) : null}
       <header>
         <h2>
           {appearance === 'live' ? <i className="dot" /> : <Icon name={STATE_ICONS[appearance]} size={13} />}

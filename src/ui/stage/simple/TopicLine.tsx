@@ -84,7 +84,8 @@ function PartitionPicker({ partition: { key, topic, partition, replicas } }: { r
           ))}
         </select>
       </label>{' '}
-      {simple.oneOf(all.filter((row) => row.topic === topic).length)} · {simple.replicas(replicas.length)}
+      {simple.oneOf(all.filter((row) => row.topic === topic).length, choices.length)} ·{' '}
+      {simple.replicas(replicas.length)}
     </span>
   );
 }
