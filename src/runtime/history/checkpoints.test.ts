@@ -43,7 +43,7 @@ describe('checkpoints', () => {
     for (let s = 1; s <= 7200; s++) {
       Object.assign(world, { nowUs: s * 1_000_000, stepCount: s * 64 });
       checkpointIfDue(checkpoints, world);
-      if (s === 600 || s === 1800) counts.push(checkpoints.kept.length);
+      if (s === 600 || s === 900) counts.push(checkpoints.kept.length);
     }
     expect(counts).toEqual([CHECKPOINT_LIMITS.count, CHECKPOINT_LIMITS.count]);
     const gaps = checkpoints.kept.slice(1).map((one, i) => one.stepCount - (checkpoints.kept[i]?.stepCount ?? 0));

@@ -28,14 +28,14 @@ export interface CheckpointLimits {
 }
 
 /**
- * The default scenario reaches the count after nine minutes and needs no more for half an hour. Replaying a gap takes
- * less than 50 ms.
+ * The default scenario reaches the count after nine minutes, and has about 190 checkpoints after an hour. Replaying
+ * the gap is most of the time that a seek takes.
  */
 export const CHECKPOINT_LIMITS: CheckpointLimits = {
-  everySteps: 2000,
+  everySteps: 1500,
   everyUs: 10_000_000,
   count: 56,
-  gapSteps: 3400,
+  gapSteps: 1500,
   bytes: 120_000_000,
 };
 
