@@ -37,7 +37,7 @@ export function replicaRows(brokers: readonly BrokerView[], key: PartitionKey): 
 }
 
 /** Looks up `leadingReplica` by partition key. Returns undefined for an unknown partition. */
-export function leadingReplicaOf(
+function leadingReplicaOf(
   { partitions, brokers }: Pick<View, 'partitions' | 'brokers'>,
   key: PartitionKey,
 ): ReplicaView | undefined {

@@ -7,7 +7,7 @@ import { pick, type Prng } from '../../simulation/prng.ts';
 import { en } from '../../ui/i18n/en.ts';
 import { sendCommands } from '../../ui/menus/use-send.ts';
 import { paletteActions } from '../../ui/palette/actions.ts';
-import type { LearnerPage } from './learner-page.tsx';
+import type { LearnerPage } from './learner-page.test-support.tsx';
 import type { Screen } from './screen.ts';
 
 /** Something that a learner can do now. */

@@ -7,7 +7,7 @@ import { createPrng, oneIn, pick, type Prng } from '../../simulation/prng.ts';
 import { ACTION_WEIGHTS, offeredActions, type Action } from './actions.ts';
 import { adviceIn } from './advice.ts';
 import { bootedRun, CLUSTER_NAMES, type ClusterName } from './clusters.ts';
-import { LearnerPage } from './learner-page.tsx';
+import { LearnerPage } from './learner-page.test-support.tsx';
 import { LearnerSession } from './learner-session.ts';
 import { Oracle } from './oracle.ts';
 import { check, checkScreen, checkTranslation, PropertyFailure } from './properties.ts';

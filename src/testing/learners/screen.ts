@@ -2,7 +2,7 @@ import { focusKey } from '../../app/store/selectors.ts';
 import { plainText } from '../../projection/narration/sentence.ts';
 import { formatFact, formatSubject } from '../../projection/why/format-why.ts';
 import { notices } from '../../ui/components/notices.ts';
-import type { LearnerPage } from './learner-page.tsx';
+import type { LearnerPage } from './learner-page.test-support.tsx';
 import type { DetailLevel } from '../../app/store/playground-store.ts';
 
 /** What a learner sees. In its texts, `|` separates labels. */
