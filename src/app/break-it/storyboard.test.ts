@@ -23,6 +23,10 @@ test('follows a lost record from its acknowledgment to its truncation', () => {
     { type: 'elected', brokerId: 2, isUnclean: false },
     { type: 'truncated', brokerId: 1, offset: 4 },
   ]);
+  const committed = frames
+    .flatMap(({ replicas }) => replicas.flatMap(({ cells }) => cells))
+    .filter(({ offset }) => offset < 3);
+  expect(new Set(committed.map(({ isCommitted }) => isCommitted))).toEqual(new Set([true]));
   const atOffset4 = (index: number) =>
     frames
       .at(index)

@@ -10,6 +10,8 @@ import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/
 import type { GuaranteeViolation } from '../../scenario/claims/guarantees.ts';
 import type { Counterexample } from '../../simulation/counterexample.ts';
 import { stepsOf } from './steps.ts';
+import { CommitHistory } from '../../projection/commit-history.ts';
+import { committedOffsetOf } from '../../projection/committed.ts';
 
 /** A replay of a counterexample, reduced to what happens to the affected partition. */
 export interface Storyboard {
@@ -69,13 +71,25 @@ const ROW_COUNT = 5;
 export function storyboardOf(counterexample: Counterexample): Storyboard {
   const { scenario, violation, firstStep } = counterexample;
   const log = new PartitionLog(violation);
+  let commits: CommitHistory | undefined;
   const player = newPlayer(
     { ...scenario, commands: scenario.commands.slice(0, firstStep) },
-    { onTrace: ({ event }, world) => log.observe(event, world) },
+    {
+      onTrace: (record, world) => {
+        commits ??= new CommitHistory(world);
+        commits.traced(record, world);
+        log.observe(record.event, world);
+      },
+    },
   );
   const viewAt = (atMs: number): View => {
     playUntil(player, atMs);
-    return projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
+    return projectView({
+      world: player.world,
+      checkerState: player.checker.checkerState,
+      events: [],
+      commits: (key) => commits?.before(Infinity)(key),
+    });
   };
   const steps = stepsOf(counterexample);
   const first = viewAt(steps[0]?.atMs ?? scenario.untilMs);
@@ -106,8 +120,6 @@ class PartitionLog {
   private readonly stored = new Set<string>();
   private isAcknowledged = false;
   private electedEpoch = 0;
-  /** Each broker's latest high watermark. The checkpoint file of a stopped broker has an older one. */
-  private readonly highWatermarks = new Map<number, number>();
 
   constructor(violation: GuaranteeViolation) {
     const { topic, partition, offset, value, otherOffset = offset, otherValue = value } = violation;
@@ -138,8 +150,6 @@ class PartitionLog {
           else this.events.push({ type: 'replicated', brokerId, offset });
         }
         return;
-      case 'HighWatermarkAdvanced':
-        return void this.highWatermarks.set(event.brokerId, event.highWatermark);
       case 'RecordsAcknowledged':
         if (this.isAcknowledged || event.acks === 0 || !event.values.includes(value ?? '') || this.stored.size === 0)
           return;
@@ -183,11 +193,11 @@ class PartitionLog {
     const brokers = view.brokers.filter(({ brokerId }) => partition?.replicas.includes(brokerId) === true);
     const replicas = brokers.map(({ brokerId, process, replicas: logs }): FrameReplica => {
       const replica = logs.find(({ key }) => key === this.key);
-      const highWatermark = process === 'running' ? replica?.highWatermark : this.highWatermarks.get(brokerId);
+      const committedOffset = replica === undefined ? 0 : committedOffsetOf(replica);
       const cells = rowsAround([...this.marked.keys()]).map((offset): Cell => {
         const record = this.recordAt(world, brokerId, offset);
         const isRemoved = record !== 'marked' && this.stored.has(`${brokerId} ${offset}`);
-        return { offset, record, isCommitted: offset < (highWatermark ?? 0), isRemoved };
+        return { offset, record, isCommitted: offset < committedOffset, isRemoved };
       });
       const role =
         partition?.leader === brokerId ? 'leader' : partition?.isr.includes(brokerId) === true ? 'isr' : 'out';

@@ -10,13 +10,17 @@ export function Replay({ link }: { readonly link: string }) {
   const strings = useBreakItStrings();
   const { store } = useBreakIt();
   const { language, theme } = usePlayground((state) => state.preferences);
+  const level = usePlayground((state) => state.uiState.level);
   return (
     <main className="break-it break-replay">
       <button ref={focus} type="button" className="btn" onClick={() => store.setState({ replayLink: null })}>
         <Icon name="chevronLeft" size={14} />
         {strings.backToResult}
       </button>
-      <iframe title={strings.replay} src={`${pageAddress()}?embed=minimal&lang=${language}&theme=${theme}${link}`} />
+      <iframe
+        title={strings.replay}
+        src={`${pageAddress()}?embed=minimal&level=${level}&lang=${language}&theme=${theme}${link}`}
+      />
     </main>
   );
 }
