@@ -25,7 +25,9 @@ export function deadEndOf(open: OpenLesson, nowUs: InstantUs): DeadEnd | null {
   const detours = actions.filter(({ kind }) => kind !== 'move');
   const reason = lesson.task.deadEnds?.find(({ when }) => values[when] === true) ?? null;
   const deadEnd = { reason, detours, rewindUs: detours[0]?.atUs ?? openedUs };
-  if (reason !== null) return deadEnd;
+  // The lesson's explanation is about a wrong action, so a right one that merely came early is kept.
+  if (reason !== null)
+    return { ...deadEnd, rewindUs: detours.find(({ kind }) => kind === 'other')?.atUs ?? deadEnd.rewindUs };
   const progressUs = Math.max(last?.atUs ?? openedUs, ...reached.map((atUs) => atUs ?? 0));
   const waitedS = (nowUs - progressUs) / 1_000_000 / (lesson.run.speed ?? 1);
   if (detours.length > 0) return waitedS > PATIENCE_S ? deadEnd : null;

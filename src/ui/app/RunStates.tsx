@@ -15,7 +15,7 @@ export function Loading() {
   const isEmpty = usePlayground(isAwaitingFirstView);
   if (!isEmpty)
     return (
-      <p className="notice starting" role="status">
+      <p className="notice starting-notice" role="status">
         {strings.states.loading}
       </p>
     );
