@@ -100,7 +100,7 @@ export const newBroker: Lesson = {
       {
         en: 'The reassignment is complete, and broker 3 is in the ISR of a partition of orders',
         ko: '브로커 3이 orders의 한 파티션에서 ISR에 들고, 재할당이 끝난다',
-        when: '(has(isr("orders-0"), 3) || has(isr("orders-1"), 3) || has(latest("ReassignmentCompleted topic=orders", "replicas"), 3)) && count("ReassignmentCompleted topic=orders") > 0 && quiet("ReassignmentCompleted topic=orders") > 3',
+        when: '(has(isr("orders-0"), 3) || has(isr("orders-1"), 3) || has(latest("ReassignmentCompleted topic=orders", "replicas"), 3)) && count("ReassignmentCompleted topic=orders") > 0 && quiet("ReassignmentCompleted topic=orders") > 7',
       },
     ],
     hints: [
