@@ -5,9 +5,10 @@ import { allowsUncleanElection } from '../min-isr.ts';
 import { hasQuorum, type BrokerView, type PartitionView, type QuorumServerView, type View } from '../view.ts';
 import { diagnosisOf, fatalDiskFault, hasFailedLog, type Outage, deletionOf } from './diagnose.ts';
 import { reachesController } from './reachability.ts';
+import { isSlow } from '../configs/link-speed.ts';
 
 /** The actions of a repair, in the order in which they must be taken. */
-const ACTIONS = ['healDisk', 'freeDisk', 'rejoin', 'resume', 'kill', 'start'] as const;
+const ACTIONS = ['healDisk', 'freeDisk', 'rejoin', 'speed', 'resume', 'kill', 'start'] as const;
 export type RepairAction = (typeof ACTIONS)[number];
 
 /** Actions that are sure to reach a goal. With lucky timing, fewer may do. */
@@ -73,6 +74,7 @@ function planRepair(view: View, { key }: PartitionView, goal: Repair['goal'], id
   const all = [
     ...linkSteps(view, machines),
     ...brokers.flatMap((broker) => diskSteps(broker, key)),
+    ...brokers.flatMap((broker) => delaySteps(view, broker)),
     ...machines.flatMap(processSteps),
   ];
   return {
@@ -99,6 +101,12 @@ function serversForQuorum({ quorum, links }: View): readonly QuorumServerView[] 
 
 function processSteps(machine: Machine): Step[] {
   return isDown(machine) ? [['start', machine.host]] : machine.process === 'paused' ? [['resume', machine.host]] : [];
+}
+
+/** A broker with delayed links can time out while it connects to ZooKeeper. */
+function delaySteps(view: View, { host, session }: BrokerView): Step[] {
+  const isDelayed = view.quorum.servers.some((server) => isSlow(view, { from: host, to: server.host }));
+  return view.run.mode === 'zookeeper' && session !== 'connected' && isDelayed ? [['speed', host]] : [];
 }
 
 function diskSteps(broker: BrokerView, key: string): Step[] {

@@ -26,6 +26,7 @@ const VERBS = {
   resume: 'resume',
   kill: 'kill',
   'restore the links of': 'rejoin',
+  'remove the network delay of': 'speed',
   'repair the disk of': 'healDisk',
   'free the disk of': 'freeDisk',
 } as const;

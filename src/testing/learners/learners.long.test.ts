@@ -9,3 +9,33 @@ test.each(Array.from({ length: 30 }, (_, i) => 3 + i))(
     expect(await failureReport(visitOf(seed))).toBeNull();
   },
 );
+
+test.each<[string, readonly (readonly [action: string, waitMs: number])[]]>([
+  [
+    'the topic is being deleted',
+    [
+      ['Broker 2 kill', 10_000],
+      ['Topic orders delete', 10_000],
+      ['Broker 1 kill', 0],
+    ],
+  ],
+  [
+    'the next leader is cut off from the controller',
+    [
+      ['Network link b2 – b3 cable', 0],
+      ['Broker 1 kill', 1000],
+    ],
+  ],
+  [
+    'a dead broker has delayed links',
+    [
+      ['Broker 2 kill', 15_000],
+      ['Broker 2 slow', 0],
+      ['Broker 3 slow', 0],
+      ['Broker 3 kill', 25_000],
+    ],
+  ],
+])('the narrator promises only what happens when %s', async (_, actions) => {
+  const steps = [...actions, ['follow advice', 0] as const].map(([action, waitMs]) => ({ action, waitMs }));
+  expect(await failureReport({ cluster: 'default', mode: 'zookeeper', level: 'simple', steps })).toBeNull();
+});

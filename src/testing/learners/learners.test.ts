@@ -26,6 +26,8 @@ test('committed records stay drawn after all brokers are killed, and the advice 
     ['Broker 1 kill', 3000],
     ['Broker 2 kill', 3000],
     ['Broker 3 kill', 30_000],
+    ['orders-0 leader', 0],
+    ['orders-0 water', 0],
     ['follow advice', 0],
   );
   const { count } = keptPromises;

@@ -190,10 +190,6 @@ export const WHY_STATEMENTS: readonly Statement[] = [
     ({ oracle }, id, where, key) => oracle.partition(key)?.isr.includes(+id) === (where === 'in'),
   ],
   [
-    /\?\|Every replica in the ISR \{(.*?)\} is down/g,
-    ({ oracle }, ids) => numbersIn(ids).every((id) => oracle.isDown(id)),
-  ],
-  [
     /\?\|[^|]*\(ELR\) \{(.*?)\} is fenced/g,
     ({ oracle }, ids) => !numbersIn(ids).some((id) => oracle.image.liveBrokers.includes(id)),
   ],

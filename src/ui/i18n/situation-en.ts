@@ -64,6 +64,7 @@ export const situationEn = {
       healDisk: (names: string) => `repair the disk of ${names}`,
       freeDisk: (names: string) => `free the disk of ${names}`,
       rejoin: (names: string) => `restore the links of ${names}`,
+      speed: (names: string) => `remove the network delay of ${names}`,
       resume: (names: string) => `resume ${names}`,
       kill: (names: string) => `kill ${names}`,
       start: (names: string) => `restart ${names}`,

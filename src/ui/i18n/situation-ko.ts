@@ -56,6 +56,7 @@ export const situationKo: Dictionary['narrator']['situation'] = {
       healDisk: (names) => `${names}의 디스크를 수리`,
       freeDisk: (names) => `${names}의 디스크 공간을 확보`,
       rejoin: (names) => `${names}의 네트워크 연결을 복구`,
+      speed: (names) => `${names}의 네트워크 지연을 제거`,
       resume: (names) => `${withParticle(names, '(을)를')} 재개`,
       kill: (names) => `${withParticle(names, '(을)를')} 강제 종료`,
       start: (names) => `${withParticle(names, '(을)를')} 재시작`,
