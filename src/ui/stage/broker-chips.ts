@@ -51,6 +51,7 @@ export function useFaultChips(broker: BrokerView, appearance: BrokerAppearance):
   const chips: Chip[] = [];
   const { stage } = strings;
   if (appearance === 'dead') chips.push({ text: sinceText(strings, broker, nowUs), color: 'var(--out)' });
+  if (broker.process === 'stopping') chips.push({ text: stage.chips.stopping, color: 'var(--dirty)' });
   if (appearance === 'zombie')
     chips.push({
       text: stage.chips.zombie,
@@ -67,7 +68,6 @@ export function useFaultChips(broker: BrokerView, appearance: BrokerAppearance):
     chips.push({ text: stage.chips.paused, icon: 'pause', color: 'var(--ink-2)', bold: true });
   if (broker.process === 'starting' && !broker.recovering)
     chips.push({ text: stage.chips.starting, color: 'var(--dirty)' });
-  if (broker.process === 'stopping') chips.push({ text: stage.chips.stopping, color: 'var(--dirty)' });
   if (broker.recovering) chips.push({ text: stage.chips.recovering, icon: 'disk', color: 'var(--dirty)' });
   if (links.some((link) => link.slow && (link.a === broker.host || link.b === broker.host)))
     chips.push({ text: stage.chips.slow, icon: 'clock', color: 'var(--dirty)' });
