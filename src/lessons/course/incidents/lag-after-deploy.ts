@@ -41,7 +41,10 @@ export const lagAfterDeploy: Lesson = {
       at: 'deploy',
       command: { type: 'alterConsumer', client: `consumer-${i}`, processingMs: 1000 },
     })),
-    open: { after: 'deploy', when: 'lag("billing") > 50' },
+    open: {
+      after: 'deploy',
+      when: 'lag("billing") > 50 && groupState("billing") == "Stable" && members("billing") == 2 && size(assigned("consumer-1")) == 1 && size(assigned("consumer-2")) == 1',
+    },
     speed: 2,
   },
   reveals: ['consumers'],

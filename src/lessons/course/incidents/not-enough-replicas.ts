@@ -3,6 +3,8 @@ import type { Lesson } from '../../format/lesson.ts';
 import { WRITING } from '../../format/openings.ts';
 
 const REFUSED = 'ProduceRetried topic=orders error=NOT_ENOUGH_REPLICAS';
+/** A learner who takes the leader down at once sees no rejection after the opening. */
+const IS_RETRYING = `(count("${REFUSED}") > 0 || opening(producerError("producer-1")) == "NOT_ENOUGH_REPLICAS")`;
 const TIMEOUT_S = 'setting("producer-1", "delivery.timeout.ms") / 1000';
 const NONE_FAILED = 'failed("producer-1") == opening(failed("producer-1"))';
 
@@ -34,6 +36,7 @@ export const notEnoughReplicas: Lesson = {
       { at: { afterMs: 1000 }, command: { type: 'stopProcess', machine: 'b3' } },
     ],
     open: {
+      event: REFUSED,
       when: 'count("ProcessExited") == 2 && size(isr("orders-0")) == 1 && waiting("producer-1") > 5',
       afterMs: 2000,
     },
@@ -69,33 +72,33 @@ export const notEnoughReplicas: Lesson = {
       {
         en: 'The leader stores them and commits them after the fix',
         ko: '리더가 가지고 있다가 그때 커밋한다',
-        holds: `${NONE_FAILED} && count("${REFUSED}") == 0`,
+        holds: `${NONE_FAILED} && !${IS_RETRYING}`,
         reply: {
           en: 'The leader rejects these records before appending them. Its log end offset was still {opening(logEndOffset("orders-0"))} when the lesson began.',
           ko: '리더는 로그에 덧붙이기 전에 거부하므로 하나도 쓰지 않았습니다. 시작할 때 로그의 끝은 여전히 {opening(logEndOffset("orders-0"))}에 있었습니다.',
-          holds: `count("${REFUSED}") > 0`,
+          holds: IS_RETRYING,
           at: 'orders-0@b1',
         },
       },
       {
         en: 'They are lost: the application has already received an error',
         ko: '잃는다. 애플리케이션이 이미 오류를 받았으니까',
-        holds: `!(${NONE_FAILED}) && count("${REFUSED}") == 0`,
+        holds: `!(${NONE_FAILED}) && !${IS_RETRYING}`,
         reply: {
           en: 'The application does not see the error right away. The producer retries until delivery.timeout.ms expires.',
           ko: '거부되었다고 애플리케이션이 바로 오류를 받지는 않습니다. delivery.timeout.ms가 지날 때까지 프로듀서가 다시 보냅니다.',
-          holds: `count("${REFUSED}") > 0`,
+          holds: IS_RETRYING,
           at: 'producer-1',
         },
       },
       {
         en: 'The producer retries until they are accepted or time out',
         ko: '받아들여지거나 제한 시간이 지날 때까지 프로듀서가 다시 보낸다',
-        holds: `count("${REFUSED}") > 0`,
+        holds: IS_RETRYING,
         reply: {
-          en: `Correct. The producer was rejected {count("${REFUSED}")} more times and kept retrying.`,
-          ko: `맞습니다. 프로듀서는 {count("${REFUSED}")}번 더 거부되면서도 계속 다시 보냈습니다.`,
-          holds: `count("${REFUSED}") > 0`,
+          en: 'Correct. The producer kept the rejected records in its buffer and retried them.',
+          ko: '맞습니다. 프로듀서는 거부된 레코드를 버퍼에 둔 채 계속 재시도했습니다.',
+          holds: IS_RETRYING,
           at: 'producer-1',
         },
       },
