@@ -73,7 +73,7 @@ describe('every file', () => {
 
   test('has a name in kebab case, or PascalCase for a component', () => {
     const odd = SOURCES.filter((path) => {
-      const name = basename(path).replace(/(\.(long\.test|test|spec|test-support|config|d))?\.[a-z]+$/, '');
+      const name = basename(path).replace(/(\.(long\.test|long\.spec|test|spec|test-support|config|d))?\.[a-z]+$/, '');
       return !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name) && !(path.endsWith('.tsx') && /^[A-Z][A-Za-z0-9]*$/.test(name));
     });
     expect(odd).toEqual([]);

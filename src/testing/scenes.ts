@@ -9,7 +9,7 @@ import { decodeLink, encodeLink } from '../scenario/links/link.ts';
  * Returns the scenario with more commands, which come first in `commands`, and with `untilMs` at a cue. That cue and the
  * first added command wait from time 0, and each later command from the one before it.
  */
-export function scene(scenario: Scenario, until: Cue, commands: readonly Cued<TimedCommand>[] = []): Scenario {
+function scene(scenario: Scenario, until: Cue, commands: readonly Cued<TimedCommand>[] = []): Scenario {
   const { untilMs: _, ...rest } = scenario;
   const resolved = resolveCues({ ...rest, commands: [...commands, ...scenario.commands], claims: [], until });
   if (!resolved.ok) throw new Error(`${scenario.name}: ${resolved.path} ${resolved.reason}`);

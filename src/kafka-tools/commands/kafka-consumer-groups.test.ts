@@ -8,7 +8,7 @@ import { runTool } from './run-tool.ts';
 
 const DESCRIBE = '--describe --group readers';
 
-/** Returns the tool's output right after a fault on these brokers. Broker 1 is the group coordinator. */
+/** Returns the tool's output right after a fault on these brokers. */
 function printed(args: string, type: 'killProcess' | 'pauseProcess', machines: readonly string[]): string {
   const consumers = [{ name: 'consumer-1', config: { ...consumerOf('orders'), group: 'readers' } }];
   const commands = machines.map((machine) => ({ atMs: 50_000, command: { type, machine } }));
@@ -50,7 +50,8 @@ describe('kafka-consumer-groups with failed brokers', () => {
   });
 
   test('fails if the coordinator is paused, but not if another broker is', () => {
-    expect(printed(DESCRIBE, 'pauseProcess', ['b1'])).toContain('CoordinatorNotAvailableException');
-    expect(printed(DESCRIBE, 'pauseProcess', ['b2'])).toContain('CURRENT-OFFSET');
+    const outputs = ['b1', 'b2', 'b3'].map((host) => printed(DESCRIBE, 'pauseProcess', [host]));
+    expect(outputs.filter((text) => text.includes('CoordinatorNotAvailableException'))).toHaveLength(1);
+    expect(outputs.filter((text) => text.includes('CURRENT-OFFSET'))).toHaveLength(2);
   });
 });

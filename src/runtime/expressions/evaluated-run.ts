@@ -44,7 +44,10 @@ export class EvaluatedRun {
   fork(atUs: InstantUs = this.nowUs): EvaluatedRun {
     const { line, recorded } = this.shown;
     const other = line.fork(atUs);
-    return new EvaluatedRun(other, new RecordedRun(other, recorded), this.reader.openedUs, this.pending);
+    const copy = new RecordedRun(other, recorded);
+    // The page does this between frames. Until then, a fork reports its parent's losses.
+    while (!copy.hasCaughtUp()) copy.catchUp();
+    return new EvaluatedRun(other, copy, this.reader.openedUs, this.pending);
   }
 
   get nowUs(): InstantUs {

@@ -3,7 +3,7 @@ import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { issueCommand, newWorld } from '../../engine/world/world.ts';
 import { BranchHistory } from '../history/branch-history.ts';
 import { newClientsHistory, recordClientPackets, recordClientTrace } from '../../projection/clients/clients-history.ts';
-import type { MetricsHistory } from '../../projection/metrics/history.ts';
+import { valuesOf, type MetricsHistory } from '../../projection/metrics/history.ts';
 import { SAMPLE_US } from '../../projection/metrics/recorder.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { RecordedRun } from '../history/recorded-run.ts';
@@ -42,11 +42,17 @@ function playedFor(seconds: number, openedAtSeconds: number) {
 }
 
 /** Rounds the samples, because sums that start at different times differ in their last digits. */
-function rounded({ first, timesUs, series }: MetricsHistory): unknown {
+function rounded(history: MetricsHistory): unknown {
+  const { first, timesUs, series } = history;
   return {
     first,
     timesUs,
-    series: new Map(Array.from(series, ([name, values]) => [name, values.slice().map((value) => value?.toFixed(6))])),
+    series: new Map(
+      Array.from(series, ([name]) => [
+        name,
+        valuesOf(history, name, { from: 0, to: timesUs.length }).map((value) => value.toFixed(6)),
+      ]),
+    ),
   };
 }
 

@@ -229,10 +229,11 @@ describe('Worker runtime', () => {
     const machines = run.started.length;
     const story: readonly [number, Command][] = [
       [22_000_000, { type: 'killProcess', machine: 'b2' }],
-      [28_500_000, { type: 'powerOff', machine: 'b1' }],
+      // A torn page leaves some of the unflushed log to corrupt.
+      [28_500_000, { type: 'powerOff', machine: 'b1', tornPages: true }],
       [
         29_000_000,
-        { type: 'corruptPage', machine: 'b1', path: 'orders-0/00000000000000000000.log', page: 0, byte: 70 },
+        { type: 'corruptPage', machine: 'b1', path: 'orders-0/00000000000000000000.log', page: 0, byte: 20 },
       ],
       [31_000_000, { type: 'start', machine: 'b1' }],
       [36_000_000, { type: 'start', machine: 'b2' }],

@@ -179,7 +179,7 @@ describe('parsing scenarios', () => {
     ['a wrong claim', (s) => (s['claims'] = [{ type: 'hope', atMs: 1 }]), 'claims[0].type', /named "hope"/],
     [
       'a claim after the end',
-      (s) => (s['claims'] = [{ type: 'invariantsHold', atMs: 40_001 }]),
+      (s) => Object.assign(s, { untilMs: 40_000, claims: [{ type: 'invariantsHold', atMs: 40_001 }] }),
       'claims[0].atMs',
       /ends at 40000/,
     ],

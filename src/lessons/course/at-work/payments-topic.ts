@@ -6,7 +6,7 @@ import { usesAcksAll } from '../../format/conditions.ts';
 const IS_SAFE = `${usesAcksAll('producer-1')} && config("payments", "min.insync.replicas") == "2" && config("payments", "unclean.leader.election.enable") != "true"`;
 const NOTHING_LOST = 'lost() == 0';
 
-/** The closing lesson. `src/app/break-it/payments-lesson.test.ts` verifies what it says about the search. */
+/** The closing lesson. `src/app/break-it/payments-lesson.long.test.ts` verifies what it says about the search. */
 export const paymentsTopic: Lesson = {
   format: 1,
   id: 'payments-topic',

@@ -1,10 +1,11 @@
 import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { WRITING } from '../../format/openings.ts';
+import { keptRunning } from '../../format/conditions.ts';
 
 const REFUSED = 'ProduceRetried topic=orders error=NOT_ENOUGH_REPLICAS';
 /** A learner who takes the leader down at once sees no rejection after the opening. */
-const IS_RETRYING = `(count("${REFUSED}") > 0 || opening(producerError("producer-1")) == "NOT_ENOUGH_REPLICAS")`;
+const IS_RETRYING = `(count("${REFUSED}") > 0 || (${keptRunning('producer-1')} && count("RecordsAcknowledged") > 0))`;
 const TIMEOUT_S = 'setting("producer-1", "delivery.timeout.ms") / 1000';
 const NONE_FAILED = 'failed("producer-1") == opening(failed("producer-1"))';
 
@@ -113,7 +114,11 @@ export const notEnoughReplicas: Lesson = {
         ko: '프로듀서가 ack를 받는다',
         when: 'latest("RecordsAcknowledged topic=orders", "baseOffset") >= opening(logEndOffset("orders-0")) || count("RecordsAcknowledged topic=orders acks=0") > 0',
       },
-      { en: 'Two replicas are in sync', ko: '복제본 두 개가 동기화되었다', when: 'size(isr("orders-0")) >= 2' },
+      {
+        en: 'Two replicas are in sync',
+        ko: '복제본 두 개가 동기화되었다',
+        when: `size(isr("orders-0")) >= 2 && ${IS_RETRYING}`,
+      },
     ],
     hints: [
       {
