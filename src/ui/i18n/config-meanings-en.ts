@@ -45,6 +45,7 @@ export const configMeaningsEn = {
       'The replicas whose replication is throttled on the leader side: * for all, or a list of partition:broker.',
     'follower.replication.throttled.replicas':
       'The replicas whose replication is throttled on the follower side: * for all, or a list of partition:broker.',
+    'internal.segment.bytes': 'Overrides segment.bytes, and may be below its minimum of 1 MiB.',
   },
   broker: {
     'broker.id': 'The broker’s unique id in the cluster.',
@@ -151,6 +152,35 @@ export const configMeaningsEn = {
       'How often a transaction coordinator removes expired transactional ids.',
     'transaction.partition.verification.enable':
       'Whether a leader verifies with the coordinator that its partition is in a transaction before it appends the first record.',
+    'process.roles': 'Whether the server is a broker, a controller or both.',
+    'max.request.partition.size.limit': 'The most partitions in one DescribeTopicPartitions response.',
+    'controller.listener.names': 'The listeners that controllers use.',
+    'controller.quorum.voters': 'The ids and addresses of the voters in a static quorum.',
+    'controller.quorum.election.timeout.ms': 'The least time that a candidate waits for votes before it tries again.',
+    'controller.quorum.election.backoff.max.ms': 'The longest wait before another election.',
+    'controller.quorum.fetch.timeout.ms': 'A standby controller that cannot fetch for this long starts an election.',
+    'controller.quorum.request.timeout.ms': 'How long a request to the quorum waits for its response.',
+    'controller.quorum.retry.backoff.ms': 'The wait before a failed request to the quorum is retried.',
+    'controller.quorum.fetch.max.bytes': 'The bytes that one fetch of the metadata log asks for.',
+    'controller.quorum.fetch.snapshot.max.bytes': 'The bytes that one fetch of a metadata snapshot asks for.',
+    'controller.quorum.append.linger.ms': 'How long the active controller collects records before it writes them.',
+    'controller.quorum.bootstrap.servers': 'The addresses at which a server finds a dynamic quorum.',
+    'initial.broker.registration.timeout.ms': 'A starting broker exits if it cannot register within this time.',
+    'unclean.leader.election.interval.ms':
+      'How often the controller looks for partitions that need and allow an unclean election.',
+    'metadata.log.max.snapshot.interval.ms': 'The longest time between metadata snapshots while there are new records.',
+    'metadata.log.segment.bytes': 'The maximum size of a segment of the metadata log.',
+    'metadata.log.segment.ms': 'The age at which a segment of the metadata log is rolled.',
+    'metadata.max.retention.bytes': 'Above this total size, old metadata segments and snapshots are deleted.',
+    'metadata.max.retention.ms': 'How long metadata segments and snapshots are kept if a newer snapshot replaces them.',
+    'broker.session.timeout.ms': 'The controller fences a broker that sends no heartbeat for this long.',
+    'broker.heartbeat.interval.ms': 'How often a broker sends a heartbeat to the active controller.',
+    'metadata.max.idle.interval.ms': 'How often the active controller writes a NoOpRecord. 0 disables these records.',
+    'metadata.log.max.record.bytes.between.snapshots':
+      'A metadata snapshot is written after this many bytes of records.',
+    'add.partitions.to.txn.retry.backoff.ms':
+      'The wait before a broker tries again to add a partition to a transaction.',
+    'add.partitions.to.txn.retry.backoff.max.ms': 'How long a broker keeps trying to add a partition to a transaction.',
   },
   producer: {
     acks: 'Which acknowledgment the producer waits for: 0 for none, 1 for the leader, all for every in-sync replica.',
@@ -221,5 +251,9 @@ export const configMeaningsEn = {
     'reconnect.backoff.ms': 'The delay before reconnecting to a broker. It doubles with each failed attempt.',
     'reconnect.backoff.max.ms': 'The maximum delay between connection attempts.',
     'socket.connection.setup.timeout.ms': 'How long the client waits for a connection to be established.',
+    'metadata.recovery.strategy':
+      'With rebootstrap, a client that can reach no known broker returns to its bootstrap servers.',
+    'metadata.recovery.rebootstrap.trigger.ms':
+      'A client that gets no metadata for this long returns to its bootstrap servers.',
   },
 } as const;

@@ -45,6 +45,7 @@ export const configMeaningsKo: Meanings = {
       '리더 쪽에서 복제 속도를 제한할 복제본입니다. 모두면 *, 아니면 파티션:브로커 목록으로 적습니다.',
     'follower.replication.throttled.replicas':
       '팔로워 쪽에서 복제 속도를 제한할 복제본입니다. 모두면 *, 아니면 파티션:브로커 목록으로 적습니다.',
+    'internal.segment.bytes': 'segment.bytes 대신 적용되며, 최솟값인 1 MiB보다 작아도 됩니다.',
   },
   broker: {
     'broker.id': '클러스터 안에서 이 브로커의 번호입니다.',
@@ -137,6 +138,33 @@ export const configMeaningsKo: Meanings = {
       '쓰이지 않는 트랜잭션 ID가 있는지 코디네이터가 확인하는 간격입니다.',
     'transaction.partition.verification.enable':
       '리더가 트랜잭션의 첫 레코드를 쓰기 전에 그 파티션이 트랜잭션에 속하는지 코디네이터에게 확인합니다.',
+    'process.roles': '서버가 브로커인지, 컨트롤러인지, 둘 다인지 정합니다.',
+    'max.request.partition.size.limit': 'DescribeTopicPartitions 응답 하나에 담는 최대 파티션 수입니다.',
+    'controller.listener.names': '컨트롤러가 사용하는 리스너입니다.',
+    'controller.quorum.voters': '정적 쿼럼에서 투표하는 컨트롤러의 ID와 주소입니다.',
+    'controller.quorum.election.timeout.ms': '후보가 다시 시도하기 전까지 표를 기다리는 최소 시간입니다.',
+    'controller.quorum.election.backoff.max.ms': '다음 선출을 시작하기 전까지 기다리는 최대 시간입니다.',
+    'controller.quorum.fetch.timeout.ms': '스탠바이 컨트롤러가 이 시간 동안 Fetch에 성공하지 못하면 선출을 시작합니다.',
+    'controller.quorum.request.timeout.ms': '쿼럼에 보낸 요청이 응답을 기다리는 시간입니다.',
+    'controller.quorum.retry.backoff.ms': '쿼럼에 보낸 요청이 실패한 뒤 재시도하기까지 기다리는 시간입니다.',
+    'controller.quorum.fetch.max.bytes': '메타데이터 로그를 한 번에 요청하는 바이트 수입니다.',
+    'controller.quorum.fetch.snapshot.max.bytes': '메타데이터 스냅샷을 한 번에 요청하는 바이트 수입니다.',
+    'controller.quorum.append.linger.ms': '액티브 컨트롤러가 레코드를 기록하기 전에 모으는 시간입니다.',
+    'controller.quorum.bootstrap.servers': '서버가 동적 쿼럼을 찾을 때 사용하는 주소입니다.',
+    'initial.broker.registration.timeout.ms': '시작하는 브로커가 이 시간 안에 등록하지 못하면 종료됩니다.',
+    'unclean.leader.election.interval.ms': '언클린 선출이 필요하고 허용된 파티션을 컨트롤러가 찾는 주기입니다.',
+    'metadata.log.max.snapshot.interval.ms': '새 레코드가 있을 때 메타데이터 스냅샷 사이의 최대 시간입니다.',
+    'metadata.log.segment.bytes': '메타데이터 로그 세그먼트의 최대 크기입니다.',
+    'metadata.log.segment.ms': '메타데이터 로그에서 새 세그먼트를 시작하기까지의 시간입니다.',
+    'metadata.max.retention.bytes': '전체 크기가 이 값을 넘으면 오래된 메타데이터 세그먼트와 스냅샷을 삭제합니다.',
+    'metadata.max.retention.ms': '더 새로운 스냅샷이 있을 때 메타데이터 세그먼트와 스냅샷을 보존하는 시간입니다.',
+    'broker.session.timeout.ms': '이 시간 동안 하트비트를 보내지 않은 브로커를 컨트롤러가 펜싱합니다.',
+    'broker.heartbeat.interval.ms': '브로커가 액티브 컨트롤러에 하트비트를 보내는 주기입니다.',
+    'metadata.max.idle.interval.ms': '액티브 컨트롤러가 NoOpRecord를 기록하는 주기입니다. 0이면 기록하지 않습니다.',
+    'metadata.log.max.record.bytes.between.snapshots':
+      '레코드가 이 바이트 수만큼 쌓이면 메타데이터 스냅샷을 기록합니다.',
+    'add.partitions.to.txn.retry.backoff.ms': '브로커가 트랜잭션에 파티션 추가를 재시도하기까지 기다리는 시간입니다.',
+    'add.partitions.to.txn.retry.backoff.max.ms': '브로커가 트랜잭션에 파티션 추가를 재시도하는 최대 시간입니다.',
   },
   producer: {
     acks: '프로듀서가 누구의 ack(저장 확인)를 기다릴지 정합니다. 0은 기다리지 않고, 1은 리더만, all은 동기화된 복제본 모두입니다.',
@@ -201,5 +229,8 @@ export const configMeaningsKo: Meanings = {
       '연결에 실패한 브로커에 다시 연결하기 전에 기다리는 시간입니다. 할 때마다 두 배로 늘어납니다.',
     'reconnect.backoff.max.ms': '다시 연결하기까지 기다리는 최대 시간입니다.',
     'socket.connection.setup.timeout.ms': '연결이 맺어질 때까지 기다리는 시간입니다.',
+    'metadata.recovery.strategy':
+      'rebootstrap이면 아는 브로커에 하나도 연결할 수 없을 때 부트스트랩 서버로 돌아갑니다.',
+    'metadata.recovery.rebootstrap.trigger.ms': '이 시간 동안 메타데이터를 받지 못하면 부트스트랩 서버로 돌아갑니다.',
   },
 };

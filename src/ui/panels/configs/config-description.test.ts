@@ -25,11 +25,16 @@ function row(owner: ConfigOwner, name: string, obeyed = true, type = 'INT'): Con
   };
 }
 
+const supportedInAnyRelease = (owner: (typeof OWNERS)[number]) => [
+  ...supportedConfigs(owner),
+  ...supportedConfigs(owner, '4.4'),
+];
+
 describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => {
   const strings = { en, ko }[language].configs;
 
   test.each(OWNERS)('describes every supported %s config', (owner) => {
-    const meanings = supportedConfigs(owner).map(
+    const meanings = supportedInAnyRelease(owner).map(
       (name) => [name, describeConfig(row(owner, name), strings, language)] as const,
     );
     expect(meanings.filter(([, meaning]) => meaning === strings.idle || !meaning.endsWith('.'))).toEqual([]);
@@ -37,10 +42,10 @@ describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => 
 
   test('describes no unsupported config', () => {
     for (const owner of OWNERS) {
-      const obeyed = supportedConfigs(owner);
+      const obeyed = supportedInAnyRelease(owner);
       expect(Object.keys(DESCRIPTIONS[language][owner]).filter((name) => !obeyed.includes(name))).toEqual([]);
     }
-    const clients = new Set([...supportedConfigs('producer'), ...supportedConfigs('consumer')]);
+    const clients = new Set([...supportedInAnyRelease('producer'), ...supportedInAnyRelease('consumer')]);
     expect(Object.keys(DESCRIPTIONS[language].client).filter((name) => !clients.has(name))).toEqual([]);
   });
 
