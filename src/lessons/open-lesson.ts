@@ -110,7 +110,7 @@ export function withReadings(
 
 /** Records the learner's new commands. On another branch, it first forgets the goals and moves that the branch lacks. */
 function withActions(open: OpenLesson, { commands, atUs }: Readings): OpenLesson {
-  const own = commands.filter((one) => !READ_ONLY_COMMANDS.has(one.command.type) && !includesCommand(open.script, one));
+  const own = commands.filter((one) => !changesNothing(one.command) && !includesCommand(open.script, one));
   const isDue = open.progress.given > countMoves(open.actions);
   const actions = actionsOf(open.lesson, open.actions, own, { values: open.values, isDue });
   const undone = open.actions.find((action, i) => actions[i] !== action);
@@ -122,6 +122,10 @@ function withActions(open: OpenLesson, { commands, atUs }: Readings): OpenLesson
     reached: open.reached.map((reachedUs) => (reachedUs !== null && reachedUs <= forkUs ? reachedUs : null)),
     progress: undone !== undefined || given > open.progress.given ? { given, readyUs: null } : open.progress,
   };
+}
+
+function changesNothing(command: Command): boolean {
+  return READ_ONLY_COMMANDS.has(command.type) || ('validateOnly' in command && Boolean(command.validateOnly));
 }
 
 /** Resets the progress for a run that is back at its opening time. */

@@ -73,6 +73,16 @@ test('a cue sees an event that follows the previous cue’s event within one pol
   expect(read({ cues, commands, captions: [], claims: [], open: 'first', until: 'second' }).untilMs).toBe(1100);
 });
 
+test('a cue sees another kind of event at the instant of the previous cue’s event', () => {
+  const cues = {
+    ...FILE.cues,
+    first: { after: 'writing', event: 'LeaderElected' },
+    second: { after: 'first', event: 'BrokerFenced' },
+  };
+  const { openMs, untilMs } = read({ cues, open: 'first', until: 'second' });
+  expect(untilMs).toBe(openMs);
+});
+
 test.each([
   [{ open: 'later' }, 'open there is no earlier entry named "later"'],
   [{ cues: { ...FILE.cues, loop: { after: 'loop' } } }, 'cues.loop there is no earlier entry'],

@@ -23,6 +23,8 @@ interface Entry {
   atUs?: InstantUs;
   /** The time from which the entries that follow count events. */
   eventsFromUs?: InstantUs;
+  /** The type of the event that ended the wait one microsecond before `eventsFromUs`, if one did. */
+  endedBy?: string | undefined;
 }
 
 /** Plays a script once and returns it with a time in place of each cue, or the first cue that does not happen. */
@@ -94,19 +96,25 @@ function check(entry: Entry, run: EvaluatedRun, view: () => View): void {
   const { event, when, afterMs = 0, notBeforeMs = 0 } = entry.wait;
   let readyUs = startOf(entry);
   let eventsFromUs = entry.previous?.eventsFromUs ?? 0;
+  let endedBy = entry.previous?.endedBy;
   if (readyUs === Infinity) return;
   if (event !== undefined || when !== undefined) {
     if (run.nowUs < readyUs) return;
-    const evaluator = (entry.evaluator ??= new RunEvaluator(run.shown, eventsFromUs));
+    const type = event?.trim().split(' ')[0];
+    // One step emits several events at the same instant.
+    const sharesInstant = type !== undefined && endedBy !== undefined && type !== endedBy;
+    const evaluator = (entry.evaluator ??= new RunEvaluator(run.shown, eventsFromUs - (sharesInstant ? 1 : 0)));
     const eventUs = event === undefined ? undefined : evaluator.firstTimeOf(event);
     if (event !== undefined && eventUs === undefined) return;
     if (when !== undefined && evaluator.read([when], view())[when] !== true) return;
     readyUs = run.nowUs;
     // The next cue must not miss an event that happened between this one's event and the poll.
     eventsFromUs = eventUs !== undefined && when === undefined ? eventUs + 1 : readyUs;
+    endedBy = when === undefined ? type : undefined;
   }
   entry.atUs = Math.max(readyUs + Math.round(afterMs * 1000), Math.round(notBeforeMs * 1000));
   entry.eventsFromUs = entry.atUs === readyUs ? eventsFromUs : entry.atUs;
+  entry.endedBy = entry.atUs === readyUs ? endedBy : undefined;
 }
 
 function neverHappens(entry: Entry, { rejections }: EvaluatedRun): ParseFailure {

@@ -60,7 +60,7 @@ export const lessonsEn = {
     addConsumer: (): string => 'Add a consumer',
   },
   deadEnd: {
-    stalled: 'No goal has been reached for a while.',
+    stalled: 'No goal has been reached for a while. Your way may still work.',
     other: (action: string) => `You chose “${action}”, which differs from the lesson’s solution.`,
     early: (action: string) => `You chose “${action}” earlier than the lesson’s solution does.`,
     timing: 'You took the right steps, but their timing or chance gave another result.',

@@ -61,7 +61,7 @@ export const lessonsKo: typeof lessonsEn = {
     addConsumer: () => '컨슈머 추가',
   },
   deadEnd: {
-    stalled: '한동안 달성한 목표가 없습니다.',
+    stalled: '한동안 달성한 목표가 없습니다. 지금 방법으로 풀릴 수도 있습니다.',
     other: (action) => `‘${action}’ 동작은 레슨의 풀이와 다릅니다.`,
     early: (action) => `‘${action}’ 동작을 레슨의 풀이보다 일찍 했습니다.`,
     timing: '순서는 맞았지만 타이밍이나 우연 때문에 다른 결과가 나왔습니다.',

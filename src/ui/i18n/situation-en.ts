@@ -81,7 +81,8 @@ export const situationEn = {
   },
   safeOn: (ids: readonly number[]) => `Every committed record is safe on ${brokers(ids)}.`,
   areDown: (ids: readonly number[]) => `${are(ids)} down.`,
-  noCandidate: 'No in-sync replica is available to take over, and only those are sure to have every committed record.',
+  noCandidate:
+    'No in-sync replica is available to take over, nor any other that is sure to have every committed record.',
   onlyReplica: 'The partition has only one replica, so no other broker can take over.',
   noQuorumDetail: 'Current leaders keep working, but no leader can be elected and no ISR can change.',
   diverged: (id: number, offset: number) => `Broker ${id}’s log diverges from the leader’s at offset ${offset}.`,

@@ -73,7 +73,8 @@ export const situationKo: Dictionary['narrator']['situation'] = {
   },
   safeOn: (ids) => `커밋된 레코드는 모두 ${brokers(ids)}에 있습니다.`,
   areDown: (ids) => `${brokers(ids, '(이)가')} 다운되었습니다.`,
-  noCandidate: '리더를 맡을 동기화된 복제본이 없습니다. 다른 복제본에는 커밋된 레코드가 빠져 있을 수 있습니다.',
+  noCandidate:
+    '리더를 맡을 동기화된 복제본이 없습니다. 실행 중인 다른 복제본에는 커밋된 레코드가 빠져 있을 수 있습니다.',
   onlyReplica: '복제본이 하나뿐이어서 리더를 맡을 다른 브로커가 없습니다.',
   noQuorumDetail: '현재 리더는 계속 동작하지만, 리더를 선출하거나 ISR을 바꿀 수 없습니다.',
   diverged: (id, offset) => `브로커 ${id}의 로그가 오프셋 ${offset}부터 리더와 불일치합니다.`,

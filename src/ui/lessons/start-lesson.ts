@@ -14,11 +14,15 @@ export async function startLesson(
   lesson: Lesson,
   seed: number = lesson.run.seed,
 ): Promise<void> {
+  const { uiState } = playground.store.getState();
   pending?.abort();
   pending = new AbortController();
   document.body.setAttribute('aria-busy', 'true');
   const run = await prepareLesson(lesson, seed, pending.signal);
   document.body.removeAttribute('aria-busy');
+  const now = playground.store.getState();
+  // The user has closed the list of lessons meanwhile, or has opened another dialog.
+  if (now.uiState.dialog !== uiState.dialog) return;
   if (!run.ok) return showNotice({ kind: 'refused', text: `${lesson.id}: ${run.path} ${run.reason}` });
   setUiState(playground.store, { dialog: null });
   guideOf(playground).open(lesson, run.value);

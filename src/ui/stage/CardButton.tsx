@@ -1,6 +1,7 @@
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { pressable, type PressPoint } from '../interactions/press.ts';
+import { showNotice } from '../components/notices.ts';
 
 interface CardButtonProps {
   readonly broker: { readonly host: string; readonly brokerId: number };
@@ -15,7 +16,10 @@ export function CardButton({ broker, isDead, x, y, openMenu }: CardButtonProps) 
   const { playground } = usePage();
   const { stage } = useStrings();
   const name = stage.broker(broker.brokerId);
-  const start = (): void => void playground.session.send({ type: 'start', machine: broker.host });
+  const start = (): void =>
+    void playground.session.send({ type: 'start', machine: broker.host }).then((outcome) => {
+      if (!outcome.ok) showNotice({ kind: 'refused', text: outcome.reason });
+    });
   return (
     <g
       data-button
