@@ -96,8 +96,8 @@ export function playWithDetours(lesson: Lesson, seed: number): readonly string[]
   }
   const { end } = learner.open;
   if (end === null) return [`rewinding does not help after ${actions}`];
-  return textsOf(lesson)
-    .filter((text) => isShowable(text, end))
+  const shown = textsOf(lesson).filter((text) => isShowable(text, end));
+  return shown
     .flatMap((text) => [renderLessonText(text, 'en', end) ?? '', renderLessonText(text, 'ko', end) ?? ''])
     .filter((text) => /(^|\s)–|NaN|Infinity|(roker|브로커|ontroller) -1/.test(text))
     .map((text) => `"${text}" lacks a value after ${actions}`);

@@ -125,7 +125,7 @@ function withActions(open: OpenLesson, { commands, atUs }: Readings): OpenLesson
 }
 
 function changesNothing(command: Command): boolean {
-  return READ_ONLY_COMMANDS.has(command.type) || ('validateOnly' in command && Boolean(command.validateOnly));
+  return READ_ONLY_COMMANDS.has(command.type) || ('validateOnly' in command && command.validateOnly);
 }
 
 /** Resets the progress for a run that is back at its opening time. */

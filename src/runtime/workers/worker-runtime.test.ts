@@ -229,12 +229,9 @@ describe('Worker runtime', () => {
     const machines = run.started.length;
     const story: readonly [number, Command][] = [
       [22_000_000, { type: 'killProcess', machine: 'b2' }],
-      // A torn page leaves some of the unflushed log to corrupt.
-      [28_500_000, { type: 'powerOff', machine: 'b1', tornPages: true }],
-      [
-        29_000_000,
-        { type: 'corruptPage', machine: 'b1', path: 'orders-0/00000000000000000000.log', page: 0, byte: 20 },
-      ],
+      [28_500_000, { type: 'powerOff', machine: 'b1' }],
+      // The broker flushes this file, so it survives the power cut.
+      [29_000_000, { type: 'corruptPage', machine: 'b1', path: 'replication-offset-checkpoint', page: 0, byte: 0 }],
       [31_000_000, { type: 'start', machine: 'b1' }],
       [36_000_000, { type: 'start', machine: 'b2' }],
     ];

@@ -7,7 +7,7 @@ import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 import { highWatermark } from '../../lessons/course/commits/high-watermark.ts';
 import { ALL_LESSONS } from '../../lessons/course/course.ts';
 import { decodeLessonLink, encodeLessonLink } from '../../lessons/lesson-link.ts';
-import { lessonRun } from '../../lessons/play-lesson.test-support.ts';
+import { resolveLesson } from '../../lessons/resolve-lesson.ts';
 import { builtInScenarios } from '../built-in/built-in-scenarios.ts';
 import { commandsOf } from '../../runtime/api/script.ts';
 import { decodeLink, encodeLink } from './link.ts';
@@ -214,10 +214,14 @@ describe('arbitrary links', () => {
       const again = encodeLessonLink(decoded.lesson, decoded.seed);
       expect(again).toMatch(/^#\/1\/lesson\/[\w~?&=-]+$/);
       expect(decodeLessonLink(again)).toEqual(decoded);
-      return link.includes('~') ? [lessonRun(decoded.lesson, decoded.seed)] : [];
+      return link.includes('~') ? [decoded] : [];
     });
     expect(runs.length).toBeGreaterThan(20);
-    for (const run of someOf(runs, 8)) playALittle(run);
+    const resolved = someOf(runs, 8).map(({ lesson, seed }) => resolveLesson(lesson, seed));
+    expect(resolved.some(({ ok }) => ok)).toBe(true);
+    // A mutation can remove what the opening waits for.
+    expect(resolved.filter((run) => !run.ok && run.path !== 'run.open')).toEqual([]);
+    for (const run of resolved) if (run.ok) playALittle(run.value);
   });
 });
 

@@ -7,7 +7,7 @@ import { useGuide, useLocalize } from './use-lesson.ts';
 
 const MAX_NAMED_DETOURS = 2;
 
-const scrollTo = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+const scrollTo = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
 /** Says why the task makes no progress, and offers to rewind to before the cause. */
 export function DeadEndNotice({ open }: { readonly open: OpenLesson }) {

@@ -143,7 +143,7 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
           {strings.toCourse}
         </button>
       ) : null}
-      {isWorking ? <TaskHelp open={open} /> : null}
+      {currentPhase(open) === 'doing' ? <TaskHelp open={open} /> : null}
       {isLast || isWorking ? null : (
         <button
           type="button"

@@ -81,14 +81,16 @@ export function TaskHelp({ open }: { readonly open: OpenLesson }) {
       <button type="button" className="btn icon" onClick={guide.again} aria-label={strings.again} title={strings.again}>
         <Icon name="undo" size={14} />
       </button>
-      <button
-        type="button"
-        className="btn lesson-help"
-        onClick={hint === undefined ? guide.showMove : guide.hint}
-        disabled={hint === undefined && !canShow}
-      >
-        {open.isShowing ? strings.showing : (hint ?? strings.show)}
-      </button>
+      {open.end === null ? (
+        <button
+          type="button"
+          className="btn lesson-help"
+          onClick={hint === undefined ? guide.showMove : guide.hint}
+          disabled={hint === undefined && !canShow}
+        >
+          {open.isShowing ? strings.showing : (hint ?? strings.show)}
+        </button>
+      ) : null}
     </>
   );
 }

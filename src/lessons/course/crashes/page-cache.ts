@@ -89,9 +89,9 @@ export const pageCache: Lesson = {
         ko: '사라지지 않는다. ack를 받은 레코드는 디스크에 있으니까',
         holds: 'lost() == 0',
         reply: {
-          en: 'Kafka does not wait for a flush before it acknowledges a record. {missing("producer-1")} acknowledged records were only in memory.',
-          ko: '카프카는 ack를 보내기 전에 플러시를 기다리지 않습니다. ack를 받은 레코드 {missing("producer-1")}개는 메모리에만 있었습니다.',
-          holds: 'missing("producer-1") > 0',
+          en: 'Kafka does not wait for a flush before it acknowledges a record. {lost()} acknowledged records were only in memory.',
+          ko: '카프카는 ack를 보내기 전에 플러시를 기다리지 않습니다. ack를 받은 레코드 {lost()}개는 메모리에만 있었습니다.',
+          holds: 'lost() > 0',
           at: 'b1',
         },
       },
@@ -144,9 +144,9 @@ export const pageCache: Lesson = {
       at: 'b1',
     },
     {
-      en: 'kill -9 lost no records. The power failure lost {missing("producer-1")} acknowledged records that were only in the page cache.',
-      ko: 'kill -9로는 프로세스만 죽고 레코드는 그대로였습니다. 전원이 나가자 ack를 받은 레코드 {missing("producer-1")}개가 페이지 캐시와 함께 사라졌습니다.',
-      holds: 'count("ProcessKilled host=b1") > 0 && missing("producer-1") > 0',
+      en: 'kill -9 lost no records. The power failure lost {lost()} acknowledged records that were only in the page cache.',
+      ko: 'kill -9로는 프로세스만 죽고 레코드는 그대로였습니다. 전원이 나가자 ack를 받은 레코드 {lost()}개가 페이지 캐시와 함께 사라졌습니다.',
+      holds: 'count("ProcessKilled host=b1") > 0 && lost() > 0',
       at: 'orders-0@b1',
     },
     {
