@@ -139,7 +139,10 @@ for (const release of RELEASES) {
       await loadPage(page, `/${query}${link}`);
       await expect(page.getByRole('button', { name: /^(Play|재생)$/ })).toBeEnabled();
       await expect(page.locator('html')).toHaveAttribute('lang', shows.language);
-      if (shows.moment !== undefined) await expect(playhead(page)).toContainText(shows.moment.slice(0, 5));
+      if (shows.moment !== undefined)
+        await expect(query.includes('embed') ? page.locator('body') : playhead(page)).toContainText(
+          shows.moment.slice(0, 5),
+        );
       // The title of a built-in lesson is the page's own wording, which may change.
       for (const text of name === 'lesson' ? [] : shows.texts)
         await expect(page.getByText(text).filter({ visible: true }).first()).toBeVisible();

@@ -46,7 +46,10 @@ test('the past can be sought, stepped through and replayed', async ({ page }) =>
   });
 
   await test.step('shows a past time exactly as it was live, also after a reload', async () => {
-    while ((await clock(page)) < killedAt) await seekWith(page, 'Run to the next event');
+    // Events at startup are less than a millisecond apart, so the clock would not show each step from there.
+    await pastBar.getByRole('button', { name: /^Back to the present/ }).click();
+    await expect(playhead(page)).not.toHaveText('00:00.000');
+    while ((await clock(page)) > killedAt) await seekWith(page, 'Back to the previous event');
     await expect.poll(stage).toBe(live);
     await page.reload();
     await waitForMachines(page);
@@ -55,6 +58,7 @@ test('the past can be sought, stepped through and replayed', async ({ page }) =>
   });
 
   await test.step("steps through one partition's events, replays, and returns to the present", async () => {
+    await seekWith(page, 'Run to the next event');
     await seekWith(page, 'Previous event in orders-0');
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.1');
     await seekWith(page, 'Replay');

@@ -8,6 +8,8 @@ import { DEFAULT_FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
 import { clusterWith, firstCounterexample } from './search.test-support.ts';
 
 const SEED_COUNT = 300;
+/** Only one schedule in several hundred cuts the power of the last in-sync replica. The search stops at the first. */
+const RARE_SEED_COUNT = 3000;
 const TIMEOUT_MS = 300_000;
 const NOT_IDEMPOTENT = clusterWith('kraft', { producer: { 'enable.idempotence': 'false' } });
 /** A kill is an unclean shutdown too, and the ELR tolerates only one of those at min ISR 2. */
@@ -68,7 +70,11 @@ test(
   'at min ISR 2, the last replica standing loses records in Kafka 3.9 but not with ELR',
   () => {
     const request = { guarantees: ['no-loss'], faults: ONE_UNCLEAN_SHUTDOWN } as const;
-    const found = firstCounterexample({ ...request, scenario: clusterWith('zookeeper') }, SEED_COUNT, cutsLastReplica);
+    const found = firstCounterexample(
+      { ...request, scenario: clusterWith('zookeeper') },
+      RARE_SEED_COUNT,
+      cutsLastReplica,
+    );
     expect(found).toMatchObject({ engineBug: null });
     expect(firstCounterexample({ ...request, scenario: clusterWith('kraft') }, SEED_COUNT)).toBeNull();
   },

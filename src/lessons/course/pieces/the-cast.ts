@@ -117,7 +117,10 @@ export const theCast: Lesson = {
   },
   solution: [
     { command: { type: 'stopProcess', machine: 'consumer-1' } },
-    { when: 'quiet("RecordsConsumed topic=orders") > 4.5', command: { type: 'start', machine: 'consumer-1' } },
+    {
+      when: 'quiet("RecordsConsumed topic=orders") > 4.5 && process("consumer-1") == "stopped"',
+      command: { type: 'start', machine: 'consumer-1' },
+    },
   ],
   explanation: [
     {
