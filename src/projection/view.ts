@@ -184,7 +184,7 @@ export interface RegistrationView {
   /** The offset of the last replayed record, or null if the broker is down or has replayed none. */
   readonly metadataOffset: Offset | null;
   readonly isStale: boolean;
-  /** This is set after an unclean shutdown, until the broker registers again and thereby leaves every ISR and ELR. */
+  /** With ELR, this is set after an unclean shutdown, until the broker registers again and thereby leaves every ISR and ELR. */
   readonly hasCrashed?: true;
 }
 

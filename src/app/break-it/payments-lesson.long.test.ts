@@ -32,12 +32,17 @@ describe.each(inEachMode(paymentsTopic))('the closing lesson in $run.cluster.mod
     expect(firstLoss(solved, SAFE_SCHEDULES)).toBeNull();
   }, 60_000);
 
-  test('loses a payment with those settings when all brokers lose power', () => {
-    const commands = [
-      ...solved.commands.slice(0, 2),
-      { atMs: 45_000, command: { type: 'siteReload', flushSequences: {} } } as const,
-    ];
-    const claims = [{ type: 'guaranteeHolds', atMs: 100_000, guarantee: 'no-loss' } as const];
-    expect(violationIn({ ...scenario, commands, claims })).toMatchObject({ topic: 'payments' });
+  test('can lose a payment with those settings when all brokers lose power', () => {
+    // Each disk keeps a random part of its unflushed data, so a single power cut may lose nothing.
+    const losesAfter = (delayMs: number): boolean => {
+      const atMs = (scenario.openMs ?? 0) + delayMs;
+      const commands = [
+        ...solved.commands.slice(0, 2),
+        { atMs, command: { type: 'siteReload', flushSequences: {} } } as const,
+      ];
+      const claims = [{ type: 'guaranteeHolds', atMs: atMs + 55_000, guarantee: 'no-loss' } as const];
+      return violationIn({ ...scenario, commands, claims })?.topic === 'payments';
+    };
+    expect(Array.from({ length: 10 }, (_, i) => 15_000 + 3000 * i).some(losesAfter)).toBe(true);
   }, 60_000);
 });

@@ -10,6 +10,7 @@ import type { MetadataLoader } from '../../engine/control-plane/kraft/loader/met
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
 import { brokerOfProgram } from '../../engine/machine/process-kinds.ts';
 import { readCleanShutdownEpoch } from '../../engine/log/meta-properties.ts';
+import { isElrEnabled } from '../../engine/control-plane/kraft/controller/controller-state.ts';
 
 /** A broker's metadata is stale if it lacks a committed record that was due this long ago. */
 const STALE_METADATA_MS = 3000;
@@ -86,7 +87,9 @@ export function withRegistration(
 ): BrokerView {
   const record = committed === null ? undefined : registrationOf(committed.image, broker.brokerId);
   const state = record === undefined ? 'unregistered' : record.fenced ? 'fenced' : 'unfenced';
-  const crash = record !== undefined && hasCrashed(runner, record) ? ({ hasCrashed: true } as const) : {};
+  const tracksCrashes = committed !== null && isElrEnabled(committed.image);
+  const crash =
+    tracksCrashes && record !== undefined && hasCrashed(runner, record) ? ({ hasCrashed: true } as const) : {};
   const server = serverOf(runner);
   if (server === null) return { ...broker, registration: { state, metadataOffset: null, isStale: false, ...crash } };
   const { loader, settings } = server;
