@@ -32,7 +32,7 @@ type SeenText = Pick<LessonText, 'words' | 'at' | 'reveals'>;
 
 /**
  * Returns what the lesson reveals up to the given texts. Once the task has begun, all clients are shown, because their
- * work is part of the outcome.
+ * work is part of the outcome. The lanes of the Partitions view show a producer's work without it.
  */
 export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBegun: boolean): Revealed {
   const { situation, task, explanation, solution } = lesson;
@@ -42,7 +42,8 @@ export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBe
       ? [lesson, ...texts, ...(hasTaskBegun ? [task] : [])].flatMap(({ reveals = [] }) => reveals)
       : mentionedIn(lesson, texts, hasTaskBegun),
   );
-  if (hasTaskBegun) subjects.add('producers').add('consumers');
+  if (hasTaskBegun) subjects.add('consumers');
+  if (hasTaskBegun && lesson.look?.stage !== 'partitions') subjects.add('producers');
   if (subjects.has('quorum')) subjects.add('controlPlane');
   return {
     ...(Object.fromEntries(SUBJECTS.map((subject) => [subject, subjects.has(subject)])) as Record<Subject, boolean>),

@@ -8,6 +8,7 @@ import {
 } from '../store/playground-store.ts';
 import type { TimeStatus } from '../../runtime/api/time.ts';
 import { LINK_LIMITS, type SharedBranch, type SharedUiState } from '../../scenario/links/shared-run.ts';
+import { showsPartitions } from '../store/selectors.ts';
 
 /** Returns the UI state that a link carries. Dropped files are excluded. */
 export function toSharedUiState(state: PlaygroundState): SharedUiState {
@@ -18,6 +19,8 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
   return {
     language: preferences.language,
     ...(chosenPartition === null ? {} : { partition: chosenPartition }),
+    ...(showsPartitions(state) ? { stage: 'partitions' } : {}),
+    ...(showsPartitions(state) && uiState.chosenGroup !== null ? { group: uiState.chosenGroup } : {}),
     ...(selected === null ? {} : { selected }),
     // The Partition panel is the default.
     ...(panel === 'lens' ? {} : { panel }),
@@ -35,7 +38,7 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
 
 /** Applies a link's UI state and leaves other settings unchanged. A question is sent later, once the run is open. */
 export function applySharedUiState(store: PlaygroundStore, shared: SharedUiState): void {
-  const { language, partition, selected, panel, view, client, znode, why, file } = shared;
+  const { language, partition, selected, panel, view, stage, group, client, znode, why, file } = shared;
   if (language !== undefined) changePreferences(store, { language });
   if (why !== undefined) store.setState({ why: { question: why, isAnswered: false, answer: null } });
   const { uiState } = store.getState();
@@ -44,6 +47,8 @@ export function applySharedUiState(store: PlaygroundStore, shared: SharedUiState
     ...(partition === undefined ? {} : { chosenPartition: partition }),
     ...(selected === undefined ? {} : { selected }),
     ...(view === undefined ? {} : { view, phonePart: view }),
+    ...(stage === undefined ? {} : { level: 'simple', stageView: stage }),
+    ...(group === undefined ? {} : { chosenGroup: group }),
     ...(client === undefined ? {} : { clients: { shown: client, record: null } }),
     ...(znode === undefined ? {} : { znodes: znode }),
     ...(file === undefined ? {} : { phonePart: 'files', files: { ...file, dropped: null } }),

@@ -17,7 +17,7 @@ import type {
   SessionStatus,
   RunStory,
 } from '../../runtime/api/session.ts';
-import type { Selected, PanelTab, MainView, ShownClient } from '../../scenario/links/view-state.ts';
+import type { Selected, PanelTab, MainView, ShownClient, StageView } from '../../scenario/links/view-state.ts';
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
 import { INITIAL_TIME_STATUS, type TimeStatus } from '../../runtime/api/time.ts';
@@ -112,6 +112,10 @@ export type DetailLevel = 'simple' | 'detailed';
 /** The user's selections and the panel layout. */
 export interface UiState {
   readonly level: DetailLevel;
+  /** What Simple draws: a whole topic, or the replicas of one partition. */
+  readonly stageView: StageView;
+  /** The group that the user opened in the Partitions view, or null for the first. */
+  readonly chosenGroup: string | null;
   /** The partition that the user chose to focus, or null for the default. */
   readonly chosenPartition: string | null;
   readonly selected: Selected | null;
@@ -286,6 +290,8 @@ export type PlaygroundStore = StoreApi<PlaygroundState>;
 
 const INITIAL_UI_STATE: UiState = {
   level: 'simple',
+  stageView: 'replicas',
+  chosenGroup: null,
   chosenPartition: null,
   selected: null,
   tab: 'lens',

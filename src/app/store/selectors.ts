@@ -87,6 +87,10 @@ export function isSimple({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean
   return uiState.level === 'simple';
 }
 
+export function showsPartitions({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean {
+  return uiState.level === 'simple' && uiState.stageView === 'partitions';
+}
+
 /** Returns whether the run is the one that a first visit opens, outside a lesson. */
 export function isDefaultCluster({ view, uiState }: Pick<PlaygroundState, 'view' | 'uiState'>): boolean {
   return view.run.scenario === 'default-cluster' && uiState.lesson === null;

@@ -1,4 +1,4 @@
-/** The parts of the Simple stage that a lesson can reveal. The brokers and their replicas are always shown. */
+/** The parts of the Simple stage that a lesson can reveal. The replicas or lanes are always shown. */
 export const SUBJECTS = [
   'producers',
   'consumers',
@@ -13,6 +13,10 @@ export const SUBJECTS = [
   'disk',
   // The eligible leader replicas.
   'elr',
+  // How far each KRaft broker has replayed the metadata log.
+  'metadata',
+  // The row of brokers in the Partitions view.
+  'brokers',
 ] as const;
 
 export type Subject = (typeof SUBJECTS)[number];

@@ -37,6 +37,8 @@ const FIELD_CODECS: { readonly [Name in keyof SharedUiState]-?: FieldCodec<Name>
   },
   panel: { field: 'panel', write: escapeText, read: unescapeText },
   view: { field: 'view', write: escapeText, read: unescapeText },
+  stage: { field: 'stage', write: escapeText, read: unescapeText },
+  group: { field: 'group', write: escapeText, read: unescapeText },
   client: {
     field: 'client',
     write: (one) => joined(':', one.kind, one.kind === 'group' ? one.group : one.host),

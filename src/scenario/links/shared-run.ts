@@ -2,7 +2,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
-import type { MainView, PanelTab, Selected, ShownClient } from './view-state.ts';
+import type { MainView, StageView, PanelTab, Selected, ShownClient } from './view-state.ts';
 
 /** The content of a link: a run, a time in it and the UI state. */
 export interface SharedRun {
@@ -48,6 +48,10 @@ export interface SharedUiState {
   readonly panel?: PanelTab;
   /** The main view. Defaults to the stage. */
   readonly view?: MainView;
+  /** The view of the Simple stage. Naming one also selects Simple. */
+  readonly stage?: StageView;
+  /** The open group in the Partitions view. */
+  readonly group?: string;
   /** The selection in the Clients panel. */
   readonly client?: ShownClient;
   /** The selection in the Znodes panel. A null host means the first server. */

@@ -1,6 +1,6 @@
 import { integer, nullable, object, oneOf, optional, tagged, text, type Parser } from '../format/schema.ts';
 import type { SharedUiState } from './shared-run.ts';
-import { MAIN_VIEWS, PANEL_TABS } from './view-state.ts';
+import { MAIN_VIEWS, PANEL_TABS, STAGE_VIEWS } from './view-state.ts';
 
 /** Host names have at most 60 characters and topic names 300. A path contains several names. */
 const name = text({ min: 1, max: 320 });
@@ -54,6 +54,8 @@ export const uiStateParser: Parser<SharedUiState> = object({
   selected: optional(selected),
   panel: optional(oneOf(...PANEL_TABS)),
   view: optional(oneOf(...MAIN_VIEWS)),
+  stage: optional(oneOf(...STAGE_VIEWS)),
+  group: optional(name),
   client: optional(client),
   znode: optional(object({ host: nullable(name), path: nullable(path) })),
   why: optional(why),

@@ -3,6 +3,11 @@ export const MAIN_VIEWS = ['stage', 'flow'] as const;
 
 export type MainView = (typeof MAIN_VIEWS)[number];
 
+/** The two views of the Simple stage. Links contain these names, so they must not change. */
+export const STAGE_VIEWS = ['partitions', 'replicas'] as const;
+
+export type StageView = (typeof STAGE_VIEWS)[number];
+
 /** Links contain these names, so they must not change. */
 export const PANEL_TABS = [
   'lens',

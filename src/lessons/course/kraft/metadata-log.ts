@@ -19,7 +19,7 @@ export const metadataLog: Lesson = {
     commands: [],
     open: { event: 'BecameLeader', afterMs: 3000 },
   },
-  reveals: ['controlPlane', 'quorum'],
+  reveals: ['controlPlane', 'quorum', 'metadata'],
   situation: [
     {
       en: 'This cluster runs in KRaft mode. Three controllers store its metadata as records in a replicated log, __cluster_metadata.',

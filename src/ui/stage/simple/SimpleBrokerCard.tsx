@@ -172,6 +172,7 @@ function Replica({ card, layout: { tank }, partition, broker, replica, fault }: 
             <span>{`${stage.logEnd(replica.logEndOffset)} · ${stage.highWatermark(replica.highWatermark)}`}</span>
           ) : null}
           {revealed.epochs ? <span>{stage.simple.leaderEpoch(replica.leaderEpoch)}</span> : null}
+          {revealed.metadata ? <MetadataOffset broker={broker} /> : null}
           {revealed.disk ? (
             <span>
               {stage.simple.notFlushed(replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset))}
@@ -181,6 +182,12 @@ function Replica({ card, layout: { tank }, partition, broker, replica, fault }: 
       )}
     </>
   );
+}
+
+function MetadataOffset({ broker }: { readonly broker: BrokerView }) {
+  const { controlPlane } = useStrings();
+  const offset = broker.registration?.metadataOffset ?? null;
+  return offset === null ? null : <span>{`${controlPlane.metadataOffset} ${offset}`}</span>;
 }
 
 /** A small card has no room above the newest record, so there the countdown covers the oldest rows. */

@@ -80,7 +80,8 @@ function Brokers({ partition, isNarrow, ...clients }: BrokersProps) {
   const size = useSize(area);
   const all = usePlayground(brokerOutlines);
   const detailRows = usePlayground(
-    ({ uiState: { revealed } }) => [revealed?.offsets, revealed?.epochs, revealed?.disk].filter(Boolean).length,
+    ({ uiState: { revealed } }) =>
+      [revealed?.offsets, revealed?.epochs, revealed?.disk, revealed?.metadata].filter(Boolean).length,
   );
   const replicas = partition?.replicas;
   const layout = useMemo(() => {
