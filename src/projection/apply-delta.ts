@@ -20,6 +20,7 @@ export function applyDelta(view: View, delta: ViewDelta): View {
     consumers: applyRows(view.consumers, delta.consumers, ROW_KEYS.machines),
     externals: applyRows(view.externals, delta.externals, ROW_KEYS.machines),
     groups: applyRows(view.groups, delta.groups, ROW_KEYS.groups),
+    processing: applyRows(view.processing, delta.processing, ROW_KEYS.groups),
     admins: applySection(view.admins, delta.admins),
     links: applySection(view.links, delta.links),
     messages: applyRows(view.messages, delta.messages, ROW_KEYS.messages),
@@ -73,6 +74,7 @@ export function fullViewDelta(view: View): ViewDelta {
     consumers: fullRowsDelta(view.consumers, ROW_KEYS.machines),
     externals: fullRowsDelta(view.externals, ROW_KEYS.machines),
     groups: fullRowsDelta(view.groups, ROW_KEYS.groups),
+    processing: fullRowsDelta(view.processing, ROW_KEYS.groups),
     messages: fullRowsDelta(view.messages, ROW_KEYS.messages),
     events: { keep: 0, added: view.events },
   };

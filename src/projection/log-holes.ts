@@ -39,7 +39,7 @@ export function holesOf(parts: readonly LogPart[], range: OffsetRange, codecs: C
   }
   for (const { from, end } of damaged) count -= end - from;
   if (count <= 0) return NO_HOLES;
-  const newest = newestHoles(parts, range, codecs);
+  const newest = listHoles(parts, { ...range, from: Math.max(range.from, range.end - NEWEST_OFFSETS) }, codecs);
   return { count, newest: damaged.length === 0 ? newest : damaged.reduce(subtractRange, newest) };
 }
 
@@ -95,9 +95,12 @@ function cachedCount(batches: BatchList, chunks: number): number | undefined {
   return chunk === undefined ? undefined : CHUNK_RECORD_COUNTS.get(chunk);
 }
 
-/** Lists the holes in the last `NEWEST_OFFSETS` offsets by scanning backwards. */
-function newestHoles(parts: readonly LogPart[], { from, end }: OffsetRange, codecs: Codecs): readonly OffsetRange[] {
-  const lowest = Math.max(from, end - NEWEST_OFFSETS);
+/** Lists the holes in a range that extends to the log end, by scanning backwards. */
+export function listHoles(
+  parts: readonly LogPart[],
+  { from: lowest, end }: OffsetRange,
+  codecs: Codecs,
+): readonly OffsetRange[] {
   const holes: OffsetRange[] = [];
   let above = end;
   const seen = (first: Offset, behind: Offset): void => {

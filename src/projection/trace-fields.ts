@@ -404,6 +404,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
     values: 'texts',
     isolation: ['read_uncommitted', 'read_committed'],
     records: 'structure',
+    ranges: 'structure',
   },
   ReadReplicaChanged: {
     ...byClient,

@@ -11,6 +11,7 @@ import type { Patch } from './patch.ts';
 import type { ClusterImage, TopicImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
 import type { Servers } from '../engine/metadata/hosts.ts';
 import type { ClusterMode } from '../engine/world/scenario.ts';
+import type { GroupProcessingView } from './processing/processing-view.ts';
 
 /**
  * The state of a run as the page sees it, in plain data. It is projected from a complete world, sent as a `ViewDelta`,
@@ -35,6 +36,8 @@ export interface View {
   readonly externals: readonly ExternalClientView[];
   /** Sorted by id. */
   readonly groups: readonly GroupView[];
+  /** Which records each group processed once, repeatedly or never. */
+  readonly processing: readonly GroupProcessingView[];
   /** Other machines that send requests, such as the admin client. */
   readonly admins: readonly AdminView[];
   /** Links that are cut or slowed. All others follow the timing profile. */
@@ -384,7 +387,7 @@ export type RowKey = string | number;
 export const ROW_KEYS = {
   partitions: (row: PartitionView): RowKey => row.key,
   machines: (row: { readonly host: HostName }): RowKey => row.host,
-  groups: (row: GroupView): RowKey => row.groupId,
+  groups: (row: { readonly groupId: string }): RowKey => row.groupId,
   messages: (row: MessageView): RowKey => row.id,
 } as const;
 
@@ -409,6 +412,7 @@ export interface ViewDelta {
   readonly consumers?: RowsDelta<ConsumerView>;
   readonly externals?: RowsDelta<ExternalClientView>;
   readonly groups?: RowsDelta<GroupView>;
+  readonly processing?: RowsDelta<GroupProcessingView>;
   readonly admins?: readonly AdminView[];
   readonly links?: readonly LinkView[];
   readonly messages?: RowsDelta<MessageView>;
@@ -456,6 +460,7 @@ export const EMPTY_VIEW: View = {
   consumers: [],
   externals: [],
   groups: [],
+  processing: [],
   admins: [],
   links: [],
   messages: [],

@@ -14,6 +14,7 @@ import type { WhyAnswer, WhyQuestion } from '../projection/why/why-view.ts';
 import { isNotable } from '../projection/event-classes.ts';
 import { CommitHistory } from '../projection/commit-history.ts';
 import type { Command } from '../engine/world/command.ts';
+import { ProcessingHistory } from '../projection/processing/processing-history.ts';
 
 const CHECKPOINT_INTERVAL_MS = 5000;
 const SEQUENCE_SPAN = 4294967296;
@@ -59,6 +60,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
     onTrace: (record) => {
       log.push(record);
       commits.traced(record, player.world);
+      processing.traced(record, player.world);
       if (isNotable(record) && once.isFirstReport(record.event))
         events = appendToEventLog(events, record, player.world.commands);
     },
@@ -69,6 +71,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
     },
   });
   const commits = new CommitHistory(player.world);
+  const processing = new ProcessingHistory(player.world);
   const line = new BranchHistory(player.world);
   const view = (): View =>
     projectView({
@@ -76,6 +79,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
       checkerState: player.checker.checkerState,
       events,
       commits: commits.before(Infinity),
+      processing: processing.before(Infinity),
     });
   const ask = (question: WhyQuestion): WhyAnswer => {
     const notableEvents = log.filter(isNotable);

@@ -155,6 +155,8 @@ export type ClientTrace =
       readonly isolation: 'read_uncommitted' | 'read_committed';
       /** Only a console consumer reports the complete records. */
       readonly records?: readonly ConsumedRecord[];
+      /** Only a group member reports which offsets the values have. */
+      readonly ranges?: readonly ConsumedRange[];
     }
   | {
       readonly type: 'PositionReset';
@@ -207,6 +209,13 @@ export interface ClientTransaction {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly partitions: readonly string[];
+}
+
+/** Consecutive records that were written in one leader epoch. */
+export interface ConsumedRange {
+  readonly from: Offset;
+  readonly end: Offset;
+  readonly leaderEpoch: LeaderEpoch;
 }
 
 export interface ConsumedRecord {

@@ -2,7 +2,6 @@ import type { HostName, InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { baseTimestamp, recordCount, storedCrc } from '../../engine/protocol/record-batch.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { newDeliveries, trackDelivery, type Deliveries } from './delivery.ts';
 import { newRing, pushToRing, type Ring } from './ring.ts';
 import { topicNameIn } from '../topic-names.ts';
 
@@ -16,7 +15,6 @@ export interface ClientsHistory {
   readonly batches: Ring<SentBatch>;
   /** Events from group members and coordinators. */
   readonly groups: Ring<TraceRecord>;
-  readonly deliveries: Deliveries;
 }
 
 /** One send attempt of a batch. A retry is a separate entry with the same CRC. */
@@ -59,12 +57,10 @@ export function newClientsHistory(): ClientsHistory {
     steps: newRing(MAX_STEPS),
     batches: newRing(MAX_BATCHES),
     groups: newRing(MAX_GROUP_EVENTS),
-    deliveries: newDeliveries(),
   };
 }
 
-export function recordClientTrace({ steps, groups, deliveries }: ClientsHistory, record: TraceRecord): void {
-  trackDelivery(deliveries, record);
+export function recordClientTrace({ steps, groups }: ClientsHistory, record: TraceRecord): void {
   const { type } = record.event;
   if (RECORD_EVENTS.has(type)) pushToRing(steps, record);
   else if (GROUP_EVENTS.has(type)) pushToRing(groups, record);

@@ -23,18 +23,7 @@ export interface ClientsView {
   readonly workload: Workload | null;
   /** The selected group's latest rebalance. */
   readonly rebalance: RebalanceView | null;
-  /** The selected group's delivery counts, or null if it has not processed any records. */
-  readonly delivery: DeliveryView | null;
   readonly journey: JourneyView | null;
-}
-
-/** Record counts across all partitions. */
-export interface DeliveryView {
-  readonly processed: number;
-  /** Processed records that had already been processed before. */
-  readonly repeated: number;
-  /** Records whose offsets were committed but that were never processed. */
-  readonly skipped: number;
 }
 
 /** The timeline of a group's latest rebalance, from the events of its coordinator and members. */

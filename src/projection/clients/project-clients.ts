@@ -2,7 +2,6 @@ import type { World } from '../../engine/world/world-state.ts';
 import { projectProducer, type ProducerPanelSnapshot } from '../producer/project-producer.ts';
 import { share } from '../share.ts';
 import type { ClientsView, ClientsWatch } from './panel-view.ts';
-import { deliveryOf } from './delivery.ts';
 import { journeyOf } from './journey.ts';
 import type { ClientsHistory } from './clients-history.ts';
 import { rebalanceOf } from './rebalance.ts';
@@ -25,7 +24,6 @@ export function projectClients(
     producer: producer?.view ?? null,
     workload: producer?.state.config.workload ?? null,
     rebalance: watch.group === null ? null : rebalanceOf(memory, watch.group),
-    delivery: watch.group === null ? null : deliveryOf(memory.deliveries, watch.group),
     journey: watch.record === null ? null : journeyOf(memory, world, watch.record),
   };
   return { view: share(before?.view, view), producer };

@@ -45,6 +45,7 @@ export interface ProjectionInput {
   readonly events: readonly EventView[];
   /** Without it, a partition that has no leader gets the highest high watermark of its replicas. */
   readonly commits?: CommitLookup;
+  readonly processing?: View['processing'];
 }
 
 /**
@@ -86,6 +87,7 @@ export function projectView(input: ProjectionInput): View {
     consumers: world.runners.flatMap((runner) => consumerRows(runner, runner.state)),
     externals: externalsOf(world),
     groups: groupsOf(world),
+    processing: input.processing ?? [],
     admins: world.runners.flatMap(adminOf),
     links,
     ...messagesOf(world),

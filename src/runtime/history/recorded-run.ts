@@ -16,10 +16,11 @@ import { appendToEventLog } from '../../projection/narration/event-log.ts';
 import { newEventDeduplicator } from '../../projection/narration/event-deduplicator.ts';
 import { countBelow, PackedList } from '../../projection/packed-list.ts';
 import { SentCounts } from '../../projection/sent-counts.ts';
-import type { EventView } from '../../projection/view.ts';
+import type { EventView, View } from '../../projection/view.ts';
 import { CatchUpChecker } from './catch-up-checker.ts';
 import { isNotable } from '../../projection/event-classes.ts';
 import { CommitHistory, type CommitLookup } from '../../projection/commit-history.ts';
+import { ProcessingHistory } from '../../projection/processing/processing-history.ts';
 
 /** The data recorded up to the displayed time, which a view needs in addition to the world. */
 export interface Recorded {
@@ -31,6 +32,7 @@ export interface Recorded {
   readonly commits: CommitLookup;
   /** Computed on demand. */
   readonly clients: () => ClientsHistory;
+  readonly processing: () => View['processing'];
 }
 
 /** The source of a run's invariant results. */
@@ -58,6 +60,7 @@ export class RecordedRun {
   private readonly checker: InvariantResults;
   private readonly deduplicator = newEventDeduplicator();
   private readonly commits: CommitHistory;
+  private readonly processing: ProcessingHistory;
   private readonly metrics: BackfillRecorder;
   /** The client history, computed as far as it has been requested or packed. */
   private head = emptyClientsSnapshot();
@@ -86,6 +89,7 @@ export class RecordedRun {
     const { nowUs } = line.world;
     this.sentCounts = isFork ? from.sentCounts.fork(nowUs) : new SentCounts();
     this.commits = new CommitHistory(line.world, isFork ? from.commits : undefined);
+    this.processing = new ProcessingHistory(line.world, isFork ? from.processing : undefined);
     if (from === null) {
       this.metrics = BackfillRecorder.fromZero(line.again(), shownUs);
       this.checker = new CatchUpChecker(line, null);
@@ -134,6 +138,7 @@ export class RecordedRun {
     if (this.dropOldest(this.records, this.maxRecords)) this.completeFromUs = this.records.at(0)?.id.atUs ?? 0;
     this.metrics.traced(record);
     this.commits.traced(record, world);
+    this.processing.traced(record, world);
     if (isNotable(record)) this.addVisibleRecord(record, world);
   }
 
@@ -166,7 +171,7 @@ export class RecordedRun {
     const next = this.records.at(this.head.record + BLOCK_ITEMS);
     if (next !== undefined || this.records.looseCount >= BLOCK_ITEMS)
       this.head = this.rememberUntil(this.head, next === undefined ? Infinity : next.id.atUs + 1);
-    if (!this.records.pack() && !this.batches.pack()) this.metrics.pack();
+    if (!this.records.pack() && !this.batches.pack() && !this.processing.pack()) this.metrics.pack();
   }
 
   /** Releases the data that was cached for seeking. */
@@ -183,6 +188,7 @@ export class RecordedRun {
       metrics: this.metrics,
       untilUs: Infinity,
       commits: this.commits.before(Infinity),
+      processing: () => this.processing.before(Infinity),
       clients: () => (this.head = this.rememberUntil(this.head, Infinity)).memory,
     };
   }
@@ -198,6 +204,7 @@ export class RecordedRun {
       metrics: this.metrics,
       untilUs: atUs,
       commits: this.commits.before(atUs),
+      processing: () => this.processing.before(atUs),
       clients: () => this.clientsBefore(atUs),
     };
   }

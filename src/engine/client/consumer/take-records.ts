@@ -18,7 +18,7 @@ import {
 import type { PolledRecord } from './state/application-state.ts';
 import { copyConsumed, type ConsumedPartition, type CompletedFetch, type Work } from './state/consumer-state.ts';
 import { putPartition, stopPartition } from './state/put-partition.ts';
-import type { ConsumedRecord } from '../trace.ts';
+import type { ConsumedRange, ConsumedRecord } from '../trace.ts';
 
 /** Returns up to `limit` buffered records in arrival order (FetchCollector.collectFetch). */
 export function pollRecords(work: Work, maxPollRecords: number): PolledRecord[] {
@@ -88,6 +88,7 @@ export function takeRecords(
       values: read.values,
       isolation: work.state.settings.isolation,
       ...(records === null ? {} : { records }),
+      ...(work.state.group === null ? {} : { ranges: read.ranges }),
     },
   });
   return limit === Infinity
@@ -108,6 +109,7 @@ interface ReadBatches {
   readonly epoch: number;
   readonly values: string[];
   readonly offsets: number[];
+  readonly ranges: readonly ConsumedRange[];
   readonly corrupt: boolean;
   /** Whether records remain beyond the limit. */
   readonly isLimited: boolean;
@@ -121,6 +123,7 @@ function readBatches(
 ): ReadBatches {
   const values: string[] = [];
   const offsets: number[] = [];
+  const ranges: Mutable<ConsumedRange>[] = [];
   const isAborted = isolation === 'read_committed' ? abortedFilter(fetched) : null;
   let nextOffset = part.position ?? 0;
   let epoch = part.positionEpoch;
@@ -129,6 +132,7 @@ function readBatches(
     epoch,
     values,
     offsets,
+    ranges,
     corrupt,
     isLimited,
   });
@@ -151,6 +155,9 @@ function readBatches(
         records?.push(consumedRecord(record, batch));
         nextOffset = offset + 1;
         epoch = partitionLeaderEpoch(batch);
+        const last = ranges.at(-1);
+        if (last?.end === offset && last.leaderEpoch === epoch) last.end = nextOffset;
+        else ranges.push({ from: offset, end: nextOffset, leaderEpoch: epoch });
       }
     }
     nextOffset = lastOffset(batch) + 1;

@@ -3,6 +3,7 @@ import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
+import { tallyOf } from '../../../projection/processing/processing-view.ts';
 
 const WORK_MS = [0, 20, 100, 300, 1000, 3000, 10_000];
 /** Percentages are used so that values increase to the right, as on the other sliders. */
@@ -14,7 +15,8 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
   const strings = usePanelStrings();
   const alter = useAlterGroup(groupId);
   const consumers = usePlayground((state) => state.view.consumers);
-  const delivery = usePlayground((state) => state.clients?.delivery ?? null);
+  const processing = usePlayground((state) => state.view.processing.find((row) => row.groupId === groupId));
+  const tally = processing === undefined ? null : tallyOf(processing.partitions);
   const own = consumers.filter((row) => row.group === groupId);
   const [first] = own;
   if (first === undefined) return null;
@@ -52,12 +54,12 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
         onPick={(option) => alter({ commit: option })}
       />
       <p className="note">{clients.commitNotes[commit]}</p>
-      {delivery === null ? null : (
+      {tally === null ? null : (
         <dl className="facts delivery">
           {(['processed', 'repeated', 'skipped'] as const).map((what) => (
-            <div key={what} className={what !== 'processed' && delivery[what] > 0 ? 'bad' : undefined}>
+            <div key={what} className={what !== 'processed' && tally[`${what}Count`] > 0 ? 'bad' : undefined}>
               <dt>{clients.delivery[what]}</dt>
-              <dd>{delivery[what]}</dd>
+              <dd>{tally[`${what}Count`]}</dd>
             </div>
           ))}
         </dl>
