@@ -94,6 +94,8 @@ export interface ApplicationView {
   readonly commit: 'auto' | 'beforeProcessing' | 'afterProcessing' | 'never';
   readonly processedCount: number;
   readonly failedCount: number;
+  /** The first poison record that blocks one of the consumer's partitions, and how often it has failed. */
+  readonly blockedAt: { readonly key: PartitionKey; readonly offset: Offset; readonly attempts: number } | null;
 }
 
 export interface PositionView {

@@ -65,6 +65,10 @@ const WORKLOAD_OPTIONS = {
     ),
     'How records are spread over time: evenly (the default), in bursts, at random or at a changing rate.',
   ),
+  keys: described(
+    optional(list(text(1, 60), 1000)),
+    'The names that replace `key-0`, `key-1` and so on. `keyCount` still decides how many keys are used.',
+  ),
   keySkew: described(
     optional(number(0, 5)),
     'The Zipf exponent of the keys. With 0, the default, all are equally frequent. With 1, the second is half as frequent as the first.',
@@ -120,6 +124,8 @@ export interface ConsumerSpec {
   readonly processingMs?: number;
   /** On average one in this many records fails at random and is read again. By default none fails. */
   readonly failEvery?: number;
+  /** A record with this value always fails, so it blocks its partition. Trailing spaces are ignored. */
+  readonly poisonValue?: string;
   /** Makes the application commit before or after processing each poll. By default `enable.auto.commit` applies. */
   readonly commit?: 'beforeProcessing' | 'afterProcessing';
   /** Makes it a console consumer. It stops after `maxRecords`, and reads its `partitions` from `startOffset`. */
@@ -152,6 +158,10 @@ export const CONSUMER_SPEC: Field<ConsumerSpec> = object(
     failEvery: described(
       optional(integer(1, 1_000_000)),
       'On average, one in this many records fails and is read again.',
+    ),
+    poisonValue: described(
+      optional(text(1, 200)),
+      'A record with this value always fails and is read again a second later. It blocks its partition, while the others go on.',
     ),
     commit: described(
       optional(choice('beforeProcessing', 'afterProcessing')),

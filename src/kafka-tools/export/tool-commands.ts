@@ -79,6 +79,7 @@ export function producerCommand(config: ProducerSpec, bootstrap: string, release
   const omitted = omissionNotes(config, [
     'recordCount',
     'arrivals',
+    'keys',
     'keySkew',
     'maxValueBytes',
     'valueLabel',
@@ -177,7 +178,7 @@ export function consumerCommand(config: ConsumerSpec, bootstrap: string, release
       ...(commit === undefined
         ? []
         : ['this tool commits every auto.commit.interval.ms; the simulated consumer commits explicitly']),
-      ...omissionNotes(config, one === undefined ? ['failEvery', 'partitions'] : ['failEvery', 'moreTopics']),
+      ...omissionNotes(config, ['failEvery', 'poisonValue', one === undefined ? 'partitions' : 'moreTopics']),
     ],
   };
 }

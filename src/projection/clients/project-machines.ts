@@ -144,6 +144,7 @@ function applicationOf(
     commit: commit ?? otherwise,
     processedCount,
     failedCount,
+    blockedAt: state?.application.blocked.find(({ key }) => mapGet(state.partitions, key) !== undefined) ?? null,
   };
 }
 

@@ -92,6 +92,23 @@ describe('consumer application', () => {
     expect(values(cluster, 'RecordProcessed')).toEqual(['a', 'b', 'c', 'd', 'e', 'f']);
   });
 
+  test('retries a poison record and processes the other partition, until a seek skips it', () => {
+    const brokers = newTestBrokers([1], 2);
+    appendValues(only(brokers), ['a', 'bad', 'b']);
+    appendValues(brokers.partitions[1] as TestPartition, ['c', 'd']);
+    const cluster = start(brokers, { poisonValue: 'bad' });
+    cluster.runUntilMs(5000);
+    const attempts = values(cluster, 'ProcessingFailed').length;
+    expect(attempts).toBeGreaterThan(2);
+    expect(attempts).toBeLessThan(6);
+    expect(values(cluster, 'RecordProcessed')).toEqual(['a', 'c', 'd']);
+    expect(cluster.state().application.blocked).toEqual([{ key: `${TOPIC}-0`, offset: 1, attempts }]);
+    cluster.command({ type: 'seek', commandId: 1, topic: TOPIC, partition: 0, to: 2 });
+    cluster.runUntilMs(7000);
+    expect(values(cluster, 'RecordProcessed')).toEqual(['a', 'c', 'd', 'b']);
+    expect(cluster.state().application.blocked).toEqual([]);
+  });
+
   test.each([
     ['beforeProcessing', ['PositionsCommitted', 'RecordProcessed', 'RecordProcessed']],
     ['afterProcessing', ['RecordProcessed', 'RecordProcessed', 'PositionsCommitted']],

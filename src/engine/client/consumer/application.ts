@@ -8,6 +8,7 @@ import type { Work } from './state/consumer-state.ts';
 import { allConsumed, sendCommit } from './group/commits.ts';
 import { isMember } from './state/group-member.ts';
 import { seekTo } from './state/put-partition.ts';
+import { blockPartition, isPoison, unblockPartition } from './poison-record.ts';
 
 /** Updates the state of the application, which runs the usual loop of poll, process and commit. */
 
@@ -65,14 +66,20 @@ function finishRecord(work: Work): void {
   const { failEvery, processingMs, commit } = work.state.config;
   const record = records[next];
   if (record !== undefined) {
+    const isPoisoned = isPoison(work, record);
     const fails =
-      failEvery !== undefined && failEvery > 0 && scaleDraw(work.scope.context.draw('processing'), failEvery) === 0;
+      isPoisoned ||
+      (failEvery !== undefined && failEvery > 0 && scaleDraw(work.scope.context.draw('processing'), failEvery) === 0);
     const fields = { client: work.state.config.clientId, ...record };
     const event: ClientTrace = fails
       ? { type: 'ProcessingFailed', ...fields }
       : { type: 'RecordProcessed', commit: commit ?? 'auto', ...fields };
     work.scope.effects.push({ type: 'trace', event });
-    if (fails) {
+    if (!fails) unblockPartition(work, record);
+    if (isPoisoned) {
+      blockPartition(work, record);
+      changeApplication(work, { failedCount: failedCount + 1, doneUs: doneUs + msToUs(processingMs ?? 0) });
+    } else if (fails) {
       rewindTo(work, records.slice(next));
       changeApplication(work, { failedCount: failedCount + 1, records: [] });
     } else

@@ -4,6 +4,7 @@ import type { Offset, PartitionId } from '../../kernel/units.ts';
 import { changeApplication } from './application.ts';
 import { copyConsumed, type Work } from './state/consumer-state.ts';
 import { putPartition, seekTo } from './state/put-partition.ts';
+import { unblockPartition } from './poison-record.ts';
 
 /** The commands that a user can send to a consumer application. */
 export type ConsumerCommand =
@@ -59,6 +60,7 @@ function seek(work: Work, { commandId, topic, partition, to }: Extract<ConsumerC
     });
     return;
   }
+  unblockPartition(work, part);
   if (to === 'earliest' || to === 'latest') {
     putPartition(work, assignFields(copyConsumed(part), { status: 'needsOffset', resetTo: to, fetched: null }));
     return trace(work, commandId, `seek ${topic}-${partition} to the ${to} offset`);

@@ -32,6 +32,8 @@ export interface Workload {
   readonly recordsPerSecond: number;
   /** The keys are `key-0` to `key-(keyCount-1)`. With 0, records have no key. */
   readonly keyCount: number;
+  /** The names that replace `key-0`, `key-1` and so on. `keyCount` still decides how many keys are used. */
+  readonly keys?: readonly string[];
   readonly valueBytes: number;
   /** The number of records to generate. The default is unlimited. */
   readonly recordCount?: number;

@@ -4,6 +4,9 @@ import { newTestBrokers, TOPIC, valuesOf } from '../shared/brokers.test-support.
 import { exponentialWait, naturalLog, zipf } from './distributions.ts';
 import type { ProducerConfig } from './producer-client.ts';
 import { start, traced, type Cluster } from './producer.test-support.ts';
+import { utf8Decode } from '../../kernel/bytes.ts';
+import { NO_CODECS } from '../../kernel/codecs.ts';
+import { readRecords } from '../../protocol/record-batch.ts';
 
 /**
  * Runs a workload and returns each record's acknowledgement time, which tracks its creation because there is no linger.
@@ -63,6 +66,18 @@ describe('record contents', () => {
     const sizes = play({ valueBytes: 20, maxValueBytes: 40 }, 30_000).values.map((value) => value.length);
     expect(Math.min(...sizes)).toBe(20);
     expect(Math.max(...sizes)).toBe(40);
+  });
+
+  test('names the first keys, and skews towards the first name', () => {
+    const brokers = newTestBrokers([1], 1);
+    const workload = { recordsPerSecond: 100, keyCount: 3, keys: ['seoul', 'tokyo'], keySkew: 2 };
+    start(brokers, { workload }).runUntilMs(2000);
+    const keys = (brokers.partitions[0]?.batches ?? []).flatMap((batch) => {
+      const read = readRecords(batch, NO_CODECS);
+      return read.ok ? read.records.map(({ key }) => key && utf8Decode(key)) : [];
+    });
+    expect(new Set(keys)).toEqual(new Set(['seoul', 'tokyo', 'key-2']));
+    expect(keys.filter((key) => key === 'seoul').length).toBeGreaterThan(keys.length * 0.6);
   });
 
   test('picks keys with Zipf frequencies', () => {

@@ -86,7 +86,7 @@ function makeRecord(work: Work): void {
   const allocate = (sizeBytes: number): Uint8Array => context.allocate(sizeBytes);
   const number = work.state.generated;
   const line = workload.lines?.[number - work.state.linesSince];
-  const key = workload.keyCount > 0 ? utf8Encode(`key-${keyOf(work, workload)}`, allocate) : null;
+  const key = workload.keyCount > 0 ? utf8Encode(keyOf(work, workload), allocate) : null;
   const value = line ?? valueText(work.state, sizeOf(work, workload));
   work.state.generated = number + 1;
   sendRecord(work, {
@@ -97,11 +97,11 @@ function makeRecord(work: Work): void {
   });
 }
 
-function keyOf(work: Work, { keyCount, keySkew }: Workload): number {
+function keyOf(work: Work, { keyCount, keys, keySkew }: Workload): string {
   const draw = work.scope.context.draw('workload-key');
-  return keySkew === undefined || keySkew === 0
-    ? scaleDraw(draw, keyCount)
-    : zipf(draw, { count: keyCount, skew: keySkew });
+  const index =
+    keySkew === undefined || keySkew === 0 ? scaleDraw(draw, keyCount) : zipf(draw, { count: keyCount, skew: keySkew });
+  return keys?.[index] ?? `key-${index}`;
 }
 
 function sizeOf(work: Work, { valueBytes, maxValueBytes }: Workload): number {

@@ -37,17 +37,32 @@ export interface Application {
   readonly isPaused: boolean;
   readonly processedCount: number;
   readonly failedCount: number;
+  /** The poison records that the application keeps retrying, at most one for each partition. */
+  readonly blocked: readonly BlockedRecord[];
+}
+
+export interface BlockedRecord {
+  /** The partition's name, such as `orders-0`. */
+  readonly key: string;
+  readonly offset: Offset;
+  readonly attempts: number;
 }
 
 interface Work {
   readonly processingMs?: number;
   readonly failEvery?: number;
+  readonly poisonValue?: string;
   readonly commit?: 'beforeProcessing' | 'afterProcessing';
 }
 
 /** Returns whether the application simulates processing. Otherwise records are consumed instantly. */
-export function simulatesProcessing({ processingMs, failEvery, commit }: Work, isMember: boolean): boolean {
-  return (processingMs ?? 0) > 0 || (failEvery ?? 0) > 0 || (commit !== undefined && isMember);
+export function simulatesProcessing(
+  { processingMs, failEvery, poisonValue, commit }: Work,
+  isMember: boolean,
+): boolean {
+  return (
+    (processingMs ?? 0) > 0 || (failEvery ?? 0) > 0 || poisonValue !== undefined || (commit !== undefined && isMember)
+  );
 }
 
 export interface PolledRecord {
@@ -70,4 +85,5 @@ export const NEW_APPLICATION: Application = {
   isPaused: false,
   processedCount: 0,
   failedCount: 0,
+  blocked: [],
 };

@@ -33,6 +33,8 @@ export interface ConsumerConfig {
   readonly processingMs?: number;
   /** On average one in this many records fails at random and is read again. By default none fails. */
   readonly failEvery?: number;
+  /** A record with this value always fails, so it blocks its partition. Trailing spaces are ignored. */
+  readonly poisonValue?: string;
   /** When the application calls `commitSync` for each poll. By default `enable.auto.commit` applies. */
   readonly commit?: 'beforeProcessing' | 'afterProcessing';
   readonly console?: ConsoleConfig;

@@ -1,7 +1,7 @@
 import { partitionName } from '../../../kernel/partition-name.ts';
 import { assignFields } from '../../../kernel/mutable.ts';
 import { mapSet } from '../../../kernel/persistent-map.ts';
-import type { Offset } from '../../../kernel/units.ts';
+import type { InstantUs, Offset } from '../../../kernel/units.ts';
 import { partitionOf } from '../../shared/metadata.ts';
 import { copyConsumed, NO_PREFERRED_REPLICA, type ConsumedPartition, type Work } from './consumer-state.ts';
 
@@ -14,7 +14,7 @@ export function putPartition(work: Work, part: ConsumedPartition): void {
  * Seeks to an offset and cancels any pending reset or validation, because the offset has no epoch to validate
  * (KafkaConsumer.seek).
  */
-export function seekTo(work: Work, part: ConsumedPartition, position: Offset): void {
+export function seekTo(work: Work, part: ConsumedPartition, position: Offset, notBeforeUs: InstantUs = 0): void {
   const validatedEpoch = partitionOf(work.state.metadata, part.topic, part.partition)?.leaderEpoch ?? -1;
   putPartition(
     work,
@@ -25,7 +25,7 @@ export function seekTo(work: Work, part: ConsumedPartition, position: Offset): v
       positionEpoch: -1,
       validatedEpoch,
       fetched: null,
-      notBeforeUs: 0,
+      notBeforeUs,
     }),
   );
 }
