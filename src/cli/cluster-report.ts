@@ -58,7 +58,7 @@ export function reportCluster(scenario: Scenario, notes: readonly ImportNote[]):
         .sort((a, b) => a.partition - b.partition);
       return [topic, { partitionCount: partitions.length, configs, partitions }];
     });
-  const hasGroups = scenario.cluster.consumers.some(({ config }) => config.group !== undefined);
+  const hasGroups = view.consumers.some(({ group }) => group !== null);
   const groups = (hasGroups ? viewAt(player, openMs + GROUP_WAIT_MS) : view).groups.map(
     ({ groupId, members, offsets }) =>
       [groupId, { members: members.length, topics: [...new Set(offsets.map(({ topic }) => topic))] }] as const,

@@ -8,6 +8,7 @@ import { unusualLinksOf } from './links.ts';
 import { memoize } from './memoize.ts';
 import { messageCountOf, type MessageKind, type MessageView, type View } from './view.ts';
 import { isMetadataFetch, metadataChangesIn } from './metadata-fetch.ts';
+import { consumerOfProgram } from '../engine/machine/process-kinds.ts';
 
 const MESSAGE_LIMIT = 500;
 /** ZooKeeper pings, which are too frequent to draw. */
@@ -119,9 +120,9 @@ const messageBetween = memoize(
 export function kindBetween(world: World, packet: Pick<Packet, 'from' | 'to'>): MessageKind {
   for (const rank of [packet.from, packet.to]) {
     const runner = world.runners[rank];
-    const kind = runner === undefined ? null : programOf(runner).kind;
-    if (kind === 'producer') return 'produce';
-    if (kind === 'consumer') return 'fetch';
+    const program = runner === undefined ? null : programOf(runner);
+    if (program?.kind === 'producer') return 'produce';
+    if (consumerOfProgram(program) !== null) return 'fetch';
   }
   return 'control';
 }

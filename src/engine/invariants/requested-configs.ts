@@ -4,6 +4,7 @@ import type { Command } from '../world/command.ts';
 import type { ClusterSpec } from '../world/scenario.ts';
 import type { World } from '../world/world-state.ts';
 import { plainName } from './topic-identities.ts';
+import { addsClient, clientsOf, kafkaClientsOf, type ClientAddition } from '../world/client-kinds.ts';
 
 /** What was asked of a cluster: its scenario, and the commands that are issued while it runs. */
 export type CheckedRun = Pick<World, 'scenario' | 'commands' | 'firstCommandId'>;
@@ -37,14 +38,11 @@ const UNCLEAN = 'unclean.leader.election.enable';
 const AUTO_CREATE = 'auto.create.topics.enable';
 const MAX_IN_FLIGHT = 'max.in.flight.requests.per.connection';
 const SERVER_CONFIGS = [MIN_ISR, UNCLEAN, AUTO_CREATE];
-const CLIENT_CONFIGS = [
-  'acks',
-  'retries',
-  'enable.idempotence',
-  MAX_IN_FLIGHT,
-  'request.timeout.ms',
-  'isolation.level',
-];
+const LIBRARY_CONFIGS = {
+producer: ['acks', 'retries', 'enable.idempotence', MAX_IN_FLIGHT, 'request.timeout.ms'],
+consumer: ['request.timeout.ms', 'isolation.level'],
+};
+const CLIENT_CONFIGS = Object.values(LIBRARY_CONFIGS).flat();
 
 export function newRequestedConfigs(run: CheckedRun | null): RequestedConfigs {
   const requested: RequestedConfigs = {
@@ -72,8 +70,7 @@ function addCluster(requested: RequestedConfigs, cluster: ClusterSpec): void {
   addTopic(requested, '__transaction_state', { [MIN_ISR]: transactionMinIsr, [UNCLEAN]: 'false' });
   addTopic(requested, '__consumer_offsets', {});
   for (const { topic, configs } of cluster.topics) addTopic(requested, topic, configs ?? {});
-  for (const { name, config } of [...cluster.producers, ...cluster.consumers])
-    addClient(requested, name, config.configs);
+  for (const client of clientsOf(cluster)) addClient(requested, client);
 }
 
 /** Reads the commands that were issued up to a time and have not been read yet. */
@@ -87,6 +84,7 @@ export function readCommands(requested: RequestedConfigs, untilUs: InstantUs): v
 }
 
 function addCommand(requested: RequestedConfigs, command: Command): void {
+  if (addsClient(command)) return addClient(requested, command);
   switch (command.type) {
     case 'createTopic':
       return addTopic(requested, command.topic, command.configs ?? {});
@@ -109,9 +107,6 @@ function addCommand(requested: RequestedConfigs, command: Command): void {
       requested.replicaCounts.set(key, count);
       return;
     }
-    case 'addProducer':
-    case 'addConsumer':
-      return addClient(requested, command.name, command.config.configs);
     case 'alterProducer':
     case 'alterConsumer':
       return addChanges(historyOf(requested.clients, command.client), CLIENT_CONFIGS, command.configs ?? {});
@@ -127,8 +122,9 @@ function addTopic(requested: RequestedConfigs, topic: string, configs: Configs):
   addValues(historyOf(requested.topics, topic), SERVER_CONFIGS, configs);
 }
 
-function addClient(requested: RequestedConfigs, client: string, configs: Configs): void {
-  addValues(historyOf(requested.clients, client), CLIENT_CONFIGS, configs);
+function addClient(requested: RequestedConfigs, client: ClientAddition): void {
+  for (const { library, configs } of kafkaClientsOf(client))
+    addValues(historyOf(requested.clients, client.name), LIBRARY_CONFIGS[library], configs);
 }
 
 function historyOf(histories: Map<string, ConfigHistory>, name: string): ConfigHistory {

@@ -91,3 +91,18 @@ export function brokerOfProgram(program: ProcessSpec): BrokerProgram | null {
   if (program.kind === 'kafka') return program.config;
   return program.kind === 'kraft' && program.config.brokerId !== null ? (program.config as BrokerProgram) : null;
 }
+
+/** Returns the state of the KafkaProducer in a process, or null if it has none. */
+export function producerInProcess(process: ProcessState | null | undefined): ProducerState | null {
+  return process?.kind === 'producer' ? process.state : null;
+}
+
+/** Returns the state of the KafkaConsumer in a process, or null if it has none. */
+export function consumerInProcess(process: ProcessState | null | undefined): ConsumerState | null {
+  return process?.kind === 'consumer' ? process.state : null;
+}
+
+/** Returns the config of the KafkaConsumer that a program runs, or null if it runs none. */
+export function consumerOfProgram(program: ProcessSpec | null): ConsumerConfig | null {
+  return program?.kind === 'consumer' ? program.config : null;
+}

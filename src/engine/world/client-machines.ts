@@ -4,43 +4,30 @@ import type { MachineCommand } from '../machine/contract.ts';
 import type { ProcessSpec } from '../machine/process-kinds.ts';
 import { programOf, type Runner } from '../machine/runner.ts';
 import { processOfClient } from './cluster.ts';
-import type { Command } from './command.ts';
-import { validateProgramConfigs } from './validate-config.ts';
+import { validateClientConfigs } from './validate-config.ts';
 import { runnerOf, type World } from './world-state.ts';
 import { scenarioFeatures } from './scenario-features.ts';
+import { isClientProgram, type ClientAddition } from './client-kinds.ts';
 
 /**
- * A command that adds a client. A removed client's machine stays powered off and hidden, and the next client with that
- * name reuses it, so a name identifies one machine for the entire run.
+ * Returns whether the machine has been removed. It stays powered off and hidden, and the next client with that name
+ * reuses it, so a name identifies one machine for the entire run.
  */
-
-type Addition = Extract<Command, { type: 'addProducer' | 'addConsumer' }>;
-
-/** Returns whether the machine has been removed and powered off. */
 export function isRemoved({ state }: Runner): boolean {
   return state.isRetired && state.power === 'off';
 }
 
-export function checkAddition(world: World, command: Addition): string | null {
+export function checkAddition(world: World, command: ClientAddition): string | null {
   const runner = runnerOf(world, command.name);
   if (runner !== undefined && !isRemoved(runner))
     return runner.state.isRetired
       ? `${command.name} is still closing.`
       : `A machine named ${command.name} already exists.`;
-  const program = command.type === 'addProducer' ? 'producer' : 'consumer';
-  return (
-    validateProgramConfigs(
-      program,
-      command.config.configs,
-      world.profile[`${program}Configs`],
-      scenarioFeatures(world.scenario).release,
-    )?.reason ?? null
-  );
+  return validateClientConfigs(command, world.profile, scenarioFeatures(world.scenario).release)?.reason ?? null;
 }
 
 export function checkRemoval(world: World, client: string): string | null {
-  const kind = programAt(world, client)?.kind;
-  if (kind !== 'producer' && kind !== 'consumer') return `There is no producer or consumer named ${client}.`;
+if (!isClientProgram(programAt(world, client))) return `There is no producer or consumer named ${client}.`;
   return runnerOf(world, client)?.state.isRetired === true ? `${client} is already closing.` : null;
 }
 
@@ -69,7 +56,7 @@ export interface CommandFor {
  * Returns the commands that heal a removed client's links and install a new program on its machine. The result is empty
  * for a new name.
  */
-export function reuseMachine(world: World, addition: Addition): readonly CommandFor[] {
+export function reuseMachine(world: World, addition: ClientAddition): readonly CommandFor[] {
   const runner = runnerOf(world, addition.name);
   if (runner === undefined || !isRemoved(runner)) return [];
   const { rank } = runner.environment.spec;

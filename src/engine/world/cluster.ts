@@ -7,13 +7,13 @@ import type { Scenario } from './scenario.ts';
 import { timingProfile, type TimingProfile } from './timing-profile.ts';
 import { runnerOf, type World } from './world-state.ts';
 import { brokerHost } from '../metadata/hosts.ts';
-import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 import { scenarioFeatures } from './scenario-features.ts';
 import { withSmallSegments } from '../log/log-config.ts';
 import { controllersOf, zooKeeperHostsOf, kraftClusterId, directoryIdOf } from './control-plane-spec.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
 import type { KRaftServerConfig } from '../process/kraft/kraft-state.ts';
 import { resolveLogDirs } from '../broker/contract/log-dirs.ts';
+import { addsClient, clientsOf, programOfClient, type ClientAddition } from './client-kinds.ts';
 
 /** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
@@ -33,7 +33,7 @@ export interface BuiltCluster {
 }
 
 /**
- * Builds a scenario's machines in rank order: ZooKeeper servers or controllers, brokers, the admin client, producers and consumers.
+ * Builds a scenario's machines in rank order: ZooKeeper servers or controllers, brokers, the admin client and other clients.
  */
 export function buildCluster(scenario: Scenario): BuiltCluster {
   const { cluster } = scenario;
@@ -55,8 +55,7 @@ export function buildCluster(scenario: Scenario): BuiltCluster {
   for (const broker of cluster.brokers)
     add('broker', brokerHost(broker.brokerId), brokerProcess(scenario, profile, broker), broker.startMs);
   add('client', ADMIN_HOST, adminProcess(scenario, profile));
-  for (const producer of cluster.producers) add('client', producer.name, producerProcess(scenario, profile, producer));
-  for (const consumer of cluster.consumers) add('client', consumer.name, consumerProcess(scenario, profile, consumer));
+  for (const client of clientsOf(cluster)) add('client', client.name, processOfClient({ scenario, profile }, client));
   return { profile, machines };
 }
 
@@ -67,14 +66,10 @@ function profileOf(profile: TimingProfile, role: MachineRole): TimingProfile['ma
     : { ...profile.machine, processStartUs: Math.floor(profile.machine.processStartUs / 4) };
 }
 
-/** Returns the program of an added client. */
-export function processOfClient(
-  { scenario, profile }: World,
-  command: Extract<Command, { type: 'addProducer' | 'addConsumer' }>,
-): ProcessSpec {
-  return command.type === 'addProducer'
-    ? producerProcess(scenario, profile, command)
-    : consumerProcess(scenario, profile, command);
+/** Returns the program of a simulated client. */
+export function processOfClient({ scenario, profile }: Pick<World, 'scenario' | 'profile'>, client: ClientAddition): ProcessSpec {
+  const connection = { clientId: client.name, bootstrap: bootstrapOf(scenario), features: scenarioFeatures(scenario) };
+  return programOfClient(client, { connection, profile });
 }
 
 /**
@@ -84,6 +79,15 @@ export function processOfClient(
 export function machineOfTopologyCommand(world: World, command: Command): BuiltMachine | null {
   const rank: MachineRank = world.runners.length;
   const { scenario, profile } = world;
+if (addsClient(command)) {
+      if (runnerOf(world, command.name) !== undefined) return null;
+      return toBuiltMachine(world, 'client', {
+        rank,
+        host: command.name,
+        process: processOfClient(world, command),
+        profile: profileOf(profile, 'client'),
+      });
+}
   switch (command.type) {
     case 'addBroker':
       return toBuiltMachine(world, 'broker', {
@@ -91,15 +95,6 @@ export function machineOfTopologyCommand(world: World, command: Command): BuiltM
         host: brokerHost(command.brokerId),
         process: brokerProcess(scenario, profile, command),
         profile: profile.machine,
-      });
-    case 'addProducer':
-    case 'addConsumer':
-      if (runnerOf(world, command.name) !== undefined) return null;
-      return toBuiltMachine(world, 'client', {
-        rank,
-        host: command.name,
-        process: processOfClient(world, command),
-        profile: profileOf(profile, 'client'),
       });
     case 'addExternalClient':
       return toBuiltMachine(world, 'client', {
@@ -215,49 +210,6 @@ function adminProcess(scenario: Scenario, profile: TimingProfile): ProcessSpec {
       features: scenarioFeatures(scenario),
       configs: profile.adminConfigs,
       setUp: { brokerCount: brokers.length, topics },
-    },
-  };
-}
-
-function producerProcess(
-  scenario: Scenario,
-  profile: TimingProfile,
-  producer: { readonly name: string; readonly config: ProducerSpec },
-): ProcessSpec {
-  const { configs, ...workload } = producer.config;
-  return {
-    kind: 'producer',
-    config: {
-      clientId: producer.name,
-      bootstrap: bootstrapOf(scenario),
-      features: scenarioFeatures(scenario),
-      configs: { ...profile.producerConfigs, ...configs },
-      workload,
-    },
-  };
-}
-
-function consumerProcess(
-  scenario: Scenario,
-  profile: TimingProfile,
-  consumer: { readonly name: string; readonly config: ConsumerSpec },
-): ProcessSpec {
-  const { configs, ...spec } = consumer.config;
-  // A consumer with manually assigned partitions does not join a group.
-  const group = spec.partitions === undefined ? (spec.group ?? configs['group.id']) : undefined;
-  const own = {
-    ...(group === undefined ? {} : { 'group.id': group }),
-    ...(spec.commit === undefined ? {} : { 'enable.auto.commit': 'false' }),
-  };
-  return {
-    kind: 'consumer',
-    config: {
-      clientId: consumer.name,
-      bootstrap: bootstrapOf(scenario),
-      features: scenarioFeatures(scenario),
-      configs: { ...profile.consumerConfigs, ...configs, ...own },
-      ...spec,
-      ...(group === undefined ? {} : { group }),
     },
   };
 }

@@ -4,7 +4,7 @@ import { mapGet } from '../kernel/persistent-map.ts';
 import type { MachineRank } from '../kernel/units.ts';
 import type { LinkSettings, MachineCommand, MachineEvent, ProcessStatus } from '../machine/contract.ts';
 import { defaultLink } from '../machine/network.ts';
-import type { ProcessState } from '../machine/process-kinds.ts';
+import { type ProcessState, consumerInProcess } from '../machine/process-kinds.ts';
 import type { Runner } from '../machine/runner.ts';
 import {
   type Command,
@@ -22,6 +22,7 @@ import { checkProducerCommand, producerInputs } from './producer-commands.ts';
 import { commandSequence, runnerOf, type IssuedCommand, type World } from './world-state.ts';
 import { brokerHost, controllerHost } from '../metadata/hosts.ts';
 import { checkExternalCommand, isExternal, externalInputOf } from './external-commands.ts';
+import { addsClient } from './client-kinds.ts';
 
 /** Returns why a command cannot be applied now, as a sentence, or null if it can. */
 export function checkCommand(world: World, command: Command): string | null {
@@ -52,7 +53,7 @@ function checkTopologyCommand(world: World, command: CommandFor<'topology'>): st
 
 function checkConsumerCommand(world: World, command: ConsumerCommand): string | null {
   if (command.type === 'alterConsumer') return validateConsumerAlteration(world, command);
-  return runningProcess(world, command.client)?.kind === 'consumer'
+  return consumerInProcess(runningProcess(world, command.client)) !== null
     ? null
     : `There is no running consumer named ${command.client}.`;
 }
@@ -159,6 +160,10 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     add(rankOf(world, command.machine), diskCommandOf(command));
     return events;
   }
+if (addsClient(command)) {
+      for (const one of reuseMachine(world, command)) add(one.rank, one.command);
+return events;
+}
   switch (command.type) {
     case 'siteReload': {
       const simulated = world.runners.filter((runner) => !isExternal(runner));
@@ -201,10 +206,6 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     case 'externalSend':
     case 'externalClose':
       add(rankOf(world, command.client), { type: 'client', command: externalInputOf(command) });
-      break;
-    case 'addProducer':
-    case 'addConsumer':
-      for (const one of reuseMachine(world, command)) add(one.rank, one.command);
       break;
     case 'removeClient':
       add(rankOf(world, command.client), { type: 'retire' });

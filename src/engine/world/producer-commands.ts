@@ -7,6 +7,7 @@ import { programAt } from './client-machines.ts';
 import type { Command, ProducerCommand } from './command.ts';
 import { runnerOf, type World } from './world-state.ts';
 import { scenarioFeatures } from './scenario-features.ts';
+import { consumerInProcess } from '../machine/process-kinds.ts';
 
 type AlterProducer = Extract<ProducerCommand, { type: 'alterProducer' }>;
 
@@ -36,7 +37,7 @@ export function checkProducerCommand(
 
 function memberOf(world: World, host: string): GroupMember | null {
   const process = runnerOf(world, host)?.state.process.state;
-  return process?.kind === 'consumer' ? process.state.group : null;
+  return consumerInProcess(process)?.group ?? null;
 }
 
 /** Returns the named consumer's KafkaConsumer.groupMetadata. */

@@ -5,6 +5,8 @@ import type { ConfigTexts } from '../configs/config-def.ts';
 import { configNumber, CONSUMER_DEFAULTS, changedDefaults } from '../client/shared/client-configs.ts';
 import { configTable, minimalServerConfigs } from '../configs/config-tables.ts';
 import type { Release } from '../kernel/release.ts';
+import { kafkaClientsOf, type ClientAddition } from './client-kinds.ts';
+import type { TimingProfile } from './timing-profile.ts';
 
 /** A program whose configs are validated at startup. */
 export type ConfiguredProgram = 'broker' | 'producer' | 'consumer';
@@ -45,6 +47,15 @@ export function validateProgramConfigs(
     };
   const texts = { ...base, ...explicit, ...minimalServerConfigs(release) };
   return brokerConflict(texts) ?? logDirConflict(texts);
+}
+
+/** Returns the first error that would stop a client from starting, with the field of its `config` that has it. */
+export function validateClientConfigs(client: ClientAddition, profile: TimingProfile, release: Release): (ConfigError & { readonly field: string }) | null {
+  for (const { library, field, configs } of kafkaClientsOf(client)) {
+    const error = validateProgramConfigs(library, configs, profile[`${library}Configs`], release);
+    if (error !== null) return { ...error, field };
+  }
+  return null;
 }
 
 /**

@@ -22,6 +22,7 @@ import type {
   ProducerView,
 } from '../machines-view.ts';
 import type { ProcessView } from '../view.ts';
+import { consumerInProcess, consumerOfProgram, producerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /** Returns the view of a producer machine, or an empty array for any other machine. */
 export function producerOf(runner: Runner, process: ProcessView, killed: readonly BrokerId[] = []): ProducerView[] {
@@ -29,7 +30,7 @@ export function producerOf(runner: Runner, process: ProcessView, killed: readonl
   const program = programOf(runner);
   if (program.kind !== 'producer' || isRemoved(runner)) return [];
   const { config } = program;
-  const state = runner.state.process.state?.kind === 'producer' ? runner.state.process.state.state : null;
+  const state = producerInProcess(runner.state.process.state);
   const settings = state?.settings;
   const manager = state?.transactionManager ?? null;
   const queued = state === null ? [] : mapValues(state.queues).flat();
@@ -92,22 +93,22 @@ function compressionOf(state: ProducerState | null): CompressionView | null {
 /** Returns the view of a consumer machine, or an empty array for any other machine. */
 export function consumerOf(runner: Runner, process: ProcessView): ConsumerView[] {
   const { spec } = runner.environment;
-  const program = programOf(runner);
-  if (program.kind !== 'consumer' || isRemoved(runner)) return [];
-  const state = runner.state.process.state?.kind === 'consumer' ? runner.state.process.state.state : null;
+  const config = consumerOfProgram(programOf(runner));
+if (config === null || isRemoved(runner)) return [];
+  const state = consumerInProcess(runner.state.process.state);
   const parts = state === null ? [] : mapEntries(state.partitions);
   return [
     {
       host: spec.host,
       name: spec.host,
       process,
-      topic: program.config.topic,
-      group: program.config.group ?? null,
+      topic: config.topic,
+      group: config.group ?? null,
       member: state === null ? null : memberOf(state),
-      application: applicationOf(state, program.config),
+      application: applicationOf(state, config),
       isolation:
         state?.settings.isolation ??
-        (program.config.configs['isolation.level'] === 'read_committed' ? 'read_committed' : 'read_uncommitted'),
+        (config.configs['isolation.level'] === 'read_committed' ? 'read_committed' : 'read_uncommitted'),
       consumedCount: parts.reduce((sum, [, part]) => sum + part.consumed, state?.consumedBefore ?? 0),
       positions: state === null ? [] : parts.map(([key, part]) => positionOf(state, key, part)),
     },

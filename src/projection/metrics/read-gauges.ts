@@ -11,7 +11,7 @@ import { lagOf } from '../clients/project-machines.ts';
 import { groupsOf } from '../groups/project-groups.ts';
 import { leadersOf, runningBrokers } from '../leaders.ts';
 import { committedSeries, lagSeries, leadSeries, offsetSeries, positionSeries, seriesOf } from './jmx.ts';
-import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
+import { brokerInProcess, consumerInProcess, producerInProcess } from '../../engine/machine/process-kinds.ts';
 import type { KRaftServerState } from '../../engine/process/kraft/kraft-state.ts';
 import { partitionsWhere } from '../../engine/control-plane/kraft/image/metadata-image.ts';
 import type { BrokerState } from '../../engine/broker/state/broker-state.ts';
@@ -39,8 +39,10 @@ export function readGauges(world: World, write: Write): void {
     if (broker !== null) readBroker(broker, leaders, own);
     if (process?.kind === 'kafka') readZooKeeperController(process.state, own);
     else if (process?.kind === 'kraft') readKRaftServer(process.state, own);
-    else if (process?.kind === 'producer') readProducer(process.state, own);
-    else if (process?.kind === 'consumer') readConsumer(process.state, { own, write, host });
+const producer = producerInProcess(process);
+if (producer !== null) readProducer(producer, own);
+const consumer = consumerInProcess(process);
+if (consumer !== null) readConsumer(consumer, { own, write, host });
   }
 }
 

@@ -16,6 +16,7 @@ import { downtimeCause } from './unreachability.ts';
 import { unreachabilityChain, causalChainOf } from './causal-chain.ts';
 import { highWatermarkSteps } from './high-watermark-rules.ts';
 import type { Explanation, WhyStep } from './why-view.ts';
+import { consumerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /** Explains why a consumer is idle or lagging. */
 export function explainConsumer(context: ExplanationContext, consumer: ConsumerView): Explanation {
@@ -65,7 +66,7 @@ function withLeaderLag(context: ExplanationContext, host: string, row: PositionV
 
 function readsCommitted({ world }: ExplanationContext, host: string): boolean {
   const process = runnerOf(world, host)?.state.process.state;
-  return process?.kind === 'consumer' && process.state.settings.isolation === 'read_committed';
+  return consumerInProcess(process)?.settings.isolation === 'read_committed';
 }
 
 /**

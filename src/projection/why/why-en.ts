@@ -15,6 +15,7 @@ import { isr, leader, Leader, watermarkSpan, highWatermarkEnglish } from './high
 import type { ElectionEvent } from '../view.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import { addsClient } from '../../engine/world/client-kinds.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -385,10 +386,8 @@ function commandInEnglish(servers: Servers, command: Command): Sentence {
       return say`A command made ${command.client} commit its transaction.`;
     case 'abortTransaction':
       return say`A command made ${command.client} abort its transaction.`;
-    case 'addProducer':
-    case 'addConsumer':
-      return say`A command added ${command.name}.`;
     default:
+if (addsClient(command))       return say`A command added ${command.name}.`;
       return say`The command ${span('strong', command.type)} was issued.`;
   }
 }

@@ -15,6 +15,7 @@ import { isr, leader, watermarkSpan, highWatermarkKorean } from './high-watermar
 import type { ElectionEvent } from '../view.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import { addsClient } from '../../engine/world/client-kinds.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -395,10 +396,8 @@ function commandInKorean(servers: Servers, command: Command): Sentence {
       return koreanSentence`명령으로 ${command.client}의 트랜잭션을 커밋했습니다.`;
     case 'abortTransaction':
       return koreanSentence`명령으로 ${command.client}의 트랜잭션을 중단했습니다.`;
-    case 'addProducer':
-    case 'addConsumer':
-      return koreanSentence`명령으로 ${command.name}(을)를 추가했습니다.`;
     default:
+if (addsClient(command))       return koreanSentence`명령으로 ${command.name}(을)를 추가했습니다.`;
       return koreanSentence`${span('strong', command.type)} 명령이 실행되었습니다.`;
   }
 }

@@ -7,7 +7,7 @@ import type { LogState } from '../../engine/log/log-state.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import { recordsOfReplica, type StoredRecord } from '../../projection/world-queries.ts';
 import type { Partition } from '../../engine/broker/partition/partition.ts';
-import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
+import { brokerInProcess, producerInProcess } from '../../engine/machine/process-kinds.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { valuesOf } from '../../engine/client/producer/accumulator.ts';
@@ -173,8 +173,9 @@ function sendCount({ world, trace, image, acknowledged }: PartitionEvidence, val
     topic === image.topic && partition === image.partition;
   const failed = trace.flatMap(({ event }) => (event.type === 'RecordsFailed' && isHere(event) ? event.values : []));
   const inProgress = world.runners.flatMap(({ state: { process } }) => {
-    if (process.state?.kind !== 'producer') return [];
-    const { queues, requests } = process.state.state;
+    const producer = producerInProcess(process.state);
+if (producer === null) return [];
+    const { queues, requests } = producer;
     const batches = [...mapValues(queues).flat(), ...mapValues(requests).flatMap((request) => request.batches)];
     return batches.filter(isHere).flatMap(valuesOf);
   });

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { validateProgramConfigs } from '../../engine/world/validate-config.ts';
+import { validateProgramConfigs, validateClientConfigs } from '../../engine/world/validate-config.ts';
 import type { ClusterSpec, Scenario, TimedCommand, Caption } from '../../engine/world/scenario.ts';
 import { timingProfile } from '../../engine/world/timing-profile.ts';
 import { validateClaims } from './validate-claims.ts';
@@ -36,6 +36,7 @@ import { LIMITS } from '../../engine/kernel/limits.ts';
 import { scenarioFeatures } from '../../engine/world/scenario-features.ts';
 import { validateModeFeatures } from '../../engine/protocol/features.ts';
 import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
+import { clientsOf } from '../../engine/world/client-kinds.ts';
 
 const MAX_MACHINES = 50;
 const MAX_CONTROLLERS = 5;
@@ -125,13 +126,10 @@ function validateMachineNames(cluster: ClusterSpec): { path: string; reason: str
       return { path: `brokers[${i}].brokerId`, reason: `duplicate broker id ${broker.brokerId}` };
     taken.add(brokerHost(broker.brokerId));
   }
-  for (const kind of ['producers', 'consumers'] as const) {
-    for (const [i, client] of cluster[kind].entries()) {
-      if (taken.has(client.name))
-        return { path: `${kind}[${i}].name`, reason: `duplicate machine name ${JSON.stringify(client.name)}` };
-      taken.add(client.name);
-    }
-  }
+for (const { name, path } of clientsOf(cluster)) {
+if (taken.has(name)) return { path: `${path}.name`, reason: `duplicate machine name ${JSON.stringify(name)}` };
+taken.add(name);
+}
   return null;
 }
 
@@ -141,16 +139,10 @@ function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: s
   const { release } = scenarioFeatures({ cluster });
   const broker = validateProgramConfigs('broker', cluster.brokerConfigs, profile.brokerConfigs, release);
   if (broker !== null) return { path: `brokerConfigs.${broker.name}`, reason: broker.reason };
-  for (const kind of ['producers', 'consumers'] as const) {
-    for (const [i, client] of cluster[kind].entries()) {
-      const [program, base] =
-        kind === 'producers'
-          ? (['producer', profile.producerConfigs] as const)
-          : (['consumer', profile.consumerConfigs] as const);
-      const error = validateProgramConfigs(program, client.config.configs, base, release);
-      if (error !== null) return { path: `${kind}[${i}].config.configs.${error.name}`, reason: error.reason };
-    }
-  }
+for (const client of clientsOf(cluster)) {
+const error = validateClientConfigs(client, profile, release);
+if (error !== null) return { path: `${client.path}.config.${error.field}.${error.name}`, reason: error.reason };
+}
   return null;
 }
 

@@ -2,6 +2,7 @@ import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { controllersOf, controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
+import { addsClient, clientsOf } from '../../engine/world/client-kinds.ts';
 
 type ValidationResult = { readonly path: string; readonly reason: string } | null;
 
@@ -33,11 +34,11 @@ function knownOf(scenario: Scenario): KnownNames {
   const { cluster } = scenario;
   const topics = new Set(cluster.topics.map((one) => one.topic));
   const brokers = new Set(cluster.brokers.map((one) => one.brokerId));
-  const clients = new Set(['admin', ...[...cluster.producers, ...cluster.consumers].map((one) => one.name)]);
+  const clients = new Set(['admin', ...clientsOf(cluster).map((one) => one.name)]);
   for (const { command } of scenario.commands) {
     if (command.type === 'createTopic') topics.add(command.topic);
     if (command.type === 'addBroker') brokers.add(command.brokerId);
-    if (command.type === 'addProducer' || command.type === 'addConsumer') clients.add(command.name);
+    if (addsClient(command)) clients.add(command.name);
   }
   const servers = controlPlaneHosts(cluster);
   return {
