@@ -4,7 +4,12 @@ import { serverProperties } from '../engine/process/kafka-server.ts';
 import type { World } from '../engine/world/world-state.ts';
 import type { ConfigsView } from './view.ts';
 import type { ClusterImage } from '../engine/metadata/cluster-image.ts';
-import { brokerInProcess, brokerOfProgram, type BrokerProgram, consumerOfProgram } from '../engine/machine/process-kinds.ts';
+import {
+  brokerInProcess,
+  brokerOfProgram,
+  type BrokerProgram,
+  consumerOfProgram,
+} from '../engine/machine/process-kinds.ts';
 import { assert } from '../engine/kernel/assert.ts';
 import { kraftProperties } from '../engine/process/kraft/kraft-config.ts';
 
@@ -16,10 +21,10 @@ export function configsOf({ runners, profile }: World, image: ClusterImage): Con
     const { host } = runner.environment.spec;
     const process = programOf(runner);
     const broker = brokerOfProgram(process);
-const consumer = consumerOfProgram(process);
+    const consumer = consumerOfProgram(process);
     if (broker !== null) brokers.push({ brokerId: broker.brokerId, sources: sourcesOf(runner, broker, image) });
     else if (consumer !== null) clients.push({ name: host, kind: 'consumer', configs: consumer.configs });
-else if (process.kind === 'producer')
+    else if (process.kind === 'producer')
       clients.push({ name: host, kind: process.kind, configs: process.config.configs });
   }
   brokers.sort((a, b) => a.brokerId - b.brokerId);

@@ -159,6 +159,7 @@ const EVENT_CLASSES: Readonly<Record<DisplayEvent['type'], EventClass>> = {
   RecordsAcknowledged: ['clients', 'quiet', 0],
   RecordsFailed: ['clients', 'headline', 0, 'stop'],
   ProduceRetried: ['clients', 'quiet', 0],
+  ProcessorStepChanged: ['clients', 'line', 0],
   ProducerReplaced: ['clients', 'headline', 0],
   BatchSplit: ['clients', 'line', 0, 'listed'],
   ProducerIdAssigned: ['clients', 'line', 0, 'listed'],

@@ -3,6 +3,8 @@ import type { MemberState } from '../engine/client/consumer/state/group-member.t
 import type { TransactionManagerState } from '../engine/client/producer/transaction-manager.ts';
 import type { BrokerId, HostName, LeaderEpoch, Offset } from '../engine/kernel/units.ts';
 import type { PartitionKey, ProcessView } from './view.ts';
+import type { ProcessorStep } from '../engine/client/trace.ts';
+import type { ProcessorSpec } from '../engine/client/processor/processor-state.ts';
 
 /** A producer as the page sees it. */
 export interface ProducerView {
@@ -60,6 +62,25 @@ export interface ConsumerView {
   readonly isolation: ConsumerSettings['isolation'];
   readonly positions: readonly PositionView[];
   readonly consumedCount: number;
+  /** Set if the consumer is part of a read-process-write application. */
+  readonly processor?: ProcessorView;
+}
+
+export interface ProcessorView {
+  /** The config with which `addProcessor` adds another instance. */
+  readonly spec: ProcessorSpec;
+  readonly outputTopic: string;
+  readonly isTransactional: boolean;
+  /** This is `starting`, with an empty batch, while the process is down. */
+  readonly step: ProcessorStep;
+  /** The input values of the current batch. */
+  readonly readValues: readonly string[];
+  /** The number of the batch's output records that are acknowledged. */
+  readonly writtenCount: number;
+  /** The input offsets that the batch will commit. */
+  readonly commitOffsets: readonly { readonly key: PartitionKey; readonly offset: Offset }[];
+  /** The error that ended the last batch, until the next one begins. */
+  readonly error: string | null;
 }
 
 /** A consumer's own view of its group membership (AbstractCoordinator). */

@@ -16,7 +16,10 @@ export function modeSwitchError({ cluster, commands }: Scenario, mode: ClusterMo
   const error =
     validateModeFeatures(cluster.features ?? {}, mode) ??
     validateProgramConfigs('broker', cluster.brokerConfigs, {}, release) ??
-    clientsOf(cluster).flatMap(kafkaClientsOf).map(({ library, configs }) => validateProgramConfigs(library, configs, {}, release)).find((found) => found !== null) ??
+    clientsOf(cluster)
+      .flatMap(kafkaClientsOf)
+      .map(({ library, configs }) => validateProgramConfigs(library, configs, {}, release))
+      .find((found) => found !== null) ??
     null;
   return error === null ? null : `${error.name}: ${error.reason}`;
 }

@@ -363,6 +363,13 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   },
   RecordsFailed: { ...byClient, recordCount: 'number', values: 'texts', error: 'text', message: 'text' },
   ProduceRetried: { ...byClient, error: 'text', attempt: 'number', recordCount: 'number' },
+  ProcessorStepChanged: {
+    client: 'text',
+    step: ['starting', 'reading', 'processing', 'writing', 'committing', 'aborting', 'fenced'],
+    isTransactional: 'flag',
+    recordCount: 'number',
+    error: 'text',
+  },
   ProducerReplaced: { client: 'text' },
   BatchSplit: { ...byClient, recordCount: 'number', pieceCount: 'number' },
   ProducerIdAssigned: { client: 'text', transactionalId: 'text', producerId: 'number', producerEpoch: 'number' },

@@ -53,9 +53,22 @@ export type MemberTrace =
   /** poll() threw, and the process exited. */
   | ({ readonly type: 'ConsumerFailed'; readonly error: string; readonly message: string } & ByMember);
 
-/** The trace events of producers, consumers and the admin client. `client` is the client.id. */
+/** The steps of a processor's loop. While it is `committing`, its output is written and its input is not committed yet. */
+export type ProcessorStep = 'starting' | 'reading' | 'processing' | 'writing' | 'committing' | 'aborting' | 'fenced';
+
+/** The trace events of producers, consumers, processors and the admin client. `client` is the client.id. */
 export type ClientTrace =
   | MemberTrace
+  | {
+      readonly type: 'ProcessorStepChanged';
+      readonly client: string;
+      readonly step: ProcessorStep;
+      readonly isTransactional: boolean;
+      /** The number of records in the current batch. */
+      readonly recordCount: number;
+      /** The error that ended the batch, or null. */
+      readonly error: string | null;
+    }
   /** The result of processing a record. It is emitted only by applications that simulate processing. */
   | ({ readonly type: 'RecordProcessed'; readonly commit: CommitTime } & OneRecord)
   | ({ readonly type: 'ProcessingFailed' } & OneRecord)

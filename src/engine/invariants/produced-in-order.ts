@@ -22,6 +22,8 @@ export function producedInOrder(): Invariant {
   const orders = new Map<string, Map<string, Acknowledged>>();
   /** The epoch in which each broker last became the leader, by partition. */
   const ledEpochs = new Map<string, Map<number, number>>();
+  /** The clients that forward other producers' values, whose numbers say nothing about their own send order. */
+  const processors = new Set<string>();
   let lossCount = 0;
   return {
     id: 'produced-in-order',
@@ -30,12 +32,16 @@ export function producedInOrder(): Invariant {
       'BecameLeader',
       'ProcessStarting',
       'ProducerReplaced',
+      'ProcessorStepChanged',
       'ProducerIdAssigned',
       'ProducerEpochBumped',
       'RecordsAcknowledged',
     ],
     onTrace(record, checkerState) {
       const { event } = record;
+      if (event.type === 'ProcessStarting') processors.delete(record.host);
+      if (event.type === 'ProcessorStepChanged') processors.add(record.host);
+      if (processors.has(record.host)) return;
       if (checkerState.losses.length > lossCount) {
         lossCount = checkerState.losses.length;
         orders.clear();

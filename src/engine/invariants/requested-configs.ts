@@ -39,8 +39,8 @@ const AUTO_CREATE = 'auto.create.topics.enable';
 const MAX_IN_FLIGHT = 'max.in.flight.requests.per.connection';
 const SERVER_CONFIGS = [MIN_ISR, UNCLEAN, AUTO_CREATE];
 const LIBRARY_CONFIGS = {
-producer: ['acks', 'retries', 'enable.idempotence', MAX_IN_FLIGHT, 'request.timeout.ms'],
-consumer: ['request.timeout.ms', 'isolation.level'],
+  producer: ['acks', 'retries', 'enable.idempotence', MAX_IN_FLIGHT, 'request.timeout.ms'],
+  consumer: ['request.timeout.ms', 'isolation.level'],
 };
 const CLIENT_CONFIGS = Object.values(LIBRARY_CONFIGS).flat();
 

@@ -20,6 +20,7 @@ import type { KRaftTrace } from '../control-plane/kraft/trace.ts';
 import type { BrokerState } from '../broker/state/broker-state.ts';
 import type { ExternalConfig, ExternalCommand } from '../client/external/external-client.ts';
 import type { TrackedExternalState } from '../client/external/tracked-client.ts';
+import type { ProcessorConfig, ProcessorState } from '../client/processor/processor-state.ts';
 
 /** Which program a machine runs, and with what configuration. */
 export type ProcessSpec =
@@ -28,6 +29,7 @@ export type ProcessSpec =
   | { readonly kind: 'kraft'; readonly config: KRaftServerConfig }
   | { readonly kind: 'producer'; readonly config: ProducerConfig }
   | { readonly kind: 'consumer'; readonly config: ConsumerConfig }
+  | { readonly kind: 'processor'; readonly config: ProcessorConfig }
   | { readonly kind: 'admin'; readonly config: AdminConfig }
   | { readonly kind: 'external'; readonly config: ExternalConfig };
 
@@ -37,6 +39,7 @@ export type ProcessState =
   | { readonly kind: 'kraft'; readonly state: KRaftServerState }
   | { readonly kind: 'producer'; readonly state: ProducerState }
   | { readonly kind: 'consumer'; readonly state: ConsumerState }
+  | { readonly kind: 'processor'; readonly state: ProcessorState }
   | { readonly kind: 'admin'; readonly state: AdminState }
   | { readonly kind: 'external'; readonly state: TrackedExternalState };
 
@@ -94,15 +97,18 @@ export function brokerOfProgram(program: ProcessSpec): BrokerProgram | null {
 
 /** Returns the state of the KafkaProducer in a process, or null if it has none. */
 export function producerInProcess(process: ProcessState | null | undefined): ProducerState | null {
+  if (process?.kind === 'processor') return process.state.producer;
   return process?.kind === 'producer' ? process.state : null;
 }
 
 /** Returns the state of the KafkaConsumer in a process, or null if it has none. */
 export function consumerInProcess(process: ProcessState | null | undefined): ConsumerState | null {
+  if (process?.kind === 'processor') return process.state.consumer;
   return process?.kind === 'consumer' ? process.state : null;
 }
 
 /** Returns the config of the KafkaConsumer that a program runs, or null if it runs none. */
 export function consumerOfProgram(program: ProcessSpec | null): ConsumerConfig | null {
+  if (program?.kind === 'processor') return program.config.consumer;
   return program?.kind === 'consumer' ? program.config : null;
 }

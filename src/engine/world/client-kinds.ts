@@ -1,6 +1,12 @@
 import type { ConfigTexts } from '../configs/config-def.ts';
 import type { ProcessSpec } from '../machine/process-kinds.ts';
-import { consumerConfigOf, producerConfigOf, type ClientContext } from './client-programs.ts';
+import {
+  consumerConfigOf,
+  processorConfigOf,
+  processorConsumerConfigs,
+  producerConfigOf,
+  type ClientContext,
+} from './client-programs.ts';
 import type { CommandFor, Command } from './command.ts';
 import type { ClusterSpec } from './scenario.ts';
 
@@ -36,6 +42,15 @@ const CLIENT_KINDS = {
     list: 'consumers',
     kafkaClients: ({ configs }) => [{ library: 'consumer', field: 'configs', configs }],
     program: (spec, context) => ({ kind: 'consumer', config: consumerConfigOf(spec, context) }),
+  },
+  addProcessor: {
+    kind: 'processor',
+    list: 'processors',
+    kafkaClients: (spec) => [
+      { library: 'consumer', field: 'consumerConfigs', configs: processorConsumerConfigs(spec) },
+      { library: 'producer', field: 'producerConfigs', configs: spec.producerConfigs ?? {} },
+    ],
+    program: (spec, context) => ({ kind: 'processor', config: processorConfigOf(spec, context) }),
   },
 } as const satisfies { readonly [Addition in ClientAddition as Addition['type']]: ClientKind<Addition['config']> };
 

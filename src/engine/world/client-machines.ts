@@ -27,7 +27,7 @@ export function checkAddition(world: World, command: ClientAddition): string | n
 }
 
 export function checkRemoval(world: World, client: string): string | null {
-if (!isClientProgram(programAt(world, client))) return `There is no producer or consumer named ${client}.`;
+  if (!isClientProgram(programAt(world, client))) return `There is no producer or consumer named ${client}.`;
   return runnerOf(world, client)?.state.isRetired === true ? `${client} is already closing.` : null;
 }
 

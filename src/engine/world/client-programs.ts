@@ -2,6 +2,8 @@ import type { ConsumerConfig } from '../client/consumer/state/consumer-state.ts'
 import type { ProducerConfig } from '../client/producer/producer-state.ts';
 import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 import type { TimingProfile } from './timing-profile.ts';
+import type { ProcessorConfig, ProcessorSpec } from '../client/processor/processor-state.ts';
+import type { ConfigTexts } from '../configs/config-def.ts';
 
 /** What a client's program takes from its cluster. */
 export interface ClientContext {
@@ -9,11 +11,17 @@ export interface ClientContext {
   readonly profile: TimingProfile;
 }
 
-export function producerConfigOf({ configs, ...workload }: ProducerSpec, { connection, profile }: ClientContext): ProducerConfig {
+export function producerConfigOf(
+  { configs, ...workload }: ProducerSpec,
+  { connection, profile }: ClientContext,
+): ProducerConfig {
   return { ...connection, configs: { ...profile.producerConfigs, ...configs }, workload };
 }
 
-export function consumerConfigOf({ configs, ...spec }: ConsumerSpec, { connection, profile }: ClientContext): ConsumerConfig {
+export function consumerConfigOf(
+  { configs, ...spec }: ConsumerSpec,
+  { connection, profile }: ClientContext,
+): ConsumerConfig {
   // A consumer with manually assigned partitions does not join a group.
   const group = spec.partitions === undefined ? (spec.group ?? configs['group.id']) : undefined;
   const own = {
@@ -25,5 +33,29 @@ export function consumerConfigOf({ configs, ...spec }: ConsumerSpec, { connectio
     configs: { ...profile.consumerConfigs, ...configs, ...own },
     ...spec,
     ...(group === undefined ? {} : { group }),
+  };
+}
+
+/** Returns the consumer configs that a processor requests. Small polls keep a backlog within `max.poll.interval.ms`. */
+export function processorConsumerConfigs({ consumerConfigs, producerConfigs }: ProcessorSpec): ConfigTexts {
+  return {
+    'auto.offset.reset': 'earliest',
+    'max.poll.records': '20',
+    ...(producerConfigs?.['transactional.id'] === undefined ? {} : { 'isolation.level': 'read_committed' }),
+    ...consumerConfigs,
+  };
+}
+
+export function processorConfigOf(spec: ProcessorSpec, context: ClientContext): ProcessorConfig {
+  const { topic, outputTopic, group, producerConfigs = {} } = spec;
+  const { processingMs, commitDelayMs } = { ...context.profile.processor, ...spec };
+  const configs = processorConsumerConfigs(spec);
+  const consumer = consumerConfigOf({ configs, topic, group, processingMs, commit: 'afterProcessing' }, context);
+  const output = { configs: producerConfigs, topic: outputTopic, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
+  return {
+    spec,
+    consumer: { ...consumer, isEmbedded: true },
+    producer: producerConfigOf(output, context),
+    commitDelayMs,
   };
 }

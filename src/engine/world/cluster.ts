@@ -67,7 +67,10 @@ function profileOf(profile: TimingProfile, role: MachineRole): TimingProfile['ma
 }
 
 /** Returns the program of a simulated client. */
-export function processOfClient({ scenario, profile }: Pick<World, 'scenario' | 'profile'>, client: ClientAddition): ProcessSpec {
+export function processOfClient(
+  { scenario, profile }: Pick<World, 'scenario' | 'profile'>,
+  client: ClientAddition,
+): ProcessSpec {
   const connection = { clientId: client.name, bootstrap: bootstrapOf(scenario), features: scenarioFeatures(scenario) };
   return programOfClient(client, { connection, profile });
 }
@@ -79,15 +82,15 @@ export function processOfClient({ scenario, profile }: Pick<World, 'scenario' | 
 export function machineOfTopologyCommand(world: World, command: Command): BuiltMachine | null {
   const rank: MachineRank = world.runners.length;
   const { scenario, profile } = world;
-if (addsClient(command)) {
-      if (runnerOf(world, command.name) !== undefined) return null;
-      return toBuiltMachine(world, 'client', {
-        rank,
-        host: command.name,
-        process: processOfClient(world, command),
-        profile: profileOf(profile, 'client'),
-      });
-}
+  if (addsClient(command)) {
+    if (runnerOf(world, command.name) !== undefined) return null;
+    return toBuiltMachine(world, 'client', {
+      rank,
+      host: command.name,
+      process: processOfClient(world, command),
+      profile: profileOf(profile, 'client'),
+    });
+  }
   switch (command.type) {
     case 'addBroker':
       return toBuiltMachine(world, 'broker', {

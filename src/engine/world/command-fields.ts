@@ -1,11 +1,14 @@
 import { field, type Field } from './fields.ts';
 import type { Workload } from '../client/producer/producer-state.ts';
 import { LIMITS } from '../kernel/limits.ts';
+import type { ProcessorSpec } from '../client/processor/processor-state.ts';
 
 const { described, text, integer, number, choice, numberOr, list, table, nullable, optional, object, variant } = field;
 
 /** The fields that several commands and the scenario format share. */
 export const MACHINE = text(1, 60);
+export const CLIENT = described(MACHINE, 'The name of the client.');
+export const NEW_CLIENT = described(MACHINE, 'The name of the new client and its machine.');
 export const TOPIC = described(text(0, LIMITS.nameChars), 'The name of the topic.');
 export const GROUP = described(text(1, LIMITS.nameChars), 'The id of the consumer group.');
 export const BROKER_ID = described(integer(0, LIMITS.brokerId), 'The id of the broker.');
@@ -180,4 +183,37 @@ export const CONSUMER_SPEC: Field<ConsumerSpec> = object(
   ({ group, commit }) => {
     return commit !== undefined && group === undefined ? { path: 'commit', reason: 'requires a "group"' } : null;
   },
+);
+
+export const PROCESSOR_SPEC: Field<ProcessorSpec> = object(
+  {
+    topic: described(TOPIC, 'The topic to read.'),
+    outputTopic: described(
+      text(1, LIMITS.nameChars),
+      'The topic to write. Each output record has the key of its input.',
+    ),
+    group: GROUP,
+    processingMs: described(
+      optional(integer(0, LIMITS.timeMs)),
+      'The processing time for each record. The default is 500 with `classroom` timing, and otherwise 5.',
+    ),
+    commitDelayMs: described(
+      optional(integer(0, LIMITS.timeMs)),
+      'The time from the last acknowledged write of a batch to its commit. The default is 2,000 with `classroom` timing, and otherwise 20.',
+    ),
+    valueLabel: described(
+      optional(text(1, 60)),
+      'With `invoice`, the input `order #1042` becomes `invoice #1042`. By default values are unchanged.',
+    ),
+    consumerConfigs: described(
+      optional(CONFIGS),
+      "The consumer's configs. It never commits automatically, and defaults to `auto.offset.reset=earliest` and `max.poll.records=20`.",
+    ),
+    producerConfigs: described(
+      optional(CONFIGS),
+      "The producer's configs. With a `transactional.id`, it uses transactions, and the consumer defaults to `read_committed`.",
+    ),
+  },
+  ({ topic, outputTopic }) =>
+    topic === outputTopic ? { path: 'outputTopic', reason: 'must differ from "topic"' } : null,
 );

@@ -5,8 +5,8 @@ import {
   ANY_PARTITION as partition,
   PARTITION,
   BROKER_ID,
-  PRODUCER_SPEC,
-  CONSUMER_SPEC,
+  CLIENT as client,
+  NEW_CLIENT as name,
   PARTITION_COUNT,
   REPLICATION_FACTOR,
   ASSIGNMENT,
@@ -19,18 +19,17 @@ import {
   TEXT,
 } from './command-fields.ts';
 import { LIMITS } from '../kernel/limits.ts';
+import { TOPOLOGY_COMMANDS } from './topology-commands.ts';
 
 const { described, text, integer, number, boolean, bytes, choice, numberOr, list, table, nullable, optional, object } =
   field;
 
 const machine = described(MACHINE, "The name of the machine, such as `b1`, `c101`, `zk1` or a client's name.");
-const client = described(MACHINE, 'The name of the client.');
 const flag = optional(boolean());
 const from = described(MACHINE, 'The machine at one end of the link.');
 const to = described(MACHINE, 'The machine at the other end.');
 const oneWay = described(flag, 'Affects only the packets that `from` sends to `to`.');
 const dir = described(optional(text(1, 60)), "One of the broker's `log.dirs`. The default is the whole disk.");
-const name = described(MACHINE, 'The name of the new client and its machine.');
 const validateOnly = described(flag, 'Checks the change without making it.');
 const topicPartitions = described(
   optional(list(object({ topic, partition: PARTITION }), LIMITS.partitions)),
@@ -163,26 +162,7 @@ export const COMMANDS = {
       bytesPerSecond: described(optional(integer(1)), 'The bandwidth. By default it is unchanged.'),
     },
   },
-  addBroker: {
-    target: 'topology',
-    summary: 'Adds a broker and starts it.',
-    fields: { brokerId: BROKER_ID, rack: described(optional(text(1, 60)), 'The value of `broker.rack`.') },
-  },
-  addProducer: {
-    target: 'topology',
-    summary: 'Adds a producer on a machine of its own.',
-    fields: { name, config: described(PRODUCER_SPEC, "The producer's configs and workload.") },
-  },
-  addConsumer: {
-    target: 'topology',
-    summary: 'Adds a consumer on a machine of its own.',
-    fields: { name, config: described(CONSUMER_SPEC, "The consumer's configs and the behaviour of its application.") },
-  },
-  removeClient: {
-    target: 'topology',
-    summary: 'Closes a producer or consumer and removes its machine. An unresponsive client is killed.',
-    fields: { client },
-  },
+  ...TOPOLOGY_COMMANDS,
   createTopic: {
     target: 'admin',
     summary: 'Creates a topic.',

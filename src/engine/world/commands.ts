@@ -160,10 +160,10 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     add(rankOf(world, command.machine), diskCommandOf(command));
     return events;
   }
-if (addsClient(command)) {
-      for (const one of reuseMachine(world, command)) add(one.rank, one.command);
-return events;
-}
+  if (addsClient(command)) {
+    for (const one of reuseMachine(world, command)) add(one.rank, one.command);
+    return events;
+  }
   switch (command.type) {
     case 'siteReload': {
       const simulated = world.runners.filter((runner) => !isExternal(runner));

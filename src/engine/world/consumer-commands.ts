@@ -5,6 +5,8 @@ import { programAt } from './client-machines.ts';
 import type { ConsumerCommand } from './command.ts';
 import type { World } from './world-state.ts';
 import { scenarioFeatures } from './scenario-features.ts';
+import { consumerOfProgram, type ProcessSpec } from '../machine/process-kinds.ts';
+import type { ProcessorSpec } from '../client/processor/processor-state.ts';
 
 type AlterConsumer = Extract<ConsumerCommand, { type: 'alterConsumer' }>;
 
@@ -12,6 +14,8 @@ type AlterConsumer = Extract<ConsumerCommand, { type: 'alterConsumer' }>;
 export function validateConsumerAlteration(world: World, command: AlterConsumer): string | null {
   const altered = alteredConsumer(world, command);
   if (altered === null) return `There is no consumer named ${command.client}.`;
+  if (altered.isEmbedded === true && changesLoop(altered))
+    return `${command.client} is a processor: it processes every record, and commits after its writes.`;
   return validateAlteredConfigs(
     'consumer',
     altered.configs,
@@ -20,19 +24,34 @@ export function validateConsumerAlteration(world: World, command: AlterConsumer)
   );
 }
 
+function changesLoop({ commit, failEvery, configs }: ConsumerConfig): boolean {
+  return commit !== 'afterProcessing' || failEvery !== undefined || configs['enable.auto.commit'] !== 'false';
+}
+
 /** Returns the machine commands that install the altered consumer and restart it if it is running. */
 export function consumerAlteration(world: World, command: AlterConsumer): readonly MachineCommand[] {
   const config = alteredConsumer(world, command);
-  return config === null ? [] : [{ type: 'install', program: { kind: 'consumer', config } }, { type: 'restart' }];
+  if (config === null) return [];
+  const before = programAt(world, command.client);
+  const program: ProcessSpec =
+    before?.kind === 'processor'
+      ? { ...before, config: { ...before.config, consumer: config, spec: alteredSpec(before.config.spec, command) } }
+      : { kind: 'consumer', config };
+  return [{ type: 'install', program }, { type: 'restart' }];
+}
+
+function alteredSpec(spec: ProcessorSpec, { configs = {}, processingMs }: AlterConsumer): ProcessorSpec {
+  const consumerConfigs = alteredConfigs(spec.consumerConfigs ?? {}, configs, {});
+  return { ...spec, consumerConfigs, ...(processingMs === undefined ? {} : { processingMs }) };
 }
 
 function alteredConsumer(
   world: World,
   { client, configs: changes = {}, processingMs, failEvery, commit }: AlterConsumer,
 ): ConsumerConfig | null {
-  const program = programAt(world, client);
-  if (program?.kind !== 'consumer') return null;
-  const { commit: committed, failEvery: failedEvery = 0, ...before } = program.config;
+  const config = consumerOfProgram(programAt(world, client));
+  if (config === null) return null;
+  const { commit: committed, failEvery: failedEvery = 0, ...before } = config;
   // Manual commits disable auto-commit, and switching back to `auto` restores it.
   const committing = commit === undefined ? {} : { 'enable.auto.commit': commit === 'auto' ? null : 'false' };
   const configs = alteredConfigs(before.configs, { ...committing, ...changes }, world.profile.consumerConfigs);

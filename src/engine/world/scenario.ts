@@ -2,6 +2,7 @@ import type { FeatureSwitches } from '../protocol/features.ts';
 import type { Claim } from './claim.ts';
 import type { Command } from './command.ts';
 import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
+import type { ProcessorSpec } from '../client/processor/processor-state.ts';
 
 /** Version 1 of the scenario format, which includes claims that tests verify. */
 export interface Scenario {
@@ -80,4 +81,5 @@ export interface ClusterSpec {
   }[];
   readonly producers: readonly { readonly name: string; readonly config: ProducerSpec }[];
   readonly consumers: readonly { readonly name: string; readonly config: ConsumerSpec }[];
+  readonly processors?: readonly { readonly name: string; readonly config: ProcessorSpec }[];
 }

@@ -22,6 +22,8 @@ export interface TimingProfile {
   readonly producerConfigs: Readonly<Record<string, string>>;
   readonly consumerConfigs: Readonly<Record<string, string>>;
   readonly adminConfigs: Readonly<Record<string, string>>;
+  /** The default durations of a processor's own steps. */
+  readonly processor: { readonly processingMs: number; readonly commitDelayMs: number };
 }
 
 export interface ZooKeeperTiming {
@@ -78,6 +80,7 @@ const KAFKA: TimingProfile = {
   producerConfigs: {},
   consumerConfigs: {},
   adminConfigs: {},
+  processor: { processingMs: 5, commitDelayMs: 20 },
 };
 
 const CLASSROOM: TimingProfile = {
@@ -157,6 +160,7 @@ const CLASSROOM: TimingProfile = {
     'max.poll.interval.ms': '30000',
   },
   adminConfigs: { 'request.timeout.ms': '8000', 'retry.backoff.ms': '500' },
+  processor: { processingMs: 500, commitDelayMs: 2000 },
 };
 
 const FAST_LINK = { latencyUs: 20, jitterUs: 0, lossPerMillion: 0, bytesPerSecond: 100 * LAN_BYTES_PER_SECOND };

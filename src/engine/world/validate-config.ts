@@ -50,7 +50,11 @@ export function validateProgramConfigs(
 }
 
 /** Returns the first error that would stop a client from starting, with the field of its `config` that has it. */
-export function validateClientConfigs(client: ClientAddition, profile: TimingProfile, release: Release): (ConfigError & { readonly field: string }) | null {
+export function validateClientConfigs(
+  client: ClientAddition,
+  profile: TimingProfile,
+  release: Release,
+): (ConfigError & { readonly field: string }) | null {
   for (const { library, field, configs } of kafkaClientsOf(client)) {
     const error = validateProgramConfigs(library, configs, profile[`${library}Configs`], release);
     if (error !== null) return { ...error, field };

@@ -130,6 +130,9 @@ function omissionsOf(run: SharedRun, view: View): readonly string[] {
     ...topics
       .filter(({ topic }) => !view.topics.some((row) => row.topic === topic))
       .map(({ topic }) => `Omitted, because it does not exist at the time of the export: topic ${topic}.`),
+    ...view.consumers
+      .filter(({ processor }) => processor !== undefined)
+      .map(({ name }) => `Omitted, because it needs application code: processor ${name}.`),
     ...(commandTypes.size === 0
       ? []
       : [`Omitted, because the file replays no commands: ${[...commandTypes].join(', ')}.`]),

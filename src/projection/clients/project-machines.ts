@@ -23,6 +23,7 @@ import type {
 } from '../machines-view.ts';
 import type { ProcessView } from '../view.ts';
 import { consumerInProcess, consumerOfProgram, producerInProcess } from '../../engine/machine/process-kinds.ts';
+import { processorOf } from './project-processor.ts';
 
 /** Returns the view of a producer machine, or an empty array for any other machine. */
 export function producerOf(runner: Runner, process: ProcessView, killed: readonly BrokerId[] = []): ProducerView[] {
@@ -94,7 +95,7 @@ function compressionOf(state: ProducerState | null): CompressionView | null {
 export function consumerOf(runner: Runner, process: ProcessView): ConsumerView[] {
   const { spec } = runner.environment;
   const config = consumerOfProgram(programOf(runner));
-if (config === null || isRemoved(runner)) return [];
+  if (config === null || isRemoved(runner)) return [];
   const state = consumerInProcess(runner.state.process.state);
   const parts = state === null ? [] : mapEntries(state.partitions);
   return [
@@ -111,6 +112,7 @@ if (config === null || isRemoved(runner)) return [];
         (config.configs['isolation.level'] === 'read_committed' ? 'read_committed' : 'read_uncommitted'),
       consumedCount: parts.reduce((sum, [, part]) => sum + part.consumed, state?.consumedBefore ?? 0),
       positions: state === null ? [] : parts.map(([key, part]) => positionOf(state, key, part)),
+      ...processorOf(runner),
     },
   ];
 }

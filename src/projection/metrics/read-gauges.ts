@@ -39,10 +39,10 @@ export function readGauges(world: World, write: Write): void {
     if (broker !== null) readBroker(broker, leaders, own);
     if (process?.kind === 'kafka') readZooKeeperController(process.state, own);
     else if (process?.kind === 'kraft') readKRaftServer(process.state, own);
-const producer = producerInProcess(process);
-if (producer !== null) readProducer(producer, own);
-const consumer = consumerInProcess(process);
-if (consumer !== null) readConsumer(consumer, { own, write, host });
+    const producer = producerInProcess(process);
+    if (producer !== null) readProducer(producer, own);
+    const consumer = consumerInProcess(process);
+    if (consumer !== null) readConsumer(consumer, { own, write, host });
   }
 }
 

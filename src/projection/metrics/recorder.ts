@@ -7,7 +7,7 @@ import { addSample, newHistory, sampleCount, type MetricsHistory } from './histo
 import { METRICS, seriesOf, type Metric, type MetricOwner } from './jmx.ts';
 import { readGauges, type Write } from './read-gauges.ts';
 import { countsOf, advanceWindow, windowIncrease, WINDOW_SAMPLES, type Counts, type Tally } from './tally.ts';
-import type { ProcessState } from '../../engine/machine/process-kinds.ts';
+import { type ProcessState, consumerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /** The simulated time between samples. */
 export const SAMPLE_US = 500_000;
@@ -65,9 +65,9 @@ function writeCounted(
 
 /** Returns the kinds of metrics that a process reports. A combined KRaft node reports two. */
 function ownersOf(process: ProcessState | null): readonly MetricOwner[] {
-  if (process === null || process.kind === 'zooKeeper' || process.kind === 'admin' || process.kind === 'external')
-    return [];
-  if (process.kind !== 'kraft') return [process.kind === 'kafka' ? 'broker' : process.kind];
+  if (consumerInProcess(process) !== null) return ['consumer'];
+  if (process?.kind === 'producer') return ['producer'];
+  if (process?.kind !== 'kraft') return process?.kind === 'kafka' ? ['broker'] : [];
   const { brokerServer, controllerRegistration } = process.state;
   return brokerServer === null
     ? ['controller']

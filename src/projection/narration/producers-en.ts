@@ -33,6 +33,19 @@ export const producersInEnglish = {
     say`${event.client} failed to send ${pluralize(event.recordCount, 'record')} to ${partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, 'en')}.`,
   ProduceRetried: (event) =>
     say`${event.client} is retrying a batch for ${partitionName(event)} after ${event.error}, attempt ${event.attempt}.`,
+  ProcessorStepChanged: ({ client, step, recordCount, error }) => {
+    const records = pluralize(recordCount, 'record');
+    return {
+      starting: say`${client} is starting its producer and consumer.`,
+      reading:
+        error === null ? say`${client} is polling for records.` : say`${client} rewound its input after ${error}.`,
+      processing: say`${client} is processing ${records}.`,
+      writing: say`${client} is writing ${records}.`,
+      committing: say`${client} has written ${records}, and has not committed its input offsets yet.`,
+      aborting: say`${client} is aborting its transaction after ${error ?? ''}.`,
+      fenced: say`${client} is ${span('out', 'fenced')} and stops processing: its transactional.id has a newer producer epoch.`,
+    }[step];
+  },
   ProducerReplaced: (event) =>
     say`${event.client} closed its producer and created a new one, because a producer’s configs cannot be changed.`,
   BatchSplit: (event) =>

@@ -32,6 +32,19 @@ export const producersInKorean = {
     koreanSentence`${event.client}(이)가 ${partitionName(event)}에 보낼 레코드 ${event.recordCount}개를 포기했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko')}.`,
   ProduceRetried: (event) =>
     koreanSentence`${event.client}(이)가 ${event.error} 때문에 ${partitionName(event)}에 다시 보냅니다(${event.attempt}차 시도).`,
+  ProcessorStepChanged: ({ client, step, recordCount, error }) =>
+    ({
+      starting: koreanSentence`${client}(이)가 프로듀서와 컨슈머를 시작합니다.`,
+      reading:
+        error === null
+          ? koreanSentence`${client}(이)가 레코드를 폴링합니다.`
+          : koreanSentence`${client}(이)가 ${error} 때문에 입력 위치를 되돌렸습니다.`,
+      processing: koreanSentence`${client}(이)가 레코드 ${recordCount}개를 처리합니다.`,
+      writing: koreanSentence`${client}(이)가 레코드 ${recordCount}개를 기록합니다.`,
+      committing: koreanSentence`${client}(이)가 레코드 ${recordCount}개를 기록했고, 입력 오프셋은 아직 커밋하지 않았습니다.`,
+      aborting: koreanSentence`${client}(이)가 ${error ?? ''} 때문에 트랜잭션을 중단합니다.`,
+      fenced: koreanSentence`${client}(이)가 ${span('out', '펜싱')}되어 처리를 멈춥니다. transactional.id의 프로듀서 에포크가 더 높아졌습니다.`,
+    })[step],
   ProducerReplaced: (event) =>
     koreanSentence`${event.client}(이)가 프로듀서를 닫고 새로 만들었습니다. 프로듀서 설정은 만들 때 정해지고 나중에 바꿀 수 없습니다.`,
   BatchSplit: (event) =>

@@ -387,7 +387,7 @@ function commandInEnglish(servers: Servers, command: Command): Sentence {
     case 'abortTransaction':
       return say`A command made ${command.client} abort its transaction.`;
     default:
-if (addsClient(command))       return say`A command added ${command.name}.`;
+      if (addsClient(command)) return say`A command added ${command.name}.`;
       return say`The command ${span('strong', command.type)} was issued.`;
   }
 }

@@ -397,7 +397,7 @@ function commandInKorean(servers: Servers, command: Command): Sentence {
     case 'abortTransaction':
       return koreanSentence`명령으로 ${command.client}의 트랜잭션을 중단했습니다.`;
     default:
-if (addsClient(command))       return koreanSentence`명령으로 ${command.name}(을)를 추가했습니다.`;
+      if (addsClient(command)) return koreanSentence`명령으로 ${command.name}(을)를 추가했습니다.`;
       return koreanSentence`${span('strong', command.type)} 명령이 실행되었습니다.`;
   }
 }

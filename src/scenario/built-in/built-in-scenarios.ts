@@ -7,6 +7,7 @@ import { compaction } from './compaction.ts';
 import { compressionRace } from './compression-race.ts';
 import { duplicatesAndIdempotence } from './duplicates-and-idempotence.ts';
 import { defaultCluster } from './default-cluster.ts';
+import { exactlyOnce } from './exactly-once.ts';
 import { firstLook } from './first-look.ts';
 import { killTheLeader } from './kill-the-leader.ts';
 import { minIsrRefusal } from './min-isr-refusal.ts';
@@ -38,6 +39,7 @@ export const builtInScenarios: readonly Scenario[] = [
   compressionRace,
   duplicatesAndIdempotence,
   transactions,
+  exactlyOnce,
 ];
 
 export function builtInScenario(name: string): Scenario | undefined {

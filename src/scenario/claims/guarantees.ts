@@ -174,7 +174,7 @@ function sendCount({ world, trace, image, acknowledged }: PartitionEvidence, val
   const failed = trace.flatMap(({ event }) => (event.type === 'RecordsFailed' && isHere(event) ? event.values : []));
   const inProgress = world.runners.flatMap(({ state: { process } }) => {
     const producer = producerInProcess(process.state);
-if (producer === null) return [];
+    if (producer === null) return [];
     const { queues, requests } = producer;
     const batches = [...mapValues(queues).flat(), ...mapValues(requests).flatMap((request) => request.batches)];
     return batches.filter(isHere).flatMap(valuesOf);
@@ -210,6 +210,8 @@ function sendOrderOf(
     ({ command }) => command.type === 'produce' && command.client === client && command.value === value,
   );
   if (first !== undefined) return second === undefined ? { source: 'commands', position: first.id } : null;
+  // A processor forwards the numbers of other producers.
+  if (runnerOf(world, client)?.environment.spec.process.kind === 'processor') return null;
   const generated = parseGeneratedValue(value);
   return generated === null ? null : { source: `process ${generated.incarnation}`, position: generated.number };
 }

@@ -31,6 +31,7 @@ import {
   ASSIGNMENT,
   PRODUCER_SPEC,
   CONSUMER_SPEC,
+  PROCESSOR_SPEC,
 } from '../../engine/world/command-fields.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
 import { scenarioFeatures } from '../../engine/world/scenario-features.ts';
@@ -86,6 +87,7 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     topics: list(topicSpec, 200),
     producers: list(object({ name: machineName, config: parserOf(PRODUCER_SPEC) }), MAX_MACHINES),
     consumers: list(object({ name: machineName, config: parserOf(CONSUMER_SPEC) }), MAX_MACHINES),
+    processors: optional(list(object({ name: machineName, config: parserOf(PROCESSOR_SPEC) }), MAX_MACHINES)),
   }),
   (cluster) =>
     cluster.brokers.length === 0
@@ -126,10 +128,10 @@ function validateMachineNames(cluster: ClusterSpec): { path: string; reason: str
       return { path: `brokers[${i}].brokerId`, reason: `duplicate broker id ${broker.brokerId}` };
     taken.add(brokerHost(broker.brokerId));
   }
-for (const { name, path } of clientsOf(cluster)) {
-if (taken.has(name)) return { path: `${path}.name`, reason: `duplicate machine name ${JSON.stringify(name)}` };
-taken.add(name);
-}
+  for (const { name, path } of clientsOf(cluster)) {
+    if (taken.has(name)) return { path: `${path}.name`, reason: `duplicate machine name ${JSON.stringify(name)}` };
+    taken.add(name);
+  }
   return null;
 }
 
@@ -139,10 +141,10 @@ function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: s
   const { release } = scenarioFeatures({ cluster });
   const broker = validateProgramConfigs('broker', cluster.brokerConfigs, profile.brokerConfigs, release);
   if (broker !== null) return { path: `brokerConfigs.${broker.name}`, reason: broker.reason };
-for (const client of clientsOf(cluster)) {
-const error = validateClientConfigs(client, profile, release);
-if (error !== null) return { path: `${client.path}.config.${error.field}.${error.name}`, reason: error.reason };
-}
+  for (const client of clientsOf(cluster)) {
+    const error = validateClientConfigs(client, profile, release);
+    if (error !== null) return { path: `${client.path}.config.${error.field}.${error.name}`, reason: error.reason };
+  }
   return null;
 }
 

@@ -34,9 +34,12 @@ function beginProcessing(work: Work): void {
   });
 }
 
-function beginCommit(work: Work): void {
+/** Calls commitSync(), by default with the current positions. */
+export function beginCommit(
+  work: Work,
+  offsets: Application['offsets'] = isMember(work) ? allConsumed(work) : [],
+): void {
   const { nowUs } = work.scope.context;
-  const offsets = isMember(work) ? allConsumed(work) : [];
   changeApplication(work, {
     status: 'committing',
     commit: 'toSend',
@@ -70,7 +73,8 @@ function finishRecord(work: Work): void {
     const fails =
       isPoisoned ||
       (failEvery !== undefined && failEvery > 0 && scaleDraw(work.scope.context.draw('processing'), failEvery) === 0);
-    const fields = { client: work.state.config.clientId, ...record };
+    const { complete: _, ...place } = record;
+    const fields = { client: work.state.config.clientId, ...place };
     const event: ClientTrace = fails
       ? { type: 'ProcessingFailed', ...fields }
       : { type: 'RecordProcessed', commit: commit ?? 'auto', ...fields };
@@ -91,11 +95,21 @@ function finishRecord(work: Work): void {
   }
   const { application } = work.state;
   if (application.next < application.records.length) return;
-  if (commit === 'afterProcessing') beginCommit(work);
+  if (work.state.config.isEmbedded === true) handOver(work);
+  else if (commit === 'afterProcessing') beginCommit(work);
   else returnToPoll(work);
 }
 
-function returnToPoll(work: Work): void {
+/** Stays between polls until the application that embeds the consumer commits or polls again. */
+export function handOver(work: Work): void {
+  changeApplication(work, { status: 'processing', doneUs: Infinity });
+}
+
+export function isHandedOver({ status, doneUs }: Application): boolean {
+  return status === 'processing' && doneUs === Infinity;
+}
+
+export function returnToPoll(work: Work): void {
   changeApplication(work, { status: 'polling', records: [], next: 0, doneUs: Infinity, untilUs: Infinity });
 }
 
@@ -105,7 +119,8 @@ function advanceCommit(work: Work): boolean {
   if (outcome === 'waits') return false;
   const { records } = work.state.application;
   const isBefore = work.state.config.commit === 'beforeProcessing' && records.length > 0;
-  if (!isBefore) returnToPoll(work);
+  if (work.state.config.isEmbedded === true) handOver(work);
+  else if (!isBefore) returnToPoll(work);
   else if (outcome === 'committed') beginProcessing(work);
   else {
     // Another member may now receive these records, so processing them without a commit would duplicate the work.

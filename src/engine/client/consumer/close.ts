@@ -22,6 +22,7 @@ export function beginClose(work: Work): void {
   rewindTo(work, application.records.slice(application.next));
   const commits =
     isMember(work) &&
+    config.isEmbedded !== true &&
     config.commit !== 'beforeProcessing' &&
     (config.commit !== undefined || work.state.group.settings.autoCommitIntervalMs !== null);
   changeApplication(work, {

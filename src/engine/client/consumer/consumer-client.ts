@@ -48,19 +48,19 @@ const OWNER = 'consumer';
  */
 export const consumerClient: Machine<ProcessStart<ConsumerConfig>, ConsumerState, Input, Effect> = {
   init(start, context) {
-    const work: Work = { state: initialState(start.config), scope: { context, effects: [] } };
-    runOnce(work);
+    const work: Work = { state: newConsumer(start.config), scope: { context, effects: [] } };
+    runConsumer(work);
     return { state: work.state, effects: work.scope.effects };
   },
 
   step(state, input, context) {
     const work: Work = { state: copyConsumer(state), scope: { context, effects: [] } };
-    onInput(work, input);
+    onConsumerInput(work, input);
     return { state: work.state, effects: work.scope.effects };
   },
 };
 
-function initialState(config: ConsumerConfig): ConsumerState {
+export function newConsumer(config: ConsumerConfig): ConsumerState {
   const allowAutoTopicCreation = flagConfig('consumer', 'allow.auto.create.topics', config.configs);
   return {
     config,
@@ -83,22 +83,22 @@ function initialState(config: ConsumerConfig): ConsumerState {
   };
 }
 
-function onInput(work: Work, input: Input): void {
+export function onConsumerInput(work: Work, input: Input): void {
   switch (input.type) {
     case 'signal':
       beginClose(work);
-      return runOnce(work);
+      return runConsumer(work);
     case 'command':
       applyCommand(work, input.command);
-      return runOnce(work);
+      return runConsumer(work);
     case 'timer':
       if (input.name !== 'poll') applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
-      return runOnce(work);
+      return runConsumer(work);
     case 'connected':
     case 'received':
     case 'closed':
       applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
-      return runOnce(work);
+      return runConsumer(work);
     case 'accepted':
     case 'diskDone':
       return;
@@ -111,7 +111,7 @@ function onInput(work: Work, input: Input): void {
  * Does all work that is currently possible. Heartbeats always run, and the rest only while the application is in
  * poll().
  */
-function runOnce(work: Work): void {
+export function runConsumer(work: Work): void {
   keepMetadataFresh(work);
   if (isMember(work)) runHeartbeats(work);
   if (isClosing(work)) advanceClose(work);

@@ -60,7 +60,8 @@ export function takeRecords(
   limit: number,
 ): PolledRecord[] {
   const { topic, partition, position: baseOffset } = part;
-  const records = work.state.config.console === undefined ? null : [];
+  const { console, isEmbedded = false } = work.state.config;
+  const records: ConsumedRecord[] | null = console !== undefined || isEmbedded ? [] : null;
   const read = readBatches(part, fetched, {
     codecs: work.scope.context.codecs,
     isolation: work.state.settings.isolation,
@@ -87,13 +88,17 @@ export function takeRecords(
       highWatermark: part.highWatermark,
       values: read.values,
       isolation: work.state.settings.isolation,
-      ...(records === null ? {} : { records }),
+      ...(records === null || isEmbedded ? {} : { records }),
       ...(work.state.group === null ? {} : { ranges: read.ranges }),
     },
   });
   return limit === Infinity
     ? []
-    : read.values.map((value, i) => ({ topic, partition, offset: read.offsets[i] ?? 0, value }));
+    : read.values.map((value, i) => {
+        const record = { topic, partition, offset: read.offsets[i] ?? 0, value };
+        const complete = isEmbedded ? records?.[i] : undefined;
+        return complete === undefined ? record : { ...record, complete };
+      });
 }
 
 interface Reading {

@@ -27,35 +27,35 @@ type Effect = SystemEffect<WireMessage, ClientTrace>;
 export const producerClient: Machine<ProcessStart<ProducerConfig>, ProducerState, Input, Effect> = {
   init(start, context) {
     const work: Work = { state: newProducer(start, context.nowUs), scope: { context, effects: [] } };
-    run(work);
+    runProducer(work);
     return { state: work.state, effects: work.scope.effects };
   },
 
   step(state, input, context) {
     const work: Work = { state: copyProducer(state), scope: { context, effects: [] } };
-    onInput(work, input);
+    onProducerInput(work, input);
     return { state: work.state, effects: work.scope.effects };
   },
 };
 
-function onInput(work: Work, input: Input): void {
+export function onProducerInput(work: Work, input: Input): void {
   switch (input.type) {
     case 'signal':
       terminate(work);
-      return run(work);
+      return runProducer(work);
     case 'command':
       if (input.command.type === 'alterProducer') alter(work, input.command);
       else call(work, input.command);
-      return run(work);
+      return runProducer(work);
     case 'timer':
       if (input.name !== 'sender')
         applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
-      return run(work);
+      return runProducer(work);
     case 'connected':
     case 'received':
     case 'closed':
       applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
-      return run(work);
+      return runProducer(work);
     case 'accepted':
     case 'diskDone':
       return;
@@ -65,17 +65,17 @@ function onInput(work: Work, input: Input): void {
 }
 
 /** Runs one Sender iteration. If that finishes closing the producer, it exits or starts the replacement. */
-function run(work: Work): void {
+export function runProducer(work: Work): void {
   const manager = work.state.transactionManager;
   if (manager?.transactionalId !== null && manager?.state === 'UNINITIALIZED') initTransactions(work);
   runSender(work);
-  if (mayResumeCalls(work)) return run(work);
+  if (mayResumeCalls(work)) return runProducer(work);
   if (work.state.successor === null || !hasSentAll(work)) return;
-  if (abortOpenTransaction(work)) return run(work);
+  if (abortOpenTransaction(work)) return runProducer(work);
   if (work.state.successor === 'nobody') {
     work.scope.effects.push({ type: 'exit', code: 143, reason: 'SIGTERM' });
     return;
   }
   replaceProducer(work, work.state.successor);
-  run(work);
+  runProducer(work);
 }

@@ -9,6 +9,7 @@ import type { WireMessage } from '../../protocol/wire.ts';
 import { lift, type ProcessCommandInput, type Programs } from '../process-kinds.ts';
 import type { ExternalCommand } from '../../client/external/external-client.ts';
 import { trackedExternalClient } from '../../client/external/tracked-client.ts';
+import { processorClient } from '../../client/processor/processor-client.ts';
 
 type Input = SystemInput<WireMessage, ProcessCommandInput>;
 
@@ -19,6 +20,8 @@ export const CLIENT_PROGRAMS: Programs = {
       return lift('producer', producerClient.init({ ...start, config: spec.config }, context));
     if (spec.kind === 'consumer')
       return lift('consumer', consumerClient.init({ ...start, config: spec.config }, context));
+    if (spec.kind === 'processor')
+      return lift('processor', processorClient.init({ ...start, config: spec.config }, context));
     if (spec.kind === 'external')
       return lift('external', trackedExternalClient.init({ ...start, config: spec.config }, context));
     assert(spec.kind === 'admin', 'a client on this machine');
@@ -29,6 +32,8 @@ export const CLIENT_PROGRAMS: Programs = {
       return lift('producer', producerClient.step(process.state, producerInput(input), context));
     if (process.kind === 'consumer')
       return lift('consumer', consumerClient.step(process.state, consumerInput(input), context));
+    if (process.kind === 'processor')
+      return lift('processor', processorClient.step(process.state, consumerInput(input), context));
     if (process.kind === 'external')
       return lift('external', trackedExternalClient.step(process.state, externalInput(input), context));
     assert(process.kind === 'admin', 'a client on this machine');

@@ -1,4 +1,5 @@
 import type { InstantUs, LeaderEpoch, Offset, PartitionId } from '../../../kernel/units.ts';
+import type { ConsumedRecord } from '../../trace.ts';
 
 /** The next position to read in a partition. */
 export interface PartitionPosition {
@@ -70,6 +71,8 @@ export interface PolledRecord {
   readonly partition: PartitionId;
   readonly offset: Offset;
   readonly value: string;
+  /** The key, headers and nullable value, which only an embedded consumer keeps. */
+  readonly complete?: ConsumedRecord;
 }
 
 export const NEW_APPLICATION: Application = {

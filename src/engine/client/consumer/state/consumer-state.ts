@@ -38,6 +38,8 @@ export interface ConsumerConfig {
   /** When the application calls `commitSync` for each poll. By default `enable.auto.commit` applies. */
   readonly commit?: 'beforeProcessing' | 'afterProcessing';
   readonly console?: ConsoleConfig;
+  /** Set inside a processor, which takes over once the records of a poll are processed, and decides what to commit. */
+  readonly isEmbedded?: true;
 }
 
 /** Makes the application a console consumer, whose trace contains each complete record so that it can be printed. */

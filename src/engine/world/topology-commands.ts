@@ -1,0 +1,41 @@
+import {
+  BROKER_ID,
+  CLIENT as client,
+  CONSUMER_SPEC,
+  NEW_CLIENT as name,
+  PROCESSOR_SPEC,
+  PRODUCER_SPEC,
+} from './command-fields.ts';
+import { field } from './fields.ts';
+
+const { described, optional, text } = field;
+
+/** The part of `COMMANDS` that adds and removes machines. */
+export const TOPOLOGY_COMMANDS = {
+  addBroker: {
+    target: 'topology',
+    summary: 'Adds a broker and starts it.',
+    fields: { brokerId: BROKER_ID, rack: described(optional(text(1, 60)), 'The value of `broker.rack`.') },
+  },
+  addProducer: {
+    target: 'topology',
+    summary: 'Adds a producer on a machine of its own.',
+    fields: { name, config: described(PRODUCER_SPEC, "The producer's configs and workload.") },
+  },
+  addConsumer: {
+    target: 'topology',
+    summary: 'Adds a consumer on a machine of its own.',
+    fields: { name, config: described(CONSUMER_SPEC, "The consumer's configs and the behaviour of its application.") },
+  },
+  addProcessor: {
+    target: 'topology',
+    summary:
+      'Adds an application that reads one topic and writes another. The commands for consumers also apply to it.',
+    fields: { name, config: described(PROCESSOR_SPEC, "The processor's topics, configs and behaviour.") },
+  },
+  removeClient: {
+    target: 'topology',
+    summary: 'Closes a producer, consumer or processor and removes its machine. An unresponsive client is killed.',
+    fields: { client },
+  },
+} as const;

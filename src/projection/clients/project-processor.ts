@@ -1,0 +1,32 @@
+import {
+  isTransactional,
+  NO_BATCH,
+  offsetsToCommit,
+  writtenCount,
+} from '../../engine/client/processor/processor-state.ts';
+import { programOf, type Runner } from '../../engine/machine/runner.ts';
+import type { ConsumerView } from '../machines-view.ts';
+
+/** Returns what a processor adds to the view of its consumer, and nothing for any other machine. */
+export function processorOf(runner: Runner): Pick<ConsumerView, 'processor'> {
+  const program = programOf(runner);
+  if (program.kind !== 'processor') return {};
+  const process = runner.state.process.state;
+  const state = process?.kind === 'processor' ? process.state : null;
+  const batch = state?.batch ?? NO_BATCH;
+  return {
+    processor: {
+      spec: program.config.spec,
+      outputTopic: program.config.spec.outputTopic,
+      isTransactional: isTransactional(program.config),
+      step: state?.step ?? 'starting',
+      readValues: batch.records.map(({ value }) => value),
+      writtenCount: state === null ? 0 : writtenCount(state),
+      commitOffsets: offsetsToCommit(batch).map(({ topic, partition, offset }) => ({
+        key: `${topic}-${partition}`,
+        offset,
+      })),
+      error: state?.error ?? null,
+    },
+  };
+}
