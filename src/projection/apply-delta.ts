@@ -23,6 +23,8 @@ export function applyDelta(view: View, delta: ViewDelta): View {
     processing: applyRows(view.processing, delta.processing, ROW_KEYS.groups),
     admins: applySection(view.admins, delta.admins),
     links: applySection(view.links, delta.links),
+    pendingFaults: applySection(view.pendingFaults, delta.pendingFaults),
+    lostAcknowledgment: applySection(view.lostAcknowledgment, delta.lostAcknowledgment),
     messages: applyRows(view.messages, delta.messages, ROW_KEYS.messages),
     unseenMessageCount: delta.unseenMessageCount ?? view.unseenMessageCount,
     events: applyListDelta(view.events, delta.events),

@@ -13,6 +13,8 @@ export function diffViews(previous: View, next: View): ViewDelta {
     ...diffSection('topics', previous, next),
     ...diffSection('admins', previous, next),
     ...diffSection('links', previous, next),
+    ...diffSection('pendingFaults', previous, next),
+    ...diffSection('lostAcknowledgment', previous, next),
     ...diffSection('unseenMessageCount', previous, next),
     ...diffSection('invariants', previous, next),
     ...diffSection('lostRecordCount', previous, next),

@@ -59,6 +59,8 @@ const EVENT_CLASSES: Readonly<Record<DisplayEvent['type'], EventClass>> = {
   LinksHealed: ['network', 'headline', 6, 'stop', 'repair'],
   LinkChanged: ['network', 'line', 6, 'stop', 'fault', 'filler', 'noFlowMarker'],
   ConnectionClosed: ['network', 'quiet', 0],
+  FaultInjected: ['network', 'headline', 6, 'stop', 'fault', 'noFlowMarker'],
+  FaultTriggered: ['network', 'headline', 6, 'stop', 'fault'],
   DiskFailed: ['disks', 'line', 0, 'stop'],
   DiskFilled: ['disks', 'headline', 6, 'stop', 'fault'],
   DiskFreed: ['disks', 'headline', 6, 'stop', 'repair'],

@@ -1,10 +1,11 @@
 import type { ConsumerSettings } from '../engine/client/consumer/state/consumer-settings.ts';
 import type { MemberState } from '../engine/client/consumer/state/group-member.ts';
 import type { TransactionManagerState } from '../engine/client/producer/transaction-manager.ts';
-import type { BrokerId, HostName, LeaderEpoch, Offset } from '../engine/kernel/units.ts';
+import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../engine/kernel/units.ts';
 import type { PartitionKey, ProcessView } from './view.ts';
 import type { ProcessorStep } from '../engine/client/trace.ts';
 import type { ProcessorSpec } from '../engine/client/processor/processor-state.ts';
+import type { RequestFault } from '../engine/machine/request-fault.ts';
 
 /** A producer as the page sees it. */
 export interface ProducerView {
@@ -155,4 +156,21 @@ export interface ExternalClientView {
 export interface TopicTraffic {
   readonly count: number;
   readonly topic: string;
+}
+
+/** An injected fault that waits for `count` more messages. `clientId` is the name of the client's machine. */
+export interface PendingFaultView extends Pick<RequestFault, 'api' | 'action' | 'count'> {
+  readonly clientId: HostName;
+  readonly topic?: string;
+}
+
+/** A stored batch whose acknowledgment an injected fault has dropped. */
+export interface LostAcknowledgmentView {
+  readonly client: HostName;
+  readonly key: PartitionKey;
+  readonly offset: Offset;
+  readonly recordCount: number;
+  readonly atUs: InstantUs;
+  /** The acknowledgment of the retry. It has the same offset if the broker recognized the duplicate. */
+  readonly retry: { readonly offset: Offset; readonly atUs: InstantUs } | null;
 }

@@ -1,4 +1,5 @@
 import type { TraceEvent } from './view.ts';
+import { FAULT_ACTIONS } from '../engine/machine/request-fault.ts';
 
 type Fields<Event> = Omit<Event, 'type'>;
 type Literal<T> = string extends T ? never : Extract<T, string>;
@@ -32,6 +33,7 @@ const transaction = {
   producerEpoch: 'number',
   partitions: 'texts',
 } as const;
+const fault = { api: 'text', action: FAULT_ACTIONS, delayMs: 'number', error: 'text' } as const;
 const commitTimes = ['auto', 'beforeProcessing', 'afterProcessing'] as const;
 const byMember = { client: 'text', group: 'text', memberId: 'text', generation: 'number' } as const;
 
@@ -54,6 +56,8 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   LinkHealed: { to: 'text' },
   LinkChanged: { to: 'text' },
   ConnectionClosed: { peer: 'text', reason: ['closed', 'reset', 'refused', 'timeout'] },
+  FaultInjected: { ...fault, forTopic: 'text', count: 'number' },
+  FaultTriggered: { ...fault, peer: 'text', acknowledged: 'structure' },
   DiskFailed: { path: 'text', error: ['EIO', 'ENOSPC'] },
   DiskFilled: { freeBytes: 'number' },
   DiskFreed: {},

@@ -5,7 +5,13 @@ import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../engi
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import type { DiskCounters, MachineTrace } from '../engine/machine/contract.ts';
 import type { ProcessTrace } from '../engine/machine/process-kinds.ts';
-import type { ConsumerView, ExternalClientView, ProducerView } from './machines-view.ts';
+import type {
+  ConsumerView,
+  ExternalClientView,
+  LostAcknowledgmentView,
+  PendingFaultView,
+  ProducerView,
+} from './machines-view.ts';
 import type { GroupView } from './groups-view.ts';
 import type { Patch } from './patch.ts';
 import type { ClusterImage, TopicImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
@@ -42,6 +48,8 @@ export interface View {
   readonly admins: readonly AdminView[];
   /** Links that are cut or slowed. All others follow the timing profile. */
   readonly links: readonly LinkView[];
+  readonly pendingFaults: readonly PendingFaultView[];
+  readonly lostAcknowledgment: LostAcknowledgmentView | null;
   /**
    * Up to 500 in-flight messages, plus all those of admin clients. With the `ofAdmins` watch it has only the latter.
    * The rest are counted in `unseenMessageCount`.
@@ -415,6 +423,8 @@ export interface ViewDelta {
   readonly processing?: RowsDelta<GroupProcessingView>;
   readonly admins?: readonly AdminView[];
   readonly links?: readonly LinkView[];
+  readonly pendingFaults?: readonly PendingFaultView[];
+  readonly lostAcknowledgment?: LostAcknowledgmentView | null;
   readonly messages?: RowsDelta<MessageView>;
   readonly unseenMessageCount?: number;
   readonly events?: ListDelta<EventView>;
@@ -463,6 +473,8 @@ export const EMPTY_VIEW: View = {
   processing: [],
   admins: [],
   links: [],
+  pendingFaults: [],
+  lostAcknowledgment: null,
   messages: [],
   unseenMessageCount: 0,
   events: [],

@@ -15,6 +15,7 @@ import { isNotable } from '../projection/event-classes.ts';
 import { CommitHistory } from '../projection/commit-history.ts';
 import type { Command } from '../engine/world/command.ts';
 import { ProcessingHistory } from '../projection/processing/processing-history.ts';
+import { LostAcknowledgments } from '../projection/clients/lost-acknowledgments.ts';
 
 const CHECKPOINT_INTERVAL_MS = 5000;
 const SEQUENCE_SPAN = 4294967296;
@@ -60,6 +61,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
     onTrace: (record) => {
       log.push(record);
       commits.traced(record, player.world);
+      lostAcknowledgments.traced(record, player.world);
       processing.traced(record, player.world);
       if (isNotable(record) && once.isFirstReport(record.event))
         events = appendToEventLog(events, record, player.world.commands);
@@ -71,6 +73,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
     },
   });
   const commits = new CommitHistory(player.world);
+  const lostAcknowledgments = new LostAcknowledgments(player.world);
   const processing = new ProcessingHistory(player.world);
   const line = new BranchHistory(player.world);
   const view = (): View =>
@@ -79,6 +82,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
       checkerState: player.checker.checkerState,
       events,
       commits: commits.before(Infinity),
+      lostAcknowledgment: lostAcknowledgments.before(Infinity),
       processing: processing.before(Infinity),
     });
   const ask = (question: WhyQuestion): WhyAnswer => {

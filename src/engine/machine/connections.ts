@@ -5,6 +5,7 @@ import type { WireMessage } from '../protocol/wire.ts';
 import { EVENT_CLASS, type Packet } from './contract.ts';
 import { nextSequence, type Draft } from './draft.ts';
 import { newSocket, removeSocket, sendOnSocket, socketOfConnection } from './network.ts';
+import { interceptRequest } from './intercept.ts';
 
 const NO_SOCKET = -1;
 
@@ -69,6 +70,8 @@ export function sendOnConnection(draft: Draft, connection: ConnectionId, message
   const socket = socketOfConnection(draft, connection);
   if (socket === undefined) return;
   assert(socket.status === 'open', 'to send on a connection only once it is connected');
+  if (draft.state.requestFaults !== null && message.kind === 'request' && interceptRequest(draft, socket, message))
+    return;
   sendOnSocket(draft, socket, { kind: 'data', message });
 }
 

@@ -6,6 +6,7 @@ import type { CloseReason, DiskError, FlippedBit, SystemInput } from '../kernel/
 import type { ConnectionId, EpochMs, HostName, InstantUs, MachineRank } from '../kernel/units.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import type { ProcessCommandInput, ProcessSpec, ProcessState, ProcessTrace } from './process-kinds.ts';
+import type { RequestFault, RequestFaults, RequestFaultTrace } from './request-fault.ts';
 
 /** One segment of a TCP-like connection between two machines. Socket ids are per machine and never reused. */
 export interface Packet {
@@ -287,6 +288,8 @@ export interface MachineState {
   readonly connections: PersistentMap<number>;
   readonly nextSocket: number;
   readonly links: PersistentArray<LinkState | null>;
+  /** This is null while no injected fault is pending or in effect. */
+  readonly requestFaults: RequestFaults | null;
   readonly disk: DiskState;
   readonly draws: PersistentMap<number>;
   /** The packets that arrived while the machine was powered off. Their retransmissions get a reset once it is back. */
@@ -330,6 +333,8 @@ export type MachineInput =
   | { readonly type: 'writtenBack'; readonly boot: number }
   | { readonly type: 'processReady'; readonly incarnation: number }
   | { readonly type: 'processRestart'; readonly incarnation: number }
+  | { readonly type: 'delayedPacket'; readonly packet: Packet }
+  | { readonly type: 'connectionDropped'; readonly socket: Socket; readonly incarnation: number }
   | { readonly type: 'tcpTimeout'; readonly peer: MachineRank };
 
 export type MachineCommand =
@@ -350,6 +355,7 @@ export type MachineCommand =
       readonly settings: LinkSettings | null;
     }
   | DiskCommand
+  | { readonly type: 'injectFault'; readonly fault: RequestFault }
   /** Installs the program that the machine runs from its next start. */
   | { readonly type: 'install'; readonly program: ProcessSpec }
   /** Sends SIGTERM and restarts the process once it exits. It does nothing if the process is not running. */
@@ -397,6 +403,7 @@ export interface TraceRecord {
 
 /** The trace events of the operating system and the network. */
 export type MachineTrace =
+  | RequestFaultTrace
   | { readonly type: 'ProcessStarting'; readonly incarnation: number }
   | { readonly type: 'ProcessStarted'; readonly incarnation: number }
   | { readonly type: 'ProcessKilled' }

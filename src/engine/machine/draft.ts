@@ -92,6 +92,7 @@ export function copyState(state: MachineState): DraftState {
     connections: state.connections,
     nextSocket: state.nextSocket,
     links: state.links,
+    requestFaults: state.requestFaults,
     disk: state.disk,
     draws: state.draws,
     unanswered: state.unanswered,

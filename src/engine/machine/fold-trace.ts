@@ -60,6 +60,8 @@ export function foldInput(draft: Draft, input: MachineInput): void {
     case 'writtenBack':
     case 'processReady':
     case 'processRestart':
+    case 'delayedPacket':
+    case 'connectionDropped':
     case 'tcpTimeout':
       return;
   }

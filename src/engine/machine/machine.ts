@@ -28,8 +28,9 @@ import {
   stoppedSlot,
   terminateProcess,
 } from './process-slot.ts';
-import { onPacket } from './sockets.ts';
+import { onConnectionDropped, onDelayedPacket, onPacket } from './sockets.ts';
 import { holdTimer, isDue, rearm, takeTimer, type TimerInput } from './timers.ts';
+import { injectFault } from './intercept.ts';
 
 /** Creates a powered-off machine with these files on its disk. */
 export function newMachine(files: FileTree = emptyTree()): MachineState {
@@ -42,6 +43,7 @@ export function newMachine(files: FileTree = emptyTree()): MachineState {
     connections: emptyMap(),
     nextSocket: 1,
     links: emptyArray(),
+    requestFaults: null,
     disk: emptyDisk(files),
     draws: emptyMap(),
     unanswered: [],
@@ -104,6 +106,10 @@ function onInput(draft: Draft, input: MachineInput): void {
       return onProcessReady(draft, input.incarnation);
     case 'processRestart':
       return restartProcess(draft, input.incarnation);
+    case 'delayedPacket':
+      return onDelayedPacket(draft, input.packet);
+    case 'connectionDropped':
+      return onConnectionDropped(draft, input.socket, input.incarnation);
     case 'tcpTimeout':
       return onTcpTimeout(draft, input.peer);
     default:
@@ -166,6 +172,8 @@ function onCommand(draft: Draft, command: MachineCommand): void {
     case 'slowDisk':
     case 'corruptPage':
       return onDiskCommand(draft, command);
+    case 'injectFault':
+      return injectFault(draft, command.fault);
     case 'restart':
       return restartGracefully(draft);
     case 'install':
@@ -195,6 +203,7 @@ function start(draft: Draft): void {
 /** Retires the machine. A paused process cannot handle SIGTERM, so it is killed. */
 function retire(draft: Draft): void {
   draft.state.isRetired = true;
+  if (draft.state.requestFaults !== null) draft.state.requestFaults = { ...draft.state.requestFaults, pending: [] };
   if (draft.state.process.status === 'paused') killProcess(draft);
   else terminateProcess(draft);
   if (draft.state.power === 'off') trace(draft, { type: 'MachineRetired' });

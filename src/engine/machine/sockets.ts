@@ -15,11 +15,30 @@ import {
   traceClosed,
 } from './network.ts';
 import { deliver } from './process-slot.ts';
+import { interceptPacket } from './intercept.ts';
 
 export function onPacket(draft: Draft, packet: Packet): void {
   if (packet.kind === 'syn') return onSyn(draft, packet);
   const socket = socketById(draft, packet.toSocket);
   if (socket === undefined || !belongsTo(packet, socket)) return sendReset(draft, packet);
+  if (draft.state.requestFaults === null || !interceptPacket(draft, socket, packet)) receive(draft, socket, packet);
+}
+
+/** Receives a packet that an injected fault has delayed, unless its socket has closed. */
+export function onDelayedPacket(draft: Draft, packet: Packet): void {
+  const socket = socketById(draft, packet.toSocket);
+  if (socket !== undefined) receive(draft, socket, packet);
+}
+
+/** Notifies the process that an injected fault has closed one of its connections. */
+export function onConnectionDropped(draft: Draft, { peer, owner, connection }: Socket, incarnation: number): void {
+  if (incarnation !== draft.state.process.incarnation) return;
+  traceClosed(draft, peer, 'reset');
+  deliver(draft, { type: 'closed', owner, connection, reason: 'reset' });
+}
+
+function receive(draft: Draft, socket: Socket, packet: Packet): void {
+  assert(packet.kind !== 'syn', 'a SYN to have no socket');
   switch (packet.kind) {
     case 'synAck':
       putSocket(draft, assignFields(copySocket(socket), { peerSocket: packet.fromSocket, status: 'open' }));

@@ -4,6 +4,7 @@ import { type PersistentMap, mapGet, mapSet, mapDelete, mapValues } from '../ker
 import type { SystemEffect, SystemInput } from '../kernel/system.ts';
 import type { ResponseBodies, ApiName } from '../protocol/generated/apis.ts';
 import { makeResponse } from '../protocol/frames.ts';
+import { errorResponseTo } from '../protocol/error-responses.ts';
 
 /** An accepted connection. It is muted while a request is handled, so later requests wait and responses stay in order. */
 export interface AcceptedConnection {
@@ -72,7 +73,7 @@ export function createSocketServer<Work extends ServerWork>(host: SocketServerHo
     const first = waiting[0];
     if (first === undefined) return put(work, accepted, null, waiting);
     put(work, accepted, first, waiting.slice(1));
-    host.route(work, accepted, first);
+    route(work, accepted, first);
   }
 
   function onMessage(work: Work, connection: ConnectionId, message: WireMessage): void {
@@ -81,7 +82,25 @@ export function createSocketServer<Work extends ServerWork>(host: SocketServerHo
     if (accepted.current !== null || !host.servesRequests(work))
       return put(work, accepted, accepted.current, [...accepted.waiting, message]);
     put(work, accepted, message, accepted.waiting);
-    host.route(work, accepted, message);
+    route(work, accepted, message);
+  }
+
+  function route(work: Work, accepted: AcceptedConnection, frame: RequestFrame): void {
+    if (frame.injectedError === undefined) return host.route(work, accepted, frame);
+    const body = errorResponseTo<ApiName>(frame, frame.injectedError);
+    // Kafka reports an error to a producer with acks=0 by closing the connection.
+    if (body === null) close(work, accepted.connection);
+    else respond(work, accepted.connection, body);
+  }
+
+  function respond(work: Work, requestId: number, body: ResponseBodies[ApiName]): void {
+    const accepted = find(work, requestId);
+    if (accepted === undefined || accepted.current === null) return;
+    const { api, version, correlationId } = accepted.current;
+    // The cast is safe because a component responds with the body for the request's API.
+    const message = makeResponse<ApiName>({ api, version, correlationId }, body) as WireMessage;
+    work.scope.effects.push({ type: 'send', connection: accepted.connection, message });
+    beginNext(work, accepted);
   }
 
   function close(work: Work, connection: ConnectionId): void {
@@ -100,15 +119,7 @@ export function createSocketServer<Work extends ServerWork>(host: SocketServerHo
     serveWaitingRequests(work) {
       for (const accepted of mapValues(work.state.connections)) beginNext(work, accepted);
     },
-    respond(work, requestId, body) {
-      const accepted = find(work, requestId);
-      if (accepted === undefined || accepted.current === null) return;
-      const { api, version, correlationId } = accepted.current;
-      // The cast is safe because a component responds with the body for the request's API.
-      const message = makeResponse<ApiName>({ api, version, correlationId }, body) as WireMessage;
-      work.scope.effects.push({ type: 'send', connection: accepted.connection, message });
-      beginNext(work, accepted);
-    },
+    respond,
     finishRequest(work, requestId) {
       const accepted = find(work, requestId);
       if (accepted !== undefined) beginNext(work, accepted);

@@ -133,3 +133,7 @@ export function errorName(code: number): ErrorName {
 export function isRetriable(name: ErrorName): boolean {
   return TABLE[name][1];
 }
+
+export function isErrorName(name: string): name is ErrorName {
+  return Object.hasOwn(TABLE, name);
+}

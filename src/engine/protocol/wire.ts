@@ -1,5 +1,6 @@
 import type { ApiName, RequestBodies, ResponseBodies } from './generated/apis.ts';
 import type { ZooKeeperMessage } from './zookeeper-messages.ts';
+import type { ErrorName } from './errors.ts';
 
 /** A Kafka request on a connection. `sizeBytes` is the encoded size with its int32 prefix and header. */
 export type RequestFrame = { [Api in ApiName]: RequestFrameOf<Api> }[ApiName];
@@ -11,6 +12,8 @@ export interface RequestFrameOf<Api extends ApiName> {
   readonly clientId: string;
   readonly body: RequestBodies[Api];
   readonly sizeBytes: number;
+  /** Makes the server fail the request without handling it. It is set by `injectFault` and is not part of the bytes. */
+  readonly injectedError?: ErrorName;
 }
 
 /** A Kafka response. Responses arrive in request order on each connection. */

@@ -20,6 +20,7 @@ import {
 } from './command-fields.ts';
 import { LIMITS } from '../kernel/limits.ts';
 import { TOPOLOGY_COMMANDS } from './topology-commands.ts';
+import { INJECT_FAULT } from './inject-fault-spec.ts';
 
 const { described, text, integer, number, boolean, bytes, choice, numberOr, list, table, nullable, optional, object } =
   field;
@@ -57,7 +58,8 @@ const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
     : null;
 
 /** What a command acts on. `commands.ts` checks and delivers commands by their target. */
-type Target = 'site' | 'process' | 'disk' | 'link' | 'topology' | 'admin' | 'producer' | 'consumer' | 'external';
+type Target =
+  'site' | 'process' | 'disk' | 'link' | 'request' | 'topology' | 'admin' | 'producer' | 'consumer' | 'external';
 
 export interface CommandSpec {
   readonly target: Target;
@@ -162,6 +164,7 @@ export const COMMANDS = {
       bytesPerSecond: described(optional(integer(1)), 'The bandwidth. By default it is unchanged.'),
     },
   },
+  injectFault: INJECT_FAULT,
   ...TOPOLOGY_COMMANDS,
   createTopic: {
     target: 'admin',

@@ -23,6 +23,7 @@ import { commandSequence, runnerOf, type IssuedCommand, type World } from './wor
 import { brokerHost, controllerHost } from '../metadata/hosts.ts';
 import { checkExternalCommand, isExternal, externalInputOf } from './external-commands.ts';
 import { addsClient } from './client-kinds.ts';
+import { resolveFault } from './request-commands.ts';
 
 /** Returns why a command cannot be applied now, as a sentence, or null if it can. */
 export function checkCommand(world: World, command: Command): string | null {
@@ -35,6 +36,10 @@ export function checkCommand(world: World, command: Command): string | null {
   if (hasTarget(command, 'producer')) return checkProducerCommand(world, command);
   if (hasTarget(command, 'consumer')) return checkConsumerCommand(world, command);
   if (hasTarget(command, 'topology')) return checkTopologyCommand(world, command);
+  if (hasTarget(command, 'request')) {
+    const resolved = resolveFault(world, command);
+    return typeof resolved === 'string' ? resolved : null;
+  }
   const isAboutConfigs = command.type === 'alterConfig' || command.type === 'describeConfigs';
   return isAboutConfigs && (command.topic === undefined) === (command.broker === undefined)
     ? 'Specify either a topic or a broker.'
@@ -199,6 +204,12 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
       for (const [from, to] of directions(world, command))
         add(from, { type: 'setLink', to, cut: null, settings: linkSettings(world, command, { from, to }) });
       break;
+    case 'injectFault': {
+      const resolved = resolveFault(world, command);
+      // A command that another engine version stored may no longer apply.
+      if (typeof resolved !== 'string') add(resolved.rank, { type: 'injectFault', fault: resolved.fault });
+      break;
+    }
     case 'addBroker':
     case 'addExternalClient':
       break;

@@ -46,6 +46,7 @@ export interface ProjectionInput {
   /** Without it, a partition that has no leader gets the highest high watermark of its replicas. */
   readonly commits?: CommitLookup;
   readonly processing?: View['processing'];
+  readonly lostAcknowledgment?: View['lostAcknowledgment'];
 }
 
 /**
@@ -90,6 +91,8 @@ export function projectView(input: ProjectionInput): View {
     processing: input.processing ?? [],
     admins: world.runners.flatMap(adminOf),
     links,
+    pendingFaults: world.runners.flatMap(pendingFaultsOf),
+    lostAcknowledgment: input.lostAcknowledgment ?? null,
     ...messagesOf(world),
     events: input.events,
     invariants: invariantsOf(input.checkerState, world.scenario.cluster.mode),
@@ -193,6 +196,16 @@ function sessionOf(state: KafkaServerState | null): BrokerView['session'] {
   if (state === null || status === 'closed') return 'none';
   if (status === 'connected' || status === 'closing') return 'connected';
   return /^0+$/.test(state.session.sessionId) && state.registeredSessionId !== null ? 'expired' : 'connecting';
+}
+
+function pendingFaultsOf({ state, environment }: Runner): View['pendingFaults'] {
+  return (state.requestFaults?.pending ?? []).map(({ api, action, count, topic }) => ({
+    api,
+    action,
+    count,
+    clientId: environment.spec.host,
+    ...(topic === null ? {} : { topic: topic.name }),
+  }));
 }
 
 function adminOf(runner: Runner): AdminView[] {

@@ -36,6 +36,14 @@ export function markerOf(
     : { shape: marker.shape, tone: marker.tone, weight: marker.weight, label: marker.words[language] };
 }
 
+const REQUEST_FAULTS = {
+  dropRequest: { en: 'Request lost', ko: '요청 유실' },
+  dropResponse: { en: 'Response lost', ko: '응답 유실' },
+  delayRequest: { en: 'Request delayed', ko: '요청 지연' },
+  delayResponse: { en: 'Response delayed', ko: '응답 지연' },
+  error: { en: 'Request failed', ko: '요청 실패' },
+} as const;
+
 interface MarkerSpec {
   readonly shape: MarkerShape;
   readonly tone: MarkerTone;
@@ -69,6 +77,12 @@ function markerSpec(event: DisplayEvent, who: MachineName): MarkerSpec | null {
         weight: 7,
         words: { en: `${who.en} reconnected`, ko: `${who.ko} 연결 복구` },
       };
+    case 'FaultTriggered':
+      return faultMarker(
+        event.action === 'dropResponse' && event.acknowledged.length > 0
+          ? { en: 'Acknowledgment lost', ko: 'ack 유실' }
+          : REQUEST_FAULTS[event.action],
+      );
     case 'DiskFilled':
       return faultMarker({ en: `${who.en} disk full`, ko: `${who.ko} 디스크 가득` });
     case 'DiskBroken':

@@ -20,6 +20,7 @@ import {
 } from './format.ts';
 import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { quorumInEnglish } from './quorum-en.ts';
+import { faultsInEnglish } from './faults-en.ts';
 
 function Machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -267,6 +268,7 @@ export const english = (servers: Servers): Templates => ({
   ZooKeeperSessionClosed: (event) =>
     say`${registeredBroker(event) === null ? 'A ZooKeeper session' : `The ZooKeeper session of broker ${registeredBroker(event)}`} ${event.expired ? span('out', 'expired') : 'was closed'}${event.ephemerals.length === 0 ? '' : `; ephemeral znodes deleted: ${event.ephemerals.join(', ')}`}.`,
 
+  ...faultsInEnglish((host) => machine(servers, host)),
   ...producersInEnglish,
   ...consumersInEnglish,
   ...membersInEnglish(servers),

@@ -20,6 +20,7 @@ import {
 } from './format.ts';
 import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { quorumInKorean } from './quorum-ko.ts';
+import { faultsInKorean } from './faults-ko.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -272,6 +273,7 @@ export const korean = (servers: Servers): Templates => ({
   ZooKeeperSessionClosed: (event) =>
     koreanSentence`${registeredBroker(event) === null ? '' : `브로커 ${registeredBroker(event)}의 `}주키퍼 세션이 ${event.expired ? span('out', '만료되었습니다') : '닫혔습니다'}.${event.ephemerals.length === 0 ? '' : ` 함께 사라진 노드: ${event.ephemerals.join(', ')}.`}`,
 
+  ...faultsInKorean((host) => machine(servers, host)),
   ...producersInKorean,
   ...consumersInKorean,
   ...membersInKorean(servers),

@@ -4,10 +4,9 @@ import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import type { HostName, Offset } from '../../engine/kernel/units.ts';
 import { segmentList } from '../../engine/log/log-state.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
+import { brokerInProcess, consumerInProcess } from '../../engine/machine/process-kinds.ts';
 import type { Partition } from '../../engine/broker/partition/partition.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { consumerOf } from '../clients/project-machines.ts';
 import { leaderOf, leadersOf, runningBrokers } from '../leaders.ts';
 import { listHoles } from '../log-holes.ts';
 import type { EpochSpan, OffsetRange, PartitionKey } from '../view.ts';
@@ -69,7 +68,7 @@ export function inputsOf(record: TraceRecord, world: World): readonly Processing
       const log = leaderOf(runningBrokers(world), key)?.log;
       const stored = log === undefined ? null : { from: log.logStartOffset, end: log.logEndOffset };
       const runner = world.runners[record.id.machine];
-      const isReadCommitted = runner !== undefined && consumerOf(runner, 'running')[0]?.isolation === 'read_committed';
+      const isReadCommitted = consumerInProcess(runner?.state.process.state)?.settings.isolation === 'read_committed';
       return [
         { type: 'moved', client, key, offset: event.offset, cause: causeOf(event.reason), stored, isReadCommitted },
       ];
@@ -191,8 +190,9 @@ export function initialInputsOf(world: World): readonly ProcessingInput[] {
   return [
     ...partitions.map((key): ProcessingInput => ({ type: 'compacted', key, holes: [] })),
     ...world.runners.flatMap(({ state: { process } }): readonly ProcessingInput[] => {
-      if (process.state?.kind !== 'consumer') return NONE;
-      const { config, group } = process.state.state;
+      const consumer = consumerInProcess(process.state);
+      if (consumer === null) return NONE;
+      const { config, group } = consumer;
       if (group === null) return NONE;
       return [
         {

@@ -45,7 +45,7 @@ export class BranchView {
   }
 
   project(): View {
-    const { events, violations, commits, processing } = this.written();
+    const { events, violations, commits, processing, lostAcknowledgment } = this.written();
     const world = this.world();
     return projectView({
       world,
@@ -56,6 +56,7 @@ export class BranchView {
       },
       events,
       commits,
+      lostAcknowledgment,
       processing: processing(),
     });
   }

@@ -21,6 +21,7 @@ import { CatchUpChecker } from './catch-up-checker.ts';
 import { isNotable } from '../../projection/event-classes.ts';
 import { CommitHistory, type CommitLookup } from '../../projection/commit-history.ts';
 import { ProcessingHistory } from '../../projection/processing/processing-history.ts';
+import { LostAcknowledgments } from '../../projection/clients/lost-acknowledgments.ts';
 
 /** The data recorded up to the displayed time, which a view needs in addition to the world. */
 export interface Recorded {
@@ -30,6 +31,7 @@ export interface Recorded {
   /** Samples after this time must not be displayed. */
   readonly untilUs: InstantUs;
   readonly commits: CommitLookup;
+  readonly lostAcknowledgment: View['lostAcknowledgment'];
   /** Computed on demand. */
   readonly clients: () => ClientsHistory;
   readonly processing: () => View['processing'];
@@ -60,6 +62,7 @@ export class RecordedRun {
   private readonly checker: InvariantResults;
   private readonly deduplicator = newEventDeduplicator();
   private readonly commits: CommitHistory;
+  private readonly lostAcknowledgments: LostAcknowledgments;
   private readonly processing: ProcessingHistory;
   private readonly metrics: BackfillRecorder;
   /** The client history, computed as far as it has been requested or packed. */
@@ -89,6 +92,7 @@ export class RecordedRun {
     const { nowUs } = line.world;
     this.sentCounts = isFork ? from.sentCounts.fork(nowUs) : new SentCounts();
     this.commits = new CommitHistory(line.world, isFork ? from.commits : undefined);
+    this.lostAcknowledgments = new LostAcknowledgments(line.world, isFork ? from.lostAcknowledgments : undefined);
     this.processing = new ProcessingHistory(line.world, isFork ? from.processing : undefined);
     if (from === null) {
       this.metrics = BackfillRecorder.fromZero(line.again(), shownUs);
@@ -138,6 +142,7 @@ export class RecordedRun {
     if (this.dropOldest(this.records, this.maxRecords)) this.completeFromUs = this.records.at(0)?.id.atUs ?? 0;
     this.metrics.traced(record);
     this.commits.traced(record, world);
+    this.lostAcknowledgments.traced(record, world);
     this.processing.traced(record, world);
     if (isNotable(record)) this.addVisibleRecord(record, world);
   }
@@ -188,6 +193,7 @@ export class RecordedRun {
       metrics: this.metrics,
       untilUs: Infinity,
       commits: this.commits.before(Infinity),
+      lostAcknowledgment: this.lostAcknowledgments.before(Infinity),
       processing: () => this.processing.before(Infinity),
       clients: () => (this.head = this.rememberUntil(this.head, Infinity)).memory,
     };
@@ -204,6 +210,7 @@ export class RecordedRun {
       metrics: this.metrics,
       untilUs: atUs,
       commits: this.commits.before(atUs),
+      lostAcknowledgment: this.lostAcknowledgments.before(atUs),
       processing: () => this.processing.before(atUs),
       clients: () => this.clientsBefore(atUs),
     };

@@ -18,6 +18,7 @@ import { API_KEYS, type ApiName } from '../../engine/protocol/generated/apis.ts'
 import type { WireMessage } from '../../engine/protocol/wire.ts';
 import { decodeZooKeeperMessage, encodeZooKeeperMessage } from '../../engine/protocol/zookeeper-messages.ts';
 import type { Packet } from '../../engine/machine/contract.ts';
+import { errorCode, errorName } from '../../engine/protocol/errors.ts';
 
 /** A kind is encoded as its index in this list. */
 const PACKET_KINDS: readonly Packet['kind'][] = ['syn', 'synAck', 'data', 'fin', 'rst'];
@@ -27,8 +28,11 @@ const KAFKA_RESPONSE = 2;
 const ZOOKEEPER = 3;
 
 const COUNT_BYTES = 4;
-/** The header holds the packet kind, message kind, six int32s, three float64s, API key, version and message length. */
-const HEADER_BYTES = 1 + 1 + 6 * 4 + 3 * 8 + 2 + 2 + 4;
+/**
+ * The header holds the packet kind, message kind, six int32s, three float64s, API key, version, injected error and
+ * message length.
+ */
+const HEADER_BYTES = 1 + 1 + 6 * 4 + 3 * 8 + 3 * 2 + 4;
 
 const API_OF_KEY: ReadonlyMap<number, ApiName> = new Map(
   (Object.keys(API_KEYS) as ApiName[]).map((api) => [API_KEYS[api], api]),
@@ -79,6 +83,7 @@ function writePacket(writer: Writer, packet: Packet, message: Uint8Array): void 
   writeFloat64(writer, packet.sequence);
   writeInt16(writer, kafka === null ? -1 : API_KEYS[kafka.api]);
   writeInt16(writer, kafka === null ? -1 : kafka.version);
+  writeInt16(writer, kafka?.kind === 'request' ? errorCode(kafka.injectedError ?? 'NONE') : 0);
   writeInt32(writer, message.length);
   writer.bytes.set(message, writer.at);
   writer.at += message.length;
@@ -125,6 +130,7 @@ function readPacket(reader: Reader): Packet {
 function readMessage(reader: Reader, messageKind: number): WireMessage | null {
   const apiKey = readInt16(reader);
   const version = readInt16(reader);
+  const injectedCode = readInt16(reader);
   const length = readInt32(reader);
   if (length < 0 || length > reader.bytes.length - reader.at)
     throw new DecodeError(`a message of ${length} bytes with ${reader.bytes.length - reader.at} left`);
@@ -139,7 +145,10 @@ function readMessage(reader: Reader, messageKind: number): WireMessage | null {
     case KAFKA_RESPONSE: {
       const api = API_OF_KEY.get(apiKey);
       if (api === undefined) throw new DecodeError(`no API with key ${apiKey}`);
-      return decodeFrame(bytes, { kind: messageKind === KAFKA_REQUEST ? 'request' : 'response', api, version });
+      const frame = decodeFrame(bytes, { kind: messageKind === KAFKA_REQUEST ? 'request' : 'response', api, version });
+      return frame.kind === 'request' && injectedCode !== 0
+        ? { ...frame, injectedError: errorName(injectedCode) }
+        : frame;
     }
     default:
       throw new DecodeError(`no kind of message ${messageKind}`);

@@ -143,6 +143,19 @@ async function expectAsInOneThread(
 }
 
 describe('Worker runtime', () => {
+  test('applies injected request faults as one thread does', async () => {
+    const inject = { type: 'injectFault', api: 'Produce', topic: 'orders' } as const;
+    const run = await live(3);
+    await expectAsInOneThread(run, 3, [
+      [24_000_000, { ...inject, action: 'error', error: 'NOT_ENOUGH_REPLICAS' }],
+      [26_000_000, { ...inject, action: 'dropResponse' }],
+      [28_000_000, { ...inject, action: 'delayRequest', delayMs: 900 }],
+      [30_000_000, { ...inject, api: 'Fetch', action: 'delayResponse', delayMs: 900, clientId: 'b2' }],
+      [32_000_000, { ...inject, api: 'Fetch', action: 'dropRequest' }],
+    ]);
+    expect(run.journal).toHaveLength(5);
+  });
+
   test('matches the single-threaded hashes for any frame timing, and the history at every sync point', async () => {
     for (const seed of [3, 4]) {
       const run = await live(seed);

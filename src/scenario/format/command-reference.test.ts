@@ -7,6 +7,7 @@ const HEADINGS: Record<CommandSpec['target'], string> = {
   site: 'The whole cluster',
   disk: 'Disks',
   link: 'Network links',
+  request: 'Requests and responses',
   topology: 'Adding and removing machines',
   admin: 'The admin client',
   producer: 'Producers',

@@ -22,6 +22,8 @@ export const menuEn = {
   failDiskHint: 'all I/O fails with EIO',
   healDisk: 'Repair the disk',
   healDiskHint: 'I/O succeeds again',
+  loseAcknowledgment: 'Lose the next acknowledgment',
+  loseAcknowledgmentHint: 'the record is still stored',
   slowDisk: 'Slow the disk',
   slowDiskHint: 'twenty times slower',
   speedDisk: 'Restore disk speed',

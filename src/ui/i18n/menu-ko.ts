@@ -24,6 +24,8 @@ export const menuKo: Dictionary['menu'] = {
   failDiskHint: '이제부터 EIO',
   healDisk: '디스크 복구',
   healDiskHint: '디스크가 다시 응답함',
+  loseAcknowledgment: '다음 ack 유실시키기',
+  loseAcknowledgmentHint: '레코드는 저장됩니다',
   slowDisk: '디스크 느리게',
   slowDiskHint: '스무 배 느리게',
   speedDisk: '디스크 제 속도로',

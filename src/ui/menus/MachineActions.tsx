@@ -17,6 +17,7 @@ export const ACTION_ICONS: Readonly<Record<MachineActionId, IconName>> = {
   remove: 'minus',
   isolate: 'cut',
   rejoin: 'cable',
+  loseAcknowledgment: 'cut',
   tearPages: 'bolt',
   fillDisk: 'disk',
   freeDisk: 'disk',

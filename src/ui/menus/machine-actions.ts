@@ -3,7 +3,17 @@ import type { BrokerView, ProcessView, View } from '../../projection/view.ts';
 import { peersOf, isCut, processOnHost } from '../../projection/lookup.ts';
 
 export type MachineActionId =
-  'stop' | 'kill' | 'pause' | 'resume' | 'powerOff' | 'start' | 'isolate' | 'rejoin' | 'remove' | DiskActionId;
+  | 'stop'
+  | 'kill'
+  | 'pause'
+  | 'resume'
+  | 'powerOff'
+  | 'start'
+  | 'isolate'
+  | 'rejoin'
+  | 'loseAcknowledgment'
+  | 'remove'
+  | DiskActionId;
 const DISK_FAULTS = ['tearPages', 'fillDisk', 'failDisk', 'slowDisk'] as const;
 type DiskActionId = (typeof DISK_FAULTS)[number] | 'freeDisk' | 'healDisk' | 'speedDisk';
 
@@ -24,7 +34,9 @@ export interface MachineAction {
 /** Returns the actions that apply to a machine's current state, with their commands. */
 export function machineActions(view: View, host: string): MachineAction[] {
   // A real client's process is not part of the simulation, but its network links are.
-  if (view.externals.some((row) => row.host === host)) return networkActions(view, host);
+  const external = view.externals.find((row) => row.host === host);
+  if (external !== undefined)
+    return [...networkActions(view, host), ...(external.produced === null ? [] : [loseAcknowledgment(host)])];
   const process = processOnHost(view, host);
   if (process === null) return [];
   const actions: MachineAction[] = [];
@@ -42,9 +54,18 @@ export function machineActions(view: View, host: string): MachineAction[] {
   }
   if (process !== 'off') add('powerOff', 'powerOff');
   actions.push(...networkActions(view, host));
+  if (!isDown(process) && view.producers.some((row) => row.host === host && row.acks !== 0))
+    actions.push(loseAcknowledgment(host));
   if ([...view.producers, ...view.consumers].some((row) => row.host === host))
     actions.push({ id: 'remove', commands: [{ type: 'removeClient', client: host }] });
   return [...actions, ...diskActions(view, host)];
+}
+
+function loseAcknowledgment(clientId: string): MachineAction {
+  return {
+    id: 'loseAcknowledgment',
+    commands: [{ type: 'injectFault', api: 'Produce', action: 'dropResponse', clientId }],
+  };
 }
 
 /** Returns the actions that cut or restore all of a machine's links. */

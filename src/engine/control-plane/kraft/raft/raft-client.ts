@@ -194,6 +194,9 @@ function resultOf(work: RaftWork, nodeId: number, { api, body }: ResponseFrame):
     required(topics[0]?.partitions[0], 'a partition in a Raft response');
   switch (api) {
     case 'Fetch': {
+      // A top-level error names no partition and no leader (KafkaRaftClient.handleTopLevelError).
+      if (body.errorCode !== 0)
+        return { errorCode: body.errorCode, leader: { leaderId: -1, leaderEpoch: -1 }, apply: () => undefined };
       const partition = only(body.responses);
       return {
         errorCode: partition.errorCode,
