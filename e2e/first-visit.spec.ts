@@ -86,5 +86,7 @@ test('a lesson from the course takes a prediction and a task, shows the outcome 
   await expect(lesson).toBeHidden();
   await page.reload();
   await openCourse(page);
-  await expect(page.getByRole('dialog').getByText(/^1 of \d+ done$/)).toBeVisible();
+  await expect(page.getByRole('dialog').getByRole('button', { name: /^All lessons/ })).toContainText(
+    /\D1 of \d+ done$/,
+  );
 });

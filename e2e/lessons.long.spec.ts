@@ -110,3 +110,23 @@ test('includes every lesson with its link and a 50-minute plan in the handout', 
   await expect(page.getByText(twoReplicas.remember.ko).first()).toBeVisible();
   await expect(page.getByText(twoReplicas.title.en)).toHaveCount(0);
 });
+
+test('solves a lesson with its task buttons, and follows the chosen path after a reload', async ({ page }) => {
+  await openPaused(page, healthy());
+  await openCourse(page);
+  await page.getByRole('button', { name: /^Writing applications/ }).click();
+  await page.reload();
+  await openCourse(page);
+  await page.getByRole('button', { name: /Two groups read one topic/ }).click();
+  const lesson = lessonPanel(page);
+  await expect(lesson).toContainText('Writing applications · Lesson 4 of 9');
+  await toPrediction(page);
+  await lesson.getByLabel(/^All of them/).check();
+  await lesson.getByRole('button', { name: 'Try it' }).click();
+  await setSpeed(page, 10);
+  await expect(lesson.getByRole('button', { name: 'Stop consumer-1' })).toBeDisabled();
+  for (const name of ['Add the group shipping', 'Stop consumer-1']) await lesson.getByRole('button', { name }).click();
+  await expect(lesson.getByText('As you predicted')).toBeVisible();
+  for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
+  await expect(lesson.getByRole('button', { name: /^Next: A poison record/ })).toBeVisible();
+});

@@ -72,6 +72,7 @@ const statement: Parser<Statement> = object({ ...replyFields, mode: optional(mod
 const answer: Parser<Answer> = object({ ...inBoth, holds: expressionParser, reply: object(replyFields) });
 const goal: Parser<Goal> = object({ ...inBoth, when: expressionParser });
 const move: Parser<Move> = object({
+  button: optional(plainLocalized),
   when: optional(expressionParser),
   afterMs: optional(instantMs),
   command: commandParser,

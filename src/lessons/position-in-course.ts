@@ -1,12 +1,24 @@
-import { COURSE } from './course/course.ts';
+import { COURSE, lessonOf } from './course/course.ts';
+import type { CoursePath } from './course/paths.ts';
 import type { Lesson } from './format/lesson.ts';
 
-const IN_ORDER = COURSE.flatMap(({ lessons }) => lessons);
+interface Position {
+  /** The path that the numbers refer to, or null for the whole course. */
+  readonly path: CoursePath | null;
+  readonly number: number;
+  readonly all: number;
+  readonly next: Lesson | null;
+}
 
-/** Returns a lesson's position in the course, or null for an incident or a custom lesson. */
-export function positionInCourse(
-  lesson: Lesson,
-): { readonly number: number; readonly all: number; readonly next: Lesson | null } | null {
-  const index = IN_ORDER.findIndex(({ id }) => id === lesson.id);
-  return index < 0 ? null : { number: index + 1, all: IN_ORDER.length, next: IN_ORDER[index + 1] ?? null };
+/** Returns the lessons of a path, or of the whole course. */
+export function lessonsOn(path: CoursePath | null): readonly Lesson[] {
+  return path === null ? COURSE.flatMap(({ lessons }) => lessons) : path.lessonIds.flatMap((id) => lessonOf(id) ?? []);
+}
+
+/** Returns a lesson's position on the chosen path, or else in the course. An incident or a custom lesson has none. */
+export function positionInCourse(lesson: Lesson, chosen: CoursePath | null = null): Position | null {
+  const path = chosen?.lessonIds.includes(lesson.id) === true ? chosen : null;
+  const lessons = lessonsOn(path);
+  const index = lessons.findIndex(({ id }) => id === lesson.id);
+  return index < 0 ? null : { path, number: index + 1, all: lessons.length, next: lessons[index + 1] ?? null };
 }

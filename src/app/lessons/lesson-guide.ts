@@ -218,8 +218,8 @@ function appliesToRun(open: OpenLesson, text: LessonText): boolean {
 }
 
 /**
- * Marks the subject of each text on the stage with the text's number, focuses the partition of the newest mark, and
- * reveals what the texts so far talk about.
+ * Marks the subject of each text on the stage with the text's number, focuses the partition or group of the newest
+ * mark, and reveals what the texts so far talk about.
  */
 function updateStage(playground: Playground, open: OpenLesson): void {
   const { view, uiState } = playground.store.getState();
@@ -243,5 +243,10 @@ function updateStage(playground: Playground, open: OpenLesson): void {
   if (commandsRejected !== uiState.commandsRejected) setUiState(playground.store, { commandsRejected });
   if (JSON.stringify(marks) === JSON.stringify(uiState.marks)) return;
   const newest = marks.at(-1)?.target;
-  setUiState(playground.store, { marks, ...(newest?.kind === 'partition' ? { chosenPartition: newest.key } : {}) });
+  const consumer = newest?.kind === 'machine' ? view.consumers.find(({ host }) => host === newest.host) : undefined;
+  setUiState(playground.store, {
+    marks,
+    chosenGroup: consumer?.group ?? uiState.chosenGroup,
+    ...(newest?.kind === 'partition' ? { chosenPartition: newest.key } : {}),
+  });
 }

@@ -1,4 +1,5 @@
 import type { Chapter, Lesson } from '../format/lesson.ts';
+import { applications } from './applications/chapter.ts';
 import { atWork } from './at-work/chapter.ts';
 import { commits } from './commits/chapter.ts';
 import { crashes } from './crashes/chapter.ts';
@@ -10,7 +11,17 @@ import { thePieces } from './pieces/chapter.ts';
 import { replicas } from './replicas/chapter.ts';
 
 /** The chapters in teaching order. */
-export const COURSE: readonly Chapter[] = [thePieces, partitions, replicas, commits, crashes, zookeeper, kraft, atWork];
+export const COURSE: readonly Chapter[] = [
+  thePieces,
+  partitions,
+  replicas,
+  commits,
+  crashes,
+  zookeeper,
+  kraft,
+  atWork,
+  applications,
+];
 
 /** Lessons that start from the symptom that an engineer sees. */
 export const INCIDENTS: Chapter = incidents;

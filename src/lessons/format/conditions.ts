@@ -7,3 +7,12 @@ export function keptRunning(host: string): string {
 export function usesAcksAll(producer: string): string {
   return `has(["all", -1], setting("${producer}", "acks"))`;
 }
+
+export function isRunning(host: string): string {
+  return `process("${host}") == "running"`;
+}
+
+/** Returns an expression that holds if a process has ended, in whichever way. */
+export function isDown(host: string): string {
+  return `has(["stopped", "killed", "off"], process("${host}"))`;
+}

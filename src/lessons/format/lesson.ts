@@ -123,6 +123,8 @@ export interface Goal extends LocalizedText {
 
 /** One command of the solution. Its strings may contain expressions, as in `"machine": "b{leader('orders-0')}"`. */
 export interface Move {
+  /** The label of a task button that issues the command. The button is enabled while `when` holds. */
+  readonly button?: LocalizedText;
   /** The condition to wait for, if any. */
   readonly when?: string;
   /** An additional delay in virtual time. */

@@ -17,11 +17,25 @@ export const CLIENT_FUNCTIONS = {
   waiting: producerFunction((one) => one.waitingRecordCount),
   inFlight: producerFunction((one) => one.inFlightCount),
   producerError: producerFunction((one) => one.lastError),
+  transactionState: producerFunction((one) => one.transactionState),
   missing: { min: 1, max: 1, read: (evidence, [client]) => countMissingRecords(evidence, client) },
   shrunkTo: compressionFunction((one) => one.compressedBytes / one.recordBytes),
   codecMicros: compressionFunction((one) => one.cpuUs / (one.recordBytes / 1024)),
   processed: consumerFunction((one) => one.application?.processedCount ?? null),
   work: consumerFunction((one) => one.application.processingMs),
+  unprocessed: consumerFunction((one) => one.application.waitingCount),
+  commitTime: consumerFunction((one) => one.application.commit),
+  blockedAt: consumerFunction((one) => one.application.blockedAt?.offset ?? null),
+  step: consumerFunction((one) => one.processor?.step ?? null),
+  groupOf: consumerFunction((one) => one.group),
+  received: {
+    min: 1,
+    max: 1,
+    read: ({ happened }, [name]) =>
+      happened('RecordsConsumed').flatMap(({ event }) =>
+        event.type === 'RecordsConsumed' && event.client === name ? event.values : [],
+      ),
+  },
   assigned: consumerFunction((one) => one.positions.map(({ key }) => key)),
   position: {
     min: 2,
@@ -41,6 +55,8 @@ export const CLIENT_FUNCTIONS = {
   idle: groupFunction((one) => one.members.filter(({ assignment }) => assignment.length === 0).length),
   generation: groupFunction((one) => one.generationId),
   groupState: groupFunction((one) => one.state),
+  repeated: tallyFunction('repeatedCount'),
+  skipped: tallyFunction('skippedCount'),
   lag: {
     min: 1,
     max: 2,
@@ -143,6 +159,19 @@ function groupFunction(read: (group: GroupView) => Value): ExpressionFunction {
       orNull(
         view.groups.find((one) => one.groupId === id),
         read,
+      ),
+  };
+}
+
+/** Defines a function that adds up one count of a group's tally over its partitions. */
+function tallyFunction(count: 'repeatedCount' | 'skippedCount'): ExpressionFunction {
+  return {
+    min: 1,
+    max: 1,
+    read: ({ view }, [id]) =>
+      orNull(
+        view.processing.find((one) => one.groupId === id),
+        ({ partitions }) => partitions.reduce((sum, one) => sum + one[count], 0),
       ),
   };
 }

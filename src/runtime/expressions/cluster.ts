@@ -91,6 +91,7 @@ export const CLUSTER_FUNCTIONS = {
   },
   isDiskFull: { min: 1, max: 1, read: ({ view }, [host]) => isFull(view.brokers.find((one) => one.host === host)) },
   truncation: { min: 0, max: 0, read: ({ view }) => view.run.features.truncation ?? FEATURES.truncation },
+  pendingFaults: { min: 0, max: 0, read: ({ view }) => view.pendingFaults.length },
   lost: { min: 0, max: 0, read: ({ lostCount }) => lostCount },
 } satisfies Readonly<Record<string, ExpressionFunction>>;
 

@@ -18,6 +18,11 @@ export interface ExpressionFunction {
 
 const VALUE_FUNCTIONS = {
   size: { min: 1, max: 1, read: (_, [list]) => (list !== undefined && isList(list) ? list.length : null) },
+  duplicates: {
+    min: 1,
+    max: 1,
+    read: (_, [list]) => (list !== undefined && isList(list) ? list.length - new Set(list).size : null),
+  },
   has: {
     min: 2,
     max: 2,

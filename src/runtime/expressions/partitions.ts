@@ -36,6 +36,8 @@ export const PARTITION_FUNCTIONS = {
     read: (evidence, [key, offset, broker]) =>
       recordsOf(evidence, key, broker).find((one) => one.offset === offset)?.key ?? null,
   },
+  values: logFunction(({ value }) => value),
+  tombstones: logFunction(({ key, value }) => (value === null ? key : null)),
   offsetOf: {
     min: 2,
     max: 3,
@@ -86,6 +88,18 @@ function replicaFunction(read: (replica: ReplicaView) => Value): ExpressionFunct
       const replica = replicaOf(evidence, key, broker);
       return replica === undefined ? null : read(replica);
     },
+  };
+}
+
+/** Defines a function that lists one text of each record that has it. Without the replica, the list is unknown. */
+function logFunction(read: (record: StoredRecord) => string | null): ExpressionFunction {
+  return {
+    min: 1,
+    max: 2,
+    read: (evidence, [key, broker]) =>
+      replicaOf(evidence, key, broker) === undefined
+        ? null
+        : recordsOf(evidence, key, broker).flatMap((record) => read(record) ?? []),
   };
 }
 

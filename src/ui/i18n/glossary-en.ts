@@ -206,6 +206,42 @@ export const glossaryEn: Explanations = {
     name: 'Last stable offset',
     text: 'The offset below which every transaction has been committed or aborted. Consumers with isolation.level=read_committed read no further.',
   },
+  committedOffset: {
+    name: 'Committed offset',
+    text: 'The offset at which a group resumes a partition after a restart or rebalance. Its consumers store it in Kafka by committing.',
+  },
+  position: {
+    name: 'Consumer position',
+    text: 'The next offset that poll() will return. It exists only in the consumer’s memory until it is committed.',
+  },
+  atLeastOnce: {
+    name: 'At-least-once',
+    text: 'Committing after processing. A crash skips no record, but can repeat some.',
+  },
+  atMostOnce: {
+    name: 'At-most-once',
+    text: 'Committing before processing. A crash repeats no record, but can skip some.',
+  },
+  exactlyOnce: {
+    name: 'Exactly-once',
+    text: 'Committing the output records and the input offsets in one transaction. Work may be repeated, but read_committed consumers see its result once.',
+  },
+  staticMember: {
+    name: 'Static member',
+    text: 'A consumer with a fixed group.instance.id. If it restarts within its session timeout, it gets its partitions back without a rebalance.',
+  },
+  hotKey: {
+    name: 'Hot key',
+    text: 'A key with a large share of the records. They all go to one partition, and so to one consumer of each group.',
+  },
+  poisonRecord: {
+    name: 'Poison record',
+    text: 'A record that an application fails to process every time. It blocks its partition until it is skipped or the application is fixed.',
+  },
+  deadLetterTopic: {
+    name: 'Dead letter topic',
+    text: 'An ordinary topic to which an application writes the records that it cannot process, so that it can move on.',
+  },
   purgatory: {
     name: 'Purgatory',
     text: 'Where a broker holds requests that it cannot complete yet. A write with acks=all waits there for followers, and a fetch for enough bytes.',

@@ -203,6 +203,42 @@ export const glossaryKo: Explanations = {
     name: '마지막 안정 오프셋(LSO)',
     text: '이 오프셋 앞에는 진행 중인 트랜잭션이 없습니다. isolation.level=read_committed 컨슈머는 여기까지만 읽습니다.',
   },
+  committedOffset: {
+    name: '커밋된 오프셋',
+    text: '재시작이나 리밸런스 뒤에 그룹이 파티션을 이어 읽을 오프셋입니다. 컨슈머가 커밋해서 카프카에 저장합니다.',
+  },
+  position: {
+    name: '현재 위치(position)',
+    text: 'poll()이 다음에 돌려줄 오프셋입니다. 커밋하기 전에는 컨슈머의 메모리에만 있습니다.',
+  },
+  atLeastOnce: {
+    name: '최소 한 번(at-least-once)',
+    text: '처리한 뒤에 커밋하는 방식입니다. 장애가 나도 누락은 없지만 중복은 생길 수 있습니다.',
+  },
+  atMostOnce: {
+    name: '최대 한 번(at-most-once)',
+    text: '처리하기 전에 커밋하는 방식입니다. 장애가 나도 중복은 없지만 누락은 생길 수 있습니다.',
+  },
+  exactlyOnce: {
+    name: '정확히 한 번(exactly-once)',
+    text: '출력 레코드와 입력 오프셋을 한 트랜잭션으로 커밋하는 방식입니다. 작업은 반복될 수 있지만 read_committed 컨슈머에게는 결과가 한 번만 보입니다.',
+  },
+  staticMember: {
+    name: '정적 멤버',
+    text: 'group.instance.id가 고정된 컨슈머입니다. 세션 타임아웃 안에 재시작하면 리밸런스 없이 파티션을 돌려받습니다.',
+  },
+  hotKey: {
+    name: '핫 키',
+    text: '레코드가 유난히 많이 몰리는 키입니다. 모두 한 파티션으로 가므로 그룹마다 컨슈머 하나가 도맡게 됩니다.',
+  },
+  poisonRecord: {
+    name: '포이즌 레코드',
+    text: '애플리케이션이 처리할 때마다 실패하는 레코드입니다. 건너뛰거나 애플리케이션을 고칠 때까지 파티션을 막습니다.',
+  },
+  deadLetterTopic: {
+    name: '데드 레터 토픽',
+    text: '애플리케이션이 처리하지 못한 레코드를 따로 기록해 두고 넘어가는 데 쓰는 일반 토픽입니다.',
+  },
   purgatory: {
     name: '퍼거토리',
     text: '브로커가 아직 답할 수 없는 요청을 두는 곳입니다. acks=all 쓰기는 팔로워를, Fetch는 충분한 데이터를 여기서 기다립니다.',

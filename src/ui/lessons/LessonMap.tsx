@@ -1,15 +1,17 @@
 import { useState } from 'react';
 import { COURSE, INCIDENTS } from '../../lessons/course/course.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { positionInCourse } from '../../lessons/position-in-course.ts';
+import { lessonsOn, positionInCourse } from '../../lessons/position-in-course.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { useLocalize, useLessons } from './use-lesson.ts';
 import { startCourseLesson } from './start-lesson.ts';
+import { useChosenPath } from './chosen-path.ts';
+import { PathChoice } from './PathChoice.tsx';
 
-/** Lists all lessons in course order or by question. */
+/** Lists the lessons of the chosen path or the whole course, by title or by question. */
 export function LessonMap() {
   const { playground } = usePage();
   const strings = useStrings().lessons;
@@ -17,10 +19,14 @@ export function LessonMap() {
   const inLanguage = useLocalize();
   const finished = useLessons((state) => state.finished);
   const [order, setOrder] = useState<'byOrder' | 'byQuestion'>('byOrder');
-  const lessons = COURSE.flatMap((chapter) => chapter.lessons);
+  const path = useChosenPath();
+  const lessons = lessonsOn(path);
+  const chapters = path === null ? [...COURSE, INCIDENTS] : [{ ...path, lessons }];
+  const next = lessons.find(({ id }) => !finished.includes(id));
   return (
     <Modal title={strings.title}>
       <p className="note">{strings.hint}</p>
+      <PathChoice />
       <div className="lesson-map-bar">
         <div className="seg" role="radiogroup" aria-label={strings.title}>
           {(['byOrder', 'byQuestion'] as const).map((name) => (
@@ -29,10 +35,15 @@ export function LessonMap() {
             </button>
           ))}
         </div>
-        <span>{strings.done(lessons.filter(({ id }) => finished.includes(id)).length, lessons.length)}</span>
+        {next === undefined ? null : (
+          <button type="button" className="btn pri" onClick={() => startCourseLesson(playground, next)}>
+            {strings.startLesson(lessons.indexOf(next) + 1)}
+            <Icon name="next" size={13} />
+          </button>
+        )}
       </div>
       <div className="lesson-map">
-        {[...COURSE, INCIDENTS].map((chapter) => (
+        {chapters.map((chapter) => (
           <section key={chapter.id}>
             <h3>{inLanguage(chapter.title)}</h3>
             <ol>
@@ -40,7 +51,7 @@ export function LessonMap() {
                 <li key={lesson.id}>
                   <MapEntry
                     lesson={lesson}
-                    number={positionInCourse(lesson)?.number ?? null}
+                    number={positionInCourse(lesson, path)?.number ?? null}
                     order={order}
                     isFinished={finished.includes(lesson.id)}
                   />
@@ -66,7 +77,7 @@ export function LessonMap() {
 
 interface MapEntryProps {
   readonly lesson: Lesson;
-  /** The position in the course, or null for an incident. */
+  /** The position on the path or in the course, or null for an incident. */
   readonly number: number | null;
   readonly order: 'byOrder' | 'byQuestion';
   readonly isFinished: boolean;

@@ -13,6 +13,7 @@ import { useArrowKeys } from './use-arrow-keys.ts';
 import { useGuide, useLocalize, useLessons, useLessonText } from './use-lesson.ts';
 import { startCourseLesson } from './start-lesson.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
+import { useChosenPath } from './chosen-path.ts';
 
 /** Shows the open lesson to the left of the cluster. */
 export function LessonPanel() {
@@ -32,11 +33,15 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const guide = useGuide();
   const inLanguage = useLocalize();
-  const place = positionInCourse(open.lesson);
+  const place = positionInCourse(open.lesson, useChosenPath());
+  const path = place?.path ?? null;
   return (
     <header className="lesson-head">
       <div className="lesson-place">
-        <span>{place === null ? strings.lesson : strings.number(place.number, place.all)}</span>
+        <span>
+          {path === null ? '' : `${inLanguage(path.title)} · `}
+          {place === null ? strings.lesson : strings.number(place.number, place.all)}
+        </span>
         <button
           type="button"
           className="btn icon ghost"
@@ -125,7 +130,8 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
   const isLast = open.at === open.steps.length - 1;
   const may = canAdvance(open);
   const isWorking = currentPhase(open) === 'doing' && !may;
-  const following = isLast ? (positionInCourse(open.lesson)?.next ?? null) : null;
+  const path = useChosenPath();
+  const following = isLast ? (positionInCourse(open.lesson, path)?.next ?? null) : null;
   const inLanguage = useLocalize();
   return (
     <footer className="lesson-foot">

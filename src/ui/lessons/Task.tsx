@@ -61,8 +61,14 @@ function Actions({ open }: { readonly open: OpenLesson }) {
   return (
     <div className="lesson-actions">
       <SearchButton lesson={open.lesson} />
-      {(isGivenAway ? taskActions(playground, strings, open) : []).map(({ label, press }) => (
-        <button key={label} type="button" className="btn" onClick={press}>
+      {(isGivenAway ? taskActions(playground, strings, open) : []).map(({ label, isEnabled, press }) => (
+        <button
+          key={label}
+          type="button"
+          className="btn"
+          aria-disabled={!isEnabled}
+          onClick={isEnabled ? press : undefined}
+        >
           {label}
         </button>
       ))}

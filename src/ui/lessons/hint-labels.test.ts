@@ -15,9 +15,12 @@ test.each([
   ['ko', [ko, panelStringsKo]],
 ] as const)('every label that a concrete hint quotes exists on the page in %s', (language, dictionaries) => {
   const labels = new Set(labelsIn(dictionaries));
-  const quoted = ALL_LESSONS.flatMap(({ id, task }) =>
+  const quoted = ALL_LESSONS.flatMap(({ id, task, solution }) =>
     // An add button has a plus icon before its label.
-    Array.from(task.hints[1][language].matchAll(/[“‘](?:\+ )?([^”’]+)[”’]/g), ([, label = '']) => ({ id, label })),
+    Array.from(task.hints[1][language].matchAll(/[“‘](?:\+ )?([^”’]+)[”’]/g), ([, label = '']) => ({
+      id,
+      label,
+    })).filter(({ label }) => !solution.some(({ button }) => button?.[language] === label)),
   );
   expect(quoted.length).toBeGreaterThan(30);
   expect(quoted.filter(({ label }) => !labels.has(label))).toEqual([]);

@@ -1,8 +1,11 @@
 import type { Playground } from '../../app/playground.ts';
-import { ALL_LESSONS } from '../../lessons/course/course.ts';
+import { FIRST_STEPS } from '../../lessons/course/paths.ts';
+import { lessonsOn } from '../../lessons/position-in-course.ts';
+import { choosePath } from './chosen-path.ts';
 import { startCourseLesson } from './start-lesson.ts';
 
 export function openFirstLesson(playground: Playground): void {
-  const [first] = ALL_LESSONS;
+  choosePath(FIRST_STEPS);
+  const [first] = lessonsOn(FIRST_STEPS);
   if (first !== undefined) startCourseLesson(playground, first);
 }

@@ -3,7 +3,7 @@ import { setUiState, type DialogName } from '../../app/store/playground-store.ts
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
-import { commandOfMove } from '../../lessons/solution.ts';
+import { commandOfMove, isReady } from '../../lessons/solution.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { showClient } from '../../app/store/panels.ts';
@@ -49,19 +49,45 @@ function pressOf(playground: Playground, command: Command): (() => void) | null 
   return 'machine' in command || 'from' in command ? () => sendCommands(playground, [command]) : null;
 }
 
-/** Returns a button for each of the solution's actions that the stage has no button for. */
+interface TaskAction {
+  readonly label: string;
+  readonly isEnabled: boolean;
+  readonly press: () => void;
+}
+
+/** Returns the solution's own buttons, and one for each other action that the stage has no button for. */
 export function taskActions(
   playground: Playground,
   strings: Dictionary,
   { lesson, values }: OpenLesson,
-): readonly { readonly label: string; readonly press: () => void }[] {
-  const { servers } = playground.store.getState().view.run;
-  const clients = playground.store.getState().view.configs.clients.map(({ name }) => name);
-  const buttons = lesson.solution.flatMap((move) => {
+): readonly TaskAction[] {
+  const { view, preferences } = playground.store.getState();
+  const clients = view.configs.clients.map(({ name }) => name);
+  const buttons = lesson.solution.flatMap((move): readonly TaskAction[] => {
     const command = commandOfMove(move, values);
+    if (move.button !== undefined)
+      return [
+        {
+          label: move.button[preferences.language],
+          isEnabled: isReady(move, values),
+          press: () => perform(playground, command),
+        },
+      ];
     const isOnCard = (command.type === 'killProcess' || command.type === 'start') && !clients.includes(command.machine);
     const press = isOnCard ? null : pressOf(playground, command);
-    return press === null ? [] : [{ label: actionLabel(servers, strings, command), press }];
+    return press === null ? [] : [{ label: actionLabel(view.run.servers, strings, command), isEnabled: true, press }];
   });
-  return buttons.filter(({ label }, i) => buttons.findIndex((other) => other.label === label) === i);
+  // Moves with the same label share a button, which performs the first of them that is possible.
+  return buttons
+    .filter(({ label }, i) => buttons.findIndex((other) => other.label === label) === i)
+    .map((first) => buttons.find(({ label, isEnabled }) => label === first.label && isEnabled) ?? first);
+}
+
+/** Issues a command, and opens the group of the consumer that it acts on. */
+function perform(playground: Playground, command: Command): void {
+  const { store } = playground;
+  const chosenGroup =
+    store.getState().view.consumers.find(({ host }) => subjectsOf(command).includes(host))?.group ?? null;
+  if (chosenGroup !== null) setUiState(store, { chosenGroup });
+  sendCommands(playground, [command]);
 }

@@ -4,6 +4,7 @@ import type { Lesson } from '../../format/lesson.ts';
 import { keptRunning } from '../../format/conditions.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 import type { Cued } from '../../../scenario/format/cue.ts';
+import { start } from '../../format/moves.ts';
 
 /** The names are short enough to fit in a client's box. */
 const GROUPS = { eager: 'RangeAssignor', coop: 'CooperativeStickyAssignor' } as const;
@@ -57,6 +58,7 @@ export const whoStops: Lesson = {
     commands: [...thirdOf('eager'), ...thirdOf('coop')],
     open: { event: 'ProcessKilled', afterMs: 4000 },
   },
+  look: { stage: 'partitions' },
   reveals: ['consumers'],
   situation: [
     {
@@ -132,12 +134,12 @@ export const whoStops: Lesson = {
     hints: [
       { en: 'eager-3 and coop-3 exist but are not running.', ko: 'eager-3과 coop-3은 있지만 실행 중이 아닙니다.' },
       {
-        en: 'Click eager-3 and choose “Restart”, then do the same for coop-3.',
-        ko: 'eager-3을 눌러 ‘재시작’을 고르고, coop-3도 똑같이 하세요.',
+        en: 'Press “Start eager-3” and watch its group. Then press “Start coop-3”.',
+        ko: '‘eager-3 시작’을 누르고 그 그룹을 지켜보세요. 그다음 ‘coop-3 시작’을 누르세요.',
       },
     ],
   },
-  solution: [{ command: { type: 'start', machine: 'eager-3' } }, { command: { type: 'start', machine: 'coop-3' } }],
+  solution: [start('eager-3'), start('coop-3')],
   explanation: [
     {
       en: `An eager assignor revokes all partitions before it reassigns them. eager-1 was ready immediately but waited ${STALLED_S} seconds for the slow eager-2.`,

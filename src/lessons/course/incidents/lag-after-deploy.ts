@@ -2,6 +2,7 @@ import { oneBroker, orderProducer } from '../../../scenario/format/building-bloc
 import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 import { READING } from '../../format/openings.ts';
+import { speedUp } from '../../format/moves.ts';
 
 const MEMBER: ConsumerSpec = {
   configs: {
@@ -47,6 +48,7 @@ export const lagAfterDeploy: Lesson = {
     },
     speed: 2,
   },
+  look: { stage: 'partitions' },
   reveals: ['consumers'],
   situation: [
     {
@@ -117,12 +119,12 @@ export const lagAfterDeploy: Lesson = {
         ko: '초당 들어오는 수와 컨슈머가 처리하는 수를 비교해 보세요. consumer-1의 ‘내부 보기’도 열어 보세요.',
       },
       {
-        en: 'Click consumer-1, choose “Inspect” and set the group’s processing time per record back to 100 ms.',
-        ko: 'consumer-1을 누르고 ‘내부 보기’에서 그룹의 레코드당 처리 시간을 100ms로 되돌리세요.',
+        en: 'Press “Speed up consumer-1” and “Speed up consumer-2”, so that a record takes 100 ms.',
+        ko: '‘consumer-1 빠르게 하기’와 ‘consumer-2 빠르게 하기’를 눌러 레코드당 처리 시간을 100 ms로 줄이세요.',
       },
     ],
   },
-  solution: [1, 2].map((i) => ({ command: { type: 'alterConsumer', client: `consumer-${i}`, processingMs: 100 } })),
+  solution: [1, 2].map((i) => speedUp(`consumer-${i}`, 100)),
   explanation: [
     {
       en: `Lag grows when records arrive faster than the group processes them. At {opening(work("consumer-1"))} ms per record, it processed only {opening(round(${MANAGED}, 1))} of {opening(round(${COME}))} records per second.`,

@@ -1,6 +1,7 @@
 import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
+import { speedUp } from '../../format/moves.ts';
 
 const MEMBER: ConsumerSpec = {
   configs: { 'auto.offset.reset': 'earliest', 'max.poll.records': '10', 'max.poll.interval.ms': '8000' },
@@ -36,6 +37,7 @@ export const rebalanceStorm: Lesson = {
     open: { when: 'generation("billing") > 3', afterMs: 2000 },
     speed: 2,
   },
+  look: { stage: 'partitions' },
   reveals: ['consumers'],
   situation: [
     {
@@ -105,12 +107,12 @@ export const rebalanceStorm: Lesson = {
         ko: '컨슈머는 제때 poll()을 다시 불러야 합니다. 그 사이에 할 일을 줄여 주세요.',
       },
       {
-        en: 'Click consumer-1, choose “Inspect” and set the group’s processing time per record to 300 ms. Alternatively, lower max.poll.records in its configs.',
-        ko: 'consumer-1을 누르고 ‘내부 보기’에서 그룹의 레코드당 처리 시간을 300ms로 줄이세요. 컨슈머 설정에서 max.poll.records를 줄여도 됩니다.',
+        en: 'Press “Speed up consumer-1” and “Speed up consumer-2”, so that a record takes 300 ms. A lower max.poll.records would also work.',
+        ko: '‘consumer-1 빠르게 하기’와 ‘consumer-2 빠르게 하기’를 눌러 레코드당 처리 시간을 300 ms로 줄이세요. max.poll.records를 낮춰도 됩니다.',
       },
     ],
   },
-  solution: [1, 2].map((i) => ({ command: { type: 'alterConsumer', client: `consumer-${i}`, processingMs: 300 } })),
+  solution: [1, 2].map((i) => speedUp(`consumer-${i}`, 300)),
   explanation: [
     {
       en: `A consumer that does not poll for {opening(${ALLOWED_S})} seconds is assumed to be stuck and leaves its group. When it rejoins, the group rebalances again.`,

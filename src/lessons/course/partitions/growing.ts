@@ -1,6 +1,7 @@
-import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
+import { oneBroker } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { WRITING } from '../../format/openings.ts';
+import { cityOrders } from '../../format/partitions-view.ts';
 
 const NOW_IN = 'latest("RecordsAppended topic=orders role=leader", "partition")';
 const REFUSAL = 'CommandRefused error=InvalidPartitionsException';
@@ -21,7 +22,12 @@ export const growing: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { ...orderProducer(2), keyCount: 1, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
+          config: {
+            ...cityOrders(1),
+            keys: ['cairo'],
+            keyCount: 1,
+            configs: { acks: 'all', 'metadata.max.age.ms': '4000' },
+          },
         },
       ],
       consumers: [],
@@ -29,6 +35,7 @@ export const growing: Lesson = {
     commands: [],
     open: WRITING,
   },
+  look: { stage: 'partitions' },
   reveals: ['producers'],
   situation: [
     {
@@ -103,18 +110,26 @@ export const growing: Lesson = {
     ],
     hints: [
       {
-        en: 'The partition count is a property of the topic. You can change it from the partition’s menu.',
-        ko: '파티션 수는 토픽의 속성입니다. 파티션 메뉴에서 바꿀 수 있습니다.',
+        en: 'The producer uses the new partition once it has refreshed its metadata.',
+        ko: '프로듀서는 메타데이터를 갱신한 뒤에 새 파티션을 씁니다.',
       },
       {
-        en: 'Click ⋯ beside the partition’s name, choose “Add partitions…” and set the total to 2. Then try a total of 1.',
-        ko: 'orders-0의 복제본을 눌러 ‘파티션 늘리기…’를 고르고 전체를 2로 하세요. 나중에 1로도 해 보세요.',
+        en: 'Press “Grow to 2 partitions”. After the first goal, press “Shrink to 1”.',
+        ko: '‘파티션 2개로 늘리기’를 누르세요. 첫 목표가 달성되면 ‘1개로 줄이기’를 누르세요.',
       },
     ],
   },
   solution: [
-    { command: { type: 'createPartitions', topic: 'orders', totalCount: 2 } },
-    { when: `${NOW_IN} != 0`, command: { type: 'createPartitions', topic: 'orders', totalCount: 1 } },
+    {
+      button: { en: 'Grow to 2 partitions', ko: '파티션 2개로 늘리기' },
+      when: 'partitions("orders") == 1',
+      command: { type: 'createPartitions', topic: 'orders', totalCount: 2 },
+    },
+    {
+      button: { en: 'Shrink to 1', ko: '1개로 줄이기' },
+      when: `${NOW_IN} != 0`,
+      command: { type: 'createPartitions', topic: 'orders', totalCount: 1 },
+    },
   ],
   explanation: [
     {

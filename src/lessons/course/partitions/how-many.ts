@@ -53,6 +53,7 @@ export const howMany: Lesson = {
     open: { when: 'round(metric("producer-1", "record-send-rate")) == 4 && lag("billing") > 10', afterMs: 2000 },
     speed: 5,
   },
+  look: { stage: 'partitions' },
   reveals: ['producers'],
   situation: [
     {
@@ -136,8 +137,8 @@ export const howMany: Lesson = {
         ko: '초당 들어오는 수를 컨슈머 하나가 처리하는 수로 나누고 올림하세요.',
       },
       {
-        en: 'Click ⋯ beside the partition’s name, choose “Add partitions…” and set the total to 3. Then wait for the lag to fall.',
-        ko: 'orders-0의 복제본을 눌러 ‘파티션 늘리기…’를 고르고 전체를 3으로 하세요. 그다음 랙이 줄어들 때까지 기다리세요.',
+        en: 'Use the button below to set the total to 3 partitions. Then wait for the lag to fall.',
+        ko: '아래 버튼으로 전체 파티션 수를 3으로 바꾸세요. 그다음 랙이 줄어들기를 기다리세요.',
       },
     ],
   },

@@ -1,7 +1,9 @@
-import { consumerOf, oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, oneBroker } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 import { READING } from '../../format/openings.ts';
+import { addConsumer } from '../../format/moves.ts';
+import { cityOrders } from '../../format/partitions-view.ts';
 
 const MEMBER: ConsumerSpec = { ...consumerOf('orders'), group: 'billing' };
 /** The stage shows an assignment only after the members have received it from the coordinator. */
@@ -18,12 +20,13 @@ export const idleConsumer: Lesson = {
     seed: 6,
     cluster: oneBroker({
       topics: [{ topic: 'orders', partitionCount: 2, replicationFactor: 1 }],
-      producers: [{ name: 'producer-1', config: orderProducer(2) }],
+      producers: [{ name: 'producer-1', config: cityOrders(1, { keyCount: 4 }) }],
       consumers: [{ name: 'consumer-1', config: MEMBER }],
     }),
     commands: [],
     open: READING,
   },
+  look: { stage: 'partitions' },
   reveals: [],
   situation: [
     {
@@ -84,6 +87,7 @@ export const idleConsumer: Lesson = {
   task: {
     en: 'Add consumers to the group billing until one of them has nothing to read.',
     ko: '그룹 billing에 컨슈머를 더해, 읽을 것이 없는 컨슈머가 나올 때까지 늘리세요.',
+    showsActions: true,
     goals: [
       {
         en: 'Two members are reading in parallel',
@@ -101,16 +105,10 @@ export const idleConsumer: Lesson = {
         en: 'A consumer joins the group named in its group.id.',
         ko: '컨슈머는 group.id에 적힌 그룹에 들어갑니다.',
       },
-      {
-        en: 'Click “+ consumer” above the broker. Leave the group as billing and click “Add”. Do this twice.',
-        ko: '브로커 위쪽의 ‘+ 컨슈머’를 누르고, 그룹은 billing 그대로 둔 채 ‘추가’를 고르세요. 두 번 하세요.',
-      },
+      { en: 'Press “Add consumer-2” and “Add consumer-3”.', ko: '‘consumer-2 추가’와 ‘consumer-3 추가’를 누르세요.' },
     ],
   },
-  solution: [
-    { command: { type: 'addConsumer', name: 'consumer-2', config: MEMBER } },
-    { afterMs: 1000, command: { type: 'addConsumer', name: 'consumer-3', config: MEMBER } },
-  ],
+  solution: [addConsumer('consumer-2', MEMBER), { ...addConsumer('consumer-3', MEMBER), afterMs: 1000 }],
   explanation: [
     {
       en: 'The group reassigned its partitions, which is called a rebalance. With {members("billing")} members and {partitions("orders")} partitions, {idle("billing")} got none. Two members reading one partition would break its order.',

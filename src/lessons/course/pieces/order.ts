@@ -2,6 +2,7 @@ import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { consumerOf, manualProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import type { Cued } from '../../../scenario/format/cue.ts';
+import { start } from '../../format/moves.ts';
 
 /** The records are named A to F, because numbers would be mistaken for offsets. */
 const written: readonly Cued<TimedCommand>[] = [0, 0, 1, 1, 0, 1].map((partition, i) => ({
@@ -32,6 +33,7 @@ export const order: Lesson = {
     commands: [{ at: { event: 'TopicCreated' }, command: { type: 'stopProcess', machine: 'consumer-1' } }, ...written],
     open: { when: 'acknowledged("producer-1") == 6', afterMs: 1000 },
   },
+  look: { stage: 'partitions' },
   reveals: [],
   situation: [
     {
@@ -102,13 +104,10 @@ export const order: Lesson = {
         en: 'The records are already stored. A consumer has to fetch them.',
         ko: '레코드는 이미 저장되어 있습니다. 컨슈머가 가져가기만 하면 됩니다.',
       },
-      {
-        en: 'Click consumer-1 and choose “Restart”.',
-        ko: 'consumer-1을 눌러 ‘재시작’을 고르세요.',
-      },
+      { en: 'Press “Start consumer-1”.', ko: '‘consumer-1 시작’을 누르세요.' },
     ],
   },
-  solution: [{ command: { type: 'start', machine: 'consumer-1' } }],
+  solution: [start('consumer-1')],
   explanation: [
     {
       en: 'The consumer read {first("RecordsConsumed topic=orders", "values")} first, then {latest("RecordsConsumed topic=orders", "values")}. The partitions are on different brokers, and the first response to arrive is read first.',

@@ -54,6 +54,19 @@ const CORRECT_ANSWERS: Readonly<Record<string, number>> = {
   'rebalance-storm': 2,
   'disk-full': 2,
   'payments-topic': 1,
+  'committed-offset': 1,
+  'at-least-once': 0,
+  'offset-reset': 2,
+  'two-groups': 0,
+  'idempotent-producer': 2,
+  'read-committed': 1,
+  'exactly-once': 1,
+  'retention-overtakes': 2,
+  compaction: 2,
+  'hot-key': 0,
+  'static-membership': 1,
+  'consumer-protocol': 1,
+  'poison-record': 0,
 };
 
 function solvedOutcome(id: string) {
