@@ -23,6 +23,7 @@ import {
   applyView,
   createPlaygroundStore,
   resetView,
+  setUiState,
   type PlaygroundState,
   type PlaygroundStore,
   type Preferences,
@@ -31,6 +32,7 @@ import type { RecentRun } from '../runtime/api/recent-runs.ts';
 import { share } from '../projection/share.ts';
 import { watchMemoryBudget } from './memory-budget.ts';
 import { keepPanelsInMode } from './store/panels.ts';
+import type { LaneWatch } from '../projection/focus/lanes-view.ts';
 
 /** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {
@@ -44,8 +46,8 @@ export interface Playground {
   watchControllers(watch: ControllersWatch): () => void;
   /** Publishes client activity to the store. Null unsubscribes. */
   watchClients(watch: ClientsWatch | null): void;
-  /** Publishes the records of the partition in focus to the store. Returns an unsubscribe function. */
-  watchFocus(key: string): () => void;
+  /** Publishes the records of the partition in focus, or of the lanes, to the store. Returns an unsubscribe function. */
+  watchFocus(key: string, lanes?: readonly LaneWatch[]): () => void;
   /** Adds these series to those published to the store. Returns an unsubscribe function. */
   watchMetrics(series: readonly string[]): () => void;
   /** Includes all in-flight messages in the view, even if the stage draws none. Returns an unsubscribe function. */
@@ -67,6 +69,15 @@ export interface Playground {
   continueInMemory(): void;
   /** Closes the session and releases its resources. */
   close(): void;
+}
+
+function focusSubscription(session: Session): Playground['watchFocus'] {
+  const subscribe = sharedSubscription<Parameters<Playground['watchFocus']>>(
+    (watch) => (watch === null ? session.watchFocus(null) : session.watchFocus(...watch)),
+    // Panels also subscribe, and must not take the lanes away from the stage.
+    (watches) => watches.findLast(([, lanes]) => lanes !== undefined) ?? watches.at(-1) ?? [''],
+  );
+  return (...watch) => subscribe(watch);
 }
 
 function comparedWith({ view, compared }: PlaygroundState, { delta }: ComparedDelta): PlaygroundState['compared'] {
@@ -142,7 +153,10 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     watchMessages,
     dismissLink,
     openScenario: (choice) => {
+      const { view, uiState } = store.getState();
       resetForNewRun();
+      const suggested = session.scenarios.find(({ name }) => name === choice.name)?.stage ?? 'replicas';
+      setUiState(store, { stageView: choice.name === view.run.scenario ? uiState.stageView : suggested });
       session.openScenario(choice);
     },
     reopenRun: (recent) => {
@@ -232,10 +246,7 @@ function panelsOf(
       if (watch === null) store.setState({ clients: null });
       session.watchClients(watch);
     },
-    watchFocus: sharedSubscription<string>(
-      (key) => session.watchFocus(key),
-      (keys) => keys.at(-1) ?? '',
-    ),
+    watchFocus: focusSubscription(session),
     watchMetrics: sharedSubscription<readonly string[]>(
       (series) => {
         store.setState({ metrics: null });

@@ -7,6 +7,8 @@ import { SUBJECTS, type Subject } from './format/subjects.ts';
 export interface Revealed extends Readonly<Record<Subject, boolean>> {
   /** The dialogs that the task needs a button for. */
   readonly dialogs: readonly AddDialog[];
+  /** Whether the lesson uses the Partitions view. */
+  readonly hasLanes: boolean;
 }
 
 const ADD_DIALOGS = [
@@ -43,10 +45,12 @@ export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBe
       : mentionedIn(lesson, texts, hasTaskBegun),
   );
   if (hasTaskBegun) subjects.add('consumers');
-  if (hasTaskBegun && lesson.look?.stage !== 'partitions') subjects.add('producers');
+  const hasLanes = lesson.look?.stage === 'partitions';
+  if (hasTaskBegun && !hasLanes) subjects.add('producers');
   if (subjects.has('quorum')) subjects.add('controlPlane');
   return {
     ...(Object.fromEntries(SUBJECTS.map((subject) => [subject, subjects.has(subject)])) as Record<Subject, boolean>),
+    hasLanes,
     dialogs: hasTaskBegun ? ADD_DIALOGS.filter((type) => solution.some(({ command }) => command.type === type)) : [],
   };
 }

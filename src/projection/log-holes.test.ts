@@ -6,9 +6,10 @@ import { buildBatch, buildCompressedBatch, readRecords, rebuildBatch } from '../
 import { codecs } from '../runtime/compression/loaded-codecs.ts';
 import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import { compaction } from '../scenario/built-in/compaction.ts';
-import { holesOf, NEWEST_OFFSETS } from './log-holes.ts';
+import { holesOf } from './log-holes.ts';
 import { projectView } from './cluster/project.ts';
 import type { OffsetRange } from './view.ts';
+import { NEWEST_OFFSETS } from './view.ts';
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 

@@ -12,10 +12,7 @@ import {
 } from '../engine/log/batch-list.ts';
 import type { CorruptRange } from '../engine/log/corruption.ts';
 import { readRecords, recordCount } from '../engine/protocol/record-batch.ts';
-import type { HolesView, OffsetRange } from './view.ts';
-
-/** Individual holes are listed only within this many offsets of the log end, which is more than the page can draw. */
-export const NEWEST_OFFSETS = 64;
+import { NEWEST_OFFSETS, type HolesView, type OffsetRange } from './view.ts';
 
 export const NO_HOLES: HolesView = { count: 0, newest: [] };
 

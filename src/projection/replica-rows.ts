@@ -23,9 +23,10 @@ import { sharedWithFile } from '../engine/log/shared-batches.ts';
 import { emptyIndex } from '../engine/log/segment-index.ts';
 import { findPartition } from '../engine/broker/metadata/metadata-cache.ts';
 import type { DiskState } from '../engine/machine/contract.ts';
-import { holesOf, NEWEST_OFFSETS, NO_HOLES, type LogPart } from './log-holes.ts';
+import { holesOf, NO_HOLES, type LogPart } from './log-holes.ts';
 import { memoize } from './memoize.ts';
 import type { DiskView, EpochSpan, FollowerView, PartitionView, ReplicaView, OffsetRange } from './view.ts';
+import { NEWEST_OFFSETS } from './view.ts';
 
 /** The files and codecs from which a broker's replicas are read. */
 export interface ReplicaSource {

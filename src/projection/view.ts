@@ -256,6 +256,9 @@ export interface ReplicaView {
   readonly followers: readonly FollowerView[];
 }
 
+/** Holes and segments are listed only within this many offsets of the log end, which is more than the page can draw. */
+export const NEWEST_OFFSETS = 64;
+
 /** The offsets in a log whose records were removed by compaction. */
 export interface HolesView {
   readonly count: number;

@@ -1,6 +1,7 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import type { ScenarioTitle } from '../../runtime/api/session.ts';
+import type { StageView } from '../../scenario/links/view-state.ts';
 
 /** The built-in scenarios. The default one is available immediately and the rest are loaded lazily. */
 export interface ScenarioCatalog {
@@ -48,8 +49,14 @@ export function createScenarioCatalog(load: () => Promise<readonly Scenario[]>, 
   };
 }
 
-function titleOf({ name, title, text }: Scenario): ScenarioTitle {
-  return { name, title, opening: { en: openingOf(text?.en), ko: openingOf(text?.ko) } };
+function titleOf({ name, title, text, cluster }: Scenario): ScenarioTitle {
+  return { name, title, opening: { en: openingOf(text?.en), ko: openingOf(text?.ko) }, stage: stageViewOf(cluster) };
+}
+
+/** Replicas shows neither keys nor how consumers share a topic. */
+function stageViewOf({ consumers, processors = [], topics }: Scenario['cluster']): StageView {
+  const isCompacted = topics.some(({ configs }) => configs?.['cleanup.policy']?.includes('compact') === true);
+  return isCompacted || consumers.length + processors.length > 1 ? 'partitions' : 'replicas';
 }
 
 /** Returns the first paragraph of a scenario's text. */

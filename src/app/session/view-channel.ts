@@ -11,6 +11,7 @@ import type { FromViewPort, SeekTarget, ToViewPort } from '../../runtime/api/mes
 import type { SessionListener, ClientTraceRange } from '../../runtime/api/session.ts';
 import { newRequests } from './requests.ts';
 import type { MetadataLogWatch } from '../../projection/metadata-log/metadata-log-view.ts';
+import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 
 /** The part of a `MessagePort` that the channel uses. */
 export interface ViewPort {
@@ -40,7 +41,7 @@ interface ViewRequests {
   readonly watchControllers: (watch: ControllersWatch | null) => void;
   readonly watchMetadataLog: (watch: MetadataLogWatch | null) => void;
   readonly watchClients: (watch: ClientsWatch | null) => void;
-  readonly watchFocus: (key: string | null) => void;
+  readonly watchFocus: (key: string | null, lanes?: readonly LaneWatch[]) => void;
   readonly watchMetrics: (series: readonly string[] | null) => void;
   readonly watchFlow: (watch: FlowWatch | null) => void;
   readonly watchReadings: (watch: ReadingsWatch | null) => void;
@@ -122,7 +123,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
       watchControllers: (controllers) => watch({ type: 'watchControllers', watch: controllers }),
       watchMetadataLog: (log) => watch({ type: 'watchMetadataLog', watch: log }),
       watchClients: (clients) => watch({ type: 'watchClients', watch: clients }),
-      watchFocus: (key) => watch({ type: 'watchFocus', key }),
+      watchFocus: (key, lanes) => watch({ type: 'watchFocus', key, ...(lanes === undefined ? {} : { lanes }) }),
       watchMetrics: (series) => watch({ type: 'watchMetrics', series }),
       watchFlow: (flow) => watch({ type: 'watchFlow', watch: flow }),
       watchReadings: (readingsWatch) => watch({ type: 'watchReadings', watch: readingsWatch }),

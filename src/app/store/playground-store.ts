@@ -21,7 +21,8 @@ import type { Selected, PanelTab, MainView, ShownClient, StageView } from '../..
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
 import { INITIAL_TIME_STATUS, type TimeStatus } from '../../runtime/api/time.ts';
-import type { FocusView, RecordView } from '../../projection/focus/focus-view.ts';
+import type { FocusView } from '../../projection/focus/focus-view.ts';
+import type { RecordView } from '../../projection/focus/record-view.ts';
 import type { Revealed } from '../../lessons/revealed.ts';
 import type { MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';

@@ -101,13 +101,24 @@ function journeyOfSent(memory: ClientsHistory, world: World, watch: SentWatch): 
 }
 
 /** Returns the record's partition and offset from its acknowledgment. */
-function acknowledgedOffset({ steps }: ClientsHistory, { client, value, atUs }: SentWatch): OffsetWatch | null {
+function acknowledgedOffset(
+  { steps, batches }: ClientsHistory,
+  { client, value, atUs }: SentWatch,
+): OffsetWatch | null {
   for (const { id, event } of steps.items) {
     if (event.type !== 'RecordsAcknowledged' || event.client !== client || id.atUs < atUs || event.baseOffset < 0)
       continue;
     const index = event.values.indexOf(value);
-    if (index >= 0)
-      return { kind: 'offset', key: `${event.topic}-${event.partition}`, offset: event.baseOffset + index };
+    if (index < 0) continue;
+    const place = {
+      kind: 'offset',
+      key: `${event.topic}-${event.partition}`,
+      offset: event.baseOffset + index,
+    } as const;
+    // An earlier record with the same value may be acknowledged after this one was sent.
+    const appended = steps.items.findLast((one) => one.id.atUs <= id.atUs && isAt(one, place))?.event;
+    const crc = appended?.type === 'RecordsAppended' ? appended.batchCrc : null;
+    if (!batches.items.some((one) => one.crc === crc && one.sentUs < atUs)) return place;
   }
   return null;
 }

@@ -1,6 +1,8 @@
-import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
+import type { BrokerId, HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { JourneyView } from '../clients/panel-view.ts';
 import type { PartitionKey } from '../view.ts';
+import type { LanesView } from './lanes-view.ts';
+import type { RecordView } from './record-view.ts';
 
 /** The record contents of the partition in focus. They are projected only for the partition that the stage draws large. */
 export interface FocusView {
@@ -12,27 +14,14 @@ export interface FocusView {
   readonly buffers: Readonly<Record<HostName, BufferView>>;
   /** The latest message that the user sent to any partition. */
   readonly message: SentMessage | null;
+  /** This is set for the Partitions view, which gets no `replicas`. */
+  readonly lanes?: LanesView;
 }
 
 export interface ReplicaRecords {
   readonly brokerId: BrokerId;
   /** The records near the log end and near the high watermark, ascending. */
   readonly records: readonly RecordView[];
-}
-
-/** A record as text. Long texts are truncated, and bytes that are not text are written in hexadecimal. */
-export interface RecordView {
-  readonly offset: Offset;
-  readonly leaderEpoch: LeaderEpoch;
-  readonly timestampMs: number;
-  readonly key: string | null;
-  /** Null for a tombstone or a control record. */
-  readonly value: string | null;
-  readonly headers: readonly { readonly key: string; readonly value: string | null }[];
-  /** The type of a control record, such as `COMMIT`. */
-  readonly control: string | null;
-  /** Whether this is the user's latest message. */
-  readonly isMine: boolean;
 }
 
 export interface ReadValue {
@@ -60,6 +49,10 @@ export interface BufferedValue {
 
 export interface SentMessage {
   readonly client: HostName;
+  readonly topic: string;
+  readonly key: string | null;
+  /** The partition that the user chose, or null if the partitioner decides. */
+  readonly partition: number | null;
   /** Null for a tombstone. */
   readonly value: string | null;
   readonly atUs: InstantUs;

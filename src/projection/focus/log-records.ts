@@ -5,7 +5,7 @@ import { readControlRecord } from '../../engine/protocol/control-batch.ts';
 import { isControlBatch, partitionLeaderEpoch, readRecords } from '../../engine/protocol/record-batch.ts';
 import type { LogPart } from '../log-holes.ts';
 import type { OffsetRange } from '../view.ts';
-import type { RecordView } from './focus-view.ts';
+import type { RecordView } from './record-view.ts';
 
 const MAX_TEXT_CHARS = 500;
 const MAX_HEX_BYTES = 64;

@@ -2,32 +2,25 @@ import { arrayToList } from '../../engine/kernel/persistent-array.ts';
 import { mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
 import { lastOffsetAt } from '../../engine/log/batch-list.ts';
-import { segmentList, type LogState } from '../../engine/log/log-state.ts';
+import type { LogState } from '../../engine/log/log-state.ts';
 import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import type { ClientsHistory } from '../clients/clients-history.ts';
 import { journeyOf } from '../clients/journey.ts';
 import { memoize } from '../memoize.ts';
-import { storedSegments } from '../replica-rows.ts';
 import { share } from '../share.ts';
 import type { PartitionKey, OffsetRange } from '../view.ts';
-import type {
-  BufferedValue,
-  BufferView,
-  FocusView,
-  ReadValue,
-  ReplicaRecords,
-  SentMessage,
-  RecordView,
-} from './focus-view.ts';
+import type { BufferedValue, BufferView, FocusView, ReadValue, ReplicaRecords, SentMessage } from './focus-view.ts';
+import type { RecordView } from './record-view.ts';
 import { isMessage, recordsBetween, shortened, type MessageIdentity } from './log-records.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
 import type { FileTree } from '../../engine/kernel/files.ts';
 import type { Codecs } from '../../engine/kernel/codecs.ts';
-import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
-import { brokerOfProgram, brokerInProcess } from '../../engine/machine/process-kinds.ts';
-import type { LogPart } from '../log-holes.ts';
+import { brokerOfProgram } from '../../engine/machine/process-kinds.ts';
 import { currentHighWatermark, type CommitLookup } from '../commit-history.ts';
 import { leaderOf, runningBrokers } from '../leaders.ts';
+import type { LaneWatch } from './lanes-view.ts';
+import { projectLanes } from './project-lanes.ts';
+import { brokerRunner, logParts, logSource } from './replica-log.ts';
 
 /** No tank has more rows than this. */
 const TANK_ROWS = 24;
@@ -37,12 +30,13 @@ const BUFFERED_COUNT = 4;
 const DELAYED_US = 3_000_000;
 const US_PER_MS = 1000;
 
-/** Projects the records of one partition. The view keeps its identity if nothing in it changed. */
+/** Projects the records of one partition, or of the given lanes. The view keeps its identity if nothing in it changed. */
 export function projectFocus(
   world: World,
   { clients, commits }: { readonly clients: () => ClientsHistory; readonly commits: CommitLookup },
   key: PartitionKey,
   before: FocusView | null,
+  lanes?: readonly LaneWatch[],
 ): FocusView {
   const history = clients();
   const message = latestMessage(world, history);
@@ -55,10 +49,11 @@ export function projectFocus(
   }
   const view = {
     key,
-    replicas: replicasOf(world, key, mine, commits),
+    replicas: lanes === undefined ? replicasOf(world, key, mine, commits) : [],
     lastRead: lastReadOf(history, key, message),
     buffers,
     message,
+    ...(lanes === undefined ? {} : { lanes: projectLanes(world, history, lanes, mine) }),
   };
   return share(before ?? undefined, view);
 }
@@ -76,10 +71,13 @@ function latestMessage(world: World, history: ClientsHistory): SentMessage | nul
   if (items.length >= kept && (items[0]?.id.atUs ?? 0) > issued.atUs) return null;
   const {
     atUs,
-    command: { client, value, timestampMs },
+    command: { client, topic, key, partition, value, timestampMs },
   } = issued;
   return {
     client,
+    topic,
+    key,
+    partition,
     value: value === null ? null : shortened(value),
     atUs,
     timestampMs: timestampMs ?? world.scenario.cluster.epochMs + Math.floor(atUs / US_PER_MS),
@@ -95,20 +93,18 @@ function replicasOf(
 ): ReplicaRecords[] {
   const brokers = world.runners.flatMap((runner) => {
     const config = brokerOfProgram(runner.environment.spec.process);
-    if (config === null) return [];
-    const broker = brokerInProcess(runner.state.process.state);
-    return [{ runner, config, log: broker === null ? undefined : mapGet(broker.partitions, key)?.log }];
+    return config === null ? [] : [{ runner, config }];
   });
   const leader = leaderOf(runningBrokers(world), key);
   const highWatermark = currentHighWatermark(
     commits(key),
     leader === null ? undefined : { leaderEpoch: leader.leaderEpoch, highWatermark: leader.log.highWatermark },
   );
-  return brokers.map(({ runner, config, log }) => ({
+  return brokers.map(({ runner, config }) => ({
     brokerId: config.brokerId,
     records: shownRecords(
       runner,
-      log ?? runner.state.disk.cache,
+      logSource(runner, key),
       key,
       highWatermark,
       mine?.value ?? null,
@@ -150,20 +146,12 @@ export function replicaRecordsBetween(
   { brokerId, key }: { readonly brokerId: number; readonly key: PartitionKey },
   range: OffsetRange,
 ): RecordView[] {
-  const runner = world.runners.find((one) => brokerOfProgram(one.environment.spec.process)?.brokerId === brokerId);
+  const runner = brokerRunner(world, brokerId);
   if (runner === undefined) return [];
-  const broker = brokerInProcess(runner.state.process.state);
-  const log = broker === null ? undefined : mapGet(broker.partitions, key)?.log;
-  return recordsBetween(logParts(runner, log ?? runner.state.disk.cache, key), range, {
+  return recordsBetween(logParts(runner, logSource(runner, key), key), range, {
     codecs: world.codecs,
     mine: null,
   });
-}
-
-function logParts(runner: Runner, source: LogState | FileTree, key: PartitionKey): readonly LogPart[] {
-  if ('logEndOffset' in source) return segmentList(source);
-  const program = brokerOfProgram(runner.environment.spec.process);
-  return storedSegments(source, program === null ? [] : resolveLogDirs(program.configs), key);
 }
 
 /** Returns when a leader of the partition last advanced the high watermark. */

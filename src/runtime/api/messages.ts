@@ -19,6 +19,7 @@ import type { RunId } from '../storage/runs-contract.ts';
 import type { RecentRunsAction, RecentRun } from './recent-runs.ts';
 import type { FocusView } from '../../projection/focus/focus-view.ts';
 import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
+import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 
 /** Selects the run to open: the persisted run of an earlier page if there is one, or a requested run. */
 export type RunChoice =
@@ -148,7 +149,7 @@ export type ToViewPort =
   | { readonly type: 'watchZnodes'; readonly host: string | null }
   | { readonly type: 'watchControllers'; readonly watch: ControllersWatch | null }
   | { readonly type: 'watchMetadataLog'; readonly watch: MetadataLogWatch | null }
-  | { readonly type: 'watchFocus'; readonly key: string | null }
+  | { readonly type: 'watchFocus'; readonly key: string | null; readonly lanes?: readonly LaneWatch[] }
   | { readonly type: 'watchClients'; readonly watch: ClientsWatch | null }
   /** Subscribes to metric series by name (see `metrics/jmx.ts`). Null unsubscribes. */
   | { readonly type: 'watchMetrics'; readonly series: readonly string[] | null }

@@ -23,6 +23,8 @@ import type { FocusView } from '../../projection/focus/focus-view.ts';
 import type { Caption, ClusterMode } from '../../engine/world/scenario.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
+import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
+import type { StageView } from '../../scenario/links/view-state.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
@@ -57,7 +59,7 @@ export interface Session extends TimeTravel {
   /** Subscribes the Metadata panel to `metadataLog` updates. Null unsubscribes. */
   watchMetadataLog(watch: MetadataLogWatch | null): void;
   /** Subscribes the stage to `focus` updates of a partition. Null unsubscribes. */
-  watchFocus(key: string | null): void;
+  watchFocus(key: string | null, lanes?: readonly LaneWatch[]): void;
   /** Subscribes the Clients panel to `clients` updates. Null unsubscribes. */
   watchClients(watch: ClientsWatch | null): void;
   /** Subscribes the open charts to `metrics` updates for these series. Null unsubscribes. */
@@ -239,6 +241,8 @@ export interface ServedStatus {
 }
 
 export interface ScenarioTitle {
+  /** The view of Simple that shows the scenario best. */
+  readonly stage?: StageView;
   readonly name: string;
   readonly title: Readonly<Record<'en' | 'ko', string>>;
   /** A short introduction to the scenario, possibly empty. */

@@ -13,6 +13,7 @@ import type { FocusView } from '../../projection/focus/focus-view.ts';
 import { projectFocus } from '../../projection/focus/project-focus.ts';
 import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 import { projectMetadataLog } from '../../projection/metadata-log/project-metadata-log.ts';
+import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 
 /** Sends updates to the open panels when their content changes. Closed panels cost nothing. */
 export interface WatchedPanels {
@@ -41,7 +42,8 @@ export function watchedPanels(
   let znodes: { readonly host: string; readonly image: ZnodesSnapshot | null } | null = null;
   let controllers: { readonly watch: ControllersWatch; readonly image: ControllersSnapshot | null } | null = null;
   let metadataLog: { readonly watch: MetadataLogWatch; readonly view?: MetadataLogView | null } | null = null;
-  let focus: { readonly key: string; readonly view: FocusView | null } | null = null;
+  let focus: { readonly key: string; readonly lanes?: readonly LaneWatch[]; readonly view: FocusView | null } | null =
+    null;
   let clients: { readonly watch: ClientsWatch; readonly image: ClientsSnapshot | null } | null = null;
   let metrics: { readonly series: readonly string[]; readonly known: number } | null = null;
 
@@ -80,7 +82,7 @@ export function watchedPanels(
   };
   const showFocus = (world: World): void => {
     if (focus === null) return;
-    const view = projectFocus(world, recorded(), focus.key, focus.view);
+    const view = projectFocus(world, recorded(), focus.key, focus.view, focus.lanes);
     if (view !== focus.view) post({ type: 'focus', view });
     focus = { ...focus, view };
   };
@@ -115,7 +117,7 @@ export function watchedPanels(
           clients = message.watch === null ? null : { watch: message.watch, image: null };
           return world === null ? undefined : showClients(world);
         case 'watchFocus':
-          focus = message.key === null ? null : { key: message.key, view: null };
+          focus = message.key === null ? null : { ...message, key: message.key, view: null };
           return world === null ? undefined : showFocus(world);
         case 'watchMetrics':
           metrics = message.series === null ? null : { series: message.series, known: 0 };

@@ -1,4 +1,11 @@
-import { consumerOf, controllerFirst, ordersTopic, threeBrokers } from '../format/building-blocks.ts';
+import {
+  CITY_KEYS,
+  groupMemberOf,
+  QUICK_METADATA,
+  controllerFirst,
+  ordersTopic,
+  threeBrokers,
+} from '../format/building-blocks.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { builtIn } from './built-in.ts';
 
@@ -20,16 +27,16 @@ export const defaultCluster: Scenario = builtIn((mode) => ({
       {
         name: 'producer-1',
         config: {
-          configs: { acks: 'all' },
+          configs: { acks: 'all', ...QUICK_METADATA },
           topic: 'orders',
           recordsPerSecond: 1,
-          keyCount: 0,
+          ...CITY_KEYS,
           valueBytes: 0,
           valueLabel: 'order',
         },
       },
     ],
-    consumers: [{ name: 'consumer-1', config: { ...consumerOf('orders'), group: 'billing' } }],
+    consumers: [{ name: 'consumer-1', config: groupMemberOf('orders', 'billing') }],
   }),
   cues: {
     caughtUp: { when: "position('consumer-1', 'orders-0') >= 8", notBeforeMs: 33_000 },

@@ -1,6 +1,6 @@
 import { validateTopicName } from '../../engine/broker/metadata/topic-name.ts';
 import type { Scenario, ClusterMode } from '../../engine/world/scenario.ts';
-import { threeBrokers, consumerOf } from '../format/building-blocks.ts';
+import { threeBrokers, CITY_KEYS, groupMemberOf, QUICK_METADATA } from '../format/building-blocks.ts';
 
 /** The settings of the New cluster form. */
 export interface ClusterSettings {
@@ -89,11 +89,11 @@ export function newClusterScenario(
         {
           name: 'producer-1',
           config: {
-            configs: acks === 'all' ? { acks } : { acks, 'enable.idempotence': 'false' },
+            configs: { acks, ...(acks === 'all' ? {} : { 'enable.idempotence': 'false' }), ...QUICK_METADATA },
             topic,
             recordsPerSecond: Math.min(partitions, 4),
             // Keys spread the records over all partitions. Without keys they would stay on one for a long time.
-            keyCount: partitions === 1 ? 0 : partitions * 8,
+            ...(partitions <= 3 ? CITY_KEYS : { keyCount: partitions * 8 }),
             valueBytes: 0,
             valueLabel: 'order',
           },
@@ -101,7 +101,7 @@ export function newClusterScenario(
       ],
       consumers: numbersUpTo(consumers).map((n) => ({
         name: `consumer-${n}`,
-        config: { ...consumerOf(topic), group: 'readers' },
+        config: groupMemberOf(topic, 'readers'),
       })),
     }),
     commands: [],

@@ -63,3 +63,14 @@ export function manualProducer(topic: string, configs: Readonly<Record<string, s
 export function consumerOf(topic: string): ConsumerSpec {
   return { configs: { 'auto.offset.reset': 'earliest' }, topic };
 }
+
+/** With Kafka's default, a client would notice a new partition only after five minutes. */
+export const QUICK_METADATA = { 'metadata.max.age.ms': '4000' } as const;
+
+/** With three partitions, the default partitioner sends two of these keys to each. */
+export const CITY_KEYS = { keys: ['seoul', 'tokyo', 'cairo', 'dubai', 'paris', 'lima'], keyCount: 6 } as const;
+
+/** Returns a member of a group that notices new partitions within seconds. */
+export function groupMemberOf(topic: string, group: string): ConsumerSpec {
+  return { topic, group, configs: { ...consumerOf(topic).configs, ...QUICK_METADATA } };
+}

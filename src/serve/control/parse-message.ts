@@ -91,7 +91,10 @@ const message = variants('a message', 'type', {
   watchZnodes: { host: nullable(name) },
   watchControllers: { watch: nullable(object({ focus: nullable(name) })) },
   watchMetadataLog: { watch: nullable(object({ host: nullable(name), hidesRoutine: flag })) },
-  watchFocus: { key: nullable(name) },
+  watchFocus: {
+    key: nullable(name),
+    lanes: optional(list(object({ key: name, brokerId: number, around: list(number, 32) }), 32)),
+  },
   watchClients: {
     watch: nullable(object({ producer: nullable(name), group: nullable(name), record: nullable(recordWatch) })),
   },

@@ -6,6 +6,7 @@ import { INITIAL_TIME_STATUS } from '../../runtime/api/time.ts';
 import { BranchView, ViewDiffer } from '../../runtime/history/branch-view.ts';
 import { RecordedRun } from '../../runtime/history/recorded-run.ts';
 import { fixtureSession, INITIAL_STATUS } from '../fixtures/fixture-session.ts';
+import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 
 /** Runs a branch in this thread and publishes it to a page, as the history Worker does. */
 export class LearnerSession {
@@ -14,6 +15,7 @@ export class LearnerSession {
   private readonly differ = new ViewDiffer();
   private listener: SessionListener | null = null;
   private publishedTime = '';
+  private lanes: readonly LaneWatch[] | undefined;
   private focus: string | null = null;
 
   /** The page's side of the session. The methods that no learner uses are the fixture's. */
@@ -27,7 +29,8 @@ export class LearnerSession {
     presentUs: () => this.nowUs,
     play: () => this.listener?.status({ ...INITIAL_STATUS, playing: true }),
     pause: () => this.listener?.status(INITIAL_STATUS),
-    watchFocus: (key) => {
+    watchFocus: (key, lanes) => {
+      this.lanes = lanes;
       this.focus = key;
       this.publishFocus();
     },
@@ -79,7 +82,7 @@ export class LearnerSession {
 
   private publishFocus(): void {
     if (this.focus === null) return;
-    this.listener?.focus(projectFocus(this.shown.world(), this.shown.written(), this.focus, null));
+    this.listener?.focus(projectFocus(this.shown.world(), this.shown.written(), this.focus, null, this.lanes));
   }
 
   private issue(command: Command): CommandOutcome {

@@ -1,4 +1,3 @@
-import type { KeyboardEvent } from 'react';
 import { closeSidePanel, showPanel, switchLevel } from '../../app/store/panels.ts';
 import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
 import { DETAIL_LEVELS, isDefaultCluster, isSimple, isBreakItOpen } from '../../app/store/selectors.ts';
@@ -11,6 +10,7 @@ import { useIsPanelOpen } from '../panels/frame/use-docking.ts';
 import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { BootstrapServers } from './ServedStatus.tsx';
+import { RadioSwitch } from '../components/RadioSwitch.tsx';
 
 /** Shows the product's name, the main navigation and the global actions. */
 export function Header() {
@@ -86,34 +86,20 @@ function BreakItLink() {
   );
 }
 
-/** Switches between Simple and Detailed. It is one tab stop, and the arrow keys select the other level. */
+/** Switches between Simple and Detailed. */
 function LevelSwitch() {
   const { playground } = usePage();
   const strings = useStrings().header;
   const level = usePlayground((state) => state.uiState.level);
-  const onKeyDown = (event: KeyboardEvent<HTMLButtonElement>): void => {
-    if (!event.key.startsWith('Arrow')) return;
-    event.preventDefault();
-    const other = event.currentTarget.parentElement?.querySelector<HTMLElement>('[aria-checked=false]');
-    other?.focus();
-    other?.click();
-  };
   return (
-    <div className="seg level-switch" role="radiogroup" aria-label={strings.level}>
-      {DETAIL_LEVELS.map((name) => (
-        <button
-          key={name}
-          type="button"
-          role="radio"
-          aria-checked={level === name}
-          tabIndex={level === name ? 0 : -1}
-          onKeyDown={onKeyDown}
-          onClick={() => switchLevel(playground.store, name)}
-        >
-          {strings.levels[name]}
-        </button>
-      ))}
-    </div>
+    <RadioSwitch
+      className="level-switch"
+      label={strings.level}
+      names={DETAIL_LEVELS}
+      texts={strings.levels}
+      chosen={level}
+      onChoose={(name) => switchLevel(playground.store, name)}
+    />
   );
 }
 

@@ -24,6 +24,7 @@ interface MenuButtonProps<Id extends string> {
   readonly onChoose: (id: Id) => void;
   /** The direction in which the menu opens. */
   readonly opens?: 'up' | 'down';
+  readonly onOpen?: () => void;
   readonly children: ReactNode;
 }
 
@@ -34,10 +35,11 @@ export function MenuButton<Id extends string>({
   choices,
   onChoose,
   opens = 'down',
+  onOpen,
   children,
 }: MenuButtonProps<Id>) {
   return (
-    <Menu.Root modal={false}>
+    <Menu.Root modal={false} onOpenChange={(isOpen) => (isOpen ? onOpen?.() : undefined)}>
       <Menu.Trigger className={className} aria-label={label} title={label}>
         {children}
       </Menu.Trigger>

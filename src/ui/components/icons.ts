@@ -7,6 +7,8 @@ export interface IconShape {
 export type IconName = keyof typeof ICONS;
 
 export const ICONS = {
+  bookmark: { fill: 'M3.5 2h9v12.5L8 11l-4.5 3.5z' },
+  triangle: { fill: 'M8 2.5 14.5 13h-13z' },
   crown: { fill: 'M2.2 4.6 5.2 7.4 8 3l2.8 4.4 3-2.8-1.1 7.2H3.3z M3.3 12.6h9.4v1.2H3.3z' },
   check: { stroke: 'M3.2 8.6l3.2 3.2 6.4-7.2' },
   slash: { stroke: 'M4 12 12 4' },

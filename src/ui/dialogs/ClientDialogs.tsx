@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { leavesSomeWithoutRack, rackForNewBroker } from '../../projection/topics/rack-spread.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { nextName } from './next-name.ts';
+import { nextName } from '../components/next-name.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';

@@ -2,6 +2,7 @@ import { denseEn } from './dense-en.ts';
 import { dragEn, zoomEn } from './gestures-en.ts';
 import { diskFaultEn } from './files-en.ts';
 import { simpleEn, messagesEn } from './simple-en.ts';
+import { partitionsEn } from './partitions-en.ts';
 
 /** English strings for the stage. */
 export const stageEn = {
@@ -127,6 +128,7 @@ export const stageEn = {
   /** Packet labels other than Kafka's API names. */
   tag: { empty: 'empty', refused: 'rejected', epoch: 'epoch' },
   simple: simpleEn,
+  partitions: partitionsEn,
   messages: messagesEn,
   crowd: denseEn,
   carry: dragEn,

@@ -3,6 +3,7 @@ import { dragKo, zoomKo } from './gestures-ko.ts';
 import { diskFaultKo } from './files-ko.ts';
 import type { Dictionary } from './en.ts';
 import { simpleKo, messagesKo } from './simple-ko.ts';
+import { partitionsKo } from './partitions-ko.ts';
 
 /** Korean strings for the stage. */
 export const stageKo: Dictionary['stage'] = {
@@ -122,6 +123,7 @@ export const stageKo: Dictionary['stage'] = {
   admin: '관리 클라이언트',
   tag: { empty: '빈 응답', refused: '거부됨', epoch: '에포크' },
   simple: simpleKo,
+  partitions: partitionsKo,
   messages: messagesKo,
   crowd: denseKo,
   carry: dragKo,

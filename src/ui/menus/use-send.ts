@@ -40,6 +40,8 @@ async function issueAll({ store, session }: Playground, commands: readonly Comma
 /** The commands whose Kafka response is shown as a notice, either always or only on error. */
 const NOTICE_POLICY: { readonly [Type in Command['type']]?: 'answer' | 'refusal' } = {
   alterPartitionReassignments: 'answer',
+  createPartitions: 'refusal',
+  createTopic: 'refusal',
   resetOffsets: 'refusal',
   beginTransaction: 'refusal',
   commitTransaction: 'refusal',

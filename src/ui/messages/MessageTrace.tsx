@@ -1,10 +1,10 @@
-import { useState } from 'react';
 import { useStrings, usePlayground } from '../context/playground-context.tsx';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { messageSteps } from './message-steps.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { recordsOnBroker } from '../../projection/focus/focus-view.ts';
+import { MessageCard } from './MessageCard.tsx';
 
 /** Traces the user's latest message from the producer to the consumer. */
 export function MessageTrace() {
@@ -14,31 +14,13 @@ export function MessageTrace() {
   const isSlowMotion = usePlayground(({ view }) => view.run.timing === 'classroom');
   const isPaused = usePlayground((state) => !isTimeAdvancing(state));
   const isLost = usePlayground(isMessageLost);
-  const [dismissedUs, setDismissedUs] = useState<number | null>(null);
-  if (message === null || message.atUs === dismissedUs) return null;
+  if (message === null) return null;
   const steps = messageSteps(message, isrSize);
   const failure = message.journey.steps.find((step) => step.type === 'failed');
   const problem = failure === undefined ? (isLost ? messages.lost : null) : messages.failed(failure.error);
   const isWaiting = isPaused && steps.some(({ name, afterUs }) => name === 'committed' && afterUs === null);
   return (
-    <section className="simple-card message-trace" aria-label={messages.yourMessage}>
-      <p className="list-head">
-        <b>{messages.yourMessage}</b>
-        <button
-          type="button"
-          className="btn icon ghost small"
-          aria-label={messages.close}
-          onClick={() => setDismissedUs(message.atUs)}
-        >
-          <Icon name="cross" size={12} />
-        </button>
-      </p>
-      <ul className="values">
-        <li className="mine">
-          <code>{message.journey.offset}</code>
-          <span>{message.value ?? messages.tombstone}</span>
-        </li>
-      </ul>
+    <MessageCard message={message}>
       <ol aria-live="polite">
         {steps.map(({ name, afterUs }) => (
           <li key={name} className={afterUs === null ? undefined : 'done'}>
@@ -59,7 +41,7 @@ export function MessageTrace() {
       ) : isWaiting || isSlowMotion ? (
         <p className={isWaiting ? 'note' : 'note timing'}>{isWaiting ? messages.paused : messages.slowMotion}</p>
       ) : null}
-    </section>
+    </MessageCard>
   );
 }
 

@@ -2,11 +2,11 @@ import { useState, type FormEvent } from 'react';
 import type { ProducerView } from '../../projection/machines-view.ts';
 import type { PartitionView } from '../../projection/view.ts';
 import { usePage, useStrings, usePlayground } from '../context/playground-context.tsx';
-import { showNotice } from '../components/notices.ts';
+import { useProduce } from './use-produce.ts';
 
 interface SendBoxProps {
   readonly producer: ProducerView;
-  /** The partition in focus. The message goes there if it belongs to the producer's topic, so that it can be seen. */
+  /** The partition in focus. A message without a key goes there if it belongs to the producer's topic, so that it can be seen. */
   readonly partition: PartitionView | null;
   /** Offers a key, headers, a timestamp, the partition and a null value. */
   readonly hasOptions?: boolean;
@@ -17,6 +17,7 @@ interface SendBoxProps {
 export function SendBox({ producer: { host, topic }, partition, hasOptions = false, onSent }: SendBoxProps) {
   const { playground } = usePage();
   const { messages } = useStrings().stage;
+  const produce = useProduce();
   const [text, setText] = useState('');
   const [isTombstone, setIsTombstone] = useState(false);
   const focused = partition?.topic === topic ? String(partition.partition) : '';
@@ -34,7 +35,7 @@ export function SendBox({ producer: { host, topic }, partition, hasOptions = fal
     ];
     const time = field('timestamp') ?? '';
     const atUs = playground.session.presentUs();
-    const outcome = await playground.session.send({
+    const isSent = await produce({
       type: 'produce',
       client: host,
       topic,
@@ -44,7 +45,7 @@ export function SendBox({ producer: { host, topic }, partition, hasOptions = fal
       ...(headers.length === 0 ? {} : { headers }),
       ...(time === '' ? {} : { timestampMs: Date.parse(`${time}Z`) }),
     });
-    if (!outcome.ok) return showNotice({ kind: 'refused', text: outcome.reason });
+    if (!isSent) return;
     // The user may already be typing the next message.
     setText((now) => (now === text ? '' : now));
     onSent?.(isTombstone ? '' : text, atUs);
@@ -86,11 +87,18 @@ export function SendBox({ producer: { host, topic }, partition, hasOptions = fal
 function OptionFields({ topic, partition }: { readonly topic: string; readonly partition: string }) {
   const { messages } = useStrings().stage;
   const count = usePlayground(({ view }) => view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0);
+  const [hasKey, setHasKey] = useState(false);
+  const preset = hasKey ? '' : partition;
   return (
     <>
       <label className="field">
         <span>{messages.fields.key}</span>
-        <input name="key" spellCheck={false} autoComplete="off" />
+        <input
+          name="key"
+          spellCheck={false}
+          autoComplete="off"
+          onChange={(event) => setHasKey(event.currentTarget.value !== '')}
+        />
       </label>
       <label className="field">
         <span>{messages.fields.headers}</span>
@@ -102,7 +110,7 @@ function OptionFields({ topic, partition }: { readonly topic: string; readonly p
       </label>
       <label className="field">
         <span>{messages.fields.partition}</span>
-        <select key={partition} name="partition" defaultValue={partition}>
+        <select key={preset} name="partition" defaultValue={preset}>
           <option value="">{messages.anyPartition}</option>
           {Array.from({ length: count }, (_, i) => (
             <option key={i}>{i}</option>

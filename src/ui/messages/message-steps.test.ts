@@ -9,10 +9,10 @@ const COMMITTED: JourneyStep = { type: 'committed', broker: 'b1', highWatermark:
 function stepsOf(steps: readonly JourneyStep[], isrSize: number) {
   const journey = { key: 'orders-0', offset: 0, steps, isForgotten: false, transaction: null };
   return Object.fromEntries(
-    messageSteps({ client: 'p', value: 'v', atUs: 100, timestampMs: 0, journey }, isrSize).map(({ name, afterUs }) => [
-      name,
-      afterUs,
-    ]),
+    messageSteps(
+      { topic: 'orders', key: null, partition: 0, client: 'p', value: 'v', atUs: 100, timestampMs: 0, journey },
+      isrSize,
+    ).map(({ name, afterUs }) => [name, afterUs]),
   );
 }
 

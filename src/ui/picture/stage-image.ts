@@ -4,6 +4,7 @@ import type { StagePainter } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { plainAttributes, plainStyle } from './plain-style.ts';
 import { escapeXml, svgTextOf, svgTextOfNode } from './svg-text.ts';
+import { cardsToSvg } from './cards-to-svg.ts';
 
 export interface ExportedImage {
   readonly svg: string;
@@ -27,8 +28,10 @@ const INTERACTIVE_ATTRIBUTES = /^(class|style|role|tabindex|focusable|aria-.*|da
  * nor the flow is shown.
  */
 export function exportStageImage(store: PlaygroundStore, options: ImageOptions): ExportedImage | null {
+  const cards = document.querySelector<HTMLElement>('.topic-grid');
+  if (cards !== null) return exportCards(cards, options);
   const { level } = store.getState().uiState;
-  // Simple's cards are HTML, so the image is always of Detailed. The page is not painted in between.
+  // The image of Replicas is drawn by Detailed, which shows the same tanks. The page is not painted in between.
   flushSync(() => setUiState(store, { level: 'detailed' }));
   try {
     return exportShownImage(options);
@@ -50,10 +53,6 @@ function exportShownImage({ theme, caption, packets }: ImageOptions): ExportedIm
       holder.inner.append(copied);
       return plainContent(copied);
     };
-    const style = getComputedStyle(holder.inner);
-    const ground = style.getPropertyValue('--bg').trim();
-    const ink = style.getPropertyValue('--ink-2').trim();
-    const font = escapeXml(style.fontFamily);
     const width = Math.max(...parts.map((part) => part.width));
     const height = parts.reduce((sum, part) => sum + part.height, 0);
     const moving = svgTextOf((drawing) => {
@@ -69,24 +68,57 @@ function exportShownImage({ theme, caption, packets }: ImageOptions): ExportedIm
       return parts.length === 1 ? copy(part.drawing) : `<svg ${window}>${copy(part.drawing)}</svg>`;
     });
     const labels = first.drawing.parentElement?.querySelector<SVGSVGElement>('.cable-labels') ?? null;
-    const whole = height + CAPTION_HEIGHT;
-    return {
-      width,
-      height: whole,
-      svg: [
-        `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${whole}" viewBox="0 0 ${width} ${whole}">`,
-        `<rect width="${width}" height="${whole}" fill="${ground}"/>`,
-        copy(marks),
-        ...content,
-        moving,
-        labels === null ? '' : copy(labels),
-        `<text x="16" y="${height + 20}" fill="${ink}" font-family="${font}" font-size="13">${escapeXml(caption)}</text>`,
-        '</svg>\n',
-      ].join(''),
-    };
+    return withCaption(
+      [copy(marks), ...content, moving, labels === null ? '' : copy(labels)].join(''),
+      { width, height },
+      caption,
+      holder.inner,
+    );
   } finally {
     holder.outer.remove();
   }
+}
+
+/** Exports the Partitions view as it is laid out. The page is not painted while it has the image's theme. */
+function exportCards(cards: HTMLElement, { theme, caption }: ImageOptions): ExportedImage {
+  cards.dataset['theme'] = theme;
+  try {
+    const content = cardsToSvg(cards, (svg) => {
+      const copied = svg.cloneNode(true) as SVGSVGElement;
+      svg.replaceWith(copied);
+      const plain = plainContent(copied);
+      copied.replaceWith(svg);
+      return plain;
+    });
+    return withCaption(content, { width: cards.offsetWidth, height: cards.scrollHeight }, caption, cards);
+  } finally {
+    delete cards.dataset['theme'];
+  }
+}
+
+/** Completes an image with a background and a caption in the colours of an element's theme. */
+function withCaption(
+  content: string,
+  { width, height }: Omit<ExportedImage, 'svg'>,
+  caption: string,
+  themed: Element,
+): ExportedImage {
+  const style = getComputedStyle(themed);
+  const ground = style.getPropertyValue('--bg').trim();
+  const ink = style.getPropertyValue('--ink-2').trim();
+  const font = escapeXml(style.fontFamily);
+  const whole = height + CAPTION_HEIGHT;
+  return {
+    width,
+    height: whole,
+    svg: [
+      `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${whole}" viewBox="0 0 ${width} ${whole}">`,
+      `<rect width="${width}" height="${whole}" fill="${ground}"/>`,
+      content,
+      `<text x="16" y="${height + 20}" fill="${ink}" font-family="${font}" font-size="13">${escapeXml(caption)}</text>`,
+      '</svg>\n',
+    ].join(''),
+  };
 }
 
 /** Returns the caption with the run's title and time. */

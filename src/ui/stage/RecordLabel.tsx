@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { RecordView } from '../../projection/focus/focus-view.ts';
+import type { RecordView } from '../../projection/focus/record-view.ts';
 import { useStrings } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { LARGE_ROW_HEIGHT, MIN_WIDTH_FOR_VALUES, recordBox } from '../layout/record-box.ts';

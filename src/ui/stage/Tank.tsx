@@ -6,7 +6,7 @@ import type { ReplicaAppearance } from './appearance.ts';
 import { Eased } from './Eased.tsx';
 import { holesBelow } from './Holes.tsx';
 import { Records } from './Records.tsx';
-import type { RecordView } from '../../projection/focus/focus-view.ts';
+import type { RecordView } from '../../projection/focus/record-view.ts';
 import { LARGE_ROW_HEIGHT, MIN_WIDTH_FOR_VALUES } from '../layout/record-box.ts';
 import { useStrings } from '../context/playground-context.tsx';
 import { committedOffsetOf } from '../../projection/committed.ts';

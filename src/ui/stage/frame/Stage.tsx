@@ -1,29 +1,33 @@
 import { useRef } from 'react';
 import { useSize } from '../../interactions/use-size.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { isAwaitingFirstView } from '../../../app/store/selectors.ts';
+import { focusPartition, isAwaitingFirstView, showsPartitions } from '../../../app/store/selectors.ts';
 import { useFocusSubscription } from '../use-focus-view.ts';
 import { StageAnnouncer } from '../StageAnnouncer.tsx';
 import { StageSkeleton } from '../StageSkeleton.tsx';
 import { SimpleStage } from '../simple/SimpleStage.tsx';
 import { simpleFormOf } from '../../layout/simple-layout.ts';
 import { DetailedStage } from '../DetailedStage.tsx';
+import { PartitionsStage } from '../partitions/PartitionsStage.tsx';
 
 /**
  * Draws the cluster: the control plane, the brokers with their tanks, the clients at the sides, and the messages between
- * them. Simple shows one partition, and Detailed shows everything.
+ * them. Simple shows one topic or one partition, and Detailed shows everything.
  */
 export function Stage() {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const isLoading = usePlayground(isAwaitingFirstView);
   const level = usePlayground((state) => state.uiState.level);
+  const topic = usePlayground((state) => (showsPartitions(state) ? focusPartition(state)?.topic : undefined));
   useFocusSubscription();
   return (
     <div ref={frame} className="stage-frame">
       <StageAnnouncer />
       {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? (
         <StageSkeleton size={size} />
+      ) : topic !== undefined ? (
+        <PartitionsStage topic={topic} size={size} />
       ) : level === 'simple' ? (
         <SimpleStage form={simpleFormOf(size.width)} />
       ) : (

@@ -6,39 +6,62 @@ import { recentProduceError } from '../client-status.ts';
 import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { SendBox } from '../../messages/SendBox.tsx';
-import type { ProducerView } from '../../../projection/machines-view.ts';
-import { MessageStatus, MessageTrace } from '../../messages/MessageTrace.tsx';
+import { MessageStatus } from '../../messages/MessageTrace.tsx';
 import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
+import type { ReactNode } from 'react';
+import { AcksMenu, acksSetting } from './AcksMenu.tsx';
+import { KeyedSendBox } from '../../messages/KeyedSendBox.tsx';
+
+interface ProducerCardProps {
+  readonly partition: PartitionView | null;
+  /** The notes of the Partitions view, in which the send box also has a key. */
+  readonly topicNotes?: ReactNode;
+}
 
 /** Shows the producer of the partition in focus with the send box, and lists any other producers. */
-export function ProducerCard({ partition }: { readonly partition: PartitionView | null }) {
+export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
   const { stage } = useStrings();
   const producers = useSampled((state) => state.view.producers);
   const producer = usePlayground(({ view }) => writerOf(view, partition?.topic));
   const isNamed = usePlayground((state) => state.uiState.revealed !== null) || producers.length > 1;
+  const hasMenu = usePlayground((state) => state.uiState.revealed?.hasLanes !== false);
   const rate = usePlayground(({ focus }) => focus?.buffers[producer?.host ?? '']?.recordsPerSecond ?? 0);
   const error = usePlayground(({ view }) => recentProduceError(view, producer?.name ?? ''));
   const isMineFailed = usePlayground(({ focus }) => focus?.message?.journey.steps.at(-1)?.type === 'failed');
   if (producer === undefined) return null;
   const isRunning = producer.process === 'running';
   return (
-    <section className="simple-card simple-client producer" aria-label={stage.simple.producer}>
+    <section className="simple-card simple-client producer" aria-label={stage.simple.producer} data-link-end="producer">
       <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === producer.host} />
       <header>
         <span className="glyph">
           <Icon name="antenna" size={15} />
         </span>
         <h2>{isNamed ? <MachineButton host={producer.host} name={producer.name} /> : stage.simple.producer}</h2>
-        <span className="note">{acksSetting(producer)}</span>
+        {hasMenu ? (
+          <AcksMenu
+            host={producer.host}
+            acks={producer.acks}
+            idempotent={producer.idempotent}
+            process={producer.process}
+          />
+        ) : (
+          <span className="note">{acksSetting(producer)}</span>
+        )}
       </header>
-      <SendBox producer={producer} partition={partition} />
+      {topicNotes === undefined ? (
+        <SendBox producer={producer} partition={partition} />
+      ) : (
+        <KeyedSendBox host={producer.host} topic={partition?.topic ?? producer.topic} />
+      )}
       <MessageStatus />
       {error === null ? null : <p className="note bad">{stage.simple.rejected(error)}</p>}
       {producer.failedCount === 0 ? null : (
         <p className="note bad">{stage.simple.gaveUp(producer.failedCount, isMineFailed)}</p>
       )}
       {isRunning ? null : <ProcessButton machine={producer} name={producer.name} ends="stop" />}
-      {error === null && isRunning && rate > 0 && producer.topic === partition?.topic ? (
+      {topicNotes}
+      {topicNotes === undefined && error === null && isRunning && rate > 0 && producer.topic === partition?.topic ? (
         <p className="note rate">{stage.simple.alsoSends(rate)}</p>
       ) : null}
       {producers
@@ -56,17 +79,19 @@ export function ProducerCard({ partition }: { readonly partition: PartitionView 
   );
 }
 
-function acksSetting({ acks }: ProducerView): string {
-  return `acks=${acks === -1 ? 'all' : acks}`;
-}
-
-/** Shows the records that the producer cannot deliver, or else the progress of the user's message. */
-export function ProducerProgress({ partition }: { readonly partition: PartitionView | null }) {
+/** Shows the records that the producer cannot deliver, or else its children. */
+export function ProducerProgress({
+  partition,
+  children,
+}: {
+  readonly partition: PartitionView | null;
+  readonly children: ReactNode;
+}) {
   const { simple } = useStrings().stage;
   const host = usePlayground(({ view }) => writerOf(view, partition?.topic)?.host ?? '');
   const buffer = usePlayground(({ focus }) => (focus?.key === partition?.key ? focus?.buffers[host] : undefined));
   const obstacle = usePlayground(({ view }) => (partition === null ? null : obstacleToLeader(view, partition, host)));
-  if (buffer === undefined || buffer.count === 0 || (obstacle === null && !buffer.isDelayed)) return <MessageTrace />;
+  if (buffer === undefined || buffer.count === 0 || (obstacle === null && !buffer.isDelayed)) return children;
   return (
     <section className="simple-card buffered" aria-label={simple.buffered}>
       <p className="figure-line">

@@ -1,18 +1,16 @@
-import { memo, useMemo, useRef } from 'react';
+import { memo, useMemo } from 'react';
 import {
   type LinkPath,
   type SimpleLayout,
   replicationLink,
   produceLink,
   fetchLink,
-  linkOutline,
-  pointAlong,
 } from '../../layout/simple-layout.ts';
-import type { PartitionView } from '../../../projection/view.ts';
-import { useStrings, usePlayground, usePage, useFrame } from '../../context/playground-context.tsx';
+import type { PartitionView, View } from '../../../projection/view.ts';
+import { useStrings, usePlayground, usePage } from '../../context/playground-context.tsx';
 import { readerOf } from './partition-clients.ts';
 import type { Point } from '../../layout/geometry.ts';
-import { useMedia } from '../../interactions/use-media.ts';
+import { LinkShape, Packets, type MovingRecords } from './LinkParts.tsx';
 import { isServing } from '../../../projection/leading-replica.ts';
 import { isCut } from '../../../projection/lookup.ts';
 
@@ -33,6 +31,7 @@ interface LinksProps {
 /** Draws the network links that carry the partition's records, and the records in flight on them. */
 export const SimpleLinks = memo(function SimpleLinks({ layout, partition, hasProducer, hasConsumer }: LinksProps) {
   const { simple } = useStrings().stage;
+  const { store } = usePage().playground;
   const leaderHost = usePlayground(
     ({ view }) => view.brokers.find(({ brokerId }) => brokerId === partition.leader)?.host,
   );
@@ -75,7 +74,7 @@ export const SimpleLinks = memo(function SimpleLinks({ layout, partition, hasPro
       {links.map((link) => (
         <LinkLine key={`${link.from} ${link.to}`} link={link} />
       ))}
-      <Packets links={links} />
+      <Packets inFlight={() => recordsInFlight(store.getState().view, links)} />
       {labelOf('replication')}
       {labelOf('fetch')}
     </>
@@ -113,7 +112,6 @@ function linksOf(
   return links;
 }
 
-/** Draws a link with an arrow, or dashed with a cross while nothing gets through. */
 function LinkLine({ link: { kind, from, to, path } }: { readonly link: Link }) {
   const isBroken = usePlayground(
     ({ view }) =>
@@ -122,50 +120,20 @@ function LinkLine({ link: { kind, from, to, path } }: { readonly link: Link }) {
         rows.some(({ host, process }) => (host === from || host === to) && !isServing(process)),
       ),
   );
-  const [before = { x: 0, y: 0 }, end = before] = path.slice(-2);
-  const middle = { x: (before.x + end.x) / 2, y: (before.y + end.y) / 2 };
-  const angle = (Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI;
-  return (
-    <g className={`simple-link ${isBroken ? 'broken' : kind}`}>
-      <path d={linkOutline(path)} />
-      {isBroken ? (
-        <path className="cross" d={`M${middle.x - 4} ${middle.y - 4}l8 8m0 -8l-8 8`} />
-      ) : (
-        <path d="M-7 -4.5L-1 0L-7 4.5" transform={`translate(${end.x} ${end.y}) rotate(${angle})`} />
-      )}
-    </g>
-  );
+  return <LinkShape kind={kind} path={path} isBroken={isBroken} />;
 }
 
 /** More dots than this on one link could not be told apart. */
 const MAX_PACKETS = 40;
 
-/** Draws the requests and responses that carry records. Their positions are a function of virtual time. */
-function Packets({ links }: { readonly links: readonly Link[] }) {
-  const { store } = usePage().playground;
-  const producePath = useRef<SVGPathElement>(null);
-  const dataPath = useRef<SVGPathElement>(null);
-  const isStill = useMedia('(prefers-reduced-motion: reduce)');
-  useFrame((nowUs) => {
-    const dots = { produce: '', data: '' };
-    const carrying = store
-      .getState()
-      .view.messages.filter(({ kind, answer, held }) => !held && (kind === 'data' || (kind === 'produce' && !answer)));
-    for (const { kind, from, to, sentUs, arrivesUs } of carrying.slice(0, MAX_PACKETS)) {
-      const link = links.find((one) => one.from === from && one.to === to);
-      if (link === undefined || nowUs > arrivesUs) continue;
-      const { x, y } = pointAlong(link.path, isStill ? 0.5 : (nowUs - sentUs) / Math.max(1, arrivesUs - sentUs));
-      dots[kind === 'produce' ? 'produce' : 'data'] += `M${x.toFixed(1)} ${y.toFixed(1)}h0`;
-    }
-    for (const kind of ['produce', 'data'] as const) {
-      const path = (kind === 'produce' ? producePath : dataPath).current;
-      if (path !== null && path.getAttribute('d') !== dots[kind]) path.setAttribute('d', dots[kind]);
-    }
-  });
-  return (
-    <>
-      <path ref={producePath} className="packets produce" />
-      <path ref={dataPath} className="packets" />
-    </>
-  );
+function recordsInFlight({ messages }: View, links: readonly Link[]): readonly MovingRecords[] {
+  return messages
+    .filter(({ kind, answer, held }) => !held && (kind === 'data' || (kind === 'produce' && !answer)))
+    .slice(0, MAX_PACKETS)
+    .map(({ kind, from, to, sentUs, arrivesUs }) => ({
+      kind,
+      sentUs,
+      arrivesUs,
+      path: links.find((one) => one.from === from && one.to === to)?.path,
+    }));
 }

@@ -13,6 +13,7 @@ import { SimpleLinks } from './SimpleLinks.tsx';
 import { WatermarkLine } from './WatermarkLine.tsx';
 import { highWatermarkOf } from '../../../projection/committed.ts';
 import { QuorumCards } from './QuorumCards.tsx';
+import { MessageTrace } from '../../messages/MessageTrace.tsx';
 
 /** Draws one partition: its producer, its replica on each broker, and its consumer. */
 export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: SimpleForm }) {
@@ -54,7 +55,13 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
         hasConsumer={hasConsumer && form === 'wide'}
       />
       {showsQuorum ? <QuorumCards /> : null}
-      <div className="simple-progress">{hasProducer ? <ProducerProgress partition={partition} /> : null}</div>
+      <div className="simple-progress">
+        {hasProducer ? (
+          <ProducerProgress partition={partition}>
+            <MessageTrace />
+          </ProducerProgress>
+        ) : null}
+      </div>
       <div className="simple-consumer">
         {hasConsumer ? <ConsumerCard partition={partition} /> : null}
         <ExternalCards side="consumer" />

@@ -8,6 +8,7 @@ import type { SimpleLayout } from '../../layout/simple-layout.ts';
 import { quorumStatusOf } from '../../i18n/quorum-status.ts';
 import { shownPartitions } from '../../../projection/lookup.ts';
 import { isQuorumShown } from '../../../app/store/selectors.ts';
+import { StageViewSwitch } from './StageViewSwitch.tsx';
 
 const ADD_LABELS = {
   createTopic: 'topic',
@@ -33,6 +34,7 @@ export function TopicLine({
       className="simple-topic"
       style={revealed === null ? { paddingLeft: gutters?.left, paddingRight: gutters?.right } : undefined}
     >
+      {partition === null || revealed?.hasLanes === false ? null : <StageViewSwitch />}
       {partition === null ? <span>{stage.simple.noTopic}</span> : <PartitionPicker partition={partition} />}
       {partition === null || revealed === null ? null : (
         <button
@@ -90,7 +92,7 @@ function PartitionPicker({ partition: { key, topic, partition, replicas } }: { r
   );
 }
 
-function ControlPlanePill() {
+export function ControlPlanePill() {
   const { store } = usePage().playground;
   const strings = useStrings();
   const mode = usePlayground((state) => state.view.run.mode);

@@ -1,0 +1,73 @@
+import type { BrokerId, HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
+import type { OffsetRange, PartitionKey } from '../view.ts';
+import type { RecordView } from './record-view.ts';
+
+/** A lane always gets this many of its newest records, which is more than fit. */
+export const NEWEST_RECORDS = 20;
+
+/** Requests the records of an open lane. */
+export interface LaneWatch {
+  readonly key: PartitionKey;
+  readonly brokerId: BrokerId;
+  /** Older offsets around which the lane also shows records. */
+  readonly around: readonly Offset[];
+}
+
+/** What the Partitions view needs besides the main view. */
+export interface LanesView {
+  readonly logs: readonly LaneLog[];
+  readonly transfers: readonly Transfer[];
+  readonly staleMetadata: readonly StaleMetadata[];
+  readonly samples: readonly SampleRecords[];
+  /** What each consumer last read from all its partitions, oldest first. */
+  readonly reads: readonly { readonly host: HostName; readonly records: readonly ReadRecord[] }[];
+  /** The latest request for more partitions, whether or not Kafka has answered it. */
+  readonly growth: { readonly commandId: number; readonly topic: string; readonly totalCount: number } | null;
+}
+
+export interface LaneLog {
+  readonly key: PartitionKey;
+  /** The parts of the log that were read, ascending. The last one ends with the log. */
+  readonly windows: readonly OffsetRange[];
+  readonly records: readonly LaneRecord[];
+}
+
+export interface LaneRecord extends RecordView {
+  /** The transaction that the record or marker belongs to. Its `id` is unique within the log. */
+  readonly transaction: { readonly id: string; readonly state: TransactionOutcome } | null;
+}
+
+export type TransactionOutcome = 'open' | 'committed' | 'aborted';
+
+/** Records of one partition that are in flight from a producer or to a consumer. */
+export interface Transfer {
+  readonly kind: 'produce' | 'fetch';
+  readonly client: HostName;
+  readonly key: PartitionKey;
+  readonly sentUs: InstantUs;
+  readonly arrivesUs: InstantUs;
+}
+
+/** A client whose cached metadata lacks the newest partitions of a topic. */
+export interface StaleMetadata {
+  readonly host: HostName;
+  readonly topic: string;
+  readonly partitionCount: number;
+  /** The seconds until its next periodic refresh, or 0 if that is due or under way. */
+  readonly secondsLeft: number;
+}
+
+/** The records that a producer generates by itself. */
+export interface SampleRecords {
+  readonly host: HostName;
+  /** While they are paused, this is the rate that they had before. */
+  readonly recordsPerSecond: number;
+  readonly isPaused: boolean;
+  readonly keys: readonly string[];
+}
+
+export interface ReadRecord {
+  readonly value: string;
+  /** The record, if an open lane has it. */
+  readonly record: LaneRecord | null;
+}

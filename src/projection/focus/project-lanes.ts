@@ -1,0 +1,155 @@
+import { nextUpdateUs } from '../../engine/client/shared/metadata.ts';
+import type { FileTree } from '../../engine/kernel/files.ts';
+import { mapValues } from '../../engine/kernel/persistent-map.ts';
+import type { LogState } from '../../engine/log/log-state.ts';
+import type { Packet } from '../../engine/machine/contract.ts';
+import { brokerOfProgram, consumerInProcess, producerInProcess } from '../../engine/machine/process-kinds.ts';
+import { programOf, type Runner } from '../../engine/machine/runner.ts';
+import { clusterImage } from '../../engine/world/cluster-image.ts';
+import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
+import { sentBatches, type ClientsHistory } from '../clients/clients-history.ts';
+import { memoize } from '../memoize.ts';
+import { topicNameIn } from '../topic-names.ts';
+import { readLaneLog } from './lane-log.ts';
+import type {
+  LaneLog,
+  LanesView,
+  LaneWatch,
+  ReadRecord,
+  SampleRecords,
+  StaleMetadata,
+  Transfer,
+} from './lanes-view.ts';
+import { shortened, type MessageIdentity } from './log-records.ts';
+import { brokerRunner, logParts, logSource } from './replica-log.ts';
+
+const READ_COUNT = 8;
+/** More dots than this could not be told apart. */
+const MAX_TRANSFERS = 60;
+
+export function projectLanes(
+  world: World,
+  history: ClientsHistory,
+  watches: readonly LaneWatch[],
+  mine: MessageIdentity | null,
+): LanesView {
+  const logs = watches.flatMap((watch) => {
+    const runner = brokerRunner(world, watch.brokerId);
+    return runner === undefined
+      ? []
+      : [
+          laneLog(
+            watch,
+            world,
+            runner,
+            logSource(runner, watch.key),
+            mine?.value ?? null,
+            mine?.timestampMs ?? Infinity,
+          ),
+        ];
+  });
+  const issued = world.commands.filter(({ atUs }) => atUs <= world.nowUs);
+  const growth = issued.findLast(({ command }) => command.type === 'createPartitions');
+  return {
+    logs,
+    transfers: world.runners.flatMap((runner) => transfersTo(world, runner)).slice(0, MAX_TRANSFERS),
+    staleMetadata: staleMetadataOf(world),
+    samples: world.runners.flatMap((runner) => samplesOf(runner, issued)),
+    reads: readsOf(history, logs),
+    growth:
+      growth?.command.type === 'createPartitions'
+        ? { commandId: growth.id, topic: growth.command.topic, totalCount: growth.command.totalCount }
+        : null,
+  };
+}
+
+const laneLog = memoize(
+  (
+    watch: LaneWatch,
+    { codecs }: World,
+    runner: Runner,
+    source: LogState | FileTree,
+    value: string | null,
+    timestampMs: number,
+  ) => readLaneLog(logParts(runner, source, watch.key), watch, { codecs, mine: { value, timestampMs } }),
+);
+
+function transfersTo(world: World, { heap, environment: { spec } }: Runner): readonly Transfer[] {
+  const packets = heap.items.flatMap(({ input }): readonly Packet[] => (input.type === 'packet' ? [input.packet] : []));
+  if (brokerOfProgram(spec.process) !== null)
+    return sentBatches(world, packets).map(({ client, key, sentUs, arrivesUs }) => ({
+      kind: 'produce',
+      client,
+      key,
+      sentUs,
+      arrivesUs,
+    }));
+  if (spec.process.kind === 'kraft') return [];
+  return packets.flatMap(({ message, sentUs, arrivesUs }) =>
+    message?.kind !== 'response' || message.api !== 'Fetch'
+      ? []
+      : message.body.responses.flatMap(({ topic, topicId, partitions }) =>
+          partitions
+            .filter(({ records }) => (records?.length ?? 0) > 0)
+            .map(({ partitionIndex }): Transfer => {
+              const key = `${topicNameIn(world, topic, topicId)}-${partitionIndex}`;
+              return { kind: 'fetch', client: spec.host, key, sentUs, arrivesUs };
+            }),
+        ),
+  );
+}
+
+function staleMetadataOf(world: World): readonly StaleMetadata[] {
+  const { topics } = clusterImage(world);
+  return world.runners.flatMap(({ environment, state: { process } }) => {
+    const metadata = (consumerInProcess(process.state) ?? producerInProcess(process.state))?.metadata;
+    if (metadata === undefined) return [];
+    const secondsLeft = metadata.inFlight ? 0 : Math.max(0, Math.ceil((nextUpdateUs(metadata) - world.nowUs) / 1e6));
+    return mapValues(metadata.topics)
+      .map(({ name, partitions }) => ({
+        host: environment.spec.host,
+        topic: name,
+        partitionCount: partitions.length,
+        secondsLeft,
+      }))
+      .filter((known) =>
+        topics.some(({ topic, partitionCount }) => topic === known.topic && partitionCount > known.partitionCount),
+      );
+  });
+}
+
+function samplesOf(runner: Runner, issued: readonly IssuedCommand[]): readonly SampleRecords[] {
+  const { host, process: first } = runner.environment.spec;
+  const program = programOf(runner);
+  if (program.kind !== 'producer' || first.kind !== 'producer') return [];
+  const altered = issued.map(({ command }) =>
+    command.type === 'alterProducer' && command.client === host ? (command.workload?.recordsPerSecond ?? 0) : 0,
+  );
+  const recordsPerSecond = altered.findLast((rate) => rate > 0) ?? first.config.workload.recordsPerSecond;
+  const { workload } = program.config;
+  return [{ host, recordsPerSecond, isPaused: workload.recordsPerSecond === 0, keys: workload.keys ?? [] }];
+}
+
+function readsOf({ steps }: ClientsHistory, logs: readonly LaneLog[]): LanesView['reads'] {
+  const reads = new Map<string, readonly ReadRecord[]>();
+  for (const { event } of steps.items.toReversed()) {
+    if (event.type !== 'RecordsConsumed') continue;
+    const later = reads.get(event.client) ?? [];
+    if (later.length >= READ_COUNT) continue;
+    const log = logs.find(({ key }) => key === `${event.topic}-${event.partition}`);
+    const delivered = (log?.records ?? []).filter(
+      ({ offset, control, transaction }) =>
+        event.baseOffset <= offset &&
+        offset < event.nextOffset &&
+        control === null &&
+        (event.isolation === 'read_uncommitted' || transaction?.state !== 'aborted'),
+    );
+    const values = event.values.slice(later.length - READ_COUNT).map(shortened);
+    const records = values.map((value, i) => {
+      const record = delivered.at(i - values.length);
+      return { value, record: record !== undefined && (record.value ?? '') === value ? record : null };
+    });
+    reads.set(event.client, [...records, ...later]);
+  }
+  return [...reads].map(([host, records]) => ({ host, records })).sort((a, b) => (a.host < b.host ? -1 : 1));
+}

@@ -1,0 +1,16 @@
+import type { LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
+
+/** A record as text. Long texts are truncated, and bytes that are not text are written in hexadecimal. */
+export interface RecordView {
+  readonly offset: Offset;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly timestampMs: number;
+  readonly key: string | null;
+  /** Null for a tombstone or a control record. */
+  readonly value: string | null;
+  readonly headers: readonly { readonly key: string; readonly value: string | null }[];
+  /** The type of a control record, such as `COMMIT`. */
+  readonly control: string | null;
+  /** Whether this is the user's latest message. */
+  readonly isMine: boolean;
+}

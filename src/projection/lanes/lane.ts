@@ -1,0 +1,140 @@
+import type { BrokerId, Offset } from '../../engine/kernel/units.ts';
+import { committedOffsetOf, highWatermarkOf } from '../committed.ts';
+import { diagnosisOf } from '../diagnosis/diagnose.ts';
+import { NEWEST_RECORDS, type LaneWatch } from '../focus/lanes-view.ts';
+import { isDown, type ReplicaRow } from '../leading-replica.ts';
+import { replicaOn } from '../lookup.ts';
+import type { OffsetRange, PartitionView, View } from '../view.ts';
+import type { Reader } from './readers.ts';
+
+/** One partition as its leader stores it, with the progress of the readers that are shown. */
+export interface Lane extends Pick<PartitionView, 'key' | 'topic' | 'partition' | 'isr'> {
+  readonly leader: BrokerId | null;
+  readonly problem: 'creating' | 'noLeader' | 'unavailable' | 'belowMinIsr' | 'stalled' | null;
+  /** The broker whose log is drawn. Without a leader, it is the one with the most committed records. */
+  readonly source: BrokerId | null;
+  readonly logStartOffset: Offset;
+  readonly logEndOffset: Offset;
+  readonly highWatermark: Offset;
+  /** This is set while an open transaction holds it below the high watermark. */
+  readonly lastStableOffset: Offset | null;
+  readonly isCompacted: boolean;
+  /** The base offsets of the newest segments, or null if retention and compaction play no part. */
+  readonly rolledAt: readonly Offset[] | null;
+  readonly progress: readonly Progress[];
+}
+
+/** How far one reader has come in a partition. */
+export interface Progress {
+  readonly reader: string;
+  readonly owner: string | null;
+  readonly committed: Offset | null;
+  readonly position: Offset | null;
+  /** It counts from the position, or from the committed offset while nobody reads. */
+  readonly lag: number | null;
+  /** Whether the group has no members, so that its offset can be reset. */
+  readonly canReset: boolean;
+  /** The records that were not processed exactly once. `times` is 0 for skipped ones. */
+  readonly faults: readonly (OffsetRange & { readonly times: number })[];
+}
+
+const CLEANUP_CONFIG = /^(segment\.|retention\.|cleanup\.policy)/;
+
+export function laneOf(view: View, partition: PartitionView): Omit<Lane, 'progress'> {
+  const { key, topic, leader, isr } = partition;
+  const source = sourceOf(view, partition);
+  const replica = source?.replica;
+  const isCleaned = view.topics.some(
+    (row) => row.topic === topic && Object.keys(row.configs).some((name) => CLEANUP_CONFIG.test(name)),
+  );
+  const isLeading = source !== undefined && !isDown(source.broker) && source.replica.role === 'leader';
+  return {
+    key,
+    topic,
+    partition: partition.partition,
+    isr,
+    leader: leader === null || leader < 0 ? null : leader,
+    problem: problemOf(view, partition),
+    source: source?.broker.brokerId ?? null,
+    logStartOffset: replica?.logStartOffset ?? 0,
+    logEndOffset: replica?.logEndOffset ?? 0,
+    highWatermark: highWatermarkOf(view, key),
+    lastStableOffset:
+      isLeading && source.replica.lastStableOffset < source.replica.highWatermark
+        ? source.replica.lastStableOffset
+        : null,
+    isCompacted: (replica?.holes.count ?? 0) > 0,
+    rolledAt: replica !== undefined && (isCleaned || replica.logStartOffset > 0) ? replica.rolledAt : null,
+  };
+}
+
+function sourceOf({ brokers }: View, { key, leader, replicas }: PartitionView): ReplicaRow | undefined {
+  const rows = brokers.flatMap((broker) => {
+    const replica = replicas.includes(broker.brokerId) ? replicaOn(broker, key) : undefined;
+    return replica === undefined ? [] : [{ broker, replica }];
+  });
+  const isLeader = ({ broker }: ReplicaRow): number => Number(broker.brokerId === leader);
+  return rows.sort(
+    (a, b) => committedOffsetOf(b.replica) - committedOffsetOf(a.replica) || isLeader(b) - isLeader(a),
+  )[0];
+}
+
+function problemOf(view: View, partition: PartitionView): Lane['problem'] {
+  const diagnosis = diagnosisOf(partition, view);
+  if (diagnosis.kind !== 'unavailable')
+    return diagnosis.kind === 'belowMinIsr' || diagnosis.kind === 'stalled' ? diagnosis.kind : null;
+  if (diagnosis.cause === 'notNotified' && partition.leaderEpoch === 0) return 'creating';
+  return diagnosis.cause === 'creating' || diagnosis.cause === 'noLeader' ? diagnosis.cause : 'unavailable';
+}
+
+export function progressOf(lane: Omit<Lane, 'progress'>, reader: Reader): Progress {
+  const ofLane = ({ key }: { readonly key: string }): boolean => key === lane.key;
+  const owner = reader.members.find(({ partitions }) => partitions.some(ofLane));
+  const owned = owner?.partitions.find(ofLane);
+  const committed = reader.committed.find(ofLane)?.offset ?? null;
+  const outcomes = reader.outcomes.find(ofLane);
+  const end = (reader.isolation === 'read_committed' ? lane.lastStableOffset : null) ?? lane.highWatermark;
+  return {
+    reader: reader.id,
+    owner: owner?.name ?? null,
+    committed,
+    position: owned?.position ?? null,
+    lag: owned?.lag ?? (committed === null ? null : Math.max(0, end - committed)),
+    canReset:
+      reader.isGroup &&
+      reader.state === 'empty' &&
+      reader.members.every(({ process }) => process !== null && isDown({ process })),
+    faults: [
+      ...(outcomes?.repeated ?? []).map((range) => ({ from: range.from, end: range.end, times: range.times })),
+      ...(outcomes?.skipped ?? []).map((range) => ({ from: range.from, end: range.end, times: 0 })),
+    ].sort((a, b) => a.from - b.from),
+  };
+}
+
+/** Repeated and skipped records stay in view until the log has grown by this many offsets. */
+const FAULT_SHOWN_OFFSETS = 60;
+
+/** Returns the offsets that should not fold away, most important first. */
+export function anchorsOf({ progress, highWatermark, lastStableOffset, logEndOffset }: Lane): readonly Offset[] {
+  const faults = progress
+    .flatMap((one) => one.faults.slice(-1))
+    .filter(({ end }) => end > logEndOffset - FAULT_SHOWN_OFFSETS);
+  const nthOfFaults = (n: number): readonly Offset[] => faults.map(({ from, end }) => Math.min(from + n, end - 1));
+  return [
+    ...nthOfFaults(0),
+    lastStableOffset,
+    ...progress.flatMap(({ position, committed }) => [position, committed]),
+    highWatermark,
+    ...nthOfFaults(1),
+    ...nthOfFaults(2),
+  ].filter((offset) => offset !== null);
+}
+
+/** Returns the request for a lane's records. The offsets are rounded, so that it rarely changes. */
+export function watchOf(lane: Lane, browsed: Offset | null): readonly LaneWatch[] {
+  const step = NEWEST_RECORDS / 2;
+  const around = [...anchorsOf(lane), ...(browsed === null ? [] : [browsed])]
+    .filter((offset) => offset < lane.logEndOffset - step)
+    .map((offset) => Math.round(offset / step) * step);
+  return lane.source === null ? [] : [{ key: lane.key, brokerId: lane.source, around: [...new Set(around)] }];
+}

@@ -1,0 +1,46 @@
+import type { KeyboardEvent } from 'react';
+
+interface RadioSwitchProps<Name extends string> {
+  readonly className: string;
+  readonly label: string;
+  readonly names: readonly [Name, Name];
+  readonly texts: Readonly<Record<Name, string>>;
+  readonly chosen: Name;
+  readonly onChoose: (name: Name) => void;
+}
+
+function chooseOther(event: KeyboardEvent<HTMLButtonElement>): void {
+  if (!event.key.startsWith('Arrow')) return;
+  event.preventDefault();
+  const other = event.currentTarget.parentElement?.querySelector<HTMLElement>('[aria-checked=false]');
+  other?.focus();
+  other?.click();
+}
+
+/** A switch between two choices. It is one tab stop, and the arrow keys select the other choice. */
+export function RadioSwitch<Name extends string>({
+  className,
+  label,
+  names,
+  texts,
+  chosen,
+  onChoose,
+}: RadioSwitchProps<Name>) {
+  return (
+    <div className={`seg ${className}`} role="radiogroup" aria-label={label}>
+      {names.map((name) => (
+        <button
+          key={name}
+          type="button"
+          role="radio"
+          aria-checked={chosen === name}
+          tabIndex={chosen === name ? 0 : -1}
+          onKeyDown={chooseOther}
+          onClick={() => onChoose(name)}
+        >
+          {texts[name]}
+        </button>
+      ))}
+    </div>
+  );
+}

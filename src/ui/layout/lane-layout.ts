@@ -1,0 +1,163 @@
+import type { LaneLog, LaneRecord } from '../../projection/focus/lanes-view.ts';
+import { anchorsOf, type Lane } from '../../projection/lanes/lane.ts';
+import { NEWEST_OFFSETS, type OffsetRange } from '../../projection/view.ts';
+
+/** A run of offsets: one record, or offsets that are folded away, were removed by compaction or were deleted. */
+type Piece = OffsetRange &
+  ({ readonly kind: 'record'; readonly record: LaneRecord } | { readonly kind: 'fold' | 'compacted' | 'deleted' });
+
+export type Slot = Piece & { readonly x: number; readonly width: number };
+
+/** The widths include the space between slots. */
+const WIDTHS = { record: 70, fold: 50, compacted: 44, deleted: 60 } as const;
+const FIRST_X = 3;
+
+/**
+ * Divides a lane's offsets into slots from left to right. It shows the newest record and the records at the marks, and
+ * then as many of the newest as fit. If the user browses an offset, it shows the records around that instead.
+ */
+export function layoutLane(
+  lane: Lane,
+  log: LaneLog | undefined,
+  width: number,
+  browsed: number | null,
+): readonly Slot[] {
+  const pieces = piecesOf(lane, log);
+  const indexOf = (offset: number): number => pieces.findIndex(({ from, end }) => from <= offset && offset < end);
+  const centre = browsed === null || indexOf(browsed) < 0 ? null : indexOf(browsed);
+  const mine = pieces.findLastIndex((piece) => piece.kind === 'record' && piece.record.isMine);
+  const wanted = centre === null ? [pieces.length - 1, ...anchorsOf(lane).map(indexOf), mine] : [];
+  const distance = (i: number): number => Math.abs(i - (centre ?? pieces.length));
+  const shown = new Set<number>();
+  const show = (i: number): boolean => {
+    if (shown.has(i)) return true;
+    shown.add(i);
+    return FIRST_X + widthOf(folded(pieces, shown)) <= width || !shown.delete(i);
+  };
+  // Filling up from the newest needs no fold in the middle, so that is tried first.
+  const nearest = pieces.map((_, i) => i).sort((a, b) => distance(a) - distance(b));
+  nearest.every(show);
+  if (wanted.some((i) => i >= 0 && !shown.has(i))) {
+    shown.clear();
+    wanted.forEach(show);
+    nearest.every(show);
+  }
+  const row = folded(pieces, shown);
+  return row.map((piece, i) => ({ ...piece, x: FIRST_X + widthOf(row.slice(0, i)), width: WIDTHS[piece.kind] }));
+}
+
+function widthOf(pieces: readonly Piece[]): number {
+  return pieces.reduce((sum, { kind }) => sum + WIDTHS[kind], 0);
+}
+
+/** Covers every offset of the log. Offsets whose records the page does not have are folded. */
+function piecesOf(
+  { logStartOffset, logEndOffset, isCompacted, progress }: Lane,
+  log: LaneLog | undefined,
+): readonly Piece[] {
+  // Records that were deleted before a group had read them get a slot of their own.
+  const missed = progress
+    .flatMap(({ faults }) => faults)
+    .findLast(({ times, end }) => times === 0 && end <= logStartOffset && end > logEndOffset - NEWEST_OFFSETS);
+  const edges = [...new Set([0, missed?.from ?? 0, missed?.end ?? 0, logStartOffset])];
+  const pieces = edges.slice(1).map((end, i): Piece => ({ kind: 'deleted', from: edges[i] ?? 0, end }));
+  const fillUpTo = (end: number): void => {
+    const from = pieces.at(-1)?.end ?? 0;
+    const wasRead = log?.windows.some((window) => window.from <= from && end <= window.end) === true;
+    if (from < end) pieces.push({ kind: wasRead && isCompacted ? 'compacted' : 'fold', from, end });
+  };
+  for (const record of log?.records ?? []) {
+    if (record.offset < logStartOffset) continue;
+    fillUpTo(record.offset);
+    pieces.push({ kind: 'record', from: record.offset, end: record.offset + 1, record });
+  }
+  fillUpTo(log?.windows.at(-1)?.end ?? logEndOffset);
+  return pieces;
+}
+
+function folded(pieces: readonly Piece[], shown: ReadonlySet<number>): readonly Piece[] {
+  const row: Piece[] = [];
+  for (const [i, piece] of pieces.entries()) {
+    if (piece.kind === 'deleted' || (shown.has(i) && piece.kind !== 'fold')) row.push(piece);
+    else row.push({ kind: 'fold', from: (row.at(-1)?.kind === 'fold' ? row.pop() : piece)?.from ?? 0, end: piece.end });
+  }
+  return row;
+}
+
+/** Returns the left edge of an offset. An offset past the log end stands at that end. */
+export function xOfOffset(slots: readonly Slot[], offset: number): number {
+  const slot = slots.find(({ end }) => offset < end) ?? slots.at(-1);
+  return slot === undefined
+    ? FIRST_X
+    : slot.x + slot.width * Math.min(1, (offset - slot.from) / (slot.end - slot.from));
+}
+
+/** A bracket above the records of one transaction or segment. */
+export interface Bracket extends OffsetRange {
+  readonly kind: 'open' | 'committed' | 'aborted' | 'segment' | 'activeSegment';
+}
+
+/** Returns the brackets of the transactions that are in view, or else those of the segments. */
+export function bracketsOf({ rolledAt, logStartOffset }: Lane, slots: readonly Slot[]): readonly Bracket[] {
+  const transactions: (Bracket & { readonly id: string })[] = [];
+  for (const slot of slots) {
+    if (slot.kind !== 'record' || slot.record.transaction === null) continue;
+    const { id, state } = slot.record.transaction;
+    const last = transactions.at(-1);
+    const continued = last?.id === id && last.end === slot.from ? transactions.pop() : undefined;
+    transactions.push({ id, kind: state, from: continued?.from ?? slot.from, end: slot.end });
+  }
+  if (transactions.length > 0 || rolledAt === null) return transactions;
+  const end = slots.at(-1)?.end ?? 0;
+  // Only the newest boundaries are known, so the brackets cover the offsets after the last fold.
+  const start = Math.max(slots.findLast(({ kind }) => kind === 'fold')?.end ?? logStartOffset, end - NEWEST_OFFSETS);
+  const bases = [start, ...rolledAt.filter((offset) => offset > start)];
+  return bases
+    .map((from, i): Bracket => ({
+      kind: i === bases.length - 1 ? 'activeSegment' : 'segment',
+      from,
+      end: bases[i + 1] ?? end,
+    }))
+    .filter((bracket) => bracket.from < bracket.end);
+}
+
+const MARK_WIDTH = 14;
+const LABEL_GAP = 10;
+
+/**
+ * Places the labels of one or two marks, which are in the order of their offsets. A label stands on the outer side of
+ * its mark if there is room, and else as near as possible. Marks at one place stand side by side.
+ */
+export function placeMarkLabels<Mark extends { readonly x: number; readonly width: number }>(
+  marks: readonly Mark[],
+  width: number,
+): readonly (Mark & { readonly labelX: number })[] {
+  const overlap = Math.max(0, MARK_WIDTH - ((marks[1]?.x ?? Infinity) - (marks[0]?.x ?? 0)));
+  const [first, second] = marks.map((mark, i) => ({ ...mark, x: mark.x + overlap * (i - 0.5) }));
+  if (first === undefined) return [];
+  const before = (x: number, mark: Mark): number => x - LABEL_GAP - mark.width;
+  if (second === undefined)
+    return [{ ...first, labelX: before(first.x, first) >= 0 ? before(first.x, first) : first.x + LABEL_GAP }];
+  const [outerLeft, outerRight] = [before(first.x, first), second.x + LABEL_GAP];
+  const [innerLeft, innerRight] = [first.x + LABEL_GAP, before(second.x, second)];
+  const choices = [
+    [outerLeft, outerRight],
+    [outerLeft, innerRight],
+    [innerLeft, outerRight],
+    [innerLeft, innerRight],
+    [before(before(first.x, second), first), before(first.x, second)],
+    [outerRight, outerRight + first.width + LABEL_GAP],
+  ] as const;
+  const isFree = (x: number, mark: Mark): boolean =>
+    x >= 0 &&
+    x + mark.width <= width &&
+    [first, second].every((one) => one.x + MARK_WIDTH / 2 <= x || one.x - MARK_WIDTH / 2 >= x + mark.width);
+  const [left, right] = choices.find(([a, b]) => isFree(a, first) && isFree(b, second) && a + first.width < b) ?? [
+    0,
+    width - second.width,
+  ];
+  return [
+    { ...first, labelX: left },
+    { ...second, labelX: right },
+  ];
+}

@@ -1,0 +1,51 @@
+import { useState, type ReactNode } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { SentMessage } from '../../projection/focus/focus-view.ts';
+import { messageRouteOf } from '../../projection/lanes/message-route.ts';
+import { Icon } from '../components/Icon.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
+
+const MAX_KEY_CHARS = 24;
+
+/** Shows the user's message and how its key chose the partition, until the user closes it. */
+export function MessageCard({ message, children }: { readonly message: SentMessage; readonly children: ReactNode }) {
+  const { messages, partitions } = useStrings().stage;
+  const route = usePlayground(
+    useShallow(({ view, focus }) => (message.key === null ? null : messageRouteOf(view, focus))),
+  );
+  const [dismissedUs, setDismissedUs] = useState<number | null>(null);
+  if (message.atUs === dismissedUs) return null;
+  const key = message.key ?? '';
+  return (
+    <section className="simple-card message-trace" aria-label={messages.yourMessage}>
+      <p className="list-head">
+        <b>{messages.yourMessage}</b>
+        <button
+          type="button"
+          className="btn icon ghost small"
+          aria-label={messages.close}
+          onClick={() => setDismissedUs(message.atUs)}
+        >
+          <Icon name="cross" size={12} />
+        </button>
+      </p>
+      <ul className="values">
+        <li className="mine">
+          <code>{message.journey.offset}</code>
+          <span>{message.value ?? messages.tombstone}</span>
+        </li>
+      </ul>
+
+      {route?.reason === 'hash' || route?.reason === 'fewerPartitions' ? (
+        <code className="key-hash">
+          {`hash(${key.length > MAX_KEY_CHARS ? 'key' : JSON.stringify(key)}) mod ${route.partitionCount} = `}
+          <b>{route.hashed}</b>
+        </code>
+      ) : null}
+      {route?.reason === 'fewerPartitions' ? (
+        <p className="note bad">{partitions.message.reasons.fewerPartitions}</p>
+      ) : null}
+      {children}
+    </section>
+  );
+}

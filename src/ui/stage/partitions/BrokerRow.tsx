@@ -1,0 +1,36 @@
+import { memo } from 'react';
+import { brokerOutlines } from '../../../app/store/selectors.ts';
+import type { BrokerOutline } from '../../../projection/view.ts';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { appearanceOfHost } from '../appearance.ts';
+import { stateLabel } from '../broker-chips.ts';
+import { LessonMarks, MachineButton, ProcessButton } from '../simple/CardParts.tsx';
+
+/** Shows each broker as one line. */
+export const BrokerRow = memo(function BrokerRow() {
+  const brokers = usePlayground(brokerOutlines);
+  return (
+    <div className="broker-row">
+      {brokers.map((broker) => (
+        <BrokerLine key={broker.host} broker={broker} />
+      ))}
+    </div>
+  );
+});
+
+function BrokerLine({ broker }: { readonly broker: BrokerOutline }) {
+  const strings = useStrings();
+  const appearance = usePlayground(({ view }) => appearanceOfHost(view, broker.host)) ?? 'live';
+  const name = strings.stage.broker(broker.brokerId);
+  return (
+    <section className={appearance === 'live' ? 'simple-card' : 'simple-card is-down'} aria-label={name}>
+      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === broker.host} />
+      {appearance === 'live' ? <i className="live-dot" /> : null}
+      <MachineButton host={broker.host} name={name} />
+      <span className="note bad spacer">
+        {appearance === 'live' ? '' : stateLabel(strings, appearance, broker.process)}
+      </span>
+      <ProcessButton machine={broker} name={name} ends="kill" />
+    </section>
+  );
+}

@@ -1,0 +1,179 @@
+import { memo, useMemo, useRef, useState, type MouseEvent } from 'react';
+import { setUiState } from '../../../app/store/playground-store.ts';
+import type { Lane } from '../../../projection/lanes/lane.ts';
+import type { TopicSection } from '../../../projection/lanes/topic-sections.ts';
+import { idList } from '../../../projection/narration/format.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { ActionMenu } from '../../components/MenuButton.tsx';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import type { PressPoint } from '../../interactions/press.ts';
+import { useSize } from '../../interactions/use-size.ts';
+import { layoutLane, type Slot } from '../../layout/lane-layout.ts';
+import { useSend } from '../../menus/use-send.ts';
+import { below, LessonMarks } from '../simple/CardParts.tsx';
+import { switchStageView } from '../simple/StageViewSwitch.tsx';
+import { LaneTrack } from './LaneTrack.tsx';
+import { leaderText, logText, progressText } from './lane-text.ts';
+
+/** An older part of a log that the user has unfolded. */
+export interface Browsed {
+  readonly key: string;
+  readonly offset: number;
+}
+
+interface LaneCardProps {
+  readonly lane: Lane;
+  readonly topicRole: TopicSection['role'];
+  readonly showsProgress: boolean;
+  readonly browsed: number | null;
+  readonly onBrowse: (browsed: Browsed | null) => void;
+}
+
+/** A wide lane keeps this much space after its records, for the label of the high watermark. */
+const LABEL_WIDTH = 118;
+const MIN_LABELLED_WIDTH = 600;
+
+/** Shows one partition: its leader, its records and the marks of its readers. */
+export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress, browsed, onBrowse }: LaneCardProps) {
+  const { store } = usePage().playground;
+  const { simple, partitions } = useStrings().stage;
+  const track = useRef<HTMLDivElement>(null);
+  const width = useSize(track)?.width ?? 0;
+  const { key, source } = lane;
+  const log = usePlayground(({ focus }) => focus?.lanes?.logs.find((row) => row.key === key));
+  const isLabelled = width >= MIN_LABELLED_WIDTH;
+  const slots = useMemo(
+    () => layoutLane(lane, log, width - (isLabelled ? LABEL_WIDTH : 22), browsed),
+    [lane, log, width, isLabelled, browsed],
+  );
+  const progress = showsProgress ? lane.progress : [];
+  const press = (slot: Slot | undefined, at: PressPoint): void => {
+    if (slot?.kind === 'fold') onBrowse({ key, offset: slot.from > (browsed ?? Infinity) ? slot.from : slot.end - 1 });
+    if (slot?.kind !== 'record' || log === undefined || source === null) return;
+    setUiState(store, {
+      menu: {
+        kind: 'record',
+        key,
+        brokerId: source,
+        records: log.records,
+        index: log.records.indexOf(slot.record),
+        at,
+      },
+    });
+  };
+  const click = ({ target, clientX, clientY }: MouseEvent): void => {
+    const offset =
+      target instanceof Element ? target.closest<SVGElement>('[data-offset]')?.dataset['offset'] : undefined;
+    press(
+      slots.find(({ from }) => String(from) === offset),
+      { x: clientX, y: clientY },
+    );
+  };
+  const name = topicRole === null ? partitions.partition(lane.partition) : partitions.roles[topicRole](key);
+  return (
+    <section className="simple-card lane" aria-label={name} data-link-end={`lane ${key}`}>
+      <LessonMarks isAt={(target) => target.kind === 'partition' && target.key === key} />
+      <header>
+        <h2>{name}</h2>
+        <Leadership lane={lane} />
+        {isLabelled ? null : <b className="lane-watermark">{`${simple.highWatermark} ${lane.highWatermark}`}</b>}
+        <span className="spacer" />
+        {browsed === null ? null : (
+          <button type="button" className="btn mini" onClick={() => onBrowse(null)}>
+            {partitions.lane.showNewest}
+          </button>
+        )}
+        {progress.some(({ canReset }) => canReset) ? <ResetMenu lane={lane} slots={slots} /> : null}
+        <button
+          type="button"
+          className="lane-link"
+          aria-label={partitions.lane.replicasOf(key)}
+          onClick={() => switchStageView(store, { stageView: 'replicas', chosenPartition: key })}
+        >
+          <span>{partitions.views.replicas}</span>
+          <Icon name="chevronRight" size={11} />
+        </button>
+      </header>
+      <div ref={track} className="lane-track" role="presentation" onClick={click}>
+        <LaneTrack lane={lane} slots={slots} width={width} progress={progress} isLabelled={isLabelled} />
+        <button
+          type="button"
+          aria-haspopup="dialog"
+          aria-label={logText(lane, partitions)}
+          onClick={(event) =>
+            press(
+              slots.findLast(({ kind }) => kind === 'record'),
+              below(event),
+            )
+          }
+        />
+      </div>
+      {progress.map((one) => (
+        <p key={one.reader} className="note lane-progress sr-only">
+          {progressText(one, partitions)}
+        </p>
+      ))}
+    </section>
+  );
+});
+
+function Leadership({ lane }: { readonly lane: Lane }) {
+  const { partitions } = useStrings().stage;
+  const { problem } = lane;
+  if (problem === 'creating' || problem === 'noLeader' || problem === 'unavailable')
+    return <span className={problem === 'creating' ? 'note' : 'note bad'}>{leaderText(lane, partitions)}</span>;
+  return (
+    <>
+      <span className="note lane-leader">
+        <i>
+          <Icon name="crown" size={11} />
+        </i>
+        {leaderText(lane, partitions)}
+      </span>
+      {problem === null ? (
+        <span className="note lane-isr">
+          <Icon name="check" size={12} />
+          {partitions.lane.inSync(
+            idList(
+              lane.isr.toSorted((a, b) => a - b),
+              '–',
+            ),
+            lane.isr.length,
+          )}
+        </span>
+      ) : (
+        <span className="note bad">{partitions.lane[problem]}</span>
+      )}
+    </>
+  );
+}
+
+/** Moves the committed offset of a stopped group to the start, the end or a record in view. */
+function ResetMenu({
+  lane: { key, topic, partition, progress, highWatermark },
+  slots,
+}: {
+  readonly lane: Lane;
+  readonly slots: readonly Slot[];
+}) {
+  const { lane } = useStrings().stage.partitions;
+  const send = useSend();
+  const offsets = slots.filter(({ kind, from }) => kind === 'record' && from < highWatermark).map(({ from }) => from);
+  // The log moves on, but the items of an open menu must not.
+  const [offered, setOffered] = useState(offsets);
+  const actions = progress
+    .filter(({ canReset }) => canReset)
+    .flatMap(({ reader: group }) =>
+      (['earliest', 'latest', ...offered] as const).map((to) => ({
+        ...(to === 'earliest' ? { heading: lane.resetGroup(group) } : {}),
+        text: typeof to === 'number' ? lane.toOffset(to) : lane[to],
+        press: () => send([{ type: 'resetOffsets', group, topic, partition, to }]),
+      })),
+    );
+  return (
+    <ActionMenu className="btn mini" label={lane.resetIn(key)} actions={actions} onOpen={() => setOffered(offsets)}>
+      <Icon name="bookmark" size={11} />
+      {lane.reset}
+    </ActionMenu>
+  );
+}

@@ -1,0 +1,222 @@
+import { useId } from 'react';
+import type { Lane, Progress } from '../../../projection/lanes/lane.ts';
+import { Glyph } from '../../components/Icon.tsx';
+import { useStrings } from '../../context/playground-context.tsx';
+import { measure } from '../../interactions/measure.ts';
+import { bracketsOf, placeMarkLabels, xOfOffset, type Bracket, type Slot } from '../../layout/lane-layout.ts';
+import { LANE_ROWS } from './lane-sizes.ts';
+import { RangeCell, RecordCell } from './LaneCells.tsx';
+
+interface TrackProps {
+  readonly lane: Lane;
+  readonly slots: readonly Slot[];
+  readonly width: number;
+}
+
+const LABEL = { size: 12, bold: true } as const;
+
+/** Draws a partition's log from left to right, with water up to the high watermark. The track's top edge is at y = 0. */
+export function LaneTrack({
+  lane,
+  slots,
+  width,
+  progress,
+  isLabelled,
+}: TrackProps & { readonly progress: readonly Progress[]; readonly isLabelled: boolean }) {
+  const { simple, partitions } = useStrings().stage;
+  const gradient = useId();
+  const brackets = bracketsOf(lane, slots);
+  const { highWatermark, lastStableOffset } = lane;
+  const { track, offsets, marks } = LANE_ROWS;
+  const top =
+    offsets + (brackets.length > 0 || lastStableOffset !== null || lane.rolledAt !== null ? LANE_ROWS.brackets : 0);
+  const waterX = xOfOffset(slots, highWatermark);
+  const label = isLabelled ? `${highWatermark} ${simple.highWatermark}` : String(highWatermark);
+  const labelEnd = waterX + 6 + measure(label, LABEL);
+  const faults = progress.flatMap((one) => one.faults);
+  return (
+    <svg width={width} height={top + track + Math.max(6, marks * progress.length)} aria-hidden="true">
+      <linearGradient id={gradient}>
+        <stop stopColor="var(--water-2)" />
+        <stop offset="1" stopColor="var(--water-1)" />
+      </linearGradient>
+      <g transform={`translate(0 ${top})`}>
+        <rect className="lane-well" width={width} height={track} rx={8} />
+        {highWatermark === 0 ? null : (
+          <path fill={`url(#${gradient})`} d={`M${waterX} 0H8Q0 0 0 8V${track - 8}q0 8 8 8H${waterX}z`} />
+        )}
+        {slots.length === 0 ? (
+          <text x={14} y={26} className="faint">
+            {partitions.lane.empty}
+          </text>
+        ) : null}
+        {slots.map((slot) => {
+          const times = faults.findLast(({ from, end }) => from <= slot.from && slot.end <= end)?.times ?? 1;
+          const isCommitted = slot.from < highWatermark;
+          return (
+            <g key={`${slot.kind} ${slot.from}`} transform={`translate(${slot.x} 0)`} data-offset={slot.from}>
+              {slot.kind === 'record' ? (
+                <RecordCell
+                  record={slot.record}
+                  width={slot.width}
+                  times={times}
+                  isCommitted={isCommitted}
+                  hasOffset={isCommitted || slot.x >= labelEnd}
+                />
+              ) : (
+                <RangeCell
+                  kind={slot.kind}
+                  from={slot.from}
+                  end={slot.end}
+                  width={slot.width}
+                  times={times}
+                  isCommitted={isCommitted}
+                />
+              )}
+            </g>
+          );
+        })}
+        <g className="lane-surface" transform={`translate(${waterX} 0)`}>
+          <path d={`M0 -14V0q-3 ${track / 8} 0 ${track / 4}t0 ${track / 4}t0 ${track / 4}t0 ${track / 4}`} />
+          <text x={6} y={-4}>
+            {label}
+          </text>
+        </g>
+        <Brackets lane={lane} slots={slots} width={width} brackets={brackets} />
+        {progress.map((one, i) => (
+          <g key={one.reader} transform={`translate(0 ${track + marks * i})`}>
+            <ProgressMarks slots={slots} width={width} progress={one} isNamed={progress.length > 1} />
+          </g>
+        ))}
+      </g>
+    </svg>
+  );
+}
+
+/** Draws the transactions or segments above the offsets. The label of the last stable offset takes precedence. */
+function Brackets({
+  lane: { lastStableOffset },
+  slots,
+  width,
+  brackets,
+}: TrackProps & { readonly brackets: readonly Bracket[] }) {
+  const { lane } = useStrings().stage.partitions;
+  const label = `${lane.lastStableOffset} ${lastStableOffset}`;
+  const stableX = lastStableOffset === null ? Infinity : xOfOffset(slots, lastStableOffset);
+  const labelWidth = measure(label, LABEL) + 10;
+  const labelX = stableX + labelWidth > width ? stableX - labelWidth : stableX;
+  return (
+    <>
+      {brackets.map(({ kind, from, end }) => {
+        const [start, stop] = [xOfOffset(slots, from), xOfOffset(slots, end)];
+        const [left, right] =
+          start < labelX ? [start, Math.min(stop, labelX)] : [Math.max(start, labelX + labelWidth), stop];
+        return (
+          <Span
+            key={from}
+            left={left + 3}
+            right={right - 3}
+            y={-24}
+            tick={5}
+            texts={lane.brackets[kind]}
+            isBad={kind === 'aborted'}
+          />
+        );
+      })}
+      {lastStableOffset === null ? null : (
+        <g className="lane-stable">
+          <path d={`M${stableX} -30V${LANE_ROWS.track}`} />
+          <text x={labelX + 5} y={-20}>
+            {label}
+          </text>
+        </g>
+      )}
+    </>
+  );
+}
+
+interface SpanProps extends Readonly<Record<'left' | 'right' | 'y' | 'tick', number>> {
+  /** The first text that fits is shown. */
+  readonly texts: readonly string[];
+  readonly isBad: boolean;
+}
+
+function Span({ left, right, y, tick, texts, isBad }: SpanProps) {
+  if (right - left < 16) return null;
+  const text = texts.find((one) => measure(one, LABEL) + 12 <= right - left) ?? '';
+  const [middle, half] = [(left + right) / 2, text === '' ? 0 : measure(text, LABEL) / 2 + 4];
+  return (
+    <g className={isBad ? 'lane-span bad' : 'lane-span'}>
+      <path d={`M${left} ${y + tick}V${y}H${middle - half}M${middle + half} ${y}H${right}v${tick}`} />
+      <text x={middle} y={y + 4}>
+        {text}
+      </text>
+    </g>
+  );
+}
+
+/** Draws a reader's committed offset and position, and brackets the records that it repeated or skipped. */
+function ProgressMarks({
+  slots,
+  width,
+  progress,
+  isNamed,
+}: Omit<TrackProps, 'lane'> & { readonly progress: Progress; readonly isNamed: boolean }) {
+  const { lane } = useStrings().stage.partitions;
+  const marks = (
+    [
+      ['bookmark', lane.committedOffset, progress.committed],
+      ['triangle', lane.position, progress.position],
+    ] as const
+  )
+    .flatMap(([icon, name, offset]) => (offset === null ? [] : [{ icon, name, offset }]))
+    .sort((a, b) => a.offset - b.offset)
+    .map(({ icon, name, offset }, i) => {
+      const text = `${isNamed && i === 0 ? `${progress.reader}: ` : ''}${name} `;
+      return {
+        icon,
+        text,
+        offset,
+        x: xOfOffset(slots, offset),
+        width: measure(text, { size: 12 }) + measure(String(offset), LABEL),
+      };
+    });
+  const placed = placeMarkLabels(marks, width);
+  const spans = progress.faults.slice(-1).map(({ from, end, times }) => {
+    let [left, right] = [xOfOffset(slots, from) + 3, xOfOffset(slots, end) - 3];
+    for (const mark of placed) {
+      const [start, stop] = [
+        Math.min(mark.x - 10, mark.labelX - 4),
+        Math.max(mark.x + 10, mark.labelX + mark.width + 4),
+      ];
+      // A mark at the edge leaves room for the bracket, and one further in does not.
+      if (start < right && stop > left)
+        [left, right] = stop - left < 24 ? [stop, right] : right - start < 24 ? [left, start] : [0, 0];
+    }
+    return (
+      <Span
+        key={from}
+        left={left}
+        right={right}
+        y={10}
+        tick={-5}
+        texts={[lane.fault(times), ...(isNamed ? [lane.badge(times)] : [])]}
+        isBad
+      />
+    );
+  });
+  return (
+    <>
+      {spans}
+      {placed.map(({ icon, text, offset, x, labelX }) => (
+        <g key={icon} className={icon}>
+          <Glyph name={icon} x={x - 6} y={3} size={12} color="currentColor" />
+          <text x={labelX} y={14}>
+            {text}
+            <tspan>{offset}</tspan>
+          </text>
+        </g>
+      ))}
+    </>
+  );
+}

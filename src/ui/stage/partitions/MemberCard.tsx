@@ -1,0 +1,154 @@
+import { memo } from 'react';
+import { splitKey, type Member } from '../../../projection/lanes/readers.ts';
+import { isDown } from '../../../projection/leading-replica.ts';
+import { idRanges } from '../../../projection/narration/format.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useSend } from '../../menus/use-send.ts';
+import { MachineButton, ProcessButton } from '../simple/CardParts.tsx';
+import { lookOf, shortValue } from './LaneCells.tsx';
+import { memberNotes } from './member-notes.ts';
+import { ProcessorSteps } from './ProcessorSteps.tsx';
+import { toggleSlow } from './topic-commands.ts';
+
+interface MemberCardProps {
+  readonly member: Member;
+  readonly topic: string;
+  readonly showsReads: boolean;
+  /** Puts all partitions on one line. */
+  readonly isCompact: boolean;
+}
+
+const MAX_PARTITION_ROWS = 3;
+
+/** Shows a consumer or processor with its controls and what it owns. */
+export const MemberCard = memo(function MemberCard({ member, topic, showsReads, isCompact }: MemberCardProps) {
+  const { partitions } = useStrings().stage;
+  const { host, name, process } = member;
+  const processor = usePlayground(({ view }) => view.consumers.find((one) => one.host === host)?.processor);
+  const stale = usePlayground(({ focus }) =>
+    focus?.lanes?.staleMetadata.find((row) => row.host === host && row.topic === topic),
+  );
+  const isOff = process !== null && isDown({ process });
+  return (
+    <section
+      className={isOff || process === 'paused' ? 'reader-member is-down' : 'reader-member'}
+      aria-label={name}
+      data-link-end={`member ${host}`}
+    >
+      <MemberHeader
+        host={host}
+        name={name}
+        process={process}
+        isSlow={member.isSlow}
+        isProcessor={processor !== undefined}
+      />
+      <OwnedPartitions member={member} topic={topic} isCompact={isCompact || processor !== undefined} />
+      {memberNotes(processor === undefined ? member : { ...member, waitingCount: 0 }, partitions).map(
+        ({ text, isBad }, i) => (
+          <p key={i} className={isBad ? 'note bad' : 'note'}>
+            {text}
+          </p>
+        ),
+      )}
+      {stale === undefined || process !== 'running' ? null : (
+        <p className="note stale">{partitions.staleMetadata(stale.partitionCount, stale.secondsLeft)}</p>
+      )}
+      {processor === undefined ? showsReads ? <Reads host={host} /> : null : <ProcessorSteps processor={processor} />}
+    </section>
+  );
+});
+
+const MemberHeader = memo(function MemberHeader({
+  host,
+  name,
+  process,
+  isSlow,
+  isProcessor,
+}: Pick<Member, 'host' | 'name' | 'process' | 'isSlow'> & { readonly isProcessor: boolean }) {
+  const { simple, partitions } = useStrings().stage;
+  const send = useSend();
+  const isInLesson = usePlayground(({ uiState }) => uiState.revealed !== null);
+  const isOff = process !== null && isDown({ process });
+  return (
+    <header>
+      {isOff || process === 'paused' ? <Icon name={isOff ? 'cross' : 'pause'} size={11} /> : <i className="live-dot" />}
+      <MachineButton host={host} name={name} />
+      <span className="member-controls">
+        {process !== 'running' ? null : isProcessor ? (
+          <button
+            type="button"
+            className="btn mini"
+            aria-label={simple.actionOn(partitions.producer.pause, name)}
+            onClick={() => send([{ type: 'pauseProcess', machine: host }])}
+          >
+            {partitions.producer.pause}
+          </button>
+        ) : (
+          <>
+            {isInLesson ? null : (
+              <button
+                type="button"
+                className="btn mini"
+                aria-pressed={isSlow}
+                aria-label={simple.actionOn(partitions.member.slow, name)}
+                title={partitions.member.slowHint}
+                onClick={() => send([toggleSlow({ host, isSlow })])}
+              >
+                {partitions.member.slow}
+              </button>
+            )}
+            <ProcessButton machine={{ host, process }} name={name} ends="stop" />
+          </>
+        )}
+        {process === null ? null : <ProcessButton machine={{ host, process }} name={name} ends="kill" />}
+      </span>
+    </header>
+  );
+});
+
+function OwnedPartitions({ member, topic, isCompact }: Omit<MemberCardProps, 'showsReads'>) {
+  const { partitions } = useStrings().stage;
+  const owned = member.partitions.filter(({ key }) => splitKey(key).topic === topic);
+  const rows = owned.length > (isCompact ? 1 : MAX_PARTITION_ROWS) ? [owned] : owned.map((one) => [one]);
+  const otherCount = member.partitions.length - owned.length;
+  return (
+    <>
+      {rows.map((row) => {
+        const numbers = row.map(({ key }) => splitKey(key).partition);
+        const lags = row.flatMap(({ lag }) => lag ?? []);
+        return (
+          <p
+            key={numbers.join()}
+            className="fact"
+            data-link-end={row.length === 1 ? `member ${member.host} ${row[0]?.key}` : undefined}
+          >
+            <span>{partitions.member.partitions(idRanges(numbers), numbers.length)}</span>{' '}
+            {lags.length === 0 ? null : (
+              <span>
+                {partitions.lag} <b>{lags.reduce((sum, lag) => sum + lag)}</b>
+              </span>
+            )}
+          </p>
+        );
+      })}
+      {otherCount === 0 ? null : <p className="note">{partitions.member.otherTopics(otherCount)}</p>}
+    </>
+  );
+}
+
+/** Lists what a consumer last read from all its partitions, in the order of reading. */
+const Reads = memo(function Reads({ host }: { readonly host: string }) {
+  const { partitions } = useStrings().stage;
+  const records = usePlayground(({ focus }) => focus?.lanes?.reads.find((row) => row.host === host)?.records) ?? [];
+  return records.length === 0 ? null : (
+    <p className="member-reads">
+      <span className="note">{partitions.member.lastRead}</span>
+      {records.map(({ value, record }, i) => (
+        <span key={i} data-look={record === null ? 'committed' : lookOf(record, true)}>
+          {record?.value === null ? partitions.lane.tombstone : shortValue(value, 90)}
+        </span>
+      ))}
+    </p>
+  );
+});

@@ -1,0 +1,117 @@
+import { memo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import { focusPartition, isTimeAdvancing } from '../../../app/store/selectors.ts';
+import { messageRouteOf } from '../../../projection/lanes/message-route.ts';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useSend } from '../../menus/use-send.ts';
+import { MessageCard } from '../../messages/MessageCard.tsx';
+import { toggleSamples } from '../../messages/producer-commands.ts';
+import { ExternalCards } from '../simple/ExternalCards.tsx';
+import { writerOf } from '../simple/partition-clients.ts';
+import { ProducerCard, ProducerProgress } from '../simple/ProducerCard.tsx';
+
+/** Shows the producer with its send box, and what became of the user's message. */
+export const ProducerColumn = memo(function ProducerColumn({ topic }: { readonly topic: string }) {
+  const partition = usePlayground(
+    (state) => [focusPartition(state), ...state.view.partitions].find((row) => row?.topic === topic) ?? null,
+  );
+  return (
+    <div className="producer-column">
+      <ProducerCard partition={partition} topicNotes={<ProducerNotes topic={topic} />} />
+      <ExternalCards side="producer" />
+      <ProducerProgress partition={partition}>
+        <MessageOutcome />
+      </ProducerProgress>
+    </div>
+  );
+});
+
+function ProducerNotes({ topic }: { readonly topic: string }) {
+  const { simple, partitions } = useStrings().stage;
+  const { producer } = partitions;
+  const send = useSend();
+  const host = usePlayground(({ view }) => writerOf(view, topic)?.host ?? '');
+  const isOwnTopic = usePlayground(({ view }) => writerOf(view, topic)?.topic === topic);
+  const samples = usePlayground(({ focus }) =>
+    focus?.lanes?.samples.find((row) => row.host === host && row.recordsPerSecond > 0),
+  );
+  const rate = usePlayground(({ focus }) => focus?.buffers[host]?.recordsPerSecond ?? 0);
+  const stale = usePlayground(({ focus }) =>
+    focus?.lanes?.staleMetadata.find((row) => row.host === host && row.topic === topic),
+  );
+  const losesAcknowledgment = usePlayground(({ view }) =>
+    view.pendingFaults.some(
+      ({ api, action, clientId }) => api === 'Produce' && action === 'dropResponse' && clientId === host,
+    ),
+  );
+  return (
+    <>
+      {samples === undefined || !isOwnTopic || (rate === 0 && !samples.isPaused) ? null : (
+        <p className="note sample-rate">
+          <span>{samples.isPaused ? producer.samplesPaused : simple.alsoSends(samples.recordsPerSecond)}</span>
+          <button
+            type="button"
+            className="btn mini"
+            aria-label={samples.isPaused ? producer.resumeSamples : producer.pauseSamples}
+            onClick={() => send([toggleSamples(samples)])}
+          >
+            {samples.isPaused ? simple.actions.resume : producer.pause}
+          </button>
+        </p>
+      )}
+      {stale === undefined ? null : (
+        <p className="note stale">{partitions.staleMetadata(stale.partitionCount, stale.secondsLeft)}</p>
+      )}
+      {losesAcknowledgment ? <p className="note bad">{producer.willLoseAcknowledgment}</p> : null}
+    </>
+  );
+}
+
+function MessageOutcome() {
+  const { messages, partitions } = useStrings().stage;
+  const message = usePlayground(({ focus }) => focus?.message ?? null);
+  const route = usePlayground(useShallow(({ view, focus }) => messageRouteOf(view, focus)));
+  const processedBy = usePlayground((state) =>
+    processorsOf(state, `${message?.topic}-${route?.partition}`, route?.offset ?? -1),
+  );
+  const isPaused = usePlayground((state) => !isTimeAdvancing(state));
+  if (message === null || route === null) return null;
+  const texts = partitions.message;
+  const failure = message.journey.steps.find((step) => step.type === 'failed');
+  const problem = failure === undefined ? (route.isLost ? messages.lost : null) : messages.failed(failure.error);
+  const { partition, offset, reason } = route;
+  return (
+    <MessageCard message={message}>
+      <div aria-live="polite">
+        {problem !== null ? (
+          <p className="note bad">{problem}</p>
+        ) : partition === null || offset === null ? (
+          <p className="note">
+            {texts.notAcknowledged} {isPaused ? messages.paused : ''}
+          </p>
+        ) : (
+          <p className="fact">
+            <span>{texts.storedIn}</span> <b>{texts.place(partition, offset)}</b>
+          </p>
+        )}
+        {processedBy === '' || route.isLost ? null : (
+          <p className="fact">
+            <span>{texts.processedBy}</span> <b>{processedBy}</b>
+          </p>
+        )}
+      </div>
+      {reason === 'fewerPartitions' ? null : (
+        <p className={reason === 'hash' ? 'note when-tall' : 'note'}>{texts.reasons[reason]}</p>
+      )}
+    </MessageCard>
+  );
+}
+
+function processorsOf({ view }: PlaygroundState, key: string, offset: number): string {
+  return view.processing
+    .flatMap(({ partitions }) => partitions.find((row) => row.key === key)?.recent ?? [])
+    .filter(({ from, end }) => from <= offset && offset < end)
+    .map(({ client }) => client)
+    .join(', ');
+}

@@ -1,0 +1,140 @@
+import { memo } from 'react';
+import { setUiState } from '../../../app/store/playground-store.ts';
+import type { ShownReader } from '../../../projection/lanes/topic-sections.ts';
+import { tallyOf } from '../../../projection/processing/processing-view.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { ActionMenu } from '../../components/MenuButton.tsx';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useSend } from '../../menus/use-send.ts';
+import { LessonMarks } from '../simple/CardParts.tsx';
+import { MemberCard } from './MemberCard.tsx';
+import { COMMIT_POLICIES, commitPolicyOf, setCommitPolicy } from './topic-commands.ts';
+
+/** Shows a group with its members and its tally, or a consumer that has no group. */
+export const ReaderCard = memo(function ReaderCard({
+  reader,
+  topic,
+  showsReads,
+}: {
+  readonly reader: ShownReader;
+  readonly topic: string;
+  readonly showsReads: boolean;
+}) {
+  const { group } = useStrings().stage.partitions;
+  const { id, isGroup, state, members, isolation } = reader;
+  const hasTransactions = usePlayground(
+    ({ view }) =>
+      view.producers.some((one) => one.topic === topic && one.transactionState !== null) ||
+      view.consumers.some(({ processor }) => processor?.outputTopic === topic && processor.isTransactional),
+  );
+  const name = isGroup ? group.name(id) : group.none;
+  return (
+    <section
+      className="simple-card reader"
+      data-state={state}
+      aria-label={isGroup ? name : `${name}: ${id}`}
+      data-link-end={`reader ${topic} ${id}`}
+    >
+      <ReaderMarks reader={reader} />
+      <header>
+        <h2>
+          <Icon name="drop" size={14} />
+          {name}
+        </h2>
+        {hasTransactions ? <b className="isolation">{isolation}</b> : null}
+        {isGroup ? (
+          <span className="note group-state">
+            {state === 'rebalancing' || state === 'noCoordinator' ? group[state] : group.members(reader.memberCount)}
+          </span>
+        ) : null}
+      </header>
+      {isGroup ? <CommitMenu groupId={id} /> : null}
+      <div className="reader-members" data-scrolls>
+        {members.map((member, i) => (
+          <MemberCard
+            key={member.process === null ? i : member.host}
+            member={member}
+            topic={topic}
+            showsReads={showsReads}
+            isCompact={members.length > 4}
+          />
+        ))}
+      </div>
+      {isGroup && members.some(({ process }) => process !== null) ? <Tally reader={reader} /> : null}
+    </section>
+  );
+});
+
+function ReaderMarks({ reader }: { readonly reader: ShownReader }) {
+  return (
+    <LessonMarks
+      isAt={(target) => target.kind === 'machine' && reader.members.some(({ host }) => host === target.host)}
+    />
+  );
+}
+
+/** Shows a group that is not open as one row, which a click opens. */
+export const ReaderRow = memo(function ReaderRow({ reader }: { readonly reader: ShownReader }) {
+  const { store } = usePage().playground;
+  const { group, lag } = useStrings().stage.partitions;
+  const facts = [
+    ...(reader.isGroup ? [group.members(reader.memberCount)] : []),
+    ...(reader.lag === null ? [] : [`${lag} ${reader.lag}`]),
+  ];
+  return (
+    <button
+      type="button"
+      className="simple-card reader-row"
+      aria-expanded={false}
+      onClick={() => setUiState(store, { chosenGroup: reader.id })}
+    >
+      <ReaderMarks reader={reader} />
+      <b>{reader.isGroup ? group.name(reader.id) : reader.id}</b> <span className="note">{facts.join(' · ')}</span>
+    </button>
+  );
+});
+
+const CommitMenu = memo(function CommitMenu({ groupId }: { readonly groupId: string }) {
+  const { store } = usePage().playground;
+  const { group } = useStrings().stage.partitions;
+  const send = useSend();
+  const current = usePlayground(({ view }) => commitPolicyOf(view, groupId));
+  if (current === null) return null;
+  const textOf = (policy: typeof current): string =>
+    typeof policy === 'number' ? group.commitsEvery(policy) : group.commits[policy];
+  const actions = COMMIT_POLICIES.map((policy, i) => ({
+    ...(i === 0 ? { heading: group.restarts } : {}),
+    text: textOf(policy),
+    isChosen: policy === current,
+    press: () => send(policy === current ? [] : setCommitPolicy(store.getState().view, groupId, policy)),
+  }));
+  return (
+    <ActionMenu className="commit-menu" actions={actions}>
+      {textOf(current)}
+      <Icon name="chevronDown" size={11} />
+    </ActionMenu>
+  );
+});
+
+function Tally({ reader: { outcomes, lag } }: { readonly reader: ShownReader }) {
+  const { partitions } = useStrings().stage;
+  const { tally } = partitions.group;
+  const { processedCount, repeatedCount, skippedCount } = tallyOf(outcomes);
+  const isOften = outcomes.some(({ repeated }) => repeated.some(({ times }) => times > 2));
+  return (
+    <p className="tally">
+      <span>
+        <b>{processedCount}</b> {tally.processed}
+      </span>
+      <span className={repeatedCount > 0 ? 'bad' : undefined}>
+        <b>{repeatedCount}</b> {isOften ? tally.repeated : tally.twice}
+      </span>
+      <span className={skippedCount > 0 ? 'bad' : undefined}>
+        <b>{skippedCount}</b> {tally.skipped}
+      </span>
+      <span>
+        <b>{lag ?? '–'}</b> {partitions.lag}
+      </span>
+    </p>
+  );
+}

@@ -1,0 +1,26 @@
+import type { Lane, Progress } from '../../../projection/lanes/lane.ts';
+import { offsetRange } from '../../../projection/narration/format.ts';
+import type { Dictionary } from '../../i18n/en.ts';
+
+type Strings = Dictionary['stage']['partitions'];
+
+export function leaderText({ leader, problem }: Lane, { lane }: Strings): string {
+  if (problem === 'creating') return lane.creating;
+  return leader === null ? lane.noLeader : problem === 'unavailable' ? lane.unavailable(leader) : lane.leader(leader);
+}
+
+/** Writes out the marks of one reader. */
+export function progressText({ reader, owner, committed, position, faults }: Progress, { lane }: Strings): string {
+  const parts = [
+    owner ?? lane.noConsumer,
+    ...(committed === null ? [] : [`${lane.committedOffset} ${committed}`]),
+    ...(position === null ? [] : [`${lane.position} ${position}`]),
+    ...faults.slice(-1).map(({ from, end, times }) => `${lane.fault(times)}: ${offsetRange(from, end)}`),
+  ];
+  return `${owner === reader ? '' : `${reader}: `}${parts.join(' · ')}`;
+}
+
+/** Describes the marks of a lane's log for screen readers. */
+export function logText({ key, logStartOffset, highWatermark, lastStableOffset }: Lane, { lane }: Strings): string {
+  return `${lane.records(key, logStartOffset, highWatermark)}${lastStableOffset === null ? '' : `, ${lane.lastStableOffset} ${lastStableOffset}`}`;
+}

@@ -1,0 +1,31 @@
+import { splitKey, type Member } from '../../../projection/lanes/readers.ts';
+import { offsetRange } from '../../../projection/narration/format.ts';
+import type { Dictionary } from '../../i18n/en.ts';
+
+export interface MemberNote {
+  readonly text: string;
+  readonly isBad: boolean;
+}
+
+/** Returns what a member's card says besides its partitions. */
+export function memberNotes(
+  { status, uncommitted, blockedAt, waitingCount }: Member,
+  { member }: Dictionary['stage']['partitions'],
+): readonly MemberNote[] {
+  const notes: MemberNote[] = [];
+  const [first] = uncommitted;
+  if (first !== undefined) {
+    const text =
+      uncommitted.length === 1 ? member.uncommitted(offsetRange(first.from, first.end)) : member.uncommittedRecords;
+    notes.push({ text, isBad: true });
+  }
+  if (status !== 'reading' && (status !== 'killed' || first === undefined))
+    notes.push({ text: member.statuses[status], isBad: status === 'removed' || status === 'fenced' });
+  if (blockedAt !== null)
+    notes.push({
+      text: member.blocked(splitKey(blockedAt.key).partition, blockedAt.offset, blockedAt.attempts),
+      isBad: true,
+    });
+  else if (waitingCount > 0) notes.push({ text: member.waiting(waitingCount), isBad: false });
+  return notes;
+}

@@ -1,0 +1,145 @@
+import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import { findCommandResult } from '../../../app/store/selectors.ts';
+import type { Command } from '../../../engine/world/command.ts';
+import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
+import { SLOW_MS, type Member, type Reader } from '../../../projection/lanes/readers.ts';
+import type { ConsumerView } from '../../../projection/machines-view.ts';
+import type { View } from '../../../projection/view.ts';
+import { groupMemberOf } from '../../../scenario/format/building-blocks.ts';
+import { nextName } from '../../components/next-name.ts';
+
+/** These functions return the commands behind the controls of the Partitions view. */
+
+/** Returns a topic's partition count, including the partitions that are still being created. */
+export function requestedPartitionCount(
+  { view, focus }: Pick<PlaygroundState, 'view' | 'focus'>,
+  topic: string,
+): number {
+  const count = view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0;
+  const growth = focus?.lanes?.growth;
+  return growth?.topic === topic &&
+    growth.totalCount > count &&
+    findCommandResult(view.events, growth.commandId) === null
+    ? growth.totalCount
+    : count;
+}
+
+export function addPartition(state: Pick<PlaygroundState, 'view' | 'focus'>, topic: string): Command {
+  return { type: 'createPartitions', topic, totalCount: requestedPartitionCount(state, topic) + 1 };
+}
+
+function freeName({ configs }: View, prefix: string): string {
+  return nextName(
+    prefix,
+    configs.clients.map(({ name }) => name),
+  );
+}
+
+function configsOf({ configs }: View, host: string | undefined): Readonly<Record<string, string>> {
+  return configs.clients.find(({ name }) => name === host)?.configs ?? {};
+}
+
+/** Adds a consumer like the group's first, or another instance of its processor. Without a group, it starts one. */
+export function addMember(view: View, topic: string, groupId: string | null): Command {
+  const first = view.consumers.find(({ group }) => group !== null && group === groupId);
+  if (first?.processor !== undefined)
+    return { type: 'addProcessor', name: freeName(view, 'processor-'), config: first.processor.spec };
+  const name = freeName(view, 'consumer-');
+  const group = groupId ?? freeGroupId(view, ['billing', 'shipping', 'analytics', 'audit']);
+  const spec = first === undefined ? groupMemberOf(topic, group) : specLike(view, first, name);
+  return { type: 'addConsumer', name, config: { ...spec, topic, group } };
+}
+
+function freeGroupId({ groups, consumers }: View, preferred: readonly string[]): string {
+  const taken = [...groups.map(({ groupId }) => groupId), ...consumers.flatMap(({ group }) => group ?? [])];
+  return preferred.find((id) => !taken.includes(id)) ?? nextName('group-', taken);
+}
+
+function specLike(
+  view: View,
+  { host, application: { processingMs, commit } }: ConsumerView,
+  name: string,
+): Omit<ConsumerSpec, 'topic'> {
+  const configs = Object.entries(configsOf(view, host))
+    .filter(([config, value]) => view.configs.timing.consumer[config] !== value)
+    .map(
+      ([config, value]) => [config, config === 'group.instance.id' || config === 'client.id' ? name : value] as const,
+    );
+  return {
+    configs: Object.fromEntries(configs),
+    ...(processingMs === 0 ? {} : { processingMs }),
+    ...(commit === 'auto' || commit === 'never' ? {} : { commit }),
+  };
+}
+
+/** Adds a processor with an output topic, and a consumer that reads the committed output. */
+export function addProcessor(view: View, topic: string, isTransactional: boolean): readonly Command[] {
+  const topics = view.topics.map((row) => row.topic);
+  const outputTopic = topics.includes('invoices') ? nextName('invoices', topics) : 'invoices';
+  const group = freeGroupId(view, ['invoicing']);
+  const configs = { ...groupMemberOf(topic, group).configs, 'allow.auto.create.topics': 'false' };
+  return [
+    {
+      type: 'createTopic',
+      topic: outputTopic,
+      partitionCount: 1,
+      replicationFactor: Math.min(3, view.metadata.liveBrokers.length),
+    },
+    {
+      type: 'addProcessor',
+      name: freeName(view, 'processor-'),
+      config: {
+        topic,
+        outputTopic,
+        group,
+        valueLabel: 'invoice',
+        consumerConfigs: configs,
+        producerConfigs: isTransactional ? { 'transactional.id': group } : {},
+      },
+    },
+    {
+      type: 'addConsumer',
+      name: freeName(view, 'consumer-'),
+      config: {
+        topic: outputTopic,
+        group: freeGroupId(view, ['ledger']),
+        configs: { ...configs, 'isolation.level': 'read_committed' },
+      },
+    },
+  ];
+}
+
+/** A slow consumer polls few records at a time, so that it stays within `max.poll.interval.ms`. */
+export function toggleSlow({ host, isSlow }: Pick<Member, 'host' | 'isSlow'>): Command {
+  return {
+    type: 'alterConsumer',
+    client: host,
+    processingMs: isSlow ? 0 : SLOW_MS,
+    configs: { 'max.poll.records': isSlow ? null : '2' },
+  };
+}
+
+/** When a consumer commits. A number is the interval of automatic commits in seconds. */
+export type CommitPolicy = number | 'afterProcessing' | 'beforeProcessing' | 'never';
+
+export const COMMIT_POLICIES: readonly CommitPolicy[] = [5, 60, 'afterProcessing', 'beforeProcessing', 'never'];
+
+/** Returns the policy that all consumers of a group have, `mixed` if they differ, or null if there is none to choose. */
+export function commitPolicyOf(view: View, groupId: string): CommitPolicy | 'mixed' | null {
+  const policies = view.consumers
+    .filter(({ group, processor }) => group === groupId && processor === undefined)
+    .map(({ host, application: { commit } }) =>
+      commit === 'auto' ? Number(configsOf(view, host)['auto.commit.interval.ms'] ?? 5000) / 1000 : commit,
+    );
+  return new Set(policies).size > 1 ? 'mixed' : (policies[0] ?? null);
+}
+
+export function setCommitPolicy({ consumers }: View, groupId: Reader['id'], policy: CommitPolicy): readonly Command[] {
+  const change =
+    typeof policy === 'number'
+      ? ({ commit: 'auto', configs: { 'auto.commit.interval.ms': String(policy * 1000) } } as const)
+      : { commit: policy };
+  return consumers
+    .filter(({ group, processor }) => group === groupId && processor === undefined)
+    .map(({ host }) => ({ type: 'alterConsumer', client: host, ...change }));
+}

@@ -1,0 +1,45 @@
+import type { ProducerView } from '../../../projection/machines-view.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { ActionMenu } from '../../components/MenuButton.tsx';
+import { useStrings } from '../../context/playground-context.tsx';
+import { useSend } from '../../menus/use-send.ts';
+import { ACKS_VALUES, setAcks, setIdempotence } from '../../messages/producer-commands.ts';
+import { memo } from 'react';
+
+export function acksSetting({ acks }: Pick<ProducerView, 'acks'>): string {
+  return `acks=${acks === -1 ? 'all' : acks}`;
+}
+
+/** Changes a producer's acks and idempotence, or loses its next acknowledgment. */
+export const AcksMenu = memo(function AcksMenu({
+  host,
+  acks,
+  idempotent,
+  process,
+}: Pick<ProducerView, 'host' | 'acks' | 'idempotent' | 'process'>) {
+  const { producer } = useStrings().stage.partitions;
+  const send = useSend();
+  const actions = [
+    ...ACKS_VALUES.map((value) => {
+      const isChosen = acksSetting({ acks }) === `acks=${value}`;
+      return { text: producer.acks[value], isChosen, press: () => send(isChosen ? [] : [setAcks(host, value)]) };
+    }),
+    {
+      heading: '',
+      text: producer.idempotence(!idempotent),
+      isOff: process !== 'running',
+      press: () => send([setIdempotence(host, !idempotent)]),
+    },
+    {
+      text: producer.loseAcknowledgment,
+      isOff: acks === 0,
+      press: () => send([{ type: 'injectFault', api: 'Produce', clientId: host, action: 'dropResponse' }]),
+    },
+  ];
+  return (
+    <ActionMenu className="btn acks-menu" actions={actions}>
+      {acksSetting({ acks })}
+      <Icon name="chevronDown" size={11} />
+    </ActionMenu>
+  );
+});
