@@ -153,9 +153,9 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     watchMessages,
     dismissLink,
     openScenario: (choice) => {
-      const { view, uiState } = store.getState();
+      const { view, uiState, status } = store.getState();
       resetForNewRun();
-      const suggested = session.scenarios.find(({ name }) => name === choice.name)?.stage ?? 'replicas';
+      const suggested = status?.scenarios.find(({ name }) => name === choice.name)?.stage ?? 'replicas';
       setUiState(store, { stageView: choice.name === view.run.scenario ? uiState.stageView : suggested });
       session.openScenario(choice);
     },

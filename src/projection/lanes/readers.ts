@@ -164,6 +164,6 @@ function statusOf(consumer: ConsumerView, group: GroupView | undefined): MemberS
   if (positions.length > 0) return 'reading';
   if (member === null) return 'starting';
   if (!isListed) return 'joining';
-  const isAwaiting = group?.members.some((one) => one.host === host && one.assignment.length > 0) === true;
+  const isAwaiting = group.members.some((one) => one.host === host && one.assignment.length > 0);
   return member.state !== 'STABLE' || isRebalancing(group) || isAwaiting ? 'rebalancing' : 'idle';
 }

@@ -32,6 +32,12 @@ export interface WatchedPanels {
   readonly resetSamples: () => void;
 }
 
+interface WatchedFocus {
+  readonly key: string;
+  readonly lanes?: readonly LaneWatch[];
+  readonly view: FocusView | null;
+}
+
 export function watchedPanels(
   post: (message: FromViewPort) => void,
   recorded: () => Recorded,
@@ -42,8 +48,7 @@ export function watchedPanels(
   let znodes: { readonly host: string; readonly image: ZnodesSnapshot | null } | null = null;
   let controllers: { readonly watch: ControllersWatch; readonly image: ControllersSnapshot | null } | null = null;
   let metadataLog: { readonly watch: MetadataLogWatch; readonly view?: MetadataLogView | null } | null = null;
-  let focus: { readonly key: string; readonly lanes?: readonly LaneWatch[]; readonly view: FocusView | null } | null =
-    null;
+  let focus: WatchedFocus | null = null;
   let clients: { readonly watch: ClientsWatch; readonly image: ClientsSnapshot | null } | null = null;
   let metrics: { readonly series: readonly string[]; readonly known: number } | null = null;
 
