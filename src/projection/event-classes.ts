@@ -162,7 +162,7 @@ const EVENT_CLASSES: Readonly<Record<DisplayEvent['type'], EventClass>> = {
   RecordsFailed: ['clients', 'headline', 0, 'stop'],
   ProduceRetried: ['clients', 'quiet', 0],
   ProcessorStepChanged: ['clients', 'line', 0],
-  ProducerReplaced: ['clients', 'headline', 0],
+  ProducerReplaced: ['clients', 'headline', 0, 'listed'],
   BatchSplit: ['clients', 'line', 0, 'listed'],
   ProducerIdAssigned: ['clients', 'line', 0, 'listed'],
   ProducerEpochBumped: ['clients', 'line', 0, 'listed'],

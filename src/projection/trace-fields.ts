@@ -374,7 +374,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
     recordCount: 'number',
     error: 'text',
   },
-  ProducerReplaced: { client: 'text' },
+  ProducerReplaced: { client: 'text', acks: 'number', previousAcks: 'number' },
   BatchSplit: { ...byClient, recordCount: 'number', pieceCount: 'number' },
   ProducerIdAssigned: { client: 'text', transactionalId: 'text', producerId: 'number', producerEpoch: 'number' },
   ProducerEpochBumped: { client: 'text', producerId: 'number', producerEpoch: 'number', partitions: 'texts' },

@@ -106,7 +106,12 @@ export type ClientTrace =
       readonly recordCount: number;
     }
   /** The application replaced its producer to change its configs. */
-  | { readonly type: 'ProducerReplaced'; readonly client: string }
+  | {
+      readonly type: 'ProducerReplaced';
+      readonly client: string;
+      readonly acks: -1 | 0 | 1;
+      readonly previousAcks: -1 | 0 | 1;
+    }
   /** The broker rejected a batch as too large, so it was split. */
   | {
       readonly type: 'BatchSplit';

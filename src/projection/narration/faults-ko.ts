@@ -20,8 +20,8 @@ export function faultsInKorean(nameOf: (host: string) => string): Pick<Templates
       const { api, action, peer } = event;
       const [from, to, noun] = action.endsWith('Response') ? [peer, host, '응답'] : [host, peer, '요청'];
       return action.startsWith('drop')
-        ? koreanSentence`${nameOf(from)}(이)가 ${nameOf(to)}에 보낸 ${api} ${noun}이 ${span('out', '유실')}되었습니다. 연결이 끊겨 ${nameOf(host)}(은)는 요청이 처리되었는지 알 수 없습니다.`
-        : koreanSentence`${nameOf(from)}(이)가 ${nameOf(to)}에 보낸 ${api} ${noun}이 ${span('out', outcome(event))}됩니다.`;
+        ? koreanSentence`${nameOf(from)}(이)가 ${nameOf(to)}에 보낸 ${api} ${noun}(이)가 ${span('out', '유실')}되었습니다. 연결이 끊겨 ${nameOf(host)}(은)는 요청이 처리되었는지 알 수 없습니다.`
+        : koreanSentence`${nameOf(from)}(이)가 ${nameOf(to)}에 보낸 ${api} ${noun}(이)가 ${span('out', outcome(event))}됩니다.`;
     },
   };
 }

@@ -16,6 +16,11 @@ export function isKRaft(servers: Servers): boolean {
   return servers.some(({ host, quorumId }) => quorumId !== null && host !== zooKeeperHost(quorumId));
 }
 
+/** Returns whether a host is a broker or a control-plane server, as opposed to a client. */
+export function isServer(servers: Servers, host: HostName): boolean {
+  return servers.some((server) => server.host === host);
+}
+
 /** Returns the id of the KRaft controller on a host, or null if the host runs none. */
 export function controllerIdOf(servers: Servers, host: HostName): number | null {
   return isKRaft(servers) ? quorumIdOf(servers, host) : null;
@@ -99,4 +104,9 @@ export function byteSize(bytes: number): string {
     unit++;
   }
   return `${value.toFixed(value < 10 ? 1 : 0)} ${units[unit] ?? ''}`;
+}
+
+/** Returns the number in a partition's name, such as 2 for `orders-2`. */
+export function partitionNumber(key: string): number {
+  return Number(key.slice(key.lastIndexOf('-') + 1));
 }

@@ -2,6 +2,7 @@ import type { EventView, DisplayEvent } from '../view.ts';
 import type { Language } from './sentence.ts';
 import { controllerIdOf, idList, isrChange, partitionName, registeredBroker } from './format.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import { offsetResetIn } from '../processing/incidents.ts';
 
 /**
  * Markers differ by shape as well as colour: a cross for faults, a crown for leaders, a diamond for controllers, minus,
@@ -317,8 +318,24 @@ function topicOrClientMarker(event: DisplayEvent): MarkerSpec | null {
     case 'CommandRefused':
       return { shape: 'cross', tone: 'out', weight: 6, words: { en: 'Rejected', ko: '거부됨' } };
     default:
-      return null;
+      return applicationMarker(event);
   }
+}
+
+function applicationMarker(event: DisplayEvent): MarkerSpec | null {
+  const dot = (weight: number, en: string, ko = en): MarkerSpec => ({
+    shape: 'dot',
+    tone: 'plain',
+    weight,
+    words: { en, ko },
+  });
+  if (event.type === 'TransactionCommitted') return dot(2, 'Commit', '커밋');
+  if (event.type === 'GroupMemberAdded') return dot(4, `${event.clientId} joined`, `${event.clientId} 참여`);
+  if (event.type === 'ProducerReplaced' && event.acks !== event.previousAcks)
+    return dot(6, `acks=${event.acks < 0 ? 'all' : event.acks}`);
+  if (event.type === 'ProducerFailed' && /fenced/i.test(event.error))
+    return { ...dot(7, `${event.client} fenced`, `${event.client} 펜싱됨`), shape: 'minus', tone: 'out' };
+  return offsetResetIn(event) === null ? null : dot(7, 'Offset reset', '오프셋 재설정');
 }
 
 function isrMarker(change: {

@@ -10,6 +10,7 @@ import {
   byteSize,
   controllerIdOf,
   isKRaft,
+  isServer,
   idList,
   isrChange,
   pluralize,
@@ -89,7 +90,7 @@ export const english = (servers: Servers): Templates => ({
   ProcessStarting: (_, host) => say`${Machine(servers, host)} is starting.`,
   ProcessStarted: (_, host) => say`The process on ${machine(servers, host)} is running.`,
   ProcessKilled: (_, host) =>
-    say`${Machine(servers, host)} was ${span('out', 'killed')} (SIGKILL). Its sockets closed; its writes are still in the page cache.`,
+    say`${Machine(servers, host)} was ${span('out', 'killed')} (SIGKILL). ${isServer(servers, host) ? 'Its sockets closed; its writes are still in the page cache.' : 'It had no chance to finish its work.'}`,
   ProcessStopping: (_, host) => say`${Machine(servers, host)} is shutting down (SIGTERM).`,
   ProcessExited: (event, host) =>
     say`${Machine(servers, host)} exited with code ${event.code}${event.reason === '' ? '' : `: ${event.reason}`}.`,
@@ -99,7 +100,7 @@ export const english = (servers: Servers): Templates => ({
     say`${Machine(servers, host)} resumed (SIGCONT) with ${event.waitingInputs === 0 ? 'no network messages' : pluralize(event.waitingInputs, 'network message')} queued.`,
   PoweredOff: (event, host) =>
     event.lostBytes === 0
-      ? say`${Machine(servers, host)} ${span('out', 'lost power')}. All its data was already on disk.`
+      ? say`${Machine(servers, host)} ${span('out', 'lost power')}.${isServer(servers, host) ? ' All its data was already on disk.' : ''}`
       : say`${Machine(servers, host)} ${span('out', 'lost power')}; ${span('out', byteSize(event.lostBytes))} of unflushed data in its page cache was lost.`,
   PoweredOn: (_, host) => say`${Machine(servers, host)} powered on.`,
   MachineRetired: (_, host) => say`${Machine(servers, host)} was removed.`,

@@ -11,6 +11,7 @@ import {
   byteSize,
   controllerIdOf,
   isKRaft,
+  isServer,
   idList,
   isrChange,
   offsetRange,
@@ -83,7 +84,7 @@ export const korean = (servers: Servers): Templates => ({
   ProcessStarting: (_, host) => koreanSentence`${machine(servers, host)}(이)가 시작합니다.`,
   ProcessStarted: (_, host) => koreanSentence`${machine(servers, host)}의 프로세스가 돌기 시작했습니다.`,
   ProcessKilled: (_, host) =>
-    koreanSentence`${machine(servers, host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL). 소켓은 닫히고, 쓴 내용은 페이지 캐시에 남습니다.`,
+    koreanSentence`${machine(servers, host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL). ${isServer(servers, host) ? '소켓은 닫히고, 쓴 내용은 페이지 캐시에 남습니다.' : '하던 작업을 마무리할 기회가 없었습니다.'}`,
   ProcessStopping: (_, host) => koreanSentence`${machine(servers, host)}에 종료를 요청했습니다(SIGTERM).`,
   ProcessExited: (event, host) =>
     koreanSentence`${machine(servers, host)}의 프로세스가 코드 ${event.code}(으)로 끝났습니다${event.reason === '' ? '' : `: ${event.reason}`}.`,
@@ -93,7 +94,7 @@ export const korean = (servers: Servers): Templates => ({
     koreanSentence`${machine(servers, host)}(이)가 다시 움직입니다(SIGCONT). ${event.waitingInputs === 0 ? '기다리던 메시지는 없습니다' : `메시지 ${event.waitingInputs}개가 기다리고 있었습니다`}.`,
   PoweredOff: (event, host) =>
     event.lostBytes === 0
-      ? koreanSentence`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}. 쓴 내용은 모두 디스크에 있었습니다.`
+      ? koreanSentence`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}.${isServer(servers, host) ? ' 쓴 내용은 모두 디스크에 있었습니다.' : ''}`
       : koreanSentence`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}. 페이지 캐시에만 있던 ${span('out', byteSize(event.lostBytes))}(이)가 사라졌습니다.`,
   PoweredOn: (_, host) => koreanSentence`${machine(servers, host)}에 전원이 들어왔습니다.`,
   MachineRetired: (_, host) => koreanSentence`${machine(servers, host)}(을)를 완전히 없앴습니다.`,

@@ -1,4 +1,4 @@
-import { joinPlain, toSpan, type Piece, type Sentence, type Span } from './sentence.ts';
+import { joinPlain, plainText, toSpan, type Piece, type Sentence, type Span } from './sentence.ts';
 
 /** The sound that ends a word when it is read aloud in Korean. */
 export type FinalSound = 'vowel' | 'rieul' | 'consonant';
@@ -121,4 +121,9 @@ function resolveParticle(before: string, literal: string): string {
   return particle === undefined
     ? literal
     : particleAfter(before, particle.written) + literal.slice(particle.written.length);
+}
+
+/** Like `koreanSentence`, for unstyled text. */
+export function koreanText(strings: TemplateStringsArray, ...pieces: readonly Piece[]): string {
+  return plainText(koreanSentence(strings, ...pieces));
 }

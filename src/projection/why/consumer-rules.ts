@@ -36,6 +36,14 @@ export function explainConsumer(context: ExplanationContext, consumer: ConsumerV
       steps: [factStep(context, { type: 'paused', client: host }, { host, key: null, by })],
     };
   }
+  if (application.blockedAt !== null) {
+    const { key, offset } = application.blockedAt;
+    const by = findLastEvent(context.notableEvents, 'ProcessingFailed', (event) => event.client === host);
+    return {
+      subject: { type: 'consumerNotReading', host },
+      steps: [factStep(context, { type: 'poisonRecord', key, offset }, { host, key, by })],
+    };
+  }
   if (positions.length === 0)
     return { subject: { type: 'consumerIdle', host }, steps: withoutPartitions(context, consumer, group) };
   if (positions.every(({ position }) => position === null)) {
@@ -184,7 +192,7 @@ function caughtUpSteps(context: ExplanationContext, { host, positions }: Consume
     { type: 'readAll', client: host, key, position: position ?? 0 },
     { host, key, by: read },
   );
-  if (max.held !== null) return [all, ...max.held];
+  if (max.held !== null) return max.held;
   const partition = partitionOf(context, key);
   if (partition === null) return [all];
   const leaderHost = context.view.brokers.find((broker) => broker.brokerId === partition.leader)?.host;

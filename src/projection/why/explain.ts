@@ -29,6 +29,7 @@ import { explainLoss, explainTruncation } from './truncation-rule.ts';
 import { explainHighWatermark } from './high-watermark-rules.ts';
 import type { Explanation, WhyAnswer, WhyQuestion, WhyStep } from './why-view.ts';
 import { hasTag } from '../event-classes.ts';
+import { explainProcessing, explainApplicationEvent } from './application-rules.ts';
 
 /** Answers a "Why?" question for the world's current time. Returns null if its subject no longer exists. */
 export function explain(context: ExplanationContext, question: WhyQuestion): WhyAnswer | null {
@@ -54,6 +55,8 @@ function explainQuestion(context: ExplanationContext, question: WhyQuestion): Ex
     }
     case 'lost':
       return explainLoss(context, question);
+    case 'processing':
+      return explainProcessing(context, question);
     case 'machine':
       return explainMachine(context, question.host);
     case 'message':
@@ -134,7 +137,7 @@ function explainEvent(context: ExplanationContext, entry: EventView): Explanatio
     }
     default:
   }
-  return { subject, steps: causesOnly(context, record) };
+  return explainApplicationEvent(context, record) ?? { subject, steps: causesOnly(context, record) };
 }
 
 /** Returns the causes of an event, or the command that directly triggered it. */

@@ -89,7 +89,7 @@ test('names the open transaction that blocks a read_committed consumer', () => {
   const run = createWhyRun(transactions);
   run.playTo(45_000);
   const explanation = run.ask({ kind: 'machine', host: 'committed' });
-  expect(stepTypes(explanation)).toEqual(['readAll', 'openTransaction', 'TransactionBegun']);
+  expect(stepTypes(explanation)).toEqual(['openTransaction', 'TransactionBegun']);
   expect(last(explanation, 'en')).toBe('transfer began a transaction.');
 });
 

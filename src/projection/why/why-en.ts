@@ -16,6 +16,7 @@ import type { ElectionEvent } from '../view.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { addsClient } from '../../engine/world/client-kinds.ts';
+import { applicationFactsEnglish, applicationSubjectsEnglish } from './application-en.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -78,6 +79,7 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
     produceWaits: ({ host }) => say`Why is ${host} waiting?`,
     produceDone: ({ host }) => say`Why does ${host} have no pending records?`,
     produceRefused: ({ host, error }) => say`Why did ${host} get ${span('out', error)}?`,
+    ...applicationSubjectsEnglish,
     externalFine: ({ name }) => say`Is anything wrong with ${name}?`,
     externalFailing: ({ name }) => say`Why did requests from ${name} fail?`,
     consumerIdle: ({ host }) => say`Why does ${host} have nothing to read?`,
@@ -100,6 +102,7 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
   },
   facts: {
     ...highWatermarkEnglish.facts,
+    ...applicationFactsEnglish,
     ...externalFactsEnglish,
     mayLag: (fact) =>
       fact.isOver

@@ -16,6 +16,7 @@ import type { ElectionEvent } from '../view.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { addsClient } from '../../engine/world/client-kinds.ts';
+import { applicationFactsKorean, applicationSubjectsKorean } from './application-ko.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -68,6 +69,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     produceWaits: ({ host }) => koreanSentence`${host}(은)는 왜 기다리나요?`,
     produceDone: ({ host }) => koreanSentence`${host}(은)는 왜 기다릴 것이 없나요?`,
     produceRefused: ({ host, error }) => koreanSentence`${host}(은)는 왜 ${span('out', error)}(을)를 받았나요?`,
+    ...applicationSubjectsKorean,
     externalFine: ({ name }) => koreanSentence`${name}에 문제가 있나요?`,
     externalFailing: ({ name }) => koreanSentence`${name}의 요청은 왜 실패했나요?`,
     consumerIdle: ({ host }) => koreanSentence`${host}(은)는 왜 읽을 것이 없나요?`,
@@ -93,6 +95,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
   },
   facts: {
     ...highWatermarkKorean.facts,
+    ...applicationFactsKorean,
     ...externalFactsKorean,
     mayLag: (fact) =>
       fact.isOver

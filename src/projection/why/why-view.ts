@@ -3,6 +3,14 @@ import type { EventId } from '../../engine/machine/contract.ts';
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { MessageView, PartitionKey, DisplayEvent } from '../view.ts';
+import type { Incident } from '../processing/incidents.ts';
+import type { LostAcknowledgmentView } from '../machines-view.ts';
+
+interface GroupRecord {
+  readonly groupId: string;
+  readonly key: PartitionKey;
+  readonly offset: Offset;
+}
 
 /** The thing that the user asks "Why?" about. */
 export type WhyQuestion =
@@ -23,6 +31,8 @@ export type WhyQuestion =
   | { readonly kind: 'machine'; readonly host: HostName }
   /** A message, identified by `MessageView.id`. */
   | { readonly kind: 'message'; readonly id: number }
+  /** A record that a group repeated or skipped (`View.processing`). */
+  | ({ readonly kind: 'processing' } & GroupRecord)
   | { readonly kind: 'controller' }
   | { readonly kind: 'quorum' };
 
@@ -49,6 +59,9 @@ export type WhySubject =
       readonly api: string;
       readonly answer: boolean;
     }
+  | ({ readonly type: 'recordRepeated' } & GroupRecord)
+  | ({ readonly type: 'committedAt' } & GroupRecord)
+  | ({ readonly type: 'recordSkipped' } & GroupRecord)
   | { readonly type: 'recordLost'; readonly key: PartitionKey; readonly offset: Offset; readonly end: Offset }
   | { readonly type: 'event'; readonly host: HostName; readonly event: DisplayEvent };
 
@@ -62,7 +75,18 @@ export type WhyFact =
   | FenceFact
   | AdminFact
   | ClientFact
+  | ApplicationFact
   | ExternalFact;
+
+/** A fact about what an application did with its records. */
+export type ApplicationFact =
+  | { readonly type: 'incident'; readonly incident: Incident }
+  | { readonly type: 'notCommitted'; readonly client: HostName }
+  | { readonly type: 'committedFirst'; readonly client: HostName }
+  | { readonly type: 'offsetWasReset'; readonly groupId: string; readonly offset: Offset }
+  | { readonly type: 'poisonRecord'; readonly key: PartitionKey; readonly offset: Offset }
+  | { readonly type: 'retryOutcome'; readonly lost: LostAcknowledgmentView }
+  | { readonly type: 'faultWasInjected'; readonly api: string };
 
 /** The errors of real clients that no trace event explains, and whose meaning is stated instead. */
 export const ERROR_MEANINGS = [

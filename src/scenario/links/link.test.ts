@@ -317,3 +317,11 @@ describe('compressed links', () => {
     expect(decodeLink(link)).toMatchObject({ ok: false, reason: expect.stringMatching(/more than 1000000 bytes/) });
   });
 });
+
+test('a readable link carries a question about a processed record', () => {
+  const decoded = decodeLink('#/1/first-look?why=processing:billing:orders-0:6');
+  expect(decoded).toMatchObject({
+    run: { look: { why: { kind: 'processing', groupId: 'billing', key: 'orders-0', offset: 6 } } },
+  });
+  expect(JSON.stringify(decoded.ok && encodeLink(decoded.run))).toContain('why=processing:billing:orders-0:6');
+});

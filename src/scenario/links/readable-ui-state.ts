@@ -123,6 +123,10 @@ function writeWhy(question: WhyQuestion): string | null {
       return `${question.kind}:${question.id}`;
     case 'machine':
       return joined(':', question.kind, question.host);
+    case 'processing': {
+      const names = joined(':', question.groupId, question.key);
+      return names === null ? null : `processing:${names}:${question.offset}`;
+    }
     case 'replica':
     case 'lost': {
       const partition = joined(':', question.kind, question.key);
@@ -141,6 +145,15 @@ function readWhy(value: string, position: number): unknown {
     return value === kind ? { kind } : throwInvalidQuestion(value, position + kind.length);
   if (kind === 'event' || kind === 'message') return { kind, id: readInteger(value.slice(kind.length + 1), at) };
   const name = unescapeText(about, at);
+  if (kind === 'processing' && which !== undefined) {
+    const offsetAt = kind.length + about.length + which.length + 3;
+    return {
+      kind,
+      groupId: name,
+      key: unescapeText(which, at + about.length + 1),
+      offset: readInteger(value.slice(offsetAt), position + offsetAt),
+    };
+  }
   if (kind === 'replica' && which === undefined) return throwInvalidQuestion(value, position + value.length);
   if ((kind === 'replica' || kind === 'lost') && which !== undefined)
     return {

@@ -41,6 +41,12 @@ const why = tagged(
     }),
     replica: object({ kind: oneOf('replica'), key: name, brokerId: integer({ min: 0, max: 1000 }) }),
     machine,
+    processing: object({
+      kind: oneOf('processing'),
+      groupId: name,
+      key: name,
+      offset: integer({ min: 0, max: Number.MAX_SAFE_INTEGER }),
+    }),
     controller: object({ kind: oneOf('controller') }),
     quorum: object({ kind: oneOf('quorum') }),
   },

@@ -1,4 +1,5 @@
 import { situationEn } from './situation-en.ts';
+import { applicationEn } from './application-en.ts';
 
 /** English strings for the narrator, the event log and the stage's screen reader text. */
 export const narratorEn = {
@@ -12,6 +13,7 @@ export const narratorEn = {
   startCourse: 'Start the course',
   courseFailed: 'The course could not be loaded. Check your connection and try again.',
   electPreferred: 'Run preferred leader election',
+  application: applicationEn,
   situation: situationEn,
   /** The line break applies where space is short. */
   passedOver: (count: number) => `${count} more\n${count === 1 ? 'event' : 'events'}`,

@@ -1,6 +1,7 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { Dictionary } from './en.ts';
 import { situationKo } from './situation-ko.ts';
+import { applicationKo } from './application-ko.ts';
 
 export const narratorKo: Dictionary['narrator'] = {
   label: '해설',
@@ -13,6 +14,7 @@ export const narratorKo: Dictionary['narrator'] = {
   startCourse: '강좌 시작',
   courseFailed: '강좌를 불러오지 못했습니다. 연결을 확인하고 다시 시도하세요.',
   electPreferred: '선호 리더 선출 실행',
+  application: applicationKo,
   situation: situationKo,
   passedOver: (count) => `이벤트\n${count}건 더`,
   passedOverHint: '보기: 읽는 동안 지나간 일입니다',

@@ -1,4 +1,4 @@
-function list(items: readonly (number | string)[]): string {
+export function list(items: readonly (number | string)[]): string {
   return items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 }
 

@@ -164,7 +164,7 @@ describe('Korean', () => {
 
   test('leaves no particle unresolved', () => {
     const open = [...KOREAN].filter(
-      ([, text]) => /\((?:은|이|을|과|으)\)/.test(visible(text)) && !/withParticle/.test(text),
+      ([, text]) => /\((?:은|이|을|과|으)\)/.test(visible(text)) && !/withParticle|koreanText/.test(text),
     );
     expect(open).toEqual([]);
   });

@@ -2,7 +2,8 @@ import { Popover } from '@base-ui/react/popover';
 import { useMemo, useState } from 'react';
 import { setUiState, type RecordTarget } from '../../app/store/playground-store.ts';
 import { Icon } from '../components/Icon.tsx';
-import { usePage, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { incidentsOf } from '../../projection/processing/incidents.ts';
 
 /** Shows a record's key, value, headers, timestamp and leader epoch, with buttons for its neighbours in the log. */
 export function RecordDetails({
@@ -72,9 +73,39 @@ export function RecordDetails({
                 </div>
               ))}
             </dl>
+            <ProcessingQuestions partitionKey={key} offset={record.offset} onAsk={close} />
           </Popover.Popup>
         </Popover.Positioner>
       </Popover.Portal>
     </Popover.Root>
   );
+}
+
+interface ProcessingQuestionsProps {
+  readonly partitionKey: string;
+  readonly offset: number;
+  readonly onAsk: () => void;
+}
+
+/** Offers Why? for each group that repeated or skipped the record. */
+function ProcessingQuestions({ partitionKey: key, offset, onAsk }: ProcessingQuestionsProps) {
+  const { playground } = usePage();
+  const { lane } = useStrings().stage.partitions;
+  const groups = usePlayground(({ view }) => view.processing);
+  return groups.map(({ groupId, partitions }) => {
+    const incident = partitions
+      .filter((row) => row.key === key)
+      .flatMap(incidentsOf)
+      .find(({ from, end }) => from <= offset && offset < end);
+    const ask = (): void => {
+      onAsk();
+      playground.requestExplanation({ kind: 'processing', groupId, key, offset });
+    };
+    return incident === undefined ? null : (
+      <button key={groupId} type="button" className="btn" onClick={ask}>
+        <Icon name="search" size={13} />
+        {lane.why(lane.fault(incident.outcome === 'repeated' ? incident.times : 0), groupId)}
+      </button>
+    );
+  });
 }

@@ -61,7 +61,7 @@ export function machineActions(view: View, host: string): MachineAction[] {
   return [...actions, ...diskActions(view, host)];
 }
 
-function loseAcknowledgment(clientId: string): MachineAction {
+export function loseAcknowledgment(clientId: string): MachineAction {
   return {
     id: 'loseAcknowledgment',
     commands: [{ type: 'injectFault', api: 'Produce', action: 'dropResponse', clientId }],

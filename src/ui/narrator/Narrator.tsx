@@ -2,7 +2,7 @@ import { Fragment, useLayoutEffect, useMemo, type ReactNode } from 'react';
 import type { Report } from './describe-situation.ts';
 import { span, plainText, type Sentence, type Tone, say } from '../../projection/narration/sentence.ts';
 import { showPanel } from '../../app/store/panels.ts';
-import { isSimple, isDefaultCluster } from '../../app/store/selectors.ts';
+import { isSimple, isDefaultCluster, showsPartitions } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
 import { markTerms } from '../glossary/mark-terms.ts';
@@ -105,7 +105,8 @@ export function Narrator({ isEmbedded = false, onStartCourse, children }: Narrat
   const events = usePlayground((state) => state.view.events);
   const showsWelcome = useMemo(() => isWelcome && !events.some(isFault), [isWelcome, events]);
   const report = useReport(isLarge ? 'simple' : 'detailed');
-  const text = showsWelcome ? strings.welcome : report.event === null ? report : splitEvent(report.event, report);
+  const welcome = usePlayground(showsPartitions) ? strings.application.welcome : strings.welcome;
+  const text = showsWelcome ? welcome : report.event === null ? report : splitEvent(report.event, report);
   const line = report.event === null ? `${report.headline} ${report.detail}` : plainText(report.event);
   return (
     <div className={isLarge ? (showsWelcome ? 'narrator large welcome' : 'narrator large') : 'narrator'}>

@@ -1,11 +1,12 @@
 import { useRef, type MouseEvent } from 'react';
-import { focusPartition } from '../../app/store/selectors.ts';
+import { showsPartitions } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { sendCommands } from '../menus/use-send.ts';
 import { waitingPreferredLeader } from './situation.ts';
 import type { NarratorReport } from './use-report.ts';
+import { narratedPartition } from './narrated-partition.ts';
 
 interface NarratorButtonsProps {
   /** Set while the welcome headline is shown. */
@@ -19,7 +20,8 @@ export function NarratorButtons({ onStartCourse, report }: NarratorButtonsProps)
   const strings = useStrings().narrator;
   const isWelcome = onStartCourse !== undefined;
   const last = useRef<HTMLButtonElement>(null);
-  const partition = usePlayground(focusPartition);
+  const partition = usePlayground(narratedPartition);
+  const offersKill = !usePlayground(showsPartitions) && isWelcome;
   const leader = usePlayground(({ view }) => view.brokers.find(({ brokerId }) => brokerId === partition?.leader)?.host);
   const canElect = usePlayground(({ view }) => waitingPreferredLeader(view, partition) !== null);
   const send = (event: MouseEvent, command: Command): void => {
@@ -29,7 +31,7 @@ export function NarratorButtons({ onStartCourse, report }: NarratorButtonsProps)
   };
   return (
     <div className="narrator-buttons">
-      {isWelcome ? (
+      {offersKill ? (
         <button
           type="button"
           className="btn kill-leader"

@@ -1,5 +1,5 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { focusKey } from '../../app/store/selectors.ts';
+import { narratedPartition } from './narrated-partition.ts';
 import type { EventView, DisplayEvent, View, ProcessView } from '../../projection/view.ts';
 import { headlineOf } from './headline.ts';
 import { partitionOf } from '../../projection/narration/event-subject.ts';
@@ -32,10 +32,11 @@ export function narratorInputOf(state: PlaygroundState): NarratorInput {
   const { view, lastEventBeforeCommand, linkVerification, arrivedUs } = state;
   // A link to a moment is about what just happened, and so is a seek to before the arrival.
   const hasArrivalLimit = linkVerification === null && view.nowUs >= arrivedUs;
+  const focus = narratedPartition(state)?.key ?? null;
   return {
-    events: shownEvents(view.events, focusKey(state)),
+    events: shownEvents(view.events, focus),
     cluster: view,
-    focus: focusKey(state),
+    focus,
     lastEventBeforeCommand,
     oldestUs: Math.max(view.nowUs - FRESH_US, hasArrivalLimit ? arrivedUs : 0),
   };
@@ -85,6 +86,10 @@ export function isStillTrue(entry: EventView, view: View): boolean {
       return metadata.controller === event.brokerId;
     case 'ControllerActivated':
       return metadata.controller === event.nodeId;
+    case 'FaultInjected':
+      return view.pendingFaults.some(({ clientId, api }) => clientId === host && api === event.api);
+    case 'GroupRebalanceStarted':
+      return view.groups.some(({ groupId, state }) => groupId === event.groupId && state.endsWith('Rebalance'));
     case 'LinksCut':
     case 'LinksHealed':
       return event.peers.every((peer) => isCut(view.links, host, peer) === (event.type === 'LinksCut'));

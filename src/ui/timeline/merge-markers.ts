@@ -76,14 +76,21 @@ const SETUP_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
   'ControllerActivated',
   'BrokerUnfenced',
   'TopicCreated',
-  'GroupRebalanceStarted',
 ]);
 
 /** Returns the events that Simple marks. It omits internal topics, and the cluster's setup before the first fault. */
 export function eventsForSimple(events: readonly EventView[]): readonly EventView[] {
   const firstFaultId = events.find(isFault)?.id ?? Infinity;
+  const formedGroups = new Set<string>();
+  const isFormingGroup = (event: DisplayEvent): boolean => {
+    if (event.type === 'GroupAssigned') formedGroups.add(event.groupId);
+    return (
+      (event.type === 'GroupRebalanceStarted' || event.type === 'GroupMemberAdded') && !formedGroups.has(event.groupId)
+    );
+  };
   return events.filter(
     ({ id, event }) =>
-      !(id < firstFaultId && SETUP_EVENTS.has(event.type)) && !('topic' in event && event.topic.startsWith('__')),
+      !(id < firstFaultId && (isFormingGroup(event) || SETUP_EVENTS.has(event.type))) &&
+      !('topic' in event && event.topic.startsWith('__')),
   );
 }

@@ -60,8 +60,12 @@ export function replaceProducer(work: Work, config: ProducerConfig): void {
   for (const node of mapValues(state.net.nodes))
     if (node.connection !== null) scope.effects.push({ type: 'close', connection: node.connection });
   scope.effects.push({ type: 'cancelTimer', owner: OWNER, name: 'network' });
+  const previousAcks = state.settings.acks;
   const next = newProducer({ config, incarnation: state.incarnation }, scope.context.nowUs);
   const { generated, linesSince, acknowledged, failed, nextBatchId, inTransaction } = state;
   Object.assign(state, next, { generated, linesSince, acknowledged, failed, nextBatchId, inTransaction });
-  scope.effects.push({ type: 'trace', event: { type: 'ProducerReplaced', client: config.clientId } });
+  scope.effects.push({
+    type: 'trace',
+    event: { type: 'ProducerReplaced', client: config.clientId, acks: next.settings.acks, previousAcks },
+  });
 }

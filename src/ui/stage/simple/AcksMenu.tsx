@@ -5,6 +5,7 @@ import { useStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { ACKS_VALUES, setAcks, setIdempotence } from '../../messages/producer-commands.ts';
 import { memo } from 'react';
+import { loseAcknowledgment } from '../../menus/machine-actions.ts';
 
 export function acksSetting({ acks }: Pick<ProducerView, 'acks'>): string {
   return `acks=${acks === -1 ? 'all' : acks}`;
@@ -33,7 +34,7 @@ export const AcksMenu = memo(function AcksMenu({
     {
       text: producer.loseAcknowledgment,
       isOff: acks === 0,
-      press: () => send([{ type: 'injectFault', api: 'Produce', clientId: host, action: 'dropResponse' }]),
+      press: () => send(loseAcknowledgment(host).commands),
     },
   ];
   return (

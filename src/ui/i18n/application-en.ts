@@ -1,0 +1,118 @@
+import { MAX_NAMED_ITEMS, pluralize } from '../../projection/narration/format.ts';
+import { incidentInEnglish } from '../../projection/narration/incidents-en.ts';
+import { list } from './situation-en.ts';
+
+const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
+
+function recordsWere(count: number): string {
+  return `${NUMBERS[count] ?? count} ${count === 1 ? 'record was' : 'records were'}`;
+}
+
+/** Formats numbers as `partition 1` or `partitions 0 and 2`, or counts them if there are many. */
+function partitions(numbers: readonly number[], noun = 'partition'): string {
+  if (numbers.length > MAX_NAMED_ITEMS) return `${numbers.length} partitions`;
+  return `${noun}${numbers.length === 1 ? '' : 's'} ${list(numbers.toSorted((a, b) => a - b))}`;
+}
+
+function partitionsAre(numbers: readonly number[]): string {
+  return `${partitions(numbers, 'Partition')} ${numbers.length === 1 ? 'is' : 'are'}`;
+}
+
+function killed(host: string, isByUser: boolean): string {
+  return isByUser ? `You killed ${host}` : `${host} was killed`;
+}
+
+/** English strings for the narrator's reports on a topic and its applications. */
+export const applicationEn = {
+  welcome: {
+    headline: 'See where each record goes, and who reads it',
+    detail: 'Add a partition and send a message with a key. Then add a consumer, and kill one.',
+  },
+  topic: (topic: string, count: number) => `Topic ${topic} has ${pluralize(count, 'partition')}.`,
+  topicDetail: 'A record’s key decides its partition. Within a group, each partition is read by one consumer.',
+  onePartitionDetail: 'Records are appended in order, and reading does not remove them.',
+  unavailable: (numbers: readonly number[]) => `${partitionsAre(numbers)} unavailable.`,
+  untilElection: (numbers: readonly number[]) => `${partitionsAre(numbers)} unavailable until a new leader is elected.`,
+  memberIs: {
+    killedByUser: (host: string) => `${killed(host, true)}.`,
+    killed: (host: string) => `${killed(host, false)}.`,
+    paused: (host: string) => `${host} is paused.`,
+    off: (host: string) => `${host} lost power.`,
+    stopped: (host: string) => `${host} has stopped.`,
+  },
+  stillMember: 'It is still a member of its group.',
+  notRead: (numbers: readonly number[]) => `${partitionsAre(numbers)} still assigned to it.`,
+  awaitsSession: (config: string) =>
+    `The coordinator removes a member only after ${config} without a heartbeat. Then the group rebalances.`,
+  awaitsStaticMember: (config: string) =>
+    `A static member that returns within ${config} keeps its partitions, without a rebalance.`,
+  triggers: {
+    joined: (host: string) => `${host} joined.`,
+    left: (host: string) => `${host} left.`,
+    expired: (host: string) => `The session of ${host} expired.`,
+  },
+  rebalancing: (group: string) => `Group ${group} is rebalancing.`,
+  rebalancingDetail: {
+    first: 'In a rebalance, the partitions are divided among the group’s current members.',
+    eager: 'Every member gives up its partitions and rejoins. Then the partitions are divided again.',
+    incremental: 'The members keep reading, and give up only the partitions that move.',
+  },
+  awaitsMember: (host: string) =>
+    `Every member must rejoin, so the coordinator waits until the old session of ${host} expires.`,
+  rebalanced: (group: string) => `Group ${group} finished rebalancing.`,
+  owns: (host: string, numbers: readonly number[]) => `${host} has ${partitions(numbers)}.`,
+  shared: (memberCount: number, count: number) => `${memberCount} members share ${count} partitions.`,
+  idle: (hosts: readonly string[], memberCount: number, count: number) =>
+    `${hosts.length === 1 ? `${hosts[0]} is` : `${hosts.length} consumers are`} idle: the group has ${memberCount} members and only ${pluralize(count, 'partition')}.`,
+  idleDetail: 'Within a group, each partition is read by one consumer. An idle one can take over when another leaves.',
+  empty: (group: string) => `Group ${group} has no members.`,
+  emptyDetail: 'Kafka keeps its committed offsets, and the next member resumes there. They can be reset now.',
+  noOffsetsDetail: 'It has no committed offset, so auto.offset.reset decides where the next member starts.',
+  reset: (group: string, partition: number, offset: number) =>
+    `Group ${group} was reset to offset ${offset} of partition ${partition}.`,
+  resetDetail: 'Only the committed offset changed, not the records. The next member to start reads from there.',
+  killed: {
+    repeated: (host: string, isByUser: boolean) => `${killed(host, isByUser)} before it committed.`,
+    skipped: (host: string, isByUser: boolean) => `${killed(host, isByUser)} after it committed.`,
+  },
+  counts: {
+    twice: (count: number) => `${recordsWere(count)} processed twice.`,
+    repeated: (count: number) => `${recordsWere(count)} processed again.`,
+    skipped: (count: number) => `${recordsWere(count)} skipped.`,
+  },
+  incident: incidentInEnglish,
+  guarantees: { repeated: 'This is at-least-once delivery.', skipped: 'This is at-most-once delivery.' },
+  fenced: (host: string) => `${host} was fenced, and has stopped processing.`,
+  fencedDetail: 'Its transactional.id has a newer producer epoch, so Kafka rejects its writes and commits.',
+  poison: (partition: number, offset: number) => `The record at offset ${offset} blocks partition ${partition}.`,
+  poisonDetail: (host: string) =>
+    `${host} fails on this poison record and reads it again each time, so the records after it wait.`,
+  openTransaction: (offset: number) =>
+    `A transaction is open, so the read_committed consumer waits at offset ${offset}.`,
+  openTransactionDetail: (host: string, key: string) =>
+    `${host} is at the last stable offset of ${key}. The next records are replicated, but wait for a COMMIT or ABORT marker.`,
+  expanded: (topic: string, count: number) => `Topic ${topic} now has ${count} partitions.`,
+  expandedDetail: 'Existing records stay where they are, but a key may go to another partition from now on.',
+  awaitsMetadata: (hosts: readonly string[]) =>
+    `${hosts.length > MAX_NAMED_ITEMS ? `${hosts.length} clients` : list(hosts)} will use them all after the next metadata refresh (metadata.max.age.ms).`,
+  acks: (host: string, acks: number | 'all') => `${host} now uses acks=${acks}.`,
+  acksDetail: {
+    0: 'It does not wait for an acknowledgment, so it never learns that a record was lost.',
+    1: 'The leader acknowledges a record before it is replicated, so a leader failure can lose it.',
+    all: 'The leader acknowledges a record only when every in-sync replica has it.',
+  },
+  willLose: (host: string, count: number) =>
+    `The next ${count === 1 ? 'acknowledgment' : `${count} acknowledgments`} to ${host} will be lost.`,
+  willLoseDetail: 'The leader handles the request as usual, but the connection closes before the response arrives.',
+  ackLost: (host: string) => `The acknowledgment to ${host} was lost.`,
+  ackLostDetail: (partition: number, offset: number) =>
+    `The leader stored the batch at offset ${offset} of partition ${partition}, but the producer cannot know that.`,
+  storedOnce: (host: string, count: number) =>
+    `${host} retried, and the ${count === 1 ? 'record was' : 'records were'} stored only once.`,
+  storedOnceDetail: (partition: number, offset: number) =>
+    `The producer is idempotent: the leader recognized the sequence number, and acknowledged offset ${offset} of partition ${partition} again.`,
+  storedTwice: (host: string, count: number) =>
+    `${host} retried, and the ${count === 1 ? 'record was' : 'records were'} stored twice.`,
+  storedTwiceDetail: (partition: number, first: number, second: number) =>
+    `Without idempotence, a retry looks like a new batch. It was stored at offsets ${first} and ${second} of partition ${partition}.`,
+};

@@ -1,0 +1,141 @@
+import { expect, test } from 'vitest';
+import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { ClusterSpec } from '../../engine/world/scenario.ts';
+import { plainText } from '../../projection/narration/sentence.ts';
+import { formatFact, formatSubject } from '../../projection/why/format-why.ts';
+import { applicationScenario, billingConsumer } from '../../testing/application-run.ts';
+import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
+import { applicationEn } from '../i18n/application-en.ts';
+import { applicationKo } from '../i18n/application-ko.ts';
+import { selectApplicationReport, topicsAround } from './select-application-report.ts';
+
+const machine = 'consumer-1';
+const LOSE: Command = { type: 'injectFault', api: 'Produce', action: 'dropResponse' };
+
+function start(spec: Partial<ConsumerSpec> = {}, parts: Partial<ClusterSpec> = {}): WhyRun {
+  const run = createWhyRun(
+    applicationScenario({ consumers: [{ name: machine, config: billingConsumer(spec) }], ...parts }),
+  );
+  run.playToEvent('OffsetsCommitted');
+  return run;
+}
+
+/** Issues commands, plays until the headline matches, and returns the report and the answer to its Why?. */
+function reach(run: WhyRun, headline: RegExp, ...commands: readonly Command[]): string {
+  const report = (strings: typeof applicationEn): ReturnType<typeof selectApplicationReport> => {
+    const view = run.view();
+    const userKillsUs = run.world.commands.map(({ atUs }) => atUs);
+    return selectApplicationReport(
+      { view, topics: topicsAround(view, 'orders'), userKillsUs, strings },
+      view.nowUs - 10_000_000,
+    );
+  };
+  for (const command of commands) run.issue(command);
+  const deadlineUs = run.world.nowUs + 120_000_000;
+  while (!headline.test(report(applicationEn)?.headline ?? '') && run.world.nowUs < deadlineUs)
+    run.playTo(run.world.nowUs / 1000 + 200);
+  expect(report(applicationEn)?.headline).toMatch(headline);
+  const { servers } = run.view().run;
+  const [english = '', korean] = (
+    [
+      ['en', applicationEn],
+      ['ko', applicationKo],
+    ] as const
+  ).map(([language, strings]) => {
+    const shown = report(strings) ?? expect.unreachable();
+    const { subject, steps } = run.ask(shown.question);
+    const why = [
+      formatSubject(servers, language, subject),
+      ...steps.map(({ fact }) => formatFact(servers, language, fact)),
+    ];
+    return [shown.headline, shown.detail, ...why.map(plainText)].join('|');
+  });
+  expect(korean).not.toMatch(/undefined|\([은이을과으]\)/);
+  return english;
+}
+
+test.each([
+  ['afterProcessing', /^You killed consumer-1 before it committed. One record was processed twice/, 'at-least-once'],
+  ['beforeProcessing', /^You killed consumer-1 after it committed. \w+ records were skipped/, 'at-most-once'],
+] as const)('follows a killed consumer that commits %s to the outcome', (commit, outcome, guarantee) => {
+  const run = start({ processingMs: 400, commit });
+  expect(
+    reach(run, /consumer-2 joined/, { type: 'addConsumer', name: 'consumer-2', config: billingConsumer() }),
+  ).toContain('gives up');
+  expect(reach(run, /consumer-2 is idle/)).toContain('2 members and only 1 partition');
+  run.playToEvent('RecordProcessed');
+  expect(reach(run, /Partition 0 is still assigned/, { type: 'killProcess', machine })).toContain('session.timeout.ms');
+  reach(run, /The session of consumer-1 expired/);
+  expect(reach(run, /finished rebalancing/)).toContain('consumer-2 has partition 0.');
+  expect(reach(run, outcome)).toMatch(
+    new RegExp(`consumer-2 took over.*${guarantee}.*waiting for consumer-1.*consumer-1 was killed`),
+  );
+});
+
+test('explains a replay by the reset, and a gap by the deletion', () => {
+  const run = start();
+  const orders = { topic: 'orders', partition: 0 };
+  reach(run, /has no members/, { type: 'stopProcess', machine });
+  reach(run, /was reset to offset 2 of partition 0/, { type: 'resetOffsets', group: 'billing', ...orders, to: 2 });
+  expect(reach(run, /^\w+ records were processed twice/, { type: 'start', machine })).toContain(
+    'A command set the committed offset of group billing to 2',
+  );
+  reach(run, /has no members/, { type: 'stopProcess', machine });
+  run.playToEvent('ProcessExited');
+  expect(
+    reach(run, /skipped/, { type: 'deleteRecords', ...orders, beforeOffset: -1 }, { type: 'start', machine }),
+  ).toMatch(/Kafka deleted offsets.*Why did group billing skip/);
+});
+
+test('reports the retry after a lost acknowledgment, with and without idempotence', () => {
+  const run = start();
+  reach(run, /was lost/, LOSE);
+  expect(reach(run, /stored only once/)).toContain('without storing it again');
+  reach(run, /now uses acks=1/, { type: 'alterProducer', client: 'producer-1', configs: { acks: '1' } });
+  reach(run, /will be lost/, LOSE);
+  expect(reach(run, /stored twice/)).toContain('did not recognize it');
+});
+
+test('names the clients that have not noticed a new partition', () => {
+  expect(
+    reach(start(), /now has 2 partitions/, { type: 'createPartitions', topic: 'orders', totalCount: 2 }),
+  ).toContain('producer-1 and consumer-1 will');
+});
+
+test('reports a poison record', () => {
+  const send: Command = {
+    type: 'produce',
+    client: 'producer-1',
+    topic: 'orders',
+    partition: 0,
+    key: null,
+    value: 'bad',
+  };
+  expect(reach(start({ poisonValue: 'bad' }), /blocks partition 0/, send)).toContain('fails every time');
+});
+
+test('reports an open transaction and a fenced processor, whose aborted work is not a repeat', () => {
+  const config = {
+    topic: 'orders',
+    outputTopic: 'invoices',
+    group: 'invoicing',
+    producerConfigs: { 'transactional.id': 't' },
+  };
+  const topics = ['orders', 'invoices'].map((topic) => ({
+    topic,
+    partitionCount: 1,
+    replicationFactor: 1,
+    configs: {},
+  }));
+  const run = start(
+    { topic: 'invoices', configs: { 'isolation.level': 'read_committed' } },
+    { topics, processors: [{ name: 'old', config }] },
+  );
+  expect(reach(run, /A transaction is open/)).toContain('last stable offset of invoices-0');
+  expect(reach(run, /old was fenced/, { type: 'addProcessor', name: 'new', config })).toContain('transactional.id');
+  run.playToEvent('TransactionCommitted', { client: 'new' });
+  run.playToEvent('RecordsConsumed', { client: machine });
+  const [output, input] = run.view().processing.map(({ partitions }) => partitions[0]);
+  expect(input).toMatchObject({ processedCount: output?.processedCount, repeatedCount: 0, skippedCount: 0 });
+});
