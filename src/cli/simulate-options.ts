@@ -17,10 +17,14 @@ export function addSimulate(program: Command, scenarioHelp: string, io: Io, fini
     .command('simulate')
     .description('search for faults that violate a guarantee; without a scenario, swarm-test the engine')
     .argument('[scenario]', scenarioHelp)
-    .addOption(new Option('--guarantee <name>', 'the guarantee to check (default: all four)').choices(GUARANTEES))
+    .addOption(
+      new Option('--guarantee <name>', 'the guarantee to check (default: all but the processed-* ones)').choices(
+        GUARANTEES,
+      ),
+    )
     .option(
       '--faults <list>',
-      `the faults to use, of ${FAULT_KINDS.join(', ')} (default: ${DEFAULT_FAULT_KINDS.join(',')})`,
+      `the faults to use, of ${FAULT_KINDS.join(', ')} (default: ${DEFAULT_FAULT_KINDS.join(',')}); client applies only to processed-* guarantees`,
       parseFaults,
     )
     .option('--power-cuts <n>', 'the most power cuts in one schedule (default: 1); implies the power fault', parseCount)

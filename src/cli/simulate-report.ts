@@ -137,6 +137,7 @@ function topicLines(topics: SearchTopics | null): readonly string[] {
   if (topics === null) return [];
   const { searched, withDefaultProducer, similar, unacknowledged } = topics;
   const lines = [`Topics searched: ${searched.join(', ')}.`];
+  if (topics.groups !== undefined) lines.push(`Groups searched: ${topics.groups.join(', ')}.`);
   if (withDefaultProducer.length > 0)
     lines.push(
       `Added a producer with Kafka's defaults (acks=all) for: ${withDefaultProducer.join(', ')}. The result may differ with other producer configs.`,

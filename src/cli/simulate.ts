@@ -11,9 +11,9 @@ import {
 } from './simulate-report.ts';
 import { scenarioText } from '../scenario/links/exported-scenario.ts';
 import { type Job, type SeedOutcome, orCrash } from './simulate-job.ts';
-import { DEFAULT_FAULT_KINDS } from '../simulation/fault-kinds.ts';
+import { DEFAULT_FAULT_KINDS, faultsFor } from '../simulation/fault-kinds.ts';
 import { findScenarioInMode } from './scenario-file.ts';
-import { GUARANTEES } from '../engine/world/claim.ts';
+import { LOG_GUARANTEES } from '../engine/world/claim.ts';
 import { rarePathsOf } from '../simulation/rare-paths.ts';
 import { playSeeds } from './simulate-pool.ts';
 import { SearchError } from '../simulation/search.ts';
@@ -59,8 +59,13 @@ function jobOf(argument: string | undefined, { guarantee, faults, powerCuts, mod
   }
   const kinds = new Set([...(faults ?? DEFAULT_FAULT_KINDS), ...(powerCuts === undefined ? [] : ['power' as const])]);
   const scenario = findScenarioInMode(argument, mode);
-  const guarantees = guarantee === undefined ? GUARANTEES : [guarantee];
-  return { kind: 'search', request: { scenario, guarantees, faults: [...kinds], powerCuts: powerCuts ?? 1 } };
+  const guarantees = guarantee === undefined ? LOG_GUARANTEES : [guarantee];
+  if (faults !== undefined && faultsFor(guarantees, faults).length < faults.length)
+    throw new UsageError('the client fault needs --guarantee processed-at-least-once or processed-exactly-once');
+  return {
+    kind: 'search',
+    request: { scenario, guarantees, faults: faultsFor(guarantees, [...kinds]), powerCuts: powerCuts ?? 1 },
+  };
 }
 
 /** Fails now rather than after a long search. */

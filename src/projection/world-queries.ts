@@ -61,7 +61,7 @@ function batchesOfFile(bytes: Uint8Array): readonly Uint8Array[] {
 
 const UTF8 = new TextDecoder();
 
-function recordsOfBatch(batch: Uint8Array, codecs: Codecs): readonly StoredRecord[] {
+export function recordsOfBatch(batch: Uint8Array, codecs: Codecs): readonly StoredRecord[] {
   if (isControlBatch(batch)) return [];
   const read = readRecords(batch, codecs);
   if (!read.ok) return [];

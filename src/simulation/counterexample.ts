@@ -15,6 +15,7 @@ import type { World } from '../engine/world/world-state.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
 import { settleTopicConfigs } from '../engine/invariants/requested-configs.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
+import { ProcessingHistory } from '../projection/processing/processing-history.ts';
 
 /** The clock stops at the start of the window in which the engine threw, and no machine is idle for this long. */
 const CRASH_MARGIN_MS = 5000;
@@ -35,12 +36,14 @@ export interface Counterexample {
 /** A run without invariant checks that keeps the events which the guarantees need. */
 export interface GuaranteeRun extends ScheduleHost, GuaranteeEvidence {
   readonly trace: TraceRecord[];
+  readonly history: ProcessingHistory;
 }
 
 /** Starts a run at time zero, or continues from a checkpoint. */
 export function newGuaranteeRun(scenario: Scenario, from?: RunCheckpoint): GuaranteeRun {
   const trace = [...(from?.trace ?? [])];
-  const onTrace = (record: TraceRecord): void => {
+  const onTrace = (record: TraceRecord, world: World): void => {
+    history.traced(record, world);
     if (GUARANTEE_EVENTS.includes(record.event.type)) trace.push(record);
     run.watcher?.(record);
   };
@@ -48,10 +51,15 @@ export function newGuaranteeRun(scenario: Scenario, from?: RunCheckpoint): Guara
     from === undefined
       ? newPlayer(scenario, { unchecked: true, onTrace })
       : playerFrom(scenario, from.world, { onTrace });
+  const history = new ProcessingHistory(player.world, from?.history);
   const run: GuaranteeRun = {
     player,
     world: player.world,
     trace,
+    history,
+    get view() {
+      return { processing: history.before(Infinity) };
+    },
     watcher: null,
     advance: (untilMs) => withCrashScenario(player.world, () => playUntil(player, untilMs)),
   };
@@ -83,10 +91,11 @@ export function withCrashScenario(world: World, play: () => void): void {
 export interface RunCheckpoint {
   readonly world: WorldCheckpoint;
   readonly trace: readonly TraceRecord[];
+  readonly history: ProcessingHistory;
 }
 
-export function checkpointRun({ world, trace }: GuaranteeRun): RunCheckpoint {
-  return { world: checkpointWorld(world), trace: [...trace] };
+export function checkpointRun({ world, trace, history }: GuaranteeRun): RunCheckpoint {
+  return { world: checkpointWorld(world), trace: [...trace], history };
 }
 
 const TITLES: Readonly<Record<Guarantee, Bilingual>> = {
@@ -94,6 +103,8 @@ const TITLES: Readonly<Record<Guarantee, Bilingual>> = {
   'no-duplicates': bilingual('A record is written twice', '두 번 기록된 레코드'),
   ordered: bilingual('Records are out of order', '순서가 바뀐 레코드'),
   'no-divergence': bilingual('Replicas diverge', '서로 어긋난 복제본'),
+  'processed-at-least-once': bilingual('A record is skipped', '건너뛴 레코드'),
+  'processed-exactly-once': bilingual('A record is not processed exactly once', '정확히 한 번 처리되지 않은 레코드'),
 };
 
 /** Returns a run so far as a scenario that ends now and claims that the guarantee holds. */

@@ -9,6 +9,7 @@ import { brokerHost } from '../engine/metadata/hosts.ts';
 import { serversOf, clusterImage } from '../engine/world/cluster-image.ts';
 import { ADMIN_HOST } from '../engine/world/cluster.ts';
 import { brokerInProcess } from '../engine/machine/process-kinds.ts';
+import { groupMembersOf } from './search-groups.ts';
 
 /** The commands that cause a fault, and those that end it. The world rejects the ones that do not apply. */
 export interface Fault {
@@ -40,6 +41,11 @@ export const FAULT_SOURCES: Readonly<Record<FaultKind, FaultSource>> = {
   controller: (aim) => {
     const machine = controllerTarget(aim);
     return pick(aim.prng, [kill(machine), pause(machine), cutLinks(aim, machine)]);
+  },
+  client: (aim) => {
+    const members = groupMembersOf(aim.world).map(({ clientId }) => clientId);
+    const machine = members.find((one) => one === aim.host) ?? pick(aim.prng, members);
+    return pick(aim.prng, [kill, kill, pause])(machine);
   },
 };
 

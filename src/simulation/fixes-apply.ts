@@ -9,10 +9,11 @@ interface Change<Scope, Name> {
   readonly to: string;
 }
 
-/** A change of one setting. A producer's config changes on all producers. */
+/** A change of one setting. A producer's config changes on all producers, and a group's on all its members. */
 export type ConfigChange =
   | Change<'producer', 'acks' | 'enable.idempotence' | 'retries' | 'max.in.flight.requests.per.connection'>
   | (Change<'topic', keyof typeof BROKER_DEFAULTS> & { readonly topic: string })
+  | (Change<'group', 'commit' | 'auto.offset.reset' | 'transactional.id' | 'acks'> & { readonly group: string })
   | Change<'cluster', 'truncation' | 'mode' | 'eligibleLeaderReplicas'>;
 
 type TopicChange = Extract<ConfigChange, { scope: 'topic' }>;
@@ -32,6 +33,7 @@ export function applyChanges(scenario: Scenario, changes: readonly ConfigChange[
 
 function applyChange(scenario: Scenario, change: ConfigChange): Scenario {
   if (change.scope === 'producer') return withProducerConfig(scenario, { [change.name]: change.to });
+  if (change.scope === 'group') return withGroupSetting(scenario, change);
   if (change.scope === 'topic')
     return change.name === 'replication.factor' ? withReplicas(scenario, change) : withTopicConfig(scenario, change);
   const { features: _, ...cluster } = scenario.cluster;
@@ -51,6 +53,42 @@ function withProducerConfig(scenario: Scenario, config: Readonly<Record<string, 
   return edited(scenario, { producers }, (command) => {
     if (command.type === 'addProducer') return { ...command, config: configured(command.config) };
     return command.type === 'alterProducer' && command.configs !== undefined ? configured(command) : command;
+  });
+}
+
+/** In a `transactional.id`, this stands for each processor's name. Instances that share an id fence each other. */
+export const INSTANCE_NAME = '<name>';
+
+function withGroupSetting(
+  scenario: Scenario,
+  { group, name, to }: Extract<ConfigChange, { scope: 'group' }>,
+): Scenario {
+  const members = new Set<string>();
+  const changed = <T extends { readonly configs?: object }>(spec: T): T => {
+    if (name === 'auto.offset.reset') return { ...spec, configs: { ...spec.configs, [name]: to } };
+    return name === 'commit' && 'commit' in spec ? { ...spec, commit: to } : spec;
+  };
+  const consumer = <T extends ClusterSpec['consumers'][number]>(client: T): T => {
+    if ((client.config.group ?? client.config.configs['group.id']) !== group) return client;
+    members.add(client.name);
+    return { ...client, config: changed(client.config) };
+  };
+  const processor = <T extends Required<ClusterSpec>['processors'][number]>(client: T): T => {
+    const { config } = client;
+    if (config.group !== group || name === 'commit') return client;
+    const field = name === 'auto.offset.reset' ? 'consumerConfigs' : 'producerConfigs';
+    // Transactions need idempotence, which is the default.
+    const kept = Object.entries(config[field] ?? {}).filter(
+      ([key]) => name !== 'transactional.id' || key !== 'enable.idempotence',
+    );
+    const configs = { ...Object.fromEntries(kept), [name]: to === INSTANCE_NAME ? client.name : to };
+    return { ...client, config: { ...config, [field]: configs } };
+  };
+  const { consumers, processors = [] } = scenario.cluster;
+  return edited(scenario, { consumers: consumers.map(consumer), processors: processors.map(processor) }, (command) => {
+    if (command.type === 'addConsumer') return consumer(command);
+    if (command.type === 'addProcessor') return processor(command);
+    return command.type === 'alterConsumer' && members.has(command.client) ? changed(command) : command;
   });
 }
 

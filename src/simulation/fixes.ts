@@ -9,6 +9,7 @@ import { playScenario } from '../runtime/in-process/play-scenario.ts';
 import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import { type Counterexample, violationIn } from './counterexample.ts';
 import { applyChanges, BROKER_DEFAULTS, type ConfigChange } from './fixes-apply.ts';
+import { groupRemedies } from './fixes-groups.ts';
 
 export interface Fix {
   readonly changes: readonly ConfigChange[];
@@ -21,6 +22,8 @@ type Remedy = readonly ConfigChange[];
 
 /** The time that a repaired cluster gets to elect leaders, truncate logs and acknowledge a record. */
 const RECOVERY_MS: Readonly<Record<TimingName, number>> = { fast: 15_000, classroom: 40_000, kafka: 90_000 };
+/** The additional time that a group gets to replace a member. */
+const REJOIN_MS = 60_000;
 const TOPIC_CHANGES: readonly Command['type'][] = ['createPartitions', 'deleteTopic', 'alterPartitionReassignments'];
 const SAFE_REPLICATION_FACTOR = 3;
 const MAX_IDEMPOTENT_IN_FLIGHT = 5;
@@ -36,7 +39,7 @@ export function suggestFix(counterexample: Counterexample): Fix | null {
   const player = newPlayer({ ...scenario, commands: scenario.commands.slice(0, firstStep) });
   playUntil(player, startMs);
   const view = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
-  const remedies = [...producerRemedies(counterexample, view), ...clusterRemedies(counterexample, view)];
+  const remedies = remediesFor(counterexample, view);
   const rerun = withRecovery({ ...counterexample, scenario: withPinnedReplicas(scenario, view) }, view);
   for (let size = 1; size <= remedies.length; size++) {
     for (const subset of subsetsOf(remedies, size)) {
@@ -60,8 +63,24 @@ const CLUSTER_CHANGES = {
 /** Formats a config change as `producer: acks=1 -> all`, and any other change as a phrase. */
 export function describeChange(change: ConfigChange): string {
   if (change.scope === 'cluster') return `cluster: ${CLUSTER_CHANGES[change.name]}`;
-  const subject = change.scope === 'topic' ? `topic ${change.topic}` : change.scope;
+  const subject =
+    change.scope === 'topic'
+      ? `topic ${change.topic}`
+      : change.scope === 'group'
+        ? `group ${change.group}`
+        : change.scope;
   return `${subject}: ${change.name}=${change.from} -> ${change.to}`;
+}
+
+function remediesFor(counterexample: Counterexample, view: View): readonly Remedy[] {
+  const { violation } = counterexample;
+  if (!('outcome' in violation))
+    return [...producerRemedies(counterexample, view), ...clusterRemedies(counterexample, view)];
+  const { outcome, output } = violation;
+  if (outcome === 'repeated' || output === null) return groupRemedies(violation, view);
+  // Missing output is an acknowledged record that the output topic has lost.
+  const loss = { guarantee: 'no-loss', ...output, partition: 0, offset: -1, brokerIds: [] } as const;
+  return [...groupRemedies(violation, view), ...clusterRemedies({ ...counterexample, violation: loss }, view)];
 }
 
 function producerRemedies({ violation: { guarantee } }: Counterexample, view: View): readonly Remedy[] {
@@ -156,7 +175,7 @@ function withPinnedReplicas(scenario: Scenario, view: View): Scenario {
 function withRecovery({ scenario, violation, firstStep }: Counterexample, view: View): Scenario {
   const { topic, partition, guarantee } = violation;
   const { cluster, commands, untilMs } = scenario;
-  const endMs = untilMs + RECOVERY_MS[cluster.timing];
+  const endMs = untilMs + RECOVERY_MS[cluster.timing] + ('group' in violation ? REJOIN_MS : 0);
   const producer = view.producers.find((one) => one.topic === topic) ?? view.producers[0];
   const after = repairsOf(commands.map(({ command }) => command)).map((command) => ({ atMs: untilMs + 1, command }));
   if (producer !== undefined)
@@ -164,11 +183,20 @@ function withRecovery({ scenario, violation, firstStep }: Counterexample, view: 
       atMs: (untilMs + endMs) / 2,
       command: { type: 'produce', client: producer.name, topic, partition, key: null, value: 'after the repair' },
     });
-  const claims: readonly Claim[] = [
+  const claims: Claim[] = [
     ...scenario.claims,
     { type: 'guaranteeHolds', atMs: endMs, guarantee },
     { type: 'acknowledged', atMs: endMs, sinceMs: commands[firstStep]?.atMs ?? untilMs, topic, partition, atLeast: 1 },
   ];
+  if ('group' in violation) {
+    const isProcessor = view.consumers.some(
+      ({ group, processor }) => group === violation.group && processor !== undefined,
+    );
+    const progress = isProcessor
+      ? { event: 'OffsetsCommitted', where: { groupId: violation.group } }
+      : { event: 'RecordsConsumed', where: { topic } };
+    claims.push({ type: 'traceCount', sinceMs: untilMs, atMs: endMs, ...progress, atLeast: 1 });
+  }
   return { ...scenario, commands: [...commands, ...after], claims, untilMs: endMs };
 }
 

@@ -20,6 +20,7 @@ import { outcomeOf } from '../engine/invariants/read-committed.ts';
 import { recordsOfReplica } from '../projection/world-queries.ts';
 import { batchesBetween } from '../engine/log/read.ts';
 import { baseOffset, lastOffset, partitionLeaderEpoch, storedCrc } from '../engine/protocol/record-batch.ts';
+import { hasLostRecords, isSwarmProcessor, PROCESSOR_GROUP } from './processors.ts';
 
 /** When each partition was last written with acks=all, and last read. */
 export interface Progress {
@@ -29,13 +30,17 @@ export interface Progress {
   readonly readInGroup: Map<string, number>;
   /** When a transaction was last committed. */
   committedUs: number;
+  /** When the processors last committed input offsets. */
+  processedUs: number;
 }
 
 export function newProgress(): Progress {
-  return { written: new Map(), read: new Map(), readInGroup: new Map(), committedUs: 0 };
+  return { written: new Map(), read: new Map(), readInGroup: new Map(), committedUs: 0, processedUs: 0 };
 }
 
-export function trackProgress(last: Progress, { event, id }: TraceRecord): void {
+export function trackProgress(last: Progress, { event, id, host }: TraceRecord): void {
+  if (isSwarmProcessor(host)) return;
+  if (event.type === 'OffsetsCommitted' && event.groupId === PROCESSOR_GROUP) last.processedUs = id.atUs;
   if (event.type === 'RecordsAcknowledged' && event.acks === -1)
     last.written.set(`${event.topic}-${event.partition}`, id.atUs);
   if (event.type === 'TransactionCommitted') last.committedUs = id.atUs;
@@ -56,10 +61,13 @@ export function livenessFailures(player: Player, last: Progress, sinceUs: number
   const expectedCount = player.world.scenario.cluster.topics[0]?.partitionCount ?? 1;
   if (stable.length < expectedCount)
     return [`expected ${expectedCount} partitions of ${STABLE_TOPIC} or more, the cluster has ${stable.length}`];
+  const mustProcess =
+    player.world.topology.hosts.some(isSwarmProcessor) && !hasLostRecords(player.checker.checkerState);
   return [
     ...deletions.map((topic) => `${topic} is still to be deleted after healing`),
     ...partitions.flatMap((part) => partitionLivenessFailures(player, last, part, sinceUs)),
     ...transactionLivenessFailures(player, last.committedUs >= sinceUs, stable),
+    ...(mustProcess && last.processedUs < sinceUs ? [`group ${PROCESSOR_GROUP} no longer commits after healing`] : []),
   ];
 }
 

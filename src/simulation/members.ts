@@ -7,6 +7,8 @@ import { brokerHost } from '../engine/metadata/hosts.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import type { ConsumerSpec } from '../engine/world/command-fields.ts';
 import type { Prng } from './prng.ts';
+import { isSwarmProcessor } from './processors.ts';
+import { consumerInProcess } from '../engine/machine/process-kinds.ts';
 
 /** The consumer group whose members and faults are derived from the seed. */
 export const GROUP = 'billing';
@@ -54,7 +56,9 @@ export function groupOf(
 }
 
 function membersOf(world: World): readonly string[] {
-  return world.runners.map((runner) => runner.environment.spec.host).filter((host) => host.startsWith('member-'));
+  return world.runners
+    .map((runner) => runner.environment.spec.host)
+    .filter((host) => host.startsWith('member-') || isSwarmProcessor(host));
 }
 
 /** Returns the next random fault for a member, or null if it does not apply now. */
@@ -102,7 +106,7 @@ export function healMembers(world: World): Command[] {
     const process = runnerOf(world, machine)?.state.process;
     if (process?.status === 'paused') commands.push({ type: 'resumeProcess', machine });
     else if (process?.status !== 'running' && process?.status !== 'starting') commands.push({ type: 'start', machine });
-    if (process?.state?.kind === 'consumer' && process.state.state.application.isPaused)
+    if (consumerInProcess(process?.state)?.application.isPaused === true)
       commands.push({ type: 'resumeConsumer', client: machine });
   }
   return commands;

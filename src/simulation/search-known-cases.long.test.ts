@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { GUARANTEES, type Guarantee } from '../engine/world/claim.ts';
+import { LOG_GUARANTEES, type Guarantee } from '../engine/world/claim.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { playScenario } from '../runtime/in-process/play-scenario.ts';
 import { beforeLeaderEpochs } from '../scenario/built-in/before-leader-epochs.ts';
@@ -84,7 +84,7 @@ test(
 test.each(['kraft', 'zookeeper'] as const)(
   'acks=all, replication factor 3 and min ISR 2 keep every guarantee under the default faults in %s mode',
   (mode) => {
-    const request = { scenario: clusterWith(mode), guarantees: GUARANTEES, faults: DEFAULT_FAULT_KINDS };
+    const request = { scenario: clusterWith(mode), guarantees: LOG_GUARANTEES, faults: DEFAULT_FAULT_KINDS };
     expect(firstCounterexample(request, SEED_COUNT / 2)).toBeNull();
   },
   TIMEOUT_MS,

@@ -5,12 +5,14 @@ import type { ProducerSpec } from '../engine/world/command-fields.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { scenarioFeatures } from '../engine/world/scenario-features.ts';
 import type { World } from '../engine/world/world-state.ts';
+import { isAboutProcessing, type Guarantee } from '../engine/world/claim.ts';
+import { addsClient, clientsOf, type ClientAddition } from '../engine/world/client-kinds.ts';
 
 /** The commands that define a cluster, as opposed to faults, records and queries. */
 const SET_UP_COMMANDS: ReadonlySet<Command['type']> = new Set([
   'addBroker',
-  'addProducer',
   'alterProducer',
+  'alterConsumer',
   'removeClient',
   'createTopic',
   'createPartitions',
@@ -30,19 +32,50 @@ const ADDED_KEY_COUNT = 1000;
 
 /**
  * Returns the scenario on which a search injects faults. It has the cluster's settings and its later changes to them,
- * but none of its faults. Every producer writes steadily. Consumers are left out, because no guarantee depends on them.
+ * but none of its faults. Every producer writes steadily. Other clients stay only if a guarantee is about them.
  */
-export function searchScenarioOf(scenario: Scenario): Scenario {
+export function searchScenarioOf(scenario: Scenario, guarantees: readonly Guarantee[]): Scenario {
+  const isKept = clientFilter(scenario, guarantees);
+  const names = new Set(
+    clientsOf(scenario.cluster)
+      .filter(isKept)
+      .map(({ name }) => name),
+  );
+  const steady = guarantees.some(isAboutProcessing) ? workloadForGroups : steadyWorkload;
   const commands: TimedCommand[] = [];
   for (const { atMs, command } of scenario.commands.toSorted((a, b) => a.atMs - b.atMs)) {
-    if (!SET_UP_COMMANDS.has(command.type)) continue;
+    if (addsClient(command) ? !isKept(command) : !SET_UP_COMMANDS.has(command.type)) continue;
+    if (addsClient(command)) names.add(command.name);
+    if (command.type === 'alterConsumer' && !names.has(command.client)) continue;
     const latestMs = Math.max(openingTimeOf(scenario) / 1000, (commands.at(-1)?.atMs ?? 0) + MAX_SET_UP_GAP_MS);
-    commands.push({ atMs: Math.min(atMs, latestMs), command: withSteadyTraffic(command) });
+    commands.push({ atMs: Math.min(atMs, latestMs), command: withSteadyTraffic(command, steady) });
   }
-  const producers = scenario.cluster.producers.map(({ name, config }) => ({ name, config: steadyWorkload(config) }));
-  const cluster = { ...scenario.cluster, producers, consumers: [] };
+  const producers = scenario.cluster.producers.map(({ name, config }) => ({ name, config: steady(config) }));
+  const { processors, ...rest } = scenario.cluster;
+  const consumers = rest.consumers.filter((one) => isKept({ type: 'addConsumer', ...one }));
+  const hasProcessors = processors !== undefined && guarantees.some(isAboutProcessing);
+  const cluster = { ...rest, producers, consumers, ...(hasProcessors ? { processors } : {}) };
   const { name, title, seed } = scenario;
   return { format: 1, name, title, seed, cluster, commands, claims: [], untilMs: commands.at(-1)?.atMs ?? 0 };
+}
+
+/** Any plain consumer can repeat a record, which would hide whether the processors beside it do. */
+function clientFilter(
+  { cluster, commands }: Scenario,
+  guarantees: readonly Guarantee[],
+): (client: ClientAddition) => boolean {
+  const processors = new Set(cluster.processors?.map(({ name }) => name));
+  for (const { command } of commands) {
+    if (command.type === 'addProcessor') processors.add(command.name);
+    if (command.type === 'removeClient') processors.delete(command.client);
+  }
+  const needsGroups = guarantees.some(isAboutProcessing);
+  const needsConsumers = needsGroups && !(processors.size > 0 && guarantees.includes('processed-exactly-once'));
+  return ({ type, config }) => {
+    if (type !== 'addConsumer') return type === 'addProducer' || needsGroups;
+    const joins = (config.group ?? config.configs['group.id']) !== undefined && config.partitions === undefined;
+    return needsConsumers && joins && config.console === undefined;
+  };
 }
 
 /** Returns each topic's replication factors, min ISR and unclean election setting as one string. Internal topics are left out. */
@@ -88,8 +121,8 @@ export function withProducers(scenario: Scenario, topics: readonly string[]): Sc
   return { ...scenario, cluster: { ...scenario.cluster, producers }, commands, untilMs: commands.at(-1)?.atMs ?? 0 };
 }
 
-function withSteadyTraffic(command: Command): Command {
-  if (command.type === 'addProducer') return { ...command, config: steadyWorkload(command.config) };
+function withSteadyTraffic(command: Command, steady: typeof steadyWorkload): Command {
+  if (command.type === 'addProducer') return { ...command, config: steady(command.config) };
   if (command.type !== 'alterProducer') return command;
   const { workload, ...rest } = command;
   return workload?.topic === undefined ? rest : { ...rest, workload: { topic: workload.topic } };
@@ -107,4 +140,9 @@ function steadyWorkload(spec: ProducerSpec): ProducerSpec {
     valueLabel,
     ...(configs['transactional.id'] === undefined ? {} : { transaction: transaction ?? { recordCount: 5 } }),
   };
+}
+
+/** Keeps a low rate, because a higher one could overload a slow consumer that keeps up in the real scenario. */
+function workloadForGroups(spec: ProducerSpec): ProducerSpec {
+  return { ...steadyWorkload(spec), recordsPerSecond: Math.min(MAX_RECORDS_PER_SECOND, spec.recordsPerSecond || 1) };
 }

@@ -1,6 +1,6 @@
 import type { Scenario } from '../engine/world/scenario.ts';
-import type { Guarantee } from '../engine/world/claim.ts';
-import { type FaultKind, FAULT_KINDS } from './fault-kinds.ts';
+import { type Guarantee, isAboutProcessing } from '../engine/world/claim.ts';
+import { type FaultKind, FAULT_KINDS, faultsFor } from './fault-kinds.ts';
 import {
   type RunCheckpoint,
   checkpointRun,
@@ -13,7 +13,7 @@ import {
 } from './counterexample.ts';
 import { durabilitySettingsOf, searchScenarioOf, withProducers } from './search-scenario.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
-import { nowMs, playSchedule, REPLICATION_MOMENTS, sessionTimeoutMs } from './fault-schedule.ts';
+import { nowMs, playSchedule, REPLICATION_MOMENTS, sessionTimeoutMs, type EventType } from './fault-schedule.ts';
 import { hostsWith, FAULT_SOURCES, restartsOf } from './faults.ts';
 import type { World } from '../engine/world/world-state.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
@@ -21,6 +21,9 @@ import type { TraceEvent } from '../projection/view.ts';
 import { findViolation } from '../scenario/claims/guarantees.ts';
 import { createPrng, oneIn } from './prng.ts';
 import { issueCommand } from '../engine/world/world.ts';
+import { groupMembersOf, haveMembersSettled, processedCountsOf } from './search-groups.ts';
+import { processorsOf } from '../scenario/claims/processor-output.ts';
+import { subscribedTopics } from '../engine/client/consumer/state/subscription.ts';
 
 export interface SearchRequest {
   readonly scenario: Scenario;
@@ -48,11 +51,14 @@ export interface SearchTopics {
   readonly similar: readonly string[];
   /** Not searched: their producer gets no acknowledgement even without faults. */
   readonly unacknowledged: readonly string[];
+  /** For a processing guarantee, the groups that process records without faults. */
+  readonly groups?: readonly string[];
 }
 
 const SEARCH_ERRORS = {
   'no-topic': 'the cluster has no topic to write to',
   'not-ready': 'the cluster acknowledges no record even without faults, so there is nothing to break',
+  'no-group': 'the cluster has no consumer group or processor that processes records even without faults',
 } as const;
 
 /** The cluster cannot be searched. */
@@ -71,10 +77,21 @@ const MAX_BOOT_MS = 90_000;
 const MAX_FAULTS = 6;
 /** How long a cluster may take to recover, in session timeouts. */
 const MAX_RECOVERY_SESSIONS = 8;
+/** This outlasts the default timeouts of a member's session and of a transaction. */
+const MAX_GROUP_RECOVERY_MS = 120_000;
+
+/** The events after which a member has work that is half done. */
+const PROCESSING_MOMENTS: readonly EventType[] = [
+  'RecordsConsumed',
+  'PositionsCommitted',
+  'ProcessorStepChanged',
+  'TransactionOffsetsSent',
+  'PartitionsAssigned',
+];
 
 /** Boots the cluster until every producer's records are being acknowledged. */
 export function prepareSearch(request: SearchRequest): Search {
-  let scenario = searchScenarioOf(request.scenario);
+  let scenario = searchScenarioOf(request.scenario, request.guarantees);
   let run = boot(scenario);
   const added = topicsNeedingProducer(run);
   if (added.length > 0) {
@@ -85,11 +102,14 @@ export function prepareSearch(request: SearchRequest): Search {
   if (written.size === 0) throw new SearchError('no-topic');
   const searched = acknowledgedTopics(run);
   if (searched.length === 0) throw new SearchError('not-ready');
+  const groups = [...processedCountsOf(run)].flatMap(([group, count]) => (count > 0 ? [group] : [])).sort();
+  if (groups.length === 0 && request.guarantees.some(isAboutProcessing)) throw new SearchError('no-group');
   const topics: SearchTopics = {
     searched,
     withDefaultProducer: searched.filter((topic) => added.includes(topic)),
     similar: [...durabilitySettingsOf(run.world).keys()].filter((one) => !written.has(one) && !searched.includes(one)),
     unacknowledged: [...written].filter((topic) => !searched.includes(topic)),
+    ...(groups.length === 0 ? {} : { groups }),
   };
   const startMs = nowMs(run.world);
   return {
@@ -100,14 +120,18 @@ export function prepareSearch(request: SearchRequest): Search {
   };
 }
 
-/** Returns one topic without a producer for each combination of durability settings that no written topic has. */
+/** Returns the unwritten topics that a group reads, and one for each combination of durability settings that no written topic has. */
 function topicsNeedingProducer(run: GuaranteeRun): readonly string[] {
   const settings = durabilitySettingsOf(run.world);
-  const written = producerTopics(run.world);
+  const written = [
+    ...producerTopics(run.world),
+    ...[...processorsOf(run.world).values()].map(({ outputTopic }) => outputTopic),
+  ];
+  const read = groupMembersOf(run.world).flatMap(subscribedTopics);
   const covered = new Set(acknowledgedTopics(run).map((topic) => settings.get(topic)));
   const topics: string[] = [];
   for (const [topic, combination] of settings) {
-    if (written.includes(topic) || covered.has(combination)) continue;
+    if (written.includes(topic) || (covered.has(combination) && !read.includes(topic))) continue;
     covered.add(combination);
     topics.push(topic);
   }
@@ -136,7 +160,8 @@ function boot(scenario: Scenario): GuaranteeRun {
       clusterImage(world).liveBrokers.length === hostsWith(world, 'broker').length &&
       scenario.cluster.topics.every(({ topic }) => created.has(topic)) &&
       writers.size >= producerTopics(world).length &&
-      isFullyReplicated(world)
+      isFullyReplicated(world) &&
+      [...processedCountsOf(run).values()].every((count) => count > 0)
     );
   };
   // Topics are created one after the other, so a cluster with many of them takes longer.
@@ -184,7 +209,7 @@ export function playSearchSchedule({ request, scenario, booted, topics }: Search
   const run = newGuaranteeRun(scenario, booted);
   const prng = createPrng(seed, 'search');
   // Leaving out some kinds makes schedules likely that need several faults of the others.
-  const kinds = FAULT_KINDS.filter((kind) => request.faults.includes(kind));
+  const kinds = faultsFor(request.guarantees, FAULT_KINDS).filter((kind) => request.faults.includes(kind));
   const chosen = kinds.filter(() => !oneIn(prng, 3));
   withCrashScenario(run.world, () => {
     playSchedule(run, prng, {
@@ -192,9 +217,10 @@ export function playSearchSchedule({ request, scenario, booted, topics }: Search
       faultCount: 1 + prng.below(MAX_FAULTS),
       maxPowerCuts: request.powerCuts ?? 1,
       topics: topics.searched,
-      moments: REPLICATION_MOMENTS,
+      moments: topics.groups === undefined ? REPLICATION_MOMENTS : PROCESSING_MOMENTS,
     });
     recover(run);
+    if (topics.groups !== undefined) recoverGroups(run, topics.groups);
   });
   return run;
 }
@@ -214,5 +240,18 @@ function recover(run: GuaranteeRun): void {
     const isServing = isFullyReplicated(world) && acknowledgementsSince(run, fromMs).length > 0;
     healthySteps = restarts.length === 0 && isServing ? healthySteps + 1 : 0;
     for (const command of restarts) issueCommand(world, command);
+  }
+}
+
+/** Plays until the members have rejoined and each group has twice processed new records, so that one batch is complete. */
+function recoverGroups(run: GuaranteeRun, groups: readonly string[]): void {
+  const deadlineMs = nowMs(run.world) + MAX_GROUP_RECOVERY_MS;
+  const playUntil = (isReached: () => boolean): void => {
+    while (!isReached() && nowMs(run.world) < deadlineMs) run.advance(nowMs(run.world) + STEP_MS);
+  };
+  playUntil(() => haveMembersSettled(run.world));
+  for (let round = 0; round < 2; round++) {
+    const before = processedCountsOf(run);
+    playUntil(() => groups.every((group) => processedCountsOf(run).get(group) !== before.get(group)));
   }
 }

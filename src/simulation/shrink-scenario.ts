@@ -1,5 +1,6 @@
 import type { Scenario, ClusterSpec } from '../engine/world/scenario.ts';
 import { controllersOf, zooKeeperHostsOf } from '../engine/world/control-plane-spec.ts';
+import { clientsOf } from '../engine/world/client-kinds.ts';
 
 /** A run that fails. Its scenario has only the commands that were accepted, and ends when the failure shows. */
 export interface Failure {
@@ -60,8 +61,12 @@ function* removeMachines<T extends Failure>(failure: T, replay: Replay<T>): Shri
 
 /** Returns the clusters that lack some part. Replication factors and configs stay, because they are what is tested. */
 function smallerClusters(cluster: ClusterSpec): readonly ClusterSpec[] {
-  const { consumers, producers, topics, brokers } = cluster;
-  const used = topics.filter(({ topic }) => [...producers, ...consumers].some(({ config }) => config.topic === topic));
+  const { consumers, producers, processors = [], topics, brokers } = cluster;
+  const used = topics.filter(
+    ({ topic }) =>
+      clientsOf(cluster).some(({ config }) => config.topic === topic) ||
+      processors.some(({ config }) => config.outputTopic === topic),
+  );
   const assigned = new Set(topics.flatMap(({ assignment = {} }) => Object.values(assignment).flat()));
   const neededCount = Math.max(3, ...topics.map(({ replicationFactor }) => replicationFactor));
   const controllers = controllersOf(cluster);
@@ -72,6 +77,7 @@ function smallerClusters(cluster: ClusterSpec): readonly ClusterSpec[] {
   const [voter] = cluster.controllers ?? [];
   return [
     ...consumers.map((one) => ({ ...cluster, consumers: consumers.filter((other) => other !== one) })),
+    ...processors.map((one) => ({ ...cluster, processors: processors.filter((other) => other !== one) })),
     ...(producers.length > 1 ? producers : []).map((one) => ({
       ...cluster,
       producers: producers.filter((other) => other !== one),

@@ -74,6 +74,7 @@ function replayOf({ scenario: original, violation: { guarantee }, engineBug }: C
 
 const SETTING_COMMANDS: ReadonlySet<Command['type']> = new Set([
   'alterProducer',
+  'alterConsumer',
   'alterConfig',
   'createTopic',
   'alterPartitionReassignments',
@@ -95,6 +96,7 @@ function keepsSettings(candidate: Scenario, original: Scenario): boolean {
  * own, or else nothing after them.
  */
 function* withFewerRecords({ scenario, violation, firstStep }: Counterexample): Generator<Scenario> {
+  if ('outcome' in violation) return;
   const { topic, partition } = violation;
   const producer = scenario.cluster.producers.find(({ name, config }) =>
     violation.client === undefined ? config.topic === topic : name === violation.client,

@@ -7,6 +7,7 @@ import { healProducers, stuckProducer } from './producers.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
 import { stuckDeletion, electionsWithoutCandidate } from './operator.ts';
 import { repairsOf } from './swarm-faults.ts';
+import { stopFencedProcessors } from './processors.ts';
 
 const STEP_MS = 3000;
 /** A cluster that has made no progress for this long gets the operator's help, in the cases where Kafka needs it. */
@@ -30,7 +31,7 @@ export function heal(host: ScheduleHost, progress: Progress): readonly string[] 
     for (const command of commands) if (issueCommand(world, command).ok) repairedMs = nowMs(world);
   };
   for (;;) {
-    issue([...repairsOf(world), ...healMembers(world), ...healProducers(world)]);
+    issue([...repairsOf(world), ...healMembers(world), ...healProducers(world), ...stopFencedProcessors(world)]);
     host.advance(nowMs(world) + STEP_MS);
     if (violationsOf(player.checker).length > 0) return [];
     const failures = livenessFailures(player, progress, repairedMs * 1000);

@@ -7,6 +7,7 @@ import { CHURNED_TOPIC, STABLE_TOPIC } from './operator.ts';
 import { groupOf } from './members.ts';
 import type { ProducerSpec } from '../engine/world/command-fields.ts';
 import { TRANSACTIONAL_PRODUCER } from './producers.ts';
+import { OUTPUT_TOPIC, swarmProcessors } from './processors.ts';
 
 /** These settings make the metadata log roll and lose its start, so that a node that falls behind needs a snapshot. */
 const FREQUENT_SNAPSHOTS = {
@@ -44,7 +45,8 @@ const OTHER_MOMENTS: readonly (readonly EventType[])[] = [
 
 /**
  * Draws a seed's settings. Each seed leaves out about half of the faults, because a bug often needs several faults of
- * one kind and none of another. Every other seed also favours one of the rare paths.
+ * one kind and none of another. Every other seed also favours one of the rare paths, and a third of the
+ * rest have processors.
  */
 export function swarmSettingsOf(seed: number, onlyMode: ClusterMode | null): SwarmSettings {
   const prng = createPrng(seed, 'swarm-settings');
@@ -78,7 +80,14 @@ export function swarmSettingsOf(seed: number, onlyMode: ClusterMode | null): Swa
     faultCount: pick(prng, [4, 8, 8, 12, 20]),
     moments: [...(oneIn(prng, 3) ? [] : REPLICATION_MOMENTS), ...pick(prng, OTHER_MOMENTS)],
   };
-  return oneIn(prng, 2) ? { ...drawn, ...pick(prng, rarePathsOf(mode)).favouredBy } : drawn;
+  if (oneIn(prng, 2)) return { ...drawn, ...pick(prng, rarePathsOf(mode)).favouredBy };
+  if (!oneIn(prng, 3)) return drawn;
+  return {
+    ...drawn,
+    processors: oneIn(prng, 4) ? 'plain' : 'transactional',
+    faults: [...drawn.faults, 'member', 'member', 'member'],
+    moments: [...drawn.moments, 'ProcessorStepChanged'],
+  };
 }
 
 /** Returns a seed's cluster. Its topics and clients have the names that the healing and the liveness check expect. */
@@ -108,8 +117,10 @@ export function swarmScenario(seed: number, settings: SwarmSettings): Scenario {
       topics: [
         { topic: STABLE_TOPIC, partitionCount, replicationFactor, configs },
         ...(hasChurnedTopic ? [churned] : []),
+        ...(settings.processors === undefined ? [] : [{ topic: OUTPUT_TOPIC, partitionCount: 2, replicationFactor }]),
       ],
       producers: producersOf(prng, settings),
+      ...swarmProcessors(settings),
       consumers: [
         { name: 'reader', config: { topic: STABLE_TOPIC, configs: readerConfigs } },
         ...(hasChurnedTopic && settings.readsChurnedTopic

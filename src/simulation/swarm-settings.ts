@@ -1,10 +1,10 @@
-import { FAULT_KINDS } from './fault-kinds.ts';
+import { SERVER_FAULT_KINDS } from './fault-kinds.ts';
 import type { ClusterMode, TimingName } from '../engine/world/scenario.ts';
 import type { EventType } from './fault-schedule.ts';
 
-/** The faults of a search, and those that only the swarm uses. */
+/** The faults of servers that a search has, and those that only the swarm uses. */
 export const SWARM_FAULTS = [
-  ...FAULT_KINDS,
+  ...SERVER_FAULT_KINDS,
   'stop',
   'slowLink',
   'controllerPower',
@@ -40,6 +40,8 @@ export interface SwarmSettings {
   readonly autoCreatesTopics: boolean;
   readonly isTransactional: boolean;
   readonly copiesOffsets: boolean;
+  /** The kind of the two processors that read the stable topic, if there are any. */
+  readonly processors?: 'plain' | 'transactional';
   readonly groupProtocol: 'classic' | 'consumer';
   /** Listing a fault several times raises its odds. */
   readonly faults: readonly SwarmFault[];

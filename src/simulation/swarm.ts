@@ -17,10 +17,14 @@ import { type World, runnerOf } from '../engine/world/world-state.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { GROUP } from './members.ts';
 import { TRANSACTIONAL_PRODUCER } from './producers.ts';
+import { isSwarmProcessor, PROCESSOR_GROUP, wrongOutput } from './processors.ts';
+import { OUTPUT_EVENTS } from '../scenario/claims/processor-output.ts';
+import { describeViolation } from '../scenario/claims/describe-guarantee.ts';
+import type { TraceRecord } from '../engine/machine/contract.ts';
 
 /** A run in which the engine misbehaved. */
 export interface SwarmFailure extends Failure {
-  /** The id of the violated invariant, or else `exactly-once-offsets`, `liveness` or `crash`. */
+  /** The id of the violated invariant or processing guarantee, or else `exactly-once-offsets`, `liveness` or `crash`. */
   readonly check: string;
   readonly detail: string;
 }
@@ -43,6 +47,8 @@ interface SwarmRun extends ScheduleHost {
   readonly progress: Progress;
   readonly copied: CopiedOffsets;
   readonly paths: Set<string>;
+  /** The events by which the processors' output is judged. */
+  readonly trace: readonly TraceRecord[];
 }
 
 /** Faults begin when the first record has been read, or else after this time. */
@@ -118,23 +124,25 @@ function newSwarmRun(scenario: Scenario, { copiesOffsets = false, onTrace }: Swa
   const progress = newProgress();
   const copied: CopiedOffsets = { open: [], aborted: [], counted: [] };
   const paths = new Set<string>();
+  const trace: TraceRecord[] = [];
   const rarePaths = rarePathsOf(scenario.cluster.mode);
   const player = newPlayer(scenario, {
     onTrace: (record, world) => {
       trackProgress(progress, record);
       trackCopiedOffsets(copied, record);
       for (const path of rarePaths) if (path.isReachedBy(record.event)) paths.add(path.name);
+      if (scenario.cluster.processors !== undefined && OUTPUT_EVENTS.includes(record.event.type)) trace.push(record);
       run.watcher?.(record);
       onTrace?.(record, world);
     },
   });
   const advance = createSeedPlayer(player, copiesOffsets);
-  const run: SwarmRun = { player, progress, copied, paths, advance, watcher: null };
+  const run: SwarmRun = { player, progress, copied, paths, trace, advance, watcher: null };
   return run;
 }
 
 /** Calls `play`, which returns the liveness failures, and returns the first thing that went wrong. */
-function failureOf({ player, copied }: SwarmRun, play: () => readonly string[]): SwarmFailure | null {
+function failureOf({ player, copied, trace }: SwarmRun, play: () => readonly string[]): SwarmFailure | null {
   const { world } = player;
   const failure = (check: string, detail: string, atMs: number, claims: readonly Claim[] = []): SwarmFailure => {
     const untilMs = Math.ceil((atMs + 1) / 1000) * 1000;
@@ -158,6 +166,13 @@ function failureOf({ player, copied }: SwarmRun, play: () => readonly string[]):
   const hasLostMarkers = [...player.checker.checkerState.lostTails.lost.keys()].some((key) => key.startsWith('__'));
   const [counted] = hasLostMarkers ? [] : abortedButCommitted(copied);
   if (counted !== undefined) return failure('exactly-once-offsets', counted, nowMs(world));
+  const wrong = wrongOutput(player, trace);
+  if (wrong !== null) {
+    const { guarantee } = wrong;
+    return failure(guarantee, describeViolation(wrong, 'en'), nowMs(world), [
+      { type: 'guaranteeHolds', atMs: nowMs(world), guarantee },
+    ]);
+  }
   return stalled.length === 0 ? null : failure('liveness', stalled.join('; '), nowMs(world), livenessClaims(world));
 }
 
@@ -179,6 +194,7 @@ function livenessClaims(world: World): Claim[] {
       happens('RecordsConsumed', { topic, partition, client: 'reader' }),
     ]),
     happens('OffsetsCommitted', { groupId: GROUP }),
+    ...(world.topology.hosts.some(isSwarmProcessor) ? [happens('OffsetsCommitted', { groupId: PROCESSOR_GROUP })] : []),
     ...(runnerOf(world, TRANSACTIONAL_PRODUCER) === undefined ? [] : [happens('TransactionCommitted')]),
   ];
 }

@@ -145,7 +145,10 @@ export function runOfCounterexample({ scenario, firstStep, violation }: Countere
   return {
     ...runOfScenario(scenario),
     momentUs: Math.max(1, Math.round(firstMs - LEAD_IN_MS)) * 1000,
-    look: { partition: `${violation.topic}-${violation.partition}` },
+    look: {
+      partition: `${violation.topic}-${violation.partition}`,
+      ...('group' in violation ? { stage: 'partitions', group: violation.group } : {}),
+    },
   };
 }
 

@@ -7,11 +7,12 @@ import { replicaRecordsBetween } from '../../projection/focus/project-focus.ts';
 import { minIsrOf } from '../../projection/min-isr.ts';
 import type { ProcessView, TraceEvent, View } from '../../projection/view.ts';
 import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
-import type { GuaranteeViolation } from '../../scenario/claims/guarantees.ts';
+import type { GuaranteeViolation, LogViolation } from '../../scenario/claims/guarantees.ts';
 import type { Counterexample } from '../../simulation/counterexample.ts';
 import { stepsOf } from './steps.ts';
 import { CommitHistory } from '../../projection/commit-history.ts';
 import { committedOffsetOf } from '../../projection/committed.ts';
+import { GroupLog, type GroupEvent, type GroupState } from './group-log.ts';
 
 /** A replay of a counterexample, reduced to what happens to the affected partition. */
 export interface Storyboard {
@@ -34,6 +35,8 @@ export interface Frame {
   readonly cuts: readonly (readonly [number, number])[];
   /** Whether the violation's record has been acknowledged. */
   readonly isAcknowledged: boolean;
+  /** For a processing guarantee, what the group has done with the record. */
+  readonly group?: GroupState & { readonly earlier: readonly GroupEvent[] };
 }
 
 export type FrameEvent =
@@ -65,12 +68,15 @@ export interface Cell {
   readonly isRemoved: boolean;
 }
 
+type Marked = GuaranteeViolation & Pick<LogViolation, 'otherOffset' | 'otherValue'>;
+
 const ROW_COUNT = 5;
 
 /** Replays a counterexample and returns one frame for each step. */
 export function storyboardOf(counterexample: Counterexample): Storyboard {
   const { scenario, violation, firstStep } = counterexample;
   const log = new PartitionLog(violation);
+  const groupLog = 'group' in violation ? new GroupLog(violation) : null;
   let commits: CommitHistory | undefined;
   const player = newPlayer(
     { ...scenario, commands: scenario.commands.slice(0, firstStep) },
@@ -78,6 +84,7 @@ export function storyboardOf(counterexample: Counterexample): Storyboard {
       onTrace: (record, world) => {
         commits ??= new CommitHistory(world);
         commits.traced(record, world);
+        groupLog?.observe(record.event);
         log.observe(record.event, world);
       },
     },
@@ -94,10 +101,12 @@ export function storyboardOf(counterexample: Counterexample): Storyboard {
   const steps = stepsOf(counterexample);
   const first = viewAt(steps[0]?.atMs ?? scenario.untilMs);
   const earlier = log.events.splice(0).filter(({ type }) => type === 'appended' || type === 'acknowledged');
+  const before = groupLog?.take().groupEvents.filter(({ type }) => type !== 'resumed' && type !== 'reset') ?? [];
   const frames = steps.map((step, i): Frame => {
     for (const command of step.commands) issueCommandNow(player, command);
     const view = viewAt(steps[i + 1]?.atMs ?? scenario.untilMs);
-    return { ...step, earlier: i === 0 ? earlier : [], ...log.frame(view, player.world) };
+    const frame = { ...step, earlier: i === 0 ? earlier : [], ...log.frame(view, player.world) };
+    return groupLog === null ? frame : { ...frame, group: { ...groupLog.take(), earlier: i === 0 ? before : [] } };
   });
   const { topic } = violation;
   const settings = {
@@ -112,7 +121,7 @@ export function storyboardOf(counterexample: Counterexample): Storyboard {
 /** Collects the events of the violation's partition, and follows the records that the violation names. */
 class PartitionLog {
   readonly events: FrameEvent[] = [];
-  private readonly violation: GuaranteeViolation;
+  private readonly violation: Marked;
   private readonly key: string;
   /** The value of each marked record by offset. */
   private readonly marked: ReadonlyMap<number, string | null>;
@@ -121,7 +130,7 @@ class PartitionLog {
   private isAcknowledged = false;
   private electedEpoch = 0;
 
-  constructor(violation: GuaranteeViolation) {
+  constructor(violation: Marked) {
     const { topic, partition, offset, value, otherOffset = offset, otherValue = value } = violation;
     this.violation = violation;
     this.key = `${topic}-${partition}`;

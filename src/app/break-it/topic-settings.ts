@@ -32,8 +32,12 @@ export function topicSettingsOf(view: View): readonly TopicSettings[] {
 /** Returns a topic's settings after the accepted fixes. */
 export function withChanges(settings: TopicSettings, changes: readonly ConfigChange[]): TopicSettings {
   const changed = (name: ConfigChange['name']): string | undefined =>
-    changes.findLast((change) => change.name === name && (change.scope !== 'topic' || change.topic === settings.topic))
-      ?.to;
+    changes.findLast(
+      (change) =>
+        change.name === name &&
+        change.scope !== 'group' &&
+        (change.scope !== 'topic' || change.topic === settings.topic),
+    )?.to;
   const acks = changed('acks');
   return {
     topic: settings.topic,

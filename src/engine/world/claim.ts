@@ -113,9 +113,19 @@ export type TraceClaim =
   | (Span & { readonly type: 'commandRefused'; readonly command: string; readonly because?: string });
 
 /** What users want from a topic, whether or not their settings provide it. */
-export const GUARANTEES = ['no-loss', 'no-duplicates', 'ordered', 'no-divergence'] as const;
+export const LOG_GUARANTEES = ['no-loss', 'no-duplicates', 'ordered', 'no-divergence'] as const;
+/** What users want from a group of consumers or processors. */
+const PROCESSING_GUARANTEES = ['processed-at-least-once', 'processed-exactly-once'] as const;
+export const GUARANTEES = [...LOG_GUARANTEES, ...PROCESSING_GUARANTEES] as const;
 
 export type Guarantee = (typeof GUARANTEES)[number];
+
+export type LogGuarantee = (typeof LOG_GUARANTEES)[number];
+export type ProcessingGuarantee = (typeof PROCESSING_GUARANTEES)[number];
+
+export function isAboutProcessing(guarantee: Guarantee): guarantee is ProcessingGuarantee {
+  return PROCESSING_GUARANTEES.some((one) => one === guarantee);
+}
 
 export type SafetyClaim =
   /** No partition that has a leader violates the guarantee. */

@@ -10,6 +10,7 @@ import { eventsOf, claimTimes, type ClaimContext } from '../../scenario/claims/c
 import { evaluateClaim } from '../../scenario/claims/evaluate-claim.ts';
 import type { ClaimResult } from '../../scenario/claims/claim-result.ts';
 import { isExpected, rejectedCommands, type RejectedCommand } from '../../scenario/claims/rejected-commands.ts';
+import { ProcessingHistory } from '../../projection/processing/processing-history.ts';
 
 export interface PlayOptions {
   readonly seed?: number;
@@ -60,14 +61,16 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
   const retained = new Set(['CommandRefused', ...claims.flatMap(eventsOf)]);
   const onTrace = (record: TraceRecord, world: World): void => {
     if (retained.has(record.event.type)) trace.push(record);
+    processing?.traced(record, world);
     options.onTrace?.(record, world);
   };
   const player = newPlayer(scenario, { ...(options.seed === undefined ? {} : { seed: options.seed }), onTrace });
+  const processing = claims.some(({ type }) => type === 'guaranteeHolds') ? new ProcessingHistory(player.world) : null;
   const judgements = new Map<Claim, ClaimResult>();
   const views = new Map<number, View>();
   for (const ms of [...new Set(claims.flatMap(claimTimes))].filter((one) => one <= untilMs).sort((a, b) => a - b)) {
     playUntil(player, ms);
-    const evidence = claimContextOf(player, { trace, views });
+    const evidence = claimContextOf(player, { trace, views, processing: processing?.before(Infinity) ?? [] });
     views.set(ms, evidence.view);
     for (const claim of claims) if (claim.atMs === ms) judgements.set(claim, evaluateClaim(claim, evidence));
   }
@@ -88,10 +91,10 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
 
 function claimContextOf(
   player: Player,
-  run: { readonly trace: readonly TraceRecord[]; readonly views: ReadonlyMap<number, View> },
+  run: { readonly trace: readonly TraceRecord[]; readonly views: ReadonlyMap<number, View> } & Pick<View, 'processing'>,
 ): ClaimContext {
   const { world, checker, rejections } = player;
-  const view = projectView({ world, checkerState: checker.checkerState, events: [] });
+  const view = projectView({ world, checkerState: checker.checkerState, events: [], processing: run.processing });
   return {
     world,
     view,

@@ -21,7 +21,7 @@ function played(scenario: Scenario, untilMs: number): GuaranteeEvidence {
   const trace: TraceRecord[] = [];
   const player = newPlayer(scenario, { onTrace: (record) => trace.push(record) });
   playUntil(player, untilMs);
-  return { world: player.world, trace };
+  return { world: player.world, trace, view: { processing: [] } };
 }
 
 /** Counts the acknowledged records that are not in the log. */

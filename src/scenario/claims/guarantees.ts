@@ -1,21 +1,24 @@
-import type { Guarantee } from '../../engine/world/claim.ts';
+import { type Guarantee, isAboutProcessing, type LogGuarantee } from '../../engine/world/claim.ts';
 import { type World, runnerOf } from '../../engine/world/world-state.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import type { TraceEvent } from '../../projection/view.ts';
+import type { TraceEvent, View } from '../../projection/view.ts';
 import type { PartitionImage } from '../../engine/metadata/cluster-image.ts';
 import type { LogState } from '../../engine/log/log-state.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import { recordsOfReplica, type StoredRecord } from '../../projection/world-queries.ts';
-import type { Partition } from '../../engine/broker/partition/partition.ts';
-import { brokerInProcess, producerInProcess } from '../../engine/machine/process-kinds.ts';
-import { brokerHost } from '../../engine/metadata/hosts.ts';
-import { mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
+import { producerInProcess } from '../../engine/machine/process-kinds.ts';
+import { mapValues } from '../../engine/kernel/persistent-map.ts';
 import { valuesOf } from '../../engine/client/producer/accumulator.ts';
 import { parseGeneratedValue } from '../../engine/client/producer/workload.ts';
+import { currentReplica, servingLog } from './leader-logs.ts';
+import { findOutputViolation, OUTPUT_EVENTS, type ProcessingViolation } from './processor-output.ts';
+import { findGroupViolation } from './processing-guarantees.ts';
 
-/** The record that violates a guarantee. Every violation except a loss also involves a second record. */
-export interface GuaranteeViolation {
-  readonly guarantee: Guarantee;
+export type GuaranteeViolation = LogViolation | ProcessingViolation;
+
+/** The record that violates a guarantee of the log. Every violation except a loss also involves a second record. */
+export interface LogViolation {
+  readonly guarantee: LogGuarantee;
   readonly topic: string;
   readonly partition: number;
   /** The offset of the lost record (-1 with acks=0), the second copy, the overtaken record or the difference. */
@@ -35,14 +38,10 @@ export interface GuaranteeEvidence {
   readonly world: World;
   /** The run's events so far, of at least the types in `GUARANTEE_EVENTS`. */
   readonly trace: readonly TraceRecord[];
+  readonly view: Pick<View, 'processing'>;
 }
 
-export const GUARANTEE_EVENTS: readonly TraceEvent['type'][] = [
-  'RecordsAcknowledged',
-  'RecordsFailed',
-  'TopicCreated',
-  'LogCleaned',
-];
+export const GUARANTEE_EVENTS: readonly TraceEvent['type'][] = ['RecordsFailed', ...OUTPUT_EVENTS];
 
 interface AcknowledgedRecord {
   readonly client: string;
@@ -50,7 +49,7 @@ interface AcknowledgedRecord {
   readonly value: string;
 }
 
-interface PartitionEvidence extends GuaranteeEvidence {
+interface PartitionEvidence extends Omit<GuaranteeEvidence, 'view'> {
   readonly image: PartitionImage;
   readonly leader: number;
   readonly log: LogState;
@@ -59,11 +58,11 @@ interface PartitionEvidence extends GuaranteeEvidence {
   readonly acknowledged: readonly AcknowledgedRecord[];
 }
 
-type Finding = Omit<GuaranteeViolation, 'guarantee' | 'topic' | 'partition' | 'brokerIds'> & {
+type Finding = Omit<LogViolation, 'guarantee' | 'topic' | 'partition' | 'brokerIds'> & {
   readonly follower?: number;
 };
 
-const CHECKS: Readonly<Record<Guarantee, (partition: PartitionEvidence) => Finding | null>> = {
+const CHECKS: Readonly<Record<LogGuarantee, (partition: PartitionEvidence) => Finding | null>> = {
   'no-loss': findLoss,
   'no-duplicates': findDuplicate,
   ordered: findReordering,
@@ -71,16 +70,21 @@ const CHECKS: Readonly<Record<Guarantee, (partition: PartitionEvidence) => Findi
 };
 
 /** Returns the first violation of a guarantee. Only partitions whose leader is serving can be judged. */
-export function findViolation(guarantee: Guarantee, { world, trace }: GuaranteeEvidence): GuaranteeViolation | null {
+export function findViolation(
+  guarantee: Guarantee,
+  { world, trace, view }: GuaranteeEvidence,
+): GuaranteeViolation | null {
+  if (isAboutProcessing(guarantee))
+    return findOutputViolation(guarantee, world, trace) ?? findGroupViolation(guarantee, world, view.processing);
   const acknowledgedByKey = acknowledgedRecordsOf(trace);
   for (const image of clusterImage(world).partitions) {
     const { topic, partition, leader, key } = image;
     const acknowledged = acknowledgedByKey.get(key);
     if (acknowledged === undefined || leader === null) continue;
-    const replica = currentReplica(world, image, leader);
-    if (replica?.role.kind !== 'leader') continue;
+    const log = servingLog(world, image);
+    if (log === null) continue;
     const records = new Map(recordsOfReplica(world, leader, key)?.map((record) => [record.offset, record]));
-    const found = CHECKS[guarantee]({ world, trace, image, leader, log: replica.log, records, acknowledged });
+    const found = CHECKS[guarantee]({ world, trace, image, leader, log, records, acknowledged });
     if (found === null) continue;
     const { follower, ...rest } = found;
     return { guarantee, topic, partition, ...rest, brokerIds: follower === undefined ? [leader] : [leader, follower] };
@@ -101,13 +105,6 @@ function acknowledgedRecordsOf(trace: readonly TraceRecord[]): ReadonlyMap<strin
     byKey.set(`${topic}-${partition}`, records);
   }
   return byKey;
-}
-
-/** Returns a broker's replica if the broker has a process and knows the current leader epoch. */
-function currentReplica(world: World, { key, leaderEpoch }: PartitionImage, brokerId: number): Partition | null {
-  const broker = brokerInProcess(runnerOf(world, brokerHost(brokerId))?.state.process.state);
-  const replica = broker === null ? undefined : mapGet(broker.partitions, key);
-  return replica !== undefined && replica.leaderEpoch >= leaderEpoch ? replica : null;
 }
 
 function holds(record: StoredRecord | undefined, value: string): boolean {

@@ -14,6 +14,7 @@ import { mountPage } from '../app/mount.tsx';
 import { type Playground, startPlayground } from '../../app/playground.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { violationIn } from '../../simulation/counterexample.ts';
+import { applicationScenario } from '../../testing/application-run.ts';
 
 const workers = vi.hoisted(() => ({ running: 0, lastSeed: 0 }));
 
@@ -179,4 +180,17 @@ test('searches a copy of a served cluster and says so', async () => {
   await until(/2 of 2,000|Counterexample found/);
   expect(text()).not.toContain('could not run');
   expect(text()).toMatch(/Topics searched: (audit, orders, payments)\..*\(acks=all\) for: \1\./);
+}, 60_000);
+
+test('offers client faults for a processing guarantee, and shows how a consumer repeats a record', async () => {
+  await openOn(applicationScenario());
+  expect(text()).not.toContain('consumers and processors');
+  await press('Records are processed exactly once');
+  for (const fault of ['Kill and restart brokers', 'Cut network links', 'Pause brokers']) await press(fault);
+  workers.lastSeed = Infinity;
+  await press('Start search');
+  await until(/Search finished/);
+  expect(text()).toMatch(
+    /process a record twice.*No consumer config gives.*processes offset (\d+)\..*processes offset \1 again.*\1×2.*Groups searched: billing/,
+  );
 }, 60_000);

@@ -6,7 +6,7 @@ import { setUiState } from '../../app/store/playground-store.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { SearchResult } from './SearchResult.tsx';
 import type { Guarantee } from '../../engine/world/claim.ts';
-import { FAULT_KINDS } from '../../simulation/fault-kinds.ts';
+import { FAULT_KINDS, faultsFor } from '../../simulation/fault-kinds.ts';
 import { isRunning } from '../../app/break-it/run-search.ts';
 import { SCHEDULE_COUNT } from '../../app/break-it/break-it.ts';
 import { Replay } from './Replay.tsx';
@@ -75,7 +75,7 @@ function Options() {
       </fieldset>
       <fieldset>
         <legend>{strings.faultsLabel}</legend>
-        {FAULT_KINDS.map((kind) => (
+        {faultsFor([guarantee], FAULT_KINDS).map((kind) => (
           <label key={kind}>
             <input
               type="checkbox"
@@ -96,7 +96,7 @@ function SearchProgress() {
   const { dialog } = useStrings();
   const { start, cancel } = useBreakIt();
   const status = useBreakItState((state) => state.status);
-  const hasFault = useBreakItState((state) => state.faults.length > 0);
+  const hasFault = useBreakItState((state) => faultsFor([state.guarantee], state.faults).length > 0);
   const hasCluster = useBreakItState((state) => state.scenario !== null);
   const isBusy = status !== null && isRunning(status);
   return (

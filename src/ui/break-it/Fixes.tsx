@@ -10,7 +10,10 @@ export function SuggestedFix() {
   const { retry } = useBreakIt();
   const fix = useBreakItState((state) => state.status?.fix ?? null);
   const hasFailed = useBreakItState((state) => state.status?.error !== null);
-  if (fix === null) return hasFailed ? null : <p className="break-card">{strings.noFix}</p>;
+  const violation = useBreakItState((state) => state.status?.result?.counterexample.violation);
+  const isInherent = violation?.guarantee === 'processed-exactly-once' && violation.output === null;
+  if (fix === null)
+    return hasFailed ? null : <p className="break-card">{isInherent ? strings.noFixForConsumers : strings.noFix}</p>;
   const onRetry = (): void => {
     retry();
     // This button disappears with the result.
@@ -65,11 +68,11 @@ export function AcceptedChanges() {
   );
 }
 
-/** Shows a Kafka config as `name=value`, and a change of the cluster's version or behaviour as a phrase. */
+/** Shows a Kafka config as `name=value`, and any other change as a phrase. */
 function Setting({ change, side }: { readonly change: ConfigChange; readonly side: 'before' | 'after' }) {
-  const { clusterChanges } = useBreakItStrings();
-  return change.scope === 'cluster' ? (
-    <b className={side}>{clusterChanges[change.name][side]}</b>
+  const { otherChanges } = useBreakItStrings();
+  return change.scope === 'cluster' || change.name === 'commit' ? (
+    <b className={side}>{otherChanges[change.scope === 'cluster' ? change.name : 'commit'][side]}</b>
   ) : (
     <code className={side}>
       {change.name}={side === 'before' ? change.from : change.to}
@@ -85,7 +88,7 @@ function ChangeList({ changes }: { readonly changes: readonly ConfigChange[] }) 
         <li key={i}>
           <span>
             {strings.scopes[change.scope]}
-            {change.scope === 'topic' ? ` ${change.topic}` : ''}
+            {change.scope === 'topic' ? ` ${change.topic}` : change.scope === 'group' ? ` ${change.group}` : ''}
           </span>
           <Setting change={change} side="before" />
           <span aria-hidden="true">→</span>

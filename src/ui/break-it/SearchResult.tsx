@@ -124,7 +124,17 @@ function Headline({
           <Badge tone="bad" icon="shieldBroken" text={strings.engineBug} />
         )}
       </Badges>
-      <h2>{strings.headlines[violation.offset < 0 ? 'neverArrived' : violation.guarantee](frames.length)}</h2>
+      <h2>
+        {strings.headlines[
+          'outcome' in violation
+            ? violation.output === null
+              ? violation.outcome
+              : (`${violation.outcome}Output` as const)
+            : violation.offset < 0
+              ? 'neverArrived'
+              : violation.guarantee
+        ](frames.length)}
+      </h2>
       <p className="break-lead">
         {originalCount > frames.length ? `${strings.shrunkFrom(originalCount)} · ${facts}` : facts}
       </p>
@@ -199,11 +209,17 @@ function ResultActions({ counterexample }: { readonly counterexample: Counterexa
 function SearchedTopics() {
   const strings = useBreakItStrings().topics;
   const topics = useBreakItState((state) => state.status?.topics ?? null);
+  const guarantee = useBreakItState((state) => state.guarantee);
   if (topics === null) return null;
   const { searched, withDefaultProducer, similar, unacknowledged } = topics;
   return (
     <section className="break-card break-topics">
       <p>{strings.searched(searched)}</p>
+      {topics.groups === undefined ? null : (
+        <p>
+          {strings.groups(topics.groups)} {guarantee === 'processed-exactly-once' ? strings.onlyProcessors : ''}
+        </p>
+      )}
       {withDefaultProducer.length === 0 ? null : <p>{strings.withDefaultProducer(withDefaultProducer)}</p>}
       {similar.length === 0 ? null : <p>{strings.similar(similar.length)}</p>}
       {unacknowledged.length === 0 ? null : <p>{strings.unacknowledged(unacknowledged)}</p>}

@@ -1,10 +1,11 @@
-import type { Storyboard, FrameReplica } from '../../app/break-it/storyboard.ts';
-import type { GuaranteeViolation } from '../../scenario/claims/guarantees.ts';
+import type { Storyboard, Frame, FrameReplica } from '../../app/break-it/storyboard.ts';
+import type { GuaranteeViolation, LogViolation } from '../../scenario/claims/guarantees.ts';
 import { useBreakItStrings } from './use-break-it.ts';
 import { commandTitle, frameCaption, valueText, recordStatus } from './frame-text.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useStrings } from '../context/playground-context.tsx';
+import { GroupFrame } from './GroupFrame.tsx';
 
 /** A schedule that has not been shrunk yet can have many steps, of which the last ones are shown. */
 const MAX_CARDS = 12;
@@ -34,30 +35,51 @@ export function StoryboardCards({
                 <span>{frame.commands.map((command) => commandTitle(strings, servers, command)).join(' · ')}</span>
                 <small className="mono">{clockText(frame.atMs * 1000, 'tenths')}</small>
               </h3>
-              <p>{frameCaption(strings, frame, violation)}</p>
-              <div>
-                <div className="break-replicas">
-                  {frame.replicas.map((replica) => (
-                    <Replica key={replica.brokerId} replica={replica} />
-                  ))}
-                </div>
-                {frame.cuts.map(([a, b]) => (
-                  <small key={`${a} ${b}`} className="break-cut">
-                    <Icon name="cut" size={13} />
-                    {strings.cut(a, b)}
-                  </small>
-                ))}
-              </div>
-              <footer>
-                {isLast ? <Icon name="warning" size={14} /> : null}
-                {isLast
-                  ? strings.outcomes[violation.guarantee](valueText(violation.value))
-                  : recordStatus(strings, frame, violation)}
-              </footer>
+              {'group' in violation ? (
+                frame.group && <GroupFrame group={frame.group} violation={violation} isLast={isLast} />
+              ) : (
+                <ReplicasFrame frame={frame} violation={violation} isLast={isLast} />
+              )}
             </li>
           );
         })}
       </ol>
+    </>
+  );
+}
+
+function ReplicasFrame({
+  frame,
+  violation,
+  isLast,
+}: {
+  readonly frame: Frame;
+  readonly violation: LogViolation;
+  readonly isLast: boolean;
+}) {
+  const strings = useBreakItStrings();
+  return (
+    <>
+      <p>{frameCaption(strings, frame, violation)}</p>
+      <div>
+        <div className="break-replicas">
+          {frame.replicas.map((replica) => (
+            <Replica key={replica.brokerId} replica={replica} />
+          ))}
+        </div>
+        {frame.cuts.map(([a, b]) => (
+          <small key={`${a} ${b}`} className="break-cut">
+            <Icon name="cut" size={13} />
+            {strings.cut(a, b)}
+          </small>
+        ))}
+      </div>
+      <footer>
+        {isLast ? <Icon name="warning" size={14} /> : null}
+        {isLast
+          ? strings.outcomes[violation.guarantee](valueText(violation.value))
+          : recordStatus(strings, frame, violation)}
+      </footer>
     </>
   );
 }

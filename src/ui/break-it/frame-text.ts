@@ -4,7 +4,7 @@ import type { Command } from '../../engine/world/command.ts';
 import { controllerIdOf } from '../../projection/narration/format.ts';
 import { commandText } from '../../scenario/links/write-command.ts';
 import type { FrameEvent } from '../../app/break-it/storyboard.ts';
-import type { GuaranteeViolation } from '../../scenario/claims/guarantees.ts';
+import type { LogViolation } from '../../scenario/claims/guarantees.ts';
 import type { Frame } from '../../app/break-it/storyboard.ts';
 
 /** Returns the title of a command in a storyboard. A command without a translation uses the link syntax. */
@@ -31,7 +31,7 @@ export function commandTitle(strings: BreakItStrings, servers: Servers, command:
 export function frameCaption(
   strings: BreakItStrings,
   { earlier, events, commands }: Frame,
-  violation: GuaranteeViolation,
+  violation: LogViolation,
 ): string {
   const textOf = (list: readonly FrameEvent[]): string =>
     list.map((event) => eventText(strings, event, violation)).join(' ');
@@ -40,7 +40,7 @@ export function frameCaption(
   return earlier.length > 0 ? strings.events.beforeAndAfter(textOf(earlier), caption) : caption;
 }
 
-function eventText({ events }: BreakItStrings, event: FrameEvent, violation: GuaranteeViolation): string {
+function eventText({ events }: BreakItStrings, event: FrameEvent, violation: LogViolation): string {
   switch (event.type) {
     case 'appended':
     case 'appendedByOldLeader': {
@@ -67,7 +67,7 @@ function eventText({ events }: BreakItStrings, event: FrameEvent, violation: Gua
 export function recordStatus(
   strings: BreakItStrings,
   { replicas, isAcknowledged }: Frame,
-  { value }: GuaranteeViolation,
+  { value }: LogViolation,
 ): string {
   const count = replicas.filter(({ cells }) => cells.some(({ record }) => record === 'marked')).length;
   const place = count === 0 ? strings.notWritten(valueText(value)) : strings.stored(count, replicas.length);

@@ -15,6 +15,8 @@ export const breakItEn = {
     'no-duplicates': 'No record is written twice',
     ordered: 'Records stay in order',
     'no-divergence': 'Replicas never diverge',
+    'processed-at-least-once': 'Records are processed at least once',
+    'processed-exactly-once': 'Records are processed exactly once',
   },
   faultsLabel: 'Faults it may use',
   faults: {
@@ -24,6 +26,7 @@ export const breakItEn = {
     power: 'Cut power (loses unflushed data)',
     disk: 'Fail, fill or slow disks',
     controller: 'Kill, pause or isolate controllers',
+    client: 'Kill or pause consumers and processors',
   },
   needsFault: 'Choose at least one fault.',
   start: 'Start search',
@@ -45,6 +48,8 @@ export const breakItEn = {
     'no-duplicates': 'Can these settings write a record twice?',
     ordered: 'Can these settings reorder records?',
     'no-divergence': 'Can replicas diverge with these settings?',
+    'processed-at-least-once': 'Can a group skip a record?',
+    'processed-exactly-once': 'Can a group repeat or skip a record?',
   },
   topics: {
     searched: (topics: readonly string[]) => `Topics searched: ${topics.join(', ')}.`,
@@ -54,6 +59,9 @@ export const breakItEn = {
       `Not searched: ${pluralize(count, 'topic')} with the same replication factor, min ISR and unclean election setting as a topic that has a producer.`,
     unacknowledged: (topics: readonly string[]) =>
       `Not searched: ${pluralize(topics.length, 'topic')} whose producer gets no acknowledgment even without faults (${topics.join(', ')}).`,
+    groups: (groups: readonly string[]) => `Groups searched: ${groups.join(', ')}.`,
+    onlyProcessors:
+      'In a cluster with processors, their committed output is checked, and plain consumers are left out.',
   },
   howTo: 'Choose a guarantee and the faults to allow, then start the search.',
   shownHere: 'The first schedule that violates the guarantee is shrunk to a few steps and shown here.',
@@ -72,6 +80,8 @@ export const breakItEn = {
     'not-ready':
       'This cluster never became ready to accept writes, even without faults. Check its brokers, replication factor and configs.',
     crash: 'An unexpected error stopped it.',
+    'no-group':
+      'No consumer group or processor in this cluster processes records, even without faults. Add one, then search again.',
   },
   found: 'Counterexample found',
   allowed: 'Allowed by these settings',
@@ -83,6 +93,10 @@ export const breakItEn = {
     'no-duplicates': (count: number) => `${steps(count)} ${verb(count, 'write')} a record twice`,
     ordered: (count: number) => `${steps(count)} ${verb(count, 'put')} records out of order`,
     'no-divergence': (count: number) => `${steps(count)} ${verb(count, 'make')} the replicas diverge`,
+    repeated: (count: number) => `${steps(count)} ${verb(count, 'make')} a group process a record twice`,
+    skipped: (count: number) => `${steps(count)} ${verb(count, 'make')} a group skip a record`,
+    repeatedOutput: (count: number) => `${steps(count)} ${verb(count, 'duplicate')} a processor’s output`,
+    skippedOutput: (count: number) => `${steps(count)} ${verb(count, 'lose')} a processor’s output`,
   },
   shrunkFrom: (count: number) => `Shrunk from ${count} steps`,
   settings: (brokers: number, replicationFactor: number, minIsr: number) =>
@@ -138,6 +152,30 @@ export const breakItEn = {
       `Broker ${brokerId} recovers only the records below offset ${offset}.`,
     none: 'The leader and the ISR stay the same.',
   },
+  group: {
+    received: (client: string, offset: number) => `${client} receives offset ${offset}.`,
+    processed: (client: string, offset: number) => `${client} processes offset ${offset}.`,
+    processedAgain: (client: string, offset: number) => `${client} processes offset ${offset} again.`,
+    resumed: (client: string, offset: number) => `${client} resumes at the committed offset, ${offset}.`,
+    reset: (client: string, offset: number) => `${client} resets its position to offset ${offset}.`,
+    wrote: (client: string, value: string) => `${client} writes “${value}”.`,
+    wroteAgain: (client: string, value: string) => `${client} writes “${value}” again.`,
+    committed: (offset: number) => `The group commits offset ${offset}.`,
+    none: (offset: number) => `The group does nothing with offset ${offset}.`,
+    lane: (key: string) => `Times processed, by offset of ${key}`,
+    times: (offset: number, times: number) =>
+      `Offset ${offset} ${['not processed', 'processed once', 'processed twice'][times] ?? `processed ${times} times`}`,
+    committedOffset: (offset: number | null) =>
+      offset === null ? 'No committed offset' : `Committed offset ${offset}`,
+    outcomes: {
+      repeated: (offset: number) => `Offset ${offset} is processed twice`,
+      skipped: (offset: number) => `Offset ${offset} is skipped`,
+    },
+    outputs: {
+      repeated: (value: string) => `“${value}” is written twice`,
+      skipped: (value: string) => `“${value}” is lost`,
+    },
+  },
   roles: { leader: 'leader', isr: 'in the ISR', out: 'out of the ISR' },
   replica: (logEndOffset: number) => `log end offset ${logEndOffset}`,
   hasRecord: (offset: number) => `has the affected record at offset ${offset}`,
@@ -156,13 +194,16 @@ export const breakItEn = {
     count === 1 ? 'This change would have prevented it' : 'These changes would have prevented it',
   verified: 'A rerun of these steps kept the guarantee and still acknowledged records. Retry to test other schedules.',
   noFix: 'None of the config changes that Highwater tries prevents this counterexample.',
+  noFixForConsumers:
+    'No consumer config gives exactly-once processing, because a crash can separate the work from its commit. Commit after processing and make the work idempotent, or use a transactional processor if the output goes to Kafka.',
   retry: 'Retry with this fix',
   changeTo: 'changes to',
-  scopes: { producer: 'Producer', topic: 'Topic', cluster: 'Cluster' },
-  clusterChanges: {
+  scopes: { producer: 'Producer', group: 'Group', topic: 'Topic', cluster: 'Cluster' },
+  otherChanges: {
     truncation: { before: 'Legacy log truncation', after: 'Current log truncation' },
     mode: { before: 'Kafka 3.9, ZooKeeper', after: 'Kafka 4.4, KRaft' },
     eligibleLeaderReplicas: { before: 'Eligible leader replicas off', after: 'Eligible leader replicas on' },
+    commit: { before: 'Commit before processing', after: 'Commit after processing' },
   },
   reasons: {
     acks: 'With acks=all, the leader acknowledges a record only after every in-sync replica has it. The cost is higher latency for each write.',
@@ -180,6 +221,11 @@ export const breakItEn = {
     truncation: 'A follower uses leader epochs to find where its log diverges from the leader’s, as in current Kafka.',
     mode: `Kafka 4.4 tracks eligible leader replicas (KIP-966), so it prefers a replica with every committed record to one that shut down uncleanly. ${ELR_LIMIT}`,
     eligibleLeaderReplicas: `With eligible leader replicas (KIP-966), the controller prefers a replica with every committed record to one that shut down uncleanly. ${ELR_LIMIT}`,
+    commit: 'An offset is committed only after its record is processed. The cost is that a crash can repeat records.',
+    'auto.offset.reset':
+      'A member without a committed offset starts at the oldest record. The cost is that a new group reads the whole log.',
+    'transactional.id':
+      'A transaction commits the output and the input offsets together. Each instance gets its name as its id. Readers of the output need isolation.level=read_committed, and wait for each commit.',
   },
 };
 

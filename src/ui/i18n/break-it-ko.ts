@@ -15,6 +15,8 @@ export const breakItKo: BreakItStrings = {
     'no-duplicates': '레코드가 두 번 기록되지 않는다',
     ordered: '레코드의 순서가 유지된다',
     'no-divergence': '복제본은 항상 일치한다',
+    'processed-at-least-once': '레코드는 최소 한 번 처리된다',
+    'processed-exactly-once': '레코드는 정확히 한 번 처리된다',
   },
   faultsLabel: '허용할 장애',
   faults: {
@@ -24,6 +26,7 @@ export const breakItKo: BreakItStrings = {
     power: '전원 차단 (플러시 전 데이터 유실)',
     disk: '디스크 고장, 가득 참, 느려짐',
     controller: '컨트롤러 강제 종료, 일시 정지, 격리',
+    client: '컨슈머와 프로세서 강제 종료, 일시 정지',
   },
   needsFault: '장애를 하나 이상 고르세요.',
   start: '탐색 시작',
@@ -45,6 +48,8 @@ export const breakItKo: BreakItStrings = {
     'no-duplicates': '이 설정에서 레코드가 두 번 기록될 수 있을까요?',
     ordered: '이 설정에서 레코드의 순서가 바뀔 수 있을까요?',
     'no-divergence': '이 설정에서 복제본이 불일치할 수 있을까요?',
+    'processed-at-least-once': '그룹이 레코드를 건너뛸 수 있을까요?',
+    'processed-exactly-once': '그룹이 레코드를 중복 처리하거나 건너뛸 수 있을까요?',
   },
   topics: {
     searched: (topics) => `탐색한 토픽: ${topics.join(', ')}.`,
@@ -54,6 +59,8 @@ export const breakItKo: BreakItStrings = {
       `탐색하지 않음: 프로듀서가 있는 토픽과 복제 계수, 최소 ISR, 언클린 리더 선출 설정이 같은 토픽 ${count}개.`,
     unacknowledged: (topics) =>
       `탐색하지 않음: 장애가 없어도 프로듀서가 ack를 받지 못하는 토픽 ${topics.length}개(${topics.join(', ')}).`,
+    groups: (groups) => `탐색한 그룹: ${groups.join(', ')}.`,
+    onlyProcessors: '프로세서가 있는 클러스터에서는 프로세서의 커밋된 출력을 검사하고 일반 컨슈머는 제외합니다.',
   },
   howTo: '보장과 허용할 장애를 고르고 탐색을 시작하세요.',
   shownHere: '보장을 위반하는 첫 스케줄을 몇 단계로 줄여 여기에 보여 줍니다.',
@@ -72,6 +79,8 @@ export const breakItKo: BreakItStrings = {
     'not-ready':
       '장애가 없는데도 이 클러스터가 쓰기를 받을 수 있는 상태가 되지 않았습니다. 브로커, 복제 계수, 설정을 확인하세요.',
     crash: '예상하지 못한 오류로 중단되었습니다.',
+    'no-group':
+      '장애가 없어도 레코드를 처리하는 컨슈머 그룹이나 프로세서가 없습니다. 하나를 추가한 뒤 다시 탐색하세요.',
   },
   found: '반례 발견',
   allowed: '이 설정에서는 일어날 수 있음',
@@ -83,6 +92,10 @@ export const breakItKo: BreakItStrings = {
     'no-duplicates': (count) => `레코드가 ${steps(count)} 두 번 기록됩니다`,
     ordered: (count) => `레코드의 순서가 ${steps(count)} 바뀝니다`,
     'no-divergence': (count) => `복제본이 ${steps(count)} 불일치합니다`,
+    repeated: (count) => `그룹이 ${steps(count)} 레코드를 두 번 처리합니다`,
+    skipped: (count) => `그룹이 ${steps(count)} 레코드를 건너뜁니다`,
+    repeatedOutput: (count) => `프로세서의 출력이 ${steps(count)} 중복됩니다`,
+    skippedOutput: (count) => `프로세서의 출력이 ${steps(count)} 유실됩니다`,
   },
   shrunkFrom: (count) => `${count}단계에서 줄임`,
   settings: (brokers, replicationFactor, minIsr) =>
@@ -136,6 +149,23 @@ export const breakItKo: BreakItStrings = {
     recovered: (brokerId, offset) => `${broker(brokerId)} 오프셋 ${offset} 앞의 레코드만 복구합니다.`,
     none: '리더와 ISR은 그대로입니다.',
   },
+  group: {
+    received: (client, offset) => `${withParticle(client, '(이)가')} 오프셋 ${offset}의 레코드를 받습니다.`,
+    processed: (client, offset) => `${withParticle(client, '(이)가')} 오프셋 ${offset}의 레코드를 처리합니다.`,
+    processedAgain: (client, offset) =>
+      `${withParticle(client, '(이)가')} 오프셋 ${offset}의 레코드를 다시 처리합니다.`,
+    resumed: (client, offset) => `${withParticle(client, '(이)가')} 커밋된 오프셋 ${offset}부터 읽습니다.`,
+    reset: (client, offset) => `${withParticle(client, '(이)가')} 위치를 재설정해 오프셋 ${offset}부터 읽습니다.`,
+    wrote: (client, value) => `${withParticle(client, '(이)가')} “${value}” 레코드를 기록합니다.`,
+    wroteAgain: (client, value) => `${withParticle(client, '(이)가')} “${value}” 레코드를 다시 기록합니다.`,
+    committed: (offset) => `그룹이 ${withParticle(`오프셋 ${offset}`, '(을)를')} 커밋합니다.`,
+    none: (offset) => `그룹은 오프셋 ${offset}의 레코드에 아무 작업도 하지 않습니다.`,
+    lane: (key) => `${key}의 오프셋별 처리 횟수`,
+    times: (offset, times) => `오프셋 ${offset}: ${times === 0 ? '처리되지 않음' : `${times}번 처리됨`}`,
+    committedOffset: (offset) => (offset === null ? '커밋된 오프셋 없음' : `커밋된 오프셋 ${offset}`),
+    outcomes: { repeated: (offset) => `오프셋 ${offset} 중복 처리`, skipped: (offset) => `오프셋 ${offset} 건너뜀` },
+    outputs: { repeated: (value) => `“${value}” 중복 기록`, skipped: (value) => `“${value}” 유실` },
+  },
   roles: { leader: '리더', isr: 'ISR에 있음', out: 'ISR에서 빠짐' },
   replica: (logEndOffset) => `로그 끝 오프셋 ${logEndOffset}`,
   hasRecord: (offset) => `오프셋 ${offset}에 해당 레코드가 있음`,
@@ -154,13 +184,16 @@ export const breakItKo: BreakItStrings = {
   verified:
     '같은 단계를 다시 실행하니 보장이 지켜졌고 레코드도 ack를 받았습니다. 다른 스케줄도 확인하려면 다시 탐색하세요.',
   noFix: 'Highwater가 시도하는 설정 변경으로는 이 반례를 막지 못했습니다.',
+  noFixForConsumers:
+    '처리와 커밋 사이에 장애가 날 수 있으므로 컨슈머 설정만으로는 정확히 한 번 처리할 수 없습니다. 처리 후에 커밋하고 처리를 멱등하게 만들거나, 출력을 카프카에 쓴다면 트랜잭션 프로세서를 사용하세요.',
   retry: '이 설정으로 다시 탐색',
   changeTo: '변경 후',
-  scopes: { producer: '프로듀서', topic: '토픽', cluster: '클러스터' },
-  clusterChanges: {
+  scopes: { producer: '프로듀서', group: '그룹', topic: '토픽', cluster: '클러스터' },
+  otherChanges: {
     truncation: { before: '예전 방식의 로그 잘라내기', after: '현재 방식의 로그 잘라내기' },
     mode: { before: 'Kafka 3.9, ZooKeeper', after: 'Kafka 4.4, KRaft' },
     eligibleLeaderReplicas: { before: 'ELR 사용 안 함', after: 'ELR 사용' },
+    commit: { before: '처리 전에 커밋', after: '처리 후에 커밋' },
   },
   reasons: {
     acks: 'acks=all이면 리더는 동기화된 모든 복제본이 레코드를 받은 뒤에만 ack를 보냅니다. 대신 쓰기 지연이 늘어납니다.',
@@ -178,5 +211,10 @@ export const breakItKo: BreakItStrings = {
     truncation: '현재의 카프카처럼 팔로워가 리더 에포크로 리더와 로그가 불일치하는 지점을 찾습니다.',
     mode: `Kafka 4.4는 ELR(KIP-966)을 추적하므로, 비정상 종료된 복제본보다 커밋된 레코드를 모두 가진 복제본을 먼저 선출합니다. ${ELR_LIMIT}`,
     eligibleLeaderReplicas: `ELR(KIP-966)을 쓰면 컨트롤러가 비정상 종료된 복제본보다 커밋된 레코드를 모두 가진 복제본을 먼저 선출합니다. ${ELR_LIMIT}`,
+    commit: '레코드를 처리한 뒤에만 오프셋을 커밋합니다. 대신 장애가 나면 레코드를 중복 처리할 수 있습니다.',
+    'auto.offset.reset':
+      '커밋된 오프셋이 없는 멤버는 가장 오래된 레코드부터 읽습니다. 대신 새 그룹은 로그 전체를 읽습니다.',
+    'transactional.id':
+      '트랜잭션은 출력과 입력 오프셋을 함께 커밋합니다. 각 인스턴스는 자기 이름을 ID로 씁니다. 출력을 읽는 컨슈머는 isolation.level=read_committed여야 하며 커밋될 때까지 기다립니다.',
   },
 };
