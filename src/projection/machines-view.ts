@@ -71,6 +71,8 @@ export interface ProcessorView {
   /** The config with which `addProcessor` adds another instance. */
   readonly spec: ProcessorSpec;
   readonly outputTopic: string;
+  /** The leaders of the output topic in the producer's metadata. */
+  readonly outputBrokers: readonly BrokerId[];
   readonly isTransactional: boolean;
   /** This is `starting`, with an empty batch, while the process is down. */
   readonly step: ProcessorStep;

@@ -117,7 +117,7 @@ const messageBetween = memoize(
  * Returns the message kind implied by the endpoints. Messages between a client and a broker use the client's kind, and
  * so its colour, instead of `control`.
  */
-export function kindBetween(world: World, packet: Pick<Packet, 'from' | 'to'>): MessageKind {
+export function kindBetween(world: World, packet: Pick<Packet, 'from' | 'to'>): 'produce' | 'fetch' | 'control' {
   for (const rank of [packet.from, packet.to]) {
     const runner = world.runners[rank];
     const program = runner === undefined ? null : programOf(runner);

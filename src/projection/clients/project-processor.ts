@@ -6,6 +6,7 @@ import {
 } from '../../engine/client/processor/processor-state.ts';
 import { programOf, type Runner } from '../../engine/machine/runner.ts';
 import type { ConsumerView } from '../machines-view.ts';
+import { topicOf } from '../../engine/client/shared/metadata.ts';
 
 /** Returns what a processor adds to the view of its consumer, and nothing for any other machine. */
 export function processorOf(runner: Runner): Pick<ConsumerView, 'processor'> {
@@ -14,10 +15,13 @@ export function processorOf(runner: Runner): Pick<ConsumerView, 'processor'> {
   const process = runner.state.process.state;
   const state = process?.kind === 'processor' ? process.state : null;
   const batch = state?.batch ?? NO_BATCH;
+  const output =
+    state?.clients.producer === 'open' ? topicOf(state.producer.metadata, program.config.spec.outputTopic) : undefined;
   return {
     processor: {
       spec: program.config.spec,
       outputTopic: program.config.spec.outputTopic,
+      outputBrokers: output?.partitions.map(({ leader }) => leader) ?? [],
       isTransactional: isTransactional(program.config),
       step: state?.step ?? 'starting',
       readValues: batch.records.map(({ value }) => value),

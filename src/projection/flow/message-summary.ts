@@ -1,10 +1,9 @@
-import type { MachineRank } from '../../engine/kernel/units.ts';
 import { errorName } from '../../engine/protocol/errors.ts';
 import { baseOffset, lastOffset, recordCount } from '../../engine/protocol/record-batch.ts';
 import type { RequestFrame, RequestFrameOf, ResponseFrame, ResponseFrameOf } from '../../engine/protocol/wire.ts';
 import type { ZooKeeperMessage } from '../../engine/protocol/zookeeper-messages.ts';
 import type { WireOperation } from '../../engine/protocol/zookeeper-types.ts';
-import { errorOf } from '../messages.ts';
+import { errorOf, kindBetween } from '../messages.ts';
 import type { PartitionKey } from '../view.ts';
 import type { FlowGroup, MessageSummary } from './flow-view.ts';
 import type { FlowRecording, SentMessage } from './recording.ts';
@@ -229,9 +228,7 @@ function isAbout(focus: PartitionKey | null, key: PartitionKey): boolean {
  * its API.
  */
 function groupOf({ world }: FlowRecording, { from, to }: Pick<SentMessage, 'from' | 'to'>): FlowGroup {
-  const kinds = [from, to].map((rank: MachineRank) => world.runners[rank]?.environment.spec.process.kind);
-  if (kinds.includes('producer')) return 'produce';
-  return kinds.includes('consumer') ? 'fetch' : 'control';
+  return kindBetween(world, { from, to });
 }
 
 function summarizeZooKeeperMessage(message: ZooKeeperMessage): ClassifiedMessage {

@@ -21,6 +21,19 @@ import { consumerInProcess } from '../../engine/machine/process-kinds.ts';
 /** Explains why a consumer is idle or lagging. */
 export function explainConsumer(context: ExplanationContext, consumer: ConsumerView): Explanation {
   const { host, application } = consumer;
+  const step = consumer.processor?.step;
+  if (step !== undefined && step !== 'reading' && step !== 'processing') {
+    const failure =
+      consumer.processor?.error === null
+        ? null
+        : findLastEvent(context.notableEvents, 'ProducerFailed', ({ client }) => client === host);
+    const by = failure ?? lastStepOf(context, host, () => true);
+    const fact = factStep(context, { type: 'processorStep', client: host, step }, { host, key: null, by });
+    return {
+      subject: { type: 'consumerNotReading', host },
+      steps: failure === null ? [fact] : [fact, eventStep(failure)],
+    };
+  }
   const positions = consumer.positions.map((row) => withLeaderLag(context, host, row));
   const group = context.view.groups.find((row) => row.groupId === consumer.group) ?? null;
   const lagging = positions.reduce<PositionView | null>(

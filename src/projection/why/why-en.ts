@@ -251,6 +251,14 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
         ? say`Group ${fact.group} is rebalancing. Its members keep reading, and revoke only the partitions that move.`
         : say`Group ${fact.group} is rebalancing, and no member has partitions until it finishes.`,
     looksUp: () => say`It has just started and is fetching metadata for its topic.`,
+    processorStep: ({ step }) =>
+      ({
+        starting: say`It waits for initTransactions(), which first ends any open transaction of its transactional.id.`,
+        writing: say`It waits until the output of its last poll is acknowledged.`,
+        committing: say`Its output is written, and it polls again after committing its input offsets.`,
+        aborting: say`It is aborting its transaction, and will then return to the committed offsets.`,
+        fenced: say`It is fenced: another instance took its transactional.id, or its transaction timed out.`,
+      })[step],
     seeks: () => say`It is still looking up its starting offset.`,
     noGroupYet: () => say`It has not joined a group yet: it is finding its coordinator or waiting to join.`,
   },

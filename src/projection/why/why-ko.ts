@@ -251,6 +251,14 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
         ? koreanSentence`그룹 ${fact.group}(이)가 리밸런스 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.`
         : koreanSentence`그룹 ${fact.group}(이)가 리밸런스 중이라, 끝날 때까지 아무도 파티션을 맡지 않습니다.`,
     looksUp: () => koreanSentence`막 시작해서 자기 토픽을 찾는 중입니다.`,
+    processorStep: ({ step }) =>
+      ({
+        starting: koreanSentence`initTransactions() 호출을 기다립니다. 같은 transactional.id의 열린 트랜잭션이 먼저 끝나야 합니다.`,
+        writing: koreanSentence`마지막으로 읽은 레코드의 출력이 ack를 받을 때까지 기다립니다.`,
+        committing: koreanSentence`출력은 기록되었고, 입력 오프셋을 커밋한 뒤에 다시 읽습니다.`,
+        aborting: koreanSentence`트랜잭션을 중단하는 중이며, 그 뒤 커밋된 오프셋으로 돌아갑니다.`,
+        fenced: koreanSentence`펜싱되었습니다. 다른 인스턴스가 같은 transactional.id를 가져갔거나 트랜잭션 시간이 초과되었습니다.`,
+      })[step],
     seeks: () => koreanSentence`어느 오프셋부터 읽을지 아직 알아보는 중입니다.`,
     noGroupYet: () => koreanSentence`아직 그룹에 들지 못해, 코디네이터를 찾거나 참여를 기다립니다.`,
   },

@@ -11,6 +11,7 @@ interface GroupRecord {
   readonly key: PartitionKey;
   readonly offset: Offset;
 }
+import type { ProcessorStep } from '../../engine/client/trace.ts';
 
 /** The thing that the user asks "Why?" about. */
 export type WhyQuestion =
@@ -348,6 +349,11 @@ export type ClientFact =
   | { readonly type: 'openTransaction'; readonly key: PartitionKey; readonly offset: Offset }
   /** `readsOn` is true if members keep consuming and revoke only the partitions that move. */
   | { readonly type: 'rebalancing'; readonly group: string; readonly keepsConsuming: boolean }
+  | {
+      readonly type: 'processorStep';
+      readonly client: HostName;
+      readonly step: Exclude<ProcessorStep, 'reading' | 'processing'>;
+    }
   | { readonly type: 'noGroupYet' | 'looksUp' | 'seeks'; readonly client: HostName };
 
 /** The result of an explanation rule. */

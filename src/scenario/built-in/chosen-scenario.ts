@@ -72,12 +72,17 @@ function withoutLegacyBehaviour(scenario: Scenario): Scenario {
 }
 
 function withConsumerProtocol({ cluster, commands, ...scenario }: Scenario): Scenario {
+  const processors = cluster.processors?.map(({ name, config }) => ({
+    name,
+    config: { ...config, consumerConfigs: { ...config.consumerConfigs, 'group.protocol': 'consumer' } },
+  }));
   return {
     ...scenario,
     cluster: {
       ...cluster,
       features: { ...cluster.features, consumerGroupProtocol: true },
       consumers: cluster.consumers.map(({ name, config }) => ({ name, config: toConsumerProtocolSpec(config) })),
+      ...(processors === undefined ? {} : { processors }),
     },
     commands: commands.map((timed) =>
       timed.command.type === 'addConsumer'

@@ -275,6 +275,9 @@ function ConsumerDetails({ consumer, strings }: { readonly consumer: ConsumerVie
         rows={[
           [details.process, strings.stage.processes[consumer.process]],
           [details.consumed, consumer.consumedCount],
+          ...(consumer.processor === undefined
+            ? []
+            : [[strings.stage.outputTopic, consumer.processor.outputTopic] as const]),
         ]}
       />
       <h3>{details.positions}</h3>

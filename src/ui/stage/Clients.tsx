@@ -15,7 +15,7 @@ import { AddButton } from './AddButton.tsx';
 import { machineAppearance } from './appearance.ts';
 import { stateLabel } from './broker-chips.ts';
 import { STATE_COLORS } from './CardFrame.tsx';
-import { partitionTexts, rebalances, shownPositions, consumerStateOf } from './client-status.ts';
+import { partitionTexts, rebalances, shownPositions, consumerStateOf, stepOutsideGroup } from './client-status.ts';
 import { consumerHead, MIN_WIDTH_FOR_NAME, MIN_WIDTH_FOR_LONG_NAME, lineY, nameY } from './client-sizes.ts';
 import { ExternalBox } from './ExternalBox.tsx';
 import { GroupBox } from './GroupBox.tsx';
@@ -136,8 +136,15 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   const { idle, joining } = isNarrow ? strings.stage.memberShort : strings.stage;
   const head = consumerHead({ name: consumer.name, number, width: box.width, isNarrow });
   const isNameless = head.name === '';
+  const step = stepOutsideGroup(consumer);
   const nothing =
-    consumer.member === null ? strings.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
+    step !== null
+      ? strings.stage.processorSteps[step]
+      : consumer.member === null
+        ? strings.stage.noPosition
+        : consumer.member.state === 'STABLE'
+          ? idle
+          : joining;
   // The assignment goes beside the short name or the lag. Two digits are reserved for the lag, so that the layout stays
   // stable.
   const taken = isNameless
@@ -175,7 +182,7 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
         press={openMenu}
         data-host={consumer.host}
         label={accessibleName(
-          `${strings.stage.consumer} ${consumer.name}`,
+          `${strings.stage[consumer.processor === undefined ? 'consumer' : 'processor']} ${consumer.name}`,
           partitions.slice(0, 1).map(strings.stage.assigned),
         )}
         hasMenu

@@ -363,6 +363,9 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
       {consumers.flatMap(({ host, positions, member }) =>
         waysOf(host, [...positions.map((row) => row.leader), member?.coordinator ?? -1], 'var(--fetch)'),
       )}
+      {consumers.flatMap(({ host, processor }) =>
+        processor === undefined ? [] : [<g key={host}>{waysOf(host, processor.outputBrokers, 'var(--produce)')}</g>],
+      )}
       {externals.flatMap(({ host, brokers, side }) =>
         waysOf(host, brokers, side === 'producer' ? 'var(--produce)' : 'var(--fetch)'),
       )}

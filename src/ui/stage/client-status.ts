@@ -56,3 +56,9 @@ export function consumerStateOf({ process, application }: ConsumerView): Process
   if (process !== 'running') return process;
   return application.status === 'closing' ? 'stopping' : application.isPaused ? 'paused' : process;
 }
+
+/** Returns the step of a live processor that is not trying to join its group, and otherwise null. */
+export function stepOutsideGroup({ member, processor }: ConsumerView): 'starting' | 'fenced' | null {
+  const step = member === null ? undefined : processor?.step;
+  return step === 'starting' || step === 'fenced' ? step : null;
+}

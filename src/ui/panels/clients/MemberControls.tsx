@@ -36,24 +36,28 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
         format={(ms) => (min === max ? String(ms) : `${min}–${max}`)}
         onChange={(ms) => alter({ processingMs: ms })}
       />
-      <StepSlider
-        label={clients.failures}
-        hint={clients.failuresHint}
-        value={inverse(failEvery)}
-        steps={FAILING_PERCENT}
-        isMixed={own.some((row) => row.application.failEvery !== failEvery)}
-        format={(percent) => clients.failsEvery(Math.round(inverse(percent)))}
-        onChange={(percent) => alter({ failEvery: Math.round(inverse(percent)) })}
-      />
-      {failedCount === 0 ? null : <p className="note">{clients.failedSoFar(failedCount)}</p>}
-      <Choice
-        label={strings.dialog.commits}
-        value={commit}
-        options={COMMITS}
-        textOf={(option) => clients.commitShort[option]}
-        onPick={(option) => alter({ commit: option })}
-      />
-      <p className="note">{clients.commitNotes[commit]}</p>
+      {own.some(({ processor }) => processor !== undefined) ? null : (
+        <>
+          <StepSlider
+            label={clients.failures}
+            hint={clients.failuresHint}
+            value={inverse(failEvery)}
+            steps={FAILING_PERCENT}
+            isMixed={own.some((row) => row.application.failEvery !== failEvery)}
+            format={(percent) => clients.failsEvery(Math.round(inverse(percent)))}
+            onChange={(percent) => alter({ failEvery: Math.round(inverse(percent)) })}
+          />
+          {failedCount === 0 ? null : <p className="note">{clients.failedSoFar(failedCount)}</p>}
+          <Choice
+            label={strings.dialog.commits}
+            value={commit}
+            options={COMMITS}
+            textOf={(option) => clients.commitShort[option]}
+            onPick={(option) => alter({ commit: option })}
+          />
+          <p className="note">{clients.commitNotes[commit]}</p>
+        </>
+      )}
       {tally === null ? null : (
         <dl className="facts delivery">
           {(['processed', 'repeated', 'skipped'] as const).map((what) => (

@@ -43,10 +43,13 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
   const strings = usePanelStrings();
   const send = useSend();
   const { clients, menu, stage } = strings;
-  const { host, process, application } = consumer;
+  const { host, process, application, processor } = consumer;
   const member = group?.members.find((row) => row.clientId === host) ?? null;
   const runs = process === 'running' || process === 'paused';
   const assignment = member?.assignment ?? [];
+  const activity =
+    processor === undefined ? clients.application[application.status] : stage.processorSteps[processor.step];
+  const joins = runs && processor?.step !== 'starting' && processor?.step !== 'fenced';
   const lagOf = (key: string): number => group?.offsets.find((offset) => offset.key === key)?.lag ?? 0;
   return (
     <li className={runs ? undefined : 'down'}>
@@ -56,7 +59,7 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
           {runs
             ? application.isPaused
               ? clients.isPaused
-              : clients.application[application.status]
+              : activity
             : member === null
               ? stage.processes[process]
               : clients.sessionRuns}
@@ -94,7 +97,7 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
         ))}
         {assignment.length > 0 ? null : (
           <span className="idle">
-            {member === null ? (runs ? clients.joins : clients.notJoined) : unassignedReason(clients, member, group)}
+            {member === null ? (joins ? clients.joins : clients.notJoined) : unassignedReason(clients, member, group)}
           </span>
         )}
         {member?.isLeader === true ? <span className="chip">{clients.assigns}</span> : null}
