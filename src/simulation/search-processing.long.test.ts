@@ -93,7 +93,7 @@ describe.each(['kraft', 'zookeeper'] as const)('a search for a processing guaran
   test('finds no duplicate in the committed output of transactional processors, although the log has some', () => {
     const scenario = processors({ 'transactional.id': 'a' }, { 'transactional.id': 'b' });
     const search = prepareSearch({ scenario, guarantees: [EXACTLY_ONCE], faults: DEFAULT_FAULT_KINDS });
-    expect(search.topics.groups).toEqual(['billing']);
+    expect(search.topics).toMatchObject({ groups: ['billing'], searched: ['invoices', 'orders'] });
     let abortedCount = 0;
     for (let seed = 1; seed <= 25; seed++) {
       const run = playSearchSchedule(search, seed);

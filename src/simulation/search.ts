@@ -75,6 +75,8 @@ export class SearchError extends Error {
 const STEP_MS = 1000;
 const MAX_BOOT_MS = 90_000;
 const MAX_FAULTS = 6;
+/** The first schedules fail only the members, because such a counterexample is the easiest to understand. */
+const CLIENT_ONLY_SEEDS = 10;
 /** How long a cluster may take to recover, in session timeouts. */
 const MAX_RECOVERY_SESSIONS = 8;
 /** This outlasts the default timeouts of a member's session and of a transaction. */
@@ -98,7 +100,7 @@ export function prepareSearch(request: SearchRequest): Search {
     scenario = withProducers(scenario, added);
     run = boot(scenario);
   }
-  const written = new Set(producerTopics(run.world));
+  const written = new Set([...producerTopics(run.world), ...outputTopics(run.world)]);
   if (written.size === 0) throw new SearchError('no-topic');
   const searched = acknowledgedTopics(run);
   if (searched.length === 0) throw new SearchError('not-ready');
@@ -123,10 +125,7 @@ export function prepareSearch(request: SearchRequest): Search {
 /** Returns the unwritten topics that a group reads, and one for each combination of durability settings that no written topic has. */
 function topicsNeedingProducer(run: GuaranteeRun): readonly string[] {
   const settings = durabilitySettingsOf(run.world);
-  const written = [
-    ...producerTopics(run.world),
-    ...[...processorsOf(run.world).values()].map(({ outputTopic }) => outputTopic),
-  ];
+  const written = [...producerTopics(run.world), ...outputTopics(run.world)];
   const read = groupMembersOf(run.world).flatMap(subscribedTopics);
   const covered = new Set(acknowledgedTopics(run).map((topic) => settings.get(topic)));
   const topics: string[] = [];
@@ -160,6 +159,7 @@ function boot(scenario: Scenario): GuaranteeRun {
       clusterImage(world).liveBrokers.length === hostsWith(world, 'broker').length &&
       scenario.cluster.topics.every(({ topic }) => created.has(topic)) &&
       writers.size >= producerTopics(world).length &&
+      outputTopics(world).every((topic) => acknowledgedTopics(run).includes(topic)) &&
       isFullyReplicated(world) &&
       [...processedCountsOf(run).values()].every((count) => count > 0)
     );
@@ -177,6 +177,11 @@ function producerTopics({ runners }: World): readonly string[] {
   return runners.flatMap(({ state: { process } }) =>
     process.state?.kind === 'producer' ? [process.state.state.config.workload.topic] : [],
   );
+}
+
+function outputTopics(world: World): readonly string[] {
+  const processors = processorsOf(world);
+  return groupMembersOf(world).flatMap(({ clientId }) => processors.get(clientId)?.outputTopic ?? []);
 }
 
 function isFullyReplicated(world: World): boolean {
@@ -210,7 +215,8 @@ export function playSearchSchedule({ request, scenario, booted, topics }: Search
   const prng = createPrng(seed, 'search');
   // Leaving out some kinds makes schedules likely that need several faults of the others.
   const kinds = faultsFor(request.guarantees, FAULT_KINDS).filter((kind) => request.faults.includes(kind));
-  const chosen = kinds.filter(() => !oneIn(prng, 3));
+  const chosen =
+    seed <= CLIENT_ONLY_SEEDS && kinds.includes('client') ? ['client' as const] : kinds.filter(() => !oneIn(prng, 3));
   withCrashScenario(run.world, () => {
     playSchedule(run, prng, {
       sources: (chosen.length === 0 ? kinds : chosen).map((kind) => FAULT_SOURCES[kind]),

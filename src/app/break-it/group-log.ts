@@ -3,7 +3,10 @@ import type { ProcessingViolation } from '../../scenario/claims/processor-output
 
 /** Something that a member or its group did with the violation's record. */
 export type GroupEvent =
-  | { readonly type: 'received' | 'processed' | 'processedAgain' | 'wrote' | 'wroteAgain'; readonly client: string }
+  | {
+      readonly type: 'lostPartition' | 'received' | 'processed' | 'processedAgain' | 'wrote' | 'wroteAgain';
+      readonly client: string;
+    }
   | { readonly type: 'resumed' | 'reset'; readonly client: string; readonly offset: number }
   | { readonly type: 'committed'; readonly offset: number };
 
@@ -32,8 +35,10 @@ export class GroupLog {
   }
 
   observe(event: TraceEvent): void {
-    const { group, offset, output } = this.violation;
+    const { group, topic, partition, offset, output } = this.violation;
     if (event.type === 'PartitionsAssigned' && event.group === group) this.members.set(event.client, event.works);
+    if (event.type === 'PartitionsLost' && event.group === group && event.partitions.includes(`${topic}-${partition}`))
+      this.events.push({ type: 'lostPartition', client: event.client });
     if (event.type === 'OffsetsCommitted' && event.groupId === group) {
       const next = event.offsets.find((row) => this.isInput(row))?.offset;
       if (next === undefined) return;
@@ -78,7 +83,10 @@ export class GroupLog {
   private count(client: string, offset: number): void {
     const before = this.times.get(offset) ?? 0;
     this.times.set(offset, before + 1);
-    if (offset === this.violation.offset)
-      this.events.push({ type: before === 0 ? 'processed' : 'processedAgain', client });
+    if (offset !== this.violation.offset) return;
+    const last = this.events.at(-1);
+    if (last?.type === 'received' && last.client === client) this.events.pop();
+
+    this.events.push({ type: before === 0 ? 'processed' : 'processedAgain', client });
   }
 }

@@ -6,6 +6,7 @@ import { builtInScenario, builtInScenarios } from '../built-in/built-in-scenario
 import { firstLook } from '../built-in/first-look.ts';
 import { parseCommand } from './parse-command.ts';
 import { parseScenario, parseScenarioText } from './parse-scenario.ts';
+import { addsClient, clientsOf } from '../../engine/world/client-kinds.ts';
 
 describe('parsing commands', () => {
   test.each<Command>([
@@ -121,11 +122,10 @@ describe('parsing scenarios', () => {
         'admin',
         ...[1, 2, 3, 4, 5].slice(0, cluster.zookeeperServers).map((id) => `zk${id}`),
         ...cluster.brokers.map((broker) => `b${broker.brokerId}`),
-        ...cluster.producers.map((one) => one.name),
-        ...cluster.consumers.map((one) => one.name),
+        ...clientsOf(cluster).map(({ name }) => name),
       ];
       for (const { command } of scenario.commands) {
-        if (command.type === 'addProducer' || command.type === 'addConsumer') hosts.push(command.name);
+        if (addsClient(command)) hosts.push(command.name);
         if ('machine' in command) expect(hosts).toContain(command.machine);
         if ('client' in command) expect(hosts).toContain(command.client);
       }

@@ -153,6 +153,7 @@ export const breakItEn = {
     none: 'The leader and the ISR stay the same.',
   },
   group: {
+    lostPartition: (client: string) => `${client} has dropped out of the group, and loses the partition.`,
     received: (client: string, offset: number) => `${client} receives offset ${offset}.`,
     processed: (client: string, offset: number) => `${client} processes offset ${offset}.`,
     processedAgain: (client: string, offset: number) => `${client} processes offset ${offset} again.`,

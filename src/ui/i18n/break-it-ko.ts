@@ -150,6 +150,7 @@ export const breakItKo: BreakItStrings = {
     none: '리더와 ISR은 그대로입니다.',
   },
   group: {
+    lostPartition: (client) => `${withParticle(client, '(이)가')} 그룹에서 빠져 파티션을 잃습니다.`,
     received: (client, offset) => `${withParticle(client, '(이)가')} 오프셋 ${offset}의 레코드를 받습니다.`,
     processed: (client, offset) => `${withParticle(client, '(이)가')} 오프셋 ${offset}의 레코드를 처리합니다.`,
     processedAgain: (client, offset) =>

@@ -360,8 +360,12 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
           'var(--produce)',
         ),
       )}
-      {consumers.flatMap(({ host, positions, member }) =>
-        waysOf(host, [...positions.map((row) => row.leader), member?.coordinator ?? -1], 'var(--fetch)'),
+      {consumers.flatMap(({ host, positions, member, processor }) =>
+        waysOf(
+          host,
+          processor?.step === 'fenced' ? [] : [...positions.map((row) => row.leader), member?.coordinator ?? -1],
+          'var(--fetch)',
+        ),
       )}
       {consumers.flatMap(({ host, processor }) =>
         processor === undefined ? [] : [<g key={host}>{waysOf(host, processor.outputBrokers, 'var(--produce)')}</g>],
