@@ -9,7 +9,6 @@ import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
 import { useImport } from './use-import.ts';
 import { clockText } from '../layout/timeline-layout.ts';
-import { clientsOf } from '../../engine/world/client-kinds.ts';
 
 /** A longer recording is not put into the text area, where it would freeze the page. */
 const MAX_SHOWN_RECORDING_CHARS = 100_000;
@@ -70,13 +69,15 @@ function ImportPreview({ given }: { readonly given: Extract<ImportResult, { ok: 
   const strings = useStrings().sharing;
   const language = usePlayground((state) => state.preferences.language);
   const { scenario, commands, script } = given.run;
-  const { brokers, topics } = scenario.cluster;
+  const { brokers, topics, producers, consumers, processors = [] } = scenario.cluster;
   const counts = {
     brokers: brokers.length,
     topics: topics.length,
     partitions: topics.reduce((sum, topic) => sum + Math.max(1, topic.partitionCount), 0),
     clients:
-      clientsOf(scenario.cluster).length +
+      producers.length +
+      consumers.length +
+      processors.length +
       commands.filter(({ command }) => command.type === 'addExternalClient').length,
     commands: commands.length + (script === 'played' ? scenario.commands.length : 0),
   };
