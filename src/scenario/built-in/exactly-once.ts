@@ -1,7 +1,7 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { orderProducer, ordersTopic, threeBrokers } from '../format/building-blocks.ts';
+import { CITY_KEYS, orderProducer, ordersTopic, threeBrokers } from '../format/building-blocks.ts';
 import { after, type Cued } from '../format/cue.ts';
 import { builtIn } from './built-in.ts';
 import { story } from './story.ts';
@@ -32,7 +32,7 @@ export const exactlyOnce: Scenario = builtIn(() => ({
   seed: 1,
   cluster: threeBrokers({
     topics: [ordersTopic(1), { ...ordersTopic(1), topic: 'invoices', assignment: { 0: [2, 3, 1] } }],
-    producers: [{ name: 'producer-1', config: { ...orderProducer(1), valueBytes: 0, recordCount: 8 } }],
+    producers: [{ name: 'producer-1', config: { ...orderProducer(1), ...CITY_KEYS, valueBytes: 0, recordCount: 8 } }],
     consumers: [
       { name: 'ledger-1', config: reader('ledger', 'read_committed') },
       { name: 'audit-1', config: reader('audit', 'read_uncommitted') },
@@ -119,7 +119,17 @@ export const exactlyOnce: Scenario = builtIn(() => ({
       records: invoices(1035, 1036, 1037, 1038, 1037, 1038, 1039, 1040, 1041, 1042),
     },
     ...invoices(1037, 1038).flatMap((value) => [reads('ledger-1', value, 1), reads('audit-1', value, 2)]),
-    reads('ledger-1', 'invoice #1042', 1),
+    ...invoices(1035, 1036, 1039, 1040, 1041, 1042).map((value) => reads('ledger-1', value, 1)),
+    // While the transaction is open, "ledger" stays after the first two invoices and their marker.
+    {
+      type: 'consumed',
+      at: after('kill', 5000),
+      topic: 'invoices',
+      partition: 0,
+      client: 'ledger-1',
+      atLeast: 3,
+      atMost: 3,
+    },
     { type: 'invariantsHold', at: 'end' },
   ],
   until: 'end',
