@@ -41,6 +41,9 @@ export function actionsOf(
 /** A form adds fields that a solution leaves out, a link has no direction, and the learner chooses a message's text. */
 function performs(command: Command, move: Command): boolean {
   if (command.type === 'produce' && move.type === 'produce') return command.client === move.client;
+  // The stage's own buttons choose a new consumer's configs.
+  if (command.type === 'addConsumer' && move.type === 'addConsumer')
+    return command.name === move.name && command.config.group === move.config.group;
   const isReversed =
     'from' in move && !('oneWay' in move) && includes(command, { ...move, from: move.to, to: move.from });
   return isReversed || includes(command, move);

@@ -4,6 +4,8 @@ import { highWatermark } from './course/commits/high-watermark.ts';
 import { lastReplicaStanding } from './course/kraft/last-replica-standing.ts';
 import { Learner } from './detours.test-support.ts';
 import { inMode } from './modes.ts';
+import { groupMemberOf } from '../scenario/format/building-blocks.ts';
+import { twoGroups } from './course/applications/two-groups.ts';
 
 test('a crash in place of the graceful shutdown is explained, and rewinding keeps the goals before it', () => {
   const learner = new Learner(lastReplicaStanding);
@@ -46,5 +48,13 @@ test('goals accept a default that is in effect, and a producer setting before it
     { command: { type: 'killProcess', machine: 'b2' } },
   ] as const;
   const learner = new Learner({ ...inMode(paymentsTopic, 'kraft'), solution });
+  expect(learner.follow()).toBe('solved');
+});
+
+test('a group that is added on the stage counts as the move of the solution, although its configs differ', () => {
+  const learner = new Learner(twoGroups);
+  learner.run.give({ type: 'addConsumer', name: 'consumer-2', config: groupMemberOf('orders', 'shipping') });
+  learner.step(false);
+  expect(learner.open.actions.map(({ kind }) => kind)).toEqual(['move']);
   expect(learner.follow()).toBe('solved');
 });

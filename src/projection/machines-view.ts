@@ -118,6 +118,8 @@ export interface ApplicationView {
   readonly commit: 'auto' | 'beforeProcessing' | 'afterProcessing' | 'never';
   readonly processedCount: number;
   readonly failedCount: number;
+  /** The value that the application always fails to process, if any. */
+  readonly poisonValue?: string;
   /** The first poison record that blocks one of the consumer's partitions, and how often it has failed. */
   readonly blockedAt: { readonly key: PartitionKey; readonly offset: Offset; readonly attempts: number } | null;
 }

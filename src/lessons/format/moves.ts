@@ -27,6 +27,7 @@ export function start(machine: string, when: string = 'true'): Move {
   };
 }
 
+/** Returns a move that adds a consumer, unless one with that name has been added. */
 export function addConsumer(name: string, config: ConsumerSpec): Move {
   return {
     button: { en: `Add ${name}`, ko: `${name} 추가` },

@@ -134,7 +134,7 @@ function memberOf({ group }: ConsumerState): MemberView | null {
 
 function applicationOf(
   state: ConsumerState | null,
-  { processingMs = 0, failEvery = 0, commit, configs }: ConsumerConfig,
+  { processingMs = 0, failEvery = 0, poisonValue, commit, configs }: ConsumerConfig,
 ): ApplicationView {
   const otherwise = configs['enable.auto.commit'] === 'false' ? 'never' : 'auto';
   const { status, isPaused, records, next, processedCount, failedCount } = state?.application ?? NEW_APPLICATION;
@@ -147,6 +147,7 @@ function applicationOf(
     commit: commit ?? otherwise,
     processedCount,
     failedCount,
+    ...(poisonValue === undefined ? {} : { poisonValue }),
     blockedAt: state?.application.blocked.find(({ key }) => mapGet(state.partitions, key) !== undefined) ?? null,
   };
 }

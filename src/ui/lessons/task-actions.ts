@@ -86,8 +86,11 @@ export function taskActions(
 /** Issues a command, and opens the group of the consumer that it acts on. */
 function perform(playground: Playground, command: Command): void {
   const { store } = playground;
-  const chosenGroup =
-    store.getState().view.consumers.find(({ host }) => subjectsOf(command).includes(host))?.group ?? null;
+  const consumer =
+    command.type === 'addConsumer'
+      ? command.config
+      : store.getState().view.consumers.find(({ host }) => subjectsOf(command).includes(host));
+  const chosenGroup = consumer?.group ?? null;
   if (chosenGroup !== null) setUiState(store, { chosenGroup });
   sendCommands(playground, [command]);
 }

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { isDown } from '../../format/conditions.ts';
 import { kill, start } from '../../format/moves.ts';
-import { cityOrders } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
 
 const COMMITS_FIRST = 'commitTime("consumer-1") == "beforeProcessing"';
@@ -116,7 +116,7 @@ export const atLeastOnce: Lesson = {
     kill('consumer-1', `${COMMITS_FIRST} && ${UNPROCESSED} > 0 && ${IS_COMMITTED}`),
     {
       button: { en: 'Commit after processing', ko: '처리 후 커밋' },
-      when: `${COMMITS_FIRST} && ${isDown('consumer-1')}`,
+      when: `${COMMITS_FIRST} && (${isDown('consumer-1')} || ${HAS_SKIPPED})`,
       command: { type: 'alterConsumer', client: 'consumer-1', commit: 'afterProcessing' },
     },
     start('consumer-1', COMMITS_LAST),

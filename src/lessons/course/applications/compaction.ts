@@ -50,6 +50,7 @@ export const compaction: Lesson = {
     })),
     open: { when: 'acknowledged("producer-1") == 3', afterMs: 1000 },
   },
+  reveals: ['producers'],
   situation: [
     {
       en: 'prices has cleanup.policy=compact, so Kafka may remove a record once its key has a newer one. The delivery price for seoul was $10 and is now $12.',

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { keptRunning } from '../../format/conditions.ts';
-import { cityOrders } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
 import { addConsumer } from '../../format/moves.ts';
 
@@ -118,8 +118,8 @@ export const consumerProtocol: Lesson = {
       at: 'consumer-3',
     },
     {
-      en: 'The assignor and timeouts are now set on the broker. Remove partition.assignment.strategy, session.timeout.ms and heartbeat.interval.ms from a consumer when you switch.',
-      ko: '할당자와 타임아웃은 이제 브로커에서 설정합니다. 전환할 때는 컨슈머에서 partition.assignment.strategy, session.timeout.ms, heartbeat.interval.ms를 빼세요.',
+      en: 'The assignor now runs on the broker, which also sets the session timeout. Remove partition.assignment.strategy, session.timeout.ms and heartbeat.interval.ms from a consumer when you switch.',
+      ko: '할당자는 이제 브로커에서 실행되고 세션 타임아웃도 브로커가 정합니다. 전환할 때는 컨슈머에서 partition.assignment.strategy, session.timeout.ms, heartbeat.interval.ms를 빼세요.',
       general: true,
       at: 'group:billing',
     },

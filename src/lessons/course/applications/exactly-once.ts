@@ -1,6 +1,6 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { isDown } from '../../format/conditions.ts';
-import { cityOrders } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
 import type { ProcessorSpec } from '../../../engine/client/processor/processor-state.ts';
 

@@ -1,9 +1,10 @@
 import type { Lesson } from '../../format/lesson.ts';
-import { cityOrders, CITIES } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
 import { addConsumer } from '../../format/moves.ts';
 
 const MEMBER = member({ 'max.poll.records': '1', 'auto.commit.interval.ms': '1000' }, { processingMs: 2000 });
+const CITIES = ['seoul', 'cairo', 'paris'];
 /** Two of these keys go to each partition. */
 const CUSTOMERS = ['hana', 'jin', 'ana', 'ben', 'chen', 'ivan'];
 const HOT_LAG = 'lag("billing", "orders-0")';
@@ -20,7 +21,7 @@ export const hotKey: Lesson = {
   question: { en: 'Why does only one partition lag?', ko: '왜 파티션 하나에만 랙이 쌓일까요?' },
   run: {
     seed: 60,
-    cluster: ordersCluster(3, cityOrders(0.7, { keys: ['seoul', 'cairo', 'paris'], keyCount: 3, keySkew: 3.5 }), [
+    cluster: ordersCluster(3, cityOrders(0.9, { keys: CITIES, keyCount: CITIES.length, keySkew: 3.5 }), [
       MEMBER,
       MEMBER,
     ]),
@@ -39,8 +40,8 @@ export const hotKey: Lesson = {
       at: 'orders-0',
     },
     {
-      en: '42 orders arrive per minute, and each of the two consumers can process {60000 / work("consumer-1")}. That should be enough, but the lag is {positionLag("billing")} and growing.',
-      ko: '주문은 1분에 42개 들어오고, 두 컨슈머는 각각 {60000 / work("consumer-1")}개를 처리할 수 있습니다. 충분해 보이지만 랙은 {positionLag("billing")}이며 계속 늘어납니다.',
+      en: '54 orders arrive per minute, and each of the two consumers can process {60000 / work("consumer-1")}. That should be enough, but the lag is {positionLag("billing")} and growing.',
+      ko: '주문은 1분에 54개 들어오고, 두 컨슈머는 각각 {60000 / work("consumer-1")}개를 처리할 수 있습니다. 충분해 보이지만 랙은 {positionLag("billing")}이며 계속 늘어납니다.',
       holds: `members("billing") == 2 && ${HOT_LAG} > 5`,
       at: 'group:billing',
     },

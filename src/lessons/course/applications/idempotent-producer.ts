@@ -1,5 +1,5 @@
 import type { Lesson, Move } from '../../format/lesson.ts';
-import { cityOrders } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
 
 const IS_IDEMPOTENT = 'setting("producer-1", "enable.idempotence") == "true"';
@@ -40,7 +40,7 @@ export const idempotentProducer: Lesson = {
       1,
       cityOrders(1, {
         recordCount: 1,
-        configs: { acks: 'all', 'enable.idempotence': 'false', 'linger.ms': '0', 'request.timeout.ms': '4000' },
+        configs: { acks: 'all', 'enable.idempotence': 'false', 'linger.ms': '0' },
       }),
       [member()],
     ),
@@ -50,14 +50,14 @@ export const idempotentProducer: Lesson = {
   reveals: ['producers', 'consumers'],
   situation: [
     {
-      en: 'producer-1 waits {setting("producer-1", "request.timeout.ms") / 1000} seconds for each acknowledgment. Without one, it cannot tell whether the request or only the response was lost.',
-      ko: 'producer-1은 ack를 {setting("producer-1", "request.timeout.ms") / 1000}초 동안 기다립니다. ack가 오지 않으면 요청이 유실되었는지 응답만 유실되었는지 알 수 없습니다.',
-      holds: 'setting("producer-1", "request.timeout.ms") > 0',
+      en: 'A connection can break before an acknowledgment arrives. The producer then cannot tell whether the broker has stored the record.',
+      ko: 'ack가 도착하기 전에 연결이 끊길 수 있습니다. 그러면 프로듀서는 브로커가 레코드를 저장했는지 알 수 없습니다.',
+      general: true,
       at: 'producer-1',
     },
     {
-      en: 'It has acks=all and enable.idempotence=false.',
-      ko: '설정은 acks=all, enable.idempotence=false입니다.',
+      en: 'producer-1 has acks=all and enable.idempotence=false.',
+      ko: 'producer-1의 설정은 acks=all, enable.idempotence=false입니다.',
       holds: 'setting("producer-1", "enable.idempotence") == "false"',
       at: 'producer-1',
     },
@@ -125,8 +125,8 @@ export const idempotentProducer: Lesson = {
     ],
     hints: [
       {
-        en: 'The producer retries by itself once the request has timed out.',
-        ko: '요청이 타임아웃되면 프로듀서가 알아서 재시도합니다.',
+        en: 'The producer retries by itself once it has reconnected.',
+        ko: '다시 연결되면 프로듀서가 알아서 재시도합니다.',
       },
       {
         en: 'Press “Lose the next acknowledgment” and “Send an order”. After the retry, press “Enable idempotence” and repeat.',
@@ -147,6 +147,12 @@ export const idempotentProducer: Lesson = {
   ],
   explanation: [
     {
+      en: 'The duplicate has its own offset, so the group counts it as another record. It processed no offset twice, and still billed one order twice.',
+      ko: '중복된 주문은 오프셋이 따로 있어서 그룹에는 별개의 레코드입니다. 두 번 처리한 오프셋은 없지만 같은 주문이 두 번 청구되었습니다.',
+      holds: 'repeated("billing") == 0 && duplicates(received("consumer-1")) == 1',
+      at: 'consumer-1',
+    },
+    {
       en: 'An idempotent producer puts its producer id and a sequence number on each batch. The broker recognized the retry and acknowledged the original offset, {latest("RecordsAcknowledged", "baseOffset")}.',
       ko: '멱등 프로듀서는 배치마다 프로듀서 ID와 시퀀스 번호를 붙입니다. 브로커는 재시도를 알아보고 원래 오프셋인 {latest("RecordsAcknowledged", "baseOffset")}(으)로 응답했습니다.',
       holds: WAS_DEDUPLICATED,
@@ -164,12 +170,8 @@ export const idempotentProducer: Lesson = {
     ko: '멱등성을 켜 두고, 재시도는 프로듀서에 맡기세요.',
   },
   simplified: {
-    en: 'The request timeout is 4 seconds instead of 30. The current Java producer enables idempotence by default, but librdkafka does not.',
-    ko: '요청 타임아웃은 30초가 아니라 4초입니다. 최신 자바 프로듀서는 멱등성이 기본으로 켜져 있지만 librdkafka는 그렇지 않습니다.',
+    en: 'Idempotence was turned off for this lesson. The current Java producer enables idempotence by default, but librdkafka does not.',
+    ko: '이 레슨에서는 일부러 멱등성을 껐습니다. 최신 자바 프로듀서는 멱등성이 기본으로 켜져 있지만 librdkafka는 그렇지 않습니다.',
   },
-  documentation: [
-    'enable.idempotence',
-    'request.timeout.ms',
-    'KIP-98: Exactly Once Delivery and Transactional Messaging',
-  ],
+  documentation: ['enable.idempotence', 'retries', 'KIP-98: Exactly Once Delivery and Transactional Messaging'],
 };

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { start, stop } from '../../format/moves.ts';
-import { cityOrders } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
 import type { Command } from '../../../engine/world/command.ts';
 
@@ -26,13 +26,15 @@ export const poisonRecord: Lesson = {
   question: { en: 'What happens to a record that always fails?', ko: '처리할 때마다 실패하는 레코드는 어떻게 될까요?' },
   run: {
     seed: 63,
-    cluster: ordersCluster(2, cityOrders(0, { keyCount: 3 }), [member({}, { poisonValue: POISON })]),
+    cluster: ordersCluster(2, cityOrders(0, { keys: ['tokyo', 'cairo', 'seoul'], keyCount: 3 }), [
+      member({ 'max.poll.records': '1' }, { poisonValue: POISON }),
+    ]),
     cues: { ready: { event: 'PartitionsAssigned' } },
     commands: [
       ...['order #1033', POISON, 'order #1034'].map((value) => ({ at: 'ready', command: send(value) })),
       {
         at: { event: 'RecordsAcknowledged' },
-        command: { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 0.3 } },
+        command: { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 0.5 } },
       },
     ],
     open: { when: 'count("ProcessingFailed") >= 3 && committed("billing", "orders-1") > 0' },
@@ -138,7 +140,7 @@ export const poisonRecord: Lesson = {
     {
       en: 'Skipping unblocked the partition, but that record was never processed. It is still in the log, where a replay or another group will meet it.',
       ko: '건너뛰자 파티션은 풀렸지만 그 레코드는 처리되지 않았습니다. 로그에는 그대로 있으므로 다시 읽거나 다른 그룹이 읽으면 또 만나게 됩니다.',
-      holds: `${HAS_MOVED_ON} && ${IS_IN_LOG}`,
+      holds: `skipped("billing") > 0 && ${IS_IN_LOG}`,
       at: 'orders-0',
     },
   ],

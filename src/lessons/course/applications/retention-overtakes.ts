@@ -1,6 +1,6 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { start, stop } from '../../format/moves.ts';
-import { cityOrders } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
 
 const LOG_START = 'logStartOffset("orders-0")';

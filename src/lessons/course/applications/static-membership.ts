@@ -1,13 +1,13 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { isDown } from '../../format/conditions.ts';
 import { start, stop } from '../../format/moves.ts';
-import { cityOrders } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
 
-const ASSIGNED = '"PartitionsAssigned client=consumer-2"';
+const ASSIGNED = '"PartitionsAssigned client=consumer-1"';
 const REBALANCES = 'count("GroupRebalanceStarted")';
 const HAS_RETURNED = `count(${ASSIGNED}) > 0 && first(${ASSIGNED}, "generation") == opening(generation("billing"))`;
-const HAS_TAKEN_OVER = 'size(assigned("consumer-2")) == partitions("orders")';
+const HAS_TAKEN_OVER = 'position("consumer-1", "orders-1") >= 0';
 
 export const staticMembership: Lesson = {
   ...APPLICATION_LESSON,
@@ -16,85 +16,85 @@ export const staticMembership: Lesson = {
   question: { en: 'Can I restart a consumer without a rebalance?', ko: '리밸런싱 없이 컨슈머를 재시작할 수 있을까요?' },
   run: {
     seed: 61,
-    cluster: ordersCluster(2, cityOrders(0.5, { keyCount: 4 }), [
+    cluster: ordersCluster(2, cityOrders(0.7, { keyCount: 4 }), [
+      member({ 'session.timeout.ms': '120000', 'group.instance.id': 'pod-1' }),
       member(),
-      member({ 'session.timeout.ms': '120000', 'group.instance.id': 'pod-2' }),
     ]),
     commands: [],
-    open: { when: 'size(assigned("consumer-1")) == 1 && size(assigned("consumer-2")) == 1', afterMs: 5000 },
+    open: { when: 'position("consumer-1", "orders-0") > 1 && position("consumer-2", "orders-1") > 0' },
   },
   situation: [
     {
-      en: 'consumer-1 is an ordinary member. It leaves the group when it stops and joins as a new member when it starts, which makes two rebalances.',
-      ko: 'consumer-1은 일반 멤버입니다. 종료할 때 그룹을 떠나고 시작할 때 새 멤버로 들어오므로 리밸런싱이 두 번 일어납니다.',
-      holds: 'size(assigned("consumer-1")) == 1',
-      at: 'consumer-1',
-    },
-    {
-      en: 'consumer-2 is a static member: it has a fixed group.instance.id, {setting("consumer-2", "group.instance.id")}. Its session timeout is {setting("consumer-2", "session.timeout.ms") / 1000} seconds.',
-      ko: 'consumer-2는 group.instance.id가 {setting("consumer-2", "group.instance.id")}(으)로 고정된 정적 멤버입니다. 세션 타임아웃은 {setting("consumer-2", "session.timeout.ms") / 1000}초입니다.',
+      en: 'consumer-2 is an ordinary member. It leaves the group when it stops and joins as a new member when it starts, which makes two rebalances.',
+      ko: 'consumer-2는 일반 멤버입니다. 종료할 때 그룹을 떠나고 시작할 때 새 멤버로 들어오므로 리밸런싱이 두 번 일어납니다.',
       holds: 'size(assigned("consumer-2")) == 1',
       at: 'consumer-2',
+    },
+    {
+      en: 'consumer-1 is a static member: it has a fixed group.instance.id, {setting("consumer-1", "group.instance.id")}. Its session timeout is {setting("consumer-1", "session.timeout.ms") / 1000} seconds.',
+      ko: 'consumer-1은 group.instance.id가 {setting("consumer-1", "group.instance.id")}(으)로 고정된 정적 멤버입니다. 세션 타임아웃은 {setting("consumer-1", "session.timeout.ms") / 1000}초입니다.',
+      holds: 'size(assigned("consumer-1")) == 1',
+      at: 'consumer-1',
     },
   ],
   prediction: {
     question: {
-      en: 'You stop consumer-2 for a short deploy. What happens to its partition?',
-      ko: '배포를 위해 consumer-2를 잠깐 멈춥니다. 맡고 있던 파티션은 어떻게 될까요?',
+      en: 'You stop consumer-1 for a short deploy. What happens to its partition?',
+      ko: '배포를 위해 consumer-1을 잠깐 멈춥니다. 맡고 있던 파티션은 어떻게 될까요?',
     },
     answers: [
       {
-        en: 'consumer-1 takes it over',
-        ko: 'consumer-1이 넘겨받는다',
-        holds: `size(first("PartitionsAssigned client=consumer-1", "partitions")) == 2 && !(${HAS_RETURNED})`,
+        en: 'consumer-2 takes it over',
+        ko: 'consumer-2가 넘겨받는다',
+        holds: `size(first("PartitionsAssigned client=consumer-2", "partitions")) == 2 && !(${HAS_RETURNED})`,
         reply: {
           en: 'A static member does not leave the group when it closes. The coordinator keeps its partitions for it until its session expires.',
           ko: '정적 멤버는 종료할 때 그룹을 떠나지 않습니다. 코디네이터는 세션이 만료될 때까지 그 멤버의 파티션을 그대로 둡니다.',
           holds: HAS_RETURNED,
-          at: 'consumer-2',
+          at: 'consumer-1',
         },
       },
       {
-        en: 'It is not read until consumer-2 returns',
-        ko: 'consumer-2가 돌아올 때까지 아무도 읽지 않는다',
+        en: 'It is not read until consumer-1 returns',
+        ko: 'consumer-1이 돌아올 때까지 아무도 읽지 않는다',
         holds: HAS_RETURNED,
         reply: {
-          en: 'Correct. consumer-2 got {opening(assigned("consumer-2"))} back without a rebalance.',
-          ko: '맞습니다. consumer-2는 리밸런싱 없이 {opening(assigned("consumer-2"))}(을)를 돌려받았습니다.',
+          en: 'Correct. consumer-1 got {opening(assigned("consumer-1"))} back without a rebalance.',
+          ko: '맞습니다. consumer-1은 리밸런싱 없이 {opening(assigned("consumer-1"))}(을)를 돌려받았습니다.',
           holds: HAS_RETURNED,
-          at: 'consumer-2',
+          at: 'consumer-1',
         },
       },
       {
-        en: 'It rejects writes until consumer-2 returns',
-        ko: 'consumer-2가 돌아올 때까지 쓰기를 거부한다',
+        en: 'It rejects writes until consumer-1 returns',
+        ko: 'consumer-1이 돌아올 때까지 쓰기를 거부한다',
         holds: `failed("producer-1") > 0 && !(${HAS_RETURNED})`,
         reply: {
           en: 'Writes never depend on consumers. New orders wait in the log until the member returns.',
           ko: '쓰기는 컨슈머와 상관없이 이루어집니다. 새 주문은 멤버가 돌아올 때까지 로그에서 기다립니다.',
           holds: 'failed("producer-1") == 0',
-          at: '{opening(assigned("consumer-2"))}',
+          at: '{opening(assigned("consumer-1"))}',
         },
       },
     ],
   },
   task: {
-    en: 'Stop consumer-2, watch its partition, and start it again. Then stop consumer-1 to compare.',
-    ko: 'consumer-2를 멈추고 파티션을 지켜본 뒤 다시 시작하세요. 그다음 consumer-1을 멈춰 비교해 보세요.',
+    en: 'Stop consumer-1, watch its partition, and start it again. Then stop consumer-2 to compare.',
+    ko: 'consumer-1을 멈추고 파티션을 지켜본 뒤 다시 시작하세요. 그다음 consumer-2를 멈춰 비교해 보세요.',
     showsActions: true,
     goals: [
-      { en: 'consumer-2 returns without a rebalance', ko: 'consumer-2가 리밸런싱 없이 돌아온다', when: HAS_RETURNED },
+      { en: 'consumer-1 returns without a rebalance', ko: 'consumer-1이 리밸런싱 없이 돌아온다', when: HAS_RETURNED },
       {
-        en: 'Without consumer-1, the group rebalances',
-        ko: 'consumer-1이 멈추자 리밸런싱한다',
-        when: `${isDown('consumer-1')} && ${HAS_TAKEN_OVER}`,
+        en: 'Without consumer-2, the group rebalances',
+        ko: 'consumer-2가 멈추자 리밸런싱한다',
+        when: `${isDown('consumer-2')} && ${HAS_TAKEN_OVER}`,
       },
     ],
     inOrder: true,
     deadEnds: [
       {
-        en: 'The group rebalanced before consumer-2 was back. Restart only consumer-2, within its session timeout of two minutes.',
-        ko: 'consumer-2가 돌아오기 전에 그룹이 리밸런싱했습니다. consumer-2만 세션 타임아웃인 2분 안에 재시작하세요.',
+        en: 'The group rebalanced before consumer-1 was back. Restart only consumer-1, within its session timeout of two minutes.',
+        ko: 'consumer-1이 돌아오기 전에 그룹이 리밸런싱했습니다. consumer-1만 세션 타임아웃인 2분 안에 재시작하세요.',
         when: `${REBALANCES} > 0 && !(${HAS_RETURNED})`,
       },
     ],
@@ -104,28 +104,28 @@ export const staticMembership: Lesson = {
         ko: '코디네이터는 group.instance.id로 새 프로세스를 알아봅니다.',
       },
       {
-        en: 'Press “Stop consumer-2”, “Start consumer-2” and “Stop consumer-1”, in that order.',
-        ko: '‘consumer-2 정상 종료’, ‘consumer-2 시작’, ‘consumer-1 정상 종료’를 차례로 누르세요.',
+        en: 'Press “Stop consumer-1”, “Start consumer-1” and “Stop consumer-2”, in that order.',
+        ko: '‘consumer-1 정상 종료’, ‘consumer-1 시작’, ‘consumer-2 정상 종료’를 차례로 누르세요.',
       },
     ],
   },
   solution: [
-    stop('consumer-2', `!(${HAS_RETURNED})`),
-    { ...start('consumer-2'), afterMs: 4000 },
-    stop('consumer-1', HAS_RETURNED),
+    stop('consumer-1', `!(${HAS_RETURNED})`),
+    start('consumer-1', 'lag("billing", "orders-0") >= 2'),
+    stop('consumer-2', HAS_RETURNED),
   ],
   explanation: [
     {
-      en: 'The restart of consumer-2 did not interrupt consumer-1 and moved no partition. That matters most when members keep caches or local state for their partitions.',
-      ko: 'consumer-2가 재시작하는 동안 consumer-1은 멈추지 않았고 파티션도 옮겨지지 않았습니다. 멤버가 파티션별 캐시나 로컬 상태를 가질 때 특히 유용합니다.',
+      en: 'The restart of consumer-1 did not interrupt consumer-2 and moved no partition. That matters most when members keep caches or local state for their partitions.',
+      ko: 'consumer-1이 재시작하는 동안 consumer-2는 멈추지 않았고 파티션도 옮겨지지 않았습니다. 멤버가 파티션별 캐시나 로컬 상태를 가질 때 특히 유용합니다.',
       holds: HAS_RETURNED,
-      at: 'consumer-2',
+      at: 'consumer-1',
     },
     {
-      en: 'When consumer-1 stopped, its partition had a new consumer within seconds. If a static member never returns, its partitions wait for the whole session timeout.',
-      ko: 'consumer-1이 멈추자 그 파티션은 몇 초 만에 새 컨슈머에게 넘어갔습니다. 반면 정적 멤버가 돌아오지 않으면 그 파티션은 세션 타임아웃 내내 기다립니다.',
+      en: 'When consumer-2 stopped, its partition had a new consumer within seconds. If a static member never returns, its partitions wait for the whole session timeout.',
+      ko: 'consumer-2가 멈추자 그 파티션은 몇 초 만에 새 컨슈머에게 넘어갔습니다. 반면 정적 멤버가 돌아오지 않으면 그 파티션은 세션 타임아웃 내내 기다립니다.',
       holds: HAS_TAKEN_OVER,
-      at: 'consumer-1',
+      at: 'consumer-2',
     },
   ],
   remember: {

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { isDown } from '../../format/conditions.ts';
 import { stop } from '../../format/moves.ts';
-import { cityOrders } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
 
 const FIRST_READ = 'first("RecordsConsumed client=consumer-2", "baseOffset")';

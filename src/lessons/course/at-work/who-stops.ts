@@ -1,10 +1,8 @@
-import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { keptRunning } from '../../format/conditions.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
-import type { Cued } from '../../../scenario/format/cue.ts';
-import { start } from '../../format/moves.ts';
+import { addConsumer } from '../../format/moves.ts';
 
 /** The names are short enough to fit in a client's box. */
 const GROUPS = { eager: 'RangeAssignor', coop: 'CooperativeStickyAssignor' } as const;
@@ -29,12 +27,6 @@ const membersOf = (group: Group): { name: string; config: ConsumerSpec }[] => [
   { name: `${group}-2`, config: member(group, 1500) },
 ];
 
-/** The third member exists but has never run. */
-const thirdOf = (group: Group): readonly Cued<TimedCommand>[] => [
-  { at: 'reading', command: { type: 'addConsumer', name: `${group}-3`, config: member(group, 0) } },
-  { at: { afterMs: 100 }, command: { type: 'killProcess', machine: `${group}-3` } },
-];
-
 /** The stage shows an assignment only after the members have received it. */
 const joined = (group: Group): string =>
   `groupState("${group}") == "Stable" && members("${group}") - idle("${group}") >= 3 && quiet("GroupAssigned groupId=${group}") > 2 && ${keptRunning(`${group}-1`)}`;
@@ -54,9 +46,8 @@ export const whoStops: Lesson = {
       producers: [{ name: 'producer-1', config: orderProducer(3) }],
       consumers: [...membersOf('eager'), ...membersOf('coop')],
     }),
-    cues: { reading: { when: 'processed("eager-2") > 0 && processed("coop-2") > 0', afterMs: 5000 } },
-    commands: [...thirdOf('eager'), ...thirdOf('coop')],
-    open: { event: 'ProcessKilled', afterMs: 4000 },
+    commands: [],
+    open: { when: 'processed("eager-2") > 0 && processed("coop-2") > 0', afterMs: 9000 },
   },
   look: { stage: 'partitions' },
   reveals: ['consumers'],
@@ -116,8 +107,8 @@ export const whoStops: Lesson = {
     ],
   },
   task: {
-    en: 'Start the third member of each group, and watch which members keep reading.',
-    ko: '두 그룹의 세 번째 멤버를 시작하고, 누가 계속 읽는지 보세요.',
+    en: 'Add a third member to eager, and watch which members keep their partitions. When it has settled, do the same for coop.',
+    ko: 'eager에 세 번째 멤버를 추가하고 어느 멤버가 파티션을 유지하는지 보세요. 리밸런싱이 끝나면 coop에도 똑같이 하세요.',
     showsActions: true,
     goals: [
       {
@@ -132,14 +123,17 @@ export const whoStops: Lesson = {
       },
     ],
     hints: [
-      { en: 'eager-3 and coop-3 exist but are not running.', ko: 'eager-3과 coop-3은 있지만 실행 중이 아닙니다.' },
       {
-        en: 'Press “Start eager-3” and watch its group. Then press “Start coop-3”.',
-        ko: '‘eager-3 시작’을 누르고 그 그룹을 지켜보세요. 그다음 ‘coop-3 시작’을 누르세요.',
+        en: 'One group is open at a time. Click the other’s name to see its members.',
+        ko: '그룹은 한 번에 하나만 펼쳐집니다. 다른 그룹의 이름을 누르면 그 멤버가 보입니다.',
+      },
+      {
+        en: 'Press “Add eager-3” and watch its group. Then press “Add coop-3”.',
+        ko: '‘eager-3 추가’을 누르고 그 그룹을 지켜보세요. 그다음 ‘coop-3 추가’을 누르세요.',
       },
     ],
   },
-  solution: [start('eager-3'), start('coop-3')],
+  solution: [addConsumer('eager-3', member('eager', 0)), addConsumer('coop-3', member('coop', 0))],
   explanation: [
     {
       en: `An eager assignor revokes all partitions before it reassigns them. eager-1 was ready immediately but waited ${STALLED_S} seconds for the slow eager-2.`,

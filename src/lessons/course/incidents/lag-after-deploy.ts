@@ -32,7 +32,7 @@ export const lagAfterDeploy: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { ...orderProducer(4), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
+          config: { ...orderProducer(4), keyCount: 100, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
         },
       ],
       consumers: [1, 2].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
@@ -44,7 +44,7 @@ export const lagAfterDeploy: Lesson = {
     })),
     open: {
       after: 'deploy',
-      when: 'lag("billing") > 50 && groupState("billing") == "Stable" && members("billing") == 2 && size(assigned("consumer-1")) == 1 && size(assigned("consumer-2")) == 1',
+      when: 'lag("billing") > 50 && groupState("billing") == "Stable" && members("billing") == 2 && position("consumer-1", "orders-0") > 0 && position("consumer-2", "orders-1") > 0',
     },
     speed: 2,
   },

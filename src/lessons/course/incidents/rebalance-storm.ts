@@ -30,7 +30,7 @@ export const rebalanceStorm: Lesson = {
     seed: 32,
     cluster: oneBroker({
       topics: [{ topic: 'orders', partitionCount: 2, replicationFactor: 1 }],
-      producers: [{ name: 'producer-1', config: { ...orderProducer(4), keyCount: 200 } }],
+      producers: [{ name: 'producer-1', config: { ...orderProducer(4), keyCount: 100 } }],
       consumers: [1, 2].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
     }),
     commands: [],

@@ -1,7 +1,7 @@
 import { oneBroker } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { WRITING } from '../../format/openings.ts';
-import { cityOrders } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 
 const NOW_IN = 'latest("RecordsAppended topic=orders role=leader", "partition")';
 const REFUSAL = 'CommandRefused error=InvalidPartitionsException';
@@ -93,8 +93,8 @@ export const growing: Lesson = {
     ],
   },
   task: {
-    en: 'Add a second partition to orders. Once new records go there, try to remove it.',
-    ko: 'orders에 두 번째 파티션을 만드세요. 새 레코드가 그쪽으로 가면 파티션을 다시 줄여 보세요.',
+    en: 'Add a second partition to orders. Once new records go there, ask Kafka to remove it with the button below.',
+    ko: 'orders에 두 번째 파티션을 만드세요. 새 레코드가 그쪽으로 가면 아래 버튼으로 파티션을 다시 줄여 보세요.',
     showsActions: true,
     goals: [
       {

@@ -36,7 +36,7 @@ export const howMany: Lesson = {
       producers: [
         {
           name: 'producer-1',
-          config: { ...orderProducer(1), keyCount: 200, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
+          config: { ...orderProducer(1), keyCount: 100, configs: { acks: 'all', 'metadata.max.age.ms': '4000' } },
         },
       ],
       consumers: [1, 2, 3, 4].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
@@ -54,13 +54,13 @@ export const howMany: Lesson = {
     speed: 5,
   },
   look: { stage: 'partitions' },
-  reveals: ['producers'],
+  reveals: [],
   situation: [
     {
-      en: `Traffic has grown. producer-1 now sends {round(${COME})} records per second to orders-0, the only partition.`,
-      ko: `주문이 늘었습니다. producer-1은 이제 하나뿐인 파티션 orders-0에 레코드를 초당 {round(${COME})}개 보냅니다.`,
+      en: `Traffic has grown. The producer now sends {round(${COME})} records per second to orders-0, the only partition.`,
+      ko: `주문이 늘었습니다. 프로듀서는 이제 하나뿐인 파티션 orders-0에 레코드를 초당 {round(${COME})}개 보냅니다.`,
       holds: `round(${COME}) == 4 && partitions("orders") == 1`,
-      at: 'producer-1',
+      at: 'orders-0',
     },
     {
       en: `A consumer takes {work("consumer-1")} ms per record, so it can process {round(${ONE_MANAGES}, 1)} per second. The lag, the number of records that the group has yet to process, is already {positionLag("billing")}.`,

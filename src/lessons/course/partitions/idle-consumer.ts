@@ -3,7 +3,7 @@ import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 import { READING } from '../../format/openings.ts';
 import { addConsumer } from '../../format/moves.ts';
-import { cityOrders } from '../../format/partitions-view.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 
 const MEMBER: ConsumerSpec = { ...consumerOf('orders'), group: 'billing' };
 /** The stage shows an assignment only after the members have received it from the coordinator. */

@@ -5,9 +5,9 @@ import type { Cued } from '../../../scenario/format/cue.ts';
 import { start } from '../../format/moves.ts';
 
 /** The records are named A to F, because numbers would be mistaken for offsets. */
-const written: readonly Cued<TimedCommand>[] = [0, 0, 1, 1, 0, 1].map((partition, i) => ({
+const written: readonly Cued<TimedCommand>[] = ['seoul', 'seoul', 'tokyo', 'tokyo', 'seoul', 'tokyo'].map((key, i) => ({
   at: i === 0 ? { event: 'BecameLeader', afterMs: 3000 } : { event: 'RecordsAcknowledged' },
-  command: { type: 'produce', client: 'producer-1', topic: 'orders', partition, key: null, value: 'ABCDEF'.charAt(i) },
+  command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: null, key, value: 'ABCDEF'.charAt(i) },
 }));
 
 const FIRST_RUN = 'first("RecordsConsumed topic=orders", "nextOffset")';
@@ -37,14 +37,14 @@ export const order: Lesson = {
   reveals: [],
   situation: [
     {
-      en: `Six records, A to F, were sent in that order. orders-0 contains ${listOf('orders-0')}.`,
-      ko: `레코드 여섯 개를 A부터 F까지 차례로 보냈습니다. orders-0에는 ${listOf('orders-0')}(이)가 있습니다.`,
+      en: `Six records, A to F, were sent in that order. A record’s key decides its partition, so partition 0 (orders-0) contains ${listOf('orders-0')}.`,
+      ko: `레코드 여섯 개를 A부터 F까지 차례로 보냈습니다. 레코드의 키가 파티션을 정하므로 파티션 0(orders-0)에는 ${listOf('orders-0')}(이)가 있습니다.`,
       holds: 'logEndOffset("orders-0") == 3 && logEndOffset("orders-1") == 3',
       at: 'orders-0',
     },
     {
-      en: `orders-1 contains ${listOf('orders-1')}. consumer-1 is stopped and has not read any of them.`,
-      ko: `orders-1에는 ${listOf('orders-1')}(이)가 있습니다. consumer-1은 멈춰 있어서 아직 하나도 읽지 않았습니다.`,
+      en: `Partition 1 (orders-1) contains ${listOf('orders-1')}. consumer-1 is stopped and has not read any of them.`,
+      ko: `파티션 1(orders-1)에는 ${listOf('orders-1')}(이)가 있습니다. consumer-1은 멈춰 있어서 아직 하나도 읽지 않았습니다.`,
       holds: 'logEndOffset("orders-1") == 3 && process("consumer-1") == "stopped"',
       at: 'orders-1',
       reveals: ['consumers'],
@@ -127,8 +127,8 @@ export const order: Lesson = {
     ko: '순서를 지켜야 하는 레코드는 같은 파티션에 있어야 합니다. 같은 키를 주세요.',
   },
   simplified: {
-    en: 'These records were sent to explicit partition numbers. A producer usually chooses the partition from the record’s key.',
-    ko: '여기서는 파티션 번호를 직접 지정해 레코드를 보냈습니다. 보통은 프로듀서가 키를 보고 파티션을 고릅니다.',
+    en: 'Each key has a partition to itself here. Usually many keys share a partition.',
+    ko: '여기서는 키마다 파티션이 하나씩입니다. 보통은 여러 키가 한 파티션을 함께 씁니다.',
   },
   documentation: ['Introduction: Main Concepts and Terminology', 'Design: Message Delivery Semantics'],
 };
