@@ -40,7 +40,7 @@ export const TERM_INFO: Readonly<Record<TermId, TermInfo>> = {
   znode: { kafka: 'znode, KafkaZkClient', tab: 'znodes' },
   ephemeral: { kafka: 'EPHEMERAL', tab: 'znodes' },
   watch: { kafka: 'Watcher', tab: 'znodes' },
-  session: { kafka: 'zookeeper.session.timeout.ms', tab: 'znodes' },
+  session: { kafka: 'session.timeout.ms, broker.session.timeout.ms, zookeeper.session.timeout.ms', tab: null },
   kraft: { kafka: '__cluster_metadata, process.roles', tab: null },
   elr: { kafka: 'KIP-966', tab: 'lens' },
   quorum: { kafka: 'QuorumPeer', tab: null },

@@ -128,7 +128,7 @@ export const glossaryEn: Explanations = {
   },
   session: {
     name: 'Session',
-    text: 'A broker’s relationship with ZooKeeper, kept alive by pings. It expires after zookeeper.session.timeout.ms without one, and only then is the broker considered down.',
+    text: 'A consumer’s membership in its group, or a broker’s in the cluster, kept alive by pings or heartbeats. A crashed process is considered down only once its session has timed out.',
   },
   kraft: {
     name: 'KRaft',

@@ -125,7 +125,7 @@ export const glossaryKo: Explanations = {
   watch: { name: '워치', text: 'znode가 바뀌면 한 번 알려 달라는 요청입니다. 알림을 받은 뒤에는 다시 걸어야 합니다.' },
   session: {
     name: '세션',
-    text: '브로커와 주키퍼 사이의 연결 관계이며 핑으로 유지됩니다. zookeeper.session.timeout.ms 동안 핑이 없으면 만료되고, 그때서야 클러스터는 브로커가 다운되었다고 봅니다.',
+    text: '컨슈머가 그룹에, 또는 브로커가 클러스터에 속해 있는 상태이며 핑이나 하트비트로 유지됩니다. 장애가 난 프로세스는 세션이 만료된 뒤에야 다운된 것으로 봅니다.',
   },
   kraft: {
     name: 'KRaft',
