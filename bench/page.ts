@@ -15,6 +15,7 @@ import { median, quantile, formatNumber, type Measurement } from './measure.ts';
 import { runOfManyCommands } from './open-link.ts';
 import { measureMemory } from './page-memory.ts';
 import { TRACE_CATEGORIES, workPerFrameMs } from './work-per-frame.ts';
+import { DEFAULT_SETTINGS, newClusterScenario } from '../src/scenario/built-in/new-cluster.ts';
 
 const WATCHED_MS = 12_000;
 /** The first seconds compile the page's code, so they count as start-up. */
@@ -58,6 +59,9 @@ export function measureFirstScreen(): Promise<Measurement[]> {
   return withBuiltPage(async (executablePath, url) => [
     ...loadMeasurements([{ ...(await measureColdLoads(executablePath, url)), pastedMs: [] }]).slice(0, 3),
     ...frameMeasurements('page', [await inBrowser(executablePath, (browser) => watchFrames(browser, url))]),
+    ...frameMeasurements('12 partitions, 6 consumers', [
+      await inBrowser(executablePath, (browser) => watchFrames(browser, url + partitionsLink())),
+    ]),
   ]);
 }
 
@@ -126,6 +130,20 @@ function linkOf(run: SharedRun): string {
   const encoded = encodeLink(run);
   if (!encoded.ok) throw new Error(encoded.reason);
   return encoded.link;
+}
+
+function partitionsLink(): string {
+  const scenario = newClusterScenario(
+    { ...DEFAULT_SETTINGS, partitions: 12, consumers: 6 },
+    { title: 'Benchmark', note: '' },
+  );
+  return linkOf({
+    ...runOfManyCommands(),
+    scenario,
+    commands: [],
+    momentUs: LARGE_CLUSTER_READY_US,
+    look: { stage: 'partitions' },
+  });
 }
 
 function largeClusterLink(): string {

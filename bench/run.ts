@@ -9,7 +9,7 @@ const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-sc
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
-  --first-screen  only the load time and frames of a first visit
+  --first-screen  only the load time and frames of a first visit, and the frames of the Partitions view
   --soak     the page's memory over half an hour of real time; done only when asked for
   --serve    highwater serve beside Kafka and kfake; done only when asked for
   --serve-soak  the memory of highwater serve over ten minutes; done only when asked for`;

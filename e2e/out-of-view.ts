@@ -4,13 +4,20 @@ import type { Page } from '@playwright/test';
 export function outOfView(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const parts = document.querySelectorAll(
-      '.lesson-goals li, :is(.lesson-actions, .lesson-foot, .top, .time, .simple-stage) button, .simple-card, .simple-card :is(p, .role > span)',
+      '.lesson-goals li, :is(.lesson-actions, .lesson-foot, .top, .time, .simple-stage, .partitions-stage) button, .simple-card, .simple-card :is(p, .role > span)',
     );
     return [...parts].flatMap((part) => {
       const box = part.getBoundingClientRect();
-      const frames = ['.simple-card', '.simple-stage', '.lesson-body', '.left-dock', 'body'].flatMap(
-        (selector) => part.closest(selector)?.getBoundingClientRect() ?? [],
-      );
+      const frames = [
+        '.simple-card',
+        '.simple-stage',
+        '.partitions-stage',
+        '[data-scrolls]',
+        '.topic-sections',
+        '.lesson-body',
+        '.left-dock',
+        'body',
+      ].flatMap((selector) => part.closest(selector)?.getBoundingClientRect() ?? []);
       const isOutside = frames.some(
         ({ left, top, right, bottom }) =>
           Math.max(left - box.left, top - box.top, box.right - right, box.bottom - bottom) > 1,

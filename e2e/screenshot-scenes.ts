@@ -45,6 +45,51 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
     filled: '.record.mine',
   },
   {
+    name: 'partitions',
+    screenshot: 'en-light-desk',
+    link: () =>
+      sceneLink(`${DEFAULT_CLUSTER}&stage=partitions`, { event: 'GroupMemberRemoved', afterMs: 7000 }, [
+        { at: SERVING, command: { type: 'createPartitions', topic: 'orders', totalCount: 3 } },
+        ...['consumer-2', 'consumer-3'].map(
+          (name) =>
+            ({
+              at: { afterMs: 100 },
+              command: {
+                type: 'addConsumer',
+                name,
+                config: { topic: 'orders', group: 'billing', configs: { 'auto.offset.reset': 'earliest' } },
+              },
+            }) as const,
+        ),
+        {
+          at: { when: "position('consumer-2', 'orders-1') >= 7", afterMs: 100 },
+          command: { type: 'killProcess', machine: 'consumer-2' },
+        },
+        {
+          at: { afterMs: 6000 },
+          command: {
+            type: 'produce',
+            client: 'producer-1',
+            topic: 'orders',
+            partition: null,
+            key: 'paris',
+            value: 'hello',
+          },
+        },
+      ]),
+    filled: '.lane-badge',
+  },
+  {
+    name: 'exactly-once',
+    screenshot: 'ko-dark-desk',
+    link: () =>
+      sceneLink('exactly-once?mode=kraft&stage=partitions', {
+        when: "highWatermark('invoices-0') >= 8",
+        afterMs: 1500,
+      }),
+    filled: '.lane-stable',
+  },
+  {
     name: 'simple-failover',
     screenshot: 'ko-dark-phone',
     query: 'level=simple',

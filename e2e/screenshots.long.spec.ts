@@ -54,7 +54,7 @@ for (const { name, screenshot, query = '', link, filled = 'main', reach } of SCR
 async function expectTextSnapshot(page: Page, file: string): Promise<void> {
   // Packet and flow labels are excluded, because which ones are shown depends on glyph widths.
   const labels = page.locator(
-    '.stage-layers > svg text, svg[data-picture=heads] text, .simple-stage :is(text, h2, p, li)',
+    '.stage-layers > svg text, svg[data-picture=heads] text, :is(.simple-stage, .partitions-stage) :is(text, h2, p, li)',
   );
   await expect(labels.first()).toBeAttached();
   const texts = await labels.evaluateAll((all) => all.map((text) => (text.querySelector('title') ?? text).textContent));

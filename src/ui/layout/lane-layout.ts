@@ -127,11 +127,12 @@ const LABEL_GAP = 10;
 /**
  * Places the labels of one or two marks, which are in the order of their offsets. A label stands on the outer side of
  * its mark if there is room, and else as near as possible. Marks at one place stand side by side.
+ * Returns null if the labels do not fit.
  */
 export function placeMarkLabels<Mark extends { readonly x: number; readonly width: number }>(
   marks: readonly Mark[],
   width: number,
-): readonly (Mark & { readonly labelX: number })[] {
+): readonly (Mark & { readonly labelX: number })[] | null {
   const overlap = Math.max(0, MARK_WIDTH - ((marks[1]?.x ?? Infinity) - (marks[0]?.x ?? 0)));
   const [first, second] = marks.map((mark, i) => ({ ...mark, x: mark.x + overlap * (i - 0.5) }));
   if (first === undefined) return [];
@@ -152,10 +153,8 @@ export function placeMarkLabels<Mark extends { readonly x: number; readonly widt
     x >= 0 &&
     x + mark.width <= width &&
     [first, second].every((one) => one.x + MARK_WIDTH / 2 <= x || one.x - MARK_WIDTH / 2 >= x + mark.width);
-  const [left, right] = choices.find(([a, b]) => isFree(a, first) && isFree(b, second) && a + first.width < b) ?? [
-    0,
-    width - second.width,
-  ];
+  const [left, right] = choices.find(([a, b]) => isFree(a, first) && isFree(b, second) && a + first.width < b) ?? [];
+  if (left === undefined || right === undefined) return null;
   return [
     { ...first, labelX: left },
     { ...second, labelX: right },

@@ -181,7 +181,8 @@ function ProgressMarks({
         width: measure(text, { size: 12 }) + measure(String(offset), LABEL),
       };
     });
-  const placed = placeMarkLabels(marks, width);
+  const numbers = marks.map((mark) => ({ ...mark, text: '', width: measure(String(mark.offset), LABEL) }));
+  const placed = placeMarkLabels(marks, width) ?? placeMarkLabels(numbers, width) ?? [];
   const spans = progress.faults.slice(-1).map(({ from, end, times }) => {
     let [left, right] = [xOfOffset(slots, from) + 3, xOfOffset(slots, end) - 3];
     for (const mark of placed) {
