@@ -9,6 +9,7 @@ import { useSend } from '../../menus/use-send.ts';
 import { StageViewSwitch } from '../simple/StageViewSwitch.tsx';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';
 import { addMember, addPartition, addProcessor, requestedPartitionCount } from './topic-commands.ts';
+import { useRepeatableCommand } from './use-repeatable-command.ts';
 
 /** Names the topic, and offers more partitions. */
 export const TopicBar = memo(function TopicBar({
@@ -73,12 +74,9 @@ function AddButton({
 }) {
   const { store } = usePage().playground;
   const { partitions } = useStrings().stage;
-  const send = useSend();
-  const add = (): void => {
-    const command = commandOf(store.getState());
+  const add = useRepeatableCommand(commandOf, (command) => {
     if (command.type === 'addConsumer') setUiState(store, { chosenGroup: command.config.group ?? null });
-    send([command]);
-  };
+  });
   return (
     <button type="button" className="btn add-button" aria-label={partitions.addLabel(what)} onClick={add}>
       <Icon name="plus" size={12} />

@@ -93,6 +93,7 @@ export function addProcessor(view: View, topic: string, isTransactional: boolean
         outputTopic,
         group,
         valueLabel: 'invoice',
+        processingMs: 100,
         consumerConfigs: configs,
         producerConfigs: isTransactional ? { 'transactional.id': group } : {},
       },
