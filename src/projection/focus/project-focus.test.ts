@@ -9,6 +9,9 @@ import { projectView } from '../cluster/project.ts';
 import { consumerLagOf, nextOffsetsOf } from '../leading-replica.ts';
 import { projectFocus } from './project-focus.ts';
 import { CommitHistory } from '../commit-history.ts';
+import type { LaneWatch } from './lanes-view.ts';
+import { exactlyOnce } from '../../scenario/built-in/exactly-once.ts';
+import { timeOf } from '../../testing/scenes.ts';
 
 function playing(scenario = defaultCluster) {
   const history = newClientsHistory();
@@ -33,9 +36,9 @@ function playing(scenario = defaultCluster) {
       value,
       ...more,
     });
-  const at = (ms: number) => {
+  const at = (ms: number, lanes?: readonly LaneWatch[]) => {
     playUntil(player, ms);
-    return projectFocus(world, recorded, key, null);
+    return projectFocus(world, recorded, key, null, lanes);
   };
   const view = () =>
     projectView({ world, checkerState: { violations: [], losses: [], permittedLosses: [] }, events: [] });
@@ -63,6 +66,16 @@ describe("the user's message", () => {
     expect(lastRead['consumer-1']?.filter(({ isMine }) => isMine)).toEqual([
       { offset: mine.offset, value: 'hello', isMine: true },
     ]);
+  });
+
+  test('is not mistaken for an earlier one with the same value that is still in flight', () => {
+    const { send, at } = playing();
+    at(33_000);
+    send('hello', { key: 'first' });
+    at(33_900);
+    send('hello', { key: 'second' });
+    const { replicas, message } = at(38_000);
+    expect(replicas[0]?.records.find(({ offset }) => offset === message?.journey.offset)?.key).toBe('second');
   });
 
   test('is listed in the buffer although many records wait before it', () => {
@@ -172,4 +185,29 @@ test('the view keeps its identity while nothing changes', () => {
   const { player, recorded, at } = playing();
   const first = at(33_000);
   expect(projectFocus(player.world, recorded, 'orders-0', first)).toBe(first);
+});
+
+describe('a lane', () => {
+  test('gets its newest records and those around the watched offsets', () => {
+    const log = playing().at(100_000, [{ key: 'orders-0', brokerId: 1, around: [10, 0] }]).lanes?.logs[0];
+    const end = (log?.records.at(-1)?.offset ?? 0) + 1;
+    expect(log?.windows).toEqual([
+      { from: 0, end: 30 },
+      { from: end - 20, end },
+    ]);
+    expect(log?.records).toHaveLength(50);
+  });
+
+  test('knows the outcome of each transaction, also from the files of a killed broker', () => {
+    const { player, at } = playing(exactlyOnce);
+    const outcomes = (ms: number) =>
+      at(ms, [{ key: 'invoices-0', brokerId: 2, around: [] }])
+        .lanes?.logs[0]?.records.map(({ control, transaction }) => control ?? transaction?.state)
+        .join(' ');
+    const ms = timeOf(exactlyOnce, { when: "highWatermark('invoices-0') >= 8" });
+    const expected = 'committed committed COMMIT aborted aborted ABORT open open';
+    expect(outcomes(ms)).toBe(expected);
+    issueCommandNow(player, { type: 'killProcess', machine: 'b2' });
+    expect(outcomes(ms + 100)).toBe(expected);
+  });
 });

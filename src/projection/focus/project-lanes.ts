@@ -127,7 +127,14 @@ function samplesOf(runner: Runner, issued: readonly IssuedCommand[]): readonly S
   );
   const recordsPerSecond = altered.findLast((rate) => rate > 0) ?? first.config.workload.recordsPerSecond;
   const { workload } = program.config;
-  return [{ host, recordsPerSecond, isPaused: workload.recordsPerSecond === 0, keys: workload.keys ?? [] }];
+  return [
+    {
+      host,
+      recordsPerSecond,
+      isPaused: workload.recordsPerSecond === 0,
+      keys: [...new Set([...(first.config.workload.keys ?? []), ...(workload.keys ?? [])])],
+    },
+  ];
 }
 
 function readsOf({ steps }: ClientsHistory, logs: readonly LaneLog[]): LanesView['reads'] {

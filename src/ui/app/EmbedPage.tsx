@@ -28,7 +28,7 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
     <>
       <StageDefs />
       <div className="embed">
-        <main className="main">{view === 'flow' ? <Flow /> : <Stage />}</main>
+        <main className="main">{view === 'flow' ? <Flow /> : <Stage isEmbedded />}</main>
         <footer className="embed-foot">
           {controls === 'minimal' ? <PlayButton /> : null}
           <Narrator isEmbedded />

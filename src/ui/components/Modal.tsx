@@ -30,7 +30,12 @@ export function Modal({ title, children, submit, dismiss, disabled = false, onSu
     onSubmit?.();
   };
   return (
-    <dialog ref={dialog} className="modal" aria-label={title} {...dismissHandlers(close)}>
+    <dialog
+      ref={dialog}
+      className={aside === undefined ? 'modal' : 'modal with-aside'}
+      aria-label={title}
+      {...dismissHandlers(close)}
+    >
       <form onSubmit={onFormSubmit}>
         <header>
           <h2>{title}</h2>

@@ -66,6 +66,7 @@ export const partitionsEn = {
     records: (key: string, start: number, highWatermark: number) =>
       `Records of ${key}: log start offset ${start}, high watermark ${highWatermark}`,
     empty: 'No records yet',
+    failing: 'fails',
     tombstone: 'tombstone',
     committedOffset: 'Committed offset',
     position: 'Position',
@@ -133,6 +134,8 @@ export const partitionsEn = {
     blocked: (partition: number, offset: number, attempts: number) =>
       `Offset ${offset} of partition ${partition} failed ${attempts === 1 ? 'once' : `${attempts} times`}.`,
     waiting: (count: number) => `${pluralize(count, 'record')} read, not yet processed`,
+    static: 'Static member',
+    again: 'again',
     slow: 'Slow',
     slowHint: 'Restarts the consumer with or without 4 s of processing time per record',
     lastRead: 'Last read',

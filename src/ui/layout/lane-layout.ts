@@ -126,7 +126,7 @@ const LABEL_GAP = 10;
 
 /**
  * Places the labels of one or two marks, which are in the order of their offsets. A label stands on the outer side of
- * its mark if there is room, and else as near as possible. Marks at one place stand side by side.
+ * its mark if there is room, and never right beside the other mark alone. Marks at one place stand side by side.
  * Returns null if the labels do not fit.
  */
 export function placeMarkLabels<Mark extends { readonly x: number; readonly width: number }>(
@@ -146,14 +146,16 @@ export function placeMarkLabels<Mark extends { readonly x: number; readonly widt
     [outerLeft, innerRight],
     [innerLeft, outerRight],
     [innerLeft, innerRight],
-    [before(before(first.x, second), first), before(first.x, second)],
-    [outerRight, outerRight + first.width + LABEL_GAP],
+    [outerLeft, before(outerLeft, second)],
+    [outerRight + second.width + LABEL_GAP, outerRight],
   ] as const;
   const isFree = (x: number, mark: Mark): boolean =>
     x >= 0 &&
     x + mark.width <= width &&
     [first, second].every((one) => one.x + MARK_WIDTH / 2 <= x || one.x - MARK_WIDTH / 2 >= x + mark.width);
-  const [left, right] = choices.find(([a, b]) => isFree(a, first) && isFree(b, second) && a + first.width < b) ?? [];
+  const [left, right] =
+    choices.find(([a, b]) => isFree(a, first) && isFree(b, second) && (a + first.width < b || b + second.width < a)) ??
+    [];
   if (left === undefined || right === undefined) return null;
   return [
     { ...first, labelX: left },

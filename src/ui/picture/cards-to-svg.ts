@@ -2,7 +2,7 @@ import { plainPaint } from './plain-style.ts';
 import { escapeXml } from './svg-text.ts';
 
 /** The parts that only the interactive page needs. */
-const CONTROLS = '.sr-only, form, .seg, .lane-link, .btn:not(.acks-menu), .machine-button .icon';
+const CONTROLS = '.sr-only, .seg, .lane-link, .btn:not(.acks-menu), .machine-button .icon';
 
 /**
  * Redraws HTML cards as plain SVG shapes and text, because slide and drawing programs do not render `foreignObject`.

@@ -14,7 +14,7 @@ import { PartitionsStage } from '../partitions/PartitionsStage.tsx';
  * Draws the cluster: the control plane, the brokers with their tanks, the clients at the sides, and the messages between
  * them. Simple shows one topic or one partition, and Detailed shows everything.
  */
-export function Stage() {
+export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean }) {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const isLoading = usePlayground(isAwaitingFirstView);
@@ -27,7 +27,7 @@ export function Stage() {
       {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? (
         <StageSkeleton size={size} />
       ) : topic !== undefined ? (
-        <PartitionsStage topic={topic} size={size} />
+        <PartitionsStage topic={topic} size={size} isEmbedded={isEmbedded} />
       ) : level === 'simple' ? (
         <SimpleStage form={simpleFormOf(size.width)} />
       ) : (

@@ -1,5 +1,4 @@
 import { memo } from 'react';
-import { javaHashCode } from '../../../engine/protocol/murmur2.ts';
 import type { LaneRecord } from '../../../projection/focus/lanes-view.ts';
 import { offsetRange } from '../../../projection/narration/format.ts';
 import type { OffsetRange } from '../../../projection/view.ts';
@@ -27,9 +26,12 @@ const KEY_SHAPES = [
 ] as const;
 const HATCHING = Array.from({ length: 6 }, (_, i) => `M${6 + 8 * i} ${HEIGHT + 3}l20 ${2 - HEIGHT}`).join('');
 
-/** Shortens a sample value such as `order #1042` to its number, and any other value to the width. */
+/** Matches a sample value such as `order #1042`, which no other record of its producer has. */
+export const SERIAL_VALUE = /^\p{L}+ (#[\d-]+) *$/u;
+
+/** Shortens a sample value to its number, and any other value to the width. */
 export function shortValue(value: string, width: number): string {
-  return fitText(/^\p{L}+ (#[\d-]+) *$/u.exec(value)?.[1] ?? value, { size: 12 }, { width, measure });
+  return fitText(SERIAL_VALUE.exec(value)?.[1] ?? value, { size: 12 }, { width, measure });
 }
 
 export function lookOf({ control, isMine, transaction }: LaneRecord, isCommitted: boolean): string {
@@ -45,11 +47,12 @@ export const RecordCell = memo(function RecordCell({
   times,
   isCommitted,
   hasOffset,
-}: CellProps & { readonly record: LaneRecord; readonly hasOffset: boolean }) {
+  isFailing,
+}: CellProps & { readonly record: LaneRecord; readonly hasOffset: boolean; readonly isFailing: boolean }) {
   const { lane } = useStrings().stage.partitions;
   const { offset, key, value, control } = record;
   const look = lookOf(record, isCommitted);
-  const isFault = times !== 1 && control === null;
+  const isFault = isFailing || (times !== 1 && control === null);
   return (
     <>
       {hasOffset ? (
@@ -83,7 +86,7 @@ export const RecordCell = memo(function RecordCell({
           </>
         )}
       </g>
-      {isFault ? <Badge right={width} times={times} /> : null}
+      {isFault ? <Badge right={width} text={isFailing ? lane.failing : lane.badge(times)} /> : null}
     </>
   );
 });
@@ -91,7 +94,8 @@ export const RecordCell = memo(function RecordCell({
 /** The sample keys take the shapes in order, so that the first six all differ. */
 function KeyLabel({ name, width }: { readonly name: string; readonly width: number }) {
   const sample = usePlayground(({ focus }) => focus?.lanes?.samples[0]?.keys.indexOf(name) ?? -1);
-  const shape = (sample >= 0 ? sample : Math.abs(javaHashCode(name))) % KEY_SHAPES.length;
+  const shape =
+    (sample >= 0 ? sample : [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0)) % KEY_SHAPES.length;
   return (
     <>
       <path
@@ -136,13 +140,12 @@ export const RangeCell = memo(function RangeCell({
           </text>
         ))}
       </g>
-      {times === 1 || kind === 'compacted' ? null : <Badge right={width} times={times} />}
+      {times === 1 || kind === 'compacted' ? null : <Badge right={width} text={lane.badge(times)} />}
     </>
   );
 });
 
-function Badge({ right, times }: { readonly right: number; readonly times: number }) {
-  const text = useStrings().stage.partitions.lane.badge(times);
+function Badge({ right, text }: { readonly right: number; readonly text: string }) {
   const width = measure(text, { size: 11, bold: true }) + 7;
   return (
     <g className="lane-badge">

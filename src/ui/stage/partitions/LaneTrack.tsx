@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import type { Lane, Progress } from '../../../projection/lanes/lane.ts';
 import { Glyph } from '../../components/Icon.tsx';
-import { useStrings } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { measure } from '../../interactions/measure.ts';
 import { bracketsOf, placeMarkLabels, xOfOffset, type Bracket, type Slot } from '../../layout/lane-layout.ts';
 import { LANE_ROWS } from './lane-sizes.ts';
@@ -24,6 +24,13 @@ export function LaneTrack({
   isLabelled,
 }: TrackProps & { readonly progress: readonly Progress[]; readonly isLabelled: boolean }) {
   const { simple, partitions } = useStrings().stage;
+  const failingOffset = usePlayground(
+    ({ view }) =>
+      view.consumers.find(
+        ({ name, application }) =>
+          application.blockedAt?.key === lane.key && progress.some(({ owner }) => owner === name),
+      )?.application.blockedAt?.offset,
+  );
   const gradient = useId();
   const brackets = bracketsOf(lane, slots);
   const { highWatermark, lastStableOffset } = lane;
@@ -61,6 +68,7 @@ export function LaneTrack({
                   width={slot.width}
                   times={times}
                   isCommitted={isCommitted}
+                  isFailing={slot.from === failingOffset}
                   hasOffset={isCommitted || slot.x >= labelEnd}
                 />
               ) : (

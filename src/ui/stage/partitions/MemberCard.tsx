@@ -5,8 +5,8 @@ import { idRanges } from '../../../projection/narration/format.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
-import { MachineButton, ProcessButton } from '../simple/CardParts.tsx';
-import { lookOf, shortValue } from './LaneCells.tsx';
+import { MachineButton, ProcessButton, useIsMarked } from '../simple/CardParts.tsx';
+import { lookOf, SERIAL_VALUE, shortValue } from './LaneCells.tsx';
 import { memberNotes } from './member-notes.ts';
 import { ProcessorSteps } from './ProcessorSteps.tsx';
 import { toggleSlow } from './topic-commands.ts';
@@ -29,11 +29,16 @@ export const MemberCard = memo(function MemberCard({ member, topic, showsReads, 
   const stale = usePlayground(({ focus }) =>
     focus?.lanes?.staleMetadata.find((row) => row.host === host && row.topic === topic),
   );
+  const isMarked = useIsMarked(host);
+  const isStatic = usePlayground(({ view }) =>
+    view.configs.clients.some((one) => one.name === host && 'group.instance.id' in one.configs),
+  );
   const isOff = process !== null && isDown({ process });
   return (
     <section
       className={isOff || process === 'paused' ? 'reader-member is-down' : 'reader-member'}
       aria-label={name}
+      data-marked={isMarked}
       data-link-end={`member ${host}`}
     >
       <MemberHeader
@@ -43,6 +48,7 @@ export const MemberCard = memo(function MemberCard({ member, topic, showsReads, 
         isSlow={member.isSlow}
         isProcessor={processor !== undefined}
       />
+      {isStatic ? <p className="note">{partitions.member.static}</p> : null}
       <OwnedPartitions member={member} topic={topic} isCompact={isCompact || processor !== undefined} />
       {memberNotes(processor === undefined ? member : { ...member, waitingCount: 0 }, partitions).map(
         ({ text, isBad }, i) => (
@@ -147,6 +153,9 @@ const Reads = memo(function Reads({ host }: { readonly host: string }) {
       {records.map(({ value, record }, i) => (
         <span key={i} data-look={record === null ? 'committed' : lookOf(record, true)}>
           {record?.value === null ? partitions.lane.tombstone : shortValue(value, 90)}
+          {SERIAL_VALUE.test(value) && records.findIndex((one) => one.value === value) < i ? (
+            <b className="bad"> {partitions.member.again}</b>
+          ) : null}
         </span>
       ))}
     </p>

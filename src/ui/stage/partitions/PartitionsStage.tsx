@@ -25,9 +25,12 @@ const MIN_WIDTH = { withProducer: 840, withoutProducer: 590 } as const;
 export const PartitionsStage = memo(function PartitionsStage({
   topic,
   size,
+  isEmbedded,
 }: {
   readonly topic: string;
   readonly size: Size;
+  /** A small embedded stage is for watching, so it leaves out the producer and the brokers. */
+  readonly isEmbedded: boolean;
 }) {
   const { stage } = useStrings();
   const area = useRef<HTMLDivElement>(null);
@@ -36,9 +39,11 @@ export const PartitionsStage = memo(function PartitionsStage({
   const focus = usePlayground(focusKey);
   const revealed = usePlayground(({ uiState }) => uiState.revealed);
   const showsQuorum = usePlayground(isQuorumShown);
+  const isBare = isEmbedded && size.width < MIN_WIDTH.withProducer;
   const hasProducer =
     usePlayground(({ view }) => view.producers.length > 0 || view.externals.some(({ side }) => side === 'producer')) &&
-    revealed?.producers !== false;
+    revealed?.producers !== false &&
+    !isBare;
   const [browsed, setBrowsed] = useState<Browsed | null>(null);
   const browsedIn = (key: string): number | null => (browsed?.key === key ? browsed.offset : null);
   const open = openLanesOf(sections, focus, size.height - BARS_HEIGHT);
@@ -47,10 +52,8 @@ export const PartitionsStage = memo(function PartitionsStage({
     open.flatMap((lane) => watchOf(lane, browsedIn(lane.key))),
   );
   const isNarrow = size.width < MIN_WIDTH[hasProducer ? 'withProducer' : 'withoutProducer'];
-  const [hasBrokers, hasReaders] = [revealed?.brokers !== false, revealed?.consumers !== false];
-  const groups = (sections.find((one) => one.topic === topic)?.readers ?? []).filter(
-    ({ isGroup, isOpen }) => isGroup && isOpen,
-  );
+  const [hasBrokers, hasReaders] = [revealed?.brokers !== false && !isBare, revealed?.consumers !== false];
+  const groups = sections.flatMap(({ readers }) => readers).filter(({ isGroup, isOpen }) => isGroup && isOpen);
   const groupId = (groups.find(({ id }) => id === chosenGroup) ?? groups[0])?.id ?? null;
   const offersProcessor = revealed === null && sections[0]?.role === null;
   const addReaders = useMemo(
@@ -61,12 +64,13 @@ export const PartitionsStage = memo(function PartitionsStage({
     'topic-grid',
     isNarrow && 'narrow',
     hasProducer && 'with-producer',
+    sections[1]?.placement === 'below' && 'with-output-lane',
     revealed !== null && 'in-lesson',
   ];
   return (
     <section className="partitions-stage" aria-label={stage.label}>
       <div ref={area} className={classes.filter(Boolean).join(' ')}>
-        <TopicBar topic={topic}>{hasBrokers ? null : addReaders}</TopicBar>
+        <TopicBar topic={topic}>{hasBrokers || isBare ? null : addReaders}</TopicBar>
         {showsQuorum ? <QuorumCards /> : null}
         {hasProducer ? <ProducerColumn topic={sections[0]?.topic ?? topic} /> : null}
         <div className="topic-sections" data-scrolls>

@@ -47,7 +47,7 @@ export function addMember(view: View, topic: string, groupId: string | null): Co
   const name = freeName(view, 'consumer-');
   const group = groupId ?? freeGroupId(view, ['billing', 'shipping', 'analytics', 'audit']);
   const spec = first === undefined ? groupMemberOf(topic, group) : specLike(view, first, name);
-  return { type: 'addConsumer', name, config: { ...spec, topic, group } };
+  return { type: 'addConsumer', name, config: { ...spec, topic: first?.topic ?? topic, group } };
 }
 
 function freeGroupId({ groups, consumers }: View, preferred: readonly string[]): string {
@@ -57,7 +57,7 @@ function freeGroupId({ groups, consumers }: View, preferred: readonly string[]):
 
 function specLike(
   view: View,
-  { host, application: { processingMs, commit } }: ConsumerView,
+  { host, application: { processingMs, commit, failEvery, poisonValue } }: ConsumerView,
   name: string,
 ): Omit<ConsumerSpec, 'topic'> {
   const configs = Object.entries(configsOf(view, host))
@@ -68,6 +68,8 @@ function specLike(
   return {
     configs: Object.fromEntries(configs),
     ...(processingMs === 0 ? {} : { processingMs }),
+    ...(failEvery === 0 ? {} : { failEvery }),
+    ...(typeof poisonValue === 'string' ? { poisonValue } : {}),
     ...(commit === 'auto' || commit === 'never' ? {} : { commit }),
   };
 }

@@ -79,3 +79,15 @@ export function ProcessButton({ machine, name, ends }: ProcessButtonProps) {
     </button>
   );
 }
+
+/**
+ * Returns whether the newest lesson text refers to a consumer. A number beside it would read as its partition, so its
+ * card has the number and the consumer is highlighted.
+ */
+export function useIsMarked(host: string): boolean {
+  return usePlayground(({ uiState: { marks } }) =>
+    marks.some(
+      ({ number, target }) => number === marks.at(-1)?.number && target.kind === 'machine' && target.host === host,
+    ),
+  );
+}

@@ -1,13 +1,14 @@
 import type { PartitionView } from '../../../projection/view.ts';
 import { useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { readerOf, nextOffsetIn } from './partition-clients.ts';
-import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
+import { LessonMarks, MachineButton, ProcessButton, useIsMarked } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { LastRead } from '../../messages/LastRead.tsx';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
 import { consumerLagOf, leadingReplica, nextOffsetsOf, replicaRows } from '../../../projection/leading-replica.ts';
 import { rebalances, partitionTexts, consumerStateOf } from '../client-status.ts';
 import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
+import type { Dictionary } from '../../i18n/en.ts';
 
 /** Shows what the consumer of the partition in focus last read and its lag, and lists all consumers if there are several. */
 export function ConsumerCard({ partition }: { readonly partition: PartitionView | null }) {
@@ -51,13 +52,7 @@ function ConsumerRow({ consumer }: { readonly consumer: ConsumerView }) {
   const { stage } = useStrings();
   const lag = usePlayground(({ view }) => consumerLagOf(view, consumer));
   const isRebalancing = usePlayground(({ view }) => rebalances(view, consumer.group));
-  // A number beside a consumer would read as its partition, so the card has the number and the row is highlighted.
-  const isMarked = usePlayground(({ uiState: { marks } }) =>
-    marks.some(
-      ({ number, target }) =>
-        number === marks.at(-1)?.number && target.kind === 'machine' && target.host === consumer.host,
-    ),
-  );
+  const isMarked = useIsMarked(consumer.host);
   const [partitions] = partitionTexts(consumer.positions);
   const working =
     partitions === undefined
@@ -68,9 +63,7 @@ function ConsumerRow({ consumer }: { readonly consumer: ConsumerView }) {
   return (
     <div className={isMarked ? 'other-client highlighted' : 'other-client'}>
       <MachineButton host={consumer.host} name={consumer.name} />
-      <span className="note">
-        {consumerStateOf(consumer) === 'running' ? working : stage.processes[consumerStateOf(consumer)]}
-      </span>
+      <span className="note">{consumerStateOf(consumer) === 'running' ? working : stateText(consumer, stage)}</span>
     </div>
   );
 }
@@ -91,12 +84,10 @@ function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonl
       consumer.member !== null && consumer.member.state !== 'STABLE'
         ? simple.joining
         : simple.notReading(partition.key);
-    return (
-      <p className="lag note">{isRunning ? waiting : simple.consumerIs(stage.processes[consumerStateOf(consumer)])}</p>
-    );
+    return <p className="lag note">{isRunning ? waiting : simple.consumerIs(stateText(consumer, stage))}</p>;
   }
   const reading = obstacle === null ? (next > leaderEnd ? simple.pastLogEnd : null) : simple.stalled[obstacle];
-  const problem = isRunning ? reading : simple.resumesAt(stage.processes[consumerStateOf(consumer)], next);
+  const problem = isRunning ? reading : simple.resumesAt(stateText(consumer, stage), next);
   return (
     <div className="lag">
       <p className="figure-line">
@@ -107,4 +98,11 @@ function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonl
       <p className={problem === null ? 'note' : 'note bad'}>{problem ?? simple.leftToRead(lag)}</p>
     </div>
   );
+}
+
+/** A fenced processor has closed its consumer, but its process stays up. */
+function stateText(consumer: ConsumerView, stage: Dictionary['stage']): string {
+  return consumer.processor?.step === 'fenced'
+    ? stage.processorSteps.fenced
+    : stage.processes[consumerStateOf(consumer)];
 }

@@ -51,7 +51,7 @@ function Card({
   const isController = broker.isController && appearance !== 'dead' && revealed?.controlPlane === true;
   return (
     <section
-      className={`simple-card simple-broker ${appearance} ${header}`}
+      className={`simple-card simple-broker ${appearance} ${header}${replica === undefined && header === 'stacked' ? ' no-replica' : ''}`}
       style={{ left: card.x, top: card.y, width: card.width, height: card.height }}
       aria-label={name}
       data-host={card.host}

@@ -30,6 +30,7 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
   const anyConsumer = usePlayground(
     ({ view }) => view.consumers.length > 0 || view.externals.some(({ side }) => side === 'consumer'),
   );
+  const hasSeveralConsumers = usePlayground(({ view }) => view.consumers.length > 1);
   const [hasProducer, hasConsumer] = [
     anyProducer && revealed?.producers !== false,
     anyConsumer && revealed?.consumers !== false,
@@ -41,6 +42,7 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
     revealed !== null && 'in-lesson',
     anyProducer && 'with-producer',
     anyConsumer && 'with-consumer',
+    hasConsumer && hasSeveralConsumers && 'with-consumers',
   ];
   return (
     <section className={classes.filter(Boolean).join(' ')} aria-label={strings.stage.label}>
