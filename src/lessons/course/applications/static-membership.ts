@@ -112,7 +112,7 @@ export const staticMembership: Lesson = {
   solution: [
     stop('consumer-1', `!(${HAS_RETURNED})`),
     start('consumer-1', 'lag("billing", "orders-0") >= 2'),
-    stop('consumer-2', HAS_RETURNED),
+    stop('consumer-2', `${HAS_RETURNED} && since("RecordsConsumed client=consumer-1") < since(${ASSIGNED})`),
   ],
   explanation: [
     {

@@ -58,11 +58,10 @@ export const lagAfterDeploy: Lesson = {
       at: 'group:billing',
     },
     {
-      en: 'The broker looks healthy, and producer-1 is sending its usual {round(metric("producer-1", "record-send-rate"))} records per second.',
-      ko: '브로커는 전과 같아 보입니다. producer-1은 늘 그랬듯 초당 {round(metric("producer-1", "record-send-rate"))}개를 보냅니다.',
+      en: 'The broker looks healthy, and the producer is sending its usual {round(metric("producer-1", "record-send-rate"))} records per second.',
+      ko: '브로커는 전과 같아 보입니다. 프로듀서는 늘 그랬듯 초당 {round(metric("producer-1", "record-send-rate"))}개를 보냅니다.',
       holds: `round(${COME}) == 4 && process("b1") == "running"`,
-      at: 'producer-1',
-      reveals: ['producers'],
+      at: 'orders-0',
     },
   ],
   prediction: {

@@ -85,8 +85,8 @@ export const idleConsumer: Lesson = {
     ],
   },
   task: {
-    en: 'Add consumers to the group billing until one of them has nothing to read.',
-    ko: '그룹 billing에 컨슈머를 더해, 읽을 것이 없는 컨슈머가 나올 때까지 늘리세요.',
+    en: 'Add consumers until one is idle.',
+    ko: '유휴 멤버가 생길 때까지 컨슈머를 추가하세요.',
     showsActions: true,
     goals: [
       {
