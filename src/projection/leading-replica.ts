@@ -73,10 +73,13 @@ export function consumerLagOf(
   consumer: Pick<ConsumerView, 'host' | 'process' | 'group' | 'positions' | 'isolation'>,
   only: PartitionKey | null = null,
 ): number {
-  const endOf = (key: PartitionKey): number =>
-    consumer.isolation === 'read_committed'
-      ? (leadingReplicaOf(view, key)?.lastStableOffset ?? 0)
+  const endOf = (key: PartitionKey): number => {
+    const replica = (consumer.isolation === 'read_committed' ? leadingReplicaOf(view, key) : null) ?? null;
+    // Without a leader, a replica's own offsets are out of date, so they count only if a transaction is open.
+    return replica !== null && replica.lastStableOffset < replica.highWatermark
+      ? replica.lastStableOffset
       : highWatermarkOf(view, key);
+  };
   return nextOffsetsOf(view, consumer).reduce(
     (sum, { key, position, lag }) =>
       position === null || (only !== null && key !== only)

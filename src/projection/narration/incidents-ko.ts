@@ -18,7 +18,7 @@ export function incidentInKorean({
   return {
     committedOffset: koreanText`${client}(이)가 ${partition}(을)를 ${previousClient === client ? '' : '넘겨받아 '}커밋된 오프셋 ${resumedOffset}부터 읽었으므로 ${result}`,
     offsetReset: koreanText`${partition}의 커밋된 오프셋이 ${resumedOffset}(으)로 재설정되어 ${client}(이)가 ${result}`,
-    seek: koreanText`seek 호출로 ${partition}의 읽을 위치가 ${resumedOffset}(으)로 바뀌어 ${client}(이)가 ${result}`,
+    seek: koreanText`seek 호출로 ${partition}의 현재 위치가 ${resumedOffset}(으)로 바뀌어 ${client}(이)가 ${result}`,
     autoOffsetReset: koreanText`${partition}에 유효한 오프셋이 없어 auto.offset.reset에 따라 ${resumedOffset}부터 읽었으므로 ${client}(이)가 ${result}`,
     truncation: koreanText`${partition}의 로그가 잘린 뒤 오프셋이 재사용되어 ${client}(이)가 ${result}`,
     zombie: koreanText`${partition}(이)가 재할당된 뒤에도 ${client}(이)가 배치 처리를 계속해 ${result}`,

@@ -81,7 +81,10 @@ function outOfSyncSteps(context: ExplanationContext, partition: PartitionView, b
   // ZooKeeper commits a change before the controller gets the response and emits its event.
   const commit =
     lastLeaderAndIsr(context, partition)?.isr.includes(brokerId) === true ? lastCommitOn(context, partition) : null;
-  if (commit !== null) return [...now, ...causalChainOf(context, commit).slice(1)];
+  if (commit !== null) {
+    const causes = causalChainOf(context, commit).slice(1);
+    return [...now, ...(causes.length > 0 ? causes : unreachabilityChain(context, host ?? '', context.world.nowUs))];
+  }
   const change = isrChange(
     context,
     partition,

@@ -9,6 +9,7 @@ import { sendCommands } from '../../ui/menus/use-send.ts';
 import { paletteActions } from '../../ui/palette/actions.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
 import type { Screen } from './screen.ts';
+import { topicActions } from './topic-actions.ts';
 
 /** Something that a learner can do now. */
 export interface Action {
@@ -118,6 +119,7 @@ export function offeredActions({ playground, session }: LearnerPage, screen: Scr
           ]),
       },
     ]),
+    ...topicActions(playground),
     { id: 'rewind', perform: (prng) => session.advance(-prng.below(15_000)) },
   ];
 }

@@ -13,7 +13,7 @@ const PROMISES: readonly (readonly [RegExp, Outcome])[] = [
   [/To accept them again/, (oracle, key) => oracle.acceptsWrites(key)],
   [/To restore the quorum|are electing/, (oracle) => oracle.hasQuorum()],
   [
-    /To get a leader|is unavailable until|controller will elect|to rejoin the cluster/,
+    /To get a leader|(?:is|are) unavailable until|controller will elect|to rejoin the cluster/,
     (oracle, key) => oracle.workingLeader(key) !== null,
   ],
   [/removed from the ISR after a timeout|To end the wait/, (oracle, key) => oracle.stalledFollowers(key).length === 0],

@@ -1,7 +1,7 @@
 import type { ClusterMode, ClusterSpec, Scenario } from '../../engine/world/scenario.ts';
 import { EvaluatedRun } from '../../runtime/expressions/evaluated-run.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
-import { ordersTopic } from '../../scenario/format/building-blocks.ts';
+import { groupMemberOf, ordersTopic } from '../../scenario/format/building-blocks.ts';
 
 /** The clusters on which learners start, as changes to the cluster of a first visit. */
 const CLUSTERS = {
@@ -10,10 +10,51 @@ const CLUSTERS = {
   spareBroker: {
     topics: [{ ...ordersTopic(2), replicationFactor: 2, configs: {}, assignment: { 0: [1, 2], 1: [2, 3] } }],
   },
+  group: {
+    topics: [ordersTopic(3)],
+    consumers: [
+      { name: 'consumer-1', config: groupMemberOf('orders', 'billing') },
+      {
+        name: 'consumer-2',
+        config: { ...groupMemberOf('orders', 'billing'), processingMs: 1500, commit: 'beforeProcessing' },
+      },
+    ],
+  },
+  processor: {
+    topics: [ordersTopic(1), { ...ordersTopic(1), topic: 'invoices' }],
+    processors: [
+      {
+        name: 'processor-1',
+        config: {
+          topic: 'orders',
+          outputTopic: 'invoices',
+          group: 'invoicing',
+          producerConfigs: { 'transactional.id': 'invoicing' },
+        },
+      },
+    ],
+    consumers: [
+      {
+        name: 'consumer-1',
+        config: {
+          topic: 'invoices',
+          group: 'ledger',
+          configs: { 'isolation.level': 'read_committed', 'auto.offset.reset': 'earliest' },
+        },
+      },
+    ],
+  },
+  cleaned: {
+    topics: [
+      {
+        ...ordersTopic(1),
+        configs: { 'cleanup.policy': 'compact,delete', 'segment.ms': '8000', 'retention.ms': '25000' },
+      },
+    ],
+  },
 } satisfies Record<string, Partial<ClusterSpec>>;
 
 export type ClusterName = keyof typeof CLUSTERS;
-export const CLUSTER_NAMES = Object.keys(CLUSTERS) as readonly ClusterName[];
 
 const booted = new Map<string, EvaluatedRun>();
 

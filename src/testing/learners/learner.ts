@@ -1,24 +1,27 @@
 import { isDeepStrictEqual } from 'node:util';
-import { changePreferences, type DetailLevel } from '../../app/store/playground-store.ts';
+import { changePreferences, setUiState, type DetailLevel } from '../../app/store/playground-store.ts';
 import { COMMANDS, type Command } from '../../engine/world/command.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { createPrng, oneIn, pick, type Prng } from '../../simulation/prng.ts';
 import { ACTION_WEIGHTS, offeredActions, type Action } from './actions.ts';
 import { adviceIn } from './advice.ts';
-import { bootedRun, CLUSTER_NAMES, type ClusterName } from './clusters.ts';
+import { bootedRun, type ClusterName } from './clusters.ts';
 import { LearnerPage } from './learner-page.test-support.tsx';
 import { LearnerSession } from './learner-session.ts';
 import { Oracle } from './oracle.ts';
 import { check, checkScreen, checkTranslation, PropertyFailure } from './properties.ts';
 import { readScreen, type Screen } from './screen.ts';
 import { toSharedUiState } from '../../app/sharing/shared-ui-state.ts';
+import { TOPIC_ACTION_WEIGHTS } from './topic-actions.ts';
 
 /** One learner's visit to the page. */
 export interface Visit {
   readonly cluster: ClusterName;
   readonly mode: ClusterMode;
   readonly level: DetailLevel;
+  /** The view on which the visit starts. The default is Replicas. */
+  readonly stage?: 'partitions';
   readonly steps: readonly Step[];
 }
 
@@ -55,7 +58,7 @@ export function visitOf(seed: number): Visit {
     waitMs: prng.below(oneIn(prng, 300) ? 150_000 : pick(prng, MAX_WAITS_MS)),
   }));
   return {
-    cluster: pick(prng, ['default', ...CLUSTER_NAMES]),
+    cluster: pick(prng, ['default', 'default', 'unclean', 'spareBroker']),
     mode: seed % 2 === 1 ? 'kraft' : 'zookeeper',
     level: oneIn(prng, 5) ? 'detailed' : 'simple',
     steps: [
@@ -63,6 +66,20 @@ export function visitOf(seed: number): Visit {
       ...(oneIn(prng, 2) ? [{ action: 'read Korean', waitMs: 0 }] : []),
       { action: 'follow advice', waitMs: 0 },
     ],
+  };
+}
+
+/** Returns a visit that starts in the Partitions view. It is longer, because groups take time to react. */
+export function partitionsVisitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'partitions learner');
+  const visit = visitOf(seed);
+  const opening = Array.from({ length: 3 }, (): Step => ({ seed: prng.below(1e9), waitMs: prng.below(20_000) }));
+  return {
+    ...visit,
+    cluster: pick(prng, ['default', 'unclean', 'group', 'group', 'processor', 'cleaned']),
+    level: 'simple',
+    stage: 'partitions',
+    steps: [...opening, ...visit.steps, { action: 'click Why?', waitMs: 0 }],
   };
 }
 
@@ -92,15 +109,16 @@ class Learner {
   readonly taken: Step[] = [];
   screen: Screen;
 
-  constructor({ cluster, mode, level }: Visit) {
+  constructor({ cluster, mode, level, stage }: Visit) {
     this.page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), level);
+    if (stage !== undefined) setUiState(this.page.playground.store, { stageView: stage });
     this.screen = readScreen(this.page);
   }
 
   async take(step: Step): Promise<void> {
     const isReading = step.action === 'follow advice' || step.action === 'read Korean';
     const offered = isReading ? [] : offeredActions(this.page, this.screen);
-    const id = step.action ?? chooseAction(offered, createPrng(step.seed ?? 0, 'action'));
+    const id = step.action ?? chooseAction(offered, this.screen, createPrng(step.seed ?? 0, 'action'));
     this.taken.push({ ...step, action: id });
     const action = offered.find((one) => one.id === id);
     if (id === 'follow advice') await this.followAdvice();
@@ -219,8 +237,10 @@ function isAlreadyClosing(command: Command, { narrator }: Screen): boolean {
   return narrator.startsWith(`${host} is shutting down`);
 }
 
-function chooseAction(offered: readonly Action[], prng: Prng): string {
-  const kinds = ACTION_WEIGHTS.flatMap(([pattern, weight]) => Array.from({ length: weight }, () => pattern));
+function chooseAction(offered: readonly Action[], { showsPartitions }: Screen, prng: Prng): string {
+  const kinds = [...ACTION_WEIGHTS, ...(showsPartitions ? TOPIC_ACTION_WEIGHTS : [])].flatMap(([pattern, weight]) =>
+    Array.from({ length: weight }, () => pattern),
+  );
   for (;;) {
     const pattern = pick(prng, kinds);
     const matching = offered.filter(({ id }) => pattern.test(id));

@@ -45,3 +45,16 @@ test('a false sentence fails, and shrinks to a link with the one action that sho
   expect(detail).toContain('You killed broker 2');
   expect(decodeLink(link)).toMatchObject({ run: { commands: [{ command: { type: 'killProcess', machine: 'b1' } }] } });
 });
+
+test('a replay is marked truthfully in the Partitions view, and a false badge fails', async ({ onTestFinished }) => {
+  const replay: Visit = {
+    ...visit(['click Stop consumer-1', 5000], ['reset billing orders-0', 8000], ['click Restart consumer-1', 16_000]),
+    stage: 'partitions',
+  };
+  expect(await failureReport(replay)).toBeNull();
+  const { lane } = en.stage.partitions;
+  const { badge } = lane;
+  onTestFinished(() => void (lane.badge = badge));
+  lane.badge = () => badge(3);
+  expect(await playVisit(replay)).toMatchObject({ property: 'a badge says how often a record was processed' });
+});

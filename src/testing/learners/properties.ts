@@ -1,7 +1,7 @@
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { serversOf } from '../../engine/world/cluster-image.ts';
 import type { Oracle } from './oracle.ts';
-import type { Screen } from './screen.ts';
+import type { Screen, TopicCard } from './screen.ts';
 import {
   CARD_STATEMENTS,
   failedRecordCount,
@@ -11,6 +11,8 @@ import {
   type Statement,
   type Subject,
 } from './statements.ts';
+import { storedRecords, timesProcessed } from './application-oracle.ts';
+import { APPLICATION_STATEMENTS, TOPIC_CARD_STATEMENTS } from './application-statements.ts';
 
 /** A property that the page broke. Shrinking keeps `property`, while `message` may change. */
 export class PropertyFailure extends Error {
@@ -28,11 +30,18 @@ export function check(holds: boolean, property: string, detail: string): asserts
 
 /** How often each statement was checked. One that is never found has been reworded, and no longer checks anything. */
 export const statementCounts = new Map<RegExp, number>(
-  [...STATEMENTS, ...CARD_STATEMENTS, ...WHY_STATEMENTS].map(([pattern]) => [pattern, 0]),
+  [
+    ...STATEMENTS,
+    ...CARD_STATEMENTS,
+    ...WHY_STATEMENTS,
+    ...APPLICATION_STATEMENTS,
+    ...Object.values(TOPIC_CARD_STATEMENTS).flat(),
+  ].map(([pattern]) => [pattern, 0]),
 );
 
 const PROPERTIES = [
   recordsAreDrawnRight,
+  lanesAreDrawnRight,
   statementsAreTrue,
   lossesAreReported,
   waitsAreExplained,
@@ -78,6 +87,7 @@ function brokerCards({ cards }: Screen, { world }: Oracle): (Screen['cards'][num
 }
 
 function recordsAreDrawnRight(screen: Screen, { oracle, logs }: Subject): void {
+  if (screen.showsPartitions) return;
   const cards = brokerCards(screen, oracle);
   check(cards.length > 0, 'the brokers are drawn', screen.text);
   for (const { id, records } of cards) {
@@ -93,8 +103,72 @@ function recordsAreDrawnRight(screen: Screen, { oracle, logs }: Subject): void {
   }
 }
 
+function lanesAreDrawnRight({ showsPartitions, topicCards, narrator }: Screen, { oracle, partition }: Subject): void {
+  if (!showsPartitions) return;
+  const lanes = topicCards.filter(({ names }) => names[0] === 'lane');
+  for (const { key, leaderEpoch } of oracle.image.partitions.filter(({ topic }) => topic === partition.topic)) {
+    check(
+      lanes.some(({ names }) => names[1] === key),
+      'every partition has a lane',
+      key,
+    );
+    if (leaderEpoch > 0 && oracle.workingLeader(key) === null)
+      check(/unavailable|new leader|being deleted| lost \d/.test(narrator), 'an outage of any lane is reported', key);
+  }
+  for (const lane of lanes) checkCells(lane, oracle);
+}
+
+/** Compares a lane's cells with its leader's log, and their badges with what the lane's groups processed. */
+function checkCells({ names: [, key = ''], cells, text: laneText }: TopicCard, oracle: Oracle): void {
+  const records = storedRecords(oracle, key);
+  if (records === null) return;
+  const { highWatermark } = oracle.logs(key);
+  const groups = [...laneText.matchAll(/\|([\w-]+): (?:\w+-\d|no consumer)/g)].map(([, id]) => id);
+  for (const { offset, look, text } of cells.filter((cell) => !cell.look.endsWith('fold'))) {
+    const [record, place] = [records.get(offset), `${key} at ${offset}, drawn as ${look} ${text}`];
+    check(
+      (record === undefined) === ['compacted', 'deleted'].includes(look),
+      'a lane shows the records of its leader',
+      place,
+    );
+    if (record === undefined) continue;
+    const { state, value, leaderEpoch } = record;
+    const looks = { marker: 'marker', aborted: 'aborted', open: 'open', plain: 'committed' };
+    const expected = offset >= highWatermark && (state === 'open' || state === 'plain') ? 'uncommitted' : looks[state];
+    check(
+      look === expected || (look === 'mine' && value === 'hello'),
+      'a record looks like its state',
+      `${place}, but ${expected}`,
+    );
+    if (state === 'marker') continue;
+    check(
+      text.includes(record.key.slice(0, 2)) && text.includes(/#\d+/.exec(value)?.[0].slice(0, 5) ?? value.slice(0, 3)),
+      'a record shows its key and value',
+      `${place}, but ${value}`,
+    );
+    const times = groups.map(
+      (id) =>
+        timesProcessed(
+          oracle,
+          (one) => one.group === id && one.key === key && one.offset === offset && one.leaderEpoch === leaderEpoch,
+        )[0] ?? 0,
+    );
+    const badge = text.includes('skipped') ? 0 : Number(/×(\d+)/.exec(text)?.[1] ?? 1);
+    check(
+      badge === 1 ? times.every((count) => count < 2) : times.includes(badge),
+      'a badge says how often a record was processed',
+      `${place}, but ${times.join()}`,
+    );
+  }
+}
+
 function statementsAreTrue(screen: Screen, subject: Subject): void {
   checkStatements(STATEMENTS, screen.text, subject);
+  checkStatements(APPLICATION_STATEMENTS, screen.text, subject);
+  for (const { names, text } of screen.topicCards) {
+    const [kind = '', name = '', groupId = ''] = names;
+    checkStatements(TOPIC_CARD_STATEMENTS[kind] ?? [], text, { oracle: subject.oracle, name, groupId });
+  }
   checkStatements(WHY_STATEMENTS, screen.why, subject);
   for (const { id, text } of brokerCards(screen, subject.oracle))
     checkStatements(CARD_STATEMENTS, text, { ...subject, id });

@@ -1,13 +1,14 @@
-import { focusKey } from '../../app/store/selectors.ts';
+import { showsPartitions } from '../../app/store/selectors.ts';
 import { plainText } from '../../projection/narration/sentence.ts';
 import { formatFact, formatSubject } from '../../projection/why/format-why.ts';
 import { notices } from '../../ui/components/notices.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
 import type { DetailLevel } from '../../app/store/playground-store.ts';
+import { narratedPartition } from '../../ui/narrator/narrated-partition.ts';
 
 /** What a learner sees. In its texts, `|` separates labels. */
 export interface Screen {
-  /** The partition on the stage. */
+  /** The partition that the narrator reports on. */
   readonly key: string | null;
   readonly level: DetailLevel;
   readonly narrator: string;
@@ -18,7 +19,18 @@ export interface Screen {
   readonly text: string;
   readonly accessibleNames: string;
   readonly cards: readonly Card[];
+  readonly showsPartitions: boolean;
+  readonly topicCards: readonly TopicCard[];
   readonly buttons: readonly HTMLElement[];
+}
+
+/** A lane, a group or a member in the Partitions view. */
+export interface TopicCard {
+  /** For example `lane orders-0`, `reader orders billing` or `member consumer-1`, split at the spaces. */
+  readonly names: readonly string[];
+  /** This includes the text for screen readers. */
+  readonly text: string;
+  readonly cells: readonly { readonly offset: number; readonly look: string; readonly text: string }[];
 }
 
 interface Card {
@@ -39,6 +51,8 @@ export function readScreen({ container, playground }: LearnerPage): Screen {
   const state = playground.store.getState();
   const parts = { narrator: '', status: '', accessibleNames: '' };
   const cards: Card[] = [];
+  const topicCards: TopicCard[] = [];
+  const cells: TopicCard['cells'][number][] = [];
   const buttons: HTMLElement[] = [];
   const read = (element: Element, records: DrawnRecord[]): string => {
     const [name] = (element.getAttribute('class') ?? '').split(' ');
@@ -51,10 +65,24 @@ export function readScreen({ container, playground }: LearnerPage): Screen {
     parts.accessibleNames += `${element.getAttribute('aria-label') ?? ''}|`;
     const host = element.getAttribute('data-host');
     const own = host === null ? records : [];
-    let text = '';
+    let text = element.getAttribute('aria-pressed') === 'true' ? 'pressed|' : '';
     for (let child = element.firstChild; child !== null; child = child.nextSibling)
       text += child instanceof Element ? `|${read(child, own)}|` : (child.nodeValue ?? '');
     if (host !== null) cards.push({ host, text: normalized(text), records: own });
+    const offset = element.getAttribute('data-offset');
+    if (offset !== null)
+      cells.push({
+        offset: Number(offset),
+        look: element.querySelector('[data-look]')?.getAttribute('data-look') ?? '',
+        text: normalized(text),
+      });
+    const names = element.getAttribute('data-link-end')?.split(' ');
+    if (names !== undefined)
+      topicCards.push({
+        names,
+        text: normalized(`|${element.getAttribute('aria-label') ?? ''}|${text}`),
+        cells: cells.splice(0),
+      });
     return text;
   };
   const { answer = null } = state.why ?? {};
@@ -68,7 +96,17 @@ export function readScreen({ container, playground }: LearnerPage): Screen {
         ];
   const why = sentences.map(plainText).join('|');
   const text = normalized([read(container, []), ...notices.getState().map((notice) => notice.text)].join('|'));
-  return { ...parts, key: focusKey(state), level: state.uiState.level, why, text, cards, buttons };
+  return {
+    ...parts,
+    key: narratedPartition(state)?.key ?? null,
+    showsPartitions: showsPartitions(state),
+    topicCards,
+    level: state.uiState.level,
+    why,
+    text,
+    cards,
+    buttons,
+  };
 }
 
 function drawnRecord(element: Element): DrawnRecord {

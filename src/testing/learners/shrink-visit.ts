@@ -18,7 +18,7 @@ export function describeFailure({ property, detail, visit, link }: Failure): str
   const steps = visit.steps.map(({ action, waitMs }) => (waitMs === 0 ? action : `${action}, wait ${waitMs} ms`));
   return [
     `Expected that ${property}: ${detail}`,
-    `${visit.cluster}, ${visit.mode}, ${visit.level}: ${steps.join('; ')}`,
+    `${visit.cluster}, ${visit.mode}, ${visit.stage ?? visit.level}: ${steps.join('; ')}`,
     link,
   ].join('\n  ');
 }

@@ -65,7 +65,10 @@ export const STATEMENTS: readonly Statement[] = [
     /(?:Broker|Controller) (\d+) (?:is|was) (killed|paused)/g,
     ({ oracle }, id, status) => oracle.status(+id) === status,
   ],
-  [/(zk\d|\w+er-\d+) was (killed|paused)/g, ({ oracle }, host, status) => oracle.status(host) === status],
+  [
+    /(zk\d|\w+[eo]r-\d+) was (killed|paused)(?! before| after)/g,
+    ({ oracle }, host, status) => oracle.status(host) === status,
+  ],
   [/(?:Broker|Controller) (\d+) is (?:starting|back|shutting down)/g, ({ oracle }, id) => !oracle.isDown(+id)],
   [/(zk\d|\w+er-\d+) is (?:starting|shutting down)/g, ({ oracle }, host) => !oracle.isDown(host)],
   [/Broker (\d+) is fenced/g, ({ oracle }, id) => !oracle.image.liveBrokers.includes(+id)],
@@ -137,9 +140,19 @@ export const STATEMENTS: readonly Statement[] = [
   [/Topic (\S+) is being deleted/g, ({ oracle }, topic) => oracle.image.pendingDeletions.includes(topic)],
   [/only (?:one )?replica/g, ({ partition }) => partition.replicas.length === 1],
   [/(?:KRaft|ZooKeeper)(?: quorum)?[ |](\d)\/\d/g, ({ oracle }, count) => +count <= oracle.quorumReach()],
-  [/Lag[^|]*\|(\d+)\|next offset (\d+)/g, ({ logs }, lag, next) => +lag === Math.max(0, logs.highWatermark - +next)],
   [
-    /See how Apache Kafka works/g,
+    /Lag[^|]*\|(\d+)\|next offset (\d+)/g,
+    ({ oracle, key, logs }, lag, next) => {
+      const behind = Math.max(0, logs.highWatermark - +next);
+      // An open transaction holds back the end that a read_committed consumer counts to.
+      const hasTransactions = oracle.trace.some(
+        ({ event }) => event.type === 'TransactionStateChanged' && event.partitions.includes(key),
+      );
+      return hasTransactions ? +lag <= behind : +lag === behind;
+    },
+  ],
+  [
+    /See how Apache Kafka works|See where each record goes/g,
     ({ oracle: { world } }) =>
       world.commands.every(
         ({ atUs, command }) => command.type === 'produce' || atUs < (world.scenario.openMs ?? 0) * 1000,

@@ -1,9 +1,12 @@
 import { parseArgs } from 'node:util';
-import { keptPromises, playVisit, visitOf } from './learner.ts';
+import { keptPromises, partitionsVisitOf, playVisit, visitOf } from './learner.ts';
 import { statementCounts } from './properties.ts';
 import { describeFailure, shrinkVisit } from './shrink-visit.ts';
 
-const { values, positionals } = parseArgs({ options: { 'no-shrink': { type: 'boolean' } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { 'no-shrink': { type: 'boolean' }, partitions: { type: 'boolean' } },
+  allowPositionals: true,
+});
 const seeds = (positionals.length === 0 ? ['1..2000'] : positionals).flatMap((range) => {
   const [, first, last = first] = /^(\d+)(?:\.\.(\d+))?$/.exec(range) ?? [];
   if (!(Number(first) <= Number(last))) throw new Error(`Expected a seed or a range such as 1..100, but got ${range}.`);
@@ -17,7 +20,7 @@ function print(line: string): void {
 let failedCount = 0;
 for (const [i, seed] of seeds.entries()) {
   if (i > 0 && i % 100 === 0) print(`${i} of ${seeds.length} seeds played`);
-  const failure = await playVisit(visitOf(seed));
+  const failure = await playVisit(values.partitions === true ? partitionsVisitOf(seed) : visitOf(seed));
   if (failure === null) continue;
   failedCount++;
   print(`Seed ${seed}: ${describeFailure(values['no-shrink'] === true ? failure : await shrinkVisit(failure))}`);

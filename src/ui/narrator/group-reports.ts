@@ -48,7 +48,11 @@ function emptyGroup(
 ): ApplicationReport {
   const entry = view.events.findLast(({ id, event }) => id <= last.id || offsetResetIn(event)?.groupId === groupId);
   const reset = entry === undefined ? null : offsetResetIn(entry.event);
-  if (entry !== undefined && reset !== null)
+  if (
+    entry !== undefined &&
+    reset !== null &&
+    offsets.some(({ key, committedOffset }) => key === reset.key && committedOffset === reset.offset)
+  )
     return {
       kind: 'state',
       ...since(entry),
@@ -133,7 +137,7 @@ const MAX_NAMED_MEMBERS = 3;
 
 function rebalanced(
   { view, strings }: ApplicationContext,
-  { groupId, members }: GroupView,
+  { groupId, members, protocol }: GroupView,
   last: EventView,
 ): readonly ApplicationReport[] {
   const assigned = members.flatMap(({ assignment }) => assignment);
@@ -156,5 +160,13 @@ function rebalanced(
     owners.length > MAX_NAMED_MEMBERS
       ? strings.shared(owners.length, assigned.length)
       : owners.map(({ host, assignment }) => strings.owns(host, assignment.map(partitionNumber))).join(' ');
-  return [{ kind: 'change', ...since(last), headline: strings.rebalanced(groupId), detail }];
+  // With KIP-848 no event marks the end of a rebalance, so its age is unknown.
+  return [
+    {
+      kind: protocol === 'consumer' ? 'state' : 'change',
+      ...since(last),
+      headline: strings.rebalanced(groupId),
+      detail,
+    },
+  ];
 }

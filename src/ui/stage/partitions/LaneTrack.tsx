@@ -52,7 +52,7 @@ export function LaneTrack({
         {highWatermark === 0 ? null : (
           <path fill={`url(#${gradient})`} d={`M${waterX} 0H8Q0 0 0 8V${track - 8}q0 8 8 8H${waterX}z`} />
         )}
-        {slots.length === 0 ? (
+        {slots.length === 0 && highWatermark === 0 ? (
           <text x={14} y={26} className="faint">
             {partitions.lane.empty}
           </text>

@@ -1,0 +1,205 @@
+import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import { producerInProcess } from '../../engine/machine/process-kinds.ts';
+import {
+  consumerOn,
+  hasServerFault,
+  lastCommit,
+  positionOf,
+  processings,
+  storedRecords,
+  timesProcessed,
+  tracedMembers,
+  type TracedMember,
+} from './application-oracle.ts';
+import type { Oracle } from './oracle.ts';
+import { numbersIn, type Statement } from './statements.ts';
+
+/** The topic to which the learners' producer writes. */
+const TOPIC = 'orders';
+
+function membersAre(oracle: Oracle, holds: (members: readonly TracedMember[]) => boolean): boolean {
+  return hasServerFault(oracle) || holds(tracedMembers(oracle));
+}
+
+function owns(oracle: Oracle, host: string, numbers: string): boolean {
+  return membersAre(oracle, (members) =>
+    members.some(
+      ({ clientId, partitions }) =>
+        clientId === host && numbersIn(numbers).every((n) => partitions.some((key) => key.endsWith(`-${n}`))),
+    ),
+  );
+}
+
+function hasProcessed(oracle: Oracle, host: string, offset: number): boolean {
+  return processings(oracle).some((one) => one.client === host && one.offset === offset);
+}
+
+/** Statements about applications, anywhere on the page except in Why?. */
+export const APPLICATION_STATEMENTS: readonly Statement[] = [
+  [
+    /Topic (?!already|currently)(\w+) (?:now )?has (\d+) partition/g,
+    ({ oracle }, name, count) =>
+      oracle.image.topics.some(({ topic, partitionCount }) => topic === name && partitionCount === +count),
+  ],
+  [
+    /Partitions? ((?:\d|, | and )*) (?:is|are) unavailable/g,
+    ({ oracle, partition }, numbers) =>
+      numbers !== '' && numbersIn(numbers).every((n) => oracle.workingLeader(`${partition.topic}-${n}`) === null),
+  ],
+  [/You killed (\w+-\d+)\./g, ({ oracle }, host) => oracle.status(host) === 'killed'],
+  [
+    /(\w+-\d+)[\w ]*\. Partitions? ((?:\d|, | and )+) \w+ still assigned/g,
+    ({ oracle }, host, numbers) => oracle.status(host) !== 'running' && owns(oracle, host, numbers),
+  ],
+  [/(\w+-\d+) has partitions? ((?:\d|, | and )+)/g, ({ oracle }, host, numbers) => owns(oracle, host, numbers)],
+  [
+    /(\w+-\d+) is idle/g,
+    ({ oracle }, host) =>
+      !oracle.isDown(host) &&
+      membersAre(oracle, (all) => all.some((one) => one.clientId === host && one.partitions.length === 0)),
+  ],
+  [
+    /Group (\S+) has no members/g,
+    ({ oracle }, id) => membersAre(oracle, (all) => all.every(({ groupId }) => groupId !== id)),
+  ],
+  [
+    /Group (\S+) (is|finished) rebalancing/g,
+    ({ oracle }, id, verb) =>
+      hasServerFault(oracle) ||
+      oracle.trace.findLast(
+        ({ event }) =>
+          (event.type === 'GroupAssigned' || event.type === 'GroupRebalanceStarted') && event.groupId === id,
+      )?.event.type === (verb === 'is' ? 'GroupRebalanceStarted' : 'GroupAssigned'),
+  ],
+  [
+    /Group (\S+) was reset to offset (\d+) of partition (\d+)/g,
+    ({ oracle }, id, offset, n) =>
+      oracle.image.topics.some(({ topic }) => lastCommit(oracle, id, `${topic}-${n}`) === +offset),
+  ],
+  [
+    /partition (\d+)[^|]* processed offsets? ([\d to]+) again/g,
+    ({ oracle }, n, offsets) =>
+      numbersIn(offsets).every((offset) =>
+        timesProcessed(oracle, (one) => one.key.endsWith(`-${n}`) && one.offset === offset).some((times) => times > 1),
+      ),
+  ],
+  [
+    /(\w+-\d+) (?:took over|resumed) partition (\d+)[^|]* skipped offsets? ([\d to]+)/g,
+    ({ oracle }, host, n, offsets) =>
+      !processings(oracle).some(
+        (one) => one.client === host && one.key.endsWith(`-${n}`) && numbersIn(offsets).includes(one.offset),
+      ),
+  ],
+  [
+    /waits at offset (\d+)\. (\S+) is at the last stable offset of (\S+)\./g,
+    ({ oracle }, offset, host, key) => positionOf(oracle, host, key) === +offset,
+  ],
+  [
+    /(\w+-\d+) now uses acks=(\w+)/g,
+    ({ oracle }, host, acks) =>
+      [undefined, acks === 'all' ? -1 : +acks].includes(
+        producerInProcess(oracle.runner(host).state.process.state)?.settings.acks,
+      ),
+  ],
+  [
+    /stored at offsets (\d+) and (\d+) of partition (\d+)/g,
+    ({ oracle }, first, second, n) =>
+      new Set([first, second].flatMap((offset) => storedRecords(oracle, `${TOPIC}-${n}`)?.get(+offset)?.value ?? []))
+        .size < 2,
+  ],
+  [/next acknowledgment[^|.]* will be lost/g, ({ oracle }) => oracle.runner('producer-1').state.requestFaults !== null],
+  [
+    /Stored in[| ]+partition (\d+), offset (\d+)/g,
+    ({ oracle }, n, offset) => (storedRecords(oracle, `${TOPIC}-${n}`)?.get(+offset)?.value ?? 'hello') === 'hello',
+  ],
+  [
+    /offset (\d+)\|Processed by[| ]+([^|]+)/g,
+    ({ oracle }, offset, hosts) => hosts.split(', ').every((host) => hasProcessed(oracle, host, +offset)),
+  ],
+];
+
+/** `name` is a lane's partition, a member's host or a group's topic. */
+interface CardSubject {
+  readonly oracle: Oracle;
+  readonly name: string;
+  readonly groupId: string;
+}
+
+/** Statements on the cards of the Partitions view, by the kind of card. */
+export const TOPIC_CARD_STATEMENTS: Readonly<Record<string, readonly Statement<CardSubject>[]>> = {
+  lane: [
+    [/high watermark (\d+)/g, ({ oracle, name }, offset) => oracle.logs(name).highWatermark === +offset],
+    [/\|(\d+) High watermark/g, ({ oracle, name }, offset) => oracle.logs(name).highWatermark === +offset],
+    [/Leader: broker (\d+)/g, ({ oracle, name }, id) => oracle.workingLeader(name) === +id],
+    [/Leader unavailable|No leader|Being created/g, ({ oracle, name }) => oracle.workingLeader(name) === null],
+    [
+      /In sync: brokers? ([\d, ]+)/g,
+      ({ oracle, name }, ids) =>
+        numbersIn(ids).join() ===
+        oracle
+          .partition(name)
+          ?.isr.toSorted((a, b) => a - b)
+          .join(),
+    ],
+    [/No records yet/g, ({ oracle, name }) => oracle.logs(name).highWatermark === 0],
+    [
+      /([\w-]+): [\w -]+ · Committed offset (\d+)/g,
+      ({ oracle, name }, id, offset) => hasServerFault(oracle) || lastCommit(oracle, id, name) === +offset,
+    ],
+    [
+      /: (\w+-\d+)(?: · Committed offset \d+)? · Position (\d+)/g,
+      ({ oracle, name }, host, offset) => positionOf(oracle, host, name) === +offset,
+    ],
+    [
+      /Last stable offset (\d+)/g,
+      ({ oracle, name }, offset) =>
+        +offset < oracle.logs(name).highWatermark && storedRecords(oracle, name)?.get(+offset - 1)?.state !== 'open',
+    ],
+  ],
+  reader: [
+    [
+      /\|(\d+) members?\|/g,
+      ({ oracle, groupId }, count) =>
+        membersAre(oracle, (all) => all.filter((one) => one.groupId === groupId).length === +count),
+    ],
+    [
+      /\|(\d+)\| (processed|twice|repeated)\|/g,
+      ({ oracle, name, groupId }, count, what) =>
+        timesProcessed(oracle, ({ group, key }) => group === groupId && key.startsWith(`${name}-`)).filter(
+          (times) => what === 'processed' || times > 1,
+        ).length === +count,
+    ],
+  ],
+  member: [
+    [/\|Idle: no partition/g, ({ oracle, name }) => consumerOn(oracle, name)?.partitions.size === 0],
+    [/\|(?:Killed|Stopped|Powered off)\|/g, ({ oracle, name }) => oracle.isDown(name)],
+    [/Down, but still a member/g, ({ oracle, name }) => oracle.isDown(name) && owns(oracle, name, '')],
+    [
+      /No longer a member/g,
+      ({ oracle, name }) => membersAre(oracle, (all) => all.every(({ clientId }) => clientId !== name)),
+    ],
+    [
+      /Processed ([\d–]+), but did not commit/g,
+      ({ oracle, name }, offsets) =>
+        oracle.isDown(name) && numbersIn(offsets).every((offset) => hasProcessed(oracle, name, offset)),
+    ],
+    [
+      /\|Partition (\d+)[| ]+lag \|(\d+)/g,
+      ({ oracle, name }, n, lag) => {
+        const consumer = consumerOn(oracle, name);
+        const key = `${consumer?.config.topic}-${n}`;
+        const behind = Math.max(0, oracle.logs(key).highWatermark - (positionOf(oracle, name, key) ?? NaN));
+        return consumer?.settings.isolation === 'read_committed' ? +lag <= behind : +lag === behind;
+      },
+    ],
+    [
+      /Knows of (\d+) partition/g,
+      ({ oracle, name }, count) => {
+        const consumer = consumerOn(oracle, name);
+        return (
+          consumer !== null && mapGet(consumer.metadata.topics, consumer.config.topic)?.partitions.length === +count
+        );
+      },
+    ],
+  ],
+};
