@@ -17,7 +17,7 @@ import type { Patch } from './patch.ts';
 import type { ClusterImage, TopicImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
 import type { Servers } from '../engine/metadata/hosts.ts';
 import type { ClusterMode } from '../engine/world/scenario.ts';
-import type { GroupProcessingView } from './processing/processing-view.ts';
+import type { GroupProcessingView } from './processing-view.ts';
 
 /**
  * The state of a run as the page sees it, in plain data. It is projected from a complete world, sent as a `ViewDelta`,

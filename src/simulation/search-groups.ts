@@ -3,7 +3,7 @@ import { mapValues } from '../engine/kernel/persistent-map.ts';
 import { consumerInProcess, consumerOfProgram } from '../engine/machine/process-kinds.ts';
 import { programAt } from '../engine/world/client-machines.ts';
 import type { World } from '../engine/world/world-state.ts';
-import { tallyOf } from '../projection/processing/processing-view.ts';
+import { tallyOf } from '../projection/processing-view.ts';
 import type { GuaranteeEvidence } from '../scenario/claims/guarantees.ts';
 
 /** Returns the consumers and processors that have a group, whether or not they are running. */

@@ -2,7 +2,7 @@ import type { HostName, Offset } from '../../engine/kernel/units.ts';
 import type { GroupView } from '../groups-view.ts';
 import { consumerLagOf, isDown } from '../leading-replica.ts';
 import type { ConsumerView } from '../machines-view.ts';
-import type { GroupProcessingView } from '../processing/processing-view.ts';
+import type { GroupProcessingView } from '../processing-view.ts';
 import type { PartitionKey, ProcessView, View } from '../view.ts';
 
 /** A group that reads a topic, or a consumer that reads it without a group. */

@@ -1,6 +1,6 @@
 import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { DisplayEvent, EventView, PartitionKey, View } from '../view.ts';
-import type { PartitionProcessingView, RepeatedRange, SkippedRange } from './processing-view.ts';
+import type { PartitionProcessingView, RepeatedRange, SkippedRange } from '../processing-view.ts';
 
 /** Records of one partition that a group repeated or skipped for one reason. */
 export type Incident = { readonly key: PartitionKey } & (

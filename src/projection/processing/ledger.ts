@@ -9,7 +9,7 @@ import type {
   RepeatedRange,
   SkipCause,
   SkippedRange,
-} from './processing-view.ts';
+} from '../processing-view.ts';
 import { overwrite, sizeOf, within, without, type Ranges } from './ranges.ts';
 
 /**

@@ -4,7 +4,7 @@ import type { World } from '../../engine/world/world-state.ts';
 import { PackedList } from '../packed-list.ts';
 import { initialInputsOf, inputsOf } from './processing-inputs.ts';
 import { applyInput, NOTHING_PROCESSED, type ProcessingState, type TimedInput } from './processing-state.ts';
-import type { GroupProcessingView } from './processing-view.ts';
+import type { GroupProcessingView } from '../processing-view.ts';
 import { projectProcessing } from './project-processing.ts';
 
 /** A seek replays fewer inputs than this, which takes a few milliseconds at most. */

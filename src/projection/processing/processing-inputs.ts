@@ -12,7 +12,7 @@ import { listHoles } from '../log-holes.ts';
 import type { EpochSpan, OffsetRange, PartitionKey } from '../view.ts';
 import type { PositionChange } from './ledger.ts';
 import type { TransactionalBatch } from './log-outline.ts';
-import type { MoveCause } from './processing-view.ts';
+import type { MoveCause } from '../processing-view.ts';
 import { simulatesProcessing } from '../../engine/client/consumer/state/application-state.ts';
 
 export type ReadInput = { readonly client: HostName; readonly key: PartitionKey } & (

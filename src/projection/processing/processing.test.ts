@@ -4,7 +4,7 @@ import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import { orderProducer } from '../../scenario/format/building-blocks.ts';
 import { applicationScenario, billingConsumer } from '../../testing/application-run.ts';
 import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
-import type { PartitionProcessingView } from './processing-view.ts';
+import type { PartitionProcessingView } from '../processing-view.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 } as const;
 const TOPIC = { topic: 'orders', partitionCount: 1, replicationFactor: 1, configs: {} } as const;

@@ -4,7 +4,7 @@ import type { PartitionKey } from '../view.ts';
 import { processedInLog, type Ledger } from './ledger.ts';
 import type { LogOutline } from './log-outline.ts';
 import type { ProcessingState } from './processing-state.ts';
-import type { GroupProcessingView, PartitionProcessingView } from './processing-view.ts';
+import type { GroupProcessingView, PartitionProcessingView } from '../processing-view.ts';
 import { overwrite } from './ranges.ts';
 
 /** The length limit of each list of ranges, which is more than a lane can draw. */

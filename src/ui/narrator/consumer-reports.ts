@@ -3,7 +3,7 @@ import type { ConsumerView } from '../../projection/machines-view.ts';
 import { partitionOf } from '../../projection/narration/event-subject.ts';
 import { partitionNumber } from '../../projection/narration/format.ts';
 import { incidentsOf, interruptionOf } from '../../projection/processing/incidents.ts';
-import type { GroupProcessingView } from '../../projection/processing/processing-view.ts';
+import type { GroupProcessingView } from '../../projection/processing-view.ts';
 import { sizeOf } from '../../projection/processing/ranges.ts';
 import { isOfTopics, since, type ApplicationContext, type ApplicationReport } from './application-report.ts';
 

@@ -3,7 +3,7 @@ import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
-import { tallyOf } from '../../../projection/processing/processing-view.ts';
+import { tallyOf } from '../../../projection/processing-view.ts';
 
 const WORK_MS = [0, 20, 100, 300, 1000, 3000, 10_000];
 /** Percentages are used so that values increase to the right, as on the other sliders. */

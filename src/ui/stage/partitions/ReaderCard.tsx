@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import type { ShownReader } from '../../../projection/lanes/topic-sections.ts';
-import { tallyOf } from '../../../projection/processing/processing-view.ts';
+import { tallyOf } from '../../../projection/processing-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu } from '../../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';

@@ -1,4 +1,4 @@
-import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
+import type { HostName, InstantUs, Offset } from '../engine/kernel/units.ts';
 
 /**
  * What a group's applications did with each record, from the group's first position on. A transactional processor's
