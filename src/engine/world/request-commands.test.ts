@@ -45,6 +45,7 @@ const PLAIN = { 'enable.idempotence': 'false' };
 describe.each(['kraft', 'zookeeper'] as const)('injectFault in %s mode', (mode) => {
   test('an idempotent producer stores a record once when its acknowledgment is lost', () => {
     const run = sendWith(mode, fault({ topic: 'orders' }));
+    expect(run.log.filter(({ event }) => event.type === 'ProduceRetried')).toHaveLength(1);
     expect(valuesRead(run)).toBe('AB');
     expect(run.view()).toMatchObject({
       pendingFaults: [],

@@ -99,10 +99,9 @@ function describe(
   if (partition === null || !showsPartitions(state)) return describeSituation(situation, context, strings);
   if (situation.kind === 'healthy' && context.preferred === null) {
     const count = view.topics.find(({ topic }) => topic === partition.topic)?.partitionCount ?? 1;
-    return {
-      headline: application.topic(partition.topic, count),
-      detail: count === 1 ? application.onePartitionDetail : application.topicDetail,
-    };
+    const detail = count === 1 ? application.onePartitionDetail : application.topicDetail;
+    // A lesson may be about to ask for what the second line says.
+    return { headline: application.topic(partition.topic, count), detail: state.uiState.lesson === null ? detail : '' };
   }
   const numbers = unavailableWith(partition, view);
   return describeSituation(situation, context, {
