@@ -56,8 +56,9 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
     },
     forkTimeForCommand: () => {
       if (isLive() || timeTravel.status.standing === 'branching') return null;
+      const forkUs = timeTravel.forkUs(presentUs());
       timeTravel.travel();
-      return presentUs();
+      return forkUs;
     },
     branches: (status) => {
       const { comparedWith } = timeTravel.status;
@@ -66,7 +67,8 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
       if (comparedWith !== null && timeTravel.status.comparedWith === null) post({ type: 'compare', id: null });
     },
     calls: {
-      play: () => (isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: presentUs() })),
+      play: () =>
+        isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: timeTravel.forkUs(presentUs()) }),
       pause: () => (isLive() ? post({ type: 'pause' }) : timeTravel.stay()),
       seekTo: (atUs) => timeTravel.seekTo(atUs),
       reach: (atUs) => timeTravel.reach(atUs),

@@ -35,7 +35,8 @@ export class TimeTravelController {
   past: PastPosition | null = null;
   private readonly options: TimeTravelControllerOptions;
   private seekTargets: SeekTarget[] = [];
-  private asked = false;
+  /** The seek that is in flight. */
+  private asked: SeekTarget | null = null;
   private resumePlayback = true;
   private replayUs = 0;
   /** The target of the latest `reach`, until another request replaces it. */
@@ -100,7 +101,7 @@ export class TimeTravelController {
   }
 
   looked({ atUs, atHead, headUs, hash, kept: retained }: SeekResult): void {
-    this.asked = false;
+    this.asked = null;
     this.setPast(atHead ? null : { atUs, hash });
     if (!this.isInPast()) return;
     // A replay queues a new seek on every frame.
@@ -113,6 +114,14 @@ export class TimeTravelController {
     if (headUs !== this.status.headUs || retained.checkpointCount !== this.status.kept.checkpointCount)
       this.notify({ headUs, kept: retained });
     this.sendNextSeek();
+  }
+
+  /** Returns the time at which a branch would fork: that of the latest seek, even if it is not displayed yet. */
+  forkUs(displayedUs: InstantUs): InstantUs {
+    const target = this.seekTargets.at(-1) ?? this.asked;
+    return this.status.standing === 'history' && target?.kind === 'moment'
+      ? Math.max(0, Math.min(Math.round(target.atUs), Math.max(this.status.headUs, displayedUs)))
+      : displayedUs;
   }
 
   /** Starts a branch switch, which `travelled` completes. */
@@ -141,7 +150,7 @@ export class TimeTravelController {
   forget(): void {
     this.past = null;
     this.seekTargets = [];
-    this.asked = false;
+    this.asked = null;
     if (this.status === INITIAL_TIME_STATUS) return;
     this.status = INITIAL_TIME_STATUS;
     this.options.notify(this.status);
@@ -180,9 +189,9 @@ export class TimeTravelController {
   }
 
   private sendNextSeek(): void {
-    const target = this.asked ? undefined : this.seekTargets.shift();
+    const target = this.asked === null ? this.seekTargets.shift() : undefined;
     if (target === undefined) return;
-    this.asked = true;
+    this.asked = target;
     this.options.showTime(target);
   }
 }
