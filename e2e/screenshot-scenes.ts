@@ -48,7 +48,7 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
     name: 'partitions',
     screenshot: 'en-light-desk',
     link: () =>
-      sceneLink(`${DEFAULT_CLUSTER}&stage=partitions`, { event: 'GroupMemberRemoved', afterMs: 7000 }, [
+      sceneLink(`${DEFAULT_CLUSTER}&stage=partitions`, { when: "repeated('billing') > 0", afterMs: 1500 }, [
         { at: SERVING, command: { type: 'createPartitions', topic: 'orders', totalCount: 3 } },
         ...['consumer-2', 'consumer-3'].map(
           (name) =>
@@ -62,7 +62,7 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
             }) as const,
         ),
         {
-          at: { when: "position('consumer-2', 'orders-1') >= 7", afterMs: 100 },
+          at: { when: "position('consumer-2', 'orders-1') >= max(6, committed('billing', 'orders-1') + 2)" },
           command: { type: 'killProcess', machine: 'consumer-2' },
         },
         {

@@ -20,7 +20,10 @@ export function readLaneLog(
     end: Math.min(offset + NEWEST_RECORDS, newest.from),
   }));
   const windows: OffsetRange[] = [];
-  for (const range of [...older.filter(({ from, end }) => from < end).sort((a, b) => a.from - b.from), newest]) {
+  for (const range of [
+    ...older.filter(({ from, end }) => from < end).sort((a, b) => a.from - b.from || a.end - b.end),
+    newest,
+  ]) {
     const touched = (windows.at(-1)?.end ?? -1) >= range.from ? windows.pop() : undefined;
     windows.push({ from: touched?.from ?? range.from, end: range.end });
   }

@@ -21,6 +21,7 @@ import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { restartRun } from '../timeline/playback-actions.ts';
 import { dedicatedServers, peersOf, shownPartitions } from '../../projection/lookup.ts';
+import { stageActions } from './stage-actions.ts';
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -65,6 +66,7 @@ export function paletteActions(
     ...withSubject(strings.header.scenarios, scenarioActions(playground, strings)),
     ...linkActions(playground, strings, view),
     ...clientActions(playground, strings),
+    ...stageActions(playground, strings),
     ...actionsInPanels(playground, strings),
     ...viewActions(playground, strings, ports),
   ];

@@ -1,0 +1,31 @@
+import type { Playground } from '../../app/playground.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { focusPartition } from '../../app/store/selectors.ts';
+import { STAGE_VIEWS } from '../../scenario/links/view-state.ts';
+import type { Dictionary } from '../i18n/en.ts';
+import { sendCommands } from '../menus/use-send.ts';
+import { addProcessor } from '../stage/partitions/topic-commands.ts';
+import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
+
+/** Returns the actions that choose the view of Simple, and those that add a processor to the topic in focus. */
+export function stageActions(
+  playground: Playground,
+  { stage: { partitions } }: Pick<Dictionary, 'stage'>,
+): readonly PaletteAction[] {
+  const { store } = playground;
+  const topic = focusPartition(store.getState())?.topic;
+  if (topic === undefined) return [];
+  const views = STAGE_VIEWS.map((stageView): ActionDraft => ({
+    id: stageView,
+    icon: 'layers',
+    text: `${partitions.view}: ${partitions.views[stageView]}`,
+    press: () => setUiState(store, { level: 'simple', stageView }),
+  }));
+  const processors = (['plain', 'transactional'] as const).map((kind): ActionDraft => ({
+    id: kind,
+    icon: 'plus',
+    text: `${partitions.addLabel(partitions.add.processor)}: ${partitions.add[kind]}`,
+    press: () => sendCommands(playground, addProcessor(store.getState().view, topic, kind === 'transactional')),
+  }));
+  return withSubject(topic, [...views, ...processors]);
+}
