@@ -17,7 +17,7 @@ import {
   type Reader,
 } from './codec.ts';
 import { CONTROL_FORMATS, METADATA_FORMATS } from './generated/metadata-formats.ts';
-import type { FieldFormat, RecordFormat } from './message-format.ts';
+import type { FieldFormat, MessageFormat, RecordFormat } from './message-format.ts';
 
 /** A record of a metadata log or snapshot as `kafka-dump-log --cluster-metadata-decoder` shows it. */
 export interface MetadataJson {
@@ -94,7 +94,8 @@ interface Encoding {
   readonly flexible: boolean;
 }
 
-function recordJson(reader: Reader, { fields, flexibleFrom }: RecordFormat, version: number): string {
+/** Decodes a message into the text that Kafka's generated JSON converters write. */
+export function recordJson(reader: Reader, { fields, flexibleFrom }: MessageFormat, version: number): string {
   return structJson(reader, fields, { version, flexible: flexibleFrom !== null && version >= flexibleFrom });
 }
 
@@ -123,7 +124,7 @@ function fieldJson(reader: Reader, field: FieldFormat, encoding: Encoding): stri
 
 function elementJson(reader: Reader, field: FieldFormat, encoding: Encoding): string {
   if (field.fields !== undefined)
-    return field.isOptional === true && readInt8(reader) < 0 ? 'null' : structJson(reader, field.fields, encoding);
+    return field.isOptional === true && readInt8(reader) <= 0 ? 'null' : structJson(reader, field.fields, encoding);
   switch (field.type) {
     case 'bool':
       return String(readBool(reader));

@@ -1,26 +1,13 @@
 import { decodeStored, storedVersion } from '../../engine/broker/coordinators/stored-record.ts';
 import { STATE_IDS } from '../../engine/broker/transactions/transitions.ts';
-import { type MessageCodec, DecodeError } from '../../engine/protocol/codec.ts';
-import { offsetCommitKeyCodec } from '../../engine/protocol/generated/offset-commit-key.ts';
-import { offsetCommitValueCodec } from '../../engine/protocol/generated/offset-commit-value.ts';
-import { groupMetadataKeyCodec } from '../../engine/protocol/generated/group-metadata-key.ts';
-import { groupMetadataValueCodec } from '../../engine/protocol/generated/group-metadata-value.ts';
-import { consumerGroupMetadataKeyCodec } from '../../engine/protocol/generated/consumer-group-metadata-key.ts';
-import { consumerGroupMetadataValueCodec } from '../../engine/protocol/generated/consumer-group-metadata-value.ts';
-import { consumerGroupPartitionMetadataKeyCodec } from '../../engine/protocol/generated/consumer-group-partition-metadata-key.ts';
-import { consumerGroupPartitionMetadataValueCodec } from '../../engine/protocol/generated/consumer-group-partition-metadata-value.ts';
-import { consumerGroupMemberMetadataKeyCodec } from '../../engine/protocol/generated/consumer-group-member-metadata-key.ts';
-import { consumerGroupMemberMetadataValueCodec } from '../../engine/protocol/generated/consumer-group-member-metadata-value.ts';
-import { consumerGroupTargetAssignmentMetadataKeyCodec } from '../../engine/protocol/generated/consumer-group-target-assignment-metadata-key.ts';
-import { consumerGroupTargetAssignmentMetadataValueCodec } from '../../engine/protocol/generated/consumer-group-target-assignment-metadata-value.ts';
-import { consumerGroupTargetAssignmentMemberKeyCodec } from '../../engine/protocol/generated/consumer-group-target-assignment-member-key.ts';
-import { consumerGroupTargetAssignmentMemberValueCodec } from '../../engine/protocol/generated/consumer-group-target-assignment-member-value.ts';
-import { consumerGroupCurrentMemberAssignmentKeyCodec } from '../../engine/protocol/generated/consumer-group-current-member-assignment-key.ts';
-import { consumerGroupCurrentMemberAssignmentValueCodec } from '../../engine/protocol/generated/consumer-group-current-member-assignment-value.ts';
+import { DecodeError, newReader, readInt16 } from '../../engine/protocol/codec.ts';
 import { transactionLogKeyCodec } from '../../engine/protocol/generated/transaction-log-key.ts';
 import { transactionLogValueCodec } from '../../engine/protocol/generated/transaction-log-value.ts';
 import { JavaException } from './java-exception.ts';
 import type { DumpRecord } from './read-records.ts';
+import { required } from '../../engine/kernel/assert.ts';
+import { MESSAGE_FORMATS } from '../../engine/protocol/generated/coordinator-formats.ts';
+import { recordJson } from '../../engine/protocol/metadata-json.ts';
 
 interface DecodedRecord {
   readonly key: string;
@@ -32,17 +19,18 @@ type Decoder = (key: Uint8Array, value: Uint8Array | null) => DecodedRecord;
 const TOMBSTONE = '<DELETE>';
 
 /** The decoders of `__consumer_offsets` records, indexed by key version. */
-const GROUP_DECODERS: readonly Decoder[] = [
-  jsonDecoder(offsetCommitKeyCodec, offsetCommitValueCodec),
-  jsonDecoder(offsetCommitKeyCodec, offsetCommitValueCodec),
-  jsonDecoder(groupMetadataKeyCodec, groupMetadataValueCodec),
-  jsonDecoder(consumerGroupMetadataKeyCodec, consumerGroupMetadataValueCodec),
-  jsonDecoder(consumerGroupPartitionMetadataKeyCodec, consumerGroupPartitionMetadataValueCodec),
-  jsonDecoder(consumerGroupMemberMetadataKeyCodec, consumerGroupMemberMetadataValueCodec),
-  jsonDecoder(consumerGroupTargetAssignmentMetadataKeyCodec, consumerGroupTargetAssignmentMetadataValueCodec),
-  jsonDecoder(consumerGroupTargetAssignmentMemberKeyCodec, consumerGroupTargetAssignmentMemberValueCodec),
-  jsonDecoder(consumerGroupCurrentMemberAssignmentKeyCodec, consumerGroupCurrentMemberAssignmentValueCodec),
-];
+const GROUP_DECODERS: Readonly<Record<number, Decoder>> = {
+  0: jsonDecoder('OffsetCommit'),
+  1: jsonDecoder('OffsetCommit'),
+  2: jsonDecoder('GroupMetadata'),
+  3: jsonDecoder('ConsumerGroupMetadata'),
+  4: jsonDecoder('ConsumerGroupPartitionMetadata'),
+  5: jsonDecoder('ConsumerGroupMemberMetadata'),
+  6: jsonDecoder('ConsumerGroupTargetAssignmentMetadata'),
+  7: jsonDecoder('ConsumerGroupTargetAssignmentMember'),
+  8: jsonDecoder('ConsumerGroupCurrentMemberAssignment'),
+  16: jsonDecoder('ConsumerGroupRegularExpression', 0),
+};
 
 /** Decodes a record of an internal topic (OffsetsMessageParser and TransactionLogMessageParser in DumpLogSegments). */
 export function decodeCoordinatorRecord(topic: 'offsets' | 'transaction-log', record: DumpRecord): DecodedRecord {
@@ -65,22 +53,35 @@ export function decodeCoordinatorRecord(topic: 'offsets' | 'transaction-log', re
   }
 }
 
-/** `Simplified:` subscriptions and assignments are printed in Base64, and so are the other byte fields. */
-function jsonDecoder<Key, Value>(keyCodec: MessageCodec<Key>, valueCodec: MessageCodec<Value>): Decoder {
+/** Returns a decoder. A key that was added in Kafka 4 needs `keyVersion`, because its prefix is only its type. */
+function jsonDecoder(name: string, keyVersion?: number): Decoder {
   return (key, value) => ({
-    key: toJson({ type: String(storedVersion(key)), data: decodeStored(keyCodec, key) }),
+    key: `{"type":"${storedVersion(key)}","data":${storedJson(`${name}Key`, key, keyVersion)}}`,
     payload:
       value === null
         ? TOMBSTONE
-        : toJson({ version: String(storedVersion(value)), data: decodeStored(valueCodec, value) }),
+        : `{"version":"${storedVersion(value)}","data":${withConsumerProtocol(storedJson(`${name}Value`, value))}}`,
   });
 }
 
-function toJson(data: unknown): string {
-  return JSON.stringify(data, (name, value: unknown) => {
-    // Only version 1 of an offset has this field.
-    if (name === 'expireTimestamp' && value === -1) return undefined;
-    return value instanceof Uint8Array ? btoa(Array.from(value, (byte) => String.fromCodePoint(byte)).join('')) : value;
+function storedJson(message: string, bytes: Uint8Array, version?: number): string {
+  const reader = newReader(bytes);
+  const prefix = readInt16(reader);
+  return recordJson(reader, required(MESSAGE_FORMATS[message], `the format of ${message}`), version ?? prefix);
+}
+
+/** Decodes the subscriptions and assignments in a classic consumer group's record. Malformed ones stay in Base64. */
+function withConsumerProtocol(json: string): string {
+  if (!json.startsWith('{"protocolType":"consumer"')) return json;
+  return json.replaceAll(/"(subscription|assignment)":"([^"]*)"/g, (field, name: string, base64: string) => {
+    const message = name === 'subscription' ? 'ConsumerProtocolSubscription' : 'ConsumerProtocolAssignment';
+    const bytes = Uint8Array.from(atob(base64), (character) => character.codePointAt(0) ?? 0);
+    try {
+      return `"${name}":${storedJson(message, bytes)}`;
+    } catch (error) {
+      if (error instanceof DecodeError) return field;
+      throw error;
+    }
   });
 }
 

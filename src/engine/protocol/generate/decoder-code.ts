@@ -60,9 +60,10 @@ function fieldRead(context: Context, field: FieldSchema, source: { reader: strin
   const type = elementType(field);
   const nullable = isNullable(context, field);
   if (!isArray(field)) {
+    // A null struct is -1, but 0 in a tagged field, where older releases of Highwater also wrote -1.
     if (PRIMITIVES[type] === undefined && nullable)
       return [
-        `${variable} = readInt8(${source.reader}) < 0 ? null : ${valueRead(context, type, { ...source, nullable: false })};`,
+        `${variable} = readInt8(${source.reader}) < ${field.tag === undefined ? 0 : 1} ? null : ${valueRead(context, type, { ...source, nullable: false })};`,
       ];
     return [`${variable} = ${valueRead(context, type, { ...source, nullable })};`];
   }

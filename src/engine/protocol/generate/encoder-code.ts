@@ -119,7 +119,7 @@ function fieldWrite(context: Context, field: FieldSchema, flexible: string): str
   if (!isArray(field)) {
     if (PRIMITIVES[type] === undefined && isNullable(context, field))
       return [
-        `if (${value} === null) writeInt8(writer, -1);`,
+        `if (${value} === null) writeInt8(writer, ${field.tag === undefined ? -1 : 0});`,
         'else {',
         '  writeInt8(writer, 1);',
         `  ${valueWrite(context, type, value, flexible)}`,

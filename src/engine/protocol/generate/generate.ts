@@ -22,6 +22,9 @@ const readSpec = (name: string): string => readFileSync(join(here, '../spec', na
 /** Only these APIs are listed in the generated tables, so that the other messages stay out of the browser bundle. */
 const ENGINE_APIS = Object.keys(API_HANDLERS);
 
+/** The messages that consumer groups store in `__consumer_offsets`. */
+const GROUP_RECORDS = /^(?:(?:OffsetCommit|GroupMetadata|ConsumerGroup\w+)(?:Key|Value)|ConsumerProtocol\w+)$/;
+
 function fileName(message: string): string {
   return message.replace(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase();
 }
@@ -36,6 +39,13 @@ function main(): void {
     ...ENGINE_APIS.flatMap((api) => [`${api}Request`, `${api}Response`]),
   ];
   files.set('message-formats.ts', formatsFile(messages, spoken));
+  files.set(
+    'coordinator-formats.ts',
+    formatsFile(
+      messages,
+      messages.map(({ name }) => name).filter((name) => GROUP_RECORDS.test(name)),
+    ),
+  );
   files.set('metadata-formats.ts', metadataFormatsFile(messages));
   mkdirSync(target, { recursive: true });
   for (const stale of readdirSync(target).filter((name) => !files.has(name)))
