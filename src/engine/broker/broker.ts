@@ -1,5 +1,5 @@
 import { assignFields } from '../kernel/mutable.ts';
-import { copyBroker } from './state/broker-state.ts';
+import { copyBroker, type BrokerState } from './state/broker-state.ts';
 import { assert, unreachable } from '../kernel/assert.ts';
 import { emptyMap } from '../kernel/persistent-map.ts';
 import type { SystemInput } from '../kernel/system.ts';
@@ -7,7 +7,6 @@ import type { Features } from '../protocol/features.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import { NO_TOPIC_CREATION } from './requests/auto-topic-creation.ts';
 import type { BrokerConfig } from './contract/broker-config.ts';
-import type { BrokerState } from './state/broker-state.ts';
 import type { BrokerIdentity, BrokerInput, BrokerRequest, BrokerScope } from './contract/contract.ts';
 import { onLoadingTimer, dispatchCoordinatorEvents } from './coordinators.ts';
 import { onFindCoordinator } from './coordinators/find-coordinator.ts';
@@ -72,6 +71,7 @@ import { withTopicNames } from './metadata/topic-ids.ts';
 import { onDescribeTopicPartitions } from './requests/describe-topic-partitions.ts';
 import { NO_EPOCH } from '../kernel/units.ts';
 import { isHandledBy } from '../protocol/api-handlers.ts';
+import { onDescribeTransactions, onListTransactions } from './transaction-coordinator/transaction-admin.ts';
 
 /** The inputs that the process prepares before it starts the broker component. */
 export interface BrokerStart {
@@ -255,6 +255,10 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
       return onAddOffsetsToTxn(state, requestId, frame, scope);
     case 'EndTxn':
       return onEndTxn(state, requestId, frame, scope);
+    case 'DescribeTransactions':
+      return onDescribeTransactions(state, requestId, frame, scope);
+    case 'ListTransactions':
+      return onListTransactions(state, requestId, frame, scope);
     case 'WriteTxnMarkers':
       return onWriteTxnMarkers(state, requestId, frame, scope);
     case 'DeleteRecords':

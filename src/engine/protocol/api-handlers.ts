@@ -63,8 +63,8 @@ export const API_HANDLERS = {
   UpdateFeatures: 'quorumController',
   Envelope: 'quorumController',
   DescribeProducers: 'unserved',
-  DescribeTransactions: 'unserved',
-  ListTransactions: 'unserved',
+  DescribeTransactions: 'broker',
+  ListTransactions: 'broker',
 } as const;
 
 type ApiHandlers = typeof API_HANDLERS;

@@ -15,6 +15,7 @@ export const NEW_TRANSACTION_COORDINATOR: TransactionCoordinator = {
   markers: { pending: emptyMap(), queues: emptyMap(), network: null },
   markerRequests: emptyMap(),
   verifications: [],
+  unverifiedBatches: [],
   verificationNetwork: null,
 };
 
@@ -22,9 +23,24 @@ export function withTransactions(
   state: BrokerState,
   change: (coordinator: Mutable<TransactionCoordinator>) => void,
 ): BrokerState {
-  const { transactions, checksScheduled, markers, markerRequests, verifications, verificationNetwork } =
-    state.transactionCoordinator;
-  const coordinator = { transactions, checksScheduled, markers, markerRequests, verifications, verificationNetwork };
+  const {
+    transactions,
+    checksScheduled,
+    markers,
+    markerRequests,
+    verifications,
+    unverifiedBatches,
+    verificationNetwork,
+  } = state.transactionCoordinator;
+  const coordinator = {
+    transactions,
+    checksScheduled,
+    markers,
+    markerRequests,
+    verifications,
+    unverifiedBatches,
+    verificationNetwork,
+  };
   change(coordinator);
   const next = copyBroker(state);
   next.transactionCoordinator = coordinator;

@@ -62,11 +62,15 @@ export function endTransaction(state: BrokerState, end: End, scope: BrokerScope)
     return state;
   }
   const isEpochFence = owned.transaction.pendingState === 'PrepareEpochFence';
+  const { transactionVersion } = state.features;
+  // With version 2, the producer may claim the new epoch with InitProducerId, unless it is the last one.
+  const mayRecover = transactionVersion === 2 && end.producerEpoch < MAX_EPOCH;
   const fenced: Transaction = {
     ...owned.transaction,
     pendingState: null,
     producerEpoch: end.producerEpoch,
-    lastProducerEpoch: NO_EPOCH,
+    lastProducerEpoch: mayRecover ? end.producerEpoch - 1 : NO_EPOCH,
+    transactionVersion,
   };
   const prepared = prepareEnd(
     isEpochFence ? fenced : owned.transaction,

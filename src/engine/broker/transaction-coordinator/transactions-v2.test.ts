@@ -7,6 +7,10 @@ import { storedBatches } from '../coordinators/partition-loading.ts';
 import { mapGet } from '../../kernel/persistent-map.ts';
 import { readTransactions } from './transaction-records.ts';
 import { NO_CODECS } from '../../kernel/codecs.ts';
+import { BILLING, GROUPS } from '../group-coordinator/groups.test-support.ts';
+import { ZERO_UUID } from '../../protocol/codec.ts';
+import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';
+import { txnOffsetCommitRequest } from '../../protocol/generated/txn-offset-commit-request.ts';
 
 interface Producer {
   readonly producerId: number;
@@ -83,4 +87,42 @@ describe('transactions version 2', () => {
       transactionVersion: 2,
     });
   });
+});
+
+test.each([
+  [3, 'INVALID_TXN_STATE'],
+  [4, 'TRANSACTION_ABORTABLE'],
+])('TxnOffsetCommit %i outside a transaction gets %s', (version, expected) => {
+  const transactions = new Transactions({ 'offsets.topic.num.partitions': '1' }, undefined, KRAFT_FEATURES);
+  assignAndLoadPartition(transactions.broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1] });
+  const ids = { ...transactions.init(), transactionalId: PAY, groupId: BILLING };
+  const partitions = [{ partitionIndex: 0, committedOffset: 7, committedLeaderEpoch: -1, committedMetadata: null }];
+  const body = txnOffsetCommitRequest({ ...ids, topics: [{ name: 'orders', topicId: ZERO_UUID, partitions }] });
+  const send = (): string =>
+    errorName(transactions.call('TxnOffsetCommit', body, version)?.topics[0]?.partitions[0]?.errorCode ?? -1);
+  transactions.call('AddOffsetsToTxn', ids);
+  expect(send()).toBe('NONE');
+  transactions.call('EndTxn', { ...ids, committed: false }, 3);
+  expect(send()).toBe(expected);
+});
+
+test('a producer whose transaction timed out gets the next epoch, until another producer replaces it', () => {
+  const transactions = newBroker();
+  const { producerId, producerEpoch } = transactions.init();
+  transactions.produce({ producerId, producerEpoch }, 'a');
+  transactions.advance(71_000);
+  expect(transactions.init({ producerId, producerEpoch })).toMatchObject({ errorCode: 0, producerEpoch: 1 });
+  transactions.init();
+  expect(errorName(transactions.init({ producerId, producerEpoch: 1 }).errorCode)).toBe('PRODUCER_FENCED');
+});
+
+test('before version 2, a batch cannot overtake one whose verification failed', () => {
+  const transactions = new Transactions();
+  const producer = transactions.init();
+  transactions.produce(producer, 'a');
+  transactions.add(producer);
+  expect(transactions.produce(producer, 'b', 1).error).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
+  transactions.produce(producer, 'a');
+  transactions.produce(producer, 'b', 1);
+  expect(transactions.log()).toEqual(['a', 'b']);
 });

@@ -28,7 +28,7 @@ import { onTxnOffsetCommit } from '../group-coordinator/txn-offset-commit.ts';
 import { msToUs } from '../../kernel/units.ts';
 
 /** From this version on, producers understand TRANSACTION_ABORTABLE. */
-const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 11;
+const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = { Produce: 11, TxnOffsetCommit: 4 } as const;
 /** From these versions on, the broker adds the partitions to the transaction for the producer (KIP-890). */
 const FIRST_VERSION_WITH_IMPLICIT_ADD = { Produce: 12, TxnOffsetCommit: 5 } as const;
 const RETRY = 'retry ';
@@ -50,7 +50,7 @@ export function onTransactionalProduce(
   return verify(state, { requestId, frame, ...producer, partitions }, scope);
 }
 
-/** Handles TxnOffsetCommit. With transactions version 2, it first adds the group's partition to the transaction. */
+/** Handles TxnOffsetCommit once the group's partition is verified to be in the transaction, or added to it. */
 export function onTransactionalOffsets(
   state: BrokerState,
   requestId: number,
@@ -59,8 +59,9 @@ export function onTransactionalOffsets(
 ): BrokerState {
   const { body } = frame;
   const part = { topic: GROUP_METADATA_TOPIC, partition: partitionFor(body.groupId, GROUP_METADATA_TOPIC, state) };
-  if (!addsPartitions(frame) || !needsVerification(state, part, body))
-    return onTxnOffsetCommit(state, requestId, frame, scope);
+  const isChecked =
+    addsPartitions(frame) || (state.features.release !== '3.9' && state.config.transactions.verifiesPartitions);
+  if (!isChecked || !needsVerification(state, part, body)) return onTxnOffsetCommit(state, requestId, frame, scope);
   const producer = { producerId: body.producerId, producerEpoch: body.producerEpoch };
   return verify(state, { requestId, frame, ...producer, partitions: [part] }, scope);
 }
@@ -218,14 +219,7 @@ function resume(
     (coordinator) => (coordinator.verifications = coordinator.verifications.filter((each) => each !== pending)),
   );
   const rejections = toRejections(partitions, errorOf, frame);
-  if (frame.api === 'Produce')
-    return append(
-      next,
-      requestId,
-      frame,
-      addsPartitions(frame) ? [...rejections, ...sequenceGaps(next, frame)] : rejections,
-      scope,
-    );
+  if (frame.api === 'Produce') return appendInSequence(next, { requestId, frame }, rejections, scope);
   const error = rejections[0]?.error ?? null;
   return onTxnOffsetCommit(
     next,
@@ -237,15 +231,33 @@ function resume(
 }
 
 /**
- * Rejects an unknown producer's batch that does not start at sequence 0, as every version 2 transaction does. It has
- * overtaken a batch whose partition could not be added yet (ProducerAppendInfo.checkSequence).
+ * Appends a request's batches, except those that have overtaken a batch whose verification failed. The log cannot detect
+ * that for a producer that it does not know (ProducerAppendInfo.checkSequence). A version 2 transaction always starts at
+ * sequence 0.
  */
-function sequenceGaps(state: BrokerState, frame: RequestFrameOf<'Produce'>): readonly RejectedRecords[] {
-  return partitionsToVerify(state, frame).flatMap(({ topic, partition, batch }): RejectedRecords[] => {
+function appendInSequence(
+  state: BrokerState,
+  { requestId, frame }: { readonly requestId: number; readonly frame: RequestFrameOf<'Produce'> },
+  rejections: readonly RejectedRecords[],
+  scope: BrokerScope,
+): BrokerState {
+  const { nowMs } = scope.context;
+  const refused = [...rejections];
+  const unverified = state.transactionCoordinator.unverifiedBatches.filter(({ expiresMs }) => expiresMs > nowMs);
+  for (const { topic, partition, batch } of partitionsToVerify(state, frame)) {
     const producers = getPartition(state, partitionKey(topic, partition))?.log.producers.producers ?? [];
-    const isGap = baseSequence(batch) !== 0 && findProducer(producers, producerId(batch)) === undefined;
-    return isGap ? [{ topic, partition, error: 'OUT_OF_ORDER_SEQUENCE_NUMBER', message: null }] : [];
-  });
+    if (findProducer(producers, producerId(batch)) !== undefined) continue;
+    const key = `${producerId(batch)} ${producerEpoch(batch)} ${partitionKey(topic, partition)}`;
+    const sequence = baseSequence(batch);
+    const lowest = addsPartitions(frame) ? 0 : (unverified.findLast((each) => each.key === key)?.sequence ?? Infinity);
+    const hasFailed = rejections.some((each) => each.topic === topic && each.partition === partition);
+    if (hasFailed && sequence < lowest)
+      unverified.push({ key, sequence, expiresMs: nowMs + state.config.transactions.maxTimeoutMs });
+    if (!hasFailed && sequence > lowest)
+      refused.push({ topic, partition, error: 'OUT_OF_ORDER_SEQUENCE_NUMBER', message: null });
+  }
+  const next = withTransactions(state, (coordinator) => (coordinator.unverifiedBatches = unverified));
+  return append(next, requestId, frame, refused, scope);
 }
 
 /** Translates verification failures into errors that the producer understands. */
@@ -267,7 +279,7 @@ function toRejections(
         return [{ topic, partition, error, message: NOT_ADDED }];
       case 'TRANSACTION_ABORTABLE':
         return [
-          frame.version >= FIRST_VERSION_WITH_TRANSACTION_ABORTABLE
+          frame.version >= FIRST_VERSION_WITH_TRANSACTION_ABORTABLE[frame.api]
             ? { topic, partition, error, message: null }
             : { topic, partition, error: 'INVALID_TXN_STATE', message: NOT_ADDED },
         ];

@@ -126,7 +126,7 @@ function prepare(transaction: Transaction, change: Partial<Transit> & Pick<Trans
   return { transaction: { ...transaction, pendingState: change.state }, transit };
 }
 
-/** Prepares the epoch that fences a producer with an open transaction. No client ever receives this epoch. */
+/** Prepares the epoch that fences a producer with an open transaction. */
 export function prepareFence(transaction: Transaction): Prepared {
   const producerEpoch = transaction.hasFailedEpochFence ? transaction.producerEpoch : transaction.producerEpoch + 1;
   assert(producerEpoch <= MAX_EPOCH, 'an epoch to fence with');
