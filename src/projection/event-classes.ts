@@ -107,6 +107,7 @@ const EVENT_CLASSES: Readonly<Record<DisplayEvent['type'], EventClass>> = {
   GroupAssigned: ['groups', 'headline', 0, 'stop', 'noFlowMarker'],
   GroupLoaded: ['groups', 'line', 0],
   ConsumerGroupCreated: ['groups', 'headline', 0],
+  GroupConverted: ['groups', 'headline', 0],
   GroupTargetAssigned: ['groups', 'headline', 0],
   GroupMemberReconciled: ['groups', 'line', 0],
   GroupEmptied: ['groups', 'headline', 0, 'listed'],

@@ -213,6 +213,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   GroupAssigned: { ...onGroup, generationId: 'number', assignment: 'structure' },
   GroupLoaded: { ...onGroup, generationId: 'number', memberCount: 'number', offsets: 'structure' },
   ConsumerGroupCreated: onGroup,
+  GroupConverted: { ...onGroup, protocol: ['classic', 'consumer'], memberCount: 'number' },
   GroupTargetAssigned: { ...onGroup, groupEpoch: 'number', assignor: 'text', assignment: 'structure' },
   GroupMemberReconciled: {
     ...onGroup,

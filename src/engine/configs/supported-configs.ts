@@ -102,6 +102,7 @@ const SUPPORTED_CONFIGS: Readonly<Record<ConfigOwner, readonly string[]>> = {
     'group.consumer.session.timeout.ms',
     'group.consumer.heartbeat.interval.ms',
     'group.consumer.max.size',
+    'group.consumer.migration.policy',
     'transaction.state.log.num.partitions',
     'transaction.state.log.replication.factor',
     'transaction.state.log.min.isr',

@@ -21,13 +21,24 @@ export function groupsOutliveCoordinators(): Invariant {
   };
   return {
     id: 'groups-outlive-coordinators',
-    events: ['GroupDeleted', 'OffsetsRemoved', 'BecameLeader', 'GroupAssigned', 'OffsetsCommitted', 'GroupLoaded'],
+    events: [
+      'GroupDeleted',
+      'GroupConverted',
+      'OffsetsRemoved',
+      'BecameLeader',
+      'GroupAssigned',
+      'OffsetsCommitted',
+      'GroupLoaded',
+    ],
     onTrace(record, checkerState) {
       const { event } = record;
       if (losesGroups(checkerState, event)) groups.clear();
       switch (event.type) {
         case 'GroupAssigned':
           known(event.groupId).generationId = event.generationId;
+          return;
+        case 'GroupConverted':
+          if (event.memberCount === 0) known(event.groupId).generationId = 0;
           return;
         case 'OffsetsCommitted':
           for (const { topic, partition } of event.offsets)

@@ -5,18 +5,25 @@ import type { CheckerState, EventOf, Invariant } from './invariant.ts';
 /** Matches the UUID that the coordinator appends to a client id or instance id, as in `consumer-1-6f9619ff-...`. */
 const ADDED_BY_COORDINATOR = /-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
+/** A member and its client. In a KIP-848 group, only the client identifies a static member across its restarts. */
+interface Owner {
+  readonly member: string;
+  readonly client: string;
+}
+
 /**
  * Checks that no two members own a partition in the same generation. A static member that returns with a new member id
  * counts as the same member. The coordinator must also reject commits from an earlier generation and, under KIP-848, must
  * not assign a partition that another member has yet to revoke.
  */
 export function oneOwnerAGeneration(): Invariant {
-  const groups = new Map<string, { generation: number; readonly owners: Map<string, string> }>();
+  const groups = new Map<string, { generation: number; readonly owners: Map<string, Owner> }>();
   const coordinators = new Map<number, Map<string, CoordinatedGroup>>();
   return {
     id: 'one-owner-a-generation',
     events: [
       'GroupDeleted',
+      'GroupConverted',
       'OffsetsRemoved',
       'BecameLeader',
       'PartitionsAssigned',
@@ -30,6 +37,7 @@ export function oneOwnerAGeneration(): Invariant {
     onTrace(record, checkerState) {
       const { event } = record;
       if (resetsGroups(checkerState, event)) groups.clear();
+      if (event.type === 'GroupConverted') groups.delete(event.groupId);
       if (event.type === 'CoordinatorLoaded') coordinators.delete(event.brokerId);
       if ('groupId' in event) {
         const coordinated = coordinators.get(event.brokerId) ?? new Map<string, CoordinatedGroup>();
@@ -39,21 +47,21 @@ export function oneOwnerAGeneration(): Invariant {
           checkerState.violations.push({ invariant: 'one-owner-a-generation', at: record.id, detail });
       }
       if (event.type !== 'PartitionsAssigned') return;
-      const { group, generation, memberId, partitions } = event;
+      const { group, generation, client, memberId, partitions } = event;
       const known = groups.get(group);
       // Ignore a late assignment for an older generation.
       if (known !== undefined && generation < known.generation) return;
-      const owners = known?.generation === generation ? known.owners : new Map<string, string>();
+      const owners = known?.generation === generation ? known.owners : new Map<string, Owner>();
       groups.set(group, { generation, owners });
       const member = memberId.replace(ADDED_BY_COORDINATOR, '');
       for (const partition of partitions) {
-        const owner = owners.get(partition) ?? member;
-        owners.set(partition, member);
-        if (owner === member) continue;
+        const owner = owners.get(partition);
+        owners.set(partition, { member, client });
+        if (owner === undefined || owner.member === member || owner.client === client) continue;
         checkerState.violations.push({
           invariant: 'one-owner-a-generation',
           at: record.id,
-          detail: `${owner} and ${member} both have ${partition} in generation ${generation} of group ${group}`,
+          detail: `${owner.member} and ${member} both have ${partition} in generation ${generation} of group ${group}`,
         });
       }
     },
@@ -73,7 +81,8 @@ function checkCoordinator(
 ): string | null {
   const group = groups.get(event.groupId) ?? { generationId: -1, owned: new Map<string, readonly string[]>() };
   groups.set(event.groupId, group);
-  if (event.type === 'GroupDeleted' || event.type === 'GroupEmptied') groups.delete(event.groupId);
+  if (event.type === 'GroupDeleted' || event.type === 'GroupEmptied' || event.type === 'GroupConverted')
+    groups.delete(event.groupId);
   else if (event.type === 'GroupAssigned') group.generationId = event.generationId;
   else if (event.type === 'GroupMemberRemoved') group.owned.delete(event.clientId);
   else if (event.type === 'GroupMemberReconciled') return checkOwners(group, event);

@@ -3,10 +3,9 @@ import { GROUP_METADATA_TOPIC } from '../../engine/broker/metadata/internal-topi
 import { membersOf, type Group } from '../../engine/broker/groups/group.ts';
 import { readGroups } from '../../engine/broker/group-coordinator/load-groups.ts';
 import { consumerGroupState, namesOf, type ConsumerGroup } from '../../engine/broker/groups/consumer-group.ts';
-import { readConsumerGroups } from '../../engine/broker/group-coordinator/load-consumer-groups.ts';
 import { preferredAssignor } from '../../engine/broker/group-coordinator/target-assignment.ts';
 import { assignedPartitions } from '../../engine/broker/group-coordinator/subscriptions.ts';
-import { emptyMap, mapGet, mapHas, mapValues } from '../../engine/kernel/persistent-map.ts';
+import { mapGet, mapHas, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { BrokerId, PartitionId } from '../../engine/kernel/units.ts';
 import { latestLeaderEpoch, type LogState } from '../../engine/log/log-state.ts';
 import { batchesBetween } from '../../engine/log/read.ts';
@@ -14,15 +13,6 @@ import type { World } from '../../engine/world/world-state.ts';
 import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { PartitionKey } from '../view.ts';
 import type { GroupMemberView, GroupOffsetView, GroupView } from '../groups-view.ts';
-
-/**
- * The groups in one `__consumer_offsets` partition. Consumer protocol groups store their offsets in a classic group
- * with the same id.
- */
-interface StoredGroups {
-  readonly classic: readonly Group[];
-  readonly modern: readonly ConsumerGroup[];
-}
 
 /**
  * Returns all groups, sorted by id. Each is read from its coordinator, or from the most up-to-date log of a running
@@ -33,25 +23,17 @@ export function groupsOf(world: World): readonly GroupView[] {
   const views: GroupView[] = [];
   for (const [partition, holders] of offsetsPartitionHosts(brokers)) {
     const coordinator = coordinatorOf(holders, partition);
-    const { classic, modern } =
+    const groups =
       coordinator === null ? groupsInLogs(holders, partition, world) : groupsOfCoordinator(coordinator, partition);
     const at = { coordinator: coordinator === null ? null : coordinator.identity.brokerId, brokers };
-    const isModern = new Set(modern.map(({ groupId }) => groupId));
-    for (const group of classic) if (!isModern.has(group.groupId)) views.push(classicView(group, at));
-    for (const group of modern)
-      views.push(
-        modernView(group, classic.find(({ groupId }) => groupId === group.groupId)?.offsets ?? emptyMap(), at),
-      );
+    for (const group of groups)
+      views.push(group.consumer === null ? classicView(group, at) : modernView(group.consumer, group.offsets, at));
   }
   return views.sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
 }
 
-function groupsOfCoordinator({ groupCoordinator }: BrokerState, partition: PartitionId): StoredGroups {
-  const isOwn = (group: { readonly partition: PartitionId }): boolean => group.partition === partition;
-  return {
-    classic: mapValues(groupCoordinator.groups).filter(isOwn),
-    modern: mapValues(groupCoordinator.consumerGroups).filter(isOwn),
-  };
+function groupsOfCoordinator({ groupCoordinator }: BrokerState, partition: PartitionId): readonly Group[] {
+  return mapValues(groupCoordinator.groups).filter((group) => group.partition === partition);
 }
 
 /** Maps each `__consumer_offsets` partition to the brokers that host it. */
@@ -81,21 +63,20 @@ function coordinatorOf(holders: readonly BrokerState[], partition: PartitionId):
 }
 
 /** Caches parsed groups by log state, so that an unchanged log is read only once. */
-const GROUPS_BY_LOG = new WeakMap<LogState, StoredGroups>();
-const NONE: StoredGroups = { classic: [], modern: [] };
+const GROUPS_BY_LOG = new WeakMap<LogState, readonly Group[]>();
 
-function groupsInLogs(holders: readonly BrokerState[], partition: PartitionId, world: World): StoredGroups {
+function groupsInLogs(holders: readonly BrokerState[], partition: PartitionId, world: World): readonly Group[] {
   let fullest: LogState | null = null;
   for (const broker of holders) {
     const log = mapGet(broker.partitions, `${GROUP_METADATA_TOPIC}-${partition}`)?.log;
     if (log !== undefined && (fullest === null || isMoreUpToDate(log, fullest))) fullest = log;
   }
-  if (fullest === null) return NONE;
+  if (fullest === null) return [];
   const known = GROUPS_BY_LOG.get(fullest);
   if (known !== undefined) return known;
   const batches = batchesBetween(fullest, fullest.logStartOffset, fullest.logEndOffset);
   const at = { partition, nowMs: 0, codecs: world.codecs };
-  const groups = { classic: readGroups(batches, at), modern: readConsumerGroups(batches, at) };
+  const groups = readGroups(batches, at);
   GROUPS_BY_LOG.set(fullest, groups);
   return groups;
 }

@@ -103,7 +103,8 @@ const GROUPS_IN_STATE = COUNTED_STATES.map((state) => ({ state, id: `NumGroups${
 
 function readGroups(groups: readonly Group[], own: Write): void {
   own('NumGroups', groups.length);
-  for (const { state, id } of GROUPS_IN_STATE) own(id, groups.filter((group) => group.state === state).length);
+  for (const { state, id } of GROUPS_IN_STATE)
+    own(id, groups.filter((group) => group.consumer === null && group.state === state).length);
   own(
     'NumOffsets',
     groups.reduce((sum, group) => sum + group.offsets.size, 0),

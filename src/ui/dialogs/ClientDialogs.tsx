@@ -148,7 +148,7 @@ export function AddConsumerDialog() {
   const [isolation, setIsolation] = useState('read_uncommitted');
   const lookedAt = usePlayground(defaultGroup);
   const [group, setGroup] = useState(lookedAt);
-  // All members of a group use the same protocol. A new group uses the run's default.
+  // A new member uses its group's protocol. A new group uses the run's default.
   const usesConsumerProtocol = usePlayground(({ view }) => {
     const known = view.groups.find((row) => row.groupId === group && row.members.length > 0);
     return known === undefined ? view.run.features.consumerGroupProtocol === true : known.protocol === 'consumer';

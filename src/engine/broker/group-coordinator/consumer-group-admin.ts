@@ -4,15 +4,15 @@ import {
   consumerGroupDescribeResponse,
   consumerGroupDescribeResponseDescribedGroup,
   type ConsumerGroupDescribeResponseDescribedGroup,
-  type ConsumerGroupDescribeResponseTopicPartitions,
 } from '../../protocol/generated/consumer-group-describe-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { groupError } from './group-work.ts';
-import { byTopicId, consumerGroupState, type AssignedKeys, type ConsumerGroup } from '../groups/consumer-group.ts';
+import { consumerGroupState, type ConsumerGroup } from '../groups/consumer-group.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { preferredAssignor } from './target-assignment.ts';
+import { withNames } from './subscriptions.ts';
 
 /** Handles ConsumerGroupDescribe, which reports each member's current and target assignment. */
 export function onConsumerGroupDescribe(
@@ -53,7 +53,7 @@ function describe(group: ConsumerGroup): ConsumerGroupDescribeResponseDescribedG
     clientHost: member.clientHost,
     subscribedTopicNames: member.subscribedTopics,
     subscribedTopicRegex: member.subscribedRegex,
-    memberType: 1,
+    memberType: member.classic === null ? 1 : 0,
     assignment: { topicPartitions: withNames(group, member.assigned) },
     targetAssignment: { topicPartitions: withNames(group, mapGet(targetAssignment, member.memberId) ?? []) },
   }));
@@ -65,12 +65,5 @@ function describe(group: ConsumerGroup): ConsumerGroupDescribeResponseDescribedG
     assignmentEpoch,
     assignorName,
     members,
-  });
-}
-
-function withNames(group: ConsumerGroup, keys: AssignedKeys): ConsumerGroupDescribeResponseTopicPartitions[] {
-  return byTopicId(keys).flatMap(({ topicId, partitions }) => {
-    const known = group.topics.find((topic) => topic.topicId === topicId);
-    return known === undefined ? [] : [{ topicId, topicName: known.topic, partitions }];
   });
 }

@@ -1,11 +1,14 @@
 import { unreachable } from '../../kernel/assert.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
-import { mapDelete, mapGet, mapSet } from '../../kernel/persistent-map.ts';
+import { mapDelete, mapGet, mapSet, mapKeys } from '../../kernel/persistent-map.ts';
 import {
   consumerGroupCurrentMemberAssignmentKeyCodec,
   type ConsumerGroupCurrentMemberAssignmentKey,
 } from '../../protocol/generated/consumer-group-current-member-assignment-key.ts';
-import { consumerGroupCurrentMemberAssignmentValueCodec } from '../../protocol/generated/consumer-group-current-member-assignment-value.ts';
+import {
+  consumerGroupCurrentMemberAssignmentValueCodec,
+  type ConsumerGroupCurrentMemberAssignmentValue,
+} from '../../protocol/generated/consumer-group-current-member-assignment-value.ts';
 import { consumerGroupMemberMetadataKeyCodec } from '../../protocol/generated/consumer-group-member-metadata-key.ts';
 import { consumerGroupMemberMetadataValueCodec } from '../../protocol/generated/consumer-group-member-metadata-value.ts';
 import { consumerGroupMetadataKeyCodec } from '../../protocol/generated/consumer-group-metadata-key.ts';
@@ -28,6 +31,7 @@ import {
   type ConsumerMember,
   type ConsumerMemberState,
   type SubscribedTopic,
+  assignedKey,
 } from '../groups/consumer-group.ts';
 
 /**
@@ -44,7 +48,7 @@ export type ConsumerGroupChange =
 
 export type CurrentAssignment = Pick<
   ConsumerMember,
-  'memberEpoch' | 'previousMemberEpoch' | 'state' | 'assigned' | 'revoking'
+  'memberEpoch' | 'previousMemberEpoch' | 'state' | 'assigned' | 'revoking' | 'assignmentEpochs'
 >;
 
 const VALUE_VERSION = 0;
@@ -76,8 +80,12 @@ export function applyChange(group: Mutable<ConsumerGroup>, change: ConsumerGroup
       return;
     case 'current': {
       const member = mapGet(group.members, change.memberId);
-      if (member !== undefined)
-        putConsumerMember(group, { ...member, ...(change.current ?? currentOf(newConsumerMember(''))) });
+      // In a compacted log, the assignment can precede the member's own record.
+      if (member !== undefined || change.current !== null)
+        putConsumerMember(group, {
+          ...(member ?? newConsumerMember(change.memberId)),
+          ...(change.current ?? currentOf(newConsumerMember(''))),
+        });
       return;
     }
     default:
@@ -91,8 +99,9 @@ export function currentOf({
   state,
   assigned,
   revoking,
+  assignmentEpochs,
 }: ConsumerMember): CurrentAssignment {
-  return { memberEpoch, previousMemberEpoch, state, assigned, revoking };
+  return { memberEpoch, previousMemberEpoch, state, assigned, revoking, assignmentEpochs };
 }
 
 /** Encodes a change as a record. Key versions 3 to 8 identify the kind of change (CoordinatorRecordHelpers). */
@@ -153,6 +162,26 @@ export function recordOf(
   }
 }
 
+/** Returns the tombstones for a member's three records, in Kafka's order. */
+export function memberTombstones(memberId: string): readonly ConsumerGroupChange[] {
+  return [
+    { type: 'current', memberId, current: null },
+    { type: 'target', memberId, target: null },
+    { type: 'member', memberId, member: null },
+  ];
+}
+
+/** Returns the keys of all of a group's records, in the order of their deletion (ConsumerGroup.createGroupTombstoneRecords). */
+export function consumerGroupKeys({ groupId, members }: ConsumerGroup): readonly Uint8Array[] {
+  const changes: readonly ConsumerGroupChange[] = [
+    ...mapKeys(members).flatMap(memberTombstones),
+    { type: 'assignmentEpoch', epoch: null },
+    { type: 'topics', topics: null },
+    { type: 'groupEpoch', epoch: null },
+  ];
+  return changes.map((made) => recordOf(groupId, made).key);
+}
+
 function topicsValue(topics: readonly SubscribedTopic[]): Uint8Array {
   const value = {
     topics: topics.map(({ topic, topicId, partitionCount }) => ({
@@ -176,18 +205,31 @@ function memberValue(member: ConsumerMember): Uint8Array {
     subscribedTopicRegex: member.subscribedRegex,
     rebalanceTimeoutMs,
     serverAssignor,
-    classicMemberMetadata: null,
+    classicMemberMetadata: member.classic,
   };
   return encodeStored(consumerGroupMemberMetadataValueCodec, value, VALUE_VERSION);
 }
 
-function currentValue({ memberEpoch, previousMemberEpoch, state, assigned, revoking }: CurrentAssignment): Uint8Array {
+function currentValue({
+  memberEpoch,
+  previousMemberEpoch,
+  state,
+  assigned,
+  revoking,
+  assignmentEpochs,
+}: CurrentAssignment): Uint8Array {
+  const withEpochs = (keys: AssignedKeys): ConsumerGroupCurrentMemberAssignmentValue['assignedPartitions'] =>
+    byTopicId(keys).map(({ topicId, partitions }) => ({
+      topicId,
+      partitions,
+      assignmentEpochs: partitions.map((partition) => assignmentEpochs[assignedKey(topicId, partition)] ?? 0),
+    }));
   const value = {
     memberEpoch,
     previousMemberEpoch,
     state: STATES.indexOf(state),
-    assignedPartitions: byTopicId(assigned).map((topic) => ({ ...topic, assignmentEpochs: null })),
-    partitionsPendingRevocation: byTopicId(revoking).map((topic) => ({ ...topic, assignmentEpochs: null })),
+    assignedPartitions: withEpochs(assigned),
+    partitionsPendingRevocation: withEpochs(revoking),
   };
   return encodeStored(consumerGroupCurrentMemberAssignmentValueCodec, value, VALUE_VERSION);
 }
@@ -265,6 +307,7 @@ function readMember(memberId: string, value: Uint8Array): ConsumerMember {
     subscribedTopicRegex,
     rebalanceTimeoutMs,
     serverAssignor,
+    classicMemberMetadata,
   } = decodeStored(consumerGroupMemberMetadataValueCodec, value);
   return {
     ...newConsumerMember(memberId),
@@ -276,6 +319,8 @@ function readMember(memberId: string, value: Uint8Array): ConsumerMember {
     subscribedRegex: subscribedTopicRegex ?? '',
     rebalanceTimeoutMs,
     serverAssignor,
+    // An absent tagged field decodes to a struct without protocols.
+    classic: classicMemberMetadata?.supportedProtocols.length === 0 ? null : classicMemberMetadata,
   };
 }
 
@@ -290,5 +335,10 @@ function readCurrent(value: Uint8Array): CurrentAssignment {
     state: STATES[state] ?? 'STABLE',
     assigned: keysOf(assignedPartitions),
     revoking: keysOf(partitionsPendingRevocation),
+    assignmentEpochs: Object.fromEntries(
+      [...assignedPartitions, ...partitionsPendingRevocation].flatMap((topic) =>
+        keysOf([topic]).map((key, i) => [key, topic.assignmentEpochs?.[i] ?? Math.max(memberEpoch, 0)]),
+      ),
+    ),
   };
 }

@@ -2,82 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { errorName } from '../../protocol/errors.ts';
 import { KRAFT_FEATURES } from '../../protocol/features.ts';
 import { consumerGroupDescribeRequest } from '../../protocol/generated/consumer-group-describe-request.ts';
-import {
-  consumerGroupHeartbeatRequest,
-  type ConsumerGroupHeartbeatRequest,
-} from '../../protocol/generated/consumer-group-heartbeat-request.ts';
-import type { ConsumerGroupHeartbeatResponse } from '../../protocol/generated/consumer-group-heartbeat-response.ts';
-import {
-  updateMetadataRequest,
-  updateMetadataRequestUpdateMetadataBroker,
-  updateMetadataRequestUpdateMetadataPartitionState,
-} from '../../protocol/generated/update-metadata-request.ts';
 import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';
-import { CONTROLLER_EPOCH, request, TOPIC, TOPIC_ID } from '../broker.test-support.ts';
-import { BILLING, Calls, commitErrorOf, GROUPS, newCoordinator } from './groups.test-support.ts';
-import { consumerGroupState } from '../groups/consumer-group.ts';
+import { BILLING, commitErrorOf, GROUPS } from './groups.test-support.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { assignOnServer, type MemberToAssign } from './server-assignors.ts';
-
-/** Drives the members of one group that is subscribed to `orders`. */
-class Members {
-  readonly calls: Calls;
-
-  constructor(partitionCount: number, features = { consumerGroupProtocol: true }) {
-    this.calls = new Calls(newCoordinator({}, [1], features));
-    const partitionStates = Array.from({ length: partitionCount }, (_, partitionIndex) =>
-      updateMetadataRequestUpdateMetadataPartitionState({ leader: 1, partitionIndex, isr: [1], replicas: [1] }),
-    );
-    const liveBrokers = [
-      updateMetadataRequestUpdateMetadataBroker({
-        id: 1,
-        endpoints: [{ port: 9092, host: 'b1', listener: 'PLAINTEXT', securityProtocol: 0 }],
-      }),
-    ];
-    const topicStates = [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates }];
-    request(
-      this.calls.broker,
-      'UpdateMetadata',
-      updateMetadataRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, topicStates, liveBrokers }),
-    );
-  }
-
-  beat(fields: Partial<ConsumerGroupHeartbeatRequest>): ConsumerGroupHeartbeatResponse {
-    const { response } = this.calls.send(
-      'ConsumerGroupHeartbeat',
-      consumerGroupHeartbeatRequest({ groupId: BILLING, ...fields }),
-      fields.memberId ?? 'c',
-    );
-    if (response === null) throw new Error('an answer expected');
-    return response;
-  }
-
-  join(memberId: string, fields: Partial<ConsumerGroupHeartbeatRequest> = {}): ConsumerGroupHeartbeatResponse {
-    return this.beat({
-      memberId,
-      memberEpoch: 0,
-      rebalanceTimeoutMs: 60_000,
-      subscribedTopicNames: ['orders'],
-      topicPartitions: [],
-      ...fields,
-    });
-  }
-
-  get state(): string {
-    const group = findConsumerGroup(this.calls.broker.state, BILLING);
-    return group === null ? 'none' : consumerGroupState(group);
-  }
-}
-
-function partitionsOf(response: ConsumerGroupHeartbeatResponse): readonly number[] | null {
-  return response.assignment === null
-    ? null
-    : response.assignment.topicPartitions.flatMap(({ partitions }) => partitions);
-}
-
-function owning(response: ConsumerGroupHeartbeatResponse): Partial<ConsumerGroupHeartbeatRequest> {
-  return { memberEpoch: response.memberEpoch, topicPartitions: response.assignment?.topicPartitions ?? null };
-}
+import { Members, owning, partitionsOf } from './consumer-groups.test-support.ts';
+import { leaveGroupRequest } from '../../protocol/generated/leave-group-request.ts';
+import { newConsumerMember } from '../groups/consumer-group.ts';
+import { readChange, recordOf } from './consumer-group-changes.ts';
 
 function committedOf(members: Members): readonly object[] {
   return members.calls.broker.traces.filter((event) => event.type === 'OffsetsCommitted');
@@ -290,6 +222,30 @@ describe('consumer protocol groups in Kafka 4.4', () => {
     expect(partitionsOf(members.beat({ memberId: 'a', ...owning(joined), subscribedTopicRegex: 'audit' }))).toEqual([]);
   });
 
+  it('accepts an empty topic list, but no empty rack id', () => {
+    const members = new Members(2, KRAFT_FEATURES);
+    expect(partitionsOf(members.join('a', { subscribedTopicNames: [] }))).toEqual([]);
+    expect(errorName(members.join('b', { rackId: '' }).errorCode)).toBe('INVALID_REQUEST');
+  });
+
+  it('lets an administrator remove a static member by its instance id', () => {
+    const members = new Members(2, KRAFT_FEATURES);
+    members.join('a', { instanceId: 'i' });
+    const { response } = members.calls.send(
+      'LeaveGroup',
+      leaveGroupRequest({ groupId: BILLING, members: [{ memberId: '', groupInstanceId: 'i', reason: null }] }),
+    );
+    expect([response?.members[0]?.errorCode, members.state]).toEqual([0, 'Empty']);
+  });
+
+  it("writes a member's null struct as Kafka does, and reads the -1 of older releases", () => {
+    const made = { type: 'member', memberId: 'a', member: newConsumerMember('a') } as const;
+    const { key, value } = recordOf(BILLING, made);
+    const bytes = [...(value ?? [])];
+    expect(bytes.slice(-4)).toEqual([1, 0, 1, 0]);
+    expect(readChange(key, Uint8Array.from([...bytes.slice(0, -1), 0xff]))?.change).toEqual(made);
+  });
+
   it('rejects an invalid regular expression', () => {
     const response = new Members(2, KRAFT_FEATURES).join('a', { subscribedTopicRegex: '(' });
     expect(errorName(response.errorCode)).toBe('INVALID_REGULAR_EXPRESSION');
@@ -301,6 +257,6 @@ describe('consumer protocol groups in Kafka 4.4', () => {
     members.join('b');
     members.beat({ memberId: 'a', ...owning(first) });
     expect(errorName(members.beat({ memberId: 'a', memberEpoch: 9 }).errorCode)).toBe('FENCED_MEMBER_EPOCH');
-    expect(members.join('a')).toMatchObject({ errorCode: 0, memberEpoch: 2, assignment: first.assignment });
+    expect(members.join('a')).toMatchObject({ errorCode: 0, memberEpoch: 3, assignment: first.assignment });
   });
 });

@@ -1,4 +1,4 @@
-import { mapHas, mapValues } from '../../kernel/persistent-map.ts';
+import { mapValues } from '../../kernel/persistent-map.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import {
   describeGroupsResponse,
@@ -14,13 +14,12 @@ import type { RequestFrameOf } from '../../protocol/wire.ts';
 import { partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
-import { membersOf, NO_ASSIGNMENT, protocolMetadata, type Group } from '../groups/group.ts';
+import { membersOf, NO_ASSIGNMENT, protocolMetadata, type Group, isEmptyGroup } from '../groups/group.ts';
 import { changeGroup, findGroup, groupError, transitionTo } from './group-work.ts';
 import { consumerGroupState } from '../groups/consumer-group.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
-import { deleteConsumerGroup } from './delete-consumer-group.ts';
 import { removePartitionOffsets, removeOffsets } from './offset-removal.ts';
-import { isConsumerGroup } from './subscriptions.ts';
+import { isConsumerGroup, CONSUMER, isSubscribed } from './subscriptions.ts';
 
 const CLASSIC = 'classic';
 const FIRST_VERSION_WITH_NOT_FOUND = 6;
@@ -35,11 +34,13 @@ export function onListGroups(
   const states = body.statesFilter.map((each) => each.toLowerCase());
   const types = body.typesFilter.map((each) => each.toLowerCase());
   const isLoading = mapValues(state.coordinatorPartitions).some((partition) => partition.state === 'Loading');
-  const groups = listedGroups(state).filter(
-    (group) =>
-      (states.length === 0 || states.includes(group.groupState.toLowerCase())) &&
-      (types.length === 0 || types.includes(group.groupType)),
-  );
+  const groups = mapValues(state.groupCoordinator.groups)
+    .map(listedGroup)
+    .filter(
+      (group) =>
+        (states.length === 0 || states.includes(group.groupState.toLowerCase())) &&
+        (types.length === 0 || types.includes(group.groupType)),
+    );
   const error = isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : 'NONE';
   scope.effects.push({
     type: 'respond',
@@ -50,25 +51,10 @@ export function onListGroups(
   return state;
 }
 
-/** Lists each group once. A KIP-848 group also has a classic entry, but that only holds its offsets. */
-function listedGroups({
-  groupCoordinator: { groups, consumerGroups },
-}: BrokerState): readonly ListGroupsResponseListedGroup[] {
-  const classic = mapValues(groups).filter(({ groupId }) => !mapHas(consumerGroups, groupId));
-  return [
-    ...classic.map(({ groupId, protocolType, state }) => ({
-      groupId,
-      protocolType: protocolType ?? '',
-      groupState: state,
-      groupType: CLASSIC,
-    })),
-    ...mapValues(consumerGroups).map((group) => ({
-      groupId: group.groupId,
-      protocolType: 'consumer',
-      groupState: consumerGroupState(group),
-      groupType: 'consumer',
-    })),
-  ];
+function listedGroup({ groupId, protocolType, state, consumer }: Group): ListGroupsResponseListedGroup {
+  return consumer === null
+    ? { groupId, protocolType: protocolType ?? '', groupState: state, groupType: CLASSIC }
+    : { groupId, protocolType: CONSUMER, groupState: consumerGroupState(consumer), groupType: 'consumer' };
 }
 
 /** Handles DescribeGroups. An unknown group is reported as `Dead`, and since version 6 with an error (KIP-1043). */
@@ -127,12 +113,8 @@ export function onDeleteGroups(
   let next = state;
   const results = [...new Set(body.groupsNames)].map((groupId) => {
     const group = findGroup(next, groupId);
-    const modern = findConsumerGroup(next, groupId);
-    const error =
-      groupError(next, groupId, true) ??
-      (modern === null ? deletionError(group) : modern.members.size > 0 ? 'NON_EMPTY_GROUP' : null);
+    const error = groupError(next, groupId, true) ?? deletionError(group);
     if (error !== null) return { groupId, errorCode: errorCode(error), errorMessage: null };
-    if (modern !== null) next = deleteConsumerGroup(next, modern, scope);
     if (group !== null) next = deleteGroup(next, group, scope);
     return { groupId, errorCode: 0, errorMessage: null };
   });
@@ -142,7 +124,7 @@ export function onDeleteGroups(
 
 function deletionError(group: Group | null): ErrorName | null {
   if (group === null) return 'GROUP_ID_NOT_FOUND';
-  return group.state === 'Empty' ? null : 'NON_EMPTY_GROUP';
+  return isEmptyGroup(group) ? null : 'NON_EMPTY_GROUP';
 }
 
 function deleteGroup(state: BrokerState, group: Group, scope: BrokerScope): BrokerState {
@@ -175,8 +157,7 @@ export function onOffsetDelete(
   }
   const removed: string[] = [];
   const topics = body.topics.map(({ name, partitions }): OffsetDeleteResponseOffsetDeleteResponseTopic => {
-    const isRead =
-      group.state !== 'Empty' && (group.subscribedTopics === null || group.subscribedTopics.includes(name));
+    const isRead = isSubscribed(group, name);
     const responses = partitions.map(({ partitionIndex }) => {
       const rejection =
         findPartition(state.metadata, name, partitionIndex) === null
@@ -197,5 +178,5 @@ export function onOffsetDelete(
 
 function offsetDeletionError(group: Group | null): ErrorName | null {
   if (group === null) return 'GROUP_ID_NOT_FOUND';
-  return group.state === 'Empty' || isConsumerGroup(group) ? null : 'NON_EMPTY_GROUP';
+  return group.consumer !== null || isEmptyGroup(group) || isConsumerGroup(group) ? null : 'NON_EMPTY_GROUP';
 }

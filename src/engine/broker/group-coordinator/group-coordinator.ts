@@ -8,25 +8,12 @@ import type { CoordinatorAppendResult, CoordinatorPartition } from '../state/inb
 import { storedBatches } from '../coordinators/partition-loading.ts';
 import { GROUP_COORDINATOR } from '../contract/owners.ts';
 import { onDeleteGroups, onDescribeGroups, onListGroups, onOffsetDelete } from './group-admin.ts';
-import { rejectPendingRequests } from './group-responses.ts';
-import { membersOf, type Group } from '../groups/group.ts';
-import {
-  cancelGroupTimer,
-  changeGroup,
-  findGroup,
-  readTimerName,
-  setGroupTimer,
-  traceGroup,
-  transitionTo,
-  type GroupWork,
-} from './group-work.ts';
+import { changeGroup, findGroup, readTimerName, traceGroup, transitionTo, type GroupWork } from './group-work.ts';
 import type { GroupWrite } from '../state/group-writes.ts';
 import { onHeartbeat } from './heartbeat.ts';
 import { onConsumerGroupDescribe } from './consumer-group-admin.ts';
 import { onConsumerGroupHeartbeat } from './consumer-group-heartbeat.ts';
-import { onConsumerGroupWritten } from './consumer-group-work.ts';
 import { onConsumerTimer } from './leave-consumer-group.ts';
-import { loadConsumerGroups, readConsumerGroups, unloadConsumerGroups } from './load-consumer-groups.ts';
 import { onJoinGroup } from './join-group.ts';
 import { onLeaveGroup, onSessionTimer } from './leave-group.ts';
 import { readGroups } from './load-groups.ts';
@@ -38,6 +25,8 @@ import { onStaticMemberStored } from './static-members.ts';
 import { storeGroupError } from './store-group.ts';
 import { onAssignmentStored, onSyncGroup } from './sync-group.ts';
 import type { ApiOf } from '../../protocol/api-handlers.ts';
+import { resumeGroup, suspendGroup } from './group-timers.ts';
+import { onConsumerGroupWritten } from './store-consumer-group.ts';
 
 type GroupRequest = Extract<RequestFrame, { readonly api: ApiOf<'groupCoordinator'> }>;
 
@@ -84,10 +73,11 @@ export function onGroupTimer(state: BrokerState, name: string, scope: BrokerScop
     return removeExpiredOffsets(state, scope);
   }
   const { timer, groupId, memberId } = readTimerName(name);
-  if (timer === 'consumerSession' || timer === 'consumerRebalance')
-    return onConsumerTimer(state, { timer, groupId, memberId }, scope);
   const group = findGroup(state, groupId);
-  return group === null ? state : changeGroup(state, group, scope, (work) => onTimerOf(work, timer, memberId));
+  if (group === null) return state;
+  return group.consumer !== null
+    ? onConsumerTimer(state, { timer, groupId, memberId }, scope)
+    : changeGroup(state, group, scope, (work) => onTimerOf(work, timer, memberId));
 }
 
 function onTimerOf(work: GroupWork, timer: string, memberId: string): void {
@@ -140,7 +130,7 @@ export function loadGroups(
 ): BrokerState {
   const { nowMs, codecs } = scope.context;
   const batches = storedBatches(state, key);
-  let next = loadConsumerGroups(withExpiry(state, scope), readConsumerGroups(batches, { partition, codecs }), scope);
+  let next = withExpiry(state, scope);
   for (const group of readGroups(batches, { partition, nowMs, codecs }))
     if (!mapHas(next.groupCoordinator.groups, group.groupId)) next = changeGroup(next, group, scope, onGroupLoaded);
   return next;
@@ -155,42 +145,33 @@ function withExpiry(state: BrokerState, scope: BrokerScope): BrokerState {
 }
 
 function onGroupLoaded(work: GroupWork): void {
-  const { group, scope, state } = work;
-  const { groupId, generationId } = group;
+  const { group, state } = work;
+  const { groupId, consumer } = group;
   const offsets = Object.fromEntries(mapEntries(group.offsets).map(([key, { offset }]) => [key, offset]));
   traceGroup(work, {
     type: 'GroupLoaded',
     brokerId: state.identity.brokerId,
     groupId,
-    generationId,
-    memberCount: group.members.size,
+    generationId: consumer?.groupEpoch ?? group.generationId,
+    memberCount: (consumer ?? group).members.size,
     offsets,
   });
+  resumeGroup(work);
   if (group.members.size > state.config.groups.maxSize)
     prepareRebalance(work, { reason: 'overCapacity', memberId: '', clientId: '' });
-  for (const { memberId, sessionTimeoutMs } of membersOf(group))
-    setGroupTimer(scope, { timer: 'session', groupId, memberId }, sessionTimeoutMs);
 }
 
 /**
  * Unloads a partition's groups and fails their pending requests with NOT_COORDINATOR (GroupCoordinator.onResignation).
  */
 export function unloadGroups(state: BrokerState, partition: PartitionId, scope: BrokerScope): BrokerState {
-  let next = unloadConsumerGroups(state, partition, scope);
+  let next = state;
   for (const group of mapValues(state.groupCoordinator.groups))
     if (group.partition === partition) next = changeGroup(next, group, scope, unloadGroup);
   return next;
 }
 
 function unloadGroup(work: GroupWork): void {
-  const { group, scope } = work;
-  const { groupId }: Pick<Group, 'groupId'> = group;
-  for (const member of membersOf(group)) {
-    const { memberId } = member;
-    rejectPendingRequests(work, member, { memberId, error: 'NOT_COORDINATOR' });
-    cancelGroupTimer(scope, { timer: 'session', groupId, memberId });
-  }
-  cancelGroupTimer(scope, { timer: 'rebalance', groupId });
-  cancelGroupTimer(scope, { timer: 'sync', groupId });
+  suspendGroup(work, 'NOT_COORDINATOR');
   transitionTo(work, 'DEAD');
 }

@@ -52,6 +52,10 @@ export function groupRecordKey(group: string): Uint8Array {
   return encodeStored(groupMetadataKeyCodec, { group }, GROUP_KEY_VERSION);
 }
 
+export function tombstone(key: Uint8Array, nowMs: EpochMs): RecordToWrite {
+  return { timestamp: nowMs, key, value: null, headers: [] };
+}
+
 export function offsetRecord(group: string, committed: CommittedOffset, nowMs: EpochMs): RecordToWrite {
   const {
     offset,

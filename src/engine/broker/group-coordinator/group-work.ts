@@ -1,7 +1,7 @@
 import { applyTransition } from '../../kernel/transition-table.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 import { mapDelete, mapGet, mapSet } from '../../kernel/persistent-map.ts';
-import { msToUs } from '../../kernel/units.ts';
+import { msToUs, type EpochMs } from '../../kernel/units.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import { copyBroker, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
@@ -9,7 +9,7 @@ import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.
 import { coordinatorError } from '../coordinators/partition-loading.ts';
 import { GROUP_COORDINATOR } from '../contract/owners.ts';
 import { GROUP_TRANSITIONS } from '../groups/transitions.ts';
-import { copyGroup, type CommittedOffset, type Group } from '../groups/group.ts';
+import { copyGroup, type CommittedOffset, type Group, newGroup } from '../groups/group.ts';
 import type { OffsetWrite } from '../state/group-writes.ts';
 import type { GroupTrace } from '../groups/trace.ts';
 
@@ -22,6 +22,11 @@ export interface GroupWork {
 
 export function findGroup(state: BrokerState, groupId: string): Group | null {
   return mapGet(state.groupCoordinator.groups, groupId) ?? null;
+}
+
+/** Returns the group, or a new one that is not stored yet. */
+export function groupOrNew(state: BrokerState, groupId: string, nowMs: EpochMs): Group {
+  return findGroup(state, groupId) ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), nowMs);
 }
 
 /** Applies a change to a new or existing group and stores it. A dead group is removed. */
@@ -41,7 +46,6 @@ export function changeGroup(
       : mapSet(groupCoordinator.groups, group.groupId, work.group as Group);
   next.groupCoordinator = {
     groups,
-    consumerGroups: groupCoordinator.consumerGroups,
     expiryScheduled: groupCoordinator.expiryScheduled,
   };
   return next;
@@ -71,9 +75,10 @@ export function traceGroup(work: Pick<GroupWork, 'scope'>, event: GroupTrace): v
 /**
  * The group timeouts. `session` waits for a heartbeat, `rebalance` for members to rejoin and `sync` for their SyncGroup
  * requests. Under KIP-848, `consumerSession` waits for a heartbeat and `consumerRebalance` for a member to revoke
- * partitions.
+ * partitions. `consumerJoin` and `consumerSync` wait for the requests of a classic member of such a group.
  */
-export type GroupTimer = 'session' | 'rebalance' | 'sync' | 'consumerSession' | 'consumerRebalance';
+export type GroupTimer =
+  'session' | 'rebalance' | 'sync' | 'consumerSession' | 'consumerRebalance' | 'consumerJoin' | 'consumerSync';
 
 function timerName(timer: GroupTimer, groupId: string, memberId: string): string {
   return `${timer} ${groupId.length} ${groupId}${memberId}`;

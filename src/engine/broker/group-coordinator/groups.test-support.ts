@@ -18,6 +18,7 @@ import {
   request,
   responseTo,
   sendUpdateMetadata,
+  TOPIC_ID,
   type TestBroker,
 } from '../broker.test-support.ts';
 import type { Group } from '../groups/group.ts';
@@ -164,7 +165,7 @@ export class Calls {
         groupId: BILLING,
         memberId,
         generationIdOrMemberEpoch: generationId,
-        topics: [{ name: topic, topicId: ZERO_UUID, partitions }],
+        topics: [{ name: topic, topicId: topic === 'orders' ? TOPIC_ID : ZERO_UUID, partitions }],
       }),
     );
   }
@@ -176,7 +177,7 @@ export class Calls {
         groupId: BILLING,
         memberId: null,
         memberEpoch: -1,
-        topics: [{ name: 'orders', topicId: ZERO_UUID, partitionIndexes: [0] }],
+        topics: [{ name: 'orders', topicId: TOPIC_ID, partitionIndexes: [0] }],
       },
     ];
     const group = this.send('OffsetFetch', offsetFetchRequest({ groups, requireStable })).response?.groups[0];

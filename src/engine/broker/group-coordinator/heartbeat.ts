@@ -6,14 +6,25 @@ import type { BrokerScope } from '../contract/contract.ts';
 import { findMember } from '../groups/group.ts';
 import { findGroup, groupError, setGroupTimer } from './group-work.ts';
 import { generationError } from './member-checks.ts';
+import { findConsumerGroup } from './consumer-group-work.ts';
+import { heartbeatConsumerGroup } from './classic-members.ts';
+import { heartbeatResponse } from '../../protocol/generated/heartbeat-response.ts';
+import { changeConsumerGroup } from './store-consumer-group.ts';
 
 /** Resets the member's session timer and reports whether it must rejoin (GroupCoordinator.handleHeartbeat). */
 export function onHeartbeat(
   state: BrokerState,
   requestId: number,
-  { body }: RequestFrameOf<'Heartbeat'>,
+  { body, version }: RequestFrameOf<'Heartbeat'>,
   scope: BrokerScope,
 ): BrokerState {
+  if (findConsumerGroup(state, body.groupId) !== null && groupError(state, body.groupId) === null)
+    return changeConsumerGroup(state, body.groupId, scope, (work) => ({
+      requestId,
+      version,
+      api: 'Heartbeat',
+      body: heartbeatResponse({ errorCode: errorCode(heartbeatConsumerGroup(work, body)) }),
+    }));
   const error = heartbeat(state, body, scope);
   scope.effects.push({
     type: 'respond',

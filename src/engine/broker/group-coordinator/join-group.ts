@@ -4,11 +4,9 @@ import { randomUuid } from '../../kernel/random.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.ts';
 import { acceptJoin, rejectJoin } from './group-responses.ts';
 import {
   findMember,
-  newGroup,
   NO_ASSIGNMENT,
   putMember,
   removeMembers,
@@ -16,17 +14,26 @@ import {
   type GroupMember,
   type MemberProtocol,
   type ParkedRequest,
+  isEmptyGroup,
 } from '../groups/group.ts';
-import { changeGroup, findGroup, groupError, setGroupTimer, traceGroup, type GroupWork } from './group-work.ts';
-import { memberError, type Join } from './member-checks.ts';
-import { findConsumerGroup } from './consumer-group-work.ts';
+import {
+  changeGroup,
+  findGroup,
+  groupError,
+  setGroupTimer,
+  traceGroup,
+  type GroupWork,
+  groupOrNew,
+} from './group-work.ts';
+import { memberError, type Join, FIRST_VERSION_WITH_KNOWN_IDS } from './member-checks.ts';
 import { maybePrepareRebalance, tryCompleteJoin } from './rebalance.ts';
 import { replaceStaticMember } from './static-members.ts';
 import type { RebalanceReason } from '../groups/trace.ts';
+import { downgradeEmptyGroup } from './convert-group.ts';
+import { joinConsumerGroup } from './classic-members.ts';
+import { changeConsumerGroup } from './store-consumer-group.ts';
 
 const UNKNOWN_MEMBER = '';
-/** From this version on, a new member must join with an id issued by the coordinator (KIP-394). */
-const FIRST_VERSION_WITH_KNOWN_IDS = 4;
 /**
  * A new member cannot send heartbeats while its JoinGroup is pending, so it must retry after this timeout
  * (NewMemberJoinTimeoutMs).
@@ -55,31 +62,33 @@ export function onJoinGroup(
   const { groups: config } = state.config;
   const isTimeoutValid =
     sessionTimeoutMs >= config.minSessionTimeoutMs && sessionTimeoutMs <= config.maxSessionTimeoutMs;
-  const isModern = (findConsumerGroup(state, groupId)?.members.size ?? 0) > 0;
-  const error =
-    groupError(state, groupId) ??
-    (isTimeoutValid ? null : 'INVALID_SESSION_TIMEOUT') ??
-    (isModern ? 'INCONSISTENT_GROUP_PROTOCOL' : null);
+  const error = groupError(state, groupId) ?? (isTimeoutValid ? null : 'INVALID_SESSION_TIMEOUT');
   const known = findGroup(state, groupId);
   if (error !== null || (known === null && memberId !== UNKNOWN_MEMBER)) {
     rejectJoin(request, memberId, error ?? 'UNKNOWN_MEMBER_ID', scope);
     return state;
   }
-  const group = known ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), scope.context.nowMs);
-  const { groupInstanceId, rebalanceTimeoutMs, protocolType, protocols, reason } = body;
+  const group = groupOrNew(state, groupId, scope.context.nowMs);
+  const { groupInstanceId, protocolType, protocols, reason } = body;
   const join: Join = {
     request,
     memberId,
     groupInstanceId,
     clientId,
-    clientHost,
-    rebalanceTimeoutMs,
+    clientHost: `/${clientHost}`,
+    // Version 0 has no rebalance timeout.
+    rebalanceTimeoutMs: version === 0 ? sessionTimeoutMs : body.rebalanceTimeoutMs,
     sessionTimeoutMs,
     protocolType,
     protocols,
     reason,
   };
+  if (group.consumer !== null && !isEmptyGroup(group))
+    return changeConsumerGroup(state, groupId, scope, (work) => joinConsumerGroup(work, join));
   return changeGroup(state, group, scope, (work) => {
+    if (group.consumer !== null && memberId !== UNKNOWN_MEMBER)
+      return rejectJoin(request, memberId, 'UNKNOWN_MEMBER_ID', scope);
+    if (group.consumer !== null) downgradeEmptyGroup(work, group.consumer);
     if (!canAcceptMember(work, memberId)) {
       removeMembers(work.group, [memberId]);
       rejectJoin(request, UNKNOWN_MEMBER, 'GROUP_MAX_SIZE_REACHED', scope);
@@ -146,7 +155,7 @@ function newMember(join: Join): GroupMember {
     memberId: join.memberId,
     groupInstanceId: join.groupInstanceId,
     clientId: join.clientId,
-    clientHost: `/${join.clientHost}`,
+    clientHost: join.clientHost,
     rebalanceTimeoutMs: join.rebalanceTimeoutMs,
     sessionTimeoutMs: join.sessionTimeoutMs,
     protocols: join.protocols,

@@ -3,12 +3,15 @@ import type { ConsumerGroupHeartbeatRequest } from '../../protocol/generated/con
 import type { ConsumerGroupHeartbeatResponse } from '../../protocol/generated/consumer-group-heartbeat-response.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { cancelGroupTimer } from './group-work.ts';
 import type { GroupTrace } from '../groups/trace.ts';
-import { STATIC_LEAVE_EPOCH } from '../groups/consumer-group.ts';
-import { currentOf } from './consumer-group-changes.ts';
-import { change, changeConsumerGroup, findConsumerGroup, type ConsumerGroupWork } from './consumer-group-work.ts';
+import { STATIC_LEAVE_EPOCH, assignedInEpoch } from '../groups/consumer-group.ts';
+import { currentOf, memberTombstones } from './consumer-group-changes.ts';
+import { change, type ConsumerGroupWork } from './consumer-group-work.ts';
 import { bumpGroupEpoch, refreshTopics } from './target-assignment.ts';
+import { type readTimerName, traceGroup } from './group-work.ts';
+import { canDowngrade } from './convert-group.ts';
+import { cancelMemberTimers } from './group-timers.ts';
+import { changeConsumerGroup } from './store-consumer-group.ts';
 
 /**
  * Handles a leaving member. Epoch -1 removes it, while epoch -2 keeps a static member's assignment until its session
@@ -19,12 +22,17 @@ export function leaveConsumerGroup(
   { memberId, memberEpoch }: ConsumerGroupHeartbeatRequest,
 ): ConsumerGroupHeartbeatResponse {
   const member = mapGet(work.group.members, memberId);
-  if (memberEpoch !== STATIC_LEAVE_EPOCH) fenceMember(work, memberId, 'left');
+  if (memberEpoch !== STATIC_LEAVE_EPOCH) fenceMembers(work, [memberId], 'left');
   else if (member !== undefined)
     change(work, {
       type: 'current',
       memberId,
-      current: { ...currentOf(member), memberEpoch: STATIC_LEAVE_EPOCH, revoking: [] },
+      current: {
+        ...currentOf(member),
+        memberEpoch: STATIC_LEAVE_EPOCH,
+        revoking: [],
+        assignmentEpochs: assignedInEpoch(member.assigned, 0),
+      },
     });
   return {
     throttleTimeMs: 0,
@@ -37,58 +45,52 @@ export function leaveConsumerGroup(
   };
 }
 
-/** Writes tombstones for a member's three records, in Kafka's order. */
-export function removeMemberRecords(work: ConsumerGroupWork, memberId: string): void {
-  change(work, { type: 'current', memberId, current: null });
-  change(work, { type: 'target', memberId, target: null });
-  change(work, { type: 'member', memberId, member: null });
-}
+type RemovalReason = Extract<GroupTrace, { type: 'GroupMemberRemoved' }>['reason'];
 
 /**
- * Removes a member and frees its partitions. The next heartbeat in the group computes a new assignment
- * (GroupMetadataManager.consumerGroupFenceMember).
+ * Removes members and frees their partitions. The next heartbeat computes a new assignment, unless only classic members
+ * remain, which then rebalance as a classic group (GroupMetadataManager.consumerGroupFenceMembers).
  */
-function fenceMember(
-  work: ConsumerGroupWork,
-  memberId: string,
-  reason: Extract<GroupTrace, { type: 'GroupMemberRemoved' }>['reason'],
-): void {
-  const { group, scope, state } = work;
+export function fenceMembers(work: ConsumerGroupWork, memberIds: readonly string[], reason: RemovalReason): void {
+  const { group, state } = work;
   const { groupId } = group;
-  const member = mapGet(group.members, memberId);
-  if (member === undefined) return;
-  removeMemberRecords(work, memberId);
+  const { brokerId } = state.identity;
+  const members = [...new Set(memberIds)].flatMap((memberId) => mapGet(group.members, memberId) ?? []);
+  if (members[0] === undefined) return;
+  for (const member of members) {
+    const { memberId, clientId } = member;
+    for (const made of memberTombstones(memberId)) change(work, made);
+    cancelMemberTimers(work, member);
+    traceGroup(work, { type: 'GroupMemberRemoved', brokerId, groupId, memberId, clientId, reason });
+  }
+  if (canDowngrade(work)) {
+    const { memberId, clientId } = members[0];
+    work.downgrade = { rebalance: { reason: reason === 'sessionExpired' ? reason : 'memberLeft', memberId, clientId } };
+    return;
+  }
   refreshTopics(work);
   bumpGroupEpoch(work);
-  for (const timer of ['consumerSession', 'consumerRebalance'] as const)
-    cancelGroupTimer(scope, { timer, groupId, memberId });
-  const { brokerId } = state.identity;
-  scope.effects.push({
-    type: 'trace',
-    event: { type: 'GroupMemberRemoved', brokerId, groupId, memberId, clientId: member.clientId, reason },
-  });
   if (group.members.size === 0)
-    scope.effects.push({
-      type: 'trace',
-      event: { type: 'GroupEmptied', brokerId, groupId, generationId: group.groupEpoch },
-    });
+    traceGroup(work, { type: 'GroupEmptied', brokerId, groupId, generationId: group.groupEpoch });
 }
 
-/** Fences a member whose session expired or that did not revoke its partitions in time. */
+const TIMER_REASONS: Readonly<Record<string, RemovalReason>> = {
+  consumerSession: 'sessionExpired',
+  consumerRebalance: 'revocationExpired',
+  consumerJoin: 'joinExpired',
+  consumerSync: 'syncExpired',
+};
+
+/** Fences a member that missed a deadline. It ignores the timer of an id that the classic group had issued. */
 export function onConsumerTimer(
   state: BrokerState,
-  {
-    timer,
-    groupId,
-    memberId,
-  }: { readonly timer: 'consumerSession' | 'consumerRebalance'; readonly groupId: string; readonly memberId: string },
+  { timer, groupId, memberId }: ReturnType<typeof readTimerName>,
   scope: BrokerScope,
 ): BrokerState {
-  const group = findConsumerGroup(state, groupId);
-  const member = group === null ? undefined : mapGet(group.members, memberId);
-  if (group === null || member === undefined) return state;
-  return changeConsumerGroup(state, { group, requestId: null }, scope, (work) => {
-    fenceMember(work, memberId, timer === 'consumerSession' ? 'sessionExpired' : 'revocationExpired');
+  const reason = TIMER_REASONS[timer];
+  if (reason === undefined) return state;
+  return changeConsumerGroup(state, groupId, scope, (work) => {
+    fenceMembers(work, [memberId], reason);
     return null;
   });
 }

@@ -8,8 +8,12 @@ import type { BrokerScope } from '../contract/contract.ts';
 import { rejectJoin } from './group-responses.ts';
 import { findMember, removeMembers } from '../groups/group.ts';
 import { cancelGroupTimer, changeGroup, findGroup, groupError, traceGroup, type GroupWork } from './group-work.ts';
-import { memberError } from './member-checks.ts';
+import { memberError, type MemberIdentity } from './member-checks.ts';
 import { maybePrepareRebalance, tryCompleteJoin } from './rebalance.ts';
+import type { ConsumerGroupWork } from './consumer-group-work.ts';
+import { fenceMembers } from './leave-consumer-group.ts';
+import { holderOf } from '../groups/consumer-group.ts';
+import { changeConsumerGroup } from './store-consumer-group.ts';
 
 /** Earlier versions name a single member and report its error at the top level. */
 const FIRST_VERSION_WITH_MANY_MEMBERS = 3;
@@ -30,19 +34,27 @@ export function onLeaveGroup(
       : [{ memberId: body.memberId, groupInstanceId: null, reason: null }];
   const error = groupError(state, body.groupId);
   const group = error === null ? findGroup(state, body.groupId) : null;
+  const responseOf = (results: readonly ErrorName[]): LeaveGroupResponse => {
+    if (error !== null) return leaveGroupResponse({ errorCode: errorCode(error) });
+    const members = leaving.map((member, i) => memberResponse(member, results[i] ?? 'UNKNOWN_MEMBER_ID'));
+    return leaveGroupResponse(
+      version >= FIRST_VERSION_WITH_MANY_MEMBERS ? { members } : { errorCode: members[0]?.errorCode ?? 0 },
+    );
+  };
+  if (group !== null && group.consumer !== null)
+    return changeConsumerGroup(state, body.groupId, scope, (work) => ({
+      requestId,
+      version,
+      api: 'LeaveGroup',
+      body: responseOf(removeFromConsumerGroup(work, leaving)),
+    }));
   const errors: ErrorName[] = [];
   let next = state;
   if (group !== null)
     next = changeGroup(state, group, scope, (work) => {
       for (const member of leaving) errors.push(leave(work, member));
     });
-  const members =
-    error === null ? leaving.map((member, i) => memberResponse(member, errors[i] ?? 'UNKNOWN_MEMBER_ID')) : [];
-  const response: LeaveGroupResponse =
-    version >= FIRST_VERSION_WITH_MANY_MEMBERS
-      ? leaveGroupResponse({ errorCode: errorCode(error ?? 'NONE'), members })
-      : leaveGroupResponse({ errorCode: members[0]?.errorCode ?? errorCode(error ?? 'NONE') });
-  scope.effects.push({ type: 'respond', requestId, api: 'LeaveGroup', body: response });
+  scope.effects.push({ type: 'respond', requestId, api: 'LeaveGroup', body: responseOf(errors) });
   return next;
 }
 
@@ -51,6 +63,17 @@ function memberResponse(
   error: ErrorName,
 ): LeaveGroupResponse['members'][number] {
   return { memberId, groupInstanceId, errorCode: errorCode(error) };
+}
+
+/** Removes members of either protocol from a KIP-848 group, and returns the result for each. */
+function removeFromConsumerGroup(work: ConsumerGroupWork, leaving: readonly MemberIdentity[]): readonly ErrorName[] {
+  const results = leaving.map(({ memberId: named, groupInstanceId }) => {
+    const memberId = named === '' ? (holderOf(work.group, groupInstanceId)?.memberId ?? '') : named;
+    return { memberId, error: memberError(work.group, { memberId, groupInstanceId }) };
+  });
+  const memberIds = results.filter(({ error }) => error === null).map(({ memberId }) => memberId);
+  fenceMembers(work, memberIds, 'left');
+  return results.map(({ error }) => error ?? 'NONE');
 }
 
 function leave(work: GroupWork, leaving: LeaveGroupRequestMemberIdentity): ErrorName {

@@ -21,6 +21,7 @@ import {
 import { partitionKey } from '../state/broker-state.ts';
 import { readGroupRecord, readOffsetRecord, readRecordKey } from './group-records.ts';
 import { copyGroup, newGroup, type Group, type StoredOffset } from '../groups/group.ts';
+import { readConsumerGroups } from './load-consumer-groups.ts';
 
 /** The state accumulated while reading a partition's records. */
 interface Loaded {
@@ -55,6 +56,13 @@ export function readGroups(
       };
       for (const record of read.records) replayRecord(loaded, record, from, at);
     }
+  }
+  for (const consumer of readConsumerGroups(batches, at)) {
+    // Older releases of Highwater left the records of an empty group behind when the other protocol took over.
+    if (consumer.members.size === 0 && mapGet(loaded.groups, consumer.groupId)?.state === 'Stable') continue;
+    const group = copyGroup(newGroup(consumer.groupId, at.partition, at.nowMs));
+    group.consumer = consumer;
+    loaded.groups = mapSet(loaded.groups, group.groupId, group);
   }
   return collectGroups(loaded, at);
 }

@@ -261,3 +261,10 @@ describe('static members', () => {
     expect(requireGroup(calls.broker)).toMatchObject({ state: 'CompletingRebalance', members: { size: 2 } });
   });
 });
+
+it('JoinGroup 0 uses the session timeout as its rebalance timeout', () => {
+  const calls = new Calls(newCoordinator());
+  const join = calls.join({ version: 0, rebalanceTimeoutMs: -1 });
+  calls.advance(3300);
+  expect(errorOf(calls.sync(join.response?.memberId ?? ''))).toBe('NONE');
+});

@@ -6,20 +6,26 @@ import type { RequestFrameOf } from '../../protocol/wire.ts';
 import { partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import type { CoordinatorAppendResult } from '../state/inbox.ts';
-import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
-import { findMember, newGroup, type CommittedOffset, type Group, type StoredOffset } from '../groups/group.ts';
-import { changeGroup, findGroup, groupError, setGroupTimer, traceCommit, type GroupWork } from './group-work.ts';
+import { findMember, type CommittedOffset, type StoredOffset } from '../groups/group.ts';
+import {
+  changeGroup,
+  findGroup,
+  groupError,
+  setGroupTimer,
+  traceCommit,
+  type GroupWork,
+  groupOrNew,
+} from './group-work.ts';
 import type { OffsetWrite, PartitionCommitResult } from '../state/group-writes.ts';
 import { offsetRecord } from './group-records.ts';
-import type { ConsumerGroup } from '../groups/consumer-group.ts';
-import { findConsumerGroup } from './consumer-group-work.ts';
-import { generationError, type MemberIdentity } from './member-checks.ts';
+import type { MemberIdentity } from './member-checks.ts';
 import { appendForGroup, storeOffsetsError } from './store-group.ts';
 import { discardTxnOffsets, onTxnOffsetsAppended } from './txn-offsets.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { usesTopicIds } from '../../protocol/api-versions.ts';
 import { withTopicNames, unknownPartitionError } from '../metadata/topic-ids.ts';
+import { commitError } from './offset-checks.ts';
 
 const UNSET = -1;
 const NO_OFFSETS: PersistentMap<StoredOffset> = emptyMap();
@@ -62,16 +68,9 @@ export function onOffsetCommit(
     answers: responses,
   };
   if (partitions.length === 0) return rejectCommit(state, commit, 'NONE', scope);
-  const error = groupError(state, groupId, true);
+  const error = groupError(state, groupId, true) ?? commitError(state, commit, frame.version);
   if (error !== null) return rejectCommit(state, commit, error, scope);
-  const known = findGroup(state, groupId);
-  // A client without a generation uses the group only to store offsets.
-  const modern = findConsumerGroup(state, groupId);
-  if (known === null && modern === null && generationId >= 0)
-    return rejectCommit(state, commit, 'ILLEGAL_GENERATION', scope);
-  const group = known ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), scope.context.nowMs);
-  const rejection = modern === null ? commitError(group, commit) : epochError(modern, commit);
-  if (rejection !== null) return rejectCommit(state, commit, rejection, scope);
+  const group = groupOrNew(state, groupId, scope.context.nowMs);
   return changeGroup(state, group, scope, (work) => {
     const member = findMember(group, memberId);
     if (member !== null) setGroupTimer(scope, { timer: 'session', groupId, memberId }, member.sessionTimeoutMs);
@@ -109,29 +108,6 @@ export function validateCommitPartitions(
     errorCode: isKnown(each) ? null : errorCode(unknownPartitionError(each.topic)),
   }));
   return { partitions: requested.filter(isKnown), answers: responses };
-}
-
-/**
- * Validates a commit to a classic group (GroupCoordinator.validateOffsetCommit) and rejects it while members wait for
- * their assignment (doCommitOffsets).
- */
-function commitError(group: Group, commit: Commit): ErrorName | null {
-  const { generationId, memberId, groupInstanceId } = commit;
-  if (generationId < 0 && group.state === 'Empty') return null;
-  const isMember = generationId >= 0 || memberId !== '' || groupInstanceId !== null;
-  const error = isMember ? generationError(group, commit) : group.state === 'Empty' ? null : 'UNKNOWN_MEMBER_ID';
-  return error ?? (group.state === 'CompletingRebalance' ? 'REBALANCE_IN_PROGRESS' : null);
-}
-
-/** Checks that a member of a KIP-848 group commits with its current epoch (ConsumerGroup.validateOffsetCommit). */
-export function epochError(
-  group: ConsumerGroup,
-  { memberId, generationId }: Pick<Commit, 'memberId' | 'generationId'>,
-): ErrorName | null {
-  if (generationId < 0 && group.members.size === 0) return null;
-  const member = mapGet(group.members, memberId);
-  if (member === undefined) return 'UNKNOWN_MEMBER_ID';
-  return member.memberEpoch === generationId ? null : 'STALE_MEMBER_EPOCH';
 }
 
 /** Appends the offsets to the log, skipping those whose metadata is too long (GroupMetadataManager.storeOffsets). */

@@ -15,6 +15,7 @@ import { ZERO_UUID } from '../../protocol/codec.ts';
 import { usesTopicIds } from '../../protocol/api-versions.ts';
 import { withTopicNames, isUnknownTopicId } from '../metadata/topic-ids.ts';
 import { findTopic } from '../metadata/metadata-cache.ts';
+import { offsetFetchError } from './offset-checks.ts';
 
 const FIRST_VERSION_WITH_GROUP_ERROR = 2;
 const FIRST_VERSION_WITH_MANY_GROUPS = 8;
@@ -79,7 +80,7 @@ function fetchOffsets(
   requireStable: boolean,
 ): OffsetFetchResponseOffsetFetchResponseGroup {
   const { groupId } = requested;
-  const error = groupError(state, groupId, true);
+  const error = groupError(state, groupId, true) ?? offsetFetchError(state, requested);
   if (error !== null) return { groupId, topics: [], errorCode: errorCode(error) };
   const group = findGroup(state, groupId);
   const wanted =

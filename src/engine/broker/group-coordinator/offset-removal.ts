@@ -3,12 +3,12 @@ import type { EpochMs, PartitionId } from '../../kernel/units.ts';
 import { partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { groupRecordKey, offsetRecordKey } from './group-records.ts';
-import { hasOffsets, type Group, type StoredOffset } from '../groups/group.ts';
+import { hasOffsets, type Group, type StoredOffset, isEmptyGroup } from '../groups/group.ts';
 import { changeGroup, findGroup, traceGroup, transitionTo, type GroupWork } from './group-work.ts';
-import { findConsumerGroup } from './consumer-group-work.ts';
 import { appendTombstones } from './store-group.ts';
-import { isConsumerGroup } from './subscriptions.ts';
+import { isConsumerGroup, isSubscribed } from './subscriptions.ts';
 import type { GroupTrace } from '../groups/trace.ts';
+import { consumerGroupKeys } from './consumer-group-changes.ts';
 
 type RemovalReason = Extract<GroupTrace, { type: 'OffsetsRemoved' }>['reason'];
 
@@ -24,10 +24,12 @@ export function removeOffsets(work: GroupWork, removed: readonly StoredOffset[],
   for (const key of keys) group.offsets = mapDelete(group.offsets, key);
   const tombstones = removed.map((offset) => offsetRecordKey(groupId, offset));
   if (removed.length > 0) traceGroup(work, { type: 'OffsetsRemoved', brokerId, groupId, reason, partitions: keys });
-  if (group.state === 'Empty' && !hasOffsets(group)) transitionTo(work, 'DEAD');
+  // Only the periodic check deletes an unused KIP-848 group.
+  const mayDelete = group.consumer === null || reason === 'expired';
+  if (mayDelete && isEmptyGroup(group) && !hasOffsets(group)) transitionTo(work, 'DEAD');
   if (group.state === 'Dead') {
-    // For a KIP-848 group this entry only held the offsets, so the group itself is not deleted.
-    if (findConsumerGroup(state, groupId) === null) traceGroup(work, { type: 'GroupDeleted', brokerId, groupId });
+    if (group.consumer !== null) tombstones.push(...consumerGroupKeys(group.consumer));
+    traceGroup(work, { type: 'GroupDeleted', brokerId, groupId });
     // A group that never had members has no metadata record.
     if (group.generationId > 0) tombstones.push(groupRecordKey(groupId));
   }
@@ -65,14 +67,7 @@ export function removeExpiredOffsets(state: BrokerState, scope: BrokerScope): Br
       nowMs: scope.context.nowMs,
       retentionMs: work.state.config.groups.offsetsRetentionMs,
     });
-    const modern = findConsumerGroup(work.state, work.group.groupId);
-    const isRead = ({ topic }: StoredOffset): boolean =>
-      modern !== null && modern.members.size > 0 && modern.topics.some((known) => known.topic === topic);
-    removeOffsets(
-      work,
-      expired.filter((offset) => !isRead(offset)),
-      'expired',
-    );
+    removeOffsets(work, expired, 'expired');
   });
 }
 
@@ -108,6 +103,7 @@ function expiredOffsets(
  */
 function retentionStartResolver(group: Group): ((offset: StoredOffset) => EpochMs | null) | null {
   const { protocolType, state, stateSinceMs, subscribedTopics } = group;
+  if (group.consumer !== null) return (offset) => (isSubscribed(group, offset.topic) ? null : offset.commitTimestampMs);
   if (protocolType === null) return (offset) => offset.commitTimestampMs;
   if (state === 'Empty') return (offset) => (stateSinceMs === -1 ? offset.commitTimestampMs : stateSinceMs);
   if (!isConsumerGroup(group) || subscribedTopics === null || state !== 'Stable') return null;

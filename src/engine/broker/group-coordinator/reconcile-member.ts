@@ -23,8 +23,9 @@ export interface ReconcileTarget {
  */
 export function reconcileMember(member: ConsumerMember, to: ReconcileTarget): ConsumerMember {
   if (isReconciled(member, to.assignmentEpoch)) return member;
-  if (member.state !== 'UNREVOKED_PARTITIONS') return nextAssignment(member, member.memberEpoch, to);
-  return stillOwns(to.owned, member.revoking) ? member : nextAssignment(member, member.memberEpoch + 1, to);
+  return member.state === 'UNREVOKED_PARTITIONS' && stillOwns(to.owned, member.revoking)
+    ? member
+    : nextAssignment(member, to);
 }
 
 function stillOwns(owned: AssignedKeys | null, revoked: AssignedKeys): boolean {
@@ -33,9 +34,9 @@ function stillOwns(owned: AssignedKeys | null, revoked: AssignedKeys): boolean {
 
 function nextAssignment(
   member: ConsumerMember,
-  memberEpoch: number,
   { assignmentEpoch, target, owners, owned }: ReconcileTarget,
 ): ConsumerMember {
+  const { memberEpoch } = member;
   const retained = member.assigned.filter((key) => target.includes(key));
   const revoking = member.assigned.filter((key) => !target.includes(key));
   if (revoking.length > 0 && stillOwns(owned, revoking))
@@ -57,11 +58,13 @@ function transitionMember(
     member.previousMemberEpoch === previousMemberEpoch &&
     sameKeys(member.assigned, to.assigned) &&
     sameKeys(member.revoking, to.revoking);
+  const epochOf = (key: string): number => member.assignmentEpochs[key] ?? to.memberEpoch;
   return isSame
     ? member
     : {
         ...member,
         ...to,
+        assignmentEpochs: Object.fromEntries([...to.assigned, ...to.revoking].map((key) => [key, epochOf(key)])),
         previousMemberEpoch,
         state: applyTransition(CONSUMER_MEMBER_TRANSITIONS, member.state, state),
       };

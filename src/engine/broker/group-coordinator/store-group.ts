@@ -3,7 +3,7 @@ import { buildBatch, type BatchFields, type RecordToWrite } from '../../protocol
 import { translateAppendError } from '../coordinators/append-error.ts';
 import { appendAsCoordinator, appendWithoutAcks } from '../coordinators/coordinator-log.ts';
 import { GROUP_METADATA_TOPIC } from '../metadata/internal-topics.ts';
-import { groupRecord } from './group-records.ts';
+import { groupRecord, tombstone } from './group-records.ts';
 import type { GroupWork } from './group-work.ts';
 import type { Assignment, GroupWrite } from '../state/group-writes.ts';
 
@@ -33,7 +33,7 @@ export function appendForGroup(
 export function appendTombstones(work: GroupWork, keys: readonly Uint8Array[]): void {
   if (keys.length === 0) return;
   const { scope, state, group } = work;
-  const records = keys.map((key) => ({ timestamp: scope.context.nowMs, key, value: null, headers: [] }));
+  const records = keys.map((key) => tombstone(key, scope.context.nowMs));
   const batch = buildBatch(records, {}, (sizeBytes) => scope.context.allocate(sizeBytes));
   work.state = appendWithoutAcks(state, { topic: GROUP_METADATA_TOPIC, partition: group.partition, batch }, scope);
 }

@@ -20,6 +20,8 @@ import { generationError } from './member-checks.ts';
 import { maybePrepareRebalance, clearPendingSync, propagateAssignment, propagateError } from './rebalance.ts';
 import { storeGroup, storeGroupError } from './store-group.ts';
 import { assignedPartitions } from './subscriptions.ts';
+import { syncConsumerGroup } from './classic-members.ts';
+import { changeConsumerGroup } from './store-consumer-group.ts';
 
 const FIRST_VERSION_WITH_PROTOCOL = 5;
 
@@ -39,6 +41,12 @@ export function onSyncGroup(
     rejectSync(request, error ?? 'UNKNOWN_MEMBER_ID', scope);
     return state;
   }
+  if (group.consumer !== null)
+    return changeConsumerGroup(state, body.groupId, scope, (work) => ({
+      ...request,
+      api: 'SyncGroup',
+      body: syncConsumerGroup(work, body),
+    }));
   return changeGroup(state, group, scope, (work) => sync(work, request, body));
 }
 
@@ -51,6 +59,7 @@ function syncError(state: BrokerState, group: Group | null, body: SyncGroupReque
   // error here.
   if (error !== null) return error === 'COORDINATOR_LOAD_IN_PROGRESS' ? 'REBALANCE_IN_PROGRESS' : error;
   if (group === null) return 'UNKNOWN_MEMBER_ID';
+  if (group.consumer !== null) return null;
   const stale = generationError(group, { memberId, groupInstanceId, generationId });
   if (stale !== null) return stale;
   const fits =

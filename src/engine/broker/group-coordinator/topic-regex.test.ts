@@ -36,3 +36,7 @@ test.each(['(a', 'a)', '*a', '[a', '[z-a]', 'a{3,2}', '(?=a)', '(a)\\1', '\\', '
     expect(compileTopicRegex(pattern)).toBeNull();
   },
 );
+
+test.each(['\\Qorders.\\E.*', '\\Qorders.eu'])('the quoted part of %s matches literally', (pattern) => {
+  expect(TOPICS.filter((topic) => compileTopicRegex(pattern)?.(topic))).toEqual(['orders.eu']);
+});

@@ -29,7 +29,11 @@ const REPETITION = /^(?:([*+?])|\{(\d{1,3})(,(\d{1,3})?)?\})\??/;
 /** Returns a function that tests whether a whole name matches, or null if the pattern is invalid or too large. */
 export function compileTopicRegex(pattern: string): ((topic: string) => boolean) | null {
   if (pattern.length > MAX_PATTERN_CHARS) return null;
-  const parser = { rest: pattern.replace(/^\(\?i\)/, ''), flags: pattern.startsWith('(?i)') ? 'i' : '', stateCount: 0 };
+  const parser = {
+    rest: escapeQuoted(pattern).replace(/^\(\?i\)/, ''),
+    flags: pattern.startsWith('(?i)') ? 'i' : '',
+    stateCount: 0,
+  };
   const accepting: State = { next: [] };
   try {
     const start = parseAlternatives(parser)(accepting);
@@ -38,6 +42,14 @@ export function compileTopicRegex(pattern: string): ((topic: string) => boolean)
     if (error instanceof SyntaxError) return null;
     throw error;
   }
+}
+
+/** Replaces each `\Q...\E`, as Java's Pattern.quote writes it, with escaped characters. */
+function escapeQuoted(pattern: string): string {
+  return pattern.replaceAll(
+    /\\Q(.*?)(?:\\E|$)|\\./gs,
+    (escape, quoted?: string) => quoted?.replaceAll(/\W/g, '\\$&') ?? escape,
+  );
 }
 
 function take(parser: Parser, token: RegExp): RegExpExecArray | null {

@@ -2,14 +2,12 @@ import type { ErrorName } from '../../protocol/errors.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.ts';
-import { newGroup, type CommittedOffset, type Group } from '../groups/group.ts';
-import { changeGroup, findGroup, groupError } from './group-work.ts';
-import { generationError } from './member-checks.ts';
-import { findConsumerGroup } from './consumer-group-work.ts';
-import { respondToCommit, epochError, validateCommitPartitions, storeOffsets, type Commit } from './offset-commit.ts';
+import type { CommittedOffset } from '../groups/group.ts';
+import { changeGroup, groupError, groupOrNew } from './group-work.ts';
+import { respondToCommit, validateCommitPartitions, storeOffsets, type Commit } from './offset-commit.ts';
 import { usesTopicIds } from '../../protocol/api-versions.ts';
 import { withTopicNames } from '../metadata/topic-ids.ts';
+import { commitError } from './offset-checks.ts';
 
 /**
  * Handles TxnOffsetCommit. The offsets take effect when their transaction commits
@@ -52,34 +50,13 @@ export function onTxnOffsetCommit(
     partitions,
     answers: responses,
   };
-  const group =
-    findGroup(state, groupId) ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), nowMs);
-  const modern = findConsumerGroup(state, groupId);
   const error =
     partitions.length === 0
       ? 'NONE'
-      : (groupError(state, groupId) ??
-        transactionError ??
-        (modern === null ? txnCommitError(group, commit) : txnEpochError(modern, commit)));
+      : (groupError(state, groupId) ?? transactionError ?? commitError(state, commit, frame.version));
   if (error !== null) {
     respondToCommit({ api: commit.api, requestId, answers: responses }, error, scope);
     return state;
   }
-  return changeGroup(state, group, scope, (work) => storeOffsets(work, commit));
-}
-
-/**
- * Reports a stale member epoch as ILLEGAL_GENERATION, because producers do not know member epochs
- * (OffsetMetadataManager.validateTransactionalOffsetCommit).
- */
-function txnEpochError(...requested: Parameters<typeof epochError>): ErrorName | null {
-  const error = epochError(...requested);
-  return error === 'STALE_MEMBER_EPOCH' ? 'ILLEGAL_GENERATION' : error;
-}
-
-/** Validates the member. Old producers send no member id or generation, so they are not checked. */
-function txnCommitError(group: Group, commit: Commit): ErrorName | null {
-  const { generationId, memberId, groupInstanceId } = commit;
-  if (generationId < 0 && group.state === 'Empty') return null;
-  return generationId >= 0 || memberId !== '' || groupInstanceId !== null ? generationError(group, commit) : null;
+  return changeGroup(state, groupOrNew(state, groupId, nowMs), scope, (work) => storeOffsets(work, commit));
 }

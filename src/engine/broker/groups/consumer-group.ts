@@ -2,6 +2,7 @@ import type { TransitionTable } from '../../kernel/transition-table.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 import { emptyMap, mapDelete, mapGet, mapSet, mapValues, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { PartitionId, Uuid } from '../../kernel/units.ts';
+import type { ConsumerGroupMemberMetadataValueClassicMemberMetadata } from '../../protocol/generated/consumer-group-member-metadata-value.ts';
 
 /**
  * The state of a KIP-848 group (ConsumerGroup.ConsumerGroupState). `Assigning` means that the target assignment is out
@@ -76,6 +77,8 @@ export interface ConsumerGroup {
   readonly targetAssignment: PersistentMap<AssignedKeys>;
   /** Maps each partition to the member that owns it or has yet to revoke it. */
   readonly owners: PersistentMap<string>;
+  /** The classic members that were told to rejoin, and whose timeout for that is running. This is not stored. */
+  readonly awaitedJoins: PersistentMap<true>;
 }
 
 export interface SubscribedTopic {
@@ -104,6 +107,10 @@ export interface ConsumerMember {
   readonly assigned: AssignedKeys;
   /** The partitions that the member must revoke before it can advance. */
   readonly revoking: AssignedKeys;
+  /** The epoch in which the member received each partition of `assigned` and `revoking` (KIP-1251). */
+  readonly assignmentEpochs: Readonly<Record<string, number>>;
+  /** This is set for a member that uses the classic protocol. */
+  readonly classic: ConsumerGroupMemberMetadataValueClassicMemberMetadata | null;
 }
 
 export const STATIC_LEAVE_EPOCH = -2;
@@ -119,6 +126,7 @@ export function newConsumerGroup(groupId: string, partition: PartitionId): Consu
     topics: [],
     targetAssignment: emptyMap(),
     owners: emptyMap(),
+    awaitedJoins: emptyMap(),
   };
 }
 
@@ -138,6 +146,8 @@ export function newConsumerMember(memberId: string): ConsumerMember {
     previousMemberEpoch: -1,
     assigned: [],
     revoking: [],
+    assignmentEpochs: {},
+    classic: null,
   };
 }
 
@@ -153,6 +163,7 @@ export function removeConsumerMember(group: Mutable<ConsumerGroup>, memberId: st
   const member = mapGet(group.members, memberId);
   release(group, member);
   group.members = mapDelete(group.members, memberId);
+  group.awaitedJoins = mapDelete(group.awaitedJoins, memberId);
   group.targetAssignment = mapDelete(group.targetAssignment, memberId);
   const { instanceId = null } = member ?? {};
   if (instanceId !== null && mapGet(group.staticMembers, instanceId) === memberId)
@@ -214,4 +225,17 @@ export function namesOf(group: ConsumerGroup, keys: AssignedKeys): readonly stri
     const known = group.topics.find((topic) => topic.topicId === topicId);
     return known === undefined ? [] : [`${known.topic}-${partition}`];
   });
+}
+
+/** Returns the member that holds an instance id. */
+export function holderOf(
+  { staticMembers, members }: ConsumerGroup,
+  instanceId: string | null,
+): ConsumerMember | undefined {
+  return instanceId === null ? undefined : mapGet(members, mapGet(staticMembers, instanceId) ?? '');
+}
+
+/** Returns assignment epochs that have the same value for all partitions. */
+export function assignedInEpoch(keys: AssignedKeys, epoch: number): ConsumerMember['assignmentEpochs'] {
+  return Object.fromEntries(keys.map((key) => [key, epoch]));
 }

@@ -1,5 +1,5 @@
 import type { ConfigTexts } from '../../configs/config-def.ts';
-import { numberConfig } from '../../configs/effective-configs.ts';
+import { configValue, numberConfig } from '../../configs/effective-configs.ts';
 
 /** The supported subset of GroupCoordinatorConfig. */
 export interface GroupConfig {
@@ -11,6 +11,9 @@ export interface GroupConfig {
   readonly consumerSessionTimeoutMs: number;
   readonly consumerHeartbeatIntervalMs: number;
   readonly consumerMaxSize: number;
+  /** Whether `group.consumer.migration.policy` lets a running group convert to, and from, the consumer protocol. */
+  readonly allowsUpgrade: boolean;
+  readonly allowsDowngrade: boolean;
   readonly offsetMetadataMaxBytes: number;
   readonly offsetsRetentionMs: number;
   readonly offsetsRetentionCheckIntervalMs: number;
@@ -21,6 +24,7 @@ const MINUTE_MS = 60_000;
 
 export function resolveGroupConfig(texts: ConfigTexts): GroupConfig {
   const number = (name: string): number => numberConfig('broker', name, texts);
+  const policy = String(configValue('broker', 'group.consumer.migration.policy', texts)).toLowerCase();
   return {
     minSessionTimeoutMs: number('group.min.session.timeout.ms'),
     maxSessionTimeoutMs: number('group.max.session.timeout.ms'),
@@ -29,6 +33,8 @@ export function resolveGroupConfig(texts: ConfigTexts): GroupConfig {
     consumerSessionTimeoutMs: number('group.consumer.session.timeout.ms'),
     consumerHeartbeatIntervalMs: number('group.consumer.heartbeat.interval.ms'),
     consumerMaxSize: number('group.consumer.max.size'),
+    allowsUpgrade: policy === 'bidirectional' || policy === 'upgrade',
+    allowsDowngrade: policy === 'bidirectional' || policy === 'downgrade',
     offsetMetadataMaxBytes: number('offset.metadata.max.bytes'),
     offsetsRetentionMs: number('offsets.retention.minutes') * MINUTE_MS,
     offsetsRetentionCheckIntervalMs: number('offsets.retention.check.interval.ms'),

@@ -1,18 +1,14 @@
 import { emptyMap, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { Group } from './group.ts';
-import type { ConsumerGroup } from './consumer-group.ts';
 
 /** The groups that this broker coordinates, keyed by id (GroupMetadataManager's cache). */
 export interface GroupCoordinatorState {
   readonly groups: PersistentMap<Group>;
-  /** The groups that use the consumer protocol (KIP-848), keyed by id. Their offsets are stored in `groups`. */
-  readonly consumerGroups: PersistentMap<ConsumerGroup>;
   /** Whether the periodic offset expiry check has started, which happens on the first load. */
   readonly expiryScheduled: boolean;
 }
 
 export const NEW_GROUP_COORDINATOR: GroupCoordinatorState = {
   groups: emptyMap(),
-  consumerGroups: emptyMap(),
   expiryScheduled: false,
 };

@@ -13,12 +13,15 @@ import {
 } from '../../kernel/persistent-map.ts';
 import type { EpochMs, Offset, PartitionId } from '../../kernel/units.ts';
 import { GROUP_TRANSITIONS, type GroupState } from './transitions.ts';
+import type { ConsumerGroup } from './consumer-group.ts';
 
 /** A group with its members and committed offsets (GroupMetadata). */
 export interface Group {
   readonly groupId: string;
   /** The partition of `__consumer_offsets` that stores the group. */
   readonly partition: PartitionId;
+  /** The membership under the consumer protocol (KIP-848). While it is set, the classic fields are those of a new group. */
+  readonly consumer: ConsumerGroup | null;
   readonly state: GroupState;
   /** The time of the last state change, or -1 if the group's record predates Kafka 2.1. */
   readonly stateSinceMs: EpochMs;
@@ -119,6 +122,7 @@ export function newGroup(groupId: string, partition: PartitionId, nowMs: EpochMs
   return {
     groupId,
     partition,
+    consumer: null,
     state: GROUP_TRANSITIONS.initial,
     stateSinceMs: nowMs,
     generationId: 0,
@@ -145,6 +149,7 @@ export function copyGroup(group: Group): Mutable<Group> {
   return {
     groupId: group.groupId,
     partition: group.partition,
+    consumer: group.consumer,
     state: group.state,
     stateSinceMs: group.stateSinceMs,
     generationId: group.generationId,
@@ -258,4 +263,15 @@ export function protocolMetadata(member: GroupMember, protocolName: string | nul
 
 export function hasOffsets(group: Group): boolean {
   return group.offsets.size > 0 || group.pendingOffsets.size > 0 || group.pendingTxnOffsets.size > 0;
+}
+
+/** Returns whether a group of either protocol is in the state Empty. */
+export function isEmptyGroup({ consumer, state }: Group): boolean {
+  return consumer === null ? state === 'Empty' : consumer.members.size === 0;
+}
+
+/** Replaces everything but the group's offsets, which outlive a change of protocol. */
+export function replaceMembership(group: Mutable<Group>, from: Group): void {
+  const { offsets, pendingOffsets, pendingTxnOffsets } = group;
+  Object.assign(group, from, { offsets, pendingOffsets, pendingTxnOffsets });
 }

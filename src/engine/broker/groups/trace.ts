@@ -71,6 +71,12 @@ export type GroupTrace =
     })
   /** The first member joined a group that uses the consumer protocol (KIP-848). */
   | (OnGroup & { readonly type: 'ConsumerGroupCreated' })
+  /** The group changed its protocol and kept its offsets. If it had no members, its generations start again. */
+  | (OnGroup & {
+      readonly type: 'GroupConverted';
+      readonly protocol: 'classic' | 'consumer';
+      readonly memberCount: number;
+    })
   /** The coordinator computed a new target assignment, which each member reconciles independently. */
   | (OnGroup & {
       readonly type: 'GroupTargetAssigned';

@@ -1,7 +1,10 @@
-import type { CommittedOffset, MemberProtocol, ParkedRequest } from '../groups/group.ts';
+import type { CommittedOffset, MemberProtocol, ParkedRequest, Group } from '../groups/group.ts';
 import type { ConsumerGroupHeartbeatResponse } from '../../protocol/generated/consumer-group-heartbeat-response.ts';
-import type { ConsumerGroup } from '../groups/consumer-group.ts';
 import type { Uuid } from '../../kernel/units.ts';
+import type { HeartbeatResponse } from '../../protocol/generated/heartbeat-response.ts';
+import type { JoinGroupResponse } from '../../protocol/generated/join-group-response.ts';
+import type { LeaveGroupResponse } from '../../protocol/generated/leave-group-response.ts';
+import type { SyncGroupResponse } from '../../protocol/generated/sync-group-response.ts';
 
 /** The context that the group coordinator needs to continue after a write to `__consumer_offsets`. */
 export type GroupWrite =
@@ -61,7 +64,17 @@ export interface PartitionCommitResult {
 /** The context of a write: the response to send when it completes and the state to restore if it fails. */
 export interface ConsumerGroupWrite {
   readonly groupId: string;
-  readonly response: { readonly requestId: number; readonly body: ConsumerGroupHeartbeatResponse } | null;
+  readonly response: ConsumerGroupResponse | null;
   /** This is null if the group did not exist. */
-  readonly before: ConsumerGroup | null;
+  readonly before: Group | null;
 }
+
+/** The response to a request that may change a KIP-848 group. */
+export type ConsumerGroupResponse = ParkedRequest &
+  (
+    | { readonly api: 'ConsumerGroupHeartbeat'; readonly body: ConsumerGroupHeartbeatResponse }
+    | { readonly api: 'JoinGroup'; readonly body: JoinGroupResponse }
+    | { readonly api: 'SyncGroup'; readonly body: SyncGroupResponse }
+    | { readonly api: 'Heartbeat'; readonly body: HeartbeatResponse }
+    | { readonly api: 'LeaveGroup'; readonly body: LeaveGroupResponse }
+  );

@@ -204,7 +204,7 @@ function onCommittedOffsets(
     errors.find((each) => each.error !== 'NONE' && !isRetriable(each.error)) ??
     errors.find((each) => each.error !== 'NONE');
   const error = first?.error ?? 'UNKNOWN_SERVER_ERROR';
-  if (error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION') {
+  if (['UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION', 'STALE_MEMBER_EPOCH', 'GROUP_ID_NOT_FOUND'].includes(error)) {
     const message = `Transaction offset Commit failed due to consumer group metadata mismatch: ${errorMessage(error)}`;
     return abortableError(work, { error: 'CommitFailedException', message });
   }

@@ -128,10 +128,6 @@ export const consumerProtocol: Lesson = {
     en: 'With group.protocol=consumer, the coordinator moves partitions member by member. A slow member delays only the partitions that it gives up or receives.',
     ko: 'group.protocol=consumer에서는 코디네이터가 멤버별로 파티션을 옮깁니다. 느린 멤버는 자신이 주고받는 파티션만 지연시킵니다.',
   },
-  simplified: {
-    en: 'Since Kafka 4.0, a running group can migrate one member at a time. Here a group cannot mix the two protocols.',
-    ko: 'Kafka 4.0부터는 실행 중인 그룹의 멤버를 하나씩 전환할 수 있습니다. 여기서는 한 그룹에 두 프로토콜을 섞을 수 없습니다.',
-  },
   documentation: [
     'KIP-848: The Next Generation of the Consumer Rebalance Protocol',
     'group.protocol',

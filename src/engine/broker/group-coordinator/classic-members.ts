@@ -1,0 +1,118 @@
+import { CONSUMER, classicAssignment, keysOfNamed } from './subscriptions.ts';
+import { type ConsumerGroup, type ConsumerMember, consumerGroupState } from '../groups/consumer-group.ts';
+import type { ConsumerGroupResponse } from '../state/group-writes.ts';
+import type { ConsumerGroupWork } from './consumer-group-work.ts';
+import { type ErrorName, errorCode } from '../../protocol/errors.ts';
+import { FIRST_VERSION_WITH_KNOWN_IDS, type Join, memberError } from './member-checks.ts';
+import type { HeartbeatRequest } from '../../protocol/generated/heartbeat-request.ts';
+import type { MemberProtocol } from '../groups/group.ts';
+import type { SyncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
+import { type SyncGroupResponse, syncGroupResponse } from '../../protocol/generated/sync-group-response.ts';
+import { canDowngrade, subscriptionOf, withClassicSettings } from './convert-group.ts';
+import { cancelGroupTimer, setGroupTimer } from './group-work.ts';
+import { joinGroupResponse } from '../../protocol/generated/join-group-response.ts';
+import { joiningMember, newMemberId, updateMember } from './update-member.ts';
+import { mapDelete, mapGet, mapHas, mapSet, mapValues } from '../../kernel/persistent-map.ts';
+import { rejectJoin } from './group-responses.ts';
+import { renewSession } from './group-timers.ts';
+
+/**
+ * Handles JoinGroup in a KIP-848 group. The response names no leader, because the coordinator assigns the partitions, and
+ * has the member's epoch as its generation (GroupMetadataManager.classicGroupJoinToConsumerGroup).
+ */
+export function joinConsumerGroup(work: ConsumerGroupWork, join: Join): ConsumerGroupResponse | null {
+  const { group, scope, state } = work;
+  const { request, groupInstanceId, clientId } = join;
+  const isNew = join.memberId === '';
+  const memberId = isNew ? newMemberId(scope) : join.memberId;
+  const error = joinError(work, join);
+  const subscription = subscriptionOf(join.protocols);
+  if (error !== null || subscription === null) {
+    rejectJoin(request, error === 'MEMBER_ID_REQUIRED' ? memberId : '', error ?? 'UNKNOWN_SERVER_ERROR', scope);
+    return null;
+  }
+  const before = joiningMember(work, memberId, isNew ? groupInstanceId : null);
+  const member = withClassicSettings(before, join, subscription);
+  const { memberEpoch } = updateMember(work, member, keysOfNamed(subscription.ownedPartitions, state.metadata));
+  group.awaitedJoins = mapDelete(group.awaitedJoins, memberId);
+  setGroupTimer(scope, { timer: 'consumerSync', groupId: group.groupId, memberId }, join.rebalanceTimeoutMs);
+  // A static member may have replaced the last member of the consumer protocol.
+  if (canDowngrade(work))
+    work.downgrade = {
+      rebalance: consumerGroupState(group) === 'Stable' ? null : { reason: 'protocolsChanged', memberId, clientId },
+    };
+  const body = joinGroupResponse({
+    memberId,
+    generationId: memberEpoch,
+    protocolType: CONSUMER,
+    protocolName: protocolOf(member),
+  });
+  return { ...request, api: 'JoinGroup', body };
+}
+
+function joinError({ group, state }: ConsumerGroupWork, join: Join): ErrorName | null {
+  const { memberId, groupInstanceId } = join;
+  if (!mapHas(group.members, memberId) && group.members.size >= state.config.groups.consumerMaxSize)
+    return 'GROUP_MAX_SIZE_REACHED';
+  const isShared = ({ name }: MemberProtocol): boolean =>
+    mapValues(group.members).every(
+      ({ classic }) => classic?.supportedProtocols.some((one) => one.name === name) ?? true,
+    );
+  if (join.protocolType !== CONSUMER || !join.protocols.some(isShared)) return 'INCONSISTENT_GROUP_PROTOCOL';
+  if (groupInstanceId !== null) return memberId === '' ? null : memberError(group, join);
+  return memberId === '' && join.request.version >= FIRST_VERSION_WITH_KNOWN_IDS ? 'MEMBER_ID_REQUIRED' : null;
+}
+
+function protocolOf({ classic }: ConsumerMember): string | null {
+  return classic?.supportedProtocols[0]?.name ?? null;
+}
+
+/** Returns the member's current assignment (GroupMetadataManager.classicGroupSyncToConsumerGroup). */
+export function syncConsumerGroup(work: ConsumerGroupWork, body: SyncGroupRequest): SyncGroupResponse {
+  const { group, scope } = work;
+  const { groupId, memberId, protocolType, protocolName } = body;
+  const failure = (error: ErrorName): SyncGroupResponse => syncGroupResponse({ errorCode: errorCode(error) });
+  const member = classicMember(group, body);
+  if (typeof member === 'string') return failure(member);
+  if ((protocolType ?? CONSUMER) !== CONSUMER || (protocolName !== null && protocolName !== protocolOf(member)))
+    return failure('INCONSISTENT_GROUP_PROTOCOL');
+  if (member.memberEpoch < group.assignmentEpoch && member.state !== 'UNREVOKED_PARTITIONS')
+    return failure(awaitJoin(work, member));
+  cancelGroupTimer(scope, { timer: 'consumerSync', groupId, memberId });
+  renewSession(work, member);
+  return syncGroupResponse({ protocolType, protocolName, assignment: classicAssignment(group, member) });
+}
+
+/**
+ * Renews the member's session, and tells it to rejoin if it can take a step towards its target
+ * (GroupMetadataManager.classicGroupHeartbeatToConsumerGroup). `Simplified:` that includes a new group epoch whose target
+ * has not been computed yet.
+ */
+export function heartbeatConsumerGroup(work: ConsumerGroupWork, body: HeartbeatRequest): ErrorName {
+  const { group } = work;
+  const member = classicMember(group, body);
+  if (typeof member === 'string') return member;
+  renewSession(work, member);
+  const { memberId, memberEpoch, state } = member;
+  const isWaiting =
+    state === 'UNRELEASED_PARTITIONS' &&
+    (mapGet(group.targetAssignment, memberId) ?? []).some(
+      (key) => (mapGet(group.owners, key) ?? memberId) !== memberId,
+    );
+  return memberEpoch === group.groupEpoch && (state === 'STABLE' || isWaiting) ? 'NONE' : awaitJoin(work, member);
+}
+
+function classicMember(group: ConsumerGroup, body: HeartbeatRequest): ConsumerMember | ErrorName {
+  const error = memberError(group, body);
+  const member = mapGet(group.members, body.memberId);
+  if (error !== null || member === undefined || member.classic === null) return error ?? 'UNKNOWN_MEMBER_ID';
+  return member.memberEpoch === body.generationId ? member : 'ILLEGAL_GENERATION';
+}
+
+/** Starts the member's timeout for rejoining unless it is running, and returns the error that makes it rejoin. */
+function awaitJoin({ group, scope }: ConsumerGroupWork, { memberId, rebalanceTimeoutMs }: ConsumerMember): ErrorName {
+  if (!mapHas(group.awaitedJoins, memberId))
+    setGroupTimer(scope, { timer: 'consumerJoin', groupId: group.groupId, memberId }, rebalanceTimeoutMs);
+  group.awaitedJoins = mapSet(group.awaitedJoins, memberId, true);
+  return 'REBALANCE_IN_PROGRESS';
+}

@@ -1,0 +1,125 @@
+import { uuidToBase64 } from '../../log/partition-metadata.ts';
+import {
+  type AssignedKeys,
+  type ConsumerMember,
+  holderOf,
+  namesOf,
+  newConsumerMember,
+} from '../groups/consumer-group.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { type ConsumerGroupWork, addAssignedMember, change } from './consumer-group-work.ts';
+import { bumpGroupEpoch, refreshTopics, updateTarget } from './target-assignment.ts';
+import { cancelGroupTimer, setGroupTimer, traceGroup } from './group-work.ts';
+import { cancelMemberTimers, renewSession } from './group-timers.ts';
+import { currentOf, memberTombstones } from './consumer-group-changes.ts';
+import { mapGet } from '../../kernel/persistent-map.ts';
+import { randomUuid } from '../../kernel/random.ts';
+import { reconcileMember, sameKeys } from './reconcile-member.ts';
+
+export function newMemberId(scope: BrokerScope): string {
+  return uuidToBase64(randomUuid(() => scope.context.draw('member-id')));
+}
+
+/** Returns the state with which a member joins. A static member takes over from the holder of its instance id. */
+export function joiningMember(work: ConsumerGroupWork, memberId: string, instanceId: string | null): ConsumerMember {
+  const { group } = work;
+  const holder = holderOf(group, instanceId);
+  if (holder === undefined) return mapGet(group.members, memberId) ?? newConsumerMember(memberId);
+  const target = mapGet(group.targetAssignment, holder.memberId) ?? [];
+  const replaced = { ...holder, memberId, memberEpoch: 0, previousMemberEpoch: 0 };
+  for (const made of memberTombstones(holder.memberId)) change(work, made);
+  cancelMemberTimers(work, holder);
+  addAssignedMember(work, replaced, target);
+  return replaced;
+}
+
+/**
+ * Stores a member of either protocol, bumps the group epoch if subscriptions changed, recomputes the target assignment
+ * and returns the member reconciled by one step.
+ */
+export function updateMember(
+  work: ConsumerGroupWork,
+  member: ConsumerMember,
+  owned: AssignedKeys | null,
+): ConsumerMember {
+  const { group, state } = work;
+  const { memberId, clientId } = member;
+  const before = mapGet(group.members, memberId);
+  if (before === undefined)
+    traceGroup(work, {
+      type: 'GroupMemberAdded',
+      brokerId: state.identity.brokerId,
+      groupId: group.groupId,
+      memberId,
+      clientId,
+    });
+  else if (before.classic !== member.classic) cancelMemberTimers(work, before);
+  if (before === undefined || !isSameMember(member, before)) change(work, { type: 'member', memberId, member });
+  const hasNewTopics = refreshTopics(work);
+  if (hasNewTopics || group.assignmentEpoch === 0 || !isSameSubscription(member, before ?? newConsumerMember(memberId)))
+    bumpGroupEpoch(work);
+  if (group.groupEpoch > group.assignmentEpoch) updateTarget(work);
+  const reconciled = reconcile(work, memberId, owned);
+  renewSession(work, reconciled);
+  return reconciled;
+}
+
+function isSameMember(a: ConsumerMember, b: ConsumerMember): boolean {
+  return (
+    a.instanceId === b.instanceId &&
+    a.classic === b.classic &&
+    a.rackId === b.rackId &&
+    a.rebalanceTimeoutMs === b.rebalanceTimeoutMs &&
+    a.serverAssignor === b.serverAssignor &&
+    a.clientId === b.clientId &&
+    a.clientHost === b.clientHost &&
+    isSameSubscription(a, b)
+  );
+}
+
+function isSameSubscription(a: ConsumerMember, b: ConsumerMember): boolean {
+  return a.subscribedRegex === b.subscribedRegex && sameKeys(a.subscribedTopics, b.subscribedTopics);
+}
+
+/**
+ * Reconciles the member and starts its rebalance timeout if it must revoke partitions
+ * (GroupMetadataManager.maybeReconcile).
+ */
+function reconcile(work: ConsumerGroupWork, memberId: string, owned: AssignedKeys | null): ConsumerMember {
+  const { group, scope, state } = work;
+  const { groupId, assignmentEpoch, owners } = group;
+  const member = mapGet(group.members, memberId) ?? newConsumerMember(memberId);
+  const next = reconcileMember(member, {
+    assignmentEpoch,
+    target: mapGet(group.targetAssignment, memberId) ?? [],
+    owners,
+    owned,
+  });
+  if (next === member) return member;
+  change(work, { type: 'current', memberId, current: currentOf(next) });
+  const timer = { timer: 'consumerRebalance', groupId, memberId } as const;
+  if (next.state === 'UNREVOKED_PARTITIONS' && next.classic === null)
+    setGroupTimer(scope, timer, next.rebalanceTimeoutMs);
+  else cancelGroupTimer(scope, timer);
+  const isFirstReport =
+    next.state !== member.state || next.memberEpoch !== member.memberEpoch || !sameKeys(next.assigned, member.assigned);
+  if (isFirstReport) traceReconciled(work, next, state.identity.brokerId);
+  return next;
+}
+
+function traceReconciled({ group, scope }: ConsumerGroupWork, member: ConsumerMember, brokerId: number): void {
+  const { memberId, clientId, memberEpoch, state } = member;
+  const [partitions, revoking] = [namesOf(group, member.assigned), namesOf(group, member.revoking)];
+  const event = {
+    type: 'GroupMemberReconciled',
+    brokerId,
+    groupId: group.groupId,
+    memberId,
+    clientId,
+    memberEpoch,
+    state,
+    partitions,
+    revoking,
+  } as const;
+  scope.effects.push({ type: 'trace', event });
+}
