@@ -16,6 +16,7 @@ export interface BrokerConfigSources {
 /** ConfigEntry.ConfigSource. DescribeConfigs encodes it as a number. */
 export type ConfigSource =
   | 'DYNAMIC_TOPIC_CONFIG'
+  | 'DYNAMIC_GROUP_CONFIG'
   | 'DYNAMIC_BROKER_CONFIG'
   | 'DYNAMIC_DEFAULT_BROKER_CONFIG'
   | 'STATIC_BROKER_CONFIG'

@@ -121,6 +121,9 @@ export const CONFIG_SOURCES: readonly (ConfigSource | null)[] = [
   'DYNAMIC_DEFAULT_BROKER_CONFIG',
   'STATIC_BROKER_CONFIG',
   'DEFAULT_CONFIG',
+  null,
+  null,
+  'DYNAMIC_GROUP_CONFIG',
 ];
 
 /** Numbers of `config_type` in DescribeConfigs, by DescribeConfigsResponse.ConfigType. */

@@ -33,6 +33,7 @@ export interface MetadataDelta {
 /** The complete set of dynamic configs of one topic or broker. A null `brokerId` means the cluster-wide defaults. */
 export type ConfigChange =
   | { readonly resource: 'topic'; readonly topic: string; readonly configs: ConfigTexts }
+  | { readonly resource: 'group'; readonly groupId: string; readonly configs: ConfigTexts }
   | { readonly resource: 'broker'; readonly brokerId: BrokerId | null; readonly configs: ConfigTexts };
 
 /** An update of the metadata cache: the controller, all live brokers, and the topics that changed. */

@@ -14,6 +14,7 @@ import { isSupportedConfig, topicConfigOf } from '../../engine/configs/supported
 import type { Command } from '../../engine/world/command.ts';
 import type { ConfigsView, View } from '../view.ts';
 import type { Release } from '../../engine/kernel/release.ts';
+import { assert } from '../../engine/kernel/assert.ts';
 
 /** The entity whose configs are shown. `cluster` means the defaults for all brokers. */
 export type ConfigSubject =
@@ -136,7 +137,7 @@ function withoutIdentity(texts: ConfigTexts): ConfigTexts {
   return Object.fromEntries(Object.entries(texts).filter(([name]) => !IDENTITY.includes(name)));
 }
 
-const SOURCES: Readonly<Record<ConfigSource, ConfigRow['source']>> = {
+const SOURCES: Readonly<Record<Exclude<ConfigSource, 'DYNAMIC_GROUP_CONFIG'>, ConfigRow['source']>> = {
   DYNAMIC_TOPIC_CONFIG: 'topic',
   DYNAMIC_BROKER_CONFIG: 'broker',
   DYNAMIC_DEFAULT_BROKER_CONFIG: 'cluster',
@@ -147,6 +148,7 @@ const SOURCES: Readonly<Record<ConfigSource, ConfigRow['source']>> = {
 function rowOf(config: DescribedConfig, owner: 'broker' | 'topic', { release, timing }: RowContext): ConfigRow {
   const def = findConfig(owner, config.name, release);
   const provided = config.synonyms[0];
+  assert(config.source !== 'DYNAMIC_GROUP_CONFIG', 'a config of a broker or topic');
   const source = SOURCES[config.source];
   const isTiming =
     source === 'scenario' &&

@@ -7,11 +7,13 @@ import { validateTopicConfigs } from '../../log/log-config.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { Release } from '../../kernel/release.ts';
+import { findGroupConfig, validateGroupConfigs } from '../../configs/group-configs.ts';
 
 /** The ids of ConfigResource.Type. */
 export const TOPIC_RESOURCE = 2;
 export const BROKER_RESOURCE = 4;
 const CLIENT_METRICS_RESOURCE = 16;
+export const GROUP_RESOURCE = 32;
 /** The ids of AlterConfigOp.OpType. */
 const SET = 0;
 const DELETE = 1;
@@ -74,6 +76,8 @@ export function alterConfigs(alteration: Alteration, stored: ConfigTexts, contex
   const before = alteration.replacesAll ? {} : stored;
   if (resourceType === TOPIC_RESOURCE) return alterTopic(alteration, before, context);
   if (resourceType === BROKER_RESOURCE) return alterBroker(alteration, before, context);
+  if (resourceType === GROUP_RESOURCE && releaseOf(context.sources.staticConfigs) === '4.4')
+    return alterGroup(alteration, before, context);
   if (resourceType === CLIENT_METRICS_RESOURCE)
     return alterError(
       'INVALID_REQUEST',
@@ -102,6 +106,13 @@ function alterTopic(alteration: Alteration, before: ConfigTexts, context: Config
       ? `Invalid config value for resource ${resource}: ${invalid.message}`
       : invalid.message,
   );
+}
+
+function alterGroup(alteration: Alteration, before: ConfigTexts, { sources }: ConfigContext): AlterOutcome {
+  if (alteration.resourceName === '') return alterError('INVALID_REQUEST', 'Default group resources are not allowed.');
+  const altered = applyOperations(alteration, before, '4.4');
+  const message = altered.ok ? validateGroupConfigs(altered.configs, sources) : null;
+  return message === null ? altered : alterError('INVALID_CONFIG', message);
 }
 
 function alterBroker(alteration: Alteration, before: ConfigTexts, context: ConfigContext): AlterOutcome {
@@ -143,7 +154,10 @@ function applyOperations(
         break;
       case APPEND:
       case SUBTRACT: {
-        const def = findConfig(resourceType === TOPIC_RESOURCE ? 'topic' : 'broker', name, release);
+        const def =
+          resourceType === GROUP_RESOURCE
+            ? findGroupConfig(name)
+            : findConfig(resourceType === TOPIC_RESOURCE ? 'topic' : 'broker', name, release);
         // Kafka does not check that the name exists, so the client gets the resulting exception.
         if (def === undefined) return alterError('UNKNOWN_SERVER_ERROR', null);
         const verb = operation === APPEND ? 'append' : 'subtract';

@@ -13,6 +13,7 @@ import type { ConfigChange } from '../../metadata/metadata-delta.ts';
 /** Applies the dynamic configs of a topic or broker without a restart (ConfigHandler.processConfigChanges). */
 export function applyConfigs(state: BrokerState, change: ConfigChange, scope: BrokerScope): BrokerState {
   if (change.resource === 'topic') return applyTopicConfigs(state, change, scope);
+  if (change.resource === 'group') return applyGroupConfigs(state, change);
   const isOurs = change.brokerId === null || change.brokerId === state.identity.brokerId;
   return isOurs ? applyBrokerConfigs(state, change, scope) : state;
 }
@@ -68,6 +69,19 @@ function applyBrokerConfigs(
   scope.effects.push({ type: 'configured', configs: next.config.texts });
   const obeying = withLogConfigs(next, null);
   return next.config.numReplicaFetchers === state.config.numReplicaFetchers ? obeying : resizeFetchers(obeying, scope);
+}
+
+/** Stores a group's configs, which apply from each member's next heartbeat (GroupConfigHandler). */
+function applyGroupConfigs(
+  state: BrokerState,
+  { groupId, configs }: Extract<ConfigChange, { resource: 'group' }>,
+): BrokerState {
+  const next = copyBroker(state);
+  next.groupCoordinator = {
+    ...state.groupCoordinator,
+    configs: mapSet(state.groupCoordinator.configs, groupId, configs),
+  };
+  return next;
 }
 
 /** Recomputes the log configs of one topic, or of all topics if `topic` is null. */

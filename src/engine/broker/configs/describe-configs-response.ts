@@ -19,19 +19,21 @@ import {
 } from '../../protocol/generated/describe-configs-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import { validateTopicName } from '../metadata/topic-name.ts';
-import { BROKER_RESOURCE, TOPIC_RESOURCE, type ConfigContext } from './alter-configs.ts';
+import { BROKER_RESOURCE, GROUP_RESOURCE, TOPIC_RESOURCE, type ConfigContext } from './alter-configs.ts';
+import { describeGroupConfigs } from '../../configs/group-configs.ts';
+import { releaseOf } from '../../configs/config-tables.ts';
 
 type Resource = DescribeConfigsRequestDescribeConfigsResource;
 type Described = readonly DescribedConfig[] | { readonly error: ErrorName; readonly message?: string };
 
 /**
- * Builds a DescribeConfigs response (ConfigHelper.describeConfigs). `overridesOf` returns a topic's stored configs.
+ * Builds a DescribeConfigs response (ConfigHelper.describeConfigs). `overridesOf` returns a resource's stored configs.
  * `Simplified:` there are no loggers, and `include_documentation` is ignored because the page has its own descriptions.
  */
 export function buildDescribeConfigsResponse(
   context: ConfigContext,
   frame: RequestFrameOf<'DescribeConfigs'>,
-  overridesOf: (topic: string) => ConfigTexts,
+  overridesOf: (name: string, resourceType: number) => ConfigTexts,
 ): DescribeConfigsResponse {
   const results = frame.body.resources.map((resource) =>
     resultOf(resource, describe(context, resource, overridesOf), frame.body.includeSynonyms),
@@ -42,16 +44,20 @@ export function buildDescribeConfigsResponse(
 function describe(
   context: ConfigContext,
   { resourceType, resourceName }: Resource,
-  overridesOf: (topic: string) => ConfigTexts,
+  overridesOf: (name: string, resourceType: number) => ConfigTexts,
 ): Described {
   const { brokerId, sources } = context;
   if (resourceType === TOPIC_RESOURCE) {
     const error = validateTopicName(resourceName);
     if (error !== null) return { error: 'INVALID_TOPIC_EXCEPTION', message: error };
     if (!context.knowsTopic(resourceName)) return { error: 'UNKNOWN_TOPIC_OR_PARTITION' };
-    return describeTopicConfigs(overridesOf(resourceName), sources);
+    return describeTopicConfigs(overridesOf(resourceName, resourceType), sources);
   }
   const invalid = (message: string): Described => ({ error: 'INVALID_REQUEST', message });
+  if (resourceType === GROUP_RESOURCE && releaseOf(sources.staticConfigs) === '4.4')
+    return resourceName === ''
+      ? invalid('Group name must not be empty')
+      : describeGroupConfigs(overridesOf(resourceName, resourceType), sources);
   if (resourceType !== BROKER_RESOURCE) return invalid(`Unsupported resource type: ${resourceType}`);
   if (resourceName === '') return describeClusterConfigs(sources);
   if (!/^[+-]?\d+$/.test(resourceName)) return invalid(`Broker id must be an integer, but it is: ${resourceName}`);

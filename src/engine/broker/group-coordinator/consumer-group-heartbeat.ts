@@ -25,6 +25,7 @@ import { compileTopicRegex } from './topic-regex.ts';
 import { joiningMember, newMemberId, updateMember } from './update-member.ts';
 import { upgradeObstacle } from './convert-group.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
+import { groupOverrides } from '../groups/group-state.ts';
 
 interface Heartbeat {
   readonly body: ConsumerGroupHeartbeatRequest;
@@ -201,7 +202,7 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
     classic: null,
   };
   const reconciled = updateMember(work, member, body.topicPartitions === null ? null : keysOf(body.topicPartitions));
-  const { groups } = state.config;
+  const interval = groupOverrides(state.groupCoordinator, body.groupId)['consumer.heartbeat.interval.ms'];
   const isFull =
     body.memberEpoch === 0 ||
     (body.rebalanceTimeoutMs !== -1 &&
@@ -214,7 +215,7 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
     errorMessage: null,
     memberId,
     memberEpoch: reconciled.memberEpoch,
-    heartbeatIntervalMs: groups.consumerHeartbeatIntervalMs,
+    heartbeatIntervalMs: Number(interval ?? state.config.groups.consumerHeartbeatIntervalMs),
     assignment: includesAssignment ? { topicPartitions: byTopicId(reconciled.assigned) } : null,
   };
 }

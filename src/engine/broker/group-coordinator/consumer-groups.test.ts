@@ -10,6 +10,8 @@ import { Members, owning, partitionsOf } from './consumer-groups.test-support.ts
 import { leaveGroupRequest } from '../../protocol/generated/leave-group-request.ts';
 import { newConsumerMember } from '../groups/consumer-group.ts';
 import { readChange, recordOf } from './consumer-group-changes.ts';
+import { runInStep } from '../broker.test-support.ts';
+import { applyConfigs } from '../configs/apply-configs.ts';
 
 function committedOf(members: Members): readonly object[] {
   return members.calls.broker.traces.filter((event) => event.type === 'OffsetsCommitted');
@@ -244,6 +246,17 @@ describe('consumer protocol groups in Kafka 4.4', () => {
     const bytes = [...(value ?? [])];
     expect(bytes.slice(-4)).toEqual([1, 0, 1, 0]);
     expect(readChange(key, Uint8Array.from([...bytes.slice(0, -1), 0xff]))?.change).toEqual(made);
+  });
+
+  it("uses the group's own heartbeat interval and session timeout", () => {
+    const members = new Members(2, KRAFT_FEATURES);
+    const configs = { 'consumer.heartbeat.interval.ms': '7000', 'consumer.session.timeout.ms': '60000' };
+    runInStep(members.calls.broker, (state, scope) =>
+      applyConfigs(state, { resource: 'group', groupId: BILLING, configs }, scope),
+    );
+    expect(members.join('a').heartbeatIntervalMs).toBe(7000);
+    members.calls.advance(59_000);
+    expect(members.state).toBe('Stable');
   });
 
   it('rejects an invalid regular expression', () => {

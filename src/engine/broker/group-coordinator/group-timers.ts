@@ -5,12 +5,14 @@ import { type GroupTimer, type GroupWork, cancelGroupTimer, setGroupTimer } from
 import { emptyMap, mapValues } from '../../kernel/persistent-map.ts';
 import { membersOf, rebalanceTimeoutMs } from '../groups/group.ts';
 import { rejectPendingRequests } from './group-responses.ts';
+import { groupOverrides } from '../groups/group-state.ts';
 
 /** A step on a KIP-848 group. */
 type Step = Pick<ConsumerGroupWork, 'state' | 'scope' | 'group'>;
 
 export function renewSession({ state, scope, group: { groupId } }: Step, { memberId, classic }: ConsumerMember): void {
-  const timeoutMs = classic?.sessionTimeoutMs ?? state.config.groups.consumerSessionTimeoutMs;
+  const override = groupOverrides(state.groupCoordinator, groupId)['consumer.session.timeout.ms'];
+  const timeoutMs = classic?.sessionTimeoutMs ?? Number(override ?? state.config.groups.consumerSessionTimeoutMs);
   setGroupTimer(scope, { timer: 'consumerSession', groupId, memberId }, timeoutMs);
 }
 

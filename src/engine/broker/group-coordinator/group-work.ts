@@ -46,6 +46,7 @@ export function changeGroup(
       : mapSet(groupCoordinator.groups, group.groupId, work.group as Group);
   next.groupCoordinator = {
     groups,
+    configs: groupCoordinator.configs,
     expiryScheduled: groupCoordinator.expiryScheduled,
   };
   return next;

@@ -58,6 +58,8 @@ import { topicOverrides } from '../../broker/metadata/topic-configs.ts';
 import { takeLogDirOffline } from '../../broker/replication/log-dir-failure.ts';
 import { asControllerEpoch } from '../../control-plane/kraft/raft/raft-state.ts';
 import type { InterBrokerApi } from '../../protocol/advertised-apis.ts';
+import { GROUP_RESOURCE } from '../../broker/configs/alter-configs.ts';
+import { groupOverrides } from '../../broker/groups/group-state.ts';
 
 export const REGISTRATION_TIMER = 'initial-registration';
 export const LOG_RECOVERY_TIMER = 'log-recovery';
@@ -276,7 +278,11 @@ export function onBrokerListenerRequest(
   kraftSockets.respond(
     work,
     requestId,
-    buildDescribeConfigsResponse(context, frame, (topic) => topicOverrides(broker.topicConfigs, topic)),
+    buildDescribeConfigsResponse(context, frame, (name, resourceType) =>
+      resourceType === GROUP_RESOURCE
+        ? groupOverrides(broker.groupCoordinator, name)
+        : topicOverrides(broker.topicConfigs, name),
+    ),
   );
 }
 

@@ -14,7 +14,7 @@ import {
 import type { Offset, ControllerEpoch, Uuid, BrokerId } from '../../../kernel/units.ts';
 import { type TopicConfigs, withTopicConfig } from '../../../broker/metadata/topic-configs.ts';
 import { mapFrom, mapValues, mapHas, mapGet, mapEntries } from '../../../kernel/persistent-map.ts';
-import { TOPIC_RESOURCE, BROKER_RESOURCE } from '../../../broker/configs/alter-configs.ts';
+import { TOPIC_RESOURCE, BROKER_RESOURCE, GROUP_RESOURCE } from '../../../broker/configs/alter-configs.ts';
 import { type BrokerState, getPartition, copyBroker } from '../../../broker/state/broker-state.ts';
 import type { BrokerScope } from '../../../broker/contract/contract.ts';
 import type { DirectoryAssignment } from './directory-assignments.ts';
@@ -129,6 +129,7 @@ function changedConfigs({ before, after }: ImageUpdate): readonly ConfigChange[]
     .flatMap((key): ConfigChange[] => {
       const { resourceType, resourceName } = parseResourceKey(key);
       const configs = resourceConfigs(after, resourceType, resourceName);
+      if (resourceType === GROUP_RESOURCE) return [{ resource: 'group', groupId: resourceName, configs }];
       if (resourceType === BROKER_RESOURCE)
         return [{ resource: 'broker', brokerId: resourceName === '' ? null : Number(resourceName), configs }];
       return resourceType === TOPIC_RESOURCE && mapHas(after.topicIds, resourceName)
