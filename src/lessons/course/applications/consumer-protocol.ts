@@ -128,6 +128,10 @@ export const consumerProtocol: Lesson = {
     en: 'With group.protocol=consumer, the coordinator moves partitions member by member. A slow member delays only the partitions that it gives up or receives.',
     ko: 'group.protocol=consumer에서는 코디네이터가 멤버별로 파티션을 옮깁니다. 느린 멤버는 자신이 주고받는 파티션만 지연시킵니다.',
   },
+  simplified: {
+    en: 'Here the coordinator computes each new assignment at once. By default, Kafka leaves at least a second between two assignments.',
+    ko: '여기서는 코디네이터가 새 할당을 곧바로 계산합니다. Kafka는 기본 설정에서 할당 사이에 최소 1초의 간격을 둡니다.',
+  },
   documentation: [
     'KIP-848: The Next Generation of the Consumer Rebalance Protocol',
     'group.protocol',
