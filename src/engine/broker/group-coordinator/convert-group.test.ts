@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Calls, GROUPS, assignment, commitErrorOf } from './groups.test-support.ts';
+import { type Calls, GROUPS, assignment, commitErrorOf } from './groups.test-support.ts';
 import { KRAFT_FEATURES } from '../../protocol/features.ts';
 import { Members, partitionsOf } from './consumer-groups.test-support.ts';
 import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';

@@ -249,10 +249,10 @@ function appendInSequence(
     if (findProducer(producers, producerId(batch)) !== undefined) continue;
     const key = `${producerId(batch)} ${producerEpoch(batch)} ${partitionKey(topic, partition)}`;
     const sequence = baseSequence(batch);
-    const lowest = addsPartitions(frame) ? 0 : (unverified.findLast((each) => each.key === key)?.sequence ?? Infinity);
+    const lowest = addsPartitions(frame) ? 0 : (unverified.find((each) => each.key === key)?.sequence ?? Infinity);
     const hasFailed = rejections.some((each) => each.topic === topic && each.partition === partition);
     if (hasFailed && sequence < lowest)
-      unverified.push({ key, sequence, expiresMs: nowMs + state.config.transactions.maxTimeoutMs });
+      unverified.unshift({ key, sequence, expiresMs: nowMs + state.config.transactions.maxTimeoutMs });
     if (!hasFailed && sequence > lowest)
       refused.push({ topic, partition, error: 'OUT_OF_ORDER_SEQUENCE_NUMBER', message: null });
   }
