@@ -54,4 +54,7 @@ test('a key stays in one lane, and the records of a killed consumer are processe
   const svg = readFileSync(await download.path(), 'utf8');
   for (const text of ['>Partition 2<', '>Group billing<', '>×2<', '>&lt;b&gt;<']) expect(svg).toContain(text);
   expect(svg).not.toMatch(/var\(|class=|foreignObject/);
+
+  await page.reload();
+  await expect(region('Partition 2').locator('.lane-badge')).toHaveText(['×2', '×2']);
 });

@@ -44,6 +44,7 @@ import './ui/theme/projector.css';
 import './ui/theme/states.css';
 import { type Address, browserAddress } from './app/session/address.ts';
 import { readPreferences } from './ui/app/preferences.ts';
+import { persistStageView } from './ui/app/persist-stage-view.ts';
 
 function sessionOf(query: URLSearchParams, link: DecodedLink | null, address: Address): Session {
   return liveSession({
@@ -123,6 +124,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   const runId = address.isUnsavedLesson === true ? null : entry.runId;
   const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }), preferences);
   if (runId === null) address.begin(playground);
+  if (!query.has('embed')) persistStageView(playground.store, runId !== null || address.link === null);
   if ((runId !== null || address.link === null) && hasSavedLesson())
     (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
   const embedded = query.has('embed') ? (query.get('embed') === 'minimal' ? 'minimal' : 'none') : null;

@@ -106,10 +106,18 @@ function acknowledgedOffset(
   { client, value, atUs }: SentWatch,
 ): OffsetWatch | null {
   for (const { id, event } of steps.items) {
-    if (event.type !== 'RecordsAcknowledged' || event.client !== client || id.atUs < atUs || event.baseOffset < 0)
-      continue;
+    if (event.type !== 'RecordsAcknowledged' || event.client !== client || id.atUs < atUs) continue;
     const index = event.values.indexOf(value);
     if (index < 0) continue;
+    if (event.baseOffset < 0) {
+      // With acks=0 the event marks the send and has no offset, so the batch is looked up where it was appended.
+      const key = `${event.topic}-${event.partition}`;
+      const sent = batches.items.findLast((one) => one.client === client && one.key === key && one.sentUs <= id.atUs);
+      const stored = steps.items.find(
+        (one) => one.event.type === 'RecordsAppended' && one.event.batchCrc === sent?.crc,
+      )?.event;
+      return stored?.type === 'RecordsAppended' ? { kind: 'offset', key, offset: stored.baseOffset + index } : null;
+    }
     const place = {
       kind: 'offset',
       key: `${event.topic}-${event.partition}`,

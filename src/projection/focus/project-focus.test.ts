@@ -78,6 +78,20 @@ describe("the user's message", () => {
     expect(replicas[0]?.records.find(({ offset }) => offset === message?.journey.offset)?.key).toBe('second');
   });
 
+  test('is found in the log although acks=0 reports no offset', () => {
+    const { player, send, at } = playing();
+    at(33_000);
+    issueCommandNow(player, {
+      type: 'alterProducer',
+      client: 'producer-1',
+      configs: { acks: '0', 'enable.idempotence': 'false' },
+    });
+    at(45_000);
+    send('hello');
+    const { replicas, message } = at(50_000);
+    expect(replicas[0]?.records.find(({ offset }) => offset === message?.journey.offset)?.value).toBe('hello');
+  });
+
   test('is listed in the buffer although many records wait before it', () => {
     const { player, send, at } = playing();
     at(33_000);

@@ -114,11 +114,14 @@ export function progressOf(lane: Omit<Lane, 'progress'>, reader: Reader): Progre
 /** Repeated and skipped records stay in view until the log has grown by this many offsets. */
 const FAULT_SHOWN_OFFSETS = 60;
 
+export function recentFaultsOf({ progress, logEndOffset }: Lane): Progress['faults'] {
+  return progress.flatMap((one) => one.faults.slice(-1)).filter(({ end }) => end > logEndOffset - FAULT_SHOWN_OFFSETS);
+}
+
 /** Returns the offsets that should not fold away, most important first. */
-export function anchorsOf({ progress, highWatermark, lastStableOffset, logEndOffset }: Lane): readonly Offset[] {
-  const faults = progress
-    .flatMap((one) => one.faults.slice(-1))
-    .filter(({ end }) => end > logEndOffset - FAULT_SHOWN_OFFSETS);
+export function anchorsOf(lane: Lane): readonly Offset[] {
+  const { progress, highWatermark, lastStableOffset } = lane;
+  const faults = recentFaultsOf(lane);
   const nthOfFaults = (n: number): readonly Offset[] => faults.map(({ from, end }) => Math.min(from + n, end - 1));
   return [
     ...nthOfFaults(0),

@@ -21,11 +21,11 @@ export function messageRouteOf(view: View, focus: FocusView | null): MessageRout
   if (message === null) return null;
   const { journey, key, topic, client } = message;
   const logs = (focus?.lanes?.logs ?? []).filter((log) => splitKey(log.key).topic === topic);
-  // With acks=0, only the log shows where the record is.
+  // While the producer retries, only the log shows where the record is.
   const stored = logs.flatMap((log) =>
     log.records.filter((one) => one.isMine && one.key === key).map(({ offset }) => ({ key: log.key, offset })),
   )[0];
-  const place = stored ?? journey;
+  const place = journey.offset === null ? (stored ?? journey) : journey;
   const partition = place.key === null ? null : splitKey(place.key).partition;
   const partitionCount = view.topics.find((row) => row.topic === topic)?.partitionCount ?? 1;
   const hashed = partitionForKey(new TextEncoder().encode(key ?? ''), partitionCount);

@@ -4,6 +4,7 @@ import { consumerLagOf, isDown } from '../leading-replica.ts';
 import type { ConsumerView } from '../machines-view.ts';
 import type { GroupProcessingView } from '../processing-view.ts';
 import type { PartitionKey, ProcessView, View } from '../view.ts';
+import { diagnosisOf } from '../diagnosis/diagnose.ts';
 
 /** A group that reads a topic, or a consumer that reads it without a group. */
 export interface Reader {
@@ -93,7 +94,9 @@ function readerOf(view: View, topic: string, id: string | null, consumers: reado
   return {
     id: id ?? consumers[0]?.name ?? '',
     isGroup: id !== null,
-    state: group?.coordinator === null ? 'noCoordinator' : state,
+    state: (group === undefined ? id !== null && areOffsetsUnavailable(view) : group.coordinator === null)
+      ? 'noCoordinator'
+      : state,
     memberCount,
     members,
     isolation: consumers[0]?.isolation ?? 'read_uncommitted',
@@ -102,6 +105,13 @@ function readerOf(view: View, topic: string, id: string | null, consumers: reado
     ),
     outcomes: (processing?.partitions ?? []).filter(({ key }) => splitKey(key).topic === topic),
   };
+}
+
+/** The view has no group whose offsets are only on brokers that are down. */
+function areOffsetsUnavailable(view: View): boolean {
+  return view.partitions.some(
+    (row) => row.topic === '__consumer_offsets' && diagnosisOf(row, view).kind === 'unavailable' && row.leader !== null,
+  );
 }
 
 function isRebalancing(group: GroupView | undefined): boolean {

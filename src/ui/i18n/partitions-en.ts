@@ -66,6 +66,7 @@ export const partitionsEn = {
     records: (key: string, start: number, highWatermark: number) =>
       `Records of ${key}: log start offset ${start}, high watermark ${highWatermark}`,
     empty: 'No records yet',
+    duplicate: 'again',
     failing: 'fails',
     tombstone: 'tombstone',
     committedOffset: 'Committed offset',
@@ -102,6 +103,7 @@ export const partitionsEn = {
     members: (count: number) => pluralize(count, 'member'),
     rebalancing: 'Rebalancing…',
     noCoordinator: 'No coordinator',
+    offsetsUnavailable: 'Committed offsets cannot be read until a broker takes over as coordinator.',
     commitsEvery: (seconds: number) => `Commits every ${seconds} s, after processing`,
     commits: {
       afterProcessing: 'Commits after processing each poll',

@@ -64,6 +64,7 @@ export const partitionsKo: typeof partitionsEn = {
     replicasOf: (key) => `${key}의 복제본`,
     records: (key, start, highWatermark) => `${key}의 레코드: 로그 시작 오프셋 ${start}, 하이워터마크 ${highWatermark}`,
     empty: '아직 레코드가 없습니다',
+    duplicate: '중복',
     failing: '실패',
     tombstone: '툼스톤',
     committedOffset: '커밋된 오프셋',
@@ -100,6 +101,7 @@ export const partitionsKo: typeof partitionsEn = {
     members: (count) => `멤버 ${count}개`,
     rebalancing: '리밸런스 중…',
     noCoordinator: '코디네이터 없음',
+    offsetsUnavailable: '브로커가 코디네이터를 맡을 때까지 커밋된 오프셋을 읽을 수 없습니다.',
     commitsEvery: (seconds) => `처리한 뒤 ${seconds}초마다 커밋`,
     commits: {
       afterProcessing: 'poll마다 처리한 뒤 커밋',

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LaneLog } from '../../projection/focus/lanes-view.ts';
 import type { Lane, Progress } from '../../projection/lanes/lane.ts';
-import { bracketsOf, layoutLane, placeMarkLabels, xOfOffset, type Slot } from './lane-layout.ts';
+import { bracketsOf, layoutLane, xOfOffset, type Slot } from './lane-layout.ts';
+import { placeMarkLabels } from './mark-labels.ts';
 
 function laneOf(end: number, progress: Partial<Progress> = {}, fields: Partial<Lane> = {}): Lane {
   const reader = {
@@ -95,7 +96,7 @@ test('the slots fit, cover each offset once, and keep the marks in order', () =>
 });
 
 test('the labels of two marks stay inside the lane and cover neither each other nor a mark', () => {
-  const x = fc.integer({ min: 3, max: 460 });
+  const x = fc.integer({ min: 3, max: 500 });
   fc.assert(
     fc.property(x, x, (a, b) => {
       const placed =
@@ -104,7 +105,7 @@ test('the labels of two marks stay inside the lane and cover neither each other 
             { x: Math.min(a, b), width: 120 },
             { x: Math.max(a, b), width: 70 },
           ],
-          480,
+          520,
         ) ?? [];
       expect(placed).toHaveLength(2);
       const labels = placed.map(({ labelX, width }) => [labelX, labelX + width] as const);
@@ -112,8 +113,13 @@ test('the labels of two marks stay inside the lane and cover neither each other 
         .sort((p, q) => p[0] - q[0])
         .flat();
       expect(edges).toEqual(edges.toSorted((p, q) => p - q));
-      expect(labels.flat().filter((edge) => edge < 0 || edge > 480)).toEqual([]);
+      expect(labels.flat().filter((edge) => edge < 0 || edge > 520)).toEqual([]);
     }),
     { numRuns: 1000 },
   );
+});
+
+test('repeated records fold separately from those after them', () => {
+  const lane = laneOf(30, { faults: [{ from: 0, end: 11, times: 2 }] });
+  expect(written(layoutLane(lane, logOf(30), 460, null))).toBe('0 1 2 fold(3,11) fold(11,28) 28 29');
 });

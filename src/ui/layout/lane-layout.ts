@@ -1,5 +1,5 @@
 import type { LaneLog, LaneRecord } from '../../projection/focus/lanes-view.ts';
-import { anchorsOf, type Lane } from '../../projection/lanes/lane.ts';
+import { anchorsOf, recentFaultsOf, type Lane } from '../../projection/lanes/lane.ts';
 import { NEWEST_OFFSETS, type OffsetRange } from '../../projection/view.ts';
 
 /** A run of offsets: one record, or offsets that are folded away, were removed by compaction or were deleted. */
@@ -11,6 +11,7 @@ export type Slot = Piece & { readonly x: number; readonly width: number };
 /** The widths include the space between slots. */
 const WIDTHS = { record: 70, fold: 50, compacted: 44, deleted: 60 } as const;
 const FIRST_X = 3;
+const MIN_WIDTH_FOR_MARKED_FOLDS = 400;
 
 /**
  * Divides a lane's offsets into slots from left to right. It shows the newest record and the records at the marks, and
@@ -21,18 +22,32 @@ export function layoutLane(
   log: LaneLog | undefined,
   width: number,
   browsed: number | null,
+  alsoShown: readonly number[] = [],
 ): readonly Slot[] {
-  const pieces = piecesOf(lane, log);
+  // Where there is room, repeated or skipped records fold separately from the others, so that their fold can be marked.
+  const edges =
+    width < MIN_WIDTH_FOR_MARKED_FOLDS
+      ? []
+      : recentFaultsOf(lane)
+          .slice(0, 1)
+          .flatMap(({ from, end }) => [from, end]);
+  const pieces = piecesOf(lane, log).flatMap((piece) => {
+    const starts = [
+      piece.from,
+      ...edges.filter((edge) => piece.kind === 'fold' && piece.from < edge && edge < piece.end),
+    ];
+    return starts.map((from, i) => ({ ...piece, from, end: starts[i + 1] ?? piece.end }));
+  });
   const indexOf = (offset: number): number => pieces.findIndex(({ from, end }) => from <= offset && offset < end);
   const centre = browsed === null || indexOf(browsed) < 0 ? null : indexOf(browsed);
   const mine = pieces.findLastIndex((piece) => piece.kind === 'record' && piece.record.isMine);
-  const wanted = centre === null ? [pieces.length - 1, ...anchorsOf(lane).map(indexOf), mine] : [];
+  const wanted = centre === null ? [pieces.length - 1, ...[...alsoShown, ...anchorsOf(lane)].map(indexOf), mine] : [];
   const distance = (i: number): number => Math.abs(i - (centre ?? pieces.length));
   const shown = new Set<number>();
   const show = (i: number): boolean => {
     if (shown.has(i)) return true;
     shown.add(i);
-    return FIRST_X + widthOf(folded(pieces, shown)) <= width || !shown.delete(i);
+    return FIRST_X + widthOf(folded(pieces, shown, edges)) <= width || !shown.delete(i);
   };
   // Filling up from the newest needs no fold in the middle, so that is tried first.
   const nearest = pieces.map((_, i) => i).sort((a, b) => distance(a) - distance(b));
@@ -42,7 +57,7 @@ export function layoutLane(
     wanted.forEach(show);
     nearest.every(show);
   }
-  const row = folded(pieces, shown);
+  const row = folded(pieces, shown, edges);
   return row.map((piece, i) => ({ ...piece, x: FIRST_X + widthOf(row.slice(0, i)), width: WIDTHS[piece.kind] }));
 }
 
@@ -75,11 +90,16 @@ function piecesOf(
   return pieces;
 }
 
-function folded(pieces: readonly Piece[], shown: ReadonlySet<number>): readonly Piece[] {
+function folded(pieces: readonly Piece[], shown: ReadonlySet<number>, edges: readonly number[]): readonly Piece[] {
   const row: Piece[] = [];
   for (const [i, piece] of pieces.entries()) {
     if (piece.kind === 'deleted' || (shown.has(i) && piece.kind !== 'fold')) row.push(piece);
-    else row.push({ kind: 'fold', from: (row.at(-1)?.kind === 'fold' ? row.pop() : piece)?.from ?? 0, end: piece.end });
+    else
+      row.push({
+        kind: 'fold',
+        from: (row.at(-1)?.kind === 'fold' && !edges.includes(piece.from) ? row.pop() : piece)?.from ?? 0,
+        end: piece.end,
+      });
   }
   return row;
 }
@@ -104,7 +124,10 @@ export function bracketsOf({ rolledAt, logStartOffset }: Lane, slots: readonly S
     if (slot.kind !== 'record' || slot.record.transaction === null) continue;
     const { id, state } = slot.record.transaction;
     const last = transactions.at(-1);
-    const continued = last?.id === id && last.end === slot.from ? transactions.pop() : undefined;
+    const continued =
+      last?.id === id && !slots.some(({ kind, from }) => kind === 'record' && last.end <= from && from < slot.from)
+        ? transactions.pop()
+        : undefined;
     transactions.push({ id, kind: state, from: continued?.from ?? slot.from, end: slot.end });
   }
   if (transactions.length > 0 || rolledAt === null) return transactions;
@@ -119,46 +142,4 @@ export function bracketsOf({ rolledAt, logStartOffset }: Lane, slots: readonly S
       end: bases[i + 1] ?? end,
     }))
     .filter((bracket) => bracket.from < bracket.end);
-}
-
-const MARK_WIDTH = 14;
-const LABEL_GAP = 10;
-
-/**
- * Places the labels of one or two marks, which are in the order of their offsets. A label stands on the outer side of
- * its mark if there is room, and never right beside the other mark alone. Marks at one place stand side by side.
- * Returns null if the labels do not fit.
- */
-export function placeMarkLabels<Mark extends { readonly x: number; readonly width: number }>(
-  marks: readonly Mark[],
-  width: number,
-): readonly (Mark & { readonly labelX: number })[] | null {
-  const overlap = Math.max(0, MARK_WIDTH - ((marks[1]?.x ?? Infinity) - (marks[0]?.x ?? 0)));
-  const [first, second] = marks.map((mark, i) => ({ ...mark, x: mark.x + overlap * (i - 0.5) }));
-  if (first === undefined) return [];
-  const before = (x: number, mark: Mark): number => x - LABEL_GAP - mark.width;
-  if (second === undefined)
-    return [{ ...first, labelX: before(first.x, first) >= 0 ? before(first.x, first) : first.x + LABEL_GAP }];
-  const [outerLeft, outerRight] = [before(first.x, first), second.x + LABEL_GAP];
-  const [innerLeft, innerRight] = [first.x + LABEL_GAP, before(second.x, second)];
-  const choices = [
-    [outerLeft, outerRight],
-    [outerLeft, innerRight],
-    [innerLeft, outerRight],
-    [innerLeft, innerRight],
-    [outerLeft, before(outerLeft, second)],
-    [outerRight + second.width + LABEL_GAP, outerRight],
-  ] as const;
-  const isFree = (x: number, mark: Mark): boolean =>
-    x >= 0 &&
-    x + mark.width <= width &&
-    [first, second].every((one) => one.x + MARK_WIDTH / 2 <= x || one.x - MARK_WIDTH / 2 >= x + mark.width);
-  const [left, right] =
-    choices.find(([a, b]) => isFree(a, first) && isFree(b, second) && (a + first.width < b || b + second.width < a)) ??
-    [];
-  if (left === undefined || right === undefined) return null;
-  return [
-    { ...first, labelX: left },
-    { ...second, labelX: right },
-  ];
 }

@@ -66,7 +66,8 @@ export function currentReport(state: PlaygroundState, { entry, level, strings }:
   const { headline, detail } = (hasEvent ? null : application) ?? describe(situation, partition, state, strings);
   return {
     headline,
-    detail,
+    // Until a lesson's prediction is made, an explanation could give the answer away.
+    detail: application !== null && state.uiState.commandsRejected !== null ? '' : detail,
     hasEvent,
     isBlocked: BLOCKED.has(situation.kind),
     question: hasEvent ? { kind: 'event', id: entry.id } : (application?.question ?? questionAbout(situation)),

@@ -4,6 +4,7 @@ import { diagnosisOf, type Diagnosis } from '../../projection/diagnosis/diagnose
 import { memoize } from '../../projection/memoize.ts';
 import { partitionOf } from '../../projection/narration/event-subject.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
+import { isDown } from '../../projection/leading-replica.ts';
 
 const WORST_FIRST: readonly Diagnosis['kind'][] = ['unavailable', 'stalled', 'belowMinIsr'];
 
@@ -42,9 +43,13 @@ function isBeingCreated(partition: PartitionView, view: View): boolean {
   );
 }
 
-/** Returns the numbers of the topic's partitions that are unavailable with the same leader as this one. */
+/** Returns the numbers of the topic's partitions that are unavailable with the same leader as this one, or with all brokers down. */
 export function unavailableWith({ topic, leader }: PartitionView, view: View): readonly number[] {
+  const areAllDown = view.brokers.every(isDown);
   return view.partitions
-    .filter((row) => row.topic === topic && row.leader === leader && diagnosisOf(row, view).kind === 'unavailable')
+    .filter(
+      (row) =>
+        row.topic === topic && (areAllDown || row.leader === leader) && diagnosisOf(row, view).kind === 'unavailable',
+    )
     .map(({ partition }) => partition);
 }

@@ -2,7 +2,7 @@ import { memo, useMemo, useRef, useState, type MouseEvent } from 'react';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import type { Lane } from '../../../projection/lanes/lane.ts';
 import type { TopicSection } from '../../../projection/lanes/topic-sections.ts';
-import { idList } from '../../../projection/narration/format.ts';
+import { idList, offsetRange } from '../../../projection/narration/format.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu } from '../../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
@@ -13,7 +13,8 @@ import { useSend } from '../../menus/use-send.ts';
 import { below, LessonMarks } from '../simple/CardParts.tsx';
 import { switchStageView } from '../simple/StageViewSwitch.tsx';
 import { LaneTrack } from './LaneTrack.tsx';
-import { leaderText, logText, progressText } from './lane-text.ts';
+import { leaderText, logText, progressText, slotsText } from './lane-text.ts';
+import { duplicatesIn, hasUniqueSamples } from '../../../projection/lanes/duplicates.ts';
 
 /** An older part of a log that the user has unfolded. */
 export interface Browsed {
@@ -42,9 +43,11 @@ export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress,
   const { key, source } = lane;
   const log = usePlayground(({ focus }) => focus?.lanes?.logs.find((row) => row.key === key));
   const isLabelled = width >= MIN_LABELLED_WIDTH;
+  const areUnique = usePlayground(({ view }) => hasUniqueSamples(view));
+  const duplicates = useMemo(() => duplicatesIn(areUnique ? (log?.records ?? []) : []), [areUnique, log]);
   const slots = useMemo(
-    () => layoutLane(lane, log, width - (isLabelled ? LABEL_WIDTH : 22), browsed),
-    [lane, log, width, isLabelled, browsed],
+    () => layoutLane(lane, log, width - (isLabelled ? LABEL_WIDTH : 22), browsed, [...duplicates].slice(0, 2).flat()),
+    [lane, log, width, isLabelled, browsed, duplicates],
   );
   const progress = showsProgress ? lane.progress : [];
   const press = (slot: Slot | undefined, at: PressPoint): void => {
@@ -95,7 +98,14 @@ export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress,
         </button>
       </header>
       <div ref={track} className="lane-track" role="presentation" onClick={click}>
-        <LaneTrack lane={lane} slots={slots} width={width} progress={progress} isLabelled={isLabelled} />
+        <LaneTrack
+          lane={lane}
+          slots={slots}
+          width={width}
+          progress={progress}
+          isLabelled={isLabelled}
+          duplicates={duplicates}
+        />
         <button
           type="button"
           aria-haspopup="dialog"
@@ -107,7 +117,19 @@ export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress,
             )
           }
         />
+        {slots
+          .filter(({ kind }) => kind === 'fold')
+          .map((slot, i) => (
+            <button
+              key={i}
+              type="button"
+              style={{ left: slot.x, width: slot.width }}
+              aria-label={partitions.lane.rangeHints.fold(offsetRange(slot.from, slot.end))}
+              onClick={(event) => press(slot, below(event))}
+            />
+          ))}
       </div>
+      <p className="sr-only">{slotsText(lane, slots, partitions)}</p>
       {progress.map((one) => (
         <p key={one.reader} className="note lane-progress sr-only">
           {progressText(one, partitions)}

@@ -7,6 +7,7 @@ import { usePlayground, useStrings } from '../../context/playground-context.tsx'
 import { measure } from '../../interactions/measure.ts';
 import { fitName, fitText } from '../../layout/text-measure.ts';
 import { LANE_ROWS } from './lane-sizes.ts';
+import { SERIAL_VALUE } from '../../../projection/lanes/duplicates.ts';
 
 interface CellProps {
   readonly width: number;
@@ -26,9 +27,6 @@ const KEY_SHAPES = [
 ] as const;
 const HATCHING = Array.from({ length: 6 }, (_, i) => `M${6 + 8 * i} ${HEIGHT + 3}l20 ${2 - HEIGHT}`).join('');
 
-/** Matches a sample value such as `order #1042`, which no other record of its producer has. */
-export const SERIAL_VALUE = /^\p{L}+ (#[\d-]+) *$/u;
-
 /** Shortens a sample value to its number, and any other value to the width. */
 export function shortValue(value: string, width: number): string {
   return fitText(SERIAL_VALUE.exec(value)?.[1] ?? value, { size: 12 }, { width, measure });
@@ -47,12 +45,12 @@ export const RecordCell = memo(function RecordCell({
   times,
   isCommitted,
   hasOffset,
-  isFailing,
-}: CellProps & { readonly record: LaneRecord; readonly hasOffset: boolean; readonly isFailing: boolean }) {
+  warning,
+}: CellProps & { readonly record: LaneRecord; readonly hasOffset: boolean; readonly warning: string | null }) {
   const { lane } = useStrings().stage.partitions;
   const { offset, key, value, control } = record;
   const look = lookOf(record, isCommitted);
-  const isFault = isFailing || (times !== 1 && control === null);
+  const isFault = warning !== null || (times !== 1 && control === null);
   return (
     <>
       {hasOffset ? (
@@ -86,7 +84,7 @@ export const RecordCell = memo(function RecordCell({
           </>
         )}
       </g>
-      {isFault ? <Badge right={width} text={isFailing ? lane.failing : lane.badge(times)} /> : null}
+      {isFault ? <Badge right={width} text={warning ?? lane.badge(times)} /> : null}
     </>
   );
 });

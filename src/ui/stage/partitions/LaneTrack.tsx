@@ -3,9 +3,10 @@ import type { Lane, Progress } from '../../../projection/lanes/lane.ts';
 import { Glyph } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { measure } from '../../interactions/measure.ts';
-import { bracketsOf, placeMarkLabels, xOfOffset, type Bracket, type Slot } from '../../layout/lane-layout.ts';
+import { bracketsOf, xOfOffset, type Bracket, type Slot } from '../../layout/lane-layout.ts';
 import { LANE_ROWS } from './lane-sizes.ts';
 import { RangeCell, RecordCell } from './LaneCells.tsx';
+import { placeMarkLabels } from '../../layout/mark-labels.ts';
 
 interface TrackProps {
   readonly lane: Lane;
@@ -22,7 +23,12 @@ export function LaneTrack({
   width,
   progress,
   isLabelled,
-}: TrackProps & { readonly progress: readonly Progress[]; readonly isLabelled: boolean }) {
+  duplicates,
+}: TrackProps & {
+  readonly progress: readonly Progress[];
+  readonly isLabelled: boolean;
+  readonly duplicates: ReadonlyMap<number, number>;
+}) {
   const { simple, partitions } = useStrings().stage;
   const failingOffset = usePlayground(
     ({ view }) =>
@@ -68,7 +74,13 @@ export function LaneTrack({
                   width={slot.width}
                   times={times}
                   isCommitted={isCommitted}
-                  isFailing={slot.from === failingOffset}
+                  warning={
+                    slot.from === failingOffset
+                      ? partitions.lane.failing
+                      : duplicates.has(slot.from)
+                        ? partitions.lane.duplicate
+                        : null
+                  }
                   hasOffset={isCommitted || slot.x >= labelEnd}
                 />
               ) : (
@@ -217,9 +229,14 @@ function ProgressMarks({
   return (
     <>
       {spans}
-      {placed.map(({ icon, text, offset, x, labelX }) => (
+      {placed.map(({ icon, text, offset, x, labelX, arrowX }) => (
         <g key={icon} className={icon}>
           <Glyph name={icon} x={x - 6} y={3} size={12} color="currentColor" />
+          {arrowX === null ? null : (
+            <text x={arrowX} y={14} textAnchor="middle">
+              {arrowX > x ? '←' : '→'}
+            </text>
+          )}
           <text x={labelX} y={14}>
             {text}
             <tspan>{offset}</tspan>

@@ -15,6 +15,7 @@ import { ProducerColumn } from './ProducerColumn.tsx';
 import { ReaderCard, ReaderRow } from './ReaderCard.tsx';
 import { AddReaders, TopicBar } from './TopicBar.tsx';
 import { TopicLinks } from './TopicLinks.tsx';
+import { useNearbyFocus } from '../../interactions/use-nearby-focus.ts';
 
 /** The height of the topic's bar and the row of brokers. */
 const BARS_HEIGHT = 80;
@@ -34,6 +35,7 @@ export const PartitionsStage = memo(function PartitionsStage({
 }) {
   const { stage } = useStrings();
   const area = useRef<HTMLDivElement>(null);
+  const trackFocus = useNearbyFocus();
   const chosenGroup = usePlayground(({ uiState }) => uiState.chosenGroup);
   const sections = usePlayground(({ view }) => topicSectionsOf(view, topic, chosenGroup));
   const focus = usePlayground(focusKey);
@@ -63,12 +65,13 @@ export const PartitionsStage = memo(function PartitionsStage({
   const classes = [
     'topic-grid',
     isNarrow && 'narrow',
+    isBare && 'bare',
     hasProducer && 'with-producer',
     sections[1]?.placement === 'below' && 'with-output-lane',
     revealed !== null && 'in-lesson',
   ];
   return (
-    <section className="partitions-stage" aria-label={stage.label}>
+    <section className="partitions-stage" aria-label={stage.label} onFocus={trackFocus}>
       <div ref={area} className={classes.filter(Boolean).join(' ')}>
         <TopicBar topic={topic}>{hasBrokers || isBare ? null : addReaders}</TopicBar>
         {showsQuorum ? <QuorumCards /> : null}

@@ -48,6 +48,9 @@ export const ReaderCard = memo(function ReaderCard({
           </span>
         ) : null}
       </header>
+      {state === 'noCoordinator' && reader.committed.length === 0 ? (
+        <p className="note bad">{group.offsetsUnavailable}</p>
+      ) : null}
       {isGroup ? <CommitMenu groupId={id} /> : null}
       <div className="reader-members" data-scrolls>
         {members.map((member, i) => (
@@ -78,7 +81,9 @@ export const ReaderRow = memo(function ReaderRow({ reader }: { readonly reader: 
   const { store } = usePage().playground;
   const { group, lag } = useStrings().stage.partitions;
   const facts = [
-    ...(reader.isGroup ? [group.members(reader.memberCount)] : []),
+    ...(reader.isGroup
+      ? [reader.state === 'noCoordinator' ? group.noCoordinator : group.members(reader.memberCount)]
+      : []),
     ...(reader.lag === null ? [] : [`${lag} ${reader.lag}`]),
   ];
   return (

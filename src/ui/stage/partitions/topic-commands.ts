@@ -60,14 +60,19 @@ function specLike(
   { host, application: { processingMs, commit, failEvery, poisonValue } }: ConsumerView,
   name: string,
 ): Omit<ConsumerSpec, 'topic'> {
+  // A consumer that is added to help a slowed one must not be slow itself.
+  const isSlowed = processingMs === SLOW_MS && configsOf(view, host)['max.poll.records'] === SLOW_POLL_RECORDS;
   const configs = Object.entries(configsOf(view, host))
-    .filter(([config, value]) => view.configs.timing.consumer[config] !== value)
+    .filter(
+      ([config, value]) =>
+        view.configs.timing.consumer[config] !== value && !(isSlowed && config === 'max.poll.records'),
+    )
     .map(
       ([config, value]) => [config, config === 'group.instance.id' || config === 'client.id' ? name : value] as const,
     );
   return {
     configs: Object.fromEntries(configs),
-    ...(processingMs === 0 ? {} : { processingMs }),
+    ...(processingMs === 0 || isSlowed ? {} : { processingMs }),
     ...(failEvery === 0 ? {} : { failEvery }),
     ...(typeof poisonValue === 'string' ? { poisonValue } : {}),
     ...(commit === 'auto' || commit === 'never' ? {} : { commit }),
@@ -113,12 +118,14 @@ export function addProcessor(view: View, topic: string, isTransactional: boolean
 }
 
 /** A slow consumer polls few records at a time, so that it stays within `max.poll.interval.ms`. */
+const SLOW_POLL_RECORDS = '2';
+
 export function toggleSlow({ host, isSlow }: Pick<Member, 'host' | 'isSlow'>): Command {
   return {
     type: 'alterConsumer',
     client: host,
     processingMs: isSlow ? 0 : SLOW_MS,
-    configs: { 'max.poll.records': isSlow ? null : '2' },
+    configs: { 'max.poll.records': isSlow ? null : SLOW_POLL_RECORDS },
   };
 }
 
