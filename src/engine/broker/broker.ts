@@ -44,6 +44,7 @@ import { findOperation, newPurgatory } from './state/purgatory.ts';
 import { NO_REPLICATION_RATES } from './quotas/throttling.ts';
 import { newAlterPartitionManager } from './controller-client/alter-partition-manager.ts';
 import { onAlterPartition, onIsrWritten } from './replication/isr.ts';
+import { adminResponse } from './requests/admin-requests.ts';
 import { onDeleteRecords } from './requests/delete-records.ts';
 import { onFetch } from './requests/fetch.ts';
 import { onListOffsets } from './requests/list-offsets.ts';
@@ -266,6 +267,7 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
     case 'DescribeCluster':
       return onDescribeCluster(state, requestId, frame, scope);
     default:
-      return unreachable(frame);
+      scope.effects.push(adminResponse(state, requestId, frame));
+      return state;
   }
 }

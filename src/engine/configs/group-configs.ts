@@ -96,3 +96,12 @@ export function describeGroupConfigs(overrides: ConfigTexts, sources: BrokerConf
     return { name, value, source, readOnly: false, sensitive: false, type, synonyms };
   }).sort((a, b) => compareStrings(a.name, b.name));
 }
+
+/** Returns whether a group config is accepted but has no effect. */
+export function isIgnoredGroupConfig(name: string): boolean {
+  return (
+    findGroupConfig(name) !== undefined &&
+    name !== 'consumer.session.timeout.ms' &&
+    name !== 'consumer.heartbeat.interval.ms'
+  );
+}

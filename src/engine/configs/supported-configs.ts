@@ -179,6 +179,7 @@ const SUPPORTED_SINCE_4: Readonly<Record<ConfigOwner, readonly string[]>> = {
     'process.roles',
     'max.request.partition.size.limit',
     'controller.listener.names',
+    'cordoned.log.dirs',
     'controller.quorum.voters',
     'controller.quorum.election.timeout.ms',
     'controller.quorum.election.backoff.max.ms',

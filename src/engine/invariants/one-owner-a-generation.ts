@@ -86,7 +86,12 @@ function checkCoordinator(
   else if (event.type === 'GroupAssigned') group.generationId = event.generationId;
   else if (event.type === 'GroupMemberRemoved') group.owned.delete(event.clientId);
   else if (event.type === 'GroupMemberReconciled') return checkOwners(group, event);
-  else if (event.type === 'OffsetsCommitted' && event.memberId !== '' && event.generationId < group.generationId)
+  // Kafka treats every negative generation as none.
+  else if (
+    event.type === 'OffsetsCommitted' &&
+    event.memberId !== '' &&
+    Math.max(-1, event.generationId) < group.generationId
+  )
     return `group ${event.groupId} accepted a commit of generation ${event.generationId} in generation ${group.generationId}`;
   return null;
 }

@@ -73,8 +73,8 @@ export function appendAsLeader(
   const origin = options.origin ?? 'client';
   const { context } = scope;
   const rules = { partition: logName(log), config: log.config, nowMs: context.nowMs, origin, codecs: context.codecs };
-  const rejection = validateClientBatches(batches, rules);
-  if (rejection !== null) return { log, ...rejection };
+  const validated = validateClientBatches(batches, rules);
+  if (typeof validated !== 'number') return { log, ...validated };
   const only = batches[0];
   if (only === undefined) return nothingAppended(log);
   const logAppendTimeMs = log.config.messageTimestampType === 'LogAppendTime' ? scope.context.nowMs : NO_TIMESTAMP;
@@ -82,7 +82,7 @@ export function appendAsLeader(
   if (!recoded.ok) return { log, error: recoded.error, message: recoded.message, recordErrors: recoded.recordErrors };
   const stamped = stampForAppend(
     recoded.batch,
-    { baseOffset: log.logEndOffset, leaderEpoch: options.leaderEpoch, logAppendTimeMs },
+    { baseOffset: log.logEndOffset, leaderEpoch: options.leaderEpoch, logAppendTimeMs, maxTimestampMs: validated },
     scope.context,
   );
   return appendSet(log, batchSet([stamped]), { origin, logAppendTimeMs }, scope);

@@ -68,18 +68,24 @@ function markerOf(bytes: Uint8Array): ProducerMarker | null {
 }
 
 /**
- * Returns a copy with the leader's offset and epoch. Unless `logAppendTimeMs` is -1, it also sets that timestamp and
- * recomputes the CRC.
+ * Returns a copy with the leader's offset and epoch. Its maximum timestamp is `logAppendTimeMs`, or if that is -1 the
+ * records' `maxTimestampMs`, because some clients write a wrong one (DefaultRecordBatch.setMaxTimestamp).
  */
 export function stampForAppend(
   bytes: Uint8Array,
-  stamp: { readonly baseOffset: Offset; readonly leaderEpoch: LeaderEpoch; readonly logAppendTimeMs: EpochMs },
+  stamp: {
+    readonly baseOffset: Offset;
+    readonly leaderEpoch: LeaderEpoch;
+    readonly logAppendTimeMs: EpochMs;
+    readonly maxTimestampMs: EpochMs;
+  },
   context: Pick<StepContext, 'allocate'>,
 ): Uint8Array {
   const stamped = stampBatch(bytes, stamp, (sizeBytes) => context.allocate(sizeBytes));
-  if (stamp.logAppendTimeMs < 0) return stamped;
-  writeInt16(stamped, ATTRIBUTES_AT, attributes(stamped) | LOG_APPEND_TIME);
-  writeInt64(stamped, MAX_TIMESTAMP_AT, stamp.logAppendTimeMs);
+  const usesAppendTime = stamp.logAppendTimeMs >= 0;
+  if (!usesAppendTime && maxTimestamp(stamped) === stamp.maxTimestampMs) return stamped;
+  if (usesAppendTime) writeInt16(stamped, ATTRIBUTES_AT, attributes(stamped) | LOG_APPEND_TIME);
+  writeInt64(stamped, MAX_TIMESTAMP_AT, usesAppendTime ? stamp.logAppendTimeMs : stamp.maxTimestampMs);
   writeInt32(stamped, CRC_AT, crc32c(stamped, ATTRIBUTES_AT));
   return stamped;
 }

@@ -13,6 +13,17 @@ export const EARLIEST_TIMESTAMP = -2;
 export const MAX_TIMESTAMP = -3;
 export const EARLIEST_LOCAL_TIMESTAMP = -4;
 const LATEST_TIERED_TIMESTAMP = -5;
+const EARLIEST_PENDING_UPLOAD_TIMESTAMP = -6;
+
+/** The first version of ListOffsets that accepts each special timestamp (ReplicaManager.timestampMinSupportedVersion). */
+export const FIRST_VERSION_BY_TIMESTAMP: Readonly<Record<number, number>> = {
+  [LATEST_TIMESTAMP]: 0,
+  [EARLIEST_TIMESTAMP]: 0,
+  [MAX_TIMESTAMP]: 7,
+  [EARLIEST_LOCAL_TIMESTAMP]: 8,
+  [LATEST_TIERED_TIMESTAMP]: 9,
+  [EARLIEST_PENDING_UPLOAD_TIMESTAMP]: 11,
+};
 
 /** FileRecords.TimestampAndOffset. A missing timestamp or epoch is -1. */
 export interface TimestampAndOffset {
@@ -38,6 +49,7 @@ export function offsetForTimestamp(
     case LATEST_TIMESTAMP:
       return { timestampMs: NO_TIMESTAMP, offset: log.logEndOffset, leaderEpoch: latestLeaderEpoch(log) };
     case LATEST_TIERED_TIMESTAMP:
+    case EARLIEST_PENDING_UPLOAD_TIMESTAMP:
       return { timestampMs: NO_TIMESTAMP, offset: -1, leaderEpoch: NO_EPOCH };
     case MAX_TIMESTAMP:
       return offsetOfMaxTimestamp(log, codecs);

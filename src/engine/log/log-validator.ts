@@ -8,6 +8,7 @@ import {
   isControlBatch,
   isLogAppendTime,
   lastOffset,
+  maxTimestamp,
   producerId,
   buildCompressedBatch,
   isTransactional,
@@ -21,6 +22,7 @@ import {
 } from '../protocol/record-batch.ts';
 import type { LogConfig } from './log-config.ts';
 import type { ProducerError } from './producer-state.ts';
+import { NO_TIMESTAMP } from './segment-index.ts';
 
 /** The source of an append: a producer, a group or transaction coordinator, or a replica fetcher. */
 export type AppendOrigin = 'client' | 'coordinator' | 'replication';
@@ -59,11 +61,14 @@ export interface ValidationRules {
 }
 
 /**
- * Validates a leader append and returns the error, or null. It checks size and CRC
+ * Validates a leader append and returns the error, or the records' largest timestamp. It checks size and CRC
  * (UnifiedLog.analyzeAndValidateRecords), then that there is one batch with valid records (LogValidator). `Simplified:`
- * the records of an uncompressed batch are only inspected if a topic config restricts them.
+ * the records of an uncompressed batch are only validated if a topic config restricts them.
  */
-export function validateClientBatches(batches: readonly Uint8Array[], rules: ValidationRules): AppendRejection | null {
+export function validateClientBatches(
+  batches: readonly Uint8Array[],
+  rules: ValidationRules,
+): AppendRejection | EpochMs {
   const { partition, config, origin } = rules;
   for (const batch of batches) {
     if (batch.length > config.maxMessageBytes) {
@@ -73,7 +78,7 @@ export function validateClientBatches(batches: readonly Uint8Array[], rules: Val
     if (batchError(batch) !== null) return rejection('CORRUPT_MESSAGE', corruptMessage(batch, partition));
   }
   const only = batches[0];
-  if (only === undefined) return null;
+  if (only === undefined) return NO_TIMESTAMP;
   if (batches.length > 1) return rejection('INVALID_RECORD', 'Compressed outer record has more than one batch');
   return (origin === 'client' ? validateBatch(only, partition) : null) ?? validateRecords(only, rules);
 }
@@ -118,13 +123,16 @@ function validateBatch(batch: Uint8Array, partition: string): AppendRejection | 
   );
 }
 
-function validateRecords(batch: Uint8Array, rules: ValidationRules): AppendRejection | null {
+function validateRecords(batch: Uint8Array, rules: ValidationRules): AppendRejection | EpochMs {
   const { config, partition } = rules;
   const limitsTime =
     config.messageTimestampType === 'CreateTime' &&
     (config.messageTimestampBeforeMaxMs < MAX_LONG || config.messageTimestampAfterMaxMs < MAX_LONG);
-  if (codecOf(batch) === 'none' && !config.compact && !limitsTime && !isLogAppendTime(batch)) return null;
   const read = readRecords(batch, rules.codecs);
+  const maxTimestampMs = read.ok
+    ? read.records.reduce((max, { timestamp }) => Math.max(max, timestamp), NO_TIMESTAMP)
+    : maxTimestamp(batch);
+  if (codecOf(batch) === 'none' && !config.compact && !limitsTime && !isLogAppendTime(batch)) return maxTimestampMs;
   if (!read.ok)
     return rejection(
       'INVALID_RECORD',
@@ -146,7 +154,7 @@ function validateRecords(batch: Uint8Array, rules: ValidationRules): AppendRejec
       });
     } else if (timestampMessage !== null) timestampErrors.push({ batchIndex, message: timestampMessage });
   });
-  return combineRecordErrors(keyErrors, timestampErrors);
+  return combineRecordErrors(keyErrors, timestampErrors) ?? maxTimestampMs;
 }
 
 /** The codec and level with which a topic stores a batch. */

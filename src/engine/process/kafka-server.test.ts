@@ -337,13 +337,19 @@ describe('shutdown', () => {
 
 test('ApiVersions lists exactly the APIs that the broker serves', () => {
   const kafka = startedKafka([1]);
-  const tag = sendRequest(kafka, 1, 'ApiVersions', apiVersionsRequest());
+  const tag = sendRequest(
+    kafka,
+    1,
+    'ApiVersions',
+    apiVersionsRequest({ clientSoftwareName: 'test', clientSoftwareVersion: '1' }),
+  );
   run(kafka, 1);
   const named = responseTo(kafka, tag, 'ApiVersions')?.apiKeys.map((api) => api.apiKey);
   const unserved = Object.entries(API_HANDLERS)
     .filter(
       ([api, handler]) =>
-        api === 'DescribeTopicPartitions' || ['unserved', 'raft', 'quorumController'].includes(handler),
+        ['DescribeTopicPartitions', 'ListConfigResources'].includes(api) ||
+        ['unserved', 'raft', 'quorumController'].includes(handler),
     )
     .map(([api]) => API_KEYS[api as ApiName]);
   const served = Object.values(API_KEYS).filter((key) => !unserved.includes(key));

@@ -21,6 +21,7 @@ const FORWARDED: readonly ApiName[] = [
   'AddRaftVoter',
   'RemoveRaftVoter',
   'UnregisterBroker',
+  'UnregisterController',
   'UpdateFeatures',
 ];
 /** In KRaft mode, brokers send these requests to the controller's own listener. */

@@ -31,7 +31,7 @@ describe('decodeClientRequest', () => {
   test.each([
     [frameOf(999, 0), 'unsupported API key 999'],
     [frameOf(4, 7), 'unsupported API LeaderAndIsr'],
-    [frameOf(61, 0), 'unsupported API DescribeProducers'],
+    [frameOf(74, 0), 'unsupported API ListConfigResources'],
     [frameOf(68, 0), 'unsupported API ConsumerGroupHeartbeat'],
     [frameOf(0, 2), 'unsupported version 2 of Produce; supported are 3 to 11'],
     [frameOf(1, 3), 'unsupported version 3 of Fetch; supported are 4 to 17'],

@@ -110,6 +110,9 @@ const TABLE = {
   VOTER_NOT_FOUND: [127, false],
   INVALID_REGULAR_EXPRESSION: [128, false],
   REBOOTSTRAP_REQUIRED: [129, false],
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: [53, false],
+  SECURITY_DISABLED: [54, false],
+  CONTROLLER_ID_NOT_REGISTERED: [136, false],
 } as const satisfies Readonly<Record<string, readonly [number, boolean]>>;
 
 export type ErrorName = keyof typeof TABLE;

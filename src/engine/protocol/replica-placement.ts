@@ -38,12 +38,8 @@ export function validatePlacement(
   const { brokers, partitionCount, replicationFactor } = request;
   if (partitionCount <= 0)
     return { error: 'INVALID_PARTITIONS', message: 'Number of partitions must be larger than 0.' };
-  // Simplified: Kafka has no such limit. It also applies to counts that come from `num.partitions` and its like.
-  if (partitionCount > LIMITS.partitions)
-    return {
-      error: 'INVALID_PARTITIONS',
-      message: `Number of partitions: ${partitionCount} is more than Highwater's limit of ${LIMITS.partitions} for a topic.`,
-    };
+  const excess = partitionLimitError(partitionCount);
+  if (excess !== null) return excess;
   if (replicationFactor <= 0)
     return { error: 'INVALID_REPLICATION_FACTOR', message: 'Replication factor must be larger than 0.' };
   if (replicationFactor > brokers.length)
@@ -138,4 +134,15 @@ function interleaveRacks(brokers: readonly PlacementBroker[]): PlacementBroker[]
     }
   }
   return order;
+}
+
+/** Returns the error for too many partitions, also from `num.partitions` and its like. Kafka has no such limit. */
+export function partitionLimitError(
+  partitionCount: number,
+): { readonly error: 'INVALID_PARTITIONS'; readonly message: string } | null {
+  if (partitionCount <= LIMITS.partitions) return null;
+  return {
+    error: 'INVALID_PARTITIONS',
+    message: `Number of partitions: ${partitionCount} is more than Highwater's limit of ${LIMITS.partitions} for a topic.`,
+  };
 }

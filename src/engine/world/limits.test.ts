@@ -21,9 +21,16 @@ function eventsOf(name: string) {
 
 test.each([
   ['hang-auto-commit-0', 'PositionsCommitted'],
+  ['heartbeat-0', 'RecordsConsumed'],
   ['hang-cleaner-backoff-0', 'RecordsConsumed'],
 ])('an interval of 0 does not stop virtual time: %s', (name, type) => {
   expect(eventsOf(name)).toContainEqual(expect.objectContaining({ type }));
+});
+
+test('an admin call stays within its timeout after the only known broker loses power', () => {
+  expect(eventsOf('admin-after-power-cut')).toContainEqual(
+    expect.objectContaining({ type: 'CommandDone', text: expect.stringContaining('leader election') }),
+  );
 });
 
 test('the partition limit also applies to num.partitions', () => {

@@ -67,7 +67,9 @@ export interface WorldOptions {
 }
 
 /** Creates a world at time zero with each machine's start scheduled. */
-export function newWorld(scenario: Scenario, seed: number = scenario.seed, options: WorldOptions = {}): World {
+export function newWorld(given: Scenario, seed: number = given.seed, options: WorldOptions = {}): World {
+  // Cluster and directory ids follow the run's seed, as they do once the run is exported as a scenario.
+  const scenario = seed === given.seed ? given : { ...given, seed };
   const cluster = buildCluster(scenario);
   const world = emptyWorld(scenario, cluster, {
     seed,

@@ -38,9 +38,13 @@ const HEARTBEAT_SECONDS = 6;
 export const REQUEST_COMMANDS: ScriptCommands = {
   write: (script, { options }) => send(script, 'ControllerRegistration', controllerRegistrationRequest(), options),
   'add-voter': (script, { ids: [voterId = 0] }) =>
-    send(script, 'AddRaftVoter', addRaftVoterRequest({ voterId, voterDirectoryId: uuidOf(voterId) })),
+    send(script, 'AddRaftVoter', addRaftVoterRequest({ clusterId: null, voterId, voterDirectoryId: uuidOf(voterId) })),
   'remove-voter': (script, { ids: [voterId = 0] }) =>
-    send(script, 'RemoveRaftVoter', removeRaftVoterRequest({ voterId, voterDirectoryId: uuidOf(voterId) })),
+    send(
+      script,
+      'RemoveRaftVoter',
+      removeRaftVoterRequest({ clusterId: null, voterId, voterDirectoryId: uuidOf(voterId) }),
+    ),
   register(script, { ids, options }) {
     for (const brokerId of ids) {
       const request = brokerRegistrationRequest({

@@ -154,6 +154,8 @@ export const configMeaningsEn = {
       'Whether a leader verifies with the coordinator that its partition is in a transaction before it appends the first record.',
     'process.roles': 'Whether the server is a broker, a controller or both.',
     'max.request.partition.size.limit': 'The most partitions in one DescribeTopicPartitions response.',
+    'group.consumer.migration.policy': 'The directions in which a running group may change its protocol.',
+    'cordoned.log.dirs': 'The log directories that take no new replicas, or * for all.',
     'controller.listener.names': 'The listeners that controllers use.',
     'controller.quorum.voters': 'The ids and addresses of the voters in a static quorum.',
     'controller.quorum.election.timeout.ms': 'The least time that a candidate waits for votes before it tries again.',

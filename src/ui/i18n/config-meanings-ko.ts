@@ -140,6 +140,8 @@ export const configMeaningsKo: Meanings = {
       '리더가 트랜잭션의 첫 레코드를 쓰기 전에 그 파티션이 트랜잭션에 속하는지 코디네이터에게 확인합니다.',
     'process.roles': '서버가 브로커인지, 컨트롤러인지, 둘 다인지 정합니다.',
     'max.request.partition.size.limit': 'DescribeTopicPartitions 응답 하나에 담는 최대 파티션 수입니다.',
+    'group.consumer.migration.policy': '실행 중인 그룹이 프로토콜을 바꿀 수 있는 방향입니다.',
+    'cordoned.log.dirs': '새 복제본을 받지 않는 로그 디렉터리입니다. 전부 지정하려면 * 기호를 씁니다.',
     'controller.listener.names': '컨트롤러가 사용하는 리스너입니다.',
     'controller.quorum.voters': '정적 쿼럼에서 투표하는 컨트롤러의 ID와 주소입니다.',
     'controller.quorum.election.timeout.ms': '후보가 다시 시도하기 전까지 표를 기다리는 최소 시간입니다.',

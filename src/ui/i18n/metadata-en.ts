@@ -21,6 +21,7 @@ export const metadataEn = {
     shuttingDown: (id: number) => `Broker ${id} began a controlled shutdown`,
     logDirsChanged: (id: number) => `The log directories of broker ${id} changed`,
     registrationUpdated: (id: number) => `Broker ${id} updated its registration`,
+    controllerUnregistered: (id: number) => `Controller ${id} unregistered`,
     controllerRegistered: (id: number) => `Controller ${id} registered`,
     topicCreated: (topic: string) => `Topic ${topic} created`,
     topicDeleted: (topic: string) => `Topic ${topic} deleted`,

@@ -23,6 +23,7 @@ export const metadataKo: PanelStrings['metadata'] = {
     shuttingDown: (id) => `브로커 ${id} 정상 종료 시작`,
     logDirsChanged: (id) => `브로커 ${id} 로그 디렉터리 변경`,
     registrationUpdated: (id) => `브로커 ${id} 등록 정보 갱신`,
+    controllerUnregistered: (id) => `컨트롤러 ${id} 등록 해제`,
     controllerRegistered: (id) => `컨트롤러 ${id} 등록`,
     topicCreated: (topic) => `토픽 ${topic} 생성`,
     topicDeleted: (topic) => `토픽 ${topic} 삭제`,

@@ -12,7 +12,7 @@ import { findGroupConfig, validateGroupConfigs } from '../../configs/group-confi
 /** The ids of ConfigResource.Type. */
 export const TOPIC_RESOURCE = 2;
 export const BROKER_RESOURCE = 4;
-const CLIENT_METRICS_RESOURCE = 16;
+export const CLIENT_METRICS_RESOURCE = 16;
 export const GROUP_RESOURCE = 32;
 /** The ids of AlterConfigOp.OpType. */
 const SET = 0;
@@ -158,10 +158,10 @@ function applyOperations(
           resourceType === GROUP_RESOURCE
             ? findGroupConfig(name)
             : findConfig(resourceType === TOPIC_RESOURCE ? 'topic' : 'broker', name, release);
-        // Kafka does not check that the name exists, so the client gets the resulting exception.
-        if (def === undefined) return alterError('UNKNOWN_SERVER_ERROR', null);
+        // Kafka 3.9 does not check that the name exists, so the client gets the resulting exception.
+        if (def === undefined && release === '3.9') return alterError('UNKNOWN_SERVER_ERROR', null);
         const verb = operation === APPEND ? 'append' : 'subtract';
-        if (def.type !== 'LIST')
+        if (def?.type !== 'LIST')
           return alterError('INVALID_CONFIG', `Config value ${verb} is not allowed for config key: ${name}`);
         configs.set(name, changedList(configs.get(name) ?? def.defaultText ?? '', value ?? '', verb));
         break;

@@ -1,6 +1,7 @@
 import { assert } from '../../kernel/assert.ts';
 import type { ConfigTexts } from '../../log/log-config.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
+import { releaseOf } from '../../configs/config-tables.ts';
 
 /** One entry of `log.dirs`, modelled as a separate disk. */
 export interface LogDir {
@@ -23,10 +24,7 @@ const DEFAULT_LOG_DIR = '/tmp/kafka-logs';
 
 /** Resolves the log dirs from `log.dirs`, then `log.dir`, then Kafka's default. */
 export function resolveLogDirs(texts: ConfigTexts): readonly LogDir[] {
-  const paths = (texts['log.dirs'] ?? texts['log.dir'] ?? DEFAULT_LOG_DIR)
-    .split(',')
-    .map((path) => path.trim().replace(/\/+$/, ''))
-    .filter((path) => path !== '');
+  const paths = splitPaths(texts['log.dirs'] ?? texts['log.dir'] ?? DEFAULT_LOG_DIR);
   assert(paths.length > 0, 'At least one log directory must be defined via log.dirs or log.dir.');
   if (paths.length === 1) return paths.map((path) => ({ path, prefix: '' }));
   return paths.map((path) => ({ path, prefix: `${path.replace(/^\/+/, '')}/` }));
@@ -66,4 +64,20 @@ export function nextLogDir(dirs: LogDirs, allLogs: () => readonly LogState[]): L
     if (next === undefined || count < next.count) next = { dir, count };
   }
   return next?.dir;
+}
+
+/** Returns the paths of the log dirs that take no new replicas, where `*` means all (KIP-1066). */
+export function cordonedPaths(texts: ConfigTexts): readonly string[] {
+  return releaseOf(texts) === '3.9' ? [] : splitPaths(texts['cordoned.log.dirs'] ?? '');
+}
+
+export function isCordoned(dir: LogDir, texts: ConfigTexts): boolean {
+  return cordonedPaths(texts).some((path) => path === '*' || path === dir.path);
+}
+
+function splitPaths(list: string): readonly string[] {
+  return list
+    .split(',')
+    .map((path) => path.trim().replace(/\/+$/, ''))
+    .filter((path) => path !== '');
 }

@@ -1,3 +1,4 @@
+import { withGroupOperations } from '../../protocol/authorized-operations.ts';
 import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import {
@@ -37,7 +38,7 @@ export function onConsumerGroupDescribe(
     type: 'respond',
     requestId,
     api: 'ConsumerGroupDescribe',
-    body: consumerGroupDescribeResponse({ groups }),
+    body: consumerGroupDescribeResponse({ groups: withGroupOperations(groups, body, state.features.release) }),
   });
   return state;
 }

@@ -20,6 +20,7 @@ import { consumerGroupState } from '../groups/consumer-group.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { removePartitionOffsets, removeOffsets } from './offset-removal.ts';
 import { isConsumerGroup, CONSUMER, isSubscribed } from './subscriptions.ts';
+import { withGroupOperations } from '../../protocol/authorized-operations.ts';
 
 const CLASSIC = 'classic';
 const FIRST_VERSION_WITH_NOT_FOUND = 6;
@@ -78,7 +79,12 @@ export function onDescribeGroups(
         })
       : describeGroup(group);
   });
-  scope.effects.push({ type: 'respond', requestId, api: 'DescribeGroups', body: describeGroupsResponse({ groups }) });
+  scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'DescribeGroups',
+    body: describeGroupsResponse({ groups: withGroupOperations(groups, body, state.features.release) }),
+  });
   return state;
 }
 

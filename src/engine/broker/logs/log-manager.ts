@@ -28,7 +28,7 @@ import { copyBroker, getPartition, putPartition, type BrokerState } from '../sta
 import type { BrokerScope } from '../contract/contract.ts';
 import { topicOverrides, type TopicConfigs } from '../metadata/topic-configs.ts';
 import { allLogs } from './checkpoints.ts';
-import { nextLogDir, type LogDir, type LogDirs } from '../contract/log-dirs.ts';
+import { isCordoned, nextLogDir, type LogDir, type LogDirs } from '../contract/log-dirs.ts';
 
 export interface LoadedLog {
   readonly log: LogState;
@@ -231,7 +231,8 @@ export function openLog(
       state: assignFields(copyBroker(state), { idleLogs: mapDelete(state.idleLogs, key) }),
       log: updateHighWatermark(found, highWatermark),
     };
-  const dir = nextLogDir(state.logDirs, () => allLogs(state));
+  const online = state.logDirs.online.filter((one) => !isCordoned(one, state.config.texts));
+  const dir = nextLogDir(online.length === 0 ? state.logDirs : { ...state.logDirs, online }, () => allLogs(state));
   if (dir === undefined || (!named.isNew && state.logDirs.offline.length > 0)) return null;
   const config = resolveLogConfig(state.config.texts, topicOverrides(state.topicConfigs, topic));
   const log = createLog({ topic, partition, parent: dir.prefix, logId: state.nextLogId, config }, scope);

@@ -18,6 +18,7 @@ import { findTopic, hasAliveBroker, partitionsOf, type MetadataCache } from '../
 import type { BrokerState } from '../state/broker-state.ts';
 import { INTERNAL_TOPICS } from './internal-topics.ts';
 import { validateTopicName } from '../metadata/topic-name.ts';
+import { TOPIC_OPERATIONS } from '../../protocol/authorized-operations.ts';
 
 /** Handles DescribeTopicPartitions (KIP-966). A ZooKeeper-mode broker lacks this API and closes the connection. */
 export function onDescribeTopicPartitions(
@@ -60,16 +61,16 @@ function describePage(
     if (remaining === 0)
       return describeTopicPartitionsResponse({ topics, nextCursor: { topicName: name, partitionIndex: 0 } });
     const topic = findTopic(cache, name);
-    const isInternal = INTERNAL_TOPICS.includes(name);
+    const common = { name, isInternal: INTERNAL_TOPICS.includes(name), topicAuthorizedOperations: TOPIC_OPERATIONS };
     if (topic === null) {
       const error = validateTopicName(name) === null ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION';
-      topics.push(describedTopic({ name, isInternal, errorCode: errorCode(error) }));
+      topics.push(describedTopic({ ...common, errorCode: errorCode(error) }));
       continue;
     }
     const first = name === cursor?.topicName ? cursor.partitionIndex : 0;
     const wanted = partitionsOf(topic).filter(({ partition }) => partition >= first);
     const partitions = wanted.slice(0, remaining).map((partition) => describePartition(cache, partition));
-    topics.push(describedTopic({ name, topicId: topic.topicId, isInternal, partitions }));
+    topics.push(describedTopic({ ...common, topicId: topic.topicId, partitions }));
     const next = wanted[remaining];
     if (next !== undefined)
       return describeTopicPartitionsResponse({

@@ -67,7 +67,10 @@ function call<Api extends ApiName>(api: Api, body: RequestBodies[Api], broker = 
 
 describe('a Kafka 4.4 broker', () => {
   test('announces the recorded versions and features', () => {
-    const response = call('ApiVersions', apiVersionsRequest());
+    const response = call(
+      'ApiVersions',
+      apiVersionsRequest({ clientSoftwareName: 'test', clientSoftwareVersion: '1' }),
+    );
     const served = RECORDED.apiKeys.filter((one) => response.apiKeys.some(({ apiKey }) => apiKey === one.apiKey));
     expect(served.length).toBeGreaterThan(40);
     expect(response.apiKeys).toEqual(
@@ -79,7 +82,12 @@ describe('a Kafka 4.4 broker', () => {
 
   test('requires a client that expects another node to rebootstrap', () => {
     const errorFor = (nodeId: number): string =>
-      errorName(call('ApiVersions', apiVersionsRequest({ clusterId: 'test', nodeId })).errorCode);
+      errorName(
+        call(
+          'ApiVersions',
+          apiVersionsRequest({ clientSoftwareName: 'test', clientSoftwareVersion: '1', clusterId: 'test', nodeId }),
+        ).errorCode,
+      );
     expect([errorFor(1), errorFor(2), errorFor(-1)]).toEqual(['NONE', 'REBOOTSTRAP_REQUIRED', 'INVALID_REQUEST']);
   });
 

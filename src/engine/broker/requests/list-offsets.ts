@@ -2,6 +2,7 @@ import type { Codecs } from '../../kernel/codecs.ts';
 import {
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_TIMESTAMP,
+  FIRST_VERSION_BY_TIMESTAMP,
   LATEST_TIMESTAMP,
   offsetForTimestamp,
   type TimestampAndOffset,
@@ -14,6 +15,7 @@ import type { RequestFrameOf } from '../../protocol/wire.ts';
 import { getPartition, notHostedError, partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { checkAccess, type Partition } from '../partition/partition.ts';
+import { duplicatesOf } from '../../kernel/duplicates.ts';
 
 const CONSUMER_REPLICA_ID = -1;
 const DEBUGGING_REPLICA_ID = -2;
@@ -39,9 +41,19 @@ export function onListOffsets(
   scope: BrokerScope,
 ): BrokerState {
   const requester = requesterOf(frame, scope.context.codecs);
+  const duplicates = duplicatesOf(
+    frame.body.topics.flatMap(({ name, partitions }) =>
+      partitions.map(({ partitionIndex }) => partitionKey(name, partitionIndex)),
+    ),
+  );
   const topics = frame.body.topics.map((topic) => ({
     name: topic.name,
     partitions: topic.partitions.map((requested) => {
+      const { partitionIndex, timestamp } = requested;
+      if (duplicates.has(partitionKey(topic.name, partitionIndex)))
+        return partitionResponse(partitionIndex, { error: 'INVALID_REQUEST' });
+      if (timestamp < 0 && frame.version < (FIRST_VERSION_BY_TIMESTAMP[timestamp] ?? Infinity))
+        return partitionResponse(partitionIndex, { error: 'UNSUPPORTED_VERSION' });
       const result = lookUp(state, topic.name, requested, requester);
       if (result.error !== null) {
         const at = { brokerId: state.identity.brokerId, topic: topic.name, partition: requested.partitionIndex };

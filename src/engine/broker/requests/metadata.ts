@@ -35,6 +35,8 @@ import {
 import { INTERNAL_TOPICS } from './internal-topics.ts';
 import type { TopicErrors } from '../state/topic-creation-state.ts';
 import type { PartitionMetadata } from '../../metadata/metadata-delta.ts';
+import { CLUSTER_OPERATIONS, TOPIC_OPERATIONS } from '../../protocol/authorized-operations.ts';
+import { distinctBy } from '../../kernel/duplicates.ts';
 
 const NO_LEADER_ID = -1;
 const NO_ERRORS: TopicErrors = [];
@@ -104,14 +106,27 @@ function respond(
     type: 'respond',
     requestId,
     api: 'Metadata',
-    body: metadataBody(state, requestedTopics(requested.frame), requested.errors),
+    body: withOperations(metadataBody(state, requestedTopics(requested.frame), requested.errors), requested.frame.body),
   });
   return state;
 }
 
+/** Adds the authorized operations that the request asks for. An unknown topic id has none. */
+function withOperations(response: MetadataResponse, request: MetadataRequest): MetadataResponse {
+  const body = request.includeClusterAuthorizedOperations
+    ? { ...response, clusterAuthorizedOperations: CLUSTER_OPERATIONS }
+    : response;
+  if (!request.includeTopicAuthorizedOperations) return body;
+  const topics = body.topics.map((topic) =>
+    topic.name === null ? topic : { ...topic, topicAuthorizedOperations: TOPIC_OPERATIONS },
+  );
+  return { ...body, topics };
+}
+
 /** Returns the requested topics, or null for all. Version 0 has no null, and asks for all with an empty list. */
 function requestedTopics({ version, body }: RequestFrameOf<'Metadata'>): MetadataRequest['topics'] {
-  return version === 0 && body.topics?.length === 0 ? null : body.topics;
+  if (body.topics === null || (version === 0 && body.topics.length === 0)) return null;
+  return distinctBy(body.topics, ({ name, topicId }) => `${topicId}${name}`);
 }
 
 function metadataBody(

@@ -2,6 +2,7 @@ import { appendAsLeader, type AppendInfo } from '../../log/append.ts';
 import type { AppendError } from '../../log/log-validator.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type {
+  ProduceRequest,
   ProduceRequestPartitionProduceData,
   ProduceRequestTopicProduceData,
 } from '../../protocol/generated/produce-request.ts';
@@ -27,6 +28,8 @@ import { INTERNAL_TOPICS } from './internal-topics.ts';
 import { finishProduce, produceResult } from '../responses/produce-response.ts';
 import type { Uuid } from '../../kernel/units.ts';
 import { unknownPartitionError } from '../metadata/topic-ids.ts';
+import { MAGIC_AT } from '../../log/batch-header.ts';
+import { isTransactional } from '../../protocol/record-batch.ts';
 
 const ADMIN_CLIENT_ID = '__admin_client';
 /** The batch-level errors for which Kafka does not report the log start offset (ReplicaManager.appendToLocalLog). */
@@ -48,9 +51,34 @@ export function onProduce(
   const { acks, timeoutMs, topicData } = frame.body;
   return appendRecords(
     state,
-    { requester: { kind: 'client', requestId, clientId: frame.clientId }, acks, timeoutMs, topicData },
+    {
+      requester: { kind: 'client', requestId, clientId: frame.clientId },
+      acks,
+      timeoutMs,
+      topicData,
+      refused: unauthorizedRecords(frame.body),
+    },
     scope,
   );
+}
+
+/** Rejects every partition of a request that has a transactional batch but no transactional id. */
+function unauthorizedRecords({ transactionalId, topicData }: ProduceRequest): readonly RejectedRecords[] {
+  if (transactionalId !== null || !topicData.some(({ partitionData }) => partitionData.some(hasTransactionalBatch)))
+    return [];
+  const error = 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED';
+  return topicData.flatMap(({ name, partitionData }) =>
+    partitionData.map(({ index }) => ({ topic: name, partition: index, error, message: null })),
+  );
+}
+
+function hasTransactionalBatch({ records }: ProduceRequestPartitionProduceData): boolean {
+  return records?.some((batch) => !isLegacyBatch(batch) && isTransactional(batch)) ?? false;
+}
+
+/** Returns whether a batch has one of the message formats before Kafka 0.11. */
+function isLegacyBatch(batch: Uint8Array): boolean {
+  return batch[MAGIC_AT] === 0 || batch[MAGIC_AT] === 1;
 }
 
 /** The records to append and the requester that receives the result. */
@@ -185,7 +213,7 @@ function producePartition(state: BrokerState, produce: PartitionProduce, scope: 
 function produceError(state: BrokerState, produce: PartitionProduce, partition: Partition | null): ErrorName | null {
   const { topic, data, acks } = produce;
   if (findPartition(state.metadata, topic, data.index) === null) return unknownPartitionError(topic);
-  if (data.records === null || data.records.length !== 1) return 'INVALID_RECORD';
+  if (data.records === null || data.records.length !== 1 || data.records.some(isLegacyBatch)) return 'INVALID_RECORD';
   if (acks !== -1 && acks !== 0 && acks !== 1) return 'INVALID_REQUIRED_ACKS';
   if (INTERNAL_TOPICS.includes(topic) && !mayWriteInternalTopics(produce.requester)) return 'INVALID_TOPIC_EXCEPTION';
   if (partition === null) return notHostedError(state, topic, data.index);

@@ -35,7 +35,7 @@ function call<Api extends ApiName>(
 
 describe('a broker that serves real clients', () => {
   test('responds in version 0 with its own range to an ApiVersions request that is too new', () => {
-    const body = call('ApiVersions', 5, apiVersionsRequest());
+    const body = call('ApiVersions', 5, apiVersionsRequest({ clientSoftwareName: 'test', clientSoftwareVersion: '1' }));
     const bytes = encodeFrame(makeResponse({ api: 'ApiVersions', version: 5, correlationId: 7 }, body));
     expect(Buffer.from(bytes).toString('hex')).toBe(
       ['00000010', '00000007', '0023', '00000001', '001200000004'].join(''),
@@ -43,14 +43,20 @@ describe('a broker that serves real clients', () => {
   });
 
   test('does not advertise the versions that need old message formats', () => {
-    const { apiKeys } = withAcceptedVersions(call('ApiVersions', 3, apiVersionsRequest()), FEATURES);
+    const { apiKeys } = withAcceptedVersions(
+      call('ApiVersions', 3, apiVersionsRequest({ clientSoftwareName: 'test', clientSoftwareVersion: '1' })),
+      FEATURES,
+    );
     expect(apiKeys).toContainEqual({ apiKey: API_KEYS.Fetch, minVersion: 4, maxVersion: 17 });
     expect(apiKeys).toContainEqual({ apiKey: API_KEYS.ListOffsets, minVersion: 1, maxVersion: 9 });
   });
 
   test('advertises ConsumerGroupHeartbeat 1 when the consumer protocol is switched on', () => {
     const features = { ...FEATURES, consumerGroupProtocol: true };
-    const { apiKeys } = withAcceptedVersions(call('ApiVersions', 3, apiVersionsRequest(), features), features);
+    const { apiKeys } = withAcceptedVersions(
+      call('ApiVersions', 3, apiVersionsRequest({ clientSoftwareName: 'test', clientSoftwareVersion: '1' }), features),
+      features,
+    );
     expect(apiKeys).toContainEqual({ apiKey: API_KEYS.ConsumerGroupHeartbeat, minVersion: 0, maxVersion: 1 });
   });
 

@@ -8,8 +8,12 @@ import { describeClusterResponse } from '../../protocol/generated/describe-clust
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerIdentity, BrokerScope } from '../contract/contract.ts';
 import type { BrokerState } from '../state/broker-state.ts';
+import { CLUSTER_OPERATIONS } from '../../protocol/authorized-operations.ts';
 
 const BROKER_ENDPOINT = 1;
+/** From this version of ApiVersions, a client names its software and that software's version (KIP-511). */
+const FIRST_VERSION_WITH_SOFTWARE = 3;
+const SOFTWARE_PATTERN = /^[a-z\d](?:[a-z\d.-]*[a-z\d])?$/i;
 
 /** Responds with the supported APIs and their versions, and in KRaft mode with the cluster's features. */
 export function onApiVersions(
@@ -29,7 +33,10 @@ function apiVersionsBody(state: BrokerState, { version, body }: RequestFrameOf<'
       errorCode: errorCode('UNSUPPORTED_VERSION'),
       apiKeys: [{ apiKey: API_KEYS.ApiVersions, minVersion: 0, maxVersion }],
     });
-  const error = identityError(body, state.identity);
+  const isValid =
+    version < FIRST_VERSION_WITH_SOFTWARE ||
+    [body.clientSoftwareName, body.clientSoftwareVersion].every((text) => SOFTWARE_PATTERN.test(text));
+  const error = isValid ? identityError(body, state.identity) : 'INVALID_REQUEST';
   return error === null
     ? brokerApiVersions(state.features, state.metadata.finalizedFeatures)
     : apiVersionsResponse({ errorCode: errorCode(error) });
@@ -64,7 +71,12 @@ export function onDescribeCluster(
     .sort((a, b) => a.brokerId - b.brokerId);
   const body =
     endpointType === BROKER_ENDPOINT
-      ? describeClusterResponse({ clusterId: identity.clusterId, controllerId: metadata.controllerId, brokers })
+      ? describeClusterResponse({
+          clusterId: identity.clusterId,
+          controllerId: metadata.controllerId,
+          brokers,
+          ...(frame.body.includeClusterAuthorizedOperations ? { clusterAuthorizedOperations: CLUSTER_OPERATIONS } : {}),
+        })
       : describeClusterResponse({ errorCode: errorCode('MISMATCHED_ENDPOINT_TYPE') });
   scope.effects.push({ type: 'respond', requestId, api: 'DescribeCluster', body });
   return state;

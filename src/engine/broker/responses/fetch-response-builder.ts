@@ -193,7 +193,7 @@ function partitionErrorResponse(requested: FetchedPartition, error: ErrorName): 
     divergingEpoch: NO_DIVERGENCE,
     currentLeader: NO_LEADER,
     snapshotId: NO_SNAPSHOT,
-    abortedTransactions: null,
+    abortedTransactions: [],
     preferredReadReplica: NO_PREFERRED_REPLICA,
     records: NO_RECORDS,
   };

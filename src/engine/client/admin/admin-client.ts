@@ -11,6 +11,7 @@ import {
   queueRequest,
   type NetworkClientState,
   isReady,
+  disconnectNode,
 } from '../../network-client/network-client.ts';
 import { exponentialBackoffMs } from '../../network-client/exponential-backoff.ts';
 import { isRetriable } from '../../protocol/errors.ts';
@@ -43,6 +44,7 @@ import { coordinatorOf, resetOutcome, resetStep } from './reset-offsets.ts';
 import { type Features, FEATURES } from '../../protocol/features.ts';
 import { isClusterCommand, CLUSTER_APIS, clusterText } from './cluster-calls.ts';
 import { isServedByBroker } from '../../protocol/advertised-apis.ts';
+import { backoffEndUs } from '../../network-client/connect-node.ts';
 
 export interface AdminConfig {
   readonly clientId: string;
@@ -192,8 +194,18 @@ function run(work: Work): void {
 function maybeRebootstrap(work: Work): void {
   const { metadata, net } = work.state;
   if (metadata.failures === 0 || metadata.brokers.length === 0) return;
-  if (!metadata.brokers.some(({ nodeId }) => isReady(net, nodeId)))
-    work.state = { ...work.state, metadata: { ...metadata, brokers: [], controllerId: -1 } };
+  if (metadata.brokers.some(({ nodeId }) => isReady(net, nodeId))) return;
+  // A response with a leaderless partition also counts as a failure, but its brokers have yet to be tried.
+  const { lastSuccessUs, lastRefreshUs } = metadata;
+  if (
+    lastSuccessUs === lastRefreshUs &&
+    metadata.brokers.some(({ nodeId }) => backoffEndUs(net, nodeId) <= lastRefreshUs)
+  )
+    return;
+  work.state = { ...work.state, metadata: { ...metadata, brokers: [], controllerId: -1 } };
+  // An old bootstrap connection may lead to a machine that lost power, and would cost another request timeout.
+  for (const nodeId of work.state.config.bootstrap.map((_, i) => -1 - i))
+    if (isReady(net, nodeId)) applyNetworkResult(work, disconnectNode(work.state.net, nodeId, work.scope), onRequest);
 }
 
 function setUp(work: Work): void {

@@ -130,7 +130,7 @@ export const consumerProtocol: Lesson = {
   },
   simplified: {
     en: 'Here the coordinator computes each new assignment at once. By default, Kafka leaves at least a second between two assignments.',
-    ko: '여기서는 코디네이터가 새 할당을 곧바로 계산합니다. Kafka는 기본 설정에서 할당 사이에 최소 1초의 간격을 둡니다.',
+    ko: '여기서는 코디네이터가 새 할당을 곧바로 계산합니다. 카프카는 기본 설정에서 할당 사이에 최소 1초의 간격을 둡니다.',
   },
   documentation: [
     'KIP-848: The Next Generation of the Consumer Rebalance Protocol',

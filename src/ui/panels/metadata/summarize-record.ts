@@ -20,6 +20,8 @@ export function summarizeRecord(strings: Strings, { record, topic }: Pick<Metada
           : strings.registrationUpdated(data.brokerId);
     case 'RegisterControllerRecord':
       return strings.controllerRegistered(data.controllerId);
+    case 'UnregisterControllerRecord':
+      return strings.controllerUnregistered(data.controllerId);
     case 'TopicRecord':
       return strings.topicCreated(data.name);
     case 'RemoveTopicRecord':

@@ -85,7 +85,8 @@ export function groupSettings({ configs, commit, partitions }: ConsumerConfig, g
     // Use the cooperative protocol only if all assignors support it.
     protocol: assignors.every(({ protocols }) => protocols.includes('COOPERATIVE')) ? 'COOPERATIVE' : 'EAGER',
     sessionTimeoutMs: value('session.timeout.ms'),
-    heartbeatIntervalMs: value('heartbeat.interval.ms'),
+    // `Simplified:` an interval of 0 would stop virtual time, so it counts as 100 ms.
+    heartbeatIntervalMs: value('heartbeat.interval.ms') > 0 ? value('heartbeat.interval.ms') : 100,
     maxPollIntervalMs: value('max.poll.interval.ms'),
     autoCommitIntervalMs: isAutomatic ? Math.max(POLL_TIMEOUT_MS, value('auto.commit.interval.ms')) : null,
   };

@@ -35,6 +35,7 @@ const FORWARDED_APIS = [
   'AddRaftVoter',
   'RemoveRaftVoter',
   'UnregisterBroker',
+  'UnregisterController',
   'UpdateFeatures',
 ] as const satisfies readonly ApiName[];
 

@@ -19,6 +19,7 @@ import type { RequestFrameOf } from '../../../protocol/wire.ts';
 import type { AlterConfigsResponse } from '../../../protocol/generated/alter-configs-response.ts';
 import { resourceConfigs, brokerConfigSources, registrationOf, registeredBrokers } from '../image/metadata-image.ts';
 import { mapHas } from '../../../kernel/persistent-map.ts';
+import { duplicatesOf } from '../../../kernel/duplicates.ts';
 
 interface ConfigResource {
   readonly resourceType: number;
@@ -54,9 +55,13 @@ export function alterRequestedConfigs(
   operation: ControllerOperation,
   frame: RequestFrameOf<'IncrementalAlterConfigs'> | RequestFrameOf<'AlterConfigs'>,
 ): AlterConfigsResponse {
-  const responses = alterationsOf(frame).map((alteration) => {
+  const alterations = alterationsOf(frame);
+  const duplicates = duplicatesOf(alterations.map((one) => `${one.resourceType}:${one.resourceName}`));
+  const responses = alterations.map((alteration) => {
     const { resourceType, resourceName } = alteration;
-    const changes = changesOfAlteration(operation, alteration);
+    const changes = duplicates.has(`${resourceType}:${resourceName}`)
+      ? apiError('INVALID_REQUEST', 'Each resource must appear at most once.')
+      : changesOfAlteration(operation, alteration);
     if ('errorCode' in changes) return { resourceType, resourceName, ...changes };
     if (!frame.body.validateOnly) writeConfigChanges(operation, alteration, changes);
     return { resourceType, resourceName, ...NO_API_ERROR };

@@ -1,7 +1,10 @@
-import { type MetadataImage, registrationOf, registeredBrokers } from '../image/metadata-image.ts';
+import { type MetadataImage, registrationOf, registeredBrokers, resourceConfigs } from '../image/metadata-image.ts';
 import type { BrokerId } from '../../../kernel/units.ts';
 import { type ApiError, apiError, type ControllerOperation } from './controller-state.ts';
 import { assignFields } from '../../../kernel/mutable.ts';
+import { BROKER_RESOURCE } from '../../../broker/configs/alter-configs.ts';
+import { cordonedPaths } from '../../../broker/contract/log-dirs.ts';
+import { partitionLimitError } from '../../../protocol/replica-placement.ts';
 
 /** Returns the error in a replica list that a user gave, or null (validateManualPartitionAssignment). */
 export function manualAssignmentError(
@@ -40,8 +43,10 @@ export function placeStriped(
   spec: { readonly partitionCount: number; readonly replicationFactor: number },
 ): readonly (readonly BrokerId[])[] | ApiError {
   const { partitionCount, replicationFactor } = spec;
+  const excess = partitionLimitError(partitionCount);
+  if (excess !== null) return apiError(excess.error, excess.message);
   const brokers = registeredBrokers(operation.image).filter(
-    ({ fenced, inControlledShutdown }) => fenced || !inControlledShutdown,
+    (broker) => (broker.fenced || !broker.inControlledShutdown) && !isFullyCordoned(operation, broker),
   );
   const unfencedCount = brokers.filter(({ fenced }) => !fenced).length;
   const unable = (reason: string): ApiError =>
@@ -75,6 +80,21 @@ export function placeStriped(
     racks = rotated(racks, 1);
     return replicas;
   });
+}
+
+/**
+ * Returns whether all of a broker's log dirs are cordoned. `Simplified:` the controller counts the paths in the broker's
+ * config, whereas Kafka's brokers validate them and report them in heartbeats. Manual assignments are not checked.
+ */
+function isFullyCordoned(
+  { image, config }: ControllerOperation,
+  broker: { readonly brokerId: BrokerId; readonly logDirs: readonly unknown[] },
+): boolean {
+  const paths = cordonedPaths({
+    ...config.config.texts,
+    ...resourceConfigs(image, BROKER_RESOURCE, String(broker.brokerId)),
+  });
+  return paths.includes('*') || paths.length >= Math.max(1, broker.logDirs.length);
 }
 
 /** Takes one broker from each rack in turn, starting with the first rack that has an unfenced broker. */

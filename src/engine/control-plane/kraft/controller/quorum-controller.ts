@@ -33,6 +33,7 @@ import { alterReassignments, listOngoingReassignments } from './reassignments.ts
 import { createRequestedTopics, createRequestedPartitions, deleteRequestedTopics } from './topics.ts';
 import { alterRequestedConfigs } from './configs.ts';
 import type { ApiOf } from '../../../protocol/api-handlers.ts';
+import { unregisterController } from './unregister-controller.ts';
 
 const FENCE_TIMER = 'maybeFenceStaleBroker';
 /** Kafka looks for expired sessions this many times per session timeout. */
@@ -211,6 +212,8 @@ function handleRequest(operation: ControllerOperation, frame: RequestFrame): Res
       return processHeartbeat(operation, frame.body);
     case 'UnregisterBroker':
       return unregisterBroker(operation, frame.body);
+    case 'UnregisterController':
+      return unregisterController(operation, frame.body);
     case 'ControllerRegistration':
       return registerController(operation, frame.body);
     case 'AssignReplicasToDirs':

@@ -49,27 +49,29 @@ import type { DeleteTopicsRequest } from '../../../protocol/generated/delete-top
 import { type DeleteTopicsResponse, deleteTopicsResponse } from '../../../protocol/generated/delete-topics-response.ts';
 import { flagConfig } from '../../../configs/effective-configs.ts';
 import { ZERO_UUID } from '../../../protocol/codec.ts';
+import { distinctBy, duplicatesOf } from '../../../kernel/duplicates.ts';
+import { partitionLimitError } from '../../../protocol/replica-placement.ts';
 
 type Placement = readonly (readonly BrokerId[])[];
 
 const MAX_PARTITIONS_PER_REQUEST = 10_000;
 
-/** Returns whether a name occurs more than once. */
-function isDuplicate(topics: readonly { readonly name: string | null }[], name: string | null): boolean {
-  return topics.filter((topic) => topic.name === name).length > 1;
-}
-
 /** Creates topics with their configs and partitions (ReplicationControlManager.createTopics). */
 export function createRequestedTopics(
   operation: ControllerOperation,
-  { topics, validateOnly }: CreateTopicsRequest,
+  request: CreateTopicsRequest,
 ): CreateTopicsResponse {
-  const results = topics.map((topic) => {
+  const { topics, validateOnly } = request;
+  const requestError = creationRequestError(operation, request);
+  // Kafka compares each name with the topics that existed before the request.
+  const before = { ...operation };
+  const duplicates = duplicatesOf(topics.map(({ name }) => name));
+  const results = distinctBy(topics, ({ name }) => name).map((topic) => {
     const { name } = topic;
     const configs = Object.fromEntries(topic.configs.map((config) => [config.name, config.value ?? '']));
-    const placement = isDuplicate(topics, name)
+    const placement = duplicates.has(name)
       ? apiError('INVALID_REQUEST', 'Duplicate topic name.')
-      : (newTopicError(operation, topic, configs) ?? placeNewTopic(operation, topic));
+      : (requestError ?? newTopicError(before, topic, configs) ?? placeNewTopic(operation, topic));
     if ('errorCode' in placement) return createTopicsResponseCreatableTopicResult({ name, ...placement });
     const topicId = randomUuid(() => operation.scope.context.draw('topic-id'));
     if (!validateOnly) {
@@ -94,6 +96,21 @@ export function createRequestedTopics(
     });
   });
   return createTopicsResponse({ topics: results });
+}
+
+/** Returns the error that fails all topics: a deadline that has already passed, or too many partitions in total. */
+function creationRequestError(
+  { config }: ControllerOperation,
+  { topics, timeoutMs }: CreateTopicsRequest,
+): ApiError | null {
+  if (timeoutMs <= 0) return apiError('REQUEST_TIMED_OUT');
+  let total = 0;
+  for (const { assignments, numPartitions } of topics)
+    if (assignments.length > 0) total += assignments.length;
+    else total += numPartitions === -1 ? config.config.numPartitions : Math.max(0, numPartitions);
+  return total > MAX_PARTITIONS_PER_REQUEST
+    ? apiError('POLICY_VIOLATION', 'Excessively large number of partitions per request.')
+    : null;
 }
 
 function newTopicError(
@@ -143,8 +160,6 @@ function placeNewTopic(
     );
   if (numPartitions < -1 || numPartitions === 0)
     return apiError('INVALID_PARTITIONS', 'Number of partitions was set to an invalid non-positive value.');
-  if (numPartitions > MAX_PARTITIONS_PER_REQUEST)
-    return apiError('POLICY_VIOLATION', 'Excessively large number of partitions per request.');
   const defaults = operation.config.config;
   return placeStriped(operation, {
     partitionCount: numPartitions === -1 ? defaults.numPartitions : numPartitions,
@@ -196,10 +211,11 @@ export function createRequestedPartitions(
   operation: ControllerOperation,
   { topics, validateOnly }: CreatePartitionsRequest,
 ): CreatePartitionsResponse {
-  const results = topics.map((request) => {
+  const duplicates = duplicatesOf(topics.map(({ name }) => name));
+  const results = distinctBy(topics, ({ name }) => name).map((request) => {
     const { name } = request;
     const topic = topicNamed(operation.image, name);
-    if (isDuplicate(topics, name)) return { name, ...apiError('INVALID_REQUEST', 'Duplicate topic name.') };
+    if (duplicates.has(name)) return { name, ...apiError('INVALID_REQUEST', 'Duplicate topic name.') };
     if (topic === undefined) return { name, ...apiError('UNKNOWN_TOPIC_OR_PARTITION', null) };
     const placement = placeAddedPartitions(operation, topic, request);
     if ('errorCode' in placement) return { name, ...placement };
@@ -223,6 +239,8 @@ function placeAddedPartitions(
     );
   if (partitionCount > MAX_PARTITIONS_PER_REQUEST)
     return apiError('POLICY_VIOLATION', 'Excessively large number of additional partitions per request.');
+  const excess = partitionLimitError(count);
+  if (excess !== null) return apiError(excess.error, excess.message);
   const replicationFactor = arrayGet(partitions, 0)?.replicas.length ?? 0;
   if (assignments === null) return placeStriped(operation, { partitionCount, replicationFactor });
   if (assignments.length !== partitionCount)
@@ -240,9 +258,12 @@ export function deleteRequestedTopics(
 ): DeleteTopicsResponse {
   const isEnabled = flagConfig('broker', 'delete.topic.enable', operation.config.config.texts);
   const requested = [...request.topics, ...request.topicNames.map((name) => ({ name, topicId: ZERO_UUID }))];
-  const responses = requested.map(({ name, topicId }) => {
+  const duplicates = duplicatesOf(requested.map(({ name, topicId }) => name ?? topicId));
+  const responses = distinctBy(requested, ({ name, topicId }) => name ?? topicId).map(({ name, topicId }) => {
     const topic = name === null ? mapGet(operation.image.topics, topicId) : topicNamed(operation.image, name);
     if (!isEnabled) return { name, topicId, ...apiError('TOPIC_DELETION_DISABLED') };
+    if (duplicates.has(name ?? topicId))
+      return { name, topicId, ...apiError('INVALID_REQUEST', `Duplicate topic ${name === null ? 'id' : 'name'}.`) };
     if (topic === undefined)
       return { name, topicId, ...apiError(name === null ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION') };
     writeRecord(operation, newRecord('RemoveTopicRecord', { topicId: topic.topicId }));

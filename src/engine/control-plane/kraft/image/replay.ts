@@ -36,6 +36,8 @@ export function replayRecord(image: MetadataImage, { type, data }: MetadataRecor
       return changeRegistration(image, data);
     case 'RegisterControllerRecord':
       return { ...image, controllers: mapSet(image.controllers, String(data.controllerId), data) };
+    case 'UnregisterControllerRecord':
+      return { ...image, controllers: mapDelete(image.controllers, String(data.controllerId)) };
     case 'TopicRecord':
       return {
         ...image,

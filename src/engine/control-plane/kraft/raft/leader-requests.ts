@@ -119,6 +119,7 @@ export function onVoterChange(work: RaftWork, requestId: number, frame: VoterCha
   const { api, body } = frame;
   const key = { id: body.voterId, directoryId: body.voterDirectoryId };
   const refusal =
+    clusterIdRefusal(raft, body.clusterId) ??
     voterChangeRefusal(raft, api) ??
     (api === 'AddRaftVoter' ? additionRefusal(raft, key, nowMs) : removalRefusal(raft, key));
   if (refusal !== null) return respondToVoterChange(work, { requestId, api }, ...refusal);
@@ -131,6 +132,12 @@ export function onVoterChange(work: RaftWork, requestId: number, frame: VoterCha
 }
 
 type Refusal = readonly [ErrorName, string | null];
+
+function clusterIdRefusal({ config }: RaftState, clusterId: string | null): Refusal | null {
+  return clusterId === null || clusterId === config.clusterId
+    ? null
+    : ['INCONSISTENT_CLUSTER_ID', `The given id "${clusterId}" doesn't match the cluster id "${config.clusterId}"`];
+}
 
 function voterChangeRefusal(raft: RaftState, api: VoterChangeFrame['api']): Refusal | null {
   if (raft.role.name !== 'Leader') return ['NOT_LEADER_OR_FOLLOWER', null];

@@ -37,6 +37,10 @@ import type { MessageCodec } from '../../../protocol/codec.ts';
 import { concatBytes } from '../../../kernel/bytes.ts';
 import type { BatchRecord } from '../../../protocol/record-batch.ts';
 import { required } from '../../../kernel/assert.ts';
+import {
+  unregisterControllerRecordCodec,
+  unregisterControllerRecord,
+} from '../../../protocol/generated/unregister-controller-record.ts';
 
 /** The records that the controller writes: their type id, the version that 4.4 writes, their codec and their builder. */
 const METADATA_TYPES = {
@@ -60,6 +64,7 @@ const METADATA_TYPES = {
   EndTransactionRecord: recordType(24, 0, endTransactionRecordCodec, endTransactionRecord),
   RegisterControllerRecord: recordType(27, 0, registerControllerRecordCodec, registerControllerRecord),
   ClearElrRecord: recordType(28, 0, clearElrRecordCodec, clearElrRecord),
+  UnregisterControllerRecord: recordType(29, 0, unregisterControllerRecordCodec, unregisterControllerRecord),
 };
 
 /** The records that Raft itself writes, in control batches. Their ids are those of ControlRecordType. */
