@@ -26,7 +26,8 @@ export default defineConfig({
     ssr: 'src/serve/index.ts',
     outDir: 'lib/api',
     target: 'node20',
-    minify: true,
+    // Node prints the source line of an uncaught error, which would be the whole minified bundle.
+    minify: false,
     license: { fileName: 'third-party-licenses.md' },
     rolldownOptions: {
       output: [

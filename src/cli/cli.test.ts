@@ -44,6 +44,11 @@ describe('a share link', () => {
     expect(out.join('\n')).toMatch(/seed 7, .* until 38 s[^]*26\.000 s {2}Broker 1 was killed/);
   });
 
+  test('to a lesson is imported as a scenario', async () => {
+    const { status, out } = await run('import', '#/1/lesson/high-watermark?seed=3');
+    expect([status, JSON.parse(out.join('\n'))]).toMatchObject([0, { seed: 3 }]);
+  });
+
   test('is rejected with the position of its error', async () => {
     expect(await run('run', '#/1/first-look?seed=x')).toMatchObject({
       status: 2,
@@ -53,6 +58,26 @@ describe('a share link', () => {
 });
 
 describe('run', () => {
+  test('gives the same hash for a seed in the file and on the command line', async () => {
+    const kraft = { ...short, cluster: { ...short.cluster, mode: 'kraft' }, claims: [], untilMs: 15_000 };
+    const chosen = await run('run', file('seed.json', kraft), '--seed', '33');
+    const stored = await run('run', file('seed.json', { ...kraft, seed: 33 }));
+    expect(chosen.out).toContain(stored.out.find((line) => line.startsWith('trace hash')));
+  });
+
+  test("rounds a claim's time to milliseconds", async () => {
+    const claims = [{ ...short.claims[0], atMs: 2999.57 }];
+    expect((await run('run', file('time.json', { ...short, claims }))).out.join('\n')).toContain('At 3 s');
+  });
+
+  test('warns about a misspelt config, and still runs', async () => {
+    const cluster = { ...short.cluster, brokerConfigs: { 'num.partition': '3' } };
+    expect(await run('run', file('typo.json', { ...short, cluster }))).toMatchObject({
+      status: 0,
+      err: [expect.stringContaining('Did you mean num.partitions?')],
+    });
+  });
+
   test("describes a KRaft cluster's group in the layout of Kafka 4.4", async () => {
     const { cluster } = oneConsumerTooMany;
     const scenario = {

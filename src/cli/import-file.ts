@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { parseImport, type ImportErrorLocation } from '../app/files/parse-import.ts';
+import { importOfScenario, parseImport, type ImportErrorLocation } from '../app/files/parse-import.ts';
 import { noteStrings } from '../kafka-tools/import/import-notes.ts';
 import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import type { Language } from '../projection/narration/sentence.ts';
 import { toRunRequest } from '../runtime/api/run-request.ts';
 import { scenarioOfRun, scenarioText } from '../scenario/links/exported-scenario.ts';
 import { reportCluster } from './cluster-report.ts';
-import { isLink } from './scenario-file.ts';
+import { findScenario, isLink } from './scenario-file.ts';
 import { readTextFile } from './text-file.ts';
 import { readScenarioText } from '../runtime/cues/read-scenario.ts';
 
@@ -20,10 +20,13 @@ export interface ImportOptions {
 
 /** Converts a file to a scenario as the page's import dialog does, and writes, prints or plays that scenario. */
 export function importFile(path: string, { output, json, lang }: ImportOptions, io: Io): ExitStatus {
-  const result = parseImport(isLink(path) ? path : readTextFile(path), {
-    withProducers: true,
-    readScenario: readScenarioText,
-  });
+  const result =
+    isLink(path) && path.includes('#/1/lesson/')
+      ? importOfScenario({ ok: true, value: findScenario(path) })
+      : parseImport(isLink(path) ? path : readTextFile(path), {
+          withProducers: true,
+          readScenario: readScenarioText,
+        });
   if (!result.ok) {
     io.err(printable(`highwater: ${path}: ${describePlace(result.place)}${result.reason}`));
     return 2;

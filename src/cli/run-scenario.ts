@@ -14,6 +14,7 @@ import { replayNotices, replayVerdict } from './replay-report.ts';
 import { findRun } from './scenario-file.ts';
 import { newTraceFile } from './trace-out.ts';
 import type { World } from '../engine/world/world-state.ts';
+import { scenarioWarnings } from '../scenario/config-warnings.ts';
 
 /**
  * Runs a scenario or a recording on this thread and prints the narration, the claim results and the trace hash. Returns 0 only if
@@ -22,6 +23,7 @@ import type { World } from '../engine/world/world-state.ts';
 export function runScenario(args: RunArguments, io: Io): ExitStatus {
   const { scenario, recording } = findRun(args.scenario, args.seed ?? undefined);
   const { language } = args;
+  for (const warning of scenarioWarnings(scenario)) io.err(warning[language]);
   if (args.diskOut !== null) checkDiskOut(args.diskOut);
   const untilMs = args.untilMs ?? scenario.untilMs;
   printHeader(scenario, { language, seed: args.seed ?? scenario.seed, untilMs }, io);

@@ -8,10 +8,12 @@ import { playerHost } from '../kafka-tools/shell/player-host.ts';
 import { newEnvironment } from '../kafka-tools/shell/process.ts';
 import { Shell } from '../kafka-tools/shell/shell.ts';
 import { findScenarioInMode } from './scenario-file.ts';
+import { scenarioWarnings } from '../scenario/config-warnings.ts';
 
 /** Runs the lines of standard input against a scenario. Returns the exit status of the last command. */
 export async function runShell(argument: string, chosenMode: ClusterMode | undefined, io: Io): Promise<ExitStatus> {
   const scenario = findScenarioInMode(argument, chosenMode);
+  for (const { en } of scenarioWarnings(scenario)) io.err(en);
   const isInteractive = isatty(0);
   const host = playerHost(scenario, { isInteractive });
   const completer = (line: string): [string[], string] => [

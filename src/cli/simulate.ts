@@ -24,6 +24,7 @@ import { shrink } from '../simulation/shrink.ts';
 import { suggestFix } from '../simulation/fixes.ts';
 import type { ConfigChange } from '../simulation/fixes-apply.ts';
 import { type SimulateOptions, DEFAULT_LAST_SEED } from './arguments.ts';
+import { scenarioWarnings } from '../scenario/config-warnings.ts';
 
 const PROGRESS_EVERY_MS = 5000;
 const MAX_SEED = 4_294_967_295;
@@ -31,6 +32,7 @@ const MAX_SEED = 4_294_967_295;
 /** Runs `highwater simulate`. Returns 1 if a seed violates a guarantee or shows a bug in the engine. */
 export async function simulate(argument: string | undefined, options: SimulateOptions, io: Io): Promise<ExitStatus> {
   const job = jobOf(argument, options);
+  if (job.kind === 'search') for (const { en } of scenarioWarnings(job.request.scenario)) io.err(en);
   if (options.out !== undefined) checkWritable(options.out);
   const startMs = performance.now();
   const played = await playJob(job, options, io);

@@ -9,6 +9,8 @@ import { parseClusterOptions, servedScenario, DEFAULT_MEMORY_MIB } from './optio
 import { recordRun } from './recording/recorder.ts';
 import { RunningCluster } from './running-cluster.ts';
 import { ServedRun } from './run/served-run.ts';
+import { commandWarnings, scenarioWarnings } from '../scenario/config-warnings.ts';
+import { releaseOfMode } from '../engine/world/scenario-features.ts';
 
 const LOOPBACK = '127.0.0.1';
 const START_STEP_US = 50_000;
@@ -40,6 +42,7 @@ export async function serveCluster(given: ClusterOptions, settings: ServeSetting
   } = options;
   const codecs = await loadCodecs();
   const run = new ServedRun(servedScenario(options, settings.scenario ?? null), codecs);
+  logConfigWarnings(run, log);
   const gateway = new Gateway(run, {
     host,
     port,
@@ -66,6 +69,17 @@ export async function serveCluster(given: ClusterOptions, settings: ServeSetting
   });
   run.startClock();
   return { cluster: new RunningCluster(run, gateway), run };
+}
+
+/** Warns about the configs without effect that the cluster starts with, and about those of later commands. */
+function logConfigWarnings(run: ServedRun, log: (line: string) => void): void {
+  const release = releaseOfMode(run.scenario.cluster.mode);
+  for (const { en } of scenarioWarnings(run.scenario)) log(en);
+  run.subscribe({
+    command: ({ command }) => {
+      for (const { en } of commandWarnings(command, release)) log(en);
+    },
+  });
 }
 
 /** Runs the start-up at full speed, until the brokers that start at once are serving and all topics have leaders. */

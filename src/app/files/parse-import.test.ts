@@ -11,8 +11,15 @@ test('a minified scenario that begins with its topics is not mistaken for a reas
   expect(parseImport(source, { withProducers: false })).toMatchObject({ ok: true, kind: 'scenario' });
 });
 
-test('a scenario after a comment is rejected as invalid JSON, not as unknown tool output', () => {
-  expect(parseImport(`// mine\n${JSON.stringify(firstLook)}`, { withProducers: false })).toMatchObject({
-    reason: expect.stringMatching(/^line 1, column 1: invalid JSON: comments are not allowed/),
+test('a scenario may have comments and trailing commas', () => {
+  const scenario = { ...firstLook, title: { en: 'a // b ,}', ko: '/* c */' } };
+  const source = `// mine\n${JSON.stringify(scenario).slice(0, -1)}, /* last */ } // end`;
+  expect(parseImport(source, { withProducers: false })).toMatchObject({ run: { scenario: { title: scenario.title } } });
+});
+
+test('a scenario gets a note for a config without effect', () => {
+  const cluster = { ...firstLook.cluster, brokerConfigs: { 'num.io.threads': '2' } };
+  expect(parseImport(JSON.stringify({ ...firstLook, cluster }), { withProducers: false })).toMatchObject({
+    notes: [{ type: 'configWarning' }],
   });
 });

@@ -10,6 +10,7 @@ import type { ImportNote } from '../../kafka-tools/import/import-notes.ts';
 import { importCluster } from '../../kafka-tools/import/imported-scenario.ts';
 import { NOT_TOOL_OUTPUT, readToolOutput } from '../../kafka-tools/import/read-tool-output.ts';
 import type { Parsed } from '../../scenario/format/schema.ts';
+import { scenarioWarnings } from '../../scenario/config-warnings.ts';
 
 /** The result of parsing pasted text or a file that the user wants to open. */
 export type ImportResult =
@@ -68,14 +69,19 @@ export function parseImport(source: string, options: ImportOptions): ImportResul
         ok: true,
         kind: 'cluster',
         run: runOfScenario(imported.scenario, imported.openAtMs * 1000),
-        notes: imported.notes,
+        notes: [...imported.notes, ...configNotes(imported.scenario)],
       }
     : { ok: false, place: null, reason: imported.reason };
 }
 
 export function importOfScenario(parsed: Parsed<Scenario>): ImportResult {
-  if (parsed.ok) return { ok: true, kind: 'scenario', run: runOfScenario(parsed.value, 0), notes: [] };
+  if (parsed.ok)
+    return { ok: true, kind: 'scenario', run: runOfScenario(parsed.value, 0), notes: configNotes(parsed.value) };
   return { ok: false, place: parsed.path === '' ? null : { kind: 'field', path: parsed.path }, reason: parsed.reason };
+}
+
+function configNotes(scenario: Scenario): readonly ImportNote[] {
+  return scenarioWarnings(scenario).map((text) => ({ type: 'configWarning', text }));
 }
 
 /** Returns whether the text is in a format that can be imported, even if it has errors. */

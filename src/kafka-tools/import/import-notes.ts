@@ -16,6 +16,7 @@ export type ImportNote =
       readonly reason: string | null;
       readonly release: Release;
     }
+  | { readonly type: 'configWarning'; readonly text: NoteText }
   | { readonly type: 'dead'; readonly brokerIds: readonly number[] }
   | { readonly type: 'cut'; readonly from: number; readonly to: number }
   | { readonly type: 'isrNotTaken'; readonly partition: string; readonly isr: readonly number[] }
@@ -67,6 +68,7 @@ const TEXTS: { readonly [Type in ImportNote['type']]: (note: ImportNote & { read
     en: `${note.name} of topic ${note.topic} was skipped: ${note.reason ?? `it is not a Kafka ${note.release} config.`}`,
     ko: `${note.topic} 토픽의 ${note.name} 설정은 뺐습니다: ${note.reason ?? `Kafka ${note.release}에 없는 설정입니다.`}`,
   }),
+  configWarning: (note) => note.text,
   dead: (note) => ({
     en: `Brokers that are not a leader or in any ISR are assumed to be down: ${list(note.brokerIds)}.`,
     ko: `어느 ISR에도 없고 리더도 아닌 브로커는 다운된 것으로 간주했습니다: ${list(note.brokerIds)}번.`,

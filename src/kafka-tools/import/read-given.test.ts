@@ -51,7 +51,7 @@ describe('importing text into the page', () => {
       ok: false,
       place: { kind: 'field', path: 'seed' },
     });
-    expect(read('{"format": 1,\n}')).toMatchObject({ ok: false, reason: expect.stringMatching(/^line 2, column 1/) });
+    expect(read('{"format": 1,\n]')).toMatchObject({ ok: false, reason: expect.stringMatching(/^line 2, column 1/) });
     expect(read('https://h.example/#/1/kill-the-leader?t=soon')).toMatchObject({
       ok: false,
       place: { kind: 'character', character: 41 },

@@ -21,6 +21,13 @@ function idsIn(json: string): readonly number[] {
 describe('the terminal of a KRaft cluster', () => {
   const { run, host } = kraftShell();
 
+  test('warns about a config without effect, and still sets it', async () => {
+    expect(await run('kafka-configs --alter --topic orders --add-config preallocate=true')).toEqual([
+      'Warning: the topic config preallocate has no effect in Highwater.',
+      'Completed updating config for topic orders.',
+    ]);
+  });
+
   test('describes the voters and the observers', async () => {
     const status = await run(STATUS);
     expect(Number(field(status, 'LeaderId'))).toBe(host.view().metadata.controller);

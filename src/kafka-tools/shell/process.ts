@@ -2,6 +2,8 @@ import type { Command } from '../../engine/world/command.ts';
 import { parseCommand } from '../../scenario/format/parse-command.ts';
 import type { ExitStatus } from '../output.ts';
 import type { ShellHost } from './host.ts';
+import { commandWarnings } from '../../scenario/config-warnings.ts';
+import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 
 /** What all sessions of a terminal share. */
 export interface ShellEnvironment {
@@ -49,11 +51,13 @@ export async function advance({ host, signal }: Process): Promise<void> {
 }
 
 /** Validates and issues a command, and returns its id. Throws `ShellError` if it is rejected. */
-export async function issue({ host, name }: Process, command: Command): Promise<number> {
+export async function issue(process: Process, command: Command): Promise<number> {
+  const { host, name } = process;
   const parsed = parseCommand(command);
   if (!parsed.ok) throw new ShellError(`${name}: ${parsed.path} ${parsed.reason}`);
   const outcome = await host.issue(command);
   if (!outcome.ok) throw new ShellError(`${name}: ${outcome.reason}`);
+  for (const { en } of commandWarnings(command, releaseOfMode(host.view().run.mode))) process.err(en);
   return outcome.commandId;
 }
 

@@ -87,7 +87,7 @@ export function claimInEnglish(claim: Claim): string {
 }
 
 function seconds(ms: number): string {
-  return `${ms / 1000} s`;
+  return `${Math.round(ms) / 1000} s`;
 }
 
 function during(span: { readonly sinceMs?: number; readonly atMs: number }): string {

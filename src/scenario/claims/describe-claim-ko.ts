@@ -100,7 +100,7 @@ export function claimInKorean(claim: Claim): string {
 }
 
 function seconds(ms: number): string {
-  return `${ms / 1000}초`;
+  return `${Math.round(ms) / 1000}초`;
 }
 
 function during(span: { readonly sinceMs?: number; readonly atMs: number }): string {

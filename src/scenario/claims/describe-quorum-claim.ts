@@ -7,7 +7,7 @@ import { listOf } from './values.ts';
 /** Describes a claim about a KRaft cluster's control plane. Returns null for a claim that reads the same in both modes. */
 export function describeQuorumClaim(claim: Claim): Bilingual | null {
   const at = (en: string, ko: string): Bilingual =>
-    bilingual(`At ${claim.atMs / 1000} s, ${en}.`, `${claim.atMs / 1000}초에 ${ko}.`);
+    bilingual(`At ${Math.round(claim.atMs) / 1000} s, ${en}.`, `${Math.round(claim.atMs) / 1000}초에 ${ko}.`);
   switch (claim.type) {
     case 'controller':
     case 'activeControllers':

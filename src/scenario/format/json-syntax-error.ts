@@ -1,4 +1,4 @@
-import { printParseErrorCode, visit } from 'jsonc-parser';
+import { createScanner, printParseErrorCode, visit } from 'jsonc-parser';
 
 /** A syntax error in JSON. `JSON.parse` words errors differently in each browser and often omits the position. */
 export interface JsonSyntaxIssue {
@@ -7,6 +7,9 @@ export interface JsonSyntaxIssue {
   readonly column: number;
   readonly reason: string;
 }
+
+/** JSONC is JSON with comments and trailing commas. */
+type Dialect = 'json' | 'jsonc';
 
 /** The parser is recursive, so deeper nesting could exhaust the stack. No format that we read comes close. */
 const MAX_DEPTH = 200;
@@ -39,9 +42,9 @@ class JsonSyntaxError extends Error {
 }
 
 /** Returns the first syntax error, or null. A duplicate key is an error too, because one value would be lost. */
-export function findJsonSyntaxError(text: string): JsonSyntaxIssue | null {
+export function findJsonSyntaxError(text: string, dialect: Dialect = 'json'): JsonSyntaxIssue | null {
   try {
-    checkSyntax(text);
+    checkSyntax(text, dialect);
     return null;
   } catch (error) {
     if (!(error instanceof JsonSyntaxError)) throw error;
@@ -50,7 +53,7 @@ export function findJsonSyntaxError(text: string): JsonSyntaxIssue | null {
   }
 }
 
-function checkSyntax(text: string): void {
+function checkSyntax(text: string, dialect: Dialect): void {
   const keysByDepth: Set<string>[] = [];
   const open = (offset: number): void => {
     if (keysByDepth.push(new Set()) > MAX_DEPTH)
@@ -76,6 +79,19 @@ function checkSyntax(text: string): void {
         throw new JsonSyntaxError(offset, `${REASONS[printParseErrorCode(code)] ?? 'invalid syntax'}, got ${found}`);
       },
     },
-    { disallowComments: true },
+    { disallowComments: dialect === 'json', allowTrailingComma: dialect === 'jsonc' },
   );
+}
+
+/** Removes the comments and trailing commas from valid JSONC. */
+export function toPlainJson(text: string): string {
+  const scanner = createScanner(text, true);
+  const tokens: string[] = [];
+  while (scanner.getPosition() < text.length) {
+    scanner.scan();
+    const token = text.slice(scanner.getTokenOffset(), scanner.getPosition());
+    if ((token === '}' || token === ']') && tokens.at(-1) === ',') tokens.pop();
+    tokens.push(token);
+  }
+  return tokens.join('');
 }

@@ -3,7 +3,7 @@ import { validateProgramConfigs, validateClientConfigs } from '../../engine/worl
 import type { ClusterSpec, Scenario, TimedCommand, Caption } from '../../engine/world/scenario.ts';
 import { timingProfile } from '../../engine/world/timing-profile.ts';
 import { validateClaims } from './validate-claims.ts';
-import { findJsonSyntaxError } from './json-syntax-error.ts';
+import { toPlainJson, findJsonSyntaxError } from './json-syntax-error.ts';
 import { unwrapJson } from './saved-text.ts';
 import { featuresParser } from './parse-features.ts';
 import { claimParser } from './parse-claim.ts';
@@ -200,12 +200,12 @@ export function parseScenarioJson(source: string): Parsed<unknown> {
   if (source.length > MAX_SCENARIO_CHARS)
     return parseFailure('', `the file has ${source.length} characters; at most ${MAX_SCENARIO_CHARS} are allowed`);
   const json = unwrapJson(source);
-  const problem = findJsonSyntaxError(json);
+  const problem = findJsonSyntaxError(json, 'jsonc');
   if (problem !== null)
     return parseFailure('', `line ${problem.line}, column ${problem.column}: invalid JSON: ${problem.reason}`);
   let value: unknown;
   try {
-    value = JSON.parse(json);
+    value = JSON.parse(toPlainJson(json));
   } catch (error) {
     return parseFailure('', `invalid JSON: ${error instanceof Error ? error.message : 'unknown error'}`);
   }

@@ -8,6 +8,7 @@ import type { ClientMachines } from './client-machines.ts';
 import { FrameReader } from './frame-reader.ts';
 import type { GatewayLimits } from './limits.ts';
 import type { MemoryBudget } from './memory-budget.ts';
+import { requestWarnings } from '../../scenario/config-warnings.ts';
 
 /** What the connections of one gateway share. */
 export interface ConnectionContext {
@@ -139,6 +140,7 @@ export class Connection {
     const request = decodeClientRequest(bytes, features);
     if (!request.ok) return this.reject(request.reason);
     const { frame } = request;
+    for (const { en } of requestWarnings(frame, features.release)) this.context.log(en);
     if (frame.api === 'Produce' && budget.isExhausted()) return this.failWrite(frame);
     if (this.client === null) {
       this.client = clients.machineOf(frame.clientId);

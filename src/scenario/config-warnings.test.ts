@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { builtInScenarios } from './built-in/built-in-scenarios.ts';
+import { commandWarnings, scenarioWarnings } from './config-warnings.ts';
+
+test.each([
+  ['min.insync.replica', 'Did you mean min.insync.replicas?'],
+  ['NUM_PARTITOINS', 'Did you mean num.partitions?'],
+  ['retention.ms', 'Did you mean log.retention.ms?'],
+  ['authorizer.class.name', 'has no effect in Highwater.'],
+  ['zookeeper.session.timeout.ms', 'is not a broker config of Kafka 4.4'],
+])('the broker config %s gets the warning "%s"', (name, text) => {
+  const set = { [name]: '1', 'log.retention.hours': '1' };
+  expect(commandWarnings({ type: 'alterConfig', broker: 1, set }, '4.4').map(({ en }) => en)).toEqual([
+    expect.stringContaining(text),
+  ]);
+});
+
+test('the built-in scenarios set only configs that have an effect', () => {
+  expect(builtInScenarios.flatMap((scenario) => scenarioWarnings(scenario))).toEqual([]);
+});

@@ -1,0 +1,125 @@
+import {
+  BROKER_RESOURCE,
+  GROUP_RESOURCE,
+  TOPIC_RESOURCE,
+  alterationsOf,
+} from '../engine/broker/configs/alter-configs.ts';
+import { configTable, findConfig, type ConfigOwner } from '../engine/configs/config-tables.ts';
+import { isSupportedConfig } from '../engine/configs/supported-configs.ts';
+import { distinctBy } from '../engine/kernel/duplicates.ts';
+import type { Release } from '../engine/kernel/release.ts';
+import type { RequestFrame } from '../engine/protocol/wire.ts';
+import type { Command } from '../engine/world/command.ts';
+import { addsClient, clientsOf, kafkaClientsOf } from '../engine/world/client-kinds.ts';
+import { releaseOfMode } from '../engine/world/scenario-features.ts';
+import type { Scenario } from '../engine/world/scenario.ts';
+import { isIgnoredGroupConfig } from '../engine/configs/group-configs.ts';
+
+/** The warning about one config that is accepted but has no effect. */
+export type ConfigWarning = Readonly<Record<'en' | 'ko', string>>;
+
+const MAX_TYPO_EDITS = 2;
+const MAX_SHOWN_CHARS = 100;
+const KOREAN_OWNERS: Readonly<Record<ConfigOwner | 'group', string>> = {
+  group: '그룹',
+  broker: '브로커',
+  topic: '토픽',
+  producer: '프로듀서',
+  consumer: '컨슈머',
+};
+
+/** Returns the warnings for a scenario's cluster and commands, each once. */
+export function scenarioWarnings({ cluster, commands }: Scenario): readonly ConfigWarning[] {
+  const release = releaseOfMode(cluster.mode);
+  const warnings = [
+    ...warningsFor('broker', namesSetBy(cluster.brokerConfigs), release),
+    ...cluster.topics.flatMap(({ configs }) => warningsFor('topic', namesSetBy(configs), release)),
+    ...[...clientsOf(cluster), ...commands.map(({ command }) => command)].flatMap((one) =>
+      commandWarnings(one, release),
+    ),
+  ];
+  return distinctBy(warnings, ({ en }) => en);
+}
+
+/** Returns the warnings for the configs that a command sets. */
+export function commandWarnings(command: Command, release: Release): readonly ConfigWarning[] {
+  if (addsClient(command))
+    return kafkaClientsOf(command).flatMap(({ library, configs }) =>
+      warningsFor(library, namesSetBy(configs), release),
+    );
+  if (command.type === 'createTopic') return warningsFor('topic', namesSetBy(command.configs), release);
+  if (command.type === 'alterProducer') return warningsFor('producer', namesSetBy(command.configs), release);
+  if (command.type === 'alterConsumer') return warningsFor('consumer', namesSetBy(command.configs), release);
+  if (command.type !== 'alterConfig') return [];
+  const names = namesSetBy({ ...command.set, ...command.append, ...command.subtract });
+  return warningsFor(command.topic === undefined ? 'broker' : 'topic', names, release);
+}
+
+/** Returns the warnings for the configs that a real client's request sets. */
+export function requestWarnings(frame: RequestFrame, release: Release): readonly ConfigWarning[] {
+  if (frame.api === 'CreateTopics')
+    return warningsFor(
+      'topic',
+      frame.body.topics.flatMap(({ configs }) => configs.map(({ name }) => name)),
+      release,
+    );
+  if (frame.api !== 'AlterConfigs' && frame.api !== 'IncrementalAlterConfigs') return [];
+  return alterationsOf(frame).flatMap(({ resourceType, operations }) => {
+    const names = operations.filter(({ value }) => value !== null).map(({ name }) => name);
+    if (resourceType === GROUP_RESOURCE)
+      return names.filter(isIgnoredGroupConfig).map((name) => noEffectWarning('group', name));
+    if (resourceType === TOPIC_RESOURCE) return warningsFor('topic', names, release);
+    return resourceType === BROKER_RESOURCE ? warningsFor('broker', names, release) : [];
+  });
+}
+
+function namesSetBy(configs: Readonly<Record<string, string | null>> = {}): readonly string[] {
+  return Object.keys(configs).filter((name) => configs[name] !== null);
+}
+
+function warningsFor(owner: ConfigOwner, names: readonly string[], release: Release): readonly ConfigWarning[] {
+  return names.flatMap((name) => {
+    if (isSupportedConfig(owner, name, release)) return [];
+    if (findConfig(owner, name, release) !== undefined) return noEffectWarning(owner, name);
+    // An unknown topic config is rejected with Kafka's own error.
+    if (owner === 'topic') return [];
+    const shown = name.slice(0, MAX_SHOWN_CHARS).replaceAll(/\p{C}/gu, '?');
+    const meant = intendedName(owner, shown, release);
+    return {
+      en: `Warning: ${shown} is not a ${owner} config of Kafka ${release}, so it has no effect.${meant === undefined ? '' : ` Did you mean ${meant}?`}`,
+      ko: `경고: ${shown} 설정은 Kafka ${release} ${KOREAN_OWNERS[owner]}에 없어서 효과가 없습니다.${meant === undefined ? '' : ` ${meant} 설정을 뜻했나요?`}`,
+    };
+  });
+}
+
+function noEffectWarning(owner: ConfigOwner | 'group', name: string): ConfigWarning {
+  return {
+    en: `Warning: the ${owner} config ${name} has no effect in Highwater.`,
+    ko: `경고: ${KOREAN_OWNERS[owner]}의 ${name} 설정은 Highwater에서 효과가 없습니다.`,
+  };
+}
+
+/** Returns the broker's name for a topic config, or else the config with the closest spelling, if one is close. */
+function intendedName(owner: ConfigOwner, name: string, release: Release): string | undefined {
+  const dotted = name.toLowerCase().replaceAll(/[_-]/g, '.');
+  const synonym = owner === 'broker' ? findConfig('topic', dotted, release)?.synonyms?.[0]?.name : undefined;
+  if (synonym !== undefined) return synonym;
+  for (let edits = 0; edits <= MAX_TYPO_EDITS; edits++) {
+    const close = configTable(owner, release).find((def) => isWithinEdits(dotted, def.name, edits));
+    if (close !== undefined) return close.name;
+  }
+  return undefined;
+}
+
+/** Returns whether the Levenshtein distance of two texts is at most `edits`. */
+function isWithinEdits(a: string, b: string, edits: number): boolean {
+  if (Math.abs(a.length - b.length) > edits) return false;
+  if (a === b) return true;
+  let i = 0;
+  while (a[i] === b[i]) i += 1;
+  return (
+    isWithinEdits(a.slice(i + 1), b.slice(i + 1), edits - 1) ||
+    isWithinEdits(a.slice(i + 1), b.slice(i), edits - 1) ||
+    isWithinEdits(a.slice(i), b.slice(i + 1), edits - 1)
+  );
+}
