@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { required } from '../engine/kernel/assert.ts';
 import { mapEntries } from '../engine/kernel/persistent-map.ts';
-import { brokerInProcess } from '../engine/machine/process-kinds.ts';
+import { brokerInProcess, consumerInProcess } from '../engine/machine/process-kinds.ts';
 import { runnerOf } from '../engine/world/world-state.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
@@ -109,6 +109,16 @@ const PATHS: Readonly<Record<string, (run: RegressionScript) => void>> = {
   'restarted-zookeeper-leader-sends-old-snapshot'(run) {
     run.next('PoweredOn', { host: 'zk1' });
     run.next('ZooKeeperFollowing', { server: 2, leader: 1 });
+  },
+  'late-fetch-response-of-deposed-leader'(run) {
+    run.until(() => {
+      const consumer = consumerInProcess(runnerOf(run.player.world, 'member-1')?.state.process.state ?? null);
+      return (
+        consumer !== null &&
+        mapEntries(consumer.partitions).some(([, part]) => (part.fetched?.highWatermark ?? -1) > part.highWatermark)
+      );
+    });
+    run.next('RecordsConsumed', { client: 'member-1', partition: 1 });
   },
   'stale-replica-after-power-cut'(run) {
     run.until(() => run.player.checker.checkerState.lostCommitted.size > 0);

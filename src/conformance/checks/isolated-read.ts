@@ -57,6 +57,7 @@ export function readIsolated(segments: ReadonlyMap<string, Uint8Array>, isolatio
       order: 0,
       nextOffset: startOffset,
       batches: read.batches,
+      highWatermark: log.highWatermark,
       aborted: abortedTransactions(log, read, startOffset),
     };
     for (const { offset, value } of takeRecords(work, part, fetched, POLL_RECORDS)) records.push(`${offset}:${value}`);

@@ -28,8 +28,9 @@ export function highWatermarkAdvanceChain(
   if (entry?.event.type !== 'HighWatermarkAdvanced') return [];
   const { highWatermark } = entry.event;
   const fetch = handledMessage(context, rise);
-  if (fetch?.api !== 'Fetch') return causalChainOf(context, entry);
-  const brokerId = brokerIdOf(servers, fetch.from) ?? -1;
+  // A Fetch response comes from the metadata log, and advances the high watermark by changing the ISR or the leader.
+  const brokerId = fetch?.api === 'Fetch' && !fetch.answer ? brokerIdOf(servers, fetch.from) : null;
+  if (fetch === null || brokerId === null) return causalChainOf(context, entry);
   const copied = factStep(
     context,
     { type: 'lastToReplicate', brokerId, offset: highWatermark - 1 },

@@ -247,6 +247,7 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
     order: work.state.nextTag,
     nextOffset: part.position ?? 0,
     batches,
+    highWatermark,
     aborted: data.abortedTransactions ?? NONE_ABORTED,
   };
   if (!part.paused && !hasWork(work) && remainingRecords(work) === Infinity && !isPendingRevocation(work.state)) {

@@ -85,7 +85,7 @@ export function takeRecords(
       partition,
       baseOffset: baseOffset ?? 0,
       nextOffset: read.nextOffset,
-      highWatermark: part.highWatermark,
+      highWatermark: fetched.highWatermark,
       values: read.values,
       isolation: work.state.settings.isolation,
       ...(records === null || isEmbedded ? {} : { records }),

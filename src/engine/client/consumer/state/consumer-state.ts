@@ -99,6 +99,8 @@ export interface CompletedFetch {
    */
   readonly nextOffset: Offset;
   readonly batches: readonly Uint8Array[];
+  /** The high watermark in this response. A late response of a deposed leader may since have reported a lower one. */
+  readonly highWatermark: Offset;
   /** The aborted transactions that overlap `batches`. */
   readonly aborted: readonly FetchResponseAbortedTransaction[];
 }
