@@ -334,7 +334,15 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   VotersChanged: { ...committed, voters: 'numbers' },
   FeatureLevelChanged: { ...committed, feature: 'text', level: 'number' },
   ZooKeeperLooking: { server: 'number', round: 'number' },
-  ZooKeeperVoted: { server: 'number', forServer: 'number', round: 'number' },
+  ZooKeeperVoted: {
+    server: 'number',
+    forServer: 'number',
+    round: 'number',
+    epoch: 'number',
+    zxid: 'number',
+    ownEpoch: 'number',
+    ownZxid: 'number',
+  },
   ZooKeeperLeaderEstablished: {
     server: 'number',
     epoch: 'number',

@@ -361,6 +361,12 @@ describe('consumers and ZooKeeper', () => {
     expect(check([applied(1, 5), applied(1, 4)]).violations).toEqual(['epochs-never-go-back']);
   });
 
+  test('reports a vote for a server with an older history', () => {
+    const vote = { type: 'ZooKeeperVoted', server: 1, forServer: 2, round: 1, ownEpoch: 2, ownZxid: 5 } as const;
+    const count = (epoch: number, zxid: number) => check([['zk1', { ...vote, epoch, zxid }]]).violations.length;
+    expect([count(2, 5), count(3, 4), count(2, 4), count(1, 6)]).toEqual([0, 0, 1, 1]);
+  });
+
   test('reports a leader without a quorum or without earlier committed transactions', () => {
     const looking = [1, 2, 3].map((server): HostEvent => [
       `zk${server}`,

@@ -3,7 +3,8 @@ import { trimOldest } from './trim.ts';
 
 /**
  * Checks that each ZooKeeper epoch has one leader with a quorum and all earlier commits, and that a committed
- * transaction gives the same tree on every server, even after restoring a snapshot or log.
+ * transaction gives the same tree on every server, even after restoring a snapshot or log. No server votes for one
+ * with an older history.
  */
 export function zooKeeperAgreement(): Invariant {
   /** The tree digest after each committed zxid, and the server that first reported it. */
@@ -13,7 +14,13 @@ export function zooKeeperAgreement(): Invariant {
   let lastZxid = 0;
   return {
     id: 'zookeeper-agreement',
-    events: ['ZooKeeperLooking', 'ZooKeeperTransactionApplied', 'ZooKeeperFollowing', 'ZooKeeperLeaderEstablished'],
+    events: [
+      'ZooKeeperLooking',
+      'ZooKeeperVoted',
+      'ZooKeeperTransactionApplied',
+      'ZooKeeperFollowing',
+      'ZooKeeperLeaderEstablished',
+    ],
     trim: () => trimOldest(digests),
     onTrace(record, checkerState) {
       const { event } = record;
@@ -38,6 +45,10 @@ export function zooKeeperAgreement(): Invariant {
       switch (event.type) {
         case 'ZooKeeperLooking':
           servers.add(event.server);
+          return;
+        case 'ZooKeeperVoted':
+          if (event.epoch < event.ownEpoch || (event.epoch === event.ownEpoch && event.zxid < event.ownZxid))
+            fail(`server ${event.server} voted for ${event.forServer}, whose history is behind its own`);
           return;
         case 'ZooKeeperTransactionApplied':
         case 'ZooKeeperFollowing':

@@ -174,6 +174,10 @@ function traceVote(work: Work): void {
     server: config.myid,
     forServer: election.vote.leader,
     round: election.round,
+    epoch: election.vote.peerEpoch,
+    zxid: election.vote.zxid,
+    ownEpoch: work.state.currentEpoch,
+    ownZxid: work.state.log.lastZxid,
   });
 }
 

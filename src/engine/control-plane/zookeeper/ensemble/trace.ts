@@ -5,7 +5,17 @@ import type { TreeChange } from './znode-tree.ts';
 /** The trace events of a ZooKeeper server. `server` is its `myid`. */
 export type ZooKeeperTrace =
   | { readonly type: 'ZooKeeperLooking'; readonly server: number; readonly round: number }
-  | { readonly type: 'ZooKeeperVoted'; readonly server: number; readonly forServer: number; readonly round: number }
+  /** `epoch` and `zxid` describe the history of the chosen server, and the last two fields that of the voter. */
+  | {
+      readonly type: 'ZooKeeperVoted';
+      readonly server: number;
+      readonly forServer: number;
+      readonly round: number;
+      readonly epoch: number;
+      readonly zxid: Zxid;
+      readonly ownEpoch: number;
+      readonly ownZxid: Zxid;
+    }
   /**
    * A quorum acknowledged NEWLEADER for `epoch`, which commits the history up to `zxid`. `digest` is the tree digest at
    * that point.
