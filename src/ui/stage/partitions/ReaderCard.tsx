@@ -27,6 +27,7 @@ export const ReaderCard = memo(function ReaderCard({
       view.producers.some((one) => one.topic === topic && one.transactionState !== null) ||
       view.consumers.some(({ processor }) => processor?.outputTopic === topic && processor.isTransactional),
   );
+  const isCompact = members.length > 4;
   const name = isGroup ? group.name(id) : group.none;
   return (
     <section
@@ -52,14 +53,14 @@ export const ReaderCard = memo(function ReaderCard({
         <p className="note bad">{group.offsetsUnavailable}</p>
       ) : null}
       {isGroup ? <CommitMenu groupId={id} /> : null}
-      <div className="reader-members" data-scrolls>
+      <div className={isCompact ? 'reader-members compact' : 'reader-members'} data-scrolls>
         {members.map((member, i) => (
           <MemberCard
             key={member.process === null ? i : member.host}
             member={member}
             topic={topic}
             showsReads={showsReads}
-            isCompact={members.length > 4}
+            isCompact={isCompact}
           />
         ))}
       </div>
