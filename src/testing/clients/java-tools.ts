@@ -7,6 +7,8 @@ export interface JavaTools extends Client {
   describeTopic(topic: string): Promise<string>;
   describeGroup(group: string): Promise<string>;
   listGroups(): Promise<string>;
+  /** Runs a class of `org.apache.kafka.tools`. */
+  runTool(name: string, ...args: string[]): Promise<string>;
 }
 
 /** Drives the classes behind Kafka's `bin/kafka-*.sh` scripts. */
@@ -79,6 +81,7 @@ export function javaTools(classPath: string, bootstrap: string): JavaTools {
     },
     describeTopic: (topic) => topics('--describe', '--topic', topic),
     describeGroup: (group) => groups('--describe', '--group', group),
+    runTool: (name, ...args) => run(tool(`${TOOLS}.${name}`, ...args)),
     listGroups: () => groups('--list', '--type'),
   };
 }

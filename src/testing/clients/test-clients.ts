@@ -11,6 +11,7 @@ import { highwater, startServer } from './highwater-process.ts';
 import { EXAMPLES, installClients } from './install.ts';
 import { javaTools } from './java-tools.ts';
 import { kcat } from './kcat.ts';
+import { operatorChecks } from './operator-checks.ts';
 
 /**
  * `npm run test:clients` runs real Kafka clients against a served cluster in both modes. With arguments, it runs only
@@ -45,6 +46,7 @@ async function checkClient(clientOf: (bootstrap: string) => Client, mode: 'kraft
   const storedCodec = (topic: string): Promise<string> => franzGo(installed.franzGo, bootstrap).storedCodec(topic);
   for (const check of featureChecks(clientOf(bootstrap), { mode, bootstrap, tools, storedCodec }))
     await runCheck(prefix, check);
+  if (name === tools.name) for (const check of operatorChecks(tools, folder)) await runCheck(prefix, check);
   await server.stop();
   await runCheck(prefix, ['its recording replays with the same trace hash', () => checkReplay(served)]);
   const record = join(folder, `${mode}-${name}-failover.jsonl`);
