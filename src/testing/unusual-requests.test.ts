@@ -103,7 +103,7 @@ test('Produce rejects an old message format, and a transactional batch without a
 test('ListOffsets checks special timestamps and repeated partitions', () => {
   expect(listOffsets([-6])).toMatchObject([{ errorCode: 0, offset: -1 }]);
   expect(errorsOf([...listOffsets([-7]), ...listOffsets([-3], 5)])).toBe('UNSUPPORTED_VERSION UNSUPPORTED_VERSION');
-  expect(errorsOf(listOffsets([-1, -2]))).toBe('INVALID_REQUEST INVALID_REQUEST');
+  expect(errorsOf(listOffsets([-1, -2]))).toBe('INVALID_REQUEST');
 });
 
 test('CreateTopics checks its deadline and partition counts, but no collisions within the request', () => {

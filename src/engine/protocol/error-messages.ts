@@ -79,7 +79,7 @@ const MESSAGES: Readonly<Record<ErrorName, string>> = {
   UNSTABLE_OFFSET_COMMIT: 'Offsets of a transaction that is still open stand in the way.',
   PRODUCER_FENCED: 'A newer producer with the same transactional id has taken over.',
   INVALID_UPDATE_VERSION: "The partition's state has changed since this update was decided.",
-  UNKNOWN_TOPIC_ID: 'This broker knows no topic of this id.',
+  UNKNOWN_TOPIC_ID: 'This server does not host this topic ID.',
   INCONSISTENT_TOPIC_ID: 'The topic id is not the one that the log was made for.',
   INELIGIBLE_REPLICA: 'The new ISR names a replica that may not be in it.',
   NEW_LEADER_ELECTED: 'The change was made, and it made another replica the leader.',

@@ -8,6 +8,7 @@ import type { ErrorName } from '../../protocol/errors.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { Release } from '../../kernel/release.ts';
 import { findGroupConfig, validateGroupConfigs } from '../../configs/group-configs.ts';
+import { validateTopicName } from '../metadata/topic-name.ts';
 
 /** The ids of ConfigResource.Type. */
 export const TOPIC_RESOURCE = 2;
@@ -95,14 +96,18 @@ function alterTopic(alteration: Alteration, before: ConfigTexts, context: Config
   if (resourceName === '') return alterError('INVALID_REQUEST', 'Default topic resources are not allowed.');
   const altered = applyOperations(alteration, before, releaseOf(context.sources.staticConfigs));
   if (!altered.ok) return altered;
-  if (!context.knowsTopic(resourceName))
-    return alterError('UNKNOWN_TOPIC_OR_PARTITION', `The topic '${resourceName}' does not exist.`);
   const invalid = validateTopicConfigs(altered.configs, effectiveBrokerConfigs(context.sources));
+  // A KRaft controller validates the name and the configs before it looks for the topic.
+  const isKRaft = releaseOf(context.sources.staticConfigs) === '4.4';
+  const nameError = isKRaft ? validateTopicName(resourceName) : null;
+  if (nameError !== null) return alterError('INVALID_TOPIC_EXCEPTION', nameError);
+  if (!context.knowsTopic(resourceName) && (!isKRaft || invalid === null))
+    return alterError('UNKNOWN_TOPIC_OR_PARTITION', `The topic '${resourceName}' does not exist.`);
   if (invalid === null) return altered;
   const resource = `ConfigResource(type=TOPIC, name='${resourceName}')`;
   return alterError(
     'INVALID_CONFIG',
-    invalid.exception === 'ConfigException' && releaseOf(context.sources.staticConfigs) === '3.9'
+    invalid.exception === 'ConfigException' && !isKRaft
       ? `Invalid config value for resource ${resource}: ${invalid.message}`
       : invalid.message,
   );
@@ -162,7 +167,12 @@ function applyOperations(
         if (def === undefined && release === '3.9') return alterError('UNKNOWN_SERVER_ERROR', null);
         const verb = operation === APPEND ? 'append' : 'subtract';
         if (def?.type !== 'LIST')
-          return alterError('INVALID_CONFIG', `Config value ${verb} is not allowed for config key: ${name}`);
+          return alterError(
+            'INVALID_CONFIG',
+            release === '4.4' && resourceType !== BROKER_RESOURCE
+              ? `Can't ${verb.toUpperCase()} to key ${name} because its type is not LIST.`
+              : `Config value ${verb} is not allowed for config key: ${name}`,
+          );
         configs.set(name, changedList(configs.get(name) ?? def.defaultText ?? '', value ?? '', verb));
         break;
       }

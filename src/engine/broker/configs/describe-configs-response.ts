@@ -92,6 +92,7 @@ function resultOf(
         configSource: CONFIG_SOURCES.indexOf(config.source),
         isSensitive: config.sensitive,
         configType: CONFIG_TYPES.indexOf(config.type),
+        documentation: null,
         synonyms: includeSynonyms
           ? config.synonyms.map(({ name, value, source }) =>
               describeConfigsResponseDescribeConfigsSynonym({ name, value, source: CONFIG_SOURCES.indexOf(source) }),

@@ -1,5 +1,5 @@
 import { CONSUMER, classicAssignment, keysOfNamed } from './subscriptions.ts';
-import { type ConsumerGroup, type ConsumerMember, consumerGroupState } from '../groups/consumer-group.ts';
+import { type ConsumerGroup, type ConsumerMember, consumerGroupState, holderOf } from '../groups/consumer-group.ts';
 import type { ConsumerGroupResponse } from '../state/group-writes.ts';
 import type { ConsumerGroupWork } from './consumer-group-work.ts';
 import { type ErrorName, errorCode } from '../../protocol/errors.ts';
@@ -31,13 +31,14 @@ export function joinConsumerGroup(work: ConsumerGroupWork, join: Join): Consumer
     rejectJoin(request, error === 'MEMBER_ID_REQUIRED' ? memberId : '', error ?? 'UNKNOWN_SERVER_ERROR', scope);
     return null;
   }
+  const replaced = holderOf(group, groupInstanceId);
   const before = joiningMember(work, memberId, isNew ? groupInstanceId : null);
   const member = withClassicSettings(before, join, subscription);
   const { memberEpoch } = updateMember(work, member, keysOfNamed(subscription.ownedPartitions, state.metadata));
   group.awaitedJoins = mapDelete(group.awaitedJoins, memberId);
   setGroupTimer(scope, { timer: 'consumerSync', groupId: group.groupId, memberId }, join.rebalanceTimeoutMs);
   // A static member may have replaced the last member of the consumer protocol.
-  if (canDowngrade(work))
+  if (replaced?.classic === null && canDowngrade(work))
     work.downgrade = {
       rebalance: consumerGroupState(group) === 'Stable' ? null : { reason: 'protocolsChanged', memberId, clientId },
     };

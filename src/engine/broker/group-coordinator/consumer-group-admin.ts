@@ -5,15 +5,16 @@ import {
   consumerGroupDescribeResponse,
   consumerGroupDescribeResponseDescribedGroup,
   type ConsumerGroupDescribeResponseDescribedGroup,
+  type ConsumerGroupDescribeResponseTopicPartitions,
 } from '../../protocol/generated/consumer-group-describe-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { groupError } from './group-work.ts';
-import { consumerGroupState, type ConsumerGroup } from '../groups/consumer-group.ts';
+import { groupError, notFoundMessage } from './group-work.ts';
+import { byTopicId, consumerGroupState, type AssignedKeys, type ConsumerGroup } from '../groups/consumer-group.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { preferredAssignor } from './target-assignment.ts';
-import { withNames } from './subscriptions.ts';
+import { topicNameOf } from '../metadata/metadata-cache.ts';
 
 /** Handles ConsumerGroupDescribe, which reports each member's current and target assignment. */
 export function onConsumerGroupDescribe(
@@ -31,8 +32,9 @@ export function onConsumerGroupDescribe(
       return consumerGroupDescribeResponseDescribedGroup({
         groupId,
         errorCode: errorCode(error ?? 'GROUP_ID_NOT_FOUND'),
+        errorMessage: error === null ? notFoundMessage(state, groupId, 'consumer') : null,
       });
-    return describe(group);
+    return describe(state, group);
   });
   scope.effects.push({
     type: 'respond',
@@ -43,8 +45,14 @@ export function onConsumerGroupDescribe(
   return state;
 }
 
-function describe(group: ConsumerGroup): ConsumerGroupDescribeResponseDescribedGroup {
+function describe(state: BrokerState, group: ConsumerGroup): ConsumerGroupDescribeResponseDescribedGroup {
   const { groupId, groupEpoch, assignmentEpoch, targetAssignment } = group;
+  // A member can still hold partitions of a topic to which nobody subscribes any more.
+  const named = (keys: AssignedKeys): ConsumerGroupDescribeResponseTopicPartitions[] =>
+    byTopicId(keys).flatMap(({ topicId, partitions }) => {
+      const topicName = topicNameOf(state.metadata, topicId);
+      return topicName === null ? [] : [{ topicId, topicName, partitions }];
+    });
   const members = mapValues(group.members).map((member) => ({
     memberId: member.memberId,
     instanceId: member.instanceId,
@@ -55,15 +63,16 @@ function describe(group: ConsumerGroup): ConsumerGroupDescribeResponseDescribedG
     subscribedTopicNames: member.subscribedTopics,
     subscribedTopicRegex: member.subscribedRegex,
     memberType: member.classic === null ? 1 : 0,
-    assignment: { topicPartitions: withNames(group, member.assigned) },
-    targetAssignment: { topicPartitions: withNames(group, mapGet(targetAssignment, member.memberId) ?? []) },
+    assignment: { topicPartitions: named([...member.assigned, ...member.revoking]) },
+    targetAssignment: { topicPartitions: named(mapGet(targetAssignment, member.memberId) ?? []) },
   }));
   const assignorName = preferredAssignor({ group });
   return consumerGroupDescribeResponseDescribedGroup({
     groupId,
     groupState: consumerGroupState(group),
     groupEpoch,
-    assignmentEpoch,
+    // An empty group has nothing left to assign.
+    assignmentEpoch: members.length === 0 ? groupEpoch : assignmentEpoch,
     assignorName,
     members,
   });

@@ -27,6 +27,11 @@ import { upgradeObstacle } from './convert-group.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
 import { groupOverrides } from '../groups/group-state.ts';
 
+interface Rejection {
+  readonly error: ErrorName;
+  readonly message: string | null;
+}
+
 interface Heartbeat {
   readonly body: ConsumerGroupHeartbeatRequest;
   readonly clientId: string;
@@ -52,15 +57,17 @@ export function onConsumerGroupHeartbeat(
 ): BrokerState {
   const { body, clientId } = frame;
   const invalid = state.features.consumerGroupProtocol
-    ? (validateRequest(body, frame.version) ?? validateUpgrade(state, body))
+    ? (validateRequest(body, frame.version) ??
+      validateUpgrade(state, body) ??
+      validateMember(state, body) ??
+      validateRegex(body))
     : { error: 'UNSUPPORTED_VERSION' as const, message: null };
-  const error = invalid?.error ?? groupError(state, body.groupId) ?? validateMember(state, frame);
-  if (error !== null) {
+  if (invalid !== null) {
     scope.effects.push({
       type: 'respond',
       requestId,
       api: 'ConsumerGroupHeartbeat',
-      body: consumerGroupHeartbeatResponse({ errorCode: errorCode(error), errorMessage: invalid?.message ?? null }),
+      body: consumerGroupHeartbeatResponse({ errorCode: errorCode(invalid.error), errorMessage: invalid.message }),
     });
     return state;
   }
@@ -76,12 +83,9 @@ export function onConsumerGroupHeartbeat(
 }
 
 /** Validates the request's fields (GroupMetadataManager.throwIfConsumerGroupHeartbeatRequestIsInvalid). */
-function validateRequest(
-  body: ConsumerGroupHeartbeatRequest,
-  version: number,
-): { readonly error: ErrorName; readonly message: string } | null {
+function validateRequest(body: ConsumerGroupHeartbeatRequest, version: number): Rejection | null {
   const { memberEpoch, memberId, instanceId, serverAssignor } = body;
-  const invalid = (message: string): { readonly error: ErrorName; readonly message: string } => ({
+  const invalid = (message: string): Rejection => ({
     error: 'INVALID_REQUEST',
     message,
   });
@@ -90,12 +94,6 @@ function validateRequest(
   if (body.rackId === '') return invalid("RackId can't be empty.");
   // Since version 1, the consumer generates its own member id (KIP-1082).
   if ((memberEpoch !== 0 || version >= 1) && memberId === '') return invalid("MemberId can't be empty.");
-  const regex = body.subscribedTopicRegex ?? '';
-  if (regex !== '' && compileTopicRegex(regex) === null)
-    return {
-      error: 'INVALID_REGULAR_EXPRESSION',
-      message: `SubscribedTopicRegex \`${regex}\` is not a valid regular expression.`,
-    };
   if (memberEpoch === 0) {
     if (body.rebalanceTimeoutMs === -1) return invalid('RebalanceTimeoutMs must be provided in first request.');
     if (body.topicPartitions === null || body.topicPartitions.length > 0)
@@ -116,7 +114,7 @@ function validateRequest(
 function validateUpgrade(
   state: BrokerState,
   { groupId, memberEpoch }: ConsumerGroupHeartbeatRequest,
-): ReturnType<typeof validateRequest> {
+): Rejection | null {
   const group = findGroup(state, groupId);
   if (group === null || group.consumer !== null) return null;
   const error = 'GROUP_ID_NOT_FOUND';
@@ -125,43 +123,63 @@ function validateUpgrade(
   if (obstacle !== null)
     return { error, message: `Cannot upgrade classic group ${groupId} to consumer group because ${obstacle}.` };
   const { consumerMaxSize } = state.config.groups;
-  return group.members.size < consumerMaxSize
-    ? null
-    : {
-        error: 'GROUP_MAX_SIZE_REACHED',
-        message: `The consumer group has reached its maximum capacity of ${consumerMaxSize} members.`,
-      };
+  return group.members.size < consumerMaxSize ? null : groupIsFull(consumerMaxSize);
+}
+
+function validateRegex({ subscribedTopicRegex: regex, memberEpoch }: ConsumerGroupHeartbeatRequest): Rejection | null {
+  if (memberEpoch < 0 || regex === null || regex === '' || compileTopicRegex(regex) !== null) return null;
+  return {
+    error: 'INVALID_REGULAR_EXPRESSION',
+    message: `SubscribedTopicRegex \`${regex}\` is not a valid regular expression.`,
+  };
+}
+
+function groupIsFull(maxSize: number): Rejection {
+  return {
+    error: 'GROUP_MAX_SIZE_REACHED',
+    message: `The consumer group has reached its maximum capacity of ${maxSize} members.`,
+  };
 }
 
 /** Validates the member against the group's state. */
-function validateMember(state: BrokerState, frame: RequestFrameOf<'ConsumerGroupHeartbeat'>): ErrorName | null {
-  const { body } = frame;
+function validateMember(state: BrokerState, body: ConsumerGroupHeartbeatRequest): Rejection | null {
   const { groupId, memberId, memberEpoch, instanceId } = body;
+  const error = groupError(state, groupId);
+  if (error !== null) return { error, message: null };
   const group = findConsumerGroup(state, groupId);
-  if (memberEpoch === 0) return validateJoin(group, frame, state.config.groups.consumerMaxSize);
-  if (group === null) return 'GROUP_ID_NOT_FOUND';
+  if (memberEpoch === 0) return validateJoin(group, body, state.config.groups.consumerMaxSize);
+  if (group === null)
+    return {
+      error: 'GROUP_ID_NOT_FOUND',
+      message: `${memberEpoch < 0 ? 'Group' : 'Consumer group'} ${groupId} not found.`,
+    };
   const current = instanceId === null ? memberId : mapGet(group.staticMembers, instanceId);
-  if (current === undefined) return 'UNKNOWN_MEMBER_ID';
-  if (current !== memberId) return 'FENCED_INSTANCE_ID';
+  if (current === undefined) return { error: 'UNKNOWN_MEMBER_ID', message: `Instance id ${instanceId} is unknown.` };
+  if (current !== memberId)
+    return {
+      error: 'FENCED_INSTANCE_ID',
+      message: `Static member ${memberId} with instance id ${instanceId} was fenced by member ${current}.`,
+    };
   const member = mapGet(group.members, memberId);
-  if (member === undefined) return 'UNKNOWN_MEMBER_ID';
+  if (member === undefined)
+    return { error: 'UNKNOWN_MEMBER_ID', message: `Member ${memberId} is not a member of group ${groupId}.` };
   return memberEpoch < 0 ? null : validateEpoch(member, body);
 }
 
 function validateJoin(
   group: ConsumerGroup | null,
-  { version, body }: RequestFrameOf<'ConsumerGroupHeartbeat'>,
+  { memberId, instanceId }: ConsumerGroupHeartbeatRequest,
   maxSize: number,
-): ErrorName | null {
+): Rejection | null {
   if (group === null) return null;
-  const { memberId, instanceId } = body;
-  const known = mapGet(group.members, memberId);
-  if (known === undefined && group.members.size >= maxSize) return 'GROUP_MAX_SIZE_REACHED';
+  // A fenced member keeps its id, and rejoins with epoch 0.
+  if (mapGet(group.members, memberId) === undefined && group.members.size >= maxSize) return groupIsFull(maxSize);
   const holder = holderOf(group, instanceId);
-  if (holder !== undefined)
-    return holder.memberEpoch === STATIC_LEAVE_EPOCH || holder.classic !== null ? null : 'UNRELEASED_INSTANCE_ID';
-  // Since version 1, a fenced member keeps its id, and rejoins with epoch 0.
-  return known === undefined || version >= 1 ? null : validateEpoch(known, body);
+  if (holder === undefined || holder.memberEpoch === STATIC_LEAVE_EPOCH || holder.classic !== null) return null;
+  return {
+    error: 'UNRELEASED_INSTANCE_ID',
+    message: `Static member ${memberId} with instance id ${instanceId} cannot join the group because the instance id is owned by ${holder.memberId} member.`,
+  };
 }
 
 /**
@@ -171,13 +189,18 @@ function validateJoin(
 function validateEpoch(
   member: ConsumerMember,
   { memberEpoch, topicPartitions }: ConsumerGroupHeartbeatRequest,
-): ErrorName | null {
+): Rejection | null {
   if (memberEpoch === member.memberEpoch) return null;
   const isLate =
     memberEpoch === member.previousMemberEpoch &&
     topicPartitions !== null &&
     keysOf(topicPartitions).every((key) => member.assigned.includes(key));
-  return isLate ? null : 'FENCED_MEMBER_EPOCH';
+  if (isLate) return null;
+  const relation = memberEpoch > member.memberEpoch ? 'greater' : 'smaller';
+  return {
+    error: 'FENCED_MEMBER_EPOCH',
+    message: `The consumer group member has a ${relation} member epoch (${memberEpoch}) than the one known by the group coordinator (${member.memberEpoch}). The member must abandon all its partitions and rejoin.`,
+  };
 }
 
 /** Applies the fields that the member sent, and builds its response (GroupMetadataManager.consumerGroupHeartbeat). */
@@ -188,7 +211,7 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
   const subscribedTopics =
     body.subscribedTopicNames === null
       ? before.subscribedTopics
-      : [...body.subscribedTopicNames].sort((a, b) => (a < b ? -1 : 1));
+      : [...new Set(body.subscribedTopicNames)].sort((a, b) => (a < b ? -1 : 1));
   const member: ConsumerMember = {
     ...before,
     instanceId: body.instanceId ?? before.instanceId,

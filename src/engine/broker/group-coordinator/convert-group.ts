@@ -41,7 +41,7 @@ import {
   consumerProtocolAssignmentCodec,
 } from '../../protocol/generated/consumer-protocol-assignment.ts';
 import { groupRecord, tombstone } from './group-records.ts';
-import { mapValues } from '../../kernel/persistent-map.ts';
+import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
 import { refreshTopics } from './target-assignment.ts';
 import { resumeGroup, suspendGroup } from './group-timers.ts';
 
@@ -166,7 +166,10 @@ export function downgradeGroup(
       rebalanceTimeoutMs: member.rebalanceTimeoutMs,
       sessionTimeoutMs,
       protocols: supportedProtocols,
-      assignment: classicAssignment(consumer, member),
+      assignment: classicAssignment(consumer, {
+        ...member,
+        assigned: mapGet(consumer.targetAssignment, member.memberId) ?? [],
+      }),
       join: null,
       sync: null,
       pendingSync: false,

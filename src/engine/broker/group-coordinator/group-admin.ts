@@ -15,7 +15,7 @@ import { partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
 import { membersOf, NO_ASSIGNMENT, protocolMetadata, type Group, isEmptyGroup } from '../groups/group.ts';
-import { changeGroup, findGroup, groupError, transitionTo } from './group-work.ts';
+import { changeGroup, findGroup, groupError, notFoundMessage, transitionTo } from './group-work.ts';
 import { consumerGroupState } from '../groups/consumer-group.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { removePartitionOffsets, removeOffsets } from './offset-removal.ts';
@@ -74,10 +74,10 @@ export function onDescribeGroups(
           groupId,
           groupState: 'Dead',
           ...(version >= FIRST_VERSION_WITH_NOT_FOUND
-            ? { errorCode: errorCode('GROUP_ID_NOT_FOUND'), errorMessage: `Group ${groupId} not found.` }
+            ? { errorCode: errorCode('GROUP_ID_NOT_FOUND'), errorMessage: notFoundMessage(state, groupId, CLASSIC) }
             : {}),
         })
-      : describeGroup(group);
+      : describeGroup(state, group);
   });
   scope.effects.push({
     type: 'respond',
@@ -89,7 +89,7 @@ export function onDescribeGroups(
 }
 
 /** Describes a group. The protocol and assignments are included only if it is stable (GroupMetadata.summary). */
-function describeGroup(group: Group): DescribeGroupsResponseDescribedGroup {
+function describeGroup({ features }: BrokerState, group: Group): DescribeGroupsResponseDescribedGroup {
   const isStable = group.state === 'Stable';
   const members = membersOf(group).map((member) => ({
     memberId: member.memberId,
@@ -97,7 +97,7 @@ function describeGroup(group: Group): DescribeGroupsResponseDescribedGroup {
     clientId: member.clientId,
     clientHost: member.clientHost,
     memberMetadata: isStable ? protocolMetadata(member, group.protocolName) : NO_ASSIGNMENT,
-    memberAssignment: isStable ? member.assignment : NO_ASSIGNMENT,
+    memberAssignment: isStable || features.release !== '3.9' ? member.assignment : NO_ASSIGNMENT,
   }));
   const protocolData = isStable ? (group.protocolName ?? '') : '';
   return describeGroupsResponseDescribedGroup({

@@ -137,3 +137,8 @@ export function traceCommit(
     offsets,
   });
 }
+
+/** Returns why there is no group of this type under an id. */
+export function notFoundMessage(state: BrokerState, groupId: string, type: 'classic' | 'consumer'): string {
+  return `Group ${groupId} ${findGroup(state, groupId) === null ? 'not found' : `is not a ${type} group`}.`;
+}

@@ -176,7 +176,11 @@ function joinAsKnownMember(work: GroupWork, join: Join): void {
   const { memberId, request, protocols } = join;
   if (!supportsProtocols(group, join.protocolType, protocols))
     return rejectJoin(request, memberId, 'INCONSISTENT_GROUP_PROTOCOL', scope);
-  if (mapHas(group.pendingMembers, memberId)) return addMember(work, { ...join, groupInstanceId: null });
+  if (mapHas(group.pendingMembers, memberId))
+    // Kafka throws an IllegalStateException if the id of a dynamic member comes back with an instance id.
+    return join.groupInstanceId === null
+      ? addMember(work, join)
+      : rejectJoin(request, UNKNOWN_MEMBER, 'UNKNOWN_SERVER_ERROR', scope);
   const error = memberError(group, join);
   if (error !== null) return rejectJoin(request, memberId, error, scope);
   const member = findMember(group, memberId);

@@ -17,6 +17,8 @@ import { changeConsumerGroup } from './store-consumer-group.ts';
 
 /** Earlier versions name a single member and report its error at the top level. */
 const FIRST_VERSION_WITH_MANY_MEMBERS = 3;
+/** A dynamic member's id is its client id, a hyphen and a UUID. */
+const UUID_SUFFIX_CHARS = 37;
 
 /**
  * Removes members immediately. A static member can be named by its instance id alone
@@ -86,6 +88,9 @@ function leave(work: GroupWork, leaving: LeaveGroupRequestMemberIdentity): Error
     return 'NONE';
   }
   if (mapHas(group.pendingMembers, memberId)) {
+    // Kafka 4 rebalances even for a member that has an id but has not joined with it.
+    if (work.state.features.release !== '3.9' && group.state !== 'Empty')
+      maybePrepareRebalance(work, { reason: 'memberLeft', memberId, clientId: memberId.slice(0, -UUID_SUFFIX_CHARS) });
     removePendingMember(work, memberId);
     cancelGroupTimer(scope, { timer: 'session', groupId: group.groupId, memberId });
     return 'NONE';

@@ -37,7 +37,7 @@ test.each([
     memberId,
     generationId,
     groupInstanceId: null,
-    partitions: [{ topic: 'orders', partition: 0 }],
+    partitions: [{ topic: 'orders', partition: 0, metadata: '' }],
   };
   expect(commitError(twoMembers().calls.broker.state, commit, version)).toBe(expected);
 });

@@ -3,7 +3,7 @@ import { type CommittedOffset, isEmptyGroup } from '../groups/group.ts';
 import { type ConsumerMember, assignedKey } from '../groups/consumer-group.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import { type MemberIdentity, generationError } from './member-checks.ts';
-import { type MetadataCache, findTopic } from '../metadata/metadata-cache.ts';
+import { findTopic } from '../metadata/metadata-cache.ts';
 import type { OffsetFetchRequestOffsetFetchRequestGroup } from '../../protocol/generated/offset-fetch-request.ts';
 import type { OffsetWrite } from '../state/group-writes.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
@@ -13,7 +13,7 @@ import { mapGet } from '../../kernel/persistent-map.ts';
 
 /** The sender and the partitions of an OffsetCommit or TxnOffsetCommit request. */
 interface Committer extends MemberIdentity, Pick<OffsetWrite, 'api' | 'groupId' | 'generationId'> {
-  readonly partitions: readonly Pick<CommittedOffset, 'topic' | 'partition'>[];
+  readonly partitions: readonly Pick<CommittedOffset, 'topic' | 'partition' | 'metadata'>[];
 }
 
 /** Earlier versions report GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH as ILLEGAL_GENERATION. */
@@ -42,7 +42,7 @@ export function commitError(state: BrokerState, commit: Committer, version: numb
   const member = mapGet(group.consumer.members, memberId);
   if (member === undefined) return 'UNKNOWN_MEMBER_ID';
   if (!isTransactional && !knowsEpochs && member.classic === null) return 'UNSUPPORTED_VERSION';
-  if (isValidEpoch(member, commit, state.metadata)) return null;
+  if (isValidEpoch(member, commit, state)) return null;
   return knowsEpochs ? staleEpochError(member) : 'ILLEGAL_GENERATION';
 }
 
@@ -50,10 +50,12 @@ export function commitError(state: BrokerState, commit: Committer, version: numb
 function isValidEpoch(
   member: ConsumerMember,
   { generationId, partitions }: Committer,
-  metadata: MetadataCache,
+  { metadata, config }: BrokerState,
 ): boolean {
   if (generationId >= member.memberEpoch) return generationId === member.memberEpoch;
-  return partitions.every(({ topic, partition }) => {
+  // A partition with too much metadata is rejected before its epoch is checked.
+  const kept = partitions.filter((each) => each.metadata.length <= config.groups.offsetMetadataMaxBytes);
+  return kept.every(({ topic, partition }) => {
     const key = assignedKey(findTopic(metadata, topic)?.topicId ?? ZERO_UUID, partition);
     return generationId >= (member.assignmentEpochs[key] ?? Infinity);
   });

@@ -24,8 +24,8 @@ export function removeOffsets(work: GroupWork, removed: readonly StoredOffset[],
   for (const key of keys) group.offsets = mapDelete(group.offsets, key);
   const tombstones = removed.map((offset) => offsetRecordKey(groupId, offset));
   if (removed.length > 0) traceGroup(work, { type: 'OffsetsRemoved', brokerId, groupId, reason, partitions: keys });
-  // Only the periodic check deletes an unused KIP-848 group.
-  const mayDelete = group.consumer === null || reason === 'expired';
+  // Only the periodic check deletes an unused group, except for a classic one in Kafka 3.9.
+  const mayDelete = (group.consumer === null && state.features.release === '3.9') || reason === 'expired';
   if (mayDelete && isEmptyGroup(group) && !hasOffsets(group)) transitionTo(work, 'DEAD');
   if (group.state === 'Dead') {
     if (group.consumer !== null) tombstones.push(...consumerGroupKeys(group.consumer));

@@ -85,7 +85,7 @@ export function classicAssignment(group: ConsumerGroup, { assigned, classic }: C
 }
 
 /** Groups partitions by topic, omitting topics that the group does not know. */
-export function withNames(group: ConsumerGroup, keys: AssignedKeys): ConsumerGroupDescribeResponseTopicPartitions[] {
+function withNames(group: ConsumerGroup, keys: AssignedKeys): ConsumerGroupDescribeResponseTopicPartitions[] {
   return byTopicId(keys).flatMap(({ topicId, partitions }) => {
     const known = group.topics.find((topic) => topic.topicId === topicId);
     return known === undefined ? [] : [{ topicId, topicName: known.topic, partitions }];

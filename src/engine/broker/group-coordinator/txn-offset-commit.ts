@@ -8,6 +8,7 @@ import { respondToCommit, validateCommitPartitions, storeOffsets, type Commit } 
 import { usesTopicIds } from '../../protocol/api-versions.ts';
 import { withTopicNames } from '../metadata/topic-ids.ts';
 import { commitError } from './offset-checks.ts';
+import { findPartition } from '../metadata/metadata-cache.ts';
 
 /**
  * Handles TxnOffsetCommit. The offsets take effect when their transaction commits
@@ -21,9 +22,7 @@ export function onTxnOffsetCommit(
   scope: BrokerScope,
   transactionError: ErrorName | null = null,
 ): BrokerState {
-  const body = usesTopicIds(frame)
-    ? { ...frame.body, topics: withTopicNames(state.metadata, frame.body.topics) }
-    : frame.body;
+  const body = namedBody(state, frame);
   const { groupId, memberId, groupInstanceId, generationId, producerId, producerEpoch } = body;
   const { nowMs } = scope.context;
   const requested = body.topics.flatMap(({ name: topic, partitions }) =>
@@ -56,7 +55,22 @@ export function onTxnOffsetCommit(
       : (groupError(state, groupId) ?? transactionError ?? commitError(state, commit, frame.version));
   if (error !== null) {
     respondToCommit({ api: commit.api, requestId, answers: responses }, error, scope);
-    return state;
+    // Kafka 3.9 creates the group before it validates the commit.
+    const createsGroup = state.features.release === '3.9' && error !== 'NONE' && groupError(state, groupId) === null;
+    return createsGroup ? changeGroup(state, groupOrNew(state, groupId, nowMs), scope, () => undefined) : state;
   }
   return changeGroup(state, groupOrNew(state, groupId, nowMs), scope, (work) => storeOffsets(work, commit));
+}
+
+/** Returns whether the commit names a partition that exists. Otherwise it never reaches a coordinator. */
+export function hasKnownPartition(state: BrokerState, frame: RequestFrameOf<'TxnOffsetCommit'>): boolean {
+  return namedBody(state, frame).topics.some(({ name, partitions }) =>
+    partitions.some(({ partitionIndex }) => findPartition(state.metadata, name, partitionIndex) !== null),
+  );
+}
+
+function namedBody(state: BrokerState, frame: RequestFrameOf<'TxnOffsetCommit'>): typeof frame.body {
+  return usesTopicIds(frame)
+    ? { ...frame.body, topics: withTopicNames(state.metadata, frame.body.topics) }
+    : frame.body;
 }

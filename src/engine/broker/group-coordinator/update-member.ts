@@ -8,7 +8,7 @@ import {
 } from '../groups/consumer-group.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { type ConsumerGroupWork, addAssignedMember, change } from './consumer-group-work.ts';
-import { bumpGroupEpoch, refreshTopics, updateTarget } from './target-assignment.ts';
+import { bumpGroupEpoch, preferredAssignor, refreshTopics, updateTarget } from './target-assignment.ts';
 import { cancelGroupTimer, setGroupTimer, traceGroup } from './group-work.ts';
 import { cancelMemberTimers, renewSession } from './group-timers.ts';
 import { currentOf, memberTombstones } from './consumer-group-changes.ts';
@@ -45,6 +45,7 @@ export function updateMember(
   const { group, state } = work;
   const { memberId, clientId } = member;
   const before = mapGet(group.members, memberId);
+  const assignorBefore = preferredAssignor(work);
   if (before === undefined)
     traceGroup(work, {
       type: 'GroupMemberAdded',
@@ -56,7 +57,13 @@ export function updateMember(
   else if (before.classic !== member.classic) cancelMemberTimers(work, before);
   if (before === undefined || !isSameMember(member, before)) change(work, { type: 'member', memberId, member });
   const hasNewTopics = refreshTopics(work);
-  if (hasNewTopics || group.assignmentEpoch === 0 || !isSameSubscription(member, before ?? newConsumerMember(memberId)))
+  const hasNewAssignor = state.features.release !== '3.9' && preferredAssignor(work) !== assignorBefore;
+  if (
+    hasNewTopics ||
+    hasNewAssignor ||
+    group.assignmentEpoch === 0 ||
+    !isSameSubscription(member, before ?? newConsumerMember(memberId))
+  )
     bumpGroupEpoch(work);
   if (group.groupEpoch > group.assignmentEpoch) updateTarget(work);
   const reconciled = reconcile(work, memberId, owned);

@@ -133,5 +133,7 @@ function validateDeletion(
   if (INTERNAL_TOPICS.includes(topic)) return 'INVALID_TOPIC_EXCEPTION';
   if (hosted === null) return notHostedError(state, topic, partition);
   if (hosted.role.kind !== 'leader') return 'NOT_LEADER_OR_FOLLOWER';
-  return hosted.log.config.delete ? null : 'POLICY_VIOLATION';
+  // Kafka 4 also allows it for an empty cleanup.policy.
+  const { config } = hosted.log;
+  return config.delete || (!config.compact && state.features.release !== '3.9') ? null : 'POLICY_VIOLATION';
 }

@@ -50,7 +50,7 @@ function describePage(
   const requested = [...new Set(request.topics.map(({ name }) => name))];
   if (cursor !== null && (cursor.partitionIndex < 0 || (requested.length > 0 && !requested.includes(cursor.topicName))))
     return describeTopicPartitionsResponse({
-      topics: requested.map((name) => describedTopic({ name, errorCode: errorCode('INVALID_REQUEST') })),
+      topics: request.topics.map(({ name }) => describedTopic({ name, errorCode: errorCode('INVALID_REQUEST') })),
     });
   const names = (requested.length === 0 ? [...mapKeys(cache.topics)] : requested)
     .filter((name) => name >= (cursor?.topicName ?? ''))

@@ -15,7 +15,7 @@ import type { RequestFrameOf } from '../../protocol/wire.ts';
 import { getPartition, notHostedError, partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { checkAccess, type Partition } from '../partition/partition.ts';
-import { duplicatesOf } from '../../kernel/duplicates.ts';
+import { distinctBy, duplicatesOf } from '../../kernel/duplicates.ts';
 
 const CONSUMER_REPLICA_ID = -1;
 const DEBUGGING_REPLICA_ID = -2;
@@ -46,7 +46,14 @@ export function onListOffsets(
       partitions.map(({ partitionIndex }) => partitionKey(name, partitionIndex)),
     ),
   );
-  const topics = frame.body.topics.map((topic) => ({
+  // Kafka 4 collects its results by partition.
+  const answered =
+    state.features.release === '3.9'
+      ? frame.body.topics
+      : frame.body.topics
+          .filter(({ partitions }) => partitions.length > 0)
+          .map(({ name, partitions }) => ({ name, partitions: distinctBy(partitions, (each) => each.partitionIndex) }));
+  const topics = answered.map((topic) => ({
     name: topic.name,
     partitions: topic.partitions.map((requested) => {
       const { partitionIndex, timestamp } = requested;

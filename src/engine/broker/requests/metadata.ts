@@ -39,6 +39,8 @@ import { CLUSTER_OPERATIONS, TOPIC_OPERATIONS } from '../../protocol/authorized-
 import { distinctBy } from '../../kernel/duplicates.ts';
 
 const NO_LEADER_ID = -1;
+/** Versions 10 and 11 have the field, but Kafka rejects its use. */
+const FIRST_VERSION_WITH_TOPIC_IDS = 12;
 const NO_ERRORS: TopicErrors = [];
 
 /**
@@ -51,6 +53,18 @@ export function onMetadata(
   frame: RequestFrameOf<'Metadata'>,
   scope: BrokerScope,
 ): BrokerState {
+  const requested = frame.body.topics ?? [];
+  if (
+    frame.version < FIRST_VERSION_WITH_TOPIC_IDS &&
+    requested.some(({ name, topicId }) => name === null || topicId !== ZERO_UUID)
+  ) {
+    const invalid = requested.map(({ name, topicId }) => ({
+      ...topicWithError(name ?? '', 'INVALID_REQUEST'),
+      topicId,
+    }));
+    scope.effects.push({ type: 'respond', requestId, api: 'Metadata', body: metadataResponse({ topics: invalid }) });
+    return state;
+  }
   const missing = missingTopics(state, frame.body);
   if (missing.length === 0) return respond(state, requestId, { frame, errors: NO_ERRORS }, scope);
   const refused = uncreatableTopicErrors(state, missing);
@@ -126,7 +140,9 @@ function withOperations(response: MetadataResponse, request: MetadataRequest): M
 /** Returns the requested topics, or null for all. Version 0 has no null, and asks for all with an empty list. */
 function requestedTopics({ version, body }: RequestFrameOf<'Metadata'>): MetadataRequest['topics'] {
   if (body.topics === null || (version === 0 && body.topics.length === 0)) return null;
-  return distinctBy(body.topics, ({ name, topicId }) => `${topicId}${name}`);
+  // Names are ignored if the request also has ids.
+  const byId = body.topics.filter(({ topicId }) => topicId !== ZERO_UUID);
+  return distinctBy(byId.length > 0 ? byId : body.topics, ({ name, topicId }) => `${topicId}${name}`);
 }
 
 function metadataBody(

@@ -29,7 +29,7 @@ import { finishProduce, produceResult } from '../responses/produce-response.ts';
 import type { Uuid } from '../../kernel/units.ts';
 import { unknownPartitionError } from '../metadata/topic-ids.ts';
 import { MAGIC_AT } from '../../log/batch-header.ts';
-import { isTransactional } from '../../protocol/record-batch.ts';
+import { batchSizeBytes, isTransactional } from '../../protocol/record-batch.ts';
 
 const ADMIN_CLIENT_ID = '__admin_client';
 /** The batch-level errors for which Kafka does not report the log start offset (ReplicaManager.appendToLocalLog). */
@@ -112,7 +112,11 @@ export function appendRecords(state: BrokerState, records: RecordsToAppend, scop
       const produce = { topic: topic.name, topicId: topic.topicId, data, acks, requester };
       const refused = records.refused?.find((each) => each.topic === topic.name && each.partition === data.index);
       if (refused !== undefined) {
-        const rejection = { error: refused.error, logStartOffset: -1, errorMessage: refused.message };
+        const logStartOffset =
+          refused.error === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
+            ? (getPartition(next, partitionKey(topic.name, data.index))?.log.logStartOffset ?? -1)
+            : -1;
+        const rejection = { error: refused.error, logStartOffset, errorMessage: refused.message };
         statuses.push(errorStatus(produce, partitionKey(topic.name, data.index), rejection));
         continue;
       }
@@ -213,7 +217,7 @@ function producePartition(state: BrokerState, produce: PartitionProduce, scope: 
 function produceError(state: BrokerState, produce: PartitionProduce, partition: Partition | null): ErrorName | null {
   const { topic, data, acks } = produce;
   if (findPartition(state.metadata, topic, data.index) === null) return unknownPartitionError(topic);
-  if (data.records === null || data.records.length !== 1 || data.records.some(isLegacyBatch)) return 'INVALID_RECORD';
+  if (onlyBatch(data.records) === null) return 'INVALID_RECORD';
   if (acks !== -1 && acks !== 0 && acks !== 1) return 'INVALID_REQUIRED_ACKS';
   if (INTERNAL_TOPICS.includes(topic) && !mayWriteInternalTopics(produce.requester)) return 'INVALID_TOPIC_EXCEPTION';
   if (partition === null) return notHostedError(state, topic, data.index);
@@ -223,6 +227,12 @@ function produceError(state: BrokerState, produce: PartitionProduce, partition: 
 
 function mayWriteInternalTopics(requester: ProduceRequester): boolean {
   return requester.kind === 'coordinator' || requester.clientId === ADMIN_CLIENT_ID;
+}
+
+/** Returns a partition's batch, or null unless it has exactly one complete batch (ProduceRequest.validateRecords). */
+export function onlyBatch(records: readonly Uint8Array[] | null): Uint8Array | null {
+  const batch = records?.length === 1 ? records[0] : undefined;
+  return batch === undefined || isLegacyBatch(batch) || batch.length < batchSizeBytes(batch) ? null : batch;
 }
 
 /** Returns the log start offset for an error response. Kafka reports it only if the request reached the log. */

@@ -11,6 +11,9 @@ import type { BrokerState } from '../state/broker-state.ts';
 import { CLUSTER_OPERATIONS } from '../../protocol/authorized-operations.ts';
 
 const BROKER_ENDPOINT = 1;
+const CONTROLLER_ENDPOINT = 2;
+/** Older clients fail on a feature whose lowest level is 0 (KAFKA-17011). */
+const FIRST_VERSION_WITH_LEVEL_ZERO = 4;
 /** From this version of ApiVersions, a client names its software and that software's version (KIP-511). */
 const FIRST_VERSION_WITH_SOFTWARE = 3;
 const SOFTWARE_PATTERN = /^[a-z\d](?:[a-z\d.-]*[a-z\d])?$/i;
@@ -37,9 +40,10 @@ function apiVersionsBody(state: BrokerState, { version, body }: RequestFrameOf<'
     version < FIRST_VERSION_WITH_SOFTWARE ||
     [body.clientSoftwareName, body.clientSoftwareVersion].every((text) => SOFTWARE_PATTERN.test(text));
   const error = isValid ? identityError(body, state.identity) : 'INVALID_REQUEST';
-  return error === null
-    ? brokerApiVersions(state.features, state.metadata.finalizedFeatures)
-    : apiVersionsResponse({ errorCode: errorCode(error) });
+  if (error !== null) return apiVersionsResponse({ errorCode: errorCode(error) });
+  const response = brokerApiVersions(state.features, state.metadata.finalizedFeatures);
+  if (version >= FIRST_VERSION_WITH_LEVEL_ZERO) return response;
+  return { ...response, supportedFeatures: response.supportedFeatures.filter(({ minVersion }) => minVersion > 0) };
 }
 
 /** Checks the cluster and node that the client expects at this address, if it names them (KIP-1242). */
@@ -77,7 +81,18 @@ export function onDescribeCluster(
           brokers,
           ...(frame.body.includeClusterAuthorizedOperations ? { clusterAuthorizedOperations: CLUSTER_OPERATIONS } : {}),
         })
-      : describeClusterResponse({ errorCode: errorCode('MISMATCHED_ENDPOINT_TYPE') });
+      : describeClusterResponse(
+          endpointType === CONTROLLER_ENDPOINT
+            ? {
+                errorCode: errorCode('MISMATCHED_ENDPOINT_TYPE'),
+                errorMessage:
+                  'The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER',
+              }
+            : {
+                errorCode: errorCode('UNSUPPORTED_ENDPOINT_TYPE'),
+                errorMessage: `Unsupported endpoint type ${endpointType}`,
+              },
+        );
   scope.effects.push({ type: 'respond', requestId, api: 'DescribeCluster', body });
   return state;
 }

@@ -62,7 +62,12 @@ export function openFetch(state: BrokerState, frame: RequestFrameOf<'Fetch'>): O
   const partitions = resolveNames(updatePartitions(session, body, name), name);
   const settled = body.forgottenTopicsData.length === 0 ? state : detachForgottenPartitions(state, session, partitions);
   if (partitions.length === 0)
-    return { error: null, state: closeSession(settled, session), context: SESSIONLESS, partitions };
+    return {
+      error: null,
+      state: closeSession(settled, session),
+      context: SESSIONLESS,
+      partitions: partitionsOfRequest(body, name),
+    };
   return {
     error: null,
     state: settled,

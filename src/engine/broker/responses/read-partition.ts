@@ -115,7 +115,10 @@ function fetchError(partition: Partition, requested: FetchedPartition, params: F
   const logTopicId = partition.log.topicId;
   if (logTopicId !== null && requested.topicId !== ZERO_UUID && requested.topicId !== logTopicId)
     return 'INCONSISTENT_TOPIC_ID';
-  const error = checkAccess(partition, { currentLeaderEpoch: fetch.currentLeaderEpoch, onlyLeader: params.onlyLeader });
+  const error = checkAccess(partition, {
+    currentLeaderEpoch: Math.max(NO_FETCHED_EPOCH, fetch.currentLeaderEpoch),
+    onlyLeader: params.onlyLeader,
+  });
   if (error !== null || !isFromFollower(params) || partition.role.kind !== 'leader') return error;
   if (findFollower(partition.role, params.replicaId) !== null) return null;
   // The epoch matches but the replica is not assigned, so its metadata is newer than this broker's.

@@ -42,14 +42,14 @@ export function onAddPartitionsToTxn(
   const { version, body } = frame;
   if (version >= FIRST_BROKER_VERSION) {
     const [only, ...others] = body.transactions;
-    if (only?.verifyOnly === false && others.length === 0) {
+    if (only?.verifyOnly === false && others.length === 0 && unknownPartitions(state, only.topics) === null) {
       const { transactionalId, topics } = only;
       const added: AddedPartitions = { type: 'addPartitions', requestId, version, transactionalId, topics };
       return addPartitions(state, { transactionalId, producer: only, partitions: partitionsOf(topics), added }, scope);
     }
     const resultsByTransaction = body.transactions.map((requested) => ({
       transactionalId: requested.transactionalId,
-      topicResults: verify(state, requested),
+      topicResults: unknownPartitions(state, requested.topics) ?? verify(state, requested),
     }));
     scope.effects.push({
       type: 'respond',
@@ -60,15 +60,8 @@ export function onAddPartitionsToTxn(
     return state;
   }
   const topics = body.v3AndBelowTopics;
-  const missing = partitionsOf(topics).filter(
-    ({ topic, partition }) => findPartition(state.metadata, topic, partition) === null,
-  );
-  if (missing.length > 0) {
-    const isMissing = (part: TopicPartition): boolean =>
-      missing.some((each) => each.topic === part.topic && each.partition === part.partition);
-    const results = resultsOf(topics, (part) =>
-      isMissing(part) ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'OPERATION_NOT_ATTEMPTED',
-    );
+  const results = unknownPartitions(state, topics);
+  if (results !== null) {
     scope.effects.push({
       type: 'respond',
       requestId,
@@ -179,7 +172,8 @@ export function onPartitionsAdded(added: AddedPartitions, error: ErrorName, scop
  * KIP-890).
  */
 function verify(state: BrokerState, requested: AddPartitionsToTxnRequestAddPartitionsToTxnTransaction): Results {
-  const { transactionalId, topics } = requested;
+  const { transactionalId } = requested;
+  const topics = distinctPartitions(requested.topics);
   const owned = transactionalId === '' ? 'INVALID_REQUEST' : ownedTransaction(state, transactionalId);
   if (typeof owned === 'string') return resultsOf(topics, () => owned);
   const { transaction } = owned;
@@ -190,6 +184,22 @@ function verify(state: BrokerState, requested: AddPartitionsToTxnRequestAddParti
   return resultsOf(topics, (part) =>
     isEnding ? 'CONCURRENT_TRANSACTIONS' : hasPartition(transaction, part) ? 'NONE' : 'TRANSACTION_ABORTABLE',
   );
+}
+
+/** Returns the results of a request that names an unknown partition and therefore fails as a whole, or null. */
+function unknownPartitions({ metadata }: BrokerState, topics: Topics): Results | null {
+  const isMissing = ({ topic, partition }: TopicPartition): boolean =>
+    findPartition(metadata, topic, partition) === null;
+  if (!partitionsOf(topics).some(isMissing)) return null;
+  return resultsOf(distinctPartitions(topics), (part) =>
+    isMissing(part) ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'OPERATION_NOT_ATTEMPTED',
+  );
+}
+
+function distinctPartitions(topics: Topics): Topics {
+  return topics
+    .filter(({ partitions }) => partitions.length > 0)
+    .map(({ name, partitions }) => ({ name, partitions: [...new Set(partitions)] }));
 }
 
 function partitionsOf(topics: Topics): readonly TopicPartition[] {

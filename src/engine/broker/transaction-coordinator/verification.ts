@@ -18,13 +18,13 @@ import { partitionFor, TRANSACTION_STATE_TOPIC, GROUP_METADATA_TOPIC } from '../
 import { findPartition, nodeOf } from '../metadata/metadata-cache.ts';
 import { networkScope } from '../contract/network.ts';
 import { TRANSACTION_VERIFICATION } from '../contract/owners.ts';
-import { appendRecords, type RejectedRecords } from '../requests/produce.ts';
+import { appendRecords, onlyBatch, type RejectedRecords } from '../requests/produce.ts';
 import { verifiedErrors } from './add-partitions.ts';
 import { withTransactions } from './coordinator-state.ts';
 import { byTopic } from './transaction-records.ts';
 import type { TopicPartition } from '../transactions/transaction.ts';
 import type { PendingVerification } from '../state/transaction-coordinator-state.ts';
-import { onTxnOffsetCommit } from '../group-coordinator/txn-offset-commit.ts';
+import { hasKnownPartition, onTxnOffsetCommit } from '../group-coordinator/txn-offset-commit.ts';
 import { msToUs } from '../../kernel/units.ts';
 
 /** From this version on, producers understand TRANSACTION_ABORTABLE. */
@@ -59,9 +59,11 @@ export function onTransactionalOffsets(
 ): BrokerState {
   const { body } = frame;
   const part = { topic: GROUP_METADATA_TOPIC, partition: partitionFor(body.groupId, GROUP_METADATA_TOPIC, state) };
-  const isChecked =
-    addsPartitions(frame) || (state.features.release !== '3.9' && state.config.transactions.verifiesPartitions);
-  if (!isChecked || !needsVerification(state, part, body)) return onTxnOffsetCommit(state, requestId, frame, scope);
+  // Kafka 3.9 verifies version 4 too. The README lists this difference.
+  const isExempt = state.features.release === '3.9' && frame.version === 4;
+  const isChecked = addsPartitions(frame) || (!isExempt && state.config.transactions.verifiesPartitions);
+  if (!isChecked || !hasKnownPartition(state, frame) || !needsVerification(state, part, body))
+    return onTxnOffsetCommit(state, requestId, frame, scope);
   const producer = { producerId: body.producerId, producerEpoch: body.producerEpoch };
   return verify(state, { requestId, frame, ...producer, partitions: [part] }, scope);
 }
@@ -130,8 +132,8 @@ function partitionsToVerify(
 ): readonly (TopicPartition & { readonly batch: Uint8Array })[] {
   return frame.body.topicData.flatMap((topic) =>
     topic.partitionData.flatMap(({ index, records }) => {
-      const batch = records?.[0];
-      if (batch === undefined || !isTransactional(batch)) return [];
+      const batch = onlyBatch(records);
+      if (batch === null || !isTransactional(batch)) return [];
       const part = { topic: topic.name, partition: index, batch };
       return needsVerification(state, part, { producerId: producerId(batch), producerEpoch: producerEpoch(batch) })
         ? [part]

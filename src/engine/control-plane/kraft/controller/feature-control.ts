@@ -20,6 +20,8 @@ import { votersWithDirectoryIds } from '../raft/leader-requests.ts';
 import { mapGet } from '../../../kernel/persistent-map.ts';
 
 const UPGRADE = 1;
+/** An upgrade, a safe downgrade and an unsafe downgrade. */
+const UPGRADE_TYPES = [UPGRADE, 2, 3];
 
 /** `Simplified:` the engine has one behaviour for each of these features, so their levels cannot be changed. */
 const FIXED_FEATURES = [METADATA_VERSION, 'group.version', 'transaction.version'];
@@ -76,6 +78,7 @@ function featureUpdateRefusal(
   const { minSupportedVersion = 0, maxSupportedVersion = 0 } =
     FEATURE_RANGES.find(({ name }) => name === feature) ?? {};
   const current = currentLevel(operation, feature);
+  if (!UPGRADE_TYPES.includes(upgradeType)) return 'The controller does not support the given upgrade type.';
   if (level < 0) return 'A feature version cannot be less than 0.';
   if (level < minSupportedVersion || level > maxSupportedVersion)
     return `Local controller ${operation.config.nodeId} ${maxSupportedVersion === 0 ? 'does not support this feature.' : `only supports versions ${minSupportedVersion}-${maxSupportedVersion}`}`;

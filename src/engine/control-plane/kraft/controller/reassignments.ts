@@ -42,6 +42,8 @@ export function alterReassignments(
           : `Unable to find partition ${name}:${partitionIndex}.`,
       );
     if (replicas === null) return cancelReassignment(operation, partition);
+    const problem = manualAssignmentError(operation.image, replicas, null);
+    if (problem !== null) return problem;
     const replicationFactor = partition.state.replicas.length - partition.state.removingReplicas.length;
     if (!allowReplicationFactorChange && replicas.length !== replicationFactor)
       return apiError(
@@ -62,8 +64,6 @@ function startReassignment(
   partition: TopicPartitionState,
   target: readonly BrokerId[],
 ): ApiError {
-  const problem = manualAssignmentError(operation.image, target, null);
-  if (problem !== null) return problem;
   const { state } = partition;
   const difference = (a: readonly BrokerId[], b: readonly BrokerId[]): BrokerId[] =>
     a.filter((replica) => !b.includes(replica)).sort((x, y) => x - y);

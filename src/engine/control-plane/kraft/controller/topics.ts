@@ -257,17 +257,42 @@ export function deleteRequestedTopics(
   request: DeleteTopicsRequest,
 ): DeleteTopicsResponse {
   const isEnabled = flagConfig('broker', 'delete.topic.enable', operation.config.config.texts);
-  const requested = [...request.topics, ...request.topicNames.map((name) => ({ name, topicId: ZERO_UUID }))];
+  const malformed = request.topics.filter(({ name, topicId }) => (name === null) === (topicId === ZERO_UUID));
+  const refusals = malformed.map((topic) => ({
+    ...topic,
+    ...apiError(
+      'INVALID_REQUEST',
+      topic.name === null
+        ? 'Neither topic name nor id were specified.'
+        : 'You may not specify both topic name and topic id.',
+    ),
+  }));
+  const requested = [
+    ...request.topics.filter((topic) => !malformed.includes(topic)),
+    ...request.topicNames.map((name) => ({ name, topicId: ZERO_UUID })),
+  ];
   const duplicates = duplicatesOf(requested.map(({ name, topicId }) => name ?? topicId));
-  const responses = distinctBy(requested, ({ name, topicId }) => name ?? topicId).map(({ name, topicId }) => {
+  const idOf = (name: string | null): string | undefined =>
+    name === null ? undefined : topicNamed(operation.image, name)?.topicId;
+  const idsOfNames = new Set(requested.map(({ name }) => idOf(name)));
+  const distinct = distinctBy(requested, ({ name, topicId }) => name ?? topicId).filter(
+    ({ topicId }) => !idsOfNames.has(topicId),
+  );
+  const responses = distinct.map(({ name, topicId }) => {
     const topic = name === null ? mapGet(operation.image.topics, topicId) : topicNamed(operation.image, name);
     if (!isEnabled) return { name, topicId, ...apiError('TOPIC_DELETION_DISABLED') };
     if (duplicates.has(name ?? topicId))
       return { name, topicId, ...apiError('INVALID_REQUEST', `Duplicate topic ${name === null ? 'id' : 'name'}.`) };
     if (topic === undefined)
       return { name, topicId, ...apiError(name === null ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION') };
+    if (name !== null && request.topics.some((other) => other.name === null && other.topicId === topic.topicId))
+      return {
+        name,
+        topicId: topic.topicId,
+        ...apiError('INVALID_REQUEST', 'The provided topic name maps to an ID that was already supplied.'),
+      };
     writeRecord(operation, newRecord('RemoveTopicRecord', { topicId: topic.topicId }));
     return { name: topic.name, topicId: topic.topicId, ...NO_API_ERROR };
   });
-  return deleteTopicsResponse({ responses });
+  return deleteTopicsResponse({ responses: [...refusals, ...responses] });
 }

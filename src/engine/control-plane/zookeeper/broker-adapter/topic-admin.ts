@@ -107,6 +107,11 @@ function topicsToDelete({ topics, topicNames }: DeleteTopicsRequest): DeleteTopi
  */
 function validateDeletions(work: AdminWork, body: DeleteTopicsRequest): TopicResult[] {
   const { facts: params } = work;
+  if (body.topics.some(({ name, topicId }) => name !== null && topicId !== ZERO_UUID))
+    return body.topics.map(({ name, topicId }) => ({
+      ...topicError(name ?? '', 'INVALID_REQUEST', null),
+      topicId: uuidToBase64(topicId),
+    }));
   return topicsToDelete(body).map(({ name, topicId }) => {
     const known = topicId === ZERO_UUID ? name : params.topicNameOf(topicId);
     if (!params.deletesTopics) return topicError(known ?? '', 'TOPIC_DELETION_DISABLED', null);
@@ -160,7 +165,9 @@ function onRead(work: AdminWork, pending: PendingAdmin, results: readonly ZkResu
       : validateCreatePartitions(work, frame.body, pending.results, results);
   const operations = validated.flatMap((result) => result.operations);
   const next: PendingAdmin = { ...pending, stage: 'writing', results: validated };
-  if (operations.length === 0 || frame.body.validateOnly) return respond(work, next);
+  if (frame.body.validateOnly)
+    return respond(work, { ...next, results: validated.map((result) => ({ ...result, topicId: '' })) });
+  if (operations.length === 0) return respond(work, next);
   callZooKeeper(work, next, operations);
 }
 
