@@ -12,12 +12,14 @@ import { checkMetrics } from './metrics-check.ts';
 import { Checks, printLine } from './report.ts';
 import { checkStoredRecords } from './stored-records-check.ts';
 import { checkZnodes } from './znodes-check.ts';
-import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
+import { checkResponses } from './differential/differential-check.ts';
+import { RELEASE_VERSIONS, type Release } from '../../engine/kernel/release.ts';
 import { checkKRaft } from './kraft-check.ts';
 
 /**
  * `npm run test:kafka` checks Highwater's files and behaviour against a real Kafka.
- * `-- --record` re-records the znodes, coordinator records and metric names.
+ * `-- --record` re-records the znodes, coordinator records, metric names and transcripts.
+ * `-- --differential` runs only the differential test, and `--minutes 30` prolongs it for each release.
  * `-- --plays 200` runs only that many random log sequences.
  * `-- --clusters` runs only the checks that need a running broker.
  * `-- --kraft` runs only the checks against Kafka 4.4.
@@ -37,7 +39,10 @@ async function testKafka(): Promise<number> {
   try {
     const plays = process.argv.indexOf('--plays');
     if (plays > 0) checkRandomLogOperations(kafkaClassPath(), folder, checks, Number(process.argv[plays + 1]));
-    else if (process.argv.includes('--kraft')) await checkKafka4(folder, checks);
+    else if (process.argv.includes('--differential')) {
+      if (!process.argv.includes('--kraft')) await checkDifferential('3.9', folder, checks);
+      await checkDifferential('4.4', folder, checks);
+    } else if (process.argv.includes('--kraft')) await checkKafka4(folder, checks);
     else {
       if (!process.argv.includes('--clusters')) await checkFiles(kafkaClassPath(), folder, checks);
       await checkClusters(kafkaClassPath(), folder, checks);
@@ -80,6 +85,7 @@ async function checkClusters(classPath: string, folder: string, checks: Checks):
   await checkZnodes({ classPath, folder: mkdtempSync(join(folder, 'znodes-')), records }, checks);
   printLine(`Kafka ${KAFKA_VERSION}: the names of its metrics`);
   await checkMetrics({ classPath, release: '3.9', folder, records }, checks);
+  await checkDifferential('3.9', folder, checks);
 }
 
 async function checkKafka4(folder: string, checks: Checks): Promise<void> {
@@ -94,4 +100,14 @@ async function checkKafka4(folder: string, checks: Checks): Promise<void> {
     printLine(`Kafka ${version} on the disks of a KRaft run, ${logDirs.length === 1 ? 'one log dir' : 'two log dirs'}`);
     await checkKRaft(classPath, { folder: mkdtempSync(join(folder, 'kraft-')), logDirs }, checks);
   }
+  await checkDifferential('4.4', folder, checks);
+}
+
+async function checkDifferential(release: Release, folder: string, checks: Checks): Promise<void> {
+  const flag = process.argv.indexOf('--minutes');
+  const minutes = flag < 0 ? 0 : Number(process.argv[flag + 1]);
+  if (!(minutes >= 0)) throw new Error('--minutes needs a number.');
+  printLine(`Kafka ${RELEASE_VERSIONS[release]}: its responses to random requests beside ours`);
+  const records = process.argv.includes('--record');
+  await checkResponses({ release, folder: mkdtempSync(join(folder, 'differential-')), minutes, records }, checks);
 }

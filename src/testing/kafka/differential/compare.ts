@@ -1,0 +1,86 @@
+import type { Release } from '../../../engine/kernel/release.ts';
+import { acceptedVersions } from '../../../engine/protocol/advertised-apis.ts';
+import { API_KEYS, type ApiName } from '../../../engine/protocol/generated/apis.ts';
+import { RELEASE_FEATURES } from './cluster-setup.ts';
+import { identityOf } from './normalizer.ts';
+import { SimulatedBroker } from './simulated-broker.ts';
+import { formatValue, type Request, type Struct, type Transcript } from './transcript.ts';
+
+export interface Difference {
+  /** The index of the exchange that shows the difference. */
+  readonly index: number;
+  /** For example, `4.4 Heartbeat.errorCode: Kafka "NONE", Highwater "ILLEGAL_GENERATION" (v3)`. */
+  readonly text: string;
+  /** Kafka's transcript up to and including that exchange. */
+  readonly history: Transcript;
+}
+
+export interface Comparison {
+  readonly differences: readonly Difference[];
+  /** The requests whose responses were compared. */
+  readonly compared: readonly Request[];
+}
+
+/** After such a difference, both brokers still have the same state. */
+const HARMLESS =
+  /^(\w*Describe|List|Fetch|OffsetFetch|OffsetForLeaderEpoch|Metadata|FindCoordinator|ApiVersions|CreateTopics.topics.configs)|^\S+(Message|recordErrors|protocolName|protocolType|logStartOffset):|Code: Kafka "(?!NONE)\w+", Highwater "(?!NONE)/;
+
+/** Replays Kafka's transcript on Highwater, up to the first difference after which their states may have diverged. */
+export function compare(release: Release, transcript: Transcript): Comparison {
+  const broker = SimulatedBroker.start(release);
+  const differences: Difference[] = [];
+  const compared: Request[] = [];
+  for (const [index, theirs] of transcript.entries()) {
+    const ours = broker.send(theirs.request);
+    const answered = transcript
+      .map(({ request }) => request)
+      .filter(({ id }) => id in theirs.responses || id in ours.responses);
+    const texts = answered.flatMap(({ id, api, version }) =>
+      differencesAt(api, theirs.responses[id], ours.responses[id]).map((text) => `${text} (v${version})`),
+    );
+    compared.push(...answered);
+    differences.push(
+      ...texts.map((text) => ({ index, text: `${release} ${text}`, history: transcript.slice(0, index + 1) })),
+    );
+    if (!texts.every((text) => HARMLESS.test(text))) break;
+  }
+  return { differences, compared };
+}
+
+function differencesAt(path: string, theirs: unknown, ours: unknown): string[] {
+  if (theirs === ours) return [];
+  if (Array.isArray(theirs) && Array.isArray(ours)) {
+    if (theirs.length === ours.length) return theirs.flatMap((item, i) => differencesAt(path, item, ours[i]));
+    const unmatched: unknown[] = ours.slice();
+    const matched = theirs.flatMap((item) => {
+      const at = unmatched.findIndex((other) => identityOf(other) === identityOf(item));
+      return differencesAt(path, item, at < 0 ? undefined : unmatched.splice(at, 1)[0]);
+    });
+    return [...matched, ...unmatched.flatMap((item) => differencesAt(path, undefined, item))];
+  }
+  if (!isStruct(theirs) || !isStruct(ours))
+    return [`${path}: Kafka ${formatValue(theirs)}, Highwater ${formatValue(ours)}`];
+  // With different errors, the other fields differ as a matter of course.
+  const keys = theirs['errorCode'] === ours['errorCode'] ? Object.keys(theirs) : ['errorCode'];
+  return keys.flatMap((key) => differencesAt(`${path}.${key}`, theirs[key], ours[key]));
+}
+
+function isStruct(value: unknown): value is Struct {
+  return typeof value === 'object' && value !== null;
+}
+
+/** Returns a key that is equal for differences that vary only in their numbers and names. */
+export function kindOf({ text }: Difference): string {
+  return text.replaceAll(/test-\w+|\d+/g, '_').slice(0, 160);
+}
+
+/** Returns the advertised versions that none of the requests has, such as `Fetch v4`. */
+export function uncoveredVersions(release: Release, requests: readonly Request[]): string[] {
+  const covered = new Set(requests.map(({ api, version }) => `${api} v${version}`));
+  return (Object.keys(API_KEYS) as ApiName[])
+    .flatMap((api) => {
+      const [lowest, highest] = acceptedVersions(api, RELEASE_FEATURES[release]) ?? [0, -1];
+      return Array.from({ length: highest - lowest + 1 }, (_, i) => `${api} v${lowest + i}`);
+    })
+    .filter((name) => !covered.has(name));
+}

@@ -1,0 +1,78 @@
+import { required } from '../../../engine/kernel/assert.ts';
+import type { Release } from '../../../engine/kernel/release.ts';
+import { acceptedVersions } from '../../../engine/protocol/advertised-apis.ts';
+import type { ApiName } from '../../../engine/protocol/generated/apis.ts';
+import { ADMIN_MOVES } from './admin-moves.ts';
+import { RELEASE_FEATURES } from './cluster-setup.ts';
+import { GROUP_MOVES } from './group-moves.ts';
+import { LOG_MOVES } from './log-moves.ts';
+import { Model, type Moves } from './model.ts';
+import { TRANSACTION_MOVES } from './transaction-moves.ts';
+import type { Exchange, Request } from './transcript.ts';
+
+/** The requests that one client sends in a row. */
+type Turn = readonly ApiName[];
+
+const REQUEST_COUNT = 80;
+const MOVES: Moves = { ...LOG_MOVES, ...TRANSACTION_MOVES, ...GROUP_MOVES, ...ADMIN_MOVES };
+
+const singles = (moves: Moves): Turn[] => (Object.keys(moves) as ApiName[]).map((api) => [api]);
+const WRITE: Turn = ['AddPartitionsToTxn', 'Produce', 'Produce'];
+const COMMIT: Turn = ['AddOffsetsToTxn', 'TxnOffsetCommit', 'OffsetFetch'];
+const END: Turn = ['EndTxn', 'Fetch', 'OffsetFetch'];
+const JOIN: Turn = ['JoinGroup', 'JoinGroup', 'SyncGroup'];
+const REJOIN: Turn = ['Heartbeat', 'JoinGroup', 'SyncGroup', 'OffsetCommit'];
+const BEAT: Turn = ['ConsumerGroupHeartbeat', 'ConsumerGroupHeartbeat'];
+const GROUP_TURNS = singles(GROUP_MOVES).filter(([api]) => api !== 'JoinGroup' && api !== 'ConsumerGroupHeartbeat');
+
+/** Each sequence keeps to one theme, so that it reaches deep states. */
+const THEMES: readonly (readonly Turn[])[] = [
+  [...singles(LOG_MOVES), WRITE, ['Produce', 'Fetch', 'ListOffsets'], END, ['IncrementalAlterConfigs']],
+  [...singles(TRANSACTION_MOVES), WRITE, WRITE, COMMIT, END, ['Produce', 'DescribeProducers']],
+  [...GROUP_TURNS, JOIN, JOIN, REJOIN, REJOIN],
+  [...GROUP_TURNS, BEAT, BEAT, BEAT, BEAT, BEAT, COMMIT, ['EndTxn'], ['CreatePartitions']],
+  [...singles(ADMIN_MOVES), ['Metadata', 'CreateTopics'], ['FindCoordinator', 'Metadata', 'DeleteTopics']],
+  [...GROUP_TURNS, JOIN, REJOIN, BEAT, COMMIT, ['EndTxn']],
+  [...singles(MOVES), WRITE, COMMIT, JOIN],
+];
+
+/** Yields a seeded sequence of valid, stale, repeated, late and invalid requests from several producers and members. */
+export function* randomScript(release: Release, seed: number): Generator<Request, void, Exchange> {
+  const m = new Model(seed);
+  const sent: Request[] = [];
+  const learners = new Map<number, (response: never) => void>();
+
+  function* send(parts: Omit<Request, 'id'>): Generator<Request, void, Exchange> {
+    const request = { ...parts, id: sent.length };
+    sent.push(request);
+    const { responses } = yield request;
+    for (const [id, response] of Object.entries(responses))
+      if (response !== 'disconnected') learners.get(Number(id))?.(response as never);
+  }
+
+  function* take(turn: Turn): Generator<Request, void, Exchange> {
+    for (const api of turn) {
+      const versions = acceptedVersions(api, RELEASE_FEATURES[release]);
+      if (versions === null) continue;
+      const [lowest, highest] = versions;
+      const version =
+        (m.oddity === 0 && api === 'CreateTopics') || m.below(6) === 0
+          ? highest
+          : lowest + m.below(highest - lowest + 1);
+      const { learn, ...body } = required(MOVES[api], `a move for ${api}`)(m, version);
+      if (learn !== undefined) learners.set(sent.length, learn);
+      yield* send({ api, version, body });
+    }
+  }
+
+  yield* take(['CreateTopics', 'CreateTopics']);
+  for (m.actor = 0; m.actor < 3; m.actor++) yield* take(['InitProducerId']);
+  m.oddity = m.pick(4, 8, 20);
+  const theme = required(THEMES[seed % THEMES.length], 'a theme');
+  const actors = m.pick([0, 0, 1], [0, 2], [0, 0, 1, 2, 3]);
+  while (sent.length < REQUEST_COUNT) {
+    m.actor = m.pick(...actors);
+    if (m.below(8) === 0) yield* send(m.pick(...sent.slice(-m.pick(1, 15))));
+    else yield* take(m.pick(...theme));
+  }
+}
