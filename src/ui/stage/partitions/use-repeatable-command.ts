@@ -16,15 +16,18 @@ export function useRepeatableCommand(
   onSend: (command: Command) => void,
 ): () => void {
   const { playground } = usePage();
-  const queue = useRef(Promise.resolve());
+  const callCount = useRef(0);
   const issue = async (): Promise<void> => {
     const command = commandOf(playground.store.getState());
     onSend(command);
     if (await sendWithOutcome(playground, [command]).isTaken)
       await waitFor(playground.store, (state) => JSON.stringify(commandOf(state)) !== JSON.stringify(command));
+    callCount.current--;
+    if (callCount.current > 0) await issue();
   };
   return () => {
-    queue.current = queue.current.then(issue);
+    callCount.current++;
+    if (callCount.current === 1) void issue();
   };
 }
 
