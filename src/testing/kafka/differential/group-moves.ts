@@ -1,5 +1,11 @@
-import { consumerProtocolAssignment, consumerProtocolAssignmentCodec } from '../../../engine/protocol/generated/consumer-protocol-assignment.ts';
-import { consumerProtocolSubscription, consumerProtocolSubscriptionCodec } from '../../../engine/protocol/generated/consumer-protocol-subscription.ts';
+import {
+  consumerProtocolAssignment,
+  consumerProtocolAssignmentCodec,
+} from '../../../engine/protocol/generated/consumer-protocol-assignment.ts';
+import {
+  consumerProtocolSubscription,
+  consumerProtocolSubscriptionCodec,
+} from '../../../engine/protocol/generated/consumer-protocol-subscription.ts';
 import { LONG_MS, type Model, type Move, type Moves } from './model.ts';
 import { PREFIX } from './transcript.ts';
 
@@ -16,11 +22,21 @@ function assignment(memberIndex: number): string {
 
 export function memberFields(m: Model): Required<Omit<Move<'Heartbeat'>, 'learn'>> {
   const { memberId, epoch, instanceId } = m.member;
-  return { groupId: m.group(), generationId: m.near(epoch), memberId: m.usually(memberId, '', 'unknown'), groupInstanceId: m.usually(instanceId, null, 'static') };
+  return {
+    groupId: m.group(),
+    generationId: m.near(epoch),
+    memberId: m.usually(memberId, '', 'unknown'),
+    groupInstanceId: m.usually(instanceId, null, 'static'),
+  };
 }
 
 export function committedTopics(m: Model): NonNullable<Move<'OffsetCommit'>['topics']> {
-  const partition = { partitionIndex: m.partition(), committedOffset: m.usually(m.below(50), -1, -5), committedLeaderEpoch: m.pick(-1, 0, 3), committedMetadata: m.usually('', null, 'note', 'x'.repeat(4097)) };
+  const partition = {
+    partitionIndex: m.partition(),
+    committedOffset: m.usually(m.below(50), -1, -5),
+    committedLeaderEpoch: m.pick(-1, 0, 3),
+    committedMetadata: m.usually('', null, 'note', 'x'.repeat(4097)),
+  };
   return [{ ...m.topicWithId(), partitions: [{ ...partition, commitTimestamp: -1 }] }];
 }
 
@@ -36,7 +52,9 @@ export const GROUP_MOVES: Moves = {
       sessionTimeoutMs: LONG_MS,
       rebalanceTimeoutMs: LONG_MS,
       protocolType: 'consumer',
-      protocols: m.usually(['range'], ['range', 'sticky'], ['sticky'], []).map((name) => ({ name, metadata: subscription(m.topic()) })),
+      protocols: m
+        .usually(['range'], ['range', 'sticky'], ['sticky'], [])
+        .map((name) => ({ name, metadata: subscription(m.topic()) })),
       ...m.usually({}, { groupId: '' }, { sessionTimeoutMs: 1 }, { protocolType: '' }, { protocolType: 'connect' }),
       learn: (response) => {
         const { generationId = -1, memberId: given = '' } = response;
@@ -49,7 +67,9 @@ export const GROUP_MOVES: Moves = {
     ...memberFields(m),
     protocolType: m.usually('consumer', null, 'connect'),
     protocolName: m.usually('range', null, 'sticky'),
-    assignments: m.members.map(({ memberId }, i) => ({ memberId, assignment: assignment(i) })).filter(({ memberId }) => memberId !== ''),
+    assignments: m.members
+      .map(({ memberId }, i) => ({ memberId, assignment: assignment(i) }))
+      .filter(({ memberId }) => memberId !== ''),
   }),
   Heartbeat: (m) => ({ ...memberFields(m), ...m.usually({}, { groupId: '' }) }),
   LeaveGroup: (m, version) => {
@@ -73,7 +93,19 @@ export const GROUP_MOVES: Moves = {
       // The uniform assignor's result depends on the hashes of random topic ids.
       serverAssignor: isFull ? 'range' : null,
       topicPartitions: memberEpoch === 0 ? [] : m.usually(member.owned, null, []),
-      ...m.usually({}, { groupId: '' }, { instanceId: '' }, { rackId: '' }, { rackId: 'r' }, { serverAssignor: 'unknown' }, { rebalanceTimeoutMs: -1 }, { subscribedTopicNames: null }, { topicPartitions: null }, { memberEpoch: -3 }, { subscribedTopicRegex: '(' }),
+      ...m.usually(
+        {},
+        { groupId: '' },
+        { instanceId: '' },
+        { rackId: '' },
+        { rackId: 'r' },
+        { serverAssignor: 'unknown' },
+        { rebalanceTimeoutMs: -1 },
+        { subscribedTopicNames: null },
+        { topicPartitions: null },
+        { memberEpoch: -3 },
+        { subscribedTopicRegex: '(' },
+      ),
       learn: (response) => {
         member.memberId = member.name;
         member.epoch = response.memberEpoch ?? 0;
@@ -83,17 +115,34 @@ export const GROUP_MOVES: Moves = {
   },
   OffsetCommit: (m) => {
     const { generationId, ...fields } = memberFields(m);
-    return { ...fields, generationIdOrMemberEpoch: fields.memberId === '' ? m.usually(-1, 0) : generationId, retentionTimeMs: -1, topics: committedTopics(m) };
+    return {
+      ...fields,
+      generationIdOrMemberEpoch: fields.memberId === '' ? m.usually(-1, 0) : generationId,
+      retentionTimeMs: -1,
+      topics: committedTopics(m),
+    };
   },
   OffsetFetch: (m, version) => {
     const { groupId, memberId, generationId } = memberFields(m);
     const topics = version >= 2 && m.flip() ? null : [{ ...m.topicWithId(), partitionIndexes: [m.partition()] }];
     const member = m.pick({ memberId, memberEpoch: generationId }, { memberId: null, memberEpoch: -1 });
-    return { requireStable: m.flip(), ...(version < 8 ? { groupId, topics } : { groups: [{ groupId, ...member, topics }] }) };
+    return {
+      requireStable: m.flip(),
+      ...(version < 8 ? { groupId, topics } : { groups: [{ groupId, ...member, topics }] }),
+    };
   },
-  OffsetDelete: (m) => ({ groupId: m.group(), topics: [{ name: m.topic(), partitions: [{ partitionIndex: m.partition() }] }] }),
+  OffsetDelete: (m) => ({
+    groupId: m.group(),
+    topics: [{ name: m.topic(), partitions: [{ partitionIndex: m.partition() }] }],
+  }),
   DescribeGroups: (m) => ({ groups: m.some(() => m.group()), includeAuthorizedOperations: m.flip() }),
-  ConsumerGroupDescribe: (m) => ({ groupIds: m.some(() => m.usually(m.group(), '')), includeAuthorizedOperations: m.flip() }),
-  ListGroups: (m) => ({ statesFilter: m.pick([], [], ['Stable'], ['empty', 'unknown']), typesFilter: m.pick([], [], ['classic'], ['Consumer']) }),
+  ConsumerGroupDescribe: (m) => ({
+    groupIds: m.some(() => m.usually(m.group(), '')),
+    includeAuthorizedOperations: m.flip(),
+  }),
+  ListGroups: (m) => ({
+    statesFilter: m.pick([], [], ['Stable'], ['empty', 'unknown']),
+    typesFilter: m.pick([], [], ['classic'], ['Consumer']),
+  }),
   DeleteGroups: (m) => ({ groupsNames: m.some(() => m.group()) }),
 };

@@ -38,7 +38,7 @@ export class RealBroker {
     const transcript: Exchange[] = [];
     const arrived: [Request, Uint8Array | null][] = [];
     let waitingCount = 0;
-    for (let next = script.next(); next.done !== true; ) {
+    for (let next = script.next(); next.done !== true;) {
       const request = next.value;
       waitingCount += 1;
       const response = this.send(normalizer.encode(request)).then((bytes) => arrived.push([request, bytes]));
@@ -48,12 +48,15 @@ export class RealBroker {
       if (WRITES_MARKERS.test(request.api)) await this.awaitMarkers(normalizer);
       waitingCount -= arrived.length;
       const responses: Record<number, Struct | 'disconnected'> = {};
-      for (const [to, bytes] of arrived.splice(0)) responses[to.id] = bytes === null ? 'disconnected' : normalizer.decode(to, bytes);
+      for (const [to, bytes] of arrived.splice(0))
+        responses[to.id] = bytes === null ? 'disconnected' : normalizer.decode(to, bytes);
       transcript.push({ request, responses });
       next = script.next({ request, responses });
     }
     const topicNames = ['a', 'b', 'c'].map((name) => PREFIX + name);
-    await this.send(normalizer.encode({ id: 0, api: 'DeleteTopics', version: 1, body: { topicNames, timeoutMs: 5000 } }));
+    await this.send(
+      normalizer.encode({ id: 0, api: 'DeleteTopics', version: 1, body: { topicNames, timeoutMs: 5000 } }),
+    );
     for (const socket of this.sockets) socket.destroy();
     [this.sockets, this.idle] = [[], []];
     return transcript;
@@ -67,18 +70,30 @@ export class RealBroker {
     for (let i = 0; i < 2; i++) {
       const value = String(45_001 + (this.barrierCount++ % 1000));
       const alter = { resources: [{ ...resource, configs: [{ name, value }] }] };
-      await this.repeatUntil({ id: 0, api: 'IncrementalAlterConfigs', version: 1, body: alter }, (text) => text.includes('NONE'));
+      await this.repeatUntil({ id: 0, api: 'IncrementalAlterConfigs', version: 1, body: alter }, (text) =>
+        text.includes('NONE'),
+      );
       const describe = { resources: [{ ...resource, configurationKeys: [name] }] };
-      await this.repeatUntil({ id: 0, api: 'DescribeConfigs', version: 1, body: describe }, (text) => text.includes(value));
+      await this.repeatUntil({ id: 0, api: 'DescribeConfigs', version: 1, body: describe }, (text) =>
+        text.includes(value),
+      );
     }
   }
 
   private awaitMarkers(normalizer: Normalizer): Promise<void> {
     const body = { stateFilters: ['PrepareCommit', 'PrepareAbort', 'PrepareEpochFence'] };
-    return this.repeatUntil({ id: 0, api: 'ListTransactions', version: 0, body }, (text) => !text.includes(PREFIX), normalizer);
+    return this.repeatUntil(
+      { id: 0, api: 'ListTransactions', version: 0, body },
+      (text) => !text.includes(PREFIX),
+      normalizer,
+    );
   }
 
-  private async repeatUntil(request: Request, isDone: (response: string) => boolean, normalizer: Normalizer = new Normalizer(sequencePrefix(0))): Promise<void> {
+  private async repeatUntil(
+    request: Request,
+    isDone: (response: string) => boolean,
+    normalizer: Normalizer = new Normalizer(sequencePrefix(0)),
+  ): Promise<void> {
     const untilMs = performance.now() + TIMEOUT_MS;
     for (let delayMs = 1; ; delayMs++) {
       const bytes = await this.send(normalizer.encode(request));

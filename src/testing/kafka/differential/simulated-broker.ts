@@ -47,7 +47,11 @@ export class SimulatedBroker {
       consumers: [],
     } as const;
     const title = { en: 'Differential test', ko: '차등 테스트' };
-    const world = newWorld({ format: 1, name: 'differential', title, seed: 1, cluster, commands: [], claims: [], untilMs: 0 }, 1, { codecs });
+    const world = newWorld(
+      { format: 1, name: 'differential', title, seed: 1, cluster, commands: [], claims: [], untilMs: 0 },
+      1,
+      { codecs },
+    );
     const broker = new SimulatedBroker(release, world);
     broker.issue({ type: 'addExternalClient', name: client, clientId: client });
     broker.run(15_000_000);
@@ -57,13 +61,15 @@ export class SimulatedBroker {
 
   send(request: Request): Exchange {
     const frame = this.normalizer.encode(request);
-    if (!decodeClientRequest(frame, RELEASE_FEATURES[this.release]).ok) return { request, responses: { [request.id]: 'disconnected' } };
+    if (!decodeClientRequest(frame, RELEASE_FEATURES[this.release]).ok)
+      return { request, responses: { [request.id]: 'disconnected' } };
     const connection = ++SimulatedBroker.connectionCount;
     this.waiting.set(connection, request);
     this.issue({ type: 'externalConnect', client, connection, brokerId: 1 });
     this.issue({ type: 'externalSend', client, connection, frame });
     const responses = this.run(STEP_US);
-    for (let i = 0; i < MAX_STEPS && this.waiting.has(connection) && !mayBlock(request); i++) Object.assign(responses, this.run(STEP_US));
+    for (let i = 0; i < MAX_STEPS && this.waiting.has(connection) && !mayBlock(request); i++)
+      Object.assign(responses, this.run(STEP_US));
     return { request, responses };
   }
 
@@ -82,7 +88,10 @@ export class SimulatedBroker {
         this.waiting.delete(connection);
         responses[request.id] =
           message?.kind === 'response'
-            ? this.normalizer.decode(request, encodeFrame(forRealClient(message, RELEASE_FEATURES[this.release], () => undefined)))
+            ? this.normalizer.decode(
+                request,
+                encodeFrame(forRealClient(message, RELEASE_FEATURES[this.release], () => undefined)),
+              )
             : 'disconnected';
       },
     });

@@ -29,13 +29,22 @@ export const TRANSACTION_MOVES: Moves = {
     const fields = producerFields(m);
     const topics = [{ name: m.topic(), partitions: m.some(() => m.partition()) }];
     if (version >= 4) return { transactions: [{ ...fields, verifyOnly: m.below(3) === 0, topics }] };
-    return { v3AndBelowTransactionalId: fields.transactionalId, v3AndBelowProducerId: fields.producerId, v3AndBelowProducerEpoch: fields.producerEpoch, v3AndBelowTopics: topics };
+    return {
+      v3AndBelowTransactionalId: fields.transactionalId,
+      v3AndBelowProducerId: fields.producerId,
+      v3AndBelowProducerEpoch: fields.producerEpoch,
+      v3AndBelowTopics: topics,
+    };
   },
   AddOffsetsToTxn: (m) => ({ ...producerFields(m), groupId: m.group() }),
   TxnOffsetCommit: (m) => ({
     ...producerFields(m),
     ...memberFields(m),
-    ...((m.member.memberId === '' || m.flip()) && { generationId: m.usually(-1, 1), memberId: '', groupInstanceId: null }),
+    ...((m.member.memberId === '' || m.flip()) && {
+      generationId: m.usually(-1, 1),
+      memberId: '',
+      groupInstanceId: null,
+    }),
     topics: committedTopics(m),
   }),
   EndTxn: (m) => ({ ...producerFields(m), committed: m.flip(), learn: learnEpoch(m.producer) }),
@@ -43,7 +52,18 @@ export const TRANSACTION_MOVES: Moves = {
     const { producerId, producerEpoch } = m.producer;
     const topics = [{ name: m.topic(), partitionIndexes: [m.partition()] }];
     // A higher epoch would fence the real coordinator, whose transaction would then never end.
-    return { markers: [{ producerId, producerEpoch: m.usually(producerEpoch, 0), transactionResult: m.flip(), topics, coordinatorEpoch: m.usually(0, -1), transactionVersion: m.below(3) }] };
+    return {
+      markers: [
+        {
+          producerId,
+          producerEpoch: m.usually(producerEpoch, 0),
+          transactionResult: m.flip(),
+          topics,
+          coordinatorEpoch: m.usually(0, -1),
+          transactionVersion: m.below(3),
+        },
+      ],
+    };
   },
   DescribeTransactions: (m) => ({ transactionalIds: m.some(() => producerFields(m).transactionalId) }),
   ListTransactions: (m) => ({
