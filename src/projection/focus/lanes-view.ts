@@ -53,7 +53,7 @@ export interface StaleMetadata {
   readonly host: HostName;
   readonly topic: string;
   readonly partitionCount: number;
-  /** The seconds until its next periodic refresh, or 0 if that is due or under way. */
+  /** The seconds until its next periodic refresh, or 0 if that is due or in progress. */
   readonly secondsLeft: number;
 }
 

@@ -8,7 +8,7 @@ export interface TopicSection {
   readonly topic: string;
   readonly role: 'input' | 'output' | null;
   readonly lanes: readonly Lane[];
-  /** Readers stand under a single lane, all open, or else beside the lanes with one of them open. */
+  /** Groups are drawn below a single lane, all expanded, or beside several lanes with one expanded. */
   readonly placement: 'below' | 'beside';
   readonly readers: readonly ShownReader[];
 }

@@ -74,7 +74,7 @@ export function currentReport(state: PlaygroundState, { entry, level, strings }:
   };
 }
 
-/** Trouble with the partition comes first. A report that is no longer news fills only a healthy Partitions view. */
+/** Partition faults take priority. An older report is shown only in the Partitions view of a healthy topic. */
 function outranksSituation({ kind, atUs }: ApplicationReport, situation: Situation, state: PlaygroundState): boolean {
   if (situation.kind === 'healthy' && showsPartitions(state)) return true;
   const isCalm =
