@@ -65,6 +65,7 @@ const EVENT_CLASSES: Readonly<Record<DisplayEvent['type'], EventClass>> = {
   DiskFilled: ['disks', 'headline', 6, 'stop', 'fault'],
   DiskFreed: ['disks', 'headline', 6, 'stop', 'repair'],
   DiskBroken: ['disks', 'headline', 6, 'stop', 'fault'],
+  DiskReplaced: ['disks', 'headline', 6, 'stop', 'fault'],
   DiskHealed: ['disks', 'headline', 6, 'stop', 'repair'],
   DiskSlowed: ['disks', 'headline', 6, 'stop', 'fault'],
   PageCorrupted: ['disks', 'headline', 6, 'stop', 'fault'],

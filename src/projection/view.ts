@@ -126,6 +126,12 @@ export interface QuorumServerView {
   readonly candidacy?: { readonly isPreVote: boolean; readonly grantedCount: number };
   /** This is set for a controller that is not a voter. */
   readonly isObserver?: true;
+  /** This is set for a controller whose earlier disk is still the voter. It counts towards the quorum's size, but only observes. */
+  readonly hasLostVote?: true;
+}
+
+export function canVote({ isObserver, hasLostVote }: QuorumServerView): boolean {
+  return isObserver !== true && hasLostVote !== true;
 }
 
 export function voterCountOf({ servers }: QuorumView): number {

@@ -72,6 +72,10 @@ export class RunningCluster implements Cluster {
     await this.#apply({ type: 'powerOff', machine: this.#hostOf(server) });
   }
 
+  async replaceDisk(server: Server): Promise<void> {
+    await this.#apply({ type: 'replaceDisk', machine: this.#hostOf(server) });
+  }
+
   async cutLink(from: LinkEnd, to: LinkEnd, { oneWay = false } = {}): Promise<void> {
     await this.#apply({ type: 'cutLink', ...this.#link(from, to), oneWay });
   }

@@ -82,11 +82,11 @@ export function controllerTarget({ world, prng, host }: Aim): string {
   return pick(prng, leaders.length === 0 || oneIn(prng, 3) ? quorum : leaders).host;
 }
 
-function kill(machine: string): Fault {
+export function kill(machine: string): Fault {
   return { commands: [{ type: 'killProcess', machine }], undo: [{ type: 'start', machine }] };
 }
 
-function pause(machine: string): Fault {
+export function pause(machine: string): Fault {
   return { commands: [{ type: 'pauseProcess', machine }], undo: [{ type: 'resumeProcess', machine }] };
 }
 

@@ -1,4 +1,4 @@
-import { cleanedBelow } from './cleaned-below.ts';
+import { cleanedBelow, exemptCleaned } from './cleaned-below.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import { partitionKey, type CheckerState, type EventOf, type Invariant, type Loss } from './invariant.ts';
 import { lossCause, wasTruncated } from './lost-tails.ts';
@@ -6,6 +6,7 @@ import { lostToLegacyTruncation, usesLegacyTruncation } from './legacy-truncatio
 import { isRecreated } from './topic-identities.ts';
 import { trimOldest } from './trim.ts';
 import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { exempt } from './exemptions.ts';
 
 /**
  * Checks that every later leader has each record acknowledged with acks=all. If an unclean election, a power cut or
@@ -43,7 +44,7 @@ export function acknowledgedRecords(): Invariant {
           if (event.leaderEpoch < (checkerState.isr.get(partitionKey(event))?.leaderEpoch ?? 0)) return;
           if (
             event.logEndOffset < (checkerState.highWatermarks.get(partitionKey(event)) ?? 0) &&
-            mayHaveLost(checkerState, event)
+            exemptLoss(checkerState, event)
           )
             checkerState.lostCommitted.add(partitionKey(event));
           return dropMissing(checkerState, event, {
@@ -85,14 +86,24 @@ function remember(
   const committed = batchAt(checkerState.committed.get(key) ?? [], event.baseOffset);
   const batch = isSent(committed) ? committed : (checkerState.committedLate.get(key)?.find(isSent) ?? null);
   // The acknowledgement may belong to another topic with the same name.
-  if (batch === null && committed !== null && isRecreated(checkerState, event.topic)) return;
+  if (
+    batch === null &&
+    committed !== null &&
+    exempt(checkerState, { 'recreated-topic': isRecreated(checkerState, event.topic) })
+  )
+    return;
   if (batch !== null) {
-    const isDeposed = batch !== committed && batch.leaderEpoch < (checkerState.unclean.get(key) ?? 0);
+    const isDeposed =
+      batch !== committed &&
+      exempt(checkerState, { 'unclean-election': batch.leaderEpoch < (checkerState.unclean.get(key) ?? 0) });
     const lists = isDeposed ? deposed : checkerState.acknowledged;
     const list = lists.get(key);
     if (list === undefined) lists.set(key, [batch]);
     else list.push(batch);
-  } else if (!mayHaveLost(checkerState, event) && !isTrimmed(checkerState, key, event.baseOffset)) {
+  } else if (
+    !exempt(checkerState, { 'cleaned-offsets': isTrimmed(checkerState, key, event.baseOffset) }) &&
+    !exemptLoss(checkerState, event)
+  ) {
     checkerState.violations.push({
       invariant: 'acknowledged-records',
       at: record.id,
@@ -117,12 +128,12 @@ function dropDeposed(checkerState: CheckerState, replica: Replica, { record, dep
 }
 
 /** Returns whether a fault may have removed a committed batch while its acknowledgement was in flight. */
-function mayHaveLost(checkerState: CheckerState, part: Omit<Replica, 'brokerId'>): boolean {
-  return (
-    checkerState.unclean.has(partitionKey(part)) ||
-    checkerState.lostTails.lost.has(partitionKey(part)) ||
-    usesLegacyTruncation(checkerState.features)
-  );
+function exemptLoss(checkerState: CheckerState, part: Omit<Replica, 'brokerId'>): boolean {
+  return exempt(checkerState, {
+    'unclean-election': checkerState.unclean.has(partitionKey(part)),
+    'lost-on-disk': checkerState.lostTails.lost.has(partitionKey(part)),
+    'legacy-truncation': usesLegacyTruncation(checkerState.features),
+  });
 }
 
 function isTrimmed(checkerState: CheckerState, key: string, offset: number): boolean {
@@ -140,9 +151,12 @@ function dropMissing(
 ): void {
   const key = partitionKey(leader);
   const log = shadowLog(checkerState.logs, leader.brokerId, leader.topic, leader.partition);
-  const from = cleanedBelow(checkerState, key);
-  const isHeld = (batch: ShadowBatch): boolean =>
-    batch.baseOffset < from || batchAt(log, batch.baseOffset)?.crc === batch.crc;
+  const isHeld = (batch: ShadowBatch): boolean => {
+    const own = batchAt(log, batch.baseOffset);
+    return own?.crc === batch.crc
+      ? !checkerState.lostTails.inGaps.has(own)
+      : exemptCleaned(checkerState, key, batch.baseOffset);
+  };
   const expected = checkerState.acknowledged.get(key) ?? [];
   const missing = expected.filter((batch) => !isHeld(batch));
   const lost = new Map<Loss['kind'], Loss>();
@@ -166,13 +180,14 @@ function dropMissing(
     });
   }
   checkerState.losses.push(...lost.values());
+  exempt(checkerState, { 'lost-commits': lost.size > 0 });
   if (missing.length > 0) checkerState.acknowledged.set(key, expected.filter(isHeld));
   const committed = checkerState.committed.get(key) ?? [];
   const first = committed.find((batch) => !isHeld(batch));
   if (first === undefined) return;
   checkerState.lostCommitted.add(key);
   checkerState.committed.set(key, committed.slice(0, committed.indexOf(first)));
-  if (missing.length === 0 && cause.kind(first) === null)
+  if (missing.length === 0 && !exempt(checkerState, { 'lost-commits': cause.kind(first) !== null }))
     checkerState.violations.push({
       invariant: 'committed-prefix',
       at: cause.record.id,
@@ -185,7 +200,7 @@ function explain(checkerState: CheckerState, leader: Replica, batch: ShadowBatch
   const key = partitionKey(leader);
   if (lostToLegacyTruncation(checkerState, key, leader.brokerId, batch)) return 'truncation by an older rule';
   const cause = lossCause(checkerState.lostTails, key, leader.brokerId, batch);
-  if (cause === null) return null;
+  if (cause === null || cause === 'replaced disk') return cause;
   if (cause === 'corruption') return 'corruption on disk';
   const others = (checkerState.isr.get(key)?.isr ?? []).filter((id) => id !== leader.brokerId);
   const held = others.some(

@@ -43,6 +43,7 @@ import {
   requestsReadCommitted,
   type CheckedRun,
 } from './requested-configs.ts';
+import { exemptLostMetadata, trackMetadataDamage } from './lost-metadata.ts';
 
 /** Checks all invariants against a run's trace. It is a mutable observer and not part of the engine state. */
 export interface Checker {
@@ -82,6 +83,8 @@ function createChecker(features: Features, run: CheckedRun | null): Checker {
     lostTails: newLostTails(),
     metadataLogs: newShadowMetadataLogs(),
     diverged: new Set(),
+    metadataDamage: { staticVoters: new Set(), isDamaged: false, isLost: false },
+    exemptions: new Map(),
     losses: [],
     leaderAcks: new Map(),
     permittedLosses: [],
@@ -129,6 +132,7 @@ const TRACKERS: readonly TraceObserver[] = [
   {
     events: [
       'PoweredOff',
+      'DiskReplaced',
       'PageCorrupted',
       'LogDirFailed',
       'BrokerStarting',
@@ -145,6 +149,7 @@ const TRACKERS: readonly TraceObserver[] = [
       'LogTruncated',
       'LogRecovered',
       'ReplicaStopped',
+      'DiskReplaced',
       'TopicDeletionQueued',
       'TopicDeleted',
     ],
@@ -164,12 +169,19 @@ const TRACKERS: readonly TraceObserver[] = [
     events: ['LogCleaningStarted', 'LogCleaned', 'SegmentsDeleted', 'LogStartOffsetIncremented', 'LogRecovered'],
     onTrace: (record, checkerState) => trackCleaning(checkerState, record),
   },
+  {
+    events: ['DiskReplaced'],
+    onTrace({ host }, { logs, brokerOfHost }) {
+      for (const replicas of logs.partitions.values()) replicas.delete(brokerOfHost.get(host) ?? -1);
+    },
+  },
+  { events: ['ZooKeeperLooking', 'RaftRoleChanged', 'DiskReplaced', 'PageCorrupted'], onTrace: trackMetadataDamage },
   { events: PARTITION_STATE_EVENTS, onTrace: trackPartitionStates },
 ];
 
 /** The quorum's invariants compare an event with the metadata logs from before it, so these are updated last. */
 const METADATA_LOG_TRACKER: TraceObserver = {
-  events: ['MetadataBatchAppended', 'MetadataLogOpened', 'MetadataLogTruncated', 'PageCorrupted'],
+  events: ['MetadataBatchAppended', 'MetadataLogOpened', 'MetadataLogTruncated'],
   onTrace: ({ event }, { metadataLogs }) => applyToShadowMetadataLogs(metadataLogs, event),
 };
 
@@ -177,7 +189,9 @@ const METADATA_LOG_TRACKER: TraceObserver = {
 export function observe({ checkerState, observers }: Checker, original: TraceRecord): void {
   readCommands(checkerState.requested, original.id.atUs);
   const record = asConfigured(checkerState, withUniqueTopicName(checkerState, original));
+  const violationCount = checkerState.violations.length;
   for (const observer of observers.get(record.event.type) ?? []) observer.onTrace(record, checkerState);
+  exemptLostMetadata(checkerState, violationCount);
 }
 
 /** Returns a client's event with the guarantee that its configs request, if the event names a weaker one. */

@@ -1,6 +1,7 @@
 import type { TraceRecord } from '../machine/contract.ts';
 import { takeGapEnd } from './lost-tails.ts';
 import { partitionKey, type CheckerState } from './invariant.ts';
+import { exempt } from './exemptions.ts';
 
 /**
  * Tracks the offset below which logs may legitimately differ, because compaction rewrites batches, deleted records are
@@ -16,8 +17,11 @@ export function trackCleaning(checkerState: CheckerState, { event }: TraceRecord
     case 'SegmentsDeleted':
     case 'LogStartOffsetIncremented':
       return raise(checkerState, partitionKey(event), event.logStartOffset);
-    case 'LogRecovered':
-      return raise(checkerState, partitionKey(event), takeGapEnd(checkerState.lostTails, event));
+    case 'LogRecovered': {
+      const gapEnd = takeGapEnd(checkerState.lostTails, event);
+      if (exempt(checkerState, { 'segment-gap': gapEnd > 0 })) raise(checkerState, partitionKey(event), gapEnd);
+      return;
+    }
     default:
       return;
   }
@@ -30,4 +34,9 @@ function raise(checkerState: CheckerState, key: string, offset: number): void {
 /** Returns the offset below which the partition was compacted or deleted, or 0. */
 export function cleanedBelow(checkerState: Pick<CheckerState, 'cleanedBelow'>, key: string): number {
   return checkerState.cleanedBelow.get(key) ?? 0;
+}
+
+/** Exempts a failed check of an offset that may have been compacted or deleted. */
+export function exemptCleaned(checkerState: CheckerState, key: string, offset: number): boolean {
+  return exempt(checkerState, { 'cleaned-offsets': offset < cleanedBelow(checkerState, key) });
 }

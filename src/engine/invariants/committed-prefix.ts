@@ -2,6 +2,7 @@ import { cleanedBelow } from './cleaned-below.ts';
 import { isRewritten, wasLostInRecovery } from './lost-tails.ts';
 import { batchAt, firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
+import { exempt } from './exemptions.ts';
 
 /**
  * Checks that later leaders and all followers agree below their high watermarks with what a current leader committed.
@@ -19,14 +20,21 @@ export function committedPrefix(): Invariant {
       const committed = checkerState.committed.get(key) ?? [];
       const from = cleanedBelow(checkerState, key);
       const mayDiffer = (batch: ShadowBatch): boolean =>
-        batch.baseOffset < from || checkerState.diverged.has(key) || isRewritten(checkerState.lostTails, key, batch);
+        exempt(checkerState, {
+          'cleaned-offsets': batch.baseOffset < from,
+          'legacy-truncation': checkerState.diverged.has(key),
+          'rewritten-epoch': isRewritten(checkerState.lostTails, key, batch),
+        });
       const difference = firstDifference(log, committed, { from: event.previous, to: event.highWatermark, mayDiffer });
       // A replica in an old epoch still follows the history that an unclean election or a power cut has discarded.
       const isDiscarded =
         isStale(checkerState, key, event.leaderEpoch) &&
-        (checkerState.unclean.has(key) ||
-          checkerState.lostCommitted.has(key) ||
-          wasLostInRecovery(checkerState.lostTails, key, batchAt(log, difference ?? -1)));
+        difference !== null &&
+        exempt(checkerState, {
+          'unclean-election': checkerState.unclean.has(key),
+          'lost-commits': checkerState.lostCommitted.has(key),
+          'lost-on-disk': wasLostInRecovery(checkerState.lostTails, key, batchAt(log, difference)),
+        });
       if (difference !== null && !isDiscarded) {
         checkerState.violations.push({
           invariant: 'committed-prefix',

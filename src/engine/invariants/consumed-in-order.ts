@@ -1,6 +1,6 @@
 import type { ClientTrace, OneRecord } from '../client/trace.ts';
-import { mayBeRewritten, clientPartitionName } from './client-view.ts';
-import { cleanedBelow } from './cleaned-below.ts';
+import { exemptRewritten, clientPartitionName } from './client-view.ts';
+import { exemptCleaned } from './cleaned-below.ts';
 import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 
 /** One consumer's progress in one partition. */
@@ -83,7 +83,7 @@ function onReset(
     consumer.places.delete(key);
   else consumer.places.set(key, offset);
   if (!reason.startsWith('auto.offset.reset') || place === undefined) return null;
-  if (place < cleanedBelow(checkerState, partitionKey(event)) || mayBeRewritten(checkerState, event)) return null;
+  if (exemptCleaned(checkerState, partitionKey(event), place) || exemptRewritten(checkerState, event)) return null;
   return `${client} was put to offset ${offset} of ${key} by ${reason}, though the log has all from ${place} on`;
 }
 

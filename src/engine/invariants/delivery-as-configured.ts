@@ -1,9 +1,10 @@
 import type { EventId } from '../machine/contract.ts';
 import type { MemberTrace } from '../client/trace.ts';
 import type { CheckerState, Invariant } from './invariant.ts';
-import { mayBeRewritten, clientPartitionName } from './client-view.ts';
+import { exemptRewritten, clientPartitionName } from './client-view.ts';
 import { trimOldest } from './trim.ts';
 import { resetsGroups } from './one-owner-a-generation.ts';
+import { exempt } from './exemptions.ts';
 
 /** A member's progress in one partition. */
 interface DeliveryProgress {
@@ -109,7 +110,7 @@ export function deliveryAsConfigured(): Invariant {
           if (provided !== undefined) provided.waiting -= 1;
           if (event.commit !== 'beforeProcessing') return;
           const key = `${member.group} ${clientPartitionName(event)} ${event.offset}`;
-          if (processed.has(key) && !mayBeRewritten(checkerState, event))
+          if (processed.has(key) && !exemptRewritten(checkerState, event))
             reportViolation(
               checkerState,
               id,
@@ -152,13 +153,14 @@ function checkCommit(
   for (const committed of offsets) {
     const key = clientPartitionName(committed);
     const provided = member?.given.get(key);
-    if (provided === undefined || committed.offset <= provided.earlierPosition) continue;
+    if (provided === undefined) continue;
     const commit = `${client} committed ${key} at ${committed.offset}`;
     const mustWait = when !== 'beforeProcessing' && member?.works === true && provided.waiting > 0;
+    const isAhead = committed.offset > provided.position || (mustWait && committed.offset > provided.from);
+    if (!isAhead || exempt(checkerState, { 'late-commit': committed.offset <= provided.earlierPosition })) continue;
     if (committed.offset > provided.position)
       reportViolation(checkerState, at, `${commit}, and was given it up to ${provided.position}`);
-    else if (mustWait && committed.offset > provided.from)
-      reportViolation(checkerState, at, `${commit} with ${provided.waiting} records still to process`);
+    else reportViolation(checkerState, at, `${commit} with ${provided.waiting} records still to process`);
   }
 }
 

@@ -1,6 +1,8 @@
 import type { TraceRecord } from '../machine/contract.ts';
 import type { CheckerState, EventOf, Invariant } from './invariant.ts';
 import { javaHashCode, kafkaAbs } from '../protocol/murmur2.ts';
+import { exempt } from './exemptions.ts';
+import { exemptShortLeader } from './client-view.ts';
 
 interface KnownGroup {
   generationId: number;
@@ -51,10 +53,10 @@ export function groupsOutliveCoordinators(): Invariant {
           groups.delete(event.groupId);
           return;
         case 'GroupLoaded': {
-          if (isDeposedCoordinator(checkerState, event)) return;
           const group = known(event.groupId);
           const missing = [...group.partitions].filter((key) => event.offsets[key] === undefined);
           if (missing.length === 0 && event.generationId >= group.generationId) return;
+          if (exempt(checkerState, { 'deposed-coordinator': isDeposedCoordinator(checkerState, event) })) return;
           const lost =
             missing.length > 0
               ? `without offsets of ${missing.join(', ')}`
@@ -86,5 +88,5 @@ function isDeposedCoordinator({ states }: CheckerState, { groupId, brokerId }: E
  */
 export function losesGroups(checkerState: CheckerState, event: TraceRecord['event']): boolean {
   if (event.type !== 'BecameLeader' || !event.topic.startsWith('__consumer_offsets')) return false;
-  return event.logEndOffset < (checkerState.highWatermarks.get(`${event.topic}-${event.partition}`) ?? 0);
+  return exemptShortLeader(checkerState, event);
 }

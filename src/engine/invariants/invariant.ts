@@ -7,6 +7,7 @@ import type { RequestedConfigs } from './requested-configs.ts';
 import type { TopicIdentities } from './topic-identities.ts';
 import type { ShadowBatch, ShadowLogs } from './shadow-logs.ts';
 import type { ShadowMetadataLogs } from './shadow-metadata-logs.ts';
+import type { Exemption } from './exemptions.ts';
 
 export type EventType = TraceRecord['event']['type'];
 export type EventOf<Type extends EventType> = Extract<TraceRecord['event'], { readonly type: Type }>;
@@ -87,6 +88,9 @@ export interface CheckerState {
   readonly metadataLogs: ShadowMetadataLogs;
   /** The partitions whose logs diverged permanently under a legacy truncation rule. */
   readonly diverged: Set<string>;
+  readonly metadataDamage: MetadataDamage;
+  /** How often each exemption has applied. */
+  readonly exemptions: Map<Exemption, number>;
   readonly losses: Loss[];
   /** The acks=1 acknowledgements, per partition. */
   readonly leaderAcks: Map<string, LeaderAckState>;
@@ -95,6 +99,15 @@ export interface CheckerState {
   readonly brokerOfHost: Map<string, number>;
   /** The newest leader epoch and ISR that a controller wrote, by partition. */
   readonly isr: Map<string, { leader: number; leaderEpoch: number; isr: readonly number[] }>;
+}
+
+/** What faults have done to the files of the control plane. */
+interface MetadataDamage {
+  /** The hosts of the voters that the quorum would not recognize as new after a disk replacement. */
+  readonly staticVoters: Set<string>;
+  isDamaged: boolean;
+  /** Whether the damage has broken the quorum's guarantees, on which all others rest. */
+  isLost: boolean;
 }
 
 export interface LeaderAckState {
@@ -129,6 +142,7 @@ export type LossKind =
   | 'unclean election'
   | 'power cut of every in-sync copy'
   | 'power cut of a replica counted in sync'
+  | 'replaced disk'
   | 'corruption on disk'
   | 'truncation by an older rule';
 
@@ -143,6 +157,7 @@ export interface Loss {
    * returned before it left the ISR (a known issue before KIP-966).
    * - `truncation by an older rule`: the run uses legacy behaviour under which Kafka truncated committed records or let
    * logs diverge.
+   * - `replaced disk`: a replica became the leader after it had returned with an empty disk.
    * - `corruption on disk`: recovery truncated the leader's log at a corrupt page.
    */
   readonly kind: LossKind;

@@ -1,9 +1,10 @@
-import { cleanedBelow } from './cleaned-below.ts';
+import { exemptCleaned } from './cleaned-below.ts';
 import { partitionKey, type CheckerState, type EventOf, type Invariant } from './invariant.ts';
 import { usesLegacyTruncation } from './legacy-truncation.ts';
 import { lossCause } from './lost-tails.ts';
 import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 import { currentTopicName } from './topic-identities.ts';
+import { exempt } from './exemptions.ts';
 
 type IsrEvent = EventOf<'IsrChangeRequested' | 'IsrChanged' | 'HighWatermarkAdvanced'>;
 
@@ -38,10 +39,16 @@ export function isrHasCommittedRecords(): Invariant {
       if ((event.type === 'HighWatermarkAdvanced' && event.role !== 'leader') || deleted.has(event.topic)) return;
       const key = partitionKey(event);
       const state = checkerState.states.partitions.get(key);
-      if (state?.leaderEpoch !== event.leaderEpoch || usesLegacyTruncation(checkerState.features)) return;
+      if (state?.leaderEpoch !== event.leaderEpoch) return;
       for (const brokerId of replicasToCheck(event, state.isr)) {
         const batch = missingCommittedBatch(checkerState, event, brokerId);
-        if (batch === null || (event.type === 'HighWatermarkAdvanced' && removed.get(key)?.includes(brokerId) === true))
+        if (
+          batch === null ||
+          exempt(checkerState, {
+            'removed-replica': event.type === 'HighWatermarkAdvanced' && removed.get(key)?.includes(brokerId) === true,
+            'legacy-truncation': usesLegacyTruncation(checkerState.features),
+          })
+        )
           continue;
         const membership = event.type === 'HighWatermarkAdvanced' ? 'is in' : 'joins';
         const detail = `${key}: broker ${brokerId} ${membership} the ISR but lacks the committed record at offset ${batch.baseOffset}`;
@@ -68,7 +75,9 @@ export function missingCommittedBatch(
   const batch = checkerState.committed.get(key)?.at(-1);
   if (batch === undefined) return null;
   const log = shadowLog(checkerState.logs, brokerId, part.topic, part.partition);
-  if (batchAt(log, batch.baseOffset)?.crc === batch.crc || batch.baseOffset < cleanedBelow(checkerState, key))
+  if (batchAt(log, batch.baseOffset)?.crc === batch.crc || exemptCleaned(checkerState, key, batch.baseOffset))
     return null;
-  return lossCause(checkerState.lostTails, key, brokerId, batch) === null ? batch : null;
+  return exempt(checkerState, { 'lost-on-disk': lossCause(checkerState.lostTails, key, brokerId, batch) !== null })
+    ? null
+    : batch;
 }

@@ -4,6 +4,7 @@ import { partitionKey, type CheckerState, type Invariant } from './invariant.ts'
 import { isRewritten } from './lost-tails.ts';
 import { usesLegacyTruncation } from './legacy-truncation.ts';
 import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { exempt } from './exemptions.ts';
 
 /**
  * Checks that replicas with the same batch of the same leader epoch also agree on all earlier batches. By induction, it
@@ -46,7 +47,7 @@ export function logMatching(): Invariant {
         mayDiffer(checkerState, key, [previous, expected])
       )
         return;
-      if (usesLegacyTruncation(checkerState.features))
+      if (exempt(checkerState, { 'legacy-truncation': usesLegacyTruncation(checkerState.features) }))
         return recordDivergence(checkerState, { at: record.id, key, fromOffset: previous.baseOffset });
       checkerState.violations.push({
         invariant: 'log-matching',
@@ -64,7 +65,12 @@ function isSame(a: ShadowBatch, b: ShadowBatch): boolean {
 /** Returns whether batches may differ because of compaction or an epoch that was written twice. */
 function mayDiffer(checkerState: CheckerState, key: string, batches: readonly ShadowBatch[]): boolean {
   const from = cleanedBelow(checkerState, key);
-  return batches.some((batch) => batch.baseOffset < from || isRewritten(checkerState.lostTails, key, batch));
+  return batches.some((batch) =>
+    exempt(checkerState, {
+      'cleaned-offsets': batch.baseOffset < from,
+      'rewritten-epoch': isRewritten(checkerState.lostTails, key, batch),
+    }),
+  );
 }
 
 /** Records a divergence caused by legacy truncation, once per partition. */

@@ -105,3 +105,13 @@ test.each<[string, readonly HostEvent[]]>([
 ])('does not excuse a loss by a corrupt page %s', (_, faults) => {
   expect(resultAfter(faults)).toEqual({ violations: ['acknowledged-records'], losses: [] });
 });
+
+test('reports the records in a gap that a power cut left between two segments', () => {
+  const recovery = { logEndOffset: 1, discardedBytes: 0, segments: [0, 1], gapStarts: [0], indexProblems: [] };
+  expect(
+    resultAfter([
+      ['b1', { type: 'PoweredOff', lostBytes: 70, lostFiles: [SEGMENT], lostFileBytes: [70], tornFiles: [] }],
+      ['b1', { type: 'LogRecovered', ...REPLICA, ...recovery, cutReason: 'none' }],
+    ]),
+  ).toEqual({ violations: [], losses: ['power cut of every in-sync copy'] });
+});

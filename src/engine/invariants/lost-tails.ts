@@ -1,11 +1,11 @@
 import type { TraceRecord } from '../machine/contract.ts';
 import { partitionKey, type CheckerState } from './invariant.ts';
 import { plainName } from './topic-identities.ts';
-import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
- * Tracks the batches that each replica lost in recovery after a power cut or page corruption. Any other recovery must
- * lose nothing, so it is not recorded.
+ * Tracks the batches that each replica lost with its disk, or in recovery after a power cut or page corruption. Any
+ * other recovery must lose nothing, so it is not recorded.
  */
 export interface LostTails {
   /** The partitions whose log has not been recovered since its machine lost power, by broker id. */
@@ -18,6 +18,8 @@ export interface LostTails {
   readonly corrupt: Map<number, string[]>;
   /** The entries are keyed by partition. */
   readonly lost: Map<string, (Tail & { readonly cause: TailCause })[]>;
+  /** The batches of the shadow logs that are missing from the real ones, because they were in a gap between segments. */
+  readonly inGaps: Set<ShadowBatch>;
   /** The batches that followers truncated, by partition. */
   readonly cut: Map<string, Tail[]>;
   /** The epochs that a leader continued after losing part of them, by partition. */
@@ -29,7 +31,7 @@ interface Tail {
   readonly batches: readonly ShadowBatch[];
 }
 
-type TailCause = 'power cut' | 'corruption';
+type TailCause = 'power cut' | 'corruption' | 'replaced disk';
 type Recovery = Extract<TraceRecord['event'], { readonly type: 'LogRecovered' }>;
 
 /**
@@ -51,6 +53,7 @@ export function newLostTails(): LostTails {
     withFailedLogDir: new Set(),
     corrupt: new Map(),
     lost: new Map(),
+    inGaps: new Set(),
     cut: new Map(),
     rewritten: new Map(),
   };
@@ -72,6 +75,15 @@ export function trackLostTails(
       for (const path of event.lostFiles) if (path.endsWith('.log')) push(tails.shortened, brokerId, path);
       return;
     }
+    case 'DiskReplaced': {
+      const brokerId = checkerState.brokerOfHost.get(record.host) ?? -1;
+      for (const [key, replicas] of checkerState.logs.partitions) {
+        const batches = replicas.get(brokerId) ?? [];
+        if (batches.length > 0) push(tails.lost, key, { brokerId, batches, cause: 'replaced disk' });
+      }
+      for (const damage of [tails.unrecovered, tails.shortened, tails.corrupt]) damage.delete(brokerId);
+      return;
+    }
     case 'PageCorrupted': {
       const brokerId = checkerState.brokerOfHost.get(record.host);
       if (brokerId !== undefined) push(tails.corrupt, brokerId, event.path);
@@ -89,9 +101,10 @@ export function trackLostTails(
     case 'LogRecovered': {
       const cause = takeCause(tails, event);
       if (cause === null) return;
-      const batches = shadowLog(checkerState.logs, event.brokerId, event.topic, event.partition).filter(
-        (batch) => batch.endOffset > event.logEndOffset,
-      );
+      const log = shadowLog(checkerState.logs, event.brokerId, event.topic, event.partition);
+      for (const { from, end } of gapsOf(tails, event))
+        for (const batch of log.slice(firstWithin(log, from), firstWithin(log, end))) tails.inGaps.add(batch);
+      const batches = log.filter((batch) => batch.endOffset > event.logEndOffset || tails.inGaps.has(batch));
       if (batches.length > 0) push(tails.lost, partitionKey(event), { brokerId: event.brokerId, batches, cause });
       return;
     }
@@ -126,18 +139,27 @@ function takeCause(tails: LostTails, recovery: Recovery): TailCause | null {
 }
 
 /**
- * Returns the offset at which a gap in the recovered log ends, or 0. A power cut can shorten a segment and keep a later
- * one. As in Kafka, recovery accepts that if the shorter segment ends with a whole batch.
+ * Returns the gaps that a power cut has left in a recovered log, by shortening a segment and keeping a later one. As in
+ * Kafka, recovery accepts that if the shorter segment ends with a whole batch.
  */
+function gapsOf(tails: LostTails, recovery: Recovery): { readonly from: number; readonly end: number }[] {
+  const { brokerId, segments, gapStarts = [] } = recovery;
+  const shortened = (tails.shortened.get(brokerId) ?? []).map((path) => segmentOf(recovery, path));
+  return gapStarts.flatMap((from) => {
+    const next = segments.findIndex((baseOffset) => baseOffset > from);
+    return shortened.includes(segments[next - 1] ?? -1) ? [{ from, end: segments[next] ?? from }] : [];
+  });
+}
+
+/** Returns the offset at which the last new gap in the recovered log ends, or 0. */
 export function takeGapEnd(tails: LostTails, recovery: Recovery): number {
+  const gapEnd = gapsOf(tails, recovery).at(-1)?.end ?? 0;
   const paths = tails.shortened.get(recovery.brokerId) ?? [];
-  const shortened = paths.flatMap((path) => segmentOf(recovery, path) ?? []);
   tails.shortened.set(
     recovery.brokerId,
     paths.filter((path) => segmentOf(recovery, path) === null),
   );
-  const kept = recovery.segments.filter((baseOffset) => baseOffset <= recovery.logEndOffset);
-  return Math.max(0, ...shortened.map((baseOffset) => kept.find((next) => next > baseOffset) ?? 0));
+  return gapEnd;
 }
 
 /** Returns whether recovery truncated the log at an invalid batch in this file. */

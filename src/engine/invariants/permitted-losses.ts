@@ -19,11 +19,15 @@ export function trackPermittedLosses(checkerState: CheckerState, record: TraceRe
     case 'RecordsAcknowledged':
       return event.acks === 1 ? onAcknowledged(checkerState, event, record) : undefined;
     case 'LogTruncated':
-      return saveTruncatedBatches(checkerState, event, event.to);
+      return saveTruncatedBatches(checkerState, partitionKey(event), event.brokerId, event.to);
     case 'LogRecovered':
-      return saveTruncatedBatches(checkerState, event, event.logEndOffset);
+      return saveTruncatedBatches(checkerState, partitionKey(event), event.brokerId, event.logEndOffset);
     case 'ReplicaStopped':
-      return event.deleted ? saveTruncatedBatches(checkerState, event, 0) : undefined;
+      return event.deleted ? saveTruncatedBatches(checkerState, partitionKey(event), event.brokerId, 0) : undefined;
+    case 'DiskReplaced':
+      for (const key of checkerState.leaderAcks.keys())
+        saveTruncatedBatches(checkerState, key, checkerState.brokerOfHost.get(record.host) ?? -1, 0);
+      return;
     case 'TopicDeletionQueued':
     case 'TopicDeleted':
       return removeTopic(checkerState, event.topic);
@@ -123,15 +127,10 @@ function isMissing(
   );
 }
 
-function saveTruncatedBatches(
-  checkerState: CheckerState,
-  replica: Part & { readonly brokerId: number },
-  endOffset: number,
-): void {
-  const known = checkerState.leaderAcks.get(partitionKey(replica));
+function saveTruncatedBatches(checkerState: CheckerState, key: string, brokerId: number, endOffset: number): void {
+  const known = checkerState.leaderAcks.get(key);
   if (known === undefined) return;
-  const { brokerId, topic, partition } = replica;
-  const log = shadowLog(checkerState.logs, brokerId, topic, partition);
+  const log = checkerState.logs.partitions.get(key)?.get(brokerId) ?? [];
   for (const batch of log.slice(firstWithin(log, endOffset)))
     if (isOpen(known, batch, brokerId)) known.cutOff.set(truncatedBatchKey(brokerId, batch), batch);
 }

@@ -1,6 +1,8 @@
 import { innerMap } from './inner-map.ts';
 import { partitionKey, type Invariant } from './invariant.ts';
 import { requestsOrder } from './requested-configs.ts';
+import { exemptShortLeader } from './client-view.ts';
+import { exempt } from './exemptions.ts';
 
 /** The ascending numbers of a producer's records in one partition, with their offsets. */
 interface Acknowledged {
@@ -49,9 +51,12 @@ export function producedInOrder(): Invariant {
       if (event.type === 'BecameLeader')
         innerMap(ledEpochs, partitionKey(event)).set(event.brokerId, event.leaderEpoch);
       if (event.type === 'LeaderElected' || event.type === 'BecameLeader') {
-        const isBehind =
-          'logEndOffset' in event && event.logEndOffset < (checkerState.highWatermarks.get(partitionKey(event)) ?? 0);
-        if (isBehind || checkerState.states.election === 'permittedUnclean') orders.clear();
+        const isBehind = event.type === 'BecameLeader' && exemptShortLeader(checkerState, event);
+        if (
+          isBehind ||
+          exempt(checkerState, { 'unclean-election': checkerState.states.election === 'permittedUnclean' })
+        )
+          orders.clear();
         return;
       }
       if (event.type !== 'RecordsAcknowledged') {
@@ -68,7 +73,8 @@ export function producedInOrder(): Invariant {
         return;
       const key = partitionKey(event);
       // A leader that an unclean election has deposed uses offsets that its successor uses again.
-      if ((ledEpochs.get(key)?.get(event.nodeId) ?? 0) < (checkerState.unclean.get(key) ?? 0)) return;
+      const isDeposed = (ledEpochs.get(key)?.get(event.nodeId) ?? 0) < (checkerState.unclean.get(key) ?? 0);
+      if (exempt(checkerState, { 'unclean-election': isDeposed })) return;
       const partitions = innerMap(orders, event.client);
       const order = partitions.get(key) ?? { numbers: [], offsets: [] };
       partitions.set(key, order);

@@ -15,7 +15,7 @@ function quorumInvariant(
     events,
     onTrace(record, checkerState) {
       const { metadataLogs, violations } = checkerState;
-      const detail = metadataLogs.isCorrupted ? null : check(record.event, metadataLogs, checkerState);
+      const detail = check(record.event, metadataLogs, checkerState);
       if (detail !== null) violations.push({ invariant: id, at: record.id, detail });
     },
   };

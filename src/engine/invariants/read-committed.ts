@@ -1,9 +1,10 @@
 import { innerMap } from './inner-map.ts';
-import { mayBeRewritten } from './client-view.ts';
+import { exemptRewritten } from './client-view.ts';
 import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
 import { newTransactionOffsets, checkTransactionOffsets } from './transaction-offsets.ts';
 import { newAtomicityState, checkAtomicity } from './transaction-atomicity.ts';
+import { exemptCleaned } from './cleaned-below.ts';
 
 /**
  * Checks that a `read_committed` consumer receives exactly the non-transactional and committed records in its offset
@@ -50,7 +51,6 @@ export function readCommitted(): Invariant {
       if (event.type === 'BrokerStarting') recordStart(endAtStart, event.brokerId, checkerState);
       if (event.type !== 'RecordsConsumed' || event.isolation !== 'read_committed') return;
       const key = partitionKey(event);
-      if (event.baseOffset < (checkerState.cleanedBelow.get(key) ?? 0) || checkerState.unclean.has(key)) return;
       const committed = checkerState.committed.get(key) ?? [];
       // A deposed leader can still commit a marker, which the current leader may not have committed yet.
       const beyond = (): readonly ShadowBatch[] => [
@@ -59,7 +59,7 @@ export function readCommitted(): Invariant {
       ];
       const visible = visibleCount(committed, event, beyond);
       if (visible === null || event.values.length === visible) return;
-      if (mayBeRewritten(checkerState, event)) return;
+      if (exemptCleaned(checkerState, key, event.baseOffset) || exemptRewritten(checkerState, event)) return;
       const detail = `${event.client} was given ${event.values.length} records of ${key} between ${event.baseOffset} and ${event.nextOffset}, of which ${visible} are committed`;
       checkerState.violations.push({ invariant: 'read-committed', at: record.id, detail });
     },

@@ -1,6 +1,7 @@
 import { incrementSequence } from '../protocol/record-batch.ts';
 import { partitionKey, type Invariant } from './invariant.ts';
 import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { exemptCleaned } from './cleaned-below.ts';
 
 /**
  * Checks that an idempotent producer's batches have contiguous sequences without duplicates in a leader's log. A new
@@ -26,9 +27,7 @@ export function sequencesWithoutGaps(): Invariant {
       const log = shadowLog(checkerState.logs, event.brokerId, event.topic, event.partition);
       const last = lastOf(log, producerId);
       const key = partitionKey(event);
-      // The broker may have no producer state for cleaned records.
-      if (last === null || last.producer === null || last.baseOffset < (checkerState.cleanedBelow.get(key) ?? 0))
-        return;
+      if (last === null || last.producer === null) return;
       const count = last.endOffset - last.baseOffset;
       const expected =
         last.producer.producerEpoch === producerEpoch && last.producer.marker === null
@@ -37,6 +36,8 @@ export function sequencesWithoutGaps(): Invariant {
       const isAfterMarker = last.producer.marker !== null && last.producer.producerEpoch === producerEpoch;
       const isFenced = producerEpoch < last.producer.producerEpoch;
       if (!isFenced && (baseSequence === expected || isAfterMarker)) return;
+      // The broker may have no producer state for cleaned records.
+      if (exemptCleaned(checkerState, key, last.baseOffset)) return;
       const detail = isFenced
         ? `${key}: producer ${producerId} wrote offset ${event.baseOffset} in epoch ${producerEpoch}, after epoch ${last.producer.producerEpoch}`
         : `${key}: producer ${producerId} in epoch ${producerEpoch} wrote sequence ${baseSequence} at offset ${event.baseOffset}, expected ${expected}`;

@@ -1,16 +1,13 @@
 import type { OffsetAndEpoch } from '../control-plane/kraft/raft/raft-state.ts';
 import type { TraceRecord } from '../machine/contract.ts';
-import { METADATA_TOPIC } from '../log/file-names.ts';
 
 /** Each node's metadata log as the end of each of its epochs, rebuilt from the trace. */
 export interface ShadowMetadataLogs {
   readonly epochEnds: Map<number, OffsetAndEpoch[]>;
-  /** Whether a metadata file was corrupted. Raft assumes that flushed data stays, so its guarantees then end. */
-  isCorrupted: boolean;
 }
 
 export function newShadowMetadataLogs(): ShadowMetadataLogs {
-  return { epochEnds: new Map(), isCorrupted: false };
+  return { epochEnds: new Map() };
 }
 
 export function metadataLogEnd(logs: ShadowMetadataLogs, nodeId: number): OffsetAndEpoch {
@@ -36,9 +33,6 @@ export function applyToShadowMetadataLogs(logs: ShadowMetadataLogs, event: Trace
       const last = logs.epochEnds.get(event.nodeId)?.find(({ endOffset }) => endOffset >= event.to);
       return setLogEnd(logs, event.nodeId, { endOffset: event.to, epoch: event.to === 0 ? 0 : (last?.epoch ?? 0) });
     }
-    case 'PageCorrupted':
-      logs.isCorrupted ||= event.path.includes(METADATA_TOPIC);
-      return;
     default:
       return;
   }

@@ -1,8 +1,9 @@
 import type { ClientTrace, ClientTransaction } from '../client/trace.ts';
 import type { TraceRecord } from '../machine/contract.ts';
-import { mayBeRewritten } from './client-view.ts';
+import { exemptShortLeader, exemptRewritten } from './client-view.ts';
 import { partitionKey, type CheckerState } from './invariant.ts';
 import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
+import { exempt } from './exemptions.ts';
 
 type Outcome = 'COMMIT' | 'ABORT';
 
@@ -97,18 +98,15 @@ export function checkAtomicity(
       onFailed(atomicity, event, id.atUs);
       return null;
     case 'TransactionCommitted':
-      return onEnded(atomicity, event, 'COMMIT');
+      return onEnded(atomicity, event, 'COMMIT', checkerState);
     case 'TransactionAborted':
-      return onEnded(atomicity, event, 'ABORT');
+      return onEnded(atomicity, event, 'ABORT', checkerState);
     case 'LeaderElected':
       if (event.leader < 0 && maySkipMarker(atomicity, partitionKey(event), record, checkerState))
         atomicity.skipped.add(partitionKey(event));
       return null;
     case 'BecameLeader':
-      if (
-        event.topic === '__transaction_state' &&
-        event.logEndOffset < (checkerState.highWatermarks.get(partitionKey(event)) ?? 0)
-      )
+      if (event.topic === '__transaction_state' && exemptShortLeader(checkerState, event))
         atomicity.hasLostDecisions = true;
       return null;
     case 'RecordsAppended':
@@ -171,25 +169,42 @@ function onFailed(
   if (transaction !== undefined && !cameTooLate) transaction.failed ??= event.values[0] ?? '';
 }
 
-function onEnded(atomicity: AtomicityState, { client }: ClientTransaction, outcome: Outcome): string | null {
+function onEnded(
+  atomicity: AtomicityState,
+  { client }: ClientTransaction,
+  outcome: Outcome,
+  checkerState: CheckerState,
+): string | null {
   const transaction = atomicity.open.get(client);
   if (transaction === undefined) return null;
   atomicity.open.delete(client);
   if (outcome === 'COMMIT' && transaction.failed !== null)
     return `${client} committed a transaction without its record ${transaction.failed}`;
-  return agrees(atomicity, transaction, outcome)
+  return agrees(atomicity, transaction, outcome, checkerState)
     ? null
     : `${client} saw the ${outcome} of a transaction whose markers say otherwise`;
 }
 
 /** Returns whether an outcome matches the first one recorded for the transaction. */
-function agrees(atomicity: AtomicityState, transaction: Transaction, outcome: Outcome): boolean {
+function agrees(
+  atomicity: AtomicityState,
+  transaction: Transaction,
+  outcome: Outcome,
+  checkerState: CheckerState,
+): boolean {
   transaction.outcome ??= outcome;
-  return transaction.outcome === outcome || mayHaveOtherMarkers(atomicity, transaction);
+  return transaction.outcome === outcome || exemptMarkers(atomicity, transaction, checkerState);
 }
 
-function mayHaveOtherMarkers({ hasLostDecisions, skipped }: AtomicityState, { shares }: Transaction): boolean {
-  return hasLostDecisions || [...skipped].some((key) => shares.has(key));
+function exemptMarkers(
+  { hasLostDecisions, skipped }: AtomicityState,
+  { shares }: Transaction,
+  checkerState: CheckerState,
+): boolean {
+  return exempt(checkerState, {
+    'lost-commits': hasLostDecisions,
+    'skipped-marker': [...skipped].some((key) => shares.has(key)),
+  });
 }
 
 function onMarkersCommitted(
@@ -201,7 +216,7 @@ function onMarkersCommitted(
   const log = checkerState.committed.get(key) ?? [];
   if ((log.at(-1)?.endOffset ?? 0) < (atomicity.markerEnds.get(key) ?? Infinity)) return null;
   atomicity.markerEnds.delete(key);
-  const shares = mayBeRewritten(checkerState, part) ? [] : (atomicity.unended.get(key) ?? []);
+  const shares = exemptRewritten(checkerState, part) ? [] : (atomicity.unended.get(key) ?? []);
   const unended: PartitionWrites[] = [];
   atomicity.unended.set(key, unended);
   let wrong: string | null = null;
@@ -210,12 +225,12 @@ function onMarkersCommitted(
     const logged = loggedAround(log, share);
     const what = `the transaction of ${transaction.client} at offset ${firstOffset} of ${key}`;
     if (logged === null) unended.push(share);
-    else if (!agrees(atomicity, transaction, logged.outcome))
+    else if (!agrees(atomicity, transaction, logged.outcome, checkerState))
       wrong ??= `${what} has a marker of ${logged.outcome}, and ended otherwise`;
     else if (
       logged.outcome === 'COMMIT' &&
       logged.recordCount !== recordCount &&
-      !mayHaveOtherMarkers(atomicity, transaction)
+      !exemptMarkers(atomicity, transaction, checkerState)
     )
       wrong ??= `${what} is committed with ${logged.recordCount} records, and ${recordCount} were acknowledged`;
   }

@@ -1,9 +1,10 @@
 import { innerMap } from './inner-map.ts';
-import { cleanedBelow } from './cleaned-below.ts';
-import { mayBeRewritten } from './client-view.ts';
+import { exemptCleaned } from './cleaned-below.ts';
+import { exemptRewritten } from './client-view.ts';
 import { partitionKey, type CheckerState, type EventOf, type Invariant } from './invariant.ts';
 import { longestRequestTimeoutMs, requestsNoRetries } from './requested-configs.ts';
 import { firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { exempt } from './exemptions.ts';
 
 /** The most batches that an idempotent producer has in flight for a partition, and that a broker remembers. */
 const MAX_IN_FLIGHT = 5;
@@ -80,7 +81,7 @@ function checkSequence(event: EventOf<'RecordsAppended'>, checkerState: CheckerS
     if (earlier.producerEpoch !== producer.producerEpoch || earlier.baseSequence !== producer.baseSequence) continue;
     const key = partitionKey(event);
     // The broker may have no producer state for cleaned records.
-    if (baseOffset < cleanedBelow(checkerState, key)) return null;
+    if (exemptCleaned(checkerState, key, baseOffset)) return null;
     return `${key}: sequence ${producer.baseSequence} of producer ${producer.producerId} was written at offsets ${baseOffset} and ${event.baseOffset}`;
   }
   return null;
@@ -121,7 +122,7 @@ function checkAccount(
   if (oldest === undefined || oldest.laterCount < 2 * MAX_IN_FLIGHT) return null;
   account.unacknowledged.shift();
   // As in Kafka, a retry that the broker no longer remembers makes the producer send its batches again in a new epoch.
-  if (account.wasOutOfOrder && mayBeForgotten(log, oldest.batch)) {
+  if (exempt(checkerState, { 'forgotten-retry': account.wasOutOfOrder && mayBeForgotten(log, oldest.batch) })) {
     const producerEpoch = oldest.batch.producer?.producerEpoch;
     account.unacknowledged = account.unacknowledged.filter(
       ({ batch }) => batch.producer?.producerEpoch !== producerEpoch,
@@ -129,11 +130,11 @@ function checkAccount(
     return null;
   }
   const { baseOffset, endOffset } = oldest.batch;
-  if (account.uncertainCount >= endOffset - baseOffset) {
+  if (exempt(checkerState, { 'failed-but-written': account.uncertainCount >= endOffset - baseOffset })) {
     account.uncertainCount -= endOffset - baseOffset;
     return null;
   }
-  if (baseOffset < cleanedBelow(checkerState, key) || mayBeRewritten(checkerState, event)) return null;
+  if (exemptCleaned(checkerState, key, baseOffset) || exemptRewritten(checkerState, event)) return null;
   return `${key}: the batch of ${event.client} at offset ${baseOffset} is committed, but its records were acknowledged at other offsets`;
 }
 

@@ -355,6 +355,7 @@ export type MachineCommand =
       readonly settings: LinkSettings | null;
     }
   | DiskCommand
+  | { readonly type: 'replaceDisk' }
   | { readonly type: 'injectFault'; readonly fault: RequestFault }
   /** Installs the program that the machine runs from its next start. */
   | { readonly type: 'install'; readonly program: ProcessSpec }
@@ -430,6 +431,7 @@ export type MachineTrace =
   | { readonly type: 'DiskFreed' }
   /** The device under a directory failed. An empty `dir` means the entire disk. */
   | { readonly type: 'DiskBroken'; readonly dir: string }
+  | { readonly type: 'DiskReplaced'; readonly lostBytes: number }
   | { readonly type: 'DiskHealed'; readonly dir: string }
   | { readonly type: 'DiskSlowed'; readonly factor: number }
   | { readonly type: 'PageCorrupted'; readonly path: string; readonly page: number; readonly position: number };

@@ -1,12 +1,12 @@
 import { withGeneration } from '../kernel/files.ts';
-import { emptyMap, mapGet, mapSet, mapValues } from '../kernel/persistent-map.ts';
+import { emptyMap, mapGet, mapKeys, mapSet, mapValues } from '../kernel/persistent-map.ts';
 import type { DiskEffect } from '../kernel/system.ts';
 import { withFlippedBit, rotAfter, rotAfterPowerLoss, corruptibleEnd } from './bit-rot.ts';
 import { dropPage } from './cold-reads.ts';
 import type { DiskCommand, DiskFaults, DiskState, RottenBit } from './contract.ts';
 import { changeDevice } from './device.ts';
 import { spaceTaken } from './disk-failures.ts';
-import { changeDisk } from './disk-state.ts';
+import { changeDisk, emptyDisk } from './disk-state.ts';
 import { PAGE_BYTES } from './page-ranges.ts';
 import { draw, trace, type Draft } from './draft.ts';
 
@@ -38,6 +38,22 @@ export function onDiskCommand(draft: Draft, command: DiskCommand): void {
   }
 }
 
+/** Replaces the disk with an empty one that has no faults. The machine's counters continue. */
+export function replaceDisk(draft: Draft): void {
+  const lostBytes = usedBytes(draft.state.disk);
+  for (const path of mapKeys(draft.state.disk.device)) changeDevice(draft, path, null);
+  const { device, flushSequence, nextGeneration, writtenBytes, counters, recentDevices } = draft.state.disk;
+  draft.state.disk = emptyDisk(device);
+  changeDisk(draft, { flushSequence, nextGeneration, writtenBytes, counters, recentDevices: recentDevices.slice(-1) });
+  // As after a power cut, the flushes in progress never complete.
+  draw(draft, 'boot');
+  trace(draft, { type: 'DiskReplaced', lostBytes });
+}
+
+function usedBytes({ cache }: DiskState): number {
+  return mapValues(cache).reduce((sum, file) => sum + file.dataEnd, 0);
+}
+
 /** Stores the faults, using null if there are none so that a healthy disk has no overhead. */
 function setFaults(draft: Draft, faults: DiskFaults): void {
   const none =
@@ -56,11 +72,10 @@ export function accountForFaults(draft: Draft, faults: DiskFaults, effect: DiskE
 export function faultsAfterPowerLoss(before: DiskState, after: DiskState): DiskFaults | null {
   const { faults } = before;
   if (faults === null) return null;
-  const used = (disk: DiskState): number => mapValues(disk.cache).reduce((sum, file) => sum + file.dataEnd, 0);
   return {
     ...faults,
     rot: rotAfterPowerLoss(faults.rot, after),
-    freeBytes: faults.freeBytes === null ? null : faults.freeBytes + used(before) - used(after),
+    freeBytes: faults.freeBytes === null ? null : faults.freeBytes + usedBytes(before) - usedBytes(after),
   };
 }
 

@@ -8,7 +8,7 @@ import type { InstantUs } from '../kernel/units.ts';
 import type { MachineCommand, MachineEffect, MachineInput, MachineState } from './contract.ts';
 import { abandonFlush, completeFlush } from './device.ts';
 import { isFailed } from './disk-failures.ts';
-import { onDiskCommand } from './disk-faults.ts';
+import { replaceDisk, onDiskCommand } from './disk-faults.ts';
 import { bootOf, emptyDisk } from './disk-state.ts';
 import { losePower, type PowerCut } from './power-loss.ts';
 import { finishWriteBack, writeBack } from './write-back.ts';
@@ -172,6 +172,9 @@ function onCommand(draft: Draft, command: MachineCommand): void {
     case 'slowDisk':
     case 'corruptPage':
       return onDiskCommand(draft, command);
+    case 'replaceDisk':
+      killProcess(draft);
+      return replaceDisk(draft);
     case 'injectFault':
       return injectFault(draft, command.fault);
     case 'restart':

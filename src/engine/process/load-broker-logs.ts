@@ -19,6 +19,8 @@ import {
 import { EMPTY_BYTES } from '../kernel/bytes.ts';
 import { mapValues, mapDelete } from '../kernel/persistent-map.ts';
 import { logName } from '../log/log-state.ts';
+import { segmentList } from '../log/log-state.ts';
+import { nextOffset } from '../log/segment.ts';
 
 const MICROSECONDS_PER_SECOND = 1_000_000;
 /**
@@ -101,12 +103,18 @@ function traceRecoveries(brokerId: BrokerId, loaded: LoadedLogs, scope: ServerSc
     const { topic, partition, logEndOffset } = log;
     const { segments, discardedBytes, cut, indexProblems } = recovered;
     if (cleanShutdown && segments.length === 0) continue;
+    const gapStarts = segmentList(log).flatMap((segment, i, all) =>
+      segments.includes(segment.baseOffset) && nextOffset(segment) < (all[i + 1]?.baseOffset ?? 0)
+        ? [nextOffset(segment)]
+        : [],
+    );
     const fields = {
       logEndOffset,
       discardedBytes,
       segments,
       cutReason: cut?.reason ?? ('none' as const),
       indexProblems,
+      ...(gapStarts.length === 0 ? {} : { gapStarts }),
     };
     scope.effects.push({ type: 'trace', event: { type: 'LogRecovered', brokerId, topic, partition, ...fields } });
   }

@@ -144,6 +144,7 @@ export type SafetyClaim =
         | 'unclean election'
         | 'power cut of every in-sync copy'
         | 'power cut of a replica counted in sync'
+        | 'replaced disk'
         | 'corruption on disk'
         | 'truncation by an older rule';
     })

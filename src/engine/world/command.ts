@@ -121,6 +121,12 @@ export const COMMANDS = {
     summary: 'Repairs one log directory, or the whole disk.',
     fields: { machine, dir },
   },
+  replaceDisk: {
+    target: 'disk',
+    summary:
+      'Gives a server an empty, healthy disk, as after a lost volume, and kills its process if it runs. In KRaft mode, the next `start` formats the disk with new directory ids.',
+    fields: { machine },
+  },
   corruptPage: {
     target: 'disk',
     summary: 'Flips a bit in a stored page of a file, in the given byte or a random one.',

@@ -24,6 +24,7 @@ import { brokerHost, controllerHost } from '../metadata/hosts.ts';
 import { checkExternalCommand, isExternal, externalInputOf } from './external-commands.ts';
 import { addsClient } from './client-kinds.ts';
 import { resolveFault } from './request-commands.ts';
+import { replacementInputs } from './replace-disk.ts';
 
 /** Returns why a command cannot be applied now, as a sentence, or null if it can. */
 export function checkCommand(world: World, command: Command): string | null {
@@ -162,7 +163,11 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     return events;
   }
   if (hasTarget(command, 'disk')) {
-    add(rankOf(world, command.machine), diskCommandOf(command));
+    const inputs =
+      command.type === 'replaceDisk'
+        ? replacementInputs(world, command.machine, issued.atUs)
+        : [diskCommandOf(command)];
+    for (const input of inputs) add(rankOf(world, command.machine), input);
     return events;
   }
   if (addsClient(command)) {

@@ -52,7 +52,7 @@ export function kraftClusterId({ seed }: Pick<Scenario, 'seed'>): string {
 }
 
 /** Like Kafka's Uuid.randomUuid, this never starts with a dash in base64, which tools would read as an option. */
-function derivedUuid(seed: number, purpose: string): Uuid {
+export function derivedUuid(seed: number, purpose: string): Uuid {
   const key = streamKey({ seed, owner: 'kafka-storage', purpose });
   let count = 0;
   for (;;) {

@@ -7,6 +7,7 @@ import type { ProcessSpec } from '../machine/process-kinds.ts';
 import { PAGE_BYTES } from '../machine/page-ranges.ts';
 import type { DiskCommand } from './command.ts';
 import { runnerOf, type World } from './world-state.ts';
+import { checkReplacement } from './replace-disk.ts';
 
 /** Returns a sentence explaining why a disk command is invalid now, or null if it is valid. */
 export function checkDiskCommand(world: World, command: DiskCommand): string | null {
@@ -29,6 +30,8 @@ export function checkDiskCommand(world: World, command: DiskCommand): string | n
       return checkFailure(runner.environment.spec.process, faults?.failedDirs ?? [], command);
     case 'slowDisk':
       return command.factor >= 1 ? null : `The slowdown factor must be at least 1, got ${command.factor}.`;
+    case 'replaceDisk':
+      return checkReplacement(world, runner);
     case 'corruptPage':
       return checkPage(disk, command);
     default:
@@ -76,7 +79,7 @@ function checkPage(disk: DiskState, command: Extract<DiskCommand, { type: 'corru
 }
 
 /** Translates a disk command into the machine's command. */
-export function diskCommandOf(command: DiskCommand): MachineDiskCommand {
+export function diskCommandOf(command: Exclude<DiskCommand, { type: 'replaceDisk' }>): MachineDiskCommand {
   switch (command.type) {
     case 'fillDisk':
       return { type: 'fillDisk', freeBytes: command.freeBytes ?? 0 };

@@ -1,7 +1,12 @@
 import { registrationOf } from '../../engine/control-plane/kraft/image/metadata-image.ts';
-import { type RaftRole, type RaftState, votersOf } from '../../engine/control-plane/kraft/raft/raft-state.ts';
+import {
+  isSameReplica,
+  type RaftRole,
+  type RaftState,
+  votersOf,
+} from '../../engine/control-plane/kraft/raft/raft-state.ts';
 import type { QuorumServerView, LinkView, QuorumView, BrokerView } from '../view.ts';
-import { type Runner, rolesOf } from '../../engine/machine/runner.ts';
+import { programOf, type Runner, rolesOf } from '../../engine/machine/runner.ts';
 import type { KRaftServerState } from '../../engine/process/kraft/kraft-state.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { activeControllerOf } from '../../engine/world/quorum-image.ts';
@@ -42,13 +47,20 @@ export function controllerQuorumOf(world: World, links: readonly LinkView[]): Qu
   const runners = world.runners.filter(({ environment }) =>
     rolesOf(world.topology, environment.spec.rank).includes('controller'),
   );
-  const known = active ?? runners.map(serverOf).find((server) => server !== null);
+  const known =
+    active ?? runners.map(serverOf).find((server) => server !== null && votersOf(server.raft).length > 0) ?? undefined;
   const servers = runners.flatMap((runner): QuorumServerView[] => {
-    const { host, process } = runner.environment.spec;
+    const { host } = runner.environment.spec;
+    const process = programOf(runner);
     if (process.kind !== 'kraft') return [];
-    const { nodeId } = process.config;
+    const { nodeId, directoryIds, dynamicQuorum } = process.config;
     const raft = serverOf(runner)?.raft;
     const voters = known === undefined ? process.config.voters : votersOf(known.raft);
+    const voter = voters.find(({ id }) => id === nodeId);
+    const hasLostVote =
+      voter !== undefined &&
+      (dynamicQuorum || known !== undefined) &&
+      !isSameReplica(voter, { id: nodeId, directoryId: directoryIds[0] ?? '' });
     return [
       {
         host,
@@ -58,7 +70,8 @@ export function controllerQuorumOf(world: World, links: readonly LinkView[]): Qu
         epoch: raft?.epoch ?? 0,
         logPosition: raft?.log.logEndOffset ?? 0,
         ...(raft === undefined ? {} : votesOf(raft)),
-        ...(voters.some(({ id }) => id === nodeId) ? {} : { isObserver: true }),
+        ...(voter === undefined ? { isObserver: true } : {}),
+        ...(hasLostVote ? { hasLostVote } : {}),
       },
     ];
   });
@@ -68,8 +81,9 @@ export function controllerQuorumOf(world: World, links: readonly LinkView[]): Qu
     host !== leader.host &&
     links.some(({ a, b, cut }) => cut !== 'no' && [a, b].includes(host) && [a, b].includes(leader.host));
   const members = servers.filter(
-    ({ host, process, role, epoch, isObserver }) =>
+    ({ host, process, role, epoch, isObserver, hasLostVote }) =>
       isObserver !== true &&
+      hasLostVote !== true &&
       process !== 'paused' &&
       (role === 'leading' || role === 'following') &&
       epoch === leader.epoch &&

@@ -2,7 +2,14 @@ import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
 import { isDown } from '../leading-replica.ts';
 import { brokerById, isCut } from '../lookup.ts';
 import { allowsUncleanElection } from '../min-isr.ts';
-import { hasQuorum, type BrokerView, type PartitionView, type QuorumServerView, type View } from '../view.ts';
+import {
+  hasQuorum,
+  voterCountOf,
+  type BrokerView,
+  type PartitionView,
+  type QuorumServerView,
+  type View,
+} from '../view.ts';
 import { diagnosisOf, fatalDiskFault, hasFailedLog, type Outage, deletionOf } from './diagnose.ts';
 import { reachesController } from './reachability.ts';
 import { isSlow } from '../configs/link-speed.ts';
@@ -28,6 +35,7 @@ type Step = readonly [RepairAction, HostName];
 /** Returns what would repair the most severe problem of a partition, or null if it has none that needs the user. */
 export function repairOf(partition: PartitionView, view: View): Repair | null {
   if (deletionOf(partition, view) !== null) return null;
+  if (isQuorumBeyondRepair(view)) return null;
   const diagnosis = diagnosisOf(partition, view);
   const plan = (goal: Repair['goal'], ids: readonly BrokerId[]): Repair => planRepair(view, partition, goal, ids);
   if (diagnosis.kind === 'unavailable') return plan('leader', brokersForLeader(view, partition, diagnosis));
@@ -37,6 +45,12 @@ export function repairOf(partition: PartitionView, view: View): Repair | null {
   if (kind !== 'belowMinIsr' || minIsr > partition.replicas.length) return null;
   const followers = partition.replicas.filter((id) => id !== leader);
   return plan('writes', [leader, ...cheapest(followers, minIsr - 1, (id) => costOf(plan('writes', [leader, id])))]);
+}
+
+/** Returns whether so many voters have lost their disks that the others can neither elect a leader nor replace them. */
+function isQuorumBeyondRepair({ quorum }: View): boolean {
+  const lostCount = quorum.servers.filter(({ hasLostVote }) => hasLostVote === true).length;
+  return lostCount > 0 && 2 * lostCount >= voterCountOf(quorum);
 }
 
 /** Returns whether a follower will join the ISR without the user's help. */
@@ -93,7 +107,7 @@ function serversForQuorum({ quorum, links }: View): readonly QuorumServerView[] 
   const voters = quorum.servers.filter(({ isObserver }) => isObserver !== true);
   const cutCount = ({ host }: Machine): number => voters.filter((other) => isCut(links, host, other.host)).length;
   return cheapest(
-    voters,
+    voters.filter(({ hasLostVote }) => hasLostVote !== true),
     Math.floor(voters.length / 2) + 1,
     (server) => (server.process === 'stopping' ? 3 : processSteps(server).length) + cutCount(server) / voters.length,
   );

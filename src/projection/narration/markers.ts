@@ -88,6 +88,8 @@ function markerSpec(event: DisplayEvent, who: MachineName): MarkerSpec | null {
       return faultMarker({ en: `${who.en} disk full`, ko: `${who.ko} 디스크 가득` });
     case 'DiskBroken':
       return faultMarker({ en: `${who.en} disk failed`, ko: `${who.ko} 디스크 고장` });
+    case 'DiskReplaced':
+      return faultMarker({ en: `${who.en} disk replaced`, ko: `${who.ko} 디스크 교체` });
     case 'DiskSlowed':
       return event.factor === 1 ? null : faultMarker({ en: `${who.en} disk slow`, ko: `${who.ko} 느린 디스크` });
     case 'PageCorrupted':

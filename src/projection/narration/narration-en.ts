@@ -122,6 +122,8 @@ export const english = (servers: Servers): Templates => ({
   DiskFreed: (_, host) => say`The disk of ${machine(servers, host)} has free space again.`,
   DiskBroken: (event, host) =>
     say`The disk of ${machine(servers, host)}${under(event.dir)} ${span('out', 'failed')}: all I/O returns EIO.`,
+  DiskReplaced: (_, host) =>
+    say`The disk of ${machine(servers, host)} was replaced with ${span('out', 'an empty one')}.`,
   DiskHealed: (event, host) => say`The disk of ${machine(servers, host)}${under(event.dir)} was repaired.`,
   DiskSlowed: (event, host) =>
     event.factor === 1

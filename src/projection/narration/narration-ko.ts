@@ -117,6 +117,8 @@ export const korean = (servers: Servers): Templates => ({
   DiskFreed: (_, host) => koreanSentence`${machine(servers, host)}의 디스크에 다시 자리가 생겼습니다.`,
   DiskBroken: (event, host) =>
     koreanSentence`${machine(servers, host)}의 디스크${under(event.dir)}가 ${span('out', '고장')} 났습니다. 모든 접근이 EIO를 받습니다.`,
+  DiskReplaced: (_, host) =>
+    koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '빈 디스크')}로 교체되었습니다.`,
   DiskHealed: (event, host) => koreanSentence`${machine(servers, host)}의 디스크${under(event.dir)}가 다시 동작합니다.`,
   DiskSlowed: (event, host) =>
     event.factor === 1

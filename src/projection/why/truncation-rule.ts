@@ -155,12 +155,14 @@ function lossSteps(
   // A leader is in the ISR for the records that it writes in its own term, even after an unclean election.
   const isOwn = brokerId === leader && acknowledged.id.atUs > elected.id.atUs;
   const as = strategy === 'unclean' && !isOwn ? 'outsider' : acks === -1 || brokerId === leader ? 'loser' : 'member';
-  const loss = findLastEvent(
-    context.notableEvents,
-    'PoweredOff',
-    (_, record) => record.host === leaderHost && record.id.atUs > acknowledged.id.atUs - IN_FLIGHT_US,
-    elected.id.atUs,
-  );
+  const lastFault = (type: 'DiskReplaced' | 'PoweredOff'): RecordOf<typeof type> | null =>
+    findLastEvent(
+      context.notableEvents,
+      type,
+      (_, record) => record.host === leaderHost && record.id.atUs > acknowledged.id.atUs - IN_FLIGHT_US,
+      elected.id.atUs,
+    );
+  const loss = lastFault('DiskReplaced') ?? lastFault('PoweredOff');
   const lacked =
     as === 'loser'
       ? loss === null

@@ -304,6 +304,8 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
     LogDirFailed: (event) =>
       say`Broker ${event.brokerId} took its log directory ${event.dir} ${span('out', 'offline')} (${event.error}).`,
     LogDirFailureHandled: () => say`The controller learned that a log directory had failed.`,
+    DiskReplaced: (_, host) =>
+      say`The disk of ${machine(servers, host)} was replaced with ${span('out', 'an empty one')}.`,
     DiskBroken: (_, host) => say`A disk of ${machine(servers, host)} ${span('out', 'failed')}.`,
     DiskFilled: (_, host) => say`The disk of ${machine(servers, host)} was ${span('out', 'full')}.`,
     PageCorrupted: (event, host) => say`A bit of ${event.path} ${span('out', 'flipped')} on ${machine(servers, host)}.`,
@@ -374,6 +376,8 @@ function commandInEnglish(servers: Servers, command: Command): Sentence {
       return say`A command failed a disk of ${machine(servers, command.machine)}.`;
     case 'fillDisk':
       return say`A command filled the disk of ${machine(servers, command.machine)}.`;
+    case 'replaceDisk':
+      return say`A command replaced the disk of ${machine(servers, command.machine)}.`;
     case 'healDisk':
     case 'freeDisk':
       return say`A command restored the disk of ${machine(servers, command.machine)}.`;

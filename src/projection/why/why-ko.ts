@@ -310,6 +310,8 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     LogDirFailed: (event) =>
       koreanSentence`브로커 ${event.brokerId}(이)가 로그 디렉터리 ${event.dir}(을)를 ${span('out', '오프라인')}으로 돌렸습니다(${event.error}).`,
     LogDirFailureHandled: () => koreanSentence`컨트롤러가 로그 디렉터리 고장을 통보받았습니다.`,
+    DiskReplaced: (_, host) =>
+      koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '빈 디스크')}로 교체되었습니다.`,
     DiskBroken: (_, host) => koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '고장')} 났습니다.`,
     DiskFilled: (_, host) => koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '가득 찼습니다')}.`,
     PageCorrupted: (event, host) =>
@@ -384,6 +386,8 @@ function commandInKorean(servers: Servers, command: Command): Sentence {
       return koreanSentence`명령으로 ${machine(servers, command.machine)}의 디스크를 고장 냈습니다.`;
     case 'fillDisk':
       return koreanSentence`명령으로 ${machine(servers, command.machine)}의 디스크를 가득 채웠습니다.`;
+    case 'replaceDisk':
+      return koreanSentence`명령으로 ${machine(servers, command.machine)}의 디스크를 교체했습니다.`;
     case 'healDisk':
     case 'freeDisk':
       return koreanSentence`명령으로 ${machine(servers, command.machine)}의 디스크를 복구했습니다.`;

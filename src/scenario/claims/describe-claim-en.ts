@@ -11,6 +11,7 @@ export const LOSS_CAUSES_EN: Readonly<Record<LossCause, string>> = {
   'unclean election': 'an unclean leader election',
   'power cut of every in-sync copy': 'a power cut on every in-sync replica',
   'power cut of a replica counted in sync': 'a power cut on an in-sync replica',
+  'replaced disk': 'a replaced disk',
   'corruption on disk': 'disk corruption',
   'truncation by an older rule': 'legacy log truncation',
 };

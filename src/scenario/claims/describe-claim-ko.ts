@@ -11,6 +11,7 @@ export const LOSS_CAUSES_KO: Readonly<Record<LossCause, string>> = {
   'unclean election': '언클린 리더 선출',
   'power cut of every in-sync copy': '동기화된 모든 복제본의 전원 차단',
   'power cut of a replica counted in sync': 'ISR에 들어 있던 복제본의 전원 차단',
+  'replaced disk': '디스크 교체',
   'corruption on disk': '디스크 데이터 손상',
   'truncation by an older rule': '이전 버전 방식의 잘라내기(truncate)',
 };

@@ -152,6 +152,7 @@ const CLAIM_PARSERS = {
       'unclean election',
       'power cut of every in-sync copy',
       'power cut of a replica counted in sync',
+      'replaced disk',
       'corruption on disk',
       'truncation by an older rule',
     ),

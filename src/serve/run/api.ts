@@ -69,6 +69,8 @@ export interface Cluster extends AsyncDisposable {
   resume(server: Server): Promise<void>;
   /** Cuts the power. Connections go silent, and data that was not flushed may be lost. */
   powerOff(server: Server): Promise<void>;
+  /** Kills the server if it runs, and gives it an empty disk, as after a lost volume. `restart` brings it back. */
+  replaceDisk(server: Server): Promise<void>;
   /** Cuts the link between two ends, in both directions unless `oneWay` is set. */
   cutLink(from: LinkEnd, to: LinkEnd, options?: { readonly oneWay?: boolean }): Promise<void>;
   /** Sets the latency of a link in each direction. */

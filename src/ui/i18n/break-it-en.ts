@@ -124,6 +124,7 @@ export const breakItEn = {
     fillDisk: (machine: string) => `Fill the disk of ${machine}`,
     freeDisk: (machine: string) => `Free the disk of ${machine}`,
     failDisk: (machine: string) => `Fail the disk of ${machine}`,
+    replaceDisk: (name: string) => `Replace the disk of ${name}`,
     healDisk: (machine: string) => `Repair the disk of ${machine}`,
     slowDisk: (machine: string) => `Change the disk speed of ${machine}`,
     corruptPage: (machine: string) => `Corrupt a file on ${machine}`,

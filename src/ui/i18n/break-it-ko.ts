@@ -118,6 +118,7 @@ export const breakItKo: BreakItStrings = {
     stopProcess: (machine) => `${machine} 정상 종료`,
     pauseProcess: (machine) => `${machine} 일시 정지`,
     resumeProcess: (machine) => `${machine} 재개`,
+    replaceDisk: (name) => `${name} 디스크 교체`,
     powerOff: (machine) => `${machine} 전원 차단`,
     start: (machine) => `${machine} 재시작`,
     fillDisk: (machine) => `${machine} 디스크 채우기`,

@@ -43,6 +43,7 @@ export const lessonsEn = {
     fillDisk: (name: string) => `Fill the disk of ${name}`,
     freeDisk: (name: string) => `Free the disk of ${name}`,
     failDisk: (name: string) => `Fail the disk of ${name}`,
+    replaceDisk: (name: string) => `Replace the disk of ${name}`,
     healDisk: (name: string) => `Repair the disk of ${name}`,
     slowDisk: (name: string) => `Change the disk speed of ${name}`,
     removeClient: (name: string) => `Remove ${name}`,

@@ -36,6 +36,7 @@ export const lessonsKo: typeof lessonsEn = {
     stopProcess: (name) => `${name} 정상 종료`,
     pauseProcess: (name) => `${name} 일시 정지`,
     resumeProcess: (name) => `${name} 재개`,
+    replaceDisk: (name) => `${name} 디스크 교체`,
     powerOff: (name) => `${name} 전원 차단`,
     start: (name) => `${name} 시작`,
     cutLink: (name) => `연결 끊기: ${name}`,

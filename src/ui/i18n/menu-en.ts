@@ -20,6 +20,8 @@ export const menuEn = {
   freeDiskHint: 'writes succeed again',
   failDisk: 'Fail the disk',
   failDiskHint: 'all I/O fails with EIO',
+  replaceDisk: 'Replace the disk',
+  replaceDiskHint: 'Kills the process; all its data is lost',
   healDisk: 'Repair the disk',
   healDiskHint: 'I/O succeeds again',
   loseAcknowledgment: 'Lose the next acknowledgment',

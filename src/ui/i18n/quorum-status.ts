@@ -1,7 +1,7 @@
 import type { Dictionary } from './en.ts';
 import type { QuorumView } from '../../projection/view.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
-import { voterCountOf, hasQuorum, type QuorumServerView } from '../../projection/view.ts';
+import { canVote, voterCountOf, hasQuorum, type QuorumServerView } from '../../projection/view.ts';
 
 export interface QuorumStatus {
   readonly short: string;
@@ -19,7 +19,7 @@ export function quorumStatusOf(
   const { inQuorumCount, servers } = quorum;
   const voterCount = voterCountOf(quorum);
   if (!hasQuorum(quorum)) {
-    const running = servers.filter(({ process, isObserver }) => process === 'running' && isObserver !== true);
+    const running = servers.filter((server) => server.process === 'running' && canVote(server));
     const isElecting = mode === 'kraft' && inQuorumCount === 0 && running.length > voterCount / 2;
     // "0/3" would suggest that servers without a quorum are down.
     const text = isElecting ? controlPlane.electing : stage.noQuorum;
@@ -37,8 +37,9 @@ export function quorumStatusOf(
 /** Returns the role of a running ZooKeeper server or controller. */
 export function serverRoleText(
   { modes, controlPlane }: Dictionary,
-  { role, isObserver }: QuorumServerView,
+  server: QuorumServerView,
   mode: ClusterMode,
 ): string {
-  return isObserver === true && role !== 'leading' && role !== 'none' ? controlPlane.observer : modes[mode].roles[role];
+  const { role } = server;
+  return !canVote(server) && role !== 'leading' && role !== 'none' ? controlPlane.observer : modes[mode].roles[role];
 }

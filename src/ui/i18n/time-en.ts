@@ -55,6 +55,7 @@ export const timeEn = {
     stopProcess: (machine: string) => `${machine} stopped`,
     pauseProcess: (machine: string) => `${machine} paused`,
     resumeProcess: (machine: string) => `${machine} resumed`,
+    replaceDisk: (machine: string) => `${machine} lost its disk`,
     powerOff: (machine: string) => `${machine} lost power`,
     start: (machine: string) => `${machine} started`,
     cutLink: (from: string, to: string) => `link ${from} – ${to} cut`,

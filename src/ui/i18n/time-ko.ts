@@ -55,6 +55,7 @@ export const timeKo: typeof timeEn = {
     stopProcess: (machine) => `${machine} 정지`,
     pauseProcess: (machine) => `${machine} 일시 정지`,
     resumeProcess: (machine) => `${machine} 재개`,
+    replaceDisk: (name) => `${name} 디스크 교체`,
     powerOff: (machine) => `${machine} 전원 차단`,
     start: (machine) => `${machine} 시작`,
     cutLink: (from, to) => `${withParticle(from, '(과)와')} ${to} 연결 차단`,

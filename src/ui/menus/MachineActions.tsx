@@ -22,6 +22,7 @@ export const ACTION_ICONS: Readonly<Record<MachineActionId, IconName>> = {
   fillDisk: 'disk',
   freeDisk: 'disk',
   failDisk: 'warning',
+  replaceDisk: 'disk',
   healDisk: 'check',
   slowDisk: 'clock',
   speedDisk: 'clock',

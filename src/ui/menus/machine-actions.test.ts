@@ -14,7 +14,7 @@ function ids(view: View, host: string): string[] {
   return machineActions(view, host).map((action) => action.id);
 }
 
-const DISK = ['fillDisk', 'failDisk', 'slowDisk'];
+const DISK = ['fillDisk', 'failDisk', 'slowDisk', 'replaceDisk'];
 
 describe('machine actions', () => {
   test('offers only the actions that apply to the current state', () => {
@@ -33,14 +33,14 @@ describe('machine actions', () => {
     expect(ids(VIEW, 'nobody')).toEqual([]);
   });
 
-  test('offers to undo each disk fault, and no disk actions for ZooKeeper servers', () => {
+  test('offers to undo each disk fault, and only a replacement for ZooKeeper servers', () => {
     const faults = { freeBytes: 0, failedDirs: [''], slowFactor: 20 };
     const view: View = {
       ...VIEW,
       brokers: VIEW.brokers.map((row) => (row.host === 'b2' ? { ...row, disk: { ...row.disk, faults } } : row)),
     };
-    expect(ids(view, 'b2').slice(-3)).toEqual(['freeDisk', 'healDisk', 'speedDisk']);
-    expect(ids(VIEW, 'zk1')).not.toContain('fillDisk');
+    expect(ids(view, 'b2').slice(-4, -1)).toEqual(['freeDisk', 'healDisk', 'speedDisk']);
+    expect(ids(VIEW, 'zk1').filter((id) => id.endsWith('Disk'))).toEqual(['replaceDisk']);
   });
 
   test('fails and repairs each log dir separately', () => {

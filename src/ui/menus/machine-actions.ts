@@ -14,7 +14,7 @@ export type MachineActionId =
   | 'loseAcknowledgment'
   | 'remove'
   | DiskActionId;
-const DISK_FAULTS = ['tearPages', 'fillDisk', 'failDisk', 'slowDisk'] as const;
+const DISK_FAULTS = ['tearPages', 'fillDisk', 'failDisk', 'slowDisk', 'replaceDisk'] as const;
 type DiskActionId = (typeof DISK_FAULTS)[number] | 'freeDisk' | 'healDisk' | 'speedDisk';
 
 export function isDiskFault({ id }: MachineAction): boolean {
@@ -42,7 +42,7 @@ export function machineActions(view: View, host: string): MachineAction[] {
   const actions: MachineAction[] = [];
   const add = (
     id: MachineActionId,
-    type: 'stopProcess' | 'killProcess' | 'pauseProcess' | 'resumeProcess' | 'powerOff' | 'start',
+    type: 'stopProcess' | 'killProcess' | 'pauseProcess' | 'resumeProcess' | 'powerOff' | 'start' | 'replaceDisk',
   ): void => {
     actions.push({ id, commands: [{ type, machine: host }] });
   };
@@ -58,7 +58,9 @@ export function machineActions(view: View, host: string): MachineAction[] {
     actions.push(loseAcknowledgment(host));
   if ([...view.producers, ...view.consumers].some((row) => row.host === host))
     actions.push({ id: 'remove', commands: [{ type: 'removeClient', client: host }] });
-  return [...actions, ...diskActions(view, host)];
+  actions.push(...diskActions(view, host));
+  if (storesFiles(view, host)) add('replaceDisk', 'replaceDisk');
+  return actions;
 }
 
 export function loseAcknowledgment(clientId: string): MachineAction {

@@ -24,6 +24,7 @@ function commandText(servers: Servers, strings: Dictionary, command: Command): s
     case 'pauseProcess':
     case 'resumeProcess':
     case 'powerOff':
+    case 'replaceDisk':
     case 'start':
       return did[command.type](machineName(servers, strings, command.machine));
     case 'cutLink':

@@ -59,6 +59,8 @@ export type BrokerTrace =
       readonly discardedBytes: number;
       /** The base offsets of the segments that were scanned and reindexed. */
       readonly segments: readonly Offset[];
+      /** The end offsets of the scanned segments that end before the next one begins, if there are any. */
+      readonly gapStarts?: readonly Offset[];
       /** The reason why the first invalid batch was discarded, or `none`. */
       readonly cutReason: TruncationCause | 'none';
       /** The index errors that caused segments to be scanned. */

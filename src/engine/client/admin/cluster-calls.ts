@@ -120,8 +120,9 @@ function directoryIdOf(command: Voter & Pick<ClusterCommand, 'type'>, [described
   if (command.directoryId !== undefined) return uuidFromBase64(command.directoryId) ?? ZERO_UUID;
   const { currentVoters = [], observers = [] } =
     (described?.api === 'DescribeQuorum' ? described.body.topics[0]?.partitions[0] : undefined) ?? {};
+  const latestFirst = observers.slice().sort((a, b) => b.lastFetchTimestamp - a.lastFetchTimestamp);
   const replicas =
-    command.type === 'addRaftVoter' ? [...observers, ...currentVoters] : [...currentVoters, ...observers];
+    command.type === 'addRaftVoter' ? [...latestFirst, ...currentVoters] : [...currentVoters, ...observers];
   return replicas.find(({ replicaId }) => replicaId === command.controllerId)?.replicaDirectoryId ?? ZERO_UUID;
 }
 

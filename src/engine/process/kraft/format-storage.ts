@@ -4,6 +4,7 @@ import {
   type RaftConfig,
   type RaftScope,
   controllerAddress,
+  isSameReplica,
   type MetadataSnapshot,
 } from '../../control-plane/kraft/raft/raft-state.ts';
 import { type LogDir, resolveLogDirs } from '../../broker/contract/log-dirs.ts';
@@ -63,11 +64,12 @@ export function formatStorage(
 
 /** Returns a controller's first snapshot, with the feature levels and, for an initial voter of a dynamic quorum, the voters. */
 function bootstrapSnapshot(
-  { dynamicQuorum, voters, nodeId, features }: KRaftServerConfig,
+  { dynamicQuorum, voters, features }: KRaftServerConfig,
   raft: RaftConfig,
   context: StepContext,
 ): MetadataSnapshot {
-  const knownVoters = voters.some(({ id }) => id === nodeId) ? voters : [];
+  // A replaced disk is formatted with `--no-initial-controllers`.
+  const knownVoters = voters.some((voter) => isSameReplica(voter, raft.local)) ? voters : [];
   const content = {
     endOffset: 0,
     epoch: 0,

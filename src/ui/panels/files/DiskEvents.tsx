@@ -27,6 +27,7 @@ const ABOUT_DISKS: readonly DisplayEvent['type'][] = [
   'DiskFilled',
   'DiskFreed',
   'DiskBroken',
+  'DiskReplaced',
   'DiskHealed',
 ];
 const SHOWN = 6;

@@ -107,9 +107,20 @@ function requestVotes(work: RaftWork, { name, granted, rejected }: NomineeRole):
   });
 }
 
+/** Returns whether a request is for this replica, and not for its node's earlier disk (KafkaRaftClient.isValidVoterKey). */
+function isAddressee({ config }: RaftState, voter: ReplicaKey): boolean {
+  return voter.id === NO_NODE || isSameReplica(voter, config.local);
+}
+
 /** Builds the response that Vote, BeginQuorumEpoch and EndQuorumEpoch share, which names the known leader and epoch. */
-function electionResponse<Fields>(raft: RaftState, requestEpoch: LeaderEpoch, fields: Fields) {
-  const error = requestEpoch < raft.epoch ? 'FENCED_LEADER_EPOCH' : 'NONE';
+function electionResponse<Fields>(
+  raft: RaftState,
+  requestEpoch: LeaderEpoch,
+  fields: Fields,
+  voter: ReplicaKey = raft.config.local,
+) {
+  const keyError = isAddressee(raft, voter) ? 'NONE' : 'INVALID_VOTER_KEY';
+  const error = requestEpoch < raft.epoch ? 'FENCED_LEADER_EPOCH' : keyError;
   const partition = {
     partitionIndex: 0,
     errorCode: errorCode(error),
@@ -131,7 +142,8 @@ export function onVoteRequest(work: RaftWork, requestId: number, request: VoteRe
   const vote = required(request.topics[0]?.partitions[0], 'a partition in a Vote request');
   const { replicaEpoch: epoch, preVote } = vote;
   adoptLeaderAndEpoch(work, { leaderId: NO_NODE, leaderEpoch: epoch });
-  const granted = epoch === raft.epoch && canGrantVote(raft, vote);
+  const voter = { id: request.voterId, directoryId: vote.voterDirectoryId };
+  const granted = epoch === raft.epoch && isAddressee(raft, voter) && canGrantVote(raft, vote);
   if (granted && !preVote && raft.votedKey === null) {
     raft.votedKey = { id: vote.replicaId, directoryId: vote.replicaDirectoryId };
     raft.deadlineUs = randomElectionDeadlineUs(work);
@@ -149,7 +161,7 @@ export function onVoteRequest(work: RaftWork, requestId: number, request: VoteRe
     type: 'respond',
     requestId,
     api: 'Vote',
-    body: electionResponse(raft, epoch, { voteGranted: granted }),
+    body: electionResponse(raft, epoch, { voteGranted: granted }, voter),
   });
 }
 
@@ -180,7 +192,12 @@ export function onBeginQuorumEpoch(work: RaftWork, requestId: number, request: B
     type: 'respond',
     requestId,
     api: 'BeginQuorumEpoch',
-    body: electionResponse(work.raft, leader.leaderEpoch, {}),
+    body: electionResponse(
+      work.raft,
+      leader.leaderEpoch,
+      {},
+      { id: request.voterId, directoryId: leader.voterDirectoryId },
+    ),
   });
 }
 

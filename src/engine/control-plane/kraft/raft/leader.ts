@@ -137,7 +137,9 @@ export function onRaftFetch(work: RaftWork, requestId: number, request: FetchReq
 function recordReplicaFetch({ raft, scope }: RaftWork, { id, directoryId }: ReplicaKey, endOffset: Offset): void {
   const { replicas } = leaderRoleOf(raft);
   const { nowUs, nowMs } = scope.context;
-  const before = replicas.find((replica) => replica.id === id);
+  // A node with a new disk is another replica, unless it is a voter without a directory id.
+  const key = votersOf(raft).find((voter) => isSameReplica(voter, { id, directoryId })) ?? { id, directoryId };
+  const before = replicas.find((replica) => isSameReplica(key, replica));
   let lastCaughtUpMs = before?.lastCaughtUpMs ?? -1;
   if (endOffset >= raft.log.logEndOffset) lastCaughtUpMs = nowMs;
   else if (before !== undefined && endOffset >= before.lastFetchLeaderEndOffset) lastCaughtUpMs = before.lastFetchMs;
@@ -229,7 +231,8 @@ function announceEpoch(work: RaftWork): InstantUs {
   if (nowUs < announcedUs + periodUs) return announcedUs + periodUs;
   updateLeaderRole(raft, { announcedUs: nowUs });
   for (const { id, directoryId } of otherVoters(raft)) {
-    const lastFetchUs = replicas.find((replica) => replica.id === id)?.lastFetchUs ?? -Infinity;
+    const lastFetchUs =
+      replicas.find((replica) => isSameReplica({ id, directoryId }, replica))?.lastFetchUs ?? -Infinity;
     if (nowUs < lastFetchUs + periodUs || nowUs < availableUs(raft, id)) continue;
     const partitions = [
       { partitionIndex: 0, voterDirectoryId: directoryId, leaderId: config.local.id, leaderEpoch: raft.epoch },
