@@ -37,7 +37,6 @@ const PAGE_LIBRARIES = [
   '@xstate',
   'd3-[a-z]+',
   'fflate',
-  'fzstd',
   'idb',
   'jsep',
   'jsonc-parser',

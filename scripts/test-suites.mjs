@@ -32,6 +32,7 @@ export async function unitTests(tier) {
       ...files,
       '--maxWorkers=100%',
       '--reporter=dot',
+      '--reporter=./scripts/hang-reporter.mjs',
       '--reporter=json',
       `--outputFile.json=${file}`,
     ]),

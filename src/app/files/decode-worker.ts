@@ -1,5 +1,5 @@
 import { decodeFile } from '../../projection/files/decode-file.ts';
-import { codecsFor } from '../../runtime/compression/load-codecs.ts';
+import { loadCodecs } from '../../runtime/compression/load-codecs.ts';
 
 /** The part of a file that the decode Worker turns into a `DecodedFile`. */
 export interface DecodeRequest {
@@ -9,8 +9,7 @@ export interface DecodeRequest {
   readonly origin: number;
 }
 
-// Only compressing with zstd needs its WebAssembly module.
-const codecs = codecsFor({ usesZstd: false });
+const codecs = loadCodecs();
 
 self.onmessage = (event: MessageEvent) => {
   const { name, bytes, origin } = event.data as DecodeRequest;

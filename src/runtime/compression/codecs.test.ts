@@ -74,6 +74,17 @@ describe.each(NAMES)('%s', (name) => {
   });
 });
 
+test('zstd rejects a Huffman table whose weights consume no bits, instead of decoding it forever', () => {
+  const bad = codecs.compress('zstd', TEXT.subarray(0, 3000), null);
+  bad[14] = (bad[14] ?? 0) ^ 81;
+  expect(codecs.decompress('zstd', bad, MAX_BYTES)).toBeNull();
+});
+
+test('zstd decompresses several frames whose content is far larger than they are', () => {
+  const frame = codecs.compress('zstd', new Uint8Array(20_000_000), null);
+  expect(codecs.decompress('zstd', Uint8Array.of(...frame, ...frame), 1 << 27)?.length).toBe(40_000_000);
+});
+
 test('lz4 round-trips at every level', () => {
   fc.assert(
     fc.property(contents, fc.integer({ min: 1, max: 17 }), (bytes, level) => {

@@ -1,25 +1,18 @@
-import { assert, unreachable } from '../../engine/kernel/assert.ts';
+import { unreachable } from '../../engine/kernel/assert.ts';
 import type { Codecs } from '../../engine/protocol/compression.ts';
 import { compressGzip, decompressGzip } from './gzip.ts';
 import { compressLz4, decompressLz4 } from './lz4-frame.ts';
 import { compressSnappy, decompressSnappy } from './snappy.ts';
-import { decompressZstd } from './zstd.ts';
+import { compressZstd, decompressZstd, loadZstd } from './zstd.ts';
 
-/** The default of `compression.zstd.level`. */
-const ZSTD_DEFAULT_LEVEL = 3;
-
-type Compress = (records: Uint8Array, level: number | null) => Uint8Array;
-
-/** The zstd compressor, or null until it is loaded. */
-let compressZstd: Compress | null = null;
 let loading: Promise<Codecs> | null = null;
 
 /**
- * Loads the compression codecs once. The zstd compressor is WebAssembly and loads asynchronously, so callers await this
+ * Loads the compression codecs once. The zstd codec is WebAssembly and loads asynchronously, so callers await this
  * before a run starts. The codecs themselves are synchronous.
  */
 export function loadCodecs(): Promise<Codecs> {
-  return (loading ??= load());
+  return (loading ??= loadZstd().then(() => CODECS));
 }
 
 /**
@@ -28,13 +21,6 @@ export function loadCodecs(): Promise<Codecs> {
  */
 export function codecsFor({ usesZstd }: { readonly usesZstd: boolean }): Promise<Codecs> {
   return usesZstd ? loadCodecs() : Promise.resolve(CODECS);
-}
-
-async function load(): Promise<Codecs> {
-  const { Zstd } = await import('@hpcc-js/wasm-zstd');
-  const zstd = await Zstd.load();
-  compressZstd = (records, level) => zstd.compress(records, level ?? ZSTD_DEFAULT_LEVEL);
-  return CODECS;
 }
 
 const CODECS: Codecs = {
@@ -47,7 +33,6 @@ const CODECS: Codecs = {
       case 'lz4':
         return compressLz4(records, level);
       case 'zstd':
-        assert(compressZstd !== null, 'zstd to be loaded for a run that names it');
         return compressZstd(records, level);
       default:
         return unreachable(codec);

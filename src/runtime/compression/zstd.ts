@@ -1,84 +1,72 @@
-import { Decompress } from 'fzstd';
+import { required } from '../../engine/kernel/assert.ts';
 
 /** The frame magic number in little-endian order. */
 const MAGIC = [0x28, 0xb5, 0x2f, 0xfd] as const;
-/** The default window size limit of zstd decoders, which Kafka also uses. */
-const MAX_WINDOW_BYTES = 128 * 1024 * 1024;
 
-const SKIPPABLE_MAGIC = 0x184d2a50;
+/** The default of `compression.zstd.level`. */
+const DEFAULT_LEVEL = 3;
 
-class TooLarge extends Error {}
+/** A block of WebAssembly memory. */
+interface Block {
+  readonly ptr: number;
+  readonly size: number;
+}
 
-/** Decompresses a zstd frame. Returns null if it is invalid or truncated, or the output exceeds `maxBytes`. */
+/**
+ * The reference implementation, which Kafka also uses. The package's own `decompress` has no size limit and rejects the
+ * frames of Java clients, which do not state their size. So this module calls the C function behind it.
+ */
+interface Library {
+  compress(bytes: Uint8Array, level: number): Uint8Array;
+  readonly _zstdClass: {
+    decompress(output: number, capacity: number, input: number, size: number): number;
+    isError(result: number): number;
+    getErrorName(result: number): string;
+  };
+  readonly _mainModule: {
+    malloc(size: number): Block;
+    free(block: Block): void;
+    dataToHeap(bytes: Uint8Array): Block;
+    heapView(block: Block): Uint8Array;
+  };
+}
+
+let library: Library | undefined;
+
+export async function loadZstd(): Promise<void> {
+  const { Zstd } = await import('@hpcc-js/wasm-zstd');
+  library = (await Zstd.load()) as unknown as Library;
+}
+
+function loaded(): Library {
+  return required(library, 'zstd to be loaded for a run that names it');
+}
+
+export function compressZstd(bytes: Uint8Array, level: number | null): Uint8Array {
+  return loaded().compress(bytes, level ?? DEFAULT_LEVEL);
+}
+
+/** Decompresses zstd frames. Returns null if they are invalid or truncated, or the output exceeds `maxBytes`. */
 export function decompressZstd(bytes: Uint8Array, maxBytes: number): Uint8Array | null {
+  // A corrupt batch header can name zstd in a run that has not loaded it.
   if (MAGIC.some((byte, i) => bytes[i] !== byte)) return null;
-  if (!hasAllowedWindows(bytes)) return null;
-  const parts: Uint8Array[] = [];
-  let total = 0;
-  let complete = false;
+  for (let capacity = 16 * bytes.length; ; capacity *= 8) {
+    const result = decompressInto(bytes, Math.min(capacity, maxBytes));
+    if (typeof result !== 'string') return result;
+    if (result !== 'Destination buffer is too small' || capacity >= maxBytes) return null;
+  }
+}
+
+/** Returns the content, or the library's error message. */
+function decompressInto(bytes: Uint8Array, capacity: number): Uint8Array | string {
+  const { _zstdClass: zstd, _mainModule: memory } = loaded();
+  const input = memory.dataToHeap(bytes);
+  const output = memory.malloc(capacity);
   try {
-    const stream = new Decompress((part, final) => {
-      total += part.length;
-      if (total > maxBytes) throw new TooLarge();
-      parts.push(part.slice());
-      if (final === true) complete = true;
-    });
-    stream.push(bytes, true);
-  } catch {
-    return null;
+    const size = zstd.decompress(output.ptr, capacity, input.ptr, input.size);
+    return zstd.isError(size) ? zstd.getErrorName(size) : memory.heapView({ ptr: output.ptr, size }).slice();
+  } finally {
+    memory.free(output);
+    memory.free(input);
   }
-  if (!complete) return null;
-  const whole = new Uint8Array(total);
-  let at = 0;
-  for (const part of parts) {
-    whole.set(part, at);
-    at += part.length;
-  }
-  return whole;
-}
-
-/** Checks every frame's window before decoding, because the decoder allocates it as soon as it sees the header. */
-function hasAllowedWindows(bytes: Uint8Array): boolean {
-  for (let at = 0; at < bytes.length;) {
-    const frame = bytes.subarray(at);
-    if (frame.length < 8) return false;
-    const view = new DataView(frame.buffer, frame.byteOffset, frame.length);
-    const isSkippable = view.getUint32(0, true) >>> 4 === SKIPPABLE_MAGIC >>> 4;
-    if (!isSkippable && (windowBytes(frame) ?? Infinity) > MAX_WINDOW_BYTES) return false;
-    at += isSkippable ? 8 + view.getUint32(4, true) : frameBytes(frame);
-  }
-  return true;
-}
-
-/** Returns a frame's length from its header and block headers (RFC 8878), or Infinity if it is truncated. */
-function frameBytes(frame: Uint8Array): number {
-  const descriptor = frame[4] ?? 0;
-  const isSingleSegment = (descriptor & 0x20) !== 0;
-  const contentSizeBytes = [isSingleSegment ? 1 : 0, 2, 4, 8][descriptor >> 6] ?? 0;
-  let at = 5 + (isSingleSegment ? 0 : 1) + ([0, 1, 2, 4][descriptor & 3] ?? 0) + contentSizeBytes;
-  while (at + 3 <= frame.length) {
-    const header = (frame[at] ?? 0) | ((frame[at + 1] ?? 0) << 8) | ((frame[at + 2] ?? 0) << 16);
-    const isRunLength = ((header >> 1) & 3) === 1;
-    at += 3 + (isRunLength ? 1 : header >> 3);
-    if ((header & 1) === 1) return at + ((descriptor & 4) === 0 ? 0 : 4);
-  }
-  return Infinity;
-}
-
-/** Returns the first frame's window size, or its content size if it is a single segment. */
-function windowBytes(bytes: Uint8Array): number | null {
-  const descriptor = bytes[4];
-  const next = bytes[5];
-  if (descriptor === undefined || next === undefined) return null;
-  if ((descriptor & 0x20) === 0) {
-    const base = 2 ** (10 + (next >> 3));
-    return base + (base / 8) * (next & 7);
-  }
-  const at = 5 + ([0, 1, 2, 4][descriptor & 3] ?? 0);
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const sizeOfSize = [1, 2, 4, 8][descriptor >> 6] ?? 1;
-  if (at + sizeOfSize > bytes.length) return null;
-  if (sizeOfSize === 1) return bytes[at] ?? 0;
-  if (sizeOfSize === 2) return view.getUint16(at, true) + 256;
-  return sizeOfSize === 4 ? view.getUint32(at, true) : Number(view.getBigUint64(at, true));
 }
