@@ -31,6 +31,14 @@ import { appendToSegment, appendToTxnIndex, preallocateIndexes, shouldRoll, type
 import { NO_TIMESTAMP } from './segment-index.ts';
 import type { AbortedTxn } from './txn-index.ts';
 
+/**
+ * The batches that a leader in this thread has validated, which its followers need not check again. Bytes are never
+ * changed in place, so a corrupted batch is another array.
+ */
+const VALIDATED = new WeakSet<Uint8Array>();
+/** A smaller batch is checked faster than it is remembered. */
+const MIN_REMEMBERED_BYTES = 1024;
+
 /** The result of appending a set of batches (LogAppendInfo). */
 export interface AppendInfo {
   readonly firstOffset: Offset;
@@ -85,6 +93,7 @@ export function appendAsLeader(
     { baseOffset: log.logEndOffset, leaderEpoch: options.leaderEpoch, logAppendTimeMs, maxTimestampMs: validated },
     scope.context,
   );
+  if (stamped.length >= MIN_REMEMBERED_BYTES) VALIDATED.add(stamped);
   return appendSet(log, batchSet([stamped]), { origin, logAppendTimeMs }, scope);
 }
 
@@ -112,7 +121,7 @@ function checkFollowerSet(log: LogState, batches: readonly BatchEntry[], first: 
     if (lastOffset >= entry.lastOffset)
       return reject(log, 'OFFSETS_OUT_OF_ORDER', `Out of order offsets found in append to ${logName(log)}`);
     lastOffset = entry.lastOffset;
-    if (batchError(entry.bytes) !== null)
+    if (!VALIDATED.has(entry.bytes) && batchError(entry.bytes) !== null)
       return reject(log, 'CORRUPT_MESSAGE', corruptMessage(entry.bytes, logName(log)));
   }
   if (first.baseOffset >= log.logEndOffset) return null;

@@ -136,8 +136,18 @@ export function withSmallSegments(overrides: ConfigTexts, release: Release): Con
     : overrides;
 }
 
+/** The resolved configs by broker configs and overrides, which all partitions of a topic share. */
+const RESOLVED = new WeakMap<ConfigTexts, WeakMap<ConfigTexts, LogConfig>>();
+
 /** Resolves a log's configs from validated broker configs and topic overrides (LogConfig.fromProps). */
 export function resolveLogConfig(brokerConfigs: ConfigTexts, overrides: ConfigTexts): LogConfig {
+  const byOverrides = RESOLVED.get(brokerConfigs) ?? new WeakMap<ConfigTexts, LogConfig>();
+  const config = byOverrides.get(overrides) ?? parseLogConfig(brokerConfigs, overrides);
+  RESOLVED.set(brokerConfigs, byOverrides.set(overrides, config));
+  return config;
+}
+
+function parseLogConfig(brokerConfigs: ConfigTexts, overrides: ConfigTexts): LogConfig {
   const valueOf = (name: string): ConfigValue => effectiveValue(name, brokerConfigs, overrides);
   const number = (name: string): number => Number(valueOf(name));
   const policies = listOf(valueOf('cleanup.policy')).map((policy) => policy.toLowerCase());

@@ -3,7 +3,9 @@
  * byte followed by k zero bytes.
  */
 const POLYNOMIAL = 0x82f63b78;
-const TABLES = 8;
+const TABLES = 16;
+/** Below this size, creating a DataView costs more than it saves. */
+const MIN_VIEW_BYTES = 512;
 const T = makeTables();
 
 function makeTables(): Int32Array {
@@ -20,10 +22,14 @@ function makeTables(): Int32Array {
   return tables;
 }
 
-/** Returns the CRC-32C of bytes [from, to) as a uint32. It reads eight bytes at a time, and then single bytes. */
+/** Returns the CRC-32C of bytes [from, to) as a uint32. It reads 16 bytes at a time, then eight, then single bytes. */
 export function crc32c(bytes: Uint8Array, from = 0, to: number = bytes.length): number {
   let crc = -1;
   let at = from;
+  if (to - from >= MIN_VIEW_BYTES && to <= bytes.length) {
+    at += (to - from) & ~15;
+    crc = crcOfBlocks(new DataView(bytes.buffer, bytes.byteOffset + from, at - from));
+  }
   for (; at + 8 <= to; at += 8) {
     crc ^=
       (bytes[at] as number) |
@@ -43,3 +49,21 @@ export function crc32c(bytes: Uint8Array, from = 0, to: number = bytes.length): 
   for (; at < to; at++) crc = (crc >>> 8) ^ (T[(crc ^ (bytes[at] as number)) & 255] as number);
   return ~crc >>> 0;
 }
+
+function crcOfBlocks(view: DataView): number {
+  let crc = -1;
+  for (let at = 0, end = view.byteLength; at < end; at += 16)
+    crc =
+      crcOfWord(view.getInt32(at + 12, true), 0) ^
+      crcOfWord(view.getInt32(at + 8, true), 1024) ^
+      crcOfWord(view.getInt32(at + 4, true), 2048) ^
+      crcOfWord(view.getInt32(at, true) ^ crc, 3072);
+  return crc;
+}
+
+/** Looks a little-endian word up in the four tables that start at `first`. */
+const crcOfWord = (word: number, first: number): number =>
+  (T[first + 768 + (word & 255)] as number) ^
+  (T[first + 512 + ((word >>> 8) & 255)] as number) ^
+  (T[first + 256 + ((word >>> 16) & 255)] as number) ^
+  (T[first + (word >>> 24)] as number);
