@@ -57,6 +57,8 @@ export interface MachineProfile {
 }
 
 export interface MachineSpec {
+  /** The seed of the cluster and topic ids that this machine draws, if it is not that of the run. */
+  readonly idSeed?: number;
   readonly rank: MachineRank;
   readonly host: HostName;
   readonly process: ProcessSpec;
@@ -160,6 +162,10 @@ export interface DiskState {
   readonly dirtyBytes: number;
   /** Creations, renames and deletions not yet committed to the device, in order. */
   readonly journal: PersistentArray<JournalEntry>;
+  /** The result of the journal for each path that it names. */
+  readonly journalled: PersistentMap<JournalledFile>;
+  /** The index of the cache's folders, or null until a folder is first renamed or deleted. */
+  readonly folders: FolderIndex | null;
   readonly deviceFreeUs: InstantUs;
   /** The next content generation. Any change other than an append gets a new one. */
   readonly nextGeneration: number;
@@ -435,3 +441,13 @@ export type MachineTrace =
   | { readonly type: 'DiskHealed'; readonly dir: string }
   | { readonly type: 'DiskSlowed'; readonly factor: number }
   | { readonly type: 'PageCorrupted'; readonly path: string; readonly page: number; readonly position: number };
+
+/** The paths of all files under each folder. */
+export type FolderIndex = PersistentMap<PersistentMap<true>>;
+
+/** What the device will hold under a path once the journal is committed. */
+export interface JournalledFile {
+  /** The content, or its current path on the device, or null if there is none. */
+  readonly source: FileImage | string | null;
+  readonly cuts: readonly Extract<JournalEntry, { op: 'cut' }>[];
+}

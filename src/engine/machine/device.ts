@@ -6,7 +6,7 @@ import {
   withGeneration,
   type FileImage,
 } from '../kernel/files.ts';
-import { arrayFrom, arrayToList } from '../kernel/persistent-array.ts';
+import { arrayToList } from '../kernel/persistent-array.ts';
 import { mapDelete, mapGet, mapSet } from '../kernel/persistent-map.ts';
 import type { DiskEffect } from '../kernel/system.ts';
 import { EVENT_CLASS, type DeviceVersion, type DiskState, type JournalEntry } from './contract.ts';
@@ -14,6 +14,7 @@ import { imageWithRot } from './bit-rot.ts';
 import { isFailed } from './disk-failures.ts';
 import { bootOf, changeDisk, count, missingBytes, slowdownFactor, transferUs, unstoredBytes } from './disk-state.ts';
 import { schedule, type Draft } from './draft.ts';
+import { journalOf } from './journal.ts';
 
 /** The number of device versions kept, which exceeds the device-changing steps in one window of the live host. */
 const RECENT_DEVICES = 256;
@@ -119,7 +120,7 @@ export function commitJournal(draft: Draft): void {
 export function commitEntries(draft: Draft, entries: readonly JournalEntry[], waiting: readonly JournalEntry[]): void {
   const { disk } = draft.state;
   // Remove the entries first, so that the device alone determines what is stored.
-  changeDisk(draft, { journal: arrayFrom(waiting) });
+  changeDisk(draft, journalOf(waiting));
   for (const entry of entries) commitEntry(draft, entry);
   // The dirty count already assumed that the journal was committed, so it does not change.
   changeDisk(draft, { dirtyBytes: disk.dirtyBytes });

@@ -1,8 +1,8 @@
 import type { FileImage, FileTree } from '../kernel/files.ts';
 import { assignFields, type Mutable } from '../kernel/mutable.ts';
-import { arrayGet, emptyArray } from '../kernel/persistent-array.ts';
+import { emptyArray } from '../kernel/persistent-array.ts';
 import { emptyMap, mapGet } from '../kernel/persistent-map.ts';
-import type { DiskCounters, DiskState, JournalEntry, MachineProfile } from './contract.ts';
+import type { DiskCounters, DiskState, MachineProfile } from './contract.ts';
 import type { Draft } from './draft.ts';
 
 const NO_COUNTERS: DiskCounters = {
@@ -24,6 +24,8 @@ export function emptyDisk(files: FileTree): DiskState {
     dirtySinceUs: emptyMap(),
     dirtyBytes: 0,
     journal: emptyArray(),
+    journalled: emptyMap(),
+    folders: null,
     deviceFreeUs: 0,
     nextGeneration: 1,
     flushing: emptyMap(),
@@ -46,6 +48,8 @@ export function copyDisk(disk: DiskState): Mutable<DiskState> {
     dirtySinceUs: disk.dirtySinceUs,
     dirtyBytes: disk.dirtyBytes,
     journal: disk.journal,
+    journalled: disk.journalled,
+    folders: disk.folders,
     deviceFreeUs: disk.deviceFreeUs,
     nextGeneration: disk.nextGeneration,
     flushing: disk.flushing,
@@ -122,24 +126,10 @@ export function sharedBytes(file: FileImage, stored: Content | undefined): numbe
  * older name.
  */
 export function storedContent(disk: DiskState, path: string): Content | undefined {
-  if (disk.journal.length === 0) return mapGet(disk.device, path);
-  let name = path;
-  const cuts: Extract<JournalEntry, { op: 'cut' }>[] = [];
-  for (let i = disk.journal.length - 1; i >= 0; i--) {
-    const entry = arrayGet(disk.journal, i);
-    if (entry === undefined) break;
-    if (entry.op === 'rename') {
-      if (entry.to === name) {
-        if (entry.image !== null) return contentAfter(entry.image, cuts);
-        name = entry.from;
-      } else if (entry.from === name) return undefined;
-    } else if (entry.path === name) {
-      if (entry.op === 'cut') cuts.unshift(entry);
-      // A file has no data on the device before its name is there.
-      else return undefined;
-    }
-  }
-  const stored = mapGet(disk.device, name);
+  const file = mapGet(disk.journalled, path);
+  if (file === undefined) return mapGet(disk.device, path);
+  const { source, cuts } = file;
+  const stored = typeof source === 'string' ? mapGet(disk.device, source) : (source ?? undefined);
   return stored === undefined ? undefined : contentAfter(stored, cuts);
 }
 

@@ -2,7 +2,6 @@ import {
   appendToFile,
   deleteFile,
   fileExists,
-  filesInFolder,
   appendedFile,
   withModifiedTime,
   renameFile,
@@ -14,8 +13,8 @@ import {
   type FileImage,
   type FileTree,
 } from '../kernel/files.ts';
-import { arrayGet, arrayPush } from '../kernel/persistent-array.ts';
-import { mapDelete, mapGet, mapSet } from '../kernel/persistent-map.ts';
+import { arrayGet } from '../kernel/persistent-array.ts';
+import { mapDelete, mapGet, mapKeys, mapSet } from '../kernel/persistent-map.ts';
 import type { DiskEffect } from '../kernel/system.ts';
 import { readPages, renameCold, trimCold } from './cold-reads.ts';
 import type { DiskFaults, JournalEntry } from './contract.ts';
@@ -25,6 +24,7 @@ import { firstFailure } from './disk-failures.ts';
 import { accountForFaults } from './disk-faults.ts';
 import { clockMs, trace, type Draft } from './draft.ts';
 import { armWriteBack, applyDirtyLimits } from './write-back.ts';
+import { indexFolders, withJournalEntry } from './journal.ts';
 
 /** Performs a disk operation on the page cache. A flush also occupies the device and completes later. */
 export function performDiskEffect(draft: Draft, effect: DiskEffect): void {
@@ -57,12 +57,21 @@ export function performDiskEffect(draft: Draft, effect: DiskEffect): void {
 
 /** Renames a directory atomically, so the journal never has its files under both names (`isOneRename`). */
 function renameFolder(draft: Draft, from: string, to: string): void {
-  for (const path of filesInFolder(draft.state.disk.cache, from))
+  for (const path of pathsUnder(draft, from))
     performDiskEffect(draft, { type: 'rename', from: path, to: to + path.slice(from.length) });
 }
 
 function deleteFolder(draft: Draft, folder: string): void {
-  for (const path of filesInFolder(draft.state.disk.cache, folder)) performDiskEffect(draft, { type: 'delete', path });
+  for (const path of pathsUnder(draft, folder)) performDiskEffect(draft, { type: 'delete', path });
+}
+
+/** Returns the sorted paths of the files under a folder, in a time that does not depend on the other folders. */
+function pathsUnder(draft: Draft, folder: string): readonly string[] {
+  const { disk } = draft.state;
+  const folders = disk.folders ?? indexFolders(disk.cache);
+  if (disk.folders === null) changeDisk(draft, { folders });
+  const paths = mapGet(folders, folder);
+  return paths === undefined ? [] : mapKeys(paths);
 }
 
 /** Returns whether a faulty disk allows the operation, and accounts for its space if it does. */
@@ -135,9 +144,9 @@ function writeCache(draft: Draft, path: string, cache: FileTree, writtenBytes: n
     nextGeneration,
     dirtySinceUs:
       mapGet(disk.dirtySinceUs, path) === undefined ? mapSet(disk.dirtySinceUs, path, draft.nowUs) : disk.dirtySinceUs,
-    journal: entry === null ? disk.journal : arrayPush(disk.journal, entry),
     writtenBytes: disk.writtenBytes + writtenBytes,
   });
+  if (entry !== null) changeDisk(draft, withJournalEntry(disk, entry));
   const missingAfter = unstoredBytes(draft.state.disk, path);
   if (missingAfter !== missingBefore) changeDisk(draft, { dirtyBytes: disk.dirtyBytes + missingAfter - missingBefore });
   if (before !== undefined && after !== undefined && after.generation !== before.generation)
@@ -196,7 +205,7 @@ function renameInCache(draft: Draft, from: string, to: string): void {
   changeDisk(draft, {
     cache: renameFile(disk.cache, from, to),
     dirtySinceUs,
-    journal: arrayPush(disk.journal, { op: 'rename', from, to, image }),
+    ...withJournalEntry(disk, { op: 'rename', from, to, image }),
   });
   changeDisk(draft, { dirtyBytes: disk.dirtyBytes - missing + unstoredBytes(draft.state.disk, to) });
   renameCold(draft, from, to);
@@ -210,7 +219,7 @@ function deleteInCache(draft: Draft, path: string): void {
     dirtyBytes: disk.dirtyBytes - unstoredBytes(draft.state.disk, path),
     cache: deleteFile(disk.cache, path),
     dirtySinceUs: mapDelete(disk.dirtySinceUs, path),
-    journal: arrayPush(disk.journal, { op: 'delete', path }),
+    ...withJournalEntry(disk, { op: 'delete', path }),
   });
   trimCold(draft, path, 0);
   armWriteBack(draft);

@@ -236,7 +236,7 @@ export function splitKey(key: string): { readonly topic: string; readonly partit
   return { topic: key.slice(0, dash), partition: Number(key.slice(dash + 1)) };
 }
 
-export function keyOf(part: ControlledPartition): string {
+export function keyOf(part: Pick<ControlledPartition, 'topic' | 'partition'>): string {
   return partitionKey(part.topic, part.partition);
 }
 
@@ -268,8 +268,14 @@ export function allPartitions(active: ActiveController): readonly ControlledPart
   return mapValues(active.partitions);
 }
 
+/** Returns a topic's partitions in the order of `allPartitions`. Their numbers count up from 0 without a gap. */
 export function partitionsOfTopic(active: ActiveController, topic: string): readonly ControlledPartition[] {
-  return allPartitions(active).filter((part) => part.topic === topic);
+  const parts: ControlledPartition[] = [];
+  for (;;) {
+    const part = mapGet(active.partitions, keyOf({ topic, partition: parts.length }));
+    if (part === undefined) return parts.sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+    parts.push(part);
+  }
 }
 
 export function isBeingDeleted(active: ActiveController, topic: string): boolean {
