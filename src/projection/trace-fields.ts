@@ -369,6 +369,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
 
   RecordsAcknowledged: {
     ...byClient,
+    sequence: 'structure',
     acks: 'number',
     baseOffset: 'number',
     recordCount: 'number',

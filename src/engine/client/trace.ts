@@ -85,6 +85,8 @@ export type ClientTrace =
       readonly nodeId: number;
       /** The CRC of the batch as sent. It identifies the batch, because the response has only offsets. */
       readonly sentCrc: number;
+      /** Identifies a real idempotent producer's batch, whose retry may have new timestamps and so another CRC. */
+      readonly sequence?: { readonly producerId: number; readonly baseSequence: number };
     }
   | {
       readonly type: 'RecordsFailed';

@@ -82,7 +82,11 @@ function remember(
   const key = partitionKey(event);
   const isSent = (batch: ShadowBatch | null): boolean =>
     batch?.baseOffset === event.baseOffset &&
-    (batch.crc === event.sentCrc || sentCrcs.get(batch.crc) === event.sentCrc);
+    (batch.crc === event.sentCrc ||
+      sentCrcs.get(batch.crc) === event.sentCrc ||
+      (batch.producer !== null &&
+        batch.producer.producerId === event.sequence?.producerId &&
+        batch.producer.baseSequence === event.sequence.baseSequence));
   const committed = batchAt(checkerState.committed.get(key) ?? [], event.baseOffset);
   const batch = isSent(committed) ? committed : (checkerState.committedLate.get(key)?.find(isSent) ?? null);
   // The acknowledgement may belong to another topic with the same name.

@@ -36,6 +36,7 @@ export function acksNeedMinIsr(): Invariant {
   const state: MinIsrState = { partitions: new Map(), replays: new Map() };
   return {
     id: 'acks-need-min-isr',
+    partitionTables: [state.partitions],
     events: [
       'RecordsAcknowledged',
       'HighWatermarkAdvanced',

@@ -44,6 +44,7 @@ import {
   type CheckedRun,
 } from './requested-configs.ts';
 import { exemptLostMetadata, trackMetadataDamage } from './lost-metadata.ts';
+import { DELETION_TRACKER, isForgotten } from './deleted-topics.ts';
 
 /** Checks all invariants against a run's trace. It is a mutable observer and not part of the engine state. */
 export interface Checker {
@@ -177,6 +178,7 @@ const TRACKERS: readonly TraceObserver[] = [
   },
   { events: ['ZooKeeperLooking', 'RaftRoleChanged', 'DiskReplaced', 'PageCorrupted'], onTrace: trackMetadataDamage },
   { events: PARTITION_STATE_EVENTS, onTrace: trackPartitionStates },
+  DELETION_TRACKER,
 ];
 
 /** The quorum's invariants compare an event with the metadata logs from before it, so these are updated last. */
@@ -190,6 +192,7 @@ export function observe({ checkerState, observers }: Checker, original: TraceRec
   readCommands(checkerState.requested, original.id.atUs);
   const record = asConfigured(checkerState, withUniqueTopicName(checkerState, original));
   const violationCount = checkerState.violations.length;
+  if (isForgotten(checkerState, record)) return;
   for (const observer of observers.get(record.event.type) ?? []) observer.onTrace(record, checkerState);
   exemptLostMetadata(checkerState, violationCount);
 }

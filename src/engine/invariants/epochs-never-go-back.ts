@@ -13,6 +13,7 @@ export function epochsNeverGoBack(): Invariant {
   const elections = new Map<string, { readonly controllerEpoch: number; readonly leaderEpoch: number }>();
   return {
     id: 'epochs-never-go-back',
+    partitionTables: [highest, leaders, elections],
     events: [
       'ControllerElected',
       'LeaderElected',

@@ -28,7 +28,12 @@ export interface Invariant extends TraceObserver {
   onPacket?(packet: Packet, checkerState: CheckerState): void;
   /** Frees the invariant's own state about the distant past. See `trimChecker`. */
   trim?(checkerState: CheckerState): void;
+  /** The invariant's own tables from which `trimChecker` removes deleted topics. */
+  readonly partitionTables?: readonly PartitionTable[];
 }
+
+/** A table whose keys contain a `partitionKey`. */
+export type PartitionTable = Pick<Map<string, unknown>, 'keys' | 'delete'>;
 
 export const INVARIANT_IDS = [
   'one-leader-an-epoch',

@@ -15,6 +15,7 @@ export function logMatching(): Invariant {
   const partitions = new Map<string, Map<number, Map<number, ShadowBatch>>>();
   return {
     id: 'log-matching',
+    partitionTables: [partitions],
     events: ['RecordsAppended'],
     trim(checkerState) {
       for (const [key, epochs] of partitions) {

@@ -9,6 +9,7 @@ export function oneLeaderAnEpoch(): Invariant {
   const played = new Map<string, number>();
   return {
     id: 'one-leader-an-epoch',
+    partitionTables: [named, played],
     events: ['LeaderElected', 'BecameLeader'],
     onTrace(record, checkerState) {
       const { event } = record;

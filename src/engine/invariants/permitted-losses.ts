@@ -137,7 +137,8 @@ function saveTruncatedBatches(checkerState: CheckerState, key: string, brokerId:
 
 /** Stops tracking a deleted topic, whose records do not count as lost. */
 function removeTopic({ leaderAcks }: CheckerState, topic: string): void {
-  for (const key of leaderAcks.keys()) if (key.slice(0, key.lastIndexOf('-')) === topic) leaderAcks.delete(key);
+  for (const key of leaderAcks.keys())
+    if (key.startsWith(topic) && key.slice(0, key.lastIndexOf('-')) === topic) leaderAcks.delete(key);
 }
 
 /** Returns whether this broker may still acknowledge a batch. */

@@ -29,6 +29,7 @@ export function producedInOrder(): Invariant {
   let lossCount = 0;
   return {
     id: 'produced-in-order',
+    partitionTables: [ledEpochs],
     events: [
       'LeaderElected',
       'BecameLeader',

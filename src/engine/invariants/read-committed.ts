@@ -19,6 +19,7 @@ export function readCommitted(): Invariant {
   const offsets = newTransactionOffsets();
   return {
     id: 'read-committed',
+    partitionTables: [endAtStart, atomicity.markerEnds],
     events: [
       'GroupDeleted',
       'OffsetsRemoved',

@@ -11,10 +11,15 @@ export interface TopicIdentities {
   readonly ids: Map<string, string[]>;
   /** The topic id of each replica's log. */
   readonly held: Map<string, string>;
+  /** The replicas that exist. Here and below, topics have their unique names. */
+  readonly replicas: Set<string>;
+  /** The deleted topics, before and after `forgetDeletedTopics` has freed their state. */
+  readonly deleted: Set<string>;
+  readonly forgotten: Set<string>;
 }
 
 export function newTopicIdentities(): TopicIdentities {
-  return { ids: new Map(), held: new Map() };
+  return { ids: new Map(), held: new Map(), replicas: new Set(), deleted: new Set(), forgotten: new Set() };
 }
 
 /** Returns the record with its topic's unique name, which differs only for a recreated topic. */

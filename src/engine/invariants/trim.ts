@@ -1,6 +1,7 @@
 import type { Checker } from './checker.ts';
 import { cleanedBelow } from './cleaned-below.ts';
 import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
+import { forgetDeletedTopics } from './deleted-topics.ts';
 
 /** The number of recent entries that an invariant retains for comparison. */
 const MAX_ENTRIES = 10_000;
@@ -10,6 +11,7 @@ const MAX_ENTRIES = 10_000;
  * end calls this regularly.
  */
 export function trimChecker({ checkerState, invariants }: Checker): void {
+  forgetDeletedTopics(checkerState, invariants);
   const floorOf = (key: string): number =>
     Math.min(cleanedBelow(checkerState, key), checkerState.committed.get(key)?.at(-1)?.endOffset ?? 0);
   // The last batch below the floor stays, because the end of a list and the predecessor of a batch are read from it.

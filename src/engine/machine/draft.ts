@@ -119,7 +119,8 @@ export function draw(draft: Draft, purpose: string): number {
   const { environment } = draft;
   let key = environment.streamKeys[purpose];
   if (key === undefined) {
-    key = streamKey({ seed: environment.seed, owner: environment.spec.host, purpose });
+    const idSeed = purpose === 'cluster-id' || purpose === 'topic-id' ? environment.spec.idSeed : undefined;
+    key = streamKey({ seed: idSeed ?? environment.seed, owner: environment.spec.host, purpose });
     environment.streamKeys[purpose] = key;
   }
   const n = mapGet(draft.state.draws, purpose) ?? 0;

@@ -1,10 +1,11 @@
-import { msToUs } from '../kernel/units.ts';
+import { msToUs, type Uuid } from '../kernel/units.ts';
 import { decodeFrame, encodeFrame } from '../protocol/frames.ts';
 import type { RequestFrame, ResponseFrame } from '../protocol/wire.ts';
 import { EVENT_CLASS, type Packet, type Socket } from './contract.ts';
 import { schedule, trace, type Draft } from './draft.ts';
 import { hostOf, removeSocket, sendOnSocket } from './network.ts';
 import type { AcknowledgedBatch, RequestFault, RequestFaults } from './request-fault.ts';
+import { mapGet, mapHas } from '../kernel/persistent-map.ts';
 
 type Frame = RequestFrame | ResponseFrame;
 
@@ -13,7 +14,7 @@ const NO_FAULTS: RequestFaults = { pending: [], delays: [] };
 /** Adds a fault to the machine. It acts like a proxy in front of the process, so it outlasts a restart. */
 export function injectFault(draft: Draft, fault: RequestFault): void {
   changeFaults(draft, ({ pending }) => ({ pending: [...pending, fault] }));
-  const { topic, ...effect } = fault;
+  const { topic, connection: _connection, correlationId: _correlationId, ...effect } = fault;
   trace(draft, { type: 'FaultInjected', ...effect, forTopic: topic?.name ?? null });
 }
 
@@ -55,6 +56,9 @@ export function interceptPacket(draft: Draft, socket: Socket, packet: Packet): b
 function changeFaults(draft: Draft, change: (faults: RequestFaults) => Partial<RequestFaults>): void {
   const before = draft.state.requestFaults ?? NO_FAULTS;
   const after = { ...before, ...change(before) };
+  after.pending = after.pending.filter(
+    ({ connection }) => connection === null || mapHas(draft.state.connections, String(connection)),
+  );
   draft.state.requestFaults = after.pending.length + after.delays.length === 0 ? null : after;
 }
 
@@ -62,8 +66,10 @@ function changeFaults(draft: Draft, change: (faults: RequestFaults) => Partial<R
 function triggerFault(draft: Draft, socket: Socket, frame: Frame): RequestFault | null {
   const pending = draft.state.requestFaults?.pending ?? [];
   const index = pending.findIndex(
-    ({ api, action, topic }) =>
+    ({ api, action, topic, connection, correlationId }) =>
       api === frame.api &&
+      (connection === null || mapGet(draft.state.connections, String(connection)) === socket.id) &&
+      (correlationId === null || correlationId === frame.correlationId) &&
       action.endsWith('Response') === (frame.kind === 'response') &&
       (topic === null || namesTopic(asOnWire(frame).body, topic)),
   );
@@ -90,7 +96,8 @@ function asOnWire(frame: Frame): Frame {
   return decodeFrame(encodeFrame(frame), frame);
 }
 
-function namesTopic(value: unknown, topic: NonNullable<RequestFault['topic']>): boolean {
+/** Returns whether a message's body names a topic. A topic that does not exist yet has no id. */
+export function namesTopic(value: unknown, topic: { readonly name: string; readonly id: Uuid | undefined }): boolean {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return false;
   return Object.entries(value).some(([field, inner]: [string, unknown]) => {
     if (field === 'topicId') return inner === topic.id;

@@ -14,6 +14,8 @@ export interface RequestFault extends FaultEffect {
   readonly error: ErrorName | null;
   readonly topic: { readonly name: string; readonly id: Uuid } | null;
   readonly count: number;
+  readonly connection: number | null;
+  readonly correlationId: number | null;
 }
 
 export interface RequestFaults {

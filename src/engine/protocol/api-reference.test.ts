@@ -6,6 +6,7 @@ import { API_KEYS, type ApiName } from './generated/apis.ts';
 const INTRODUCTION = `# Served APIs
 
 A broker accepts these versions from real clients. [Fidelity](fidelity.md) lists where its responses differ from Kafka's.
+The gateway also serves SaslHandshake 0 to 1 and SaslAuthenticate 0 to 2.
 This page is generated from \`src/engine/protocol/advertised-apis.ts\`.
 
 | Key | API | KRaft mode | ZooKeeper mode |

@@ -36,6 +36,9 @@ const MESSAGES: Readonly<Record<ErrorName, string>> = {
   REBALANCE_IN_PROGRESS: 'The group is rebalancing: the member has to join again.',
   INVALID_TIMESTAMP:
     "A timestamp lies further from the broker's clock than the topic allows, or its type is not the client's to set.",
+  UNSUPPORTED_SASL_MECHANISM: 'The broker does not offer this SASL mechanism.',
+  ILLEGAL_SASL_STATE: 'The request does not fit the state of the SASL exchange.',
+  SASL_AUTHENTICATION_FAILED: 'SASL authentication failed.',
   UNSUPPORTED_VERSION: 'The receiver does not speak this version of the API.',
   TOPIC_ALREADY_EXISTS: 'There is a topic of this name already.',
   INVALID_PARTITIONS: 'The number of partitions is not possible.',

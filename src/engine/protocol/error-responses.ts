@@ -30,6 +30,7 @@ import { describeClusterResponse } from './generated/describe-cluster-response.t
 import { alterPartitionResponse } from './generated/alter-partition-response.ts';
 import { allocateProducerIdsResponse } from './generated/allocate-producer-ids-response.ts';
 import { brokerHeartbeatResponse } from './generated/broker-heartbeat-response.ts';
+import { metadataResponse, metadataResponseMetadataResponseTopic } from './generated/metadata-response.ts';
 
 type Builders = {
   readonly [Api in ApiName]?: (errorCode: number, request: RequestBodies[Api], version: number) => ResponseBodies[Api];
@@ -66,6 +67,13 @@ const BUILDERS: Builders = {
           listOffsetsResponseListOffsetsPartitionResponse({ partitionIndex, errorCode }),
         ),
       })),
+    }),
+  Metadata: (errorCode, { topics }, version) =>
+    metadataResponse({
+      ...(version < 13 ? {} : { errorCode }),
+      topics: (topics ?? []).map(({ name, topicId }) =>
+        metadataResponseMetadataResponseTopic({ name: name ?? '', topicId, errorCode }),
+      ),
     }),
   FindCoordinator: (errorCode, { coordinatorKeys }, version) => {
     const failure = { errorCode, errorMessage: null, nodeId: -1, host: '', port: -1 };

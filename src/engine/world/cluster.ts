@@ -167,7 +167,7 @@ function kraftProcess(
     config: {
       ...node,
       port: BROKER_PORT,
-      clusterId: kraftClusterId(scenario),
+      clusterId: kraftClusterId({ seed: scenario.cluster.idSeed ?? scenario.seed }),
       directoryIds: resolveLogDirs(configs).map((_, i) => directoryIdOf(scenario, node.nodeId, i)),
       controllers: controllers.map(({ nodeId, host }) => ({ nodeId, host, port: CONTROLLER_PORT })),
       voters: controllers.flatMap(({ nodeId, observer }) =>

@@ -24,5 +24,13 @@ export const INJECT_FAULT = {
     count: described(optional(integer(1, 1_000_000)), 'The number of messages. The default is 1.'),
     delayMs: described(optional(integer(1, 3_600_000)), 'The delay, for `delayRequest` and `delayResponse`.'),
     error: described(optional(text(1, 60)), 'The Kafka error for `error`, such as `NOT_ENOUGH_REPLICAS`.'),
+    connection: described(
+      optional(integer(0, 0x7fffffff)),
+      'Matches only this connection of a real client, whose machine `clientId` then names. The fault ends with the connection.',
+    ),
+    correlationId: described(
+      optional(integer(-0x80000000, 0x7fffffff)),
+      'Matches only messages with this correlation id.',
+    ),
   },
 } as const;

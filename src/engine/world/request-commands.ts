@@ -27,37 +27,49 @@ export function resolveFault(
   world: World,
   command: InjectFault,
 ): { readonly rank: MachineRank; readonly fault: RequestFault } | string {
-  const { api, action, topic: name, count = 1, delayMs = 0, error = null } = command;
-  if (!Object.hasOwn(API_HANDLERS, api))
-    return `${api} is not a Kafka API that Highwater knows. Examples are Produce, Fetch and OffsetCommit.`;
-  if (action.startsWith('delay') !== delayMs > 0)
-    return `The action ${action} ${delayMs > 0 ? 'takes no' : 'needs'} "delayMs".`;
-  if ((action === 'error') !== (error !== null))
-    return `The action ${action} ${error === null ? 'needs an' : 'takes no'} "error".`;
-  if (error !== null && (!isErrorName(error) || error === 'NONE'))
-    return `${error} is not a Kafka error. An example is NOT_LEADER_OR_FOLLOWER.`;
-  if (error === 'DUPLICATE_SEQUENCE_NUMBER')
-    return `${error} cannot be injected, because it means that the batch is stored.`;
-  if (error !== null && !FAILABLE_APIS.includes(api))
-    return `An error can be injected only into ${FAILABLE_APIS.join(', ')}.`;
-  if (name !== undefined && !TOPIC_APIS.test(api)) return `${api} messages cannot be selected by topic.`;
+  const { api, action, topic: name, count = 1, delayMs = 0, connection = null, correlationId = null } = command;
+  const error = command.error !== undefined && isErrorName(command.error) ? command.error : null;
+  const invalid = checkFault(command);
+  if (invalid !== null) return invalid;
   const id = name === undefined ? undefined : topicIdOf(world, name);
   if (name !== undefined && id === undefined) return `No running broker has a topic named ${name}.`;
   const sender = senderOf(world, command);
   if (typeof sender === 'string') return sender;
   const topic = name === undefined || id === undefined ? null : { name, id };
-  return { rank: sender.environment.spec.rank, fault: { api, action, delayMs, error, topic, count } };
+  return {
+    rank: sender.environment.spec.rank,
+    fault: { api, action, delayMs, error, topic, count, connection, correlationId },
+  };
+}
+
+/** Returns why a fault is invalid in any cluster, or null. */
+export function checkFault({ api, action, topic: name, delayMs = 0, error }: InjectFault): string | null {
+  if (!Object.hasOwn(API_HANDLERS, api))
+    return `${api} is not a Kafka API that Highwater knows. Examples are Produce, Fetch and OffsetCommit.`;
+  if (action.startsWith('delay') !== delayMs > 0)
+    return `The action ${action} ${delayMs > 0 ? 'takes no' : 'needs'} "delayMs".`;
+  if ((action === 'error') !== (error !== undefined))
+    return `The action ${action} ${error === undefined ? 'needs an' : 'takes no'} "error".`;
+  if (error !== undefined && (!isErrorName(error) || error === 'NONE'))
+    return `${error} is not a Kafka error. An example is NOT_LEADER_OR_FOLLOWER.`;
+  if (error === 'DUPLICATE_SEQUENCE_NUMBER')
+    return `${error} cannot be injected, because it means that the batch is stored.`;
+  if (error !== undefined && !FAILABLE_APIS.includes(api))
+    return `An error can be injected only into ${FAILABLE_APIS.join(', ')}.`;
+  if (name !== undefined && !TOPIC_APIS.test(api)) return `${api} messages cannot be selected by topic.`;
+  return null;
 }
 
 /** Finds the one machine that counts the messages. Machines run in parallel, so they cannot share a count. */
-function senderOf(world: World, { api, clientId }: InjectFault): Runner | string {
+function senderOf(world: World, { api, clientId, connection }: InjectFault): Runner | string {
   const present = world.runners.filter((runner) => !isRemoved(runner));
   const kindOf = ({ state, environment }: Runner): string => (state.program ?? environment.spec.process).kind;
   const usesApi = (runner: Runner): boolean => CLIENT_APIS[kindOf(runner)]?.test(api) ?? kindOf(runner) !== 'zookeeper';
   if (clientId !== undefined) {
     const named =
       present.find(
-        ({ environment: { spec } }) => spec.process.kind === 'external' && spec.process.config.clientId === clientId,
+        ({ environment: { spec } }) =>
+          connection === undefined && spec.process.kind === 'external' && spec.process.config.clientId === clientId,
       ) ?? present.find(({ environment }) => environment.spec.host === clientId);
     if (named === undefined) return `There is no client or machine named ${clientId}.`;
     return usesApi(named) ? named : `${clientId} sends no ${api} requests.`;
@@ -73,7 +85,7 @@ function senderOf(world: World, { api, clientId }: InjectFault): Runner | string
   return clients[0] ?? `No application sends ${api} requests. Name a machine with "clientId", such as admin or b1.`;
 }
 
-function topicIdOf(world: World, topic: string): Uuid | undefined {
+export function topicIdOf(world: World, topic: string): Uuid | undefined {
   return world.runners
     .flatMap(({ state }) => brokerInProcess(state.process.state) ?? [])
     .flatMap(({ metadata }) => mapGet(metadata.topics, topic)?.topicId ?? [])[0];

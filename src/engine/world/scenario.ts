@@ -71,6 +71,8 @@ export interface ClusterSpec {
   readonly timing: TimingName;
   /** The epoch milliseconds at simulated time zero. */
   readonly epochMs: number;
+  /** The seed of the cluster id and the topic ids. The default is the run's seed. */
+  readonly idSeed?: number;
   /** The topics that the admin client creates once the brokers are registered. */
   readonly topics: readonly {
     readonly topic: string;

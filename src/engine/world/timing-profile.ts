@@ -32,6 +32,8 @@ export interface ZooKeeperTiming {
   readonly syncLimit: number;
   /** The value of FastLeaderElection.finalizeWait, which ZooKeeper hard-codes as 200. */
   readonly finalizeWaitMs: number;
+  readonly snapCount?: number;
+  readonly snapRetainCount?: number;
   /** FastLeaderElection's minimum and maximum notification timeouts, which ZooKeeper hard-codes as 200 and 60000. */
   readonly minNotificationMs: number;
   readonly maxNotificationMs: number;
@@ -189,6 +191,9 @@ const FAST: TimingProfile = {
     initLimit: 4,
     syncLimit: 2,
     finalizeWaitMs: 20,
+    // A served cluster's disks are in memory, so old transactions must not pile up.
+    snapCount: 4000,
+    snapRetainCount: 3,
     minNotificationMs: 50,
     maxNotificationMs: 500,
   },

@@ -120,8 +120,9 @@ function addMachine(world: World, roles: MachineRoles, spec: MachineSpec): Runne
     hosts: [...topology.hosts, spec.host],
     roles: [...topology.roles, roles],
   };
+  const { idSeed } = world.scenario.cluster;
   const runner = newRunner({
-    spec,
+    spec: idSeed === undefined ? spec : { ...spec, idSeed },
     programs: PROGRAMS[roles[0]],
     seed: world.seed,
     epochMs: world.scenario.cluster.epochMs,

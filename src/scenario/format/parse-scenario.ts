@@ -84,6 +84,7 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     features: optional(featuresParser),
     timing: oneOf('classroom', 'kafka', 'fast'),
     epochMs: integer({ min: 0, max: 8_640_000_000_000_000 }),
+    idSeed: optional(integer({ min: 0, max: 2 ** 32 - 1 })),
     topics: list(topicSpec, 200),
     producers: list(object({ name: machineName, config: parserOf(PRODUCER_SPEC) }), MAX_MACHINES),
     consumers: list(object({ name: machineName, config: parserOf(CONSUMER_SPEC) }), MAX_MACHINES),

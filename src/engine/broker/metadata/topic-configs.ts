@@ -1,4 +1,4 @@
-import { emptyMap, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
+import { emptyMap, mapDelete, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { ConfigTexts } from '../../log/log-config.ts';
 
 /** Each topic's overrides as last read from `/config/topics/T`. A topic without that znode has none. */
@@ -15,5 +15,5 @@ export function topicOverrides(configs: TopicConfigs, topic: string): ConfigText
 }
 
 export function withTopicConfig(configs: TopicConfigs, topic: string, overrides: ConfigTexts): TopicConfigs {
-  return mapSet(configs, topic, overrides);
+  return Object.keys(overrides).length === 0 ? mapDelete(configs, topic) : mapSet(configs, topic, overrides);
 }

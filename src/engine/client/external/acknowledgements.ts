@@ -1,10 +1,11 @@
-import { mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
+import { mapDelete, mapEntries, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { BrokerId } from '../../kernel/units.ts';
 import { usesTopicIds } from '../../protocol/api-versions.ts';
 import type { MetadataResponse } from '../../protocol/generated/metadata-response.ts';
-import { recordCount, storedCrc } from '../../protocol/record-batch.ts';
+import { baseSequence, producerId, recordCount, storedCrc } from '../../protocol/record-batch.ts';
 import type { RequestFrameOf, ResponseFrameOf } from '../../protocol/wire.ts';
 import type { ClientTrace } from '../trace.ts';
+import type { DeleteTopicsResponse } from '../../protocol/generated/delete-topics-response.ts';
 
 /** Topic names by id. Produce requests of version 13 and later name topics only by id. */
 export type TopicNames = PersistentMap<string>;
@@ -14,6 +15,11 @@ export function withTopicNames(known: TopicNames, { topics }: MetadataResponse):
   for (const { topicId, name } of topics)
     if (name !== null && mapGet(names, topicId) !== name) names = mapSet(names, topicId, name);
   return names;
+}
+
+export function withoutDeletedTopics(known: TopicNames, { responses }: DeleteTopicsResponse): TopicNames {
+  const deleted = new Set(responses.filter(({ errorCode }) => errorCode === 0).map(({ name }) => name));
+  return mapEntries(known).reduce((names, [id, name]) => (deleted.has(name) ? mapDelete(names, id) : names), known);
 }
 
 /** Returns an event for each batch that a response acknowledges, so that the invariants cover a real client's records. */
@@ -46,6 +52,7 @@ export function acknowledgementsOf(
         values: [],
         nodeId,
         sentCrc: storedCrc(batch),
+        sequence: { producerId: producerId(batch), baseSequence: baseSequence(batch) },
       });
     }
   }

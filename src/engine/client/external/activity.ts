@@ -66,11 +66,17 @@ export function withResponse(
   if (api === 'Fetch')
     for (const { topic, topicId, partitions } of response.body.responses)
       fetched = withRecords(fetched, { topic, topicId }, partitions);
-  const code = firstErrorCode(response.body);
-  if (code !== 0 && HANDSHAKE_ERRORS[api] !== errorName(code)) lastError = { ...from, api, error: errorName(code) };
+  const error = errorIn(response);
+  if (error !== null) lastError = { ...from, api, error };
   return fetched === activity.fetched && lastError === activity.lastError
     ? activity
     : { ...activity, fetched, lastError };
+}
+
+/** Returns a response's first error, or null if it has none or the error is an ordinary step. */
+export function errorIn({ api, body }: ResponseFrame): string | null {
+  const code = firstErrorCode(body);
+  return code === 0 || HANDSHAKE_ERRORS[api] === errorName(code) ? null : errorName(code);
 }
 
 function withRecords(

@@ -7,7 +7,7 @@ import { decodeClientRequest } from '../../protocol/client-request.ts';
 import type { Features } from '../../protocol/features.ts';
 import type { RequestFrame, WireMessage, RequestFrameOf } from '../../protocol/wire.ts';
 import type { ClientTrace } from '../trace.ts';
-import { type TopicNames, withTopicNames, acknowledgementsOf } from './acknowledgements.ts';
+import { type TopicNames, withTopicNames, withoutDeletedTopics, acknowledgementsOf } from './acknowledgements.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 
 export interface ExternalConfig {
@@ -120,6 +120,7 @@ function onResponse(work: Work, connection: ConnectionId, message: WireMessage):
   work.effects.push({ type: 'output', connection, message });
   if (message.kind !== 'response') return;
   if (message.api === 'Metadata') work.topicNames = withTopicNames(work.topicNames, message.body);
+  if (message.api === 'DeleteTopics') work.topicNames = withoutDeletedTopics(work.topicNames, message.body);
   const known = mapGet(work.connections, String(connection));
   const request = known?.produces[0];
   if (message.api !== 'Produce' || known === undefined || request === undefined) return;

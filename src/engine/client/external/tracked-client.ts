@@ -2,10 +2,12 @@ import type { Machine } from '../../kernel/machine-contract.ts';
 import { mapGet } from '../../kernel/persistent-map.ts';
 import { NO_ACTIVITY, withRequest, withResponse, type ExternalActivity } from './activity.ts';
 import { externalClient, type ExternalState } from './external-client.ts';
+import { withRole, type Roles } from './roles.ts';
 
 export interface TrackedExternalState {
   readonly client: ExternalState;
   readonly activity: ExternalActivity;
+  readonly roles: Roles;
 }
 
 type Start = Parameters<typeof externalClient.init>[0];
@@ -16,11 +18,12 @@ type Effect = ReturnType<typeof externalClient.step>['effects'][number];
 export const trackedExternalClient: Machine<Start, TrackedExternalState, Input, Effect> = {
   init(start, context) {
     const { state, effects } = externalClient.init(start, context);
-    return { state: { client: state, activity: NO_ACTIVITY }, effects };
+    return { state: { client: state, activity: NO_ACTIVITY, roles: {} }, effects };
   },
-  step({ client, activity: before }, input, context) {
+  step(before, input, context) {
+    const { client } = before;
     const { state, effects } = externalClient.step(client, input, context);
-    let activity = before;
+    let { activity, roles } = before;
     const isFromBroker = input.type === 'received' || input.type === 'closed';
     const known = isFromBroker ? mapGet(client.connections, String(input.connection)) : undefined;
     if (known !== undefined) {
@@ -29,8 +32,10 @@ export const trackedExternalClient: Machine<Start, TrackedExternalState, Input, 
       else if (input.message.kind === 'response') activity = withResponse(activity, input.message, from);
     }
     for (const effect of effects)
-      if (effect.type === 'send' && effect.message.kind === 'request')
+      if (effect.type === 'send' && effect.message.kind === 'request') {
+        roles = withRole(roles, effect.message.api, effect.connection, state.connections);
         activity = withRequest(activity, effect.message, context.nowUs);
-    return { state: { client: state, activity }, effects };
+      }
+    return { state: { client: state, activity, roles }, effects };
   },
 };

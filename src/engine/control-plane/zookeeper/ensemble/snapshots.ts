@@ -14,13 +14,26 @@ const NOTHING: FlushContinuation = { type: 'snapshotFlushed' };
 
 /**
  * Writes a snapshot of the current tree (ZooKeeperServer.takeSnapshot), which must be fully committed because a
- * snapshot cannot be truncated. Old files are never deleted, as with `autopurge.purgeInterval=0`.
+ * snapshot cannot be truncated. With `snapRetainCount`, it then deletes files that the retained snapshots do not
+ * need (PurgeTxnLog). Those that were obsolete before the server's last start stay.
  */
 export function takeSnapshot(work: Work): void {
   const { log, tree } = work.state;
   if (log.snapshotZxid === tree.lastZxid) return;
   replaceAtomically(work, snapshotPath(tree.lastZxid), { bytes: encodeSnapshot(tree), then: NOTHING });
-  update(work, { log: { ...work.state.log, snapshotZxid: tree.lastZxid, commitsToSnapshot: drawCommits(work) } });
+  const previous = log.snapshotZxid === null ? [] : [snapshotPath(log.snapshotZxid)];
+  const obsoletePaths = [...log.obsoletePaths, [...previous, ...log.evictedPaths]];
+  if (obsoletePaths.length >= (work.state.config.snapRetainCount ?? Infinity))
+    for (const path of obsoletePaths.shift() ?? []) work.scope.effects.push({ type: 'delete', path });
+  update(work, {
+    log: {
+      ...work.state.log,
+      obsoletePaths,
+      evictedPaths: [],
+      snapshotZxid: tree.lastZxid,
+      commitsToSnapshot: drawCommits(work),
+    },
+  });
 }
 
 /**

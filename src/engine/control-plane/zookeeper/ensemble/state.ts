@@ -41,6 +41,8 @@ export interface ZooKeeperServerConfig {
    * of this and all of it.
    */
   readonly snapCount?: number;
+  /** `autopurge.snapRetainCount`. Without it, old snapshots and logs are never deleted. */
+  readonly snapRetainCount?: number;
 }
 
 export interface ZooKeeperState {
@@ -110,6 +112,10 @@ export interface TransactionLog {
   /** The zxid of the newest snapshot, and the number of commits until the next one. */
   readonly snapshotZxid: Zxid | null;
   readonly commitsToSnapshot: number;
+  /** The log files that have left `files` since the newest snapshot. The next one makes them obsolete. */
+  readonly evictedPaths: readonly string[];
+  /** The files that each of the latest snapshots has made obsolete, oldest first. */
+  readonly obsoletePaths: readonly (readonly string[])[];
 }
 
 export interface LogFile {

@@ -82,6 +82,8 @@ export function logAfter(tree: ZnodeTree, snapshotZxid: Zxid | null): Transactio
     flushOperation: null,
     snapshotZxid,
     commitsToSnapshot: 0,
+    evictedPaths: [],
+    obsoletePaths: [],
   };
 }
 

@@ -102,7 +102,9 @@ function evictOldTransactions(work: Work): void {
     ];
   });
   const transactions = arrayFrom(arrayToList(log.transactions).slice(dropped));
-  update(work, { log: { ...log, files, transactions, windowZxid: last.transaction.zxid } });
+  const evicted = log.files.slice(0, log.files.length - files.length).map(({ path }) => path);
+  const evictedPaths = [...log.evictedPaths, ...evicted];
+  update(work, { log: { ...log, files, evictedPaths, transactions, windowZxid: last.transaction.zxid } });
 }
 
 /** Returns the file and position for the next transaction, rolling or padding the file if needed. */
