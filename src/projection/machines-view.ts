@@ -144,7 +144,7 @@ export interface ExternalClientView {
   readonly host: HostName;
   /** The `client.id`, which can be any text and may be empty. */
   readonly name: string;
-  /** The client's side of the stage. It is a consumer if it has fetched records and produced none. */
+  /** The client's side of the stage. It is a consumer if it has acted as one, and not as a producer. */
   readonly side: 'producer' | 'consumer';
   readonly connectionCount: number;
   /** The brokers to which it has a connection, ascending. */
@@ -154,6 +154,8 @@ export interface ExternalClientView {
   readonly fetched: TopicTraffic | null;
   /** The error in a response of the last few seconds, if any. */
   readonly recentError: string | null;
+  /** The shares of the producer and the consumer, if both use this `client.id`. */
+  readonly parts?: readonly ExternalClientView[];
 }
 
 /** The number of records so far, and the topic of the latest ones. */

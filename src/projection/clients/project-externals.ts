@@ -1,10 +1,12 @@
 import { NO_ACTIVITY, type RecordTraffic } from '../../engine/client/external/activity.ts';
 import type { TrackedExternalState } from '../../engine/client/external/tracked-client.ts';
-import { mapValues } from '../../engine/kernel/persistent-map.ts';
+import { mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { ExternalClientView, TopicTraffic } from '../machines-view.ts';
 import { topicNameIn } from '../topic-names.ts';
+import type { ExternalConnection } from '../../engine/client/external/external-client.ts';
+import { roleOf, type ClientRole } from '../../engine/client/external/roles.ts';
 
 /** An error stays on a client's card for this long, which is enough to read it and ask why. */
 const RECENT_ERROR_US = 10_000_000;
@@ -22,19 +24,47 @@ export function externalsOf(world: World): ExternalClientView[] {
     const { requestCount, lastRequestUs, produced, fetched, lastError } = state?.activity ?? NO_ACTIVITY;
     const open = state === null ? [] : mapValues(state.client.connections).filter(({ status }) => status === 'open');
     const isGone = open.length === 0 && requestCount > 0 && world.nowUs - lastRequestUs > GONE_US;
-    (isGone ? gone : present).push({
+    const { producer, consumer } = state?.roles ?? {};
+    const client: ExternalClientView = {
       host,
       name: process.config.clientId,
-      side: produced === null && fetched !== null ? 'consumer' : 'producer',
-      connectionCount: open.length,
-      brokers: [...new Set(open.map(({ brokerId }) => brokerId))].sort((a, b) => a - b),
+      side: producer === undefined && consumer !== undefined ? 'consumer' : 'producer',
+      ...connectionsView(open),
       requestCount,
       produced: trafficOf(world, produced),
       fetched: trafficOf(world, fetched),
       recentError: lastError !== null && world.nowUs - lastError.atUs < RECENT_ERROR_US ? lastError.error : null,
-    });
+    };
+    const isBoth = state !== null && producer !== undefined && consumer !== undefined;
+    (isGone ? gone : present).push(
+      isBoth ? { ...client, parts: [partOf(client, state, 'producer'), partOf(client, state, 'consumer')] } : client,
+    );
   }
   return [...present, ...gone];
+}
+
+/** Returns one role's share of a client. An error of an API that both use is shown on both. */
+function partOf(
+  whole: ExternalClientView,
+  { client, activity, roles }: TrackedExternalState,
+  side: ClientRole,
+): ExternalClientView {
+  const { requestCount = 0, connections = [] } = roles[side] ?? {};
+  return {
+    ...whole,
+    ...connectionsView(connections.flatMap((id) => mapGet(client.connections, String(id)) ?? [])),
+    ...(side === 'producer' ? { fetched: null } : { produced: null }),
+    side,
+    requestCount,
+    recentError: (roleOf(activity.lastError?.api ?? '') ?? side) === side ? whole.recentError : null,
+  };
+}
+
+function connectionsView(open: readonly ExternalConnection[]): Pick<ExternalClientView, 'connectionCount' | 'brokers'> {
+  return {
+    connectionCount: open.length,
+    brokers: [...new Set(open.map(({ brokerId }) => brokerId))].sort((a, b) => a - b),
+  };
 }
 
 /** Returns the state of a real client's machine, or null for any other machine. */

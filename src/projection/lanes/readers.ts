@@ -82,7 +82,10 @@ function readerOf(view: View, topic: string, id: string | null, consumers: reado
       name: clientId,
       process: null,
       status: isRebalancing(group) ? 'rebalancing' : assignment.length === 0 ? 'idle' : 'reading',
-      partitions: withoutPositions(assignment),
+      // A real consumer's position is unknown, so its lag counts from the committed offset.
+      partitions: (group?.offsets ?? []).flatMap(({ key, lag }) =>
+        assignment.includes(key) ? [{ key, position: null, lag: lag === null ? null : Math.max(0, lag) }] : [],
+      ),
       waitingCount: 0,
       isSlow: false,
       blockedAt: null,

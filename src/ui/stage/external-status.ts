@@ -25,3 +25,11 @@ export function externalCounts(
 export function connectionStatus({ connectionCount }: ExternalClientView, strings: Strings): string {
   return connectionCount === 0 ? strings.disconnected : strings.connectionCount(connectionCount);
 }
+
+/** Returns the cards on one side of the brokers. A `client.id` that both produces and consumes has one on each. */
+export function externalCards(
+  clients: readonly ExternalClientView[],
+  side: ExternalClientView['side'],
+): ExternalClientView[] {
+  return clients.flatMap((client) => client.parts ?? [client]).filter((card) => card.side === side);
+}

@@ -64,7 +64,7 @@ export const ReaderCard = memo(function ReaderCard({
           />
         ))}
       </div>
-      {isGroup && members.some(({ process }) => process !== null) ? <Tally reader={reader} /> : null}
+      {isGroup ? <Tally reader={reader} /> : null}
     </section>
   );
 });
@@ -122,22 +122,27 @@ const CommitMenu = memo(function CommitMenu({ groupId }: { readonly groupId: str
   );
 });
 
-function Tally({ reader: { outcomes, lag } }: { readonly reader: ShownReader }) {
+function Tally({ reader: { outcomes, lag, members } }: { readonly reader: ShownReader }) {
   const { partitions } = useStrings().stage;
   const { tally } = partitions.group;
   const { processedCount, repeatedCount, skippedCount } = tallyOf(outcomes);
   const isOften = outcomes.some(({ repeated }) => repeated.some(({ times }) => times > 2));
   return (
     <p className="tally">
-      <span>
-        <b>{processedCount}</b> {tally.processed}
-      </span>
-      <span className={repeatedCount > 0 ? 'bad' : undefined}>
-        <b>{repeatedCount}</b> {isOften ? tally.repeated : tally.twice}
-      </span>
-      <span className={skippedCount > 0 ? 'bad' : undefined}>
-        <b>{skippedCount}</b> {tally.skipped}
-      </span>
+      {/* What a real consumer has processed is unknown. */}
+      {members.every(({ process }) => process === null) ? null : (
+        <>
+          <span>
+            <b>{processedCount}</b> {tally.processed}
+          </span>
+          <span className={repeatedCount > 0 ? 'bad' : undefined}>
+            <b>{repeatedCount}</b> {isOften ? tally.repeated : tally.twice}
+          </span>
+          <span className={skippedCount > 0 ? 'bad' : undefined}>
+            <b>{skippedCount}</b> {tally.skipped}
+          </span>
+        </>
+      )}
       <span>
         <b>{lag ?? '–'}</b> {partitions.lag}
       </span>

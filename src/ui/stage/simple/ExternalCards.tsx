@@ -4,12 +4,17 @@ import { usePage, usePlayground, useStrings } from '../../context/playground-con
 import { useSampled } from '../../context/use-sampled.ts';
 import { machineAppearance } from '../appearance.ts';
 import { stateLabel } from '../broker-chips.ts';
-import { connectionStatus, externalCounts, externalName } from '../external-status.ts';
+import { connectionStatus, externalCards, externalCounts, externalName } from '../external-status.ts';
 import { MachineButton } from './CardParts.tsx';
+import { useState } from 'react';
+import { copyText } from '../../interactions/copy-text.ts';
 
 /** Shows a card for each real client on one side of the brokers. */
 export function ExternalCards({ side }: Pick<ExternalClientView, 'side'>) {
-  const clients = useSampled((state) => state.view.externals).filter((client) => client.side === side);
+  const clients = externalCards(
+    useSampled((state) => state.view.externals),
+    side,
+  );
   return clients.length === 0 ? null : (
     <div className="external-cards">
       {clients.map((client) => (
@@ -55,11 +60,17 @@ function ExternalCard({ client }: { readonly client: ExternalClientView }) {
 /** Takes the place of the clients until the first one connects to a served cluster. */
 export function NoClientsCard() {
   const { external } = useStrings().served;
-  const server = usePlayground(({ status }) => status?.served?.bootstrapServers[0]);
+  const servers = usePlayground(({ status }) => status?.served?.bootstrapServers.join(','));
+  const command = `echo hello | kcat -P -t orders -b ${servers}`;
+  const [label, setLabel] = useState<'copy' | 'copied' | 'notCopied'>('copy');
+  const copy = async (): Promise<void> => setLabel((await copyText(command)) ? 'copied' : 'notCopied');
   return (
     <section className="simple-card simple-client external" aria-label={external.title}>
       <p className="note">{external.none}</p>
-      <code>{server}</code>
+      <code>{command}</code>
+      <button type="button" className="btn" onClick={() => void copy()}>
+        {external[label]}
+      </button>
     </section>
   );
 }

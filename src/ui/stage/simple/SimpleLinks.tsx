@@ -13,6 +13,7 @@ import type { Point } from '../../layout/geometry.ts';
 import { LinkShape, Packets, type MovingRecords } from './LinkParts.tsx';
 import { isServing } from '../../../projection/leading-replica.ts';
 import { isCut } from '../../../projection/lookup.ts';
+import { externalCards } from '../external-status.ts';
 
 interface Link {
   readonly kind: 'produce' | 'replication' | 'fetch';
@@ -38,7 +39,7 @@ export const SimpleLinks = memo(function SimpleLinks({ layout, partition, hasPro
   const producer = usePlayground(
     ({ view }) =>
       view.producers.find(({ topic }) => hasProducer && topic === partition.topic)?.host ??
-      view.externals.find(
+      externalCards(view.externals, 'producer').find(
         ({ produced, connectionCount }) => hasProducer && connectionCount > 0 && produced?.topic === partition.topic,
       )?.host,
   );
@@ -46,9 +47,8 @@ export const SimpleLinks = memo(function SimpleLinks({ layout, partition, hasPro
     hasConsumer
       ? (
           readerOf(view, partition.key) ??
-          view.externals.find(
-            ({ side, fetched, connectionCount }) =>
-              side === 'consumer' && connectionCount > 0 && fetched?.topic === partition.topic,
+          externalCards(view.externals, 'consumer').find(
+            ({ fetched, connectionCount }) => connectionCount > 0 && fetched?.topic === partition.topic,
           )
         )?.host
       : undefined,

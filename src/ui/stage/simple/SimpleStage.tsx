@@ -14,6 +14,7 @@ import { WatermarkLine } from './WatermarkLine.tsx';
 import { highWatermarkOf } from '../../../projection/committed.ts';
 import { QuorumCards } from './QuorumCards.tsx';
 import { MessageTrace } from '../../messages/MessageTrace.tsx';
+import { externalCards } from '../external-status.ts';
 
 /** Draws one partition: its producer, its replica on each broker, and its consumer. */
 export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: SimpleForm }) {
@@ -28,7 +29,7 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
     usePlayground(({ view }) => view.producers.length > 0 || view.externals.some(({ side }) => side === 'producer')) ||
     awaitsClients;
   const anyConsumer = usePlayground(
-    ({ view }) => view.consumers.length > 0 || view.externals.some(({ side }) => side === 'consumer'),
+    ({ view }) => view.consumers.length > 0 || externalCards(view.externals, 'consumer').length > 0,
   );
   const hasSeveralConsumers = usePlayground(({ view }) => view.consumers.length > 1);
   const [hasProducer, hasConsumer] = [
