@@ -5,6 +5,7 @@ import { generate, programs, root, runPackage } from './run-step.mjs';
 const BUNDLES = [
   { config: 'scripts/vite-cli.config.ts', entry: 'lib/cli/highwater.js' },
   { config: 'scripts/vite-library.config.ts', entry: 'lib/api/index.js' },
+  { config: 'scripts/vite-worker.config.ts', entry: 'lib/api/cluster-worker.js' },
 ];
 
 /**

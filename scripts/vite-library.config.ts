@@ -17,7 +17,7 @@ const declarations: Plugin = {
   },
 };
 
-/** Bundles `startCluster` as an ES module and as CommonJS, with the libraries that it uses. */
+/** Bundles `startCluster` as an ES module and as CommonJS, without the engine, which is in the worker's bundle. */
 export default defineConfig({
   publicDir: false,
   ssr: { noExternal: true },
@@ -28,7 +28,6 @@ export default defineConfig({
     target: 'node20',
     // Node prints the source line of an uncaught error, which would be the whole minified bundle.
     minify: false,
-    license: { fileName: 'third-party-licenses.md' },
     rolldownOptions: {
       output: [
         { format: 'es', entryFileNames: 'index.js', chunkFileNames: '[name]-[hash].js', topLevelVar: false },

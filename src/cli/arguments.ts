@@ -1,5 +1,5 @@
 import type { Language } from '../projection/narration/sentence.ts';
-import { InvalidArgumentError } from 'commander';
+import { InvalidArgumentError, Option } from 'commander';
 import type { ClusterMode } from '../engine/world/scenario.ts';
 import type { Guarantee } from '../engine/world/claim.ts';
 import type { FaultKind } from '../simulation/fault-kinds.ts';
@@ -72,6 +72,14 @@ export function parseSeedCount(text: string): number {
 export function parseCount(text: string): number {
   if (!/^[1-9]\d{0,5}$/.test(text)) throw new InvalidArgumentError('Expected a number from 1 to 999999.');
   return Number(text);
+}
+
+/** An option whose values are collected in a list. */
+export class RepeatableOption extends Option {
+  constructor(flags: string, description: string, parse: (text: string) => unknown = String) {
+    super(flags, `${description}; can be repeated`);
+    this.argParser((text, earlier: readonly unknown[] | undefined) => [...(earlier ?? []), parse(text)]);
+  }
 }
 
 export function parseName(text: string): string {

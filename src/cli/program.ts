@@ -12,10 +12,11 @@ import {
   parseSeedRange,
   parseSeedCount,
   DEFAULT_PORT,
-  parseCount,
+  RepeatableOption,
 } from './arguments.ts';
 import type { ClusterMode } from '../engine/world/scenario.ts';
-import type { ServeArguments } from './serve.ts';
+import { addCtl } from './ctl.ts';
+import { declareServe, type ServeArguments } from './serve-options.ts';
 import { addSimulate } from './simulate-options.ts';
 
 const DUMP_LOG_HELP = `
@@ -118,7 +119,10 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
       );
     });
 
-  addServe(program, io, finish);
+  declareServe(program, SCENARIO_HELP).action(async (scenario: string | undefined, options: ServeArguments) =>
+    finish(await (await import('./serve.ts')).serve(scenario, options, io)),
+  );
+  addCtl(program, io, finish);
   addSimulate(program, SCENARIO_HELP, io, finish);
   addImportAndExport(program, io, finish);
   addShell(program, io, finish);
@@ -176,46 +180,8 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
 
   // Set last, so that the commands do not inherit it.
   program.allowExcessArguments();
-  for (const command of [program, ...program.commands]) rejectRepeatedOptions(command);
+  rejectRepeatedOptions(program);
   return program;
-}
-
-function addServe(program: Command, io: Io, finish: (status: number) => void): void {
-  program
-    .command('serve')
-    .description('run a cluster that real Kafka clients connect to; its data lives in memory')
-    .argument('[scenario]', `${SCENARIO_HELP}; the default is an empty cluster that creates topics on first use`)
-    .option('--brokers <n>', "the number of brokers (default: 3, or the scenario's)", parseCount)
-    .addOption(
-      new Option('--mode <mode>', "the control plane (default: kraft, or the scenario's)").choices([
-        'kraft',
-        'zookeeper',
-      ]),
-    )
-    .addOption(
-      new Option('--timing <profile>', "with fast, a failover takes about 2 s; kafka has Kafka's timeouts")
-        .choices(['fast', 'kafka', 'classroom'])
-        .default('fast'),
-    )
-    .option(
-      '--port <n>',
-      "the first broker's port, from which the others count up; 0 picks free ports",
-      parsePort,
-      9092,
-    )
-    .option('--host <address>', 'listen on this address instead of 127.0.0.1; there is no authentication', parseName)
-    .option('--advertised-host <name>', 'the host that brokers advertise, such as host.docker.internal', parseName)
-    .option('--memory <MiB>', 'writes fail while the stored records take more than this (default: 1024)', parseCount)
-    .option(
-      '--run <command>',
-      'run a shell command with KAFKA_BOOTSTRAP_SERVERS set, and exit with its status',
-      parseName,
-    )
-    .option('--record <file>', "save the run with the clients' requests, for 'highwater run' or the page", parseName)
-    .option('--no-open', 'do not open a browser')
-    .action(async (scenario: string | undefined, options: ServeArguments) =>
-      finish(await (await import('./serve.ts')).serve(scenario, options, io)),
-    );
 }
 
 function addShell(program: Command, io: Io, finish: (status: ExitStatus) => void): void {
@@ -267,7 +233,9 @@ function languageOption(): Option {
 
 /** Commander would keep the last value and silently drop the others. */
 function rejectRepeatedOptions(command: Command): void {
+  command.commands.forEach(rejectRepeatedOptions);
   for (const option of command.options) {
+    if (option instanceof RepeatableOption) continue;
     let count = 0;
     command.on(`option:${option.name()}`, () => {
       if (++count > 1) command.error(`error: --${option.name()} was specified more than once`);

@@ -1,95 +1,107 @@
-import { spawn } from 'node:child_process';
-import { constants } from 'node:os';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { printable, UsageError, type Io } from '../kafka-tools/output.ts';
 import { ClusterError, type ClusterOptions } from '../serve/run/api.ts';
 import { serveCluster, type ServedCluster } from '../serve/cluster.ts';
 import { offerPage } from './offer-page.ts';
-
-export interface ServeArguments extends Pick<
-  ClusterOptions,
-  'brokers' | 'mode' | 'timing' | 'port' | 'host' | 'advertisedHost' | 'record'
-> {
-  /** The memory budget in MiB. */
-  readonly memory?: number;
-  readonly open: boolean;
-  /** The shell command to run against the cluster. */
-  readonly run?: string;
-}
+import { runCommand } from './run-command.ts';
+import type { ServeArguments } from './serve-options.ts';
+import { openBrowser } from './serve-page.ts';
+import { readTextFile } from './text-file.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** Serves a cluster until a signal arrives or the `--run` command ends, and returns the exit status. */
-export async function serve(scenario: string | undefined, args: ServeArguments, io: Io): Promise<number> {
-  const served = await start(scenario, args, io);
-  const { cluster, run } = served;
-  const bootstrapServers = cluster.bootstrapServers.join(',');
-  const failed = new Promise<number>((resolve) => run.subscribe({ stopped: () => resolve(1) }));
-  const child = args.run === undefined ? null : { command: args.run, bootstrapServers };
-  let onSignal: (signal: NodeJS.Signals) => void = () => undefined;
-  const interrupted = new Promise<number>((resolve) => (onSignal = () => resolve(0)));
-  const handleSignal = (signal: NodeJS.Signals): void => onSignal(signal);
-  for (const signal of SIGNALS) process.on(signal, handleSignal);
-  try {
-    io.out(`bootstrap.servers=${bootstrapServers}`);
-    await offerPage(served, args, io);
-    if (child === null) {
-      io.err('Data lives in memory and is lost when the cluster stops. Ctrl+C stops it.');
-      return await Promise.race([failed, interrupted]);
-    }
-    const command = runCommand(child, io);
-    onSignal = command.signal;
-    const status = await command.status;
-    return status === 0 && run.stopReason !== null ? 1 : status;
-  } finally {
-    for (const signal of SIGNALS) process.off(signal, handleSignal);
-    await cluster.stop();
-  }
-}
+type Output = Io & { readonly log: (line: string) => void };
 
-async function start(scenario: string | undefined, args: ServeArguments, io: Io): Promise<ServedCluster> {
-  const { memory, open: _open, run: _run, ...options } = args;
+/** Serves a cluster until it is stopped, a signal arrives or the `--run` command ends, and returns the exit status. */
+export async function serve(scenario: string | undefined, args: ServeArguments, io: Io): Promise<number> {
   const log = (line: string): void => io.err(`highwater: ${printable(line)}`);
+  if (args.chaos !== undefined && args.run === undefined) throw new UsageError('--chaos needs --run');
   try {
-    return await serveCluster(
-      { ...options, ...(memory === undefined ? {} : { memoryMiB: memory }), log },
+    const served = await serveCluster(
+      { ...clusterOptionsOf(args), log },
       { scenario: scenario === undefined ? null : await scenarioToServe(scenario) },
     );
+    return await serveUntilEnd(served, args, { ...io, log }).finally(() => served.run.stop());
   } catch (error) {
     throw error instanceof ClusterError ? new UsageError(error.message.replace(/\.$/, '')) : error;
   }
+}
+
+async function serveUntilEnd(served: ServedCluster, args: ServeArguments, io: Output): Promise<number> {
+  const { run } = served;
+  const stopped = new Promise<number>((resolve) =>
+    run.subscribe({ stopped: (error) => resolve(error === null ? 0 : 1) }),
+  );
+  let onSignal: (signal: NodeJS.Signals) => void = () => run.stop();
+  const handleSignal = (signal: NodeJS.Signals): void => onSignal(signal);
+  for (const signal of SIGNALS) process.on(signal, handleSignal);
+  try {
+    const variables = await announce(served, args, io);
+    if (args.run === undefined) {
+      io.err('Data lives in memory and is lost when the cluster stops. Ctrl+C stops it.');
+      return await stopped;
+    }
+    const endChaos =
+      args.chaos === undefined ? null : (await import('../serve/chaos/report.ts')).startChaos(run, args.chaos);
+    const command = runCommand(args.run, variables, io.log);
+    onSignal = command.signal;
+    const status = await command.status;
+    const report = endChaos?.();
+    run.stop();
+    for (const line of report?.lines ?? []) io.err(printable(line));
+    if (report !== undefined && args.record !== undefined)
+      io.err(`To see what happened, start highwater and drop ${printable(args.record)} on its page.`);
+    return status || (report?.hasFailed === true ? 1 : await stopped);
+  } finally {
+    for (const signal of SIGNALS) process.off(signal, handleSignal);
+  }
+}
+
+/** Starts the page's server, prints the addresses, and returns them as environment variables. */
+async function announce(served: ServedCluster, args: ServeArguments, io: Output): Promise<Record<string, string>> {
+  const bootstrapServers = served.cluster.bootstrapServers.join(',');
+  const { url, token, page } = await offerPage(served, args, io.log);
+  if (args.json) io.out(JSON.stringify({ bootstrapServers, url, token, page }));
+  else {
+    io.out(`bootstrap.servers=${bootstrapServers}`);
+    if (page !== null) io.out(`Page: ${page}`);
+    if (args.run === undefined) io.err(`For highwater ctl: export HIGHWATER_URL=${url} HIGHWATER_TOKEN=${token}`);
+    if (page !== null && args.open) openBrowser(page, io);
+  }
+  return { KAFKA_BOOTSTRAP_SERVERS: bootstrapServers, HIGHWATER_URL: url, HIGHWATER_TOKEN: token };
+}
+
+function clusterOptionsOf(args: ServeArguments): ClusterOptions {
+  const { open: _open, run: _run, json: _json, chaos: _chaos, pagePort: _pagePort, ...ofCluster } = args;
+  const { memory, config = [], topic = [], tlsCert, tlsKey, saslUser, ...options } = ofCluster;
+  if ((tlsCert === undefined) !== (tlsKey === undefined))
+    throw new UsageError('--tls-cert and --tls-key must be given together');
+  return {
+    ...options,
+    topics: topic,
+    brokerConfigs: pairsOf(config, '=', '--config NAME=VALUE'),
+    ...(memory === undefined ? {} : { memoryMiB: memory }),
+    ...(tlsCert === undefined || tlsKey === undefined
+      ? {}
+      : { tls: { cert: readTextFile(tlsCert), key: readTextFile(tlsKey) } }),
+    ...(saslUser === undefined ? {} : { saslUsers: pairsOf(saslUser, ':', '--sasl-user NAME:PASSWORD') }),
+  };
+}
+
+/** Splits each value at its first separator. Unlike Commander's errors, these do not quote it, as it may be a password. */
+function pairsOf(values: readonly string[], separator: string, usage: string): Record<string, string> {
+  const pairs = new Map<string, string>();
+  for (const value of values) {
+    const at = value.indexOf(separator);
+    if (at <= 0) throw new UsageError(`expected ${usage}`);
+    if (pairs.has(value.slice(0, at))) throw new UsageError(`${usage} was specified twice with the same name`);
+    pairs.set(value.slice(0, at), value.slice(at + 1));
+  }
+  return Object.fromEntries(pairs);
 }
 
 async function scenarioToServe(argument: string): Promise<Scenario> {
   const { scenario, recording } = (await import('./scenario-file.ts')).findRun(argument);
   if (recording !== null) throw new UsageError(`${argument} is a recording; replay it with 'highwater run'`);
   return scenario;
-}
-
-/** Runs a shell command. As in a shell, the status of one that a signal ended is 128 plus the signal's number. */
-function runCommand(
-  { command, bootstrapServers }: { readonly command: string; readonly bootstrapServers: string },
-  io: Io,
-): { readonly status: Promise<number>; readonly signal: (signal: NodeJS.Signals) => void } {
-  // A terminal signals all of the command's processes itself. Otherwise they need a group of their own for that.
-  const hasOwnGroup = process.platform !== 'win32' && !process.stdin.isTTY;
-  const child = spawn(command, {
-    detached: hasOwnGroup,
-    shell: true,
-    stdio: 'inherit',
-    env: { ...process.env, KAFKA_BOOTSTRAP_SERVERS: bootstrapServers },
-  });
-  const status = new Promise<number>((resolve) => {
-    child.on('exit', (code, signal) => resolve(signal === null ? (code ?? 1) : 128 + constants.signals[signal]));
-    child.on('error', ({ message }) => {
-      io.err(`highwater: cannot run the command: ${message}`);
-      resolve(127);
-    });
-  });
-  const signal = (name: NodeJS.Signals): void => {
-    const isRunning = child.exitCode === null && child.signalCode === null;
-    if (hasOwnGroup && isRunning && child.pid !== undefined) process.kill(-child.pid, name);
-    else child.kill(name);
-  };
-  return { status, signal };
 }

@@ -1,7 +1,7 @@
 import { BlockList, isIP } from 'node:net';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { loadCodecs } from '../runtime/compression/load-codecs.ts';
-import { ClusterError, type Cluster, type ClusterOptions, type StartCluster } from './run/api.ts';
+import { ClusterError, type Cluster, type ClusterOptions } from './run/api.ts';
 import { Gateway } from './gateway/gateway.ts';
 import { GATEWAY_LIMITS, type GatewayLimits } from './gateway/limits.ts';
 import { hasLeaders, isServing } from './inspect.ts';
@@ -11,6 +11,9 @@ import { RunningCluster } from './running-cluster.ts';
 import { ServedRun } from './run/served-run.ts';
 import { commandWarnings, scenarioWarnings } from '../scenario/config-warnings.ts';
 import { releaseOfMode } from '../engine/world/scenario-features.ts';
+import { logToStandardError } from './run/log.ts';
+import { SaslUsers } from './security/sasl-users.ts';
+import { tlsWrapper } from './security/tls.ts';
 
 const LOOPBACK = '127.0.0.1';
 const START_STEP_US = 50_000;
@@ -29,26 +32,22 @@ export interface ServedCluster {
   readonly run: ServedRun;
 }
 
-export const startCluster: StartCluster = async (options = {}) => (await serveCluster(options)).cluster;
-
-/** Starts a cluster and opens its ports. It resolves once the cluster accepts writes. */
+/** Starts a cluster in this thread and opens its ports. It resolves once the cluster accepts writes. */
 export async function serveCluster(given: ClusterOptions, settings: ServeSettings = {}): Promise<ServedCluster> {
   const options = parseClusterOptions(given);
-  const {
-    host = LOOPBACK,
-    port = 0,
-    memoryMiB = DEFAULT_MEMORY_MIB,
-    log = (line) => void process.stderr.write(`highwater: ${line}\n`),
-  } = options;
+  const { host = LOOPBACK, port = 0, memoryMiB = DEFAULT_MEMORY_MIB, log = logToStandardError } = options;
   const codecs = await loadCodecs();
   const run = new ServedRun(servedScenario(options, settings.scenario ?? null), codecs);
   logConfigWarnings(run, log);
   const gateway = new Gateway(run, {
     host,
     port,
-    advertisedHost: options.advertisedHost ?? (host === '0.0.0.0' || host === '::' ? LOOPBACK : host),
+    advertisedHost:
+      options.advertisedHost?.replace(/^\[(.*)\]$/, '$1') ?? (host === '0.0.0.0' || host === '::' ? LOOPBACK : host),
     limits: { ...GATEWAY_LIMITS, ...settings.limits },
     memoryMiB,
+    wrapInTls: options.tls === undefined ? null : tlsWrapper(options.tls, log),
+    users: options.saslUsers === undefined ? null : new SaslUsers(options.saslUsers),
     log,
   });
   try {
@@ -60,11 +59,15 @@ export async function serveCluster(given: ClusterOptions, settings: ServeSetting
     run.stop();
     throw error;
   }
-  if (!isLoopback(host))
+  if (!isLoopback(host) && options.saslUsers === undefined)
     log(
       `Warning: listening on ${host} without authentication. Anyone who can reach it can read, write and delete all data.`,
     );
   run.subscribe({
+    fellBehind: (lagMs) =>
+      log(
+        `The cluster is ${(lagMs / 1000).toFixed(1)} s behind the clock, because it is short of CPU or was suspended. Clients may time out until it has caught up.`,
+      ),
     stopped: (error) => error !== null && log(`The cluster has stopped after an internal error: ${error.stack}`),
   });
   run.startClock();

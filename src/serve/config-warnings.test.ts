@@ -1,10 +1,10 @@
 import { Kafka, logLevel } from 'kafkajs';
 import { expect, onTestFinished, test } from 'vitest';
-import { startCluster } from './cluster.ts';
+import { serveCluster } from './cluster.ts';
 
 test('a served cluster warns about the ignored configs of its options, its methods and its clients', async () => {
   const lines: string[] = [];
-  const cluster = await startCluster({
+  const { cluster } = await serveCluster({
     brokers: 1,
     brokerConfigs: { 'num.partition': 3 },
     log: (line) => void lines.push(line),

@@ -3,7 +3,7 @@ import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, onTestFinished, test } from 'vitest';
 import { API_KEYS } from '../engine/protocol/generated/apis.ts';
 import { apiVersionsResponseCodec } from '../engine/protocol/generated/api-versions-response.ts';
-import { serveCluster, startCluster, type ServeSettings } from './cluster.ts';
+import { serveCluster, type ServeSettings } from './cluster.ts';
 import { FrameReader } from './gateway/frame-reader.ts';
 import { closed, connectTo, rawRequest } from './raw-socket.test-support.ts';
 import type { ClusterOptions } from './run/api.ts';
@@ -68,7 +68,7 @@ test('a killed broker refuses connections', async () => {
 
 test('a port that is in use is named in the error', async () => {
   const port = Number((await serveOneBroker()).address.split(':')[1]);
-  await expect(startCluster({ brokers: 1, port })).rejects.toThrow(new RegExp(`${port}.* in use`));
+  await expect(serveCluster({ brokers: 1, port })).rejects.toThrow(new RegExp(`${port}.* in use`));
 });
 
 test('writes fail at the memory budget, and succeed again once a topic has been deleted', async () => {
@@ -105,7 +105,7 @@ test('an added broker gets a port and replicas, and a delayed link can be healed
 });
 
 test('an advertised host with a port is rejected', async () => {
-  await expect(startCluster({ advertisedHost: 'localhost:9092' })).rejects.toThrow(/advertisedHost: .* without a port/);
+  await expect(serveCluster({ advertisedHost: 'localhost:9092' })).rejects.toThrow(/advertisedHost: .* without a port/);
 });
 
 test('healing a healthy link does nothing', async () => {

@@ -1,2 +1,2 @@
 export * from './run/api.ts';
-export { startCluster } from './cluster.ts';
+export { startCluster } from './start-cluster.ts';

@@ -8,10 +8,19 @@ import { brokerHost } from '../engine/metadata/hosts.ts';
 import { isControlBatch, readRecords } from '../engine/protocol/record-batch.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
-import { ClusterError, type BrokerDescription, type ClusterDescription, type StoredRecord } from './run/api.ts';
+import {
+  ClusterError,
+  type BrokerDescription,
+  type ClusterDescription,
+  type GroupDescription,
+  type StoredRecord,
+} from './run/api.ts';
 import { formatAddress } from './gateway/advertise.ts';
 import type { Gateway } from './gateway/gateway.ts';
 import type { BrokerState } from '../engine/broker/state/broker-state.ts';
+import { groupsOf } from '../projection/groups/project-groups.ts';
+import { splitKey } from '../projection/lanes/readers.ts';
+import { javaHashCode, kafkaAbs } from '../engine/protocol/murmur2.ts';
 
 export function describeCluster(world: World, gateway: Gateway): ClusterDescription {
   const image = clusterImage(world);
@@ -46,7 +55,32 @@ export function describeCluster(world: World, gateway: Gateway): ClusterDescript
           }),
       })),
     clientIds: [...gateway.clients.names.keys()],
+    groups: describeGroups(world),
   };
+}
+
+export function describeGroups(world: World): GroupDescription[] {
+  return groupsOf(world).map(({ groupId, coordinator, protocol, state, members, offsets, lag: total }) => ({
+    groupId,
+    coordinator,
+    protocol,
+    state,
+    members: members.map(({ memberId, clientId, groupInstanceId, assignment }) => ({
+      memberId,
+      clientId,
+      groupInstanceId,
+      assignment: assignment.map(splitKey),
+    })),
+    offsets: offsets.map(({ topic, partition, committedOffset, lag }) => ({ topic, partition, committedOffset, lag })),
+    lag: offsets.some(({ lag }) => lag !== null) ? total : null,
+  }));
+}
+
+/** Returns the running leader of the partition of an internal topic that stores a key, or null. */
+export function coordinatorFor(world: World, topic: string, key: string): { readonly brokerId: number } | null {
+  const partitions = clusterImage(world).partitions.filter((one) => one.topic === topic);
+  const image = partitions.find(({ partition }) => partition === kafkaAbs(javaHashCode(key)) % partitions.length);
+  return image === undefined || leaderLog(world, image) === null ? null : { brokerId: image.leader ?? -1 };
 }
 
 function statusOf(runner: Runner | undefined): BrokerDescription['status'] {

@@ -1,13 +1,13 @@
-import { Kafka, logLevel, Partitioners, type Producer } from 'kafkajs';
+import { Kafka, logLevel, Partitioners, type KafkaConfig, type Producer } from 'kafkajs';
 import { onTestFinished } from 'vitest';
 import type { Cluster, ClusterOptions } from './run/api.ts';
-import { startCluster } from './cluster.ts';
+import { serveCluster } from './cluster.ts';
 
 export const MODES = ['kraft', 'zookeeper'] as const;
 
 /** Starts a cluster with the one-partition topic `orders`, and stops it after the test. */
 export async function startTestCluster(options: ClusterOptions = {}): Promise<Cluster> {
-  const cluster = await startCluster({
+  const { cluster } = await serveCluster({
     topics: [{ name: 'orders', configs: { 'min.insync.replicas': 2 } }],
     ...options,
   });
@@ -15,7 +15,7 @@ export async function startTestCluster(options: ClusterOptions = {}): Promise<Cl
   return cluster;
 }
 
-export function kafkaOf(cluster: Cluster, clientId = 'shop'): Kafka {
+export function kafkaOf(cluster: Cluster, clientId = 'shop', config: Partial<KafkaConfig> = {}): Kafka {
   return new Kafka({
     clientId,
     brokers: cluster.bootstrapServers,
@@ -23,6 +23,7 @@ export function kafkaOf(cluster: Cluster, clientId = 'shop'): Kafka {
     requestTimeout: 2000,
     enforceRequestTimeout: true,
     retry: { initialRetryTime: 50, maxRetryTime: 500, retries: 100 },
+    ...config,
   });
 }
 

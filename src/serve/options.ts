@@ -1,5 +1,5 @@
+import { randomInt } from 'node:crypto';
 import { isIPv6 } from 'node:net';
-import { LIMITS } from '../engine/kernel/limits.ts';
 import type { ClusterSpec, Scenario, TimingName } from '../engine/world/scenario.ts';
 import { parseScenario } from '../scenario/format/parse-scenario.ts';
 import {
@@ -11,13 +11,15 @@ import {
   oneOf,
   optional,
   parseWith,
-  record,
   text,
   type Parser,
   refine,
 } from '../scenario/format/schema.ts';
 import * as v from 'valibot';
 import { ClusterError, type ClusterOptions, type Configs, type TopicOptions } from './run/api.ts';
+import type { CommandFor } from '../engine/world/command.ts';
+import { checkFault } from '../engine/world/request-commands.ts';
+import { CONFIGS, FAULT_FIELDS, TOPIC_FIELDS } from './run/methods.ts';
 
 const MAX_BROKERS = 30;
 
@@ -27,17 +29,25 @@ const START_UP_MS: Readonly<Record<TimingName, number>> = { fast: 1000, kafka: 5
 export const DEFAULT_MEMORY_MIB = 1024;
 const MIB = 1024 * 1024;
 
-const configs = record(
-  v.union([v.string(), v.number(), v.boolean()], expected('text, a number, true or false')),
-  LIMITS.configEntries,
-);
+const topicOptions = object(TOPIC_FIELDS);
+const faultOptions = object(FAULT_FIELDS);
 
-const topicOptions = object({
-  name: text({ min: 1, max: LIMITS.nameChars }),
-  partitions: optional(integer({ min: 1, max: LIMITS.partitions })),
-  replicationFactor: optional(integer({ min: 1, max: LIMITS.replicas })),
-  configs: optional(configs),
-});
+// The messages about keys and passwords must not quote the value.
+const isPem = (value: unknown): boolean =>
+  (typeof value === 'string' || value instanceof Uint8Array) && value.length > 0;
+const tls = v.custom<NonNullable<ClusterOptions['tls']>>(
+  (value) => isObject(value) && Object.keys(value).length === 2 && isPem(value['cert']) && isPem(value['key']),
+  'expected only a cert and a key, each the contents of a PEM file',
+);
+const saslUsers = v.custom<Readonly<Record<string, string>>>(
+  (value) =>
+    isObject(value) &&
+    Object.keys(value).length > 0 &&
+    Object.entries(value)
+      .flat()
+      .every((part) => typeof part === 'string' && part !== '' && !part.includes('\0')),
+  'expected at least one user, as { name: password } with texts that are not empty',
+);
 
 const clusterOptions = object({
   brokers: optional(integer({ min: 1, max: MAX_BROKERS })),
@@ -45,7 +55,7 @@ const clusterOptions = object({
   controllers: optional(oneOf(1, 3, 5)),
   timing: optional(oneOf('fast', 'kafka', 'classroom')),
   topics: optional(list(topicOptions, 200)),
-  brokerConfigs: optional(configs),
+  brokerConfigs: optional(CONFIGS),
   port: optional(integer({ min: 0, max: 65_535 })),
   host: optional(text({ min: 1, max: 255 })),
   advertisedHost: optional(
@@ -55,6 +65,8 @@ const clusterOptions = object({
         : null,
     ),
   ),
+  tls: optional(tls),
+  saslUsers: optional(saslUsers),
   memoryMiB: optional(integer({ min: 1, max: 1_000_000 })),
   seed: optional(integer({ min: 0, max: 2 ** 32 - 1 })),
   record: optional(text({ min: 1, max: 4096 })),
@@ -70,6 +82,13 @@ export function parseTopicOptions(options: unknown): TopicOptions {
   return parseOptions(topicOptions, options);
 }
 
+export function parseFault(fault: unknown): CommandFor<'request'> {
+  const command = { ...parseOptions(faultOptions, fault), type: 'injectFault' } as const;
+  const reason = checkFault(command);
+  if (reason !== null) throw new ClusterError(reason);
+  return command;
+}
+
 function parseOptions<T>(parser: Parser<T>, options: unknown): T {
   const parsed = parseWith(parser, withoutUndefined(options));
   if (parsed.ok) return parsed.value;
@@ -79,7 +98,7 @@ function parseOptions<T>(parser: Parser<T>, options: unknown): T {
 /** Drops the properties that are `undefined`, which JavaScript callers pass to mean the default. */
 function withoutUndefined(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutUndefined);
-  if (!isObject(value)) return value;
+  if (!isObject(value) || value instanceof Uint8Array) return value;
   return Object.fromEntries(
     Object.entries(value).flatMap(([name, item]) => (item === undefined ? [] : [[name, withoutUndefined(item)]])),
   );
@@ -88,8 +107,11 @@ function withoutUndefined(value: unknown): unknown {
 /** Returns the scenario to serve. With a `base` scenario, the options change only what they name, and the timing. */
 export function servedScenario(options: ClusterOptions, base: Scenario | null): Scenario {
   const { timing = 'fast', brokers: count = base === null ? 3 : undefined } = options;
-  const given = base?.cluster ?? emptyCluster(options);
+  const given = withControllers(base?.cluster ?? emptyCluster(), options);
   const brokers = count === undefined ? given.brokers : Array.from({ length: count }, (_, i) => ({ brokerId: i + 1 }));
+  const brokerConfigs = { ...given.brokerConfigs, ...configTexts(options.brokerConfigs) };
+  const keepsRetention =
+    timing === 'kafka' || ['ms', 'minutes', 'hours'].some((unit) => `log.retention.${unit}` in brokerConfigs);
   const parsed = parseScenario({
     format: 1,
     name: base?.name ?? 'served',
@@ -101,10 +123,12 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
       brokers,
       timing,
       epochMs: Date.now() - START_UP_MS[timing],
+      idSeed: given.idSeed ?? randomInt(2 ** 32),
       brokerConfigs: {
         ...fittedConfigs(brokers.length, options.memoryMiB ?? DEFAULT_MEMORY_MIB),
-        ...given.brokerConfigs,
-        ...configTexts(options.brokerConfigs),
+        // The shorter timings check retention so often that records with old timestamps would vanish during a test.
+        ...(keepsRetention ? {} : { 'log.retention.ms': '-1' }),
+        ...brokerConfigs,
       },
       topics: [...given.topics, ...(options.topics ?? []).map(topicSpec)],
     },
@@ -116,10 +140,17 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
   throw new ClusterError(`${parsed.path.replace(/^cluster\./, '')}: ${parsed.reason}`);
 }
 
-function emptyCluster({ controllers = 1 }: ClusterOptions): Omit<ClusterSpec, 'timing' | 'epochMs'> {
+type UntimedCluster = Omit<ClusterSpec, 'timing' | 'epochMs'>;
+
+function withControllers(cluster: UntimedCluster, { controllers }: ClusterOptions): UntimedCluster {
+  const { controllers: _listed, ...rest } = cluster;
+  return controllers === undefined ? cluster : { ...rest, zookeeperServers: controllers };
+}
+
+function emptyCluster(): UntimedCluster {
   return {
     mode: 'kraft',
-    zookeeperServers: controllers,
+    zookeeperServers: 1,
     brokers: [],
     brokerConfigs: { 'auto.create.topics.enable': 'true' },
     topics: [],

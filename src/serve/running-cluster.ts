@@ -15,6 +15,8 @@ import {
   ClusterError,
   type Cluster,
   type ClusterDescription,
+  type Fault,
+  type GroupDescription,
   type LinkEnd,
   type Server,
   type StoredRecord,
@@ -24,10 +26,19 @@ import {
 } from './run/api.ts';
 import { formatAddress } from './gateway/advertise.ts';
 import type { Gateway } from './gateway/gateway.ts';
-import { committedRecords, describeCluster, hasLeaders, isServing, leaderLog } from './inspect.ts';
-import { parseTopicOptions, topicSpec } from './options.ts';
+import {
+  committedRecords,
+  coordinatorFor,
+  describeCluster,
+  describeGroups,
+  hasLeaders,
+  isServing,
+  leaderLog,
+} from './inspect.ts';
+import { parseFault, parseTopicOptions, topicSpec } from './options.ts';
 import type { ServedRun } from './run/served-run.ts';
 import { waitUntil } from './wait.ts';
+import { GROUP_METADATA_TOPIC, TRANSACTION_STATE_TOPIC } from '../engine/broker/metadata/internal-topics.ts';
 
 /** The library's API over a served run. Every fault is an ordinary command, so it is part of a recording. */
 export class RunningCluster implements Cluster {
@@ -93,6 +104,16 @@ export class RunningCluster implements Cluster {
     if (isCut(a, b) || isCut(b, a)) await this.#apply({ type: 'healLink', ...link });
   }
 
+  async injectFault(fault: Fault): Promise<void> {
+    this.#gateway.faults.add(parseFault(fault));
+    await waitUntil(this.#run, () => true, { what: 'injectFault' });
+  }
+
+  async clearFaults(): Promise<void> {
+    this.#gateway.faults.clear();
+    await waitUntil(this.#run, () => true, { what: 'clearFaults' });
+  }
+
   async addBroker({ rack, ...options }: { readonly rack?: string } & WaitOptions = {}): Promise<number> {
     let brokerId = Math.max(...this.#gateway.brokerIds) + 1;
     while (runnerOf(this.#run.world, controllerHost(brokerId)) !== undefined) brokerId += 1;
@@ -119,6 +140,24 @@ export class RunningCluster implements Cluster {
 
   async leaderOf(topic: string, partition: number, options?: WaitOptions): Promise<number> {
     return (await this.#awaitLeader(topic, partition, options)).brokerId;
+  }
+
+  async coordinatorOf(
+    id: string,
+    { type = 'group', ...options }: { readonly type?: string } & WaitOptions = {},
+  ): Promise<number> {
+    if (typeof id !== 'string') throw new ClusterError('id: expected text');
+    if (type !== 'group' && type !== 'transaction') throw new ClusterError('type: expected "group" or "transaction"');
+    const topic = type === 'group' ? GROUP_METADATA_TOPIC : TRANSACTION_STATE_TOPIC;
+    const what = `a coordinator of ${id}. There is none until a client has used a ${type}`;
+    return (await waitUntil(this.#run, () => coordinatorFor(this.#run.world, topic, id), { ...options, what }))
+      .brokerId;
+  }
+
+  describeGroup(groupId: string, options?: WaitOptions): Promise<GroupDescription> {
+    const find = (): GroupDescription | undefined =>
+      describeGroups(this.#run.world).find((group) => group.groupId === groupId && group.coordinator !== null);
+    return waitUntil(this.#run, find, { ...options, what: `the group ${groupId} to exist and have a coordinator` });
   }
 
   describe(): Promise<ClusterDescription> {

@@ -18,14 +18,17 @@ export function waitUntil<T>(
   let cleanUp = (): void => undefined;
   return new Promise<NonNullable<Exclude<T, false>>>((resolve, reject) => {
     let isChecking = false;
+    let hasMissedAdvance = false;
     const attempt = async (): Promise<void> => {
       isChecking = true;
       const result = await check();
       isChecking = false;
       if (result) resolve(result as NonNullable<Exclude<T, false>>);
+      else if (hasMissedAdvance) run.wake();
     };
     const unsubscribe = run.subscribe({
       advanced: () => {
+        hasMissedAdvance = isChecking;
         if (!isChecking) attempt().catch(reject);
       },
       stopped: () => reject(new ClusterError(run.stopReason ?? undefined)),

@@ -34,7 +34,7 @@ function testFilesIn(folder: string): string[] {
 
 function projectOf(path: string): string {
   const source = readFileSync(new URL(path, ROOT), 'utf8');
-  if (source.includes('/built-command.ts')) return 'built';
+  if (source.includes('/built-command.ts') || /^import \{.*\bstartCluster\b/m.test(source)) return 'built';
   if (NEEDS_ISOLATION.test(source)) return 'isolated';
   return source.includes('@vitest-environment') ? 'dom' : 'node';
 }

@@ -1,10 +1,10 @@
-import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import { CONTROL_PATH } from '../../runtime/api/control.ts';
+import { isSameSecret } from '../security/sasl-users.ts';
 
 export interface Rejection {
-  readonly status: 401 | 403 | 404 | 503;
+  readonly status: 400 | 401 | 403 | 404 | 405 | 413 | 500 | 503;
   readonly reason: string;
 }
 
@@ -25,9 +25,19 @@ export function checkControlRequest({ headers, url = '' }: IncomingMessage, toke
   if (path !== CONTROL_PATH) return { status: 404, reason: `The control connection is at ${CONTROL_PATH}.` };
   if (headers.origin !== `http://${headers.host}`)
     return { status: 403, reason: "The Origin header does not name this server's page." };
-  const provided = Buffer.from(new URLSearchParams(query).get('token') ?? '');
-  const expected = Buffer.from(token);
-  return provided.length === expected.length && timingSafeEqual(provided, expected)
+  return isSameSecret(new URLSearchParams(query).get('token') ?? '', token)
     ? null
     : { status: 401, reason: 'The token is missing or wrong. Open the address that highwater serve printed.' };
+}
+
+/** Rejects a request to the HTTP API that lacks the token or comes from another site's page. Programs send no Origin. */
+export function checkApiRequest({ headers }: IncomingMessage, token: string): Rejection | null {
+  if (headers.origin !== undefined && headers.origin !== `http://${headers.host}`)
+    return { status: 403, reason: "The Origin header does not name this server's page." };
+  return isSameSecret(/^Bearer +(.*)$/i.exec(headers.authorization ?? '')?.[1] ?? '', token)
+    ? null
+    : {
+        status: 401,
+        reason: 'The token is missing or wrong. Send HIGHWATER_TOKEN in the header "Authorization: Bearer TOKEN".',
+      };
 }

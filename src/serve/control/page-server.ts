@@ -6,13 +6,17 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { ATTACH_FRAGMENT, MAX_CONTROL_MESSAGE_BYTES, type FromControl } from '../../runtime/api/control.ts';
 import { toTaggedJson } from '../../runtime/api/tagged-json.ts';
-import { ClusterError } from '../run/api.ts';
+import { ClusterError, type Cluster } from '../run/api.ts';
 import { formatAddress } from '../gateway/advertise.ts';
-import { checkControlRequest, checkHost, type Rejection } from './access.ts';
+import { checkApiRequest, checkControlRequest, checkHost, type Rejection } from './access.ts';
 import { AttachedPage, type AttachTarget } from './attached-page.ts';
 import { parsePageMessage } from './parse-message.ts';
+import { sendReply, serveApiRequest } from './http-api.ts';
+import { API_PATH } from '../run/methods.ts';
 
 export interface PageServerOptions {
+  /** The cluster whose methods the HTTP API calls. */
+  readonly cluster: Cluster;
   readonly host: string;
   /** The host in the page's address. */
   readonly addressHost: string;
@@ -38,18 +42,23 @@ const PING_INTERVAL_MS = 30_000;
 const POLICY_VIOLATION = 1008;
 const INTERNAL_ERROR = 1011;
 
-/** Serves the page and its control connection until the run ends. Returns the page's address, which has the token. */
+/** Serves the page, its control connection and the HTTP API until the run ends. Returns the page's address and token. */
 export async function startPageServer(target: AttachTarget, options: PageServerOptions): Promise<string> {
   const token = randomBytes(24).toString('base64url');
   const hostNames = [options.host, options.advertisedHost];
   const pages = new WebSocketServer({ noServer: true, maxPayload: MAX_CONTROL_MESSAGE_BYTES });
   const server = createServer((request, response) => {
+    if (request.url?.startsWith(API_PATH) === true) {
+      const refusal = checkHost(request, hostNames) ?? checkApiRequest(request, token);
+      return refusal === null ? void serveApiRequest(options.cluster, request, response) : sendReply(response, refusal);
+    }
     const rejection = checkHost(request, hostNames) ?? checkNotServiceWorker(request);
     if (rejection === null) options.serveFiles(request, response);
     else response.writeHead(rejection.status, { 'Content-Type': 'text/plain' }).end(rejection.reason);
   });
   server.maxConnections = MAX_HTTP_CONNECTIONS;
   server.on('upgrade', (request, socket, head) => {
+    if (request.headers.upgrade?.toLowerCase() !== 'websocket') return ignoreUpgrade(server, request, { socket, head });
     const isFull = pages.clients.size >= MAX_PAGES;
     const rejection =
       checkHost(request, hostNames) ??
@@ -63,7 +72,8 @@ export async function startPageServer(target: AttachTarget, options: PageServerO
   const stop = (): void => {
     for (const page of pages.clients) page.terminate();
     server.close();
-    server.closeAllConnections();
+    // The calls in progress, such as `stop` itself, respond first.
+    setImmediate(() => server.closeAllConnections());
   };
   if (target.run.stopReason === null) target.run.subscribe({ stopped: stop });
   else stop();
@@ -73,6 +83,23 @@ export async function startPageServer(target: AttachTarget, options: PageServerO
 /** Withholds the service worker, which would serve a cached page to a later version of the cluster at this address. */
 function checkNotServiceWorker({ headers }: IncomingMessage): Rejection | null {
   return headers['service-worker'] === undefined ? null : { status: 404, reason: 'This page does not work offline.' };
+}
+
+/**
+ * Serves a request again without its Upgrade header. Java's HttpClient offers HTTP/2 that way by default, and Node 20
+ * has no other way to decline.
+ */
+function ignoreUpgrade(
+  server: Server,
+  { method, url, headers }: IncomingMessage,
+  { socket, head }: { readonly socket: Duplex; readonly head: Buffer },
+): void {
+  const { upgrade: _upgrade, ...others } = headers;
+  const lines = Object.entries({ ...others, connection: 'close' }).map(
+    ([name, value]) => `${name}: ${String(value)}\r\n`,
+  );
+  socket.unshift(Buffer.concat([Buffer.from(`${method} ${url} HTTP/1.1\r\n${lines.join('')}\r\n`, 'latin1'), head]));
+  server.emit('connection', socket);
 }
 
 function rejectUpgrade(socket: Duplex, { status, reason }: Rejection): void {

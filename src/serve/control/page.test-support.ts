@@ -35,6 +35,7 @@ export async function clusterWithPage(
   const address = await startPageServer(
     { run: served.run, window, bootstrapServers: () => served.cluster.bootstrapServers },
     {
+      cluster: served.cluster,
       host: '127.0.0.1',
       addressHost: '127.0.0.1',
       advertisedHost: '127.0.0.1',

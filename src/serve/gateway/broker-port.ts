@@ -28,7 +28,7 @@ export class BrokerPort {
   /** Starts to listen, if it does not already. Rejects with a `ClusterError` if the port is not available. */
   open(): Promise<void> {
     if (this.listening !== null) return this.listening.opened;
-    const server = createServer({ noDelay: true }, (socket) => this.handlers.accept(socket));
+    const server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) => this.handlers.accept(socket));
     const opened = new Promise<void>((resolve, reject) => {
       server.on('error', ({ code = '', message }: NodeJS.ErrnoException) => {
         const text = `${formatAddress(this.address)}: ${LISTEN_ERRORS[code] ?? message}`;

@@ -2,13 +2,16 @@ import type { Socket } from 'node:net';
 import { decodeClientRequest } from '../../engine/protocol/client-request.ts';
 import type { Features } from '../../engine/protocol/features.ts';
 import { encodeFrame } from '../../engine/protocol/frames.ts';
-import type { RequestFrameOf, ResponseFrame } from '../../engine/protocol/wire.ts';
+import type { RequestFrame, RequestFrameOf, ResponseFrame } from '../../engine/protocol/wire.ts';
 import type { ServedRun } from '../run/served-run.ts';
 import type { ClientMachines } from './client-machines.ts';
 import { FrameReader } from './frame-reader.ts';
 import type { GatewayLimits } from './limits.ts';
 import type { MemoryBudget } from './memory-budget.ts';
 import { requestWarnings } from '../../scenario/config-warnings.ts';
+import { Authenticator, withSaslApis, type Handled } from '../security/authenticator.ts';
+import type { SaslUsers } from '../security/sasl-users.ts';
+import { hasResponse, type PendingFaults } from './pending-faults.ts';
 
 /** What the connections of one gateway share. */
 export interface ConnectionContext {
@@ -17,6 +20,9 @@ export interface ConnectionContext {
   readonly limits: GatewayLimits;
   readonly clients: ClientMachines;
   readonly budget: MemoryBudget;
+  readonly faults: PendingFaults;
+  readonly users: SaslUsers | null;
+  readonly checkSettings: (request: RequestFrame) => void;
   readonly totals: { pendingBytes: number; incompleteBytes: number };
   /** The connections that are not being read. The gateway calls their `proceed` whenever the run has advanced. */
   readonly waiting: Set<Connection>;
@@ -32,7 +38,7 @@ interface Pending {
   /** A Produce with acks=0 has no response, and is complete once it has reached the broker. */
   readonly hasResponse: boolean;
   /** The responses to later requests that were not sent to the broker. They follow this request's own. */
-  readonly rejections: ResponseFrame[];
+  readonly replies: Uint8Array[];
 }
 
 /** A real client's TCP connection to one broker. It turns frames into commands, and stops reading while it is ahead. */
@@ -44,10 +50,14 @@ export class Connection {
   private readonly reader: FrameReader;
   private readonly pending: Pending[] = [];
   private pendingBytes = 0;
+  private lastRequestUs = 0;
   private incompleteBytes = 0;
   /** The client's machine, which is known from the first request. */
   private client: string | null = null;
   private isClosed = false;
+  private readonly authenticator: Authenticator;
+  /** Whether nothing more is read, and the connection closes once the responses so far are written. */
+  private isDraining = false;
 
   constructor(socket: Socket, { id, brokerId }: Pick<Connection, 'id' | 'brokerId'>, context: ConnectionContext) {
     this.id = id;
@@ -55,11 +65,13 @@ export class Connection {
     this.socket = socket;
     this.context = context;
     this.reader = new FrameReader(context.limits.requestBytes);
+    this.authenticator = new Authenticator(context.users);
     socket.on('data', (chunk: Buffer) => {
-      if (this.isClosed) return;
+      if (this.isClosed || this.isDraining) return;
       this.reader.push(chunk);
       this.proceed();
     });
+    socket.on('end', () => this.proceed());
     socket.on('drain', () => this.proceed());
     // A reset by the client is an ordinary end of the connection, and `close` follows it.
     socket.on('error', () => socket.destroy());
@@ -72,25 +84,28 @@ export class Connection {
 
   /** Sends the buffered requests that the limits allow, and then pauses or resumes reading. */
   proceed(): void {
-    const { waiting } = this.context;
+    const { waiting, limits } = this.context;
     while (!this.isClosed) {
+      if (this.isDraining) return this.drain();
       if (this.isAhead()) {
-        if (this.socket.destroyed && this.reader.bufferedBytes === 0) return this.close();
+        if (this.hasClientEnded() && this.reader.bufferedBytes === 0) return this.drain();
         waiting.add(this);
         this.socket.pause();
         return;
       }
-      const next = this.reader.next();
+      const next = this.reader.next(this.authenticator.isComplete ? limits.requestBytes : limits.unauthenticatedBytes);
       if (next.kind === 'invalid') return this.reject(next.reason);
       if (next.kind === 'incomplete') return this.awaitBytes();
-      this.send(next.bytes);
+      const handled = this.authenticator.intercept(next.bytes);
+      if (handled === null) this.send(next.bytes);
+      else this.onHandled(handled);
     }
   }
 
   /** Writes the response to the oldest request that has one. */
   respond(response: ResponseFrame): void {
     while (this.isAwaitingDelivery()) this.complete();
-    this.write(response);
+    this.write(encodeFrame(withSaslApis(response)));
     this.complete();
   }
 
@@ -103,8 +118,29 @@ export class Connection {
   /** Resets the connection from the broker's side. */
   reset(): void {
     this.release();
-    if (this.socket.writable) this.socket.resetAndDestroy();
+    // Node can reset only a plain TCP socket.
+    if (this.socket.writable && !('encrypted' in this.socket)) this.socket.resetAndDestroy();
     else this.socket.destroy();
+  }
+
+  private hasClientEnded(): boolean {
+    return this.socket.destroyed || this.socket.readableEnded;
+  }
+
+  /** Closes the connection after its last response. As in Kafka, a client that has half-closed it still gets them. */
+  private drain(): void {
+    const { waiting, limits } = this.context;
+    if (!this.isDraining) this.socket.setTimeout(limits.drainMs, () => this.socket.destroy());
+    this.isDraining = true;
+    if (!this.socket.destroyed && this.pending.some((request) => request.hasResponse)) waiting.add(this);
+    else this.close('destroySoon');
+  }
+
+  private onHandled({ reply, failure }: Handled): void {
+    if (reply !== null) this.reply(reply);
+    if (failure === null) return;
+    this.logClosing(failure);
+    this.drain();
   }
 
   private isAwaitingDelivery(): boolean {
@@ -112,13 +148,14 @@ export class Connection {
   }
 
   private isAhead(): boolean {
-    const { limits, totals, hasDelivered } = this.context;
+    const { run, limits, totals, hasDelivered } = this.context;
     if (this.isAwaitingDelivery() && this.client !== null && hasDelivered(this.client, this))
       while (this.isAwaitingDelivery()) this.complete();
     if (this.socket.writable && this.socket.writableLength >= limits.pendingBytes) return true;
     return (
+      this.lastRequestUs - run.world.nowUs > limits.lagMs * 1000 ||
       this.pending.length >= limits.pendingRequests ||
-      (this.pending.at(-1)?.rejections.length ?? 0) > 0 ||
+      (this.pending.at(-1)?.replies.length ?? 0) > 0 ||
       this.pendingBytes >= limits.pendingBytes ||
       (this.pending.length > 0 && totals.pendingBytes >= limits.totalPendingBytes)
     );
@@ -126,7 +163,7 @@ export class Connection {
 
   private awaitBytes(): void {
     const { limits, totals, waiting } = this.context;
-    if (this.socket.destroyed) return this.close();
+    if (this.hasClientEnded()) return this.drain();
     const growth = this.reader.bufferedBytes - this.incompleteBytes;
     this.incompleteBytes += growth;
     totals.incompleteBytes += growth;
@@ -141,17 +178,20 @@ export class Connection {
     if (!request.ok) return this.reject(request.reason);
     const { frame } = request;
     for (const { en } of requestWarnings(frame, features.release)) this.context.log(en);
+    this.context.checkSettings(frame);
     if (frame.api === 'Produce' && budget.isExhausted()) return this.failWrite(frame);
     if (this.client === null) {
       this.client = clients.machineOf(frame.clientId);
       run.issue({ type: 'externalConnect', client: this.client, connection: this.id, brokerId: this.brokerId });
     }
+    if (!this.isClosed) this.context.faults.applyTo(frame, this.client, this.id);
     if (this.isClosed) return;
     this.pending.push({
       sizeBytes: bytes.length,
-      hasResponse: frame.api !== 'Produce' || frame.body.acks !== 0,
-      rejections: [],
+      hasResponse: hasResponse(frame),
+      replies: [],
     });
+    this.lastRequestUs = run.wallUs();
     this.pendingBytes += bytes.length;
     totals.pendingBytes += bytes.length;
     run.issue({ type: 'externalSend', client: this.client, connection: this.id, frame: bytes });
@@ -160,34 +200,42 @@ export class Connection {
   /** Fails a write at the memory budget. With acks=0, Kafka reports an error by closing the connection. */
   private failWrite(request: RequestFrameOf<'Produce'>): void {
     if (request.body.acks === 0) return this.close();
-    const rejection = this.context.budget.rejection(request);
-    const previous = this.pending.at(-1);
-    if (previous === undefined) this.write(rejection);
-    else previous.rejections.push(rejection);
+    this.reply(encodeFrame(this.context.budget.rejection(request)));
   }
 
-  private write(response: ResponseFrame): void {
+  /** Writes the gateway's own response, after those to the earlier requests. */
+  private reply(response: Uint8Array): void {
+    const previous = this.pending.at(-1);
+    if (previous === undefined) this.write(response);
+    else previous.replies.push(response);
+  }
+
+  private write(response: Uint8Array): void {
     if (this.socket.writableLength > this.context.limits.unreadBytes) this.socket.destroy();
-    if (this.socket.writable && !this.isClosed) this.socket.write(encodeFrame(response));
+    if (this.socket.writable && !this.isClosed) this.socket.write(response);
   }
 
   private complete(): void {
-    const { sizeBytes = 0, rejections = [] } = this.pending.shift() ?? {};
-    for (const rejection of rejections) this.write(rejection);
+    const { sizeBytes = 0, replies = [] } = this.pending.shift() ?? {};
+    for (const reply of replies) this.write(reply);
     this.pendingBytes -= sizeBytes;
     this.context.totals.pendingBytes -= sizeBytes;
   }
 
   private reject(reason: string): void {
-    const peer = this.client ?? `${this.socket.remoteAddress}:${this.socket.remotePort}`;
-    this.context.log(`Broker ${this.brokerId} closed a connection from ${peer}: ${reason}.`);
+    this.logClosing(reason);
     this.close();
   }
 
+  private logClosing(reason: string): void {
+    const peer = this.client ?? `${this.socket.remoteAddress}:${this.socket.remotePort}`;
+    this.context.log(`Broker ${this.brokerId} closed a connection from ${peer}: ${reason}.`);
+  }
+
   /** Closes both the socket and the simulated connection. */
-  private close(): void {
+  private close(how: 'destroy' | 'destroySoon' = 'destroy'): void {
     this.release();
-    this.socket.destroy();
+    this.socket[how]();
     if (this.client !== null)
       this.context.run.issue({ type: 'externalClose', client: this.client, connection: this.id });
   }

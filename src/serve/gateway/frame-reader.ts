@@ -1,6 +1,6 @@
 const PREFIX_BYTES = 4;
-/** The API key, version and correlation id that every request starts with. */
-const MIN_REQUEST_BYTES = 8;
+/** The first two bytes of a TLS handshake. */
+const TLS_RECORD = 0x1603;
 
 export type NextFrame =
   | { readonly kind: 'frame'; readonly bytes: Uint8Array }
@@ -28,14 +28,19 @@ export class FrameReader {
   }
 
   /** Removes and returns the next frame, including its prefix. */
-  next(): NextFrame {
+  next(maxFrameBytes: number = this.maxFrameBytes): NextFrame {
     if (this.bufferedBytes < PREFIX_BYTES) return INCOMPLETE;
     const length = this.peekLength();
-    if (length < MIN_REQUEST_BYTES) return { kind: 'invalid', reason: `malformed request: its length is ${length}` };
-    if (length + PREFIX_BYTES > this.maxFrameBytes)
+    if (length <= 0) return { kind: 'invalid', reason: `malformed request: its length is ${length}` };
+    if (length >>> 16 === TLS_RECORD)
       return {
         kind: 'invalid',
-        reason: `a request of ${length} bytes exceeds the limit of ${this.maxFrameBytes}; only plaintext Kafka is served`,
+        reason: 'the client uses TLS, but the cluster has no certificate; set one with --tls-cert or tls',
+      };
+    if (length + PREFIX_BYTES > maxFrameBytes)
+      return {
+        kind: 'invalid',
+        reason: `a request of ${length} bytes exceeds the limit of ${maxFrameBytes}`,
       };
     return this.bufferedBytes < PREFIX_BYTES + length
       ? INCOMPLETE

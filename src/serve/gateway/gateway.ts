@@ -15,6 +15,9 @@ import { ClientMachines } from './client-machines.ts';
 import { Connection, type ConnectionContext } from './connection.ts';
 import type { GatewayLimits } from './limits.ts';
 import { MemoryBudget } from './memory-budget.ts';
+import { lenientSettingsCheck } from './lenient-settings.ts';
+import { PendingFaults } from './pending-faults.ts';
+import type { SaslUsers } from '../security/sasl-users.ts';
 
 export interface GatewayOptions {
   readonly host: string;
@@ -23,6 +26,8 @@ export interface GatewayOptions {
   readonly port: number;
   readonly limits: GatewayLimits;
   readonly memoryMiB: number;
+  readonly wrapInTls: ((socket: Socket) => Socket) | null;
+  readonly users: SaslUsers | null;
   readonly log: (line: string) => void;
 }
 
@@ -37,6 +42,7 @@ const MAX_PORT = 65_535;
 /** Connects real TCP sockets to a served run. Each broker has a port, which is open while the broker listens. */
 export class Gateway {
   readonly clients: ClientMachines;
+  readonly faults: PendingFaults;
   private readonly run: ServedRun;
   private readonly options: GatewayOptions;
   private readonly context: ConnectionContext;
@@ -52,10 +58,14 @@ export class Gateway {
     this.run = run;
     this.options = options;
     this.clients = new ClientMachines(run, options.limits.clientIds);
+    this.faults = new PendingFaults(run);
     const budget = new MemoryBudget(run.world, options);
     this.context = {
       run,
       budget,
+      faults: this.faults,
+      users: options.users,
+      checkSettings: lenientSettingsCheck(run.world, options.log),
       features: scenarioFeatures(run.scenario),
       limits: options.limits,
       clients: this.clients,
@@ -107,15 +117,16 @@ export class Gateway {
     return endpoint;
   }
 
-  private accept(brokerId: number, socket: Socket): void {
+  private accept(brokerId: number, accepted: Socket): void {
     const limit = this.options.limits.connections;
     if (this.sockets.size >= limit) {
       if (!this.hasLoggedLimit) this.options.log(`New connections are closed, because ${limit} are open.`);
       this.hasLoggedLimit = true;
-      socket.destroy();
+      accepted.destroy();
       return;
     }
     this.hasLoggedLimit = false;
+    const socket = this.options.wrapInTls?.(accepted) ?? accepted;
     this.sockets.add(socket);
     socket.on('close', () => this.sockets.delete(socket));
     const id = this.nextConnectionId++;

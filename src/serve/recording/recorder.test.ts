@@ -6,7 +6,7 @@ import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { runCli } from '../../cli/cli.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { Cluster } from '../run/api.ts';
-import { serveCluster, startCluster } from '../cluster.ts';
+import { serveCluster } from '../cluster.ts';
 import { recordRun } from './recorder.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'highwater-recording-'));
@@ -33,7 +33,7 @@ async function cli(...args: string[]): Promise<{ status: number; text: string }>
 /** Records a run with one record, and returns the path of the file after editing it. */
 async function editedRecording(name: string, edit: (text: string) => string): Promise<string> {
   const record = join(folder, name);
-  const cluster = await startCluster({ brokers: 1, topics, record });
+  const { cluster } = await serveCluster({ brokers: 1, topics, record });
   onTestFinished(() => cluster.stop());
   await produce(cluster, 'one');
   await cluster.stop();
@@ -63,7 +63,7 @@ describe('a recording', () => {
 
   test('replays while its cluster is still running', async () => {
     const record = join(folder, 'open.jsonl');
-    const cluster = await startCluster({ brokers: 1, topics, record });
+    const { cluster } = await serveCluster({ brokers: 1, topics, record });
     onTestFinished(() => cluster.stop());
     await produce(cluster, 'one');
     const { status, text } = await cli('run', record, '--trace');
@@ -118,6 +118,6 @@ describe('a recording', () => {
   });
 
   test('that cannot be created prevents the start', async () => {
-    await expect(startCluster({ record: folder })).rejects.toThrow(`cannot record to ${folder}: EISDIR`);
+    await expect(serveCluster({ record: folder })).rejects.toThrow(`cannot record to ${folder}: EISDIR`);
   });
 });

@@ -15,10 +15,14 @@ export interface ClusterOptions {
   readonly brokerConfigs?: Configs;
   /** The first broker's port, from which the others count up. By default, each broker gets a free port. */
   readonly port?: number;
-  /** The address to listen on. The default is 127.0.0.1. There is no authentication. */
+  /** The address to listen on. The default is 127.0.0.1. */
   readonly host?: string;
   /** The host that brokers advertise to clients, such as `host.docker.internal`. */
   readonly advertisedHost?: string;
+  /** Makes the brokers accept only TLS, with this certificate chain and unencrypted private key in PEM format. */
+  readonly tls?: { readonly cert: string | Uint8Array; readonly key: string | Uint8Array };
+  /** The passwords by user name. Clients must then authenticate with SASL PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512. */
+  readonly saslUsers?: Readonly<Record<string, string>>;
   /** Writes fail with KAFKA_STORAGE_ERROR while the stored records take more memory than this. The default is 1024. */
   readonly memoryMiB?: number;
   /** The seed of the cluster's random choices, such as the placement of replicas. The default is 1. */
@@ -51,6 +55,23 @@ export interface WaitOptions {
   readonly timeoutMs?: number;
 }
 
+export interface Fault {
+  /** The Kafka API, such as `Produce` or `OffsetCommit`. */
+  readonly api: string;
+  /** A drop closes the connection. With `dropResponse` the broker has handled the request, and with `error` it has not. */
+  readonly action: 'dropRequest' | 'dropResponse' | 'delayRequest' | 'delayResponse' | 'error';
+  /** Matches only this `client.id`, which need not have connected yet. By default, every real client matches. */
+  readonly clientId?: string;
+  /** Matches only requests that name this topic, which need not exist yet. */
+  readonly topic?: string;
+  /** The number of requests, over all matching clients. The default is 1. */
+  readonly count?: number;
+  /** The delay, for `delayRequest` and `delayResponse`. */
+  readonly delayMs?: number;
+  /** The Kafka error for the action `error`, such as `NOT_ENOUGH_REPLICAS`. */
+  readonly error?: string;
+}
+
 /** A running cluster. A method that cannot do what it is asked to rejects with a `ClusterError`. */
 export interface Cluster extends AsyncDisposable {
   /** The `host:port` of every broker, including those that are down. */
@@ -77,12 +98,20 @@ export interface Cluster extends AsyncDisposable {
   delayLink(from: LinkEnd, to: LinkEnd, latencyMs: number): Promise<void>;
   /** Removes a link's cut and delay, if it has any. */
   healLink(from: LinkEnd, to: LinkEnd): Promise<void>;
+  /** Drops, delays or fails the next matching requests of real clients. A request gets only the first fault that matches. */
+  injectFault(fault: Fault): Promise<void>;
+  /** Removes the injected faults that no request has matched yet. */
+  clearFaults(): Promise<void>;
   /** Adds a broker, and resolves to its id once it accepts connections. */
   addBroker(options?: { readonly rack?: string } & WaitOptions): Promise<number>;
   /** Creates a topic, and resolves once its partitions have leaders. */
   createTopic(topic: TopicOptions, options?: WaitOptions): Promise<void>;
   /** Resolves to the id of a partition's leader. During a failover, it waits for the new one. */
   leaderOf(topic: string, partition: number, options?: WaitOptions): Promise<number>;
+  /** Resolves to the id of the broker that coordinates a group or a transactional id. It waits until there is one. */
+  coordinatorOf(id: string, options?: { readonly type?: 'group' | 'transaction' } & WaitOptions): Promise<number>;
+  /** Resolves to a group's members, offsets and lag. It waits until the group exists and has a coordinator. */
+  describeGroup(groupId: string, options?: WaitOptions): Promise<GroupDescription>;
   describe(): Promise<ClusterDescription>;
   /**
    * Reads a partition's committed records from its leader, without transaction markers. Records of open and aborted
@@ -113,6 +142,32 @@ export interface ClusterDescription {
   readonly topics: readonly TopicDescription[];
   /** The ids of the real clients so far. */
   readonly clientIds: readonly string[];
+  readonly groups: readonly GroupDescription[];
+}
+
+export interface GroupDescription {
+  readonly groupId: string;
+  /** The coordinator's broker id, or null during a failover. */
+  readonly coordinator: number | null;
+  readonly protocol: 'classic' | 'consumer';
+  /** Kafka's name of the state, such as `Stable` or `Empty`. */
+  readonly state: string;
+  readonly members: readonly {
+    readonly memberId: string;
+    readonly clientId: string;
+    readonly groupInstanceId: string | null;
+    readonly assignment: readonly { readonly topic: string; readonly partition: number }[];
+  }[];
+  /** The partitions that are assigned or have a committed offset. */
+  readonly offsets: readonly {
+    readonly topic: string;
+    readonly partition: number;
+    readonly committedOffset: number | null;
+    /** The high watermark minus the committed offset, or null without a committed offset or a leader. */
+    readonly lag: number | null;
+  }[];
+  /** The sum of the known lags, or null if none is known. */
+  readonly lag: number | null;
 }
 
 export interface BrokerDescription {
@@ -159,7 +214,7 @@ export interface Violation {
   readonly detail: string;
 }
 
-/** Starts a cluster in this process, and resolves once it accepts writes. */
+/** Starts a cluster in a worker thread, and resolves once it accepts writes. */
 export type StartCluster = (options?: ClusterOptions) => Promise<Cluster>;
 
 /** An error that the caller can correct, such as an invalid option, a port in use or a fault that cannot be applied. */

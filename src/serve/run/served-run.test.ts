@@ -1,7 +1,8 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { mapKeys } from '../../engine/kernel/persistent-map.ts';
 import { serveCluster } from '../cluster.ts';
-import { connectProducer, kafkaOf, sendEach } from '../kafkajs.test-support.ts';
+import { connectProducer, kafkaOf, MODES, sendEach } from '../kafkajs.test-support.ts';
+import { trimChecker } from '../../engine/invariants/trim.ts';
 
 test('a served run frees the deleted segments that earlier versions of a disk contain', async () => {
   const { cluster, run } = await serveCluster({ brokers: 1, topics: [{ name: 'orders' }] });
@@ -34,3 +35,49 @@ test('a served run frees what the invariants hold about records that retention h
   await sendEach(producer, ['after']);
   expect(await cluster.violations()).toEqual([]);
 });
+
+test('a run that is far behind the clock warns once, and responds before it has caught up', async () => {
+  const lines: string[] = [];
+  const { cluster, run } = await serveCluster({ log: (line) => void lines.push(line) });
+  onTestFinished(() => cluster.stop());
+  const wallUs = run.wallUs() + 3_600_000_000;
+  vi.spyOn(run, 'wallUs').mockReturnValue(wallUs);
+  await cluster.kill(1);
+  await cluster.describe();
+  expect(run.world.nowUs).toBeLessThan(wallUs);
+  expect(lines).toEqual([expect.stringContaining('behind the clock')]);
+});
+
+test.each(MODES)(
+  '20 rounds of creating and deleting topics leave no files and no tables of the invariants (%s)',
+  async (mode) => {
+    const { cluster, run } = await serveCluster({ mode });
+    onTestFinished(() => cluster.stop());
+    const { checkerState, invariants } = run.checker;
+    const tables = [
+      checkerState.isr,
+      checkerState.states.partitions,
+      checkerState.topics.held,
+      ...invariants.flatMap(({ partitionTables = [] }) => partitionTables),
+    ];
+    const keys = () => [
+      ...tables.flatMap((table) => [...table.keys()]),
+      ...run.world.runners.flatMap(({ state }) => mapKeys(state.disk.cache)),
+    ];
+    const settle = (): void => {
+      run.runTo(run.world.nowUs + 2_500_000);
+      trimChecker(run.checker);
+    };
+    for (let round = 0; round < 20; round++) {
+      const topics = ['orders', `round-${round}`];
+      for (const topic of topics)
+        run.issue({ type: 'createTopic', topic, partitionCount: 2, replicationFactor: 3, configs: {} });
+      settle();
+      expect(keys()).toContain(`round-${round}-1`);
+      for (const topic of topics) run.issue({ type: 'deleteTopic', topic });
+      settle();
+      expect(keys().filter((key) => /round-|orders#/.test(key))).toEqual([]);
+    }
+    expect(await cluster.violations()).toEqual([]);
+  },
+);

@@ -22,14 +22,19 @@ export interface RunObserver {
   trace?(record: TraceRecord): void;
   external?(output: ExternalOutput): void;
   packets?: WorldSink['packets'];
-  /** Is called once all events before `nowUs` have run and the run is about to sleep. */
+  /** Is called once all events before `nowUs` have run and the run is about to sleep or yield. */
   advanced?(nowUs: InstantUs): void;
+  /** Is called when the run is far behind the wall clock, and not again until it has caught up. */
+  fellBehind?(lagMs: number): void;
   /** Is called once when the run ends. The error is that of the engine, or null after `stop`. */
   stopped?(error: Error | null): void;
 }
 
 /** Node's timers have a resolution of a millisecond, so events that are closer than that run early. */
 const RUN_AHEAD_US = 1000;
+/** After this much work, the run lets the event loop serve the sockets. A window is never interrupted. */
+const MAX_TURN_MS = 10;
+const REPORTED_LAG_US = 2_000_000;
 const TRIM_INTERVAL_US = 2_000_000;
 /** The longest that Node's `setTimeout` can wait. */
 const MAX_SLEEP_MS = 2 ** 31 - 1;
@@ -50,6 +55,9 @@ export class ServedRun {
   private originMs: number | null = null;
   private lastCommandUs = -1;
   private nextTrimUs = 0;
+  /** Whether the last turn ended before the world had reached the present. */
+  private isBehind = false;
+  private hasReportedLag = false;
   private timer: { readonly handle: NodeJS.Timeout; readonly atUs: InstantUs } | null = null;
   private immediate: NodeJS.Immediate | null = null;
   private end: { readonly error: Error | null } | null = null;
@@ -101,12 +109,17 @@ export class ServedRun {
   startClock(): void {
     const elapsedMs = Math.max(this.world.nowUs / 1000, Date.now() - this.scenario.cluster.epochMs);
     this.originMs = performance.now() - elapsedMs;
+    this.guard(() => this.runTo(this.wallUs()));
     this.tick();
   }
 
   /** Issues a command at the present time. Each command has a time of its own, so it sees the effects of earlier ones. */
   issue(command: Command): CommandOutcome {
-    if (this.end === null) this.guard(() => this.runTo(Math.max(this.wallUs(), this.lastCommandUs + 1)));
+    if (this.end === null)
+      this.guard(() => {
+        if (!this.isBehind) this.catchUp(0);
+        this.runTo(this.lastCommandUs + 1);
+      });
     const reason = this.stopReason;
     if (reason !== null) return { ok: false, reason };
     this.wake();
@@ -139,15 +152,34 @@ export class ServedRun {
   private tick(): void {
     this.guard(() => {
       const wallUs = this.wallUs();
-      this.runTo(wallUs);
-      for (let nextUs = this.nextUs(); nextUs < wallUs + RUN_AHEAD_US; nextUs = this.nextUs()) this.runTo(nextUs + 1);
+      this.catchUp(RUN_AHEAD_US);
       for (const observer of this.observers) observer.advanced?.(this.world.nowUs);
       if (wallUs >= this.nextTrimUs) {
         trimChecker(this.checker);
         this.nextTrimUs = wallUs + TRIM_INTERVAL_US;
       }
-      if (this.end === null) this.sleepUntil(this.nextUs());
+      if (this.isBehind) this.wake();
+      else if (this.end === null) this.sleepUntil(this.nextUs());
     });
+  }
+
+  /** Runs the events that are due, or will be within `aheadUs`, for at most one turn. */
+  private catchUp(aheadUs: number): void {
+    const wallUs = this.wallUs();
+    const deadlineMs = performance.now() + MAX_TURN_MS;
+    const lagUs = wallUs - this.nextUs();
+    if (lagUs > REPORTED_LAG_US && !this.hasReportedLag) {
+      this.hasReportedLag = true;
+      for (const observer of this.observers) observer.fellBehind?.(lagUs / 1000);
+    }
+    for (let nextUs = this.nextUs(); nextUs < wallUs + aheadUs; nextUs = this.nextUs()) {
+      this.isBehind = performance.now() > deadlineMs;
+      if (this.isBehind) return;
+      this.runTo(nextUs + 1);
+    }
+    this.runTo(wallUs);
+    this.isBehind = false;
+    this.hasReportedLag = false;
   }
 
   private sleepUntil(atUs: InstantUs): void {
@@ -164,7 +196,8 @@ export class ServedRun {
     this.timer = { handle, atUs };
   }
 
-  private wallUs(): InstantUs {
+  /** Returns the virtual time that the wall clock has reached. */
+  wallUs(): InstantUs {
     return this.originMs === null ? this.world.nowUs : Math.floor((performance.now() - this.originMs) * 1000);
   }
 

@@ -40,8 +40,8 @@ export interface Started {
 const TIMEOUT_MS = 180_000;
 
 /** Starts a program without blocking, because the cluster may run in this process. */
-export function start([program, ...args]: CommandLine): Started {
-  const child = spawn(program, args, { timeout: TIMEOUT_MS, killSignal: 'SIGKILL' });
+export function start([program, ...args]: CommandLine, cwd?: string): Started {
+  const child = spawn(program, args, { cwd, timeout: TIMEOUT_MS, killSignal: 'SIGKILL' });
   let [out, err] = ['', ''];
   child.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
   child.stderr.setEncoding('utf8').on('data', (text: string) => (err += text));
@@ -50,15 +50,18 @@ export function start([program, ...args]: CommandLine): Started {
     child.on('error', reject);
     child.on('close', (status, signal) => {
       if (status === 0) resolve(out);
-      else reject(new Error(`${basename(program)} ended with ${status ?? signal}:\n${err.slice(-3000)}`));
+      else
+        reject(
+          new Error(`${basename(program)} ended with ${status ?? signal}:\n${out.slice(-1500)}${err.slice(-2400)}`),
+        );
     });
   });
   return { input: child.stdin, output };
 }
 
 /** Runs a program to its end and returns its standard output. */
-export function run(command: CommandLine, input = ''): Promise<string> {
-  const started = start(command);
+export function run(command: CommandLine, input = '', cwd?: string): Promise<string> {
+  const started = start(command, cwd);
   started.input.end(input);
   return started.output;
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startCluster, type Cluster } from '../../serve/index.ts';
+import { serveCluster } from '../../serve/cluster.ts';
+import type { Cluster } from '../../serve/run/api.ts';
 import { run, start, type Client, type Started } from './client.ts';
 import { numberedLines } from './feature-checks.ts';
 
@@ -15,7 +16,10 @@ export async function checkFailover(
   clientOf: (bootstrap: string) => Client,
   options: { readonly mode: 'kraft' | 'zookeeper'; readonly record: string },
 ): Promise<void> {
-  const cluster = await startCluster({ ...options, topics: [{ name: TOPIC, configs: { 'min.insync.replicas': 2 } }] });
+  const { cluster } = await serveCluster({
+    ...options,
+    topics: [{ name: TOPIC, configs: { 'min.insync.replicas': 2 } }],
+  });
   try {
     const client = clientOf(cluster.bootstrapServers.join(','));
     const producer = start(client.producer(TOPIC, 'lz4'));

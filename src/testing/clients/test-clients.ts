@@ -8,10 +8,13 @@ import { checkFailover } from './failover-check.ts';
 import { featureChecks, type Check } from './feature-checks.ts';
 import { franzGo } from './franz-go.ts';
 import { highwater, startServer } from './highwater-process.ts';
-import { EXAMPLES, installClients } from './install.ts';
+import { installClients } from './install.ts';
 import { javaTools } from './java-tools.ts';
 import { kcat } from './kcat.ts';
 import { operatorChecks } from './operator-checks.ts';
+import { applicationChecks } from './application-checks.ts';
+import { securityChecks } from './security-checks.ts';
+import { testRunnerChecks } from './test-runner-checks.ts';
 
 /**
  * `npm run test:clients` runs real Kafka clients against a served cluster in both modes. With arguments, it runs only
@@ -29,8 +32,10 @@ const CLIENTS: readonly ((bootstrap: string) => Client)[] = [
 
 for (const mode of ['kraft', 'zookeeper'] as const) {
   for (const clientOf of CLIENTS) await checkClient(clientOf, mode);
-  await runCheck(`${mode}, python:`, ['examples/orders.py runs under serve --run', () => checkPythonExample(mode)]);
+  for (const check of applicationChecks(installed, mode, folder)) await runCheck(`${mode},`, check);
 }
+for (const check of securityChecks(installed, folder)) await runCheck('security,', check);
+for (const check of testRunnerChecks(folder)) await runCheck('package,', check);
 if (checks.failed === 0) rmSync(folder, { recursive: true });
 else printLine(`The recordings are in ${folder}.`);
 printLine(`${checks.passed} passed, ${checks.failed} failed`);
@@ -40,15 +45,21 @@ async function checkClient(clientOf: (bootstrap: string) => Client, mode: 'kraft
   const { name } = clientOf('');
   const prefix = `${mode}, ${name}:`;
   const served = join(folder, `${mode}-${name}.jsonl`);
-  const server = await startServer('--mode', mode, '--record', served);
-  const { bootstrap } = server;
-  const tools = javaTools(installed.classPath, bootstrap);
-  const storedCodec = (topic: string): Promise<string> => franzGo(installed.franzGo, bootstrap).storedCodec(topic);
-  for (const check of featureChecks(clientOf(bootstrap), { mode, bootstrap, tools, storedCodec }))
-    await runCheck(prefix, check);
-  if (name === tools.name) for (const check of operatorChecks(tools, folder)) await runCheck(prefix, check);
-  await server.stop();
-  await runCheck(prefix, ['its recording replays with the same trace hash', () => checkReplay(served)]);
+  const checksAt = (bootstrap: string): Check[] => {
+    const tools = javaTools(installed.classPath, bootstrap);
+    const storedCodec = (topic: string): Promise<string> => franzGo(installed.franzGo, bootstrap).storedCodec(topic);
+    return [
+      ...featureChecks(clientOf(bootstrap), { mode, bootstrap, tools, storedCodec }),
+      ...(name === tools.name ? operatorChecks(tools, folder) : []),
+    ];
+  };
+  const replay: Check = ['its recording replays with the same trace hash', () => checkReplay(served)];
+  if ([...checksAt(''), replay].some(([subject]) => isSelected(`${prefix} ${subject}`))) {
+    const server = await startServer('--mode', mode, '--record', served);
+    for (const check of checksAt(server.bootstrap)) await runCheck(prefix, check);
+    await server.stop();
+    await runCheck(prefix, replay);
+  }
   const record = join(folder, `${mode}-${name}-failover.jsonl`);
   await runCheck(prefix, [
     'loses and duplicates no record when the leader is killed',
@@ -64,18 +75,16 @@ async function checkReplay(path: string): Promise<void> {
   assert.match(await run(highwater('run', path)), /The trace hash matches the recording/);
 }
 
-async function checkPythonExample(mode: string): Promise<void> {
-  const command = `"${installed.python}" "${join(EXAMPLES, 'orders.py')}"`;
-  const output = await run(highwater('serve', '--mode', mode, '--port', '0', '--no-open', '--run', command));
-  assert.match(output, /Read all 100 orders/);
-}
-
 async function runCheck(prefix: string, [subject, check]: Check): Promise<void> {
   const title = `${prefix} ${subject}`;
-  if (!filters.every((filter) => title.includes(filter))) return;
+  if (!isSelected(title)) return;
   const error = await check().then(
     () => null,
     (thrown: unknown) => (thrown instanceof Error ? thrown.message : String(thrown)).slice(0, 4000),
   );
   checks.check(title, error);
+}
+
+function isSelected(title: string): boolean {
+  return filters.every((filter) => title.includes(filter));
 }
