@@ -4,15 +4,17 @@ import { tableOf, type Measurement } from './measure.ts';
 import { measurePage, soakPage, measureFirstScreen } from './page.ts';
 import { compareServers, soakServer } from './serve.ts';
 import { measureStorageInBrowser } from './storage-in-browser.ts';
+import { churnTopics } from './topic-churn.ts';
 
-const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --serve | --serve-soak]
+const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --serve | --serve-soak | --serve-topics]
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
   --first-screen  only the load time and frames of a first visit, and the frames of the Partitions view
   --soak     the page's memory over half an hour of real time; done only when asked for
   --serve    highwater serve beside Kafka and kfake; done only when asked for
-  --serve-soak  the memory of highwater serve over ten minutes; done only when asked for`;
+  --serve-soak  the memory of highwater serve over ten minutes; done only when asked for
+  --serve-topics  its memory over 20 rounds of creating and deleting topics; done only when asked for`;
 
 function print(text: string): void {
   process.stdout.write(`${text}\n`);
@@ -21,7 +23,16 @@ function print(text: string): void {
 async function main(options: readonly string[]): Promise<number> {
   const unknown = options.filter(
     (option) =>
-      !['--engine', '--page', '--log', '--soak', '--first-screen', '--serve', '--serve-soak'].includes(option),
+      ![
+        '--engine',
+        '--page',
+        '--log',
+        '--soak',
+        '--first-screen',
+        '--serve',
+        '--serve-soak',
+        '--serve-topics',
+      ].includes(option),
   );
   if (unknown.length > 0) {
     print(`Unknown option ${unknown.join(' ')}\n${USAGE}`);
@@ -43,6 +54,8 @@ async function main(options: readonly string[]): Promise<number> {
   if (options.includes('--soak')) lines.push(...(await soakPage(print)));
   if (options.includes('--serve')) lines.push(...(await compareServers(print)));
   if (options.includes('--serve-soak')) lines.push(...(await soakServer(print)));
+  if (options.includes('--serve-topics'))
+    lines.push(...(await churnTopics('kraft')), ...(await churnTopics('zookeeper')));
   print(`\n${tableOf(lines)}\n`);
   return 0;
 }

@@ -25,8 +25,35 @@ export function compareServers(print: (text: string) => void): Promise<Measureme
       const measured = await withCluster(await start(folder), (cluster) => measureCluster(folder, cluster));
       lines.push(...measured.map((line) => ({ ...line, name: `${name}: ${line.name}` })));
     }
-    return lines;
+    const stalls = await withCluster(await startHighwater(folder), (cluster) => measureStalls(folder, cluster));
+    return [...lines, ...ratiosOf(lines), ...stalls];
   });
+}
+
+function ratiosOf(lines: readonly Measurement[]): Measurement[] {
+  const valueOf = (name: string): number => lines.find((line) => line.name === name)?.value ?? Number.NaN;
+  const ratio = (name: string, of: string, to: string, target: string): Measurement => ({
+    name: `${of} / ${to}: ${name} (target: ${target})`,
+    value: valueOf(`${of}: ${name}`) / valueOf(`${to}: ${name}`),
+    unit: 'times',
+  });
+  return [
+    ratio('throughput', 'Highwater', 'Kafka', 'at least 3'),
+    ratio('CPU time per record', 'Highwater', 'kfake', 'at most 3'),
+    ratio('CPU time until the first acknowledged record', 'Kafka', 'Highwater', 'at least 30'),
+  ];
+}
+
+async function measureStalls(folder: string, cluster: StartedCluster): Promise<Measurement[]> {
+  const stall = async (command: 'create-stall' | 'delete-stall', cause: string): Promise<Measurement> => ({
+    name: `Highwater: longest wait of another client while ${cause} (target: under 250)`,
+    value: await runClient(folder, cluster, command, PHASE_SECONDS),
+    unit: 'ms',
+  });
+  return [
+    await stall('delete-stall', '500 topics are deleted'),
+    await stall('create-stall', '1,000 partitions are created'),
+  ];
 }
 
 /** Reports Highwater's peak memory in each minute of steady writes and reads, while retention deletes old segments. */
@@ -103,7 +130,7 @@ async function withCluster<T>(cluster: StartedCluster, work: (cluster: StartedCl
 async function runClient(
   folder: string,
   { bootstrap }: StartedCluster,
-  command: 'first' | 'throughput' | 'latency' | 'steady',
+  command: 'first' | 'throughput' | 'latency' | 'steady' | 'create-stall' | 'delete-stall',
   seconds: number,
   ...flags: string[]
 ): Promise<number> {

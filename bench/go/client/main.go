@@ -35,7 +35,10 @@ var (
 func main() {
 	flag.Parse()
 	rand.Read(value)
-	commands := map[string]func() float64{"first": first, "throughput": throughput, "latency": latency, "steady": steady}
+	commands := map[string]func() float64{
+		"first": first, "throughput": throughput, "latency": latency, "steady": steady,
+		"create-stall": createStall, "delete-stall": deleteStall,
+	}
 	fmt.Println(commands[flag.Arg(0)]())
 }
 
