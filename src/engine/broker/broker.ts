@@ -73,6 +73,7 @@ import { onDescribeTopicPartitions } from './requests/describe-topic-partitions.
 import { NO_EPOCH } from '../kernel/units.ts';
 import { isHandledBy } from '../protocol/api-handlers.ts';
 import { onDescribeTransactions, onListTransactions } from './transaction-coordinator/transaction-admin.ts';
+import { onAlterReplicaLogDirs } from './requests/log-dir-requests.ts';
 
 /** The inputs that the process prepares before it starts the broker component. */
 export interface BrokerStart {
@@ -262,6 +263,8 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
       return onListTransactions(state, requestId, frame, scope);
     case 'WriteTxnMarkers':
       return onWriteTxnMarkers(state, requestId, frame, scope);
+    case 'AlterReplicaLogDirs':
+      return onAlterReplicaLogDirs(state, requestId, frame.body, scope);
     case 'DeleteRecords':
       return onDeleteRecords(state, requestId, frame, scope);
     case 'DescribeCluster':

@@ -17,6 +17,7 @@ export interface BrokerConfigSources {
 export type ConfigSource =
   | 'DYNAMIC_TOPIC_CONFIG'
   | 'DYNAMIC_GROUP_CONFIG'
+  | 'DYNAMIC_CLIENT_METRICS_CONFIG'
   | 'DYNAMIC_BROKER_CONFIG'
   | 'DYNAMIC_DEFAULT_BROKER_CONFIG'
   | 'STATIC_BROKER_CONFIG'

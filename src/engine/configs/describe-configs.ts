@@ -122,7 +122,7 @@ export const CONFIG_SOURCES: readonly (ConfigSource | null)[] = [
   'STATIC_BROKER_CONFIG',
   'DEFAULT_CONFIG',
   null,
-  null,
+  'DYNAMIC_CLIENT_METRICS_CONFIG',
   'DYNAMIC_GROUP_CONFIG',
 ];
 

@@ -16,8 +16,8 @@ test("a group's configs are described as in the recording of Kafka 4.4", () => {
 });
 
 test.each([
-  ['consumer.session.timeout.ms', '100', 'greater than or equal to group.consumer.min.session.timeout.ms'],
-  ['consumer.heartbeat.interval.ms', '20000', 'less than or equal to group.consumer.max.heartbeat.interval.ms'],
+  ['consumer.session.timeout.ms', '100', 'in the range 45000 to 60000'],
+  ['consumer.heartbeat.interval.ms', '20000', 'in the range 5000 to 15000'],
   ['consumer.session.timeout.ms', 'long', 'Not a number'],
   ['session.timeout.ms', '50000', 'Unknown group config name'],
 ])('%s=%s is rejected', (name, value, message) => {

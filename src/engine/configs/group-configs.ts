@@ -27,7 +27,7 @@ function inherited(name: string, brokerName = `group.${name}`): GroupConfigDef {
  * The configs of a single group in Kafka 4.4 (GroupConfig). `Simplified:` only `consumer.session.timeout.ms` and
  * `consumer.heartbeat.interval.ms` have an effect, and the text values for share and Streams groups are not validated.
  */
-const DEFINITIONS: readonly GroupConfigDef[] = [
+export const GROUP_CONFIGS: readonly GroupConfigDef[] = [
   ...GROUP_TYPES.flatMap((type) =>
     ['heartbeat.interval.ms', 'session.timeout.ms', 'assignment.interval.ms'].map((name) =>
       inherited(`${type}.${name}`),
@@ -47,8 +47,8 @@ const DEFINITIONS: readonly GroupConfigDef[] = [
   { name: 'share.renew.acknowledge.enable', type: 'BOOLEAN', defaultText: 'true', valid: null },
 ];
 
-export function findGroupConfig(name: string): ConfigDef | undefined {
-  return DEFINITIONS.find((def) => def.name === name);
+function findGroupConfig(name: string): ConfigDef | undefined {
+  return GROUP_CONFIGS.find((def) => def.name === name);
 }
 
 /** Returns the message for the first invalid config of a group, or null (GroupConfig.validate). */
@@ -69,19 +69,19 @@ export function validateGroupConfigs(overrides: ConfigTexts, sources: BrokerConf
 
 /** Checks a value against the broker's limits, such as `group.consumer.min.session.timeout.ms`. */
 function validateLimits(name: string, value: number, broker: ConfigTexts): string | null {
-  for (const bound of ['min', 'max']) {
+  const [min, max] = ['min', 'max'].map((bound) => {
     const limitName = `group.${name.replace(/\.(?:num\.)?/, `.${bound}.`)}`;
-    if (findConfig('broker', limitName, '4.4') === undefined) continue;
-    const limit = numberConfig('broker', limitName, broker);
-    if (bound === 'min' ? value < limit : value > limit)
-      return `${name} must be ${bound === 'min' ? 'greater' : 'less'} than or equal to ${limitName}`;
-  }
-  return null;
+    return findConfig('broker', limitName, '4.4') === undefined ? null : numberConfig('broker', limitName, broker);
+  });
+  if (!(value < (min ?? -Infinity) || value > (max ?? Infinity))) return null;
+  return min === null
+    ? `${name} must be less than or equal to ${max}`
+    : `${name} must be in the range ${min} to ${max} inclusive.`;
 }
 
 /** Describes all configs of a group, sorted by name. The group need not exist. */
 export function describeGroupConfigs(overrides: ConfigTexts, sources: BrokerConfigSources): readonly DescribedConfig[] {
-  return DEFINITIONS.map((def): DescribedConfig => {
+  return GROUP_CONFIGS.map((def): DescribedConfig => {
     const { name, type, brokerName } = def;
     const own = overrides[name];
     const defaults: readonly ConfigSynonym[] =

@@ -30,6 +30,7 @@ import { rollSegment } from './roll.ts';
 import { appendToSegment, appendToTxnIndex, preallocateIndexes, shouldRoll, type BatchSet } from './segment.ts';
 import { NO_TIMESTAMP } from './segment-index.ts';
 import type { AbortedTxn } from './txn-index.ts';
+import { checkFirstSequence } from './verification-state.ts';
 
 /**
  * The batches that a leader in this thread has validated, which its followers need not check again. Bytes are never
@@ -230,7 +231,7 @@ function checkDuplicateOrError(
   const rejection: ProducerRejection | null =
     checkProducerEpoch(producers, header, params.partition) ??
     (params.origin === 'client'
-      ? checkProducer(producers, header, params.partition)
+      ? (checkFirstSequence(store, header) ?? checkProducer(producers, header, params.partition))
       : checkCoordinatorEpoch(producers, header, params.partition)) ??
     checkTransaction(producers, header, params.partition);
   return rejection === null ? null : { outcome: 'refused', ...rejection };

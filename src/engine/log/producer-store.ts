@@ -19,12 +19,14 @@ import {
   type Transactions,
 } from './transactions.ts';
 import type { AbortedTxn } from './txn-index.ts';
+import { withoutSettled, type VerificationState } from './verification-state.ts';
 
 /** ProducerStateManager: the producers as of `mapEndOffset`, and the snapshot files on disk. */
 export interface ProducerStore {
   readonly producers: Producers;
   /** Transactions that hold back the last stable offset. */
   readonly transactions: Transactions;
+  readonly verifications: readonly VerificationState[];
   readonly mapEndOffset: Offset;
   readonly lastSnapshotOffset: Offset;
   /**
@@ -46,7 +48,14 @@ export interface ProducerSource {
 }
 
 export function emptyProducerStore(snapshots: readonly Snapshot[]): ProducerStore {
-  return { producers: [], transactions: NO_TRANSACTIONS, mapEndOffset: 0, lastSnapshotOffset: 0, snapshots };
+  return {
+    producers: [],
+    transactions: NO_TRANSACTIONS,
+    verifications: [],
+    mapEndOffset: 0,
+    lastSnapshotOffset: 0,
+    snapshots,
+  };
 }
 
 /** The updated store, and the aborted transactions to add to the transaction index. */
@@ -66,11 +75,12 @@ export function applyBatches(
   batches: readonly ProducerBatchHeader[],
   endOffset: Offset,
 ): AppliedBatches {
-  let { producers, transactions } = before;
+  let { producers, transactions, verifications } = before;
   const completed: CompletedTxn[] = [];
   for (const batch of batches) {
     const openedAt = findProducer(producers, batch.producerId)?.currentTxnFirstOffset ?? -1;
     producers = updateProducers(producers, batch);
+    verifications = withoutSettled(verifications, batch);
     if (batch.isControl) {
       if (openedAt < 0 || batch.marker === null) continue;
       completed.push({
@@ -88,7 +98,7 @@ export function applyBatches(
     if (txn.isAborted) aborted.push(abortedTxn(transactions, txn));
     transactions = completeTransaction(transactions, txn);
   }
-  return { store: copyStore(before, { producers, transactions, mapEndOffset: endOffset }), aborted };
+  return { store: copyStore(before, { producers, transactions, verifications, mapEndOffset: endOffset }), aborted };
 }
 
 /** Applies one batch. A batch without a producer id only advances `mapEndOffset`. */
@@ -100,17 +110,19 @@ function applyBatch(store: ProducerStore, batch: ProducerBatchHeader): AppliedBa
 
 /** Advances `mapEndOffset` past batches that have no producer id (ProducerStateManager.updateMapEndOffset). */
 export function updateMapEndOffset(store: ProducerStore, endOffset: Offset): ProducerStore {
-  return copyStore(store, { producers: store.producers, transactions: store.transactions, mapEndOffset: endOffset });
+  const { producers, transactions, verifications } = store;
+  return copyStore(store, { producers, transactions, verifications, mapEndOffset: endOffset });
 }
 
 /** Copies the store field by field, because it runs on every append. */
 function copyStore(
   store: ProducerStore,
-  to: Pick<ProducerStore, 'producers' | 'transactions' | 'mapEndOffset'>,
+  to: Pick<ProducerStore, 'producers' | 'transactions' | 'verifications' | 'mapEndOffset'>,
 ): ProducerStore {
   return {
     producers: to.producers,
     transactions: to.transactions,
+    verifications: to.verifications,
     mapEndOffset: to.mapEndOffset,
     lastSnapshotOffset: store.lastSnapshotOffset,
     snapshots: store.snapshots,
@@ -229,7 +241,9 @@ interface ReloadTarget {
 /** ProducerStateManager.removeExpiredProducers. */
 export function removeExpiredProducers(store: ProducerStore, nowMs: EpochMs, expirationMs: number): ProducerStore {
   const producers = withoutExpired(store.producers, nowMs, expirationMs);
-  return producers === store.producers ? store : { ...store, producers };
+  const verifications = store.verifications.filter(({ createdMs }) => nowMs - createdMs < expirationMs);
+  const isSame = producers === store.producers && verifications.length === store.verifications.length;
+  return isSame ? store : { ...store, producers, verifications };
 }
 
 /**

@@ -343,6 +343,7 @@ function perform(work: Work, effect: ComponentEffect): void {
       return enqueueForController(work, effect);
     case 'writeIsr':
     case 'propagateIsrChanges':
+    case 'replicaMoved':
     case 'logDirFailed':
       return assert(false, `an effect that the adapter has translated, got ${effect.type}`);
     default:

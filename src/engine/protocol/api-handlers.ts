@@ -18,7 +18,7 @@ export const API_HANDLERS = {
   DescribeLogDirs: 'broker',
   AlterReplicaLogDirs: 'broker',
   DescribeProducers: 'broker',
-  ListConfigResources: 'broker',
+  ListConfigResources: 'brokerAdapter',
   DescribeAcls: 'broker',
   CreateAcls: 'broker',
   DeleteAcls: 'broker',

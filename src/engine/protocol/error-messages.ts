@@ -46,7 +46,8 @@ const MESSAGES: Readonly<Record<ErrorName, string>> = {
   INVALID_REPLICA_ASSIGNMENT: 'The replicas given are not a possible assignment.',
   INVALID_CONFIG: 'A config has an unknown name or a value that it cannot take.',
   NOT_CONTROLLER: 'Another broker is the controller.',
-  INVALID_REQUEST: 'The request contradicts itself or misses something.',
+  INVALID_REQUEST:
+    'This most likely occurs because of a request being malformed by the client library or the message was sent to an incompatible broker. See the broker logs for more details.',
   POLICY_VIOLATION: "The cluster's policy forbids this.",
   OUT_OF_ORDER_SEQUENCE_NUMBER: "The sequence does not follow the producer's last one: records in between are missing.",
   DUPLICATE_SEQUENCE_NUMBER: "The producer's sequence has been seen before.",

@@ -137,7 +137,7 @@ function withoutIdentity(texts: ConfigTexts): ConfigTexts {
   return Object.fromEntries(Object.entries(texts).filter(([name]) => !IDENTITY.includes(name)));
 }
 
-const SOURCES: Readonly<Record<Exclude<ConfigSource, 'DYNAMIC_GROUP_CONFIG'>, ConfigRow['source']>> = {
+const SOURCES: Readonly<Partial<Record<ConfigSource, ConfigRow['source']>>> = {
   DYNAMIC_TOPIC_CONFIG: 'topic',
   DYNAMIC_BROKER_CONFIG: 'broker',
   DYNAMIC_DEFAULT_BROKER_CONFIG: 'cluster',
@@ -148,8 +148,8 @@ const SOURCES: Readonly<Record<Exclude<ConfigSource, 'DYNAMIC_GROUP_CONFIG'>, Co
 function rowOf(config: DescribedConfig, owner: 'broker' | 'topic', { release, timing }: RowContext): ConfigRow {
   const def = findConfig(owner, config.name, release);
   const provided = config.synonyms[0];
-  assert(config.source !== 'DYNAMIC_GROUP_CONFIG', 'a config of a broker or topic');
   const source = SOURCES[config.source];
+  assert(source !== undefined, 'a config of a broker or topic');
   const isTiming =
     source === 'scenario' &&
     provided !== undefined &&

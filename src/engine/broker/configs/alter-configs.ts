@@ -1,18 +1,20 @@
 import { validateDynamicConfigs } from '../../configs/broker-conflicts.ts';
 import { effectiveBrokerConfigs, type BrokerConfigSources } from '../../configs/broker-sources.ts';
-import type { ConfigTexts } from '../../configs/config-def.ts';
-import { findConfig, releaseOf } from '../../configs/config-tables.ts';
+import type { ConfigDef, ConfigTexts } from '../../configs/config-def.ts';
+import { configTable, releaseOf } from '../../configs/config-tables.ts';
 import type { BrokerId } from '../../kernel/units.ts';
 import { validateTopicConfigs } from '../../log/log-config.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { Release } from '../../kernel/release.ts';
-import { findGroupConfig, validateGroupConfigs } from '../../configs/group-configs.ts';
+import { GROUP_CONFIGS, validateGroupConfigs } from '../../configs/group-configs.ts';
 import { validateTopicName } from '../metadata/topic-name.ts';
+import { validateClientMetricsConfigs } from '../../configs/client-metrics-configs.ts';
 
 /** The ids of ConfigResource.Type. */
 export const TOPIC_RESOURCE = 2;
 export const BROKER_RESOURCE = 4;
+export const BROKER_LOGGER_RESOURCE = 8;
 export const CLIENT_METRICS_RESOURCE = 16;
 export const GROUP_RESOURCE = 32;
 /** The ids of AlterConfigOp.OpType. */
@@ -79,6 +81,8 @@ export function alterConfigs(alteration: Alteration, stored: ConfigTexts, contex
   if (resourceType === BROKER_RESOURCE) return alterBroker(alteration, before, context);
   if (resourceType === GROUP_RESOURCE && releaseOf(context.sources.staticConfigs) === '4.4')
     return alterGroup(alteration, before, context);
+  if (resourceType === CLIENT_METRICS_RESOURCE && releaseOf(context.sources.staticConfigs) === '4.4')
+    return alterClientMetrics(alteration, before);
   if (resourceType === CLIENT_METRICS_RESOURCE)
     return alterError(
       'INVALID_REQUEST',
@@ -120,6 +124,13 @@ function alterGroup(alteration: Alteration, before: ConfigTexts, { sources }: Co
   return message === null ? altered : alterError('INVALID_CONFIG', message);
 }
 
+function alterClientMetrics(alteration: Alteration, before: ConfigTexts): AlterOutcome {
+  if (alteration.resourceName === '') return alterError('INVALID_REQUEST', "Subscription name can't be empty");
+  const altered = applyOperations(alteration, before, '4.4');
+  const invalid = altered.ok ? validateClientMetricsConfigs(altered.configs) : null;
+  return invalid === null ? altered : alterError(...invalid);
+}
+
 function alterBroker(alteration: Alteration, before: ConfigTexts, context: ConfigContext): AlterOutcome {
   const { resourceName } = alteration;
   const { brokerId, sources } = context;
@@ -159,10 +170,7 @@ function applyOperations(
         break;
       case APPEND:
       case SUBTRACT: {
-        const def =
-          resourceType === GROUP_RESOURCE
-            ? findGroupConfig(name)
-            : findConfig(resourceType === TOPIC_RESOURCE ? 'topic' : 'broker', name, release);
+        const def = definitionsOf(resourceType, release).find((one) => one.name === name);
         // Kafka 3.9 does not check that the name exists, so the client gets the resulting exception.
         if (def === undefined && release === '3.9') return alterError('UNKNOWN_SERVER_ERROR', null);
         const verb = operation === APPEND ? 'append' : 'subtract';
@@ -181,6 +189,13 @@ function applyOperations(
     }
   }
   return { ok: true, configs: Object.fromEntries(configs) };
+}
+
+function definitionsOf(resourceType: number, release: Release): readonly ConfigDef[] {
+  if (resourceType === GROUP_RESOURCE) return GROUP_CONFIGS;
+  // Kafka's controller has no definitions for these, so it treats none as a list.
+  if (resourceType === CLIENT_METRICS_RESOURCE) return [];
+  return configTable(resourceType === TOPIC_RESOURCE ? 'topic' : 'broker', release);
 }
 
 function changedList(before: string, elements: string, verb: 'append' | 'subtract'): string {

@@ -19,9 +19,18 @@ import {
 } from '../../protocol/generated/describe-configs-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import { validateTopicName } from '../metadata/topic-name.ts';
-import { BROKER_RESOURCE, GROUP_RESOURCE, TOPIC_RESOURCE, type ConfigContext } from './alter-configs.ts';
+import {
+  BROKER_LOGGER_RESOURCE,
+  BROKER_RESOURCE,
+  CLIENT_METRICS_RESOURCE,
+  GROUP_RESOURCE,
+  TOPIC_RESOURCE,
+  type ConfigContext,
+} from './alter-configs.ts';
 import { describeGroupConfigs } from '../../configs/group-configs.ts';
 import { releaseOf } from '../../configs/config-tables.ts';
+import { describeClientMetricsConfigs } from '../../configs/client-metrics-configs.ts';
+import { errorMessage } from '../../protocol/error-messages.ts';
 
 type Resource = DescribeConfigsRequestDescribeConfigsResource;
 type Described = readonly DescribedConfig[] | { readonly error: ErrorName; readonly message?: string };
@@ -35,8 +44,14 @@ export function buildDescribeConfigsResponse(
   frame: RequestFrameOf<'DescribeConfigs'>,
   overridesOf: (name: string, resourceType: number) => ConfigTexts,
 ): DescribeConfigsResponse {
+  const knownTypes = [TOPIC_RESOURCE, BROKER_RESOURCE, BROKER_LOGGER_RESOURCE, CLIENT_METRICS_RESOURCE];
+  if (releaseOf(context.sources.staticConfigs) === '4.4') knownTypes.push(GROUP_RESOURCE);
+  // One resource of an unknown type fails the whole request.
+  const failure = frame.body.resources.every(({ resourceType }) => knownTypes.includes(resourceType))
+    ? null
+    : ({ error: 'INVALID_REQUEST', message: errorMessage('INVALID_REQUEST') } as const);
   const results = frame.body.resources.map((resource) =>
-    resultOf(resource, describe(context, resource, overridesOf), frame.body.includeSynonyms),
+    resultOf(resource, failure ?? describe(context, resource, overridesOf), frame.body.includeSynonyms),
   );
   return describeConfigsResponse({ results });
 }
@@ -54,7 +69,13 @@ function describe(
     return describeTopicConfigs(overridesOf(resourceName, resourceType), sources);
   }
   const invalid = (message: string): Described => ({ error: 'INVALID_REQUEST', message });
-  if (resourceType === GROUP_RESOURCE && releaseOf(sources.staticConfigs) === '4.4')
+  if (resourceType === CLIENT_METRICS_RESOURCE && releaseOf(sources.staticConfigs) === '3.9')
+    return invalid('Config type client-metrics is only supported on KRaft clusters');
+  if (resourceType === CLIENT_METRICS_RESOURCE)
+    return resourceName === ''
+      ? invalid('Client metrics subscription name must not be empty')
+      : describeClientMetricsConfigs(overridesOf(resourceName, resourceType));
+  if (resourceType === GROUP_RESOURCE)
     return resourceName === ''
       ? invalid('Group name must not be empty')
       : describeGroupConfigs(overridesOf(resourceName, resourceType), sources);

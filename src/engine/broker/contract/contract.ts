@@ -17,6 +17,7 @@ import type { CreateTopicsRequestCreatableTopic } from '../../protocol/generated
 import type { RequestFrame, WireMessage } from '../../protocol/wire.ts';
 import type { BrokerTrace } from './trace.ts';
 import type { AlterPartitionResponsePartitionData } from '../../protocol/generated/alter-partition-response.ts';
+import type { LogDir } from './log-dirs.ts';
 
 /**
  * The inputs of a broker. The process accepts connections and passes on one request per connection at a time. For each,
@@ -63,6 +64,8 @@ export type BrokerEffect =
   | { readonly type: 'propagateIsrChanges' }
   /** A log directory went offline, and the controller must be notified. */
   | { readonly type: 'logDirFailed' }
+  /** A replica is now in another log directory, which a KRaft controller must know. */
+  | { readonly type: 'replicaMoved'; readonly topic: string; readonly partition: number; readonly dir: LogDir }
   | {
       readonly [Api in ApiName]: {
         readonly type: 'respond';

@@ -60,6 +60,7 @@ function responseTo(state: BrokerState, { version, body }: RequestFrameOf<'FindC
       return findCoordinatorResponseCoordinator({
         key,
         errorCode: errorCode(error),
+        errorMessage: error === 'INVALID_REQUEST' && body.keyType !== SHARE_TYPE ? errorMessage(error) : '',
         nodeId: node.nodeId,
         host: node.host,
         port: node.port,

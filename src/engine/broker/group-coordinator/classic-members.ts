@@ -1,5 +1,5 @@
 import { CONSUMER, classicAssignment, keysOfNamed } from './subscriptions.ts';
-import { type ConsumerGroup, type ConsumerMember, consumerGroupState, holderOf } from '../groups/consumer-group.ts';
+import { type ConsumerGroup, type ConsumerMember, holderOf } from '../groups/consumer-group.ts';
 import type { ConsumerGroupResponse } from '../state/group-writes.ts';
 import type { ConsumerGroupWork } from './consumer-group-work.ts';
 import { type ErrorName, errorCode } from '../../protocol/errors.ts';
@@ -11,7 +11,7 @@ import { type SyncGroupResponse, syncGroupResponse } from '../../protocol/genera
 import { canDowngrade, subscriptionOf, withClassicSettings } from './convert-group.ts';
 import { cancelGroupTimer, setGroupTimer } from './group-work.ts';
 import { joinGroupResponse } from '../../protocol/generated/join-group-response.ts';
-import { joiningMember, newMemberId, updateMember } from './update-member.ts';
+import { joiningMember, newMemberId, storeMember, updateMember } from './update-member.ts';
 import { mapDelete, mapGet, mapHas, mapSet, mapValues } from '../../kernel/persistent-map.ts';
 import { rejectJoin } from './group-responses.ts';
 import { renewSession } from './group-timers.ts';
@@ -34,14 +34,17 @@ export function joinConsumerGroup(work: ConsumerGroupWork, join: Join): Consumer
   const replaced = holderOf(group, groupInstanceId);
   const before = joiningMember(work, memberId, isNew ? groupInstanceId : null);
   const member = withClassicSettings(before, join, subscription);
-  const { memberEpoch } = updateMember(work, member, keysOfNamed(subscription.ownedPartitions, state.metadata));
+  // A static member may replace the last member of the consumer protocol.
+  if (replaced?.classic === null) storeMember(work, member);
+  const downgrades = replaced?.classic === null && canDowngrade(work);
+  const rebalances = downgrades && group.assignmentEpoch < group.groupEpoch;
+  const { memberEpoch } = rebalances
+    ? member
+    : updateMember(work, member, keysOfNamed(subscription.ownedPartitions, state.metadata));
   group.awaitedJoins = mapDelete(group.awaitedJoins, memberId);
   setGroupTimer(scope, { timer: 'consumerSync', groupId: group.groupId, memberId }, join.rebalanceTimeoutMs);
-  // A static member may have replaced the last member of the consumer protocol.
-  if (replaced?.classic === null && canDowngrade(work))
-    work.downgrade = {
-      rebalance: consumerGroupState(group) === 'Stable' ? null : { reason: 'protocolsChanged', memberId, clientId },
-    };
+  if (downgrades)
+    work.downgrade = { rebalance: rebalances ? { reason: 'protocolsChanged', memberId, clientId } : null };
   const body = joinGroupResponse({
     memberId,
     generationId: memberEpoch,
@@ -86,8 +89,8 @@ export function syncConsumerGroup(work: ConsumerGroupWork, body: SyncGroupReques
 
 /**
  * Renews the member's session, and tells it to rejoin if it can take a step towards its target
- * (GroupMetadataManager.classicGroupHeartbeatToConsumerGroup). `Simplified:` that includes a new group epoch whose target
- * has not been computed yet.
+ * (GroupMetadataManager.classicGroupHeartbeatToConsumerGroup). `Simplified:` if only classic members remain, a new
+ * group epoch is enough, because no heartbeat would compute its target.
  */
 export function heartbeatConsumerGroup(work: ConsumerGroupWork, body: HeartbeatRequest): ErrorName {
   const { group } = work;
@@ -100,7 +103,9 @@ export function heartbeatConsumerGroup(work: ConsumerGroupWork, body: HeartbeatR
     (mapGet(group.targetAssignment, memberId) ?? []).some(
       (key) => (mapGet(group.owners, key) ?? memberId) !== memberId,
     );
-  return memberEpoch === group.groupEpoch && (state === 'STABLE' || isWaiting) ? 'NONE' : awaitJoin(work, member);
+  const isMixed = mapValues(group.members).some(({ classic }) => classic === null);
+  const epoch = isMixed ? group.assignmentEpoch : group.groupEpoch;
+  return memberEpoch === epoch && (state === 'STABLE' || isWaiting) ? 'NONE' : awaitJoin(work, member);
 }
 
 function classicMember(group: ConsumerGroup, body: HeartbeatRequest): ConsumerMember | ErrorName {

@@ -21,7 +21,7 @@ import { findConsumerGroup, type ConsumerGroupWork } from './consumer-group-work
 import { leaveConsumerGroup } from './leave-consumer-group.ts';
 import { sameKeys } from './reconcile-member.ts';
 import { isServerAssignor, SERVER_ASSIGNORS } from './server-assignors.ts';
-import { compileTopicRegex } from './topic-regex.ts';
+import { topicRegexError } from './topic-regex.ts';
 import { joiningMember, newMemberId, updateMember } from './update-member.ts';
 import { upgradeObstacle } from './convert-group.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
@@ -127,10 +127,11 @@ function validateUpgrade(
 }
 
 function validateRegex({ subscribedTopicRegex: regex, memberEpoch }: ConsumerGroupHeartbeatRequest): Rejection | null {
-  if (memberEpoch < 0 || regex === null || regex === '' || compileTopicRegex(regex) !== null) return null;
+  const reason = memberEpoch < 0 || regex === null ? null : topicRegexError(regex);
+  if (reason === null) return null;
   return {
     error: 'INVALID_REGULAR_EXPRESSION',
-    message: `SubscribedTopicRegex \`${regex}\` is not a valid regular expression.`,
+    message: `SubscribedTopicRegex \`${regex}\` is not a valid regular expression: ${reason}.`,
   };
 }
 

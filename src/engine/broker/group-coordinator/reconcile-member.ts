@@ -15,6 +15,8 @@ export interface ReconcileTarget {
   readonly owners: PersistentMap<string>;
   /** The partitions that the member reports as owned, or null if it sent none. */
   readonly owned: AssignedKeys | null;
+  /** The assigned partitions of the topics that the member has just unsubscribed from. */
+  readonly unsubscribed: AssignedKeys;
 }
 
 /**
@@ -23,9 +25,14 @@ export interface ReconcileTarget {
  */
 export function reconcileMember(member: ConsumerMember, to: ReconcileTarget): ConsumerMember {
   if (isReconciled(member, to.assignmentEpoch)) return member;
-  return member.state === 'UNREVOKED_PARTITIONS' && stillOwns(to.owned, member.revoking)
-    ? member
-    : nextAssignment(member, to);
+  if (member.state !== 'UNREVOKED_PARTITIONS' || !stillOwns(to.owned, member.revoking))
+    return nextAssignment(member, to);
+  if (to.unsubscribed.length === 0) return member;
+  return transitionMember(member, member.state, {
+    memberEpoch: member.memberEpoch,
+    assigned: member.assigned.filter((key) => !to.unsubscribed.includes(key)),
+    revoking: [...member.revoking, ...to.unsubscribed],
+  });
 }
 
 function stillOwns(owned: AssignedKeys | null, revoked: AssignedKeys): boolean {
@@ -41,7 +48,9 @@ function nextAssignment(
   const revoking = member.assigned.filter((key) => !target.includes(key));
   if (revoking.length > 0 && stillOwns(owned, revoking))
     return transitionMember(member, 'UNREVOKED_PARTITIONS', { memberEpoch, assigned: retained, revoking });
-  const assigned = target.filter((key) => retained.includes(key) || mapGet(owners, key) === undefined);
+  const assigned = target.filter(
+    (key) => retained.includes(key) || member.revoking.includes(key) || mapGet(owners, key) === undefined,
+  );
   const state = assigned.length === target.length ? 'STABLE' : 'UNRELEASED_PARTITIONS';
   return transitionMember(member, state, { memberEpoch: assignmentEpoch, assigned, revoking: [] });
 }
@@ -58,7 +67,9 @@ function transitionMember(
     member.previousMemberEpoch === previousMemberEpoch &&
     sameKeys(member.assigned, to.assigned) &&
     sameKeys(member.revoking, to.revoking);
-  const epochOf = (key: string): number => member.assignmentEpochs[key] ?? to.memberEpoch;
+  const isRegained = (key: string): boolean => member.revoking.includes(key) && to.assigned.includes(key);
+  const epochOf = (key: string): number =>
+    isRegained(key) ? to.memberEpoch : (member.assignmentEpochs[key] ?? to.memberEpoch);
   return isSame
     ? member
     : {

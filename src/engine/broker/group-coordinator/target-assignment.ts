@@ -26,7 +26,10 @@ export function refreshTopics(work: ConsumerGroupWork): boolean {
 }
 
 /** Returns the topics that a member names, and the existing ones that match its regular expression. */
-function topicsOf({ subscribedTopics, subscribedRegex }: ConsumerMember, metadata: MetadataCache): readonly string[] {
+export function topicsOf(
+  { subscribedTopics, subscribedRegex }: ConsumerMember,
+  metadata: MetadataCache,
+): readonly string[] {
   const matches = subscribedRegex === '' ? null : compileTopicRegex(subscribedRegex);
   if (matches === null) return subscribedTopics;
   return [...new Set([...subscribedTopics, ...mapKeys(metadata.topics).filter(matches)])].sort((a, b) =>

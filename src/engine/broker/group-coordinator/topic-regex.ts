@@ -24,11 +24,23 @@ const MAX_PATTERN_CHARS = 2000;
 const MAX_STATES = 10_000;
 const GROUP_START = /^\((?:\?:|\?P?<\w+>)?/;
 const CHARACTER = /^(?:\[\^?(?:\\.|[^\\\][])+\]|\\(?:[dDwWsS]|x[\da-fA-F]{2}|\W|_)|[^\\[()|*+?])/;
+const ATOM_ERRORS: Readonly<Record<string, string>> = { '[': 'missing closing ]', '\\': 'invalid escape sequence' };
 const REPETITION = /^(?:([*+?])|\{(\d{1,3})(,(\d{1,3})?)?\})\??/;
 
 /** Returns a function that tests whether a whole name matches, or null if the pattern is invalid or too large. */
 export function compileTopicRegex(pattern: string): ((topic: string) => boolean) | null {
-  if (pattern.length > MAX_PATTERN_CHARS) return null;
+  const compiled = compile(pattern);
+  return typeof compiled === 'string' ? null : compiled;
+}
+
+/** Returns what is wrong with a pattern, in the words of RE2/J where it has them, or null. */
+export function topicRegexError(pattern: string): string | null {
+  const compiled = compile(pattern);
+  return typeof compiled === 'string' ? compiled : null;
+}
+
+function compile(pattern: string): ((topic: string) => boolean) | string {
+  if (pattern.length > MAX_PATTERN_CHARS) return 'the pattern is too large';
   const parser = {
     rest: escapeQuoted(pattern).replace(/^\(\?i\)/, ''),
     flags: pattern.startsWith('(?i)') ? 'i' : '',
@@ -37,9 +49,9 @@ export function compileTopicRegex(pattern: string): ((topic: string) => boolean)
   const accepting: State = { next: [] };
   try {
     const start = parseAlternatives(parser)(accepting);
-    return parser.rest === '' ? (topic) => finalStates(start, topic).has(accepting) : null;
+    return parser.rest === '' ? (topic) => finalStates(start, topic).has(accepting) : 'unexpected )';
   } catch (error) {
-    if (error instanceof SyntaxError) return null;
+    if (error instanceof SyntaxError) return error.message;
     throw error;
   }
 }
@@ -78,11 +90,12 @@ function parseAlternatives(parser: Parser): Fragment {
 function parseAtom(parser: Parser): Fragment {
   if (take(parser, GROUP_START) !== null) {
     const group = parseAlternatives(parser);
-    if (take(parser, /^\)/) === null) throw new SyntaxError('a group is not closed');
+    if (take(parser, /^\)/) === null) throw new SyntaxError('missing closing )');
     return group;
   }
   const source = take(parser, CHARACTER)?.[0];
-  if (source === undefined) throw new SyntaxError('a character was expected');
+  if (source === undefined)
+    throw new SyntaxError(ATOM_ERRORS[parser.rest.charAt(0)] ?? 'missing argument to repetition operator');
   const condition: Omit<State, 'next'> =
     source === '^' || source === '$' ? { anchor: source } : { character: new RegExp(source, parser.flags) };
   return (next) => newState(parser, { ...condition, next: [next] });
@@ -94,7 +107,7 @@ function parseRepetition(parser: Parser, atom: Fragment): Fragment {
   const [, symbol, lowest, range, highest] = match;
   const min = Number(lowest ?? symbol === '+');
   const max = symbol === '?' ? 1 : symbol === undefined && range === undefined ? min : Number(highest ?? Infinity);
-  if (max < min) throw new SyntaxError('a repetition has an empty range');
+  if (max < min) throw new SyntaxError('invalid repeat count');
   return (next) => {
     let first = newState(parser, { next: [next] });
     if (max === Infinity) first.next.push(atom(first));

@@ -2,19 +2,21 @@ import { uuidToBase64 } from '../../log/partition-metadata.ts';
 import {
   type AssignedKeys,
   type ConsumerMember,
+  byTopicId,
   holderOf,
+  keysOf,
   namesOf,
   newConsumerMember,
 } from '../groups/consumer-group.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { type ConsumerGroupWork, addAssignedMember, change } from './consumer-group-work.ts';
-import { bumpGroupEpoch, preferredAssignor, refreshTopics, updateTarget } from './target-assignment.ts';
+import { bumpGroupEpoch, preferredAssignor, refreshTopics, topicsOf, updateTarget } from './target-assignment.ts';
 import { cancelGroupTimer, setGroupTimer, traceGroup } from './group-work.ts';
 import { cancelMemberTimers, renewSession } from './group-timers.ts';
 import { currentOf, memberTombstones } from './consumer-group-changes.ts';
 import { mapGet } from '../../kernel/persistent-map.ts';
 import { randomUuid } from '../../kernel/random.ts';
-import { reconcileMember, sameKeys } from './reconcile-member.ts';
+import { reconcileMember, sameKeys, type ReconcileTarget } from './reconcile-member.ts';
 
 export function newMemberId(scope: BrokerScope): string {
   return uuidToBase64(randomUuid(() => scope.context.draw('member-id')));
@@ -33,15 +35,32 @@ export function joiningMember(work: ConsumerGroupWork, memberId: string, instanc
   return replaced;
 }
 
-/**
- * Stores a member of either protocol, bumps the group epoch if subscriptions changed, recomputes the target assignment
- * and returns the member reconciled by one step.
- */
+/** Stores a member, recomputes the target assignment if necessary, and returns the member reconciled by one step. */
 export function updateMember(
   work: ConsumerGroupWork,
   member: ConsumerMember,
   owned: AssignedKeys | null,
 ): ConsumerMember {
+  const { group } = work;
+  const isSame = isSameSubscription(member, mapGet(group.members, member.memberId) ?? member);
+  storeMember(work, member);
+  if (group.groupEpoch > group.assignmentEpoch) updateTarget(work);
+  const reconciled = reconcile(work, member.memberId, {
+    owned,
+    unsubscribed: isSame ? [] : unsubscribedKeys(work, member),
+  });
+  renewSession(work, reconciled);
+  return reconciled;
+}
+
+function unsubscribedKeys({ group, state }: ConsumerGroupWork, member: ConsumerMember): AssignedKeys {
+  const names = topicsOf(member, state.metadata);
+  const topicIds = group.topics.filter(({ topic }) => names.includes(topic)).map(({ topicId }) => topicId);
+  return keysOf(byTopicId(member.assigned).filter(({ topicId }) => !topicIds.includes(topicId)));
+}
+
+/** Stores a member of either protocol, and bumps the group epoch if subscriptions changed. */
+export function storeMember(work: ConsumerGroupWork, member: ConsumerMember): void {
   const { group, state } = work;
   const { memberId, clientId } = member;
   const before = mapGet(group.members, memberId);
@@ -65,10 +84,6 @@ export function updateMember(
     !isSameSubscription(member, before ?? newConsumerMember(memberId))
   )
     bumpGroupEpoch(work);
-  if (group.groupEpoch > group.assignmentEpoch) updateTarget(work);
-  const reconciled = reconcile(work, memberId, owned);
-  renewSession(work, reconciled);
-  return reconciled;
 }
 
 function isSameMember(a: ConsumerMember, b: ConsumerMember): boolean {
@@ -92,7 +107,11 @@ function isSameSubscription(a: ConsumerMember, b: ConsumerMember): boolean {
  * Reconciles the member and starts its rebalance timeout if it must revoke partitions
  * (GroupMetadataManager.maybeReconcile).
  */
-function reconcile(work: ConsumerGroupWork, memberId: string, owned: AssignedKeys | null): ConsumerMember {
+function reconcile(
+  work: ConsumerGroupWork,
+  memberId: string,
+  report: Pick<ReconcileTarget, 'owned' | 'unsubscribed'>,
+): ConsumerMember {
   const { group, scope, state } = work;
   const { groupId, assignmentEpoch, owners } = group;
   const member = mapGet(group.members, memberId) ?? newConsumerMember(memberId);
@@ -100,7 +119,7 @@ function reconcile(work: ConsumerGroupWork, memberId: string, owned: AssignedKey
     assignmentEpoch,
     target: mapGet(group.targetAssignment, memberId) ?? [],
     owners,
-    owned,
+    ...report,
   });
   if (next === member) return member;
   change(work, { type: 'current', memberId, current: currentOf(next) });

@@ -236,7 +236,7 @@ export function supportsProtocols(group: Group, protocolType: string, protocols:
   if (group.state === 'Empty') return protocolType !== '' && protocols.length > 0;
   return (
     group.protocolType === protocolType &&
-    protocols.some(({ name }) => group.supportedProtocols[name] === group.members.size)
+    protocols.some(({ name }) => (group.supportedProtocols[name] ?? 0) === group.members.size)
   );
 }
 

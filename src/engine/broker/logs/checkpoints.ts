@@ -47,6 +47,13 @@ export function writeLogStartOffsets(state: BrokerState, scope: BrokerScope): vo
   writeCheckpoints(state, { name: LOG_START_OFFSET_CHECKPOINT, logs: allLogs(state), entryOf: logStartEntry }, scope);
 }
 
+/** Rewrites the checkpoint files after logs were deleted or moved. */
+export function rewriteCheckpoints(state: BrokerState, scope: BrokerScope): BrokerState {
+  writeRecoveryPoints(state, scope);
+  writeLogStartOffsets(state, scope);
+  return state.highWatermarkCheckpointStarted ? checkpointHighWatermarks(state, scope) : state;
+}
+
 interface Checkpoint {
   readonly name: string;
   readonly logs: readonly LogState[];

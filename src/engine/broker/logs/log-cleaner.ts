@@ -249,7 +249,11 @@ export function removeFromCleaner(state: BrokerState, key: string, scope: Broker
 }
 
 /** Writes the cleaner checkpoint of each online log dir. */
-function checkpointCleaner(state: BrokerState, checkpoints: PersistentMap<Offset>, scope: BrokerScope): BrokerState {
+export function checkpointCleaner(
+  state: BrokerState,
+  checkpoints: PersistentMap<Offset>,
+  scope: BrokerScope,
+): BrokerState {
   const entryOf = (log: LogState): PartitionOffset | null => {
     const offset = mapGet(checkpoints, logName(log));
     return offset === undefined ? null : { topic: log.topic, partition: log.partition, offset };

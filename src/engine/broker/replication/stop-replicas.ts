@@ -14,7 +14,7 @@ import { isCoordinatorTopic } from '../metadata/internal-topics.ts';
 import { removeFromFetchers } from '../fetcher/replica-fetcher.ts';
 import { removeFromCleaner } from '../logs/log-cleaner.ts';
 import { deleteLogLater } from '../logs/log-deletion.ts';
-import { checkpointHighWatermarks, writeLogStartOffsets, writeRecoveryPoints } from '../logs/checkpoints.ts';
+import { rewriteCheckpoints } from '../logs/checkpoints.ts';
 import { completeAfterRoleChange } from '../purgatory/completion.ts';
 import type { StoppedReplica } from '../../metadata/metadata-delta.ts';
 
@@ -39,7 +39,7 @@ export function stopReplicas(
     anyDeleted ||= deleted;
     return 'NONE';
   });
-  return { state: anyDeleted ? checkpointAfterDeletion(next, scope) : next, errors };
+  return { state: anyDeleted ? rewriteCheckpoints(next, scope) : next, errors };
 }
 
 function validateStop(state: BrokerState, { topic, partition, leaderEpoch }: StoppedReplica): ErrorName | null {
@@ -69,11 +69,4 @@ function stopPartition(state: BrokerState, stop: StoppedReplica, scope: BrokerSc
   if (!deleted || log === undefined) return next;
   next = deleteLogLater(next, log, scope);
   return assignFields(copyBroker(next), { logsById: mapDelete(next.logsById, String(log.logId)) });
-}
-
-/** Rewrites the checkpoint files so that they omit the deleted logs. */
-function checkpointAfterDeletion(state: BrokerState, scope: BrokerScope): BrokerState {
-  writeRecoveryPoints(state, scope);
-  writeLogStartOffsets(state, scope);
-  return state.highWatermarkCheckpointStarted ? checkpointHighWatermarks(state, scope) : state;
 }

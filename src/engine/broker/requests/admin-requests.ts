@@ -4,17 +4,9 @@ import type { RequestFrame } from '../../protocol/wire.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import { describeProducers } from './describe-producers.ts';
-import { listConfigResources } from './list-config-resources.ts';
-import { alterReplicaLogDirs, describeLogDirs } from './log-dir-requests.ts';
+import { describeLogDirs } from './log-dir-requests.ts';
 
-type AdminApi =
-  | 'DescribeLogDirs'
-  | 'AlterReplicaLogDirs'
-  | 'DescribeProducers'
-  | 'ListConfigResources'
-  | 'DescribeAcls'
-  | 'CreateAcls'
-  | 'DeleteAcls';
+type AdminApi = 'DescribeLogDirs' | 'DescribeProducers' | 'DescribeAcls' | 'CreateAcls' | 'DeleteAcls';
 
 const NO_AUTHORIZER = { errorCode: errorCode('SECURITY_DISABLED'), errorMessage: 'No Authorizer is configured.' };
 
@@ -29,12 +21,8 @@ export function adminResponse(
   switch (api) {
     case 'DescribeLogDirs':
       return { ...effect, api, body: describeLogDirs(state, body) };
-    case 'AlterReplicaLogDirs':
-      return { ...effect, api, body: alterReplicaLogDirs(state, body) };
     case 'DescribeProducers':
       return { ...effect, api, body: describeProducers(state, body) };
-    case 'ListConfigResources':
-      return { ...effect, api, body: listConfigResources(state, body, frame.version) };
     case 'DescribeAcls': {
       const errorMessage = 'No Authorizer is configured on the broker';
       return { ...effect, api, body: { throttleTimeMs: 0, ...NO_AUTHORIZER, errorMessage, resources: [] } };

@@ -3,6 +3,8 @@ import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { RequestBodies, ResponseBodies } from '../../protocol/generated/apis.ts';
 import { validateTopicName } from '../metadata/topic-name.ts';
 import { getPartition, notHostedError, partitionKey, type BrokerState } from '../state/broker-state.ts';
+import { errorMessage } from '../../protocol/error-messages.ts';
+import { findTopic } from '../metadata/metadata-cache.ts';
 
 type Response = ResponseBodies['DescribeProducers'];
 type PartitionResponse = Response['topics'][number]['partitions'][number];
@@ -19,10 +21,11 @@ export function describeProducers(state: BrokerState, request: RequestBodies['De
 function producersOf(state: BrokerState, topic: string, partitionIndex: number): PartitionResponse {
   const partition = getPartition(state, partitionKey(topic, partitionIndex));
   if (partition === null) {
-    const errorMessage = validateTopicName(topic);
+    const nameError = validateTopicName(topic);
     const error: ErrorName =
-      errorMessage === null ? notHostedError(state, topic, partitionIndex) : 'INVALID_TOPIC_EXCEPTION';
-    return { partitionIndex, errorCode: errorCode(error), errorMessage, activeProducers: [] };
+      nameError === null ? notHostedError(state, topic, partitionIndex) : 'INVALID_TOPIC_EXCEPTION';
+    const message = findTopic(state.metadata, topic) === null ? (nameError ?? errorMessage(error)) : null;
+    return { partitionIndex, errorCode: errorCode(error), errorMessage: message, activeProducers: [] };
   }
   const activeProducers = partition.log.producers.producers.map((producer) => ({
     producerId: producer.producerId,

@@ -2,8 +2,12 @@ import { logName, logSizeBytes, type LogState } from '../../log/log-state.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { RequestBodies, ResponseBodies } from '../../protocol/generated/apis.ts';
 import { isCordoned, prefixOfLog, resolveLogDirs } from '../contract/log-dirs.ts';
-import { allLogs } from '../logs/checkpoints.ts';
-import { getPartition, notHostedError, partitionKey, type BrokerState } from '../state/broker-state.ts';
+import { allLogs, rewriteCheckpoints } from '../logs/checkpoints.ts';
+import { getPartition, notHostedError, partitionKey, putPartition, type BrokerState } from '../state/broker-state.ts';
+import { moveLog } from '../../log/move-log.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { abortCleaning, checkpointCleaner } from '../logs/log-cleaner.ts';
+import { withLog } from '../partition/partition.ts';
 
 type DescribedTopic = ResponseBodies['DescribeLogDirs']['results'][number]['topics'][number];
 
@@ -47,34 +51,48 @@ function describeLogs(logs: readonly LogState[]): readonly DescribedTopic[] {
 }
 
 /**
- * Checks the requested log dir of each replica (ReplicaManager.alterReplicaLogDirs). `Simplified:` a replica cannot move to
- * another log dir, so such a request gets POLICY_VIOLATION.
+ * Moves replicas to other log dirs (ReplicaManager.alterReplicaLogDirs). `Simplified:` the files move at once, whereas
+ * Kafka copies them to a future replica, and a replica that does not exist yet gets no preferred log dir.
  */
-export function alterReplicaLogDirs(
+export function onAlterReplicaLogDirs(
   state: BrokerState,
+  requestId: number,
   { dirs }: RequestBodies['AlterReplicaLogDirs'],
-): ResponseBodies['AlterReplicaLogDirs'] {
+  scope: BrokerScope,
+): BrokerState {
+  let next = state;
   const results = dirs.flatMap(({ path, topics }) =>
-    topics.map(({ name, partitions }) => ({
-      topicName: name,
-      partitions: partitions.map((index) => ({
-        partitionIndex: index,
-        errorCode: errorCode(moveError(state, { topic: name, index, path })),
-      })),
+    topics.map(({ name: topic, partitions }) => ({
+      topicName: topic,
+      partitions: partitions.map((partition) => {
+        const outcome = moveReplica(next, { topic, partition, path }, scope);
+        if (typeof outcome !== 'string') next = outcome;
+        return { partitionIndex: partition, errorCode: typeof outcome === 'string' ? errorCode(outcome) : 0 };
+      }),
     })),
   );
-  return { throttleTimeMs: 0, results };
+  if (next !== state) next = checkpointCleaner(rewriteCheckpoints(next, scope), next.cleaner.checkpoints, scope);
+  scope.effects.push({ type: 'respond', requestId, api: 'AlterReplicaLogDirs', body: { throttleTimeMs: 0, results } });
+  return next;
 }
 
-function moveError(
+function moveReplica(
   state: BrokerState,
-  { topic, index, path }: { readonly topic: string; readonly index: number; readonly path: string },
-): ErrorName {
-  if (state.logDirs.offline.some((dir) => dir.path === path)) return 'KAFKA_STORAGE_ERROR';
-  const target = state.logDirs.online.find((dir) => dir.path === path);
-  if (target === undefined) return 'LOG_DIR_NOT_FOUND';
-  const partition = getPartition(state, partitionKey(topic, index));
-  if (partition !== null) return prefixOfLog(partition.log) === target.prefix ? 'NONE' : 'POLICY_VIOLATION';
-  const error = notHostedError(state, topic, index);
-  return error === 'NOT_LEADER_OR_FOLLOWER' ? 'REPLICA_NOT_AVAILABLE' : error;
+  { topic, partition, path }: { readonly topic: string; readonly partition: number; readonly path: string },
+  scope: BrokerScope,
+): BrokerState | ErrorName {
+  if (state.logDirs.offline.some((one) => one.path === path)) return 'KAFKA_STORAGE_ERROR';
+  const dir = state.logDirs.online.find((one) => one.path === path);
+  if (dir === undefined) return 'LOG_DIR_NOT_FOUND';
+  if (isCordoned(dir, state.config.texts)) return 'INVALID_REPLICA_ASSIGNMENT';
+  const hosted = getPartition(state, partitionKey(topic, partition));
+  if (hosted === null) {
+    const error = notHostedError(state, topic, partition);
+    return error === 'NOT_LEADER_OR_FOLLOWER' ? 'REPLICA_NOT_AVAILABLE' : error;
+  }
+  if (prefixOfLog(hosted.log) === dir.prefix) return state;
+  const paused = abortCleaning(state, hosted.key, scope);
+  const log = moveLog(hosted.log, dir.prefix, scope);
+  scope.effects.push({ type: 'replicaMoved', topic, partition, dir });
+  return putPartition(paused, withLog(hosted, log));
 }

@@ -73,7 +73,7 @@ function unauthorizedRecords({ transactionalId, topicData }: ProduceRequest): re
 }
 
 function hasTransactionalBatch({ records }: ProduceRequestPartitionProduceData): boolean {
-  return records?.some((batch) => !isLegacyBatch(batch) && isTransactional(batch)) ?? false;
+  return records?.some((batch) => onlyBatch([batch]) !== null && isTransactional(batch)) ?? false;
 }
 
 /** Returns whether a batch has one of the message formats before Kafka 0.11. */
@@ -112,11 +112,7 @@ export function appendRecords(state: BrokerState, records: RecordsToAppend, scop
       const produce = { topic: topic.name, topicId: topic.topicId, data, acks, requester };
       const refused = records.refused?.find((each) => each.topic === topic.name && each.partition === data.index);
       if (refused !== undefined) {
-        const logStartOffset =
-          refused.error === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
-            ? (getPartition(next, partitionKey(topic.name, data.index))?.log.logStartOffset ?? -1)
-            : -1;
-        const rejection = { error: refused.error, logStartOffset, errorMessage: refused.message };
+        const rejection = { error: refused.error, logStartOffset: -1, errorMessage: refused.message };
         statuses.push(errorStatus(produce, partitionKey(topic.name, data.index), rejection));
         continue;
       }

@@ -1,7 +1,7 @@
 import type { PersistentMap } from '../../kernel/persistent-map.ts';
 import type { Transaction, Transit, TopicPartition } from '../transactions/transaction.ts';
 import type { NetworkClientState } from '../../network-client/network-client.ts';
-import type { LeaderEpoch, PartitionId, InstantUs, EpochMs } from '../../kernel/units.ts';
+import type { LeaderEpoch, PartitionId, InstantUs } from '../../kernel/units.ts';
 import type { EndTxnResult } from '../../protocol/control-batch.ts';
 import type { WriteTxnMarkersResponseWritableTxnMarkerResult } from '../../protocol/generated/write-txn-markers-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
@@ -17,12 +17,6 @@ export interface TransactionCoordinator {
   readonly markerRequests: PersistentMap<MarkerRequest>;
   /** The Produce requests that wait for the coordinator to verify their partitions. */
   readonly verifications: readonly PendingVerification[];
-  /** The lowest sequences whose verification failed. `key` has the producer, epoch and partition (VerificationStateEntry). */
-  readonly unverifiedBatches: readonly {
-    readonly key: string;
-    readonly sequence: number;
-    readonly expiresMs: EpochMs;
-  }[];
   readonly verificationNetwork: VerificationNetwork;
 }
 

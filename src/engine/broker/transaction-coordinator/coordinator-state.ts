@@ -15,7 +15,6 @@ export const NEW_TRANSACTION_COORDINATOR: TransactionCoordinator = {
   markers: { pending: emptyMap(), queues: emptyMap(), network: null },
   markerRequests: emptyMap(),
   verifications: [],
-  unverifiedBatches: [],
   verificationNetwork: null,
 };
 
@@ -23,24 +22,7 @@ export function withTransactions(
   state: BrokerState,
   change: (coordinator: Mutable<TransactionCoordinator>) => void,
 ): BrokerState {
-  const {
-    transactions,
-    checksScheduled,
-    markers,
-    markerRequests,
-    verifications,
-    unverifiedBatches,
-    verificationNetwork,
-  } = state.transactionCoordinator;
-  const coordinator = {
-    transactions,
-    checksScheduled,
-    markers,
-    markerRequests,
-    verifications,
-    unverifiedBatches,
-    verificationNetwork,
-  };
+  const coordinator = { ...state.transactionCoordinator };
   change(coordinator);
   const next = copyBroker(state);
   next.transactionCoordinator = coordinator;

@@ -73,7 +73,8 @@ export function endTransaction(state: BrokerState, end: End, scope: BrokerScope)
     transactionVersion,
   };
   const prepared = prepareEnd(
-    isEpochFence ? fenced : owned.transaction,
+    // This end keeps the epoch, so its markers must not claim version 2.
+    isEpochFence ? fenced : { ...owned.transaction, transactionVersion: 0 },
     result === 'COMMIT' ? 'PrepareCommit' : 'PrepareAbort',
     scope.context.nowMs,
   );

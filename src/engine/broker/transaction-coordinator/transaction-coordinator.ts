@@ -53,7 +53,10 @@ function onTransitWritten(
   if (transaction === null || owned.coordinatorEpoch !== write.coordinatorEpoch)
     return runContinuation(state, write, error === 'NONE' ? 'NOT_COORDINATOR' : error, scope);
   if (error === 'NONE') {
-    const completed = completeTransit(transaction, write.transit);
+    // Until it reloads the partition, Kafka 3.9 keeps the last transaction's start time after InitProducerId.
+    const { startMs } =
+      state.features.release === '3.9' && write.transit.state === 'Empty' ? transaction : write.transit;
+    const completed = completeTransit(transaction, { ...write.transit, startMs });
     traceTransaction(state, completed, scope);
     return runContinuation(putTransaction(state, completed), write, error, scope);
   }

@@ -12,7 +12,7 @@ import { addPartitionsToTxnRequest } from '../../protocol/generated/add-partitio
 import type { AddPartitionsToTxnResponse } from '../../protocol/generated/add-partitions-to-txn-response.ts';
 import { isTransactional, producerEpoch, producerId, baseSequence } from '../../protocol/record-batch.ts';
 import type { RequestFrameOf, WireMessage } from '../../protocol/wire.ts';
-import { getPartition, partitionKey, type BrokerState } from '../state/broker-state.ts';
+import { getPartition, partitionKey, putPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { partitionFor, TRANSACTION_STATE_TOPIC, GROUP_METADATA_TOPIC } from '../metadata/internal-topics.ts';
 import { findPartition, nodeOf } from '../metadata/metadata-cache.ts';
@@ -26,6 +26,11 @@ import type { TopicPartition } from '../transactions/transaction.ts';
 import type { PendingVerification } from '../state/transaction-coordinator-state.ts';
 import { hasKnownPartition, onTxnOffsetCommit } from '../group-coordinator/txn-offset-commit.ts';
 import { msToUs } from '../../kernel/units.ts';
+import { copyLog } from '../../log/log-state.ts';
+import { withAttempt, type VerificationState } from '../../log/verification-state.ts';
+import { withLog } from '../partition/partition.ts';
+
+type ProducerIdAndEpoch = Pick<PendingVerification, 'producerId' | 'producerEpoch'>;
 
 /** From this version on, producers understand TRANSACTION_ABORTABLE. */
 const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = { Produce: 11, TxnOffsetCommit: 4 } as const;
@@ -47,7 +52,26 @@ export function onTransactionalProduce(
   const batch = partitions[0]?.batch;
   if (batch === undefined) return append(state, requestId, frame, [], scope);
   const producer = { producerId: producerId(batch), producerEpoch: producerEpoch(batch) };
-  return verify(state, { requestId, frame, ...producer, partitions }, scope);
+  const attempt = { ...producer, bumpsEpoch: addsPartitions(frame), createdMs: scope.context.nowMs };
+  let next = state;
+  for (const part of partitions)
+    next = recordAttempt(next, part, { ...attempt, lowestSequence: baseSequence(part.batch) });
+  return verify(next, { requestId, frame, ...producer, partitions }, scope);
+}
+
+function recordAttempt(state: BrokerState, part: TopicPartition, attempt: VerificationState): BrokerState {
+  if (isFencedByLog(state, part, attempt)) return state;
+  const partition = requirePartition(state, partitionKey(part.topic, part.partition));
+  const log = copyLog(partition.log);
+  log.producers = { ...log.producers, verifications: withAttempt(log.producers.verifications, attempt) };
+  return putPartition(state, withLog(partition, log));
+}
+
+/** Returns whether Kafka 4 rejects an old epoch without asking the coordinator (maybeStartTransactionVerification). */
+function isFencedByLog(state: BrokerState, part: TopicPartition, producer: ProducerIdAndEpoch): boolean {
+  const { log } = requirePartition(state, partitionKey(part.topic, part.partition));
+  const known = findProducer(log.producers.producers, producer.producerId);
+  return state.features.release !== '3.9' && known !== undefined && producer.producerEpoch < known.producerEpoch;
 }
 
 /** Handles TxnOffsetCommit once the group's partition is verified to be in the transaction, or added to it. */
@@ -59,9 +83,7 @@ export function onTransactionalOffsets(
 ): BrokerState {
   const { body } = frame;
   const part = { topic: GROUP_METADATA_TOPIC, partition: partitionFor(body.groupId, GROUP_METADATA_TOPIC, state) };
-  // Kafka 3.9 verifies version 4 too. The README lists this difference.
-  const isExempt = state.features.release === '3.9' && frame.version === 4;
-  const isChecked = addsPartitions(frame) || (!isExempt && state.config.transactions.verifiesPartitions);
+  const isChecked = addsPartitions(frame) || state.config.transactions.verifiesPartitions;
   if (!isChecked || !hasKnownPartition(state, frame) || !needsVerification(state, part, body))
     return onTxnOffsetCommit(state, requestId, frame, scope);
   const producer = { producerId: body.producerId, producerEpoch: body.producerEpoch };
@@ -80,6 +102,8 @@ function verify(
 ): BrokerState {
   const retryUntilUs = scope.context.nowUs + msToUs(state.config.transactions.addPartitionsBackoffMaxMs);
   const pending: PendingVerification = { ...request, ended: [], retryUntilUs };
+  if (request.partitions.every((part) => isFencedByLog(state, part, request)))
+    return resume(state, pending, () => 'INVALID_PRODUCER_EPOCH', scope);
   const parked = withTransactions(
     state,
     (coordinator) => (coordinator.verifications = [...coordinator.verifications, pending]),
@@ -142,15 +166,13 @@ function partitionsToVerify(
   );
 }
 
-function needsVerification(
-  state: BrokerState,
-  part: TopicPartition,
-  producer: Pick<PendingVerification, 'producerId' | 'producerEpoch'>,
-): boolean {
+function needsVerification(state: BrokerState, part: TopicPartition, producer: ProducerIdAndEpoch): boolean {
   const partition = getPartition(state, partitionKey(part.topic, part.partition));
   if (partition?.role.kind !== 'leader') return false;
   const known = findProducer(partition.log.producers.producers, producer.producerId);
-  return known?.producerEpoch !== producer.producerEpoch || known.currentTxnFirstOffset < 0;
+  if (known === undefined || known.currentTxnFirstOffset < 0) return true;
+  // For Kafka 3.9, an open transaction of any epoch is enough.
+  return state.features.release !== '3.9' && known.producerEpoch !== producer.producerEpoch;
 }
 
 /** Handles a timer or network input for the verification client. */
@@ -221,7 +243,7 @@ function resume(
     (coordinator) => (coordinator.verifications = coordinator.verifications.filter((each) => each !== pending)),
   );
   const rejections = toRejections(partitions, errorOf, frame);
-  if (frame.api === 'Produce') return appendInSequence(next, { requestId, frame }, rejections, scope);
+  if (frame.api === 'Produce') return append(next, requestId, frame, rejections, scope);
   const error = rejections[0]?.error ?? null;
   return onTxnOffsetCommit(
     next,
@@ -230,36 +252,6 @@ function resume(
     scope,
     error === 'NOT_ENOUGH_REPLICAS' ? 'COORDINATOR_NOT_AVAILABLE' : error,
   );
-}
-
-/**
- * Appends a request's batches, except those that have overtaken a batch whose verification failed. The log cannot detect
- * that for a producer that it does not know (ProducerAppendInfo.checkSequence). A version 2 transaction always starts at
- * sequence 0.
- */
-function appendInSequence(
-  state: BrokerState,
-  { requestId, frame }: { readonly requestId: number; readonly frame: RequestFrameOf<'Produce'> },
-  rejections: readonly RejectedRecords[],
-  scope: BrokerScope,
-): BrokerState {
-  const { nowMs } = scope.context;
-  const refused = [...rejections];
-  const unverified = state.transactionCoordinator.unverifiedBatches.filter(({ expiresMs }) => expiresMs > nowMs);
-  for (const { topic, partition, batch } of partitionsToVerify(state, frame)) {
-    const producers = getPartition(state, partitionKey(topic, partition))?.log.producers.producers ?? [];
-    if (findProducer(producers, producerId(batch)) !== undefined) continue;
-    const key = `${producerId(batch)} ${producerEpoch(batch)} ${partitionKey(topic, partition)}`;
-    const sequence = baseSequence(batch);
-    const lowest = addsPartitions(frame) ? 0 : (unverified.find((each) => each.key === key)?.sequence ?? Infinity);
-    const hasFailed = rejections.some((each) => each.topic === topic && each.partition === partition);
-    if (hasFailed && sequence < lowest)
-      unverified.unshift({ key, sequence, expiresMs: nowMs + state.config.transactions.maxTimeoutMs });
-    if (!hasFailed && sequence > lowest)
-      refused.push({ topic, partition, error: 'OUT_OF_ORDER_SEQUENCE_NUMBER', message: null });
-  }
-  const next = withTransactions(state, (coordinator) => (coordinator.unverifiedBatches = unverified));
-  return append(next, requestId, frame, refused, scope);
 }
 
 /** Translates verification failures into errors that the producer understands. */

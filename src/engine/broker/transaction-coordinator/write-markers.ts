@@ -1,6 +1,6 @@
 import { mapDelete, mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import { buildEndTxnMarker } from '../../protocol/control-batch.ts';
-import { errorCode } from '../../protocol/errors.ts';
+import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { WriteTxnMarkersRequestWritableTxnMarker } from '../../protocol/generated/write-txn-markers-request.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import { getPartition, partitionKey, type BrokerState } from '../state/broker-state.ts';
@@ -13,6 +13,9 @@ import { withTransactions } from './coordinator-state.ts';
 import type { TransactionWrite } from '../transactions/transaction-writes.ts';
 import { endVerifications } from './verification.ts';
 import type { MarkerRequest } from '../state/transaction-coordinator-state.ts';
+import { findProducer } from '../../log/producer-state.ts';
+import type { Partition } from '../partition/partition.ts';
+import { MAX_EPOCH } from '../transactions/transaction.ts';
 
 /**
  * Writes markers to the partitions that this broker leads and returns errors for the others
@@ -39,11 +42,11 @@ function writeMarkers(
   const result = marker.transactionResult ? 'COMMIT' : 'ABORT';
   const timestampMs = scope.context.nowMs;
   const entries = [];
-  const unknown: CoordinatorAppendResult[] = [];
+  const rejected: CoordinatorAppendResult[] = [];
   for (const { name, partitionIndexes } of marker.topics) {
     for (const partition of partitionIndexes) {
-      if (getPartition(state, partitionKey(name, partition)) === null)
-        unknown.push({ topic: name, partition, error: 'UNKNOWN_TOPIC_OR_PARTITION', baseOffset: -1 });
+      const error = markerError(getPartition(state, partitionKey(name, partition)), marker);
+      if (error !== null) rejected.push({ topic: name, partition, error, baseOffset: -1 });
       else {
         const batch = buildEndTxnMarker(
           { result, coordinatorEpoch, producerId, producerEpoch, timestampMs },
@@ -59,13 +62,27 @@ function writeMarkers(
     producerId,
     entries.map((entry) => partitionKey(entry.topic, entry.partition)),
   );
-  const noted = addResults(ended, write, unknown, entries.length === 0 ? 1 : 0);
+  const noted = addResults(ended, write, rejected, entries.length === 0 ? 1 : 0);
   if (entries.length === 0) return noted;
   return appendAsCoordinator(
     noted,
     { entries, timeoutMs: state.config.requestTimeoutMs, write: { coordinator: 'transaction', write } },
     scope,
   );
+}
+
+/**
+ * Checks a marker before the log does. With transactions version 2, one that does not raise the epoch is a late
+ * duplicate, which must not end the next transaction (KIP-1228).
+ */
+function markerError(partition: Partition | null, marker: WriteTxnMarkersRequestWritableTxnMarker): ErrorName | null {
+  if (partition === null) return 'UNKNOWN_TOPIC_OR_PARTITION';
+  if (partition.role.kind !== 'leader' || marker.transactionVersion < 2 || marker.producerEpoch === MAX_EPOCH)
+    return null;
+  const known = findProducer(partition.log.producers.producers, marker.producerId);
+  return known?.producerEpoch === marker.producerEpoch && known.currentTxnFirstOffset >= 0
+    ? 'INVALID_PRODUCER_EPOCH'
+    : null;
 }
 
 /** Handles the append results for one producer's markers, and applies or discards its transactional group offsets. */

@@ -183,7 +183,8 @@ export function prepareAddPartitions(
   added: readonly TopicPartition[],
   { nowMs, transactionVersion }: { readonly nowMs: EpochMs; readonly transactionVersion: number },
 ): Prepared {
-  const partitions = [...transaction.partitions, ...added.filter((each) => !hasPartition(transaction, each))];
+  const partitions = [...transaction.partitions];
+  for (const each of added) if (!hasPartition({ partitions }, each)) partitions.push(each);
   return prepare(transaction, {
     state: 'Ongoing',
     transactionVersion,

@@ -47,6 +47,7 @@ export const CLUSTER_APIS = {
 
 type Request = { [Api in ApiName]: { readonly api: Api; readonly body: RequestBodies[Api] } }[ApiName];
 
+const UNASSIGNED_DIRECTORY_ID = '1'.padStart(ZERO_UUID.length, '0');
 const CONTROLLER_LISTENER = { name: 'CONTROLLER', port: 9093 } as const;
 /** The codes of FeatureUpdate.UpgradeType. */
 const UPGRADE_TYPES = { none: 1, safe: 2, unsafe: 3 } as const;
@@ -123,7 +124,9 @@ function directoryIdOf(command: Voter & Pick<ClusterCommand, 'type'>, [described
   const latestFirst = observers.slice().sort((a, b) => b.lastFetchTimestamp - a.lastFetchTimestamp);
   const replicas =
     command.type === 'addRaftVoter' ? [...latestFirst, ...currentVoters] : [...currentVoters, ...observers];
-  return replicas.find(({ replicaId }) => replicaId === command.controllerId)?.replicaDirectoryId ?? ZERO_UUID;
+  const known = replicas.find(({ replicaId }) => replicaId === command.controllerId)?.replicaDirectoryId ?? ZERO_UUID;
+  // The zero id would get INVALID_REQUEST, which hides the real obstacle, such as a static quorum.
+  return known === ZERO_UUID ? UNASSIGNED_DIRECTORY_ID : known;
 }
 
 /** Extracts the error and message from the response to a cluster command, or returns null for another API. */

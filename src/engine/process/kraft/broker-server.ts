@@ -37,6 +37,8 @@ import {
   EMPTY_IMAGE,
   type MetadataImage,
   brokerConfigSources,
+  resourceConfigs,
+  topicNamed,
 } from '../../control-plane/kraft/image/metadata-image.ts';
 import { msToUs, type Uuid, NO_EPOCH } from '../../kernel/units.ts';
 import type { SystemInput } from '../../kernel/system.ts';
@@ -54,12 +56,10 @@ import type { AcceptedConnection } from '../socket-server.ts';
 import { type ApiOf, isHandledBy } from '../../protocol/api-handlers.ts';
 import { findTopic } from '../../broker/metadata/metadata-cache.ts';
 import { buildDescribeConfigsResponse } from '../../broker/configs/describe-configs-response.ts';
-import { topicOverrides } from '../../broker/metadata/topic-configs.ts';
 import { takeLogDirOffline } from '../../broker/replication/log-dir-failure.ts';
 import { asControllerEpoch } from '../../control-plane/kraft/raft/raft-state.ts';
 import type { InterBrokerApi } from '../../protocol/advertised-apis.ts';
-import { GROUP_RESOURCE } from '../../broker/configs/alter-configs.ts';
-import { groupOverrides } from '../../broker/groups/group-state.ts';
+import { listConfigResources } from '../../control-plane/kraft/broker-adapter/list-config-resources.ts';
 
 export const REGISTRATION_TIMER = 'initial-registration';
 export const LOG_RECOVERY_TIMER = 'log-recovery';
@@ -266,6 +266,9 @@ export function onBrokerListenerRequest(
     return updateBrokerServer(work, {
       forwarding: forwardRequest(brokerServer.forwarding, { requestId, frame }, lifecycleContextOf(work)),
     });
+  const image = brokerServer.published;
+  if (frame.api === 'ListConfigResources')
+    return kraftSockets.respond(work, requestId, listConfigResources(image, frame.body, frame.version));
   if (frame.api !== 'DescribeConfigs') {
     frame.api satisfies NotForClients;
     return kraftSockets.close(work, requestId);
@@ -278,11 +281,7 @@ export function onBrokerListenerRequest(
   kraftSockets.respond(
     work,
     requestId,
-    buildDescribeConfigsResponse(context, frame, (name, resourceType) =>
-      resourceType === GROUP_RESOURCE
-        ? groupOverrides(broker.groupCoordinator, name)
-        : topicOverrides(broker.topicConfigs, name),
-    ),
+    buildDescribeConfigsResponse(context, frame, (name, resourceType) => resourceConfigs(image, resourceType, name)),
   );
 }
 
@@ -313,6 +312,9 @@ function performBrokerEffects(work: KRaftWork, { effects }: BrokerScope): void {
       case 'logDirFailed':
         reportLifecycle(work, { offlineLogDirs: directoryIdsOf(work, work.state.broker?.logDirs.offline ?? []) });
         break;
+      case 'replicaMoved':
+        reportMove(work, effect);
+        break;
       case 'shutdownComplete':
         work.scope.effects.push({
           type: 'trace',
@@ -330,6 +332,15 @@ function performBrokerEffects(work: KRaftWork, { effects }: BrokerScope): void {
       default:
         work.scope.effects.push(effect);
     }
+}
+
+/** Tells the controller which log dir now holds a replica. */
+function reportMove(work: KRaftWork, { dir, topic, partition }: Extract<BrokerEffect, { type: 'replicaMoved' }>): void {
+  const { assignments, published } = required(work.state.brokerServer, 'a broker');
+  const { topicId } = required(topicNamed(published, topic), 'the topic of a hosted replica');
+  const added = directoryIdsOf(work, [dir]).map((directoryId) => ({ directoryId, topicId, partitionIndex: partition }));
+  const broker = required(work.state.broker, 'a started broker');
+  updateBrokerServer(work, { assignments: reportAssignments(assignments, added, broker, lifecycleContextOf(work)) });
 }
 
 /** Asks the controller for topics, and tells the client at once that they do not exist yet. */

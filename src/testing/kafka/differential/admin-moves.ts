@@ -3,7 +3,7 @@ import { PREFIX } from './transcript.ts';
 
 const timeoutMs = 5000;
 const UNKNOWN_NODE = 77;
-const [TOPIC, BROKER, GROUP] = [2, 4, 32];
+const [TOPIC, BROKER, CLIENT_METRICS, GROUP] = [2, 4, 16, 32];
 const ACL_FILTER = {
   resourceTypeFilter: 1,
   resourceNameFilter: null,
@@ -21,8 +21,23 @@ const TOPIC_CONFIGS = [
   ['message.timestamp.type', 'LogAppendTime'],
 ] as const;
 
-function config(m: Model): { name: string; value: string | null } {
-  const [name, value] = m.pick(...TOPIC_CONFIGS);
+const GROUP_CONFIGS = [
+  ['consumer.session.timeout.ms', '50000'],
+  ['consumer.heartbeat.interval.ms', '6000'],
+  ['consumer.heartbeat.interval.ms', '60000'],
+] as const;
+
+const CLIENT_METRICS_CONFIGS = [
+  ['interval.ms', '1000'],
+  ['metrics', 'org.apache'],
+  ['match', 'client_id=a.*'],
+] as const;
+
+function config(
+  m: Model,
+  choices: readonly (readonly [string, string])[] = TOPIC_CONFIGS,
+): { name: string; value: string | null } {
+  const [name, value] = m.pick(...choices);
   return { name: m.usually(name, 'unknown'), value: m.usually(value, null, '-7', 'text') };
 }
 
@@ -30,6 +45,7 @@ const topicResource = (m: Model): { resourceType: number; resourceName: string }
   resourceType: m.usually(TOPIC, TOPIC, 0),
   resourceName: m.topic(),
 });
+const subscription = { resourceType: CLIENT_METRICS, resourceName: `${PREFIX}s` };
 const voter = (m: Model): Move<'RemoveRaftVoter'> => ({
   voterId: UNKNOWN_NODE,
   ...m.usually({ voterDirectoryId: 'directory#unknown' }, {}),
@@ -94,7 +110,7 @@ export const ADMIN_MOVES: Moves = {
   }),
   DescribeConfigs: (m) => ({
     includeSynonyms: m.flip(),
-    resources: [
+    resources: m.some(() =>
       m.usually(
         { ...topicResource(m), configurationKeys: m.usually([config(m).name], null, []) },
         {
@@ -103,8 +119,9 @@ export const ADMIN_MOVES: Moves = {
           configurationKeys: ['log.retention.ms', 'num.partitions'],
         },
         { resourceType: GROUP, resourceName: m.group(), configurationKeys: ['consumer.session.timeout.ms'] },
+        { ...subscription, configurationKeys: null },
       ),
-    ],
+    ),
   }),
   // Kafka never responds if this request has the same resource twice.
   AlterConfigs: (m) => ({
@@ -113,12 +130,19 @@ export const ADMIN_MOVES: Moves = {
   }),
   IncrementalAlterConfigs: (m) => ({
     validateOnly: m.usually(false, true),
-    resources: m.some(() => ({
-      ...topicResource(m),
-      configs: m.some(() => ({ ...config(m), configOperation: m.pick(0, 0, 1, 2, 3) })),
-    })),
+    resources: m.some(() => {
+      const [resource, choices] = m.usually(
+        [topicResource(m), TOPIC_CONFIGS],
+        [{ resourceType: GROUP, resourceName: m.group() }, GROUP_CONFIGS],
+        [subscription, CLIENT_METRICS_CONFIGS],
+      );
+      return {
+        ...resource,
+        configs: m.some(() => ({ ...config(m, choices), configOperation: m.pick(0, 0, 1, 2, 3) })),
+      };
+    }),
   }),
-  ListConfigResources: (m) => ({ resourceTypes: m.some(() => m.pick(TOPIC, BROKER, 8, 16, 0)) }),
+  ListConfigResources: (m) => ({ resourceTypes: m.some(() => m.pick(TOPIC, BROKER, 8, CLIENT_METRICS, GROUP, 0)) }),
   FindCoordinator: (m, version) => ({
     keyType: m.usually(m.below(2), 9),
     ...(version < 4 ? { key: m.usually(m.group(), '') } : { coordinatorKeys: m.some(() => m.group()) }),

@@ -4,7 +4,7 @@ import { API_KEYS, type ApiName } from '../../../engine/protocol/generated/apis.
 import { RELEASE_FEATURES } from './cluster-setup.ts';
 import { identityOf } from './normalizer.ts';
 import { SimulatedBroker } from './simulated-broker.ts';
-import { formatValue, type Request, type Struct, type Transcript } from './transcript.ts';
+import { formatValue, type Exchange, type Request, type Struct, type Transcript } from './transcript.ts';
 
 export interface Difference {
   /** The index of the exchange that shows the difference. */
@@ -15,36 +15,48 @@ export interface Difference {
   readonly history: Transcript;
 }
 
-export interface Comparison {
-  readonly differences: readonly Difference[];
-  /** The requests whose responses were compared. */
-  readonly compared: readonly Request[];
-}
-
 /** After such a difference, both brokers still have the same state. */
 const HARMLESS =
   /^(\w*Describe|List|Fetch|OffsetFetch|OffsetForLeaderEpoch|Metadata|FindCoordinator|ApiVersions|CreateTopics.topics.configs)|^\S+(Message|recordErrors|protocolName|protocolType|logStartOffset):|Code: Kafka "(?!NONE)\w+", Highwater "(?!NONE)/;
 
-/** Replays Kafka's transcript on Highwater, up to the first difference after which their states may have diverged. */
+/** The differences between the two brokers' responses to one sequence of requests. */
+export class Comparison {
+  /** Kafka's side of the sequence. */
+  readonly transcript: Exchange[] = [];
+  readonly differences: Difference[] = [];
+  /** The requests whose responses were compared. */
+  readonly compared: Request[] = [];
+  /** Whether the brokers' states may differ, which would make further comparisons meaningless. */
+  hasDiverged = false;
+  private readonly release: Release;
+
+  constructor(release: Release) {
+    this.release = release;
+  }
+
+  add(theirs: Exchange, ours: Exchange['responses']): void {
+    const index = this.transcript.push(theirs) - 1;
+    for (const { request } of this.transcript) {
+      const { id, api, version } = request;
+      if (!(id in theirs.responses || id in ours)) continue;
+      this.compared.push(request);
+      for (const text of differencesAt(api, theirs.responses[id], ours[id])) {
+        this.differences.push({ index, text: `${this.release} ${text} (v${version})`, history: [...this.transcript] });
+        this.hasDiverged ||= !HARMLESS.test(text);
+      }
+    }
+  }
+}
+
+/** Replays a recorded transcript of Kafka on Highwater, until their states may have diverged. */
 export function compare(release: Release, transcript: Transcript): Comparison {
   const broker = SimulatedBroker.start(release);
-  const differences: Difference[] = [];
-  const compared: Request[] = [];
-  for (const [index, theirs] of transcript.entries()) {
-    const ours = broker.send(theirs.request);
-    const answered = transcript
-      .map(({ request }) => request)
-      .filter(({ id }) => id in theirs.responses || id in ours.responses);
-    const texts = answered.flatMap(({ id, api, version }) =>
-      differencesAt(api, theirs.responses[id], ours.responses[id]).map((text) => `${text} (v${version})`),
-    );
-    compared.push(...answered);
-    differences.push(
-      ...texts.map((text) => ({ index, text: `${release} ${text}`, history: transcript.slice(0, index + 1) })),
-    );
-    if (!texts.every((text) => HARMLESS.test(text))) break;
+  const comparison = new Comparison(release);
+  for (const theirs of transcript) {
+    if (comparison.hasDiverged) break;
+    comparison.add(theirs, broker.send(theirs.request).responses);
   }
-  return { differences, compared };
+  return comparison;
 }
 
 function differencesAt(path: string, theirs: unknown, ours: unknown): string[] {

@@ -9,6 +9,8 @@ import {
 import { LONG_MS, type Model, type Move, type Moves } from './model.ts';
 import { PREFIX } from './transcript.ts';
 
+const LONG_METADATA = 'x'.repeat(4097);
+
 const inVersion1 = (bytes: Uint8Array): string => Buffer.from([0, 1, ...bytes]).toString('latin1');
 
 function subscription(topic: string): string {
@@ -35,9 +37,12 @@ export function committedTopics(m: Model): NonNullable<Move<'OffsetCommit'>['top
     partitionIndex: m.partition(),
     committedOffset: m.usually(m.below(50), -1, -5),
     committedLeaderEpoch: m.pick(-1, 0, 3),
-    committedMetadata: m.usually('', null, 'note', 'x'.repeat(4097)),
+    committedMetadata: m.usually('', null, 'note', LONG_METADATA),
   };
-  return [{ ...m.topicWithId(), partitions: [{ ...partition, commitTimestamp: -1 }] }];
+  const both = [partition, { partitionIndex: 1 - partition.partitionIndex, committedOffset: 3 }];
+  // A commit that stores nothing would leave a group that Kafka 4 shows only later.
+  const partitions = partition.committedMetadata === LONG_METADATA ? both : m.usually([partition], both);
+  return [{ ...m.topicWithId(), partitions: partitions.map((one) => ({ ...one, commitTimestamp: -1 })) }];
 }
 
 /** The requests of group members of both protocols, and of the tools that manage groups. */
@@ -104,7 +109,7 @@ export const GROUP_MOVES: Moves = {
         { subscribedTopicNames: null },
         { topicPartitions: null },
         { memberEpoch: -3 },
-        { subscribedTopicRegex: '(' },
+        { subscribedTopicRegex: m.pick('(', '[a', '*') },
       ),
       learn: (response) => {
         member.memberId = member.name;

@@ -1,129 +1,104 @@
 import type { Difference } from './compare.ts';
-import type { Move } from './model.ts';
-import { formatValue, type Transcript } from './transcript.ts';
+import { formatValue } from './transcript.ts';
 
 interface KnownDifference {
-  /** `deliberate` differences stay, and `open` ones have not been fixed yet. */
-  readonly status: 'deliberate' | 'open';
   /** The entry in docs/fidelity.md. */
   readonly description: string;
   /** Matches the text of a `Difference`. It is null if the generator avoids the case. */
   readonly pattern: RegExp | null;
   /** Narrows a pattern that would otherwise hide other faults. */
-  readonly condition?: (history: Transcript) => boolean;
+  readonly condition?: (difference: Difference) => boolean;
 }
 
+/** The differences that stay on purpose. */
 export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
-    status: 'deliberate',
     description: 'ApiVersions omits the APIs and old versions that are not served, so that clients do not use them.',
     pattern: /ApiVersions.apiKeys: .*Highwater nothing|^3.9 ApiVersions.apiKeys.minVersion: Kafka 0/,
   },
   {
-    status: 'deliberate',
     description: 'In ZooKeeper mode, ApiVersions has no features epoch, because feature versions are never read.',
     pattern: /^3.9 ApiVersions.finalizedFeaturesEpoch/,
   },
   {
-    status: 'deliberate',
     description: 'DescribeLogDirs reports no volume sizes, because a simulated log directory has no volume of its own.',
     pattern: /DescribeLogDirs.results.(total|usable)Bytes/,
   },
   {
-    status: 'deliberate',
     description:
       'AlterConfigs with the same resource twice gets INVALID_REQUEST, because Kafka sent no response in 30 s.',
     pattern: null,
   },
   {
-    status: 'deliberate',
     description:
       "A group's replacement leader is its first member by id, because Kafka's choice depends on random ids.",
     pattern: /JoinGroup.(leader: Kafka "\S+", Highwater "\S+"|members: .*nothing)/,
-    condition: (history) =>
+    condition: ({ history }) =>
       Object.keys(history.at(-1)?.responses ?? {}).length > 1 &&
       history.some(({ request }) => request.api === 'LeaveGroup'),
   },
   {
-    status: 'deliberate',
     description:
       'A classic member of a KIP-848 group gets a random id, so the range assignor may order it differently.',
     pattern: /^4.4 \w*Group\S*[aA]ssignment[.:]/,
-    condition: (history) => formatValue(history).includes('"member#'),
+    condition: ({ history }) => formatValue(history).includes('"member#'),
   },
   {
-    status: 'open',
-    description: 'After a transactional batch has failed, Kafka can reject higher sequences that Highwater accepts.',
-    pattern: /Produce\S+errorCode: Kafka "OUT_OF_ORDER_SEQUENCE_NUMBER", Highwater "NONE"/,
-    condition: followsFailedBatch,
-  },
-  {
-    status: 'open',
-    description: 'In ZooKeeper mode, TxnOffsetCommit 4 is not verified, so a late or fenced commit can succeed.',
-    pattern:
-      /^3.9 TxnOffsetCommit\S+errorCode: Kafka "(INVALID_(PRODUCER_\w+|REQUEST)|TRANSACTION_ABORTABLE)".*\(v4\)$/,
-  },
-  {
-    status: 'open',
     description:
-      'A marker of transaction version 2 ends an open transaction even if it does not raise the epoch (KIP-1228).',
-    pattern: /^4.4 WriteTxnMarkers\S+: Kafka "INVALID_PRODUCER_EPOCH".*\(v2\)$/,
+      'After DeleteRecords inside a batch of an open transaction, the last stable offset is the log start offset. Kafka 4 reports the start of that batch, which no consumer can fetch.',
+    pattern: /^4.4 (Fetch\S+lastStableOffset|ListOffsets\S+offset): Kafka \d/,
+    condition: ({ text, history }) => {
+      const [theirs = 0, ours = 0] = /Kafka (\d+), Highwater (\d+)/.exec(text)?.slice(1).map(Number) ?? [];
+      const isCommittedRead = text.includes('Fetch') || history.at(-1)?.request.body['isolationLevel'] === 1;
+      return isCommittedRead && theirs < ours && formatValue(history).includes(`lowWatermark:${ours},`);
+    },
   },
   {
-    status: 'open',
     description:
-      'Some admin errors, and an invalid regular expression or key type, have the same code but another message.',
-    pattern:
-      /^\S+ (AlterPartitionReassignments|CreateTopics|DescribeConfigs|DescribeProducers|FindCoordinator|IncrementalAlterConfigs|UpdateFeatures)\S*\.errorMessage:|errorMessage: Kafka "SubscribedTopicRegex/,
+      'A KIP-848 target assignment is computed at once, as with `group.consumer.assignment.interval.ms=0`, because the delay only saves processing time.',
+    pattern: null,
   },
   {
-    status: 'open',
-    description: 'DescribeQuorum describes the metadata log whichever partition it names.',
-    pattern: /DescribeQuorum.topics.(topicName|partitions.errorCode: Kafka "UNKNOWN_TOPIC_OR_PARTITION")/,
-  },
-  {
-    status: 'open',
     description:
-      'AddRaftVoter and RemoveRaftVoter without a directory id fail with another error than INVALID_REQUEST.',
-    pattern: /RaftVoter.errorCode: Kafka "INVALID_REQUEST", Highwater "UNSUPPORTED_VERSION"/,
+      'A group whose first commit stored nothing is listed at once. Kafka 4 hides it until an unrelated write, as a side effect of its snapshots.',
+    pattern: null,
   },
   {
-    status: 'open',
-    description: 'In ZooKeeper mode, the response to ElectLeaders misnames a negative partition.',
-    pattern: /^3.9 ElectLeaders\S+(partitionId: Kafka -1|topic: .*-" )/,
-  },
-  {
-    status: 'open',
     description:
-      'During an open transaction, a batch with a higher epoch is verified and fenced. Kafka 3.9 does not verify it.',
-    pattern: /^3.9 Produce\S+errorCode: Kafka "(?!NONE)\w+", Highwater "INVALID_PRODUCER_EPOCH"/,
+      "A KIP-848 member that joins without topics gets no target partitions. Kafka can give it some of the other members', which nobody then reads.",
+    pattern: /^4.4 \w*Group\S*[aA]ssignment[.:]/,
+    condition: ({ history }) =>
+      history.some(
+        ({ request, responses }) =>
+          /memberEpoch:0.*subscribedTopicNames:\[\]/.test(formatValue(request)) &&
+          formatValue(responses).includes('"NONE"'),
+      ),
   },
   {
-    status: 'open',
     description:
-      "After InitProducerId, DescribeTransactions has no start time. Kafka 3.9 keeps the last transaction's.",
-    pattern: /^3.9 DescribeTransactions\S+StartTimeMs: Kafka "time", Highwater -1/,
+      'An empty KIP-848 group survives a JoinGroup with an unknown member id. Kafka drops it from memory without writing a record, so it would return after a failover.',
+    pattern: /^4.4 (\w*Group|\w*Offset(Commit|Fetch|Delete))/,
+    condition: followsRejectedJoin,
   },
 ];
 
-export function isKnown({ text, history }: Difference): boolean {
+export function isKnown(difference: Difference): boolean {
   return KNOWN_DIFFERENCES.some(
-    ({ pattern, condition }) => pattern?.test(text) === true && (condition?.(history) ?? true),
+    ({ pattern, condition }) => pattern?.test(difference.text) === true && (condition?.(difference) ?? true),
   );
 }
 
-/** Returns whether the last batch's producer had a transactional batch with a lower sequence rejected. */
-function followsFailedBatch(history: Transcript): boolean {
-  const batches = history.map(({ request, responses }) => ({
-    ...(request.body as Move<'Produce'>).topicData?.[0]?.partitionData?.[0]?.records?.[0],
-    hasFailed: formatValue(responses).includes('baseOffset:-1'),
-  }));
-  const { producerId, baseSequence = 0 } = batches.at(-1) ?? {};
-  return batches.some(
-    (one) =>
-      one.hasFailed &&
-      one.isTransactional === true &&
-      one.producerId === producerId &&
-      (one.baseSequence ?? 0) < baseSequence,
-  );
+/** Returns whether a JoinGroup had an unknown member id when a member had just left a KIP-848 group. */
+function followsRejectedJoin({ history }: Difference): boolean {
+  const states = new Map<unknown, 'running' | 'left'>();
+  return history.slice(0, -1).some(({ request: { id, api, body }, responses }) => {
+    const [groupId, response] = [body['groupId'], formatValue(responses[id])];
+    if (api === 'JoinGroup' && states.get(groupId) === 'left' && response.includes('UNKNOWN_MEMBER_ID')) return true;
+    if (!response.includes('errorCode:"NONE"')) return false;
+    if (api === 'ConsumerGroupHeartbeat') states.set(groupId, body['memberEpoch'] === -1 ? 'left' : 'running');
+    if (api === 'LeaveGroup' && states.has(groupId)) states.set(groupId, 'left');
+    // Only a classic group has a leader.
+    if (api === 'JoinGroup' && !response.includes('leader:""')) states.delete(groupId);
+    return false;
+  });
 }

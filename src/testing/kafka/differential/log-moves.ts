@@ -29,7 +29,15 @@ export const LOG_MOVES: Moves = {
       transactionalId: isTransactional ? m.usually(transactionalId, transactionalId, null) : null,
       acks: m.usually(-1, 1, 1, 2),
       timeoutMs: 5000,
-      topicData: [{ ...topic, partitionData: [{ index, records: m.usually([batch], [batch], [], [batch, batch]) }] }],
+      topicData: [
+        {
+          ...topic,
+          partitionData: [
+            { index, records: m.usually([batch], [batch], [], [batch, batch]) },
+            ...m.usually([], [{ index: index + 1, records: [batch] }]),
+          ],
+        },
+      ],
       learn: ({ responses }) => {
         if (!isPlain && responses?.[0]?.partitionResponses?.[0]?.baseOffset !== -1)
           sequences.set(key, baseSequence + batch.timestamps.length);
@@ -55,7 +63,16 @@ export const LOG_MOVES: Moves = {
       isolationLevel: m.below(2),
       sessionId,
       sessionEpoch,
-      topics: m.usually([{ topic, topicId, partitions: [partition] }], []),
+      topics: m.usually(
+        [
+          {
+            topic,
+            topicId,
+            partitions: m.usually([partition], [partition, { ...partition, partition: 1 - partition.partition }]),
+          },
+        ],
+        [],
+      ),
       forgottenTopicsData: m.usually([], [{ topic, topicId, partitions: [0] }]),
       learn: ({ sessionId: id = 0 }) => {
         if (sessionEpoch >= 0) Object.assign(m.session, { id, epoch: id === 0 ? 0 : sessionEpoch + 1 });

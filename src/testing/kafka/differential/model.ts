@@ -1,4 +1,3 @@
-import { drawAt, scaleDraw } from '../../../engine/kernel/random.ts';
 import type { ApiName, RequestBodies, ResponseBodies } from '../../../engine/protocol/generated/apis.ts';
 import { PREFIX, type Portable } from './transcript.ts';
 
@@ -50,11 +49,10 @@ export class Model {
   actor = 0;
   /** One choice in this many is unusual, or none if it is 0. */
   oddity = 0;
-  private readonly seed: number;
-  private drawCount = 0;
+  private readonly choices: Iterator<number, number>;
 
-  constructor(seed: number) {
-    this.seed = seed;
+  constructor(choices: Iterator<number, number>) {
+    this.choices = choices;
   }
 
   get producer(): Producer {
@@ -66,7 +64,7 @@ export class Model {
   }
 
   below(bound: number): number {
-    return scaleDraw(drawAt(this.seed, ++this.drawCount), bound);
+    return this.choices.next().value % bound;
   }
 
   flip(): boolean {

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { required } from '../../../engine/kernel/assert.ts';
 import type { Release } from '../../../engine/kernel/release.ts';
 import { acceptedVersions } from '../../../engine/protocol/advertised-apis.ts';
@@ -36,9 +37,35 @@ const THEMES: readonly (readonly Turn[])[] = [
   [...singles(MOVES), WRITE, COMMIT, JOIN],
 ];
 
+interface Plan {
+  /** One choice in this many is unusual. */
+  readonly oddity: number;
+  /** A number in place of a turn repeats the request that was sent that many requests ago. */
+  readonly steps: readonly { readonly actor: number; readonly turn: Turn | number }[];
+  /** These decide versions and fields, whose valid values are known only once Kafka has responded. */
+  readonly choices: Iterator<number, number>;
+}
+
+function plans(theme: readonly Turn[]): fc.Arbitrary<Plan> {
+  const turn = fc.oneof(
+    { weight: 14, arbitrary: fc.constantFrom(...theme) },
+    fc.constant(1),
+    fc.integer({ min: 1, max: 15 }),
+  );
+  return fc.constantFrom([0, 0, 1], [0, 2], [0, 0, 1, 2, 3]).chain((actors) =>
+    fc.record({
+      oddity: fc.constantFrom(4, 8, 20),
+      steps: fc.array(fc.record({ actor: fc.constantFrom(...actors), turn }), { minLength: REQUEST_COUNT }),
+      choices: fc.infiniteStream(fc.nat()),
+    }),
+  );
+}
+
 /** Yields a seeded sequence of valid, stale, repeated, late and invalid requests from several producers and members. */
 export function* randomScript(release: Release, seed: number): Generator<Request, void, Exchange> {
-  const m = new Model(seed);
+  const theme = required(THEMES[seed % THEMES.length], 'a theme');
+  const plan = required(fc.sample(plans(theme), { seed, numRuns: 1, unbiased: true })[0], 'a plan');
+  const m = new Model(plan.choices);
   const sent: Request[] = [];
   const learners = new Map<number, (response: never) => void>();
 
@@ -67,12 +94,10 @@ export function* randomScript(release: Release, seed: number): Generator<Request
 
   yield* take(['CreateTopics', 'CreateTopics']);
   for (m.actor = 0; m.actor < 3; m.actor++) yield* take(['InitProducerId']);
-  m.oddity = m.pick(4, 8, 20);
-  const theme = required(THEMES[seed % THEMES.length], 'a theme');
-  const actors = m.pick([0, 0, 1], [0, 2], [0, 0, 1, 2, 3]);
-  while (sent.length < REQUEST_COUNT) {
-    m.actor = m.pick(...actors);
-    if (m.below(8) === 0) yield* send(m.pick(...sent.slice(-m.pick(1, 15))));
-    else yield* take(m.pick(...theme));
+  m.oddity = plan.oddity;
+  for (const { actor, turn } of plan.steps) {
+    if (sent.length >= REQUEST_COUNT) return;
+    m.actor = actor;
+    yield* typeof turn === 'number' ? send(required(sent.slice(-turn)[0], 'an earlier request')) : take(turn);
   }
 }

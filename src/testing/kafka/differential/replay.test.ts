@@ -34,12 +34,9 @@ test('a response with another error code is a difference', () => {
 });
 
 test('docs/fidelity.md has the known differences (update it with vitest -u)', async () => {
-  const listOf = (wanted: string): string =>
-    KNOWN_DIFFERENCES.flatMap(({ status, description }) => (status === wanted ? `- ${description}\n` : [])).join('');
+  const list = KNOWN_DIFFERENCES.map(({ description }) => `- ${description}\n`).join('');
   const [before, after] = readFileSync(new URL(FIDELITY, import.meta.url), 'utf8').split(
     /^### On purpose\n[^]*?(?=^## )/m,
   );
-  await expect(
-    `${before}### On purpose\n\n${listOf('deliberate')}\n### Not fixed yet\n\n${listOf('open')}\n${after}`,
-  ).toMatchFileSnapshot(FIDELITY);
+  await expect(`${before}### On purpose\n\n${list}\n${after}`).toMatchFileSnapshot(FIDELITY);
 });

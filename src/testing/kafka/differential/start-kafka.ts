@@ -6,7 +6,7 @@ import { kafkaClassPath } from '../class-path.ts';
 import { runProgram, Server } from '../java-process.ts';
 import { quorumProperties, writeProperties } from '../server-properties.ts';
 import { brokerConfigs } from './cluster-setup.ts';
-import { RealBroker } from './real-broker.ts';
+import { SocketBroker } from './socket-broker.ts';
 
 const START_MS = 300_000;
 
@@ -14,7 +14,7 @@ const START_MS = 300_000;
 export async function withKafka(
   release: Release,
   folder: string,
-  run: (broker: RealBroker) => Promise<void>,
+  run: (broker: SocketBroker) => Promise<void>,
 ): Promise<void> {
   const [port, controlPort] = [await freePort(), await freePort()];
   const jvm = [
@@ -32,7 +32,6 @@ export async function withKafka(
           'node.id=1',
           'process.roles=broker,controller',
           `${listeners},CONTROLLER://127.0.0.1:${controlPort}`,
-          'controller.quorum.append.linger.ms=0',
           ...quorumProperties(1, controlPort),
         ]),
     `log.dirs=${join(folder, 'data')}`,
@@ -60,7 +59,7 @@ export async function withKafka(
       if (status !== 0) throw new Error(`Kafka could not format its storage:\n${err}`);
     }
     await start('Kafka', ['kafka.Kafka', config], /\[KafkaServer id=1\] started|Kafka Server started/);
-    const broker = new RealBroker(release, port);
+    const broker = new SocketBroker('Kafka', release, port);
     await broker.warmUp();
     await run(broker);
   } finally {

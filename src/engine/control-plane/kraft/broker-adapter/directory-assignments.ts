@@ -25,7 +25,9 @@ export function reportAssignments(
   { identity, brokerEpoch }: BrokerState,
   quorum: QuorumView,
 ): AssignmentsManager {
-  const unsent = [...manager.unsent, ...added];
+  const isReplaced = ({ topicId, partitionIndex }: DirectoryAssignment): boolean =>
+    added.some((one) => one.partitionIndex === partitionIndex && one.topicId === topicId);
+  const unsent = [...manager.unsent.filter((one) => !isReplaced(one)), ...added];
   if (unsent.length === 0) return manager;
   if (manager.channel.request !== null) return { ...manager, unsent };
   const directories = [...new Set(unsent.map(({ directoryId }) => directoryId))].map((id) => {

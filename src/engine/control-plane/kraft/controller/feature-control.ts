@@ -63,7 +63,7 @@ export function updateFeatureLevels(
   }
   return updateFeaturesResponse({
     ...NO_API_ERROR,
-    results: featureUpdates.map(({ feature }) => ({ feature, ...NO_API_ERROR })),
+    results: featureUpdates.map(({ feature }) => ({ feature, ...apiError('NONE', 'NONE') })),
   });
 }
 

@@ -82,7 +82,7 @@ function startReassignment(
 /** Drops the replicas that were being added. The others keep the order that the reassignment gave them (PartitionReassignmentRevert). */
 function cancelReassignment(operation: ControllerOperation, partition: TopicPartitionState): ApiError {
   const { state, topic } = partition;
-  if (!isReassigning(state)) return apiError('NO_REASSIGNMENT_IN_PROGRESS');
+  if (!isReassigning(state)) return apiError('NO_REASSIGNMENT_IN_PROGRESS', null);
   const isOriginal = (replica: BrokerId): boolean => !state.addingReplicas.includes(replica);
   const replicas = state.replicas.filter(isOriginal);
   const isr = state.isr.filter(isOriginal);
@@ -92,7 +92,13 @@ function cancelReassignment(operation: ControllerOperation, partition: TopicPart
       'INVALID_REPLICA_ASSIGNMENT',
       `Unable to revert partition assignment for ${topic.name}:${partition.partition} because it would require an unclean leader election.`,
     );
-  changePartition(operation, partition, { replicas, isr, addingReplicas: [], removingReplicas: [], election });
+  changePartition(operation, partition, {
+    replicas,
+    isr: isr.length === 0 ? replicas.slice(0, 1) : isr,
+    addingReplicas: [],
+    removingReplicas: [],
+    election,
+  });
   return NO_API_ERROR;
 }
 

@@ -146,12 +146,14 @@ function placeNewTopic(
         `A manual partition assignment was specified, but ${replicationFactor === -1 ? 'numPartitions' : 'replication factor'} was not set to -1.`,
       );
     const sorted = assignments.slice().sort((a, b) => a.partitionIndex - b.partitionIndex);
-    if (sorted.some(({ partitionIndex }, i) => partitionIndex !== i))
-      return apiError('INVALID_REPLICA_ASSIGNMENT', 'partitions should be a consecutive 0-based integer sequence');
-    return checkManualPlacement(operation.image, sorted, {
+    const placement = checkManualPlacement(operation.image, sorted, {
       firstPartition: 0,
       replicationFactor: sorted[0]?.brokerIds.length ?? 0,
     });
+    if ('errorCode' in placement) return placement;
+    return sorted.some(({ partitionIndex }, i) => partitionIndex !== i)
+      ? apiError('INVALID_REPLICA_ASSIGNMENT', 'partitions should be a consecutive 0-based integer sequence')
+      : placement;
   }
   if (replicationFactor < -1 || replicationFactor === 0)
     return apiError(

@@ -21,6 +21,7 @@ import { METADATA_TOPIC } from '../../../log/file-names.ts';
 import {
   describeQuorumResponsePartitionData,
   describeQuorumResponse,
+  type DescribeQuorumResponse,
   type DescribeQuorumResponsePartitionData,
   type DescribeQuorumResponseReplicaState,
 } from '../../../protocol/generated/describe-quorum-response.ts';
@@ -30,6 +31,7 @@ import { type EpochMs, msToUs } from '../../../kernel/units.ts';
 import type { RequestFrameOf } from '../../../protocol/wire.ts';
 import { ZERO_UUID } from '../../../protocol/codec.ts';
 import { uuidToBase64 } from '../../../log/partition-metadata.ts';
+import type { DescribeQuorumRequest } from '../../../protocol/generated/describe-quorum-request.ts';
 
 /** A replica can become a voter if it has caught up with the leader once and has fetched within this time. */
 const CAUGHT_UP_WITHIN_MS = 3_600_000;
@@ -66,21 +68,36 @@ export function onFetchSnapshot(work: RaftWork, requestId: number, request: Fetc
 }
 
 /** Describes the leader's view of the voters and observers. */
-export function onDescribeQuorum(work: RaftWork, requestId: number): void {
-  const { raft } = work;
-  const partition =
-    raft.role.name === 'Leader'
-      ? describeReplicas(raft, work.scope.context.nowMs)
-      : describeQuorumResponsePartitionData({
-          errorCode: errorCode('NOT_LEADER_OR_FOLLOWER'),
-          errorMessage: errorMessage('NOT_LEADER_OR_FOLLOWER'),
-        });
+export function onDescribeQuorum(work: RaftWork, requestId: number, request: DescribeQuorumRequest): void {
+  const body = describeQuorum(work, request);
+  respondWhenDurable(work, { type: 'respond', requestId, api: 'DescribeQuorum', body });
+}
+
+function describeQuorum({ raft, scope }: RaftWork, { topics }: DescribeQuorumRequest): DescribeQuorumResponse {
+  const failure = (error: ErrorName): DescribeQuorumResponse =>
+    describeQuorumResponse({
+      topics: topics.map(({ topicName, partitions }) => ({
+        topicName,
+        partitions: partitions.map(({ partitionIndex }) =>
+          describeQuorumResponsePartitionData({
+            partitionIndex,
+            errorCode: errorCode(error),
+            errorMessage: errorMessage(error),
+          }),
+        ),
+      })),
+    });
+  const names = topics.flatMap(({ topicName, partitions }) =>
+    partitions.map((one) => `${topicName}-${one.partitionIndex}`),
+  );
+  if (names.join() !== `${METADATA_TOPIC}-0`) return failure('UNKNOWN_TOPIC_OR_PARTITION');
+  if (raft.role.name !== 'Leader') return failure('NOT_LEADER_OR_FOLLOWER');
+  const partition = describeReplicas(raft, scope.context.nowMs);
   const nodes = partition.currentVoters.map(({ replicaId }) => ({
     nodeId: replicaId,
     listeners: listenersOf(raft.config, replicaId),
   }));
-  const body = describeQuorumResponse({ topics: [{ topicName: METADATA_TOPIC, partitions: [partition] }], nodes });
-  respondWhenDurable(work, { type: 'respond', requestId, api: 'DescribeQuorum', body });
+  return describeQuorumResponse({ topics: [{ topicName: METADATA_TOPIC, partitions: [partition] }], nodes });
 }
 
 function describeReplicas(raft: RaftState, nowMs: EpochMs): DescribeQuorumResponsePartitionData {
@@ -120,7 +137,7 @@ export function onVoterChange(work: RaftWork, requestId: number, frame: VoterCha
   const key = { id: body.voterId, directoryId: body.voterDirectoryId };
   const refusal =
     clusterIdRefusal(raft, body.clusterId) ??
-    voterChangeRefusal(raft, api) ??
+    voterChangeRefusal(raft, frame) ??
     (api === 'AddRaftVoter' ? additionRefusal(raft, key, nowMs) : removalRefusal(raft, key));
   if (refusal !== null) return respondToVoterChange(work, { requestId, api }, ...refusal);
   const voters =
@@ -139,8 +156,13 @@ function clusterIdRefusal({ config }: RaftState, clusterId: string | null): Refu
     : ['INCONSISTENT_CLUSTER_ID', `The given id "${clusterId}" doesn't match the cluster id "${config.clusterId}"`];
 }
 
-function voterChangeRefusal(raft: RaftState, api: VoterChangeFrame['api']): Refusal | null {
+function voterChangeRefusal(raft: RaftState, { api, body }: VoterChangeFrame): Refusal | null {
   if (raft.role.name !== 'Leader') return ['NOT_LEADER_OR_FOLLOWER', null];
+  if (body.voterId < 0 || body.voterDirectoryId === ZERO_UUID)
+    return [
+      'INVALID_REQUEST',
+      `${api === 'AddRaftVoter' ? 'Add' : 'Remove'} voter request didn't include a valid voter`,
+    ];
   if (raft.voterHistory.length === 0)
     return [
       'UNSUPPORTED_VERSION',
@@ -160,10 +182,7 @@ function additionRefusal(raft: RaftState, key: ReplicaKey, nowMs: EpochMs): Refu
   if (controllerAddress(raft.config, key.id) === null)
     return ['REQUEST_TIMED_OUT', `New voter ${keyText(key)} is not ready to receive requests`];
   const replica = leaderRoleOf(raft).replicas.find((other) => isSameReplica(key, other));
-  return replica !== undefined &&
-    replica.lastCaughtUpMs > 0 &&
-    nowMs - replica.lastFetchMs < CAUGHT_UP_WITHIN_MS &&
-    key.directoryId !== ZERO_UUID
+  return replica !== undefined && replica.lastCaughtUpMs > 0 && nowMs - replica.lastFetchMs < CAUGHT_UP_WITHIN_MS
     ? null
     : ['REQUEST_TIMED_OUT', `Aborted add voter operation for ${keyText(key)} since it is lagging behind`];
 }

@@ -158,7 +158,7 @@ function onRaftRequest(work: RaftWork, requestId: number, frame: RequestFrame): 
     case 'FetchSnapshot':
       return onFetchSnapshot(work, requestId, frame.body);
     case 'DescribeQuorum':
-      return onDescribeQuorum(work, requestId);
+      return onDescribeQuorum(work, requestId, frame.body);
     case 'AddRaftVoter':
     case 'RemoveRaftVoter':
       return onVoterChange(work, requestId, frame);

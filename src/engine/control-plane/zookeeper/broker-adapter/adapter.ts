@@ -64,6 +64,10 @@ function onRequest(state: ZkBroker, request: BrokerRequest, scope: AdapterScope)
       return onAlterConfigs(state, requestId, frame, scope);
     case 'DescribeConfigs':
       return onDescribeConfigs(state, requestId, frame, scope);
+    case 'ListConfigResources':
+      // Only KRaft brokers serve this API.
+      scope.effects.push({ type: 'closeRequest', requestId });
+      return state;
     default:
       return unreachable(frame);
   }
@@ -97,6 +101,9 @@ export function translateEffects(state: ZkBroker, scope: AdapterScope): ZkBroker
       case 'propagateIsrChanges':
         isrWriter = propagateIsrChanges(isrWriter, scope);
         break;
+      // This controller does not track log dirs.
+      case 'replicaMoved':
+        break;
       case 'logDirFailed':
         scope.effects.push(logDirFailureCall(brokerId));
         break;
@@ -108,7 +115,7 @@ export function translateEffects(state: ZkBroker, scope: AdapterScope): ZkBroker
 }
 
 function isForControlPlane({ type }: AdapterEffect): boolean {
-  return type === 'writeIsr' || type === 'propagateIsrChanges' || type === 'logDirFailed';
+  return type === 'writeIsr' || type === 'propagateIsrChanges' || type === 'logDirFailed' || type === 'replicaMoved';
 }
 
 function logDirFailureCall(brokerId: BrokerId): ZkCall {

@@ -115,6 +115,8 @@ function validateDeletions(work: AdminWork, body: DeleteTopicsRequest): TopicRes
   return topicsToDelete(body).map(({ name, topicId }) => {
     const known = topicId === ZERO_UUID ? name : params.topicNameOf(topicId);
     if (!params.deletesTopics) return topicError(known ?? '', 'TOPIC_DELETION_DISABLED', null);
+    if (known === null && topicId === ZERO_UUID)
+      return { ...topicError('', 'TOPIC_AUTHORIZATION_FAILED', null), topicId: uuidToBase64(topicId) };
     if (known === null) return { ...topicError('', 'UNKNOWN_TOPIC_ID', null), topicId: uuidToBase64(topicId) };
     if (!params.knowsTopic(known)) return topicError(known, 'UNKNOWN_TOPIC_OR_PARTITION', null);
     const createOperation: ZkOperation = {

@@ -227,13 +227,14 @@ export function controllerSettings(configs: Readonly<Record<string, string>>): C
 }
 
 export function partitionKey(topic: string, partition: PartitionId): string {
-  return `${topic}-${partition}`;
+  // A request can name a negative partition, whose minus sign would look like the end of the topic's name.
+  return partition < 0 ? `${topic}-~${-partition}` : `${topic}-${partition}`;
 }
 
 /** Splits a partition key at its last dash, because topic names may contain dashes. */
 export function splitKey(key: string): { readonly topic: string; readonly partition: PartitionId } {
   const dash = key.lastIndexOf('-');
-  return { topic: key.slice(0, dash), partition: Number(key.slice(dash + 1)) };
+  return { topic: key.slice(0, dash), partition: Number(key.slice(dash + 1).replace('~', '-')) };
 }
 
 export function keyOf(part: Pick<ControlledPartition, 'topic' | 'partition'>): string {

@@ -3,27 +3,32 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Release } from '../../../engine/kernel/release.ts';
 import { mayBlock, WARM_UP } from './cluster-setup.ts';
 import { Normalizer, sequencePrefix } from './normalizer.ts';
-import { formatValue, PREFIX, type Exchange, type Request, type Struct, type Transcript } from './transcript.ts';
+import { formatValue, PREFIX, type Exchange, type Request } from './transcript.ts';
 
 const TIMEOUT_MS = 30_000;
 /** Kafka finishes the work of these requests after it has responded. */
 const CHANGES_METADATA = /^(CreateTopics|DeleteTopics|CreatePartitions|.*AlterConfigs|AlterPartitionReassignments)$/;
 const WRITES_MARKERS = /^(EndTxn|InitProducerId)$/;
-const MAY_UNBLOCK = /^(JoinGroup|SyncGroup|LeaveGroup|ConsumerGroupHeartbeat)$/;
+/** Changing these configs affects no other request. */
+const BARRIER_CONFIGS = {
+  '3.9': [{ resourceType: 4, resourceName: '1' }, 'max.connections'],
+  '4.4': [{ resourceType: 32, resourceName: `${PREFIX}barrier` }, 'consumer.session.timeout.ms'],
+} as const;
 
-/** Yields requests, and receives the exchange of each before it yields the next. */
-export type Script = Iterator<Request, unknown, Exchange>;
-
-/** A running Kafka. Each request has a connection to itself, so one that waits holds up no other. */
-export class RealBroker {
+/** A running Kafka or Highwater on the loopback interface. Each waiting request has a connection to itself. */
+export class SocketBroker {
+  readonly name: string;
   readonly release: Release;
   readonly port: number;
   private sockets: Socket[] = [];
   private idle: Socket[] = [];
-  private sequenceCount = 0;
+  private arrived: [Request, Uint8Array | null][] = [];
+  private sequenceCount = 1;
+  private normalizer = new Normalizer(sequencePrefix(1));
   private barrierCount = 0;
 
-  constructor(release: Release, port: number) {
+  constructor(name: string, release: Release, port: number) {
+    this.name = name;
     this.release = release;
     this.port = port;
   }
@@ -32,40 +37,55 @@ export class RealBroker {
     for (const request of WARM_UP) await this.repeatUntil(request, (text) => text.includes('errorCode:"NONE"'));
   }
 
-  /** Plays a script under new names. A request that may block counts as blocked after `patienceMs`. */
-  async play(script: Script, patienceMs: number): Promise<Transcript> {
-    const normalizer = new Normalizer(sequencePrefix(++this.sequenceCount));
-    const transcript: Exchange[] = [];
-    const arrived: [Request, Uint8Array | null][] = [];
-    let waitingCount = 0;
-    for (let next = script.next(); next.done !== true;) {
-      const request = next.value;
-      waitingCount += 1;
-      const response = this.send(normalizer.encode(request)).then((bytes) => arrived.push([request, bytes]));
-      await Promise.race([response, sleep(mayBlock(request) ? patienceMs : TIMEOUT_MS, null, { ref: false })]);
-      if (waitingCount > arrived.length && MAY_UNBLOCK.test(request.api)) await sleep(patienceMs);
-      if (CHANGES_METADATA.test(request.api)) await this.awaitMetadata(patienceMs);
-      if (WRITES_MARKERS.test(request.api)) await this.awaitMarkers(normalizer);
-      waitingCount -= arrived.length;
-      const responses: Record<number, Struct | 'disconnected'> = {};
-      for (const [to, bytes] of arrived.splice(0))
-        responses[to.id] = bytes === null ? 'disconnected' : normalizer.decode(to, bytes);
-      transcript.push({ request, responses });
-      next = script.next({ request, responses });
-    }
-    const topicNames = ['a', 'b', 'c'].map((name) => PREFIX + name);
-    await this.send(
-      normalizer.encode({ id: 0, api: 'DeleteTopics', version: 1, body: { topicNames, timeoutMs: 5000 } }),
-    );
-    for (const socket of this.sockets) socket.destroy();
-    [this.sockets, this.idle] = [[], []];
-    return transcript;
+  /** The ids of the requests whose responses have arrived and not been taken, in ascending order. */
+  get answeredIds(): number[] {
+    return this.arrived.map(([{ id }]) => id).toSorted((a, b) => a - b);
   }
 
-  /** A KRaft broker applies metadata in order, so once it shows a later change, it has applied all earlier ones. */
-  private async awaitMetadata(patienceMs: number): Promise<void> {
-    if (this.release === '3.9') return sleep(2 * patienceMs);
-    const [resource, name] = [{ resourceType: 32, resourceName: `${PREFIX}barrier` }, 'consumer.session.timeout.ms'];
+  /** Sends a request. Unless it may block, this waits for its response and for the work that follows that. */
+  async submit(request: Request): Promise<void> {
+    const { arrived } = this;
+    const response = this.send(this.normalizer.encode(request)).then((bytes) => arrived.push([request, bytes]));
+    if (mayBlock(request)) return;
+    await Promise.race([response, sleep(TIMEOUT_MS, null, { ref: false })]);
+    if (CHANGES_METADATA.test(request.api)) await this.awaitMetadata();
+    if (WRITES_MARKERS.test(request.api)) await this.awaitMarkers();
+  }
+
+  /** Waits for a round trip through the group coordinator, which has then had time for the earlier requests. */
+  async awaitCoordinator(): Promise<void> {
+    const body = { groupId: `${PREFIX}g`, memberId: 'unknown' };
+    await this.send(this.normalizer.encode({ id: 0, api: 'Heartbeat', version: 0, body }));
+  }
+
+  takeResponses(): Exchange['responses'] {
+    return Object.fromEntries(
+      this.arrived
+        .splice(0)
+        .toSorted(([a], [b]) => a.id - b.id)
+        .map(([to, bytes]) => [to.id, bytes === null ? 'disconnected' : this.normalizer.decode(to, bytes)]),
+    );
+  }
+
+  /** Deletes the sequence's topics and closes its connections. The next sequence gets new names. */
+  async endSequence(): Promise<void> {
+    const topicNames = ['a', 'b', 'c'].map((name) => PREFIX + name);
+    await this.send(
+      this.normalizer.encode({ id: 0, api: 'DeleteTopics', version: 1, body: { topicNames, timeoutMs: 5000 } }),
+    );
+    for (const socket of this.sockets) socket.destroy();
+    [this.sockets, this.idle, this.arrived] = [[], [], []];
+    this.normalizer = new Normalizer(sequencePrefix(++this.sequenceCount));
+  }
+
+  /** A broker applies changes in order, so once it shows a later change, it has applied all earlier ones. */
+  private async awaitMetadata(): Promise<void> {
+    const [resource, name] = BARRIER_CONFIGS[this.release];
+    // This request waits behind the events in the controller's queue.
+    if (this.release === '3.9')
+      await this.repeatUntil({ id: 0, api: 'ListPartitionReassignments', version: 0, body: {} }, (text) =>
+        text.includes('NONE'),
+      );
     // The first change can share a batch with the awaited one, and shows before that batch is fully applied.
     for (let i = 0; i < 2; i++) {
       const value = String(45_001 + (this.barrierCount++ % 1000));
@@ -80,12 +100,12 @@ export class RealBroker {
     }
   }
 
-  private awaitMarkers(normalizer: Normalizer): Promise<void> {
+  private awaitMarkers(): Promise<void> {
     const body = { stateFilters: ['PrepareCommit', 'PrepareAbort', 'PrepareEpochFence'] };
     return this.repeatUntil(
       { id: 0, api: 'ListTransactions', version: 0, body },
       (text) => !text.includes(PREFIX),
-      normalizer,
+      this.normalizer,
     );
   }
 
@@ -97,10 +117,10 @@ export class RealBroker {
     const untilMs = performance.now() + TIMEOUT_MS;
     for (let delayMs = 1; ; delayMs++) {
       const bytes = await this.send(normalizer.encode(request));
-      if (bytes === null) throw new Error(`Kafka closed the connection after ${request.api}.`);
+      if (bytes === null) throw new Error(`${this.name} closed the connection after ${request.api}.`);
       const response = formatValue(normalizer.decode(request, bytes));
       if (isDone(response)) return;
-      if (performance.now() > untilMs) throw new Error(`Kafka still answers ${request.api} with ${response}`);
+      if (performance.now() > untilMs) throw new Error(`${this.name} still answers ${request.api} with ${response}`);
       await sleep(delayMs);
     }
   }
