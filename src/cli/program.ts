@@ -40,6 +40,7 @@ interface RunOptions {
   readonly until?: number;
   readonly seed?: number;
   readonly trace?: true;
+  readonly requests?: true;
   readonly lang: Language;
   readonly diskOut?: string;
   readonly traceOut?: string;
@@ -91,6 +92,7 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
     .option('--until <time>', 'stop at this simulated time, such as 60s; later claims count as failed', parseDuration)
     .option('--seed <n>', "use another random seed; claims may hold only with the scenario's own", parseSeed)
     .option('--trace', 'also print every trace event')
+    .option('--requests', "list a recording's requests and records instead of replaying it")
     .addOption(languageOption())
     .option(
       '--disk-out <dir>',
@@ -104,6 +106,7 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
       parseName,
     )
     .action(async (scenario: string, options: RunOptions) => {
+      if (options.requests === true) return finish((await import('./list-requests.ts')).listRequests(scenario, io));
       const { runScenario } = await import('./run-scenario.ts');
       const {
         until = null,

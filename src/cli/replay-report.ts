@@ -2,6 +2,7 @@ import type { Recording } from '../scenario/recording/recording.ts';
 import type { ScenarioRun } from '../runtime/in-process/play-scenario.ts';
 import { ENGINE_VERSION } from '../scenario/engine-version.ts';
 import type { RunStrings } from './run-strings-en.ts';
+import { hashOf, newPlayer, playUntil } from '../runtime/in-process/player.ts';
 
 /** Returns the notices that precede a replay: the recording's engine version differs, or it ended early. */
 export function replayNotices({ run, end }: Recording, strings: RunStrings): string[] {
@@ -14,13 +15,21 @@ export function replayNotices({ run, end }: Recording, strings: RunStrings): str
 
 /** Compares a replay with its recording. A different trace hash is a failure only on the same engine version. */
 export function replayVerdict(
-  { run }: Recording,
+  { run, syncPoints }: Recording,
   replay: ScenarioRun,
   strings: RunStrings,
 ): { readonly text: string; readonly isFailure: boolean } {
   if (run.traceHash === null || replay.world.nowUs !== run.momentUs || replay.world.seed !== run.seed)
     return { text: strings.replayNotCompared, isFailure: false };
-  return replay.traceHash === run.traceHash
-    ? { text: strings.replayMatches, isFailure: false }
-    : { text: strings.replayDiffers(run.traceHash), isFailure: run.engineVersion === ENGINE_VERSION };
+  if (replay.traceHash === run.traceHash) return { text: strings.replayMatches, isFailure: false };
+  const player = newPlayer(replay.world.scenario, { unchecked: true });
+  const first = syncPoints.findIndex(({ atUs, traceHash }) => {
+    playUntil(player, atUs / 1000);
+    return hashOf(player) !== traceHash;
+  });
+  const interval = { fromUs: syncPoints[first - 1]?.atUs ?? 0, toUs: syncPoints[first]?.atUs ?? run.momentUs };
+  return {
+    text: `${strings.replayDiffers(run.traceHash)} ${strings.replayDiverged(interval)}`,
+    isFailure: run.engineVersion === ENGINE_VERSION,
+  };
 }

@@ -21,6 +21,7 @@ export interface RunStrings {
   readonly endedEarly: Readonly<Record<Exclude<Recording['end'], 'stopped'>, string>>;
   readonly replayMatches: string;
   readonly replayNotCompared: string;
+  replayDiverged(interval: { readonly fromUs: number; readonly toUs: number }): string;
   replayDiffers(recordedHash: string): string;
 }
 
@@ -52,5 +53,7 @@ export const runStringsEn: RunStrings = {
   },
   replayMatches: 'The trace hash matches the recording.',
   replayNotCompared: 'The trace hash was not compared, because the recording has none for this time and seed.',
+  replayDiverged: ({ fromUs, toUs }) =>
+    `The replay diverged between ${fromUs / 1e6} s and ${toUs / 1e6} s. Use --requests to list the recorded requests and records.`,
   replayDiffers: (recordedHash) => `The trace hash DIFFERS from the recording's, which is ${recordedHash}.`,
 };

@@ -28,5 +28,7 @@ export const runStringsKo: RunStrings = {
   },
   replayMatches: '트레이스 해시가 기록과 일치합니다.',
   replayNotCompared: '이 시각과 시드에 해당하는 트레이스 해시가 기록에 없어 비교하지 않았습니다.',
+  replayDiverged: ({ fromUs, toUs }) =>
+    `재생 결과는 ${fromUs / 1e6}초와 ${toUs / 1e6}초 사이에서 달라졌습니다. 기록된 요청과 레코드는 --requests로 볼 수 있습니다.`,
   replayDiffers: (recordedHash) => `트레이스 해시가 기록된 값(${recordedHash})과 다릅니다.`,
 };

@@ -5,7 +5,7 @@ import {
   alterationsOf,
 } from '../engine/broker/configs/alter-configs.ts';
 import { configTable, findConfig, type ConfigOwner } from '../engine/configs/config-tables.ts';
-import { isSupportedConfig } from '../engine/configs/supported-configs.ts';
+import { isSupportedConfig, topicConfigOf } from '../engine/configs/supported-configs.ts';
 import { distinctBy } from '../engine/kernel/duplicates.ts';
 import type { Release } from '../engine/kernel/release.ts';
 import type { RequestFrame } from '../engine/protocol/wire.ts';
@@ -13,14 +13,16 @@ import type { Command } from '../engine/world/command.ts';
 import { addsClient, clientsOf, kafkaClientsOf } from '../engine/world/client-kinds.ts';
 import { releaseOfMode } from '../engine/world/scenario-features.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { isIgnoredGroupConfig } from '../engine/configs/group-configs.ts';
+import { GROUP_CONFIGS, isIgnoredGroupConfig } from '../engine/configs/group-configs.ts';
 
 /** The warning about one config that is accepted but has no effect. */
 export type ConfigWarning = Readonly<Record<'en' | 'ko', string>>;
 
+type Owner = ConfigOwner | 'group';
+
 const MAX_TYPO_EDITS = 2;
 const MAX_SHOWN_CHARS = 100;
-const KOREAN_OWNERS: Readonly<Record<ConfigOwner | 'group', string>> = {
+const KOREAN_OWNERS: Readonly<Record<Owner, string>> = {
   group: '그룹',
   broker: '브로커',
   topic: '토픽',
@@ -29,7 +31,12 @@ const KOREAN_OWNERS: Readonly<Record<ConfigOwner | 'group', string>> = {
 };
 
 /** Returns the warnings for a scenario's cluster and commands, each once. */
-export function scenarioWarnings({ cluster, commands }: Scenario): readonly ConfigWarning[] {
+export function scenarioWarnings({
+  cluster,
+  commands,
+}: Pick<Scenario, 'cluster'> & {
+  readonly commands: readonly { readonly command: Command }[];
+}): readonly ConfigWarning[] {
   const release = releaseOfMode(cluster.mode);
   const warnings = [
     ...warningsFor('broker', namesSetBy(cluster.brokerConfigs), release),
@@ -52,6 +59,7 @@ export function commandWarnings(command: Command, release: Release): readonly Co
   if (command.type === 'alterConsumer') return warningsFor('consumer', namesSetBy(command.configs), release);
   if (command.type !== 'alterConfig') return [];
   const names = namesSetBy({ ...command.set, ...command.append, ...command.subtract });
+  if (command.group !== undefined) return warningsFor('group', names, release);
   return warningsFor(command.topic === undefined ? 'broker' : 'topic', names, release);
 }
 
@@ -66,8 +74,7 @@ export function requestWarnings(frame: RequestFrame, release: Release): readonly
   if (frame.api !== 'AlterConfigs' && frame.api !== 'IncrementalAlterConfigs') return [];
   return alterationsOf(frame).flatMap(({ resourceType, operations }) => {
     const names = operations.filter(({ value }) => value !== null).map(({ name }) => name);
-    if (resourceType === GROUP_RESOURCE)
-      return names.filter(isIgnoredGroupConfig).map((name) => noEffectWarning('group', name));
+    if (resourceType === GROUP_RESOURCE) return warningsFor('group', names, release);
     if (resourceType === TOPIC_RESOURCE) return warningsFor('topic', names, release);
     return resourceType === BROKER_RESOURCE ? warningsFor('broker', names, release) : [];
   });
@@ -77,38 +84,53 @@ function namesSetBy(configs: Readonly<Record<string, string | null>> = {}): read
   return Object.keys(configs).filter((name) => configs[name] !== null);
 }
 
-function warningsFor(owner: ConfigOwner, names: readonly string[], release: Release): readonly ConfigWarning[] {
+function warningsFor(owner: Owner, names: readonly string[], release: Release): readonly ConfigWarning[] {
   return names.flatMap((name) => {
-    if (isSupportedConfig(owner, name, release)) return [];
-    if (findConfig(owner, name, release) !== undefined) return noEffectWarning(owner, name);
-    // An unknown topic config is rejected with Kafka's own error.
-    if (owner === 'topic') return [];
+    if (definitionsOf(owner, release).some((def) => def.name === name)) {
+      const isIgnored = owner === 'group' ? isIgnoredGroupConfig(name) : !isSupportedConfig(owner, name, release);
+      return isIgnored ? noEffectWarning(owner, name) : [];
+    }
     const shown = name.slice(0, MAX_SHOWN_CHARS).replaceAll(/\p{C}/gu, '?');
     const meant = intendedName(owner, shown, release);
+    // Kafka rejects such a name with its own error, so only a suggestion adds anything.
+    const isRejected = owner === 'topic' || owner === 'group';
+    if (isRejected && meant === undefined) return [];
     return {
-      en: `Warning: ${shown} is not a ${owner} config of Kafka ${release}, so it has no effect.${meant === undefined ? '' : ` Did you mean ${meant}?`}`,
-      ko: `경고: ${shown} 설정은 Kafka ${release} ${KOREAN_OWNERS[owner]}에 없어서 효과가 없습니다.${meant === undefined ? '' : ` ${meant} 설정을 뜻했나요?`}`,
+      en: `Warning: ${shown} is not a ${owner} config of Kafka ${release}, so it ${isRejected ? 'is rejected' : 'has no effect'}.${meant === undefined ? '' : ` Did you mean ${meant}?`}`,
+      ko: `경고: ${shown} 설정은 Kafka ${release} ${KOREAN_OWNERS[owner]}에 없어서 ${isRejected ? '거부됩니다' : '효과가 없습니다'}.${meant === undefined ? '' : ` ${meant} 설정을 뜻했나요?`}`,
     };
   });
 }
 
-function noEffectWarning(owner: ConfigOwner | 'group', name: string): ConfigWarning {
+function definitionsOf(owner: Owner, release: Release): readonly { readonly name: string }[] {
+  return owner === 'group' ? GROUP_CONFIGS : configTable(owner, release);
+}
+
+function noEffectWarning(owner: Owner, name: string): ConfigWarning {
   return {
     en: `Warning: the ${owner} config ${name} has no effect in Highwater.`,
     ko: `경고: ${KOREAN_OWNERS[owner]}의 ${name} 설정은 Highwater에서 효과가 없습니다.`,
   };
 }
 
-/** Returns the broker's name for a topic config, or else the config with the closest spelling, if one is close. */
-function intendedName(owner: ConfigOwner, name: string, release: Release): string | undefined {
+/** Returns the owner's own name for another owner's config, or else the config with the closest spelling, if one is close. */
+export function intendedName(owner: Owner, name: string, release: Release): string | undefined {
   const dotted = name.toLowerCase().replaceAll(/[_-]/g, '.');
-  const synonym = owner === 'broker' ? findConfig('topic', dotted, release)?.synonyms?.[0]?.name : undefined;
+  const synonym = synonymFor(owner, dotted, release);
   if (synonym !== undefined) return synonym;
   for (let edits = 0; edits <= MAX_TYPO_EDITS; edits++) {
-    const close = configTable(owner, release).find((def) => isWithinEdits(dotted, def.name, edits));
+    const close = definitionsOf(owner, release).find((def) => isWithinEdits(dotted, def.name, edits));
     if (close !== undefined) return close.name;
   }
   return undefined;
+}
+
+function synonymFor(owner: Owner, name: string, release: Release): string | undefined {
+  if (owner === 'broker') return findConfig('topic', name, release)?.synonyms?.[0]?.name;
+  if (owner === 'topic') return topicConfigOf(name) ?? undefined;
+  return owner === 'group'
+    ? GROUP_CONFIGS.find((def) => def.brokerName === name || def.name === `consumer.${name}`)?.name
+    : undefined;
 }
 
 /** Returns whether the Levenshtein distance of two texts is at most `edits`. */

@@ -1,4 +1,4 @@
-import { CompressionTypes } from 'kafkajs';
+import { CompressionTypes, ConfigResourceTypes } from 'kafkajs';
 import { describe, expect, test } from 'vitest';
 import type { Cluster } from './run/api.ts';
 import {
@@ -55,6 +55,22 @@ describe.each(MODES)('kafkajs in %s mode', (mode) => {
       topics: [{ name: 'orders', partitions: [{ highWatermark: 2, isr: { length: 3 } }] }],
     });
     expect(await cluster.violations()).toEqual([]);
+  });
+
+  test('describes members and listeners by their real addresses', async () => {
+    const cluster = await startTestCluster({ mode, brokers: 1 });
+    const kafka = kafkaOf(cluster);
+    const [admin, consumer] = [kafka.admin(), kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 100 })];
+    await consumer.subscribe({ topic: 'orders' });
+    await consumer.run({ eachMessage: () => Promise.resolve() });
+    const { members } = await consumer.describeGroup();
+    const { resources } = await admin.describeConfigs({
+      includeSynonyms: false,
+      resources: [{ type: ConfigResourceTypes.BROKER, name: '1', configNames: ['advertised.listeners'] }],
+    });
+    await Promise.all([admin.disconnect(), consumer.disconnect()]);
+    expect(members).toMatchObject([{ clientHost: '/127.0.0.1' }]);
+    expect(resources[0]?.configEntries[0]?.configValue).toBe(`PLAINTEXT://${cluster.bootstrapServers[0]}`);
   });
 
   test('reads only committed transactions from a single broker', async () => {

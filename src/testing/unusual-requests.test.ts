@@ -188,13 +188,22 @@ test('ListConfigResources filters by type', () => {
   expect(errorsOf([call('ListConfigResources', { resourceTypes: [3] })])).toBe('UNSUPPORTED_VERSION');
 });
 
-test("AlterReplicaLogDirs accepts only a replica's current log dir", () => {
+test('AlterReplicaLogDirs moves a replica with its records', () => {
   const moveTo = (path: string): string =>
     errorsOf(
       call('AlterReplicaLogDirs', { dirs: [{ path, topics: [{ name: 'orders', partitions: [0] }] }] }).results[0]
         ?.partitions,
     );
-  expect(['/a', '/b', '/c'].map(moveTo)).toEqual(['NONE', 'POLICY_VIOLATION', 'LOG_DIR_NOT_FOUND']);
+  expect(['/a', '/b', '/c'].map(moveTo)).toEqual(['NONE', 'NONE', 'LOG_DIR_NOT_FOUND']);
+  expect(produce(batchAt(1))).toBe('NONE');
+  const described = (): unknown => call('DescribeLogDirs', { topics: [{ topic: 'orders', partitions: [0] }] }).results;
+  const moved = described();
+  expect(moved).toMatchObject([{ topics: [] }, { logDir: '/b', topics: [{ name: 'orders' }] }]);
+  for (const type of ['killProcess', 'start'] as const) {
+    cluster.command({ type, machine: 'b1' });
+    cluster.run(15_000);
+  }
+  expect(described()).toEqual(moved);
 });
 
 test('new replicas avoid cordoned log dirs, as DescribeLogDirs shows', () => {

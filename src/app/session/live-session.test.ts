@@ -97,7 +97,14 @@ describe('a link in the URL', () => {
     });
     expect(page.notifications.at(-1)).toEqual([
       'opened',
-      { expectedHash: '00ff00ff12345678', actualHash: '1111111111111111', otherEngine: true, branch: null, skipped },
+      {
+        content: expect.objectContaining({ seed: 1 }),
+        expectedHash: '00ff00ff12345678',
+        actualHash: '1111111111111111',
+        otherEngine: true,
+        branch: null,
+        skipped,
+      },
     ]);
   });
 

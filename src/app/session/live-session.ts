@@ -102,7 +102,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
       case 'opened':
         isOpen = true;
         showInAddress(environment, message);
-        listener?.opened(toSessionStatus(message.status), verifyLink(linked, message.traceHash, message.skipped));
+        listener?.opened(toSessionStatus(message.status), verifyLink(linked, choice, message));
         if (message.viewedUs !== null) time.timeTravel.seekTo(message.viewedUs);
         return catalog.fill();
       case 'story':
@@ -270,8 +270,8 @@ type LinkMetadata = Pick<SharedRun, 'engineVersion' | 'traceHash' | 'branch' | '
 
 function verifyLink(
   metadata: LinkMetadata | null,
-  actualHash: string,
-  skipped: readonly SharedCommand[],
+  content: RunRequest | null,
+  { traceHash: actualHash, skipped }: { readonly traceHash: string; readonly skipped: readonly SharedCommand[] },
 ): LinkVerification | null {
   return metadata === null
     ? null
@@ -281,6 +281,7 @@ function verifyLink(
         otherEngine: isOtherEngine(metadata),
         branch: metadata.branch,
         skipped,
+        content,
         ...(metadata.isRecording === true ? { isRecording: true } : {}),
       };
 }

@@ -13,11 +13,10 @@ export async function requestCurrentRun({
   readonly session: Session;
   readonly store: PlaygroundStore;
 }): Promise<SharedRun> {
-  const state = store.getState();
-  const look = toSharedUiState(state);
-  const ownBranch = branchOf(state.time);
+  const look = toSharedUiState(store.getState());
   const run = await session.requestRun();
-  const branch = ownBranch ?? run.branch;
+  // A run that is still opening reports its branches only just before this response.
+  const branch = branchOf(store.getState().time) ?? run.branch;
   // The branch does not exist before its fork.
   return { ...omitScriptedCommands(run), look, branch: validateFork(branch, run.momentUs) === null ? branch : null };
 }

@@ -92,6 +92,7 @@ function addCommand(requested: RequestedConfigs, command: Command): void {
     case 'deleteTopic':
       return addTopic(requested, command.topic, {});
     case 'alterConfig': {
+      if (command.group !== undefined) return;
       const changes = { ...Object.fromEntries((command.remove ?? []).map((name) => [name, null])), ...command.set };
       const history = command.topic === undefined ? requested.brokers : requested.topics.get(command.topic);
       if (history !== undefined) return addChanges(history, SERVER_CONFIGS, changes);

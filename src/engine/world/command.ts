@@ -48,13 +48,14 @@ const configResource = {
   topic: optional(topic),
   broker: described(
     optional(numberOr(BROKER_ID, 'default')),
-    'A broker id, or `default` for all brokers. Give either this or `topic`.',
+    'A broker id, or `default` for all brokers. Give one of this, `topic` and `group`.',
   ),
+  group: described(optional(GROUP), 'A consumer group, which has configs of its own in KRaft mode.'),
 };
 
 const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
-  (resource.topic === undefined) === (resource.broker === undefined)
-    ? { path: '', reason: 'needs either a "topic" or a "broker" (its id, or "default" for all)' }
+  [resource.topic, resource.broker, resource.group].filter((name) => name !== undefined).length !== 1
+    ? { path: '', reason: 'needs either a "topic" or a "broker" (its id, or "default" for all), or else a "group"' }
     : null;
 
 /** What a command acts on. `commands.ts` checks and delivers commands by their target. */
@@ -193,7 +194,8 @@ export const COMMANDS = {
   },
   alterConfig: {
     target: 'admin',
-    summary: 'Changes the configs of a topic, a broker or all brokers (`default`) with IncrementalAlterConfigs.',
+    summary:
+      'Changes the configs of a topic, a group, a broker or all brokers (`default`) with IncrementalAlterConfigs.',
     fields: {
       ...configResource,
       set: described(optional(CONFIGS), 'The new values by config name.'),
@@ -209,7 +211,7 @@ export const COMMANDS = {
   },
   describeConfigs: {
     target: 'admin',
-    summary: 'Shows the dynamic configs of a topic or broker, or every config with `all`.',
+    summary: 'Shows the dynamic configs of a topic, group or broker, or every config with `all`.',
     fields: { ...configResource, all: described(flag, 'Includes static configs and defaults.') },
     check: namesOneResource,
   },

@@ -42,8 +42,9 @@ export function checkCommand(world: World, command: Command): string | null {
     return typeof resolved === 'string' ? resolved : null;
   }
   const isAboutConfigs = command.type === 'alterConfig' || command.type === 'describeConfigs';
-  return isAboutConfigs && (command.topic === undefined) === (command.broker === undefined)
-    ? 'Specify either a topic or a broker.'
+  return isAboutConfigs &&
+    [command.topic, command.broker, command.group].filter((name) => name !== undefined).length !== 1
+    ? 'Specify one topic, broker or group.'
     : null;
 }
 

@@ -92,6 +92,11 @@ describe('startup config validation', () => {
     expect(validateProgramConfigs('consumer', { 'isolation.level': 'read_uncommitted' })).toBeNull();
   });
 
+  test('rejects an election timeout of 0', () => {
+    const name = 'controller.quorum.election.timeout.ms';
+    expect(validateProgramConfigs('broker', { [name]: '0' }, {}, '4.4')?.name).toBe(name);
+  });
+
   test('validates a broker config together with the underlying configs', () => {
     expect(
       validateProgramConfigs('broker', { 'replica.lag.time.max.ms': '1000' }, { 'replica.fetch.wait.max.ms': '1500' })

@@ -38,13 +38,16 @@ export function validateProgramConfigs(
     return (release === '4.4' ? protocolConflict(explicit) : null) ?? consumerConflict({ ...base, ...explicit });
   if (program !== 'broker') return null;
   const perBroker = [...PER_BROKER_CONFIGS, ...Object.keys(minimalServerConfigs(release))].find(
-    (name) => explicit[name] !== undefined,
+    (one) => explicit[one] !== undefined,
   );
   if (perBroker !== undefined)
     return {
       name: perBroker,
       reason: `${perBroker} is set for each broker and cannot be set for all brokers`,
     };
+  const name = 'controller.quorum.election.timeout.ms';
+  if (release === '4.4' && Number(explicit[name]) === 0)
+    return { name, reason: `${name} must be above 0, or every election would time out at once` };
   const texts = { ...base, ...explicit, ...minimalServerConfigs(release) };
   return brokerConflict(texts) ?? logDirConflict(texts);
 }

@@ -1,23 +1,24 @@
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { findDuplicates, expectSuccess, ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
+import { entityWords } from '../../engine/client/admin/config-calls.ts';
 
-type Entity = { readonly topic: string } | { readonly broker: number | 'default' };
+type Entity = { readonly topic: string } | { readonly group: string } | { readonly broker: number | 'default' };
 
 /** Maps each shorthand option to its entity type. */
-const FLAGS = { topic: 'topics', broker: 'brokers', 'broker-defaults': 'brokers' } as const;
+const FLAGS = { topic: 'topics', group: 'groups', broker: 'brokers', 'broker-defaults': 'brokers' } as const;
 
-/** Implements kafka-configs.sh (ConfigCommand) for topics and brokers. `line` holds the arguments as typed. */
+/** Implements kafka-configs.sh (ConfigCommand) for topics, groups and brokers. `line` holds the arguments as typed. */
 export function* kafkaConfigs(options: ToolOptions, site: ToolContext, line: string): ToolRun {
   const action = options.action(['alter', 'describe'], '--describe, --alter');
   options.forbid('describe', ['add-config', 'delete-config']);
   const lines: string[] = [];
   try {
     const entity = parseEntity(options);
+    if (site.release !== '4.4' && parseEntityType(options) === 'groups')
+      throw new ToolError('IllegalArgumentException', 'Groups have their own configs only in KRaft mode (Kafka 4).');
     if (action === 'alter') lines.push(...(yield* alter(entity, options, site)));
     else if (entity !== null && site.release === '4.4' && !options.has('all') && !(yield* exists(entity, site)))
-      lines.push(
-        `The ${'topic' in entity ? `topic '${entity.topic}'` : `broker '${entity.broker}'`} doesn't exist and doesn't have dynamic config.`,
-      );
+      lines.push(`The ${entityWords(entity).join(" '")}' doesn't exist and doesn't have dynamic config.`);
     else
       for (const each of entity === null ? yield* allEntities(options, site) : [entity])
         yield* describe(each, options, lines);
@@ -45,7 +46,8 @@ function parseEntity(options: ToolOptions): Entity | null {
     Object.keys(FLAGS).some((name) => options.has(name))
   )
     throw new UsageError('--entity-{type,name,default} should not be used in conjunction with specific entity flags');
-  const name = options.one('entity-name') ?? options.one('topic') ?? options.one('broker');
+  const name = options.one('entity-name') ?? options.one('topic') ?? options.one('group') ?? options.one('broker');
+  if (type === 'groups') return name === null ? null : { group: name };
   if (type === 'topics') return name === null ? null : { topic: name };
   if (name !== null && !/^\d+$/.test(name))
     throw new ToolError(
@@ -58,7 +60,7 @@ function parseEntity(options: ToolOptions): Entity | null {
   return name === null ? null : { broker: Number(name) };
 }
 
-function parseEntityType(options: ToolOptions): 'topics' | 'brokers' {
+function parseEntityType(options: ToolOptions): 'topics' | 'groups' | 'brokers' {
   const types = [
     ...options.all('entity-type'),
     ...Object.entries(FLAGS).flatMap(([name, type]) => (options.has(name) ? [type] : [])),
@@ -68,22 +70,28 @@ function parseEntityType(options: ToolOptions): 'topics' | 'brokers' {
   if (duplicates.length > 0) throw new UsageError(`Duplicate entity type(s) specified: ${duplicates.join(',')}`);
   if (type === undefined) throw new UsageError('At least one entity type must be specified');
   if (another !== undefined) throw new UsageError("Only 'users' and 'clients' entity types may be specified together");
-  if (type !== 'topics' && type !== 'brokers')
+  if (type !== 'topics' && type !== 'groups' && type !== 'brokers')
     throw new ToolError(
       'IllegalArgumentException',
-      `Highwater supports configs only for topics and brokers, not for ${type}`,
+      `Highwater supports configs only for topics, groups and brokers, not for ${type}`,
     );
   return type;
 }
 
-function* allEntities(options: ToolOptions, { brokerIds }: ToolContext): ToolStep<readonly Entity[]> {
+function* allEntities(options: ToolOptions, { brokerIds, view }: ToolContext): ToolStep<readonly Entity[]> {
+  if (parseEntityType(options) === 'groups') return view.groups.map(({ groupId }) => ({ group: groupId }));
   if (parseEntityType(options) === 'brokers')
     return [...brokerIds.map((broker) => ({ broker })), { broker: 'default' }];
   const topics = expectSuccess(yield { type: 'listTopics' }).split('\n');
   return topics.filter((topic) => topic !== '').map((topic) => ({ topic }));
 }
 
-function* exists(entity: Entity, { brokerIds }: ToolContext): ToolStep<boolean> {
+function* exists(entity: Entity, { brokerIds, view }: ToolContext): ToolStep<boolean> {
+  if ('group' in entity)
+    return (
+      view.groups.some(({ groupId }) => groupId === entity.group) ||
+      dynamicConfigs(expectSuccess(yield { type: 'describeConfigs', ...entity })).size > 0
+    );
   if ('broker' in entity) return entity.broker === 'default' || brokerIds.includes(entity.broker);
   return expectSuccess(yield { type: 'listTopics' })
     .split('\n')
@@ -94,17 +102,15 @@ function* describe(entity: Entity, options: ToolOptions, lines: string[]): ToolS
   const response = yield { type: 'describeConfigs', ...entity, ...(options.has('all') ? { all: true } : {}) };
   // Kafka's tool has already printed the header when the request fails.
   if (!response.ok)
-    lines.push(
-      `${options.has('all') ? 'All' : 'Dynamic'} configs for ${'topic' in entity ? `topic ${entity.topic}` : `broker ${entity.broker}`} are:`,
-    );
+    lines.push(`${options.has('all') ? 'All' : 'Dynamic'} configs for ${entityWords(entity).join(' ')} are:`);
   lines.push(...expectSuccess(response).split('\n'));
 }
 
 function* alter(entity: Entity | null, options: ToolOptions, { release }: ToolContext): ToolStep<readonly string[]> {
   if (entity === null)
     throw new UsageError(
-      parseEntityType(options) === 'topics'
-        ? 'an entity name must be specified with --alter of topics'
+      parseEntityType(options) !== 'brokers'
+        ? `an entity name must be specified with --alter of ${parseEntityType(options)}`
         : 'an entity-name or default entity must be specified with --alter of users, clients, brokers or ips',
     );
   if (!options.has('add-config') && !options.has('delete-config'))

@@ -5,6 +5,7 @@ import { findDuplicates, expectSuccess, ToolError, type ToolStep, type ToolRun, 
 import type { Release } from '../../engine/kernel/release.ts';
 import { minimalServerConfigs } from '../../engine/configs/config-tables.ts';
 import { missingTopicMessage } from '../../engine/client/admin/describe.ts';
+import { intendedName } from '../../scenario/config-warnings.ts';
 
 type Create = Extract<Command, { type: 'createTopic' }>;
 type Report = NonNullable<Extract<Command, { type: 'describeTopics' }>['report']>;
@@ -128,8 +129,13 @@ function configsToAdd(options: ToolOptions, release: Release): Readonly<Record<s
     );
   const configs = Object.fromEntries(pairs.map(([name = '', value = '']) => [name.trim(), value.trim()]));
   const error = validateTopicConfigs(configs, minimalServerConfigs(release));
-  if (error !== null) throw new ToolError(error.exception, error.message);
-  return configs;
+  if (error === null) return configs;
+  const unknown = /^Unknown topic config name: (.*)/.exec(error.message)?.[1];
+  const meant = unknown === undefined ? undefined : intendedName('topic', unknown, release);
+  throw new ToolError(
+    error.exception,
+    meant === undefined ? error.message : `${error.message} (did you mean ${meant}?)`,
+  );
 }
 
 function* alter(options: ToolOptions, release: Release): ToolStep<void> {

@@ -84,11 +84,12 @@ export const TOOL_OPTIONS = {
   'kafka-configs': {
     describe: 'nothing',
     alter: 'nothing',
-    'entity-type': ['topics', 'brokers'],
+    'entity-type': ['topics', 'brokers', 'groups'],
     'entity-name': 'topic',
     'entity-default': 'nothing',
     topic: 'topic',
     broker: 'broker',
+    group: 'group',
     'broker-defaults': 'nothing',
     'add-config': 'topicConfig',
     'delete-config': 'topicConfig',

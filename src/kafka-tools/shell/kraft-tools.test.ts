@@ -28,6 +28,22 @@ describe('the terminal of a KRaft cluster', () => {
     ]);
   });
 
+  test("alters and describes a group's configs", async () => {
+    const describeGroup = 'kafka-configs --describe --entity-type groups --entity-name new';
+    expect(await run(describeGroup)).toEqual(["The group 'new' doesn't exist and doesn't have dynamic config."]);
+    expect(await run('kafka-configs --alter --group new --add-config consumer.session.timeout.ms=50000')).toEqual([
+      'Completed updating config for group new.',
+    ]);
+    expect(await run(describeGroup)).toEqual([
+      'Dynamic configs for group new are:',
+      expect.stringContaining('{DYNAMIC_GROUP_CONFIG:consumer.session.timeout.ms=50000'),
+    ]);
+  });
+
+  test('suggests the name of a misspelt topic config', async () => {
+    expect((await run('kafka-topics --create --topic a --config retension.ms=1'))[0]).toContain('mean retention.ms?');
+  });
+
   test('describes the voters and the observers', async () => {
     const status = await run(STATUS);
     expect(Number(field(status, 'LeaderId'))).toBe(host.view().metadata.controller);

@@ -206,6 +206,8 @@ export interface LinkVerification {
   readonly branch: SharedBranch | null;
   /** The link's commands that this engine rejected and skipped. */
   readonly skipped: readonly SharedCommand[];
+  /** The link's cluster and all its commands, including those after the opening time. */
+  readonly content?: Pick<SharedRun, 'scenario' | 'commands'> | null;
   /** This is set if the run came from a recording instead of a link. */
   readonly isRecording?: true;
 }

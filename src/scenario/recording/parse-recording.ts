@@ -92,7 +92,7 @@ function parseBody(header: RecordingHeader, lines: readonly Line[]): Parsed<Reco
     if ('command' in entry) commands.push(entry);
     else syncPoints.push(entry);
   }
-  return { ok: true, value: { run: runOf(header, commands, syncPoints.at(-1)), end } };
+  return { ok: true, value: { run: runOf(header, commands, syncPoints.at(-1)), syncPoints, end } };
 }
 
 function runOf(

@@ -28,6 +28,7 @@ export type RecordedEnd = 'stopped' | 'limit' | 'failed';
 export interface Recording {
   /** The run, with the time and hash of the last sync point. Only a recording that ended early has later commands. */
   readonly run: SharedRun;
+  readonly syncPoints: readonly RecordedSyncPoint[];
   /** An `interrupted` recording lacks its last line, because its process was killed or is still running. */
   readonly end: RecordedEnd | 'interrupted';
 }

@@ -12,6 +12,8 @@ const SHARED_CLIENT_ID = 'other-clients';
 export class ClientMachines {
   /** The machines' names, by `client.id`. */
   readonly names = new Map<string, string>();
+  /** The IP address of each machine's latest connection, by machine name. */
+  readonly ips = new Map<string, string | undefined>();
   private readonly run: ServedRun;
   private readonly maxCount: number;
 

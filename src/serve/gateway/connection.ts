@@ -182,6 +182,7 @@ export class Connection {
     if (frame.api === 'Produce' && budget.isExhausted()) return this.failWrite(frame);
     if (this.client === null) {
       this.client = clients.machineOf(frame.clientId);
+      clients.ips.set(this.client, this.socket.remoteAddress);
       run.issue({ type: 'externalConnect', client: this.client, connection: this.id, brokerId: this.brokerId });
     }
     if (!this.isClosed) this.context.faults.applyTo(frame, this.client, this.id);

@@ -137,7 +137,14 @@ export class Gateway {
     const connection = this.connections.get(id);
     if (connection === undefined) return;
     if (message?.kind === 'response')
-      connection.respond(forRealClient(message, this.context.features, (host) => this.addressOfHost(host)));
+      connection.respond(
+        forRealClient(
+          message,
+          this.context.features,
+          (host) => this.addressOfHost(host),
+          (machine) => this.clients.ips.get(machine),
+        ),
+      );
     else if (this.brokerOf(connection.brokerId)?.state.process.status === 'killed') connection.reset();
     else connection.end();
   }

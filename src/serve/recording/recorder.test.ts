@@ -92,6 +92,20 @@ describe('a recording', () => {
     expect(status).toBe(1);
   });
 
+  test('that diverges says where, and still lists its records', async () => {
+    let editedUs = 0;
+    const path = await editedRecording('diverged.jsonl', (text) => {
+      const last = [...text.matchAll(/^\{"atUs":(\d+).*externalSend.*\n/gm)].at(-1);
+      editedUs = Number(last?.[1]);
+      return text.replace(last?.[0] ?? '', '$&$&');
+    });
+    const [, from, to] = /diverged between (\S+) s and (\S+) s/.exec((await cli('run', path)).text) ?? [];
+    expect(Number(from)).toBeGreaterThan(0);
+    expect(Number(from)).toBeLessThanOrEqual(editedUs / 1e6);
+    expect(Number(to)).toBeGreaterThanOrEqual(editedUs / 1e6);
+    expect((await cli('run', path, '--requests')).text).toMatch(/shop: Produce v7\n +orders-0 key=null value="one"/);
+  });
+
   test('from another engine version opens with a notice', async () => {
     const older = (text: string): string => withoutRequests(text).replace(/"engineVersion":\d+/, '"engineVersion":7');
     const { status, text } = await cli('run', await editedRecording('older.jsonl', older));

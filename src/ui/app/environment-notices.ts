@@ -7,8 +7,8 @@ import { stringsOf } from '../i18n/dictionary.ts';
 const LONG_HIDDEN_MS = 3000;
 
 /**
- * Shows notices when the run was paused by a hidden tab or continues offline. Returns a function that removes the
- * listeners.
+ * Shows notices when the run was paused by a hidden tab or continues offline, and when a link has ignored configs.
+ * Returns a function that removes the listeners.
  */
 export function watchEnvironment({ store }: Pick<Playground, 'store'>): () => void {
   let hiddenSinceMs: number | null = null;
@@ -31,11 +31,24 @@ export function watchEnvironment({ store }: Pick<Playground, 'store'>): () => vo
     document.documentElement.dataset['theme'] =
       event.type === 'beforeprint' ? 'light' : store.getState().preferences.theme;
   };
+  const checkLink = (): void => {
+    const { linkVerification, preferences } = store.getState();
+    const content = linkVerification?.content ?? null;
+    if (content === null) return;
+    import('./config-notice.ts')
+      .then(({ showConfigNotice }) => showConfigNotice(content, preferences.language))
+      .catch(reportError);
+  };
+  checkLink();
+  const unsubscribe = store.subscribe((state, before) => {
+    if (state.linkVerification !== before.linkVerification) checkLink();
+  });
   document.addEventListener('visibilitychange', onVisibility);
   window.addEventListener('offline', onOffline);
   window.addEventListener('beforeprint', onPrint);
   window.addEventListener('afterprint', onPrint);
   return () => {
+    unsubscribe();
     document.removeEventListener('visibilitychange', onVisibility);
     window.removeEventListener('offline', onOffline);
     window.removeEventListener('beforeprint', onPrint);

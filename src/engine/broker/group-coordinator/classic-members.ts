@@ -34,10 +34,13 @@ export function joinConsumerGroup(work: ConsumerGroupWork, join: Join): Consumer
   const replaced = holderOf(group, groupInstanceId);
   const before = joiningMember(work, memberId, isNew ? groupInstanceId : null);
   const member = withClassicSettings(before, join, subscription);
+  const { groupEpoch } = group;
   // A static member may replace the last member of the consumer protocol.
   if (replaced?.classic === null) storeMember(work, member);
   const downgrades = replaced?.classic === null && canDowngrade(work);
   const rebalances = downgrades && group.assignmentEpoch < group.groupEpoch;
+  // The rebalance raises the generation instead.
+  if (rebalances) group.groupEpoch = groupEpoch;
   const { memberEpoch } = rebalances
     ? member
     : updateMember(work, member, keysOfNamed(subscription.ownedPartitions, state.metadata));

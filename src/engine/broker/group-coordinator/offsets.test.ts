@@ -26,6 +26,9 @@ import {
 import { onTransactionCompleted } from './txn-offsets.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 
+/** These tests have no transaction coordinator. */
+const UNVERIFIED = { 'transaction.partition.verification.enable': 'false' };
+
 function newCalls(configs: Readonly<Record<string, string>> = {}): Calls {
   return new Calls(newCoordinator(configs));
 }
@@ -73,7 +76,7 @@ describe('committed offsets', () => {
   });
 
   it('applies transactional offsets on commit and discards them on abort', () => {
-    const calls = newCalls();
+    const calls = newCalls(UNVERIFIED);
     const { broker } = calls;
     const commit = (producerId: number, committedOffset: number): void => {
       const partitions = [{ partitionIndex: 0, committedOffset, committedLeaderEpoch: -1, committedMetadata: null }];
@@ -174,7 +177,7 @@ describe('coordinator failover', () => {
   });
 
   it('loads the offsets of open transactions and skips deleted groups', () => {
-    const calls = newCalls();
+    const calls = newCalls(UNVERIFIED);
     const partitions = [{ partitionIndex: 0, committedOffset: 9, committedLeaderEpoch: -1, committedMetadata: null }];
     calls.send(
       'TxnOffsetCommit',

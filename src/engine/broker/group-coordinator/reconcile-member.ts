@@ -49,7 +49,7 @@ function nextAssignment(
   if (revoking.length > 0 && stillOwns(owned, revoking))
     return transitionMember(member, 'UNREVOKED_PARTITIONS', { memberEpoch, assigned: retained, revoking });
   const assigned = target.filter(
-    (key) => retained.includes(key) || member.revoking.includes(key) || mapGet(owners, key) === undefined,
+    (key) => member.revoking.includes(key) || retained.includes(key) || mapGet(owners, key) === undefined,
   );
   const state = assigned.length === target.length ? 'STABLE' : 'UNRELEASED_PARTITIONS';
   return transitionMember(member, state, { memberEpoch: assignmentEpoch, assigned, revoking: [] });

@@ -31,6 +31,7 @@ import { unknownPartitionError } from '../metadata/topic-ids.ts';
 import { MAGIC_AT } from '../../log/batch-header.ts';
 import { batchSizeBytes, isTransactional } from '../../protocol/record-batch.ts';
 
+const MIN_LEGACY_BATCH_BYTES = 26;
 const ADMIN_CLIENT_ID = '__admin_client';
 /** The batch-level errors for which Kafka does not report the log start offset (ReplicaManager.appendToLocalLog). */
 const BATCH_ERRORS: readonly string[] = ['CORRUPT_MESSAGE', 'MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE'];
@@ -213,12 +214,19 @@ function producePartition(state: BrokerState, produce: PartitionProduce, scope: 
 function produceError(state: BrokerState, produce: PartitionProduce, partition: Partition | null): ErrorName | null {
   const { topic, data, acks } = produce;
   if (findPartition(state.metadata, topic, data.index) === null) return unknownPartitionError(topic);
-  if (onlyBatch(data.records) === null) return 'INVALID_RECORD';
+  if (onlyBatch(data.records) === null)
+    return hasCorruptHeader(data.records?.[1]) ? 'CORRUPT_MESSAGE' : 'INVALID_RECORD';
   if (acks !== -1 && acks !== 0 && acks !== 1) return 'INVALID_REQUIRED_ACKS';
   if (INTERNAL_TOPICS.includes(topic) && !mayWriteInternalTopics(produce.requester)) return 'INVALID_TOPIC_EXCEPTION';
   if (partition === null) return notHostedError(state, topic, data.index);
   if (partition.role.kind !== 'leader') return 'NOT_LEADER_OR_FOLLOWER';
   return acks === -1 && isUnderMinIsr(partition, partition.role, state.features) ? 'NOT_ENOUGH_REPLICAS' : null;
+}
+
+/** Returns whether bytes cannot be the start of a batch in any format (ByteBufferLogInputStream.nextBatchSize). */
+function hasCorruptHeader(bytes: Uint8Array | undefined): boolean {
+  const magic = bytes?.[MAGIC_AT];
+  return bytes !== undefined && magic !== undefined && (magic > 2 || batchSizeBytes(bytes) < MIN_LEGACY_BATCH_BYTES);
 }
 
 function mayWriteInternalTopics(requester: ProduceRequester): boolean {

@@ -109,7 +109,7 @@ function addPartitions(
   const transactionVersion = added.transactionalId === undefined ? 0 : state.features.transactionVersion;
   // While a transaction completes, its producer may already use the id and epoch of the next one.
   const isBusy =
-    transactionVersion === 2 && typeof owned !== 'string' && (owned.transaction?.pendingState ?? null) !== null;
+    state.features.release !== '3.9' && typeof owned !== 'string' && (owned.transaction?.pendingState ?? null) !== null;
   const error =
     typeof owned === 'string'
       ? owned

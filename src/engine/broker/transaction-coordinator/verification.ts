@@ -262,7 +262,7 @@ function toRejections(
 ): readonly RejectedRecords[] {
   return partitions.flatMap(({ topic, partition }): RejectedRecords[] => {
     const error = errorOf({ topic, partition });
-    if (error === 'CONCURRENT_TRANSACTIONS' && addsPartitions(frame))
+    if (error === 'CONCURRENT_TRANSACTIONS' && (addsPartitions(frame) || frame.api === 'TxnOffsetCommit'))
       return [{ topic, partition, error, message: null }];
     switch (error) {
       case 'NONE':

@@ -16,9 +16,10 @@ import {
   type IncrementalAlterConfigsRequest,
 } from '../../protocol/generated/incremental-alter-configs-request.ts';
 
-/** The target of a config call: exactly one of a topic, a broker or the cluster-wide `default`. */
+/** The target of a config call: exactly one of a topic, a group, a broker or the cluster-wide `default`. */
 export interface ConfiguredEntity {
   readonly topic?: string;
+  readonly group?: string;
   readonly broker?: number | 'default';
 }
 
@@ -35,16 +36,18 @@ export interface ConfigAlteration {
 /** The ids of ConfigResource.Type and AlterConfigOp.OpType. */
 const TOPIC = 2;
 const BROKER = 4;
+const GROUP = 32;
 const SET = 0;
 const DELETE = 1;
 const APPEND = 2;
 const SUBTRACT = 3;
 
-function resourceOf({ topic, broker }: ConfiguredEntity): {
+function resourceOf({ topic, group, broker }: ConfiguredEntity): {
   readonly resourceType: number;
   readonly resourceName: string;
 } {
   if (topic !== undefined) return { resourceType: TOPIC, resourceName: topic };
+  if (group !== undefined) return { resourceType: GROUP, resourceName: group };
   return { resourceType: BROKER, resourceName: broker === undefined || broker === 'default' ? '' : String(broker) };
 }
 
@@ -75,12 +78,23 @@ export function describeRequest(entities: readonly ConfiguredEntity[]): Describe
   return describeConfigsRequest({ resources, includeSynonyms: true });
 }
 
+/** Returns the type and name of an entity, as `kafka-configs` prints them. */
+export function entityWords({ topic, group, broker }: ConfiguredEntity): readonly [type: string, name: string] {
+  if (topic !== undefined) return ['topic', topic];
+  return group === undefined ? ['broker', String(broker)] : ['group', group];
+}
+
+function ownSource({ topic, group, broker }: ConfiguredEntity): DescribedConfig['source'] {
+  if (topic !== undefined) return 'DYNAMIC_TOPIC_CONFIG';
+  if (group !== undefined) return 'DYNAMIC_GROUP_CONFIG';
+  return broker === 'default' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : 'DYNAMIC_BROKER_CONFIG';
+}
+
 /** Returns the final message of `kafka-configs --alter`. */
-export function alteredText({ topic, broker }: ConfiguredEntity): string {
-  if (topic !== undefined) return `Completed updating config for topic ${topic}.`;
-  return broker === 'default'
+export function alteredText(entity: ConfiguredEntity): string {
+  return entity.broker === 'default'
     ? 'Completed updating default config for brokers in the cluster.'
-    : `Completed updating config for broker ${broker}.`;
+    : `Completed updating config for ${entityWords(entity).join(' ')}.`;
 }
 
 /**
@@ -88,20 +102,12 @@ export function alteredText({ topic, broker }: ConfiguredEntity): string {
  * `all`.
  */
 export function configsText(entity: ConfiguredEntity, body: DescribeConfigsResponse, all: boolean): string {
-  const { topic, broker } = entity;
-  const own: DescribedConfig['source'] =
-    topic !== undefined
-      ? 'DYNAMIC_TOPIC_CONFIG'
-      : broker === 'default'
-        ? 'DYNAMIC_DEFAULT_BROKER_CONFIG'
-        : 'DYNAMIC_BROKER_CONFIG';
-  const whose = topic === undefined ? `broker ${broker}` : `topic ${topic}`;
   const title =
-    broker === 'default'
+    entity.broker === 'default'
       ? 'Default configs for brokers in the cluster are:'
-      : `${all ? 'All' : 'Dynamic'} configs for ${whose} are:`;
+      : `${all ? 'All' : 'Dynamic'} configs for ${entityWords(entity).join(' ')} are:`;
   const configs = (body.results[0]?.configs ?? []).filter(
-    (config) => all || CONFIG_SOURCES[config.configSource] === own,
+    (config) => all || CONFIG_SOURCES[config.configSource] === ownSource(entity),
   );
   return [title, ...configs.sort((a, b) => compareStrings(a.name, b.name)).map(lineOf)].join('\n');
 }

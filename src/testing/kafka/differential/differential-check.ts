@@ -5,12 +5,14 @@ import { isKnown } from './known-differences.ts';
 import { randomScript } from './random-script.ts';
 import { SocketBroker } from './socket-broker.ts';
 import { withKafka } from './start-kafka.ts';
-import { formatTranscript, writeTranscripts, type Request, type Transcript } from './transcript.ts';
+import { formatTranscript, writeTranscripts, type Transcript } from './transcript.ts';
 import { serveCluster } from '../../../serve/cluster.ts';
 import { brokerConfigs } from './cluster-setup.ts';
 import { playInLockstep, type Brokers } from './lockstep.ts';
 
 const SEED_COUNT = 70;
+/** Further seeds are played, up to this count, while an advertised version is missing. */
+const MAX_SEED_COUNT = 200;
 const SHRINK_MS = 20_000;
 
 interface Options {
@@ -46,9 +48,11 @@ export function checkResponses(options: Options, checks: Checks): Promise<void> 
 async function checkSeeds(brokers: Brokers, { release, minutes, records }: Options, checks: Checks): Promise<void> {
   const untilMs = performance.now() + minutes * 60_000;
   const reported = new Set<string>();
-  const [transcripts, compared]: [Transcript[], Request[]] = [[], []];
+  const transcripts: Transcript[] = [];
+  let comparedCount = 0;
   let seed = 0;
-  for (; seed < SEED_COUNT || performance.now() < untilMs; seed++) {
+  let uncovered = uncoveredVersions(release, []);
+  for (; seed < (uncovered.length > 0 ? MAX_SEED_COUNT : SEED_COUNT) || performance.now() < untilMs; seed++) {
     const run = await playInLockstep(brokers, randomScript(release, seed));
     for (const difference of run.differences) {
       if (isKnown(difference) || reported.has(kindOf(difference))) continue;
@@ -57,12 +61,14 @@ async function checkSeeds(brokers: Brokers, { release, minutes, records }: Optio
       const note = shortest === difference.history ? ' (not repeated by a shorter sequence)' : '';
       checks.check(`seed ${seed}: ${difference.text}${note}`, formatTranscript(shortest));
     }
-    if (seed < SEED_COUNT) transcripts.push(run.transcript);
-    if (records && seed === SEED_COUNT - 1) writeTranscripts(release, transcripts);
-    compared.push(...run.compared);
+    const left = uncoveredVersions(release, run.compared).filter((version) => uncovered.includes(version));
+    if (seed < SEED_COUNT || left.length < uncovered.length) transcripts.push(run.transcript);
+    uncovered = left;
+    comparedCount += run.compared.length;
   }
-  printLine(`  Compared ${compared.length} responses in ${seed} sequences.`);
-  checks.check('every advertised version is covered', uncoveredVersions(release, compared).join(', ') || null);
+  if (records) writeTranscripts(release, transcripts);
+  printLine(`  Compared ${comparedCount} responses in ${seed} sequences.`);
+  checks.check('every advertised version is covered', uncovered.join(', ') || null);
   if (reported.size === 0) checks.check('the responses differ only in the known ways', null);
 }
 

@@ -80,6 +80,18 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     pattern: /^4.4 (\w*Group|\w*Offset(Commit|Fetch|Delete))/,
     condition: followsRejectedJoin,
   },
+  {
+    description:
+      'A heartbeat that is rejected leaves a classic group alone. Kafka may already have failed its waiting joins for a conversion that it then abandons.',
+    pattern: /^4.4 (Join|Sync)Group: Kafka \{errorCode:"REBALANCE_IN_PROGRESS".*Highwater nothing/,
+    condition: ({ history }) => formatValue(history.at(-1)?.responses).includes('INVALID_REGULAR_EXPRESSION'),
+  },
+  {
+    description:
+      "Of several invalid configs, an error names the first in the request, because Kafka's choice follows the order of a hash map.",
+    pattern: /(AlterConfigs|CreateTopics)\S+errorMessage: Kafka "(Can't|Invalid|Unknown topic config)/,
+    condition: ({ history }) => /configs:\[\{[^}]*\},\{/.test(formatValue(history.at(-1)?.request)),
+  },
 ];
 
 export function isKnown(difference: Difference): boolean {

@@ -6,6 +6,8 @@ import { Normalizer, sequencePrefix } from './normalizer.ts';
 import { formatValue, PREFIX, type Exchange, type Request } from './transcript.ts';
 
 const TIMEOUT_MS = 30_000;
+const CONTROLLER_TO_BROKER_MS = 20;
+const MARKER_TIMEOUT_MS = 2000;
 /** Kafka finishes the work of these requests after it has responded. */
 const CHANGES_METADATA = /^(CreateTopics|DeleteTopics|CreatePartitions|.*AlterConfigs|AlterPartitionReassignments)$/;
 const WRITES_MARKERS = /^(EndTxn|InitProducerId)$/;
@@ -48,7 +50,7 @@ export class SocketBroker {
     const response = this.send(this.normalizer.encode(request)).then((bytes) => arrived.push([request, bytes]));
     if (mayBlock(request)) return;
     await Promise.race([response, sleep(TIMEOUT_MS, null, { ref: false })]);
-    if (CHANGES_METADATA.test(request.api)) await this.awaitMetadata();
+    if (CHANGES_METADATA.test(request.api)) await this.awaitChange(request);
     if (WRITES_MARKERS.test(request.api)) await this.awaitMarkers();
   }
 
@@ -78,16 +80,25 @@ export class SocketBroker {
     this.normalizer = new Normalizer(sequencePrefix(++this.sequenceCount));
   }
 
+  private async awaitChange(request: Request): Promise<void> {
+    if (this.release === '4.4') return this.awaitMetadata();
+    if (request.api.endsWith('Configs')) {
+      // Each config change makes Kafka 3.9 reread all recent ones, so only a successful one is awaited.
+      const bytes = this.arrived.find(([to]) => to === request)?.[1] ?? null;
+      if (bytes !== null && formatValue(this.normalizer.decode(request, bytes)).includes('NONE'))
+        await this.awaitMetadata();
+      return;
+    }
+    // This request waits behind the events in the controller's queue.
+    await this.send(this.normalizer.encode({ id: 0, api: 'ListPartitionReassignments', version: 0, body: {} }));
+    await sleep(CONTROLLER_TO_BROKER_MS);
+  }
+
   /** A broker applies changes in order, so once it shows a later change, it has applied all earlier ones. */
   private async awaitMetadata(): Promise<void> {
     const [resource, name] = BARRIER_CONFIGS[this.release];
-    // This request waits behind the events in the controller's queue.
-    if (this.release === '3.9')
-      await this.repeatUntil({ id: 0, api: 'ListPartitionReassignments', version: 0, body: {} }, (text) =>
-        text.includes('NONE'),
-      );
-    // The first change can share a batch with the awaited one, and shows before that batch is fully applied.
-    for (let i = 0; i < 2; i++) {
+    // With KRaft, the first change can share a batch with the awaited one, and shows before that batch is fully applied.
+    for (let i = 0; i < (this.release === '4.4' ? 2 : 1); i++) {
       const value = String(45_001 + (this.barrierCount++ % 1000));
       const alter = { resources: [{ ...resource, configs: [{ name, value }] }] };
       await this.repeatUntil({ id: 0, api: 'IncrementalAlterConfigs', version: 1, body: alter }, (text) =>
@@ -100,11 +111,13 @@ export class SocketBroker {
     }
   }
 
+  /** A stray batch with a higher epoch can fence a marker, and its transaction then never completes on either broker. */
   private awaitMarkers(): Promise<void> {
+    const untilMs = performance.now() + MARKER_TIMEOUT_MS;
     const body = { stateFilters: ['PrepareCommit', 'PrepareAbort', 'PrepareEpochFence'] };
     return this.repeatUntil(
       { id: 0, api: 'ListTransactions', version: 0, body },
-      (text) => !text.includes(PREFIX),
+      (text) => !text.includes(PREFIX) || performance.now() > untilMs,
       this.normalizer,
     );
   }
