@@ -16,6 +16,8 @@ export function brokerConfigs(release: Release): Readonly<Record<string, string>
     'group.initial.rebalance.delay.ms': '0',
     'log.segment.bytes': '4194304',
     'log.segment.delete.delay.ms': '1000',
+    'producer.id.expiration.check.interval.ms': '2000000000',
+    'offsets.retention.check.interval.ms': '2000000000',
     'log.retention.ms': '-1',
     'log.roll.ms': '9000000000000',
     'log.index.size.max.bytes': '65536',

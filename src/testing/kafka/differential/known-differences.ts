@@ -92,6 +92,12 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     pattern: /(AlterConfigs|CreateTopics)\S+errorMessage: Kafka "(Can't|Invalid|Unknown topic config)/,
     condition: ({ history }) => /configs:\[\{[^}]*\},\{/.test(formatValue(history.at(-1)?.request)),
   },
+  {
+    description:
+      'A manual assignment for partition -1 is rejected as in Kafka 4, because Kafka 3.9 overlooks it and fails later.',
+    pattern: /^3.9 CreateTopics.topics.errorCode: .*Highwater "INVALID_REPLICA_ASSIGNMENT"/,
+    condition: ({ history }) => formatValue(history.at(-1)?.request).includes('partitionIndex:-1'),
+  },
 ];
 
 export function isKnown(difference: Difference): boolean {

@@ -11,10 +11,10 @@ test.each(['4.4', '3.9'] as const)(
   { timeout: 120_000 },
   (release) => {
     const comparisons = readTranscripts(release).map((transcript) => compare(release, transcript));
-    const unknown = comparisons.flatMap(({ differences }, seed) =>
+    const unknown = comparisons.flatMap(({ differences }, i) =>
       differences
         .filter((difference) => !isKnown(difference))
-        .map(({ index, text }) => `seed ${seed}, request ${index}: ${text}`),
+        .map(({ index, text }) => `transcript ${i}, request ${index}: ${text}`),
     );
     expect(unknown).toEqual([]);
     expect(

@@ -5,6 +5,7 @@ import { mayBlock, WARM_UP } from './cluster-setup.ts';
 import { Normalizer, sequencePrefix } from './normalizer.ts';
 import { formatValue, PREFIX, type Exchange, type Request } from './transcript.ts';
 
+const TOPICS = ['a', 'b', 'c'].map((name) => PREFIX + name);
 const TIMEOUT_MS = 30_000;
 const CONTROLLER_TO_BROKER_MS = 20;
 const MARKER_TIMEOUT_MS = 2000;
@@ -71,9 +72,8 @@ export class SocketBroker {
 
   /** Deletes the sequence's topics and closes its connections. The next sequence gets new names. */
   async endSequence(): Promise<void> {
-    const topicNames = ['a', 'b', 'c'].map((name) => PREFIX + name);
     await this.send(
-      this.normalizer.encode({ id: 0, api: 'DeleteTopics', version: 1, body: { topicNames, timeoutMs: 5000 } }),
+      this.normalizer.encode({ id: 0, api: 'DeleteTopics', version: 1, body: { topicNames: TOPICS, timeoutMs: 5000 } }),
     );
     for (const socket of this.sockets) socket.destroy();
     [this.sockets, this.idle, this.arrived] = [[], [], []];
@@ -89,8 +89,13 @@ export class SocketBroker {
         await this.awaitMetadata();
       return;
     }
-    // This request waits behind the events in the controller's queue.
-    await this.send(this.normalizer.encode({ id: 0, api: 'ListPartitionReassignments', version: 0, body: {} }));
+    // This election changes nothing, but waits behind the controller's other events and reveals unfinished deletions.
+    const body = { topicPartitions: TOPICS.map((topic) => ({ topic, partitions: [0] })), timeoutMs: 5000 };
+    await this.repeatUntil(
+      { id: 0, api: 'ElectLeaders', version: 1, body },
+      (text) => !text.includes('being deleted'),
+      this.normalizer,
+    );
     await sleep(CONTROLLER_TO_BROKER_MS);
   }
 

@@ -41,10 +41,13 @@ export interface Exchange {
 
 export type Transcript = readonly Exchange[];
 
-const fileOf = (release: Release): URL => new URL(`kafka-${release}.json.br`, import.meta.url);
+const fileOf = (name: string): URL => new URL(`kafka-${name}.json.br`, import.meta.url);
 
+/** Returns the transcripts of the fixed seeds, followed by those of other sequences that once differed. */
 export function readTranscripts(release: Release): readonly Transcript[] {
-  return JSON.parse(brotliDecompressSync(readFileSync(fileOf(release))).toString()) as Transcript[];
+  return [release, `${release}-regressions`].flatMap(
+    (name) => JSON.parse(brotliDecompressSync(readFileSync(fileOf(name))).toString()) as Transcript[],
+  );
 }
 
 export function writeTranscripts(release: Release, transcripts: readonly Transcript[]): void {
