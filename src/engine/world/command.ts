@@ -54,7 +54,7 @@ const configResource = {
 };
 
 const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
-  [resource.topic, resource.broker, resource.group].filter((name) => name !== undefined).length !== 1
+  [resource.topic, resource.broker, resource.group].filter((one) => one !== undefined).length !== 1
     ? { path: '', reason: 'needs either a "topic" or a "broker" (its id, or "default" for all), or else a "group"' }
     : null;
 

@@ -34,8 +34,13 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
       "A group's replacement leader is its first member by id, because Kafka's choice depends on random ids.",
     pattern: /JoinGroup.(leader: Kafka "\S+", Highwater "\S+"|members: .*nothing)/,
     condition: ({ history }) =>
-      Object.keys(history.at(-1)?.responses ?? {}).length > 1 &&
-      history.some(({ request }) => request.api === 'LeaveGroup'),
+      // A conversion to the classic protocol chooses a leader too.
+      history.some(
+        ({ request, responses }) =>
+          request.api === 'ConsumerGroupHeartbeat' && formatValue(responses).includes('"NONE"'),
+      ) ||
+      (Object.keys(history.at(-1)?.responses ?? {}).length > 1 &&
+        history.some(({ request }) => request.api === 'LeaveGroup')),
   },
   {
     description:

@@ -228,7 +228,7 @@ export function controllerSettings(configs: Readonly<Record<string, string>>): C
 
 export function partitionKey(topic: string, partition: PartitionId): string {
   // A request can name a negative partition, whose minus sign would look like the end of the topic's name.
-  return partition < 0 ? `${topic}-~${-partition}` : `${topic}-${partition}`;
+  return partition < 0 ? `${topic}-~${Math.abs(partition)}` : `${topic}-${partition}`;
 }
 
 /** Splits a partition key at its last dash, because topic names may contain dashes. */
