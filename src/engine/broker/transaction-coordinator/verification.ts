@@ -69,8 +69,8 @@ function recordAttempt(state: BrokerState, part: TopicPartition, attempt: Verifi
 
 /** Returns whether Kafka 4 rejects an old epoch without asking the coordinator (maybeStartTransactionVerification). */
 function isFencedByLog(state: BrokerState, part: TopicPartition, producer: ProducerIdAndEpoch): boolean {
-  const { log } = requirePartition(state, partitionKey(part.topic, part.partition));
-  const known = findProducer(log.producers.producers, producer.producerId);
+  const partition = getPartition(state, partitionKey(part.topic, part.partition));
+  const known = findProducer(partition?.log.producers.producers ?? [], producer.producerId);
   return state.features.release !== '3.9' && known !== undefined && producer.producerEpoch < known.producerEpoch;
 }
 
@@ -214,6 +214,7 @@ function onVerified(
   const adds = addsPartitions(pending.frame);
   const errors = verifiedErrors(response?.resultsByTransaction[0]?.topicResults ?? []);
   const errorOf = (part: TopicPartition): ErrorName => {
+    if (isFencedByLog(state, part, pending)) return 'INVALID_PRODUCER_EPOCH';
     if (response === null) return 'NETWORK_EXCEPTION';
     // With an epoch per transaction, the log itself rejects the records of a transaction that has ended.
     if (!adds && pending.ended.includes(partitionKey(part.topic, part.partition))) return 'INVALID_TXN_STATE';
