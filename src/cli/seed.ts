@@ -20,6 +20,8 @@ export function runSeed(args: SeedArguments, io: Io): ExitStatus {
   });
   io.out('');
   for (const { kind } of lossesOf(player.checker)) io.out(`Data loss (expected with these faults): ${kind}`);
+  for (const [name, count] of player.checker.checkerState.exemptions)
+    io.out(`Checks waived by the exemption ${name}: ${count}`);
   if (failure !== null) {
     io.out(problemLine(failure));
     io.out('Most recent events:');

@@ -12,6 +12,8 @@ export interface SeedOutcome {
   readonly seed: number;
   /** The rare paths that a swarm seed reached. */
   readonly paths: readonly string[];
+  /** The exemptions that a swarm seed needed. */
+  readonly exemptions?: readonly string[];
   readonly failure: Counterexample | SwarmFailure | null;
 }
 
@@ -26,8 +28,8 @@ export function prepareJob(job: Job): PreparedJob {
     return {
       topics: null,
       play: (seed) => {
-        const { paths, failure } = playSwarmSeed(seed, job.mode);
-        return { seed, paths, failure };
+        const { paths, exemptions, failure } = playSwarmSeed(seed, job.mode);
+        return { seed, paths, exemptions, failure };
       },
     };
   const search = orCrash(() => prepareSearch(job.request));

@@ -28,6 +28,8 @@ export interface SimulationResult {
   readonly seconds: number;
   /** How many seeds reached each rare path. */
   readonly paths: ReadonlyMap<string, number>;
+  /** How many seeds needed each exemption from a check. */
+  readonly exemptions: ReadonlyMap<string, number>;
   /** In ascending order of seeds. */
   readonly failures: readonly FailedSeed[];
   /** The failure of the lowest seed. */
@@ -75,6 +77,7 @@ export function resultAsJson({
   seedCount,
   seconds,
   paths,
+  exemptions,
   failures,
   found,
   fix,
@@ -83,7 +86,7 @@ export function resultAsJson({
     schedules: seedCount,
     seconds: Number(seconds.toFixed(1)),
     ...(job.kind === 'swarm'
-      ? { rarePaths: Object.fromEntries(paths) }
+      ? { rarePaths: Object.fromEntries(paths), exemptions: Object.fromEntries(exemptions) }
       : { guarantees: job.request.guarantees, faults: job.request.faults, topics }),
     failedSeeds: failures.map(({ seed }) => seed),
     violation: found && {
@@ -99,12 +102,20 @@ export function resultAsJson({
 }
 
 export function resultAsText(result: SimulationResult): readonly string[] {
-  const { job, topics, seedCount, seconds, paths, failures, found, fix, out } = result;
+  const { job, topics, seedCount, seconds, paths, exemptions, failures, found, fix, out } = result;
   const tried = `${plural(seedCount, 'schedule')} in ${seconds.toFixed(1)} s`;
-  const reached = [...paths].map(([name, count]) => `  ${String(count || 'never').padStart(6)}  ${name}`);
+  const rows = (counts: ReadonlyMap<string, number>): string[] =>
+    [...counts].map(([name, count]) => `  ${String(count || 'never').padStart(6)}  ${name}`);
   const head =
     job.kind === 'swarm'
-      ? ['Seeds that reached each rare path:', ...reached, '']
+      ? [
+          'Seeds that reached each rare path:',
+          ...rows(paths),
+          '',
+          'Seeds that needed each exemption:',
+          ...rows(exemptions),
+          '',
+        ]
       : [
           `Guarantees: ${job.request.guarantees.join(', ')}. Faults: ${job.request.faults.join(', ')}.`,
           ...topicLines(topics),

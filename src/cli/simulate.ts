@@ -25,6 +25,7 @@ import { suggestFix } from '../simulation/fixes.ts';
 import type { ConfigChange } from '../simulation/fixes-apply.ts';
 import { type SimulateOptions, DEFAULT_LAST_SEED } from './arguments.ts';
 import { scenarioWarnings } from '../scenario/config-warnings.ts';
+import { EXEMPTIONS } from '../engine/invariants/exemptions.ts';
 
 const PROGRESS_EVERY_MS = 5000;
 const MAX_SEED = 4_294_967_295;
@@ -95,9 +96,10 @@ async function playJob(
   job: Job,
   options: SimulateOptions,
   io: Io,
-): Promise<Pick<SimulationResult, 'topics' | 'seedCount' | 'paths' | 'failures'>> {
+): Promise<Pick<SimulationResult, 'topics' | 'seedCount' | 'paths' | 'exemptions' | 'failures'>> {
   const { first, step, count } = seedsOf(job, options);
   const paths = new Map(job.kind === 'swarm' ? rarePathsOf(job.mode).map(({ name }) => [name, 0]) : []);
+  const exemptions = new Map<string, number>(EXEMPTIONS.map((name) => [name, 0]));
   const failures: FailedSeed[] = [];
   const startMs = performance.now();
   let [startedCount, seedCount, reportedMs] = [0, 0, 0];
@@ -106,9 +108,10 @@ async function playJob(
     const hasFailed = failures.length > 0 && options.keepGoing !== true;
     return isLate || hasFailed || startedCount === count ? null : first + step * startedCount++;
   };
-  const onOutcome = ({ seed, paths: reached, failure }: SeedOutcome): void => {
+  const onOutcome = ({ seed, paths: reached, exemptions: needed = [], failure }: SeedOutcome): void => {
     seedCount += 1;
     for (const name of reached) paths.set(name, (paths.get(name) ?? 0) + 1);
+    for (const name of needed) exemptions.set(name, (exemptions.get(name) ?? 0) + 1);
     if (failure !== null) failures.push({ seed, failure });
     if (failure !== null && options.keepGoing) io.err(printable(`Seed ${seed}: ${failureSummary(failure)}`));
     const elapsedMs = performance.now() - startMs;
@@ -119,7 +122,7 @@ async function playJob(
   };
   try {
     const topics = await playSeeds(job, Math.min(count, options.jobs ?? availableParallelism()), nextSeed, onOutcome);
-    return { topics, seedCount, paths, failures: failures.sort((a, b) => a.seed - b.seed) };
+    return { topics, seedCount, paths, exemptions, failures: failures.sort((a, b) => a.seed - b.seed) };
   } catch (error) {
     throw error instanceof SearchError ? new UsageError(error.message, { cause: error }) : error;
   }

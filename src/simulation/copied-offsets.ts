@@ -2,7 +2,6 @@ import type { TraceRecord } from '../engine/machine/contract.ts';
 import { issueCommandNow, playUntil, type Player } from '../runtime/in-process/player.ts';
 import { STABLE_TOPIC } from './operator.ts';
 import { TRANSACTIONAL_PRODUCER, transactionStateOf } from './producers.ts';
-import { isSwarmProcessor } from './processors.ts';
 
 /**
  * The group whose offsets are committed in transactions to check exactly-once delivery. Each offset in a run is unique,
@@ -46,7 +45,7 @@ export interface CopiedOffsets {
 }
 
 export function trackCopiedOffsets({ open, aborted, counted }: CopiedOffsets, { event, host }: TraceRecord): void {
-  if (isSwarmProcessor(host)) return;
+  if (event.type !== 'OffsetsCommitted' && host !== TRANSACTIONAL_PRODUCER) return;
   if (event.type === 'TransactionBegun') open.length = 0;
   else if (event.type === 'TransactionOffsetsSent') open.push(...event.offsets.map(({ offset }) => offset));
   else if (event.type === 'TransactionAborted') aborted.push(...open);

@@ -1,6 +1,6 @@
 import type { PartitionImage } from '../engine/metadata/cluster-image.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
-import { FAULT_SOURCES, type FaultSource } from './faults.ts';
+import { FAULT_SOURCES, type Fault, type FaultSource } from './faults.ts';
 import type { TraceEvent } from '../projection/view.ts';
 import type { Player } from '../runtime/in-process/player.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
@@ -103,15 +103,30 @@ export function playSchedule(host: ScheduleHost, prng: Prng, plan: SchedulePlan)
     const source =
       endsWithPowerCut && isLast ? FAULT_SOURCES.power : pick(prng, endsWithPowerCut ? weakening : plan.sources);
     for (const victim of victimsOf(prng, partition, pattern === 'attrition' && isLast ? 'cascade' : pattern)) {
-      const { commands, undo } = source({ world, prng, partition, host: aimedAt, victim });
-      if (commands.some(({ type }) => type === 'powerOff') && ++powerCuts > plan.maxPowerCuts) continue;
-      if (commands.filter((command) => issueCommand(world, command).ok).length === 0) continue;
-      const atMs = nowMs(world) + 1 + drawMs(schedule, pick(prng, durations));
-      schedule.undos.push(...undo.map((command) => ({ atMs, command })));
-      schedule.undos.sort((a, b) => a.atMs - b.atMs);
+      const fault = source({ world, prng, partition, host: aimedAt, victim });
+      if (fault.commands.some(({ type }) => type === 'powerOff') && ++powerCuts > plan.maxPowerCuts) continue;
+      strike(schedule, fault, { key, durations });
     }
   }
   advanceBy(schedule, (schedule.undos.at(-1)?.atMs ?? nowMs(world)) - nowMs(world));
+}
+
+/** Issues a fault and its sequels, and schedules their ends. */
+function strike(
+  schedule: Schedule,
+  { commands, undo, sequel }: Fault,
+  target: { readonly key: string | null; readonly durations: readonly Range[] },
+): void {
+  const { prng, undos } = schedule;
+  const { world } = schedule.host.player;
+  if (commands.filter((command) => issueCommand(world, command).ok).length === 0) return;
+  const atMs = nowMs(world) + 1 + drawMs(schedule, pick(prng, target.durations));
+  undos.push(...undo.map((command) => ({ atMs, command })));
+  undos.sort((a, b) => a.atMs - b.atMs);
+  if (sequel === undefined) return;
+  const host = waitFor(schedule, sequel.after);
+  const partition = clusterImage(world).partitions.find(({ key }) => key === target.key);
+  if (host !== null) strike(schedule, sequel.source({ world, prng, partition, host, victim: null }), target);
 }
 
 /** Returns the brokers that a fault strikes at once. Null leaves the choice to the fault. */
@@ -142,19 +157,28 @@ function advanceBy({ host, undos }: Schedule, durationMs: number): void {
   host.advance(untilMs);
 }
 
+/** Waits for one of a few randomly chosen kinds of event. */
+function waitForMoment(schedule: Schedule, moments: readonly EventType[], key: string | null): string | null {
+  const wanted = [pick(schedule.prng, moments), pick(schedule.prng, moments)];
+  return waitFor(
+    schedule,
+    ({ event }) =>
+      wanted.includes(event.type) &&
+      (!('topic' in event && 'partition' in event) || `${event.topic}-${event.partition}` === key),
+  );
+}
+
 /**
- * Plays until one of a few randomly chosen kinds of event occurs, and up to one round trip longer. Returns the machine
+ * Plays until a matching event occurs, and up to one round trip longer. Returns the machine
  * on which it occurred, or null if none did in time.
  */
-function waitForMoment(schedule: Schedule, moments: readonly EventType[], key: string | null): string | null {
+function waitFor(schedule: Schedule, matches: (record: TraceRecord) => boolean): string | null {
   const { host, prng, unitMs } = schedule;
   const { world } = host.player;
-  const wanted = [pick(prng, moments), pick(prng, moments)];
   const deadlineMs = nowMs(world) + Math.floor((unitMs * MAX_WAIT_PERCENT) / 100);
   const hosts: string[] = [];
-  host.watcher = ({ event, host: machine }) => {
-    if (!wanted.includes(event.type)) return;
-    if (!('topic' in event && 'partition' in event) || `${event.topic}-${event.partition}` === key) hosts.push(machine);
+  host.watcher = (record) => {
+    if (matches(record)) hosts.push(record.host);
   };
   while (hosts.length === 0 && nowMs(world) < deadlineMs) {
     const nextMs = Math.min(deadlineMs, Math.floor(nextWorldEventUs(world) / 1000) + 1);

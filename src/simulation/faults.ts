@@ -10,11 +10,14 @@ import { serversOf, clusterImage } from '../engine/world/cluster-image.ts';
 import { ADMIN_HOST } from '../engine/world/cluster.ts';
 import { brokerInProcess } from '../engine/machine/process-kinds.ts';
 import { groupMembersOf } from './search-groups.ts';
+import type { TraceRecord } from '../engine/machine/contract.ts';
 
 /** The commands that cause a fault, and those that end it. The world rejects the ones that do not apply. */
 export interface Fault {
   readonly commands: readonly Command[];
   readonly undo: readonly Command[];
+  /** A second fault, which strikes as soon as an event occurs, and not at all if it does not occur soon. */
+  readonly sequel?: { readonly after: (record: TraceRecord) => boolean; readonly source: FaultSource };
 }
 
 /** Where the next fault should strike. */

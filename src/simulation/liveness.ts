@@ -15,12 +15,13 @@ import type { CheckerState } from '../engine/invariants/invariant.ts';
 import { TRANSACTION_STATE_TOPIC } from '../engine/broker/metadata/internal-topics.ts';
 import { cleanedBelow } from '../engine/invariants/cleaned-below.ts';
 import { isRewritten } from '../engine/invariants/lost-tails.ts';
-import { type ShadowBatch, firstWithin } from '../engine/invariants/shadow-logs.ts';
+import { type ShadowBatch, batchAt, firstWithin } from '../engine/invariants/shadow-logs.ts';
 import { outcomeOf } from '../engine/invariants/read-committed.ts';
 import { recordsOfReplica } from '../projection/world-queries.ts';
 import { batchesBetween } from '../engine/log/read.ts';
 import { baseOffset, lastOffset, partitionLeaderEpoch, storedCrc } from '../engine/protocol/record-batch.ts';
-import { hasLostRecords, isSwarmProcessor, PROCESSOR_GROUP } from './processors.ts';
+import { exemptProcessors, isSwarmProcessor, PROCESSOR_GROUP } from './processors.ts';
+import { exempt } from '../engine/invariants/exemptions.ts';
 
 /** When each partition was last written with acks=all, and last read. */
 export interface Progress {
@@ -32,15 +33,30 @@ export interface Progress {
   committedUs: number;
   /** When the processors last committed input offsets. */
   processedUs: number;
+  /** When the group last committed offsets. */
+  groupCommittedUs: number;
+  /** The last closed session that owned each ephemeral znode. */
+  readonly lastOwners: Map<string, string>;
 }
 
 export function newProgress(): Progress {
-  return { written: new Map(), read: new Map(), readInGroup: new Map(), committedUs: 0, processedUs: 0 };
+  return {
+    written: new Map(),
+    read: new Map(),
+    readInGroup: new Map(),
+    committedUs: 0,
+    processedUs: 0,
+    groupCommittedUs: 0,
+    lastOwners: new Map(),
+  };
 }
 
 export function trackProgress(last: Progress, { event, id, host }: TraceRecord): void {
   if (isSwarmProcessor(host)) return;
   if (event.type === 'OffsetsCommitted' && event.groupId === PROCESSOR_GROUP) last.processedUs = id.atUs;
+  if (event.type === 'OffsetsCommitted' && event.groupId === GROUP) last.groupCommittedUs = id.atUs;
+  if (event.type === 'ZooKeeperSessionClosed')
+    for (const path of event.ephemerals) last.lastOwners.set(path, event.sessionId);
   if (event.type === 'RecordsAcknowledged' && event.acks === -1)
     last.written.set(`${event.topic}-${event.partition}`, id.atUs);
   if (event.type === 'TransactionCommitted') last.committedUs = id.atUs;
@@ -61,13 +77,15 @@ export function livenessFailures(player: Player, last: Progress, sinceUs: number
   const expectedCount = player.world.scenario.cluster.topics[0]?.partitionCount ?? 1;
   if (stable.length < expectedCount)
     return [`expected ${expectedCount} partitions of ${STABLE_TOPIC} or more, the cluster has ${stable.length}`];
-  const mustProcess =
-    player.world.topology.hosts.some(isSwarmProcessor) && !hasLostRecords(player.checker.checkerState);
+  const hasStalled =
+    player.world.topology.hosts.some(isSwarmProcessor) &&
+    last.processedUs < sinceUs &&
+    !exemptProcessors(player.checker.checkerState);
   return [
     ...deletions.map((topic) => `${topic} is still to be deleted after healing`),
     ...partitions.flatMap((part) => partitionLivenessFailures(player, last, part, sinceUs)),
     ...transactionLivenessFailures(player, last.committedUs >= sinceUs, stable),
-    ...(mustProcess && last.processedUs < sinceUs ? [`group ${PROCESSOR_GROUP} no longer commits after healing`] : []),
+    ...(hasStalled ? [`group ${PROCESSOR_GROUP} no longer commits after healing`] : []),
   ];
 }
 
@@ -76,17 +94,14 @@ function transactionLivenessFailures(
   hasCommitted: boolean,
   stable: readonly PartitionView[],
 ): string[] {
-  if (hasLostTransactionState(checkerState)) return [];
+  if (hasCommitted || runnerOf(world, TRANSACTIONAL_PRODUCER) === undefined) return [];
   // A partition whose followers failed permanently cannot commit a marker, which blocks the next transaction.
-  if (
-    stable.some(
-      (part) => part.isr.length === 1 && checkerState.lostTails.rewritten.has(currentPartitionKey(checkerState, part)),
-    )
-  )
-    return [];
-  return runnerOf(world, TRANSACTIONAL_PRODUCER) !== undefined && !hasCommitted
-    ? [`${TRANSACTIONAL_PRODUCER} no longer commits transactions after healing`]
-    : [];
+  const isBlocked = stable.some(
+    (part) => part.isr.length === 1 && checkerState.lostTails.rewritten.has(currentPartitionKey(checkerState, part)),
+  );
+  return exempt(checkerState, { 'lost-commits': hasLostTransactionState(checkerState), 'rewritten-epoch': isBlocked })
+    ? []
+    : [`${TRANSACTIONAL_PRODUCER} no longer commits transactions after healing`];
 }
 
 /**
@@ -103,23 +118,28 @@ function partitionLivenessFailures(player: Player, last: Progress, part: Partiti
   const { checkerState } = player.checker;
   if (leader === null || leader < 0) return [`${key} has no leader after healing`];
   const problems: string[] = [];
+  const able = replicas.filter(
+    (id) => !exempt(checkerState, { 'stale-topic-id': hasLogOfDeletedTopic(player, id, part) }),
+  );
+  if (able.length === replicas.length && part.adding.length + part.removing.length > 0)
+    problems.push(`${key} is still being reassigned after healing`);
+  if (!able.every((id) => isr.includes(id)))
+    problems.push(`${key} has ISR ${isr.join(' ')} of ${replicas.join(' ')} after healing`);
+  if (part.topic === STABLE_TOPIC && (last.written.get(key) ?? 0) < sinceUs)
+    problems.push(`${key} receives no writes after healing`);
+  if (
+    part.topic === STABLE_TOPIC &&
+    (last.read.get(key) ?? 0) < sinceUs &&
+    !exempt(checkerState, { 'lost-commits': hasLostTransactionState(checkerState) })
+  )
+    problems.push(`${key} is no longer read after healing`);
+  if (part.topic === STABLE_TOPIC && (last.readInGroup.get(key) ?? 0) < sinceUs)
+    problems.push(`${key} is no longer read by group ${GROUP} after healing`);
   // A follower fails permanently if its log is longer than the leader's rewritten epoch. Kafka needs an operator in
   // that case.
-  if (!checkerState.lostTails.rewritten.has(currentPartitionKey(checkerState, part))) {
-    const able = replicas.filter((id) => !hasLogOfDeletedTopic(player, id, part));
-    if (able.length === replicas.length && part.adding.length + part.removing.length > 0)
-      problems.push(`${key} is still being reassigned after healing`);
-    if (!able.every((id) => isr.includes(id)))
-      problems.push(`${key} has ISR ${isr.join(' ')} of ${replicas.join(' ')} after healing`);
-    if (part.topic === STABLE_TOPIC && (last.written.get(key) ?? 0) < sinceUs)
-      problems.push(`${key} receives no writes after healing`);
-    if (part.topic === STABLE_TOPIC && (last.read.get(key) ?? 0) < sinceUs && !hasLostTransactionState(checkerState))
-      problems.push(`${key} is no longer read after healing`);
-    if (part.topic === STABLE_TOPIC && (last.readInGroup.get(key) ?? 0) < sinceUs)
-      problems.push(`${key} is no longer read by group ${GROUP} after healing`);
-  }
+  const isRewrittenEpoch = checkerState.lostTails.rewritten.has(currentPartitionKey(checkerState, part));
   return [
-    ...problems,
+    ...(problems.length > 0 && exempt(checkerState, { 'rewritten-epoch': isRewrittenEpoch }) ? [] : problems),
     ...replicaDifferences(player, part),
     ...missingAcknowledged(player.checker, part, batchesOf(player, leader, key)),
     ...compactionDifferences(player, part),
@@ -145,16 +165,26 @@ function replicaDifferences(player: Player, part: PartitionView): string[] {
   if (part.topic === STABLE_TOPIC && logs[0]?.length === 0)
     return [`${part.key} holds no committed record after healing`];
   const key = currentPartitionKey(checkerState, part);
-  const from = cleanedBelow(checkerState, key);
-  const [first = [], ...others] = logs.map((log) =>
-    log.filter((batch) => batch.baseOffset >= from && !isRewritten(checkerState.lostTails, key, batch)),
-  );
+  const [first = [], ...others] = logs;
   const differs = others.some((log) => {
     const byOffset = new Map(log.map((batch) => [batch.baseOffset, batch]));
     const end = log.at(-1)?.endOffset ?? 0;
-    return first.some((batch) => batch.endOffset <= end && byOffset.get(batch.baseOffset)?.crc !== batch.crc);
+    return first.some(
+      (batch) =>
+        batch.endOffset <= end &&
+        byOffset.get(batch.baseOffset)?.crc !== batch.crc &&
+        !exemptBatch(checkerState, key, batch) &&
+        !exemptBatch(checkerState, key, batchAt(log, batch.baseOffset) ?? batch),
+    );
   });
   return differs ? [`the replicas of ${part.key} differ after healing`] : [];
+}
+
+function exemptBatch(checkerState: CheckerState, key: string, batch: ShadowBatch): boolean {
+  return exempt(checkerState, {
+    'cleaned-offsets': batch.baseOffset < cleanedBelow(checkerState, key),
+    'rewritten-epoch': isRewritten(checkerState.lostTails, key, batch),
+  });
 }
 
 /** Checks the leader's actual log, rather than the trace, for missing acknowledged records. */
@@ -165,12 +195,8 @@ function missingAcknowledged(
 ): string[] {
   const key = currentPartitionKey(checker.checkerState, part);
   const held = new Map(leader.map((batch) => [batch.baseOffset, batch.crc]));
-  const from = cleanedBelow(checker.checkerState, key);
   const missing = (checker.checkerState.acknowledged.get(key) ?? []).find(
-    (batch) =>
-      batch.baseOffset >= from &&
-      held.get(batch.baseOffset) !== batch.crc &&
-      !isRewritten(checker.checkerState.lostTails, key, batch),
+    (batch) => held.get(batch.baseOffset) !== batch.crc && !exemptBatch(checker.checkerState, key, batch),
   );
   return missing === undefined
     ? []
@@ -185,7 +211,7 @@ function compactionDifferences(player: Player, part: PartitionView): string[] {
   const { key, isr } = part;
   const { checkerState } = player.checker;
   const own = currentPartitionKey(checkerState, part);
-  if (cleanedBelow(checkerState, own) === 0 || checkerState.lostTails.rewritten.has(own)) return [];
+  if (cleanedBelow(checkerState, own) === 0) return [];
   const ends = isr.map((id) => batchesOf(player, id, key).at(-1)?.endOffset ?? 0);
   const end = Math.min(...ends);
   const committed = checkerState.committed.get(own) ?? [];
@@ -200,7 +226,8 @@ function compactionDifferences(player: Player, part: PartitionView): string[] {
         byKey.set(record.key ?? '', `${record.offset} ${record.value ?? ''}`);
     return JSON.stringify([...byKey].sort(([a], [b]) => (a < b ? -1 : 1)));
   });
-  return newest.every((one) => one === newest[0])
+  return newest.every((one) => one === newest[0]) ||
+    exempt(checkerState, { 'rewritten-epoch': checkerState.lostTails.rewritten.has(own) })
     ? []
     : [`the replicas of ${key} have different latest records after healing: ${newest.join(' | ')}`];
 }

@@ -55,8 +55,10 @@ export function groupOf(
   }));
 }
 
-function membersOf(world: World): readonly string[] {
+/** Returns the hosts of the group members and processors. */
+export function membersOf(world: World): readonly string[] {
   return world.runners
+    .filter(({ state }) => !state.isRetired)
     .map((runner) => runner.environment.spec.host)
     .filter((host) => host.startsWith('member-') || isSwarmProcessor(host));
 }

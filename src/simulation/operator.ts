@@ -1,13 +1,12 @@
 import type { Command } from '../engine/world/command.ts';
-import type { World } from '../engine/world/world-state.ts';
+import { runnerOf, type World } from '../engine/world/world-state.ts';
 import type { PartitionView } from '../projection/view.ts';
 import { clusterImage, serversOf } from '../engine/world/cluster-image.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 import { withSmallSegments } from '../engine/log/log-config.ts';
 import { scenarioFeatures } from '../engine/world/scenario-features.ts';
-import { controllersOf, directoryIdOf } from '../engine/world/control-plane-spec.ts';
+import { controllersOf } from '../engine/world/control-plane-spec.ts';
 import { activeControllerOf } from '../engine/world/quorum-image.ts';
-import { uuidToBase64 } from '../engine/log/partition-metadata.ts';
 import { votersOf } from '../engine/control-plane/kraft/raft/raft-state.ts';
 import type { Prng } from './prng.ts';
 
@@ -76,17 +75,20 @@ export function stuckDeletion(world: World): string | null {
 /** Returns the removal of a random controller from the voters, or its return if it is not one. */
 function voterChange(world: World, prng: Prng): Command | null {
   const controllers = controllersOf(world.scenario.cluster);
-  const chosen = controllers[prng.below(controllers.length)];
+  // Next to a voter that has lost its disk, removing another could leave the quorum without a majority forever.
+  const replaced = controllers.find(({ host }) =>
+    world.commands.some(({ command }) => command.type === 'replaceDisk' && command.machine === host),
+  );
+  const chosen = replaced ?? controllers[prng.below(controllers.length)];
   const active = activeControllerOf(world);
   if (chosen === undefined || active === null) return null;
   const { nodeId: controllerId, host } = chosen;
   // As in Kafka, a leader that removes itself from two voters and stops before the other has the record leaves no
   // electable voter: the other needs its vote, and has the shorter log.
   if (controllerId === active.config.nodeId && votersOf(active.raft).length === 2) return null;
-  const directoryId = uuidToBase64(directoryIdOf(world.scenario, controllerId));
   return votersOf(active.raft).some(({ id }) => id === controllerId)
-    ? { type: 'removeRaftVoter', controllerId, directoryId }
-    : { type: 'addRaftVoter', controllerId, directoryId, host };
+    ? { type: 'removeRaftVoter', controllerId }
+    : { type: 'addRaftVoter', controllerId, host };
 }
 
 function brokerIdsOf(world: World): number[] {
@@ -151,4 +153,46 @@ export function electionsWithoutCandidate(world: World): Command[] {
         ![...isr, ...elr, ...lastKnownElr].some((id) => replicas.includes(id)),
     )
     .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'UNCLEAN', topic, partition }));
+}
+
+/** Returns whether an operation elects uncleanly, or can leave a partition that needs `electionsWithoutCandidate`. */
+export function mayLoseData({ scenario, commands }: World, operation: Command): boolean {
+  const isKRaft = scenario.cluster.mode === 'kraft';
+  if (operation.type === 'electLeaders') return operation.electionType === 'UNCLEAN';
+  if (operation.type === 'alterConfig') return isKRaft && operation.set?.['min.insync.replicas'] !== undefined;
+  if (operation.type !== 'alterPartitionReassignments' || isKRaft) return false;
+  return commands.some(
+    ({ command }) =>
+      command.type === operation.type && command.topic === operation.topic && command.partition === operation.partition,
+  );
+}
+
+/**
+ * Returns preferred elections for the offline partitions of which a replica's disk was replaced. KRaft does not elect a
+ * replica whose directory id is unknown when its broker is unfenced, nor when it reports the new one
+ * (ReplicationControlManager.LeaderAcceptor).
+ */
+export function electionsAfterReplacedDisk(world: World): Command[] {
+  if (world.scenario.cluster.mode !== 'kraft') return [];
+  const replaced = world.commands.flatMap(({ command }) => (command.type === 'replaceDisk' ? [command.machine] : []));
+  return clusterImage(world)
+    .partitions.filter(
+      ({ leader, replicas }) => leader === -1 && replicas.some((id) => replaced.includes(brokerHost(id))),
+    )
+    .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition }));
+}
+
+/**
+ * Returns the host of a ZooKeeper-mode broker whose registration was blocked by one that it never saw succeed, or null.
+ * It does not try again when that session ends (KafkaZkClient.CheckedEphemeral.getAfterNodeExists).
+ */
+export function unregisteredBroker(world: World, lastOwners: ReadonlyMap<string, string>): string | null {
+  const blocked = serversOf(world).find(({ host, brokerId }) => {
+    const process = runnerOf(world, host)?.state.process.state;
+    if (process?.kind !== 'kafka') return false;
+    const { registeredSessionId, session } = process.state;
+    const owner = lastOwners.get(`/brokers/ids/${brokerId}`);
+    return owner !== undefined && registeredSessionId !== owner && registeredSessionId !== session.sessionId;
+  });
+  return blocked?.host ?? null;
 }

@@ -7,6 +7,7 @@ import type { Player } from '../runtime/in-process/player.ts';
 import { findOutputViolation, type ProcessingViolation } from '../scenario/claims/processor-output.ts';
 import { STABLE_TOPIC } from './operator.ts';
 import type { SwarmSettings } from './swarm-settings.ts';
+import { exempt } from '../engine/invariants/exemptions.ts';
 
 export const OUTPUT_TOPIC = 'invoices';
 export const PROCESSOR_GROUP = 'invoicing';
@@ -46,15 +47,25 @@ export function stopFencedProcessors({ runners }: World): Command[] {
   );
 }
 
-/** Returns whether a fault has destroyed committed records, after which Kafka promises a processor nothing. */
-export function hasLostRecords({ lostCommitted, lostTails, unclean }: CheckerState): boolean {
-  return lostCommitted.size + lostTails.rewritten.size + unclean.size > 0;
+/** Exempts the processors if a fault has destroyed committed records, after which Kafka promises them nothing. */
+export function exemptProcessors(checkerState: CheckerState): boolean {
+  const { lostCommitted, lostTails, unclean } = checkerState;
+  return exempt(checkerState, {
+    'unclean-election': unclean.size > 0,
+    'rewritten-epoch': lostTails.rewritten.size > 0,
+    'lost-commits': lostCommitted.size > 0,
+  });
 }
 
 /** Checks that the output lacks nothing and, with transactions, repeats nothing. */
 export function wrongOutput({ world, checker }: Player, trace: readonly TraceRecord[]): ProcessingViolation | null {
   const [first] = world.scenario.cluster.processors ?? [];
-  if (first === undefined || hasLostRecords(checker.checkerState)) return null;
+  if (first === undefined) return null;
   const isTransactional = first.config.producerConfigs?.['transactional.id'] !== undefined;
-  return findOutputViolation(isTransactional ? 'processed-exactly-once' : 'processed-at-least-once', world, trace);
+  const violation = findOutputViolation(
+    isTransactional ? 'processed-exactly-once' : 'processed-at-least-once',
+    world,
+    trace,
+  );
+  return violation === null || exemptProcessors(checker.checkerState) ? null : violation;
 }

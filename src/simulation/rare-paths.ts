@@ -32,7 +32,7 @@ const QUORUM_FAULTS: Partial<SwarmSettings> = {
 };
 const TRANSACTION_FAULTS: Partial<SwarmSettings> = {
   isTransactional: true,
-  faults: ['producer', 'producer', 'kill', 'pause', 'cut'],
+  faults: ['producer', 'producer', 'zombie', 'heldRequest', 'kill', 'pause', 'cut'],
   moments: ['TransactionStateChanged', 'TransactionBegun', 'TransactionOffsetsSent'],
 };
 
@@ -77,13 +77,32 @@ const RARE_PATHS: readonly RarePath[] = [
   {
     name: 'member lost its generation',
     isReachedBy: on('GenerationLost'),
-    favouredBy: { faults: ['member', 'member', 'member', 'kill', 'pause'], partitionCount: 3 },
+    favouredBy: { faults: ['member', 'member', 'zombie', 'heldRequest', 'kill', 'pause'], partitionCount: 3 },
   },
   { name: 'transaction timeout', isReachedBy: on('TransactionTimedOut'), favouredBy: TRANSACTION_FAULTS },
   {
     name: 'producer fenced',
     isReachedBy: on('ProducerFailed', ({ severity }) => severity === 'fatal'),
     favouredBy: TRANSACTION_FAULTS,
+  },
+  {
+    name: 'replaced disk',
+    isReachedBy: on('DiskReplaced'),
+    favouredBy: {
+      ...REPLICATED,
+      hasDynamicQuorum: true,
+      faults: ['replaceDisk', 'replaceDisk', 'operator', 'controller', 'cut'],
+    },
+  },
+  {
+    name: 'request held back',
+    isReachedBy: on('FaultTriggered'),
+    favouredBy: { ...REPLICATED, isTransactional: true, faults: ['heldRequest'] },
+  },
+  {
+    name: 'request for an earlier leader epoch',
+    isReachedBy: (event) => 'error' in event && event.error === 'FENCED_LEADER_EPOCH',
+    favouredBy: { ...REPLICATED, faults: ['succession', 'heldRequest'] },
   },
   {
     name: 'stale controller request',

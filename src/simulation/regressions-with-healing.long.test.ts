@@ -20,6 +20,7 @@ const BROKERS = ['b1', 'b2', 'b3'];
 const ORDERS = { topic: 'orders' } as const;
 const SMALL_CLUSTER: SwarmSettings = {
   mode: 'kraft',
+  isSurvivable: false,
   timing: 'classroom',
   brokerCount: 3,
   quorumSize: 1,
@@ -554,5 +555,52 @@ const CASES: Readonly<Record<string, readonly [Setup, (run: RegressionScript) =>
 describe('the cluster recovers and violates no invariant', () => {
   test.each(Object.entries(CASES))('when %s', (_, [setup, followPath]) => {
     expect(failureAfter(setup, followPath)).toBeNull();
+  });
+});
+
+describe('the checks of the swarm', () => {
+  test('the offsets of a zombie do not count as part of its successor’s transaction', () => {
+    expect(
+      failureAfter({ isTransactional: true }, (run) => {
+        const { config } = required(run.player.world.scenario.cluster.producers.at(-1), 'the transactional producer');
+        run.next('TransactionBegun');
+        run.issue({
+          type: 'sendOffsetsToTransaction',
+          client: 'payer',
+          group: 'copiers',
+          offsets: [{ ...ORDERS, partition: 0, offset: 1 }],
+        });
+        run.next('RecordsAppended', ({ topic, producer }) => topic === '__consumer_offsets' && producer !== null);
+        run.each('pauseProcess', 'payer');
+        run.issue({ type: 'addProducer', name: 'copy', config });
+        run.next('TransactionBegun', { client: 'copy' });
+        run.each('resumeProcess', 'payer');
+        run.next('TransactionOffsetsSent', { client: 'payer' });
+        run.next('TransactionCommitted', { client: 'copy' });
+        run.issue({ type: 'removeClient', client: 'copy' });
+      }),
+    ).toBeNull();
+  });
+
+  test('an injected error for a batch that was written makes a 3.9 producer reuse its sequence numbers, as in Kafka', () => {
+    expect(
+      failureAfter({ mode: 'zookeeper', isTransactional: true }, (run) => {
+        const fault = { type: 'injectFault', api: 'Produce', clientId: 'payer' } as const;
+        run.next('TransactionAborted');
+        run.issue({ ...fault, action: 'dropResponse' });
+        run.next('FaultTriggered');
+        run.issue({ ...fault, action: 'error', error: 'TOPIC_AUTHORIZATION_FAILED' });
+        run.until(() => run.player.checker.checkerState.exemptions.has('injected-error'));
+      }),
+    ).toBeNull();
+  });
+
+  test('a survivable run fails if it needs an exemption for lost data', () => {
+    const { failure } = playAndHeal(
+      swarmScenario(1, { ...SMALL_CLUSTER, mode: 'zookeeper', brokerCount: 1 }),
+      ({ player }) => new RegressionScript(player, []).issue({ type: 'replaceDisk', machine: 'b1' }),
+      { isSurvivable: true },
+    );
+    expect(failure?.check).toBe('lost-data');
   });
 });

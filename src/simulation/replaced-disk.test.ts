@@ -97,3 +97,16 @@ test('a controller of a dynamic quorum has no vote with a new disk, until it is 
   run.until(() => controllerQuorumOf(world, []).inQuorumCount === 3);
   expect(problemsOf(run)).toEqual([]);
 });
+
+test('KRaft elects an only replica with a new disk not on its return, but in the next preferred election', () => {
+  const run = replicatedCluster({
+    topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1, assignment: { 0: [1] } }],
+  });
+  replaceAndStart(run, 'b1');
+  run.next('BrokerUnfenced', { brokerId: 1 });
+  run.next('RecordsFailed');
+  expect(clusterImage(run.player.world).partitions[0]?.leader).toBe(-1);
+  run.issue({ type: 'electLeaders', electionType: 'PREFERRED', topic: 'orders', partition: 0 });
+  run.next('BecameLeader', { logEndOffset: 0 });
+  expect(problemsOf(run)).toEqual(['replaced disk']);
+});

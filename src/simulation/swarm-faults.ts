@@ -3,6 +3,8 @@ import {
   type Fault,
   type Aim,
   controllerTarget,
+  hostsWith,
+  kill,
   brokerTarget,
   type FaultSource,
   FAULT_SOURCES,
@@ -15,8 +17,9 @@ import { sessionTimeoutMs } from './fault-schedule.ts';
 import type { SwarmFault } from './swarm-settings.ts';
 import { nextProducerFault } from './producers.ts';
 import { isLinkCut, nextMemberFault } from './members.ts';
-import { nextOperation } from './operator.ts';
+import { mayLoseData, nextOperation } from './operator.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
+import { heldRequest, leaderSuccession, zombieClient } from './fencing-faults.ts';
 
 /** Returns a fault that is left to the healing phase, unless a later one happens to undo it. */
 function lasting(command: Command | null): Fault {
@@ -69,6 +72,19 @@ function election({ partition: aimed }: Aim): Fault {
   return lasting({ type: 'electLeaders', electionType: 'PREFERRED', topic: aimed.topic, partition: aimed.partition });
 }
 
+/** Replaces a server's disk. The quorum loses at most one, and only while it has its three or more initial voters. */
+function replaceDisk(aim: Aim): Fault {
+  const { world, prng } = aim;
+  const machine = oneIn(prng, 3) ? controllerTarget(aim) : brokerTarget(aim);
+  const voters = hostsWith(world, 'controller', 'zookeeper');
+  const hasChanged = world.commands.some(
+    ({ command }) =>
+      command.type === 'removeRaftVoter' || (command.type === 'replaceDisk' && voters.includes(command.machine)),
+  );
+  if (voters.includes(machine) && (hasChanged || voters.length < 3)) return kill(machine);
+  return { commands: [{ type: 'replaceDisk', machine }], undo: [{ type: 'start', machine }] };
+}
+
 export const SWARM_SOURCES: Readonly<Record<SwarmFault, FaultSource>> = {
   ...FAULT_SOURCES,
   stop,
@@ -79,6 +95,25 @@ export const SWARM_SOURCES: Readonly<Record<SwarmFault, FaultSource>> = {
   operator: operation,
   failover,
   election,
+  replaceDisk,
+  heldRequest,
+  zombie: zombieClient,
+  succession: leaderSuccession,
+};
+
+/** The same faults without those that may destroy data. A voter flushes what it acknowledges, so it may lose power. */
+export const SURVIVABLE_SOURCES: Readonly<Record<SwarmFault, FaultSource>> = {
+  ...SWARM_SOURCES,
+  power: FAULT_SOURCES.kill,
+  replaceDisk: FAULT_SOURCES.kill,
+  controllerPower(aim) {
+    const machine = controllerTarget(aim);
+    return hostsWith(aim.world, 'broker').includes(machine) ? kill(machine) : powerCut(aim, machine);
+  },
+  operator: (aim) => ({
+    commands: operation(aim).commands.filter((command) => !mayLoseData(aim.world, command)),
+    undo: [],
+  }),
 };
 
 /** Returns the latency that ends a slow link, which is that of the fastest links between servers. */

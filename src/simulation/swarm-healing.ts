@@ -5,9 +5,15 @@ import { issueCommand } from '../engine/world/world.ts';
 import { healMembers, staleStaticLeader, formerCoordinator } from './members.ts';
 import { healProducers, stuckProducer } from './producers.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
-import { stuckDeletion, electionsWithoutCandidate } from './operator.ts';
+import {
+  stuckDeletion,
+  electionsAfterReplacedDisk,
+  unregisteredBroker,
+  electionsWithoutCandidate,
+} from './operator.ts';
 import { repairsOf } from './swarm-faults.ts';
 import { stopFencedProcessors } from './processors.ts';
+import { exempt } from '../engine/invariants/exemptions.ts';
 
 const STEP_MS = 3000;
 /** A cluster that has made no progress for this long gets the operator's help, in the cases where Kafka needs it. */
@@ -35,11 +41,20 @@ export function heal(host: ScheduleHost, progress: Progress): readonly string[] 
     host.advance(nowMs(world) + STEP_MS);
     if (violationsOf(player.checker).length > 0) return [];
     const failures = livenessFailures(player, progress, repairedMs * 1000);
+    const { checkerState } = player.checker;
+    if (failures.length > 0 && exempt(checkerState, { 'lost-metadata': checkerState.metadataDamage.isLost })) return [];
     if (failures.length === 0 || nowMs(world) > deadlineMs) return failures;
     if (nowMs(world) < repairedMs + STALLED_MS) continue;
     const staticLeader = staleStaticLeader(world);
-    const machine = stuckDeletion(world) ?? formerCoordinator(world) ?? stuckProducer(world) ?? staticLeader;
-    issue(electionsWithoutCandidate(world));
+    const machine =
+      unregisteredBroker(world, progress.lastOwners) ??
+      stuckDeletion(world) ??
+      formerCoordinator(world) ??
+      stuckProducer(world) ??
+      staticLeader;
+    const elections = [...electionsWithoutCandidate(world), ...electionsAfterReplacedDisk(world)];
+    exempt(checkerState, { 'operator-needed': machine !== null || elections.length > 0 });
+    issue(elections);
     if (machine !== null) issue([{ type: 'stopProcess', machine }]);
     if (machine !== null && machine === staticLeader) host.advance(nowMs(world) + MEMBER_SESSION_MS);
   }

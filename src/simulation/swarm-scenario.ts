@@ -45,7 +45,7 @@ const OTHER_MOMENTS: readonly (readonly EventType[])[] = [
 
 /**
  * Draws a seed's settings. Each seed leaves out about half of the faults, because a bug often needs several faults of
- * one kind and none of another. Every other seed also favours one of the rare paths, and a third of the
+ * one kind and none of another. Half of the seeds also favour one of the rare paths, and a third of the
  * rest have processors.
  */
 export function swarmSettingsOf(seed: number, onlyMode: ClusterMode | null): SwarmSettings {
@@ -56,6 +56,7 @@ export function swarmSettingsOf(seed: number, onlyMode: ClusterMode | null): Swa
   const faults = SWARM_FAULTS.flatMap((fault) => Array<SwarmFault>(pick(prng, [0, 0, 0, 0, 1, 1, 2, 4])).fill(fault));
   const drawn: SwarmSettings = {
     mode,
+    isSurvivable: seed % 2 === 0,
     // A run with Kafka's timing costs about ten times as much.
     timing: oneIn(prng, 16) ? 'kafka' : 'classroom',
     brokerCount: pick(prng, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5]),
@@ -97,7 +98,7 @@ export function swarmScenario(seed: number, settings: SwarmSettings): Scenario {
   const replicationFactor = Math.min(brokerCount, settings.replicationFactor);
   const configs = {
     'min.insync.replicas': String(Math.min(replicationFactor, settings.minIsr)),
-    'unclean.leader.election.enable': String(settings.allowsUnclean),
+    'unclean.leader.election.enable': String(settings.allowsUnclean && !settings.isSurvivable),
     ...(settings.isCompacted ? COMPACTED : {}),
   };
   const churned = { topic: CHURNED_TOPIC, partitionCount: 2, replicationFactor: Math.min(brokerCount, 2) };

@@ -13,6 +13,10 @@ export const SWARM_FAULTS = [
   'operator',
   'failover',
   'election',
+  'replaceDisk',
+  'heldRequest',
+  'zombie',
+  'succession',
 ] as const;
 
 export type SwarmFault = (typeof SWARM_FAULTS)[number];
@@ -20,6 +24,8 @@ export type SwarmFault = (typeof SWARM_FAULTS)[number];
 /** Everything that a seed decides before its run starts. */
 export interface SwarmSettings {
   readonly mode: ClusterMode;
+  /** Whether the run stays within what Kafka promises to survive, so that it must lose nothing. */
+  readonly isSurvivable: boolean;
   readonly timing: TimingName;
   readonly brokerCount: number;
   readonly quorumSize: number;

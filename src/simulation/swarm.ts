@@ -5,7 +5,7 @@ import { type CopiedOffsets, trackCopiedOffsets, createSeedPlayer, abortedButCom
 import type { ClusterMode, Scenario } from '../engine/world/scenario.ts';
 import { swarmSettingsOf, swarmScenario } from './swarm-scenario.ts';
 import { createPrng } from './prng.ts';
-import { SWARM_SOURCES } from './swarm-faults.ts';
+import { SURVIVABLE_SOURCES, SWARM_SOURCES } from './swarm-faults.ts';
 import { STABLE_TOPIC } from './operator.ts';
 import type { SwarmSettings } from './swarm-settings.ts';
 import { heal } from './swarm-healing.ts';
@@ -21,10 +21,15 @@ import { isSwarmProcessor, PROCESSOR_GROUP, wrongOutput } from './processors.ts'
 import { OUTPUT_EVENTS } from '../scenario/claims/processor-output.ts';
 import { describeViolation } from '../scenario/claims/describe-guarantee.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
+import { exempt, type Exemption, isForLostData } from '../engine/invariants/exemptions.ts';
+import { recoverWithoutRepair } from './swarm-recovery.ts';
 
 /** A run in which the engine misbehaved. */
 export interface SwarmFailure extends Failure {
-  /** The id of the violated invariant or processing guarantee, or else `exactly-once-offsets`, `liveness` or `crash`. */
+  /**
+   * The id of the violated invariant or processing guarantee, or else `exactly-once-offsets`, `lost-data`, `recovery`,
+   * `liveness` or `crash`.
+   */
   readonly check: string;
   readonly detail: string;
 }
@@ -32,18 +37,23 @@ export interface SwarmFailure extends Failure {
 export interface SwarmReport {
   /** The names of the rare paths that the run reached. */
   readonly paths: readonly string[];
+  /** The exemptions that the run needed. */
+  readonly exemptions: readonly Exemption[];
   readonly failure: SwarmFailure | null;
   /** The run at its end. */
   readonly player: Player;
 }
 
 interface SwarmOptions {
+  /** Whether the run may lose no data. It then begins with faults from which it must recover without repair. */
+  readonly isSurvivable?: boolean;
   /** Whether each transaction also commits an offset. */
   readonly copiesOffsets?: boolean;
   readonly onTrace?: PlayerOptions['onTrace'];
 }
 
 interface SwarmRun extends ScheduleHost {
+  readonly isSurvivable: boolean;
   readonly progress: Progress;
   readonly copied: CopiedOffsets;
   readonly paths: Set<string>;
@@ -61,14 +71,18 @@ const CRASH_MARGIN_MS = 5000;
 export function playSwarmSeed(seed: number, mode: ClusterMode | null, onTrace?: PlayerOptions['onTrace']): SwarmReport {
   const settings = swarmSettingsOf(seed, mode);
   const copiesOffsets = settings.isTransactional && settings.copiesOffsets;
-  return playAndHeal(swarmScenario(seed, settings), randomFaults(seed, settings), { copiesOffsets, onTrace });
+  return playAndHeal(swarmScenario(seed, settings), randomFaults(seed, settings), {
+    isSurvivable: settings.isSurvivable,
+    copiesOffsets,
+    onTrace,
+  });
 }
 
 /** Returns the function that injects a seed's faults. */
 export function randomFaults(seed: number, settings: SwarmSettings): (host: ScheduleHost) => void {
   return (host) =>
     playSchedule(host, createPrng(seed, 'swarm-faults'), {
-      sources: settings.faults.map((fault) => SWARM_SOURCES[fault]),
+      sources: settings.faults.map((fault) => (settings.isSurvivable ? SURVIVABLE_SOURCES : SWARM_SOURCES)[fault]),
       faultCount: settings.faultCount,
       maxPowerCuts: Infinity,
       topics: [STABLE_TOPIC],
@@ -86,14 +100,40 @@ export function playAndHeal(
   const failure = failureOf(run, () => {
     while (run.progress.read.size === 0 && nowMs(run.player.world) < MAX_BOOT_MS)
       run.advance(nowMs(run.player.world) + 1000);
+    const early = run.isSurvivable ? (healed(run) ?? recovered(run) ?? healed(run)) : null;
+    if (early !== null) return early;
     injectFaults(run);
-    return heal(run, run.progress);
+    return healed(run);
   });
-  return { paths: [...run.paths], failure, player: run.player };
+  return {
+    paths: [...run.paths],
+    exemptions: [...run.player.checker.checkerState.exemptions.keys()],
+    failure,
+    player: run.player,
+  };
+}
+
+type Stall = Pick<SwarmFailure, 'check' | 'detail'>;
+
+function stallOf(check: string, problems: readonly string[]): Stall | null {
+  return problems.length === 0 ? null : { check, detail: problems.join('; ') };
+}
+
+function healed(run: SwarmRun): Stall | null {
+  return stallOf('liveness', heal(run, run.progress));
+}
+
+function recovered(run: SwarmRun): Stall | null {
+  return stallOf(
+    'recovery',
+    recoverWithoutRepair(run, run.progress, createPrng(run.player.world.seed, 'tolerated-faults')),
+  );
 }
 
 /** Shrinks a failure for as long as the same check fails. */
 export function* shrinkSwarmFailure(original: SwarmFailure): Shrinking<SwarmFailure> {
+  // With fewer machines or repairs, Kafka would no longer promise to survive the same faults.
+  if (original.check === 'recovery' || original.check === 'lost-data') return original;
   const isLiveness = original.check === 'liveness';
   const replay: Replay<SwarmFailure> = (candidate) => {
     const { consumers, producers } = candidate.cluster;
@@ -104,7 +144,7 @@ export function* shrinkSwarmFailure(original: SwarmFailure): Shrinking<SwarmFail
     const run = newSwarmRun(candidate, {});
     const failure = failureOf(run, () => {
       run.advance(isLiveness ? (candidate.commands.at(-1)?.atMs ?? 0) + 1 : original.scenario.untilMs);
-      return isLiveness ? heal(run, run.progress) : [];
+      return isLiveness ? healed(run) : null;
     });
     // Healing adds commands, so removing one does not always make a scenario shorter.
     const isSmaller = failure !== null && (!isLiveness || sizeOf(failure.scenario) < smallest);
@@ -120,7 +160,10 @@ function sizeOf({ commands, cluster }: Scenario): number {
   return JSON.stringify([commands, cluster]).length;
 }
 
-function newSwarmRun(scenario: Scenario, { copiesOffsets = false, onTrace }: SwarmOptions): SwarmRun {
+function newSwarmRun(
+  scenario: Scenario,
+  { isSurvivable = false, copiesOffsets = false, onTrace }: SwarmOptions,
+): SwarmRun {
   const progress = newProgress();
   const copied: CopiedOffsets = { open: [], aborted: [], counted: [] };
   const paths = new Set<string>();
@@ -137,12 +180,12 @@ function newSwarmRun(scenario: Scenario, { copiesOffsets = false, onTrace }: Swa
     },
   });
   const advance = createSeedPlayer(player, copiesOffsets);
-  const run: SwarmRun = { player, progress, copied, paths, trace, advance, watcher: null };
+  const run: SwarmRun = { isSurvivable, player, progress, copied, paths, trace, advance, watcher: null };
   return run;
 }
 
-/** Calls `play`, which returns the liveness failures, and returns the first thing that went wrong. */
-function failureOf({ player, copied, trace }: SwarmRun, play: () => readonly string[]): SwarmFailure | null {
+/** Calls `play`, which returns a lack of progress, and returns the first thing that went wrong. */
+function failureOf({ player, copied, trace, isSurvivable }: SwarmRun, play: () => Stall | null): SwarmFailure | null {
   const { world } = player;
   const failure = (check: string, detail: string, atMs: number, claims: readonly Claim[] = []): SwarmFailure => {
     const untilMs = Math.ceil((atMs + 1) / 1000) * 1000;
@@ -151,7 +194,7 @@ function failureOf({ player, copied, trace }: SwarmRun, play: () => readonly str
     const allClaims = [safety, ...claims.map((claim) => ({ ...claim, atMs: untilMs }))];
     return { check, detail, scenario: { ...world.scenario, commands, claims: allClaims, untilMs } };
   };
-  let stalled: readonly string[] = [];
+  let stalled: Stall | null = null;
   let crash: string | null = null;
   try {
     stalled = play();
@@ -162,10 +205,12 @@ function failureOf({ player, copied, trace }: SwarmRun, play: () => readonly str
   if (violation !== undefined) return failure(violation.invariant, violation.detail, violation.at.atUs / 1000);
 
   if (crash !== null) return failure('crash', crash, nowMs(world) + CRASH_MARGIN_MS);
+  const { checkerState } = player.checker;
   // A power cut can erase an abort marker from every replica, and the next commit then includes the aborted offsets.
-  const hasLostMarkers = [...player.checker.checkerState.lostTails.lost.keys()].some((key) => key.startsWith('__'));
-  const [counted] = hasLostMarkers ? [] : abortedButCommitted(copied);
-  if (counted !== undefined) return failure('exactly-once-offsets', counted, nowMs(world));
+  const hasLostMarkers = [...checkerState.lostTails.lost.keys()].some((key) => key.startsWith('__'));
+  const [counted] = abortedButCommitted(copied);
+  if (counted !== undefined && !exempt(checkerState, { 'lost-on-disk': hasLostMarkers }))
+    return failure('exactly-once-offsets', counted, nowMs(world));
   const wrong = wrongOutput(player, trace);
   if (wrong !== null) {
     const { guarantee } = wrong;
@@ -173,7 +218,17 @@ function failureOf({ player, copied, trace }: SwarmRun, play: () => readonly str
       { type: 'guaranteeHolds', atMs: nowMs(world), guarantee },
     ]);
   }
-  return stalled.length === 0 ? null : failure('liveness', stalled.join('; '), nowMs(world), livenessClaims(world));
+  const forbidden = isSurvivable ? [...checkerState.exemptions.keys()].filter(isForLostData) : [];
+  if (forbidden.length > 0)
+    return failure(
+      'lost-data',
+      `Kafka promises to survive these faults, but the run needed ${forbidden.join(', ')}`,
+      nowMs(world),
+    );
+  if (stalled === null) return null;
+  // A failed server stays outside the ISR.
+  const claims = livenessClaims(world).filter(({ type }) => type !== 'isr' || stalled.check === 'liveness');
+  return failure(stalled.check, stalled.detail, nowMs(world), claims);
 }
 
 /** Returns the liveness check as claims, as far as they can express it. */

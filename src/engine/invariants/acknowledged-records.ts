@@ -105,7 +105,10 @@ function remember(
     if (list === undefined) lists.set(key, [batch]);
     else list.push(batch);
   } else if (
-    !exempt(checkerState, { 'cleaned-offsets': isTrimmed(checkerState, key, event.baseOffset) }) &&
+    !exempt(checkerState, {
+      'cleaned-offsets': isTrimmed(checkerState, key, event.baseOffset),
+      'injected-error': committed?.producer?.isTransactional === true && checkerState.misledProducers.has(record.host),
+    }) &&
     !exemptLoss(checkerState, event)
   ) {
     checkerState.violations.push({

@@ -85,6 +85,7 @@ function createChecker(features: Features, run: CheckedRun | null): Checker {
     metadataLogs: newShadowMetadataLogs(),
     diverged: new Set(),
     metadataDamage: { staticVoters: new Set(), isDamaged: false, isLost: false },
+    misledProducers: new Set(),
     exemptions: new Map(),
     losses: [],
     leaderAcks: new Map(),
@@ -177,6 +178,12 @@ const TRACKERS: readonly TraceObserver[] = [
     },
   },
   { events: ['ZooKeeperLooking', 'RaftRoleChanged', 'DiskReplaced', 'PageCorrupted'], onTrace: trackMetadataDamage },
+  {
+    events: ['FaultTriggered'],
+    onTrace({ host, event }, { misledProducers }) {
+      if (event.type === 'FaultTriggered' && event.api === 'Produce' && event.error !== null) misledProducers.add(host);
+    },
+  },
   { events: PARTITION_STATE_EVENTS, onTrace: trackPartitionStates },
   DELETION_TRACKER,
 ];

@@ -17,6 +17,9 @@ const LOST_DATA = [
   'legacy-truncation',
   // Raft and ZooKeeper assume that flushed data stays, but a voter's files were corrupted or replaced.
   'lost-metadata',
+  // An injected error told a producer that a batch was not written, although an earlier attempt was. As in Kafka, it then
+  // reuses the sequence numbers, or sends the later batches again in a new epoch (TransactionManager.handleFailedBatch).
+  'injected-error',
 ] as const;
 
 /** The cases in which Kafka itself departs from a check, or the trace cannot decide it, although no data was lost. */

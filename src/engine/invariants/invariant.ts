@@ -93,6 +93,8 @@ export interface CheckerState {
   readonly metadataLogs: ShadowMetadataLogs;
   /** The partitions whose logs diverged permanently under a legacy truncation rule. */
   readonly diverged: Set<string>;
+  /** The producers whose Produce requests have been failed by `injectFault`. */
+  readonly misledProducers: Set<string>;
   readonly metadataDamage: MetadataDamage;
   /** How often each exemption has applied. */
   readonly exemptions: Map<Exemption, number>;

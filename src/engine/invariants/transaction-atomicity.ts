@@ -198,12 +198,13 @@ function agrees(
 
 function exemptMarkers(
   { hasLostDecisions, skipped }: AtomicityState,
-  { shares }: Transaction,
+  { shares, client }: Transaction,
   checkerState: CheckerState,
 ): boolean {
   return exempt(checkerState, {
     'lost-commits': hasLostDecisions,
     'skipped-marker': [...skipped].some((key) => shares.has(key)),
+    'injected-error': checkerState.misledProducers.has(client),
   });
 }
 

@@ -6,6 +6,8 @@ type Event = TraceRecord['event'];
 
 /** A transactional offset that the group coordinator accepted but has not applied yet. */
 interface SentOffset {
+  /** The producer that sent it. A zombie shares its transactional id with its successor. */
+  readonly client: string;
   readonly transactionalId: string;
   readonly group: string;
   /** A partition name such as `orders-0`. */
@@ -47,7 +49,7 @@ export function checkTransactionOffsets(
   if (event.type === 'BecameLeader' && event.topic === '__consumer_offsets') offsets.undisturbed.clear();
   if (offsets.sent.length === 0) return null;
   if (event.type === 'TransactionCommitted')
-    for (const sent of offsets.sent) if (sent.transactionalId === event.transactionalId) sent.isCommitted = true;
+    for (const sent of offsets.sent) if (sent.client === event.client) sent.isCommitted = true;
   if (
     event.type === 'TransactionStateChanged' &&
     event.state === 'CompleteCommit' &&
@@ -63,6 +65,7 @@ function onSent(offsets: TransactionOffsets, event: Extract<Event, { type: 'Tran
   const isOwn = (sent: SentOffset): boolean => sent.transactionalId === transactionalId && sent.group === group;
   const wrong = checkDueOffsets(offsets, isOwn);
   const added = event.offsets.map((one) => ({
+    client: event.client,
     transactionalId,
     group,
     partition: partitionKey(one),

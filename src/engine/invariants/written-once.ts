@@ -135,6 +135,7 @@ function checkAccount(
     return null;
   }
   if (exemptCleaned(checkerState, key, baseOffset) || exemptRewritten(checkerState, event)) return null;
+  if (exempt(checkerState, { 'injected-error': checkerState.misledProducers.has(event.client) })) return null;
   return `${key}: the batch of ${event.client} at offset ${baseOffset} is committed, but its records were acknowledged at other offsets`;
 }
 

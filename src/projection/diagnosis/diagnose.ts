@@ -15,7 +15,8 @@ export interface Outage {
   /** With the last three causes, the metadata still or already names a leader. */
   readonly cause: 'creating' | 'noLeader' | 'leaderDown' | 'logOffline' | 'notNotified';
   /** What has to happen next. A topic that awaits its deletion gets no more leaders. */
-  readonly awaits: 'notification' | 'sessionExpiry' | 'election' | 'quorum' | 'replica' | 'deletion';
+  readonly awaits:
+    'notification' | 'sessionExpiry' | 'election' | 'preferredElection' | 'quorum' | 'replica' | 'deletion';
   /** Where the next leader will come from. Without a candidate, this is the last place where the controller may look. */
   readonly pool: 'isr' | 'elr' | 'lastKnownLeader' | 'unclean';
   /** The members of the pool that can take over now. */
@@ -144,6 +145,8 @@ function outageOf(view: View, partition: PartitionView, cause: Outage['cause']):
     if (!hasQuorum(view.quorum)) return 'quorum';
     if (cause === 'notNotified' && canLead(leader ?? -1)) return 'notification';
     if (candidates.length === 0 || cutOffChoice !== null) return 'replica';
+    // KRaft elects a broker together with unfencing it, unless it has returned with new directory ids.
+    if (view.run.mode === 'kraft' && cause === 'noLeader' && pool !== 'unclean') return 'preferredElection';
     return cause !== 'logOffline' && liveBrokers.includes(leader ?? -1) ? 'sessionExpiry' : 'election';
   };
   return { kind: 'unavailable', cause, awaits: awaited(), pool, candidates, cutOffChoice };

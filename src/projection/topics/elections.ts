@@ -2,10 +2,11 @@ import type { BrokerId } from '../../engine/kernel/units.ts';
 import type { BrokerView, PartitionView, ReplicaView, View } from '../view.ts';
 import { aliveBrokers } from './alive-brokers.ts';
 import { committedOffsetOf, highWatermarkOf } from '../committed.ts';
+import { diagnosisOf } from '../diagnosis/diagnose.ts';
 
 /** The predicted outcomes of a preferred and an unclean election in the current state. */
 export interface ElectionPreview {
-  readonly preferred: { readonly brokerId: BrokerId; readonly outcome: 'leads' | 'free' | 'refused' };
+  readonly preferred: { readonly brokerId: BrokerId; readonly outcome: 'leads' | 'free' | 'refused' | 'emptyDisk' };
   readonly unclean: UncleanPreview;
 }
 
@@ -25,6 +26,14 @@ export function previewElections(view: View, partition: PartitionView): Election
   const { brokers } = view;
   const alive = aliveBrokers(view);
   const isAlive = (id: BrokerId): boolean => alive.includes(id) && replicaOn(brokers, id, partition)?.role !== 'failed';
+  const diagnosis = diagnosisOf(partition, view);
+  const [empty] =
+    diagnosis.kind === 'unavailable' && diagnosis.awaits === 'preferredElection' ? diagnosis.candidates : [];
+  if (empty !== undefined)
+    return {
+      preferred: { brokerId: empty, outcome: 'emptyDisk' },
+      unclean: { outcome: 'unclean', brokerId: empty, lostCount: highWatermarkOf(view, partition.key) },
+    };
   const first = partition.replicas[0] ?? -1;
   const leader = partition.leader ?? -1;
   const preferred = leader === first ? 'leads' : partition.isr.includes(first) && isAlive(first) ? 'free' : 'refused';

@@ -26,7 +26,7 @@ export const ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^click (Restart|Resume|Run preferred)/, 6],
   [/^Broker \d+ kill$/, 6],
   [/^Broker \d+ (stop|pause|powerOff|isolate)$/, 10],
-  [/^Broker \d+ (tearPages|fillDisk|failDisk|slowDisk|slow)$/, 3],
+  [/^Broker \d+ (tearPages|fillDisk|failDisk|slowDisk|replaceDisk|slow)$/, 3],
   [/^(zk|c)\d+ (kill|stop|pause|powerOff|isolate)$/, 6],
   [/^\w+er-\d+ (kill|stop|pause|powerOff|isolate|remove|pauseConsumer)$/, 2],
   [/ (start|resume|rejoin|freeDisk|healDisk|speedDisk|speed|resumeConsumer|cancelMove)$/, 6],

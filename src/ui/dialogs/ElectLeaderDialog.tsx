@@ -28,7 +28,7 @@ export function ElectLeaderDialog() {
       type: 'PREFERRED',
       title: strings.operator.preferred,
       text: preferredText(strings, outlook.preferred),
-      isBad: false,
+      isBad: outlook.preferred.outcome === 'emptyDisk',
     },
     {
       type: 'UNCLEAN',
@@ -70,9 +70,12 @@ export function ElectLeaderDialog() {
 }
 
 function preferredText({ operator }: Dictionary, { brokerId, outcome }: ElectionPreview['preferred']): string {
-  return { leads: operator.preferredLeads, free: operator.preferredFree, refused: operator.preferredOut }[outcome](
-    brokerId,
-  );
+  return {
+    leads: operator.preferredLeads,
+    free: operator.preferredFree,
+    refused: operator.preferredOut,
+    emptyDisk: operator.preferredEmpty,
+  }[outcome](brokerId);
 }
 
 function uncleanText({ operator }: Dictionary, outlook: ElectionPreview['unclean']): string {

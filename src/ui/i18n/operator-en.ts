@@ -44,6 +44,8 @@ export const operatorEn = {
   preferredFree: (id: number) => `Broker ${id}, the preferred leader, is in sync, so no records will be lost.`,
   preferredLeads: (id: number) =>
     `Broker ${id}, the preferred leader, is already the leader. Kafka will report that no election is needed.`,
+  preferredEmpty: (id: number) =>
+    `Broker ${id} will become the leader. Its disk is new, so all earlier records will be lost.`,
   preferredOut: (id: number) =>
     `Broker ${id}, the preferred leader, is down or out of sync. Kafka will reject the election.`,
   unclean: 'Unclean election',

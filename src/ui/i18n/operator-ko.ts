@@ -48,6 +48,7 @@ export const operatorKo: OperatorStrings = {
   preferredFree: (id: number) => `첫 번째 복제본인 브로커 ${id}. 동기화되어 있어 잃는 것이 없습니다.`,
   preferredLeads: (id: number) =>
     `첫 번째 복제본인 브로커 ${id}번이 이미 리더입니다. 카프카는 선출이 필요 없다고 답합니다.`,
+  preferredEmpty: (id) => `새 리더는 브로커 ${id}입니다. 디스크가 바뀌었으므로 이전 레코드는 모두 유실됩니다.`,
   preferredOut: (id: number) =>
     `첫 번째 복제본인 브로커 ${id}번이 동기화되지 않았거나 다운되어 있습니다. 카프카가 거부합니다.`,
   unclean: '언클린 리더 선출',

@@ -36,6 +36,8 @@ export const situationEn = {
     unclean: 'an out-of-sync replica, which may lack committed records',
   },
   electing: (successor: string) => `The controller will elect ${successor}.`,
+  awaitsPreferred: (ids: readonly number[]) =>
+    `The controller passed over ${brokers(ids)}, whose disk is new. A preferred leader election would elect it without the old records.`,
   notifying: 'The partition is unavailable until the controller’s decision reaches that broker.',
   allDown: 'All brokers are down.',
   allCrashed:

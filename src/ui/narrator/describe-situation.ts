@@ -128,6 +128,8 @@ function describeLeaderDown(
     leader === null
       ? strings.noLeader(key)
       : sentences(strings.leaderIs[leaderState(leader, outage, userKillsUs)](leader.brokerId), consequence);
+  if (outage.awaits === 'preferredElection')
+    return { headline: strings.noLeader(key), detail: strings.awaitsPreferred(outage.candidates) };
   if (outage.awaits === 'sessionExpiry' || outage.awaits === 'election') {
     const successor = strings.successors[outage.pool];
     const next =

@@ -46,7 +46,9 @@ export function isTransient(entry: EventView, { cluster }: NarratorInput): boole
   const partition = cluster.partitions.find(({ key }) => key === partitionOf(entry));
   if (partition === undefined) return false;
   const diagnosis = diagnosisOf(partition, cluster);
-  return diagnosis.kind !== 'unavailable' || diagnosis.candidates.length > 0;
+  return (
+    diagnosis.kind !== 'unavailable' || (diagnosis.candidates.length > 0 && diagnosis.awaits !== 'preferredElection')
+  );
 }
 
 /**

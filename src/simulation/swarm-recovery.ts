@@ -1,0 +1,112 @@
+import { numberConfig } from '../engine/configs/effective-configs.ts';
+import { violationsOf } from '../engine/invariants/checker.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
+import type { Command } from '../engine/world/command.ts';
+import { runnerOf, type World } from '../engine/world/world-state.ts';
+import { issueCommand } from '../engine/world/world.ts';
+import { nowMs, type ScheduleHost, sessionTimeoutMs } from './fault-schedule.ts';
+import { kill, pause } from './faults.ts';
+import type { Progress } from './liveness.ts';
+import { GROUP, healMembers } from './members.ts';
+import { STABLE_TOPIC } from './operator.ts';
+import { oneIn, pick, type Prng } from './prng.ts';
+import { isSwarmProcessor, PROCESSOR_GROUP, stopFencedProcessors } from './processors.ts';
+import { healProducers, TRANSACTIONAL_PRODUCER } from './producers.ts';
+import { hasFailedOver, toleratedFault } from './tolerated-faults.ts';
+
+const STEP_MS = 1000;
+
+/**
+ * Fails up to two servers that a healthy cluster can spare, and sometimes a client, and leaves them failed. Returns what
+ * has not recovered within its bound. If everything has, it undoes the faults.
+ */
+export function recoverWithoutRepair(host: ScheduleHost, progress: Progress, prng: Prng): readonly string[] {
+  const { world, checker } = host.player;
+  const undos: Command[] = [];
+  const client = oneIn(prng, 3) ? pick(prng, ['member-1', TRANSACTIONAL_PRODUCER]) : null;
+  const issue = (commands: readonly Command[]): void => {
+    for (const command of commands) issueCommand(world, command);
+  };
+  const problemsAfter = (boundMs: number, problemsNow: () => readonly string[]): readonly string[] => {
+    for (const deadlineMs = nowMs(world) + boundMs; violationsOf(checker).length === 0;) {
+      host.advance(nowMs(world) + STEP_MS);
+      const problems = problemsNow();
+      if (problems.length === 0 || nowMs(world) >= deadlineMs)
+        return problems.map((problem) => `${problem} within ${boundMs / 1000} s`);
+      // An application restarts a client that a timeout has fenced.
+      const repairs = [...healProducers(world), ...healMembers(world), ...stopFencedProcessors(world)];
+      issue(repairs.filter((command) => 'machine' in command && command.machine !== client));
+    }
+    return [];
+  };
+  if (client !== null) issue(pick(prng, [kill, pause])(client).commands);
+  for (let count = pick(prng, [1, 2]); count > 0; count--) {
+    const fault = toleratedFault(world, prng);
+    if (fault === null) break;
+    issue(fault.commands);
+    undos.push(...fault.undo);
+    const problems = problemsAfter(failoverBoundMs(world), () =>
+      hasFailedOver(world, fault.machine) ? [] : [`the cluster did not fail over from ${fault.machine}`],
+    );
+    if (problems.length > 0) return problems;
+  }
+  // Responses that were under way when the faults began are no progress.
+  const sinceUs = world.nowUs + 1000 * STEP_MS;
+  const problems = problemsAfter(clientBoundMs(world), () =>
+    lastProgress(world, progress, client).flatMap(([what, atUs = 0]) =>
+      atUs < sinceUs ? [`${what} did not resume`] : [],
+    ),
+  );
+  if (problems.length === 0) issue(undos);
+  return problems;
+}
+
+function lastProgress(
+  world: World,
+  last: Progress,
+  failedClient: string | null,
+): (readonly [string, number | undefined])[] {
+  const commits = failedClient !== TRANSACTIONAL_PRODUCER && runnerOf(world, TRANSACTIONAL_PRODUCER) !== undefined;
+  return [
+    ...clusterImage(world)
+      .partitions.filter(({ topic }) => topic === STABLE_TOPIC)
+      .flatMap(({ key }) => [
+        [`writes to ${key}`, last.written.get(key)] as const,
+        [`reads of ${key}`, last.read.get(key)] as const,
+        [`reads of ${key} by group ${GROUP}`, last.readInGroup.get(key)] as const,
+      ]),
+    [`commits of group ${GROUP}`, last.groupCommittedUs],
+    ...(commits ? [['transactions', last.committedUs] as const] : []),
+    ...(world.topology.hosts.some(isSwarmProcessor)
+      ? [[`commits of group ${PROCESSOR_GROUP}`, last.processedUs] as const]
+      : []),
+  ];
+}
+
+/** Allows for the quorum to miss its leader and hold an election, and then for the expiry of a broker's session, twice. */
+function failoverBoundMs(world: World): number {
+  const { brokerConfigs, zookeeper } = world.profile;
+  const quorumMs = (name: string): number =>
+    numberConfig('broker', `controller.quorum.${name}.timeout.ms`, brokerConfigs);
+  const electionMs =
+    world.scenario.cluster.mode === 'kraft'
+      ? quorumMs('fetch') + 2 * quorumMs('election')
+      : (zookeeper.syncLimit + zookeeper.initLimit) * zookeeper.tickTime;
+  return 2 * (electionMs + sessionTimeoutMs(world));
+}
+
+/**
+ * Allows for a client and then a coordinator to give up on a request and on a connection to a silent broker, and for a
+ * group to expel a silent member. The swarm's transactions time out sooner than that.
+ */
+function clientBoundMs({ profile: { brokerConfigs, consumerConfigs } }: World): number {
+  const broker = (name: string): number => numberConfig('broker', name, brokerConfigs);
+  const consumer = (name: string): number => numberConfig('consumer', name, consumerConfigs);
+  const giveUpMs = (config: typeof broker): number =>
+    config('request.timeout.ms') + config('socket.connection.setup.timeout.ms');
+  return (
+    giveUpMs(consumer) +
+    giveUpMs(broker) +
+    Math.max(consumer('max.poll.interval.ms'), broker('group.consumer.session.timeout.ms'))
+  );
+}
