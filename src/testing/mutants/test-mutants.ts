@@ -6,10 +6,12 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { printLine } from '../kafka/report.ts';
 import { MUTANTS, type Mutant } from './mutants.ts';
+import { measureGuards } from './random-guards.ts';
 
 /*
  * `npm run test:mutants -- [NAME...] [--seconds 120] [--jobs N]` plants each bug in a copy of the source, builds the
- * command line from it and runs the swarm, which is given nothing but the mode.
+ * command line from it and runs the swarm, which is given nothing but the mode. `--draw N` disables random guards
+ * instead.
  */
 
 /** The part of `highwater simulate --json` that is needed here. */
@@ -26,7 +28,7 @@ const LAST_SEED = 1_000_000;
 const HANG_SECONDS = 120;
 
 const { values: options, positionals: names } = parseArgs({
-  options: { seconds: { type: 'string', default: '120' }, jobs: { type: 'string' } },
+  options: { seconds: { type: 'string', default: '120' }, jobs: { type: 'string' }, draw: { type: 'string' } },
   allowPositionals: true,
 });
 const unknown = names.filter((name) => !MUTANTS.some((mutant) => mutant.name === name));
@@ -36,19 +38,29 @@ if (unknown.length > 0 || !(Number(options.seconds) > 0)) {
   process.exit(2);
 }
 
+if (options.draw !== undefined && (!/^[1-9]\d*$/.test(options.draw) || names.length > 0)) {
+  printLine('--draw takes a positive integer, and no names of bugs');
+  process.exit(2);
+}
+
 const copy = mkdtempSync(join(tmpdir(), 'highwater-mutants-'));
 try {
-  for (const path of ['src', 'package.json', 'tsconfig.json', BUILD_CONFIG])
+  for (const path of ['src', 'docs/fidelity.md', 'package.json', 'tsconfig.json', BUILD_CONFIG])
     cpSync(join(ROOT, path), join(copy, path), { recursive: true });
   symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'), 'junction');
+  if (options.draw === undefined) testPlantedBugs();
+  else measureGuards(copy, Number(options.draw));
+} finally {
+  rmSync(copy, { recursive: true });
+}
+
+function testPlantedBugs(): void {
   build('original');
   printRow(['Bug', 'Area', 'Caught by', 'Seed', 'Seconds']);
   const results = MUTANTS.filter(({ name }) => names.length === 0 || names.includes(name)).map(testMutant);
   const passed = results.filter(Boolean).length;
   printLine(`${passed} passed, ${results.length - passed} failed`);
   process.exitCode = passed === results.length ? 0 : 1;
-} finally {
-  rmSync(copy, { recursive: true });
 }
 
 /** Prints a mutant's row, and returns whether the swarm caught it. */

@@ -29,6 +29,7 @@ import type { RequestFrame } from '../../engine/protocol/wire.ts';
 import { passSeconds } from './node-commands.ts';
 import { uuidOf, type Arguments, type Script, type ScriptCommands } from './script.ts';
 import { messageLine } from './trace-lines.ts';
+import { ALL_MESSAGES } from '../../engine/protocol/generated/all-messages.ts';
 
 const TOPIC = 'orders';
 /** A broker's session of nine seconds survives one such wait, but not two. */
@@ -39,11 +40,12 @@ export const REQUEST_COMMANDS: ScriptCommands = {
   write: (script, { options }) => send(script, 'ControllerRegistration', controllerRegistrationRequest(), options),
   'add-voter': (script, { ids: [voterId = 0] }) =>
     send(script, 'AddRaftVoter', addRaftVoterRequest({ clusterId: null, voterId, voterDirectoryId: uuidOf(voterId) })),
-  'remove-voter': (script, { ids: [voterId = 0] }) =>
+  'remove-voter': (script, { ids: [voterId = 0], options }) =>
     send(
       script,
       'RemoveRaftVoter',
       removeRaftVoterRequest({ clusterId: null, voterId, voterDirectoryId: uuidOf(voterId) }),
+      options,
     ),
   register(script, { ids, options }) {
     for (const brokerId of ids) {
@@ -101,6 +103,12 @@ export const REQUEST_COMMANDS: ScriptCommands = {
     const topicPartitions = [{ topic: TOPIC, partitions: [0] }];
     send(script, 'ElectLeaders', electLeadersRequest({ electionType: type === 'unclean' ? 1 : 0, topicPartitions }));
   },
+  request(script, { words: [name, fields = '{}'] }) {
+    const api = name as ApiName;
+    const defaults: object = ALL_MESSAGES[`${api}Request`].create();
+    const text = fields.replaceAll('TOPIC_ID', () => partitionOf(script).topic.topicId);
+    send(script, api, { ...defaults, ...(JSON.parse(text) as RequestBodies[ApiName]) });
+  },
   partition(script) {
     const { leader, leaderEpoch, isr, elr, lastKnownElr } = partitionOf(script).state;
     script.output.push(
@@ -118,6 +126,7 @@ function heartbeatOf(
     brokerId,
     brokerEpoch: Number(options['epoch'] ?? brokerEpochOf(script, brokerId)),
     currentMetadataOffset: Number(options['offset'] ?? script.quorum.stateOf(leaderOf(script)).raft.highWatermark - 1),
+    wantFence: options['fence'] === 'true',
     wantShutDown: options['shutdown'] === 'true',
   });
 }

@@ -219,3 +219,12 @@ describe('fetch responses', () => {
     });
   });
 });
+
+test('a follower does not truncate to a log end that it requested in an earlier leader epoch', () => {
+  const following = startFollowing();
+  respondToFetch(following, { records: [testBatch(['a'], { baseOffset: 0, partitionLeaderEpoch: 0 })] });
+  respondToFetch(following, { errorCode: errorCode('OFFSET_OUT_OF_RANGE') });
+  makeFollower(following.follower, 2, [1, 2], { leaderEpoch: 1 });
+  respondToListOffsets(following, 0);
+  expect(offsets(following.follower).leo).toBe(1);
+});

@@ -343,3 +343,24 @@ describe('AlterPartition', () => {
     expect(connects(advance(leader, 100))).toMatchObject([{ owner: 'alter-partition', host: 'b2' }]);
   });
 });
+
+describe('stale partition states', () => {
+  test.each([1, 2])('ignores a state with leader %i whose partition epoch is older', (leader) => {
+    const broker = newTestBroker(1);
+    makeLeader(broker, [1, 2], { partitionEpoch: 5 });
+    sendLeaderAndIsr(broker, { leader, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 4 });
+    expect(testPartition(broker)).toMatchObject({ leaderEpoch: 0, partitionEpoch: 5, role: { kind: 'leader' } });
+  });
+
+  test.each([
+    { leaderEpoch: 1, partitionEpoch: 6 },
+    { leaderEpoch: 0, partitionEpoch: 4 },
+  ])('ignores a confirmation with %o', (epochs) => {
+    const leader = newTestBroker(1);
+    makeLeader(leader, [1, 2], { isr: [1], partitionEpoch: 5 });
+    followerFetch(leader, 2, 0);
+    const { to, sent } = openToController(leader);
+    confirm(leader, to, sent, { isr: [1, 2], ...epochs });
+    expect(leaderRole(leader).committedIsr).toEqual([1]);
+  });
+});

@@ -235,3 +235,48 @@ describe('topics', () => {
     expect(requestsSentTo(controller, 1).filter((text) => text.endsWith('delete'))).toEqual([]);
   });
 });
+
+describe('requests that must change nothing', () => {
+  test('rejects a controlled shutdown from an earlier broker epoch', () => {
+    const controller = newTestController([1, 2], { orders: [[2, 1]] });
+    sendRequest(controller, 7, 'ControlledShutdown', { brokerId: 2, brokerEpoch: 1 });
+    expect(responseOf(controller, 7, 'ControlledShutdown')?.errorCode).toBe(errorCode('STALE_BROKER_EPOCH'));
+    expect(controller.written).toEqual([]);
+  });
+
+  test('does not elect a dead preferred replica that is the last one in the ISR', () => {
+    const controller = newTestController([1, 2], { orders: [[2]] });
+    killBrokers(controller, [2]);
+    sendRequest(controller, 7, 'ElectLeaders', {
+      electionType: 0,
+      timeoutMs: 1000,
+      topicPartitions: [{ topic: 'orders', partitions: [0] }],
+    });
+    expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, isr: [2] });
+  });
+
+  test('drops a deletion with delete.topic.enable=false, also one that it finds on election', () => {
+    const controller = newTestController(
+      [1, 2],
+      { orders: [[2, 1]] },
+      {},
+      { configs: { 'delete.topic.enable': 'false' } },
+    );
+    const path = '/admin/delete_topics/orders';
+    writeZnode(controller, path, '', { path: '/admin/delete_topics', kind: 'childrenChanged' });
+    expect([controller.znodes[path], controller.state.active?.deleting]).toEqual([undefined, []]);
+    controller.znodes[path] = { data: '', version: 0, czxid: 1 };
+    delete controller.znodes['/controller'];
+    step(controller, { type: 'zkWatch', kind: 'deleted', path: '/controller' });
+    expect([controller.znodes[path], controller.state.active?.deleting]).toEqual([undefined, []]);
+  });
+
+  test('ignores the ZooKeeper response to an earlier call', () => {
+    const controller = newTestController([1, 2], { orders: [[2, 1]] });
+    controller.held = [];
+    killBrokers(controller, [2]);
+    step(controller, { type: 'zkAnswer', tag: 'earlier', results: [] });
+    release(controller);
+    expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1 });
+  });
+});
