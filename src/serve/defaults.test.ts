@@ -63,12 +63,13 @@ test.each([
 test('a producer and a consumer with one client.id are told apart', async () => {
   const { cluster, run } = await joinGroup(30_000);
   expect(externalsOf(run.world)).toMatchObject([{ side: 'consumer' }]);
+  await cluster.injectFault({ api: 'Produce', action: 'error', error: 'NOT_ENOUGH_REPLICAS' });
   await sendEach(await connectProducer(kafkaOf(cluster)), ['a']);
   const { members } = await cluster.waitFor(({ groups }) => groups.find(({ lag }) => lag === 0));
   expect(members).toMatchObject([{ clientId: 'shop', assignment: [{ topic: 'orders', partition: 0 }] }]);
   expect(externalsOf(run.world)[0]?.parts).toMatchObject([
-    { side: 'producer', produced: { count: 1 }, fetched: null, connectionCount: 1 },
-    { side: 'consumer', produced: null, fetched: { count: 1 } },
+    { side: 'producer', produced: { count: 2 }, fetched: null, connectionCount: 1, recentError: 'NOT_ENOUGH_REPLICAS' },
+    { side: 'consumer', produced: null, fetched: { count: 1 }, recentError: null },
   ]);
 });
 

@@ -60,11 +60,18 @@ test.each([
   ['a second try', [handshake(1), rawRequest(36, 0, token('wrong')), rawRequest(36, 0, token(PASSWORD))], false],
   ['a wrong bare token', [handshake(0), Uint8Array.from(token('wrong'))], false],
   ['the right bare token', [handshake(0), Uint8Array.from(token(PASSWORD))], true],
-  ['the right token', [rawRequest(API_KEYS.ApiVersions, 0), handshake(1), rawRequest(36, 0, token(PASSWORD))], true],
+  ['the right token', [rawRequest(API_KEYS.ApiVersions, 1), handshake(1), rawRequest(36, 0, token(PASSWORD))], true],
 ])('Metadata is served only after authentication: %s', async (_, frames, isServed) => {
   const { cluster } = await secured({ saslUsers });
   const socket = await connectTo(cluster.bootstrapServers[0] ?? '');
   expect((await buffer(socket.end(Buffer.concat([...frames, METADATA])))).includes('orders')).toBe(isServed);
+});
+
+test("the Java client's anonymous first request does not decide its client id", async () => {
+  const { cluster } = await secured({ saslUsers });
+  const socket = await connectTo(cluster.bootstrapServers[0] ?? '');
+  expect((await buffer(socket.end(rawRequest(API_KEYS.ApiVersions, 0)))).readInt32BE(4)).toBe(7);
+  expect((await cluster.describe()).clientIds).toEqual([]);
 });
 
 test('a TLS client writes through a kill, and a plaintext client is rejected', async () => {

@@ -22,6 +22,7 @@ import {
   TEST_NOW_MS,
   type TestDisk,
 } from './log.test-support.ts';
+import { batchesBetween } from './read.ts';
 
 function refusalOf(log: LogState, batches: readonly Uint8Array[], disk: TestDisk): string {
   const result = appendAsLeader(log, batches, { leaderEpoch: 0 }, disk.scope);
@@ -294,6 +295,15 @@ describe('appendAsFollower', () => {
       disk.scope,
     );
     expect(disorder).toMatchObject({ error: 'OFFSETS_OUT_OF_ORDER' });
+  });
+
+  test('detects corruption in a large batch that its leader has validated', () => {
+    const disk = newTestDisk();
+    const { log } = appendAsLeader(newTestLog(disk), [testBatch({ count: 500 })], { leaderEpoch: 0 }, disk.scope);
+    const stored = batchesBetween(log, 0, 500);
+    const corrupt = stored.map((batch) => batch.map((byte, at) => (at === 2000 ? ~byte : byte)));
+    const errors = [stored, corrupt].map((batches) => appendAsFollower(newTestLog(disk), batches, disk.scope).error);
+    expect(errors).toEqual([null, 'CORRUPT_MESSAGE']);
   });
 
   test('checks the CRC but not max.message.bytes', () => {

@@ -43,20 +43,22 @@ export function externalsOf(world: World): ExternalClientView[] {
   return [...present, ...gone];
 }
 
-/** Returns one role's share of a client. An error of an API that both use is shown on both. */
+/** Returns one role's share of a client. An error of an API that both roles use belongs to its connection's role. */
 function partOf(
   whole: ExternalClientView,
   { client, activity, roles }: TrackedExternalState,
   side: ClientRole,
 ): ExternalClientView {
   const { requestCount = 0, connections = [] } = roles[side] ?? {};
+  const errorRole = roleOf(activity.lastError?.api ?? '');
+  const isOwnError = errorRole === null ? connections.includes(activity.lastErrorConnection ?? -1) : errorRole === side;
   return {
     ...whole,
     ...connectionsView(connections.flatMap((id) => mapGet(client.connections, String(id)) ?? [])),
     ...(side === 'producer' ? { fetched: null } : { produced: null }),
     side,
     requestCount,
-    recentError: (roleOf(activity.lastError?.api ?? '') ?? side) === side ? whole.recentError : null,
+    recentError: isOwnError ? whole.recentError : null,
   };
 }
 

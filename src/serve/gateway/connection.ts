@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { decodeClientRequest } from '../../engine/protocol/client-request.ts';
 import type { Features } from '../../engine/protocol/features.ts';
-import { encodeFrame } from '../../engine/protocol/frames.ts';
+import { encodeFrame, makeResponse } from '../../engine/protocol/frames.ts';
 import type { RequestFrame, RequestFrameOf, ResponseFrame } from '../../engine/protocol/wire.ts';
 import type { ServedRun } from '../run/served-run.ts';
 import type { ClientMachines } from './client-machines.ts';
@@ -12,6 +12,8 @@ import { requestWarnings } from '../../scenario/config-warnings.ts';
 import { Authenticator, withSaslApis, type Handled } from '../security/authenticator.ts';
 import type { SaslUsers } from '../security/sasl-users.ts';
 import { hasResponse, type PendingFaults } from './pending-faults.ts';
+import { withAcceptedVersions } from '../../engine/protocol/advertised-apis.ts';
+import { apiVersionsResponse } from '../../engine/protocol/generated/api-versions-response.ts';
 
 /** What the connections of one gateway share. */
 export interface ConnectionContext {
@@ -177,6 +179,11 @@ export class Connection {
     const request = decodeClientRequest(bytes, features);
     if (!request.ok) return this.reject(request.reason);
     const { frame } = request;
+    // The Java client starts SASL without its client id, which the choice of a machine needs. Version 0 has no broker state.
+    if (!this.authenticator.isComplete && frame.api === 'ApiVersions' && frame.version === 0 && frame.clientId === '')
+      return this.reply(
+        encodeFrame(withSaslApis(makeResponse(frame, withAcceptedVersions(apiVersionsResponse(), features)))),
+      );
     for (const { en } of requestWarnings(frame, features.release)) this.context.log(en);
     this.context.checkSettings(frame);
     if (frame.api === 'Produce' && budget.isExhausted()) return this.failWrite(frame);

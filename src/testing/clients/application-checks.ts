@@ -34,7 +34,7 @@ export function applicationChecks({ python, kcat }: Installed, mode: string, fol
       '--record',
       record,
     )();
-    assert.match(await run(highwater('run', record, '--trace')), /IsrShrunk[^]*The trace hash matches the recording/);
+    assert.match(await run(highwater('run', record, '--trace')), /IsrExpanded[^]*The trace hash matches the recording/);
   }
 
   return [

@@ -1,4 +1,4 @@
-import type { BrokerId, InstantUs } from '../../kernel/units.ts';
+import type { BrokerId, ConnectionId, InstantUs } from '../../kernel/units.ts';
 import { errorName } from '../../protocol/errors.ts';
 import { BATCH_OVERHEAD_BYTES, isControlBatch, recordCount } from '../../protocol/record-batch.ts';
 import type { RequestFrame, ResponseFrame } from '../../protocol/wire.ts';
@@ -12,6 +12,7 @@ export interface ExternalActivity {
   /** The records in Fetch responses. */
   readonly fetched: RecordTraffic | null;
   readonly lastError: ResponseError | null;
+  readonly lastErrorConnection: ConnectionId | null;
   /** The latest connection that was refused, or ended from the broker's side. */
   readonly lastDisconnect: BrokerContact | null;
 }
@@ -39,6 +40,7 @@ export const NO_ACTIVITY: ExternalActivity = {
   produced: null,
   fetched: null,
   lastError: null,
+  lastErrorConnection: null,
   lastDisconnect: null,
 };
 

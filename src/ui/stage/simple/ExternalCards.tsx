@@ -67,7 +67,7 @@ export function NoClientsCard() {
   return (
     <section className="simple-card simple-client external" aria-label={external.title}>
       <p className="note">{external.none}</p>
-      <code>{command}</code>
+      <code>{command.split(/(?<=,)/).flatMap((part) => [part, <wbr key={part} />])}</code>
       <button type="button" className="btn" onClick={() => void copy()}>
         {external[label]}
       </button>
