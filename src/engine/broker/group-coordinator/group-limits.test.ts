@@ -5,6 +5,8 @@ import { Members, owning, partitionsOf } from './consumer-groups.test-support.ts
 import { Calls, errorOf, GROUPS, newCoordinator, requireGroup, subscription } from './groups.test-support.ts';
 import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';
 import { syncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
+import { consumerProtocolAssignmentCodec } from '../../protocol/generated/consumer-protocol-assignment.ts';
+import { encodeStored } from '../coordinators/stored-record.ts';
 
 const SHORT_RETENTION = { 'offsets.retention.minutes': '1', 'offsets.retention.check.interval.ms': '10000' };
 const LONG_SESSION = { sessionTimeoutMs: 300_000, rebalanceTimeoutMs: 300_000 };
@@ -47,6 +49,19 @@ describe('a KIP-848 group', () => {
     const members = newMembers();
     staticMember(members.calls);
     expect(errorName(members.join('a', { instanceId: 'one' }).errorCode)).toBe('NONE');
+  });
+
+  test('cannot replace a running group whose assignor has data of its own', () => {
+    const members = newMembers();
+    const { memberId } = members.calls.joinWithId();
+    members.calls.advance(3000);
+    const assignment = encodeStored(
+      consumerProtocolAssignmentCodec,
+      { assignedPartitions: [], userData: Uint8Array.of(1) },
+      3,
+    );
+    members.calls.sync(memberId, { assignments: [{ memberId, assignment }] });
+    expect(members.join('a').errorMessage).toContain('custom assignor');
   });
 
   test('cannot replace a running group that is not one of consumers', () => {

@@ -40,3 +40,7 @@ test.each(['(a', 'a)', '*a', '[a', '[z-a]', 'a{3,2}', '(?=a)', '(a)\\1', '\\', '
 test.each(['\\Qorders.\\E.*', '\\Qorders.eu'])('the quoted part of %s matches literally', (pattern) => {
   expect(TOPICS.filter((topic) => compileTopicRegex(pattern)?.(topic))).toEqual(['orders.eu']);
 });
+
+test('rejects a long pattern even if it needs few states', () => {
+  expect(compileTopicRegex(`[${'a'.repeat(2000)}]`)).toBe('the pattern is too large');
+});
