@@ -180,4 +180,20 @@ test('the Files panel shows what a power cut loses, a corrupted batch and its re
     await page.getByRole('menuitem', { name: /^Files/ }).click();
     await expect(page.getByRole('treeitem', { name: /^0+\.log.*every access fails with EIO/ }).first()).toBeVisible();
   });
+
+  await test.step('shows that a broker with a replaced disk replicates its log again', async () => {
+    await page.getByRole('button', { name: /^Close Files/ }).click();
+    await page.getByRole('button', { name: /^Broker 2,/ }).click();
+    await page.getByRole('menuitem', { name: /^Power off/ }).click();
+    await page.getByRole('button', { name: /^Broker 2,/ }).click();
+    await page.getByRole('menuitem', { name: /^Disk/ }).click();
+    await page.getByRole('menuitem', { name: /^Replace the disk/ }).click();
+    await page.getByRole('button', { name: /^Broker 2,/ }).click();
+    await page.getByRole('menuitem', { name: /^Files/ }).click();
+    await expect(page.locator('.disk-events')).toContainText('replaced with an empty one');
+    const segments = page.getByRole('treeitem', { name: /^0+\.log/ });
+    await expect(segments).toHaveCount(0);
+    await button(page, 'Restart').click();
+    await expect(segments.first()).toBeVisible();
+  });
 });

@@ -94,13 +94,15 @@ export function expendableServers(world: World): string[] {
   });
 }
 
-/** Returns whether another server is the controller, and no ISR has this one. */
+/** Returns whether another server is the controller, and no partition could elect this one. */
 export function hasFailedOver(world: World, machine: string): boolean {
   const image = clusterImage(world);
   const brokerId = serversOf(world).find(({ host }) => host === machine)?.brokerId ?? -1;
   return (
     (controllerHostOf(world, image) ?? machine) !== machine &&
-    !image.partitions.some(({ isr }) => isr.includes(brokerId))
+    !image.partitions.some(({ isr, elr = [], lastKnownElr = [] }) =>
+      [...isr, ...elr, ...lastKnownElr].includes(brokerId),
+    )
   );
 }
 

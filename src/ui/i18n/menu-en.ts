@@ -21,7 +21,7 @@ export const menuEn = {
   failDisk: 'Fail the disk',
   failDiskHint: 'all I/O fails with EIO',
   replaceDisk: 'Replace the disk',
-  replaceDiskHint: 'Kills the process; all its data is lost',
+  replaceDiskHint: 'all its data is lost',
   healDisk: 'Repair the disk',
   healDiskHint: 'I/O succeeds again',
   loseAcknowledgment: 'Lose the next acknowledgment',

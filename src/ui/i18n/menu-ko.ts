@@ -23,7 +23,7 @@ export const menuKo: Dictionary['menu'] = {
   failDisk: '디스크 고장 내기',
   failDiskHint: '이제부터 EIO',
   replaceDisk: '디스크 교체',
-  replaceDiskHint: '강제 종료되고 데이터가 모두 사라짐',
+  replaceDiskHint: '데이터가 모두 사라짐',
   healDisk: '디스크 복구',
   healDiskHint: '디스크가 다시 응답함',
   loseAcknowledgment: '다음 ack 유실시키기',

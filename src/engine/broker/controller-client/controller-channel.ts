@@ -51,7 +51,8 @@ export function newControllerChannel(owner: string, brokerId: BrokerId, requestT
     requestTimeoutMs,
     reconnectBackoffMs: RECONNECT_BACKOFF_MS,
     reconnectBackoffMaxMs: RECONNECT_BACKOFF_MS,
-    connectionSetupTimeoutMs: CONNECTION_SETUP_TIMEOUT_MS,
+    // A request also expires while it waits for a connection (InterBrokerSendThread.failExpiredRequests).
+    connectionSetupTimeoutMs: Math.min(CONNECTION_SETUP_TIMEOUT_MS, requestTimeoutMs),
     maxInFlightPerConnection: 1,
     discoverApiVersions: true,
   });

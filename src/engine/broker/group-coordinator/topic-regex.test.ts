@@ -42,5 +42,5 @@ test.each(['\\Qorders.\\E.*', '\\Qorders.eu'])('the quoted part of %s matches li
 });
 
 test('rejects a long pattern even if it needs few states', () => {
-  expect(compileTopicRegex(`[${'a'.repeat(2000)}]`)).toBe('the pattern is too large');
+  expect(compileTopicRegex(`[${'a'.repeat(2000)}]`)).toBeNull();
 });

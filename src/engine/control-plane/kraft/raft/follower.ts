@@ -52,9 +52,12 @@ export function pollFetcher(work: RaftWork): InstantUs {
     if (role.download === null) sendMetadataFetch(work, raft.leaderId);
     else requestSnapshotPart(work, role.download);
   } else if (others.length > 0) {
+    // Waiting twice for a silent controller could outlast the broker's session (RequestManager.findReadyBootstrapServer).
+    const silentId = role.name === 'Unattached' && others.length > 1 ? role.silentId : undefined;
+    const ready = others.filter(({ nodeId }) => nodeId !== silentId);
     sendMetadataFetch(
       work,
-      required(others[scope.context.draw('raft-bootstrap') % others.length], 'a controller').nodeId,
+      required(ready[scope.context.draw('raft-bootstrap') % ready.length], 'a controller').nodeId,
     );
   }
   return electionUs;

@@ -139,8 +139,14 @@ function onRaftInput(work: RaftWork, input: RaftInput): void {
     const { client, events } = onNetworkInput(raft.client, input, work.scope);
     raft.client = client;
     for (const event of events)
-      if ((event.type === 'response' || event.type === 'failed') && event.tag === String(raft.generation))
+      if ((event.type === 'response' || event.type === 'failed') && event.tag === String(raft.generation)) {
+        if (raft.role.name === 'Unattached')
+          raft.role = {
+            name: 'Unattached',
+            ...(event.type === 'failed' && event.reason === 'timeout' ? { silentId: event.nodeId } : {}),
+          };
         onRaftResult(work, event.nodeId, event.type === 'response' ? event.frame : null);
+      }
   }
 }
 

@@ -107,7 +107,8 @@ export interface RaftState {
 }
 
 export type RaftRole =
-  | { readonly name: 'Unattached' }
+  /** `silentId` is the controller at which the last fetch timed out. */
+  | { readonly name: 'Unattached'; readonly silentId?: number }
   | NomineeRole
   | RaftLeaderRole
   | RaftFollowerRole
