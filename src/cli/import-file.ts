@@ -1,15 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { importOfScenario, parseImport, type ImportErrorLocation } from '../app/files/parse-import.ts';
 import { noteStrings } from '../kafka-tools/import/import-notes.ts';
 import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import type { Language } from '../projection/narration/sentence.ts';
-import { toRunRequest } from '../runtime/api/run-request.ts';
-import { scenarioOfRun, scenarioText } from '../scenario/links/exported-scenario.ts';
+import { scenarioText } from '../scenario/links/exported-scenario.ts';
 import { reportCluster } from './cluster-report.ts';
-import { findScenario, isLink } from './scenario-file.ts';
-import { readTextFile } from './text-file.ts';
-import { readScenarioText } from '../runtime/cues/read-scenario.ts';
+import { importPaths } from './import-paths.ts';
 
 export interface ImportOptions {
   /** The file to write the scenario to. */
@@ -18,24 +14,13 @@ export interface ImportOptions {
   readonly lang: Language;
 }
 
-/** Converts a file to a scenario as the page's import dialog does, and writes, prints or plays that scenario. */
-export function importFile(path: string, { output, json, lang }: ImportOptions, io: Io): ExitStatus {
-  const result =
-    isLink(path) && path.includes('#/1/lesson/')
-      ? importOfScenario({ ok: true, value: findScenario(path) })
-      : parseImport(isLink(path) ? path : readTextFile(path), {
-          withProducers: true,
-          readScenario: readScenarioText,
-        });
-  if (!result.ok) {
-    io.err(printable(`highwater: ${path}: ${describePlace(result.place)}${result.reason}`));
-    return 2;
-  }
-  const { run, kind, notes } = result;
-  const scenario = { ...scenarioOfRun(run), ...(kind === 'link' ? { openMs: toRunRequest(run).momentUs / 1000 } : {}) };
+/** Converts files to a scenario as the page's import dialog does, and writes, prints or plays that scenario. */
+export function importFiles(paths: readonly string[], { output, json, lang }: ImportOptions, io: Io): ExitStatus {
+  const { scenario, notes } = importPaths(paths);
   const texts = notes.map((note) => noteStrings(note)[lang]);
   if (output !== undefined) {
-    if (resolve(output) === resolve(path)) throw new UsageError(`--output ${output}: this is the input file`);
+    if (paths.some((path) => resolve(output) === resolve(path)))
+      throw new UsageError(`--output ${output}: this is the input file`);
     writeScenario(output, scenarioText(scenario));
   }
   if (json) printJson({ ...reportCluster(scenario, notes), notes: texts }, io);
@@ -44,12 +29,6 @@ export function importFile(path: string, { output, json, lang }: ImportOptions, 
     for (const text of texts) io.err(printable(text));
   }
   return 0;
-}
-
-function describePlace(place: ImportErrorLocation | null): string {
-  if (place === null) return '';
-  if (place.kind === 'field') return `${place.path} `;
-  return place.kind === 'line' ? `line ${place.line}: ` : `character ${place.character}: `;
 }
 
 function writeScenario(path: string, text: string): void {

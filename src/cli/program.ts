@@ -205,14 +205,14 @@ function addImportAndExport(program: Command, io: Io, finish: (status: ExitStatu
     .command('import')
     .description("convert the output of Kafka's tools to a scenario, and print it")
     .argument(
-      '<file>',
+      '<files...>',
       'the output of kafka-topics.sh or kafka-consumer-groups.sh --describe, kafka-reassign-partitions.sh or kcat -L; - reads standard input',
     )
     .option('-o, --output <file>', 'write the scenario to this file instead of printing it', parseName)
     .option('--json', 'play the scenario and print the resulting cluster as JSON')
     .addOption(languageOption())
-    .action(async (file: string, options: ImportOptions) =>
-      finish((await import('./import-file.ts')).importFile(file, options, io)),
+    .action(async (files: string[], options: ImportOptions) =>
+      finish((await import('./import-file.ts')).importFiles(files, options, io)),
     );
 
   program

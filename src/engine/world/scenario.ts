@@ -21,7 +21,11 @@ export interface Scenario {
   readonly untilMs: number;
   /** The time at which the page opens the scenario, if the cluster needs longer than usual to start. */
   readonly openMs?: number;
+  /** The settings that an import chose because its input did not state them. Verdicts name them as assumptions. */
+  readonly assumed?: readonly AssumedSetting[];
 }
+
+export type AssumedSetting = 'acks' | 'replication.factor' | 'min.insync.replicas';
 
 /** A text that is shown from its time until the next caption's. */
 export interface Caption {

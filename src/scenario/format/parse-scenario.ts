@@ -181,6 +181,7 @@ export const scenarioParser: Parser<Scenario> = refine(
     claims: list(claimParser, 1000),
     untilMs: instantMs,
     openMs: optional(instantMs),
+    assumed: optional(list(oneOf('acks', 'replication.factor', 'min.insync.replicas'), 3)),
   }),
   validateClaims,
 );
