@@ -64,6 +64,8 @@ function sessionOf(query: URLSearchParams, link: DecodedLink | null, address: Ad
 /** Decodes the link in the URL, which points to a run or a lesson. */
 async function openAddress({ hash }: Location, query: URLSearchParams): Promise<OpenedAddress> {
   if (hash.startsWith('#/1/lesson/')) return (await import('./ui/lessons/open-address.ts')).openLessonAddress(hash);
+  if (/^#\/1\/(course|result|draft)\//.test(hash))
+    return (await import('./ui/teaching/open-address.ts')).openTeachingAddress(hash);
   const link = hash.startsWith('#/') ? (await import('./scenario/links/link.ts')).decodeLink(hash) : null;
   return {
     link: link?.ok === true && query.has('paused') ? { ...link, run: { ...link.run, startsPaused: true } } : link,
@@ -73,8 +75,8 @@ async function openAddress({ hash }: Location, query: URLSearchParams): Promise<
 
 interface OpenedAddress {
   readonly link: DecodedLink | null;
-  /** Whether the link is to a lesson other than the one that was open when the page unloaded. */
-  readonly isUnsavedLesson?: boolean;
+  /** Whether the link opens anew, instead of the run that the page showed when it unloaded. */
+  readonly opensAnew?: boolean;
   readonly begin: (playground: Playground) => void;
 }
 
@@ -121,7 +123,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   const address = await openAddress(window.location, query);
   await words;
   // Going back to a lesson that was left starts it again, because only the open lesson's progress is saved.
-  const runId = address.isUnsavedLesson === true ? null : entry.runId;
+  const runId = address.opensAnew === true ? null : entry.runId;
   const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }), preferences);
   if (runId === null) address.begin(playground);
   if (!query.has('embed')) persistStageView(playground.store, runId !== null || address.link === null);

@@ -63,6 +63,8 @@ export interface Playground {
   /** Starts an imported run or a lesson's run. `link` is the address to show for it. */
   openRun(run: SharedRun, link?: string): void;
   reopenRun(recent: RecentRun): void;
+  /** Lets a lesson or the Script panel take over some of the user's calls, until null is passed or the run ends. */
+  intercept(interceptor: ((session: Session) => InterceptedCalls) | null): void;
   /** Dismisses the invalid link notice and reveals the run behind it. */
   dismissLink(): void;
   /** Continues the run in memory after a storage failure. */
@@ -70,6 +72,8 @@ export interface Playground {
   /** Closes the session and releases its resources. */
   close(): void;
 }
+
+export type InterceptedCalls = Partial<Pick<Session, 'send' | 'play' | 'undo' | 'redo'>>;
 
 function focusSubscription(session: Session): Playground['watchFocus'] {
   const subscribe = sharedSubscription<Parameters<Playground['watchFocus']>>(
@@ -139,7 +143,10 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     session.clearLink();
     store.setState({ linkError: null });
   };
+  const tracked = withCommandTracking(store, session);
+  let intercepted = tracked;
   const resetForNewRun = (): void => {
+    intercepted = tracked;
     dismissLink();
     traffic.forget();
     lifecycle.send({ type: 'reopen' });
@@ -147,7 +154,14 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   };
   return {
     store,
-    session: withCommandTracking(store, session),
+    session: {
+      ...tracked,
+      send: (command) => intercepted.send(command),
+      play: () => intercepted.play(),
+      undo: () => intercepted.undo(),
+      redo: () => intercepted.redo(),
+    },
+    intercept: (interceptor) => void (intercepted = { ...tracked, ...interceptor?.(tracked) }),
     traffic,
     ...panelsOf(store, session),
     watchMessages,

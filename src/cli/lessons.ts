@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import type { Language } from '../projection/narration/sentence.ts';
 import { checkLesson, seedsOf } from '../lessons/check-lesson.ts';
 import { claimsOfLesson } from '../lessons/claims-of-lesson.ts';
-import { ALL_LESSONS, COURSE, INCIDENTS, lessonOf } from '../lessons/course/course.ts';
+import { BUILT_IN_LESSONS, ALL_CHAPTERS, lessonOf } from '../lessons/course/course.ts';
 import type { Lesson } from '../lessons/format/lesson.ts';
 import { inEachMode } from '../lessons/modes.ts';
 import { parseLessonText } from '../lessons/parse-lesson.ts';
@@ -18,7 +18,7 @@ export function runLessons(args: LessonsArguments, io: Io): ExitStatus {
     for (const lesson of lessons ?? []) printClaims(lesson, args.language, io);
     return lessons === null ? 1 : 0;
   }
-  for (const { title, lessons } of [...COURSE, INCIDENTS]) {
+  for (const { title, lessons } of ALL_CHAPTERS) {
     io.out(title[args.language]);
     for (const lesson of lessons) io.out(`  ${lesson.id.padEnd(34)} ${lesson.title[args.language]}`);
   }
@@ -58,7 +58,7 @@ function checkLessons(args: LessonsArguments, io: Io): ExitStatus {
 
 /** Loads the requested lessons. If one is invalid, prints the errors and returns null. */
 function loadLessons(args: LessonsArguments, io: Io): readonly Lesson[] | null {
-  if (args.lessons.length === 0) return ALL_LESSONS;
+  if (args.lessons.length === 0) return BUILT_IN_LESSONS;
   const found: Lesson[] = [];
   for (const name of args.lessons) {
     const shipped = lessonOf(name);

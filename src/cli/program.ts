@@ -18,6 +18,7 @@ import type { ClusterMode } from '../engine/world/scenario.ts';
 import { addCtl } from './ctl.ts';
 import { declareServe, type ServeArguments } from './serve-options.ts';
 import { addSimulate } from './simulate-options.ts';
+import type { ResultsOptions } from './results.ts';
 
 const DUMP_LOG_HELP = `
 Options, as in kafka-dump-log.sh:
@@ -181,10 +182,26 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
       finish(runLessons({ lessons, what, seedCount: seeds, language: lang }, io));
     });
 
+  addResults(program, io, finish);
+
   // Set last, so that the commands do not inherit it.
   program.allowExcessArguments();
   rejectRepeatedOptions(program);
   return program;
+}
+
+function addResults(program: Command, io: Io, finish: (status: number) => void): void {
+  program
+    .command('results')
+    .description("verify learners' result links by replay, and print a table")
+    .argument('<lesson>', "your lesson's file or link, or the id of a built-in lesson")
+    .argument('<file>', 'a text that contains the result links, or - for standard input')
+    .option('--csv', 'print the table as CSV')
+    .addOption(languageOption())
+    .action(async (lesson: string, file: string, options: ResultsOptions) => {
+      const { runResults } = await import('./results.ts');
+      finish(runResults(lesson, file, options, io));
+    });
 }
 
 function addShell(program: Command, io: Io, finish: (status: ExitStatus) => void): void {

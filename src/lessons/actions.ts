@@ -4,6 +4,7 @@ import { isObject } from '../scenario/format/schema.ts';
 import type { SharedCommand } from '../scenario/links/shared-run.ts';
 import type { Lesson } from './format/lesson.ts';
 import { commandOfMove, isReady } from './solution.ts';
+import { changesNothing } from './format/action-kinds.ts';
 
 /** A command of the learner, compared with the lesson's solution. */
 export interface LearnerAction extends SharedCommand {
@@ -14,6 +15,17 @@ export interface LearnerAction extends SharedCommand {
 /** Returns the number of the solution's moves that the actions include. */
 export function countMoves(actions: readonly LearnerAction[]): number {
   return actions.filter(({ kind }) => kind !== 'other').length;
+}
+
+/** Groups commands by the click that issued them. Isolating a machine is one click that cuts several links. */
+export function clicksOf(commands: readonly SharedCommand[]): readonly (readonly SharedCommand[])[] {
+  const clicks: SharedCommand[][] = [];
+  for (const one of commands.filter(({ command }) => !changesNothing(command))) {
+    const click = clicks.at(-1);
+    if (click?.[0]?.atUs === one.atUs) click.push(one);
+    else clicks.push([one]);
+  }
+  return clicks;
 }
 
 /**

@@ -6,10 +6,12 @@ import { isSolvedBy, OUTAGES } from './outages.ts';
 import { resolveLesson } from './resolve-lesson.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 import { anchorIn, eventsShown, realAnchorOf, withSecondRecording } from './recorded/anchor.ts';
-import { solutionExpressions, nextMove, NO_PROGRESS, MAX_SOLUTION_S } from './solution.ts';
+import { solutionExpressions, nextMove, NO_PROGRESS, MAX_SOLUTION_S, countSolutionMoves } from './solution.ts';
 import { isOnStage } from './target.ts';
 import { textExpressions, renderTarget, renderLessonText, textsOf, type LessonText, type TextTime } from './texts.ts';
 import { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
+import { isAllowed } from './format/action-kinds.ts';
+import { hasPrediction } from './format/lesson-json.ts';
 
 /** An error in a lesson and its location. */
 export interface LessonError {
@@ -50,21 +52,25 @@ export function checkLesson(
 ): CheckedLesson {
   const run = resolveLesson(lesson, seed);
   if (!run.ok) return { problems: [{ place: run.path, reason: run.reason }], solvedS: null };
-  const player = EvaluatedRun.start(run.value.scenario, seed, run.value.momentUs);
+  const player = EvaluatedRun.start(run.value.scenario, seed, run.value.openedUs);
   const idle = player.fork();
   const slow = depth === 'full' ? player.fork() : null;
   const shaken = depth === 'full' ? player.fork() : null;
   const texts = textsOf(lesson);
   const problems = [...rejectionErrors(player, 'run.commands'), ...checkTexts(texts, player, 'opening')];
   const missed = missedGoals(solve(lesson, player));
-  problems.push(...rejectionErrors(player, 'solution'), ...missed);
+  problems.push(...rejectionErrors(player, 'solution'), ...checkRules(lesson), ...missed);
   if (missed.length > 0) return { problems, solvedS: null };
   problems.push(...checkTexts(texts, player, 'end'), ...checkAnswers(lesson, player), ...checkAnchor(lesson, player));
-  problems.push(...checkIdleRun(lesson, idle, player.openedUs + 2 * (player.nowUs - player.openedUs)));
+  // A task with rules is an assignment, in which a learner may well try waiting.
+  const minIdleUs = lesson.task.allowed === undefined ? 1 : MAX_SOLUTION_S * 1_000_000;
+  problems.push(
+    ...checkIdleRun(lesson, idle, player.openedUs + Math.max(minIdleUs, 2 * (player.nowUs - player.openedUs))),
+  );
   // Skip the variants after an error, since they would only repeat it.
   if (slow !== null && problems.length === 0)
     problems.push(...checkSlowLearner(lesson, slow, trueAnswers(lesson, player)));
-  if (shaken !== null && problems.length === 0)
+  if (shaken !== null && hasPrediction(lesson) && problems.length === 0)
     problems.push(...checkOutages(lesson, shaken, trueAnswers(lesson, player)));
   return { problems, solvedS: (player.nowUs - player.openedUs) / 1_000_000 };
 }
@@ -73,7 +79,9 @@ export function checkLesson(
 export function solve(lesson: Lesson, player: EvaluatedRun, lateS = 0): Reached {
   const secondUs = 1_000_000 * (lesson.run.speed ?? 1);
   const beginUs = player.openedUs + lateS * secondUs;
-  const deadlineUs = beginUs + MAX_SOLUTION_S * secondUs;
+  // A recorded solution also takes the time that its author spent between the moves.
+  const pausesMs = lesson.solution.reduce((sum, { when, afterMs = 0 }) => sum + (when === undefined ? afterMs : 0), 0);
+  const deadlineUs = beginUs + pausesMs * 1000 + MAX_SOLUTION_S * secondUs;
   const asked = [...lesson.task.goals.map(({ when }) => when), ...solutionExpressions(lesson)];
   let reached = noneReached(lesson.task);
   let progress = NO_PROGRESS;
@@ -87,6 +95,20 @@ export function solve(lesson: Lesson, player: EvaluatedRun, lateS = 0): Reached 
     if (next.command === null) player.runTo(player.nowUs + stepUsOf(lesson));
     else player.give(next.command);
   }
+}
+
+function checkRules({ task, solution }: Lesson): readonly LessonError[] {
+  const moves = countSolutionMoves(solution);
+  return [
+    ...solution.flatMap(({ command }, i) =>
+      isAllowed(task, command)
+        ? []
+        : [{ place: 'task.allowed', reason: `does not allow solution[${i}], ${command.type}` }],
+    ),
+    ...(moves > (task.par ?? moves)
+      ? [{ place: 'task.par', reason: `is below the ${moves} moves of the solution` }]
+      : []),
+  ];
 }
 
 function missedGoals(reached: Reached): readonly LessonError[] {
@@ -166,7 +188,7 @@ export function trueAnswers({ prediction: { answers } }: Lesson, player: Evaluat
 
 function checkAnswers(lesson: Lesson, player: EvaluatedRun): readonly LessonError[] {
   const came = trueAnswers(lesson, player);
-  if (came.length === 1) return [];
+  if (came.length === 1 || !hasPrediction(lesson)) return [];
   return [
     {
       place: 'prediction.answers',

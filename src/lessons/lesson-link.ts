@@ -3,7 +3,8 @@ import { LinkParseError } from '../scenario/links/shared-run.ts';
 import { lessonOf } from './course/course.ts';
 import type { Lesson } from './format/lesson.ts';
 import { inMode, modesOf } from './modes.ts';
-import { parseLesson } from './parse-lesson.ts';
+import { parseLesson, parseLessonText, type ParsedLesson } from './parse-lesson.ts';
+import { lessonJson } from './format/lesson-json.ts';
 
 /** `open-page.tsx` also checks for this prefix to decide whether to load this module. */
 const HEAD = '#/1/lesson/';
@@ -26,7 +27,7 @@ export function encodeLessonLink(lesson: Lesson, seed: number): string {
     ...(seed === lesson.run.seed ? [] : [`seed=${seed}`]),
     ...(isShipped && mode !== shipped.run.cluster.mode ? [`mode=${mode}`] : []),
   ].join('&');
-  return `${HEAD}${isShipped ? lesson.id : `~${packJson(lesson)}`}${query === '' ? '' : `?${query}`}`;
+  return `${HEAD}${isShipped ? lesson.id : `~${packJson(lessonJson(lesson))}`}${query === '' ? '' : `?${query}`}`;
 }
 
 /** Decodes a lesson link, or returns an error with its position. */
@@ -46,6 +47,14 @@ export function decodeLessonLink(link: string): DecodedLessonLink {
     if (error instanceof LinkParseError) return { ok: false, position: error.position, reason: error.message };
     throw error;
   }
+}
+
+/** Reads a lesson from the text of its file, or from its link. */
+export function parseLessonOrLink(source: string): ParsedLesson {
+  const [link] = source.includes('{') ? [] : (/#\/1\/lesson\/\S*/.exec(source) ?? []);
+  if (link === undefined) return parseLessonText(source);
+  const decoded = decodeLessonLink(link);
+  return decoded.ok ? decoded : { ok: false, problems: [{ place: '', reason: decoded.reason }] };
 }
 
 function unpackLesson(packed: string): Lesson {

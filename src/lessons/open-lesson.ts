@@ -3,20 +3,27 @@ import type { Command } from '../engine/world/command.ts';
 import type { Readings } from '../runtime/expressions/readings.ts';
 import { isAllReached, noneReached, reachedAfter, type Reached } from './goals.ts';
 import type { Lesson } from './format/lesson.ts';
-import type { SharedCommand, SharedRun } from '../scenario/links/shared-run.ts';
+import type { SharedCommand } from '../scenario/links/shared-run.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 import { solutionExpressions, nextMove, NO_PROGRESS, type Progress } from './solution.ts';
 import { phaseOfStep, stepsOf, type LessonPhase, type Step } from './steps.ts';
 import { textExpressions, textsOf } from './texts.ts';
-import { READ_ONLY_COMMANDS } from '../runtime/api/read-only-commands.ts';
 import { includesCommand, toSharedCommand } from '../runtime/api/script.ts';
 import { actionsOf, countMoves, type LearnerAction } from './actions.ts';
+import { changesNothing } from './format/action-kinds.ts';
+import { hasTask } from './format/lesson-json.ts';
+import type { ResolvedLesson } from './lesson-run.ts';
 
 /** A lesson in progress. */
 export interface OpenLesson {
   readonly lesson: Lesson;
   readonly seed: number;
   readonly openedUs: InstantUs;
+  readonly stepsUs: ResolvedLesson['stepsUs'];
+  /** The learner's answers to the script's questions, by the index of the step. */
+  readonly answers: Readonly<Record<number, number>>;
+  /** The number of the script's steps that the learner has continued from. Their answers are final. */
+  readonly watched: number;
   readonly steps: readonly Step[];
   /** The current index in `steps`. */
   readonly at: number;
@@ -27,22 +34,31 @@ export interface OpenLesson {
   readonly reached: Reached;
   /** The lesson's own commands, which are not the learner's. */
   readonly script: readonly SharedCommand[];
+  /** All commands of the learner, including those that change nothing, which a replay needs too. */
+  readonly commands: readonly SharedCommand[];
   readonly actions: readonly LearnerAction[];
   /** The values when the last goal was reached, so that the explanation stays true while the run continues. */
   readonly end: Readonly<Record<string, Value>> | null;
   /** The number of hints shown, from 0 to 2. */
   readonly hints: number;
+  /** How often the learner has asked for the next move. */
+  readonly shownMoves: number;
   /** How much of the solution has been demonstrated. */
   readonly progress: Progress;
   /** True if the next move of the solution should be issued once it is due. */
   readonly isShowing: boolean;
 }
 
-export function openLesson(lesson: Lesson, { scenario, seed, momentUs }: SharedRun): OpenLesson {
+export function openLesson(lesson: Lesson, { scenario, seed, openedUs, stepsUs }: ResolvedLesson): OpenLesson {
   return {
     lesson,
     seed,
-    openedUs: momentUs,
+    openedUs,
+    stepsUs,
+    answers: {},
+    watched: 0,
+    commands: [],
+    shownMoves: 0,
     steps: stepsOf(lesson),
     at: 0,
     chosen: null,
@@ -71,7 +87,7 @@ export function valuesAt(open: OpenLesson): OpenLesson['values'] {
 }
 
 export function atPrediction(open: OpenLesson): OpenLesson {
-  return { ...open, at: firstStepOf(open, 'doing') - 1 };
+  return hasTask(open.lesson) ? { ...open, at: firstStepOf(open, 'doing') - 1 } : open;
 }
 
 /** Returns all expressions that a lesson evaluates. */
@@ -94,6 +110,7 @@ export function withReadings(
 ): { readonly open: OpenLesson; readonly command: Command | null } {
   const { lesson } = open;
   const { values, atUs } = readings;
+  if (!hasTask(lesson) || currentPhase(open) === 'watching') return { open: { ...open, values }, command: null };
   if (atUs === open.openedUs) return { open: { ...resetProgress(open), values }, command: null };
   if (currentPhase(open) === 'before') return { open: { ...atPrediction(open), values }, command: null };
   if (open.end !== null) return { open: { ...open, values }, command: null };
@@ -110,7 +127,8 @@ export function withReadings(
 
 /** Records the learner's new commands. On another branch, it first forgets the goals and moves that the branch lacks. */
 function withActions(open: OpenLesson, { commands, atUs }: Readings): OpenLesson {
-  const own = commands.filter((one) => !changesNothing(one.command) && !includesCommand(open.script, one));
+  const issued = commands.filter((one) => !includesCommand(open.script, one));
+  const own = issued.filter(({ command }) => !changesNothing(command));
   const isDue = open.progress.given > countMoves(open.actions);
   const actions = actionsOf(open.lesson, open.actions, own, { values: open.values, isDue });
   const undone = open.actions.find((action, i) => actions[i] !== action);
@@ -118,14 +136,11 @@ function withActions(open: OpenLesson, { commands, atUs }: Readings): OpenLesson
   const given = countMoves(actions);
   return {
     ...open,
+    commands: issued.map((one) => ({ atUs: one.atUs, command: one.command })),
     actions,
     reached: open.reached.map((reachedUs) => (reachedUs !== null && reachedUs <= forkUs ? reachedUs : null)),
     progress: undone !== undefined || given > open.progress.given ? { given, readyUs: null } : open.progress,
   };
-}
-
-function changesNothing(command: Command): boolean {
-  return READ_ONLY_COMMANDS.has(command.type) || ('validateOnly' in command && command.validateOnly);
 }
 
 /** Resets the progress for a run that is back at its opening time. */
@@ -135,6 +150,7 @@ function resetProgress(open: OpenLesson): OpenLesson {
     ...open,
     at,
     reached: noneReached(open.lesson.task),
+    commands: [],
     actions: [],
     end: null,
     progress: NO_PROGRESS,
@@ -149,7 +165,8 @@ export function withNextMove(
 ): { readonly open: OpenLesson; readonly command: Command | null } {
   if (!open.isShowing) return { open, command: null };
   const { progress, command } = nextMove(open.lesson, open.progress, open.values, atUs);
-  return { open: { ...open, progress, isShowing: command === null }, command };
+  const isSameClick = open.lesson.solution[progress.given]?.afterMs === 0;
+  return { open: { ...open, progress, isShowing: command === null || isSameClick }, command };
 }
 
 /** Returns the index of the correct answer once it is known. */
@@ -157,4 +174,17 @@ export function correctAnswerIndex({ lesson, end }: OpenLesson): number | null {
   if (end === null) return null;
   const index = lesson.prediction.answers.findIndex(({ holds }) => end[holds] === true);
   return index < 0 ? null : index;
+}
+
+/** Returns the number of the script's steps that the learner can see at a time. An open question hides those after it. */
+export function countVisibleSteps({ lesson, stepsUs, watched }: OpenLesson, nowUs: InstantUs): number {
+  const due = Math.max(watched, stepsUs.filter((atUs) => (atUs ?? 0) <= nowUs).length);
+  const question = (lesson.script ?? []).findIndex(({ kind }, i) => kind === 'question' && i >= watched);
+  return question < 0 ? due : Math.min(due, question + 1);
+}
+
+/** Returns the index of the script's question that the learner is being asked, or null. */
+export function openQuestionOf(open: OpenLesson, nowUs: InstantUs): number | null {
+  const last = countVisibleSteps(open, nowUs) - 1;
+  return last >= open.watched && open.lesson.script?.[last]?.kind === 'question' ? last : null;
 }

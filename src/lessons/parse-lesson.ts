@@ -7,6 +7,7 @@ import {
   refine,
   fieldPath,
   flag,
+  integer,
   isObject,
   list,
   object,
@@ -40,37 +41,41 @@ import {
   SCRIPT_FIELDS,
   validateTimeFields,
 } from '../runtime/cues/parse-cues.ts';
-import { validateTemplate } from '../runtime/expressions/template.ts';
+import { expressionsIn, templateOfTyped, validateTemplate } from '../runtime/expressions/template.ts';
 import { inEachMode, modesOf } from './modes.ts';
 import { RECORDED_NAMES } from './recorded/recorded.ts';
 import { SUBJECTS } from './format/subjects.ts';
-
-const MAX_CHARS = 1000;
+import * as v from 'valibot';
+import { localized } from '../scenario/format/localized.ts';
+import { ACTION_KINDS } from './format/action-kinds.ts';
+import { EMPTY_PARTS, hasPrediction, hasTask } from './format/lesson-json.ts';
+import { LESSON_LIMITS, stepsParser } from './script/parse-script.ts';
 
 /** A text that may contain expressions. */
-const templateText: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) =>
+const templateText: Parser<string> = refine(text({ min: 1, max: LESSON_LIMITS.textChars }), (source) =>
   rootError(validateTemplate(source)),
 );
 /** A text without expressions. */
-const plain: Parser<string> = refine(text({ min: 1, max: MAX_CHARS }), (source) =>
-  /[{}]/.test(source)
+const plain: Parser<string> = refine(text({ min: 1, max: LESSON_LIMITS.textChars }), (source) =>
+  expressionsIn(templateOfTyped(source)).length > 0
     ? { path: '', reason: 'must not contain expressions, because it is shown before the lesson runs' }
     : null,
 );
-const plainLocalized: Parser<LocalizedText> = object({ en: plain, ko: plain });
-const inBoth = { en: templateText, ko: templateText } as const;
-const words: Parser<LocalizedText> = object(inBoth);
+const plainLocalized: Parser<LocalizedText> = localized(plain, {});
+const words: Parser<LocalizedText> = localized(templateText, {});
 const mode = oneOf('zookeeper', 'kraft');
 const reveals = optional(list(oneOf(...SUBJECTS), SUBJECTS.length));
 const replyFields = {
-  ...inBoth,
   holds: optional(expressionParser),
   general: optional(flag),
   at: optional(templateText),
 };
-const statement: Parser<Statement> = object({ ...replyFields, mode: optional(mode), reveals });
-const answer: Parser<Answer> = object({ ...inBoth, holds: expressionParser, reply: object(replyFields) });
-const goal: Parser<Goal> = object({ ...inBoth, when: expressionParser });
+const statement: Parser<Statement> = localized(templateText, { ...replyFields, mode: optional(mode), reveals });
+const answer: Parser<Answer> = localized(templateText, {
+  holds: expressionParser,
+  reply: localized(templateText, replyFields),
+});
+const goal: Parser<Goal> = localized(templateText, { when: expressionParser });
 const move: Parser<Move> = object({
   button: optional(plainLocalized),
   when: optional(expressionParser),
@@ -88,17 +93,17 @@ const run: Parser<LessonRun> = refine(
   }),
   (value) => validateTimeFields(value, 'open'),
 );
-const prediction: Parser<Prediction> = object({ question: words, answers: list(answer, 5, 2) });
-/** The third hint is the next move of the solution, so a lesson provides exactly two. */
-const twoHints = list(words, 2, 2) as Parser<readonly [LocalizedText, LocalizedText]>;
+const prediction: Parser<Prediction> = object({ question: words, answers: list(answer, LESSON_LIMITS.answers, 2) });
 
-const task: Parser<Task> = object({
-  ...inBoth,
-  goals: list(goal, 4, 1),
-  deadEnds: optional(list(object({ en: plain, ko: plain, when: expressionParser }), 8)),
+const task: Parser<Task> = localized(templateText, {
+  goals: list(goal, LESSON_LIMITS.goals, 1),
+  deadEnds: optional(list(localized(plain, { when: expressionParser }), 8)),
   showsActions: optional(flag),
   inOrder: optional(flag),
-  hints: twoHints,
+  // The third hint is the next move of the solution.
+  hints: v.optional(list(words, 2), []),
+  allowed: optional(list(oneOf(...ACTION_KINDS), ACTION_KINDS.length)),
+  par: optional(integer({ min: 1, max: LESSON_LIMITS.moves })),
   reveals,
 });
 const anchor: Parser<Anchor> = object({
@@ -117,20 +122,21 @@ export const LESSON_FIELDS: {
       : { path: '', reason: 'must consist of lowercase letters and digits, separated by single hyphens' },
   ),
   title: plainLocalized,
-  question: plainLocalized,
+  question: optional(plainLocalized),
   run,
   modes: optional(list(mode, 2, 1)),
   look: optional(uiStateParser),
   search: optional(flag),
   reveals,
-  situation: list(statement, 5, 1),
-  prediction,
-  task,
-  solution: list(move, 50),
-  explanation: list(statement, 8, 1),
-  remember: plainLocalized,
+  script: optional(stepsParser),
+  situation: optional(list(statement, 5)),
+  prediction: optional(prediction),
+  task: optional(task),
+  solution: optional(list(move, LESSON_LIMITS.moves)),
+  explanation: optional(list(statement, 8)),
+  remember: optional(plainLocalized),
   simplified: optional(plainLocalized),
-  documentation: list(text({ min: 1, max: 200 }), 20),
+  documentation: optional(list(text({ min: 1, max: 200 }), 20)),
   recorded: optional(oneOf(...RECORDED_NAMES)),
   anchor: optional(anchor),
   alsoRecorded: optional(object({ title: plainLocalized, recorded: oneOf(...RECORDED_NAMES), anchor })),
@@ -150,6 +156,7 @@ export function parseLesson(value: unknown): ParsedLesson {
     const isOptional = field.type === 'exact_optional';
     if (!Object.hasOwn(value, name)) {
       if (!isOptional) problems.push({ place: name, reason: 'is missing' });
+      else if (name in EMPTY_PARTS) entries.push([name, EMPTY_PARTS[name as keyof typeof EMPTY_PARTS]]);
       continue;
     }
     const parsed = parseWith(field, value[name], name);
@@ -157,8 +164,16 @@ export function parseLesson(value: unknown): ParsedLesson {
     else problems.push({ place: parsed.path, reason: parsed.reason });
   }
   const lesson = Object.fromEntries(entries) as unknown as Lesson;
-  if (problems.length === 0) problems.push(...modeErrors(lesson));
+  if (problems.length === 0) problems.push(...taskErrors(lesson), ...modeErrors(lesson));
   return problems.length === 0 ? { ok: true, lesson } : { ok: false, problems };
+}
+
+function taskErrors(lesson: Lesson): readonly LessonError[] {
+  if (hasTask(lesson)) return [];
+  if (hasPrediction(lesson)) return [{ place: 'task', reason: 'is missing; a prediction is decided by its task' }];
+  return (lesson.script ?? []).length > 0
+    ? []
+    : [{ place: 'task', reason: 'is missing; give a task, a script or both' }];
 }
 
 function modeErrors(lesson: Lesson): readonly LessonError[] {

@@ -1,13 +1,22 @@
 import { resolveCues } from '../runtime/cues/resolve-cues.ts';
 import { parseFailure, type Parsed } from '../scenario/format/schema.ts';
-import type { SharedRun } from '../scenario/links/shared-run.ts';
 import type { Lesson } from './format/lesson.ts';
-import { runOfLesson, scriptOfLesson } from './lesson-run.ts';
+import { runOfLesson, scriptOfLesson, type ResolvedLesson } from './lesson-run.ts';
+import { ScriptPlayer } from './script/play-script.ts';
+import { MAX_STEP_WAIT_S, timeOf } from './script/step-outcome.ts';
 
-/** Returns the run at a lesson's opening, or the cue that does not happen on this seed. */
-export function resolveLesson(lesson: Lesson, seed: number): Parsed<SharedRun> {
+/** Returns the run at a lesson's start, or the cue or step that does not happen on this seed. */
+export function resolveLesson(lesson: Lesson, seed: number): Parsed<ResolvedLesson> {
   const resolved = resolveCues(scriptOfLesson(lesson), seed);
-  return resolved.ok
-    ? { ok: true, value: runOfLesson(lesson, seed, resolved.value) }
-    : parseFailure(`run.${resolved.path}`, resolved.reason);
+  if (!resolved.ok) return parseFailure(`run.${resolved.path}`, resolved.reason);
+  const outcomes = lesson.script === undefined ? [] : new ScriptPlayer(resolved.value, seed).play(lesson.script);
+  for (const [i, outcome] of outcomes.entries())
+    if (!outcome.ok)
+      return parseFailure(
+        `script[${i}]`,
+        outcome.rejection === null
+          ? `waits for something that does not happen within ${MAX_STEP_WAIT_S} s`
+          : `is rejected: ${outcome.rejection}`,
+      );
+  return { ok: true, value: runOfLesson(lesson, seed, resolved.value, outcomes.map(timeOf)) };
 }

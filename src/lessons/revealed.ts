@@ -20,13 +20,13 @@ const ADD_DIALOGS = [
 type AddDialog = (typeof ADD_DIALOGS)[number];
 
 const MENTIONS: Readonly<Partial<Record<Subject, RegExp>>> = {
-  producers: /produc/i,
-  consumers: /consum|group/i,
-  controlPlane: /zookeeper|\bzk\d|controller|\bquorum/i,
+  producers: /produc|프로듀서/i,
+  consumers: /consum|group|컨슈머|그룹/i,
+  controlPlane: /zookeeper|\bzk\d|controller|\bquorum|주키퍼|컨트롤러|쿼럼/i,
   offsets:
     /log end offset|\bLEO\b|(own|its|follower[’']s|broker \S+[’']s) high watermark|which replica[^.]*high watermark/i,
-  epochs: /epoch/i,
-  disk: /page cache|flush|segment|checkpoint/i,
+  epochs: /epoch|에포크/i,
+  disk: /page cache|flush|segment|checkpoint|페이지 캐시|세그먼트/i,
   elr: /\bELR\b|eligible/i,
 };
 
@@ -44,18 +44,20 @@ export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBe
       ? [lesson, ...texts, ...(hasTaskBegun ? [task] : [])].flatMap(({ reveals = [] }) => reveals)
       : mentionedIn(lesson, texts, hasTaskBegun),
   );
+  if (lesson.script !== undefined) subjects.add('producers').add('consumers');
   if (hasTaskBegun) subjects.add('consumers');
   const hasLanes = lesson.look?.stage === 'partitions';
   if (hasTaskBegun && !hasLanes) subjects.add('producers');
   if (subjects.has('quorum')) subjects.add('controlPlane');
   return {
     ...(Object.fromEntries(SUBJECTS.map((subject) => [subject, subjects.has(subject)])) as Record<Subject, boolean>),
-    hasLanes,
+    // A task with rules leaves it to the learner where to look.
+    hasLanes: hasLanes || task.allowed !== undefined,
     dialogs: hasTaskBegun ? ADD_DIALOGS.filter((type) => solution.some(({ command }) => command.type === type)) : [],
   };
 }
 
-/** Returns the subjects that the English texts mention, for an older lesson file that declares none. */
+/** Returns the subjects that the texts mention, for a lesson file that declares none. */
 function mentionedIn({ run, task }: Lesson, texts: readonly SeenText[], hasTaskBegun: boolean): readonly Subject[] {
   const taskTexts = hasTaskBegun ? [task, ...task.goals, ...task.hints] : [];
   const all = [...texts.map(({ words, at = '' }) => `${words.en} ${at}`), ...taskTexts.map(({ en }) => en)].join(' ');

@@ -1,7 +1,7 @@
 import type { InstantUs } from '../engine/kernel/units.ts';
 import type { Command } from '../engine/world/command.ts';
 import type { Lesson, Move } from './format/lesson.ts';
-import { expressionsIn, renderTemplate } from '../runtime/expressions/template.ts';
+import { escapeBraces, expressionsIn, renderTemplate } from '../runtime/expressions/template.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 
 /** How much of a lesson's solution has been played. */
@@ -48,19 +48,29 @@ export function nextMove(
 
 /** Returns a move's command with its expressions replaced by their values. */
 export function commandOfMove({ command }: Move, values: Readonly<Record<string, Value>>): Command {
-  return resolveTemplates(command, values);
+  return mapTexts(command, (text) => renderTemplate(text, 'en', (source) => values[source] ?? null));
 }
 
 export function isReady({ when }: Move, values: Readonly<Record<string, Value>>): boolean {
   return when === undefined || values[when] === true;
 }
 
-/** Replaces the expressions in all strings of a value, at any depth. */
-function resolveTemplates<T>(part: T, values: Readonly<Record<string, Value>>): T {
-  if (typeof part === 'string') return renderTemplate(part, 'en', (source) => values[source] ?? null) as T;
-  if (Array.isArray(part)) return part.map((item: unknown) => resolveTemplates(item, values)) as T;
+/** Returns a command as a move holds it, so that the braces of a JSON message stay text. */
+export function literalCommand(command: Command): Command {
+  return mapTexts(command, escapeBraces);
+}
+
+/** Counts the clicks of a solution. A delay of 0 marks a further command of the same click. */
+export function countSolutionMoves(solution: readonly Move[]): number {
+  return solution.filter(({ afterMs }, i) => i === 0 || afterMs !== 0).length;
+}
+
+/** Replaces all strings of a value, at any depth. */
+function mapTexts<T>(part: T, replace: (text: string) => string): T {
+  if (typeof part === 'string') return replace(part) as T;
+  if (Array.isArray(part)) return part.map((item: unknown) => mapTexts(item, replace)) as T;
   if (typeof part !== 'object' || part === null) return part;
   return Object.fromEntries(
-    Object.entries(part).map(([name, value]: [string, unknown]) => [name, resolveTemplates(value, values)]),
+    Object.entries(part).map(([name, value]: [string, unknown]) => [name, mapTexts(value, replace)]),
   ) as T;
 }

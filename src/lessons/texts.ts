@@ -65,6 +65,7 @@ function expressionAt(source: string, refersTo: TextTime): string {
 
 /** Returns the expressions needed to render a text. */
 export function textExpressions({ words, refersTo, holds, at }: LessonText): readonly string[] {
+  if (refersTo === 'never') return [];
   const sources = [
     ...expressionsIn(words.en),
     ...expressionsIn(words.ko),

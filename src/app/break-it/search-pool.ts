@@ -1,23 +1,7 @@
 import type { SearchService } from './search-service.ts';
-import type { FromSearchWorker, ToSearchWorker } from './search-worker.ts';
-import { crashMessageOf } from '../../runtime/workers/worker-port.ts';
+import { serviceClient, workerCountFor, type ServiceClient } from '../workers/service-client.ts';
 
-/** A search Worker, which handles one call at a time. A call never settles once the Worker is terminated. */
-export interface Searcher {
-  call<Method extends keyof SearchService>(
-    method: Method,
-    argument: Parameters<SearchService[Method]>[0],
-  ): Promise<ReturnType<SearchService[Method]>>;
-  terminate(): void;
-}
-
-/** Each Worker holds its own copy of the cluster, so their number is bounded. */
-const MAX_WORKERS = 8;
-
-/** Returns the number of search Workers. With more than two cores, one is left for the page. */
-export function workerCountFor(cores: number): number {
-  return Math.min(MAX_WORKERS, cores > 2 ? cores - 1 : Math.max(1, cores));
-}
+export type Searcher = ServiceClient<SearchService>;
 
 export function spawnSearchers(): readonly Searcher[] {
   return Array.from({ length: workerCountFor(navigator.hardwareConcurrency) }, spawnSearcher);
@@ -25,21 +9,8 @@ export function spawnSearchers(): readonly Searcher[] {
 
 function spawnSearcher(): Searcher {
   const worker = new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module', name: 'search' });
-  const crashed = new Promise<never>((_, reject) => {
-    worker.onerror = (event) => reject(new Error(crashMessageOf(event)));
-  });
-  const send = async (message: ToSearchWorker): Promise<unknown> => {
-    await whenVisible();
-    worker.postMessage(message);
-    return new Promise((resolve, reject) => {
-      worker.onmessage = ({ data }: MessageEvent<FromSearchWorker>) =>
-        'error' in data ? reject(new Error(data.error)) : resolve(data.result);
-    });
-  };
-  return {
-    call: (method, argument) => Promise.race([send({ method, argument }), crashed]) as Promise<never>,
-    terminate: () => worker.terminate(),
-  };
+  const client = serviceClient<SearchService>(worker);
+  return { ...client, call: (method, argument) => whenVisible().then(() => client.call(method, argument)) };
 }
 
 /** Resolves once the tab is visible, so that a search in a hidden tab waits instead of draining the battery. */

@@ -2,12 +2,13 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
 import { setUiState, type StageMark } from '../store/playground-store.ts';
 import type { Lesson, LocalizedText } from '../../lessons/format/lesson.ts';
-import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
 import {
   atPrediction,
   expressionsOf,
   firstStepOf,
   openLesson,
+  openQuestionOf,
   currentPhase,
   valuesAt,
   withNextMove,
@@ -20,10 +21,11 @@ import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { applySharedUiState } from '../sharing/shared-ui-state.ts';
 import { share } from '../../projection/share.ts';
 import { revealedBy } from '../../lessons/revealed.ts';
+import { followScript, lessonRules, STILL_WATCHING, type ScriptGuide } from './follow-script.ts';
 
 const NOT_YET: LocalizedText = {
-  en: 'The cluster is paused until the task begins. Make your prediction first, then press “Try it”.',
-  ko: '과제가 시작될 때까지 클러스터는 멈춰 있습니다. 먼저 예측을 고른 뒤 과제를 시작하세요.',
+  en: 'The cluster is paused until the task begins. Read on, make your prediction if you are asked for one, and press “Try it”.',
+  ko: '과제가 시작될 때까지 클러스터는 멈춰 있습니다. 예측이 있으면 먼저 고른 뒤 과제를 시작하세요.',
 };
 
 export interface LessonsState {
@@ -36,10 +38,12 @@ export interface LessonsState {
 export interface LessonGuide {
   readonly store: StoreApi<LessonsState>;
   /** Opens a lesson on the run of `runOfLesson`. `hasRun` means that a link has already opened that run. */
-  open(lesson: Lesson, run: SharedRun, hasRun?: boolean): void;
+  open(lesson: Lesson, run: ResolvedLesson, hasRun?: boolean): void;
   /** Resumes a saved lesson on the run that the page restored. */
   resume(left: OpenLesson): void;
+  /** Answers the prediction, or the script's open question. */
   choose(answer: number): void;
+  markFinished(ids: readonly string[]): void;
   /**
    * Moves one step forward or back. Passing the prediction starts the cluster, and going back resets it to the lesson's
    * start.
@@ -66,8 +70,16 @@ export interface ProgressStorage {
 export function lessonGuide(playground: Playground, retained: ProgressStorage): LessonGuide {
   const store = createStore<LessonsState>(() => ({ open: null, finished: retained.read() }));
   const { session } = playground;
+  const current = (): OpenLesson | null => store.getState().open;
+  const markFinished = (ids: readonly string[]): void => {
+    const { finished } = store.getState();
+    if (ids.every((id) => finished.includes(id))) return;
+    store.setState({ finished: [...new Set([...retained.read(), ...finished, ...ids])] });
+    retained.write(store.getState().finished);
+  };
   const change = (to: OpenLesson): void => {
     store.setState({ open: to });
+    if (currentPhase(to) === 'after') markFinished([to.lesson.id]);
     updateStage(playground, to);
   };
   const again = (): void => {
@@ -77,15 +89,17 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
   const next = (): void => {
     const { open } = store.getState();
     if (open === null || !canAdvance(open)) return;
+    if (currentPhase(open) === 'watching') return session.play();
     change(moveStep(open, 1));
-    if (open.steps[open.at]?.kind !== 'prediction') return;
+    if (open.steps[open.at + 1]?.kind !== 'task') return;
     session.setSpeed(open.lesson.run.speed ?? 1);
     session.play();
   };
-  followRun(playground, retained, { store, change, next, again });
+  followRun(playground, { store, change, current, next, again });
   const begin = (open: OpenLesson): void => {
     setUiState(playground.store, { lesson: open.lesson.id, level: 'simple' });
     change(open);
+    playground.intercept((inner) => lessonRules(playground, inner, { current, change }));
     playground.watchReadings({ expressions: expressionsOf(open.lesson), openedUs: open.openedUs });
   };
   return {
@@ -101,8 +115,12 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
     },
     choose: (answer) => {
       const { open } = store.getState();
-      if (open !== null && currentPhase(open) === 'before') change({ ...open, chosen: answer });
+      if (open === null) return;
+      const question = openQuestionOf(open, playground.store.getState().view.nowUs);
+      if (question !== null) change({ ...open, answers: { ...open.answers, [question]: answer } });
+      else if (currentPhase(open) === 'before') change({ ...open, chosen: answer });
     },
+    markFinished,
     next,
     previous: () => {
       const { open } = store.getState();
@@ -117,7 +135,8 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
     showMove: () => {
       const { open } = store.getState();
       if (open === null || open.end !== null) return;
-      change({ ...open, isShowing: open.progress.given < open.lesson.solution.length });
+      if (!open.isShowing && open.progress.given < open.lesson.solution.length)
+        change({ ...open, isShowing: true, shownMoves: open.shownMoves + 1 });
       session.play();
     },
     again,
@@ -132,24 +151,11 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
   };
 }
 
-interface GuideActions extends Pick<LessonGuide, 'store' | 'next' | 'again'> {
-  readonly change: (to: OpenLesson) => void;
-}
+type GuideActions = Pick<LessonGuide, 'store' | 'next' | 'again'> & ScriptGuide;
 
 /** Updates the open lesson as its run progresses. */
-function followRun(
-  playground: Playground,
-  retained: ProgressStorage,
-  { store, change, next, again }: GuideActions,
-): void {
+function followRun(playground: Playground, { store, change, current, next, again }: GuideActions): void {
   const { session } = playground;
-  const finish = ({ lesson }: OpenLesson): void => {
-    session.pause();
-    const { finished } = store.getState();
-    if (finished.includes(lesson.id)) return;
-    store.setState({ finished: [...finished, lesson.id] });
-    retained.write(store.getState().finished);
-  };
   /** Play acts as "Try it" once a prediction is chosen. Before that it jumps to the question. */
   const playedEarly = (open: OpenLesson): void => {
     change(atPrediction(open));
@@ -166,6 +172,8 @@ function followRun(
     const { open } = store.getState();
     if (open !== null && currentPhase(open) === 'before' && phase === 'playing' && before.phase !== 'playing')
       return playedEarly(open);
+    if (open !== null && currentPhase(open) === 'watching' && view.nowUs !== before.view.nowUs)
+      return followScript(playground, open, { current, change });
     const hasNewReadings = readings !== null && readings !== before.readings;
     // Readings arrive only on change, but a move may depend on time alone.
     const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;
@@ -177,7 +185,7 @@ function followRun(
       again();
     }
     if (command !== null) void session.send(command);
-    if (open.end === null && now.end !== null) finish(now);
+    if (open.end === null && now.end !== null) session.pause();
   });
 }
 
@@ -194,7 +202,8 @@ function moveStep(open: OpenLesson, by: 1 | -1): OpenLesson {
  */
 export function canAdvance(open: OpenLesson): boolean {
   const step = open.steps[open.at];
-  if (step?.kind === 'prediction') return open.chosen !== null && Object.keys(open.values).length > 0;
+  if (step?.kind === 'prediction' || step?.kind === 'briefing')
+    return (step.kind === 'briefing' || open.chosen !== null) && Object.keys(open.values).length > 0;
   if (step?.kind === 'task') return open.end !== null;
   return open.at < open.steps.length - 1;
 }
@@ -237,9 +246,9 @@ function updateStage(playground: Playground, open: OpenLesson): void {
     .flatMap((step) =>
       'text' in step ? [step.text] : step.kind === 'prediction' ? [{ words: lesson.prediction.question }] : [],
     );
-  const revealed = share(uiState.revealed, revealedBy(lesson, seen, currentPhase(open) !== 'before'));
+  const commandsRejected = { watching: STILL_WATCHING, before: NOT_YET, doing: null, after: null }[currentPhase(open)];
+  const revealed = share(uiState.revealed, revealedBy(lesson, seen, commandsRejected === null));
   if (revealed !== uiState.revealed) setUiState(playground.store, { revealed });
-  const commandsRejected = currentPhase(open) === 'before' ? NOT_YET : null;
   if (commandsRejected !== uiState.commandsRejected) setUiState(playground.store, { commandsRejected });
   if (JSON.stringify(marks) === JSON.stringify(uiState.marks)) return;
   const newest = marks.at(-1)?.target;

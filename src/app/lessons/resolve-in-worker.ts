@@ -1,25 +1,36 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { parseFailure, type Parsed } from '../../scenario/format/schema.ts';
-import type { CueRequest, FromLessonWorker } from './lesson-worker.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
+import { parseFailure, type Parsed, type ParseFailure } from '../../scenario/format/schema.ts';
+import { serviceClient, type ServiceClient } from '../workers/service-client.ts';
+import type { LessonService } from './lesson-service.ts';
 
-export function newLessonWorker(): Worker {
-  return new Worker(new URL('./lesson-worker.ts', import.meta.url), { type: 'module', name: 'lesson' });
+export type LessonWorker = ServiceClient<LessonService>;
+
+export function newLessonWorker(): LessonWorker {
+  return serviceClient(new Worker(new URL('./lesson-worker.ts', import.meta.url), { type: 'module', name: 'lesson' }));
 }
 
-/** Resolves a script's cues without blocking the page. Once `signal` is aborted, the promise never settles. */
-export function resolveInWorker(request: CueRequest, signal?: AbortSignal): Promise<Parsed<Scenario>> {
-  return new Promise<Parsed<Scenario>>((resolve) => {
-    const worker = newLessonWorker();
-    const finish = (result: Parsed<Scenario>): void => {
-      worker.terminate();
-      resolve(result);
-    };
-    signal?.addEventListener('abort', () => worker.terminate());
-    worker.onerror = ({ message }) => finish(parseFailure('', message || 'the Worker that plays it did not start'));
-    worker.onmessage = ({ data }: MessageEvent<FromLessonWorker>) => {
-      if (data.type === 'resolved') finish(data.scenario);
-      if (data.type === 'failed') finish(parseFailure('', data.message));
-    };
-    worker.postMessage(request);
-  }).catch((error: unknown) => parseFailure('', String(error)));
+/** Runs some work with a Worker of its own. Once `signal` is aborted, the promise never settles. */
+export async function withLessonWorker<T>(
+  work: (worker: LessonWorker) => Promise<T>,
+  signal?: AbortSignal,
+): Promise<T> {
+  const worker = newLessonWorker();
+  signal?.addEventListener('abort', () => worker.terminate());
+  return work(worker).finally(() => worker.terminate());
+}
+
+/** Resolves a scenario's cues without blocking the page. */
+export function resolveInWorker(script: unknown, signal?: AbortSignal): Promise<Parsed<Scenario>> {
+  return withLessonWorker((worker) => worker.call('readScenario', script), signal).catch(failureOf);
+}
+
+/** Returns the run at a lesson's start, as `resolveLesson` does, without blocking the page. */
+export function prepareLesson(lesson: Lesson, seed: number, signal?: AbortSignal): Promise<Parsed<ResolvedLesson>> {
+  return withLessonWorker((worker) => worker.call('resolve', { lesson, seed }), signal).catch(failureOf);
+}
+
+export function failureOf(error: unknown): ParseFailure {
+  return parseFailure('', error instanceof Error ? error.message : String(error));
 }

@@ -181,14 +181,22 @@ export function liveSession(environment: BrowserEnvironment): Session {
 /** Returns the functions that start another run and give it an entry in the browser's history. */
 function runOpeners(
   environment: BrowserEnvironment,
-  start: (choice: RunChoice, metadata: LinkMetadata | null) => void,
+  start: (choice: RunChoice, metadata: LinkMetadata | null, options?: { inMemory: boolean }) => void,
 ) {
   const begin = (run: RunRequest, link?: string, metadata: LinkMetadata | null = null): void => {
     environment.pushAddress(link ?? { ...run, engineVersion: null, traceHash: null, look: {} });
     start({ kind: 'given', ...run }, metadata);
   };
-  const openRun: Session['openRun'] = (run, link) =>
-    begin({ ...toRunRequest(run), isUserMade: link === undefined }, link, run.isRecording === true ? run : null);
+  const openRun: Session['openRun'] = (run, link) => {
+    if (run.isDraft !== true)
+      return begin(
+        { ...toRunRequest(run), isUserMade: link === undefined },
+        link,
+        run.isRecording === true ? run : null,
+      );
+    if (link !== undefined) environment.pushAddress(link);
+    start({ kind: 'given', ...toRunRequest(run) }, null, { inMemory: true });
+  };
   const reopenRun: Session['reopenRun'] = ({ id, run }) => {
     environment.pushAddress(run);
     environment.rememberRun(id);

@@ -81,6 +81,8 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
       deleteBranch: (id) => post({ type: 'deleteBranch', id }),
       undo: () => (timeTravel.status.canUndo ? travel({ type: 'undo' }) : undefined),
       redo: () => (timeTravel.status.canRedo ? travel({ type: 'redo' }) : undefined),
+      replaceScript: (scenario, atUs) =>
+        travel({ type: 'replaceScript', scenario, atUs: atUs ?? (isLive() ? null : timeTravel.forkUs(presentUs())) }),
       compareWith: (id) => {
         timeTravel.compares(id);
         post({ type: 'compare', id });

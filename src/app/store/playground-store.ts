@@ -154,6 +154,8 @@ export interface UiState {
   readonly configsOf: string;
   /** The id of the open lesson. */
   readonly lesson: string | null;
+  /** The time at which the script starts while the Script panel is open, and otherwise null. */
+  readonly draftStartUs: number | null;
   /** The numbered markers on the stage that lesson texts refer to. */
   readonly marks: readonly StageMark[];
   /** What the open lesson has introduced so far, or null outside a lesson. */
@@ -239,6 +241,8 @@ export type DialogName =
   | 'recentRuns'
   | 'lessons'
   | 'writeLesson'
+  | 'teaching'
+  | 'handIn'
   | 'topicSettings'
   | 'deleteRecords'
   | 'compareCodecs'
@@ -315,6 +319,7 @@ const INITIAL_UI_STATE: UiState = {
   clients: { shown: null, record: null },
   configsOf: 'cluster',
   lesson: null,
+  draftStartUs: null,
   marks: [],
   revealed: null,
   showsQuorum: null,

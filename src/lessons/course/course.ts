@@ -9,6 +9,7 @@ import { kraft } from './kraft/chapter.ts';
 import { partitions } from './partitions/chapter.ts';
 import { thePieces } from './pieces/chapter.ts';
 import { replicas } from './replicas/chapter.ts';
+import { challenges } from './challenges/chapter.ts';
 
 /** The chapters in teaching order. */
 export const COURSE: readonly Chapter[] = [
@@ -28,6 +29,11 @@ export const INCIDENTS: Chapter = incidents;
 
 export const ALL_LESSONS: readonly Lesson[] = [...COURSE, INCIDENTS].flatMap(({ lessons }) => lessons);
 
+/** The chapters that the page and the command line list. A challenge has neither a prediction nor an explanation. */
+export const ALL_CHAPTERS: readonly Chapter[] = [...COURSE, INCIDENTS, challenges];
+
+export const BUILT_IN_LESSONS: readonly Lesson[] = ALL_CHAPTERS.flatMap(({ lessons }) => lessons);
+
 export function lessonOf(id: string): Lesson | undefined {
-  return ALL_LESSONS.find((one) => one.id === id);
+  return BUILT_IN_LESSONS.find((one) => one.id === id);
 }

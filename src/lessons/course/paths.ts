@@ -1,4 +1,4 @@
-import type { LocalizedText } from '../format/lesson.ts';
+import type { Lesson, LocalizedText } from '../format/lesson.ts';
 
 /** A short selection of the course's lessons for one kind of learner. */
 export interface CoursePath {
@@ -7,6 +7,8 @@ export interface CoursePath {
   readonly title: LocalizedText;
   readonly summary: LocalizedText;
   readonly lessonIds: readonly string[];
+  /** The lessons of a teacher's course that are not built in. */
+  readonly own?: readonly Lesson[];
 }
 
 export const FIRST_STEPS: CoursePath = {

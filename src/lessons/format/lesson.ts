@@ -2,13 +2,14 @@ import type { Command } from '../../engine/world/command.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
 import type { Speed } from '../../runtime/api/session.ts';
 import type { SharedUiState } from '../../scenario/links/shared-run.ts';
-import type { CuedScenario } from '../../scenario/format/cue.ts';
+import type { CuedScenario, Wait } from '../../scenario/format/cue.ts';
 import type { Subject } from './subjects.ts';
+import type { ActionKind } from './action-kinds.ts';
 
 /**
  * A lesson in format 1: a situation on a running cluster, a prediction, a task and an explanation, all as data.
  * Statements about the run are expressions (see `expression.ts`) that are evaluated against it. Texts embed them in
- * braces, as in `{leader('orders-0')}`.
+ * braces, as in `{leader('orders-0')}`. A part that a file leaves out is empty here (see `EMPTY_PARTS`).
  */
 export interface Lesson {
   readonly format: 1;
@@ -26,6 +27,8 @@ export interface Lesson {
   readonly search?: boolean;
   /** What Simple shows from the first page on. Statements and the task can reveal more. */
   readonly reveals?: readonly Subject[];
+  /** What the learner watches first. It starts at the run's `open`, and the lesson's opening is its end. */
+  readonly script?: readonly ScriptStep[];
   /** One to three sentences that describe the cluster before it runs. */
   readonly situation: readonly Statement[];
   readonly prediction: Prediction;
@@ -66,6 +69,38 @@ export type LocalizedText = Readonly<Record<'en' | 'ko', string>>;
 export interface LessonRun extends Pick<CuedScenario, 'seed' | 'cluster' | 'cues' | 'commands' | 'open' | 'openMs'> {
   /** The playback speed during the task. Defaults to 1. */
   readonly speed?: Speed;
+}
+
+/** When a step of the script happens. The wait begins at the step before it. */
+export interface StepTime extends Omit<Wait, 'after'> {
+  /** The event in words, for the Script panel. It follows "When". */
+  readonly label?: LocalizedText;
+}
+
+/** The texts of a script are plain, without expressions. */
+export type ScriptStep = ActionStep | CaptionStep | QuestionStep;
+
+export interface ActionStep {
+  readonly kind: 'action';
+  readonly at: StepTime;
+  /** One click can issue several commands, as isolating a machine does. */
+  readonly commands: readonly Command[];
+}
+
+export interface CaptionStep {
+  readonly kind: 'caption';
+  readonly at: StepTime;
+  readonly text: LocalizedText;
+  readonly pauses?: boolean;
+}
+
+export interface QuestionStep {
+  readonly kind: 'question';
+  readonly at: StepTime;
+  readonly text: LocalizedText;
+  readonly answers: readonly LocalizedText[];
+  /** The index of the correct answer. */
+  readonly correct: number;
 }
 
 /** One or two sentences of a lesson. */
@@ -111,7 +146,11 @@ export interface Task extends LocalizedText {
   /** Requires the goals to be reached in order. */
   readonly inOrder?: boolean;
   /** A gentle hint and a concrete one. A third hint performs the next move of the solution. */
-  readonly hints: readonly [LocalizedText, LocalizedText];
+  readonly hints: readonly LocalizedText[];
+  /** What the learner may do. Without this, anything. */
+  readonly allowed?: readonly ActionKind[];
+  /** Makes the task a challenge, which counts the learner's moves against this number. */
+  readonly par?: number;
   /** What Simple shows from the task on, besides the clients. */
   readonly reveals?: readonly Subject[];
 }

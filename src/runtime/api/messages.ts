@@ -90,6 +90,7 @@ export type ToRunWorker =
   | { readonly type: 'recentRuns'; readonly request: number; readonly action: RecentRunsAction }
   /** Reports the past time that the page displays, or null at the head, so that a reload returns to it. */
   | { readonly type: 'viewed'; readonly atUs: InstantUs | null }
+  | { readonly type: 'replaceScript'; readonly scenario: Scenario; readonly atUs: InstantUs | null }
   | { readonly type: 'undo' }
   | { readonly type: 'redo' }
   | { readonly type: 'close' };

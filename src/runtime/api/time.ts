@@ -2,6 +2,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { EventFilter } from '../../projection/event-filter.ts';
 import type { EventView, ViewDelta } from '../../projection/view.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
 
 export { ANY_EVENT } from '../../projection/event-filter.ts';
 
@@ -98,6 +99,8 @@ export interface TimeTravel {
   undo(): void;
   /** Returns to where the last `undo` was called. */
   redo(): void;
+  /** Replays a draft's run with this scenario's commands and captions, up to `atUs` or else the displayed time. */
+  replaceScript(scenario: Scenario, atUs: InstantUs | null): void;
   /** Shows another branch beside the open one at the same virtual time. Null ends the comparison. */
   compareWith(id: BranchId | null): void;
 }
@@ -127,5 +130,6 @@ export const NO_TIME_TRAVEL: Omit<TimeTravel, 'stepToNextEvent'> = {
   deleteBranch: () => undefined,
   undo: () => undefined,
   redo: () => undefined,
+  replaceScript: () => undefined,
   compareWith: () => undefined,
 };

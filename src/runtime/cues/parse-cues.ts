@@ -31,13 +31,13 @@ export const eventParser: Parser<string> = refine(text({ min: 1, max: MAX_CHARS 
 });
 
 const name = text({ min: 1, max: 300 });
-const wait: Parser<Wait> = object({
-  after: optional(name),
+export const WAIT_FIELDS = {
   event: optional(eventParser),
   when: optional(expressionParser),
   afterMs: optional(instantMs),
   notBeforeMs: optional(instantMs),
-});
+} as const;
+const wait: Parser<Wait> = object({ after: optional(name), ...WAIT_FIELDS });
 
 export const cueParser: Parser<Cue> = textOr(name, wait);
 const cue = optional(cueParser);

@@ -8,7 +8,7 @@ import { EvaluatedRun } from '../expressions/evaluated-run.ts';
 import { RunEvaluator } from '../expressions/run-evaluator.ts';
 
 /** The interval at which events and conditions are checked. */
-const POLL_US: Readonly<Record<TimingName, number>> = { classroom: 100_000, kafka: 10_000, fast: 10_000 };
+export const POLL_US: Readonly<Record<TimingName, number>> = { classroom: 100_000, kafka: 10_000, fast: 10_000 };
 const MAX_WAIT_S = 600;
 
 /** A cue or a fixed time of the script, while the run is played. */

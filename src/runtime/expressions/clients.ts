@@ -51,6 +51,14 @@ export const CLIENT_FUNCTIONS = {
       return value === null || value === '' || Number.isNaN(Number(value)) ? value : Number(value);
     },
   },
+  hasSetting: {
+    min: 3,
+    max: 3,
+    read: ({ view }, [name, config, wanted]) => {
+      const normalized = (value: unknown): string => (config === 'acks' && value === 'all' ? '-1' : String(value));
+      return normalized(clientConfigValue(view, String(name), String(config))) === normalized(wanted);
+    },
+  },
   members: groupFunction((one) => one.members.length),
   idle: groupFunction((one) => one.members.filter(({ assignment }) => assignment.length === 0).length),
   generation: groupFunction((one) => one.generationId),

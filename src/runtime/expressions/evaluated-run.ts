@@ -41,7 +41,7 @@ export class EvaluatedRun {
   }
 
   /** Returns an independent copy that continues from now, or from before the commands of an earlier time. */
-  fork(atUs: InstantUs = this.nowUs): EvaluatedRun {
+  fork(atUs?: InstantUs): EvaluatedRun {
     const { line, recorded } = this.shown;
     const other = line.fork(atUs);
     const copy = new RecordedRun(other, recorded);
@@ -82,7 +82,8 @@ export class EvaluatedRun {
       trace: (record: TraceRecord): void => recorded.traced(record, world),
       packets: (packets: readonly Packet[]): void => recorded.sent(world, packets),
     };
-    while (world.nowUs < untilUs) {
+    const isCommandDue = (): boolean => Math.round((this.pending[0]?.atMs ?? Infinity) * 1000) <= untilUs;
+    while (world.nowUs < untilUs || isCommandDue()) {
       const [next] = this.pending;
       const nextUs = next === undefined ? Infinity : Math.round(next.atMs * 1000);
       const sampleUs = (Math.floor(world.nowUs / SAMPLE_US) + 1) * SAMPLE_US;

@@ -14,6 +14,8 @@ export interface EvaluationContext {
   readonly openedUs: InstantUs;
   /** Returns the events of one type since the lesson opened, in order. */
   readonly happened: (type: string) => readonly TraceRecord[];
+  /** Like `happened`, but since the run began. */
+  readonly everHappened: (type: string) => readonly TraceRecord[];
   /** Returns the context at the time the lesson opened. */
   readonly opening: () => EvaluationContext;
 }

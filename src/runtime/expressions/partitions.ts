@@ -2,10 +2,11 @@ import { listPaths, type FileImage } from '../../engine/kernel/files.ts';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import { readOffsetCheckpoint } from '../../engine/log/checkpoint-files.ts';
 import { recordsOfReplica, type StoredRecord } from '../../projection/world-queries.ts';
-import type { PartitionView, ReplicaView } from '../../projection/view.ts';
+import type { PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import type { EvaluationContext } from './evaluation-context.ts';
 import type { ExpressionFunction } from './functions.ts';
 import type { Value } from './value.ts';
+import { diagnose } from '../../projection/diagnosis/diagnose.ts';
 
 /** Expression functions for a partition, which is named like `orders-0`. */
 export const PARTITION_FUNCTIONS = {
@@ -14,6 +15,12 @@ export const PARTITION_FUNCTIONS = {
   isr: partitionFunction((one) => one.isr),
   elr: partitionFunction((one) => one.elr ?? []),
   replicas: partitionFunction((one) => one.replicas),
+  isAvailable: partitionFunction((one, view) => diagnose(one, view).kind !== 'unavailable'),
+  acceptsWrites: partitionFunction((one, view) => {
+    const diagnosis = diagnose(one, view);
+    return diagnosis.kind !== 'unavailable' && diagnosis.acceptsWrites;
+  }),
+  lostAcknowledged: { min: 0, max: 0, read: countLostAcknowledged },
   highWatermark: replicaFunction((one) => one.highWatermark),
   logEndOffset: replicaFunction((one) => one.logEndOffset),
   logStartOffset: replicaFunction((one) => one.logStartOffset),
@@ -68,13 +75,13 @@ export const PARTITION_FUNCTIONS = {
 
 type Argument = Value | undefined;
 
-function partitionFunction(read: (partition: PartitionView) => Value): ExpressionFunction {
+function partitionFunction(read: (partition: PartitionView, view: View) => Value): ExpressionFunction {
   return {
     min: 1,
     max: 1,
     read: ({ view }, [key]) => {
       const partition = view.partitions.find((one) => one.key === key);
-      return partition === undefined ? null : read(partition);
+      return partition === undefined ? null : read(partition, view);
     },
   };
 }
@@ -129,6 +136,31 @@ export function countMissingRecords(evidence: EvaluationContext, client: Argumen
       baseOffset < 0 ? [...log.values()].includes(value) : log.get(baseOffset + i) === value;
     return sum + values.filter((value, i) => !isKept(value, i)).length;
   }, 0);
+}
+
+/**
+ * Counts the acknowledged records of the whole run that a working leader has lost or overwritten. Retention and
+ * compaction are no loss, and neither is an unavailable partition, whose records may come back.
+ */
+function countLostAcknowledged(evidence: EvaluationContext): number {
+  const { view } = evidence;
+  const logs = new Map<string, ReadonlyMap<number, string | null>>();
+  const working = view.partitions.filter((one) => diagnose(one, view).kind !== 'unavailable');
+  let count = 0;
+  for (const { event } of evidence.everHappened('RecordsAcknowledged')) {
+    // The invariants follow the records of acks=all, and acks=0 acknowledges nothing.
+    if (event.type !== 'RecordsAcknowledged' || event.acks !== 1) continue;
+    const key = `${event.topic}-${event.partition}`;
+    const leader = working.some((one) => one.key === key) ? replicaOf(evidence, key, undefined) : undefined;
+    if (leader === undefined) continue;
+    const log =
+      logs.get(key) ?? new Map(recordsOf(evidence, key, undefined).map(({ offset, value }) => [offset, value]));
+    logs.set(key, log);
+    count += event.values.filter(
+      (value, i) => event.baseOffset + i >= leader.logEndOffset || (log.get(event.baseOffset + i) ?? value) !== value,
+    ).length;
+  }
+  return evidence.lostCount + count;
 }
 
 function recordsOf({ view, world }: EvaluationContext, key: Argument, broker: Argument): readonly StoredRecord[] {

@@ -13,12 +13,14 @@ export class RunEvaluator {
   readonly shown: BranchView;
   readonly openedUs: InstantUs;
   private readonly events: EventsSince;
+  private readonly allEvents: EventsSince;
   private atOpening: EvaluationContext | null = null;
 
   constructor(shown: BranchView, openedUs: InstantUs) {
     this.shown = shown;
     this.openedUs = openedUs;
     this.events = new EventsSince(shown, openedUs);
+    this.allEvents = new EventsSince(shown, 0);
   }
 
   /** Evaluates the expressions. Pass `view` to reuse an existing projection. */
@@ -42,6 +44,7 @@ export class RunEvaluator {
       metrics: () => shown.recorded.atHead().metrics.whole(),
       openedUs,
       happened: (type) => this.events.of(type, view.nowUs),
+      everHappened: (type) => this.allEvents.of(type, view.nowUs),
       opening: () => (this.atOpening ??= this.openingEvidence()),
     };
   }
@@ -56,6 +59,7 @@ export class RunEvaluator {
       metrics: () => recorded.atHead().metrics.whole(),
       openedUs: this.openedUs,
       happened: () => [],
+      everHappened: (type) => this.allEvents.of(type, this.openedUs),
       opening: () => evidence,
     };
     return evidence;

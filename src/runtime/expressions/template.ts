@@ -5,11 +5,12 @@ import { isList, type Scalar, type Value } from './value.ts';
 
 /** Returns the expressions between braces in a template, in order. */
 export function expressionsIn(text: string): readonly string[] {
-  return Array.from(text.matchAll(BRACES), (match) => match[1] ?? '');
+  return Array.from(text.matchAll(BRACES)).flatMap((match) => match[1] ?? []);
 }
 
-const BRACES = /\{([^{}]*)\}/g;
-const WITH_PARTICLE = /\{([^{}]*)\}(\([가-힣]+\)[가-힣])?/g;
+/** A doubled brace stands for the brace itself. */
+const BRACES = /\{\{|\}\}|\{([^{}]*)\}/g;
+const WITH_PARTICLE = /\{\{|\}\}|\{([^{}]*)\}(\([가-힣]+\)[가-힣])?/g;
 
 /** Validates the braces and expressions in a template. Returns an error message or null. */
 export function validateTemplate(text: string): string | null {
@@ -23,10 +24,28 @@ export function validateTemplate(text: string): string | null {
 
 /** Replaces the expressions in a template with their values. */
 export function renderTemplate(text: string, language: Language, read: (expression: string) => Value): string {
-  return text.replace(WITH_PARTICLE, (_, source: string, particle: string | undefined) => {
+  return text.replace(WITH_PARTICLE, (match, source: string | undefined, particle: string | undefined) => {
+    if (source === undefined) return match.charAt(0);
     const formatted = formatValue(read(source), language);
     return particle === undefined ? formatted : withParticle(formatted, particle);
   });
+}
+
+/** Returns a template that renders as the given text. */
+export function escapeBraces(text: string): string {
+  return text.replaceAll(/[{}]/g, '$&$&');
+}
+
+/** Turns typed text into a template. Braces stay text, unless they enclose a valid expression that calls a function. */
+export function templateOfTyped(text: string): string {
+  return text.replaceAll(/\{([^{}]*)\}|[{}]/g, (match, source: string = '') =>
+    /\w\(/.test(source) && parseExpression(source).ok ? match : escapeBraces(match),
+  );
+}
+
+/** The inverse of `templateOfTyped`. */
+export function typedOfTemplate(template: string): string {
+  return template.replace(BRACES, (match, source?: string) => (source === undefined ? match.charAt(0) : match));
 }
 
 const UNKNOWN = '–';

@@ -82,11 +82,15 @@ export class BranchHistory {
     };
   }
 
-  /** Returns a new branch that shares this one's history and commands before `atUs`. */
-  fork(atUs: InstantUs): BranchHistory {
+  /** Returns a new branch that shares this one's history and commands before `atUs`, or else all of them. */
+  fork(atUs?: InstantUs): BranchHistory {
     const { kept: retained, limits } = this.checkpoints;
-    const world = restoreWorld(this.world, checkpointWorld(this.worldAt(atUs)));
-    return new BranchHistory(world, { kept: retained.filter((one) => one.atUs <= atUs), limits, denseFromUs: 0 });
+    const world = restoreWorld(this.world, checkpointWorld(atUs === undefined ? this.world : this.worldAt(atUs)));
+    return new BranchHistory(world, {
+      kept: retained.filter((one) => one.atUs <= world.nowUs),
+      limits,
+      denseFromUs: 0,
+    });
   }
 
   /** Returns the time up to which this branch is identical to one with the given commands. */

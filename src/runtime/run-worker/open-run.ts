@@ -15,8 +15,8 @@ const SYNC_POINT_INTERVAL_US = 250_000;
 /** A run that is open or being opened. */
 export interface LiveRun {
   readonly conductor: Conductor;
-  readonly request: RunRequest;
-  readonly branches: Branches;
+  request: RunRequest;
+  branches: Branches;
   /** The time that the replay link targets if opening fails. Null once the run is open. */
   openingUs: InstantUs | null;
   readonly persistence: RunPersistence;

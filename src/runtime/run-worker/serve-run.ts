@@ -13,6 +13,7 @@ import { PlaybackClock } from './playback-clock.ts';
 import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './switch-branch.ts';
 import { captionPauseUs, captionsOf } from './captions.ts';
 import { parseCommand } from '../../scenario/format/parse-command.ts';
+import { replaceScript } from './replace-script.ts';
 
 const HORIZON_US = 120_000_000;
 const LINK_TIMEOUT_MS = 3000;
@@ -221,6 +222,12 @@ async function serveOpen(
       return switchBranch(port, driven, { resumePlayback: true, go: () => beginBranch(run, message.atUs, null) });
     case 'openBranch':
       return switchBranch(port, driven, { resumePlayback: false, go: () => openBranch(run, message.id) });
+    case 'replaceScript':
+      if (message.atUs !== null) pace.play(false);
+      return switchBranch(port, driven, {
+        resumePlayback: null,
+        go: () => replaceScript(run, message.scenario, message.atUs),
+      });
     case 'compare':
       return compare(run, message.id);
     case 'undo':
@@ -237,7 +244,8 @@ async function serveOpen(
 }
 
 interface BranchSwitch {
-  readonly resumePlayback: boolean;
+  /** Null leaves playback as it is. */
+  readonly resumePlayback: boolean | null;
   readonly go: () => Promise<{ readonly ok: boolean }>;
 }
 
@@ -251,7 +259,7 @@ async function switchBranch(
   try {
     // Wait for queued commands first, because the latest one is the one to undo.
     arrived = (await pace.travel(() => run.conductor.settled().then(go))).ok;
-    if (arrived) pace.play(resumePlayback);
+    if (arrived && resumePlayback !== null) pace.play(resumePlayback);
   } finally {
     postBranches(port, run);
     port.post({ type: 'travelled', arrived });

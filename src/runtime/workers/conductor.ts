@@ -71,6 +71,7 @@ export interface BranchTarget {
   readonly commands: readonly IssuedCommand[];
   readonly atUs: InstantUs;
   readonly trial: Command | null;
+  readonly isUnchecked?: boolean;
 }
 
 /**
@@ -155,7 +156,7 @@ export class Conductor {
    */
   goTo(
     target: BranchTarget,
-    prepare: () => Promise<void>,
+    prepare: (commands: readonly IssuedCommand[]) => Promise<void>,
   ): Promise<{ readonly ok: true } | { readonly ok: false; readonly reason: string }> {
     return this.exclusively(async () => {
       if (this.broken) return { ok: false, reason: 'The run has stopped.' };
@@ -164,7 +165,7 @@ export class Conductor {
       assert(answer.type === 'opened', 'an answer to goTo');
       this.nowUs = target.atUs;
       this.lastSyncPointUs = target.atUs;
-      await prepare();
+      await prepare(answer.commands);
       await this.bootAllMachines(answer, this.handles);
       return { ok: true };
     });

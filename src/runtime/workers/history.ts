@@ -63,7 +63,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
   const running = (): World => open().world;
   const run = (toUs: InstantUs): void => runSampled(open(), toUs, sink, observer.samples);
   /** Opens a branch and advances it to the target time. */
-  const goTo = ({ line: number, commands, atUs }: BranchAt): void => {
+  const goTo = ({ line: number, commands, atUs, isUnchecked }: BranchAt): void => {
     line?.clearSeekCache();
     const known = lines.get(number);
     const isThere =
@@ -76,7 +76,8 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
     const { world } = line;
     for (const issued of commands.slice(world.commands.length)) {
       run(issued.atUs);
-      applyIssued(world, issued);
+      if (isUnchecked === true) issueCommand(world, issued.command);
+      else applyIssued(world, issued);
     }
     run(atUs);
   };
@@ -180,7 +181,7 @@ function requireOpenBranch(line: BranchHistory | null): BranchHistory {
   return line;
 }
 
-type BranchAt = Pick<Extract<ToHistory, { type: 'goTo' }>, 'line' | 'commands' | 'atUs'>;
+type BranchAt = Pick<Extract<ToHistory, { type: 'goTo' }>, 'line' | 'commands' | 'atUs' | 'isUnchecked'>;
 
 /** Returns the branch that shares the longest history with these commands. */
 function nearestBranch(lines: readonly BranchHistory[], commands: readonly IssuedCommand[]): BranchHistory {

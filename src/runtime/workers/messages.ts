@@ -114,6 +114,8 @@ export type ToHistory =
       readonly commands: readonly IssuedCommand[];
       readonly atUs: InstantUs;
       readonly trial: Command | null;
+      /** Validates the commands that no branch has issued yet, and skips the rejected ones. */
+      readonly isUnchecked?: boolean;
     }
   /** Shows a branch beside the open one, running `upcoming` beyond its head. Null ends the comparison. */
   | {

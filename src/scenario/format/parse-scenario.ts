@@ -38,6 +38,7 @@ import { scenarioFeatures } from '../../engine/world/scenario-features.ts';
 import { validateModeFeatures } from '../../engine/protocol/features.ts';
 import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
 import { clientsOf } from '../../engine/world/client-kinds.ts';
+import { localized } from './localized.ts';
 
 const MAX_MACHINES = 50;
 const MAX_CONTROLLERS = 5;
@@ -45,8 +46,8 @@ export const MAX_COMMANDS = 10_000;
 /** The maximum length of a scenario file. */
 export const MAX_SCENARIO_CHARS = 2_000_000;
 
-const inBothLanguages = (max: number): Parser<{ readonly en: string; readonly ko: string }> =>
-  object({ en: text({ max }), ko: text({ max }) });
+const localizedText = (max: number): Parser<{ readonly en: string; readonly ko: string }> =>
+  localized(text({ max }), {});
 const timedCommand: Parser<TimedCommand> = object({ atMs: instantMs, command: commandParser });
 
 const topicSpec = object({
@@ -150,7 +151,7 @@ function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: s
 }
 
 const captionsParser: Parser<readonly Caption[]> = refine(
-  list(object({ atMs: instantMs, text: inBothLanguages(1000), pauses: optional(flag) }), 200),
+  list(object({ atMs: instantMs, text: localizedText(1000), pauses: optional(flag) }), 200),
   (captions) => {
     const early = captions.findIndex(({ atMs }, i) => atMs <= (captions[i - 1]?.atMs ?? -1));
     return early < 0 ? null : { path: `[${early}].atMs`, reason: 'must be later than the caption before it' };
@@ -172,11 +173,11 @@ export const scenarioParser: Parser<Scenario> = refine(
         ? null
         : { path: '', reason: 'must consist of lowercase letters and digits, separated by single hyphens' },
     ),
-    title: inBothLanguages(200),
+    title: localizedText(200),
     seed: integer({ min: 0, max: 4_294_967_295 }),
     cluster: clusterParser,
     commands: list(timedCommand, MAX_COMMANDS),
-    text: optional(inBothLanguages(LIMITS.textChars)),
+    text: optional(localizedText(LIMITS.textChars)),
     captions: optional(captionsParser),
     claims: list(claimParser, 1000),
     untilMs: instantMs,

@@ -16,6 +16,8 @@ import {
   type Parser,
   textOr,
   parseWith,
+  parseFailure,
+  type Parsed,
 } from '../format/schema.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
@@ -112,6 +114,16 @@ export function unpackJson(source: string, start: number): unknown {
   if (checksum.some((byte, i) => byte !== bytes[i]))
     throw new LinkParseError(start, 'the link is corrupt: its checksum is wrong');
   return parseJson(json, start);
+}
+
+/** Like `unpackJson`, but returns the error. */
+export function parsePacked(source: string): Parsed<unknown> {
+  try {
+    return { ok: true, value: unpackJson(source, 0) };
+  } catch (error) {
+    if (error instanceof LinkParseError) return parseFailure('', error.message);
+    throw error;
+  }
 }
 
 function inflate(deflated: Uint8Array, start: number): Uint8Array {

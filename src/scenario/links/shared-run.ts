@@ -8,6 +8,8 @@ import type { MainView, StageView, PanelTab, Selected, ShownClient } from './vie
 export interface SharedRun {
   /** This is set if the run was read from the recording of a served cluster. */
   readonly isRecording?: true;
+  /** This is set for the run of the Script panel, which is not stored, because its draft is. */
+  readonly isDraft?: true;
   readonly scenario: Scenario;
   readonly seed: number;
   /** With `played`, the scenario's own commands also run. With `replaced`, only `commands` do. */

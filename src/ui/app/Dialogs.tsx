@@ -18,6 +18,7 @@ import { AddPartitionsDialog, DeleteTopicDialog } from '../dialogs/TopicDialogs.
 import { DeleteRecordsDialog, TopicSettingsDialog } from '../dialogs/TopicSettingsDialog.tsx';
 import { RecentRunsDialog } from '../dialogs/RecentRunsDialog.tsx';
 import { NewClusterDialog } from '../dialogs/NewClusterDialog.tsx';
+import { HandInDialog, ShareDraft, ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
 
 const GlossaryDialog = lazy(async () => ({ default: (await import('../glossary/GlossaryDialog.tsx')).GlossaryDialog }));
 /** The palette also searches the actions' English names. */
@@ -31,6 +32,8 @@ const ShortcutsDialog = lazy(async () => ({
 
 export function Dialogs() {
   const dialog = usePlayground((state) => state.uiState.dialog);
+  const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
+  const hasDraft = usePlayground((state) => state.uiState.draftStartUs !== null);
   switch (dialog) {
     case null:
     case 'breakIt':
@@ -78,7 +81,11 @@ export function Dialogs() {
     case 'writeLesson':
       return <WriteLesson />;
     case 'share':
-      return <ShareDialog />;
+      return hasLesson ? <ShareLesson /> : hasDraft ? <ShareDraft /> : <ShareDialog />;
+    case 'teaching':
+      return <TeachingDialog />;
+    case 'handIn':
+      return <HandInDialog />;
     case 'newCluster':
       return <NewClusterDialog />;
     case 'recentRuns':

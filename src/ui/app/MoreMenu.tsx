@@ -63,6 +63,7 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
       { icon: 'clock', text: runs.title, press: opens('recentRuns') },
       { icon: 'open', text: header.open, press: () => setUiState(store, { dialog: 'open', given: '' }) },
       { icon: 'save', text: header.save, press: opens('save') },
+      { icon: 'pencil', text: strings.lessons.own, press: opens('teaching') },
     ),
     [
       { icon: 'plus', text: header.addTopic, press: opens('createTopic') },

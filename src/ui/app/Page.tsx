@@ -24,6 +24,7 @@ import { TimeBar } from '../timeline/TimeBar.tsx';
 import { StatusBar } from './StatusBar.tsx';
 import { isDefaultCluster, isBreakItOpen } from '../../app/store/selectors.ts';
 import { StoryBanner } from './StoryBanner.tsx';
+import { ScriptPanel } from '../teaching/lazy-chunks.ts';
 
 /** The media query for the phone layout. The style sheets use the same one. */
 const PHONE = '(max-width: 899px), (max-height: 559px)';
@@ -58,6 +59,7 @@ function WidePage() {
   useShortViewport();
   const hasStage = usePlayground((state) => !openPanels(state.uiState).isFull);
   const hasFlow = usePlayground((state) => openPanels(state.uiState).lower === 'flow');
+  const hasDraft = usePlayground((state) => state.uiState.draftStartUs !== null);
   const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
   const level = usePlayground((state) => state.uiState.level);
   const startCourse = useStartCourse();
@@ -74,7 +76,7 @@ function WidePage() {
     <div className={hasLeft ? 'app with-left' : 'app'} data-level={level}>
       <Header />
       <div className={hasFlow && !hasStage ? 'middle with-flow' : 'middle'}>
-        {hasLesson ? <LessonPanel /> : null}
+        {hasLesson ? <LessonPanel /> : hasDraft ? <ScriptPanel /> : null}
         <main className="main">
           <MemoryBanner />
           <StoryBanner />

@@ -27,12 +27,14 @@ import { MoreMenu } from './MoreMenu.tsx';
 import { useOpenDialog, dismissHandlers } from '../components/open-dialog.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { StoryBanner } from './StoryBanner.tsx';
+import { ScriptPanel } from '../teaching/lazy-chunks.ts';
 
 type PhonePart = PlaygroundState['uiState']['phonePart'];
 
 /** The phone layout, which shows one view at a time with large touch targets. */
 export function PhonePage() {
   const part = usePlayground(visiblePhoneView);
+  const hasDraft = usePlayground((state) => state.uiState.draftStartUs !== null);
   const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
   const startCourse = useStartCourse();
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
@@ -54,7 +56,7 @@ export function PhonePage() {
       data-level={level}
     >
       <PhoneHeader onLegendPlace={setLegendPlace} />
-      {hasLesson ? <LessonPanel /> : null}
+      {hasLesson ? <LessonPanel /> : hasDraft ? <ScriptPanel /> : null}
       <Narrator onStartCourse={startCourse}>
         <ClusterHealthStatus />
       </Narrator>

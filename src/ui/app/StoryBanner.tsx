@@ -17,7 +17,9 @@ function OpenStory({ story: { intro, captions } }: { readonly story: RunStory })
   const { session } = usePage().playground;
   const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
-  const scenarioTitle = usePlayground((state) => state.view.run.title[language]);
+  const scenarioTitle = usePlayground(({ view, uiState }) =>
+    uiState.draftStartUs === null ? view.run.title[language] : strings.lessons.ownCaption,
+  );
   const verification = usePlayground((state) => state.linkVerification);
   const index = usePlayground(({ view }) =>
     captions.findLastIndex(({ atMs }) => Math.round(atMs * 1000) <= view.nowUs),

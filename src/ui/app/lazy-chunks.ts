@@ -14,6 +14,7 @@ import {
   StatesPanel,
 } from '../panels/frame/parts.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
+import { ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
 
 export const StageMenu = lazyComponent(async () => (await import('../menus/StageMenu.tsx')).StageMenu);
 export const Dialogs = lazyComponent(async () => (await import('./Dialogs.tsx')).Dialogs);
@@ -39,6 +40,8 @@ const PRELOAD_ORDER = [
   StatesPanel,
   TerminalPanel,
   BreakItView,
+  ShareLesson,
+  TeachingDialog,
 ];
 
 /** Preloads the lazy chunks one at a time, each after `rest` resolves. */

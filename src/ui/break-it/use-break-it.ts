@@ -35,7 +35,7 @@ export function useBreakItStrings(): BreakItStrings {
 export function useOpenRun(): (run: SharedRun) => void {
   const { playground } = usePage();
   const { store } = useBreakIt();
-  const isInLesson = usePlayground((state) => state.uiState.lesson !== null);
+  const isInLesson = usePlayground((state) => state.uiState.lesson !== null || state.uiState.draftStartUs !== null);
   return (run) => {
     if (playground.session.can.manageRun && !isInLesson) return playground.openRun(run);
     const encoded = encodeLink(run);

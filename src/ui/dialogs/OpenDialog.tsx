@@ -9,6 +9,7 @@ import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
 import { useImport } from './use-import.ts';
 import { clockText } from '../layout/timeline-layout.ts';
+import { teachingDialogFor } from '../../app/files/teaching-files.ts';
 
 /** A longer recording is not put into the text area, where it would freeze the page. */
 const MAX_SHOWN_RECORDING_CHARS = 100_000;
@@ -21,6 +22,11 @@ export function OpenDialog() {
   const [withProducers, setWithProducers] = useState(true);
   const read = useDeferredValue(text);
   const { given, isResolving } = useImport(read, withProducers);
+  const take = (source: string): void => {
+    const dialog = teachingDialogFor(source);
+    if (dialog === null) setText(source);
+    else setUiState(playground.store, { dialog, given: source });
+  };
   const open = (): void => {
     if (given?.ok !== true) return;
     setUiState(playground.store, { dialog: null });
@@ -41,9 +47,9 @@ export function OpenDialog() {
         placeholder={
           'kafka-topics.sh --describe\nkafka-consumer-groups.sh --describe --all-groups\nkafka-reassign-partitions.sh --generate …'
         }
-        onChange={(event) => setText(event.currentTarget.value)}
+        onChange={(event) => take(event.currentTarget.value)}
       />
-      <TextFileButton onText={setText} />
+      <TextFileButton onText={take} />
       {given?.ok === true && given.kind === 'cluster' ? (
         <label className="field check">
           <input

@@ -21,7 +21,7 @@ export function useImport(
   useEffect(() => {
     const controller = new AbortController();
     if (script !== null)
-      void resolveInWorker({ script }, controller.signal).then((scenario) =>
+      void resolveInWorker(script, controller.signal).then((scenario) =>
         setResolved({ script, given: importOfScenario(scenario) }),
       );
     return () => controller.abort();

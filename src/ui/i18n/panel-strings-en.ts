@@ -6,6 +6,8 @@ import { metricsEn } from './metrics-en.ts';
 import { znodesEn } from './znodes-en.ts';
 import type { Dictionary, Widened } from './en.ts';
 import { metadataEn } from './metadata-en.ts';
+import { teachingEn } from './teaching-en.ts';
+import { scriptEn } from './script-en.ts';
 
 /** The English strings that only lazily loaded panels use. */
 export const panelStringsEn = {
@@ -15,6 +17,8 @@ export const panelStringsEn = {
   fields: fieldsEn,
   metadata: metadataEn,
   metrics: metricsEn,
+  teaching: teachingEn,
+  script: scriptEn,
   znodes: znodesEn,
 };
 

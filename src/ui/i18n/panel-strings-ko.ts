@@ -6,6 +6,8 @@ import { metricsKo } from './metrics-ko.ts';
 import { znodesKo } from './znodes-ko.ts';
 import type { PanelStrings } from './panel-strings-en.ts';
 import { metadataKo } from './metadata-ko.ts';
+import { teachingKo } from './teaching-ko.ts';
+import { scriptKo } from './script-ko.ts';
 
 /** The Korean translation of the English strings of the same name. */
 export const panelStringsKo: PanelStrings = {
@@ -15,5 +17,7 @@ export const panelStringsKo: PanelStrings = {
   fields: fieldsKo,
   metadata: metadataKo,
   metrics: metricsKo,
+  teaching: teachingKo,
+  script: scriptKo,
   znodes: znodesKo,
 };

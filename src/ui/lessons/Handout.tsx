@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { CLASS_PLAN } from '../../lessons/class-plan.ts';
-import { COURSE, INCIDENTS, lessonOf } from '../../lessons/course/course.ts';
+import { ALL_CHAPTERS, lessonOf } from '../../lessons/course/course.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import type { Chapter, Lesson } from '../../lessons/format/lesson.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
@@ -50,7 +50,7 @@ export function Handout({ language, strings }: HandoutProps) {
         </tbody>
       </table>
       <h2>{paper.all}</h2>
-      {[...COURSE, INCIDENTS].map((chapter) => (
+      {ALL_CHAPTERS.map((chapter) => (
         <HandoutChapter key={chapter.id} chapter={chapter} language={language} seed={seed} />
       ))}
     </main>

@@ -1,27 +1,26 @@
 import { useState } from 'react';
-import { COURSE, INCIDENTS } from '../../lessons/course/course.ts';
+import { ALL_CHAPTERS } from '../../lessons/course/course.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { lessonsOn, positionInCourse } from '../../lessons/position-in-course.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { useLocalize, useLessons } from './use-lesson.ts';
 import { startCourseLesson } from './start-lesson.ts';
 import { useChosenPath } from './chosen-path.ts';
 import { PathChoice } from './PathChoice.tsx';
+import { CourseTools } from './CourseTools.tsx';
 
 /** Lists the lessons of the chosen path or the whole course, by title or by question. */
 export function LessonMap() {
   const { playground } = usePage();
   const strings = useStrings().lessons;
-  const language = usePlayground((state) => state.preferences.language);
   const inLanguage = useLocalize();
   const finished = useLessons((state) => state.finished);
   const [order, setOrder] = useState<'byOrder' | 'byQuestion'>('byOrder');
   const path = useChosenPath();
   const lessons = lessonsOn(path);
-  const chapters = path === null ? [...COURSE, INCIDENTS] : [{ ...path, lessons }];
+  const chapters = path === null ? ALL_CHAPTERS : [{ ...path, lessons }];
   const next = lessons.find(({ id }) => !finished.includes(id));
   return (
     <Modal title={strings.title}>
@@ -61,16 +60,7 @@ export function LessonMap() {
           </section>
         ))}
       </div>
-      <div className="lesson-map-foot">
-        <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'writeLesson' })}>
-          <Icon name="pencil" size={14} />
-          {strings.own}
-        </button>
-        <a className="btn" href={`?handout&lang=${language}`} target="_blank" rel="noreferrer">
-          <Icon name="book" size={14} />
-          {strings.forTeachers}
-        </a>
-      </div>
+      <CourseTools />
     </Modal>
   );
 }
@@ -88,7 +78,10 @@ function MapEntry({ lesson, number, order, isFinished }: MapEntryProps) {
   const strings = useStrings().lessons;
   const inLanguage = useLocalize();
   const open = (): void => startCourseLesson(playground, lesson);
-  const [first, second] = order === 'byOrder' ? [lesson.title, lesson.question] : [lesson.question, lesson.title];
+  const [first, second] =
+    order === 'byOrder' || lesson.question.en === ''
+      ? [lesson.title, lesson.question]
+      : [lesson.question, lesson.title];
   return (
     <button type="button" className={isFinished ? 'lesson-entry finished' : 'lesson-entry'} onClick={open}>
       <span className="lesson-number">

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { canAdvance, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { firstStepOf, currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
@@ -14,6 +14,11 @@ import { useGuide, useLocalize, useLessons, useLessonText } from './use-lesson.t
 import { startCourseLesson } from './start-lesson.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { useChosenPath } from './chosen-path.ts';
+import { ContinueButton, Watching } from './Watching.tsx';
+import { HandInButton } from './HandIn.tsx';
+import { readDraft } from './drafts.ts';
+import { openDraft } from './open-draft.ts';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
 
 /** Shows the open lesson to the left of the cluster. */
 export function LessonPanel() {
@@ -42,6 +47,7 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
           {path === null ? '' : `${inLanguage(path.title)} · `}
           {place === null ? strings.lesson : strings.number(place.number, place.all)}
         </span>
+        <HeadAction open={open} />
         <button
           type="button"
           className="btn icon ghost"
@@ -62,6 +68,25 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
   );
 }
 
+/** Leads a teacher from the preview back to the draft, and lets a learner hand in an unfinished task. */
+function HeadAction({ open }: { readonly open: OpenLesson }) {
+  const { playground } = usePage();
+  const { script } = usePanelStrings();
+  const draft = useMemo(() => readDraft(open.lesson.id), [open.lesson]);
+  if (draft === null)
+    return currentPhase(open) === 'doing' ? <HandInButton className="btn ghost lesson-aside" /> : null;
+  return (
+    <button
+      type="button"
+      className="btn lesson-aside"
+      onClick={() => void openDraft(playground, readDraft(draft.id) ?? draft)}
+    >
+      <Icon name="pencil" size={13} />
+      {script.backToScript}
+    </button>
+  );
+}
+
 function LessonBody({ open }: { readonly open: OpenLesson }) {
   const body = useRef<HTMLDivElement>(null);
   const part = currentPhase(open);
@@ -78,12 +103,14 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
   }, [open.at, isVerdictNew]);
   return (
     <div ref={body} className={isVerdictNew ? 'lesson-body with-verdict' : 'lesson-body'} aria-live="polite">
-      {part === 'before' ? (
+      {part === 'watching' ? (
+        <Watching open={open} />
+      ) : part === 'before' && kind !== 'briefing' ? (
         <>
           <Statements open={open} />
           {kind === 'prediction' ? <Prediction open={open} /> : null}
         </>
-      ) : part === 'doing' ? (
+      ) : part !== 'after' ? (
         <Task open={open} />
       ) : (
         <Outcome open={open}>
@@ -126,7 +153,7 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const guide = useGuide();
   const { playground } = usePage();
-  const isPrediction = open.steps[open.at]?.kind === 'prediction';
+  const isPrediction = open.steps[open.at + 1]?.kind === 'task';
   const isLast = open.at === open.steps.length - 1;
   const may = canAdvance(open);
   const isWorking = currentPhase(open) === 'doing' && !may;
@@ -150,7 +177,9 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
         </button>
       ) : null}
       {currentPhase(open) === 'doing' ? <TaskHelp open={open} /> : null}
-      {isLast || isWorking ? null : (
+      {currentPhase(open) === 'watching' ? (
+        <ContinueButton open={open} />
+      ) : isLast || isWorking ? null : (
         <button
           type="button"
           className="btn pri"

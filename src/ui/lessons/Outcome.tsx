@@ -16,6 +16,8 @@ import { useGuide, useLocalize, useLessonText } from './use-lesson.ts';
 import { SearchButton } from './SearchButton.tsx';
 import { inEachMode } from '../../lessons/modes.ts';
 import { startLesson } from './start-lesson.ts';
+import { Score } from './Score.tsx';
+import { HandInButton } from './HandIn.tsx';
 
 /** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
 export function Outcome({ open, children }: { readonly open: OpenLesson; readonly children: ReactNode }) {
@@ -24,6 +26,7 @@ export function Outcome({ open, children }: { readonly open: OpenLesson; readonl
   return (
     <section className="lesson-outcome">
       <Verdict open={open} />
+      <Score open={open} />
       {textsAt(open).length === 0 ? null : <h3>{strings.why}</h3>}
       {children}
       <SearchButton lesson={open.lesson} />
@@ -88,12 +91,15 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
   };
   return (
     <>
-      <div className="lesson-remember" data-newest="">
-        <h3>{strings.remember}</h3>
-        <p>
-          <LessonProse text={inLanguage(lesson.remember)} />
-        </p>
-      </div>
+      {lesson.remember.en === '' ? null : (
+        <div className="lesson-remember" data-newest="">
+          <h3>{strings.remember}</h3>
+          <p>
+            <LessonProse text={inLanguage(lesson.remember)} />
+          </p>
+        </div>
+      )}
+      <HandInButton className="btn lesson-search" />
       <RecordedComparison lesson={lesson} openedUs={open.openedUs} />
       {lesson.simplified === undefined ? null : (
         <details className="lesson-more">
@@ -103,7 +109,7 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
           </p>
         </details>
       )}
-      <details className="lesson-more">
+      <details className="lesson-more" hidden={lesson.documentation.length === 0}>
         <summary>{strings.documentation}</summary>
         <ul>
           {lesson.documentation.map((name) => (

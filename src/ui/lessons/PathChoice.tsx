@@ -1,7 +1,6 @@
-import { PATHS } from '../../lessons/course/paths.ts';
 import { lessonsOn } from '../../lessons/position-in-course.ts';
 import { useStrings } from '../context/playground-context.tsx';
-import { choosePath, useChosenPath } from './chosen-path.ts';
+import { choosePath, useChosenPath, usePaths } from './chosen-path.ts';
 import { useLessons, useLocalize } from './use-lesson.ts';
 
 /** Offers the short paths and the whole course, each with the learner's progress. */
@@ -10,9 +9,10 @@ export function PathChoice() {
   const inLanguage = useLocalize();
   const finished = useLessons((state) => state.finished);
   const chosen = useChosenPath();
+  const { paths } = usePaths();
   return (
     <div className="lesson-paths" role="group" aria-label={strings.paths}>
-      {[...PATHS, null].map((path) => {
+      {[...paths, null].map((path) => {
         const lessons = lessonsOn(path);
         return (
           <button key={path?.id ?? ''} type="button" aria-pressed={path === chosen} onClick={() => choosePath(path)}>

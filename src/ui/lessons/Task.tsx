@@ -10,6 +10,7 @@ import { SearchButton } from './SearchButton.tsx';
 import { taskActions } from './task-actions.ts';
 import { useGuide, useLessonText } from './use-lesson.ts';
 import { useTaskControl } from './use-task-control.ts';
+import { AllowedActions, MoveCount } from './Score.tsx';
 
 /** Shows the task and its hints, which scroll, above its buttons and goals, which stay in view. */
 export function Task({ open }: { readonly open: OpenLesson }) {
@@ -30,6 +31,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
         <p className="lesson-turn">
           <b>{strings.doing}</b> <LessonProse text={sayAt('task')} />
         </p>
+        <AllowedActions open={open} />
         {open.lesson.task.hints.slice(0, open.hints).map((_, i) => (
           <p key={i} className="lesson-hint">
             <LessonProse text={sayAt(`task.hints[${i}]`)} />
@@ -49,6 +51,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
           </li>
         ))}
       </ul>
+      <MoveCount open={open} />
     </section>
   );
 }
@@ -57,7 +60,7 @@ function Actions({ open }: { readonly open: OpenLesson }) {
   const { playground } = usePage();
   const strings = useStrings();
   const { task } = open.lesson;
-  const isGivenAway = task.showsActions === true || open.hints === task.hints.length;
+  const isGivenAway = task.showsActions === true || open.hints === 2;
   return (
     <div className="lesson-actions">
       <SearchButton lesson={open.lesson} />
@@ -80,7 +83,7 @@ function Actions({ open }: { readonly open: OpenLesson }) {
 export function TaskHelp({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const guide = useGuide();
-  const hint = [strings.hint1, strings.hint2][open.hints];
+  const hint = [strings.hint1, strings.hint2].slice(0, open.lesson.task.hints.length)[open.hints];
   const canShow = open.progress.given < open.lesson.solution.length && !open.isShowing;
   return (
     <>

@@ -1,7 +1,7 @@
 import { useMachine } from '@xstate/react';
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { theCast } from '../../lessons/course/pieces/the-cast.ts';
-import { parseLessonText } from '../../lessons/parse-lesson.ts';
+import { parseLessonOrLink } from '../../lessons/lesson-link.ts';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
@@ -10,20 +10,38 @@ import { saveFile } from '../interactions/save-file.ts';
 import { lessonCheck, type SeedError } from './lesson-check.ts';
 import { startLesson } from './start-lesson.ts';
 import { inMode } from '../../lessons/modes.ts';
+import { copyOfLesson, newLessonId } from '../../lessons/authoring/new-lesson.ts';
+import { lessonOf } from '../../lessons/course/course.ts';
+import { lessonText } from '../../lessons/format/lesson-json.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { readStored, writeStored } from './local-storage.ts';
+import { openDraft } from './open-draft.ts';
+import { useGivenText } from './use-given-text.ts';
+import { readDraft } from './drafts.ts';
 
-/** The lesson editor, which shows parse errors while typing, verifies the lesson by playing it, and opens it. */
+const KEY = 'highwater.lesson-json';
+
+/** The JSON editor, which shows parse errors while typing, verifies the lesson by playing it, and opens it. */
 export function WriteLesson() {
   const { playground } = usePage();
-  const strings = useStrings().lessons;
-  const [text, setText] = useState(() => playground.store.getState().uiState.given);
+  const { lessons: strings, teaching } = usePanelStrings();
+  const [text, setText] = useState(() => readStored(KEY) ?? '');
+  useGivenText(setText);
+  useEffect(() => void writeStored(KEY, text), [text]);
   const read = useDeferredValue(text);
-  const parsed = useMemo(() => (read.trim() === '' ? null : parseLessonText(read)), [read]);
+  const parsed = useMemo(() => (read.trim() === '' ? null : parseLessonOrLink(read)), [read]);
   const [check, send] = useMachine(lessonCheck);
   useEffect(() => send({ type: 'changed' }), [read, send]);
   const isPlaying = check.matches('playing');
   const play = (): void => {
     if (parsed?.ok !== true) return;
     void startLesson(playground, parsed.lesson);
+  };
+  const edit = (lesson: Lesson): void => {
+    const draft = readDraft(lesson.id);
+    if (draft === null || confirm(teaching.reallyReplace(draft.title.en)))
+      void openDraft(playground, copyOfLesson(lessonOf(lesson.id) === undefined ? lesson.id : newLessonId(), lesson));
   };
   return (
     <Modal title={strings.write} submit={strings.play} disabled={parsed?.ok !== true} onSubmit={play}>
@@ -49,7 +67,7 @@ export function WriteLesson() {
         <button
           type="button"
           className="btn"
-          onClick={() => setText(JSON.stringify(inMode(theCast, 'kraft'), null, 2))}
+          onClick={() => setText(lessonText({ ...inMode(theCast, 'kraft'), id: newLessonId() }))}
         >
           {strings.template}
         </button>
@@ -57,7 +75,7 @@ export function WriteLesson() {
           type="button"
           className="btn"
           disabled={parsed?.ok !== true || isPlaying}
-          onClick={() => send({ type: 'begin', text: read })}
+          onClick={() => (parsed?.ok === true ? send({ type: 'begin', lesson: parsed.lesson }) : undefined)}
         >
           <Icon name="play" size={13} />
           {strings.check}
@@ -70,6 +88,15 @@ export function WriteLesson() {
         >
           <Icon name="save" size={14} />
           {strings.save}
+        </button>
+        <button
+          type="button"
+          className="btn"
+          disabled={parsed?.ok !== true}
+          onClick={() => (parsed?.ok === true ? edit(parsed.lesson) : undefined)}
+        >
+          <Icon name="pencil" size={14} />
+          {teaching.openInScript}
         </button>
       </div>
       {parsed === null ? null : !parsed.ok ? (

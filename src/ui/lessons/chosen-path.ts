@@ -1,29 +1,58 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { PATHS, type CoursePath } from '../../lessons/course/paths.ts';
+import { decodeCourseLink, encodeCourseLink, pathOfCourse, type OwnCourse } from '../../lessons/own-course.ts';
+import { readStored, readStoredList, writeStored } from './local-storage.ts';
 
 const KEY = 'highwater.lesson-path';
-const store = createStore<{ readonly path: CoursePath | null }>(() => ({ path: storedPath() }));
+/** Teachers' courses are stored as their links, which every later version opens. */
+const COURSES_KEY = 'highwater.courses';
+
+interface Paths {
+  readonly courses: readonly OwnCourse[];
+  readonly paths: readonly CoursePath[];
+  readonly chosenId: string | null;
+}
+
+/** Without localStorage, the choices last only for this page. */
+const store = createStore<Paths>(() => ({ ...withPaths(storedCourses()), chosenId: readStored(KEY) }));
+
+export function usePaths(): Paths {
+  return useStore(store);
+}
 
 /** Returns the path that the learner follows, or null for the whole course. */
 export function useChosenPath(): CoursePath | null {
-  return useStore(store, ({ path }) => path);
+  return useStore(store, ({ paths, chosenId }) => paths.find(({ id }) => id === chosenId) ?? null);
 }
 
 export function choosePath(path: CoursePath | null): void {
-  store.setState({ path });
-  try {
-    localStorage.setItem(KEY, path?.id ?? '');
-  } catch {
-    // Without localStorage, the choice lasts only for this page.
-  }
+  store.setState({ chosenId: path?.id ?? null });
+  writeStored(KEY, path?.id ?? '');
 }
 
-function storedPath(): CoursePath | null {
-  try {
-    return PATHS.find(({ id }) => id === localStorage.getItem(KEY)) ?? null;
-  } catch {
-    // Without localStorage, no choice was stored.
-    return null;
-  }
+/** Adds a teacher's course to the paths, and chooses it. */
+export function joinCourse(course: OwnCourse): void {
+  replaceCourse(course.title, [course]);
+  choosePath(pathOfCourse(course));
+}
+
+export function removeCourse(title: string): void {
+  replaceCourse(title, []);
+}
+
+function replaceCourse(title: string, added: readonly OwnCourse[]): void {
+  const courses = [...added, ...storedCourses().filter((one) => one.title !== title)];
+  store.setState(withPaths(courses));
+  writeStored(COURSES_KEY, JSON.stringify(courses.map(encodeCourseLink)));
+}
+
+function withPaths(courses: readonly OwnCourse[]): Omit<Paths, 'chosenId'> {
+  return { courses, paths: [...courses.map(pathOfCourse), ...PATHS] };
+}
+
+function storedCourses(): readonly OwnCourse[] {
+  return readStoredList(COURSES_KEY)
+    .map(decodeCourseLink)
+    .flatMap((course) => (course.ok ? [course.value] : []));
 }

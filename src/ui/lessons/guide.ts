@@ -1,7 +1,7 @@
-import { ALL_LESSONS } from '../../lessons/course/course.ts';
 import { lessonGuide, type ProgressStorage, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
 import type { Playground } from '../../app/playground.ts';
 import { saveOpenLesson } from './saved-lesson.ts';
+import { readStoredList, writeStored } from './local-storage.ts';
 
 const KEY = 'highwater.lessons';
 const guides = new WeakMap<Playground, LessonGuide>();
@@ -16,22 +16,8 @@ export function guideOf(playground: Playground): LessonGuide {
   return guide;
 }
 
+/** Without localStorage, progress lasts only for this page. */
 const PROGRESS_STORAGE: ProgressStorage = {
-  read: () => {
-    try {
-      const retained: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
-      return Array.isArray(retained)
-        ? retained.filter((id): id is string => ALL_LESSONS.some((lesson) => lesson.id === id))
-        : [];
-    } catch {
-      return [];
-    }
-  },
-  write: (finished) => {
-    try {
-      localStorage.setItem(KEY, JSON.stringify(finished));
-    } catch {
-      // Without localStorage, progress lasts only for this page.
-    }
-  },
+  read: () => readStoredList(KEY),
+  write: (finished) => void writeStored(KEY, JSON.stringify(finished)),
 };

@@ -1,7 +1,8 @@
-import { assign, fromCallback, setup } from 'xstate';
+import { assertEvent, assign, fromCallback, setup } from 'xstate';
 import type { LessonError } from '../../lessons/check-lesson.ts';
-import type { FromLessonWorker } from '../../app/lessons/lesson-worker.ts';
-import { newLessonWorker } from '../../app/lessons/resolve-in-worker.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { inEachMode } from '../../lessons/modes.ts';
+import { failureOf, withLessonWorker, type LessonWorker } from '../../app/lessons/resolve-in-worker.ts';
 
 export interface SeedError extends LessonError {
   /** The seed on which the error occurred, or null if it does not depend on one. */
@@ -20,62 +21,64 @@ interface CheckResults {
 const NO_RESULTS: CheckResults = { seed: null, problems: [], solvedS: null };
 
 type CheckEvent =
-  | { readonly type: 'begin'; readonly text: string }
-  | { readonly type: 'changed' }
-  | { readonly type: 'workerMessage'; readonly message: FromLessonWorker };
+  | { readonly type: 'begin'; readonly lesson: Lesson }
+  | { readonly type: 'changed' | 'over' }
+  | { readonly type: 'progress'; readonly results: Partial<CheckResults> };
 
-/** Plays the lesson in a Worker, which is terminated when the state is exited. */
-const playing = fromCallback<CheckEvent, { readonly text: string }>(({ sendBack, input }) => {
-  const worker = newLessonWorker();
-  worker.onmessage = ({ data }: MessageEvent<FromLessonWorker>) => sendBack({ type: 'workerMessage', message: data });
-  worker.onerror = ({ message }) => {
-    sendBack({ type: 'workerMessage', message: { type: 'failed', message } });
-    sendBack({ type: 'workerMessage', message: { type: 'over' } });
-  };
-  worker.postMessage(input.text);
-  return () => worker.terminate();
+const SEED_COUNT = 5;
+
+/** Plays the lesson on five seeds in each of its modes. */
+async function check(
+  worker: LessonWorker,
+  original: Lesson,
+  report: (results: Partial<CheckResults>) => void,
+): Promise<void> {
+  const problems: SeedError[] = [];
+  let solvedS = 0;
+  for (const seed of await worker.call('seeds', { lesson: original, count: SEED_COUNT }))
+    for (const lesson of inEachMode(original)) {
+      report({ seed });
+      const checked = await worker.call('check', { lesson, seed });
+      const prefix = lesson === original ? '' : `in ${lesson.run.cluster.mode} mode: `;
+      problems.push(...checked.problems.map(({ place, reason }) => ({ place, reason: prefix + reason, seed })));
+      solvedS = Math.max(solvedS, checked.solvedS ?? 0);
+    }
+  report({ problems, solvedS });
+}
+
+/** The Worker is terminated when the state is exited. */
+const playing = fromCallback<CheckEvent, Lesson>(({ sendBack, input }) => {
+  const controller = new AbortController();
+  const report = (results: Partial<CheckResults>): void => sendBack({ type: 'progress', results });
+  void withLessonWorker((worker) => check(worker, input, report), controller.signal)
+    .catch((error: unknown) => report({ problems: [{ place: 'run', reason: failureOf(error).reason, seed: null }] }))
+    .finally(() => sendBack({ type: 'over' }));
+  return () => controller.abort();
 });
 
-/** The state machine for checking a lesson in the editor. Editing the text discards the results. */
+/** The state machine for checking a lesson in the JSON editor. Editing the text discards the results. */
 export const lessonCheck = setup({
-  types: { context: {} as CheckResults & { readonly text: string }, events: {} as CheckEvent },
+  types: { context: {} as CheckResults, events: {} as CheckEvent },
   actors: { playing },
-  guards: { isOver: ({ event }) => event.type === 'workerMessage' && event.message.type === 'over' },
 }).createMachine({
-  context: { ...NO_RESULTS, text: '' },
+  context: NO_RESULTS,
   initial: 'idle',
   on: {
-    begin: { target: '.playing', reenter: true, actions: assign(({ event }) => ({ ...NO_RESULTS, text: event.text })) },
+    begin: { target: '.playing', reenter: true, actions: assign(() => NO_RESULTS) },
     changed: { target: '.idle', actions: assign(() => NO_RESULTS) },
   },
   states: {
     idle: {},
     playing: {
-      invoke: { src: 'playing', input: ({ context }) => ({ text: context.text }) },
-      on: {
-        workerMessage: [
-          { guard: 'isOver', target: 'over' },
-          { actions: assign(({ context, event }) => applyMessage(context, event.message)) },
-        ],
+      invoke: {
+        src: 'playing',
+        input: ({ event }) => {
+          assertEvent(event, 'begin');
+          return event.lesson;
+        },
       },
+      on: { progress: { actions: assign(({ event }) => event.results) }, over: 'over' },
     },
     over: {},
   },
 });
-
-function applyMessage({ seed, problems, solvedS }: CheckResults, message: FromLessonWorker): Partial<CheckResults> {
-  switch (message.type) {
-    case 'playing':
-      return { seed: message.seed };
-    case 'played':
-      return {
-        problems: [...problems, ...message.problems.map((error) => ({ ...error, seed: message.seed }))],
-        solvedS: message.solvedS === null ? solvedS : Math.max(solvedS ?? 0, message.solvedS),
-      };
-    case 'failed':
-      return { problems: [...problems, { place: 'run', reason: message.message, seed }] };
-    case 'resolved':
-    case 'over':
-      return {};
-  }
-}

@@ -1,5 +1,5 @@
 import { decodeLessonLink } from '../../lessons/lesson-link.ts';
-import { prepareLesson } from '../../app/lessons/prepare-lesson.ts';
+import { prepareLesson } from '../../app/lessons/resolve-in-worker.ts';
 import type { Playground } from '../../app/playground.ts';
 import type { DecodedLink } from '../../scenario/links/shared-run.ts';
 import { guideOf } from './guide.ts';
@@ -8,7 +8,7 @@ import { hasSavedLesson, readSavedLesson } from './saved-lesson.ts';
 /** Decodes a lesson link into the run to start and a callback that opens the lesson once the page exists. */
 export async function openLessonAddress(hash: string): Promise<{
   readonly link: DecodedLink;
-  readonly isUnsavedLesson?: boolean;
+  readonly opensAnew?: boolean;
   readonly begin: (playground: Playground) => void;
 }> {
   const decoded = decodeLessonLink(hash);
@@ -20,7 +20,7 @@ export async function openLessonAddress(hash: string): Promise<{
   const saved = hasSavedLesson() ? readSavedLesson() : null;
   return {
     link: { ok: true, run: run.value },
-    isUnsavedLesson:
+    opensAnew:
       saved?.lesson.id !== lesson.id ||
       saved.seed !== seed ||
       saved.lesson.run.cluster.mode !== lesson.run.cluster.mode,

@@ -1,4 +1,4 @@
-import { prepareLesson } from '../../app/lessons/prepare-lesson.ts';
+import { prepareLesson } from '../../app/lessons/resolve-in-worker.ts';
 import type { Playground } from '../../app/playground.ts';
 import { preferredMode, setUiState } from '../../app/store/playground-store.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';

@@ -19,14 +19,17 @@ const DIALOGS: Readonly<Partial<Record<Command['type'], DialogName>>> = {
 };
 
 /** Names a command as a button does, with the machine or topic that it acts on. */
-export function actionLabel(servers: Servers, { lessons, menu }: Dictionary, command: Command): string {
-  const names: Readonly<Partial<Record<Command['type'], (subject: string) => string>>> = lessons.actions;
-  const nameOf = (host: string): string => {
-    const brokerId = brokerIdOf(servers, host);
-    return brokerId === null ? host : menu.broker(brokerId);
-  };
-  const subject = subjectsOf(command).map(nameOf).join(' – ');
+export function actionLabel(servers: Servers, strings: Dictionary, command: Command): string {
+  const names: Readonly<Partial<Record<Command['type'], (subject: string) => string>>> = strings.lessons.actions;
+  const subject = subjectsOf(command)
+    .map((host) => machineLabel(servers, strings, host))
+    .join(' – ');
   return names[command.type]?.(subject) ?? `${command.type} ${subject}`.trim();
+}
+
+export function machineLabel(servers: Servers, { menu }: Dictionary, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
+  return brokerId === null ? host : menu.broker(brokerId);
 }
 
 function subjectsOf(command: Command): readonly string[] {

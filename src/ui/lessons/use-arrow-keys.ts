@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { canAdvance, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
 import { usePage } from '../context/playground-context.tsx';
 import { useGuide } from './use-lesson.ts';
+import { openQuestionOf } from '../../lessons/open-lesson.ts';
 
 const HAS_OWN_KEYS =
   'input:not([name="prediction"]), select, textarea, dialog, [role="menu"], [role="slider"], [role="radiogroup"], [role="tablist"]';
@@ -25,7 +26,7 @@ export function useArrowKeys(): void {
         playground.store.getState().uiState.dialog !== null
       )
         return;
-      const action = actionOf(event, guide);
+      const action = actionOf(event, guide, playground.store.getState().view.nowUs);
       if (action === null) return;
       event.preventDefault();
       action();
@@ -35,21 +36,23 @@ export function useArrowKeys(): void {
   }, [guide, playground]);
 }
 
-function actionOf({ key, repeat, target }: KeyboardEvent, guide: LessonGuide): (() => void) | null {
+function actionOf({ key, repeat, target }: KeyboardEvent, guide: LessonGuide, nowUs: number): (() => void) | null {
   const { open } = guide.store.getState();
   if (open === null) return null;
   if (key === 'ArrowLeft' || key === 'PageUp') return guide.previous;
   const isOn = key === 'ArrowRight' || key === 'PageDown';
-  if (isOn && canAdvance(open)) return guide.next;
+  const question = openQuestionOf(open, nowUs);
+  const chosen = question === null ? open.chosen : (open.answers[question] ?? null);
+  if (isOn && canAdvance(open) && (question === null || chosen !== null)) return guide.next;
   // Key repeat must not answer the prediction or solve the task.
   if (repeat) return null;
   const kind = open.steps[open.at]?.kind;
   if (kind === 'task' && isOn) return guide.showMove;
   // Once an answer has focus, the browser handles up and down.
   const isToAnswers = (key === 'ArrowDown' || key === 'ArrowUp') && !(target instanceof HTMLInputElement);
-  if (kind !== 'prediction' || !(isOn || isToAnswers)) return null;
+  if ((kind !== 'prediction' && question === null) || !(isOn || isToAnswers)) return null;
   return () => {
-    const answer = open.chosen ?? 0;
+    const answer = chosen ?? 0;
     guide.choose(answer);
     document.getElementsByName('prediction')[answer]?.focus();
   };

@@ -8,7 +8,13 @@ export function modeSwitchAction(playground: Playground, { controlPlane }: Dicti
   const { store } = playground;
   const { view, uiState } = store.getState();
   const { otherMode: mode } = view.run;
-  if (mode === undefined || uiState.lesson !== null || !playground.session.can.manageRun) return [];
+  if (
+    mode === undefined ||
+    uiState.lesson !== null ||
+    uiState.draftStartUs !== null ||
+    !playground.session.can.manageRun
+  )
+    return [];
   const press = (): void => {
     changePreferences(store, { mode });
     playground.openScenario({ ...sameChoice(store.getState()), mode });

@@ -209,7 +209,10 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
       dialogAction(playground, 'branches', 'branch', strings.time.branches),
     ),
     dialogAction(playground, 'compareCodecs', 'layers', strings.codecs.title),
-    ...ifManaged(dialogAction(playground, 'writeLesson', 'pencil', strings.lessons.own)),
+    ...ifManaged(
+      { ...dialogAction(playground, 'teaching', 'pencil', strings.lessons.own), hint: strings.teaching.summary },
+      dialogAction(playground, 'writeLesson', 'pencil', strings.lessons.write),
+    ),
   ];
 }
 

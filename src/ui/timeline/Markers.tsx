@@ -8,7 +8,6 @@ import { SvgText } from '../stage/SvgText.tsx';
 import { mergeMarkers, type PlacedMarker, eventsForSimple } from './merge-markers.ts';
 import { LABEL_Y, labelSize, LINE_Y, type Span, xAtTime } from './span.ts';
 import { isSimple } from '../../app/store/selectors.ts';
-import type { UserCommand } from '../../runtime/api/time.ts';
 
 const TONES: Readonly<Record<MarkerTone, string>> = {
   out: 'var(--out)',
@@ -38,11 +37,26 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   const hasAll = !usePlayground(isSimple);
   const size = usePlayground(labelSize);
   const { yourMessage } = useStrings().timeline;
+  const { lessons } = useStrings();
+  const captions = usePlayground(({ story, uiState }) => (uiState.draftStartUs === null ? undefined : story?.captions));
   const marks = useMemo(() => {
     const span = { window, x0, x1 };
     const ofEvents = mergeMarkers(servers, hasAll ? events : eventsForSimple(events), language, span);
-    return [...messageMarkers(commands, yourMessage, span), ...ofEvents.map(eventMarker)];
-  }, [servers, events, commands, hasAll, language, yourMessage, window, x0, x1]);
+    const own = [
+      ...commands
+        .filter(({ type }) => type === 'produce')
+        .map(({ atUs }) => ({ atUs, label: yourMessage, color: 'var(--mine)' })),
+      // A question pauses the run without a caption.
+      ...(captions ?? [])
+        .filter(({ text, pauses }) => text.en !== '' || pauses)
+        .map(({ atMs, text }) => ({
+          atUs: atMs * 1000,
+          label: text.en === '' ? lessons.question : lessons.caption,
+          color: 'var(--accent)',
+        })),
+    ];
+    return [...ownMarkers(own, span), ...ofEvents.map(eventMarker)];
+  }, [servers, events, commands, hasAll, language, yourMessage, captions, lessons, window, x0, x1]);
   const { labels, partings } = useMemo(() => {
     const preferredPositions = marks.map(({ x, label, weight }) => ({
       x,
@@ -76,16 +90,19 @@ function eventMarker({ event, marker, x, label, tooltipEvents }: PlacedMarker): 
   };
 }
 
-function messageMarkers(commands: readonly UserCommand[], label: string, span: Span): readonly DrawnMarker[] {
-  return commands
-    .filter(({ type, atUs }) => type === 'produce' && atUs >= span.window.fromUs && atUs <= span.window.toUs)
-    .map(({ atUs }, i) => ({
+function ownMarkers(
+  marks: readonly { atUs: number; label: string; color: string }[],
+  span: Span,
+): readonly DrawnMarker[] {
+  return marks
+    .filter(({ atUs }) => atUs >= span.window.fromUs && atUs <= span.window.toUs)
+    .map(({ atUs, label, color }, i) => ({
       key: `message ${i}`,
       x: xAtTime(span, atUs),
       label,
       tooltip: `${clockText(atUs, 'millis')} ${label}`,
       shape: 'message',
-      color: 'var(--mine)',
+      color,
       weight: FAULT_WEIGHT - 1,
     }));
 }

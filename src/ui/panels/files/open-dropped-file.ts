@@ -2,9 +2,9 @@ import { readDroppedFile, type InputFile } from '../../../app/files/dropped-file
 import { isImportFormat, readImportText } from '../../../app/files/parse-import.ts';
 import type { Playground } from '../../../app/playground.ts';
 import { showFiles } from '../../../app/store/panels.ts';
-import { setUiState } from '../../../app/store/playground-store.ts';
+import { setUiState, type DialogName } from '../../../app/store/playground-store.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
-import { unwrapJson } from '../../../scenario/format/saved-text.ts';
+import { teachingDialogFor } from '../../../app/files/teaching-files.ts';
 import { showNotice } from '../../components/notices.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 
@@ -33,17 +33,6 @@ export async function openDroppedFile(
 }
 
 /** Returns the dialog that opens a text file, or null if none does. */
-function dialogFor(name: string, text: string): 'writeLesson' | 'open' | null {
-  if (isLesson(text)) return 'writeLesson';
-  return /\.json$/i.test(name) || isImportFormat(text) ? 'open' : null;
-}
-
-/** Returns whether the text looks like a lesson. The lesson editor reports any errors. */
-function isLesson(text: string): boolean {
-  try {
-    const value: unknown = JSON.parse(unwrapJson(text));
-    return typeof value === 'object' && value !== null && 'prediction' in value && 'task' in value;
-  } catch {
-    return false;
-  }
+function dialogFor(name: string, text: string): DialogName | null {
+  return teachingDialogFor(text) ?? (/\.json$/i.test(name) || isImportFormat(text) ? 'open' : null);
 }

@@ -1,0 +1,231 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Command } from '../../engine/world/command.ts';
+import { withSolution } from '../../lessons/authoring/edit-task.ts';
+import { changesNothing, isAllowed } from '../../lessons/format/action-kinds.ts';
+import type { Lesson, LocalizedText, ScriptStep } from '../../lessons/format/lesson.ts';
+import { isAllReached, noneReached, reachedAfter } from '../../lessons/goals.ts';
+import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
+import { insertCommand, type TimedStep } from '../../lessons/script/edit-script.ts';
+import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
+import type { CommandOutcome } from '../../runtime/api/session.ts';
+import type { SharedCommand } from '../../scenario/links/shared-run.ts';
+import { failureOf, type LessonWorker } from '../lessons/resolve-in-worker.ts';
+import type { Playground } from '../playground.ts';
+import { setUiState, type PlaygroundState } from '../store/playground-store.ts';
+import { DraftStage } from './draft-stage.ts';
+import { scenarioOnStage, timedSteps, type EditorState } from './editor-state.ts';
+
+interface EditorOptions {
+  readonly draft: Lesson;
+  readonly run: ResolvedLesson;
+  readonly worker: LessonWorker;
+  /** Stores the draft, and returns whether that worked. */
+  readonly save: (draft: Lesson) => boolean;
+}
+
+const REJECTIONS = {
+  beforeStart: {
+    en: 'The script starts later than this. Select a step first.',
+    ko: '스크립트가 시작되기 전입니다. 먼저 단계를 선택하세요.',
+  },
+  beforeTask: { en: 'A solution starts after the last step.', ko: '풀이는 마지막 단계 뒤에 시작합니다.' },
+  notAllowed: { en: 'Your task does not allow that action.', ko: '이 과제에서 허용하지 않은 동작입니다.' },
+  full: { en: 'The lesson has no room for another action.', ko: '레슨에 동작을 더 넣을 수 없습니다.' },
+} as const;
+
+const MAX_UNDO = 200;
+
+/** Edits a draft whose run the page has just opened. It ends with `close`, or when another run is opened. */
+export class ScriptEditor {
+  readonly store: StoreApi<EditorState>;
+  private readonly playground: Playground;
+  private readonly options: EditorOptions;
+  private stage: DraftStage | null = null;
+  private lastField: string | undefined;
+  /** The step to move the run to after the next replay. */
+  private wanted: number | null = null;
+  private version = 0;
+
+  constructor(playground: Playground, options: EditorOptions) {
+    const { draft, run, save, worker } = options;
+    this.playground = playground;
+    this.options = options;
+    this.store = createStore<EditorState>(() => ({
+      draft,
+      run,
+      past: [],
+      future: [],
+      isSaved: save(draft),
+      editing: null,
+      outcomes: new Map(),
+      survey: { events: [], errors: [] },
+      isReplaying: true,
+      failure: null,
+      recording: null,
+    }));
+    playground.intercept((session) => {
+      const stage = new DraftStage(playground.store, session, () =>
+        this.stage === null ? null : scenarioOnStage(this.state),
+      );
+      this.stage = stage;
+      return {
+        send: (command) => this.send(stage, command),
+        play: () => void stage.play(),
+        undo: this.undo,
+        redo: this.redo,
+      };
+    });
+    setUiState(playground.store, { draftStartUs: run.momentUs, level: 'simple' });
+    const unsubscribe = playground.store.subscribe((state, before) => {
+      if (state.uiState.draftStartUs !== null) return this.follow(state, before);
+      unsubscribe();
+      this.stage = null;
+      worker.terminate();
+      playground.watchReadings(null);
+    });
+    this.replay();
+  }
+
+  get state(): EditorState {
+    return this.store.getState();
+  }
+
+  /** Changes the draft. Successive changes of one `field` are undone together. */
+  edit(draft: Lesson, field?: string): void {
+    const { past, draft: before } = this.state;
+    const isSameField = field !== undefined && field === this.lastField;
+    this.apply({ draft, past: isSameField ? past : [...past, before].slice(-MAX_UNDO), future: [] }, field);
+  }
+
+  /** Changes the steps. `edited` stays open for editing, and the run moves to it. */
+  editSteps(steps: readonly TimedStep[], edited?: ScriptStep, field?: string): void {
+    const script = steps.map(({ step }) => step);
+    this.wanted = edited === undefined ? null : script.indexOf(edited);
+    this.store.setState({ editing: this.wanted });
+    this.edit({ ...this.state.draft, script }, field);
+  }
+
+  /** Moves the run to a step, or to the start for -1. */
+  select(index: number, isEditing: boolean): void {
+    this.wanted = index;
+    this.store.setState({ editing: isEditing ? index : null });
+    this.replay();
+  }
+
+  readonly undo = (): void => {
+    const { draft, past, future, recording } = this.state;
+    const earlier = past.at(-1);
+    if (earlier !== undefined && recording === null)
+      this.apply({ draft: earlier, past: past.slice(0, -1), future: [...future, draft], editing: null });
+  };
+
+  readonly redo = (): void => {
+    const { draft, past, future, recording } = this.state;
+    const later = future.at(-1);
+    if (later !== undefined && recording === null)
+      this.apply({ draft: later, past: [...past, draft], future: future.slice(0, -1), editing: null });
+  };
+
+  /** Plays from the end of the script, and takes the teacher's commands as the solution until the goals are reached. */
+  async startRecording(): Promise<void> {
+    const { draft, run } = this.state;
+    this.store.setState({ recording: { commands: [], reached: noneReached(draft.task) }, editing: null });
+    await this.stage?.show(run.openedUs);
+    if (this.state.recording === null || this.stage === null) return;
+    this.playground.watchReadings({ expressions: draft.task.goals.map(({ when }) => when), openedUs: run.openedUs });
+    await this.stage.play();
+  }
+
+  stopRecording(isKept: boolean): void {
+    const { draft, run, recording } = this.state;
+    if (recording === null) return;
+    this.store.setState({ recording: null });
+    this.playground.watchReadings(null);
+    if (isKept) this.edit(withSolution(draft, recording.commands, run.openedUs));
+    void this.stage?.show(run.openedUs);
+  }
+
+  readonly close = (): void => {
+    this.playground.intercept(null);
+    this.playground.session.clearLink();
+    setUiState(this.playground.store, { draftStartUs: null });
+  };
+
+  private apply(change: Partial<EditorState> & Pick<EditorState, 'draft'>, field?: string): void {
+    const { script, run } = this.state.draft;
+    this.lastField = field;
+    this.store.setState({ ...change, isSaved: this.options.save(change.draft) });
+    if (script !== change.draft.script || run !== change.draft.run) this.replay();
+  }
+
+  private replay(): void {
+    const version = ++this.version;
+    this.store.setState({ isReplaying: true });
+    this.play(() => version === this.version && this.stage?.unrecorded === 0).catch((error: unknown) => {
+      if (version === this.version) this.store.setState({ failure: failureOf(error).reason, isReplaying: false });
+    });
+  }
+
+  private async play(isLatest: () => boolean): Promise<void> {
+    const { draft } = this.state;
+    const { worker } = this.options;
+    const played = await worker.call('playDraft', draft);
+    if (!isLatest()) return;
+    const { run } = played;
+    const outcomes = new Map(played.outcomes.map((outcome, i) => [draft.script?.[i]?.at ?? {}, outcome]));
+    this.store.setState({ run, outcomes, failure: null });
+    setUiState(this.playground.store, { draftStartUs: run.momentUs });
+    await this.stage?.show(
+      this.wanted === null ? null : ([run.momentUs, ...run.stepsUs][this.wanted + 1] ?? null),
+      isLatest,
+    );
+    if (!isLatest()) return;
+    this.wanted = null;
+    this.store.setState({ isReplaying: false });
+    this.store.setState({ survey: await worker.call('survey', draft) });
+  }
+
+  private async send(stage: DraftStage, command: Command): Promise<CommandOutcome> {
+    const reason = this.rejectionOf(command)?.[this.playground.store.getState().preferences.language];
+    if (reason !== undefined) return { ok: false, reason };
+    const outcome = await stage.send(command, (issued) => this.record(issued));
+    // A replay that met this command on its way has given up.
+    if (this.state.isReplaying) this.replay();
+    return outcome;
+  }
+
+  private rejectionOf(command: Command): LocalizedText | null {
+    const { draft, run, recording } = this.state;
+    const { nowUs } = this.playground.store.getState().view;
+    if (recording === null) {
+      if (nowUs < run.momentUs) return REJECTIONS.beforeStart;
+      return (draft.script ?? []).length < LESSON_LIMITS.steps ? null : REJECTIONS.full;
+    }
+    if (nowUs < run.openedUs) return REJECTIONS.beforeTask;
+    if (recording.commands.length >= LESSON_LIMITS.moves) return REJECTIONS.full;
+    return isAllowed(draft.task, command) ? null : REJECTIONS.notAllowed;
+  }
+
+  private record(issued: SharedCommand): void {
+    const { recording } = this.state;
+    if (changesNothing(issued.command) || this.stage === null) return;
+    if (recording === null)
+      return this.editSteps(insertCommand(timedSteps(this.state), issued), undefined, `click ${issued.atUs}`);
+    this.store.setState({
+      recording: { ...recording, commands: [...recording.commands, issued].sort((a, b) => a.atUs - b.atUs) },
+    });
+  }
+
+  private follow({ readings, uiState }: PlaygroundState, before: PlaygroundState): void {
+    const { draft, recording } = this.state;
+    // The learner starts in the view that the teacher works in.
+    if (uiState.stageView !== before.uiState.stageView && recording === null)
+      this.apply({ draft: { ...draft, look: { ...draft.look, stage: uiState.stageView } } });
+    if (recording === null || readings === null || readings === before.readings || readings.isPast) return;
+    const reached = reachedAfter(recording.reached, draft.task, readings.values, readings.atUs);
+    this.store.setState({ recording: { ...recording, reached } });
+    // Without a move, the recording goes on, and the teacher sees that the goals were reached by themselves.
+    if (isAllReached(reached) && recording.commands.length > 0 && this.stage?.unrecorded === 0)
+      this.stopRecording(true);
+  }
+}

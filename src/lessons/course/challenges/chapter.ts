@@ -1,0 +1,9 @@
+import type { Chapter } from '../../format/lesson.ts';
+import { breakingClients } from './breaking-clients.ts';
+import { breakingReplication } from './breaking-replication.ts';
+
+export const challenges: Chapter = {
+  id: 'challenges',
+  title: { en: 'Challenges: break it yourself', ko: '도전 과제: 직접 깨뜨려 보기' },
+  lessons: [...breakingReplication, ...breakingClients],
+};

@@ -1,0 +1,52 @@
+import { COMMANDS, type Command, type CommandSpec } from '../../engine/world/command.ts';
+import { READ_ONLY_COMMANDS } from '../../runtime/api/read-only-commands.ts';
+
+/** The groups of commands that a task can allow. */
+export const ACTION_KINDS = [
+  'kill',
+  'stop',
+  'pause',
+  'power',
+  'start',
+  'network',
+  'disk',
+  'send',
+  'clients',
+  'admin',
+] as const;
+export type ActionKind = (typeof ACTION_KINDS)[number];
+
+const BY_TYPE: Readonly<Partial<Record<Command['type'], ActionKind>>> = {
+  killProcess: 'kill',
+  stopProcess: 'stop',
+  pauseProcess: 'pause',
+  resumeProcess: 'pause',
+  start: 'start',
+  produce: 'send',
+  addBroker: 'admin',
+};
+
+const BY_TARGET: Readonly<Record<CommandSpec['target'], ActionKind>> = {
+  site: 'power',
+  process: 'power',
+  disk: 'disk',
+  link: 'network',
+  request: 'network',
+  topology: 'clients',
+  producer: 'clients',
+  consumer: 'clients',
+  external: 'admin',
+  admin: 'admin',
+};
+
+export function changesNothing(command: Command): boolean {
+  return READ_ONLY_COMMANDS.has(command.type) || ('validateOnly' in command && command.validateOnly);
+}
+
+/** Returns whether a task lets the learner issue a command. Looking is always allowed. */
+export function isAllowed(
+  { allowed = ACTION_KINDS }: { readonly allowed?: readonly ActionKind[] },
+  command: Command,
+): boolean {
+  return changesNothing(command) || allowed.includes(BY_TYPE[command.type] ?? BY_TARGET[COMMANDS[command.type].target]);
+}

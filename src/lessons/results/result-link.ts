@@ -1,0 +1,94 @@
+import { hashString } from '../../engine/kernel/hash.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
+import { commandParser } from '../../scenario/format/parse-command.ts';
+import { MAX_COMMANDS } from '../../scenario/format/parse-scenario.ts';
+import {
+  integer,
+  isObject,
+  list,
+  nullable,
+  object,
+  oneOf,
+  parseWith,
+  refine,
+  text,
+  type Parsed,
+  type ParsedBy,
+} from '../../scenario/format/schema.ts';
+import { packJson, parsePacked } from '../../scenario/links/packed-link.ts';
+import { indexOutOfOrder, LINK_LIMITS } from '../../scenario/links/shared-run.ts';
+import { hasPrediction } from '../format/lesson-json.ts';
+import type { Lesson } from '../format/lesson.ts';
+import type { OpenLesson } from '../open-lesson.ts';
+import { LESSON_LIMITS } from '../script/parse-script.ts';
+
+export const RESULT_HEAD = '#/1/result/';
+export const MAX_NAME_CHARS = 80;
+
+const unsigned = integer({ min: 0, max: 4_294_967_295 });
+
+/** Times count from the lesson's opening, which another engine version may reach at another time. */
+const elapsedUs = integer({ min: 0, max: LINK_LIMITS.momentUs });
+
+const resultParser = refine(
+  object({
+    lesson: text({ min: 1, max: 60 }),
+    fingerprint: unsigned,
+    engineVersion: unsigned,
+    seed: unsigned,
+    mode: oneOf('zookeeper', 'kraft'),
+    name: text({ max: MAX_NAME_CHARS }),
+    /** The script's questions, then the prediction. */
+    answers: list(nullable(integer({ min: 0, max: LESSON_LIMITS.answers - 1 })), LESSON_LIMITS.steps + 1),
+    hints: unsigned,
+    commands: list(object({ atUs: elapsedUs, command: commandParser }), MAX_COMMANDS),
+    /** The replay also looks at these times, because a goal may hold for an instant only. They prove nothing. */
+    goalsUs: list(elapsedUs, LESSON_LIMITS.goals),
+    endUs: elapsedUs,
+  }),
+  ({ commands }) => (indexOutOfOrder(commands) < 0 ? null : { path: 'commands', reason: 'are not in order' }),
+);
+
+/** What a learner hands in. */
+export type LessonResult = ParsedBy<typeof resultParser>;
+
+/** Returns the learner's work so far. `headUs` is how far the run has been played. */
+export function resultOf(open: OpenLesson, name: string, headUs: InstantUs): LessonResult {
+  const { lesson, seed, openedUs, reached } = open;
+  const goalsUs = reached.flatMap((atUs) => (atUs === null ? [] : [atUs - openedUs]));
+  const commands = open.commands.map(({ atUs, command }) => ({ atUs: atUs - openedUs, command }));
+  const playedUs = goalsUs.length === reached.length ? 0 : Math.min(headUs - openedUs, LINK_LIMITS.momentUs);
+  return {
+    lesson: lesson.id,
+    fingerprint: fingerprintOf(lesson),
+    engineVersion: ENGINE_VERSION,
+    seed,
+    mode: lesson.run.cluster.mode,
+    name: name.trim(),
+    answers: [
+      ...(lesson.script ?? []).flatMap(({ kind }, i) => (kind === 'question' ? [open.answers[i] ?? null] : [])),
+      ...(hasPrediction(lesson) ? [open.chosen] : []),
+    ],
+    hints: open.hints + open.shownMoves,
+    commands,
+    goalsUs,
+    endUs: Math.max(playedUs, commands.at(-1)?.atUs ?? 0, ...goalsUs),
+  };
+}
+
+/** Hashes what a result depends on, whatever the order of the fields. A new title or takeaway changes nothing. */
+export function fingerprintOf({ run, script = [], prediction, task }: Lesson): number {
+  const sorted = (_: string, value: unknown): unknown =>
+    isObject(value) ? Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)) : value;
+  return hashString(JSON.stringify([run, script, prediction, task], sorted)) >>> 0;
+}
+
+export function encodeResultLink(result: LessonResult): string {
+  return RESULT_HEAD + packJson(result);
+}
+
+export function decodeResultLink(link: string): Parsed<LessonResult> {
+  const json = parsePacked(link.slice(RESULT_HEAD.length));
+  return json.ok ? parseWith(resultParser, json.value) : json;
+}

@@ -1,0 +1,109 @@
+import { EvaluatedRun } from '../../runtime/expressions/evaluated-run.ts';
+import type { Value } from '../../runtime/expressions/value.ts';
+import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
+import type { SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
+import { clicksOf } from '../actions.ts';
+import { trueAnswers } from '../check-lesson.ts';
+import { isAllowed } from '../format/action-kinds.ts';
+import type { Lesson } from '../format/lesson.ts';
+import { isAllReached, noneReached, reachedAfter, type Reached } from '../goals.ts';
+import type { ResolvedLesson } from '../lesson-run.ts';
+import { inMode } from '../modes.ts';
+import { resolveLesson } from '../resolve-lesson.ts';
+import { textExpressions, textsOf } from '../texts.ts';
+import { fingerprintOf, type LessonResult } from './result-link.ts';
+
+/** What a teacher should know about a result, besides its goals. */
+export type Remark = 'changedLesson' | 'otherEngine' | 'notAllowed' | 'rejected' | 'notConfirmed';
+
+export type Verdict =
+  Replayed | { readonly kind: 'otherLesson' } | { readonly kind: 'failed'; readonly message: string };
+
+export interface Replayed {
+  readonly kind: 'replayed';
+  readonly goals: readonly boolean[];
+  readonly moves: number;
+  /** The answer to the prediction that came true in this run, if the goals were reached. */
+  readonly truePrediction: number | null;
+  readonly remarks: readonly Remark[];
+  /** The values that the lesson's goals and answers mention. */
+  readonly values: Readonly<Record<string, Value>>;
+  readonly run: SharedRun;
+}
+
+const POLL_US = 1_000_000;
+
+/** On another engine or lesson, the same commands may take longer to reach a goal. */
+const EXTRA_US = 10_000_000;
+
+interface Opening {
+  readonly resolved: ResolvedLesson;
+  readonly run: EvaluatedRun;
+  readonly values: Replayed['values'];
+}
+
+/** Returns a function that replays a result on the teacher's lesson. The lesson's opening is played only once. */
+export function resultVerifier(original: Lesson): (result: LessonResult) => Verdict {
+  const openings = new Map<string, Opening>();
+  return (result) => {
+    if (result.lesson !== original.id) return { kind: 'otherLesson' };
+    const lesson = inMode(original, result.mode);
+    const key = `${result.mode} ${result.seed}`;
+    try {
+      const opening = openings.get(key) ?? openingOf(lesson, result.seed);
+      openings.set(key, opening);
+      return verify(lesson, opening, result);
+    } catch (error) {
+      // One result must not spoil the others.
+      return { kind: 'failed', message: error instanceof Error ? error.message : String(error) };
+    }
+  };
+}
+
+function openingOf(lesson: Lesson, seed: number): Opening {
+  const resolved = resolveLesson(lesson, seed);
+  if (!resolved.ok) throw new Error(`${resolved.path} ${resolved.reason}`);
+  const run = EvaluatedRun.start(resolved.value.scenario, seed, resolved.value.openedUs);
+  const texts = textsOf(lesson).filter(({ refersTo }) => refersTo === 'opening');
+  return { resolved: resolved.value, run, values: run.read(texts.flatMap(textExpressions)) };
+}
+
+function verify(lesson: Lesson, opening: Opening, result: LessonResult): Replayed {
+  const run = opening.run.fork();
+  const changedLesson = result.fingerprint !== fingerprintOf(lesson);
+  const otherEngine = result.engineVersion !== ENGINE_VERSION;
+  const allowed = result.commands.filter(({ command }) => isAllowed(lesson.task, command));
+  const endUs = result.endUs + (changedLesson || otherEngine ? EXTRA_US : 0);
+  const reached = replay(lesson, run, { ...result, commands: allowed, endUs });
+  const goals = reached.map((atUs) => atUs !== null);
+  const commands = allowed.map(({ atUs, command }): SharedCommand => ({ atUs: run.openedUs + atUs, command }));
+  const remarks: Readonly<Record<Remark, boolean>> = {
+    changedLesson,
+    otherEngine,
+    notAllowed: allowed.length < result.commands.length,
+    rejected: run.rejections.some(({ command }) => allowed.some((one) => one.command === command)),
+    notConfirmed: goals.filter(Boolean).length < result.goalsUs.length,
+  };
+  return {
+    kind: 'replayed',
+    goals,
+    moves: clicksOf(result.commands).length,
+    truePrediction: isAllReached(reached) ? (trueAnswers(lesson, run)[0] ?? null) : null,
+    remarks: (Object.keys(remarks) as Remark[]).filter((remark) => remarks[remark]),
+    values: opening.values,
+    run: { ...opening.resolved, commands, momentUs: run.nowUs },
+  };
+}
+
+function replay({ task }: Lesson, run: EvaluatedRun, { commands, goalsUs, endUs }: LessonResult): Reached {
+  const polls = Array.from({ length: Math.floor(endUs / POLL_US) }, (_, i) => (i + 1) * POLL_US);
+  const looks = [...polls, ...goalsUs, endUs].map((atUs) => ({ atUs, command: null }));
+  let reached = noneReached(task);
+  for (const { atUs, command } of [...commands, ...looks].sort((a, b) => a.atUs - b.atUs)) {
+    if (isAllReached(reached)) break;
+    run.runTo(run.openedUs + atUs);
+    if (command !== null) run.give(command);
+    else reached = reachedAfter(reached, task, run.read(task.goals.map(({ when }) => when)), run.nowUs);
+  }
+  return reached;
+}

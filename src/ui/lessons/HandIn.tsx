@@ -1,0 +1,48 @@
+import { useState } from 'react';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { decodeResultLink, encodeResultLink, MAX_NAME_CHARS, resultOf } from '../../lessons/results/result-link.ts';
+import { Field, Modal } from '../components/Modal.tsx';
+import { usePage } from '../context/playground-context.tsx';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { LinkOrFile } from './LinkOrFile.tsx';
+import { useLessons } from './use-lesson.ts';
+
+export function HandInButton({ className }: { readonly className: string }) {
+  const { store } = usePage().playground;
+  return (
+    <button type="button" className={className} onClick={() => setUiState(store, { dialog: 'handIn' })}>
+      {usePanelStrings().teaching.handIn}
+    </button>
+  );
+}
+
+/** Makes the link that a learner sends to the teacher. */
+export function HandInDialog() {
+  const { store } = usePage().playground;
+  const { teaching } = usePanelStrings();
+  const open = useLessons((state) => state.open);
+  const [name, setName] = useState('');
+  const [headUs] = useState(() => store.getState().view.nowUs);
+  if (open === null) return null;
+  const result = resultOf(open, name, headUs);
+  const link = encodeResultLink(result);
+  return (
+    <Modal title={teaching.handIn}>
+      <p className="note">{teaching.handInHint}</p>
+      {result.goalsUs.length < open.reached.length ? <p>{teaching.unfinished}</p> : null}
+      <Field label={teaching.yourName}>
+        <input
+          value={name}
+          maxLength={MAX_NAME_CHARS}
+          autoComplete="name"
+          onChange={(event) => setName(event.currentTarget.value)}
+        />
+      </Field>
+      {decodeResultLink(link).ok ? (
+        <LinkOrFile fragment={link} fileName="result.txt" />
+      ) : (
+        <p role="alert">{teaching.runTooLong}</p>
+      )}
+    </Modal>
+  );
+}

@@ -1,0 +1,61 @@
+import { useState, type ReactNode } from 'react';
+import { LINK_LIMITS } from '../../scenario/links/shared-run.ts';
+import { Icon } from '../components/Icon.tsx';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { copyText } from '../interactions/copy-text.ts';
+import { pageAddress } from '../interactions/page-address.ts';
+import { saveFile } from '../interactions/save-file.ts';
+
+interface LinkOrFileProps {
+  readonly fragment: string;
+  readonly fileName: string;
+  /** Returns the file's text. By default the file holds the link. */
+  readonly content?: () => string;
+  /** Further buttons. */
+  readonly children?: ReactNode;
+}
+
+/** Some chats cut a message that is longer than this. */
+const SAFE_CHARS = 2000;
+
+/** Offers something as a link, unless that would be too long, and as a file. */
+export function LinkOrFile({ fragment, fileName, content, children }: LinkOrFileProps) {
+  const { sharing, lessons, teaching } = usePanelStrings();
+  const [lastCopy, setLastCopy] = useState<{ readonly link: string; readonly succeeded: boolean } | null>(null);
+  const link = pageAddress() + fragment;
+  const fits = link.length <= LINK_LIMITS.chars;
+  const isCopied = lastCopy?.link === link ? lastCopy.succeeded : null;
+  const copy = async (): Promise<void> => setLastCopy({ link, succeeded: await copyText(link) });
+  return (
+    <>
+      {fits ? (
+        <textarea
+          className="shared-text mono"
+          aria-label={sharing.link}
+          rows={2}
+          readOnly
+          value={link}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+      ) : null}
+      {link.length > SAFE_CHARS ? (
+        <p className="note">{fits ? teaching.longLink(link.length) : teaching.tooLong}</p>
+      ) : null}
+      {isCopied === false ? <p role="status">{sharing.notCopied}</p> : null}
+      <div className="lesson-map-foot">
+        <button type="button" className="btn pri" disabled={!fits} onClick={() => void copy()}>
+          {isCopied === true ? sharing.copied : sharing.copyLink}
+        </button>
+        <button
+          type="button"
+          className="btn"
+          onClick={() => saveFile(fileName, new Blob([content?.() ?? `${link}\n`]))}
+        >
+          <Icon name="save" size={14} />
+          {lessons.save}
+        </button>
+        {children}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,97 @@
+import { useEffect, useRef } from 'react';
+import type { QuestionStep } from '../../lessons/format/lesson.ts';
+import { countVisibleSteps, openQuestionOf, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { Icon } from '../components/Icon.tsx';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { describeAction } from './describe-action.ts';
+import { LessonProse } from './LessonProse.tsx';
+import { useGuide, useLocalize } from './use-lesson.ts';
+
+/** Lists the steps of the lesson's script as they happen. */
+export function Watching({ open }: { readonly open: OpenLesson }) {
+  const strings = usePanelStrings();
+  const inLanguage = useLocalize();
+  const servers = usePlayground(({ view }) => view.run.servers);
+  const count = usePlayground(({ view }) => countVisibleSteps(open, view.nowUs));
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => void list.current?.children[count - 1]?.scrollIntoView({ block: 'nearest' }), [count]);
+  return (
+    <>
+      <p className="dim">{strings.teaching.watchFirst}</p>
+      <ol ref={list} className="lesson-script">
+        {open.lesson.script?.slice(0, count).map((step, i) => (
+          <li key={i} className={`is-${step.kind}`}>
+            {step.kind === 'action' ? (
+              <>
+                <Icon name="bolt" size={13} /> {describeAction(servers, strings, step.commands)}
+              </>
+            ) : step.kind === 'caption' ? (
+              <LessonProse text={inLanguage(step.text)} />
+            ) : (
+              <Question open={open} step={step} index={i} />
+            )}
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+function Question({
+  open,
+  step,
+  index,
+}: {
+  readonly open: OpenLesson;
+  readonly step: QuestionStep;
+  readonly index: number;
+}) {
+  const guide = useGuide();
+  const inLanguage = useLocalize();
+  const chosen = open.answers[index];
+  const isFinal = index < open.watched;
+  return (
+    <fieldset className="lesson-answers" disabled={isFinal}>
+      <legend>{inLanguage(step.text)}</legend>
+      {step.answers.map((answer, i) =>
+        isFinal && i !== chosen ? null : (
+          <label key={i} className={chosen === i ? 'chosen' : ''}>
+            <input
+              type="radio"
+              name={isFinal ? undefined : 'prediction'}
+              checked={chosen === i}
+              onChange={() => guide.choose(i)}
+            />
+            <span>{inLanguage(answer)}</span>
+          </label>
+        ),
+      )}
+    </fieldset>
+  );
+}
+
+/** Continues the script, or fast-forwards to its next step while it plays. */
+export function ContinueButton({ open }: { readonly open: OpenLesson }) {
+  const { teaching, lessons, states } = usePanelStrings();
+  const { session } = usePage().playground;
+  const phase = usePlayground((state) => state.phase);
+  const question = usePlayground(({ view }) => openQuestionOf(open, view.nowUs));
+  const nextUs = usePlayground(({ view }) => open.stepsUs.find((atUs) => (atUs ?? 0) > view.nowUs) ?? open.openedUs);
+  const needsAnswer = question !== null && open.answers[question] === undefined;
+  return phase === 'playing' && question === null ? (
+    <button type="button" className="btn" onClick={() => session.reach(nextUs)}>
+      {teaching.skipAhead}
+    </button>
+  ) : (
+    <button
+      type="button"
+      className="btn pri"
+      disabled={needsAnswer || phase === 'loading'}
+      title={needsAnswer ? lessons.chooseFirst : undefined}
+      onClick={() => session.play()}
+    >
+      {states.continue}
+    </button>
+  );
+}

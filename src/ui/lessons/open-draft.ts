@@ -1,0 +1,42 @@
+import { createStore } from 'zustand/vanilla';
+import { failureOf, newLessonWorker } from '../../app/lessons/resolve-in-worker.ts';
+import type { Playground } from '../../app/playground.ts';
+import { scenarioOnStage } from '../../app/script/editor-state.ts';
+import { ScriptEditor } from '../../app/script/script-editor.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { lessonText } from '../../lessons/format/lesson-json.ts';
+import type { CuedScenario } from '../../scenario/format/cue.ts';
+import { showNotice } from '../components/notices.ts';
+import { saveDraft } from './drafts.ts';
+
+export const DRAFT_HEAD = '#/1/draft/';
+
+/** The editor that was opened last. */
+export const editors = createStore<{ readonly editor: ScriptEditor | null }>(() => ({ editor: null }));
+
+let isOpening = false;
+
+/** Opens a lesson in the Script panel. `source` is the scenario that it was copied from, with its cues. */
+export async function openDraft(playground: Playground, lesson: Lesson, source?: CuedScenario): Promise<void> {
+  if (isOpening) return;
+  const worker = newLessonWorker();
+  isOpening = true;
+  document.body.setAttribute('aria-busy', 'true');
+  try {
+    const draft = source === undefined ? lesson : await worker.call('attachCaptions', { lesson, source });
+    const { run } = await worker.call('playDraft', draft);
+    const link = DRAFT_HEAD + draft.id;
+    const scenario = scenarioOnStage({ run, recording: null });
+    playground.openRun({ ...run, scenario, isDraft: true }, location.hash === link ? undefined : link);
+    editors.setState({ editor: new ScriptEditor(playground, { draft, run, worker, save: saveDraft }) });
+  } catch (error) {
+    worker.terminate();
+    showNotice({ kind: 'refused', text: failureOf(error).reason });
+    // A draft whose cluster does not start can still be repaired as JSON.
+    setUiState(playground.store, { dialog: 'writeLesson', given: lessonText(lesson) });
+  } finally {
+    isOpening = false;
+    document.body.removeAttribute('aria-busy');
+  }
+}

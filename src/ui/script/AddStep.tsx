@@ -1,0 +1,81 @@
+import { useState } from 'react';
+import { timedSteps } from '../../app/script/editor-state.ts';
+import type { Command } from '../../engine/world/command.ts';
+import { NO_TEXT } from '../../lessons/format/lesson-json.ts';
+import type { ScriptStep } from '../../lessons/format/lesson.ts';
+import { atTime, insertStep } from '../../lessons/script/edit-script.ts';
+import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
+import type { View } from '../../projection/view.ts';
+import { Icon } from '../components/Icon.tsx';
+import { ActionMenu } from '../components/MenuButton.tsx';
+import { usePage } from '../context/playground-context.tsx';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { describeAction } from '../lessons/describe-action.ts';
+import { machineActions } from '../menus/machine-actions.ts';
+import { sendCommands } from '../menus/use-send.ts';
+import { PlusButton } from './Inputs.tsx';
+import { hostsOf } from './slot-options.ts';
+import { useEditor } from './use-editor.ts';
+
+/** The buttons that add a step at the displayed time. */
+export function AddStep() {
+  const { playground } = usePage();
+  const strings = usePanelStrings();
+  const { script, lessons } = strings;
+  const state = useEditor();
+  const [view, setView] = useState(() => playground.store.getState().view);
+  const steps = timedSteps(state);
+  const isFull = steps.length >= LESSON_LIMITS.steps;
+  const add = (kind: 'caption' | 'question'): void => {
+    playground.session.pause();
+    const atUs = Math.max(state.run.momentUs, playground.store.getState().view.nowUs);
+    const common = { at: atTime(atUs), text: NO_TEXT };
+    const step: ScriptStep =
+      kind === 'caption'
+        ? { kind, ...common, pauses: true }
+        : { kind, ...common, answers: [NO_TEXT, NO_TEXT], correct: 0 };
+    state.editor.editSteps(insertStep(steps, step, atUs), step);
+  };
+  const actions = commonActions(view).map((commands) => ({
+    text: describeAction(view.run.servers, strings, commands),
+    press: () => sendCommands(playground, commands),
+  }));
+  return (
+    <div className="script-row script-adds">
+      <ActionMenu
+        className="btn script-add"
+        label={script.addStep(script.action)}
+        actions={actions}
+        onOpen={() => setView(playground.store.getState().view)}
+      >
+        <Icon name="plus" size={11} />
+        {script.action}
+      </ActionMenu>
+      {(['caption', 'question'] as const).map((kind) => (
+        <PlusButton
+          key={kind}
+          text={lessons[kind]}
+          label={script.addStep(lessons[kind])}
+          isOff={isFull}
+          onPress={() => add(kind)}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** Returns a message to send, and a kill or restart of each machine. Editing the step offers the variations. */
+function commonActions(view: View): readonly (readonly Command[])[] {
+  return [
+    ...view.producers
+      .slice(0, 1)
+      .map(({ name, topic }): readonly Command[] => [
+        { type: 'produce', client: name, topic, partition: null, key: null, value: 'hello' },
+      ]),
+    ...hostsOf(view)
+      .flatMap((host) => machineActions(view, host).map(({ commands }) => commands))
+      .filter(
+        (commands) => commands.length === 1 && commands.every(({ type }) => type === 'killProcess' || type === 'start'),
+      ),
+  ];
+}

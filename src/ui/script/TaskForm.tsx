@@ -1,0 +1,80 @@
+import { withGoals, withPar } from '../../lessons/authoring/edit-task.ts';
+import { ACTION_KINDS } from '../../lessons/format/action-kinds.ts';
+import { hasTask } from '../../lessons/format/lesson-json.ts';
+import { goalOf } from '../../lessons/script/goal-conditions.ts';
+import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
+import { Icon } from '../components/Icon.tsx';
+import { usePage } from '../context/playground-context.tsx';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { GoalForm } from './GoalForm.tsx';
+import { CheckInput, PlusButton } from './Inputs.tsx';
+import { completed } from './slot-options.ts';
+import { RecordedSolution } from './Solution.tsx';
+import { useEditor } from './use-editor.ts';
+
+/** Edits the goals and rules of the learner's task, and shows its solution. */
+export function TaskForm() {
+  const { store } = usePage().playground;
+  const { script, teaching } = usePanelStrings();
+  const { editor, draft } = useEditor();
+  const { task } = draft;
+  const { goals, allowed = ACTION_KINDS } = task;
+  const addGoal = (): void =>
+    editor.edit(
+      withGoals(draft, [...goals, goalOf(completed(store.getState().view, { kind: 'leader' }) ?? { kind: 'lost' })]),
+    );
+  return (
+    <section className="script-section" aria-label={script.goal}>
+      <h3>
+        <Icon name="flag" size={14} /> {script.goal} <small className="dim">{script.goalHint}</small>
+      </h3>
+      {goals.map((goal, i) => (
+        <GoalForm
+          key={i}
+          goal={goal}
+          number={i + 1}
+          onChange={(changed, field) =>
+            editor.edit(withGoals(draft, changed === null ? goals.toSpliced(i, 1) : goals.with(i, changed)), field)
+          }
+        />
+      ))}
+      <PlusButton text={script.addGoal} isOff={goals.length >= LESSON_LIMITS.goals} onPress={addGoal} />
+      {goals.length > 1 ? (
+        <CheckInput
+          label={script.inOrder}
+          isOn={task.inOrder === true}
+          onChange={(inOrder) => editor.edit({ ...draft, task: { ...task, inOrder } })}
+        />
+      ) : null}
+      {hasTask(draft) ? (
+        <>
+          <details>
+            <summary>{`${teaching.allowed} (${allowed.length}/${ACTION_KINDS.length})`}</summary>
+            {ACTION_KINDS.map((kind) => (
+              <CheckInput
+                key={kind}
+                label={teaching.kinds[kind]}
+                isOn={allowed.includes(kind)}
+                onChange={(isOn) =>
+                  editor.edit({
+                    ...draft,
+                    task: {
+                      ...task,
+                      allowed: ACTION_KINDS.filter((one) => (one === kind ? isOn : allowed.includes(one))),
+                    },
+                  })
+                }
+              />
+            ))}
+          </details>
+          <RecordedSolution />
+          <CheckInput
+            label={script.countsMoves}
+            isOn={task.par !== undefined}
+            onChange={(isOn) => editor.edit(withPar(draft, isOn))}
+          />
+        </>
+      ) : null}
+    </section>
+  );
+}

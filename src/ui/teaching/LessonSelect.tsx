@@ -1,0 +1,42 @@
+import { ALL_CHAPTERS } from '../../lessons/course/course.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { inOneLanguage } from '../../scenario/format/localized.ts';
+import { Field } from '../components/Modal.tsx';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { useLocalize } from '../lessons/use-lesson.ts';
+import type { ReactNode } from 'react';
+
+interface LessonSelectProps {
+  readonly label: string;
+  readonly own: readonly Lesson[];
+  readonly id: string;
+  readonly onChange: (id: string) => void;
+  /** Further options. */
+  readonly children?: ReactNode;
+}
+
+/** Chooses one of the teacher's lessons or a built-in one. */
+export function LessonSelect({ label, own, id, onChange, children }: LessonSelectProps) {
+  const { teaching } = usePanelStrings();
+  const inLanguage = useLocalize();
+  const chapters = [{ id: 'own', title: inOneLanguage(teaching.tabs.lessons), lessons: own }, ...ALL_CHAPTERS];
+  return (
+    <Field label={label}>
+      <select value={id} onChange={(event) => onChange(event.currentTarget.value)}>
+        <option value="">{teaching.choose}</option>
+        {chapters
+          .filter(({ lessons }) => lessons.length > 0)
+          .map((chapter) => (
+            <optgroup key={chapter.id} label={inLanguage(chapter.title)}>
+              {chapter.lessons.map((lesson) => (
+                <option key={lesson.id} value={lesson.id}>
+                  {inLanguage(lesson.title) || teaching.untitled}
+                </option>
+              ))}
+            </optgroup>
+          ))}
+        {children}
+      </select>
+    </Field>
+  );
+}

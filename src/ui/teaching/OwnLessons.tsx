@@ -1,0 +1,124 @@
+import { useState } from 'react';
+import { runOfScenario } from '../../app/files/parse-import.ts';
+import { failureOf } from '../../app/lessons/resolve-in-worker.ts';
+import { requestCurrentRun } from '../../app/sharing/current-run.ts';
+import { setUiState, preferredMode } from '../../app/store/playground-store.ts';
+import { required } from '../../engine/kernel/assert.ts';
+import { lessonOfRun, copyOfLesson, newLessonId } from '../../lessons/authoring/new-lesson.ts';
+import { lessonOf } from '../../lessons/course/course.ts';
+import { inMode } from '../../lessons/modes.ts';
+import { builtInScenarios, builtInScenario } from '../../scenario/built-in/built-in-scenarios.ts';
+import { variantsOf } from '../../scenario/built-in/built-in.ts';
+import { inOneLanguage } from '../../scenario/format/localized.ts';
+import { Icon } from '../components/Icon.tsx';
+import { IconButton } from '../components/IconButton.tsx';
+import { usePage } from '../context/playground-context.tsx';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { listDrafts, readDraft, deleteDraft } from '../lessons/drafts.ts';
+import { editors, openDraft } from '../lessons/open-draft.ts';
+import { useLocalize } from '../lessons/use-lesson.ts';
+import { LessonSelect } from './LessonSelect.tsx';
+
+/** A scenario may have the name of a lesson. */
+const SCENARIO = 'scenario:';
+
+/** Starts a lesson, and lists the drafts. */
+export function OwnLessons() {
+  const { playground } = usePage();
+  const { teaching, header } = usePanelStrings();
+  const inLanguage = useLocalize();
+  const [drafts, setDrafts] = useState(listDrafts);
+  const [original, setOriginal] = useState('');
+  const [error, setError] = useState<string | null>(null);
+  const fromRun = async (): Promise<void> => {
+    const run = await requestCurrentRun(playground);
+    if (run.commands.some(({ command }) => command.type === 'externalSend')) return setError(teaching.hasRealClients);
+    // The story has only the captions that are still true of this run.
+    const captions = playground.store.getState().story?.captions ?? [];
+    const lesson = lessonOfRun(newLessonId(), { ...run, scenario: { ...run.scenario, captions } });
+    await openDraft(playground, { ...lesson, title: inOneLanguage(teaching.untitled) });
+  };
+  const copy = (): void => {
+    const { preferences, status } = playground.store.getState();
+    const mode = preferredMode(preferences);
+    const lesson = lessonOf(original);
+    if (lesson !== undefined) return void openDraft(playground, copyOfLesson(newLessonId(), inMode(lesson, mode)));
+    const variants = variantsOf(required(builtInScenario(original.slice(SCENARIO.length)), 'a listed scenario'));
+    const { scenario, source } = required(
+      variants.find((one) => one.source.cluster.mode === mode) ?? variants[0],
+      'a variant',
+    );
+    const stage = status?.scenarios.find(({ name }) => name === scenario.name)?.stage ?? 'replicas';
+    void openDraft(playground, lessonOfRun(newLessonId(), { ...runOfScenario(scenario, 0), look: { stage } }), source);
+  };
+  const remove = (id: string, title: string): void => {
+    if (!confirm(teaching.reallyDelete(title))) return;
+    const { editor } = editors.getState();
+    if (editor?.state.draft.id === id && playground.store.getState().uiState.draftStartUs !== null) editor.close();
+    deleteDraft(id);
+    setDrafts(listDrafts());
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className="btn pri"
+        onClick={() => void fromRun().catch((cause: unknown) => setError(failureOf(cause).reason))}
+      >
+        <Icon name="pencil" size={14} />
+        {teaching.fromRun}
+      </button>
+      <p className="note">{teaching.fromRunHint}</p>
+      {error === null ? null : (
+        <p className="refusal" role="alert">
+          {error}
+        </p>
+      )}
+      <div className="teaching-row">
+        <LessonSelect label={teaching.copyFrom} own={[]} id={original} onChange={setOriginal}>
+          <optgroup label={header.scenarios}>
+            {builtInScenarios.map(({ name, title }) => (
+              <option key={name} value={SCENARIO + name}>
+                {inLanguage(title)}
+              </option>
+            ))}
+          </optgroup>
+        </LessonSelect>
+        <button type="button" className="btn" disabled={original === ''} onClick={copy}>
+          {teaching.copy}
+        </button>
+      </div>
+      {drafts.length === 0 ? null : <h3 className="teaching-heading">{teaching.drafts}</h3>}
+      <ul className="teaching-list">
+        {drafts.map((draft) => {
+          const title = inLanguage(draft.title) || teaching.untitled;
+          return (
+            <li key={draft.id}>
+              <button
+                type="button"
+                className="btn ghost"
+                onClick={() => void openDraft(playground, readDraft(draft.id) ?? draft)}
+              >
+                {title}
+              </button>
+              <IconButton
+                icon="trash"
+                className="ghost"
+                label={teaching.remove(title)}
+                onPress={() => remove(draft.id, title)}
+              />
+            </li>
+          );
+        })}
+      </ul>
+      <button
+        type="button"
+        className="btn ghost"
+        onClick={() => setUiState(playground.store, { dialog: 'writeLesson' })}
+      >
+        <Icon name="open" size={14} />
+        {teaching.openJson}
+      </button>
+    </>
+  );
+}

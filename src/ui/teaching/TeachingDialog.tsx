@@ -1,0 +1,39 @@
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { Modal } from '../components/Modal.tsx';
+import { RadioSwitch } from '../components/RadioSwitch.tsx';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { useGivenText } from '../lessons/use-given-text.ts';
+import { CourseBuilder } from './CourseBuilder.tsx';
+import { OwnLessons } from './OwnLessons.tsx';
+import { addLinks } from './results-store.ts';
+import { ResultsForm } from './ResultsForm.tsx';
+import '../theme/teaching.css';
+
+const TABS = ['lessons', 'course', 'results'] as const;
+
+/** The tab outlives the dialog, so that a teacher returns to the table. */
+const tabs = createStore<(typeof TABS)[number]>(() => 'lessons');
+
+/** The teacher's drafts, course link and results. */
+export function TeachingDialog() {
+  const { teaching } = usePanelStrings();
+  const tab = useStore(tabs);
+  useGivenText((text) => {
+    addLinks(text);
+    tabs.setState('results');
+  });
+  return (
+    <Modal title={teaching.title}>
+      <RadioSwitch
+        className="teaching-tabs"
+        label={teaching.title}
+        names={TABS}
+        texts={teaching.tabs}
+        chosen={tab}
+        onChoose={(name) => tabs.setState(name)}
+      />
+      {tab === 'lessons' ? <OwnLessons /> : tab === 'course' ? <CourseBuilder /> : <ResultsForm />}
+    </Modal>
+  );
+}
