@@ -1,4 +1,5 @@
 import { required } from '../../engine/kernel/assert.ts';
+import { hasAllowedWindows } from './zstd-windows.ts';
 
 /** The frame magic number in little-endian order. */
 const MAGIC = [0x28, 0xb5, 0x2f, 0xfd] as const;
@@ -49,7 +50,7 @@ export function compressZstd(bytes: Uint8Array, level: number | null): Uint8Arra
 /** Decompresses zstd frames. Returns null if they are invalid or truncated, or the output exceeds `maxBytes`. */
 export function decompressZstd(bytes: Uint8Array, maxBytes: number): Uint8Array | null {
   // A corrupt batch header can name zstd in a run that has not loaded it.
-  if (MAGIC.some((byte, i) => bytes[i] !== byte)) return null;
+  if (MAGIC.some((byte, i) => bytes[i] !== byte) || !hasAllowedWindows(bytes)) return null;
   for (let capacity = 16 * bytes.length; ; capacity *= 8) {
     const result = decompressInto(bytes, Math.min(capacity, maxBytes));
     if (typeof result !== 'string') return result;
