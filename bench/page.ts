@@ -72,7 +72,7 @@ export function soakPage(print: (text: string) => void): Promise<Measurement[]> 
   );
 }
 
-async function withBuiltPage(
+export async function withBuiltPage(
   measure: (executablePath: string, url: string) => Promise<Measurement[]>,
 ): Promise<Measurement[]> {
   const executablePath = await findBrowser();
@@ -91,7 +91,10 @@ async function withBuiltPage(
   }
 }
 
-async function inBrowser<Result>(executablePath: string, work: (browser: Browser) => Promise<Result>): Promise<Result> {
+export async function inBrowser<Result>(
+  executablePath: string,
+  work: (browser: Browser) => Promise<Result>,
+): Promise<Result> {
   const browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
   try {
     return await work(browser);

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { inSyncReplicas, twoReplicas, packJson, lessonsKo } from './bundled.ts';
 import { findings } from './axe-findings.ts';
-import { lessonPanel, openCourse, openPaused, setSpeed, toPrediction } from './page-actions.ts';
+import { lessonPanel, openCourse, runPaletteAction, openPaused, setSpeed, toPrediction } from './page-actions.ts';
 import { healthy } from './scenes.ts';
 
 /** Plays lessons through the UI. */
@@ -74,12 +74,16 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
 test("lists a custom lesson's errors by location, and opens a lesson from a file", async ({ page }) => {
   await openPaused(page, healthy());
   await openCourse(page);
-  await page.getByRole('button', { name: 'Open or write your own' }).click();
+  await page.getByRole('button', { name: /^Teach/ }).click();
+  await page.getByRole('button', { name: /write JSON$/ }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Start from an example' }).click();
   await expect(dialog.getByText('The lesson is valid.')).toBeVisible();
   const text = dialog.getByRole('textbox', { name: 'The lesson as JSON' });
   const example = await text.inputValue();
+  await page.keyboard.press('Escape');
+  await runPaletteAction(page, 'Write a lesson as JSON');
+  await expect(text).toHaveValue(example);
   await text.fill(
     JSON.stringify({ ...(JSON.parse(example) as object), remember: { en: 'Broker {leader("x")}', ko: '' }, seed: 3 }),
   );

@@ -51,7 +51,7 @@ function clicksToDock(
 }
 
 /** The palette query for each dialog. */
-const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt'>, string>> = {
+const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'handIn'>, string>> = {
   createTopic: 'Add a topic',
   addProducer: 'Add a producer',
   addConsumer: 'Add a consumer',
@@ -60,7 +60,8 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt'>, strin
   newCluster: en.runs.newCluster,
   recentRuns: en.runs.title,
   lessons: 'Lessons',
-  writeLesson: en.lessons.own,
+  teaching: en.lessons.own,
+  writeLesson: en.lessons.write,
   topicSettings: 'Topic settings',
   deleteRecords: 'Delete records',
   compareCodecs: en.codecs.title,

@@ -2,7 +2,6 @@
 const LIMIT_MINUTES = 15;
 
 /** A Vitest reporter that names a file that never ends, and fails the run. Test timeouts cannot stop an endless loop. */
-// oxlint-disable-next-line import/no-default-export -- Vitest loads a reporter's default export.
 export default class HangReporter {
   /** @type {Map<string, NodeJS.Timeout>} */
   timers = new Map();

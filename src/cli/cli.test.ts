@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { ALL_LESSONS } from '../lessons/course/course.ts';
+import { BUILT_IN_LESSONS } from '../lessons/course/course.ts';
 import { builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
 import { firstLook } from '../scenario/built-in/first-look.ts';
 import { oneConsumerTooMany } from '../scenario/built-in/one-consumer-too-many.ts';
 import { parseDuration } from './arguments.ts';
 import { runCli } from './cli.ts';
+import { OWN_LESSON_FILE, solvedResult } from '../lessons/own-lesson.test-support.ts';
+import { encodeResultLink } from '../lessons/results/result-link.ts';
 
 let folder = '';
 beforeAll(() => {
@@ -239,7 +241,7 @@ describe('other commands', () => {
     const { status, out } = await run('lessons', '--claims', '--lang', language);
     expect(status).toBe(0);
     const printed = out.join('\n').split('\n');
-    for (const { id, title, situation, task } of ALL_LESSONS) {
+    for (const { id, title, situation, task } of BUILT_IN_LESSONS) {
       expect(printed).toContain(`${id}: ${title[language]}`);
       const claims = [...situation.flatMap(({ holds }) => holds ?? []), ...task.goals.map(({ when }) => when)];
       expect(
@@ -399,4 +401,15 @@ test('--disk-out keeps a log directory named ../../up inside the target folder',
   );
   expect(status).toBe(0);
   expect(readdirSync(join(target, 'b1/%2E%2E/%2E%2E/up'))).toContain('meta.properties');
+});
+
+test('results prints the verified table, and rejects a file without links', async () => {
+  const lesson = file('own.json', OWN_LESSON_FILE);
+  const { status, out } = await run('results', lesson, file('chat.txt', encodeResultLink(solvedResult)));
+  expect([status, out[1]?.split(/ {2,}/)]).toEqual([0, ['1', 'learner 1', 'reached', 'B (correct)', '2', '1']]);
+  expect(out.at(-1)).toContain('does not prove who did the work');
+  expect(await run('results', lesson, lesson)).toMatchObject({
+    status: 2,
+    err: [expect.stringContaining('no result link')],
+  });
 });

@@ -22,9 +22,12 @@ test('the schema and parser accept every course lesson with a $schema field', ()
 
 test.each<[string, object]>([
   ['an unknown field', { seed: 3 }],
-  ['one language only', { title: { en: 'Water' } }],
-  ['no situation', { situation: [] }],
-  ['one hint', { task: { ...highWatermark.task, hints: highWatermark.task.hints.slice(1) } }],
+  ['a title in no language', { title: {} }],
+  ['a situation that is no list', { situation: 'Water' }],
+  [
+    'four hints',
+    { task: { ...highWatermark.task, hints: [...highWatermark.task.hints, ...highWatermark.task.hints] } },
+  ],
   ['a command without its machine', { solution: [{ command: { type: 'killProcess' } }] }],
   ['a cluster without anything', { run: { ...highWatermark.run, cluster: {} } }],
   ['an opening that no link leads to', { run: { ...highWatermark.run, openMs: 7_200_001 } }],
@@ -37,8 +40,8 @@ test.each<[string, object]>([
 test('round-trips a custom lesson and seed in a link, and rejects an invalid one with a location', () => {
   const lesson = { ...highWatermark, title: { en: 'Mine', ko: '내 레슨' } };
   expect(decodeLessonLink(encodeLessonLink(lesson, 3))).toEqual({ ok: true, lesson, seed: 3 });
-  expect(decodeLessonLink(encodeLessonLink({ ...lesson, situation: [] }, 3))).toMatchObject({
+  expect(decodeLessonLink(encodeLessonLink({ ...lesson, solution: 7 } as never, 3))).toMatchObject({
     ok: false,
-    reason: 'situation has 0 items; at least 1 are needed',
+    reason: expect.stringMatching(/^solution /),
   });
 });

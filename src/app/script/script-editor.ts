@@ -5,7 +5,7 @@ import { changesNothing, isAllowed } from '../../lessons/format/action-kinds.ts'
 import type { Lesson, LocalizedText, ScriptStep } from '../../lessons/format/lesson.ts';
 import { isAllReached, noneReached, reachedAfter } from '../../lessons/goals.ts';
 import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
-import { insertCommand, type TimedStep } from '../../lessons/script/edit-script.ts';
+import { actionOf, insertCommand, insertStep, type TimedStep } from '../../lessons/script/edit-script.ts';
 import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
 import type { CommandOutcome } from '../../runtime/api/session.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
@@ -14,6 +14,8 @@ import type { Playground } from '../playground.ts';
 import { setUiState, type PlaygroundState } from '../store/playground-store.ts';
 import { DraftStage } from './draft-stage.ts';
 import { scenarioOnStage, timedSteps, type EditorState } from './editor-state.ts';
+import { revealedBy } from '../../lessons/revealed.ts';
+import { textsOf } from '../../lessons/texts.ts';
 
 interface EditorOptions {
   readonly draft: Lesson;
@@ -75,7 +77,9 @@ export class ScriptEditor {
         redo: this.redo,
       };
     });
-    setUiState(playground.store, { draftStartUs: run.momentUs, level: 'simple' });
+    // The teacher works on the learner's stage, with every client and both views.
+    const revealed = { ...revealedBy(draft, textsOf(draft), true), producers: true, hasLanes: true };
+    setUiState(playground.store, { draftStartUs: run.momentUs, level: 'simple', revealed });
     const unsubscribe = playground.store.subscribe((state, before) => {
       if (state.uiState.draftStartUs !== null) return this.follow(state, before);
       unsubscribe();
@@ -148,7 +152,7 @@ export class ScriptEditor {
   readonly close = (): void => {
     this.playground.intercept(null);
     this.playground.session.clearLink();
-    setUiState(this.playground.store, { draftStartUs: null });
+    setUiState(this.playground.store, { draftStartUs: null, revealed: null });
   };
 
   private apply(change: Partial<EditorState> & Pick<EditorState, 'draft'>, field?: string): void {
@@ -209,8 +213,13 @@ export class ScriptEditor {
   private record(issued: SharedCommand): void {
     const { recording } = this.state;
     if (changesNothing(issued.command) || this.stage === null) return;
-    if (recording === null)
-      return this.editSteps(insertCommand(timedSteps(this.state), issued), undefined, `click ${issued.atUs}`);
+    if (recording === null) {
+      const click = `click ${issued.atUs}`;
+      const steps = timedSteps(this.state);
+      const added =
+        this.lastField === click ? insertCommand(steps, issued) : insertStep(steps, actionOf(issued), issued.atUs);
+      return this.editSteps(added, undefined, click);
+    }
     this.store.setState({
       recording: { ...recording, commands: [...recording.commands, issued].sort((a, b) => a.atUs - b.atUs) },
     });

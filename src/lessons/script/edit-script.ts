@@ -24,13 +24,17 @@ export function insertStep(steps: readonly TimedStep[], step: ScriptStep, atUs: 
   return steps.toSpliced(index + 1, 0, { step, atUs });
 }
 
+export function actionOf({ atUs, command }: SharedCommand): ScriptStep {
+  return { kind: 'action', at: atTime(atUs), commands: [command] };
+}
+
 /** Adds a command as a step, or to the step of the same click. */
 export function insertCommand(steps: readonly TimedStep[], { atUs, command }: SharedCommand): readonly TimedStep[] {
   const index = steps.findLastIndex(({ step }) => step.kind === 'action' && step.at.notBeforeMs === atUs / 1000);
   const click = steps[index]?.step;
   return click?.kind === 'action'
     ? steps.with(index, { step: { ...click, commands: [...click.commands, command] }, atUs })
-    : insertStep(steps, { kind: 'action', at: atTime(atUs), commands: [command] }, atUs);
+    : insertStep(steps, actionOf({ atUs, command }), atUs);
 }
 
 /** Swaps a step with the one after it. A step with a fixed time takes the other's time, and an event stays attached. */

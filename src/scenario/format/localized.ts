@@ -14,7 +14,7 @@ export function localized<Entries extends v.ObjectEntries>(
       (en ?? ko) === undefined ? { path: 'en', reason: 'is missing; give the text in "en", "ko" or both' } : null,
     ),
     v.transform(({ en, ko, ...rest }) => ({ en: en || (ko ?? ''), ko: ko || (en ?? ''), ...rest })),
-  ) as Parser<never>;
+  ) as Parser<unknown> as Parser<never>;
 }
 
 /** Returns a text that its author wrote in one language. */

@@ -159,7 +159,7 @@ describe('parsing scenarios', () => {
       /needs fencesLeaderEpochs/,
     ],
     ['a name with spaces', (s) => (s['name'] = 'My run'), 'name', /lowercase letters/],
-    ['a missing language', (s) => (s['title'] = { en: 'x' }), 'title.ko', /missing/],
+    ['a title in no language', (s) => (s['title'] = {}), 'title', /"en"/],
     [
       'a wrong command',
       (s) =>

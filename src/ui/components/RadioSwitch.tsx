@@ -3,7 +3,7 @@ import type { KeyboardEvent } from 'react';
 interface RadioSwitchProps<Name extends string> {
   readonly className: string;
   readonly label: string;
-  readonly names: readonly [Name, Name];
+  readonly names: readonly Name[];
   readonly texts: Readonly<Record<Name, string>>;
   readonly chosen: Name;
   readonly onChoose: (name: Name) => void;
@@ -12,12 +12,14 @@ interface RadioSwitchProps<Name extends string> {
 function chooseOther(event: KeyboardEvent<HTMLButtonElement>): void {
   if (!event.key.startsWith('Arrow')) return;
   event.preventDefault();
-  const other = event.currentTarget.parentElement?.querySelector<HTMLElement>('[aria-checked=false]');
+  const all = Array.from(event.currentTarget.parentElement?.querySelectorAll('button') ?? []);
+  const step = event.key === 'ArrowLeft' || event.key === 'ArrowUp' ? -1 : 1;
+  const other = all.at((all.indexOf(event.currentTarget) + step) % all.length);
   other?.focus();
   other?.click();
 }
 
-/** A switch between two choices. It is one tab stop, and the arrow keys select the other choice. */
+/** A switch between a few choices. It is one tab stop, and the arrow keys select another choice. */
 export function RadioSwitch<Name extends string>({
   className,
   label,

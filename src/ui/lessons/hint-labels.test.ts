@@ -17,7 +17,7 @@ test.each([
   const labels = new Set(labelsIn(dictionaries));
   const quoted = ALL_LESSONS.flatMap(({ id, task, solution }) =>
     // An add button has a plus icon before its label.
-    Array.from(task.hints[1][language].matchAll(/[“‘](?:\+ )?([^”’]+)[”’]/g), ([, label = '']) => ({
+    Array.from((task.hints[1]?.[language] ?? '').matchAll(/[“‘](?:\+ )?([^”’]+)[”’]/g), ([, label = '']) => ({
       id,
       label,
     })).filter(({ label }) => !solution.some(({ button }) => button?.[language] === label)),

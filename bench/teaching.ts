@@ -1,0 +1,73 @@
+import type { Page } from '@playwright/test';
+import { ownLesson, solvedResult } from '../src/lessons/own-lesson.test-support.ts';
+import { encodeResultLink } from '../src/lessons/results/result-link.ts';
+import { median, type Measurement } from './measure.ts';
+import { inBrowser, withBuiltPage } from './page.ts';
+
+/** Measures the teacher's waits, on a lesson about a failover of the default cluster. */
+export function measureTeaching(): Promise<Measurement[]> {
+  return withBuiltPage((executablePath, url) =>
+    inBrowser(executablePath, async (browser) => {
+      const page = await browser.newPage();
+      await page.addInitScript(
+        (draft) => localStorage.setItem(`highwater.drafts.${draft.id}`, JSON.stringify(draft)),
+        ownLesson,
+      );
+      await page.goto(`${url}#/1/draft/${ownLesson.id}`);
+      return [...(await measureEdits(page)), ...(await measureResults(page))];
+    }),
+  );
+}
+
+/** Changes the kill into another fault and back, and waits for the frame that shows the replayed run. */
+async function measureEdits(page: Page): Promise<Measurement[]> {
+  await page.getByRole('button', { name: 'Edit', exact: true }).nth(1).click();
+  const timesMs: number[] = [];
+  for (let i = 0; i < 11; i++) {
+    await page.waitForTimeout(i === 0 ? 5000 : 1000);
+    const timeMs = await page.getByRole('combobox', { name: /^Action/ }).evaluate(async (menu: HTMLSelectElement) => {
+      const startMs = performance.now();
+      menu.value = menu.value === 'killProcess' ? 'pauseProcess' : 'killProcess';
+      menu.dispatchEvent(new Event('change', { bubbles: true }));
+      do await new Promise(requestAnimationFrame);
+      while (document.querySelector('.script-body[aria-busy=true]') !== null);
+      return performance.now() - startMs;
+    });
+    timesMs.push(timeMs);
+  }
+  await page.getByRole('combobox', { name: /^Action/ }).selectOption('killProcess');
+  return [
+    { name: 'script: from an edit to its result, median', value: median(timesMs), unit: 'ms' },
+    { name: 'script: from an edit to its result, slowest of 11', value: Math.max(...timesMs), unit: 'ms' },
+  ];
+}
+
+/** Each learner acts after a different time, of 10 to 110 seconds. */
+async function measureResults(page: Page): Promise<Measurement[]> {
+  const links = Array.from({ length: 100 }, (_, i) => {
+    const atUs = (10 + i) * 1_000_000;
+    const commands = solvedResult.commands.map(({ command }) => ({ atUs, command }));
+    return encodeResultLink({ ...solvedResult, name: `learner ${i}`, commands, endUs: atUs + 20_000_000 });
+  });
+  await page.getByRole('button', { name: 'Course', exact: true }).click();
+  await page.getByRole('button', { name: /^Teach/ }).click();
+  await page.getByRole('radio', { name: 'Results' }).click();
+  await page.getByLabel('Result links').fill(links.join('\n'));
+  const framesMs = await page
+    .getByRole('button', { name: 'Verify 100 links' })
+    .evaluate(async (button: HTMLElement) => {
+      const frames: number[] = [];
+      button.click();
+      do {
+        const startMs = performance.now();
+        await new Promise(requestAnimationFrame);
+        frames.push(performance.now() - startMs);
+      } while (document.querySelector('dialog progress') !== null);
+      return frames;
+    });
+  return [
+    { name: 'results: verifying 100', value: framesMs.reduce((sum, ms) => sum + ms) / 1000, unit: 's' },
+    { name: 'results: the longest frame meanwhile', value: Math.max(...framesMs), unit: 'ms' },
+    { name: 'results: goals reached', value: await page.locator('.is-reached').count(), unit: '' },
+  ];
+}

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { runOfScenario } from '../../app/files/parse-import.ts';
+import { lessonService } from '../../app/lessons/lesson-service.ts';
+import { toSharedCommand } from '../../runtime/api/script.ts';
+import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
+import { variantsOf } from '../../scenario/built-in/built-in.ts';
+import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
+import { changesNothing } from '../format/action-kinds.ts';
+import { lessonOfRun } from './new-lesson.ts';
+
+test.each(builtInScenarios.flatMap((one) => variantsOf(one).slice(-1)))(
+  'a copy of $key has its commands and captions',
+  ({ scenario, source }) => {
+    const service = lessonService();
+    const original = runOfScenario(scenario, 0);
+    const { run, outcomes } = service.playDraft(
+      service.attachCaptions({ lesson: lessonOfRun('own-1', original), source }),
+    );
+    expect(outcomes.filter(({ ok }) => !ok)).toEqual([]);
+    expect(run.scenario.commands.map(toSharedCommand)).toEqual(
+      commandsOfRun(original).filter(({ atUs, command }) => atUs < run.momentUs || !changesNothing(command)),
+    );
+    expect(run.scenario.captions?.slice(0, -1).map(({ text }) => text) ?? []).toEqual(
+      (scenario.captions ?? []).map(({ text }) => text),
+    );
+  },
+);

@@ -1,0 +1,95 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { traceHash } from '../../engine/world/world.ts';
+import { EvaluatedRun } from '../../runtime/expressions/evaluated-run.ts';
+import { NO_TEXT } from '../format/lesson-json.ts';
+import type { ScriptStep } from '../format/lesson.ts';
+import { runOfLesson } from '../lesson-run.ts';
+import { ownLesson } from '../own-lesson.test-support.ts';
+import { lessonRun } from '../play-lesson.test-support.ts';
+import { resolveLesson } from '../resolve-lesson.ts';
+import { insertStep } from './edit-script.ts';
+import { ScriptPlayer } from './play-script.ts';
+import { timeOf } from './step-outcome.ts';
+import { surveyScript } from './survey-script.ts';
+
+const player = new ScriptPlayer(lessonRun({ ...ownLesson, script: [] }).scenario, 1);
+const action = (type: 'killProcess' | 'start', machine: string, afterMs = 0): ScriptStep => ({
+  kind: 'action',
+  at: { afterMs },
+  commands: [{ type, machine }],
+});
+const elected: ScriptStep = { kind: 'caption', at: { event: 'LeaderElected topic=orders' }, text: NO_TEXT };
+
+test('marks the steps that cannot happen, and plays the others', () => {
+  const script = [action('start', 'b1'), elected, action('killProcess', 'b1'), elected];
+  expect(player.play(script)).toMatchObject([
+    { rejection: expect.stringContaining('b1') as string },
+    { rejection: null },
+    { ok: true },
+    { ok: true },
+  ]);
+  expect(resolveLesson({ ...ownLesson, script: script.slice(0, 1) }, 1)).toMatchObject({
+    ok: false,
+    path: 'script[0]',
+  });
+});
+
+test('after any edits, the editor has played the run that a learner gets', () => {
+  const step = fc
+    .tuple(fc.constantFrom('killProcess', 'start'), fc.constantFrom('b1', 'b2'), fc.constantFrom(0, 1500))
+    .map((one) => action(...one));
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 5 }), (script) => {
+      const { scenario, openedUs } = runOfLesson(
+        { ...ownLesson, script },
+        1,
+        player.scenario,
+        player.play(script).map(timeOf),
+      );
+      expect(traceHash(player.atEnd().shown.world())).toBe(
+        traceHash(EvaluatedRun.start(scenario, 1, openedUs).shown.world()),
+      );
+    }),
+    { numRuns: 8 },
+  );
+});
+
+test('a caption on any event that the menu offers comes with that event', () => {
+  const send: ScriptStep = {
+    kind: 'action',
+    at: {},
+    commands: [
+      { type: 'produce', client: 'producer-1', topic: 'orders', partition: null, key: null, value: 'a "b" c' },
+    ],
+  };
+  const script = [send, action('killProcess', 'b1', 6000), action('start', 'b1', 12_000)];
+  const { events } = surveyScript(player, script);
+  const times = player.play(script).map(timeOf);
+  const timed = script.map((step, i) => ({
+    step: { ...step, at: { notBeforeMs: (times[i] ?? 0) / 1000 } },
+    atUs: times[i] ?? null,
+  }));
+  expect(events.map(({ at }) => at.label?.en)).toEqual(
+    expect.arrayContaining([
+      'consumer-1 reads “a "b" c”',
+      'a new leader of orders-0 is elected',
+      'broker 1 joins the ISR of orders-0',
+    ]),
+  );
+  for (const { at, atUs } of events) {
+    const steps = insertStep(timed, { ...elected, at }, atUs).map(({ step }) => step);
+    const shownUs =
+      timeOf(player.play(steps.slice(0, steps.findIndex((step) => step.at === at) + 1)).at(-1)) ?? Infinity;
+    expect(shownUs - atUs, at.label?.en).toSatisfy((delayUs: number) => delayUs > 0 && delayUs < 2_000_000);
+  }
+});
+
+test('reports an action that Kafka rejects later', () => {
+  const { errors } = surveyScript(player, [
+    { kind: 'action', at: {}, commands: [{ type: 'createPartitions', topic: 'orders', totalCount: 1 }] },
+  ]);
+  expect(errors).toEqual([
+    { atUs: player.atEnd().nowUs - 1, message: expect.stringContaining('1 partition') as string },
+  ]);
+});
