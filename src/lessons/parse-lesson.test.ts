@@ -22,7 +22,7 @@ test('the schema and parser accept every course lesson with a $schema field', ()
 
 test.each<[string, object]>([
   ['an unknown field', { seed: 3 }],
-  ['a title in no language', { title: {} }],
+  ['a title in an unknown language', { title: { fr: 'Eau' } }],
   ['a situation that is no list', { situation: 'Water' }],
   [
     'four hints',

@@ -41,7 +41,8 @@ export function lessonOfRun(id: string, run: SharedRun): Lesson {
 }
 
 /** Returns a copy to edit. It keeps only its current mode, because edits are made and checked in that mode alone. */
-export function copyOfLesson(id: string, { modes: _, ...lesson }: Lesson): Lesson {
+export function copyOfLesson(id: string, original: Lesson): Lesson {
+  const { modes: _modes, ...lesson } = original;
   const isInMode = ({ mode = lesson.run.cluster.mode }): boolean => mode === lesson.run.cluster.mode;
   return {
     ...lesson,

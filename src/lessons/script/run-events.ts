@@ -27,7 +27,7 @@ export function firstAfterEachStep(
 
 /** Returns what a trace event offers to attach a step to. `messages` are the values that the script sends. */
 export function awaitedEventsOf({ event }: TraceRecord, messages: ReadonlySet<string>): readonly StepTime[] {
-  if ('topic' in event && String(event.topic).startsWith('__')) return [];
+  if ('topic' in event && event.topic.startsWith('__')) return [];
   const [key, fields] =
     'topic' in event && 'partition' in event
       ? [`${event.topic}-${event.partition}`, ` topic=${event.topic} partition=${event.partition}`]

@@ -159,7 +159,7 @@ describe('parsing scenarios', () => {
       /needs fencesLeaderEpochs/,
     ],
     ['a name with spaces', (s) => (s['name'] = 'My run'), 'name', /lowercase letters/],
-    ['a title in no language', (s) => (s['title'] = {}), 'title', /"en"/],
+    ['a title in no language', (s) => (s['title'] = {}), 'title.en', /"en"/],
     [
       'a wrong command',
       (s) =>

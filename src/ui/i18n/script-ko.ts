@@ -14,7 +14,7 @@ export const scriptKo: typeof scriptEn = {
     healLink: (name, count) => `${name}의 네트워크 연결 ${count}개 복구`,
   },
   ask: (question) => `질문: ‘${question}’`,
-  whenEvent: (clause) => `${clause}`,
+  whenEvent: (clause) => clause,
   later: (seconds) => `${seconds}초 뒤`,
   when: '시점',
   fixedTime: '정해진 시각에',

@@ -15,7 +15,9 @@ export function Watching({ open }: { readonly open: OpenLesson }) {
   const servers = usePlayground(({ view }) => view.run.servers);
   const count = usePlayground(({ view }) => countVisibleSteps(open, view.nowUs));
   const list = useRef<HTMLOListElement>(null);
-  useEffect(() => void list.current?.children[count - 1]?.scrollIntoView({ block: 'nearest' }), [count]);
+  useEffect(() => {
+    list.current?.children[count - 1]?.scrollIntoView({ block: 'nearest' });
+  }, [count]);
   return (
     <>
       <p className="dim">{strings.teaching.watchFirst}</p>

@@ -15,7 +15,8 @@ import { useEditor } from './use-editor.ts';
 export function ShareDraft() {
   const { script, teaching, lessons } = usePanelStrings();
   const { draft, run } = useEditor();
-  const check = useDraftChecks(useMemo(() => [draft], [draft]))?.[0];
+  const drafts = useMemo(() => [draft], [draft]);
+  const check = useDraftChecks(drafts)?.[0];
   const lesson = finishedLesson(draft);
   const saveScenario = (): void => {
     const captions = run.scenario.captions?.filter(({ text }) => text.en !== '') ?? [];

@@ -70,10 +70,9 @@ function Moves({ clicks }: { readonly clicks: readonly (readonly Command[])[] })
   const list = useRef<HTMLOListElement>(null);
   const { editor } = useEditor();
   // The panel comes back after a recording, and should show what was recorded.
-  useEffect(
-    () => (editor.state.past.length > 0 ? void list.current?.scrollIntoView({ block: 'center' }) : undefined),
-    [editor],
-  );
+  useEffect(() => {
+    if (editor.state.past.length > 0) list.current?.scrollIntoView({ block: 'center' });
+  }, [editor]);
   return clicks.length === 0 ? null : (
     <ol ref={list} className="script-moves" aria-label={strings.script.solution}>
       {clicks.map((commands, i) => (

@@ -25,7 +25,9 @@ export function StepList() {
   const current = usePlayground(({ view }) => steps.findLastIndex(({ atUs }) => atUs !== null && atUs <= view.nowUs));
   const list = useRef<HTMLOListElement>(null);
   const inView = state.editing ?? current;
-  useEffect(() => void list.current?.children[inView + 1]?.scrollIntoView({ block: 'nearest' }), [inView]);
+  useEffect(() => {
+    list.current?.children[inView + 1]?.scrollIntoView({ block: 'nearest' });
+  }, [inView]);
   return (
     <ol ref={list} className="script-steps" aria-label={script.steps}>
       <li aria-current={current === -1 ? 'step' : undefined}>
