@@ -42,9 +42,9 @@ test("matches Node's hashes with twelve brokers, each with its own Worker and da
   expect(report.taken).toBe(run.commands.length);
   expect(describeHostDivergence(run, playHostRun(run), report)).toBeNull();
   // Speed is not asserted here. The benchmark measures it on an idle machine.
-  const { brokers, controllers = [], producers, consumers } = run.scenario.cluster;
+  const { brokers, controllers = [], producers, consumers, processors = [] } = run.scenario.cluster;
   const adminAndAddedBroker = 2;
   expect(report.workersStarted).toBe(
-    brokers.length + controllers.length + producers.length + consumers.length + adminAndAddedBroker,
+    [brokers, controllers, producers, consumers, processors].flat().length + adminAndAddedBroker,
   );
 });
