@@ -25,6 +25,7 @@ import './ui/theme/file-reader.css';
 import './ui/theme/bytes.css';
 import './ui/theme/cluster.css';
 import './ui/theme/simple-stage.css';
+import './ui/theme/zones.css';
 import './ui/theme/lanes.css';
 import './ui/theme/partitions-stage.css';
 import './ui/theme/messages.css';

@@ -26,6 +26,7 @@ import type { ConfigChange } from '../simulation/fixes-apply.ts';
 import { type SimulateOptions, DEFAULT_LAST_SEED } from './arguments.ts';
 import { scenarioWarnings } from '../scenario/config-warnings.ts';
 import { EXEMPTIONS } from '../engine/invariants/exemptions.ts';
+import { racksOf } from '../engine/world/zones.ts';
 
 const PROGRESS_EVERY_MS = 5000;
 const MAX_SEED = 4_294_967_295;
@@ -63,6 +64,8 @@ function jobOf(argument: string | undefined, { guarantee, faults, powerCuts, mod
   const kinds = new Set([...(faults ?? DEFAULT_FAULT_KINDS), ...(powerCuts === undefined ? [] : ['power' as const])]);
   const scenario = findScenarioInMode(argument, mode);
   const guarantees = guarantee === undefined ? LOG_GUARANTEES : [guarantee];
+  if (kinds.has('zone') && racksOf(scenario.cluster).size === 0)
+    throw new UsageError('the zone fault needs machines that have a rack');
   if (faults !== undefined && faultsFor(guarantees, faults).length < faults.length)
     throw new UsageError('the client fault needs --guarantee processed-at-least-once or processed-exactly-once');
   return {

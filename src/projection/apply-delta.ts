@@ -24,6 +24,8 @@ export function applyDelta(view: View, delta: ViewDelta): View {
     admins: applySection(view.admins, delta.admins),
     links: applySection(view.links, delta.links),
     pendingFaults: applySection(view.pendingFaults, delta.pendingFaults),
+    zones: applySection(view.zones, delta.zones),
+    crossZoneTraffic: applySection(view.crossZoneTraffic, delta.crossZoneTraffic),
     lostAcknowledgment: applySection(view.lostAcknowledgment, delta.lostAcknowledgment),
     messages: applyRows(view.messages, delta.messages, ROW_KEYS.messages),
     unseenMessageCount: delta.unseenMessageCount ?? view.unseenMessageCount,

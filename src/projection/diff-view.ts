@@ -14,6 +14,8 @@ export function diffViews(previous: View, next: View): ViewDelta {
     ...diffSection('admins', previous, next),
     ...diffSection('links', previous, next),
     ...diffSection('pendingFaults', previous, next),
+    ...diffSection('zones', previous, next),
+    ...diffSection('crossZoneTraffic', previous, next),
     ...diffSection('lostAcknowledgment', previous, next),
     ...diffSection('unseenMessageCount', previous, next),
     ...diffSection('invariants', previous, next),

@@ -43,6 +43,8 @@ type EventClass = readonly [subject: EventSubject, importance: Importance, relev
 /** How the event log, the timeline, the narrator, the message flow and Why? treat each type of event. */
 const EVENT_CLASSES: Readonly<Record<DisplayEvent['type'], EventClass>> = {
   SiteReloaded: ['machines', 'headline', 6, 'stop', 'fault'],
+  ZoneFailed: ['machines', 'headline', 6, 'stop', 'fault'],
+  ZoneRestored: ['machines', 'headline', 6, 'stop', 'repair'],
   ProcessStarting: ['machines', 'headline', 6, 'stop', 'repair'],
   ProcessStarted: ['machines', 'quiet', 0],
   ProcessKilled: ['machines', 'headline', 6, 'stop', 'fault'],

@@ -133,6 +133,8 @@ export interface PositionView {
   /** The high watermark (or last stable offset) minus the position. Null before the first fetch. */
   readonly lag: number | null;
   readonly isPaused: boolean;
+  /** The follower that the leader has sent the consumer to, if any (KIP-392). */
+  readonly readReplica?: number;
   /** From the last fetch response. */
   readonly highWatermark: Offset | null;
   /** The leader in the consumer's metadata, or -1 if unknown. */

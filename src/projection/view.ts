@@ -18,6 +18,7 @@ import type { ClusterImage, TopicImage, PartitionImage } from '../engine/metadat
 import type { Servers } from '../engine/metadata/hosts.ts';
 import type { ClusterMode } from '../engine/world/scenario.ts';
 import type { GroupProcessingView } from './processing-view.ts';
+import type { CrossZoneTraffic, ZoneChanged, ZoneView } from './zones-view.ts';
 
 /**
  * The state of a run as the page sees it, in plain data. It is projected from a complete world, sent as a `ViewDelta`,
@@ -49,6 +50,8 @@ export interface View {
   /** Links that are cut or slowed. All others follow the timing profile. */
   readonly links: readonly LinkView[];
   readonly pendingFaults: readonly PendingFaultView[];
+  readonly zones: readonly ZoneView[];
+  readonly crossZoneTraffic: readonly CrossZoneTraffic[];
   readonly lostAcknowledgment: LostAcknowledgmentView | null;
   /**
    * Up to 500 in-flight messages, plus all those of admin clients. With the `ofAdmins` watch it has only the latter.
@@ -356,7 +359,12 @@ export type ElectionEvent = Extract<TraceEvent, { readonly type: 'LeaderElected'
 
 /** An event shown to the user: a trace event, or a summary of several. */
 export type DisplayEvent =
-  Exclude<TraceEvent, { readonly type: 'LeaderElected' }> | ElectionEvent | SiteReloaded | LinksCut | LinksHealed;
+  | Exclude<TraceEvent, { readonly type: 'LeaderElected' }>
+  | ElectionEvent
+  | SiteReloaded
+  | ZoneChanged
+  | LinksCut
+  | LinksHealed;
 
 export interface EventView {
   /** Ascending in event order, and never reused within a run. */
@@ -433,6 +441,8 @@ export interface ViewDelta {
   readonly admins?: readonly AdminView[];
   readonly links?: readonly LinkView[];
   readonly pendingFaults?: readonly PendingFaultView[];
+  readonly zones?: readonly ZoneView[];
+  readonly crossZoneTraffic?: readonly CrossZoneTraffic[];
   readonly lostAcknowledgment?: LostAcknowledgmentView | null;
   readonly messages?: RowsDelta<MessageView>;
   readonly unseenMessageCount?: number;
@@ -483,6 +493,8 @@ export const EMPTY_VIEW: View = {
   admins: [],
   links: [],
   pendingFaults: [],
+  zones: [],
+  crossZoneTraffic: [],
   lostAcknowledgment: null,
   messages: [],
   unseenMessageCount: 0,

@@ -3,7 +3,7 @@ import { isAboutProcessing, type Guarantee } from '../engine/world/claim.ts';
 export const SERVER_FAULT_KINDS = ['kill', 'cut', 'pause', 'power', 'disk', 'controller'] as const;
 
 /** The faults that a search may use. Each is undone later in the schedule. */
-export const FAULT_KINDS = [...SERVER_FAULT_KINDS, 'client'] as const;
+export const FAULT_KINDS = [...SERVER_FAULT_KINDS, 'client', 'zone'] as const;
 
 export type FaultKind = (typeof FAULT_KINDS)[number];
 

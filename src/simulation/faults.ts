@@ -11,6 +11,7 @@ import { ADMIN_HOST } from '../engine/world/cluster.ts';
 import { brokerInProcess } from '../engine/machine/process-kinds.ts';
 import { groupMembersOf } from './search-groups.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
+import { zonesOf } from '../engine/world/zones.ts';
 
 /** The commands that cause a fault, and those that end it. The world rejects the ones that do not apply. */
 export interface Fault {
@@ -44,6 +45,13 @@ export const FAULT_SOURCES: Readonly<Record<FaultKind, FaultSource>> = {
   controller: (aim) => {
     const machine = controllerTarget(aim);
     return pick(aim.prng, [kill(machine), pause(machine), cutLinks(aim, machine)]);
+  },
+  zone: ({ world, prng }) => {
+    const racks = [...zonesOf(world).keys()];
+    if (racks.length === 0) return { commands: [], undo: [] };
+    const rack = pick(prng, racks);
+    const [action, repair] = oneIn(prng, 2) ? (['powerOff', 'start'] as const) : (['isolate', 'reconnect'] as const);
+    return { commands: [{ type: 'zone', rack, action }], undo: [{ type: 'zone', rack, action: repair }] };
   },
   client: (aim) => {
     const members = groupMembersOf(aim.world).map(({ clientId }) => clientId);
@@ -83,6 +91,10 @@ export function controllerTarget({ world, prng, host }: Aim): string {
   });
   if ([...quorum, ...leaders].some((server) => server.host === host) && !oneIn(prng, 3)) return host as string;
   return pick(prng, leaders.length === 0 || oneIn(prng, 3) ? quorum : leaders).host;
+}
+
+export function isPowerCut(command: Command): boolean {
+  return command.type === 'zone' ? command.action === 'powerOff' : command.type === 'powerOff';
 }
 
 export function kill(machine: string): Fault {

@@ -10,6 +10,7 @@ import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import { type Counterexample, violationIn } from './counterexample.ts';
 import { applyChanges, BROKER_DEFAULTS, type ConfigChange } from './fixes-apply.ts';
 import { groupRemedies } from './fixes-groups.ts';
+import { isPowerCut } from './faults.ts';
 
 export interface Fix {
   readonly changes: readonly ConfigChange[];
@@ -132,7 +133,8 @@ function clusterRemedies({ scenario, violation, firstStep }: Counterexample, vie
     from: String(replicaCount),
   };
   const steps = scenario.commands.slice(firstStep).map(({ command }) => command.type);
-  const cutsPower = steps.includes('powerOff') || steps.includes('siteReload');
+  const cutsPower =
+    scenario.commands.slice(firstStep).some(({ command }) => isPowerCut(command)) || steps.includes('siteReload');
   const losesData = cutsPower || steps.includes('corruptPage') || steps.includes('failDisk');
   // A replica becomes eligible only when the ISR drops below its minimum, which therefore has to be above one.
   const canUseElr = replicaCount > 1 && Number(minIsr.from) > 1;
@@ -221,6 +223,9 @@ function repairOf(command: Command): Command | null {
       return { type: 'resumeProcess', machine: command.machine };
     case 'cutLink':
       return { ...command, type: 'healLink' };
+    case 'zone':
+      if (command.action === 'start' || command.action === 'reconnect') return null;
+      return { ...command, action: command.action === 'powerOff' ? 'start' : 'reconnect' };
     case 'fillDisk':
       return { type: 'freeDisk', machine: command.machine };
     case 'failDisk':
@@ -233,6 +238,7 @@ function repairOf(command: Command): Command | null {
 /** Identifies what a repair acts on, so that a later fault or repair of the same thing replaces it. */
 function subjectOf(command: Command): string {
   if (command.type === 'start' || command.type === 'resumeProcess') return `process ${command.machine}`;
+  if (command.type === 'zone') return `zone ${command.action} ${command.rack}`;
   if (command.type === 'healLink') return `link ${command.from} ${command.to}`;
   return 'machine' in command ? `${command.type} ${command.machine}` : command.type;
 }

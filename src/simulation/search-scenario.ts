@@ -50,7 +50,7 @@ export function searchScenarioOf(scenario: Scenario, guarantees: readonly Guaran
     const latestMs = Math.max(openingTimeOf(scenario) / 1000, (commands.at(-1)?.atMs ?? 0) + MAX_SET_UP_GAP_MS);
     commands.push({ atMs: Math.min(atMs, latestMs), command: withSteadyTraffic(command, steady) });
   }
-  const producers = scenario.cluster.producers.map(({ name, config }) => ({ name, config: steady(config) }));
+  const producers = scenario.cluster.producers.map((one) => ({ ...one, config: steady(one.config) }));
   const { processors, ...rest } = scenario.cluster;
   const consumers = rest.consumers.filter((one) => isKept({ type: 'addConsumer', ...one }));
   const hasProcessors = processors !== undefined && guarantees.some(isAboutProcessing);

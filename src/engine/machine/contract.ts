@@ -72,6 +72,8 @@ export interface Topology {
   /** The default settings of a link, by the roles at its ends. */
   readonly links: LinkTable;
   readonly ranks: PersistentMap<MachineRank>;
+  /** The zone of each machine by rank, and what a link between two zones adds to the latency. */
+  readonly zones?: { readonly racks: readonly (string | null)[]; readonly latencyUs: number };
   /** Host names by rank. */
   readonly hosts: readonly HostName[];
 }

@@ -181,6 +181,19 @@ function linkTo(draft: Draft, to: MachineRank): LinkState {
 
 /** Returns the default settings of the directed link between two machines. */
 export function defaultLink(topology: Topology, from: MachineRank, to: MachineRank): LinkSettings {
+  const link = linkOfRoles(topology, from, to);
+  return crossesZones(topology, from, to)
+    ? { ...link, latencyUs: link.latencyUs + (topology.zones?.latencyUs ?? 0) }
+    : link;
+}
+
+/** A machine without a rack is in no zone, so its links cross none. */
+export function crossesZones({ zones }: Topology, from: MachineRank, to: MachineRank): boolean {
+  const [a, b] = [zones?.racks[from] ?? null, zones?.racks[to] ?? null];
+  return a !== null && b !== null && a !== b;
+}
+
+function linkOfRoles(topology: Topology, from: MachineRank, to: MachineRank): LinkSettings {
   const ends = [topology.roles[from], topology.roles[to]];
   const { links } = topology;
   if (ends.some((roles) => roles?.includes('client') === true)) return links.clientToBroker;

@@ -23,6 +23,12 @@ export function checkAddition(world: World, command: ClientAddition): string | n
     return runner.state.isRetired
       ? `${command.name} is still closing.`
       : `A machine named ${command.name} already exists.`;
+  if (
+    runner !== undefined &&
+    command.rack !== undefined &&
+    command.rack !== world.topology.zones?.racks[runner.environment.spec.rank]
+  )
+    return `The name ${command.name} belongs to a machine outside zone ${command.rack}. Choose another name.`;
   return validateClientConfigs(command, world.profile, scenarioFeatures(world.scenario).release)?.reason ?? null;
 }
 

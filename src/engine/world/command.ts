@@ -21,6 +21,7 @@ import {
 import { LIMITS } from '../kernel/limits.ts';
 import { TOPOLOGY_COMMANDS } from './topology-commands.ts';
 import { INJECT_FAULT } from './inject-fault-spec.ts';
+import { ZONE } from './zone-spec.ts';
 
 const { described, text, integer, number, boolean, bytes, choice, numberOr, list, table, nullable, optional, object } =
   field;
@@ -60,7 +61,17 @@ const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
 
 /** What a command acts on. `commands.ts` checks and delivers commands by their target. */
 type Target =
-  'site' | 'process' | 'disk' | 'link' | 'request' | 'topology' | 'admin' | 'producer' | 'consumer' | 'external';
+  | 'site'
+  | 'zone'
+  | 'process'
+  | 'disk'
+  | 'link'
+  | 'request'
+  | 'topology'
+  | 'admin'
+  | 'producer'
+  | 'consumer'
+  | 'external';
 
 export interface CommandSpec {
   readonly target: Target;
@@ -85,6 +96,7 @@ export const COMMANDS = {
       ),
     },
   },
+  zone: ZONE,
   stopProcess: {
     target: 'process',
     summary: 'Sends SIGTERM. A broker performs a controlled shutdown.',

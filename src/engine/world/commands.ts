@@ -1,4 +1,3 @@
-import { arrayGet } from '../kernel/persistent-array.ts';
 import { unreachable } from '../kernel/assert.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import type { MachineRank } from '../kernel/units.ts';
@@ -19,12 +18,13 @@ import { checkDiskCommand, diskCommandOf } from './disk-commands.ts';
 import { checkAddition, checkRemoval, isRemoved, reuseMachine } from './client-machines.ts';
 import { validateConsumerAlteration, consumerAlteration } from './consumer-commands.ts';
 import { checkProducerCommand, producerInputs } from './producer-commands.ts';
-import { commandSequence, runnerOf, type IssuedCommand, type World } from './world-state.ts';
+import { commandSequence, isCut, runnerOf, type IssuedCommand, type World } from './world-state.ts';
 import { brokerHost, controllerHost } from '../metadata/hosts.ts';
 import { checkExternalCommand, isExternal, externalInputOf } from './external-commands.ts';
 import { addsClient } from './client-kinds.ts';
 import { resolveFault } from './request-commands.ts';
 import { replacementInputs } from './replace-disk.ts';
+import { checkZoneCommand, isolationInputs, zoneInputs } from './zones.ts';
 
 /** Returns why a command cannot be applied now, as a sentence, or null if it can. */
 export function checkCommand(world: World, command: Command): string | null {
@@ -32,6 +32,7 @@ export function checkCommand(world: World, command: Command): string | null {
   if ('machine' in command && isExternal(runnerOf(world, command.machine)))
     return `${command.machine} is a real client, so only its network links can be changed.`;
   if (hasTarget(command, 'process')) return checkProcessCommand(world, command);
+  if (hasTarget(command, 'zone')) return checkZoneCommand(world, command);
   if (hasTarget(command, 'disk')) return checkDiskCommand(world, command);
   if (hasTarget(command, 'link')) return checkLinkCommand(world, command);
   if (hasTarget(command, 'producer')) return checkProducerCommand(world, command);
@@ -137,12 +138,6 @@ function checkLinkCommand(world: World, command: LinkCommand): string | null {
   return null;
 }
 
-/** Returns whether the link from `from` to `to` is cut. */
-export function isCut(from: Runner, to: Runner): boolean {
-  const rank = to.environment.spec.rank;
-  return arrayGet(from.state.links, rank)?.cut ?? false;
-}
-
 export interface MachineEventFor {
   readonly rank: MachineRank;
   readonly event: MachineEvent;
@@ -151,8 +146,8 @@ export interface MachineEventFor {
 /** Translates an issued command into events for individual machines. */
 export function machineEventsOf(world: World, issued: IssuedCommand): MachineEventFor[] {
   const events: MachineEventFor[] = [];
-  const add = (rank: MachineRank, command: MachineCommand): void => {
-    const sequence = commandSequence(issued.id, events.length + 1);
+  const add = (rank: MachineRank, command: MachineCommand, part: number = events.length + 1): void => {
+    const sequence = commandSequence(issued.id, part);
     events.push({
       rank,
       event: { atUs: issued.atUs, class: 0, source: -1, sequence, input: { type: 'command', command } },
@@ -172,7 +167,8 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     return events;
   }
   if (addsClient(command)) {
-    for (const one of reuseMachine(world, command)) add(one.rank, one.command);
+    for (const one of [...reuseMachine(world, command), ...isolationInputs(world, command.name)])
+      add(one.rank, one.command);
     return events;
   }
   switch (command.type) {
@@ -218,6 +214,16 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     }
     case 'addBroker':
     case 'addExternalClient':
+      for (const one of isolationInputs(
+        world,
+        command.type === 'addBroker' ? brokerHost(command.brokerId) : command.name,
+      ))
+        add(one.rank, one.command);
+      break;
+    case 'zone':
+      // A command has fewer sequence numbers than a large cluster has links, so each machine counts by itself.
+      for (const one of zoneInputs(world, command))
+        add(one.rank, one.command, one.command.type === 'setLink' ? one.command.to + 1 : 1);
       break;
     case 'externalConnect':
     case 'externalSend':

@@ -7,7 +7,7 @@ import { streamKey, randomUuid, drawAt } from '../kernel/random.ts';
 const FIRST_CONTROLLER_ID = 101;
 const DEFAULT_QUORUM_SIZE = 3;
 
-type ControlPlaneSpec = Pick<ClusterSpec, 'mode' | 'zookeeperServers' | 'controllers' | 'brokers'>;
+type ControlPlaneSpec = Pick<ClusterSpec, 'mode' | 'zookeeperServers' | 'zookeeperRacks' | 'controllers' | 'brokers'>;
 
 /** Returns the hosts of a cluster's ZooKeeper servers, of which a KRaft cluster has none. */
 export function zooKeeperHostsOf({
@@ -24,8 +24,14 @@ export function controllersOf(
   if (cluster.mode === 'zookeeper') return [];
   const isBroker = (nodeId: number): boolean => cluster.brokers.some(({ brokerId }) => brokerId === nodeId);
   const defaults: ControllerSpec[] = [];
-  for (let nodeId = FIRST_CONTROLLER_ID; defaults.length < (cluster.zookeeperServers ?? DEFAULT_QUORUM_SIZE); nodeId++)
-    if (!isBroker(nodeId)) defaults.push({ nodeId });
+  for (
+    let nodeId = FIRST_CONTROLLER_ID;
+    defaults.length < (cluster.zookeeperServers ?? DEFAULT_QUORUM_SIZE);
+    nodeId++
+  ) {
+    const rack = cluster.zookeeperRacks?.[defaults.length];
+    if (!isBroker(nodeId)) defaults.push(rack === undefined ? { nodeId } : { nodeId, rack });
+  }
   return (cluster.controllers ?? defaults).map((controller) => ({
     ...controller,
     isBroker: isBroker(controller.nodeId),

@@ -47,6 +47,8 @@ export type ClusterMode = 'zookeeper' | 'kraft';
 export interface ControllerSpec {
   /** A controller that has a broker's id runs in that broker's process (combined mode). */
   readonly nodeId: number;
+  /** The zone of a controller that has a machine of its own. */
+  readonly rack?: string;
   /** In a dynamic quorum, an observer replicates the metadata log but does not vote until it is added as a voter. */
   readonly observer?: boolean;
   /** The time at which a controller's own machine is powered on, 0 by default. */
@@ -58,6 +60,10 @@ export interface ClusterSpec {
   readonly mode: ClusterMode;
   /** The size of the ensemble. In KRaft mode, it is the number of controllers unless those are listed. */
   readonly zookeeperServers?: number;
+  /** The zone of each ZooKeeper server, or of each controller unless those are listed. */
+  readonly zookeeperRacks?: readonly string[];
+  /** What a link between two zones adds to the latency, in each direction. */
+  readonly crossZoneLatencyMs?: number;
   /** The KRaft controllers. By default there are three, on machines of their own, with ids from 101 up. */
   readonly controllers?: readonly ControllerSpec[];
   /** Whether the voters are stored in the metadata log, so that they can be changed (`kraft.version` 1, KIP-853). */
@@ -85,7 +91,7 @@ export interface ClusterSpec {
     readonly configs?: Readonly<Record<string, string>>;
     readonly assignment?: Readonly<Record<string, readonly number[]>>;
   }[];
-  readonly producers: readonly { readonly name: string; readonly config: ProducerSpec }[];
-  readonly consumers: readonly { readonly name: string; readonly config: ConsumerSpec }[];
-  readonly processors?: readonly { readonly name: string; readonly config: ProcessorSpec }[];
+  readonly producers: readonly { readonly name: string; readonly rack?: string; readonly config: ProducerSpec }[];
+  readonly consumers: readonly { readonly name: string; readonly rack?: string; readonly config: ConsumerSpec }[];
+  readonly processors?: readonly { readonly name: string; readonly rack?: string; readonly config: ProcessorSpec }[];
 }

@@ -7,31 +7,37 @@ import {
   PRODUCER_SPEC,
 } from './command-fields.ts';
 import { field } from './fields.ts';
+import { RACK } from './zone-spec.ts';
 
-const { described, optional, text } = field;
+const { described, optional } = field;
+const rack = described(optional(RACK), "The zone of the client's machine. It does not set `client.rack`.");
 
 /** The part of `COMMANDS` that adds and removes machines. */
 export const TOPOLOGY_COMMANDS = {
   addBroker: {
     target: 'topology',
     summary: 'Adds a broker and starts it.',
-    fields: { brokerId: BROKER_ID, rack: described(optional(text(1, 60)), 'The value of `broker.rack`.') },
+    fields: { brokerId: BROKER_ID, rack: described(optional(RACK), 'The value of `broker.rack`.') },
   },
   addProducer: {
     target: 'topology',
     summary: 'Adds a producer on a machine of its own.',
-    fields: { name, config: described(PRODUCER_SPEC, "The producer's configs and workload.") },
+    fields: { name, config: described(PRODUCER_SPEC, "The producer's configs and workload."), rack },
   },
   addConsumer: {
     target: 'topology',
     summary: 'Adds a consumer on a machine of its own.',
-    fields: { name, config: described(CONSUMER_SPEC, "The consumer's configs and the behaviour of its application.") },
+    fields: {
+      name,
+      config: described(CONSUMER_SPEC, "The consumer's configs and the behaviour of its application."),
+      rack,
+    },
   },
   addProcessor: {
     target: 'topology',
     summary:
       'Adds an application that reads one topic and writes another. The commands for consumers also apply to it.',
-    fields: { name, config: described(PROCESSOR_SPEC, "The processor's topics, configs and behaviour.") },
+    fields: { name, config: described(PROCESSOR_SPEC, "The processor's topics, configs and behaviour."), rack },
   },
   removeClient: {
     target: 'topology',

@@ -5,6 +5,7 @@ import type { Runner } from '../machine/runner.ts';
 import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
 import type { TimingProfile } from './timing-profile.ts';
+import { arrayGet } from '../kernel/persistent-array.ts';
 
 /**
  * The state of one run: its machines by rank and the commands issued so far. The top level is mutable and each
@@ -54,4 +55,10 @@ export function nextCommandId(world: World): number {
 export function dropCommands(world: World): void {
   world.firstCommandId = nextCommandId(world);
   world.commands.length = 0;
+}
+
+/** Returns whether the link from `from` to `to` is cut. */
+export function isCut(from: Runner, to: Runner): boolean {
+  const rank = to.environment.spec.rank;
+  return arrayGet(from.state.links, rank)?.cut ?? false;
 }

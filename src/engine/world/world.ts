@@ -37,6 +37,7 @@ import type { Scenario } from './scenario.ts';
 import type { TimingProfile } from './timing-profile.ts';
 import { commandSequence, type IssuedCommand, type World, nextCommandId } from './world-state.ts';
 import { isFirstReport } from './committed-once.ts';
+import { racksOf, withRack } from './zones.ts';
 
 export interface WorldCheckpoint {
   readonly atUs: InstantUs;
@@ -75,7 +76,8 @@ export function newWorld(given: Scenario, seed: number = given.seed, options: Wo
     seed,
     codecs: options.codecs ?? NO_CODECS,
   });
-  for (const spec of cluster.machines) addMachine(world, spec.roles, spec.machine);
+  const racks = racksOf(scenario.cluster);
+  for (const spec of cluster.machines) addMachine(world, spec.roles, spec.machine, racks.get(spec.machine.host));
   cluster.machines.forEach(({ startUs }, rank) =>
     acceptEvent(world.runners[rank] as Runner, { ...startEvent(rank), atUs: startUs }),
   );
@@ -111,11 +113,11 @@ function startEvent(rank: MachineRank): MachineEventFor['event'] {
   return { atUs: 0, class: 0, source: -1, sequence: rank, input: { type: 'command', command: { type: 'start' } } };
 }
 
-function addMachine(world: World, roles: MachineRoles, spec: MachineSpec): Runner {
+function addMachine(world: World, roles: MachineRoles, spec: MachineSpec, rack: string | undefined): Runner {
   const { topology } = world;
   assert(spec.rank === world.runners.length, `rank ${world.runners.length} for the next machine, got ${spec.rank}`);
   world.topology = {
-    ...topology,
+    ...withRack(world, rack),
     ranks: mapSet(topology.ranks, spec.host, spec.rank),
     hosts: [...topology.hosts, spec.host],
     roles: [...topology.roles, roles],
@@ -155,7 +157,12 @@ export function applyIssued(world: World, issued: IssuedCommand): void {
   world.commands.push(issued);
   const added = machineOfTopologyCommand(world, issued.command);
   if (added !== null) {
-    const runner = addMachine(world, added.roles, added.machine);
+    const runner = addMachine(
+      world,
+      added.roles,
+      added.machine,
+      'rack' in issued.command ? issued.command.rack : undefined,
+    );
     acceptEvent(runner, {
       ...startEvent(added.machine.rank),
       atUs: added.startUs,

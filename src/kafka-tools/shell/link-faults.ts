@@ -40,6 +40,22 @@ export function delayLink(process: Process): Promise<ExitStatus> {
   );
 }
 
+const ZONE_ACTIONS = new Map([
+  ['power-off', 'powerOff'],
+  ['start', 'start'],
+  ['isolate', 'isolate'],
+  ['reconnect', 'reconnect'],
+] as const);
+
+/** Acts on every machine of a zone, as in `zone isolate b`. */
+export function zoneFault(process: Process): Promise<ExitStatus> {
+  const [word, rack, ...rest] = process.args;
+  const action = [...ZONE_ACTIONS].find(([name]) => name === word)?.[1];
+  if (action === undefined || rack === undefined || rest.length > 0)
+    throw new ShellError(`zone: expected one of ${[...ZONE_ACTIONS.keys()].join(', ')}, and then the name of a zone`);
+  return issueAll(process, [{ type: 'zone', rack, action }]);
+}
+
 /** Returns the links from the first machine to the others, or all of its links if it is the only one. */
 function linksOf(process: Process, words: readonly string[]): LinkEnds[] {
   const [from = '', ...others] = requireMachines(process, words);

@@ -6,7 +6,7 @@ import { consoleConsumer } from './console-consumer.ts';
 import { consoleProducer } from './console-producer.ts';
 import { dumpLog, logDirs } from './disk-tools.ts';
 import { faultProgram, sleep } from './faults.ts';
-import { cutLink, delayLink, healLink } from './link-faults.ts';
+import { cutLink, delayLink, healLink, zoneFault } from './link-faults.ts';
 import { producerPerfTest } from './producer-perf-test.ts';
 import { ShellError, type Process, type Program } from './process.ts';
 import { cat, echo, grep, head, seq, sort, tail, wc } from './text-programs.ts';
@@ -35,6 +35,7 @@ Faults (name a machine such as b1, c101 or zk1, or a broker id):
   cut-link A [B ...]           cut the network links from A to B, or all links of A
   delay-link 200ms A [B ...]   set their latency
   heal-link A [B ...]          undo both
+  zone power-off NAME          act on a whole zone (also start, isolate, reconnect)
   sleep 10                     let simulated time pass (also 500ms, 2m)
 Text:
   echo [-e], seq, cat, grep [-ivcwoEF] [-A n], head [-n n], tail [-n n], wc [-lwc], sort [-nru] [-k n] [-t c]
@@ -77,6 +78,7 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map([
   ['cut-link', cutLink],
   ['delay-link', delayLink],
   ['heal-link', healLink],
+  ['zone', zoneFault],
   ['help', (process) => printLines(process, HELP.split('\n'))],
   ...Object.entries<Program>({ sleep, echo, seq, cat, grep, head, tail, wc, sort }),
 ]);

@@ -10,6 +10,7 @@ import { partitions } from './partitions/chapter.ts';
 import { thePieces } from './pieces/chapter.ts';
 import { replicas } from './replicas/chapter.ts';
 import { challenges } from './challenges/chapter.ts';
+import { zones } from './zones/chapter.ts';
 
 /** The chapters in teaching order. */
 export const COURSE: readonly Chapter[] = [
@@ -22,6 +23,7 @@ export const COURSE: readonly Chapter[] = [
   kraft,
   atWork,
   applications,
+  zones,
 ];
 
 /** Lessons that start from the symptom that an engineer sees. */

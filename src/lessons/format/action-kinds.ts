@@ -28,6 +28,7 @@ const BY_TYPE: Readonly<Partial<Record<Command['type'], ActionKind>>> = {
 
 const BY_TARGET: Readonly<Record<CommandSpec['target'], ActionKind>> = {
   site: 'power',
+  zone: 'power',
   process: 'power',
   disk: 'disk',
   link: 'network',
@@ -48,5 +49,10 @@ export function isAllowed(
   { allowed = ACTION_KINDS }: { readonly allowed?: readonly ActionKind[] },
   command: Command,
 ): boolean {
-  return changesNothing(command) || allowed.includes(BY_TYPE[command.type] ?? BY_TARGET[COMMANDS[command.type].target]);
+  return changesNothing(command) || allowed.includes(kindOf(command));
+}
+
+function kindOf(command: Command): ActionKind {
+  if (command.type === 'zone' && command.action !== 'powerOff') return command.action === 'start' ? 'start' : 'network';
+  return BY_TYPE[command.type] ?? BY_TARGET[COMMANDS[command.type].target];
 }

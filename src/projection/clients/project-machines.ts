@@ -160,6 +160,7 @@ function positionOf(state: ConsumerState, key: string, part: ConsumedPartition):
     committed,
     lag: lagOf(state.settings, part),
     isPaused: paused,
+    ...(part.preferredReadReplica < 0 ? {} : { readReplica: part.preferredReadReplica }),
     highWatermark: position === null || highWatermark === UNKNOWN_OFFSET ? null : highWatermark,
     leader: mapGet(state.metadata.topics, topic)?.partitions[partition]?.leader ?? -1,
   };

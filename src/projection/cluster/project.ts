@@ -38,6 +38,7 @@ import type { ClusterMode } from '../../engine/world/scenario.ts';
 import { compareReplicas } from './compare-replicas.ts';
 import type { CommitLookup } from '../commit-history.ts';
 import { ensembleOf } from './zookeeper-quorum.ts';
+import { isIsolated, zonesOf } from '../../engine/world/zones.ts';
 
 export interface ProjectionInput {
   readonly world: World;
@@ -45,6 +46,7 @@ export interface ProjectionInput {
   readonly events: readonly EventView[];
   /** Without it, a partition that has no leader gets the highest high watermark of its replicas. */
   readonly commits?: CommitLookup;
+  readonly crossZoneTraffic?: View['crossZoneTraffic'];
   readonly processing?: View['processing'];
   readonly lostAcknowledgment?: View['lostAcknowledgment'];
 }
@@ -92,6 +94,13 @@ export function projectView(input: ProjectionInput): View {
     admins: world.runners.flatMap(adminOf),
     links,
     pendingFaults: world.runners.flatMap(pendingFaultsOf),
+    zones: Array.from(zonesOf(world), ([rack, machines]) => ({
+      rack,
+      hosts: machines.map(({ environment }) => environment.spec.host),
+      isOff: machines.every(({ state }) => state.power === 'off'),
+      isIsolated: isIsolated(world, machines),
+    })),
+    crossZoneTraffic: input.crossZoneTraffic ?? [],
     lostAcknowledgment: input.lostAcknowledgment ?? null,
     ...messagesOf(world),
     events: input.events,

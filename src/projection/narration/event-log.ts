@@ -1,6 +1,7 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import type { ElectionEvent, EventView } from '../view.ts';
+import type { ZoneChanged } from '../zones-view.ts';
 
 /** A leaderless period shorter than this is too brief for the user to read about. */
 const BRIEF_LEADERLESS_US = 5_000_000;
@@ -13,6 +14,14 @@ export function appendToEventLog(
 ): readonly EventView[] {
   const { atUs } = record.id;
   const id = (events.at(-1)?.id ?? -1) + 1;
+  const zones = zoneEventsOf(record, commands);
+  if (zones.length > 0)
+    return events.some(
+      ({ atUs: thenUs, event }) =>
+        thenUs === atUs && 'rack' in event && 'action' in event && event.action === zones[0]?.action,
+    )
+      ? events
+      : [...events, ...zones.map((event, i) => ({ id: id + i, atUs, host: record.host, event }))];
   const cables = mergedLinkEvent(record, commands);
   if (cables !== null)
     return events.some(
@@ -49,6 +58,24 @@ function withRemovalEpoch(events: readonly EventView[], elected: ElectionEvent, 
   if (found?.event.type !== 'LeaderElected' || found.atUs < atUs - BRIEF_LEADERLESS_US || found.event.leader >= 0)
     return elected;
   return { ...elected, removalEpoch: found.event.leaderEpoch };
+}
+
+const ZONE_ACTIONS: Readonly<Record<string, ZoneChanged['action']>> = {
+  PoweredOff: 'powerOff',
+  PoweredOn: 'start',
+  ProcessStarting: 'start',
+  LinkCut: 'isolate',
+  LinkHealed: 'reconnect',
+};
+
+/** Returns the merged events if `record` is a direct effect of `zone` commands. */
+function zoneEventsOf({ id, event }: TraceRecord, commands: readonly IssuedCommand[]): readonly ZoneChanged[] {
+  const action = ZONE_ACTIONS[event.type];
+  if (action === undefined) return [];
+  const type = action === 'powerOff' || action === 'isolate' ? 'ZoneFailed' : 'ZoneRestored';
+  return commands.flatMap(({ atUs, command }) =>
+    atUs === id.atUs && command.type === 'zone' && command.action === action ? [{ ...command, type }] : [],
+  );
 }
 
 function isReloadEvent(record: TraceRecord, commands: readonly IssuedCommand[]): boolean {

@@ -62,6 +62,19 @@ function markerSpec(event: DisplayEvent, who: MachineName): MarkerSpec | null {
       return faultMarker({ en: `${who.en} paused`, ko: `${who.ko} 일시 정지` });
     case 'PoweredOff':
       return faultMarker({ en: `${who.en} lost power`, ko: `${who.ko} 전원 끔` });
+    case 'ZoneFailed':
+      return faultMarker(
+        event.action === 'powerOff'
+          ? { en: `Zone ${event.rack} lost power`, ko: `영역 ${event.rack} 정전` }
+          : { en: `Zone ${event.rack} isolated`, ko: `영역 ${event.rack} 격리` },
+      );
+    case 'ZoneRestored':
+      return {
+        shape: 'plus',
+        tone: 'isr',
+        weight: 7,
+        words: { en: `Zone ${event.rack} restored`, ko: `영역 ${event.rack} 복구` },
+      };
     case 'SiteReloaded':
       return { ...faultMarker({ en: 'Cluster lost power', ko: '클러스터 전체 정전' }), weight: 11 };
     case 'LinkCut':

@@ -85,6 +85,12 @@ const STRATEGIES = {
 } as const;
 
 export const english = (servers: Servers): Templates => ({
+  ZoneFailed: ({ rack, action }) =>
+    action === 'powerOff'
+      ? say`Zone ${rack} ${span('out', 'lost power')}. All of its machines are down.`
+      : say`Zone ${rack} is ${span('out', 'isolated')}. Its machines reach only each other.`,
+  ZoneRestored: ({ rack, action }) =>
+    action === 'start' ? say`The machines of zone ${rack} are starting.` : say`Zone ${rack} is connected again.`,
   SiteReloaded: (event) =>
     say`The whole cluster ${span('out', 'lost power')}. ${event.lostBytes === 0 ? 'All written data was already on disk' : span('out', `${byteSize(event.lostBytes)} of unflushed data was lost`)}. Every machine is restarting from its disk.`,
   ProcessStarting: (_, host) => say`${Machine(servers, host)} is starting.`,

@@ -79,6 +79,14 @@ const STRATEGIES = {
 } as const;
 
 export const korean = (servers: Servers): Templates => ({
+  ZoneFailed: ({ rack, action }) =>
+    action === 'powerOff'
+      ? koreanSentence`영역 ${rack}의 ${span('out', '전원이 나갔습니다')}. 그 안의 머신이 모두 다운되었습니다.`
+      : koreanSentence`영역 ${rack}(이)가 ${span('out', '격리되었습니다')}. 그 안의 머신끼리만 통신할 수 있습니다.`,
+  ZoneRestored: ({ rack, action }) =>
+    action === 'start'
+      ? koreanSentence`영역 ${rack}의 머신이 시작합니다.`
+      : koreanSentence`영역 ${rack}의 연결이 복구되었습니다.`,
   SiteReloaded: (event) =>
     koreanSentence`${span('out', '클러스터 전체의 전원이 나갔다')} 들어왔습니다. ${event.lostBytes === 0 ? '쓴 내용은 모두 디스크에 있었습니다.' : span('out', `페이지 캐시에만 있던 ${byteSize(event.lostBytes)}는 사라졌습니다.`)} 모든 머신이 디스크에 남은 것으로 다시 시작합니다.`,
   ProcessStarting: (_, host) => koreanSentence`${machine(servers, host)}(이)가 시작합니다.`,

@@ -27,7 +27,11 @@ const WEIGHT_OF_FACTS = 5;
 function weightOf({ fact, key }: WhyStep): number {
   if (fact.type !== 'event') return WEIGHT_OF_FACTS;
   const { event } = fact;
-  return event.type === 'SiteReloaded' || event.type === 'LinksCut' || event.type === 'LinksHealed'
+  return event.type === 'SiteReloaded' ||
+    event.type === 'ZoneFailed' ||
+    event.type === 'ZoneRestored' ||
+    event.type === 'LinksCut' ||
+    event.type === 'LinksHealed'
     ? WEIGHT_OF_FACTS
     : relevance(event, { key, isAnswer: true });
 }

@@ -370,6 +370,8 @@ function commandInEnglish(servers: Servers, command: Command): Sentence {
       return say`A command cut the network link between ${machine(servers, command.from)} and ${machine(servers, command.to)}.`;
     case 'healLink':
       return say`A command restored the network link between ${machine(servers, command.from)} and ${machine(servers, command.to)}.`;
+    case 'zone':
+      return say`A command ${{ powerOff: 'powered off', start: 'started', isolate: 'isolated', reconnect: 'reconnected' }[command.action]} zone ${command.rack}.`;
     case 'siteReload':
       return say`The whole cluster lost power.`;
     case 'failDisk':

@@ -380,6 +380,8 @@ function commandInKorean(servers: Servers, command: Command): Sentence {
       return koreanSentence`명령으로 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 네트워크 연결을 끊었습니다.`;
     case 'healLink':
       return koreanSentence`명령으로 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 네트워크 연결을 복구했습니다.`;
+    case 'zone':
+      return koreanSentence`명령으로 영역 ${command.rack}의 ${{ powerOff: '전원을 껐습니다', start: '머신을 시작했습니다', isolate: '네트워크를 격리했습니다', reconnect: '연결을 복구했습니다' }[command.action]}.`;
     case 'siteReload':
       return koreanSentence`클러스터 전체의 전원이 나갔습니다.`;
     case 'failDisk':

@@ -4,6 +4,7 @@ import { mostAdvancedLoader } from '../../engine/world/quorum-image.ts';
 import { hasQuorum, type BrokerView, type ProcessView, type View } from '../../projection/view.ts';
 import type { ExpressionFunction } from './functions.ts';
 import { configRows } from '../../projection/configs/config-rows.ts';
+import { TRAFFIC_KINDS } from '../../projection/zones-view.ts';
 
 /** Expression functions for machines and the cluster. */
 export const CLUSTER_FUNCTIONS = {
@@ -47,6 +48,22 @@ export const CLUSTER_FUNCTIONS = {
   quorum: { min: 0, max: 0, read: ({ view }) => hasQuorum(view.quorum) },
   inQuorum: { min: 0, max: 0, read: ({ view }) => view.quorum.inQuorumCount },
   process: { min: 1, max: 1, read: ({ view }, [host]) => processOf(view, host) },
+  zone: {
+    min: 1,
+    max: 1,
+    read: ({ view }, [rack]) => {
+      const zone = view.zones.find((one) => one.rack === rack);
+      return zone === undefined ? null : zone.isOff ? 'off' : zone.isIsolated ? 'isolated' : 'on';
+    },
+  },
+  crossZone: {
+    min: 2,
+    max: 2,
+    read: ({ view }, [key, name]) => {
+      const kind = TRAFFIC_KINDS.find((one) => one === name);
+      return kind === undefined ? null : Math.round(view.crossZoneTraffic.find((one) => one.key === key)?.[kind] ?? 0);
+    },
+  },
   isCut: {
     min: 2,
     max: 2,

@@ -15,6 +15,9 @@ export const PARTITION_FUNCTIONS = {
   isr: partitionFunction((one) => one.isr),
   elr: partitionFunction((one) => one.elr ?? []),
   replicas: partitionFunction((one) => one.replicas),
+  racks: partitionFunction(({ replicas }, { brokers }) => [
+    ...new Set(brokers.flatMap(({ brokerId, rack }) => (replicas.includes(brokerId) ? (rack ?? []) : []))),
+  ]),
   isAvailable: partitionFunction((one, view) => diagnose(one, view).kind !== 'unavailable'),
   acceptsWrites: partitionFunction((one, view) => {
     const diagnosis = diagnose(one, view);

@@ -58,6 +58,7 @@ export class BranchView {
       commits,
       lostAcknowledgment,
       processing: processing(),
+      crossZoneTraffic: this.recorded.crossZone.at(world.nowUs),
     });
   }
 

@@ -22,6 +22,7 @@ import { isNotable } from '../../projection/event-classes.ts';
 import { CommitHistory, type CommitLookup } from '../../projection/commit-history.ts';
 import { ProcessingHistory } from '../../projection/processing/processing-history.ts';
 import { LostAcknowledgments } from '../../projection/clients/lost-acknowledgments.ts';
+import { CrossZoneMeter } from '../../projection/cross-zone-traffic.ts';
 
 /** The data recorded up to the displayed time, which a view needs in addition to the world. */
 export interface Recorded {
@@ -59,6 +60,7 @@ export interface LateStart {
 export class RecordedRun {
   events: readonly EventView[] = [];
   readonly sentCounts: SentCounts;
+  readonly crossZone: CrossZoneMeter;
   private readonly checker: InvariantResults;
   private readonly deduplicator = newEventDeduplicator();
   private readonly commits: CommitHistory;
@@ -91,6 +93,7 @@ export class RecordedRun {
     this.maxRecords = isFork ? from.maxRecords : maxRecords;
     const { nowUs } = line.world;
     this.sentCounts = isFork ? from.sentCounts.fork(nowUs) : new SentCounts();
+    this.crossZone = new CrossZoneMeter(line.world, isFork ? from.crossZone : undefined);
     this.commits = new CommitHistory(line.world, isFork ? from.commits : undefined);
     this.lostAcknowledgments = new LostAcknowledgments(line.world, isFork ? from.lostAcknowledgments : undefined);
     this.processing = new ProcessingHistory(line.world, isFork ? from.processing : undefined);
@@ -161,6 +164,7 @@ export class RecordedRun {
   sent(world: World, packets: readonly Packet[]): void {
     this.checker.takePackets(packets);
     this.metrics.sent(world, packets);
+    this.crossZone.sent(world, packets);
     this.sentCounts.count(packets);
     for (const batch of sentBatches(world, packets)) this.batches.push(batch);
     this.dropOldest(this.batches, MAX_BATCHES);

@@ -2,11 +2,21 @@ import { validateTopicName } from '../../engine/broker/metadata/topic-name.ts';
 import type { Scenario, ClusterMode } from '../../engine/world/scenario.ts';
 import { threeBrokers, CITY_KEYS, groupMemberOf, QUICK_METADATA } from '../format/building-blocks.ts';
 
+/** The zones of the brokers and clients in each layout. A tie-breaker is one more zone, with one server of the quorum. */
+export const ZONE_LAYOUTS = {
+  oneZone: [],
+  threeZones: ['a', 'b', 'c'],
+  twoZones: ['a', 'b'],
+  tieBreaker: ['a', 'b'],
+} as const;
+export type ZoneLayout = keyof typeof ZONE_LAYOUTS;
+
 /** The settings of the New cluster form. */
 export interface ClusterSettings {
   readonly mode: ClusterMode;
   /** The number of ZooKeeper servers or controllers. */
   readonly zookeeperServers: number;
+  readonly zones: ZoneLayout;
   readonly brokers: number;
   readonly topic: string;
   readonly partitions: number;
@@ -19,6 +29,7 @@ export interface ClusterSettings {
 export const DEFAULT_SETTINGS: ClusterSettings = {
   mode: 'kraft',
   zookeeperServers: 3,
+  zones: 'oneZone',
   brokers: 3,
   topic: 'orders',
   partitions: 3,
@@ -41,6 +52,7 @@ export type CountName = keyof typeof COUNT_RANGES;
 export type SettingsError =
   | { readonly kind: 'range'; readonly field: CountName }
   | { readonly kind: 'topicName' | 'internalTopic'; readonly field: 'topic' }
+  | { readonly kind: 'emptyZone' | 'noTie'; readonly field: 'zones' }
   | { readonly kind: 'tooFewBrokers'; readonly field: 'replicationFactor' }
   | { readonly kind: 'tooFewReplicas'; readonly field: 'minIsr' };
 
@@ -53,6 +65,8 @@ export function validateSettings(settings: ClusterSettings): SettingsError | nul
   }
   if (validateTopicName(settings.topic) !== null) return { kind: 'topicName', field: 'topic' };
   if (settings.topic.startsWith('__')) return { kind: 'internalTopic', field: 'topic' };
+  if (settings.brokers < ZONE_LAYOUTS[settings.zones].length) return { kind: 'emptyZone', field: 'zones' };
+  if (settings.zones === 'tieBreaker' && settings.zookeeperServers === 1) return { kind: 'noTie', field: 'zones' };
   if (settings.replicationFactor > settings.brokers) return { kind: 'tooFewBrokers', field: 'replicationFactor' };
   return settings.minIsr > settings.replicationFactor ? { kind: 'tooFewReplicas', field: 'minIsr' } : null;
 }
@@ -64,6 +78,10 @@ export function newClusterScenario(
 ): Scenario {
   const { mode, zookeeperServers, brokers, topic, partitions, replicationFactor, minIsr, acks, consumers } = settings;
   const numbersUpTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
+  const racks: readonly string[] = ZONE_LAYOUTS[settings.zones];
+  const inZone = (index: number): { rack?: string } =>
+    racks.length === 0 ? {} : { rack: racks.at(index % racks.length) ?? '' };
+  const quorumRacks = racks.length === 3 || settings.zones === 'tieBreaker' ? ['a', 'b', 'c'] : racks;
   return {
     format: 1,
     name: 'my-cluster',
@@ -72,7 +90,13 @@ export function newClusterScenario(
     cluster: threeBrokers({
       mode,
       zookeeperServers,
-      brokers: numbersUpTo(brokers).map((brokerId) => ({ brokerId })),
+      brokers: numbersUpTo(brokers).map((brokerId) => ({
+        brokerId,
+        ...inZone(Math.floor(((brokerId - 1) * racks.length) / brokers)),
+      })),
+      ...(racks.length === 0
+        ? {}
+        : { zookeeperRacks: [quorumRacks, quorumRacks, quorumRacks].flat().slice(0, zookeeperServers) }),
       // The internal topics have three replicas by default, so a smaller cluster could not create them.
       brokerConfigs:
         brokers >= 3
@@ -88,6 +112,7 @@ export function newClusterScenario(
       producers: [
         {
           name: 'producer-1',
+          ...inZone(0),
           config: {
             configs: { acks, ...(acks === 'all' ? {} : { 'enable.idempotence': 'false' }), ...QUICK_METADATA },
             topic,
@@ -101,6 +126,7 @@ export function newClusterScenario(
       ],
       consumers: numbersUpTo(consumers).map((n) => ({
         name: `consumer-${n}`,
+        ...inZone(-n),
         config: groupMemberOf(topic, 'readers'),
       })),
     }),

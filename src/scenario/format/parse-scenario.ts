@@ -9,6 +9,7 @@ import { featuresParser } from './parse-features.ts';
 import { claimParser } from './parse-claim.ts';
 import { commandParser, instantMs, machineName, parserOf } from './parse-command.ts';
 import {
+  real,
   refine,
   integer,
   list,
@@ -39,6 +40,7 @@ import { validateModeFeatures } from '../../engine/protocol/features.ts';
 import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
 import { clientsOf } from '../../engine/world/client-kinds.ts';
 import { localized } from './localized.ts';
+import { RACK } from '../../engine/world/zone-spec.ts';
 
 const MAX_MACHINES = 50;
 const MAX_CONTROLLERS = 5;
@@ -58,14 +60,19 @@ const topicSpec = object({
   assignment: optional(parserOf(ASSIGNMENT)),
 });
 
+const rack = optional(parserOf(RACK));
+
 export const clusterParser: Parser<ClusterSpec> = refine(
   object({
     mode: oneOf('zookeeper', 'kraft'),
     zookeeperServers: optional(oneOf(1, 3, 5)),
+    zookeeperRacks: optional(list(parserOf(RACK), MAX_CONTROLLERS)),
+    crossZoneLatencyMs: optional(real({ min: 0, max: LIMITS.latencyMs })),
     controllers: optional(
       list(
         object({
           nodeId: integer({ min: 0, max: LIMITS.brokerId }),
+          rack,
           observer: optional(flag),
           startMs: optional(instantMs),
         }),
@@ -76,7 +83,7 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     brokers: list(
       object({
         brokerId: integer({ min: 0, max: LIMITS.brokerId }),
-        rack: optional(text({ min: 1, max: 60 })),
+        rack,
         startMs: optional(instantMs),
       }),
       MAX_MACHINES,
@@ -87,14 +94,17 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     epochMs: integer({ min: 0, max: 8_640_000_000_000_000 }),
     idSeed: optional(integer({ min: 0, max: 2 ** 32 - 1 })),
     topics: list(topicSpec, 200),
-    producers: list(object({ name: machineName, config: parserOf(PRODUCER_SPEC) }), MAX_MACHINES),
-    consumers: list(object({ name: machineName, config: parserOf(CONSUMER_SPEC) }), MAX_MACHINES),
-    processors: optional(list(object({ name: machineName, config: parserOf(PROCESSOR_SPEC) }), MAX_MACHINES)),
+    producers: list(object({ name: machineName, rack, config: parserOf(PRODUCER_SPEC) }), MAX_MACHINES),
+    consumers: list(object({ name: machineName, rack, config: parserOf(CONSUMER_SPEC) }), MAX_MACHINES),
+    processors: optional(list(object({ name: machineName, rack, config: parserOf(PROCESSOR_SPEC) }), MAX_MACHINES)),
   }),
   (cluster) =>
     cluster.brokers.length === 0
       ? { path: 'brokers', reason: 'a cluster needs at least one broker' }
-      : (validateControlPlane(cluster) ?? validateMachineNames(cluster) ?? validateClusterConfigs(cluster)),
+      : (validateControlPlane(cluster) ??
+        validateRacks(cluster) ??
+        validateMachineNames(cluster) ??
+        validateClusterConfigs(cluster)),
 );
 
 /** Checks that the control plane's fields and the feature switches fit the mode. */
@@ -120,6 +130,22 @@ function validateControlPlane(cluster: ClusterSpec): { path: string; reason: str
   return voterCount % 2 === 1
     ? null
     : { path: 'controllers', reason: `a quorum starts with 1, 3 or 5 voters, got ${voterCount}` };
+}
+
+function validateRacks(cluster: ClusterSpec): { path: string; reason: string } | null {
+  const { zookeeperRacks, controllers, brokers } = cluster;
+  const serverCount = controlPlaneHosts(cluster).length;
+  if (zookeeperRacks !== undefined && controllers !== undefined)
+    return { path: 'zookeeperRacks', reason: 'cannot be combined with controllers; give each controller a "rack"' };
+  if (zookeeperRacks !== undefined && zookeeperRacks.length !== serverCount)
+    return { path: 'zookeeperRacks', reason: `needs one rack for each of the ${serverCount} servers` };
+  const split = (controllers ?? []).findIndex(
+    (one) =>
+      one.rack !== undefined && brokers.some((broker) => broker.brokerId === one.nodeId && broker.rack !== one.rack),
+  );
+  return split < 0
+    ? null
+    : { path: `controllers[${split}].rack`, reason: 'differs from the rack of the broker on the same machine' };
 }
 
 /** Checks that host names are unique and that clients do not use server names. */

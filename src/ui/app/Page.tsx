@@ -25,6 +25,7 @@ import { StatusBar } from './StatusBar.tsx';
 import { isDefaultCluster, isBreakItOpen } from '../../app/store/selectors.ts';
 import { StoryBanner } from './StoryBanner.tsx';
 import { ScriptPanel } from '../teaching/lazy-chunks.ts';
+import { StageZones } from '../stage/frame/StageZones.tsx';
 
 /** The media query for the phone layout. The style sheets use the same one. */
 const PHONE = '(max-width: 899px), (max-height: 559px)';
@@ -81,6 +82,7 @@ function WidePage() {
           <MemoryBanner />
           <StoryBanner />
           <Narrator onStartCourse={startCourse} />
+          {hasStage ? <StageZones /> : null}
           {hasStage ? (
             <div className="futures">
               <Stage />

@@ -28,6 +28,7 @@ import { useOpenDialog, dismissHandlers } from '../components/open-dialog.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { StoryBanner } from './StoryBanner.tsx';
 import { ScriptPanel } from '../teaching/lazy-chunks.ts';
+import { StageZones } from '../stage/frame/StageZones.tsx';
 
 type PhonePart = PlaygroundState['uiState']['phonePart'];
 
@@ -66,6 +67,7 @@ export function PhonePage() {
         <StoryBanner />
         <PastBar />
         {level === 'simple' && part !== 'stage' ? <PanelHeading panel={part} /> : null}
+        {part === 'stage' ? <StageZones /> : null}
         {part === 'stage' ? (
           <PhoneStage legendPlace={legendPlace} />
         ) : part === 'flow' || part === 'files' ? (

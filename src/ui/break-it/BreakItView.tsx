@@ -57,6 +57,7 @@ function Options() {
   const { choose } = useBreakIt();
   const guarantee = useBreakItState((state) => state.guarantee);
   const faults = useBreakItState((state) => state.faults);
+  const hasZones = usePlayground(({ view }) => view.zones.length > 0);
   return (
     <>
       <fieldset>
@@ -75,16 +76,20 @@ function Options() {
       </fieldset>
       <fieldset>
         <legend>{strings.faultsLabel}</legend>
-        {faultsFor([guarantee], FAULT_KINDS).map((kind) => (
-          <label key={kind}>
-            <input
-              type="checkbox"
-              checked={faults.includes(kind)}
-              onChange={() => choose({ faults: FAULT_KINDS.filter((one) => faults.includes(one) !== (one === kind)) })}
-            />
-            {strings.faults[kind]}
-          </label>
-        ))}
+        {faultsFor([guarantee], FAULT_KINDS)
+          .filter((kind) => kind !== 'zone' || hasZones)
+          .map((kind) => (
+            <label key={kind}>
+              <input
+                type="checkbox"
+                checked={faults.includes(kind)}
+                onChange={() =>
+                  choose({ faults: FAULT_KINDS.filter((one) => faults.includes(one) !== (one === kind)) })
+                }
+              />
+              {strings.faults[kind]}
+            </label>
+          ))}
       </fieldset>
     </>
   );
@@ -96,7 +101,10 @@ function SearchProgress() {
   const { dialog } = useStrings();
   const { start, cancel } = useBreakIt();
   const status = useBreakItState((state) => state.status);
-  const hasFault = useBreakItState((state) => faultsFor([state.guarantee], state.faults).length > 0);
+  const hasZones = usePlayground(({ view }) => view.zones.length > 0);
+  const hasFault = useBreakItState((state) =>
+    faultsFor([state.guarantee], state.faults).some((kind) => kind !== 'zone' || hasZones),
+  );
   const hasCluster = useBreakItState((state) => state.scenario !== null);
   const isBusy = status !== null && isRunning(status);
   return (

@@ -23,6 +23,7 @@ export function commandTitle(strings: BreakItStrings, servers: Servers, command:
     return commands[command.type](
       `${name(command.from)} ${'oneWay' in command && command.oneWay ? '→' : '–'} ${name(command.to)}`,
     );
+  if (command.type === 'zone') return commands.zone[command.action](command.rack);
   if (command.type === 'produce') return commands.produce(valueText(command.value));
   return command.type === 'siteReload' ? commands.siteReload : commandText(command);
 }

@@ -10,6 +10,8 @@ import {
   newClusterScenario,
   type CountName,
   COUNT_RANGES,
+  ZONE_LAYOUTS,
+  type ZoneLayout,
   type SettingsError,
 } from '../../scenario/built-in/new-cluster.ts';
 import type { RunIntro } from '../../scenario/links/shared-run.ts';
@@ -23,7 +25,7 @@ import { preferredMode } from '../../app/store/playground-store.ts';
 /** Creates a cluster from a form, with the recent runs beside it. */
 export function NewClusterDialog() {
   const { playground } = usePage();
-  const { newCluster: strings, runs, controlPlane } = useStrings();
+  const { newCluster: strings, runs, controlPlane, zones } = useStrings();
   const [settings, setSettings] = useState({
     ...DEFAULT_SETTINGS,
     mode: preferredMode(playground.store.getState().preferences),
@@ -33,6 +35,12 @@ export function NewClusterDialog() {
   const set = (change: Partial<ClusterSettings>): void => setSettings({ ...settings, ...change });
   const isStored = usePlayground(isRunStored);
   const error = validateSettings(settings);
+  // Two zones need two replicas each, so that one zone alone has min.insync.replicas=2.
+  const chooseZones = (layout: ZoneLayout): void =>
+    set({
+      zones: layout,
+      ...(ZONE_LAYOUTS[layout].length === 2 && settings.brokers === 3 ? { brokers: 4, replicationFactor: 4 } : {}),
+    });
   const create = (): void => {
     const written = { title: intro.title.trim() || strings.defaultTitle, note: intro.note.trim() };
     const scenario = newClusterScenario(settings, written);
@@ -95,17 +103,28 @@ export function NewClusterDialog() {
           )}
         </p>
         {count('brokers')}
-        <div className="two-columns">
-          <Field label={strings.fields.topic}>
-            <input
-              value={settings.topic}
-              spellCheck={false}
-              autoComplete="off"
-              aria-invalid={error?.field === 'topic'}
-              onChange={(event) => set({ topic: event.currentTarget.value })}
-            />
-          </Field>
-        </div>
+        <Field label={zones.title}>
+          <select
+            value={settings.zones}
+            aria-invalid={error?.field === 'zones'}
+            onChange={(event) => chooseZones(event.currentTarget.value as ZoneLayout)}
+          >
+            {Object.entries(zones.layouts).map(([name, text]) => (
+              <option key={name} value={name}>
+                {text}
+              </option>
+            ))}
+          </select>
+        </Field>
+        <Field label={strings.fields.topic}>
+          <input
+            value={settings.topic}
+            spellCheck={false}
+            autoComplete="off"
+            aria-invalid={error?.field === 'topic'}
+            onChange={(event) => set({ topic: event.currentTarget.value })}
+          />
+        </Field>
         {count('partitions')}
         {count('replicationFactor')}
         {count('minIsr')}

@@ -1,4 +1,5 @@
 import { pluralize } from '../../projection/narration/format.ts';
+import { zonesEn } from './zones-en.ts';
 
 const number = (count: number): string => count.toLocaleString('en');
 const steps = (count: number): string =>
@@ -23,6 +24,7 @@ export const breakItEn = {
     kill: 'Kill and restart brokers',
     cut: 'Cut network links',
     pause: 'Pause brokers',
+    zone: 'Power off or isolate a zone',
     power: 'Cut power (loses unflushed data)',
     disk: 'Fail, fill or slow disks',
     controller: 'Kill, pause or isolate controllers',
@@ -132,6 +134,7 @@ export const breakItEn = {
     healLink: (link: string) => `Restore the link ${link}`,
     slowLink: (link: string) => `Change the delay ${link}`,
     produce: (value: string) => `Send “${value}”`,
+    zone: zonesEn.command,
     siteReload: 'Cut the power of the whole cluster',
   },
   events: {

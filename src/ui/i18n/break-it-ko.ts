@@ -1,5 +1,6 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { BreakItStrings } from './break-it-en.ts';
+import { zonesKo } from './zones-ko.ts';
 
 const number = (count: number): string => count.toLocaleString('ko');
 const steps = (count: number): string => (count === 0 ? '준비 과정에서' : `${count}단계 만에`);
@@ -23,6 +24,7 @@ export const breakItKo: BreakItStrings = {
     kill: '브로커 강제 종료와 재시작',
     cut: '네트워크 연결 끊기',
     pause: '브로커 일시 정지',
+    zone: '영역 정전 또는 격리',
     power: '전원 차단 (플러시 전 데이터 유실)',
     disk: '디스크 고장, 가득 참, 느려짐',
     controller: '컨트롤러 강제 종료, 일시 정지, 격리',
@@ -131,6 +133,7 @@ export const breakItKo: BreakItStrings = {
     healLink: (link) => `${link} 연결 복구`,
     slowLink: (link) => `${link} 네트워크 지연 변경`,
     produce: (value) => `“${value}” 보내기`,
+    zone: zonesKo.command,
     siteReload: '클러스터 전체 전원 차단',
   },
   events: {

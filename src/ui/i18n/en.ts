@@ -20,6 +20,7 @@ import { servedEn } from './served-en.ts';
 import { terminalEn } from './terminal-en.ts';
 import { controlPlaneEn } from './control-plane-en.ts';
 import { modesEn } from './modes-en.ts';
+import { zonesEn } from './zones-en.ts';
 
 /** The English strings, except those loaded with lazy panels. They define the shape of every dictionary. */
 export const en = {
@@ -68,6 +69,7 @@ export const en = {
   details: detailsEn,
   why: whyEn,
   flow: flowEn,
+  zones: zonesEn,
   lessons: lessonsEn,
   legacy: legacyEn,
   files: filesEn,

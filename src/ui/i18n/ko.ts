@@ -21,6 +21,7 @@ import { servedKo } from './served-ko.ts';
 import { terminalKo } from './terminal-ko.ts';
 import { controlPlaneKo } from './control-plane-ko.ts';
 import { modesKo } from './modes-ko.ts';
+import { zonesKo } from './zones-ko.ts';
 
 export const ko: Dictionary = {
   appName: 'highwater',
@@ -68,6 +69,7 @@ export const ko: Dictionary = {
   details: detailsKo,
   why: whyKo,
   flow: flowKo,
+  zones: zonesKo,
   lessons: lessonsKo,
   legacy: legacyKo,
   files: filesKo,

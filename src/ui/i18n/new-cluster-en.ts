@@ -37,6 +37,8 @@ export const newClusterEn = {
   errors: {
     range: (field: string, min: number, max: number) => `${field} must be a whole number from ${min} to ${max}.`,
     topicName: 'A topic name needs 1 to 249 ASCII letters, digits, dots, underscores or hyphens.',
+    emptyZone: 'Each zone needs a broker. Add brokers, or choose fewer zones.',
+    noTie: 'A tie-breaker needs a quorum of 3 or 5.',
     internalTopic: 'Names that start with two underscores are for Kafka’s internal topics.',
     tooFewBrokers: (replicas: number, brokers: number) =>
       `Replication factor ${replicas} needs ${replicas} brokers, but the cluster has ${brokers}. Add brokers or lower the replication factor.`,

@@ -36,6 +36,8 @@ export const newClusterKo: typeof newClusterEn = {
   errors: {
     range: (field, min, max) => `${field}: ${min}부터 ${max}까지의 정수를 입력하세요.`,
     topicName: '토픽 이름은 영문자, 숫자, 마침표, 밑줄, 하이픈으로 1~249자여야 합니다.',
+    emptyZone: '영역마다 브로커가 있어야 합니다. 브로커를 늘리거나 영역을 줄이세요.',
+    noTie: '타이브레이커를 두려면 쿼럼이 3대나 5대여야 합니다.',
     internalTopic: '밑줄 두 개로 시작하는 이름은 카프카 내부 토픽용입니다.',
     tooFewBrokers: (replicas, brokers) =>
       `복제 계수 ${replicas}에는 브로커 ${replicas}대가 필요하지만 ${brokers}대뿐입니다. 브로커를 늘리거나 복제 계수를 낮추세요.`,

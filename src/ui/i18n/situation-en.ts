@@ -1,3 +1,4 @@
+import { zonesEn } from './zones-en.ts';
 export function list(items: readonly (number | string)[]): string {
   return items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 }
@@ -13,6 +14,7 @@ function are(ids: readonly number[]): string {
 
 /** English strings for the narrator's reports on the current state of a partition. */
 export const situationEn = {
+  zone: zonesEn.report,
   empty: 'No partition has a leader yet.',
   lost: (key: string, count: number) => `${key} lost ${count} acknowledged ${count === 1 ? 'record' : 'records'}.`,
   lostDetail: (count: number) =>

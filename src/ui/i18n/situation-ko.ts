@@ -1,5 +1,6 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { Dictionary } from './en.ts';
+import { zonesKo } from './zones-ko.ts';
 
 /** Formats ids as `브로커 1, 2`, followed by the correct form of a particle. */
 function brokers(ids: number | readonly number[], particle = ''): string {
@@ -7,6 +8,7 @@ function brokers(ids: number | readonly number[], particle = ''): string {
 }
 
 export const situationKo: Dictionary['narrator']['situation'] = {
+  zone: zonesKo.report,
   empty: '아직 리더가 있는 파티션이 없습니다.',
   lost: (key, count) => `${key}에서 ack를 받은 레코드 ${count}개가 유실되었습니다.`,
   lostDetail: () => '프로듀서는 ack를 받았지만, 지금 리더의 로그에는 그 레코드가 없습니다.',

@@ -15,6 +15,8 @@ export interface SimpleInput {
   readonly brokers: readonly { readonly host: string; readonly hasReplica: boolean }[];
   /** The lines of text below each tank. */
   readonly detailRows: number;
+  /** The height of the zones' heads above this area, if it has zones. */
+  readonly headHeight?: number;
 }
 
 /** The geometry of the area between the producer and the consumer in Simple. */
@@ -23,6 +25,8 @@ export interface SimpleLayout {
   readonly height: number;
   /** The height below which the tanks would have too few rows, so that the stage scrolls instead. */
   readonly minHeight: number;
+  /** The height at which a link meets a client's card. */
+  readonly portY: number;
   readonly cards: readonly SimpleCard[];
   /** The space beside the cards for links. The right gutter also holds the label of the high watermark. */
   readonly gutters: { readonly left: number; readonly right: number };
@@ -56,12 +60,18 @@ const MIN_EMPTY_WIDTH = 76;
 const DETAIL_ROW_HEIGHT = 18;
 /** A lower area moves the network lanes closer together. */
 const MIN_HEIGHT_FOR_WIDE_LANES = 420;
-/** The height at which a link meets a client's card. */
+const ZONE_GAP = 14;
 const PORT_Y = 64;
 
 export function layoutSimple(input: SimpleInput): SimpleLayout {
   const { width, isNarrow, brokers, detailRows } = input;
-  const gap = isNarrow ? 6 : brokers.length > 4 || width < 700 ? 8 : clamp(Math.floor(width / 38), 10, 24);
+  const gap = isNarrow
+    ? 6
+    : input.headHeight !== undefined
+      ? ZONE_GAP
+      : brokers.length > 4 || width < 700
+        ? 8
+        : clamp(Math.floor(width / 38), 10, 24);
   const columns = isNarrow ? Math.max(1, Math.floor((width + gap) / (MIN_NARROW_CARD_WIDTH + gap))) : brokers.length;
   const rowCount = Math.max(1, Math.ceil(brokers.length / columns));
   const lane = isNarrow || input.height >= MIN_HEIGHT_FOR_WIDE_LANES ? 22 : 15;
@@ -85,6 +95,7 @@ export function layoutSimple(input: SimpleInput): SimpleLayout {
     height: Math.max(0, ...cards.map(bottomOf)) + lanesHeight,
     minHeight: frameHeight + MIN_TANK_HEIGHT + lanesHeight,
     cards,
+    portY: Math.max(16, PORT_Y - (input.headHeight ?? 0)),
     gutters: guttersOf(input),
     tank: {
       top,
@@ -117,7 +128,7 @@ function oneRow(input: SimpleInput, gap: number): { readonly x: number; readonly
   const emptyWidth = Math.min(
     MAX_CARD_WIDTH / 2,
     space / brokers.length,
-    Math.max(MIN_EMPTY_WIDTH, share * EMPTY_WEIGHT),
+    input.headHeight === undefined ? Math.max(MIN_EMPTY_WIDTH, share * EMPTY_WEIGHT) : Infinity,
   );
   const fullWidth = Math.min(MAX_CARD_WIDTH, (space - empty * emptyWidth) / Math.max(1, full));
   let x = left + (space - full * fullWidth - empty * emptyWidth) / 2;
@@ -163,10 +174,16 @@ function clientPortsOf(
 /** Returns the link from the producer at the left edge to the leader. */
 export function produceLink(layout: SimpleLayout, leader: SimpleCard): LinkPath {
   const { cards, lanes } = layout;
-  const start = { x: 0, y: PORT_Y };
-  if (leader === cards[0] || lanes === null) return [start, { x: leader.x, y: PORT_Y }];
+  const start = { x: 0, y: layout.portY };
+  if (leader === cards[0] || lanes === null) return [start, { x: leader.x, y: layout.portY }];
   const x = clientPortsOf(layout, leader).produce;
-  return [start, { x: 14, y: PORT_Y }, { x: 14, y: lanes.clients }, { x, y: lanes.clients }, { x, y: leader.height }];
+  return [
+    start,
+    { x: 14, y: layout.portY },
+    { x: 14, y: lanes.clients },
+    { x, y: lanes.clients },
+    { x, y: leader.height },
+  ];
 }
 
 /** Returns the link from the leader to a follower, below the cards. */
@@ -180,7 +197,7 @@ export function replicationLink(laneY: number, leader: SimpleCard, follower: Sim
   ];
 }
 
-/** Returns the link from the leader to the consumer at the right edge. */
+/** Returns the link from the replica that it reads to the consumer at the right edge. */
 export function fetchLink(layout: SimpleLayout, laneY: number, leader: SimpleCard): LinkPath {
   const { width } = layout;
   const [from, turn] = [clientPortsOf(layout, leader).fetch, width - 14];
@@ -188,8 +205,8 @@ export function fetchLink(layout: SimpleLayout, laneY: number, leader: SimpleCar
     { x: from, y: leader.height },
     { x: from, y: laneY },
     { x: turn, y: laneY },
-    { x: turn, y: PORT_Y },
-    { x: width, y: PORT_Y },
+    { x: turn, y: layout.portY },
+    { x: width, y: layout.portY },
   ];
 }
 

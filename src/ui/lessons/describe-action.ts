@@ -22,6 +22,7 @@ export function describeAction(servers: Servers, strings: PanelDictionary, comma
 
 function describeCommand(servers: Servers, strings: PanelDictionary, command: Command): string {
   if (command.type === 'produce') return strings.script.send(command.value ?? 'null', command.topic);
+  if (command.type === 'zone') return actionLabel(servers, strings, command);
   const details = leavesOf(command)
     .filter(({ path: [field = ''] }) => !UNSAID.includes(field) && !(field === 'to' && 'from' in command))
     .map(({ path, value }) => {

@@ -20,6 +20,7 @@ const DIALOGS: Readonly<Partial<Record<Command['type'], DialogName>>> = {
 
 /** Names a command as a button does, with the machine or topic that it acts on. */
 export function actionLabel(servers: Servers, strings: Dictionary, command: Command): string {
+  if (command.type === 'zone') return strings.zones.command[command.action](command.rack);
   const names: Readonly<Partial<Record<Command['type'], (subject: string) => string>>> = strings.lessons.actions;
   const subject = subjectsOf(command)
     .map((host) => machineLabel(servers, strings, host))

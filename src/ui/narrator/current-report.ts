@@ -11,6 +11,7 @@ import { narratedPartition, unavailableWith } from './narrated-partition.ts';
 import { selectApplicationReport, supersedes, topicsAround } from './select-application-report.ts';
 import { isStillTrue, narratorInputOf } from './select-event.ts';
 import { outranksEvent, questionAbout, situationOf, waitingPreferredLeader, type Situation } from './situation.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 interface ReportOptions {
   /** The event whose turn it is to be narrated. */
@@ -63,7 +64,9 @@ export function currentReport(state: PlaygroundState, { entry, level, strings }:
     isStillTrue(entry, view) &&
     !outranksEvent(situation, entry, level, view.run.servers) &&
     (application === null || supersedes(entry, application));
-  const { headline, detail } = (hasEvent ? null : application) ?? describe(situation, partition, state, strings);
+  const { headline, detail } =
+    (hasEvent ? null : application) ??
+    withFailedZones(describe(situation, partition, state, strings), situation, state, strings);
   return {
     headline,
     // Until a lesson's prediction is made, an explanation could give the answer away.
@@ -80,6 +83,22 @@ function outranksSituation({ kind, atUs }: ApplicationReport, situation: Situati
   const isCalm =
     situation.kind === 'lost' ? !situation.isRecent : ['healthy', 'underReplicated', 'moving'].includes(situation.kind);
   return isCalm && (kind === 'outcome' || atUs >= narratorInputOf(state).oldestUs);
+}
+
+/** Names the zones that have failed. If the partition has come through, that is the news. */
+function withFailedZones(
+  report: Report,
+  situation: Situation,
+  { view }: PlaygroundState,
+  { zone }: ReportOptions['strings'],
+): Report {
+  const failed = view.zones.filter(({ isOff, isIsolated }) => isOff || isIsolated);
+  if (failed.length === 0 || situation.kind === 'empty') return report;
+  const causes = failed.map(({ rack, isOff }) => (isOff ? zone.isOff : zone.isIsolated)(rack)).join(' ');
+  const isWorking = situation.kind === 'healthy' || situation.kind === 'underReplicated';
+  return isWorking && !failed.some(({ hosts }) => hosts.includes(brokerHost(situation.leader)))
+    ? { headline: `${causes} ${zone.stillAvailable(situation.key)}`, detail: report.headline }
+    : { ...report, detail: `${causes} ${report.detail}` };
 }
 
 function describe(

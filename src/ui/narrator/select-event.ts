@@ -90,6 +90,13 @@ export function isStillTrue(entry: EventView, view: View): boolean {
       return view.pendingFaults.some(({ clientId, api }) => clientId === host && api === event.api);
     case 'GroupRebalanceStarted':
       return view.groups.some(({ groupId, state }) => groupId === event.groupId && state.endsWith('Rebalance'));
+    case 'ZoneFailed':
+    case 'ZoneRestored':
+      return view.zones.some(
+        ({ rack, isOff, isIsolated }) =>
+          rack === event.rack &&
+          { powerOff: isOff, start: !isOff, isolate: isIsolated, reconnect: !isIsolated }[event.action],
+      );
     case 'LinksCut':
     case 'LinksHealed':
       return event.peers.every((peer) => isCut(view.links, host, peer) === (event.type === 'LinksCut'));

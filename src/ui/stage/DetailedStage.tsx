@@ -35,6 +35,7 @@ import { useZoom, type StageZoom } from './use-zoom.ts';
 import { steppedZoom } from './zoom-target.ts';
 import { ZoomTools } from './ZoomTools.tsx';
 import { pointerWithin, zoomOf } from '../interactions/pointer-within.ts';
+import { ZoneOutlines } from './ZoneOutlines.tsx';
 
 /** Draws every machine, partition and message as SVG, with zooming and dragging. */
 export const DetailedStage = memo(function DetailedStage({ frame }: { readonly frame: Size }) {
@@ -196,6 +197,7 @@ const StageParts = memo(function StageParts({ layout, focus, shown, k }: StagePa
   const { density, field } = layout.card;
   return (
     <>
+      <ZoneOutlines layout={layout} />
       <EnsembleStrip layout={layout} />
       {layout.traffic === 'packets' ? <NetworkLinks layout={layout} /> : null}
       {layout.cards.map((placed) => (

@@ -5,6 +5,7 @@ import type { PartitionView, View } from '../../projection/view.ts';
 import type { StageInput } from '../layout/stage-types.ts';
 import { consumerHeight, PRODUCER_HEIGHT } from './client-sizes.ts';
 import { shownPartitions } from '../../projection/lookup.ts';
+import { byZone } from '../layout/zone-layout.ts';
 
 /** The machines and partitions of a run, which is all that the layout depends on. */
 export type StageNodes = Omit<StageInput, 'width' | 'height' | 'focus'>;
@@ -20,7 +21,7 @@ export function createNodesSelector(): (state: PlaygroundState) => StageNodes {
     const { chosenPartition: chosen } = appearance;
     const isSeen = cached !== null && seen?.partitions === view.partitions && seen.chosen === chosen;
     const next: StageNodes = {
-      brokers: view.brokers.map(({ host, brokerId }) => ({ host, brokerId })),
+      brokers: byZone(view.brokers, view.zones).map(({ host, brokerId }) => ({ host, brokerId })),
       servers: view.quorum.servers.map((row) => row.host),
       mode: view.run.mode,
       producers: [

@@ -29,6 +29,8 @@ function commandText(servers: Servers, strings: Dictionary, command: Command): s
       return did[command.type](machineName(servers, strings, command.machine));
     case 'cutLink':
       return did.cutLink(machineName(servers, strings, command.from), machineName(servers, strings, command.to));
+    case 'zone':
+      return strings.zones.command[command.action](command.rack);
     case 'siteReload':
       return did.siteReload;
     default:

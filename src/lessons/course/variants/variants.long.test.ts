@@ -10,6 +10,10 @@ const TIMEOUT_MS = 60_000;
 
 /** The index of each lesson's correct answer, which must not depend on the learner's pace or order of actions. */
 const CORRECT_ANSWERS: Readonly<Record<string, number>> = {
+  'replicas-across-racks': 1,
+  'two-data-centres': 2,
+  'nearest-follower': 0,
+  'replacing-a-disk': 1,
   'the-cast': 2,
   'topic-names': 2,
   'one-record': 2,

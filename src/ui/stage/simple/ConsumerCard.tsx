@@ -9,6 +9,7 @@ import { consumerLagOf, leadingReplica, nextOffsetsOf, replicaRows } from '../..
 import { rebalances, partitionTexts, consumerStateOf } from '../client-status.ts';
 import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
 import type { Dictionary } from '../../i18n/en.ts';
+import { ClientZone } from './Zones.tsx';
 
 /** Shows what the consumer of the partition in focus last read and its lag, and lists all consumers if there are several. */
 export function ConsumerCard({ partition }: { readonly partition: PartitionView | null }) {
@@ -18,6 +19,7 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
   const consumers = usePlayground((state) => state.view.consumers);
   const isInLesson = usePlayground((state) => state.uiState.revealed !== null);
   if (reader === undefined) return null;
+  const position = reader.positions.find((one) => one.key === key);
   const isAlone = consumers.length === 1;
   return (
     <section className="simple-card simple-client consumer" aria-label={simple.consumer}>
@@ -37,6 +39,7 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
         </h2>
         {isAlone ? <ProcessButton machine={reader} name={simple.consumer} ends="stop" /> : null}
       </header>
+      {isAlone ? <ClientZone host={reader.host} source={position?.readReplica ?? position?.leader} /> : null}
       {isAlone ? null : consumers.map((consumer) => <ConsumerRow key={consumer.host} consumer={consumer} />)}
       <p className="list-head">
         <b>{isAlone ? simple.lastRead : simple.lastReadBy(reader.name)}</b>
@@ -63,6 +66,7 @@ function ConsumerRow({ consumer }: { readonly consumer: ConsumerView }) {
   return (
     <div className={isMarked ? 'other-client highlighted' : 'other-client'}>
       <MachineButton host={consumer.host} name={consumer.name} />
+      <ClientZone host={consumer.host} />
       <span className="note">{consumerStateOf(consumer) === 'running' ? working : stateText(consumer, stage)}</span>
     </div>
   );

@@ -11,6 +11,7 @@ import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
 import type { ReactNode } from 'react';
 import { AcksMenu, acksSetting } from './AcksMenu.tsx';
 import { KeyedSendBox } from '../../messages/KeyedSendBox.tsx';
+import { ClientZone } from './Zones.tsx';
 
 interface ProducerCardProps {
   readonly partition: PartitionView | null;
@@ -49,6 +50,7 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
           <span className="note">{acksSetting(producer)}</span>
         )}
       </header>
+      <ClientZone host={producer.host} />
       {topicNotes === undefined ? (
         <SendBox producer={producer} partition={partition} />
       ) : (

@@ -53,9 +53,13 @@ export const SimpleLinks = memo(function SimpleLinks({ layout, partition, hasPro
         )?.host
       : undefined,
   );
+  const followerHost = usePlayground(({ view }) => {
+    const { readReplica } = readerOf(view, partition.key)?.positions.find(({ key }) => key === partition.key) ?? {};
+    return view.brokers.find(({ brokerId }) => brokerId === readReplica)?.host;
+  });
   const links = useMemo(
-    () => linksOf(layout, { leaderHost, producer, consumer }),
-    [layout, leaderHost, producer, consumer],
+    () => linksOf(layout, { leaderHost, followerHost, producer, consumer }),
+    [layout, leaderHost, followerHost, producer, consumer],
   );
   const labelOf = (kind: Link['kind']) => {
     // The label of the replication lane goes on its shortest link, where no other link turns off.
@@ -87,7 +91,7 @@ function spanOf([from, to]: readonly Point[]): number {
 
 function linksOf(
   layout: SimpleLayout,
-  hosts: Readonly<Record<'leaderHost' | 'producer' | 'consumer', string | undefined>>,
+  hosts: Readonly<Record<'leaderHost' | 'followerHost' | 'producer' | 'consumer', string | undefined>>,
 ): Link[] {
   const { cards, lanes } = layout;
   const leader = cards.find(({ host }) => host === hosts.leaderHost);
@@ -102,12 +106,13 @@ function linksOf(
     }));
   if (hosts.producer !== undefined)
     links.push({ kind: 'produce', from: hosts.producer, to: leader.host, path: produceLink(layout, leader) });
+  const source = cards.find(({ host }) => host === hosts.followerHost) ?? leader;
   if (hosts.consumer !== undefined)
     links.push({
       kind: 'fetch',
-      from: leader.host,
+      from: source.host,
       to: hosts.consumer,
-      path: fetchLink(layout, lanes.clients, leader),
+      path: fetchLink(layout, lanes.clients, source),
     });
   return links;
 }

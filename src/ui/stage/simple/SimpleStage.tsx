@@ -15,10 +15,11 @@ import { highWatermarkOf } from '../../../projection/committed.ts';
 import { QuorumCards } from './QuorumCards.tsx';
 import { MessageTrace } from '../../messages/MessageTrace.tsx';
 import { externalCards } from '../external-status.ts';
+import { byZone, zoneColumnsOf } from '../../layout/zone-layout.ts';
+import { CrossZoneFigure, ZoneBar, ZoneFrames } from './Zones.tsx';
 
 /** Draws one partition: its producer, its replica on each broker, and its consumer. */
 export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: SimpleForm }) {
-  const showsQuorum = usePlayground(isQuorumShown);
   const strings = useStrings();
   const partition = usePlayground(focusPartition);
   const revealed = usePlayground((state) => state.uiState.revealed);
@@ -57,7 +58,6 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
         hasProducer={hasProducer && form !== 'narrow'}
         hasConsumer={hasConsumer && form === 'wide'}
       />
-      {showsQuorum ? <QuorumCards /> : null}
       <div className="simple-progress">
         {hasProducer ? (
           <ProducerProgress partition={partition}>
@@ -69,7 +69,6 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
         {hasConsumer ? <ConsumerCard partition={partition} /> : null}
         <ExternalCards side="consumer" />
       </div>
-      <Legend />
     </section>
   );
 });
@@ -94,21 +93,41 @@ function Brokers({ partition, isNarrow, ...clients }: BrokersProps) {
       [revealed?.offsets, revealed?.epochs, revealed?.disk, revealed?.metadata].filter(Boolean).length,
   );
   const replicas = partition?.replicas;
+  const showsQuorum = usePlayground(isQuorumShown);
+  const zones = usePlayground(({ view }) => view.zones);
+  const servers = usePlayground(({ view }) => view.run.servers);
+  const brokers = useMemo(
+    () => byZone(all, zones).map(({ host, brokerId }) => ({ host, hasReplica: replicas?.includes(brokerId) === true })),
+    [all, zones, replicas],
+  );
+  const columns = useMemo(
+    () =>
+      isNarrow
+        ? null
+        : zoneColumnsOf(
+            zones,
+            brokers,
+            servers.map(({ host }) => host),
+          ),
+    [isNarrow, zones, brokers, servers],
+  );
   const layout = useMemo(() => {
-    const brokers = all.map(({ host, brokerId }) => ({ host, hasReplica: replicas?.includes(brokerId) === true }));
+    if (size !== null && columns !== null)
+      return layoutSimple({ ...size, isNarrow, brokers: columns.slots, detailRows, headHeight: columns.headHeight });
     const hosting = brokers.filter(({ hasReplica }) => hasReplica);
     const shown =
       brokers.length <= MAX_BROKERS ? brokers : (hosting.length > 0 ? hosting : brokers).slice(0, MAX_BROKERS);
     return size === null ? null : layoutSimple({ ...size, isNarrow, brokers: shown, detailRows });
-  }, [all, replicas, size, isNarrow, detailRows]);
+  }, [brokers, columns, size, isNarrow, detailRows]);
   return (
     <>
       <TopicLine partition={partition} gutters={layout?.gutters} />
       <div
         ref={area}
         className="simple-brokers"
-        style={isNarrow ? { height: layout?.height } : { minHeight: layout?.minHeight }}
+        style={isNarrow ? { height: layout?.height } : { minHeight: layout?.minHeight, marginTop: columns?.headHeight }}
       >
+        {layout === null || columns === null ? null : <ZoneFrames columns={columns} layout={layout} />}
         {layout?.cards.map((card) => (
           <SimpleBrokerCard key={card.host} card={card} layout={layout} partition={partition} />
         ))}
@@ -124,11 +143,16 @@ function Brokers({ partition, isNarrow, ...clients }: BrokersProps) {
           </svg>
         )}
       </div>
+      <div className="simple-servers">
+        {columns === null ? <ZoneBar /> : null}
+        {showsQuorum ? <QuorumCards /> : null}
+      </div>
+      <Legend hasZones={columns !== null} />
     </>
   );
 }
 
-function Legend() {
+function Legend({ hasZones }: { readonly hasZones: boolean }) {
   const { simple } = useStrings().stage;
   const highWatermark = usePlayground((state) => highWatermarkOf(state.view, focusKey(state) ?? ''));
   const hiddenCount = usePlayground((state) =>
@@ -141,7 +165,7 @@ function Legend() {
       <span className="watermark">{`${simple.highWatermark}: ${simple.offset(highWatermark)}`}</span>
       <span className="committed">{simple.committed}</span>
       <span className="uncommitted">{simple.uncommitted}</span>
-      {hiddenCount === 0 ? null : <span>{simple.moreBrokers(hiddenCount)}</span>}
+      {hasZones ? <CrossZoneFigure /> : hiddenCount === 0 ? null : <span>{simple.moreBrokers(hiddenCount)}</span>}
     </p>
   );
 }

@@ -1,0 +1,136 @@
+import { orderProducer, ordersTopic, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
+
+export const replacingADisk: Lesson = {
+  format: 1,
+  id: 'replacing-a-disk',
+  modes: ['zookeeper', 'kraft'],
+  title: { en: 'Replacing a broker’s disk', ko: '브로커의 디스크 교체하기' },
+  question: {
+    en: 'Do I need a backup when a broker loses its disk?',
+    ko: '브로커가 디스크를 잃으면 백업이 필요할까요?',
+  },
+  run: {
+    seed: 1,
+    cluster: threeBrokers({
+      mode: 'kraft',
+      topics: [ordersTopic(1)],
+      producers: [{ name: 'producer-1', config: orderProducer(1) }],
+      consumers: [],
+    }),
+    commands: [],
+    open: WRITING,
+    speed: 2,
+  },
+  reveals: ['producers', 'controlPlane'],
+  situation: [
+    {
+      en: 'Broker 2 is an in-sync follower, with {logEndOffset("orders-0", 2)} records of orders-0 in its log.',
+      ko: '브로커 2는 ISR에 있는 팔로워이고, 로그에 orders-0의 레코드가 {logEndOffset("orders-0", 2)}개 있습니다.',
+      holds: 'has(isr("orders-0"), 2) && leader("orders-0") != 2',
+      at: 'orders-0@b2',
+    },
+    {
+      en: 'Which broker has which replica is stored in the cluster’s metadata, under the broker’s id.',
+      ko: '어느 브로커에 어느 복제본이 있는지는 클러스터 메타데이터에 브로커 id로 저장됩니다.',
+      general: true,
+      at: 'quorum',
+    },
+  ],
+  prediction: {
+    question: {
+      en: 'Broker 2 restarts with the same id and an empty disk. What happens to its replica?',
+      ko: '브로커 2가 같은 id와 빈 디스크로 재시작합니다. 복제본은 어떻게 될까요?',
+    },
+    answers: [
+      {
+        en: 'It stays empty until an operator restores it',
+        ko: '운영자가 복원할 때까지 비어 있다',
+        holds: 'logEndOffset("orders-0", 2) == 0',
+        reply: {
+          en: 'Nobody restored anything. The metadata still assigns the replica to broker 2, so it began to fetch.',
+          ko: '아무도 복원하지 않았습니다. 메타데이터가 여전히 브로커 2에 복제본을 할당하고 있어서 복제를 시작했습니다.',
+          holds: 'value("orders-0", 0, 2) == opening(value("orders-0", 0))',
+          at: 'orders-0@b2',
+        },
+      },
+      {
+        en: 'It fetches the whole log from the leader',
+        ko: '리더에게서 로그 전체를 가져온다',
+        holds: 'value("orders-0", 0, 2) == opening(value("orders-0", 0))',
+        reply: {
+          en: 'Correct. It started at offset 0, and joined the ISR once it had caught up.',
+          ko: '맞습니다. 오프셋 0부터 가져왔고, 따라잡은 뒤 ISR에 들어왔습니다.',
+          holds: 'value("orders-0", 0, 2) == opening(value("orders-0", 0))',
+          at: 'orders-0@b2',
+        },
+      },
+      {
+        en: 'It gets only the records written from now on',
+        ko: '지금부터 쓰이는 레코드만 받는다',
+        holds: 'logStartOffset("orders-0", 2) > 0',
+        reply: {
+          en: 'Broker 2 has the record at offset 0 again. An in-sync replica must have every committed record that the leader retains.',
+          ko: '브로커 2에는 오프셋 0의 레코드가 다시 있습니다. ISR의 복제본에는 리더가 보존하는 커밋된 레코드가 모두 있어야 합니다.',
+          holds: 'value("orders-0", 0, 2) == opening(value("orders-0", 0))',
+          at: 'orders-0@b2',
+        },
+      },
+    ],
+  },
+  task: {
+    en: 'Replace the disk of broker 2. When it has left the ISR, restart it.',
+    ko: '브로커 2의 디스크를 교체하세요. ISR에서 빠지면 재시작하세요.',
+    inOrder: true,
+    showsActions: true,
+    goals: [
+      {
+        en: 'Broker 2 has a new disk, and is out of the ISR',
+        ko: '브로커 2의 디스크가 바뀌고 ISR에서 빠진다',
+        when: 'count("DiskReplaced host=b2") > 0 && !has(isr("orders-0"), 2)',
+      },
+      {
+        en: 'Broker 2 is in sync again',
+        ko: '브로커 2가 다시 동기화된다',
+        when: 'has(isr("orders-0"), 2) && process("b2") == "running"',
+      },
+    ],
+    hints: [
+      {
+        en: 'Replacing the disk also kills the process.',
+        ko: '디스크를 교체하면 프로세스도 강제 종료됩니다.',
+      },
+      {
+        en: 'Click broker 2 and choose “Replace the disk”. Then press “Restart”.',
+        ko: '브로커 2를 누르고 ‘디스크 교체’를 고르세요. 그다음 ‘재시작’을 누르세요.',
+      },
+    ],
+  },
+  solution: [
+    { command: { type: 'replaceDisk', machine: 'b2' } },
+    { when: '!has(isr("orders-0"), 2)', command: { type: 'start', machine: 'b2' } },
+  ],
+  explanation: [
+    {
+      en: 'Broker 2 has {logEndOffset("orders-0", 2)} records again, and no acknowledged record was lost. The other replicas were its backup.',
+      ko: '브로커 2에는 다시 레코드 {logEndOffset("orders-0", 2)}개가 있고, ack를 받은 레코드는 유실되지 않았습니다. 다른 복제본이 백업 역할을 했습니다.',
+      holds: 'value("orders-0", 0, 2) == opening(value("orders-0", 0)) && lost() == 0',
+      at: 'orders-0@b2',
+    },
+    {
+      en: 'Until a replaced broker has caught up, its partitions tolerate one failure less. A partition with only one replica would have lost everything.',
+      ko: '교체한 브로커가 따라잡을 때까지 그 파티션이 견디는 장애는 하나 줄어듭니다. 복제본이 하나뿐인 파티션이었다면 전부 잃었을 것입니다.',
+      general: true,
+    },
+  ],
+  remember: {
+    en: 'Replace one disk at a time, keep the broker’s id, and wait until no partition is under-replicated.',
+    ko: '디스크는 한 번에 하나씩 교체하고, 브로커 id를 유지하며, 복제 부족 파티션이 없어질 때까지 기다리세요.',
+  },
+  simplified: {
+    en: 'This log is replicated in seconds, while a full disk can take hours. With KRaft, you must first run kafka-storage format on the new disk.',
+    ko: '이 로그는 몇 초 만에 복제되지만 가득 찬 디스크는 몇 시간이 걸릴 수 있습니다. KRaft에서는 새 디스크에 먼저 kafka-storage format을 실행해야 합니다.',
+  },
+  documentation: ['Design: Replication', 'UnderReplicatedPartitions', 'KIP-858'],
+};

@@ -1,0 +1,135 @@
+import { orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import type { Lesson } from '../../format/lesson.ts';
+import { WRITING } from '../../format/openings.ts';
+
+export const acrossRacks: Lesson = {
+  format: 1,
+  id: 'replicas-across-racks',
+  modes: ['zookeeper', 'kraft'],
+  title: { en: 'Replicas across racks survive a zone', ko: '랙에 나눈 복제본은 영역 장애를 견딘다' },
+  question: { en: 'What happens when an availability zone fails?', ko: '가용 영역 하나에 장애가 나면 어떻게 될까요?' },
+  run: {
+    seed: 1,
+    cluster: threeBrokers({
+      mode: 'kraft',
+      brokers: ['a', 'a', 'b', 'b', 'c', 'c'].map((rack, i) => ({ brokerId: i + 1, rack })),
+      zookeeperRacks: ['a', 'b', 'c'],
+      topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 3, configs: { 'min.insync.replicas': '2' } }],
+      producers: [{ name: 'producer-1', rack: 'a', config: orderProducer(1) }],
+      consumers: [],
+    }),
+    commands: [],
+    open: WRITING,
+    speed: 2,
+  },
+  reveals: ['producers', 'controlPlane'],
+  situation: [
+    {
+      en: 'A zone is a group of machines that can fail together. Each of these six brokers names its zone in broker.rack.',
+      ko: '영역은 함께 장애가 날 수 있는 머신의 묶음입니다. 브로커 여섯 대는 저마다 broker.rack에 자기 영역을 적어 두었습니다.',
+      holds: 'size(brokers()) == 6',
+    },
+    {
+      en: 'Kafka used those names when it created the topic, and put one replica of orders-0 in each zone. The topic has min.insync.replicas=2.',
+      ko: '카프카는 토픽을 만들 때 그 이름을 보고 orders-0의 복제본을 영역마다 하나씩 두었습니다. 토픽의 min.insync.replicas는 2입니다.',
+      holds: 'size(racks("orders-0")) == 3',
+      at: 'orders-0',
+    },
+  ],
+  prediction: {
+    question: {
+      en: 'Zone b loses power, and two brokers with it. What happens to writes?',
+      ko: '영역 b의 전원이 나가 브로커 두 대가 함께 멈춥니다. 쓰기는 어떻게 될까요?',
+    },
+    answers: [
+      {
+        en: 'They stop until zone b returns',
+        ko: '영역 b가 돌아올 때까지 멈춘다',
+        holds: '!acceptsWrites("orders-0")',
+        reply: {
+          en: 'Two brokers failed, but only one of them had a replica. The other two replicas are enough for min.insync.replicas=2.',
+          ko: '브로커는 두 대가 멈췄지만 복제본이 있던 것은 한 대뿐입니다. 남은 복제본 두 개로 min.insync.replicas=2를 채웁니다.',
+          holds: 'size(racks("orders-0")) == 3',
+          at: 'orders-0',
+        },
+      },
+      {
+        en: 'They pause, then continue on two replicas',
+        ko: '잠시 멈췄다가 복제본 두 개로 계속된다',
+        holds: 'acceptsWrites("orders-0") && replicas("orders-0") == opening(replicas("orders-0"))',
+        reply: {
+          en: 'Correct. Writes waited until the replica in zone b had left the ISR.',
+          ko: '맞습니다. 쓰기는 영역 b의 복제본이 ISR에서 빠질 때까지 기다렸습니다.',
+          holds: 'size(isr("orders-0")) == 2',
+          at: 'producer-1',
+        },
+      },
+      {
+        en: 'They continue once Kafka has made a new third replica',
+        ko: '카프카가 세 번째 복제본을 새로 만든 뒤 계속된다',
+        holds: '!(replicas("orders-0") == opening(replicas("orders-0")))',
+        reply: {
+          en: 'The brokers without a replica still have none. Kafka moves a replica only when an operator reassigns it.',
+          ko: '복제본이 없던 브로커에는 지금도 없습니다. 카프카는 운영자가 재할당할 때만 복제본을 옮깁니다.',
+          holds: 'replicas("orders-0") == opening(replicas("orders-0"))',
+          at: 'orders-0',
+        },
+      },
+    ],
+  },
+  task: {
+    en: 'Power off zone b, and watch the producer.',
+    ko: '영역 b의 전원을 끄고 프로듀서를 지켜보세요.',
+    goals: [
+      {
+        en: 'Zone b is off, and its replica has left the ISR',
+        ko: '영역 b가 꺼지고 그 복제본이 ISR에서 빠진다',
+        when: 'zone("b") == "off" && size(isr("orders-0")) == 2',
+      },
+      {
+        en: 'A write is acknowledged without zone b',
+        ko: '영역 b 없이 쓰기가 ack를 받는다',
+        when: 'zone("b") == "off" && size(isr("orders-0")) == 2 && acceptsWrites("orders-0") && quiet("RecordsAcknowledged topic=orders") < 1',
+      },
+    ],
+    hints: [
+      {
+        en: 'Each zone has its own buttons, beside its name.',
+        ko: '영역마다 이름 옆에 버튼이 있습니다.',
+      },
+      {
+        en: 'Press “Power off” in zone b, and wait.',
+        ko: '영역 b의 ‘전원 끄기’를 누르고 기다리세요.',
+      },
+    ],
+  },
+  solution: [{ command: { type: 'zone', rack: 'b', action: 'powerOff' } }],
+  explanation: [
+    {
+      en: 'The ISR is now {isr("orders-0")}, and no acknowledged record was lost. One more failed replica would stop writes with acks=all.',
+      ko: '지금 ISR은 {isr("orders-0")}(이)고, ack를 받은 레코드는 유실되지 않았습니다. 복제본이 하나 더 멈추면 acks=all 쓰기가 멈춥니다.',
+      holds: 'size(isr("orders-0")) == 2 && lost() == 0',
+      at: 'orders-0',
+    },
+    {
+      en: 'The control plane is spread over the zones too. Two of its three servers are left, so it could record the new ISR.',
+      ko: '컨트롤 플레인도 영역에 나뉘어 있습니다. 서버 세 대 중 두 대가 남아 새 ISR을 기록할 수 있었습니다.',
+      holds: 'inQuorum() == 2',
+      at: 'quorum',
+    },
+    {
+      en: 'Without broker.rack, two replicas could have been in zone b. Setting it later does not move existing replicas.',
+      ko: 'broker.rack이 없었다면 복제본 두 개가 영역 b에 놓였을 수 있습니다. 나중에 설정해도 기존 복제본은 옮겨지지 않습니다.',
+      general: true,
+    },
+  ],
+  remember: {
+    en: 'Set broker.rack before you create topics, so that a failed zone takes only one replica of each partition.',
+    ko: '토픽을 만들기 전에 broker.rack을 설정하면, 영역 장애 때 파티션마다 복제본을 하나만 잃습니다.',
+  },
+  simplified: {
+    en: 'All machines of a zone fail at the same instant here. Real zone failures are often partial or gradual.',
+    ko: '여기서는 영역의 머신이 모두 같은 순간에 멈춥니다. 실제 영역 장애는 일부만, 또는 서서히 일어나는 경우가 많습니다.',
+  },
+  documentation: ['Operations: Balancing Replicas Across Racks', 'broker.rack', 'KIP-36'],
+};

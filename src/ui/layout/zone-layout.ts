@@ -1,0 +1,72 @@
+import type { ZoneView } from '../../projection/zones-view.ts';
+import { bottomOf, rightOf, type Rect } from './geometry.ts';
+import type { SimpleInput } from './simple-layout.ts';
+
+/** How Simple arranges a cluster by zone. */
+export interface ZoneColumns {
+  /** `slots` are the zone's brokers with a replica, or one empty place. `rows` are its other servers. */
+  readonly zones: readonly {
+    readonly zone: ZoneView;
+    readonly slots: readonly string[];
+    readonly rows: readonly string[];
+  }[];
+  readonly slots: SimpleInput['brokers'];
+  /** The height above the cards, for a zone's name and rows. */
+  readonly headHeight: number;
+}
+
+const HEADER_HEIGHT = 32;
+const ROW_HEIGHT = 24;
+const MAX_ROWS = 4;
+const MAX_SLOTS = 6;
+
+/** Returns null if there are no zones to draw, if they would not fit, or if a broker is in none. */
+export function zoneColumnsOf(
+  all: readonly ZoneView[],
+  brokers: SimpleInput['brokers'],
+  servers: readonly string[],
+): ZoneColumns | null {
+  const hosting = brokers.filter(({ hasReplica }) => hasReplica).map(({ host }) => host);
+  const zones = all.map((zone) => {
+    const slots = zone.hosts.filter((host) => hosting.includes(host));
+    return {
+      zone,
+      slots: slots.length > 0 ? slots : [`zone ${zone.rack}`],
+      rows: zone.hosts.filter((host) => servers.includes(host) && !slots.includes(host)),
+    };
+  });
+  const slots = zones.flatMap((zone) => zone.slots).map((host) => ({ host, hasReplica: hosting.includes(host) }));
+  const rowCount = Math.max(...zones.map(({ rows }) => rows.length));
+  const isComplete = brokers.every(({ host }) => all.some(({ hosts }) => hosts.includes(host)));
+  return zones.length > 1 && isComplete && rowCount <= MAX_ROWS && slots.length <= MAX_SLOTS
+    ? { zones, slots, headHeight: HEADER_HEIGHT + rowCount * ROW_HEIGHT }
+    : null;
+}
+
+/** Returns the machines in the order of their zones. */
+export function byZone<T extends { readonly host: string }>(
+  machines: readonly T[],
+  zones: readonly ZoneView[],
+): readonly T[] {
+  const indexOf = ({ host }: T): number => zones.findIndex(({ hosts }) => hosts.includes(host));
+  return zones.length < 2 ? machines : machines.toSorted((a, b) => indexOf(a) - indexOf(b));
+}
+
+/** Returns one box around the zone's machines in each row. They are neighbours there, because of `byZone`. */
+export function zoneBoxes(
+  { hosts }: ZoneView,
+  placed: readonly (Rect & { readonly host: string })[],
+  margin: number,
+): readonly Rect[] {
+  const own = placed.filter(({ host }) => hosts.includes(host));
+  return [...new Set(own.map(({ y }) => y))].map((y) => {
+    const row = own.filter((box) => box.y === y);
+    const x = Math.min(...row.map((box) => box.x));
+    return {
+      x: x - margin,
+      y: y - margin,
+      width: Math.max(...row.map(rightOf)) - x + 2 * margin,
+      height: Math.max(...row.map(bottomOf)) - y + 2 * margin,
+    };
+  });
+}

@@ -1,0 +1,141 @@
+import { useShallow } from 'zustand/react/shallow';
+import { focusPartition, isSimple, showsPartitions } from '../../../app/store/selectors.ts';
+import { processOnHost } from '../../../projection/lookup.ts';
+import { byteSize } from '../../../projection/narration/format.ts';
+import { isDown } from '../../../projection/view.ts';
+import { TRAFFIC_KINDS, type ZoneView } from '../../../projection/zones-view.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { serverRoleText } from '../../i18n/quorum-status.ts';
+import type { SimpleLayout } from '../../layout/simple-layout.ts';
+import type { ZoneColumns } from '../../layout/zone-layout.ts';
+import { useSend } from '../../menus/use-send.ts';
+import { LessonMarks, MachineButton } from './CardParts.tsx';
+
+const ICONS = { powerOff: 'power', start: 'power', isolate: 'cut', reconnect: 'cable' } as const;
+
+/** Outlines each zone around its replicas, with its other servers as rows above them. */
+export function ZoneFrames({ columns, layout }: { readonly columns: ZoneColumns; readonly layout: SimpleLayout }) {
+  const { headHeight } = columns;
+  return columns.zones.map(({ zone, slots, rows }) => {
+    const cards = layout.cards.filter(({ host }) => slots.includes(host));
+    const left = Math.min(...cards.map(({ x }) => x)) - 4;
+    const width = Math.max(...cards.map((card) => card.x + card.width)) + 4 - left;
+    const height = headHeight + (cards[0]?.height ?? 0) + 4;
+    return (
+      <div key={zone.rack} className={`${classOf(zone)} zone-frame`} style={{ left, width, top: -headHeight, height }}>
+        <ZoneHeader zone={zone} />
+        {rows.map((host) => (
+          <ServerRow key={host} host={host} />
+        ))}
+      </div>
+    );
+  });
+}
+
+/** Lists the zones with their machines, above a stage that has no room for their frames. */
+export function ZoneBar() {
+  const strings = useStrings().zones;
+  const zones = usePlayground(({ view }) => view.zones);
+  return zones.length < 2 ? null : (
+    <div className="zone-bar" role="group" aria-label={strings.title}>
+      {zones.map((zone) => (
+        <div key={zone.rack} className={classOf(zone)}>
+          <ZoneHeader zone={zone} />
+          <small title={zone.hosts.join(', ')}>{zone.hosts.join(', ')}</small>
+        </div>
+      ))}
+      <CrossZoneFigure />
+    </div>
+  );
+}
+
+function classOf({ isOff, isIsolated }: ZoneView): string {
+  return isOff ? 'zone is-off' : isIsolated ? 'zone is-isolated' : 'zone';
+}
+
+function ZoneHeader({ zone: { rack, isOff, isIsolated } }: { readonly zone: ZoneView }) {
+  const { zones } = useStrings();
+  const send = useSend();
+  return (
+    <div className="zone-head">
+      <b title={zones.name(rack)}>{zones.name(rack)}</b>
+      {([isOff ? 'start' : 'powerOff', isIsolated ? 'reconnect' : 'isolate'] as const).map((action, i) => (
+        <button
+          key={i}
+          type="button"
+          className={action === 'start' || action === 'reconnect' ? 'btn process-button go' : 'btn process-button'}
+          aria-label={zones.command[action](rack)}
+          title={zones.command[action](rack)}
+          onClick={() => send([{ type: 'zone', rack, action }])}
+        >
+          <Icon name={ICONS[action]} size={12} />
+          <span>{zones.actions[action]}</span>
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** A controller, a ZooKeeper server, or a broker without a replica of the partition. */
+function ServerRow({ host }: { readonly host: string }) {
+  const strings = useStrings();
+  const { name, status, isFailed } = usePlayground(
+    useShallow(({ view }) => {
+      const { mode } = view.run;
+      const broker = view.brokers.find((one) => one.host === host);
+      const server = broker === undefined ? view.quorum.servers.find((one) => one.host === host) : undefined;
+      const process = processOnHost(view, host) ?? 'off';
+      const role = server === undefined ? strings.zones.noReplica : serverRoleText(strings, server, mode);
+      return {
+        name:
+          broker !== undefined
+            ? strings.stage.broker(broker.brokerId)
+            : mode === 'kraft'
+              ? strings.controlPlane.controller(server?.serverId ?? 0)
+              : host,
+        status: process === 'running' ? role : strings.stage.processes[process],
+        isFailed: isDown({ process }),
+      };
+    }),
+  );
+  return (
+    <div className="zone-row" title={`${name}: ${status}`}>
+      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === host} />
+      <MachineButton host={host} name={name} />
+      <small className={isFailed ? 'bad' : undefined}>{status}</small>
+    </div>
+  );
+}
+
+/** Shows the traffic of what the stage draws: one partition, one topic or the cluster. */
+export function CrossZoneFigure() {
+  const { zones } = useStrings();
+  const rates = usePlayground(
+    useShallow((state) => {
+      const focus = focusPartition(state);
+      const rows = state.view.crossZoneTraffic.filter(
+        ({ key, topic }) => !isSimple(state) || (showsPartitions(state) ? topic === focus?.topic : key === focus?.key),
+      );
+      return TRAFFIC_KINDS.map((kind) => Math.round(rows.reduce((sum, row) => sum + row[kind], 0)));
+    }),
+  );
+  return (
+    <span className="zone-traffic" title={zones.trafficHint}>
+      <b>{`${zones.traffic} ${byteSize(rates.reduce((sum, rate) => sum + rate))}/s`}</b>{' '}
+      <span>{TRAFFIC_KINDS.map((kind, i) => `${zones.kinds[kind]} ${byteSize(rates[i] ?? 0)}/s`).join(' · ')}</span>
+    </span>
+  );
+}
+
+/** Says which zone a client is in, and which broker it reads from. */
+export function ClientZone({ host, source }: { readonly host: string; readonly source?: number | undefined }) {
+  const { zones } = useStrings();
+  const zone = usePlayground(({ view }) => view.zones.find(({ hosts }) => hosts.includes(host)));
+  return zone === undefined ? null : (
+    <p className={`${classOf(zone)} client-zone`}>
+      <b>{zones.name(zone.rack)}</b>
+      {source === undefined || source < 0 ? '' : ` · ${zones.fetchesFrom(source)}`}
+    </p>
+  );
+}
