@@ -4,7 +4,7 @@ import { parseCount, parseName, parsePort, parseSeed, RepeatableOption } from '.
 
 export interface ServeArguments extends Pick<
   ClusterOptions,
-  'brokers' | 'controllers' | 'mode' | 'timing' | 'port' | 'host' | 'advertisedHost' | 'record'
+  'brokers' | 'controllers' | 'racks' | 'mode' | 'timing' | 'port' | 'host' | 'advertisedHost' | 'record'
 > {
   /** The memory budget in MiB. */
   readonly memory?: number;
@@ -31,6 +31,9 @@ export function declareServe(program: Command, scenarioHelp: string): Command {
       '--controllers <n>',
       "the number of controllers or ZooKeeper servers: 1, 3 or 5 (default: 1, or the scenario's)",
       parseCount,
+    )
+    .option('--racks <list>', 'spread the servers over these zones, such as a,b,c', (list) =>
+      list.split(',').map((rack) => rack.trim()),
     )
     .addOption(
       new RepeatableOption('--topic <topic>', 'create a topic, given as NAME[:PARTITIONS[:REPLICAS]]', parseTopic),

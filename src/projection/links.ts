@@ -2,10 +2,10 @@ import { arrayForEach, arrayGet } from '../engine/kernel/persistent-array.ts';
 import type { LinkState } from '../engine/machine/contract.ts';
 import type { Runner } from '../engine/machine/runner.ts';
 import { isRemoved } from '../engine/world/client-machines.ts';
-import { isCut } from '../engine/world/commands.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { memoize } from './memoize.ts';
 import type { LinkView } from './view.ts';
+import { isCut } from '../engine/world/world-state.ts';
 
 interface UnusualLink {
   readonly to: number;

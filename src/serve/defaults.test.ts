@@ -82,3 +82,14 @@ test.each(MODES)('docs/real-clients.md lists each config that the fast timing ch
   for (const [name, value] of Object.entries(timingProfile('fast', mode).brokerConfigs))
     expect(page).toMatch(new RegExp(`${name}[^|]*\\| ${value} `));
 });
+
+test.each(MODES)('a cluster with racks fails over from a zone, and starts it again (%s)', async (mode) => {
+  const { cluster } = await serve({ mode, brokers: 3, controllers: 3, racks: ['a', 'b', 'c'] });
+  const statuses = async () => (await cluster.describe()).brokers.map(({ status }) => status);
+  await cluster.zone('b', 'powerOff');
+  expect(await statuses()).toEqual(['running', 'poweredOff', 'running']);
+  await cluster.waitFor(({ topics }) => topics[0]?.partitions[0]?.isr.length === 2);
+  await cluster.zone('b', 'start');
+  expect(await statuses()).toEqual(['running', 'running', 'running']);
+  await expect(cluster.zone('d', 'isolate')).rejects.toThrow('The zones are a, b, c.');
+});

@@ -53,6 +53,7 @@ const clusterOptions = object({
   brokers: optional(integer({ min: 1, max: MAX_BROKERS })),
   mode: optional(oneOf('kraft', 'zookeeper')),
   controllers: optional(oneOf(1, 3, 5)),
+  racks: optional(list(text({ min: 1, max: 60 }), MAX_BROKERS)),
   timing: optional(oneOf('fast', 'kafka', 'classroom')),
   topics: optional(list(topicOptions, 200)),
   brokerConfigs: optional(CONFIGS),
@@ -118,9 +119,8 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
     title: base?.title ?? { en: 'Served cluster', ko: '실행 중인 클러스터' },
     seed: options.seed ?? base?.seed ?? 1,
     cluster: {
-      ...given,
+      ...withRacks({ ...given, brokers }, options),
       mode: options.mode ?? given.mode,
-      brokers,
       timing,
       epochMs: Date.now() - START_UP_MS[timing],
       idSeed: given.idSeed ?? randomInt(2 ** 32),
@@ -143,8 +143,20 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
 type UntimedCluster = Omit<ClusterSpec, 'timing' | 'epochMs'>;
 
 function withControllers(cluster: UntimedCluster, { controllers }: ClusterOptions): UntimedCluster {
-  const { controllers: _listed, ...rest } = cluster;
+  const { controllers: _listed, zookeeperRacks: _racks, ...rest } = cluster;
   return controllers === undefined ? cluster : { ...rest, zookeeperServers: controllers };
+}
+
+function withRacks(cluster: UntimedCluster, { racks = [] }: ClusterOptions): UntimedCluster {
+  if (racks.length === 0) return cluster;
+  const rackAt = (index: number): string => racks[index % racks.length] ?? '';
+  const brokers = cluster.brokers.map((one, i) => ({ ...one, rack: rackAt(i) }));
+  const controllers = cluster.controllers?.map((one, i) => ({
+    ...one,
+    rack: brokers.find(({ brokerId }) => brokerId === one.nodeId)?.rack ?? rackAt(i),
+  }));
+  const zookeeperRacks = Array.from({ length: cluster.zookeeperServers ?? 3 }, (_, i) => rackAt(i));
+  return { ...cluster, brokers, ...(controllers === undefined ? { zookeeperRacks } : { controllers }) };
 }
 
 function emptyCluster(): UntimedCluster {

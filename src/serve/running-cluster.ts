@@ -7,7 +7,6 @@ import type { Runner } from '../engine/machine/runner.ts';
 import { brokerHost, brokerIdOf, controllerHost } from '../engine/metadata/hosts.ts';
 import { clusterImage, serversOf } from '../engine/world/cluster-image.ts';
 import type { Command } from '../engine/world/command.ts';
-import { isCut } from '../engine/world/commands.ts';
 import { runnerOf, type IssuedCommand } from '../engine/world/world-state.ts';
 import { parseCommand } from '../scenario/format/parse-command.ts';
 import { isObject } from '../scenario/format/schema.ts';
@@ -39,6 +38,9 @@ import { parseFault, parseTopicOptions, topicSpec } from './options.ts';
 import type { ServedRun } from './run/served-run.ts';
 import { waitUntil } from './wait.ts';
 import { GROUP_METADATA_TOPIC, TRANSACTION_STATE_TOPIC } from '../engine/broker/metadata/internal-topics.ts';
+import { isCut } from '../engine/world/world-state.ts';
+import type { ZoneAction } from '../engine/world/zone-spec.ts';
+import { isIsolated, zonesOf } from '../engine/world/zones.ts';
 
 /** The library's API over a served run. Every fault is an ordinary command, so it is part of a recording. */
 export class RunningCluster implements Cluster {
@@ -85,6 +87,15 @@ export class RunningCluster implements Cluster {
 
   async replaceDisk(server: Server): Promise<void> {
     await this.#apply({ type: 'replaceDisk', machine: this.#hostOf(server) });
+  }
+
+  async zone(rack: string, action: ZoneAction, options?: WaitOptions): Promise<void> {
+    await this.#apply({ type: 'zone', rack, action });
+    const { world } = this.#run;
+    const zone = zonesOf(world).get(rack) ?? [];
+    // A broker cannot register while its zone is isolated.
+    if (action === 'start' && !isIsolated(world, zone))
+      for (const { environment } of zone) await this.#awaitStart(environment.spec.host, options);
   }
 
   async cutLink(from: LinkEnd, to: LinkEnd, { oneWay = false } = {}): Promise<void> {

@@ -9,6 +9,7 @@ import { type Prng, pick, oneIn } from './prng.ts';
 import type { TimedCommand } from '../engine/world/scenario.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { issueCommand, nextWorldEventUs } from '../engine/world/world.ts';
+import { isPowerCut } from './faults.ts';
 
 /** What a random schedule may contain. The schedule itself is drawn while it plays, so that it can react to the run. */
 export interface SchedulePlan {
@@ -104,7 +105,7 @@ export function playSchedule(host: ScheduleHost, prng: Prng, plan: SchedulePlan)
       endsWithPowerCut && isLast ? FAULT_SOURCES.power : pick(prng, endsWithPowerCut ? weakening : plan.sources);
     for (const victim of victimsOf(prng, partition, pattern === 'attrition' && isLast ? 'cascade' : pattern)) {
       const fault = source({ world, prng, partition, host: aimedAt, victim });
-      if (fault.commands.some(({ type }) => type === 'powerOff') && ++powerCuts > plan.maxPowerCuts) continue;
+      if (fault.commands.some(isPowerCut) && ++powerCuts > plan.maxPowerCuts) continue;
       strike(schedule, fault, { key, durations });
     }
   }

@@ -1,5 +1,4 @@
 import { mapValues } from '../engine/kernel/persistent-map.ts';
-import { isCut } from '../engine/world/commands.ts';
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { STABLE_TOPIC } from './operator.ts';
@@ -9,6 +8,7 @@ import type { ConsumerSpec } from '../engine/world/command-fields.ts';
 import type { Prng } from './prng.ts';
 import { isSwarmProcessor } from './processors.ts';
 import { consumerInProcess } from '../engine/machine/process-kinds.ts';
+import { isCut } from '../engine/world/world-state.ts';
 
 /** The consumer group whose members and faults are derived from the seed. */
 export const GROUP = 'billing';

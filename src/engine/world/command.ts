@@ -60,18 +60,8 @@ const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
     : null;
 
 /** What a command acts on. `commands.ts` checks and delivers commands by their target. */
-type Target =
-  | 'site'
-  | 'zone'
-  | 'process'
-  | 'disk'
-  | 'link'
-  | 'request'
-  | 'topology'
-  | 'admin'
-  | 'producer'
-  | 'consumer'
-  | 'external';
+type Target = FaultTarget | 'topology' | 'admin' | 'producer' | 'consumer' | 'external';
+type FaultTarget = 'site' | 'zone' | 'process' | 'disk' | 'link' | 'request';
 
 export interface CommandSpec {
   readonly target: Target;

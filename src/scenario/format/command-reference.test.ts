@@ -4,6 +4,7 @@ import type { FieldSpec, FieldSpecs } from '../../engine/world/fields.ts';
 
 const HEADINGS: Record<CommandSpec['target'], string> = {
   process: 'Processes and power',
+  zone: 'Zones',
   site: 'The whole cluster',
   disk: 'Disks',
   link: 'Network links',

@@ -4,7 +4,6 @@ import type { ExternalOutput } from '../../engine/machine/contract.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { BROKER_PORT } from '../../engine/world/cluster.ts';
-import { isCut } from '../../engine/world/commands.ts';
 import { scenarioFeatures } from '../../engine/world/scenario-features.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
 import { ClusterError } from '../run/api.ts';
@@ -18,6 +17,7 @@ import { MemoryBudget } from './memory-budget.ts';
 import { lenientSettingsCheck } from './lenient-settings.ts';
 import { PendingFaults } from './pending-faults.ts';
 import type { SaslUsers } from '../security/sasl-users.ts';
+import { isCut } from '../../engine/world/world-state.ts';
 
 export interface GatewayOptions {
   readonly host: string;

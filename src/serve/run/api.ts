@@ -7,6 +7,8 @@ export interface ClusterOptions {
   readonly mode?: 'kraft' | 'zookeeper';
   /** The number of KRaft controllers (`c101` and up) or ZooKeeper servers (`zk1` and up). The default is 1. */
   readonly controllers?: 1 | 3 | 5;
+  /** The zones, over which the brokers and the controllers are each dealt out in turn. Real clients are in none. */
+  readonly racks?: readonly string[];
   /** With `fast`, the default, a failover takes about 2 s. `kafka` has Kafka's timeouts, and `classroom` is slow motion. */
   readonly timing?: 'fast' | 'kafka' | 'classroom';
   /** The topics that exist from the start. Others are created on first use. */
@@ -92,6 +94,8 @@ export interface Cluster extends AsyncDisposable {
   powerOff(server: Server): Promise<void>;
   /** Kills the server if it runs, and gives it an empty disk, as after a lost volume. `restart` brings it back. */
   replaceDisk(server: Server): Promise<void>;
+  /** Acts on all servers with one rack. After `start`, its brokers accept connections. */
+  zone(rack: string, action: 'powerOff' | 'start' | 'isolate' | 'reconnect', options?: WaitOptions): Promise<void>;
   /** Cuts the link between two ends, in both directions unless `oneWay` is set. */
   cutLink(from: LinkEnd, to: LinkEnd, options?: { readonly oneWay?: boolean }): Promise<void>;
   /** Sets the latency of a link in each direction. */

@@ -14,6 +14,7 @@ import {
   text,
 } from '../../scenario/format/schema.ts';
 import type { Cluster } from './api.ts';
+import { ZONE_ACTIONS } from '../../engine/world/zone-spec.ts';
 
 export type MethodName = Exclude<keyof Cluster, symbol | 'bootstrapServers'>;
 
@@ -78,6 +79,11 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
   resume: { summary: 'send SIGCONT to a server', positional: { server } },
   powerOff: { summary: "cut a server's power, which may lose unflushed data", positional: { server } },
   replaceDisk: { summary: 'kill a server and give it an empty disk', positional: { server } },
+  zone: {
+    summary: `apply an action to a zone: ${ZONE_ACTIONS.join(', ')}`,
+    positional: { rack: name, action: oneOf(...ZONE_ACTIONS) },
+    objects: [WAIT],
+  },
   cutLink: { summary: 'cut a network link', positional: LINK, objects: [{ oneWay: optional(flag) }] },
   delayLink: {
     summary: "set a link's latency in each direction",

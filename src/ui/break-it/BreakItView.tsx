@@ -10,6 +10,7 @@ import { FAULT_KINDS, faultsFor } from '../../simulation/fault-kinds.ts';
 import { isRunning } from '../../app/break-it/run-search.ts';
 import { SCHEDULE_COUNT } from '../../app/break-it/break-it.ts';
 import { Replay } from './Replay.tsx';
+import { usePlayground } from '../context/playground-context.tsx';
 
 /** The view that searches for faults that violate a guarantee. It takes the place of the stage. */
 export function BreakItView() {

@@ -2,7 +2,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { focusPartition, isSimple, showsPartitions } from '../../../app/store/selectors.ts';
 import { processOnHost } from '../../../projection/lookup.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
-import { isDown } from '../../../projection/view.ts';
+import { isDown } from '../../../projection/leading-replica.ts';
 import { TRAFFIC_KINDS, type ZoneView } from '../../../projection/zones-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
