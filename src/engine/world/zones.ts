@@ -28,7 +28,7 @@ export function racksOf(cluster: ClusterSpec): ReadonlyMap<HostName, string> {
 export function withRack({ topology, scenario: { cluster } }: World, rack: string | undefined): Topology {
   if (rack === undefined) return topology;
   const racks = [...topology.hosts.map((_, rank) => topology.zones?.racks[rank] ?? null), rack];
-  const latencyUs = Math.floor(1000 * (cluster.crossZoneLatencyMs ?? DEFAULT_LATENCY_MS[cluster.timing]));
+  const latencyUs = Math.floor(1000 * (cluster.crossZoneLatencyMs ?? DEFAULT_LATENCY_MS[cluster.timing]) + 0.5);
   return { ...topology, zones: { racks, latencyUs } };
 }
 
@@ -101,7 +101,7 @@ export function isolationInputs(world: World, host: HostName): readonly MachineI
 }
 
 function linksBetween(some: readonly Runner[], others: readonly Runner[]): readonly (readonly [Runner, Runner])[] {
-  return some.flatMap((a) => others.flatMap((b) => [[a, b] as const, [b, a] as const]) + 0.5);
+  return some.flatMap((a) => others.flatMap((b) => [[a, b] as const, [b, a] as const]));
 }
 
 function setLink(from: Runner, to: Runner, cut: boolean): MachineInput {
