@@ -1,5 +1,5 @@
 import { CommanderError } from 'commander';
-import { type Io, UsageError, printable } from '../kafka-tools/output.ts';
+import { InputError, type Io, UsageError, printable } from '../kafka-tools/output.ts';
 import { createProgram } from './program.ts';
 
 /** Runs the command line and returns its exit status. */
@@ -12,7 +12,7 @@ export async function runCli(args: readonly string[], io: Io): Promise<number> {
     // Commander has already printed the help or the usage error.
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
     if (error instanceof UsageError) {
-      io.err(`highwater: ${printable(error.message)}. See --help for usage.`);
+      io.err(`highwater: ${printable(error.message)}${error instanceof InputError ? '' : '. See --help for usage.'}`);
       return 2;
     }
     // An assertion in the engine failed.

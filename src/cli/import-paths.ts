@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { parseImport, type ImportErrorLocation } from '../app/files/parse-import.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import type { ImportNote } from '../kafka-tools/import/import-notes.ts';
-import { UsageError } from '../kafka-tools/output.ts';
+import { InputError } from '../kafka-tools/output.ts';
 import { toRunRequest } from '../runtime/api/run-request.ts';
 import { readScenarioText } from '../runtime/cues/read-scenario.ts';
 import { builtInScenario } from '../scenario/built-in/built-in-scenarios.ts';
@@ -22,9 +22,10 @@ export function importPaths(paths: readonly string[]): ImportedScenario {
     ? first.includes('#/1/lesson/')
     : !existsSync(first) && builtInScenario(first) !== undefined;
   if (paths.length === 1 && isBuiltIn) return { scenario: findScenario(first), notes: [] };
-  const text = paths.map((path) => (isLink(path) ? path : readTextFile(path))).join('\n');
-  const result = parseImport(text, { withProducers: true, readScenario: readScenarioText });
-  if (!result.ok) throw new UsageError(`${paths.join(', ')}: ${describePlace(result.place)}${result.reason}`);
+  const sources = paths.map((name) => ({ name, text: isLink(name) ? name : readTextFile(name) }));
+  const result = parseImport(sources, { withProducers: true, readScenario: readScenarioText });
+  if (!result.ok)
+    throw new InputError(`${result.file ?? paths.join(', ')}: ${describePlace(result.place)}${result.reason}`);
   const { run, kind, notes } = result;
   const opening = kind === 'link' ? { openMs: toRunRequest(run).momentUs / 1000 } : {};
   return { scenario: { ...scenarioOfRun(run), ...opening }, notes };

@@ -220,10 +220,10 @@ function addShell(program: Command, io: Io, finish: (status: ExitStatus) => void
 function addImportAndExport(program: Command, io: Io, finish: (status: ExitStatus) => void): void {
   program
     .command('import')
-    .description("convert the output of Kafka's tools to a scenario, and print it")
+    .description("convert config files and the output of Kafka's tools to one scenario, and print it")
     .argument(
       '<files...>',
-      'the output of kafka-topics.sh or kafka-consumer-groups.sh --describe, kafka-reassign-partitions.sh or kcat -L; - reads standard input',
+      "Compose files, Strimzi resources, Kafka or Spring properties, or the output of Kafka's tools; - reads standard input",
     )
     .option('-o, --output <file>', 'write the scenario to this file instead of printing it', parseName)
     .option('--json', 'play the scenario and print the resulting cluster as JSON')

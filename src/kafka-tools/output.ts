@@ -60,3 +60,6 @@ interface SplitArguments {
   readonly plain: readonly string[];
   readonly options: ReadonlyMap<string, string>;
 }
+
+/** An error in the contents of an input, which the help cannot explain. */
+export class InputError extends UsageError {}

@@ -8,7 +8,8 @@ import { isRecording, MAX_RECORDING_BYTES, type Recording } from '../../scenario
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { ImportNote } from '../../kafka-tools/import/import-notes.ts';
 import { importCluster } from '../../kafka-tools/import/imported-scenario.ts';
-import { NOT_TOOL_OUTPUT, readToolOutput } from '../../kafka-tools/import/read-tool-output.ts';
+import { NOT_A_DESCRIPTION, readDescription, type ImportSource } from '../../kafka-tools/import/read-description.ts';
+import { isJsonManifest } from '../../kafka-tools/import/split-input.ts';
 import type { Parsed } from '../../scenario/format/schema.ts';
 import { scenarioWarnings } from '../../scenario/config-warnings.ts';
 
@@ -21,7 +22,7 @@ export type ImportResult =
       readonly notes: readonly ImportNote[];
     }
   | ({ readonly ok: true; readonly kind: 'recording'; readonly notes: readonly [] } & Recording)
-  | { readonly ok: false; readonly place: ImportErrorLocation | null; readonly reason: string };
+  | { readonly ok: false; readonly place: ImportErrorLocation | null; readonly reason: string; readonly file?: string };
 
 /** The location of a parse error: a line or a link character, both one-based, or a scenario field. */
 export type ImportErrorLocation =
@@ -35,8 +36,24 @@ interface ImportOptions {
   readonly readScenario?: (source: string) => Parsed<Scenario>;
 }
 
-/** Parses a link, a scenario, a recording or the output of Kafka's tools, detecting the format from the text. */
-export function parseImport(source: string, options: ImportOptions): ImportResult {
+/** Parses a link, a scenario or a recording, or any texts that describe one cluster. It detects each text's format. */
+export function parseImport(input: string | readonly ImportSource[], options: ImportOptions): ImportResult {
+  const sources = typeof input === 'string' ? [{ name: '', text: input }] : input;
+  for (const { name, text } of sources) {
+    const run = parseRun(text, options);
+    if (run === null) continue;
+    const reason = 'a scenario, link or recording is a whole run, and cannot be combined with other input';
+    return sources.length === 1 ? run : { ok: false, place: null, reason, ...(name === '' ? {} : { file: name }) };
+  }
+  return parseCluster(sources, options);
+}
+
+/** Returns whether a text is a link, a scenario or a recording, even if it has errors. */
+export function isWholeRun(source: string): boolean {
+  return isRecording(source) || parseRun(source, { withProducers: false }) !== null;
+}
+
+function parseRun(source: string, options: ImportOptions): ImportResult | null {
   if (isRecording(source)) {
     const parsed = parseRecording(source);
     return parsed.ok
@@ -58,11 +75,18 @@ export function parseImport(source: string, options: ImportOptions): ImportResul
   // A reassignment plan is JSON too, but only a scenario has a `format` field.
   const isPlan = /"(version|partitions|topics)"\s*:/.test(text.slice(0, 200)) && !/"format"\s*:/.test(text);
   const hasScenarioFields = /"format"\s*:/.test(text) && /"cluster"\s*:/.test(text);
-  if (hasScenarioFields || (text.startsWith('{') && !isPlan)) {
+  if (hasScenarioFields || (text.startsWith('{') && !isPlan && !isJsonManifest(text))) {
     return importOfScenario((options.readScenario ?? parseScenarioText)(source));
   }
-  const read = readToolOutput(source);
-  if (!read.ok) return { ok: false, place: { kind: 'line', line: read.line }, reason: read.reason };
+  return null;
+}
+
+function parseCluster(sources: readonly ImportSource[], options: ImportOptions): ImportResult {
+  const read = readDescription(sources);
+  if (!read.ok) {
+    const { line, ...error } = read;
+    return { ...error, place: { kind: 'line', line } };
+  }
   const imported = importCluster(read.cluster, options);
   return imported.ok
     ? {
@@ -88,7 +112,7 @@ function configNotes(scenario: Scenario): readonly ImportNote[] {
 export function isImportFormat(source: string): boolean {
   if (isRecording(source)) return true;
   const result = parseImport(source, { withProducers: false });
-  return result.ok || result.reason !== NOT_TOOL_OUTPUT;
+  return result.ok || result.reason !== NOT_A_DESCRIPTION;
 }
 
 /** Wraps a scenario as a run. A time of 0 selects the default opening time. */

@@ -135,7 +135,7 @@ function loop({
 }): string {
   const format = `${key === null ? '' : 'key-%d:'}%0${Math.max(1, valueBytes)}d\\n`;
   const values = key === null ? '$i' : `$((i % ${key})) $i`;
-  return `i=0; while :; do i=$((i + 1)); printf '${format}' ${values}; sleep ${Number(everySeconds.toFixed(3))}; done`;
+  return `i=0; while :; do i=$((i + 1)); printf '${format}' ${values}; sleep ${Number(everySeconds.toFixed(6))}; done`;
 }
 
 export function consumerCommand(config: ConsumerSpec, bootstrap: string, release: Release): ToolCommand {

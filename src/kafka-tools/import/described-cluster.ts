@@ -1,4 +1,5 @@
 import type { ClusterMode } from '../../engine/world/scenario.ts';
+import type { DeclaredCluster } from './declared-cluster.ts';
 
 /** A cluster as parsed from the output of Kafka's tools, before conversion to a scenario. */
 export interface DescribedCluster {
@@ -9,7 +10,8 @@ export interface DescribedCluster {
   /** The brokers that the output shows to be running, whether or not they are in an ISR. */
   readonly liveBrokers: readonly number[];
   /** Lines that were not recognized as the output of any tool. */
-  readonly unread: readonly { readonly line: number; readonly text: string }[];
+  readonly unread: readonly { readonly line: number; readonly file?: string }[];
+  readonly declared: DeclaredCluster;
 }
 
 export interface DescribedTopic {

@@ -35,7 +35,35 @@ export type ImportNote =
   | { readonly type: 'assignorUnknown'; readonly group: string; readonly assignor: string }
   | { readonly type: 'producersAdded'; readonly count: number }
   | { readonly type: 'planAsCommands'; readonly count: number; readonly atMs: number }
-  | { readonly type: 'unread'; readonly line: number; readonly text: string };
+  | { readonly type: 'unread'; readonly line: number; readonly file?: string }
+  | { readonly type: 'sentence'; readonly kind: NoteKind; readonly text: NoteText };
+
+export const NOTE_KINDS = ['read', 'assumed', 'leftOut'] as const;
+export type NoteKind = (typeof NOTE_KINDS)[number];
+export type AddNote = (note: ImportNote) => void;
+
+const ASSUMPTIONS: ReadonlySet<ImportNote['type']> = new Set([
+  'brokersRenumbered',
+  'brokersUnknown',
+  'fewBrokers',
+  'placedByKafka',
+  'partitionsAdded',
+  'dead',
+  'cut',
+  'minIsrInferred',
+  'kraft',
+  'observers',
+  'brokerAdded',
+  'groupNotNamed',
+  'producersAdded',
+]);
+
+/** Returns whether a note is about something that was read, assumed or left out. */
+export function kindOfNote(note: ImportNote): NoteKind {
+  if (note.type === 'sentence') return note.kind;
+  if (note.type === 'planAsCommands') return 'read';
+  return ASSUMPTIONS.has(note.type) ? 'assumed' : 'leftOut';
+}
 
 type NoteText = Readonly<Record<'en' | 'ko', string>>;
 
@@ -144,9 +172,11 @@ const TEXTS: { readonly [Type in ImportNote['type']]: (note: ImportNote & { read
     en: `The plan reassigns ${note.count === 1 ? 'a partition' : `${note.count} partitions`} at ${note.atMs / 1000} seconds.`,
     ko: `계획대로 ${note.atMs / 1000}초에 파티션 ${note.count}개를 옮깁니다.`,
   }),
+  sentence: (note) => note.text,
+  // The line is not quoted, because it could be a secret.
   unread: (note) => ({
-    en: `Line ${note.line} could not be parsed: ${note.text}`,
-    ko: `${note.line}행은 해석하지 못했습니다: ${note.text}`,
+    en: `Line ${note.line}${note.file === undefined ? '' : ` of ${note.file}`} could not be parsed.`,
+    ko: `${note.file === undefined ? '' : `${note.file}의 `}${note.line}행은 해석하지 못했습니다.`,
   }),
 };
 
@@ -157,4 +187,12 @@ export function noteStrings<Type extends ImportNote['type']>(note: ImportNote & 
 
 function list(ids: readonly number[]): string {
   return ids.length > 60 ? `${ids.slice(0, 3).join(', ')}, …, ${ids.at(-1)}` : ids.join(', ');
+}
+
+const MAX_NOTES_OF_A_KIND = 20;
+
+/** Adds the first notes of one kind, and counts the rest. */
+export function noteSome(notes: readonly ImportNote[], note: (one: ImportNote) => void): void {
+  for (const one of notes.slice(0, MAX_NOTES_OF_A_KIND)) note(one);
+  if (notes.length > MAX_NOTES_OF_A_KIND) note({ type: 'moreNotes', count: notes.length - MAX_NOTES_OF_A_KIND });
 }

@@ -1,34 +1,27 @@
-import type { Command } from '../../engine/world/command.ts';
-import type { ClusterSpec, Scenario, TimedCommand, ClusterMode } from '../../engine/world/scenario.ts';
-import { controllerFirst, threeBrokers } from '../../scenario/format/building-blocks.ts';
-import { parseScenario } from '../../scenario/format/parse-scenario.ts';
-import { inferFailures, type InferredFailures, type Row, rowsOf } from './infer-failures.ts';
-import {
-  brokerIdsOf,
-  isInternalTopic,
-  type DescribedCluster,
-  type DescribedTopic,
-  modeOf,
-} from './described-cluster.ts';
-import { consumersOf, MAX_PRODUCERS, producersFor } from './imported-clients.ts';
-import { minReplicaCount, leaderFirst, topicsFor, withImpliedMinIsr } from './imported-topics.ts';
-import { noteStrings, type ImportNote } from './import-notes.ts';
-import { renumberBrokers } from './renumber.ts';
-import { brokerHost } from '../../engine/metadata/hosts.ts';
-import { controllersOf } from '../../engine/world/control-plane-spec.ts';
+import type { ConfigTexts } from '../../engine/configs/config-def.ts';
+import { distinctBy } from '../../engine/kernel/duplicates.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
+import type { AssumedSetting, ClusterSpec, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
+import { controllerFirst, EPOCH_MS } from '../../scenario/format/building-blocks.ts';
+import { parseScenario } from '../../scenario/format/parse-scenario.ts';
+import { NOTES } from './config-notes.ts';
+import { rackField } from './declared-cluster.ts';
+import { brokerIdsOf, isInternalTopic, type DescribedCluster, type DescribedTopic } from './described-cluster.ts';
+import { kindOfNote, NOTE_KINDS, noteSome, noteStrings, type AddNote, type ImportNote } from './import-notes.ts';
+import { clientsFor, MAX_PRODUCERS } from './imported-clients.ts';
+import { importedConfigs, INTERNAL_TOPIC_CONFIGS, type ConfigContext } from './imported-configs.ts';
+import { controlPlaneOf } from './imported-control-plane.ts';
+import { nodesOf, type Nodes } from './imported-nodes.ts';
+import { allTopics, topicsFor, withDefaultSize, withImpliedMinIsr } from './imported-topics.ts';
+import { inferFailures, type InferredFailures, type Row, rowsOf } from './infer-failures.ts';
+import { renumberNodes } from './renumber.ts';
+import { representativePart, type ClusterWithNodes } from './representative-part.ts';
+import { setupCommands } from './setup-commands.ts';
 
-/** The time at which the scenario opens. With classroom timing, the topics exist by then. */
-const OPENING_MS = 22_000;
-/** The delay between setup steps, long enough for each to take effect. */
-const STEP_INTERVAL_MS = 14_000;
-/** The delay after brokers stop or start. It includes a controller election, and replicas rejoining the ISR. */
-const FAILOVER_MS = 28_000;
-/**
- * The time for the last step to take effect: a new replica joins the ISR, or a follower that cannot fetch leaves it.
- */
-const FINAL_WAIT_MS = 18_000;
-const MAX_NOTES_OF_A_KIND = 20;
+/** The time at which brokers get their own dynamic configs. They have all started by then. */
+const DYNAMIC_CONFIGS_MS = 15_000;
+/** The delay between the opening of the scenario and an imported reassignment. */
+const PLAN_DELAY_MS = 18_000;
 
 export type ImportResult =
   | { readonly ok: true; readonly scenario: Scenario; readonly notes: readonly ImportNote[]; readonly openAtMs: number }
@@ -36,32 +29,23 @@ export type ImportResult =
 
 /** Converts a described cluster to a scenario that leads to the described state. */
 export function importCluster(described: DescribedCluster, options: { readonly withProducers: boolean }): ImportResult {
-  const notes: ImportNote[] = [];
-  const note = (one: ImportNote): void => void notes.push(one);
-  const mode = modeOf(described);
-  const renumbered = renumberBrokers(described, note);
-  const cluster = {
-    ...renumbered,
-    topics: renumbered.topics.map((topic) => (isInternalTopic(topic.topic) ? topic : withImpliedMinIsr(topic, note))),
-  };
+  const notes = [...described.declared.notes];
+  const note: AddNote = (one) => void notes.push(one);
+  const { cluster, nodes, assumptions } = completeCluster(described, note);
+  const { mode } = nodes;
+  const context = { release: releaseOfMode(mode), note };
   const own = cluster.topics.filter(({ topic }) => !isInternalTopic(topic));
   const failures = inferFailures(cluster);
-  const brokerIds = brokersOf(cluster, failures, note);
-  const brokers = brokerIds.map((brokerId) => ({ brokerId }));
+  const brokerIds = brokersOf(nodes, failures, note);
   // Notes and reports name renumbered brokers by their original ids, so the controllers avoid those too.
-  const taken = [...brokers, ...brokerIdsOf(described).map((brokerId) => ({ brokerId }))];
-  const controllers = controllersOf({ mode, brokers: taken }).map(({ nodeId }) => ({ nodeId }));
-  if (mode === 'kraft') note({ type: 'kraft', controllerIds: controllers.map(({ nodeId }) => nodeId) });
+  const controlPlane = controlPlaneOf(nodes, { described, takenIds: [...brokerIds, ...brokerIdsOf(described)] }, note);
   for (const { topic, partitions } of cluster.topics)
     if (isInternalTopic(topic)) note({ type: 'internalTopic', topic });
     else if (partitions.some((row) => row.hasObservers === true)) note({ type: 'observers', topic });
-  const brokerConfigs = configsFor(brokerIds.length, note);
-  const topics = topicsFor(own, cluster.groups, { brokerCount: brokerIds.length, release: releaseOfMode(mode), note });
-  const commands = setupCommands(own, failures, mode);
-  const last = commands.at(-1);
-  const settledMs =
-    last === undefined ? OPENING_MS : last.atMs + ('machine' in last.command ? FAILOVER_MS : FINAL_WAIT_MS);
-  const movedMs = settledMs + FINAL_WAIT_MS;
+  const brokerConfigs = withInternalTopicConfigs(nodes.configs, brokerIds.length, note);
+  const topics = topicsFor(own, { ...context, brokerCount: brokerIds.length });
+  const { commands, settledMs } = setupCommands(own, failures, { mode, brokerConfigs });
+  const movedMs = settledMs + PLAN_DELAY_MS;
   const moves = cluster.moves.map(({ topic, partition, replicas }): TimedCommand => ({
     atMs: movedMs,
     command: { type: 'alterPartitionReassignments', topic, partition, replicas },
@@ -70,48 +54,116 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   const cutOff = own
     .flatMap(rowsOf)
     .filter((row) => failures.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from)));
-  const written = [...new Set([...cutOff, ...(options.withProducers ? topics : [])].map(({ topic }) => topic))];
-  const producers = producersFor(written);
+  const addsProducers =
+    options.withProducers && cluster.declared.producers.length === 0 && cluster.declared.isExport !== true;
+  const written = [...new Set([...cutOff, ...(addsProducers ? topics : [])].map(({ topic }) => topic))];
   const controller = cutOff.length === 0 || mode === 'kraft' ? undefined : findReachableBroker(brokerIds, failures);
   const reachesController = mode === 'kraft' || controller !== undefined;
   const uncertain = cutOff.filter(({ topic }) => !reachesController || written.indexOf(topic) >= MAX_PRODUCERS);
-  const consumers = consumersOf(cluster.groups, note);
+  const { statesAcks, ...clients } = clientsFor(cluster, written, context);
   noteFailures({ ...failures, otherIsr: [...failures.otherIsr, ...uncertain] }, note);
-  if (producers.length > 0) note({ type: 'producersAdded', count: producers.length });
+  if (written.length > 0) note({ type: 'producersAdded', count: Math.min(MAX_PRODUCERS, written.length) });
   if (moves.length > 0) note({ type: 'planAsCommands', count: moves.length, atMs: movedMs });
   if (cluster.groups.some((group) => group.hasOffsets)) note({ type: 'recordsNotTaken' });
   noteSome(
-    cluster.unread.map(({ line, text }) => ({ type: 'unread', line, text: text.slice(0, 120) })),
+    cluster.unread.map((place) => ({ type: 'unread', ...place })),
     note,
   );
-  const { zookeeperServers: _, ...common } = threeBrokers({
-    mode,
-    brokers,
-    topics,
-    producers,
-    consumers,
-    brokerConfigs,
+  if (!statesAcks) assumptions.unshift(['acks', 'all']);
+  if (topics.some(({ configs }) => !('min.insync.replicas' in { ...brokerConfigs, ...configs })))
+    assumptions.push(['min.insync.replicas', '1']);
+  if (assumptions.length > 0) note(NOTES.settingsAssumed(assumptions.map((entry) => entry.join('='))));
+  const starting =
+    controller === undefined
+      ? brokerIds.map((brokerId) => ({ brokerId }))
+      : controllerFirst(controller, ...brokerIds.filter((id) => id !== controller));
+  const brokers = starting.map((broker) => ({
+    ...broker,
+    ...rackField(nodes.brokers.find(({ brokerId }) => brokerId === broker.brokerId)?.rack),
+  }));
+  return buildScenario({
+    spec: { mode, ...controlPlane, brokers, brokerConfigs, timing: 'kafka', epochMs: EPOCH_MS, topics, ...clients },
+    commands: [...dynamicConfigCommands(nodes, context), ...commands, ...moves],
+    notes,
+    assumed: [...new Set(assumptions.map(([name]) => name))],
+    openAtMs: settledMs,
   });
-  const spec: ClusterSpec =
-    mode === 'kraft'
-      ? { ...common, controllers }
-      : threeBrokers({
-          ...common,
-          brokers:
-            controller === undefined
-              ? brokers
-              : controllerFirst(controller, ...brokerIds.filter((id) => id !== controller)),
-        });
-  return buildScenario({ spec, commands: [...commands, ...moves], notes, openAtMs: settledMs });
+}
+
+/** Returns the cluster with checked broker configs, defaults for what its topics lack, and sizes and ids within the limits. */
+function completeCluster(
+  described: DescribedCluster,
+  note: AddNote,
+): ClusterWithNodes & { readonly assumptions: [AssumedSetting, string][] } {
+  const nodes = nodesOf(described, note);
+  const stated = allTopics(described);
+  const configs = importedConfigs(
+    'broker',
+    { ...nodes.configs, ...internalTopicFactors(stated) },
+    { release: releaseOfMode(nodes.mode), note },
+  );
+  // Kafka's default is known to apply only if the input has the brokers' configs.
+  const usual = Object.keys(nodes.configs).some((name) => name !== 'broker.rack')
+    ? 1
+    : Math.min(3, nodes.brokers.length || 3);
+  const defaults = {
+    partitionCount: Number(configs['num.partitions'] ?? 1),
+    replicationFactor: Number(configs['default.replication.factor'] ?? usual),
+  };
+  const assumptions: [AssumedSetting, string][] = [];
+  const topics = stated.map((one) => {
+    if (isInternalTopic(one.topic)) return one;
+    if (one.partitions.length === 0 && (one.replicationFactor ?? configs['default.replication.factor']) === undefined)
+      assumptions.push(['replication.factor', String(usual)]);
+    const implied = withImpliedMinIsr(one, note);
+    if (implied !== one && !('min.insync.replicas' in configs))
+      assumptions.push(['min.insync.replicas', implied.configs['min.insync.replicas'] ?? '']);
+    return withDefaultSize(implied, defaults, note);
+  });
+  return {
+    ...renumberNodes(
+      representativePart({ cluster: { ...described, topics }, nodes: { ...nodes, configs } }, note),
+      note,
+    ),
+    assumptions,
+  };
+}
+
+/** Returns the configs with which Kafka creates the internal topics with as many replicas as were described. */
+function internalTopicFactors(topics: readonly DescribedTopic[]): ConfigTexts {
+  return Object.fromEntries(
+    topics.flatMap(
+      ({ topic, partitions, replicationFactor = partitions[0]?.replicas.length, configs }): [string, string][] => {
+        if (!isInternalTopic(topic) || replicationFactor === undefined) return [];
+        if (topic === '__consumer_offsets') return [['offsets.topic.replication.factor', String(replicationFactor)]];
+        return [
+          ['transaction.state.log.replication.factor', String(replicationFactor)],
+          ['transaction.state.log.min.isr', configs['min.insync.replicas'] ?? String(Math.min(2, replicationFactor))],
+        ];
+      },
+    ),
+  );
+}
+
+function dynamicConfigCommands({ brokers }: Nodes, context: ConfigContext): readonly TimedCommand[] {
+  return brokers.flatMap(({ brokerId, dynamicConfigs = {} }): TimedCommand[] => {
+    const set = importedConfigs('broker', dynamicConfigs, context);
+    return Object.keys(set).length === 0
+      ? []
+      : [{ atMs: DYNAMIC_CONFIGS_MS, command: { type: 'alterConfig', broker: brokerId, set } }];
+  });
 }
 
 function buildScenario(parts: {
   readonly spec: ClusterSpec;
   readonly commands: readonly TimedCommand[];
   readonly notes: readonly ImportNote[];
+  readonly assumed: readonly AssumedSetting[];
   readonly openAtMs: number;
 }): ImportResult {
-  const { spec, commands, notes, openAtMs } = parts;
+  const { spec, commands, assumed, openAtMs } = parts;
+  const distinct = distinctBy(parts.notes, (note) => noteStrings(note).en);
+  const notes = NOTE_KINDS.flatMap((kind) => distinct.filter((note) => kindOfNote(note) === kind));
   const args = notes.map(noteStrings);
   const inLanguage = (language: 'en' | 'ko'): string =>
     args
@@ -129,6 +181,7 @@ function buildScenario(parts: {
     claims: [],
     untilMs: openAtMs + 60_000,
     openMs: openAtMs,
+    ...(assumed.length === 0 ? {} : { assumed }),
   });
   return parsed.ok
     ? { ok: true, scenario: parsed.value, notes, openAtMs }
@@ -136,80 +189,25 @@ function buildScenario(parts: {
 }
 
 /**
- * Lowers the replication settings of the internal topics for small clusters. Kafka only creates them once there are
+ * Lowers the unstated replication settings of internal topics for small clusters. Kafka only creates them once there are
  * enough brokers, three by default.
  */
-function configsFor(count: number, note: (one: ImportNote) => void): ClusterSpec['brokerConfigs'] {
-  if (count >= 3) return {};
-  note({ type: 'fewBrokers', count });
-  const names = [
-    'offsets.topic.replication.factor',
-    'transaction.state.log.replication.factor',
-    'transaction.state.log.min.isr',
-  ];
-  return Object.fromEntries(names.map((name) => [name, String(count)]));
-}
-
-/**
- * Returns the commands that lead to the described state. Each topic is created with its leader as the first replica and
- * with the smallest replica count of its partitions, since Kafka requires equal counts. The commands then add the other
- * replicas, fail the brokers, and finally restore the described replica order, which does not change the leader.
- */
-function setupCommands(
-  topics: readonly DescribedTopic[],
-  failures: InferredFailures,
-  mode: ClusterMode,
-): TimedCommand[] {
-  const rows = topics.flatMap(({ topic, partitions }) =>
-    partitions.map((row) => ({ topic, fewest: minReplicaCount(partitions), ...row })),
+function withInternalTopicConfigs(stated: ConfigTexts, count: number, note: AddNote): ConfigTexts {
+  const factor = Number(stated['offsets.topic.replication.factor']);
+  if (factor > count) note(NOTES.offsetsTopicTooWide(factor));
+  const names = INTERNAL_TOPIC_CONFIGS.filter((name) => !(name in stated));
+  if (count >= 3 || names.length === 0) return stated;
+  note(
+    names.length === INTERNAL_TOPIC_CONFIGS.length
+      ? { type: 'fewBrokers', count }
+      : NOTES.internalTopicsLowered(names, count),
   );
-  const { dead, lastToFail, temporarilyDown, cuts } = failures;
-  const failingLate = new Set(lastToFail.flat());
-  const displaced = rows.filter((row) => row.leader !== null && temporarilyDown.includes(row.leader));
-  const steps: readonly (readonly Command[])[] = [
-    rows
-      .filter((row) => row.replicas.length > row.fewest)
-      .map((row) => ({
-        type: 'alterPartitionReassignments',
-        topic: row.topic,
-        partition: row.partition,
-        replicas: leaderFirst(row),
-      })),
-    // After a clean shutdown, a broker would still be in the ELR when it returns, and would be elected.
-    [...dead.filter((id) => !failingLate.has(id)), ...temporarilyDown].map((id) => ({
-      type: mode === 'kraft' && temporarilyDown.includes(id) ? 'killProcess' : 'stopProcess',
-      machine: brokerHost(id),
-    })),
-    ...lastToFail.map((ids) => ids.map((id): Command => ({ type: 'killProcess', machine: brokerHost(id) }))),
-    temporarilyDown.map((id) => ({ type: 'start', machine: brokerHost(id) })),
-    // These partitions went offline too, because their leadership passed to a broker that then failed.
-    displaced
-      .filter(
-        (row) => row.replicas.some((id) => failingLate.has(id)) && row.isr.every((id) => temporarilyDown.includes(id)),
-      )
-      .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'UNCLEAN', topic, partition })),
-    displaced.map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition })),
-    rows
-      .filter((row) => leaderFirst(row)[0] !== row.replicas[0])
-      .map(({ topic, partition, replicas }) => ({ type: 'alterPartitionReassignments', topic, partition, replicas })),
-    cuts.map(({ from, to }) => ({ type: 'cutLink', from: brokerHost(from), to: brokerHost(to) })),
-  ];
-  // With cuts, the other brokers start after the controller.
-  let nextMs = OPENING_MS + (cuts.length === 0 ? 2000 : 8000);
-  return steps.flatMap((step) => {
-    const atMs = nextMs;
-    if (step.length > 0) nextMs += step.some((command) => 'machine' in command) ? FAILOVER_MS : STEP_INTERVAL_MS;
-    return step.map((command) => ({ atMs, command }));
-  });
+  return { ...stated, ...Object.fromEntries(names.map((name) => [name, String(count)])) };
 }
 
 /** Returns the described brokers, or 1, 2 and 3 if there are none. At least one of them stays up. */
-function brokersOf(
-  cluster: DescribedCluster,
-  { dead }: InferredFailures,
-  note: (one: ImportNote) => void,
-): readonly number[] {
-  const described = brokerIdsOf(cluster);
+function brokersOf({ brokers }: Nodes, { dead }: InferredFailures, note: (one: ImportNote) => void): readonly number[] {
+  const described = brokers.map(({ brokerId }) => brokerId);
   if (described.length === 0) {
     note({ type: 'brokersUnknown', brokerIds: [1, 2, 3] });
     return [1, 2, 3];
@@ -248,10 +246,4 @@ function noteFailures(failures: InferredFailures, note: (one: ImportNote) => voi
     failures.notOffline.map((row) => ({ type: 'offlineNotTaken', partition: nameOf(row) })),
     note,
   );
-}
-
-/** Adds the first notes of one kind, and counts the rest. */
-function noteSome(notes: readonly ImportNote[], note: (one: ImportNote) => void): void {
-  for (const one of notes.slice(0, MAX_NOTES_OF_A_KIND)) note(one);
-  if (notes.length > MAX_NOTES_OF_A_KIND) note({ type: 'moreNotes', count: notes.length - MAX_NOTES_OF_A_KIND });
 }

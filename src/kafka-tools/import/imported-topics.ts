@@ -3,12 +3,16 @@ import { validateConfigValue } from '../../engine/configs/validate-config-value.
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import {
   isInternalTopic,
-  type DescribedGroup,
+  type DescribedCluster,
   type DescribedPartition,
   type DescribedTopic,
 } from './described-cluster.ts';
-import type { ImportNote } from './import-notes.ts';
+import { noteSome, type ImportNote } from './import-notes.ts';
 import type { Release } from '../../engine/kernel/release.ts';
+import { NOTES } from './config-notes.ts';
+import type { DeclaredTopic } from './declared-cluster.ts';
+import { isSecret } from './imported-configs.ts';
+import { UNSET } from './variables.ts';
 
 type TopicSpec = ClusterSpec['topics'][number];
 
@@ -18,22 +22,71 @@ interface TopicImportOptions {
   readonly note: (one: ImportNote) => void;
 }
 
-/**
- * Returns the described topics with each partition's leader first, and the topics that only groups mention. A topic
- * without described partitions is placed by Kafka.
- */
-export function topicsFor(
-  topics: readonly DescribedTopic[],
-  groups: readonly DescribedGroup[],
-  options: TopicImportOptions,
-): TopicSpec[] {
+/** The name of the topic that a cluster without any gets. */
+const ASSUMED_TOPIC = 'events';
+
+/** Merges the topics of tool output, config files and clients. The output shows what exists, so its replicas win. */
+export function allTopics({ topics, groups, declared }: DescribedCluster): readonly DescribedTopic[] {
   const all = new Map(topics.map((topic) => [topic.topic, topic]));
+  const used = [
+    ...declared.producers.map(({ config }) => config.topic),
+    ...declared.consumers.flatMap(({ config }) => [config.topic, ...(config.moreTopics ?? [])]),
+  ];
+  const isEmpty =
+    [topics, groups, declared.topics, used].every(({ length }) => length === 0) && declared.isExport !== true;
+  const implied = (isEmpty ? [ASSUMED_TOPIC] : used).map((topic): DeclaredTopic => ({ topic, configs: {} }));
+  for (const { topic, configs, partitionCount, replicationFactor, assignment = [] } of [...declared.topics, ...implied])
+    all.set(topic, {
+      topic,
+      ...(partitionCount === undefined ? {} : { partitionCount }),
+      ...(replicationFactor === undefined ? {} : { replicationFactor }),
+      partitions: assignment.map((replicas, partition) => ({
+        partition,
+        replicas,
+        leader: replicas[0] ?? null,
+        isr: replicas,
+      })),
+      ...all.get(topic),
+      configs: { ...all.get(topic)?.configs, ...configs },
+    });
   for (const { topic, partitionCount } of groups.flatMap((group) => group.topics)) {
     if (isInternalTopic(topic)) continue;
     const known = all.get(topic) ?? { topic, configs: {}, partitions: [] };
     all.set(topic, { ...known, partitionCount: Math.max(partitionCount, known.partitionCount ?? 0) });
   }
-  return [...all.values()].map((topic) => ({
+  return [...all.values()];
+}
+
+/** Gives a topic the default for each size that it does not state. */
+export function withDefaultSize(
+  described: DescribedTopic,
+  defaults: Pick<TopicSpec, 'partitionCount' | 'replicationFactor'>,
+  note: (one: ImportNote) => void,
+): DescribedTopic {
+  const { topic, partitions, partitionCount, replicationFactor } = described;
+  if (partitions.length > 0 || isInternalTopic(topic)) return described;
+  if ((partitionCount ?? replicationFactor) === undefined)
+    note(NOTES.topicAssumed(topic, defaults.partitionCount, defaults.replicationFactor));
+  return { ...defaults, ...described };
+}
+
+export function partitionCountOf({ partitionCount = 0, partitions }: DescribedTopic): number {
+  return Math.max(partitionCount, (partitions.at(-1)?.partition ?? 0) + 1);
+}
+
+/** Returns the topics with each partition's leader first. A topic without described partitions is placed by Kafka. */
+export function topicsFor(topics: readonly DescribedTopic[], options: TopicImportOptions): TopicSpec[] {
+  const { brokerCount, note } = options;
+  const unplaced = topics.filter(({ partitions }) => partitions.length === 0);
+  noteSome(
+    unplaced.map(({ topic }) => ({ type: 'placedByKafka', topic })),
+    note,
+  );
+  const lowered = unplaced
+    .filter(({ replicationFactor = 0 }) => replicationFactor > brokerCount)
+    .map(({ topic }) => topic);
+  if (lowered.length > 0) note(NOTES.factorLowered(lowered, brokerCount));
+  return topics.map((topic) => ({
     topic: topic.topic,
     ...placementOf(topic, options),
     ...supportedConfigs(topic, options),
@@ -42,10 +95,9 @@ export function topicsFor(
 
 function placementOf(described: DescribedTopic, { brokerCount, note }: TopicImportOptions): Omit<TopicSpec, 'topic'> {
   const { topic, partitions, replicationFactor = 3 } = described;
-  const partitionCount = Math.max(described.partitionCount ?? 0, (partitions.at(-1)?.partition ?? 0) + 1);
+  const partitionCount = partitionCountOf(described);
   const [first] = partitions;
   if (first === undefined) {
-    note({ type: 'placedByKafka', topic });
     return { partitionCount, replicationFactor: Math.max(1, Math.min(replicationFactor, brokerCount)) };
   }
   const fewest = minReplicaCount(partitions);
@@ -62,6 +114,10 @@ function supportedConfigs(
   { release, note }: TopicImportOptions,
 ): Pick<TopicSpec, 'configs'> {
   const retained = Object.entries(configs).filter(([name, value]) => {
+    if (isSecret(name, value) || value.includes(UNSET)) {
+      note(isSecret(name, value) ? NOTES.security() : NOTES.unset(name));
+      return false;
+    }
     const definition = findConfig('topic', name, release);
     const reason = definition === undefined ? null : validateConfigValue(definition, value);
     const isTaken = definition !== undefined && reason === null;

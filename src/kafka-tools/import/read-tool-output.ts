@@ -1,51 +1,22 @@
-import {
-  DescriptionError,
-  type DescribedCluster,
-  type DescribedPartition,
-  type DescribedTopic,
-  type Move,
-} from './described-cluster.ts';
+import { type DescribedCluster, type DescribedPartition, type DescribedTopic, type Move } from './described-cluster.ts';
 import { findJsonSyntaxError } from '../../scenario/format/json-syntax-error.ts';
 import { createGroupOutputParser } from './read-groups.ts';
 import { readPlan } from './read-plan.ts';
 import { pastedLines, type PastedLine } from './pasted-lines.ts';
 import { createTopicOutputParser, joinWrappedTopicLine, splitJoinedTopicLines } from './read-topics.ts';
-
-const MAX_DESCRIPTION_CHARS = 2_000_000;
-
-/** The reason for rejecting a text in which nothing was recognized. */
-export const NOT_TOOL_OUTPUT =
-  'expected the output of kafka-topics.sh --describe, kafka-consumer-groups.sh --describe or kcat -L, or a plan for kafka-reassign-partitions.sh';
-
-export type DescriptionResult =
-  | { readonly ok: true; readonly cluster: DescribedCluster }
-  | { readonly ok: false; readonly line: number; readonly reason: string };
+import type { DeclaredCluster } from './declared-cluster.ts';
+import { createClusterOutputParser } from './read-cluster-tools.ts';
 
 /**
  * Parses the output of `kafka-topics.sh --describe`, `kafka-consumer-groups.sh --describe` and `kcat -L`, and
  * `kafka-reassign-partitions.sh` plans, in any number and order and mixed with the command lines. A plan for described
  * topics becomes a reassignment. A plan on its own is treated as the current assignment.
  */
-export function readToolOutput(source: string): DescriptionResult {
-  try {
-    if (source.length > MAX_DESCRIPTION_CHARS)
-      throw new DescriptionError(
-        1,
-        `the text has ${source.length} characters; at most ${MAX_DESCRIPTION_CHARS} are allowed`,
-      );
-    const cluster = read(source);
-    if (cluster.topics.length === 0 && cluster.groups.length === 0) throw new DescriptionError(1, NOT_TOOL_OUTPUT);
-    return { ok: true, cluster };
-  } catch (error) {
-    if (error instanceof DescriptionError) return { ok: false, line: error.line, reason: error.message };
-    throw error;
-  }
-}
-
-function read(source: string): DescribedCluster {
+export function readToolOutput(source: string, declared: DeclaredCluster): DescribedCluster {
+  const clusterLines = createClusterOutputParser(declared);
   const topicLines = createTopicOutputParser();
   const groupLines = createGroupOutputParser();
-  const unread: { line: number; text: string }[] = [];
+  const unread: { line: number }[] = [];
   const current: Move[] = [];
   const proposed: Move[] = [];
   const lines = pastedLines(source).flatMap((line) =>
@@ -54,7 +25,7 @@ function read(source: string): DescribedCluster {
   let isCurrent = false;
   let next = 0;
   for (const [i, { number, text, isMarked }] of lines.entries()) {
-    if (i < next || text.trim() === '') continue;
+    if (i < next || text.trim() === '' || clusterLines.take(text, number)) continue;
     const heading = /(Current) partition replica assignment|Proposed partition reassignment configuration/.exec(text);
     if (heading !== null) isCurrent = heading[1] !== undefined;
     const json = findJson(lines, i);
@@ -62,14 +33,13 @@ function read(source: string): DescribedCluster {
       next = json.end;
       if (isPlan(json.source)) (isCurrent ? current : proposed).push(...readPlan(json.source, number));
       // The list of topics that --generate takes adds nothing to its output.
-      else if (!/"topics"\s*:\s*\[\s*\{\s*"topic"\s*:\s*"[^"]*"\s*\}/.test(json.source))
-        unread.push({ line: number, text: text.trim() });
+      else if (!/"topics"\s*:\s*\[\s*\{\s*"topic"\s*:\s*"[^"]*"\s*\}/.test(json.source)) unread.push({ line: number });
       isCurrent = false;
     } else if (heading === null) {
       const line = unwrapTopicLine(lines, i);
       next = line.end;
       if (!topicLines.take(line.source, number) && !groupLines.take(line.source, number) && !isMarked)
-        unread.push({ line: number, text: text.trim() });
+        unread.push({ line: number });
     }
   }
   const described = topicLines.topics();
@@ -90,7 +60,8 @@ function read(source: string): DescribedCluster {
     topics: withPartitions(present, proposed),
     groups: groupLines.groups(),
     moves: [...moves.values()],
-    liveBrokers: topicLines.liveBrokers(),
+    liveBrokers: [...topicLines.liveBrokers(), ...clusterLines.finish()],
+    declared,
     unread,
   };
 }

@@ -1,4 +1,3 @@
-import { LIMITS } from '../../engine/kernel/limits.ts';
 import { DescriptionError, type DescribedPartition, type DescribedTopic } from './described-cluster.ts';
 
 /**
@@ -235,9 +234,25 @@ export function parseTopicName(text: string, line: number): string {
 export function parsePartitionNumber(text: string, line: number): number {
   const value = parseNonNegativeInt(text);
   if (value === null) throw new DescriptionError(line, `expected a partition number, got "${truncate(text)}"`);
-  if (value > LIMITS.partitions)
-    throw new DescriptionError(line, `a topic can have at most ${LIMITS.partitions} partitions, got ${value}`);
   return value;
+}
+
+/** Parses a topic's number of partitions or replicas. Nothing, or -1, selects the broker's default. */
+export function parseCount(text: string | undefined, field: string, line: number): number | undefined {
+  if (text === undefined || text === '' || text === '-1') return undefined;
+  const count = parseNonNegativeInt(text) ?? 0;
+  if (count === 0) throw new DescriptionError(line, `${field} must be a whole number above 0, got "${truncate(text)}"`);
+  return count;
+}
+
+/** The number of nodes that can be read. Fewer are imported. */
+export const MAX_NODES = 2000;
+
+export function parseNodeCount(text: string, field: string, line: number): number {
+  const count = parseNonNegativeInt(text);
+  if (count === null || count > MAX_NODES)
+    throw new DescriptionError(line, `${field} must be a whole number up to ${MAX_NODES}, got "${truncate(text)}"`);
+  return count;
 }
 
 export function parseNonNegativeInt(text: string): number | null {

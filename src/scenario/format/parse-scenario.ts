@@ -42,7 +42,8 @@ import { clientsOf } from '../../engine/world/client-kinds.ts';
 import { localized } from './localized.ts';
 import { RACK } from '../../engine/world/zone-spec.ts';
 
-const MAX_MACHINES = 50;
+export const MAX_MACHINES = 50;
+export const MAX_TOPICS = 200;
 const MAX_CONTROLLERS = 5;
 export const MAX_COMMANDS = 10_000;
 /** The maximum length of a scenario file. */
@@ -93,7 +94,7 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     timing: oneOf('classroom', 'kafka', 'fast'),
     epochMs: integer({ min: 0, max: 8_640_000_000_000_000 }),
     idSeed: optional(integer({ min: 0, max: 2 ** 32 - 1 })),
-    topics: list(topicSpec, 200),
+    topics: list(topicSpec, MAX_TOPICS),
     producers: list(object({ name: machineName, rack, config: parserOf(PRODUCER_SPEC) }), MAX_MACHINES),
     consumers: list(object({ name: machineName, rack, config: parserOf(CONSUMER_SPEC) }), MAX_MACHINES),
     processors: optional(list(object({ name: machineName, rack, config: parserOf(PROCESSOR_SPEC) }), MAX_MACHINES)),

@@ -1,0 +1,196 @@
+import type { ConfigTexts } from '../../engine/configs/config-def.ts';
+import { isSupportedConfig } from '../../engine/configs/supported-configs.ts';
+import { LIMITS } from '../../engine/kernel/limits.ts';
+import type { ClusterMode, ControllerSpec } from '../../engine/world/scenario.ts';
+import { NOTES } from './config-notes.ts';
+import { itemsOf, rackField, type DeclaredNode } from './declared-cluster.ts';
+import { brokerIdsOf, modeOf, type DescribedCluster } from './described-cluster.ts';
+import type { AddNote } from './import-notes.ts';
+import { isSecret, LAYOUT_CONFIG } from './imported-configs.ts';
+import { UNSET } from './variables.ts';
+
+/** Matches the configs that have an effect on a node that is only a controller. */
+const CONTROLLER_CONFIG =
+  /^(?:controller|metadata|broker\.session|unclean|auto\.leader|leader\.imbalance|num\.partitions|default\.replication|min\.insync|delete\.topic)/;
+
+/** The servers of a described cluster, under the ids of the input. */
+export interface Nodes {
+  readonly mode: ClusterMode;
+  readonly brokers: readonly {
+    readonly brokerId: number;
+    readonly rack?: string;
+    readonly dynamicConfigs?: ConfigTexts;
+  }[];
+  /** This and `zookeepers` are empty if the input does not name them. */
+  readonly controllers: readonly ControllerSpec[];
+  readonly zookeepers: readonly { readonly rack?: string }[];
+  readonly isDynamicQuorum: boolean;
+  /** The unchecked configs of all brokers. */
+  readonly configs: ConfigTexts;
+}
+
+/** Combines everything that the input says about servers, and adds those that it only implies. */
+export function nodesOf(described: DescribedCluster, note: AddNote): Nodes {
+  const { declared } = described;
+  const nodes = mergedNodes(described, note);
+  const longest = (name: string): readonly string[] =>
+    [...nodes.values()].map(({ configs }) => itemsOf(configs[name])).sort((a, b) => b.length - a.length)[0] ?? [];
+  const withRole = (role: string): number[] =>
+    [...nodes].filter(([, node]) => rolesOf(node).includes(role)).map(([id]) => id);
+  const staticVoters = longest('controller.quorum.voters').flatMap(
+    (voter) => /^\d+(?=@)/.exec(voter)?.map(Number) ?? [],
+  );
+  const [ensemble, bootstrap] = [longest('zookeeper.connect'), longest('controller.quorum.bootstrap.servers')];
+  const zookeepers = declared.zookeepers.length > 0 ? declared.zookeepers : ensemble.map(() => ({}));
+  const statedMode =
+    declared.mode ??
+    (longest('process.roles').length + staticVoters.length > 0
+      ? 'kraft'
+      : zookeepers.length > 0
+        ? 'zookeeper'
+        : undefined);
+  const mode = statedMode ?? (described.topics.length + described.groups.length > 0 ? modeOf(described) : 'kraft');
+  const isComplete = declared.nodes.some((node) => node.isListed && rolesOf(node).includes('broker'));
+  const brokerIds = new Set([...withRole('broker'), ...brokerIdsOf(described)]);
+  const voters = new Set(declared.voters ?? (staticVoters.length > 0 ? staticVoters : withRole('controller')));
+  const known = new Set([...brokerIds, ...nodes.keys()]);
+  const freeId = (from: number): number => firstFreeId(from, [...known, ...brokerIds, ...voters]);
+  const isDynamicQuorum = declared.isDynamicQuorum ?? (bootstrap.length > 0 && staticVoters.length === 0);
+  if (isDynamicQuorum && declared.voters === undefined)
+    for (const _ of bootstrap.slice(voters.size, LIMITS.replicas)) voters.add(freeId(withRole('controller')[0] ?? 101));
+  const configs = {
+    ...sharedConfigs([...nodes.values()], note),
+    ...declared.settings.broker,
+    ...declared.clusterConfigs,
+  };
+  if (!isComplete) {
+    const isCombined = known.size === 0 || [...voters].some((id) => brokerIds.has(id));
+    if (isCombined) for (const id of voters) if (!known.has(id)) brokerIds.add(id);
+    const needed = neededBrokers(described, configs, isCombined && voters.size > 0);
+    while (brokerIds.size < needed) brokerIds.add(freeId(1));
+  }
+  const assumed = [...brokerIds, ...(declared.voters === undefined ? voters : [])].filter((id) => !known.has(id));
+  if (assumed.length > 0) note(NOTES.nodesAssumed(assumed));
+  const observers = isDynamicQuorum ? withRole('controller').filter((id) => !voters.has(id)) : [];
+  const controllers = [...voters, ...observers].map((nodeId) => ({
+    nodeId,
+    ...(voters.has(nodeId) ? {} : { observer: true }),
+    ...(brokerIds.has(nodeId) ? {} : rackOf(nodes.get(nodeId), note)),
+  }));
+  return {
+    mode,
+    brokers: brokersWithRacks([...brokerIds], nodes, note),
+    controllers,
+    zookeepers,
+    isDynamicQuorum,
+    configs,
+  };
+}
+
+export function firstFreeId(from: number, taken: readonly number[]): number {
+  const ids = new Set(taken);
+  let id = from;
+  while (ids.has(id)) id++;
+  return id;
+}
+
+/** Merges the mentions of each node. One without an id is a node that another kind of source names, or else a new one. */
+function mergedNodes(described: DescribedCluster, note: AddNote): ReadonlyMap<number, DeclaredNode> {
+  const { nodes } = described.declared;
+  const named = [...nodes.flatMap(({ id }) => id ?? []), ...brokerIdsOf(described)];
+  const claimed = new Set(
+    nodes.filter(({ configs }) => Object.keys(configs).length > 1).map(({ id, isListed }) => `${id} ${isListed}`),
+  );
+  const merged = new Map<number, DeclaredNode>();
+  const chosen: number[] = [];
+  for (const node of nodes) {
+    const id =
+      node.id ??
+      [...named, ...chosen].find((one) => !claimed.has(`${one} ${node.isListed}`)) ??
+      firstFreeId(1, [...named, ...chosen]);
+    if (node.id === null) {
+      chosen.push(id);
+      claimed.add(`${id} ${node.isListed}`);
+    }
+    const before = merged.get(id);
+    merged.set(id, {
+      ...node,
+      configs: { ...before?.configs, ...node.configs },
+      dynamicConfigs: { ...before?.dynamicConfigs, ...node.dynamicConfigs },
+    });
+  }
+  if (chosen.length > 0) note(NOTES.idsAssumed(chosen));
+  return merged;
+}
+
+function rolesOf({ configs }: DeclaredNode): readonly string[] {
+  const roles = itemsOf(configs['process.roles']).filter((role) => !role.includes(UNSET));
+  return roles.length === 0 ? ['broker'] : roles;
+}
+
+/** Returns the number of brokers that the stated replication factors need. */
+function neededBrokers(
+  { declared, topics, groups }: DescribedCluster,
+  configs: ConfigTexts,
+  isCombined: boolean,
+): number {
+  const usual = isCombined || topics.length + groups.length > 0 ? 0 : 3;
+  const factors = [
+    configs['offsets.topic.replication.factor'] ?? usual,
+    configs['default.replication.factor'],
+    configs['transaction.state.log.replication.factor'],
+    ...new Set(declared.topics.map((topic) => topic.replicationFactor)),
+  ];
+  return Math.min(LIMITS.replicas, Math.max(0, ...factors.map(Number).filter(Number.isInteger)));
+}
+
+/** Returns one value for each config, because the brokers of a scenario share their static configs. */
+function sharedConfigs(nodes: readonly DeclaredNode[], note: AddNote): ConfigTexts {
+  const brokers = nodes.filter((node) => rolesOf(node).includes('broker') && Object.keys(node.configs).length > 1);
+  const shared = new Map<string, string>();
+  for (const node of new Set([...brokers, ...nodes]))
+    for (const [name, value] of Object.entries(node.configs))
+      if (
+        !shared.has(name) &&
+        (brokers.length === 0 || rolesOf(node).includes('broker') || CONTROLLER_CONFIG.test(name))
+      )
+        shared.set(name, value);
+  const differing = [...shared.keys()].filter(
+    (name) =>
+      (isSupportedConfig('broker', name, '4.4') || isSupportedConfig('broker', name)) &&
+      !LAYOUT_CONFIG.test(name) &&
+      new Set(brokers.map(({ configs }) => (name === 'log.dirs' ? configs[name]?.split(',').length : configs[name])))
+        .size > 1,
+  );
+  if (differing.length > 0) note(NOTES.valuesDiffer(differing));
+  return Object.fromEntries(shared);
+}
+
+function rackOf(node: DeclaredNode | undefined, note: AddNote): { readonly rack?: string } {
+  const rack = node?.configs['broker.rack'] ?? '';
+  if (rack.includes(UNSET)) note(NOTES.unset('broker.rack'));
+  return rack.includes(UNSET) || rack === 'null' || isSecret('', rack) ? {} : rackField(rack);
+}
+
+/** If some brokers have a rack, each broker that the input does not describe gets one too. */
+function brokersWithRacks(
+  ids: readonly number[],
+  nodes: ReadonlyMap<number, DeclaredNode>,
+  note: AddNote,
+): Nodes['brokers'] {
+  const brokers = ids
+    .toSorted((a, b) => a - b)
+    .map((brokerId) => ({
+      brokerId,
+      ...rackOf(nodes.get(brokerId), note),
+      dynamicConfigs: nodes.get(brokerId)?.dynamicConfigs ?? {},
+    }));
+  const racks = brokers.flatMap(({ rack }) => rack ?? []);
+  if (racks.length === 0) return brokers;
+  note(NOTES.racks(racks));
+  const unknown = ids.filter((id) => !nodes.has(id));
+  if (unknown.length > 0) note(NOTES.racksAssumed(unknown));
+  return brokers.map((broker) =>
+    nodes.has(broker.brokerId) ? broker : { ...broker, rack: `rack-of-${broker.brokerId}` },
+  );
+}

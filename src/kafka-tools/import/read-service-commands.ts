@@ -1,0 +1,119 @@
+import type { ConfigTexts } from '../../engine/configs/config-def.ts';
+import { LIMITS } from '../../engine/kernel/limits.ts';
+import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
+import { LABELS } from '../export/labels.ts';
+import { splitSetting, type Service } from './compose-services.ts';
+import { NOTES } from './config-notes.ts';
+import { itemsOf, rackField, type DeclaredCluster } from './declared-cluster.ts';
+import { DescriptionError } from './described-cluster.ts';
+import { parseConfigs, parseCount, parseNonNegativeInt, parseTopicName } from './read-topics.ts';
+import { UNSET } from './variables.ts';
+
+const TOOL = /(?:^|\/)kafka-(topics|configs|console-producer|producer-perf-test|console-consumer)(?:\.sh)?$/;
+const SHAPE_OPTIONS = ['topic', 'partitions', 'replication-factor', 'replica-assignment', 'entity-name'];
+
+type Words = readonly string[];
+
+/** Reads the topics, configs and clients that a service creates with Kafka's tools. Returns whether it runs any tool. */
+export function readServiceCommands(service: Service, declared: DeclaredCluster): boolean {
+  const { name, labels, commands, line } = service;
+  const client = { name: labels[LABELS.name] ?? name, ...rackField(labels[LABELS.zone]) };
+  const calls = commands.flatMap((words) =>
+    words
+      .flatMap((word) => TOOL.exec(word)?.[1] ?? [])
+      .slice(0, 1)
+      .map((tool) => ({ tool, words })),
+  );
+  for (const { tool, words } of calls) {
+    const topics = [
+      ...optionValues(words, 'topic').slice(0, 1),
+      ...optionValues(words, 'include').flatMap((pattern) => pattern.replaceAll('\\', '').split('|')),
+    ];
+    const [topic, ...moreTopics] = topics.filter((one) => /^[\w.-]{1,249}$/.test(one));
+    if (optionValues(words, ...SHAPE_OPTIONS).some((value) => value.includes(UNSET) || value.includes('$')))
+      declared.notes.push(NOTES.unset(`kafka-${tool} (${name})`));
+    else if (tool === 'configs') readAlteredConfigs(words, line, declared);
+    else if (tool === 'topics') readCreatedTopic(words, line, declared);
+    else if (topic === undefined) declared.notes.push(NOTES.services([name]));
+    else if (tool === 'console-consumer')
+      declared.consumers.push({
+        ...client,
+        config: { topic, ...(moreTopics.length === 0 ? {} : { moreTopics }), ...consumerOf(words) },
+      });
+    else declared.producers.push({ ...client, config: { topic, ...producerOf(words, commands) } });
+  }
+  return calls.length > 0;
+}
+
+/** Returns the values of the options with these names. Further `name=value` words belong to the option before them. */
+export function optionValues(words: Words, ...names: Words): string[] {
+  let [isWanted, isFirst] = [false, false];
+  return words.flatMap((word) => {
+    const isValue = isFirst && isWanted;
+    const [option, value] = splitSetting(word);
+    isFirst = !isValue && word.startsWith('--') && value === '';
+    if (isValue || !word.startsWith('--')) return isValue || (isWanted && word.includes('=')) ? [word] : [];
+    isWanted = names.includes(option.slice(2));
+    return isWanted && value !== '' ? [value] : [];
+  });
+}
+
+export function optionConfigs(words: Words, ...names: Words): ConfigTexts {
+  return Object.fromEntries(optionValues(words, ...names).map(splitSetting));
+}
+
+function readCreatedTopic(words: Words, line: number, { topics }: DeclaredCluster): void {
+  if (!words.includes('--create')) return;
+  const [assignment] = optionValues(words, 'replica-assignment');
+  if (assignment !== undefined && !/^\d+(?:[:,] ?\d+)*$/.test(assignment))
+    throw new DescriptionError(line, '--replica-assignment must list broker ids, such as 1:2,2:3');
+  topics.push({
+    topic: parseTopicName(optionValues(words, 'topic')[0] ?? '', line),
+    partitionCount: parseCount(optionValues(words, 'partitions')[0], '--partitions', line),
+    replicationFactor: parseCount(optionValues(words, 'replication-factor')[0], '--replication-factor', line),
+    assignment: itemsOf(assignment).map((replicas) => replicas.split(':').map(Number)),
+    configs: optionConfigs(words, 'config'),
+  });
+}
+
+function readAlteredConfigs(words: Words, line: number, declared: DeclaredCluster): void {
+  const configs = parseConfigs(optionValues(words, 'add-config').join(',').replaceAll(/[[\]]/g, ''));
+  const [type = words.includes('--topic') ? 'topics' : ''] = optionValues(words, 'entity-type');
+  const [name] = optionValues(words, 'entity-name', 'topic');
+  if (!words.includes('--alter')) return;
+  if (type === 'topics') declared.topics.push({ topic: parseTopicName(name ?? '', line), configs });
+  else if (type === 'brokers' && name === undefined) Object.assign(declared.clusterConfigs, configs);
+  else if (type === 'brokers')
+    declared.nodes.push({ id: parseNonNegativeInt(name ?? ''), isListed: false, configs: {}, dynamicConfigs: configs });
+}
+
+/** Takes the workload from the performance tool's options, or from the loop that feeds an exported console producer. */
+function producerOf(words: Words, commands: readonly Words[]): Omit<ProducerSpec, 'topic'> {
+  const script = commands.map((command) => command.join(' ')).join('\n');
+  const [, valueBytes, keyCount = 0, pause] =
+    /^printf \S*%0(\d+)d\S* (?:\$\(\(i % (\d{1,6})\)\) )?\$i\nsleep ([\d.]+)/m.exec(script) ?? [];
+  const numberOf = (option: string): number | null => parseNonNegativeInt(optionValues(words, option)[0] ?? '');
+  const loopRate = script.startsWith('tail -f') ? 0 : Number((1 / Number(pause ?? 0.5)).toPrecision(4));
+  const configs = {
+    ...Object.fromEntries(optionValues(words, 'request-required-acks').map((acks) => ['acks', acks])),
+    ...Object.fromEntries(optionValues(words, 'transactional-id').map((id) => ['transactional.id', id])),
+    ...optionConfigs(words, 'producer-property', 'producer-props', 'command-property'),
+  };
+  return {
+    configs,
+    recordsPerSecond: Math.min(LIMITS.recordsPerSecond, numberOf('throughput') ?? loopRate),
+    keyCount: Number(keyCount),
+    valueBytes: Math.min(LIMITS.valueBytes, numberOf('record-size') ?? Number(valueBytes ?? 24)),
+  };
+}
+
+function consumerOf(words: Words): Omit<ConsumerSpec, 'topic'> {
+  const configs = optionConfigs(words, 'consumer-property', 'command-property');
+  const [group = configs['group.id']] = optionValues(words, 'group');
+  const partition = parseNonNegativeInt(optionValues(words, 'partition')[0] ?? '');
+  return {
+    configs: { ...(words.includes('--from-beginning') ? { 'auto.offset.reset': 'earliest' } : {}), ...configs },
+    ...(group === undefined ? {} : { group }),
+    ...(partition === null ? {} : { partitions: [partition] }),
+  };
+}

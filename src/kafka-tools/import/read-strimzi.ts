@@ -1,0 +1,121 @@
+import { distinctBy } from '../../engine/kernel/duplicates.ts';
+import { NOTES } from './config-notes.ts';
+import { rackField, type DeclaredCluster } from './declared-cluster.ts';
+import { DescriptionError } from './described-cluster.ts';
+import { validateNodeSetting } from './read-settings.ts';
+import { MAX_NODES, parseCount, parseNodeCount, parseTopicName } from './read-topics.ts';
+import { flatten, listAt, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
+
+const KINDS = new Set(['Kafka', 'KafkaNodePool', 'KafkaTopic']);
+const ZONES = ['zone-a', 'zone-b', 'zone-c'];
+
+/** Reads the first cluster of Strimzi's Kafka, KafkaNodePool and KafkaTopic resources. */
+export function readStrimzi(documents: readonly YamlDocument[], declared: DeclaredCluster): void {
+  const all = documents.flatMap((one) =>
+    kindOf(one).endsWith('List') ? listAt(one.value, 'items').map((value) => ({ ...one, value })) : [one],
+  );
+  const known = all.filter((one) => KINDS.has(kindOf(one)));
+  if (known.length < all.length)
+    declared.notes.push(NOTES.resources(all.map(kindOf).filter((kind) => !KINDS.has(kind))));
+  const first = known.find((one) => kindOf(one) === 'Kafka') ?? known[0];
+  if (first === undefined) return;
+  const isOwn = (one: YamlDocument): boolean => ['', clusterOf(first)].includes(clusterOf(one));
+  if (!known.every(isOwn)) declared.notes.push(NOTES.otherCluster(known.filter((one) => !isOwn(one)).map(nameOf)));
+  const ofKind = (kind: string): readonly YamlDocument[] =>
+    distinctBy(
+      known.filter((one) => isOwn(one) && kindOf(one) === kind),
+      nameOf,
+    );
+  readNodes(ofKind('Kafka')[0], ofKind('KafkaNodePool'), declared);
+  for (const { value, line } of ofKind('KafkaTopic'))
+    declared.topics.push({
+      topic: parseTopicName(textAt(value, 'spec', 'topicName') || textAt(value, 'metadata', 'name'), line),
+      partitionCount: parseCount(textAt(value, 'spec', 'partitions'), 'spec.partitions', line),
+      replicationFactor: parseCount(textAt(value, 'spec', 'replicas'), 'spec.replicas', line),
+      configs: Object.fromEntries(flatten(valueAt(value, 'spec', 'config'))),
+    });
+}
+
+function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument[], declared: DeclaredCluster): void {
+  if (kafka === undefined && pools.length === 0) return;
+  const [spec, line] = [valueAt(kafka?.value, 'spec'), kafka?.line ?? 1];
+  const hasControllers = pools.some(({ value }) => listAt(value, 'spec', 'roles').includes('controller'));
+  const zookeeperCount = hasControllers
+    ? 0
+    : parseNodeCount(textAt(spec, 'zookeeper', 'replicas') || '0', 'spec.zookeeper.replicas', line);
+  declared.mode = zookeeperCount > 0 ? 'zookeeper' : 'kraft';
+  Object.assign(declared.settings.broker, Object.fromEntries(flatten(valueAt(spec, 'kafka', 'config'))));
+  const zones = [...new Set([...pools.flatMap(({ value }) => pinnedZones(value)), ...ZONES])].slice(0, ZONES.length);
+  const assumedZone = (index: number): string => {
+    if (valueAt(spec, 'kafka', 'rack') === undefined) return '';
+    declared.notes.push(NOTES.zonesAssumed());
+    return zones[index % zones.length] ?? '';
+  };
+  for (let i = 0; i < zookeeperCount; i++) declared.zookeepers.push(rackField(assumedZone(i)));
+  const taken = new Set(pools.flatMap(({ value }) => assignedIds(value)));
+  const placed = { broker: 0, controller: 0 };
+  let nextId = 0;
+  // Before node pools, the Kafka resource had the number of brokers.
+  const implicit = textAt(spec, 'kafka', 'replicas') === '' ? [] : [{ value: { spec: valueAt(spec, 'kafka') }, line }];
+  for (const pool of pools.length > 0 ? pools : implicit) {
+    const roles =
+      listAt(pool.value, 'spec', 'roles')
+        .map((role) => textAt(role))
+        .join(',') || (zookeeperCount > 0 ? 'broker' : 'broker,controller');
+    validateNodeSetting({ name: 'process.roles', value: roles, line: pool.line });
+    const [ids, pinned] = [assignedIds(pool.value), pinnedZones(pool.value)];
+    const dirs = listAt(pool.value, 'spec', 'storage', 'volumes')
+      .map((_, i) => `/var/lib/kafka/data-${i}`)
+      .join(',');
+    const count = parseNodeCount(textAt(pool.value, 'spec', 'replicas'), 'spec.replicas', pool.line);
+    if (declared.nodes.length + count > MAX_NODES)
+      throw new DescriptionError(pool.line, `at most ${MAX_NODES} nodes can be read`);
+    for (let i = 0; i < count; i++) {
+      while (taken.has(nextId)) nextId++;
+      const rack =
+        pinned[i % pinned.length] ?? assumedZone(placed[roles.includes('broker') ? 'broker' : 'controller']++);
+      declared.nodes.push({
+        id: ids[i] ?? nextId++,
+        isListed: true,
+        configs: { 'process.roles': roles, 'broker.rack': rack, 'log.dirs': dirs },
+      });
+    }
+  }
+}
+
+/** Returns a pool's ids from its status, or from an annotation such as `[3, 10-12]`. */
+function assignedIds(pool: unknown): readonly number[] {
+  const text =
+    listAt(pool, 'status', 'nodeIds')
+      .map((id) => textAt(id))
+      .join(',') || textAt(pool, 'metadata', 'annotations', 'strimzi.io/next-node-ids');
+  return [...text.matchAll(/(\d{1,10})(?:-(\d{1,10}))?/g)]
+    .slice(0, MAX_NODES)
+    .flatMap(([, from, to = from]) =>
+      Array.from({ length: Math.min(MAX_NODES, Number(to) - Number(from) + 1) }, (_, i) => Number(from) + i),
+    )
+    .slice(0, MAX_NODES);
+}
+
+/** Returns the zones to which a pool's node affinity restricts its pods. */
+function pinnedZones(pool: unknown): readonly string[] {
+  const affinity = valueAt(pool, 'spec', 'template', 'pod', 'affinity', 'nodeAffinity');
+  return listAt(affinity, 'requiredDuringSchedulingIgnoredDuringExecution', 'nodeSelectorTerms')
+    .flatMap((term) => listAt(term, 'matchExpressions'))
+    .filter((match) => textAt(match, 'key').endsWith('/zone') && textAt(match, 'operator') === 'In')
+    .flatMap((match) => listAt(match, 'values').map((zone) => textAt(zone)));
+}
+
+function kindOf({ value }: YamlDocument): string {
+  return textAt(value, 'kind');
+}
+
+function nameOf({ value }: YamlDocument): string {
+  return textAt(value, 'metadata', 'name');
+}
+
+function clusterOf(resource: YamlDocument): string {
+  return kindOf(resource) === 'Kafka'
+    ? nameOf(resource)
+    : textAt(resource.value, 'metadata', 'labels', 'strimzi.io/cluster');
+}
