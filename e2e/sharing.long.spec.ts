@@ -127,6 +127,32 @@ test('a run can be printed, exported and imported', async ({ page }) => {
   });
 });
 
+test('dropped, chosen and pasted configs combine into one cluster', async ({ page }) => {
+  await openPaused(page, healthy());
+  const files = {
+    'compose.yml': await readFile('src/testing/cases/import/compose.yml', 'utf8'),
+    'producer.properties': 'acks=0\nssl.key.password=hunter2',
+  };
+  const dataTransfer = await page.evaluateHandle((texts) => {
+    const transfer = new DataTransfer();
+    for (const [name, text] of Object.entries(texts)) transfer.items.add(new File([text], name));
+    return transfer;
+  }, files);
+  await page.dispatchEvent('body', 'drop', { dataTransfer });
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('textbox').fill('spring.kafka.consumer.group-id: shop');
+  await dialog
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'more.properties', mimeType: 'text/plain', buffer: Buffer.from('num.partitions=2') });
+  await expect(dialog.getByRole('status')).toHaveText(
+    /3 brokers, 1 topic with 2 partitions.*acks=0.*Assumed.*group shop.*Left out.*credentials/,
+  );
+  await dialog.getByRole('button', { name: 'Remove producer.properties' }).click();
+  await expect(dialog.getByRole('status')).toContainText('acks=all');
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+  await expect(page.getByRole('button', { name: /events.*: leader \d/ }).first()).toBeVisible({ timeout: 60_000 });
+});
+
 test('a link opens with its title and note, from this moment or from the beginning', async ({ page }) => {
   await openPaused(page, failover());
   await page.getByRole('button', { name: 'Share' }).click();

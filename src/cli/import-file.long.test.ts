@@ -69,3 +69,15 @@ test('import takes a share link in place of a file', async () => {
   const { status, out } = await run('import', 'http://localhost:4173/#/1/first-look?t=28s');
   expect([status, JSON.parse(out)]).toMatchObject([0, { openMs: 28_000 }]);
 });
+
+test('import combines several files, and names the one that it rejects', async () => {
+  const compose = join(CASES, 'compose.yml');
+  const { out } = await run('import', compose, join(CASES, 'kcat-1.txt'));
+  expect(JSON.parse(out)).toMatchObject({
+    cluster: { mode: 'kraft', topics: [{ assignment: {} }] },
+    assumed: ['acks'],
+  });
+  expect((await run('import', compose, join(CASES, 'invalid-1.txt'))).err).toMatch(
+    /^highwater: invalid-1\.txt: line 2: /,
+  );
+});

@@ -129,6 +129,8 @@ export interface UiState {
   readonly dialog: DialogName | null;
   /** The initial text of the `open` dialog, taken from a dropped file. */
   readonly given: string;
+  /** The files that the `open` dialog combines with its text. */
+  readonly givenFiles: readonly { readonly name: string; readonly text: string }[];
   /** The single view or panel that a phone shows. */
   readonly phonePart: MainView | PanelName;
   readonly timelineZoom: number;
@@ -305,6 +307,7 @@ const INITIAL_UI_STATE: UiState = {
   menu: null,
   dialog: null,
   given: '',
+  givenFiles: [],
   phonePart: 'stage',
   timelineZoom: 1,
   panelOpen: null,

@@ -16,6 +16,7 @@ import {
   formatArguments,
 } from './server-properties.ts';
 import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
+import { LABELS } from './labels.ts';
 
 const ZOOKEEPER_IMAGE = 'zookeeper:3.8.4';
 /** The path is inside the container. */
@@ -41,16 +42,30 @@ export function composeFile(cluster: RealCluster): string {
     ...cluster.topics.map((topic) => topicCommand(topic, bootstrap)),
   ];
   const clients = [
-    ...cluster.producers.map(({ name, config }) => ({ name, command: producerCommand(config, bootstrap, release) })),
-    ...cluster.consumers.map(({ name, config }) => ({ name, command: consumerCommand(config, bootstrap, release) })),
+    ...cluster.producers.map(({ config, ...machine }) => ({
+      machine,
+      command: producerCommand(config, bootstrap, release),
+    })),
+    ...cluster.consumers.map(({ config, ...machine }) => ({
+      machine,
+      command: consumerCommand(config, bootstrap, release),
+    })),
   ];
   const taken = new Set([...servers, ...nodes.map(({ host }) => host), 'topics']);
   const services = [
-    ...servers.map((name, i) => zookeeper(name, i + 1, servers)),
-    ...nodes.map((node) => kafka(cluster, node)),
+    ...servers.map((name, i) => labelled(zookeeper(name, i + 1, servers), { name, rack: cluster.zookeeperRacks?.[i] })),
+    ...nodes.map((node) =>
+      labelled(kafka(cluster, node), {
+        name: node.host,
+        rack: cluster.quorum?.controllers.find(({ nodeId }) => nodeId === node.nodeId)?.rack,
+      }),
+    ),
     ...(commands.length === 0 ? [] : [topics(commands, cluster)]),
-    ...clients.map(({ name, command }) =>
-      client(uniqueServiceName(name, taken), command, { image, afterTopics: commands.length > 0 }),
+    ...clients.map(({ machine, command }) =>
+      labelled(
+        client(uniqueServiceName(machine.name, taken), command, { image, afterTopics: commands.length > 0 }),
+        machine,
+      ),
     ),
   ];
   const replaced =
@@ -104,6 +119,18 @@ function hasBrackets(value: string): boolean {
 
 /** A service's name and its definition. */
 type Service = readonly [name: string, definition: Readonly<Record<string, unknown>>];
+
+/** Adds labels for a machine's zone, and for its name if the service could not have it. */
+function labelled(
+  [name, definition]: Service,
+  machine: { readonly name: string; readonly rack?: string | undefined },
+): Service {
+  const labels = {
+    ...(machine.name === name ? {} : { [LABELS.name]: escapeDollars(toArgument(machine.name)) }),
+    ...(machine.rack === undefined ? {} : { [LABELS.zone]: escapeDollars(toArgument(machine.rack)) }),
+  };
+  return [name, Object.keys(labels).length === 0 ? definition : { ...definition, labels }];
+}
 
 function zookeeper(name: string, myid: number, servers: readonly string[]): Service {
   const ensemble = servers.map((server, i) => `server.${i + 1}=${server}:2888:3888;2181`).join(' ');

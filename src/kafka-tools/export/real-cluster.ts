@@ -18,6 +18,7 @@ import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 export interface RealCluster {
   readonly title: string;
   readonly zookeeperServers: number;
+  readonly zookeeperRacks?: readonly string[] | undefined;
   /** This is set for Kafka 4.4 in KRaft mode, which has no ZooKeeper servers. */
   readonly quorum?: RealQuorum;
   readonly brokers: readonly { readonly brokerId: number; readonly rack: string | null }[];
@@ -39,6 +40,7 @@ export interface RealQuorum {
   readonly controllers: readonly {
     readonly nodeId: number;
     readonly host: string;
+    readonly rack?: string | undefined;
     readonly directoryId: string | null;
   }[];
 }
@@ -80,6 +82,7 @@ export function realClusterOf(run: SharedRun, view: View): RealCluster {
   return {
     title: title.en,
     zookeeperServers: zooKeeperHostsOf(cluster).length,
+    zookeeperRacks: cluster.zookeeperRacks,
     ...(cluster.mode === 'kraft' ? { quorum: realQuorumOf({ cluster, seed: run.seed }) } : {}),
     brokers: view.brokers.map(({ brokerId, rack }) => ({ brokerId, rack })),
     brokerConfigs: cluster.brokerConfigs,
@@ -97,7 +100,8 @@ export function realQuorumOf(scenario: Pick<Scenario, 'cluster' | 'seed'>): Real
   return {
     clusterId: kraftClusterId(scenario),
     isDynamic: scenario.cluster.dynamicQuorum === true,
-    controllers: controllersOf(scenario.cluster).map(({ nodeId, host, observer }) => ({
+    controllers: controllersOf(scenario.cluster).map(({ nodeId, host, observer, rack }) => ({
+      rack,
       nodeId,
       host,
       directoryId: observer === true ? null : uuidToBase64(directoryIdOf(scenario, nodeId)),
@@ -130,6 +134,9 @@ function omissionsOf(run: SharedRun, view: View): readonly string[] {
     ...topics
       .filter(({ topic }) => !view.topics.some((row) => row.topic === topic))
       .map(({ topic }) => `Omitted, because it does not exist at the time of the export: topic ${topic}.`),
+    ...(run.scenario.cluster.crossZoneLatencyMs === undefined
+      ? []
+      : ['Omitted, because the containers share one network: crossZoneLatencyMs.']),
     ...view.consumers
       .filter(({ processor }) => processor !== undefined)
       .map(({ name }) => `Omitted, because it needs application code: processor ${name}.`),
@@ -161,8 +168,10 @@ function currentClients(run: SharedRun): Pick<RealCluster, 'producers' | 'consum
   const { cluster } = run.scenario;
   const producers = new Map(cluster.producers.map(({ name, config }) => [name, config]));
   const consumers = new Map(cluster.consumers.map(({ name, config }) => [name, config]));
+  const racks = new Map([...cluster.producers, ...cluster.consumers].map(({ name, rack }) => [name, rack]));
   for (const { atUs, command } of commandsOfRun(run)) {
     if (atUs > run.momentUs) break;
+    if (command.type === 'addProducer' || command.type === 'addConsumer') racks.set(command.name, command.rack);
     if (command.type === 'addProducer') producers.set(command.name, command.config);
     else if (command.type === 'addConsumer') consumers.set(command.name, command.config);
     else if (command.type === 'removeClient')
@@ -180,8 +189,11 @@ function currentClients(run: SharedRun): Pick<RealCluster, 'producers' | 'consum
       if (before !== undefined) consumers.set(command.client, alteredConsumer(before, command));
     }
   }
-  const listed = <T>(clients: ReadonlyMap<string, T>): { name: string; config: T }[] =>
-    [...clients].map(([name, config]) => ({ name, config }));
+  const listed = <T>(clients: ReadonlyMap<string, T>): { name: string; rack?: string; config: T }[] =>
+    [...clients].map(([name, config]) => {
+      const rack = racks.get(name);
+      return rack === undefined ? { name, config } : { name, rack, config };
+    });
   return { producers: listed(producers), consumers: listed(consumers) };
 }
 

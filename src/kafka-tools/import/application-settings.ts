@@ -13,7 +13,6 @@ const KAFKA_NAMES: ReadonlyMap<string, string> = new Map([
   ['heartbeat.interval', 'heartbeat.interval.ms'],
   ['max.poll.interval', 'max.poll.interval.ms'],
   ['transaction.id.prefix', 'transactional.id'],
-  ['required.acks', 'acks'],
 ]);
 const UNITS: Readonly<Record<string, number>> = {
   ms: 1,
@@ -45,7 +44,10 @@ export function dottedName(name: string): string {
 
 /** Translates an application's property to a client config, or returns null if it is not about Kafka. */
 export function applicationSetting(property: string, text: string): ApplicationSetting | null {
-  const [, client, nested, suffix] = PREFIXED.exec(dottedName(property)) ?? [];
+  const dotted = dottedName(property);
+  // Durability depends on `acks`, so it is read under any prefix.
+  const isOtherAcks = dotted.endsWith('.acks') && !dotted.startsWith('spring.kafka.');
+  const [, client, nested, suffix] = PREFIXED.exec(isOtherAcks ? 'producer.acks' : dotted) ?? [];
   if (suffix === undefined || (client === undefined && property.startsWith('KAFKA_'))) return null;
   const name = KAFKA_NAMES.get(suffix) ?? suffix;
   const owners = (['producer', 'consumer'] as const).filter((owner) =>

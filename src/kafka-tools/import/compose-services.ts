@@ -1,4 +1,3 @@
-import { parse, type Command } from 'unbash';
 import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { shellQuote } from '../export/quoting.ts';
 import { NOTES } from './config-notes.ts';
@@ -6,6 +5,7 @@ import type { ImportNote } from './import-notes.ts';
 import { parseNodeCount } from './read-topics.ts';
 import { flatten, listAt, mapAt, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
 import { interpolate, UNSET, type Variables } from './variables.ts';
+import { scriptCommands } from './script-commands.ts';
 
 const MAX_NESTING = 4;
 
@@ -85,6 +85,12 @@ export function servicesOf(
             .join(' ')
         : expand(part),
     );
+    const environment = Object.fromEntries([
+      ...envFiles.flatMap((file) => Object.entries(files.get(file) ?? {})),
+      ...each('environment')
+        .flatMap(tableOf)
+        .map(([key, text]) => [key, text.trim().replace(/^(["'])(.*)\1$/, '$2')] as const),
+    ]);
     return {
       name,
       line,
@@ -94,14 +100,9 @@ export function servicesOf(
         `replicas of service ${name}`,
         line,
       ),
-      environment: Object.fromEntries([
-        ...envFiles.flatMap((file) => Object.entries(files.get(file) ?? {})),
-        ...each('environment')
-          .flatMap(tableOf)
-          .map(([key, text]) => [key, text.trim().replace(/^(["'])(.*)\1$/, '$2')] as const),
-      ]),
+      environment,
       labels: Object.fromEntries(each('labels').flatMap(tableOf)),
-      commands: commandsOf(script.join(' '), 0),
+      commands: scriptCommands(script.join(' '), new Map(Object.entries(environment))),
       missing: referred.filter((file) => !files.has(file)).map(NOTES.missingFile),
     };
   });
@@ -116,24 +117,4 @@ export function splitSetting(text: string): [string, string] {
 
 export function baseName(path: string): string {
   return path.split(/[/\\]/).at(-1) ?? path;
-}
-
-/** Returns the simple commands of a shell script, including those in loops and in `sh -c`. Nothing is executed. */
-function commandsOf(script: string, depth: number): readonly (readonly string[])[] {
-  return simpleCommands(parse(script)).flatMap(({ name, args, redirects }) => {
-    const words = [name?.value ?? '', ...args.map((word) => (word.type === 'Word' ? word.value : word.text))];
-    const flag = words.findIndex((word) => /^-[a-z]*c[a-z]?$/.test(word));
-    if (
-      flag >= 0 &&
-      depth < MAX_NESTING &&
-      (flag === 0 || words.slice(0, flag).some((word) => /(?:^|\/)(?:ba|da|a|z)?sh$/.test(word)))
-    )
-      return commandsOf(words.slice(flag + 1).join(' '), depth + 1);
-    return [[...words, ...redirects.flatMap((one) => (one.type === 'HereDoc' ? one.body.text.split('\n') : []))]];
-  });
-}
-
-function simpleCommands(node: unknown): readonly Command[] {
-  if (typeof node !== 'object' || node === null) return [];
-  return 'type' in node && node.type === 'Command' ? [node as Command] : Object.values(node).flatMap(simpleCommands);
 }

@@ -49,6 +49,12 @@ export const NOTES = {
       `The input names no controllers, so Kafka 4.4 with KRaft and these controllers is assumed: ${list(ids)}.`,
       `입력에 컨트롤러가 없어 KRaft 모드의 Kafka 4.4와 다음 컨트롤러를 가정했습니다: ${list(ids)}.`,
     ),
+  zookeepersAssumed: (): ImportNote =>
+    note(
+      'assumed',
+      'Nothing in the input shows KRaft, so Kafka 3.9 with three ZooKeeper servers is assumed.',
+      '입력에 KRaft의 흔적이 없어 ZooKeeper 서버 3대와 Kafka 3.9를 가정했습니다.',
+    ),
   nodesAssumed: (ids: Items): ImportNote =>
     note(
       'assumed',
@@ -178,8 +184,8 @@ export const NOTES = {
   quorumSize: (from: number, to: number): ImportNote =>
     note(
       'leftOut',
-      `The quorum has ${to} of the ${from} servers, because Highwater runs 1, 3 or 5. The real quorum needs ${Math.floor(from / 2) + 1} of them to be up.`,
-      `Highwater의 쿼럼은 1, 3, 5대여서 서버 ${from}대 중 ${to}대만 씁니다. 실제 쿼럼은 ${Math.floor(from / 2) + 1}대가 살아 있어야 합니다.`,
+      `The quorum has ${to} of the ${from} servers, because Highwater cannot run that number. The real quorum needs ${Math.floor(from / 2) + 1} of them to be up.`,
+      `Highwater가 지원하지 않는 쿼럼 크기여서 서버 ${from}대 중 ${to}대만 씁니다. 실제 쿼럼은 ${Math.floor(from / 2) + 1}대가 살아 있어야 합니다.`,
     ),
   limit: (what: keyof typeof KOREAN, max: number, names: Items): ImportNote =>
     note(

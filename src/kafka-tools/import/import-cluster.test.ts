@@ -9,7 +9,7 @@ import { realClusterOf } from '../export/real-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
 import { importCluster, type ImportResult } from './imported-scenario.ts';
 import { parseImport } from '../../app/files/parse-import.ts';
-import { readToolOutput } from './read-tool-output.ts';
+import { readText } from './import.test-support.ts';
 
 const golden = (name: string): string =>
   readFileSync(new URL(`../../testing/goldens/cli/${name}`, import.meta.url), 'utf8');
@@ -18,11 +18,12 @@ const OFFSETS = 'GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUME
 const MEMBERS = 'GROUP CONSUMER-ID HOST CLIENT-ID #PARTITIONS';
 
 function imported(text: string, withProducers = false): Extract<ImportResult, { ok: true }> {
-  const read = readToolOutput(text);
+  const read = readText(text);
   if (!read.ok) throw new Error(`${read.line}: ${read.reason}`);
   const made = importCluster(read.cluster, { withProducers });
   if (!made.ok) throw new Error(made.reason);
-  return made;
+  // The notes about configs have their own tests.
+  return { ...made, notes: made.notes.filter(({ type }) => type !== 'sentence') };
 }
 
 /** Returns the partitions as stored in ZooKeeper when the scenario opens. */
@@ -61,7 +62,7 @@ describe('importing kafka-topics.sh --describe output', () => {
       ['shop-2', 3, [3, 1, 2], [1, 2, 3]],
       ['shop-3', 1, [1, 3, 2], [1, 2, 3]],
     ]);
-    expect(cluster.notes).toContainEqual({ type: 'unread', line: 2, text: 'Created topic shop.' });
+    expect(cluster.notes).toContainEqual({ type: 'unread', line: 2 });
   });
 
   test('reproduces non-preferred leaders, offline partitions and shrunken ISRs, and accepts spaces for tabs', () => {
@@ -77,8 +78,8 @@ Topic: pay TopicId: x1 PartitionCount: 3 ReplicationFactor: 2 Configs: cleanup.p
     ]);
     expect(cluster.scenario.cluster.topics[0]?.configs).toEqual({ 'cleanup.policy': 'compact,delete' });
     expect(cluster.notes).toEqual([
-      { type: 'configLeftOut', topic: 'pay', name: 'no.such.config', reason: null, release: '3.9' },
       { type: 'dead', brokerIds: [3] },
+      { type: 'configLeftOut', topic: 'pay', name: 'no.such.config', reason: null, release: '3.9' },
     ]);
     expect(cluster.scenario.text?.en).toMatch(/down: 3/);
   });
@@ -151,7 +152,7 @@ Topic: __consumer_offsets Partition: 0 Leader: 1003 Replicas: 1003 Isr: 1003`);
       /the replicas of a-0 must not be empty/,
     ],
   ])('rejects %j at line %i', (text, line, reason) => {
-    expect(readToolOutput(text)).toEqual({ ok: false, line, reason: expect.stringMatching(reason) });
+    expect(readText(text)).toEqual({ ok: false, line, reason: expect.stringMatching(reason) });
   });
 });
 
@@ -182,7 +183,7 @@ Consumer group 'audit' has no active members.`;
     const { scenario, notes } = imported(text, true);
     expect(scenario.cluster.consumers).toEqual([]);
     expect(scenario.cluster.producers).toMatchObject([{ name: 'producer-1', config: { topic: 'shop' } }]);
-    expect(typesOf(notes)).toEqual(['fewBrokers', 'groupWithoutMembers', 'producersAdded']);
+    expect(typesOf(notes)).toEqual(['fewBrokers', 'producersAdded', 'groupWithoutMembers']);
   });
 
   test.each(['5', '5,4'])(
@@ -245,7 +246,7 @@ g shop 2 1 1 0 -3 /10.0.0.3`);
     'does not parse other tool output after %s as a group',
     (head) => {
       const others = ['topics.txt', 'configs.txt'].map(golden).join('\n');
-      const read = readToolOutput(
+      const read = readText(
         `${head}\nError: Consumer group 'nobody' does not exist.\n${others}\n${golden('groups.txt')}`,
       );
       expect(read.ok && read.cluster.groups.map(({ group }) => group)).toEqual(['billing']);
@@ -301,7 +302,7 @@ test('parses any text or rejects it with a line number, and never throws', () =>
   fc.assert(
     fc.property(fc.array(fc.tuple(piece, fc.constantFrom('\n', '', ' ')), { maxLength: 12 }), (parts) => {
       const text = parts.flat().join('');
-      const read = readToolOutput(text);
+      const read = readText(text);
       if (read.ok) expect(typeof importCluster(read.cluster, { withProducers: true }).ok).toBe('boolean');
       else expect(read.line).toBeLessThanOrEqual(text.split('\n').length);
     }),

@@ -4,7 +4,7 @@ import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { projectView } from '../../projection/cluster/project.ts';
 import type { View } from '../../projection/view.ts';
 import { importCluster, type ImportResult } from './imported-scenario.ts';
-import { readToolOutput } from './read-tool-output.ts';
+import { readText } from './import.test-support.ts';
 
 type Imported = Extract<ImportResult, { ok: true }>;
 
@@ -12,7 +12,7 @@ const golden = (name: string): string =>
   readFileSync(new URL(`../../testing/goldens-kraft/cli/${name}`, import.meta.url), 'utf8');
 
 function imported(text: string): Imported {
-  const read = readToolOutput(text);
+  const read = readText(text);
   if (!read.ok) throw new Error(`${read.line}: ${read.reason}`);
   const made = importCluster(read.cluster, { withProducers: true });
   if (!made.ok) throw new Error(made.reason);
@@ -101,7 +101,7 @@ describe('importing a KRaft cluster', () => {
     ['1|1,2|1|7|', 'broker 7 is in the ELR but is not one of the replicas'],
     ['1|1,2|1,2|2|', 'broker 2 is in the ELR but is also in the ISR'],
   ])('rejects the row %s', (row, reason) => {
-    expect(readToolOutput(described([row]))).toEqual({ ok: false, line: 1, reason });
+    expect(readText(described([row]))).toEqual({ ok: false, line: 1, reason });
   });
 
   test("gives each recorded group its protocol and Kafka 4's assignor", () => {

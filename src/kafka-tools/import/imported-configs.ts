@@ -20,7 +20,7 @@ export const LAYOUT_CONFIG =
   /^(?:(?:broker|node|group)\.id|broker\.rack|process\.roles|zookeeper\.connect|controller\.quorum\.voters|log\.dir|(?:advertised\.)?listeners|listener\.security\.protocol\.map|.*listener\.names?|.*bootstrap\.servers)$/;
 const SECURITY_NAME = /passw|secret|token|credential|jaas|sasl|ssl|security|auth|user|[._]key$/i;
 const SECRET_VALUE = /(?:password|secret|token)\w*\s*[=:]|LoginModule|-----BEGIN/i;
-const CONFIG_NAME = /^[a-z]+(?:\.[a-z][a-z\d]{0,19})*$/;
+const CONFIG_NAME = /^[a-z]+(?:\.[a-z][a-z\d]{0,19})+$/;
 
 export interface ConfigContext {
   readonly release: Release;

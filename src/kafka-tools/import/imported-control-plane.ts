@@ -19,9 +19,9 @@ export function controlPlaneOf(
   const { mode, zookeepers, isDynamicQuorum } = nodes;
   const brokerIds = nodes.brokers.map(({ brokerId }) => brokerId);
   if (mode === 'zookeeper') {
-    const servers = quorumOf(zookeepers, note);
+    const servers = quorumOf(zookeepers, [MAX_SERVERS, 3, 1].find((count) => count <= zookeepers.length) ?? 0, note);
+    note(servers.length === 0 ? NOTES.zookeepersAssumed() : NOTES.zookeeper(brokerIds, servers.length));
     if (servers.length === 0) return { zookeeperServers: 3 };
-    note(NOTES.zookeeper(brokerIds, servers.length));
     const racks = servers.flatMap(({ rack }) => rack ?? []);
     return { zookeeperServers: servers.length, ...(racks.length === servers.length ? { zookeeperRacks: racks } : {}) };
   }
@@ -37,6 +37,7 @@ export function controlPlaneOf(
   }
   const voters = quorumOf(
     nodes.controllers.filter(({ observer }) => observer !== true),
+    MAX_SERVERS,
     note,
   );
   const controllers = [...voters, ...nodes.controllers.filter(({ observer }) => observer === true)].slice(
@@ -52,12 +53,12 @@ export function controlPlaneOf(
   return { controllers, ...(isDynamicQuorum ? { dynamicQuorum: true } : {}) };
 }
 
-/** Returns 1, 3 or 5 servers. An even quorum tolerates as many failures as the next smaller one. */
+/** Returns at most `size` servers, from each rack in turn. */
 function quorumOf<Server extends { readonly rack?: string }>(
   servers: readonly Server[],
+  size: number,
   note: AddNote,
 ): readonly Server[] {
-  const size = [MAX_SERVERS, 3, 1].find((count) => count <= servers.length) ?? 0;
   if (size < servers.length) note(NOTES.quorumSize(servers.length, size));
   return sample(servers, size, ({ rack }) => rack).kept;
 }

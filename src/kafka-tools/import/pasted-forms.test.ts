@@ -8,7 +8,7 @@ import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { decodeText } from '../../scenario/format/saved-text.ts';
 import { scenarioText } from '../../scenario/links/exported-scenario.ts';
 import type { DescribedCluster } from './described-cluster.ts';
-import { readToolOutput } from './read-tool-output.ts';
+import { readText } from './import.test-support.ts';
 
 const TOPICS = `Topic: pay\tTopicId: q1W2e3R4t5Y6u7I8o9P0aQ\tPartitionCount: 2\tReplicationFactor: 3\tConfigs: min.insync.replicas=2,retention.ms=604800000
 \tTopic: pay\tPartition: 0\tLeader: 11\tReplicas: 11,12,13\tIsr: 11,12\tElr: N/A\tLastKnownElr: N/A
@@ -20,7 +20,7 @@ billing  pay      0          40              42              2    till-1f2e3d4  
 const PLAN = '{"version":1,"partitions":[{"topic":"pay","partition":0,"replicas":[13,12],"log_dirs":["any","any"]}]}\n';
 
 function read(text: string): DescribedCluster {
-  const result = readToolOutput(text);
+  const result = readText(text);
   if (!result.ok) throw new Error(`line ${result.line}: ${result.reason}`);
   return result.cluster;
 }

@@ -9,7 +9,7 @@ import { optionConfigs, optionValues, readServiceCommands } from './read-service
 import { configOfVariable, readSettings, validateNodeSetting } from './read-settings.ts';
 import { MAX_NODES, parseCount, parseTopicName } from './read-topics.ts';
 import { textAt, type YamlDocument } from './read-yaml.ts';
-import { interpolate, UNSET } from './variables.ts';
+import { UNSET } from './variables.ts';
 
 const KAFKA_IMAGE = /(?:^|\/)(?:kafka|kafka-native|cp-kafka|cp-server|cp-enterprise-kafka|confluent-local)(?:[:@]|$)/;
 /** These images edit Kafka's sample server.properties, while the others write a new file. */
@@ -86,8 +86,7 @@ function readServer(service: Service, declared: DeclaredCluster): void {
 
 /** Returns the properties that a service sets through its environment, a here-document and `--override`. */
 function configsOf({ environment, commands, labels }: Service): ConfigTexts {
-  const variables = new Map(Object.entries(environment));
-  const fromEnvironment = [...variables].flatMap(([variable, value]) => {
+  const fromEnvironment = Object.entries(environment).flatMap(([variable, value]) => {
     const name = configOfVariable(variable.replace(BARE_VARIABLE, 'KAFKA_'));
     return name === undefined || name === 'create.topics' ? [] : [[name, value] as const];
   });
@@ -96,11 +95,7 @@ function configsOf({ environment, commands, labels }: Service): ConfigTexts {
     .flat()
     .filter((word) => /^[a-z.]+=/.test(word))
     .map(splitSetting);
-  // The container's shell expands a value that is one variable.
-  const overrides = Object.entries(optionConfigs(commands.flat(), 'override')).map(
-    ([name, value]) =>
-      [name, /^\$\{?[A-Z_]+\}?$/.test(value) ? interpolate(value, variables, 'compose') : value] as const,
-  );
+  const overrides = Object.entries(optionConfigs(commands.flat(), 'override'));
   return {
     'broker.rack': labels[LABELS.zone] ?? '',
     ...Object.fromEntries([...fromEnvironment, ...written, ...overrides]),

@@ -91,7 +91,7 @@ function readAlteredConfigs(words: Words, line: number, declared: DeclaredCluste
 function producerOf(words: Words, commands: readonly Words[]): Omit<ProducerSpec, 'topic'> {
   const script = commands.map((command) => command.join(' ')).join('\n');
   const [, valueBytes, keyCount = 0, pause] =
-    /^printf \S*%0(\d+)d\S* (?:\$\(\(i % (\d{1,6})\)\) )?\$i\nsleep ([\d.]+)/m.exec(script) ?? [];
+    /^printf \S*%0(\d+)d\S* (?:\$\(\(i % (\d{1,6})\)\) )?\S+\nsleep ([\d.]+)/m.exec(script) ?? [];
   const numberOf = (option: string): number | null => parseNonNegativeInt(optionValues(words, option)[0] ?? '');
   const loopRate = script.startsWith('tail -f') ? 0 : Number((1 / Number(pause ?? 0.5)).toPrecision(4));
   const configs = {

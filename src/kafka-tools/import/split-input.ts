@@ -4,7 +4,7 @@ import { joinWrappedTopicLine } from './read-topics.ts';
 
 const YAML_KEY = /^\s*["']?([\w.-]+)["']? *:(?:\s|$)/;
 const YAML_SIGNATURE =
-  /^\s*(?:- )?["']?(?:services|image|environment|spring[\w.-]*|apiVersion|kind|kafka|producer|consumer)["']? *:/;
+  /^\s*(?:- )?["']?(?:services|image|environment|spring[\w.-]*|apiVersion|kind|kafka|producer|consumer|acks)["']? *:/;
 const TOOL_LINE = /^\s*(?:Topic ?:.*Partition|(?:ClusterId|LeaderId|CurrentVoters):)| sensitive=(?:true|false)/;
 const PROPERTY = /^\s*(?:export |- )?([A-Za-z_][\w.[\]-]*)(\s*[=:]|\s)(.*)$/;
 const DOCUMENT_MARKER = /^(?:---|\.\.\.|%YAML)(?:\s|$)/;

@@ -128,9 +128,7 @@ function validateControlPlane(cluster: ClusterSpec): { path: string; reason: str
   if (observer >= 0 && !dynamicQuorum)
     return { path: `controllers[${observer}].observer`, reason: 'needs "dynamicQuorum": true' };
   const voterCount = controllers.filter((controller) => controller.observer !== true).length;
-  return voterCount % 2 === 1
-    ? null
-    : { path: 'controllers', reason: `a quorum starts with 1, 3 or 5 voters, got ${voterCount}` };
+  return voterCount > 0 ? null : { path: 'controllers', reason: 'a quorum needs at least one voter' };
 }
 
 function validateRacks(cluster: ClusterSpec): { path: string; reason: string } | null {

@@ -61,7 +61,11 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
     appearanceActions(playground, strings, preferences),
     ifManaged(
       { icon: 'clock', text: runs.title, press: opens('recentRuns') },
-      { icon: 'open', text: header.open, press: () => setUiState(store, { dialog: 'open', given: '' }) },
+      {
+        icon: 'open',
+        text: header.open,
+        press: () => setUiState(store, { dialog: 'open', given: '', givenFiles: [] }),
+      },
       { icon: 'save', text: header.save, press: opens('save') },
       { icon: 'pencil', text: strings.lessons.own, press: opens('teaching') },
     ),

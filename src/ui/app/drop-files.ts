@@ -5,8 +5,8 @@ import { usePage, useStrings } from '../context/playground-context.tsx';
 export function useDropFiles(): void {
   const { playground } = usePage();
   const strings = useStrings();
-  const open = async (file: File): Promise<void> =>
-    (await import('../panels/files/open-dropped-file.ts')).openDroppedFile(file, playground, strings);
+  const open = async (files: readonly File[]): Promise<void> =>
+    (await import('../panels/files/open-dropped-file.ts')).openDroppedFiles(files, playground, strings);
   const latest = useRef(open);
   useEffect(() => {
     latest.current = open;
@@ -16,10 +16,10 @@ export function useDropFiles(): void {
       if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
     };
     const onDrop = (event: DragEvent): void => {
-      const file = event.dataTransfer?.files[0];
-      if (file === undefined) return;
+      const files = [...(event.dataTransfer?.files ?? [])];
+      if (files.length === 0) return;
       event.preventDefault();
-      void latest.current(file);
+      void latest.current(files);
     };
     window.addEventListener('dragover', onOver);
     window.addEventListener('drop', onDrop);

@@ -6,11 +6,12 @@ interface FileButtonProps {
   readonly icon?: Parameters<typeof Icon>[0]['name'];
   /** The input's `accept` attribute. */
   readonly accept?: string;
-  readonly onFile: (file: File) => void;
+  readonly multiple?: boolean;
+  readonly onFile: (file: File, ...more: File[]) => void;
 }
 
 /** A button that opens a file chooser. The same file can be chosen repeatedly. */
-export function FileButton({ text, icon, accept, onFile }: FileButtonProps) {
+export function FileButton({ text, icon, accept, multiple, onFile }: FileButtonProps) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -22,10 +23,11 @@ export function FileButton({ text, icon, accept, onFile }: FileButtonProps) {
         ref={input}
         type="file"
         accept={accept}
+        multiple={multiple}
         hidden
         onChange={(event) => {
-          const [file] = event.currentTarget.files ?? [];
-          if (file !== undefined) onFile(file);
+          const [file, ...more] = event.currentTarget.files ?? [];
+          if (file !== undefined) onFile(file, ...more);
           event.currentTarget.value = '';
         }}
       />

@@ -1,12 +1,12 @@
-import { useDeferredValue, useState } from 'react';
-import { noteStrings } from '../../kafka-tools/import/import-notes.ts';
+import { Fragment, useDeferredValue, useState } from 'react';
+import { kindOfNote, NOTE_KINDS, noteStrings } from '../../kafka-tools/import/import-notes.ts';
 import type { ImportResult } from '../../app/files/parse-import.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { isRecording } from '../../scenario/recording/recording.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
-import { TextFileButton } from '../components/TextFileButton.tsx';
+import { ImportFiles } from './ImportFiles.tsx';
 import { useImport } from './use-import.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { teachingDialogFor } from '../../app/files/teaching-files.ts';
@@ -14,22 +14,20 @@ import { teachingDialogFor } from '../../app/files/teaching-files.ts';
 /** A longer recording is not put into the text area, where it would freeze the page. */
 const MAX_SHOWN_RECORDING_CHARS = 100_000;
 
-/** Imports a scenario, a link, a recording or the output of Kafka's tools, with a preview. */
+/** Imports a scenario, a link, a recording, config files or the output of Kafka's tools, with a preview. */
 export function OpenDialog() {
   const { playground } = usePage();
   const { sharing: strings, served } = useStrings();
-  const [text, setText] = useState(() => playground.store.getState().uiState.given);
+  const text = usePlayground((state) => state.uiState.given);
+  const files = usePlayground((state) => state.uiState.givenFiles);
   const [withProducers, setWithProducers] = useState(true);
   const read = useDeferredValue(text);
-  const { given, isResolving } = useImport(read, withProducers);
-  const take = (source: string): void => {
-    const dialog = teachingDialogFor(source);
-    if (dialog === null) setText(source);
-    else setUiState(playground.store, { dialog, given: source });
-  };
+  const { given, isResolving } = useImport(read, files, withProducers);
+  const take = (source: string): void =>
+    setUiState(playground.store, { dialog: teachingDialogFor(source) ?? 'open', given: source });
   const open = (): void => {
     if (given?.ok !== true) return;
-    setUiState(playground.store, { dialog: null });
+    setUiState(playground.store, { dialog: null, given: '', givenFiles: [] });
     if (given.kind !== 'recording') return playground.openRun(given.run);
     const { title, hint, ends } = served.recording;
     playground.openRun({ ...given.run, intro: { title, note: `${hint} ${ends[given.end]}`.trim() } });
@@ -40,16 +38,16 @@ export function OpenDialog() {
       <textarea
         className="shared-text mono"
         aria-label={strings.openText}
-        rows={8}
+        rows={files.length === 0 ? 8 : 3}
         wrap="off"
         spellCheck={false}
         value={text.length > MAX_SHOWN_RECORDING_CHARS && isRecording(text) ? '' : text}
         placeholder={
-          'kafka-topics.sh --describe\nkafka-consumer-groups.sh --describe --all-groups\nkafka-reassign-partitions.sh --generate …'
+          'compose.yml, server.properties, application.yml\nkafka-topics.sh --describe\nkafka-consumer-groups.sh --describe --all-groups\nkafka-reassign-partitions.sh --generate …'
         }
         onChange={(event) => take(event.currentTarget.value)}
       />
-      <TextFileButton onText={take} />
+      <ImportFiles />
       {given?.ok === true && given.kind === 'cluster' ? (
         <label className="field check">
           <input
@@ -70,7 +68,7 @@ export function OpenDialog() {
   );
 }
 
-/** Previews the imported cluster and lists what could not be imported exactly. */
+/** Previews the imported cluster and lists what was read, assumed and left out. */
 function ImportPreview({ given }: { readonly given: Extract<ImportResult, { ok: true }> }) {
   const strings = useStrings().sharing;
   const language = usePlayground((state) => state.preferences.language);
@@ -95,21 +93,28 @@ function ImportPreview({ given }: { readonly given: Extract<ImportResult, { ok: 
           ? strings.recordingCounts(counts.brokers, counts.clients, clockText(given.run.momentUs, 'seconds'))
           : strings.openCounts(counts)}
       </p>
-      {given.notes.length === 0 ? null : (
-        <ul className="plan">
-          {given.notes.map((note) => {
-            const text = noteStrings(note)[language];
-            return <li key={text}>{text}</li>;
-          })}
-        </ul>
-      )}
+      {NOTE_KINDS.map((kind) => {
+        const texts = given.notes
+          .filter((note) => kindOfNote(note) === kind)
+          .map((note) => noteStrings(note)[language]);
+        return texts.length === 0 ? null : (
+          <Fragment key={kind}>
+            {given.kind === 'cluster' ? <h4>{strings.openNotes[kind]}</h4> : null}
+            <ul className="plan">
+              {texts.map((text) => (
+                <li key={text}>{text}</li>
+              ))}
+            </ul>
+          </Fragment>
+        );
+      })}
     </section>
   );
 }
 
 function ImportError({ given }: { readonly given: Extract<ImportResult, { ok: false }> }) {
   const strings = useStrings().sharing;
-  const { place, reason } = given;
+  const { place, reason, file } = given;
   const where =
     place === null
       ? null
@@ -122,7 +127,7 @@ function ImportError({ given }: { readonly given: Extract<ImportResult, { ok: fa
     <div className="refusal" role="alert">
       <Icon name="warning" size={16} />
       <div>
-        {where === null ? null : <b>{where}</b>}
+        {(file ?? where) === null ? null : <b>{[file, where].filter(Boolean).join(': ')}</b>}
         <p>{reason}</p>
       </div>
     </div>

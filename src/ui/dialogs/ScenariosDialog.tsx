@@ -19,7 +19,11 @@ export function ScenariosDialog() {
   return (
     <Modal title={strings.dialog.scenarios}>
       <p className="note">{isStored ? strings.dialog.scenariosHint : strings.runs.notStored}</p>
-      <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'open', given: '' })}>
+      <button
+        type="button"
+        className="btn"
+        onClick={() => setUiState(playground.store, { dialog: 'open', given: '', givenFiles: [] })}
+      >
         <Icon name="open" size={14} />
         {strings.sharing.openOwn}
       </button>

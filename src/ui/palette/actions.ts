@@ -83,7 +83,7 @@ function dialogAction(
     id: dialog,
     icon,
     text,
-    press: () => setUiState(store, { dialog, given: '' }),
+    press: () => setUiState(store, { dialog, given: '', givenFiles: [] }),
     ...(shortcut === undefined ? {} : { shortcut }),
   };
 }
