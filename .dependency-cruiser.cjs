@@ -47,6 +47,7 @@ const PAGE_LIBRARIES = [
   'valibot',
   'xstate',
   'yaml',
+  'unbash',
   'zustand',
 ];
 /** The folders whose code can run in the page. */

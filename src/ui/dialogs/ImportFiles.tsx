@@ -2,7 +2,7 @@ import { setUiState } from '../../app/store/playground-store.ts';
 import { FileButton } from '../components/FileButton.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { addImportFiles } from './add-import-files.ts';
+import { addImportFiles } from '../components/add-import-files.ts';
 
 /** Lists the files of the import dialog, with buttons that add and remove them. */
 export function ImportFiles() {

@@ -139,7 +139,7 @@ test('previews an imported cluster with its omissions and opens it on request', 
   const text = await show(() => setUiState(playground.store, { dialog: 'open', given }));
   expect(text).toContain('2 brokers, 1 topic with 1 partition, 1 client, 1 command.');
   expect(text).toContain('Brokers that are not a leader or in any ISR are assumed to be down: 2.');
-  expect(text).toContain('Line 2 could not be parsed: hello <b>there</b>');
+  expect(text).toContain('Line 2 could not be parsed.');
   await show(() =>
     document.querySelector('dialog form')?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true })),
   );

@@ -7,7 +7,7 @@ import { teachingDialogFor } from '../../../app/files/teaching-files.ts';
 import { showNotice } from '../../components/notices.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { fileKindOf } from '../../../projection/files/decode-file.ts';
-import { addImportFiles } from '../../dialogs/add-import-files.ts';
+import { addImportFiles } from '../../components/add-import-files.ts';
 
 /** Opens dropped files. Several text files, and any that are dropped on the import dialog, describe one cluster. */
 export async function openDroppedFiles(

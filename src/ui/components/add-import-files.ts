@@ -2,8 +2,7 @@ import type { InputFile } from '../../app/files/dropped-file.ts';
 import { isWholeRun, readImportText } from '../../app/files/parse-import.ts';
 import type { Playground } from '../../app/playground.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { distinctBy } from '../../engine/kernel/duplicates.ts';
-import { showNotice } from '../components/notices.ts';
+import { showNotice } from './notices.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { teachingDialogFor } from '../../app/files/teaching-files.ts';
 
@@ -32,6 +31,9 @@ export async function addImportFiles(
   const contents =
     added.length === 1 && (teachingDialog !== null || isWholeRun(first.text))
       ? { given: first.text, givenFiles: [] }
-      : { ...before, givenFiles: distinctBy([...before.givenFiles, ...added], ({ text }) => text) };
+      : {
+          ...before,
+          givenFiles: [...new Map([...before.givenFiles, ...added].map((file) => [file.text, file])).values()],
+        };
   setUiState(store, { menu: null, dialog: teachingDialog ?? 'open', ...contents });
 }
