@@ -13,12 +13,14 @@ import {
   parseSeedCount,
   DEFAULT_PORT,
   RepeatableOption,
+  parseCount,
 } from './arguments.ts';
 import type { ClusterMode } from '../engine/world/scenario.ts';
 import { addCtl } from './ctl.ts';
 import { declareServe, type ServeArguments } from './serve-options.ts';
 import { addSimulate } from './simulate-options.ts';
 import type { ResultsOptions } from './results.ts';
+import type { DrillOptions } from './drill.ts';
 
 const DUMP_LOG_HELP = `
 Options, as in kafka-dump-log.sh:
@@ -128,6 +130,7 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
   );
   addCtl(program, io, finish);
   addSimulate(program, SCENARIO_HELP, io, finish);
+  addDrill(program, io, finish);
   addImportAndExport(program, io, finish);
   addShell(program, io, finish);
 
@@ -188,6 +191,20 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
   program.allowExcessArguments();
   rejectRepeatedOptions(program);
   return program;
+}
+
+function addDrill(program: Command, io: Io, finish: (status: number) => void): void {
+  program
+    .command('drill')
+    .description('fail each broker, controller and zone, do a rolling restart, and report what the cluster survives')
+    .argument('<scenario...>', `${SCENARIO_HELP}; or any files that import reads`)
+    .option('--json', 'print the result as one JSON object')
+    .option('--links', 'print a link to every run, not only to the first that is not survived')
+    .option('--jobs <n>', 'the number of processes (default: one for each core)', parseCount)
+    .addOption(languageOption())
+    .action(async (paths: string[], options: DrillOptions) =>
+      finish(await (await import('./drill.ts')).drill(paths, options, io)),
+    );
 }
 
 function addResults(program: Command, io: Io, finish: (status: number) => void): void {

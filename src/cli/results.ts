@@ -9,6 +9,7 @@ import { TABLE_WORDS } from '../lessons/results/table-words.ts';
 import { resultVerifier } from '../lessons/results/verify-result.ts';
 import type { Language } from '../projection/narration/sentence.ts';
 import { readTextFile } from './text-file.ts';
+import { aligned } from './aligned.ts';
 
 export interface ResultsOptions {
   readonly csv?: boolean;
@@ -42,17 +43,4 @@ function loadLesson(name: string): Lesson {
   if (parsed.ok) return parsed.lesson;
   const problems = parsed.problems.map(({ place, reason }) => `${place} ${reason}`.trim());
   throw new UsageError(`${isLink ? 'the lesson link' : name}: ${problems.join('; ')}`);
-}
-
-function aligned(table: readonly (readonly string[])[]): readonly string[] {
-  const rows = table.map((cells) => cells.map((cell) => printable(cell.replaceAll(/\s/g, ' '))));
-  // A terminal gives a Korean or Chinese character two columns.
-  const widthOf = (cell: string = ''): number => cell.replaceAll(/[\p{sc=Hangul}\p{sc=Han}]/gu, '  ').length;
-  const widths = rows[0]?.map((_, i) => Math.max(...rows.map((cells) => widthOf(cells[i])))) ?? [];
-  return rows.map((cells) =>
-    cells
-      .map((cell, i) => cell + ' '.repeat((widths[i] ?? 0) - widthOf(cell)))
-      .join('  ')
-      .trimEnd(),
-  );
 }

@@ -1,48 +1,54 @@
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { type Job, type SeedOutcome, prepareJob } from './simulate-job.ts';
-import type { SearchTopics } from '../simulation/search.ts';
+import type { Scenario } from '../engine/world/scenario.ts';
+import type { Job } from './simulate-job.ts';
 
 /** In the built package, the worker is a bundle next to this one. */
 const WORKER_FILE = import.meta.url.endsWith('.ts') ? './simulate-worker.ts' : './simulate-worker.js';
 
-/**
- * Plays seeds in `processCount` processes until `nextSeed` returns null. Every seed that was
- * handed out is finished, so the lowest failing seed does not depend on the number of cores. Returns a search's topics.
- */
-export async function playSeeds(
-  job: Job,
-  processCount: number,
-  nextSeed: () => number | null,
-  onOutcome: (outcome: SeedOutcome) => void,
-): Promise<SearchTopics | null> {
-  // A cluster that cannot be searched is reported before any process starts.
-  const { topics, play } = prepareJob(job);
-  if (processCount > 1) {
-    const stop = new AbortController();
-    const workers = Array.from({ length: processCount }, () => runWorker(job, stop.signal, nextSeed, onOutcome));
-    await Promise.all(workers).finally(() => stop.abort());
-  } else for (let seed = nextSeed(); seed !== null; seed = nextSeed()) onOutcome(play(seed));
-  return topics;
+export const PROGRESS_EVERY_MS = 5000;
+
+/** A job consists of numbered runs: the seeds of a simulation, or the failures of a drill. */
+export type PoolJob = Job | { readonly kind: 'drill'; readonly scenario: Scenario };
+
+interface Work<Outcome> {
+  readonly job: PoolJob;
+  /** Plays one run in this process. */
+  readonly play: (run: number) => Outcome;
+  readonly processCount: number;
 }
 
-function runWorker(
-  job: Job,
-  signal: AbortSignal,
-  nextSeed: () => number | null,
-  onOutcome: (outcome: SeedOutcome) => void,
+/**
+ * Plays runs until `nextRun` returns null. Every run that was handed out is finished, so the lowest failing seed does not
+ * depend on the number of cores.
+ */
+export async function playAll<Outcome extends object>(
+  { job, play, processCount }: Work<Outcome>,
+  nextRun: () => number | null,
+  onOutcome: (outcome: Outcome) => void,
 ): Promise<void> {
-  const child = fork(fileURLToPath(new URL(WORKER_FILE, import.meta.url)), { signal });
-  let seed: number | null = null;
-  return new Promise((resolve, reject) => {
-    child.on('error', reject);
-    child.on('exit', (code) => reject(new Error(`the process that played seed ${seed} exited with status ${code}`)));
-    child.on('message', (message: SeedOutcome | 'ready') => {
-      if (message !== 'ready') onOutcome(message);
-      seed = nextSeed();
-      if (seed === null) resolve();
-      else child.send(seed);
+  const stop = new AbortController();
+  const runWorker = (): Promise<void> => {
+    const child = fork(fileURLToPath(new URL(WORKER_FILE, import.meta.url)), { signal: stop.signal });
+    let run: number | null = null;
+    return new Promise((resolve, reject) => {
+      child.on('error', reject);
+      child.on('exit', (code) =>
+        reject(
+          new Error(
+            `the process that played ${job.kind === 'drill' ? 'failure' : 'seed'} ${run} exited with status ${code}`,
+          ),
+        ),
+      );
+      child.on('message', (message: Outcome | 'ready') => {
+        if (message !== 'ready') onOutcome(message);
+        run = nextRun();
+        if (run === null) resolve();
+        else child.send(run);
+      });
+      child.send(job);
     });
-    child.send(job);
-  });
+  };
+  if (processCount > 1) await Promise.all(Array.from({ length: processCount }, runWorker)).finally(() => stop.abort());
+  else for (let run = nextRun(); run !== null; run = nextRun()) onOutcome(play(run));
 }

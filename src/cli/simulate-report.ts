@@ -8,11 +8,13 @@ import { openingTimeOf } from '../scenario/built-in/opening-time.ts';
 import { ENGINE_VERSION } from '../scenario/engine-version.ts';
 import { DEFAULT_PORT } from './arguments.ts';
 import { formatTime } from '../kafka-tools/output.ts';
-import { writeCommand } from '../scenario/links/write-command.ts';
+import { plainCommand } from '../scenario/links/write-command.ts';
 import type { Command } from '../engine/world/command.ts';
 import type { SearchTopics } from '../simulation/search.ts';
 import { describeChange } from '../simulation/fixes.ts';
 import type { ConfigChange } from '../simulation/fixes-apply.ts';
+import type { SharedRun } from '../scenario/links/shared-run.ts';
+import { describeSettings } from '../simulation/topic-settings.ts';
 
 type AnyFailure = Counterexample | SwarmFailure;
 
@@ -56,7 +58,7 @@ function engineBugOf(failure: AnyFailure): string | null {
 }
 
 /** Returns the address at which `npm start` opens the scenario, or null if the scenario is too large for a link. */
-function linkOf(scenario: Scenario): string | null {
+export function linkOf(scenario: Scenario, look: SharedRun['look'] = {}): string | null {
   const encoded = encodeLink({
     scenario,
     seed: scenario.seed,
@@ -66,7 +68,7 @@ function linkOf(scenario: Scenario): string | null {
     engineVersion: ENGINE_VERSION,
     traceHash: null,
     branch: null,
-    look: {},
+    look,
   });
   return encoded.ok ? `http://localhost:${DEFAULT_PORT}/${encoded.link}` : null;
 }
@@ -135,6 +137,9 @@ export function resultAsText(result: SimulationResult): readonly string[] {
     '',
     `${plural(scenario.commands.length, 'command')}${scenario.commands.length < originalCount ? `, shrunk from ${originalCount}` : ''}:`,
     ...scenario.commands.map(({ atMs, command }) => `  ${formatTime(atMs * 1000)}  ${commandLine(command)}`),
+    ...(scenario.cluster.producers.some(({ config }) => config.recordCount !== 0)
+      ? ['The producers also send numbered records by themselves.']
+      : []),
     '',
     ...(fix === null
       ? []
@@ -147,7 +152,10 @@ export function resultAsText(result: SimulationResult): readonly string[] {
 function topicLines(topics: SearchTopics | null): readonly string[] {
   if (topics === null) return [];
   const { searched, withDefaultProducer, similar, unacknowledged } = topics;
-  const lines = [`Topics searched: ${searched.join(', ')}.`];
+  const lines = [
+    `Topics searched: ${searched.join(', ')}.`,
+    ...describeSettings(topics.settings, 'en').map((line) => `${line}.`),
+  ];
   if (topics.groups !== undefined) lines.push(`Groups searched: ${topics.groups.join(', ')}.`);
   if (withDefaultProducer.length > 0)
     lines.push(
@@ -164,10 +172,10 @@ function topicLines(topics: SearchTopics | null): readonly string[] {
   return lines;
 }
 
-/** Formats a command as in a readable link, or with its arguments as JSON if it has no such form. */
+/** Formats a command as plain text, or with its arguments as JSON if it has no such form. */
 function commandLine(command: Command): string {
   const { type, ...args } = command;
-  return writeCommand(command) ?? `${type}(${JSON.stringify(args)})`;
+  return plainCommand(command) ?? `${type}(${JSON.stringify(args)})`;
 }
 
 function plural(count: number, noun: string): string {

@@ -10,12 +10,12 @@ import {
   failureSummary,
 } from './simulate-report.ts';
 import { scenarioText } from '../scenario/links/exported-scenario.ts';
-import { type Job, type SeedOutcome, orCrash } from './simulate-job.ts';
+import { type Job, type SeedOutcome, orCrash, prepareJob } from './simulate-job.ts';
 import { DEFAULT_FAULT_KINDS, faultsFor } from '../simulation/fault-kinds.ts';
 import { findScenarioInMode } from './scenario-file.ts';
 import { LOG_GUARANTEES } from '../engine/world/claim.ts';
 import { rarePathsOf } from '../simulation/rare-paths.ts';
-import { playSeeds } from './simulate-pool.ts';
+import { playAll, PROGRESS_EVERY_MS } from './simulate-pool.ts';
 import { SearchError } from '../simulation/search.ts';
 import type { Counterexample } from '../simulation/counterexample.ts';
 import { type SwarmFailure, shrinkSwarmFailure } from '../simulation/swarm.ts';
@@ -28,7 +28,6 @@ import { scenarioWarnings } from '../scenario/config-warnings.ts';
 import { EXEMPTIONS } from '../engine/invariants/exemptions.ts';
 import { racksOf } from '../engine/world/zones.ts';
 
-const PROGRESS_EVERY_MS = 5000;
 const MAX_SEED = 4_294_967_295;
 
 /** Runs `highwater simulate`. Returns 1 if a seed violates a guarantee or shows a bug in the engine. */
@@ -44,7 +43,7 @@ export async function simulate(argument: string | undefined, options: SimulateOp
     first === undefined
       ? null
       : { seed: first.seed, original: first.failure, shrunk: shrinkAndSave(first, options, io) };
-  const fix = found !== null && options.shrink ? fixOf(found.shrunk, io) : null;
+  const fix = found !== null && options.shrink ? fixOf(found.shrunk, found.original, io) : null;
   const result: SimulationResult = { ...played, job, seconds, found, fix, out: options.out ?? null };
   const hasSeeds = seedsOf(job, options).count > 0;
   if (!hasSeeds) io[options.json ? 'err' : 'out']('This shard has no seeds, so no schedule was tried.');
@@ -124,7 +123,13 @@ async function playJob(
     io.err(`${seedCount}${total} schedules tried, ${((1000 * seedCount) / elapsedMs).toFixed(1)} per second`);
   };
   try {
-    const topics = await playSeeds(job, Math.min(count, options.jobs ?? availableParallelism()), nextSeed, onOutcome);
+    // A cluster that cannot be searched is reported before any process starts.
+    const { topics, play } = prepareJob(job);
+    await playAll(
+      { job, play, processCount: Math.min(count, options.jobs ?? availableParallelism()) },
+      nextSeed,
+      onOutcome,
+    );
     return { topics, seedCount, paths, exemptions, failures: failures.sort((a, b) => a.seed - b.seed) };
   } catch (error) {
     throw error instanceof SearchError ? new UsageError(error.message, { cause: error }) : error;
@@ -160,9 +165,9 @@ function shrinkAndSave({ seed, failure }: FailedSeed, options: SimulateOptions, 
 }
 
 /** Returns the changes that prevent a violation. An exception in a rerun is printed, so that the violation is still reported. */
-function fixOf(failure: Counterexample | SwarmFailure, io: Io): readonly ConfigChange[] | null {
+function fixOf(failure: Counterexample | SwarmFailure, original: Failure, io: Io): readonly ConfigChange[] | null {
   try {
-    return 'violation' in failure ? (suggestFix(failure)?.changes ?? null) : null;
+    return 'violation' in failure ? (suggestFix(failure, original.scenario)?.changes ?? null) : null;
   } catch (error) {
     io.err(printable(`Config changes could not be tested: ${error instanceof Error ? error.message : String(error)}`));
     return null;

@@ -16,6 +16,8 @@ import { violationsOf } from '../engine/invariants/checker.ts';
 import { settleTopicConfigs } from '../engine/invariants/requested-configs.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { ProcessingHistory } from '../projection/processing/processing-history.ts';
+import { projectView } from '../projection/cluster/project.ts';
+import type { View } from '../projection/view.ts';
 
 /** The clock stops at the start of the window in which the engine threw, and no machine is idle for this long. */
 const CRASH_MARGIN_MS = 5000;
@@ -64,6 +66,10 @@ export function newGuaranteeRun(scenario: Scenario, from?: RunCheckpoint): Guara
     advance: (untilMs) => withCrashScenario(player.world, () => playUntil(player, untilMs)),
   };
   return run;
+}
+
+export function viewOfRun({ world, player }: GuaranteeRun): View {
+  return projectView({ world, checkerState: player.checker.checkerState, events: [] });
 }
 
 /** An exception in the engine, with the scenario that reproduces it. */

@@ -10,6 +10,7 @@ import type { TimedCommand } from '../engine/world/scenario.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { issueCommand, nextWorldEventUs } from '../engine/world/world.ts';
 import { isPowerCut } from './faults.ts';
+import { numberConfig } from '../engine/configs/effective-configs.ts';
 
 /** What a random schedule may contain. The schedule itself is drawn while it plays, so that it can react to the run. */
 export interface SchedulePlan {
@@ -51,6 +52,21 @@ export function sessionTimeoutMs({ scenario, profile }: World): number {
   const isKRaft = scenario.cluster.mode === 'kraft';
   const name = isKRaft ? 'broker.session.timeout.ms' : 'zookeeper.session.timeout.ms';
   return Number(scenario.cluster.brokerConfigs[name] ?? profile.brokerConfigs[name] ?? (isKRaft ? 9000 : 18_000));
+}
+
+/** Allows for the quorum to miss its leader and hold an election, and then for the expiry of a broker's session, twice. */
+export function failoverBoundMs(world: World): number {
+  const { brokerConfigs, zookeeper } = world.profile;
+  const quorumMs = (name: string): number =>
+    numberConfig('broker', `controller.quorum.${name}.timeout.ms`, {
+      ...brokerConfigs,
+      ...world.scenario.cluster.brokerConfigs,
+    });
+  const electionMs =
+    world.scenario.cluster.mode === 'kraft'
+      ? quorumMs('fetch') + 2 * quorumMs('election')
+      : (zookeeper.syncLimit + zookeeper.initLimit) * zookeeper.tickTime;
+  return 2 * (electionMs + sessionTimeoutMs(world));
 }
 
 /** The ranges of a gap between faults and of a fault's duration, in percent of the session timeout. */

@@ -12,7 +12,11 @@ interface Change<Scope, Name> {
 /** A change of one setting. A producer's config changes on all producers, and a group's on all its members. */
 export type ConfigChange =
   | Change<'producer', 'acks' | 'enable.idempotence' | 'retries' | 'max.in.flight.requests.per.connection'>
-  | (Change<'topic', keyof typeof BROKER_DEFAULTS> & { readonly topic: string })
+  | (Change<'topic', keyof typeof BROKER_DEFAULTS> & {
+      readonly topic: string;
+      /** The brokers that the cluster lacks for a replication factor. */
+      readonly addedBrokers?: number;
+    })
   | (Change<'group', 'commit' | 'auto.offset.reset' | 'transactional.id' | 'acks'> & { readonly group: string })
   | Change<'cluster', 'truncation' | 'mode' | 'eligibleLeaderReplicas'>;
 

@@ -11,6 +11,7 @@ import { type Counterexample, violationIn } from './counterexample.ts';
 import { applyChanges, BROKER_DEFAULTS, type ConfigChange } from './fixes-apply.ts';
 import { groupRemedies } from './fixes-groups.ts';
 import { isPowerCut } from './faults.ts';
+import { pluralize } from '../projection/narration/format.ts';
 
 export interface Fix {
   readonly changes: readonly ConfigChange[];
@@ -31,9 +32,10 @@ const MAX_IDEMPOTENT_IN_FLIGHT = 5;
 
 /**
  * Returns the smallest set of config changes with which a rerun of the counterexample keeps the guarantee and still
- * acknowledges records, or null if there is none. Other schedules may break the changed cluster.
+ * acknowledges records, or null if there is none. Other schedules may break the changed cluster. `original` is the
+ * cluster before shrinking removed any brokers.
  */
-export function suggestFix(counterexample: Counterexample): Fix | null {
+export function suggestFix(counterexample: Counterexample, original: Scenario = counterexample.scenario): Fix | null {
   const { scenario, firstStep, engineBug } = counterexample;
   if (engineBug !== null) return null;
   const startMs = scenario.commands[firstStep]?.atMs ?? scenario.untilMs;
@@ -48,10 +50,16 @@ export function suggestFix(counterexample: Counterexample): Fix | null {
       const changed = applyChanges(rerun, changes);
       const { claims, violations } = playScenario(changed);
       if (violations.length === 0 && claims.every(({ verdict }) => verdict?.holds === true))
-        return { changes, scenario: changed };
+        return { changes: changes.map((change) => withAddedBrokers(change, original)), scenario: changed };
     }
   }
   return null;
+}
+
+function withAddedBrokers(change: ConfigChange, { cluster, commands }: Scenario): ConfigChange {
+  const brokerCount = cluster.brokers.length + commands.filter(({ command }) => command.type === 'addBroker').length;
+  const addedBrokers = Number(change.to) - brokerCount;
+  return change.name === 'replication.factor' && addedBrokers > 0 ? { ...change, addedBrokers } : change;
 }
 
 const ELR_LIMIT = 'they tolerate min ISR - 1 unclean shutdowns, and a kill is one';
@@ -70,7 +78,8 @@ export function describeChange(change: ConfigChange): string {
       : change.scope === 'group'
         ? `group ${change.group}`
         : change.scope;
-  return `${subject}: ${change.name}=${change.from} -> ${change.to}`;
+  const added = change.scope === 'topic' ? change.addedBrokers : undefined;
+  return `${subject}: ${change.name}=${change.from} -> ${change.to}${added === undefined ? '' : ` (first add ${pluralize(added, 'broker')})`}`;
 }
 
 function remediesFor(counterexample: Counterexample, view: View): readonly Remedy[] {

@@ -55,8 +55,18 @@ export function searchScenarioOf(scenario: Scenario, guarantees: readonly Guaran
   const consumers = rest.consumers.filter((one) => isKept({ type: 'addConsumer', ...one }));
   const hasProcessors = processors !== undefined && guarantees.some(isAboutProcessing);
   const cluster = { ...rest, producers, consumers, ...(hasProcessors ? { processors } : {}) };
-  const { name, title, seed } = scenario;
-  return { format: 1, name, title, seed, cluster, commands, claims: [], untilMs: commands.at(-1)?.atMs ?? 0 };
+  const { name, title, seed, assumed } = scenario;
+  return {
+    format: 1,
+    name,
+    title,
+    seed,
+    ...(assumed === undefined ? {} : { assumed }),
+    cluster,
+    commands,
+    claims: [],
+    untilMs: commands.at(-1)?.atMs ?? 0,
+  };
 }
 
 /** Any plain consumer can repeat a record, which would hide whether the processors beside it do. */

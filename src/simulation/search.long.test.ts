@@ -23,7 +23,7 @@ test('one topic of each combination of durability settings gets a producer', () 
     { ...topicSpec('e'), replicationFactor: 2 },
   ];
   const added = ['a', 'c', 'd', 'e'];
-  expect(searchOf(scenarioWith({ topics, brokerConfigs: SAFE })).topics).toEqual({
+  expect(searchOf(scenarioWith({ topics, brokerConfigs: SAFE })).topics).toMatchObject({
     searched: added,
     withDefaultProducer: added,
     similar: ['b'],

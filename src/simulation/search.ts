@@ -10,6 +10,7 @@ import {
   scenarioOfViolation,
   engineBugIn,
   withCrashScenario,
+  viewOfRun,
 } from './counterexample.ts';
 import { durabilitySettingsOf, searchScenarioOf, withProducers } from './search-scenario.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
@@ -24,6 +25,7 @@ import { issueCommand } from '../engine/world/world.ts';
 import { groupMembersOf, haveMembersSettled, processedCountsOf } from './search-groups.ts';
 import { processorsOf } from '../scenario/claims/processor-output.ts';
 import { subscribedTopics } from '../engine/client/consumer/state/subscription.ts';
+import { type TopicSettings, topicSettingsOf } from './topic-settings.ts';
 
 export interface SearchRequest {
   readonly scenario: Scenario;
@@ -51,6 +53,7 @@ export interface SearchTopics {
   readonly similar: readonly string[];
   /** Not searched: their producer gets no acknowledgement even without faults. */
   readonly unacknowledged: readonly string[];
+  readonly settings: readonly TopicSettings[];
   /** For a processing guarantee, the groups that process records without faults. */
   readonly groups?: readonly string[];
 }
@@ -92,8 +95,11 @@ const PROCESSING_MOMENTS: readonly EventType[] = [
 ];
 
 /** Boots the cluster until every producer's records are being acknowledged. */
-export function prepareSearch(request: SearchRequest): Search {
-  let scenario = searchScenarioOf(request.scenario, request.guarantees);
+export function prepareSearch(
+  request: SearchRequest,
+  setUp: Scenario = searchScenarioOf(request.scenario, request.guarantees),
+): Search {
+  let scenario = setUp;
   let run = boot(scenario);
   const added = topicsNeedingProducer(run);
   if (added.length > 0) {
@@ -106,11 +112,18 @@ export function prepareSearch(request: SearchRequest): Search {
   if (searched.length === 0) throw new SearchError('not-ready');
   const groups = [...processedCountsOf(run)].flatMap(([group, count]) => (count > 0 ? [group] : [])).sort();
   if (groups.length === 0 && request.guarantees.some(isAboutProcessing)) throw new SearchError('no-group');
+  const view = viewOfRun(run);
+  const writers = [...view.producers, ...acknowledgementsSince(run, setUpEndMs(scenario))];
   const topics: SearchTopics = {
     searched,
     withDefaultProducer: searched.filter((topic) => added.includes(topic)),
     similar: [...durabilitySettingsOf(run.world).keys()].filter((one) => !written.has(one) && !searched.includes(one)),
     unacknowledged: [...written].filter((topic) => !searched.includes(topic)),
+    settings: topicSettingsOf(
+      view,
+      scenario.assumed,
+      writers.filter(({ topic }) => !added.includes(topic)),
+    ),
     ...(groups.length === 0 ? {} : { groups }),
   };
   const startMs = nowMs(run.world);
@@ -232,7 +245,7 @@ export function playSearchSchedule({ request, scenario, booted, topics }: Search
 }
 
 /** Plays until all replicas have been in sync for a while, and records were acknowledged meanwhile. */
-function recover(run: GuaranteeRun): void {
+export function recover(run: GuaranteeRun): void {
   const { world } = run;
   const sessionMs = sessionTimeoutMs(world);
   const deadlineMs = nowMs(world) + MAX_RECOVERY_SESSIONS * sessionMs;

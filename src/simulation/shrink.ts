@@ -8,7 +8,7 @@ import {
 } from './counterexample.ts';
 import { type Shrinking, firstFailing, removeParts, roundTimes, type Replay } from './shrink-scenario.ts';
 import { sessionTimeoutMs } from './fault-schedule.ts';
-import { findViolation } from '../scenario/claims/guarantees.ts';
+import { findViolation, type GuaranteeViolation } from '../scenario/claims/guarantees.ts';
 import type { Scenario, TimedCommand } from '../engine/world/scenario.ts';
 import { parseGeneratedValue } from '../engine/client/producer/workload.ts';
 import { runnerOf } from '../engine/world/world-state.ts';
@@ -63,6 +63,7 @@ function replayOf({ scenario: original, violation: { guarantee }, engineBug }: C
       run.advance(atMs);
       const violation = findViolation(guarantee, run);
       if (violation === null) continue;
+      if (sendsOtherRecords(candidate, violation) && !sendsOtherRecords(original, violation)) return null;
       const scenario = scenarioOfViolation(run.world, violation);
       return engineBug !== null && engineBugIn(scenario) === null
         ? null
@@ -70,6 +71,12 @@ function replayOf({ scenario: original, violation: { guarantee }, engineBug }: C
     }
     return null;
   };
+}
+
+/** Steps that send one record would mislead if the violation is about another. */
+function sendsOtherRecords({ commands }: Scenario, violation: GuaranteeViolation): boolean {
+  const values = commands.flatMap(({ command }) => (command.type === 'produce' ? [command.value] : []));
+  return values.length > 0 && !('outcome' in violation) && !values.includes(violation.value);
 }
 
 const SETTING_COMMANDS: ReadonlySet<Command['type']> = new Set([

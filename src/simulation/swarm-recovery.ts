@@ -4,7 +4,7 @@ import { clusterImage } from '../engine/world/cluster-image.ts';
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { issueCommand } from '../engine/world/world.ts';
-import { nowMs, type ScheduleHost, sessionTimeoutMs } from './fault-schedule.ts';
+import { failoverBoundMs, nowMs, type ScheduleHost } from './fault-schedule.ts';
 import { kill, pause } from './faults.ts';
 import type { Progress } from './liveness.ts';
 import { GROUP, healMembers } from './members.ts';
@@ -81,18 +81,6 @@ function lastProgress(
       ? [[`commits of group ${PROCESSOR_GROUP}`, last.processedUs] as const]
       : []),
   ];
-}
-
-/** Allows for the quorum to miss its leader and hold an election, and then for the expiry of a broker's session, twice. */
-function failoverBoundMs(world: World): number {
-  const { brokerConfigs, zookeeper } = world.profile;
-  const quorumMs = (name: string): number =>
-    numberConfig('broker', `controller.quorum.${name}.timeout.ms`, brokerConfigs);
-  const electionMs =
-    world.scenario.cluster.mode === 'kraft'
-      ? quorumMs('fetch') + 2 * quorumMs('election')
-      : (zookeeper.syncLimit + zookeeper.initLimit) * zookeeper.tickTime;
-  return 2 * (electionMs + sessionTimeoutMs(world));
 }
 
 /**

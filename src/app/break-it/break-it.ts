@@ -12,11 +12,15 @@ import type { Playground } from '../playground.ts';
 import { BOOTING, isRunning, runSearch, type SearchStatus } from './run-search.ts';
 import type { Searcher } from './search-pool.ts';
 import { copyOfServedCluster } from './served-copy.ts';
-import { topicSettingsOf, type TopicSettings } from './topic-settings.ts';
+import { topicSettingsOf, type TopicSettings } from '../../simulation/topic-settings.ts';
+import { runDrill } from './run-drill.ts';
 
 export const SCHEDULE_COUNT = 2000;
 
+export const TABS = ['search', 'drill'] as const;
+
 export interface BreakItState {
+  readonly tab: (typeof TABS)[number];
   readonly guarantee: Guarantee;
   readonly faults: readonly FaultKind[];
   /** The user's cluster, or null until it has been read from the stage. */
@@ -27,6 +31,8 @@ export interface BreakItState {
   /** The suggested fixes that the user has accepted. They apply to the search, not to the stage. */
   readonly changes: readonly ConfigChange[];
   readonly status: SearchStatus | null;
+  /** The result of the tab that is not open. */
+  readonly otherStatus: SearchStatus | null;
 }
 
 /** The state and actions of "Try to break it". They outlive the view, so that a result is still there after Play. */
@@ -36,6 +42,8 @@ export interface BreakIt {
   readonly enter: () => () => void;
   /** Changes what to search for, which discards the current search. */
   readonly choose: (options: Partial<Pick<BreakItState, 'guarantee' | 'faults' | 'changes'>>) => void;
+  /** Cancels what is running, and keeps its result for a return to its tab. */
+  readonly openTab: (tab: BreakItState['tab']) => void;
   readonly start: () => void;
   readonly cancel: () => void;
   /** Searches again with the suggested fix. */
@@ -48,6 +56,7 @@ export function createBreakIt(
   scheduleCount = SCHEDULE_COUNT,
 ): BreakIt {
   const store = createStore<BreakItState>(() => ({
+    tab: 'search',
     guarantee: 'no-loss',
     faults: DEFAULT_FAULT_KINDS,
     scenario: null,
@@ -55,6 +64,7 @@ export function createBreakIt(
     replayLink: null,
     changes: [],
     status: null,
+    otherStatus: null,
   }));
   let searchers: readonly Searcher[] = [];
 
@@ -75,11 +85,11 @@ export function createBreakIt(
   const cancel = (): void => (searchers.length === 0 ? undefined : report({ phase: 'cancelled' }));
   const choose: BreakIt['choose'] = (options) => {
     stop();
-    store.setState({ ...options, status: null });
+    store.setState({ ...options, status: null, ...('changes' in options ? { otherStatus: null } : {}) });
   };
 
   const start = (): void => {
-    const { scenario, changes, guarantee, faults } = store.getState();
+    const { tab, scenario, changes, guarantee, faults } = store.getState();
     if (scenario === null) return;
     stop();
     store.setState({ status: BOOTING });
@@ -90,18 +100,19 @@ export function createBreakIt(
     }
     const own = searchers;
     const request = { scenario: applyChanges(scenario, changes), guarantees: [guarantee], faults, scheduleCount };
-    runSearch(own, request, (change) => (own === searchers ? report(change) : undefined)).catch((error: unknown) =>
-      own === searchers ? fail(error) : undefined,
-    );
+    const reportOwn: typeof report = (change) => (own === searchers ? report(change) : undefined);
+    const running = tab === 'drill' ? runDrill(own, request.scenario, reportOwn) : runSearch(own, request, reportOwn);
+    running.catch((error: unknown) => (own === searchers ? fail(error) : undefined));
   };
 
-  /** Adopts the stage's cluster, unless it is the one already searched or a replay of its counterexample. */
+  /** Adopts the stage's cluster, unless it is the one already searched or a replay of a result. */
   const adopt = (onStage: Scenario): void => {
-    const { scenario, status } = store.getState();
-    const known = [scenario, status?.result?.counterexample.scenario];
+    const { scenario, status, otherStatus } = store.getState();
+    const results = [status, otherStatus].flatMap((one) => [one?.result?.counterexample, ...(one?.drill?.rows ?? [])]);
+    const known = [scenario, ...results.map((one) => one?.scenario)];
     if (known.some((one) => one !== null && one !== undefined && identityOf(one) === identityOf(onStage))) return;
     choose({ changes: [] });
-    store.setState({ scenario: onStage, settings: topicSettingsOf(playground.store.getState().view) });
+    store.setState({ scenario: onStage, settings: topicSettingsOf(playground.store.getState().view, onStage.assumed) });
   };
 
   return {
@@ -109,6 +120,11 @@ export function createBreakIt(
     choose,
     start,
     cancel,
+    openTab: (tab) => {
+      if (tab === store.getState().tab) return;
+      cancel();
+      store.setState(({ status, otherStatus }) => ({ tab, status: otherStatus, otherStatus: status }));
+    },
     retry: () => {
       const { changes, status } = store.getState();
       choose({ changes: [...changes, ...(status?.fix?.changes ?? [])] });

@@ -5,10 +5,11 @@ import type { Searcher } from './search-pool.ts';
 import type { SearchService } from './search-service.ts';
 import { stepsOf } from './steps.ts';
 import type { Storyboard } from './storyboard.ts';
+import type { DrillPlan, DrillRow } from '../../simulation/drill/drill-result.ts';
 
 export type SearchRequest = Parameters<SearchService['prepare']>[0];
 
-/** The progress and result of one search. */
+/** The progress and result of one search or drill. */
 export interface SearchStatus {
   readonly phase: 'booting' | 'searching' | 'shrinking' | 'fixing' | 'done' | 'cancelled';
   /** Null until the cluster has booted. */
@@ -20,6 +21,8 @@ export interface SearchStatus {
   /** The best counterexample so far. */
   readonly result: { readonly counterexample: Counterexample; readonly storyboard: Storyboard } | null;
   readonly fix: Fix | null;
+  /** A drill's plan, and the failures played so far. */
+  readonly drill: { readonly plan: DrillPlan; readonly rows: readonly DrillRow[] } | null;
   readonly error: {
     readonly reason: SearchError['reason'] | 'crash';
     readonly message: string;
@@ -34,6 +37,7 @@ export const BOOTING: SearchStatus = {
   failure: null,
   result: null,
   fix: null,
+  drill: null,
   error: null,
 };
 

@@ -1,25 +1,28 @@
 import type { Counterexample } from '../../simulation/counterexample.ts';
-import { suggestFix } from '../../simulation/fixes.ts';
+import { type Fix, suggestFix } from '../../simulation/fixes.ts';
 import { prepareSearch, type Search, SearchError, type SearchTopics, trySchedule } from '../../simulation/search.ts';
 import { shrink } from '../../simulation/shrink.ts';
 import { storyboardOf } from './storyboard.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import type { DrillPlan, DrillRow } from '../../simulation/drill/drill-result.ts';
+import { type Drill, prepareDrill } from '../../simulation/drill/drill.ts';
 
 export type SearchService = ReturnType<typeof searchService>;
 
 /** Returns the functions that one search Worker serves. The page schedules all work, one call at a time. */
 export function searchService() {
   let search: Search | null = null;
+  let drill: Drill | null = null;
   let shrinking: ReturnType<typeof shrink> | null = null;
   return {
     /** Boots the cluster. Returns the topics that the search covers, or why the cluster cannot be searched. */
-    prepare: (options: Parameters<typeof prepareSearch>[0]): SearchTopics | SearchError['reason'] => {
-      try {
-        search = prepareSearch(options);
-        return search.topics;
-      } catch (error) {
-        if (error instanceof SearchError) return error.reason;
-        throw error;
-      }
+    prepare: (options: Parameters<typeof prepareSearch>[0]): SearchTopics | SearchError['reason'] =>
+      orReason(() => (search = prepareSearch(options)).topics),
+    prepareDrill: (scenario: Scenario): DrillPlan | SearchError['reason'] =>
+      orReason(() => (drill = prepareDrill(scenario)).plan),
+    playFailure: (index: number): DrillRow => {
+      if (drill === null) throw new Error('expected a prepared drill');
+      return drill.play(index);
     },
     trySchedule: (seed: number): Counterexample | null => {
       if (search === null) throw new Error('expected a prepared search');
@@ -38,6 +41,15 @@ export function searchService() {
       }
     },
     storyboardOf,
-    suggestFix,
+    suggestFix: (found: Counterexample): Fix | null => suggestFix(found, search?.request.scenario),
   };
+}
+
+function orReason<T>(boot: () => T): T | SearchError['reason'] {
+  try {
+    return boot();
+  } catch (error) {
+    if (error instanceof SearchError) return error.reason;
+    throw error;
+  }
 }

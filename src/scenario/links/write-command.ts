@@ -66,7 +66,15 @@ export function writeCommand(command: Command): string | null {
 
 /** Returns a command's readable form, or only its type if it has none. */
 export function commandText(command: Command): string {
-  return writeCommand(command) ?? command.type;
+  return plainCommand(command) ?? command.type;
+}
+
+/** Like `writeCommand`, but for people: values are neither percent-encoded nor padded. */
+export function plainCommand(command: Command): string | null {
+  const written = writeCommand(command);
+  return written === null
+    ? null
+    : decodeURIComponent(written.replaceAll(/(?:%20)+([;)])?/g, (_, end: string = ' ') => end));
 }
 
 /**

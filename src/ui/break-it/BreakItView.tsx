@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef } from 'react';
 import '../theme/break-it.css';
-import { usePage, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useBreakItStrings, useBreakIt, useBreakItState } from './use-break-it.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { IconButton } from '../components/IconButton.tsx';
@@ -8,16 +8,18 @@ import { SearchResult } from './SearchResult.tsx';
 import type { Guarantee } from '../../engine/world/claim.ts';
 import { FAULT_KINDS, faultsFor } from '../../simulation/fault-kinds.ts';
 import { isRunning } from '../../app/break-it/run-search.ts';
-import { SCHEDULE_COUNT } from '../../app/break-it/break-it.ts';
+import { SCHEDULE_COUNT, TABS } from '../../app/break-it/break-it.ts';
 import { Replay } from './Replay.tsx';
-import { usePlayground } from '../context/playground-context.tsx';
+import { DrillResult } from './DrillResult.tsx';
+import { RadioSwitch } from '../components/RadioSwitch.tsx';
 
 /** The view that searches for faults that violate a guarantee. It takes the place of the stage. */
 export function BreakItView() {
   const { store } = usePage().playground;
   const { header, dialog } = useStrings();
   const strings = useBreakItStrings();
-  const { enter } = useBreakIt();
+  const { enter, openTab } = useBreakIt();
+  const tab = useBreakItState((state) => state.tab);
   const heading = useRef<HTMLHeadingElement>(null);
   const id = useId();
   const replayLink = useBreakItState((state) => state.replayLink);
@@ -44,11 +46,19 @@ export function BreakItView() {
           </h2>
           <IconButton icon="cross" className="ghost" label={dialog.close} onPress={close} />
         </header>
-        <p className="dim">{strings.intro}</p>
-        <Options />
+        <RadioSwitch
+          className="break-tabs"
+          label={header.breakIt}
+          names={TABS}
+          texts={strings.tabs}
+          chosen={tab}
+          onChoose={openTab}
+        />
+        <p className="dim">{(tab === 'drill' ? strings.drill : strings).intro}</p>
+        {tab === 'drill' ? null : <Options />}
         <SearchProgress />
       </div>
-      <SearchResult />
+      {tab === 'drill' ? <DrillResult /> : <SearchResult />}
     </main>
   );
 }
@@ -98,15 +108,20 @@ function Options() {
 
 /** Starts and cancels the search with one button, which therefore keeps the focus. */
 function SearchProgress() {
-  const strings = useBreakItStrings();
+  const isDrill = useBreakItState((state) => state.tab === 'drill');
+  const common = useBreakItStrings();
+  const strings = isDrill
+    ? { ...common, ...common.drill, phases: { ...common.phases, ...common.drill.phases } }
+    : common;
   const { dialog } = useStrings();
   const { start, cancel } = useBreakIt();
   const status = useBreakItState((state) => state.status);
   const hasZones = usePlayground(({ view }) => view.zones.length > 0);
-  const hasFault = useBreakItState((state) =>
-    faultsFor([state.guarantee], state.faults).some((kind) => kind !== 'zone' || hasZones),
+  const hasFault = useBreakItState(
+    (state) => isDrill || faultsFor([state.guarantee], state.faults).some((kind) => kind !== 'zone' || hasZones),
   );
   const hasCluster = useBreakItState((state) => state.scenario !== null);
+  const total = isDrill ? status?.drill?.plan.failures.length : SCHEDULE_COUNT;
   const isBusy = status !== null && isRunning(status);
   return (
     <div className="break-card break-progress">
@@ -121,18 +136,18 @@ function SearchProgress() {
           {isBusy ? dialog.cancel : status === null ? strings.start : strings.again}
         </button>
       </header>
-      {status === null || status.error !== null ? null : (
+      {status === null || status.error !== null || total === undefined ? null : (
         <>
           <progress
             aria-label={strings.phases[status.phase]}
-            max={SCHEDULE_COUNT}
+            max={total}
             value={isBusy && status.phase !== 'searching' ? undefined : status.triedCount}
           />
           <div className="break-counts">
             <p>
-              <b>{strings.number(status.triedCount)}</b> {strings.tried(SCHEDULE_COUNT)}
+              <b>{strings.number(status.triedCount)}</b> {strings.tried(total)}
             </p>
-            <p>
+            <p hidden={isDrill}>
               <b>{strings.number(Math.round(status.perSecond))}</b> {strings.perSecond}
             </p>
           </div>

@@ -94,6 +94,9 @@ function ChangeList({ changes }: { readonly changes: readonly ConfigChange[] }) 
           <span aria-hidden="true">→</span>
           <span className="sr-only">{strings.changeTo}</span>
           <Setting change={change} side="after" />
+          {change.scope === 'topic' && change.addedBrokers !== undefined ? (
+            <span>{strings.addBrokers(change.addedBrokers)}</span>
+          ) : null}
         </li>
       ))}
     </ul>

@@ -13,7 +13,7 @@ import { runOfCounterexample } from '../../app/break-it/break-it.ts';
 import { showNotice } from '../components/notices.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import { copyText } from '../interactions/copy-text.ts';
-import { withChanges } from '../../app/break-it/topic-settings.ts';
+import { SearchFailure, Settings } from './ResultParts.tsx';
 
 /** Shows the counterexample, or else what is being searched and why there is no counterexample. */
 export function SearchResult() {
@@ -77,27 +77,6 @@ function Summary() {
       {manageRun ? null : <p>{strings.served}</p>}
     </>
   );
-}
-
-const MAX_LISTED_TOPICS = 4;
-
-/** States the settings that the search tests. */
-function Settings() {
-  const strings = useBreakItStrings();
-  const settings = useBreakItState((state) => state.settings);
-  const changes = useBreakItState((state) => state.changes);
-  const lines = settings.slice(0, MAX_LISTED_TOPICS).map((one) => {
-    const { topic, replicationFactor, minIsr, acks } = withChanges(one, changes);
-    return [strings.topicSettings(topic, replicationFactor, minIsr), ...acks.map((value) => `acks=${value}`)].join(
-      ', ',
-    );
-  });
-  if (settings.length > lines.length) lines.push(strings.moreTopics(settings.length - lines.length));
-  return lines.map((line) => (
-    <p key={line} className="break-settings">
-      {line}
-    </p>
-  ));
 }
 
 function Headline({
@@ -210,11 +189,13 @@ function SearchedTopics() {
   const strings = useBreakItStrings().topics;
   const topics = useBreakItState((state) => state.status?.topics ?? null);
   const guarantee = useBreakItState((state) => state.guarantee);
+  const hasResult = useBreakItState((state) => state.status?.result !== null);
   if (topics === null) return null;
   const { searched, withDefaultProducer, similar, unacknowledged } = topics;
   return (
     <section className="break-card break-topics">
       <p>{strings.searched(searched)}</p>
+      {hasResult ? <Settings /> : null}
       {topics.groups === undefined ? null : (
         <p>
           {strings.groups(topics.groups)} {guarantee === 'processed-exactly-once' ? strings.onlyProcessors : ''}
@@ -224,18 +205,5 @@ function SearchedTopics() {
       {similar.length === 0 ? null : <p>{strings.similar(similar.length)}</p>}
       {unacknowledged.length === 0 ? null : <p>{strings.unacknowledged(unacknowledged)}</p>}
     </section>
-  );
-}
-
-function SearchFailure() {
-  const strings = useBreakItStrings();
-  const error = useBreakItState((state) => state.status?.error ?? null);
-  return error === null ? null : (
-    <div className="refusal" role="alert">
-      <Icon name="warning" size={16} />
-      <p>
-        <b>{strings.failed}.</b> {strings.errors[error.reason]} {error.message}
-      </p>
-    </div>
   );
 }

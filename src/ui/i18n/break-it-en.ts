@@ -103,9 +103,19 @@ export const breakItEn = {
   shrunkFrom: (count: number) => `Shrunk from ${count} steps`,
   settings: (brokers: number, replicationFactor: number, minIsr: number) =>
     `${pluralize(brokers, 'broker')}, replication factor ${replicationFactor}, min ISR ${minIsr}`,
-  topicSettings: (topic: string, replicationFactor: number, minIsr: number) =>
-    `Topic ${topic}: replication factor ${replicationFactor}, min ISR ${minIsr}`,
-  moreTopics: (count: number) => `and ${pluralize(count, 'more topic')}`,
+  tabs: { search: 'Random faults', drill: 'Failure drill' },
+  drill: {
+    intro:
+      'Highwater fails each broker, each controller and each zone of your cluster, one at a time, and does a rolling restart.',
+    question: 'Which single failures does this cluster survive?',
+    howTo: 'Start the drill to get one row for each failure. Each row comes from a run that you can play.',
+    start: 'Start drill',
+    again: 'Drill again',
+    phases: { searching: 'Playing failures…', done: 'Drill finished', cancelled: 'Drill cancelled' },
+    tried: (all: number) => `of ${all} failures played`,
+    failed: 'The drill could not run',
+  },
+  addBrokers: (count: number) => `after adding ${pluralize(count, 'broker')}`,
   replay: 'Replay',
   backToResult: 'Back to the result',
   play: 'Play',

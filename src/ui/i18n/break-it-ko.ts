@@ -102,9 +102,18 @@ export const breakItKo: BreakItStrings = {
   shrunkFrom: (count) => `${count}단계에서 줄임`,
   settings: (brokers, replicationFactor, minIsr) =>
     `브로커 ${brokers}대, 복제 계수 ${replicationFactor}, 최소 ISR ${minIsr}`,
-  topicSettings: (topic, replicationFactor, minIsr) =>
-    `토픽 ${topic}: 복제 계수 ${replicationFactor}, 최소 ISR ${minIsr}`,
-  moreTopics: (count) => `그 밖의 토픽 ${count}개`,
+  tabs: { search: '무작위 장애', drill: '장애 훈련' },
+  drill: {
+    intro: '클러스터의 브로커, 컨트롤러, 영역에 하나씩 장애를 일으키고 롤링 재시작도 해 봅니다.',
+    question: '이 클러스터는 어떤 단일 장애를 견딜까요?',
+    howTo: '훈련을 시작하면 장애마다 한 행이 나옵니다. 각 행의 실행은 재생해 볼 수 있습니다.',
+    start: '훈련 시작',
+    again: '다시 훈련',
+    phases: { searching: '장애 실행 중…', done: '훈련 완료', cancelled: '훈련 취소됨' },
+    tried: (all) => `${all}가지 중 실행한 수`,
+    failed: '훈련을 실행할 수 없습니다',
+  },
+  addBrokers: (count) => `브로커 ${count}대를 추가한 뒤`,
   replay: '다시 보기',
   backToResult: '결과로 돌아가기',
   play: '재생',

@@ -1,0 +1,90 @@
+import type { Language } from '../../projection/narration/sentence.ts';
+import { shortList } from '../topic-settings.ts';
+import { SERVICES, type DrillFailure, type DrillPlan, type DrillRow, type Service } from './drill-result.ts';
+import { drillEn, type DrillWords } from './drill-words-en.ts';
+import { drillKo } from './drill-words-ko.ts';
+
+const WORDS: Readonly<Record<Language, DrillWords>> = { en: drillEn, ko: drillKo };
+
+interface Cell {
+  readonly text: string;
+  readonly isBad: boolean;
+}
+
+/** The result of a drill in words, for the page and the command line. */
+export interface DrillTable {
+  readonly verdict: string;
+  /** The settings of the cluster that the verdict depends on, beside those of its topics. */
+  readonly cluster: string;
+  readonly header: readonly string[];
+  readonly rows: readonly {
+    readonly row: DrillRow;
+    readonly name: string;
+    readonly cells: readonly Cell[];
+    readonly cause: string;
+  }[];
+  readonly notes: readonly string[];
+}
+
+export function drillTable(plan: DrillPlan, rows: readonly DrillRow[], language: Language): DrillTable {
+  const words = WORDS[language];
+  const hasWeakAcks = plan.settings.some(({ acks }) => acks.some((one) => one !== 'all'));
+  return {
+    verdict: words.verdict(rows.filter(({ survived }) => !survived).length, rows.length),
+    cluster: words.cluster(plan.offsetsReplicationFactor, plan.sessionTimeoutMs / 1000),
+    header: words.header,
+    rows: rows
+      .toSorted((a, b) => a.index - b.index)
+      .map((row) => ({
+        row,
+        name: failureName(row, plan, language),
+        cells: [
+          { text: row.survived ? words.yes : words.no, isBad: !row.survived },
+          ...SERVICES.map((service) => serviceCell(row, service, plan, language)),
+          { text: row.lostRecords ? words.lost : words.kept, isBad: row.lostRecords },
+        ],
+        cause: causeText(row, plan, language),
+      })),
+    notes: [words.method, ...(hasWeakAcks ? [words.weakAcks] : [])],
+  };
+}
+
+export function failureName(failure: DrillFailure, { mode }: DrillPlan, language: Language): string {
+  const { failures } = WORDS[language];
+  if ('machine' in failure) return failures[failure.kind === 'broker' ? 'broker' : mode](failure.target);
+  return failure.kind === 'zone' ? failures.zone(failure.target) : failures.rollingRestart;
+}
+
+function serviceCell(row: DrillRow, service: Service, plan: DrillPlan, language: Language): Cell {
+  const words = WORDS[language];
+  const stopped = row[service].filter(({ resumed }) => !resumed);
+  const paused = row[service].filter(({ resumed }) => resumed);
+  const pause = words.pause(Math.round(Math.max(0, ...paused.map(({ durationMs }) => durationMs)) / 100) / 10);
+  const topics = (some: typeof paused): string =>
+    shortList(
+      some.map(({ topic }) => topic),
+      language,
+    );
+  const groups =
+    shortList(row.stoppedGroups, language) ||
+    (plan.offsetsReplicationFactor === null ? words.allGroups : words.someGroups);
+  const [stopText, pauseText] =
+    service === 'commits'
+      ? [`${words.stop}: ${groups}`, pause]
+      : [`${words.stop}: ${topics(stopped)}`, `${pause}: ${topics(paused)}`];
+  const parts = [...(stopped.length > 0 ? [stopText] : []), ...(paused.length > 0 ? [pauseText] : [])];
+  return { text: parts.join('. ') || words.continues, isBad: stopped.length > 0 };
+}
+
+function causeText({ cause }: DrillRow, { mode }: DrillPlan, language: Language): string {
+  const { causes, servers, offsetsOf } = WORDS[language];
+  if (cause.kind === 'quorumLost') return causes.quorumLost(servers[mode], cause.left, cause.voters);
+  if (cause.kind === 'lost') return causes.lost(cause.key);
+  if (!('groups' in cause)) return causes[cause.kind](servers[mode]);
+  const { key, groups } = cause;
+  const partition = /^__consumer_offsets-\d+$/.test(key) ? offsetsOf(key, shortList(groups, language) || null) : key;
+  if (cause.kind === 'noReplica') return causes.noReplica(partition, cause.replicas);
+  return cause.kind === 'belowMinIsr'
+    ? causes.belowMinIsr(partition, cause.isrSize, cause.minIsr)
+    : causes.noFailover(partition);
+}

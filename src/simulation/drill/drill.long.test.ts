@@ -1,0 +1,94 @@
+import { describe, expect, test } from 'vitest';
+import type { ClusterSpec, Scenario } from '../../engine/world/scenario.ts';
+import { DEFAULT_SETTINGS, newClusterScenario, type ClusterSettings } from '../../scenario/built-in/new-cluster.ts';
+import { parseScenario } from '../../scenario/format/parse-scenario.ts';
+import { newGuaranteeRun } from '../counterexample.ts';
+import type { DrillRow } from './drill-result.ts';
+import { drillTable } from './drill-table.ts';
+import { prepareDrill } from './drill.ts';
+
+function clusterOf(settings: Partial<ClusterSettings>, more: Partial<ClusterSpec> = {}): Scenario {
+  const scenario = newClusterScenario({ ...DEFAULT_SETTINGS, ...settings }, { title: 'Test', note: '' });
+  // Clients outside the zones outlive every failure, so they can witness it.
+  const { producers, consumers } = scenario.cluster;
+  const clients = {
+    producers: producers.map(({ name, config }) => ({ name, config })),
+    consumers: consumers.map(({ name, config }) => ({ name, config })),
+  };
+  return { ...scenario, cluster: { ...scenario.cluster, ...clients, ...more } };
+}
+
+function rowsOf(scenario: Scenario): readonly DrillRow[] {
+  const { plan, play } = prepareDrill(scenario);
+  const rows = plan.failures.map((_, index) => play(index));
+  for (const language of ['en', 'ko'] as const)
+    for (const { row, ...texts } of drillTable(plan, rows, language).rows) {
+      expect(JSON.stringify(texts)).not.toMatch(/undefined|NaN|null/);
+      expect(parseScenario(row.scenario).ok).toBe(true);
+    }
+  return rows;
+}
+
+const failedOf = (rows: readonly DrillRow[]) =>
+  rows.filter(({ survived }) => !survived).map(({ kind, target, cause }) => `${kind} ${target}: ${cause.kind}`);
+
+/** Replays a row's run, and returns what its clients still achieve long after the failure. */
+function witness({ scenario }: DrillRow) {
+  const run = newGuaranteeRun(scenario);
+  run.advance(scenario.untilMs + 40_000);
+  const [written, read] = [new Set<number>(), new Set<number>()];
+  let commits = false;
+  run.watcher = ({ event }) => {
+    if (event.type === 'RecordsAcknowledged') written.add(event.partition);
+    if (event.type === 'RecordsConsumed') read.add(event.partition);
+    commits ||= event.type === 'OffsetsCommitted';
+  };
+  run.advance(scenario.untilMs + 80_000);
+  return { writes: written.size === 3, reads: read.size === 3, commits };
+}
+
+describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
+  test('three zones survive everything, and the clients agree', () => {
+    const rows = rowsOf(clusterOf({ mode, zones: 'threeZones' }));
+    expect([rows.length, failedOf(rows)]).toEqual([10, []]);
+    expect(rows[0]?.writes).toMatchObject([{ topic: 'orders', resumed: true }]);
+    expect(rows[3]).toMatchObject({ writes: [], reads: [], commits: [], cause: { kind: 'quorumKept' } });
+    expect(witness(rows[7]!)).toEqual({ writes: true, reads: true, commits: true });
+  });
+
+  test('two zones do not survive the loss of the one with the majority', () => {
+    const rows = rowsOf(clusterOf({ mode, zones: 'twoZones', brokers: 4, replicationFactor: 4 }));
+    expect(failedOf(rows)).toEqual(['zone a: quorumLost']);
+    expect(witness(rows.find(({ survived }) => !survived)!).writes).toBe(false);
+  });
+
+  test('one replica of the offsets stops the commits of the group that the row names', () => {
+    const rows = rowsOf(clusterOf({ mode }, { brokerConfigs: { 'offsets.topic.replication.factor': '1' } }));
+    const brokers = rows.filter(({ kind }) => kind === 'broker');
+    expect(brokers.flatMap(({ stoppedGroups }) => stoppedGroups)).toEqual(['readers']);
+    for (const row of brokers)
+      expect(witness(row)).toMatchObject({ writes: true, commits: row.stoppedGroups.length === 0 });
+    expect(rows.at(-1)).toMatchObject({ survived: false, cause: { kind: 'noReplica', groups: ['readers'] } });
+  });
+
+  test.each(['all', '1'] as const)('min ISR 3 stops writes or reads with acks=%s', (acks) => {
+    const row = prepareDrill(clusterOf({ mode, minIsr: 3, acks })).play(0);
+    expect(row).toMatchObject({ survived: false, cause: { kind: 'belowMinIsr', isrSize: 2, minIsr: 3 } });
+    expect([row.writes[0]?.resumed, row.reads[0]?.resumed]).toEqual([acks === '1', acks === 'all']);
+    expect(witness(row)).toMatchObject({ writes: acks === '1', reads: false });
+  });
+
+  test('a single machine in a zone loses its unflushed records, and has no offsets topic by default', () => {
+    const settings = { mode, brokers: 1, zookeeperServers: 1, replicationFactor: 1, minIsr: 1 };
+    const rows = rowsOf(
+      clusterOf(settings, { brokers: [{ brokerId: 1, rack: 'a' }], brokerConfigs: {}, consumers: [] }),
+    );
+    expect(failedOf(rows).map((line) => line.split(': ')[1])).toEqual([
+      'noReplica',
+      'noOffsetsTopic',
+      'noReplica',
+      'noReplica',
+    ]);
+    expect(rows.map(({ lostRecords }) => lostRecords)).toEqual([false, false, true, false]);
+  });
+});

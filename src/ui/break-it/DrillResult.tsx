@@ -1,0 +1,84 @@
+import { runOfScenario } from '../../app/break-it/break-it.ts';
+import { drillTable, type DrillTable } from '../../simulation/drill/drill-table.ts';
+import { Icon } from '../components/Icon.tsx';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
+import { AcceptedChanges } from './Fixes.tsx';
+import { SearchFailure, Settings } from './ResultParts.tsx';
+import { useBreakItState, useBreakItStrings, useOpenRun } from './use-break-it.ts';
+
+/** Shows the rows of a drill as they arrive, and the verdict once all have. */
+export function DrillResult() {
+  const strings = useBreakItStrings();
+  const { manageRun } = usePage().playground.session.can;
+  const language = usePlayground((state) => state.preferences.language);
+  const drill = useBreakItState((state) => state.status?.drill ?? null);
+  const table = drill && drillTable(drill.plan, drill.rows, language);
+  const isComplete = drill !== null && drill.rows.length === drill.plan.failures.length;
+  return (
+    <div className="break-result">
+      <div className="break-head">
+        <div aria-live="polite">
+          <h2>{isComplete ? table?.verdict : strings.drill.question}</h2>
+          <Settings />
+          <p>{table?.cluster ?? strings.drill.howTo}</p>
+          {manageRun ? null : <p>{strings.served}</p>}
+        </div>
+      </div>
+      <AcceptedChanges />
+      {table === null || table.rows.length === 0 ? null : <Rows table={table} />}
+      {table === null ? null : <small>{table.notes.join(' ')}</small>}
+      <SearchFailure />
+    </div>
+  );
+}
+
+function Rows({ table: { header, rows } }: { readonly table: DrillTable }) {
+  const strings = useBreakItStrings();
+  const openRun = useOpenRun();
+  return (
+    <div className="break-card drill-table">
+      <table>
+        <thead>
+          <tr>
+            {header.map((text) => (
+              <th key={text} scope="col">
+                {text}
+              </th>
+            ))}
+            <th scope="col">
+              <span className="sr-only">{strings.play}</span>
+            </th>
+          </tr>
+        </thead>
+        {rows.map(({ row, name, cells, cause }) => (
+          <tbody key={row.index}>
+            <tr>
+              <th scope="rowgroup" rowSpan={2}>
+                {name}
+              </th>
+              {cells.map(({ text, isBad }, i) => (
+                <td key={header[i + 1]} className={isBad ? 'bad' : undefined}>
+                  {text}
+                </td>
+              ))}
+              <td rowSpan={2}>
+                <button
+                  type="button"
+                  className="btn"
+                  aria-label={`${strings.play}: ${name}`}
+                  onClick={() => openRun({ ...runOfScenario(row.scenario), look: row.look })}
+                >
+                  <Icon name="play" size={14} />
+                  {strings.play}
+                </button>
+              </td>
+            </tr>
+            <tr>
+              <td colSpan={cells.length}>{cause}</td>
+            </tr>
+          </tbody>
+        ))}
+      </table>
+    </div>
+  );
+}
