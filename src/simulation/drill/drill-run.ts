@@ -27,13 +27,16 @@ export class DrillRun {
   /** The first outages, which may have ended since. */
   firstOutages: readonly Outage[] = [];
   readonly #search: Search;
+  /** The groups before the failure. Later views lack those whose offsets are unavailable. */
+  readonly #groups: View['groups'];
   readonly #durationsMs: Readonly<Record<Service, Map<string, number>>> = {
     writes: new Map(),
     reads: new Map(),
     commits: new Map(),
   };
 
-  constructor(search: Search) {
+  constructor(search: Search, { groups }: View) {
+ this.#groups = groups;
     this.#search = search;
     this.run = newGuaranteeRun(search.scenario, search.booted);
   }
@@ -88,7 +91,7 @@ export class DrillRun {
     ) {
       this.run.advance(nowMs(world) + stepMs);
       const view = viewOfRun(this.run);
-      sample = { view, outages: outagesOf(view, this.#search.topics.settings) };
+      sample = { view, outages: outagesOf(view, this.#search.topics.settings, this.#groups) };
       if (this.firstOutages.length === 0) this.firstOutages = sample.outages;
       for (const service of SERVICES)
         for (const topic of topicsWithout(service, sample.outages))

@@ -32,9 +32,9 @@ function rowsOf(scenario: Scenario): readonly DrillRow[] {
 const failedOf = (rows: readonly DrillRow[]) =>
   rows.filter(({ survived }) => !survived).map(({ kind, target, cause }) => `${kind} ${target}: ${cause.kind}`);
 
-/** Replays a row's run, and returns what its clients still achieve long after the failure. */
+/** Replays a row's failure without its repair, and returns what its clients still achieve long after the failure. */
 function witness({ scenario }: DrillRow) {
-  const run = newGuaranteeRun(scenario);
+  const run = newGuaranteeRun({ ...scenario, commands: scenario.commands.slice(0, 1) });
   run.advance(scenario.untilMs + 40_000);
   const [written, read] = [new Set<number>(), new Set<number>()];
   let commits = false;
@@ -59,6 +59,8 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
   test('two zones do not survive the loss of the one with the majority', () => {
     const rows = rowsOf(clusterOf({ mode, zones: 'twoZones', brokers: 4, replicationFactor: 4 }));
     expect(failedOf(rows)).toEqual(['zone a: quorumLost']);
+    // With ZooKeeper, a leader that comes back without its page cache can still be the leader.
+    expect(rows.some(({ lostRecords }) => lostRecords)).toBe(mode === 'zookeeper');
     expect(witness(rows.find(({ survived }) => !survived)!).writes).toBe(false);
   });
 

@@ -36,7 +36,7 @@ export function prepareDrill(scenario: Scenario): Drill {
       view.partitions.find(({ topic }) => topic === GROUP_METADATA_TOPIC)?.replicas.length ?? null,
     sessionTimeoutMs: sessionTimeoutMs(booted.world),
   };
-  return { plan, play: (index) => playFailure(new DrillRun(search), plan, index, view) };
+  return { plan, play: (index) => playFailure(new DrillRun(search, view), plan, index, view) };
 }
 
 /** Adds a group to a cluster that has none, because Kafka creates the offsets topic on first use. */
