@@ -5,14 +5,16 @@ import { measurePage, soakPage, measureFirstScreen } from './page.ts';
 import { compareServers, soakServer } from './serve.ts';
 import { measureStorageInBrowser } from './storage-in-browser.ts';
 import { measureTeaching } from './teaching.ts';
+import { measureDrill } from './drill.ts';
 import { churnTopics } from './topic-churn.ts';
 
-const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --teaching | --serve | --serve-soak | --serve-topics]
+const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --teaching | --drill | --serve | --serve-soak | --serve-topics]
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
   --first-screen  only the load time and frames of a first visit, and the frames of the Partitions view
   --teaching  an edit in the Script panel, and verifying 100 results; done only when asked for
+  --drill    highwater drill with 100 and 1,000 partitions; done only when asked for
   --soak     the page's memory over half an hour of real time; done only when asked for
   --serve    highwater serve beside Kafka and kfake; done only when asked for
   --serve-soak  the memory of highwater serve over ten minutes; done only when asked for
@@ -32,6 +34,7 @@ async function main(options: readonly string[]): Promise<number> {
         '--soak',
         '--first-screen',
         '--teaching',
+        '--drill',
         '--serve',
         '--serve-soak',
         '--serve-topics',
@@ -55,6 +58,7 @@ async function main(options: readonly string[]): Promise<number> {
   if (isSelected('--log')) lines.push(...(await measureStorageInBrowser(print)));
   if (options.includes('--first-screen')) lines.push(...(await measureFirstScreen()));
   if (options.includes('--teaching')) lines.push(...(await measureTeaching()));
+  if (options.includes('--drill')) lines.push(...measureDrill());
   if (options.includes('--soak')) lines.push(...(await soakPage(print)));
   if (options.includes('--serve')) lines.push(...(await compareServers(print)));
   if (options.includes('--serve-soak')) lines.push(...(await soakServer(print)));

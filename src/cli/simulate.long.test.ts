@@ -74,7 +74,7 @@ test('the text and the JSON name the topics that were and were not searched', as
   const path = file('topics.json', scenarioWith({ topics, producers: [producerSpec('keyed')] }));
   const args = ['simulate', path, '--seeds', '1', ...ONE_PROCESS];
   expect((await run(...args)).out).toMatch(
-    /Topics searched: a\.\n.*\(acks=all\) for: a\..*\nNot searched: 1 topic with the same.*\nNot searched: 1 topic .*\(keyed\)/,
+    /Topics searched: a\.\nTopics a, b: .* acks=all \(assumed\)\.\nTopic keyed: .* acks=all\.\n.*\(acks=all\) for: a\..*\nNot searched: 1 topic with the same.*\nNot searched: 1 topic .*\(keyed\)/,
   );
   expect(JSON.parse((await run(...args, '--json')).out)).toMatchObject({
     topics: { searched: ['a'], withDefaultProducer: ['a'], similar: ['b'], unacknowledged: ['keyed'] },
@@ -103,6 +103,33 @@ test.each(['kraft', 'zookeeper'])('without a scenario it swarm-tests %s mode and
   expect(result).toMatchObject({ schedules: 3, violation: null });
   expect(Object.values(result.rarePaths).filter((count) => count > 0).length).toBeGreaterThan(1);
   expect(status).toBe(0);
+});
+
+test('a report on one broker has plain values, its assumptions and the brokers to add', async () => {
+  const topics = [{ ...topicSpec('a'), replicationFactor: 1 }];
+  const path = file('one.json', {
+    ...scenarioWith({ brokers: [{ brokerId: 1 }], topics }),
+    assumed: ['min.insync.replicas'],
+  });
+  const { out } = await run('simulate', path, '--faults', 'kill,cut,pause,power', ...ONE_PROCESS);
+  expect(out).toContain('Topic a: replication factor 1, min ISR 1 (assumed), acks=all (assumed).');
+  expect(out).toContain('replication.factor=1 -> 3 (first add 2 brokers)');
+  expect(out).not.toContain('%2');
+  expect(new Set(out.match(/record #\d+/g)).size).toBe(1);
+});
+
+test.each([
+  ['2', 0],
+  ['3', 1],
+])('a drill with min ISR %s exits with %i, and links to each run', async (minIsr, expected) => {
+  const path = file(
+    'drill.json',
+    scenarioWith({ mode: 'kraft', topics: [topicSpec('a', { 'min.insync.replicas': minIsr })] }),
+  );
+  const { status, out } = await run('drill', path, '--json', ...ONE_PROCESS);
+  const [first] = (JSON.parse(out) as { failures: { link: string }[] }).failures;
+  expect(first).toMatchObject({ kind: 'broker', target: 1, survived: expected === 0 });
+  expect([status, (await run('run', first?.link ?? '')).status]).toEqual([expected, 0]);
 });
 
 const empty = clusterWith('kraft');

@@ -2,10 +2,9 @@ import { arrayForEach, arrayGet } from '../engine/kernel/persistent-array.ts';
 import type { LinkState } from '../engine/machine/contract.ts';
 import type { Runner } from '../engine/machine/runner.ts';
 import { isRemoved } from '../engine/world/client-machines.ts';
-import type { World } from '../engine/world/world-state.ts';
+import { isCut, type World } from '../engine/world/world-state.ts';
 import { memoize } from './memoize.ts';
 import type { LinkView } from './view.ts';
-import { isCut } from '../engine/world/world-state.ts';
 
 interface UnusualLink {
   readonly to: number;
@@ -59,7 +58,7 @@ function linkBetween(a: Runner | undefined, b: Runner | undefined): LinkView[] {
 function isSlow({ environment }: Runner, { settings }: LinkState): boolean {
   const { zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker } = environment.topology.links;
   return (
-    settings.latencyUs >
+    settings.latencyUs - (environment.topology.zones?.latencyUs ?? 0) >
     Math.max(
       zookeeperToZookeeper.latencyUs,
       brokerToZookeeper.latencyUs,

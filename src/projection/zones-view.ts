@@ -7,6 +7,8 @@ export interface ZoneView {
   readonly hosts: readonly HostName[];
   readonly isOff: boolean;
   readonly isIsolated: boolean;
+  /** What a link to another zone adds to the latency. */
+  readonly latencyUs: number;
 }
 
 export const TRAFFIC_KINDS = ['replication', 'producers', 'consumers'] as const;

@@ -9,6 +9,7 @@ import { defaultLink } from '../machine/network.ts';
 import type { Command } from './command.ts';
 import { newWorld } from './world.ts';
 import type { ZoneAction } from './zone-spec.ts';
+import { linksOf } from '../../projection/links.ts';
 
 const scenarioWith = (settings: Partial<ClusterSettings>) =>
   newClusterScenario({ ...DEFAULT_SETTINGS, partitions: 1, ...settings }, { title: 'Zones', note: '' });
@@ -100,4 +101,9 @@ test('a wrong zone or rack gets an error that names it, and a link holds the com
     path: 'cluster.zookeeperRacks',
   });
   expect(readCommand(writeCommand(zone('isolate', 'eu 1/a')) ?? '', 0)).toEqual(zone('isolate', 'eu 1/a'));
+});
+
+test('the latency between zones is not shown as a fault', () => {
+  const { world } = booted.shown.line;
+  expect(linksOf(world)).toEqual([]);
 });

@@ -99,6 +99,7 @@ export function projectView(input: ProjectionInput): View {
       hosts: machines.map(({ environment }) => environment.spec.host),
       isOff: machines.every(({ state }) => state.power === 'off'),
       isIsolated: isIsolated(world, machines),
+      latencyUs: world.topology.zones?.latencyUs ?? 0,
     })),
     crossZoneTraffic: input.crossZoneTraffic ?? [],
     lostAcknowledgment: input.lostAcknowledgment ?? null,

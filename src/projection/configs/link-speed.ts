@@ -27,5 +27,6 @@ export function restoreLinkCommand(view: View, linkEnds: LinkEnds): Command {
   const servers = endsAmong(view.quorum.servers);
   const withoutServer = endsAmong(view.brokers) === 2 ? links.brokerToBroker : links.clientToBroker;
   const usual = servers === 2 ? links.zookeeperToZookeeper : servers === 1 ? links.brokerToZookeeper : withoutServer;
-  return { type: 'slowLink', ...linkEnds, latencyMs: usual.latencyUs / 1000 };
+  const [, otherZone] = view.zones.filter(({ hosts }) => hosts.includes(linkEnds.from) || hosts.includes(linkEnds.to));
+  return { type: 'slowLink', ...linkEnds, latencyMs: (usual.latencyUs + (otherZone?.latencyUs ?? 0)) / 1000 };
 }

@@ -53,7 +53,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     expect([rows.length, failedOf(rows)]).toEqual([10, []]);
     expect(rows[0]?.writes).toMatchObject([{ topic: 'orders', resumed: true }]);
     expect(rows[3]).toMatchObject({ writes: [], reads: [], commits: [], cause: { kind: 'quorumKept' } });
-    expect(witness(rows[7]!)).toEqual({ writes: true, reads: true, commits: true });
+    expect(witness(rows[7] ?? expect.unreachable())).toEqual({ writes: true, reads: true, commits: true });
   });
 
   test('two zones do not survive the loss of the one with the majority', () => {
@@ -61,7 +61,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     expect(failedOf(rows)).toEqual(['zone a: quorumLost']);
     // With ZooKeeper, a leader that comes back without its page cache can still be the leader.
     expect(rows.some(({ lostRecords }) => lostRecords)).toBe(mode === 'zookeeper');
-    expect(witness(rows.find(({ survived }) => !survived)!).writes).toBe(false);
+    expect(witness(rows.find(({ survived }) => !survived) ?? expect.unreachable()).writes).toBe(false);
   });
 
   test('one replica of the offsets stops the commits of the group that the row names', () => {

@@ -42,13 +42,13 @@ export function prepareDrill(scenario: Scenario): Drill {
 /** Adds a group to a cluster that has none, because Kafka creates the offsets topic on first use. */
 function withGroup(scenario: Scenario): Scenario {
   const { cluster, commands } = scenario;
-  const [topic] = [
+  const topic = [
     ...cluster.producers.map(({ config }) => config.topic),
     ...cluster.topics.map((one) => one.topic),
     ...commands.flatMap(({ command }) =>
       command.type === 'createTopic' ? [command.topic] : command.type === 'addProducer' ? [command.config.topic] : [],
     ),
-  ].filter((name) => !name.startsWith('__'));
+  ].find((name) => !name.startsWith('__'));
   if (topic === undefined || cluster.consumers.length > 0 || (cluster.processors ?? []).length > 0) return scenario;
   const config = { topic, group: 'drill', configs: { 'allow.auto.create.topics': 'false' } };
   return { ...scenario, cluster: { ...cluster, consumers: [{ name: 'drill-consumer', config }] } };

@@ -10,6 +10,8 @@ const CLUSTERS = {
   spareBroker: {
     topics: [{ ...ordersTopic(2), replicationFactor: 2, configs: {}, assignment: { 0: [1, 2], 1: [2, 3] } }],
   },
+  threeZones: inZones(['a', 'b', 'c']),
+  twoZones: inZones(['a', 'a', 'b']),
   group: {
     topics: [ordersTopic(3)],
     consumers: [
@@ -53,6 +55,16 @@ const CLUSTERS = {
     ],
   },
 } satisfies Record<string, Partial<ClusterSpec>>;
+
+function inZones(racks: readonly string[]): Partial<ClusterSpec> {
+  const { producers, consumers } = defaultCluster.cluster;
+  return {
+    brokers: racks.map((rack, i) => ({ brokerId: i + 1, rack })),
+    zookeeperRacks: racks,
+    producers: producers.map((one) => ({ ...one, rack: 'a' })),
+    consumers: consumers.map((one) => ({ ...one, rack: 'b' })),
+  };
+}
 
 export type ClusterName = keyof typeof CLUSTERS;
 

@@ -69,6 +69,10 @@ export function visitOf(seed: number): Visit {
   };
 }
 
+export function zonesVisitOf(seed: number): Visit {
+  return { ...visitOf(seed), cluster: seed % 3 === 0 ? 'twoZones' : 'threeZones' };
+}
+
 /** Returns a visit that starts in the Partitions view. It is longer, because groups take time to react. */
 export function partitionsVisitOf(seed: number): Visit {
   const prng = createPrng(seed, 'partitions learner');

@@ -1,10 +1,10 @@
 import { parseArgs } from 'node:util';
-import { keptPromises, partitionsVisitOf, playVisit, visitOf } from './learner.ts';
+import { keptPromises, partitionsVisitOf, playVisit, visitOf, zonesVisitOf } from './learner.ts';
 import { statementCounts } from './properties.ts';
 import { describeFailure, shrinkVisit } from './shrink-visit.ts';
 
 const { values, positionals } = parseArgs({
-  options: { 'no-shrink': { type: 'boolean' }, partitions: { type: 'boolean' } },
+  options: { 'no-shrink': { type: 'boolean' }, partitions: { type: 'boolean' }, zones: { type: 'boolean' } },
   allowPositionals: true,
 });
 const seeds = (positionals.length === 0 ? ['1..2000'] : positionals).flatMap((range) => {
@@ -17,10 +17,11 @@ function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
+const drawVisit = values.partitions === true ? partitionsVisitOf : values.zones === true ? zonesVisitOf : visitOf;
 let failedCount = 0;
 for (const [i, seed] of seeds.entries()) {
   if (i > 0 && i % 100 === 0) print(`${i} of ${seeds.length} seeds played`);
-  const failure = await playVisit(values.partitions === true ? partitionsVisitOf(seed) : visitOf(seed));
+  const failure = await playVisit(drawVisit(seed));
   if (failure === null) continue;
   failedCount++;
   print(`Seed ${seed}: ${describeFailure(values['no-shrink'] === true ? failure : await shrinkVisit(failure))}`);

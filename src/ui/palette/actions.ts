@@ -22,6 +22,7 @@ import { sendCommands } from '../menus/use-send.ts';
 import { restartRun } from '../timeline/playback-actions.ts';
 import { dedicatedServers, peersOf, shownPartitions } from '../../projection/lookup.ts';
 import { stageActions } from './stage-actions.ts';
+import { ZONE_ICONS, zoneActionsOf } from '../menus/zone-actions.ts';
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -45,6 +46,17 @@ export function paletteActions(
     ...withSubject(strings.palette.page, pageActions(playground, strings)),
     ...withSubject(strings.palette.panels, panelActions(playground, strings)),
     ...machineActionsOf(playground, strings, view),
+    ...view.zones.flatMap((zone) =>
+      withSubject(
+        strings.zones.name(zone.rack),
+        zoneActionsOf(zone).map((action) => ({
+          id: action,
+          icon: ZONE_ICONS[action],
+          text: strings.zones.actions[action],
+          press: () => sendCommands(playground, [{ type: 'zone', rack: zone.rack, action }]),
+        })),
+      ),
+    ),
     ...withSubject(strings.palette.time, speedActions(playground, strings)),
     ...shownPartitions(view.partitions, uiState.chosenPartition).flatMap((row) => [
       ...withSubject(row.key, [

@@ -78,7 +78,9 @@ const COMMANDS_WITH_INPUT: { readonly [Type in Command['type']]?: readonly [want
 test('every command that the page can issue is reachable from the palette', () => {
   const sent: Command[] = [];
   const playground = openFixture(sent);
-  const { view } = playground.store.getState();
+  const zones = [{ rack: 'a', hosts: ['b1'], isOff: false, isIsolated: false, latencyUs: 0 }];
+  const view = { ...playground.store.getState().view, zones };
+  playground.store.setState({ view });
   for (const action of paletteActions(playground, en).filter(({ text }) => text !== en.files.download)) {
     playground.store.setState({ view });
     action.press();

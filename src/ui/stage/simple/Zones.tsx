@@ -11,8 +11,7 @@ import type { SimpleLayout } from '../../layout/simple-layout.ts';
 import type { ZoneColumns } from '../../layout/zone-layout.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { LessonMarks, MachineButton } from './CardParts.tsx';
-
-const ICONS = { powerOff: 'power', start: 'power', isolate: 'cut', reconnect: 'cable' } as const;
+import { ZONE_ICONS, zoneActionsOf } from '../../menus/zone-actions.ts';
 
 /** Outlines each zone around its replicas, with its other servers as rows above them. */
 export function ZoneFrames({ columns, layout }: { readonly columns: ZoneColumns; readonly layout: SimpleLayout }) {
@@ -54,13 +53,14 @@ function classOf({ isOff, isIsolated }: ZoneView): string {
   return isOff ? 'zone is-off' : isIsolated ? 'zone is-isolated' : 'zone';
 }
 
-function ZoneHeader({ zone: { rack, isOff, isIsolated } }: { readonly zone: ZoneView }) {
+function ZoneHeader({ zone }: { readonly zone: ZoneView }) {
+  const { rack } = zone;
   const { zones } = useStrings();
   const send = useSend();
   return (
     <div className="zone-head">
       <b title={zones.name(rack)}>{zones.name(rack)}</b>
-      {([isOff ? 'start' : 'powerOff', isIsolated ? 'reconnect' : 'isolate'] as const).map((action, i) => (
+      {zoneActionsOf(zone).map((action, i) => (
         <button
           key={i}
           type="button"
@@ -69,7 +69,7 @@ function ZoneHeader({ zone: { rack, isOff, isIsolated } }: { readonly zone: Zone
           title={zones.command[action](rack)}
           onClick={() => send([{ type: 'zone', rack, action }])}
         >
-          <Icon name={ICONS[action]} size={12} />
+          <Icon name={ZONE_ICONS[action]} size={12} />
           <span>{zones.actions[action]}</span>
         </button>
       ))}
