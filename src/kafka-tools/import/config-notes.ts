@@ -12,7 +12,7 @@ const KOREAN = {
 const FORMS = {
   compose: ['a Docker Compose file', 'Docker Compose 파일을'],
   strimzi: ['Strimzi resources', 'Strimzi 리소스를'],
-  settings: ['settings', '설정을'],
+  settings: ['Kafka settings', '카프카 설정을'],
   output: ['the output of Kafka’s tools', '카프카 도구의 출력을'],
 } as const;
 
@@ -54,6 +54,12 @@ export const NOTES = {
       'assumed',
       'Nothing in the input shows KRaft, so Kafka 3.9 with three ZooKeeper servers is assumed.',
       '입력에 KRaft의 흔적이 없어 ZooKeeper 서버 3대와 Kafka 3.9를 가정했습니다.',
+    ),
+  springCommits: (): ImportNote =>
+    note(
+      'assumed',
+      'The consumers have enable.auto.commit=false and commit after processing, as Spring’s listeners do by default.',
+      'Spring 리스너의 기본 동작대로 컨슈머는 enable.auto.commit=false이고 처리한 뒤에 커밋합니다.',
     ),
   nodesAssumed: (ids: Items): ImportNote =>
     note(

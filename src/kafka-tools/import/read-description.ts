@@ -40,6 +40,7 @@ export function readDescription(sources: readonly ImportSource[]): DescriptionRe
       line: 1,
       reason: `the text has ${chars} characters; at most ${MAX_DESCRIPTION_CHARS} are allowed`,
     };
+  if (sources.every(({ text }) => text.trim() === '')) return { ok: false, line: 1, reason: 'the text is empty' };
   // The readers number the lines of all sources in one sequence, with an empty line between two sources.
   let nextLine = 1;
   const inputs = sources.map(({ name, text }) => {

@@ -63,8 +63,13 @@ export function readSettings(
       declared.topics.push({ topic: parseTopicName(value, line), configs: {} });
     else for (const owner of owners) set(owner, name, value);
   // Spring's listener container commits by itself unless the application asks for automatic commits.
-  if (prefixed.some(({ property }) => /^spring.kafka.consumer/i.test(property)))
-    declared.settings.consumer['enable.auto.commit'] ??= 'false';
+  if (
+    prefixed.some(({ property }) => /^spring.kafka.consumer/i.test(property)) &&
+    !('enable.auto.commit' in declared.settings.consumer)
+  ) {
+    set('consumer', 'enable.auto.commit', 'false');
+    declared.notes.push(NOTES.springCommits());
+  }
   const taken = new Set(prefixed.map(({ property }) => property));
   const plain = withOwners(
     resolved

@@ -143,5 +143,5 @@ test('previews an imported cluster with its omissions and opens it on request', 
   await show(() =>
     document.querySelector('dialog form')?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true })),
   );
-  expect(opened).toMatchObject([{ momentUs: 52_000_000, scenario: { name: 'described-cluster' } }]);
+  expect(opened).toMatchObject([{ momentUs: 56_000_000, scenario: { name: 'described-cluster' } }]);
 });
