@@ -41,7 +41,7 @@ import {
   SCRIPT_FIELDS,
   validateTimeFields,
 } from '../runtime/cues/parse-cues.ts';
-import { expressionsIn, templateOfTyped, validateTemplate } from '../runtime/expressions/template.ts';
+import { expressionsIn, validateTemplate } from '../runtime/expressions/template.ts';
 import { inEachMode, modesOf } from './modes.ts';
 import { RECORDED_NAMES } from './recorded/recorded.ts';
 import { SUBJECTS } from './format/subjects.ts';
@@ -50,6 +50,7 @@ import { localized } from '../scenario/format/localized.ts';
 import { ACTION_KINDS } from './format/action-kinds.ts';
 import { EMPTY_PARTS, hasPrediction, hasTask } from './format/lesson-json.ts';
 import { LESSON_LIMITS, stepsParser } from './script/parse-script.ts';
+import { templateOfTyped } from './format/typed-text.ts';
 
 /** A text that may contain expressions. */
 const templateText: Parser<string> = refine(text({ min: 1, max: LESSON_LIMITS.textChars }), (source) =>

@@ -1,6 +1,7 @@
 import type { Scenario, ClusterSpec } from '../engine/world/scenario.ts';
 import { controllersOf, zooKeeperHostsOf } from '../engine/world/control-plane-spec.ts';
 import { clientsOf } from '../engine/world/client-kinds.ts';
+import { withQuorumSize } from '../engine/world/control-plane-spec.ts';
 
 /** A run that fails. Its scenario has only the commands that were accepted, and ends when the failure shows. */
 export interface Failure {
@@ -86,7 +87,7 @@ function smallerClusters(cluster: ClusterSpec): readonly ClusterSpec[] {
     ...(removable.length > 1 ? [{ ...cluster, brokers: brokers.filter((one) => !removable.includes(one)) }] : []),
     ...removable.map((one) => ({ ...cluster, brokers: brokers.filter((other) => other !== one) })),
     ...(controllers.length + zooKeeperHostsOf(cluster).length > 1
-      ? [voter === undefined ? { ...cluster, zookeeperServers: 1 } : { ...cluster, controllers: [voter] }]
+      ? [voter === undefined ? withQuorumSize(cluster, 1) : { ...cluster, controllers: [voter] }]
       : []),
   ];
 }

@@ -4,13 +4,17 @@ import { threeBrokers } from '../../scenario/format/building-blocks.ts';
 import { BROKER_DEFAULTS } from '../../simulation/fixes-apply.ts';
 
 /** Returns a scenario with a served cluster's brokers, topics and durability settings, but without its real clients. */
-export function copyOfServedCluster({ run, quorum, brokers, topics, partitions, configs }: View): Scenario {
+export function copyOfServedCluster({ run, quorum, brokers, topics, partitions, configs, zones }: View): Scenario {
   const sources = configs.brokers[0]?.sources;
   const defaults = { ...sources?.staticConfigs, ...sources?.dynamicDefaultConfigs, ...sources?.dynamicBrokerConfigs };
-  const copied: readonly string[] = Object.values(BROKER_DEFAULTS);
+  const copied: readonly string[] = [...Object.values(BROKER_DEFAULTS), 'offsets.topic.replication.factor'];
+  const zookeeperRacks = quorum.servers.flatMap(
+    ({ host }) => zones.find(({ hosts }) => hosts.includes(host))?.rack ?? [],
+  );
   const cluster = threeBrokers({
     mode: run.mode,
     zookeeperServers: voterCountOf(quorum),
+    ...(zookeeperRacks.length === voterCountOf(quorum) ? { zookeeperRacks } : {}),
     features: run.features,
     brokers: brokers.map(({ brokerId, rack }) => ({ brokerId, ...(rack === null ? {} : { rack }) })),
     brokerConfigs: Object.fromEntries(Object.entries(defaults).filter(([name]) => copied.includes(name))),

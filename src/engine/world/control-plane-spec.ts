@@ -66,3 +66,11 @@ export function derivedUuid(seed: number, purpose: string): Uuid {
     if (!uuidToBase64(uuid).startsWith('-')) return uuid;
   }
 }
+
+/** Returns the cluster with another number of ZooKeeper servers or unlisted controllers, in the same zones. */
+export function withQuorumSize(cluster: ClusterSpec, zookeeperServers: number): ClusterSpec {
+  const { zookeeperRacks: racks } = cluster;
+  if (racks === undefined) return { ...cluster, zookeeperServers };
+  const zookeeperRacks = Array.from({ length: zookeeperServers }, (_, i) => racks[i % racks.length] ?? '');
+  return { ...cluster, zookeeperServers, zookeeperRacks };
+}

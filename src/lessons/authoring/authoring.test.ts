@@ -1,11 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  renderTemplate,
-  templateOfTyped,
-  typedOfTemplate,
-  validateTemplate,
-} from '../../runtime/expressions/template.ts';
+import { renderTemplate, validateTemplate } from '../../runtime/expressions/template.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import { parseScenario } from '../../scenario/format/parse-scenario.ts';
 import { checkLesson } from '../check-lesson.ts';
@@ -23,6 +18,7 @@ import { CONDITION_KINDS, conditionsOf, goalOf } from '../script/goal-conditions
 import { commandOfMove } from '../solution.ts';
 import { finishedLesson, withGoals, withPar, withSolution } from './edit-task.ts';
 import { copyOfLesson } from './new-lesson.ts';
+import { templateOfTyped, typedOfTemplate } from '../format/typed-text.ts';
 
 test('one language is enough for a lesson and a scenario, and is written once', () => {
   expect(ownLesson.title.en).toBe('리더가 멈추면');

@@ -27,7 +27,7 @@ export const COURSE: readonly Chapter[] = [
 ];
 
 /** Lessons that start from the symptom that an engineer sees. */
-export const INCIDENTS: Chapter = incidents;
+const INCIDENTS: Chapter = incidents;
 
 export const ALL_LESSONS: readonly Lesson[] = [...COURSE, INCIDENTS].flatMap(({ lessons }) => lessons);
 

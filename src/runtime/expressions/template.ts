@@ -9,7 +9,7 @@ export function expressionsIn(text: string): readonly string[] {
 }
 
 /** A doubled brace stands for the brace itself. */
-const BRACES = /\{\{|\}\}|\{([^{}]*)\}/g;
+export const BRACES = /\{\{|\}\}|\{([^{}]*)\}/g;
 const WITH_PARTICLE = /\{\{|\}\}|\{([^{}]*)\}(\([가-힣]+\)[가-힣])?/g;
 
 /** Validates the braces and expressions in a template. Returns an error message or null. */
@@ -34,18 +34,6 @@ export function renderTemplate(text: string, language: Language, read: (expressi
 /** Returns a template that renders as the given text. */
 export function escapeBraces(text: string): string {
   return text.replaceAll(/[{}]/g, '$&$&');
-}
-
-/** Turns typed text into a template. Braces stay text, unless they enclose a valid expression that calls a function. */
-export function templateOfTyped(text: string): string {
-  return text.replaceAll(/\{([^{}]*)\}|[{}]/g, (match, source: string = '') =>
-    /\w\(/.test(source) && parseExpression(source).ok ? match : escapeBraces(match),
-  );
-}
-
-/** The inverse of `templateOfTyped`. */
-export function typedOfTemplate(template: string): string {
-  return template.replace(BRACES, (match, source?: string) => (source === undefined ? match.charAt(0) : match));
 }
 
 const UNKNOWN = '–';

@@ -1,7 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, ClusterMode } from '../../engine/world/scenario.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
-import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
+import { controlPlaneHosts, withQuorumSize } from '../../engine/world/control-plane-spec.ts';
 import { builtInForMode } from './built-in.ts';
 
 /** The scenario settings that the user can override before a run starts. */
@@ -54,9 +54,8 @@ function withOverrides(
   )
     return scenario;
   const changed = {
-    ...cluster,
+    ...(zookeeperServers === undefined ? cluster : withQuorumSize(cluster, zookeeperServers)),
     timing: timing ?? cluster.timing,
-    ...(zookeeperServers === undefined ? {} : { zookeeperServers }),
   };
   const removed = controlPlaneHosts(cluster).filter((host) => !controlPlaneHosts(changed).includes(host));
   return {
@@ -72,8 +71,8 @@ function withoutLegacyBehaviour(scenario: Scenario): Scenario {
 }
 
 function withConsumerProtocol({ cluster, commands, ...scenario }: Scenario): Scenario {
-  const processors = cluster.processors?.map(({ name, config }) => ({
-    name,
+  const processors = cluster.processors?.map(({ config, ...client }) => ({
+    ...client,
     config: { ...config, consumerConfigs: { ...config.consumerConfigs, 'group.protocol': 'consumer' } },
   }));
   return {
@@ -81,7 +80,10 @@ function withConsumerProtocol({ cluster, commands, ...scenario }: Scenario): Sce
     cluster: {
       ...cluster,
       features: { ...cluster.features, consumerGroupProtocol: true },
-      consumers: cluster.consumers.map(({ name, config }) => ({ name, config: toConsumerProtocolSpec(config) })),
+      consumers: cluster.consumers.map(({ config, ...client }) => ({
+        ...client,
+        config: toConsumerProtocolSpec(config),
+      })),
       ...(processors === undefined ? {} : { processors }),
     },
     commands: commands.map((timed) =>

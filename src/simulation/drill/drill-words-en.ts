@@ -23,7 +23,7 @@ export const drillEn = {
   verdict: (failed: number, all: number) =>
     failed === 0
       ? `The cluster survives all ${all} failures`
-      : `The cluster does not survive ${failed} of ${all} failures`,
+      : `The cluster survives ${failed === all ? 'none' : `only ${all - failed}`} of ${all} failures`,
   cluster: (factor: number | null, seconds: number) =>
     `Offsets topic: ${factor === null ? 'cannot be created' : `replication factor ${factor}`}. Broker session timeout: ${seconds} s`,
   method:

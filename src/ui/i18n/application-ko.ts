@@ -28,6 +28,8 @@ export const applicationKo: Dictionary['narrator']['application'] = {
     off: (host) => `${host}의 전원이 꺼졌습니다.`,
     stopped: (host) => koreanText`${host}(이)가 종료되었습니다.`,
   },
+  cannotCommit: (group) => `그룹 ${group}의 오프셋을 커밋할 수 없습니다.`,
+  cannotCommitDetail: (key) => `${key}의 리더가 이 그룹의 코디네이터인데, 그 파티션이 오프라인입니다.`,
   stillMember: '아직 그룹의 멤버로 남아 있습니다.',
   notRead: (numbers) => koreanText`${partitions(numbers)}(은)는 아직 할당된 채입니다.`,
   awaitsSession: (config) =>

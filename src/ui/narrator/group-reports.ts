@@ -3,6 +3,7 @@ import { partitionNumber } from '../../projection/narration/format.ts';
 import { offsetResetIn } from '../../projection/processing/incidents.ts';
 import type { DisplayEvent, EventView, ProcessView, View } from '../../projection/view.ts';
 import { isOfTopics, since, type ApplicationContext, type ApplicationReport } from './application-report.ts';
+import { offsetsPartitionOf } from '../../projection/groups/offsets-partition.ts';
 
 const MEMBERSHIP_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
   'GroupMemberAdded',
@@ -38,7 +39,25 @@ export function groupReports(context: ApplicationContext): readonly ApplicationR
       const absent = group.members.flatMap((member) => absentMember(context, group, member));
       if (group.state !== 'Stable') return [...absent, rebalancing(context, group, last)];
       return absent.length > 0 ? absent : rebalanced(context, group, last);
-    });
+    })
+    .concat(withoutCoordinator(context));
+}
+
+/** An outage of the topics themselves matters more, and has its own report. */
+function withoutCoordinator({ view, topics, strings }: ApplicationContext): readonly ApplicationReport[] {
+  const offline = view.partitions.filter(({ leader }) => leader === -1);
+  if (offline.length === 0 || offline.some(({ topic }) => topics.includes(topic))) return [];
+  return view.consumers.flatMap(({ group, topic }) => {
+    const partition = group !== null && topics.includes(topic) ? offsetsPartitionOf(view, group) : undefined;
+    const failure = view.events.findLast(({ event }) => Object.values(ABSENCES).includes(event.type));
+    if (group === null || partition?.leader !== -1 || failure === undefined) return [];
+    return {
+      kind: 'state',
+      ...since(failure),
+      headline: strings.cannotCommit(group),
+      detail: strings.cannotCommitDetail(partition.key),
+    };
+  });
 }
 
 function emptyGroup(

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { Command } from '../../engine/world/command.ts';
 import { clicksOf } from '../../lessons/actions.ts';
-import { typedOfTemplate } from '../../runtime/expressions/template.ts';
+import { typedOfTemplate } from '../../lessons/format/typed-text.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePlayground } from '../context/playground-context.tsx';
 import { usePanelStrings } from '../context/use-panel-strings.ts';

@@ -3,11 +3,10 @@ import { runOfScenario } from '../../app/files/parse-import.ts';
 import { failureOf } from '../../app/lessons/resolve-in-worker.ts';
 import { requestCurrentRun } from '../../app/sharing/current-run.ts';
 import { setUiState, preferredMode } from '../../app/store/playground-store.ts';
-import { required } from '../../engine/kernel/assert.ts';
 import { lessonOfRun, copyOfLesson, newLessonId } from '../../lessons/authoring/new-lesson.ts';
 import { lessonOf } from '../../lessons/course/course.ts';
 import { inMode } from '../../lessons/modes.ts';
-import { builtInScenarios, builtInScenario } from '../../scenario/built-in/built-in-scenarios.ts';
+import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
 import { variantsOf } from '../../scenario/built-in/built-in.ts';
 import { inOneLanguage } from '../../scenario/format/localized.ts';
 import { Icon } from '../components/Icon.tsx';
@@ -43,11 +42,12 @@ export function OwnLessons() {
     const mode = preferredMode(preferences);
     const lesson = lessonOf(original);
     if (lesson !== undefined) return void openDraft(playground, copyOfLesson(newLessonId(), inMode(lesson, mode)));
-    const variants = variantsOf(required(builtInScenario(original.slice(SCENARIO.length)), 'a listed scenario'));
-    const { scenario, source } = required(
-      variants.find((one) => one.source.cluster.mode === mode) ?? variants[0],
-      'a variant',
-    );
+    const variants = builtInScenarios
+      .filter(({ name }) => SCENARIO + name === original)
+      .flatMap((one) => variantsOf(one));
+    const variant = variants.find((one) => one.source.cluster.mode === mode) ?? variants[0];
+    if (variant === undefined) throw new Error('expected a listed scenario');
+    const { scenario, source } = variant;
     const stage = status?.scenarios.find(({ name }) => name === scenario.name)?.stage ?? 'replicas';
     void openDraft(playground, lessonOfRun(newLessonId(), { ...runOfScenario(scenario, 0), look: { stage } }), source);
   };

@@ -1,0 +1,56 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { findings } from './axe-findings.ts';
+import { button, loadPage, setSpeed, waitForMachines } from './page-actions.ts';
+
+test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
+
+test('a cluster in three zones takes writes without one of them', async ({ page }) => {
+  await loadPage(page, './');
+  await waitForMachines(page);
+  await button(page, 'New cluster').click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('spinbutton', { name: 'Brokers', exact: true }).fill('6');
+  await dialog.getByRole('combobox', { name: 'Zones' }).selectOption('Three');
+  await button(dialog, 'Create cluster').click();
+  await waitForMachines(page);
+  await setSpeed(page, 5);
+  await button(page, 'Power off zone b').click();
+  await expect(page.getByText(/Zone b is powered off.*still takes writes/).first()).toBeVisible();
+  await expect(page.getByText('Cross-zone traffic')).toBeVisible();
+  await page.getByRole('radio', { name: 'Detailed' }).click();
+  await button(page, 'Power on zone b').click();
+  await expect(button(page, 'Power off zone b')).toBeVisible();
+  expect(await findings(page, 'main')).toEqual([]);
+});
+
+test('the drill finds that a dropped Compose file stops commits, and its row plays that failure', async ({ page }) => {
+  await loadPage(page, './');
+  await waitForMachines(page);
+  const compose = readFileSync('src/testing/cases/import/compose.yml', 'utf8').replaceAll(
+    'KAFKA_MIN_INSYNC_REPLICAS: 2',
+    'KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1',
+  );
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([text], 'compose.yml'));
+    return transfer;
+  }, compose);
+  await page.dispatchEvent('body', 'drop', { dataTransfer });
+  await button(page.getByRole('dialog'), 'Open').click();
+  await expect(page.getByRole('main')).toContainText('events');
+  await button(page, 'Try to break it').click();
+  await page.getByRole('radio', { name: 'Failure drill' }).click();
+  await button(page, 'Start drill').click();
+  const verdict = page.getByRole('heading', { name: 'The cluster survives none of 4 failures' });
+  await expect(verdict).toBeVisible();
+  await expect(page.getByText(/acks=all \(assumed\)/)).toBeVisible();
+  expect(await findings(page, 'main')).toEqual([]);
+  const row = page.getByRole('rowgroup').filter({ hasText: /is killed.*offsets of group .* has its only replica/ });
+  await row.getByRole('button').click();
+  await waitForMachines(page);
+  await setSpeed(page, 5);
+  await expect(page.getByText('Group app cannot commit offsets.').first()).toBeVisible();
+  await button(page, 'Try to break it').click();
+  await expect(verdict).toBeVisible();
+});
