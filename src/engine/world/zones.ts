@@ -9,6 +9,7 @@ import type { CommandFor } from './command.ts';
 import { controllersOf, zooKeeperHostsOf } from './control-plane-spec.ts';
 import type { ClusterSpec, TimingName } from './scenario.ts';
 import { isCut, runnerOf, type World } from './world-state.ts';
+import { compareStrings } from '../kernel/order.ts';
 
 /** The zones of a cloud region are about a millisecond apart. */
 const DEFAULT_LATENCY_MS: Readonly<Record<TimingName, number>> = { kafka: 1, classroom: 30, fast: 0 };
@@ -35,7 +36,7 @@ export function withRack({ topology, scenario: { cluster } }: World, rack: strin
 /** Returns the machines of each zone, in the order of the zones' names. */
 export function zonesOf({ topology, runners }: World): ReadonlyMap<string, readonly Runner[]> {
   const racks = topology.zones?.racks ?? [];
-  const names = [...new Set(racks.filter((rack) => rack !== null))].sort();
+  const names = [...new Set(racks.filter((rack) => rack !== null))].sort(compareStrings);
   const zones = names.map(
     (name) => [name, runners.filter((one, rank) => racks[rank] === name && !isRemoved(one))] as const,
   );

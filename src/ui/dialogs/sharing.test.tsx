@@ -104,7 +104,7 @@ test('shows a link’s errors, title, note and skipped commands as plain text', 
   expect(entry).toContain(`Note ${EVIL}`);
   expect(entry).toContain(`Branch “${EVIL}”`);
   expect(entry).toMatch(
-    /created with a different engine version.*One command in the link could not be applied and was skipped: killProcess\(%3Cimg/,
+    /created with a different engine version.*One command in the link could not be applied and was skipped: killProcess\(<img/,
   );
 });
 
