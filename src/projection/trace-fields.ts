@@ -1,5 +1,6 @@
 import type { TraceEvent } from './view.ts';
 import { FAULT_ACTIONS } from '../engine/machine/request-fault.ts';
+import { SHARE_TRACE_FIELDS } from './share-trace-fields.ts';
 
 type Fields<Event> = Omit<Event, 'type'>;
 type Literal<T> = string extends T ? never : Extract<T, string>;
@@ -216,6 +217,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   GroupLoaded: { ...onGroup, generationId: 'number', memberCount: 'number', offsets: 'structure' },
   ConsumerGroupCreated: onGroup,
   GroupConverted: { ...onGroup, protocol: ['classic', 'consumer'], memberCount: 'number' },
+  ...SHARE_TRACE_FIELDS,
   GroupTargetAssigned: { ...onGroup, groupEpoch: 'number', assignor: 'text', assignment: 'structure' },
   GroupMemberReconciled: {
     ...onGroup,

@@ -125,7 +125,7 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
       epochMs: Date.now() - START_UP_MS[timing],
       idSeed: given.idSeed ?? randomInt(2 ** 32),
       brokerConfigs: {
-        ...fittedConfigs(brokers.length, options.memoryMiB ?? DEFAULT_MEMORY_MIB),
+        ...fittedConfigs(brokers.length, options.memoryMiB ?? DEFAULT_MEMORY_MIB, options.mode ?? given.mode),
         // The shorter timings check retention so often that records with old timestamps would vanish during a test.
         ...(keepsRetention ? {} : { 'log.retention.ms': '-1' }),
         ...brokerConfigs,
@@ -172,7 +172,7 @@ function emptyCluster(): UntimedCluster {
 }
 
 /** Returns replication factors that fit the number of brokers, and segments so small that retention frees memory. */
-function fittedConfigs(brokerCount: number, memoryMiB: number): Record<string, string> {
+function fittedConfigs(brokerCount: number, memoryMiB: number, mode: ClusterSpec['mode']): Record<string, string> {
   const factor = Math.min(3, brokerCount);
   // Retention by size deletes only whole segments, and Kafka 4.4 allows none below 1 MiB.
   const segmentMiB = Math.min(16, Math.max(1, Math.floor(memoryMiB / 256)));
@@ -186,6 +186,11 @@ function fittedConfigs(brokerCount: number, memoryMiB: number): Record<string, s
     'log.segment.bytes': segmentBytes,
     'offsets.topic.segment.bytes': internalSegmentBytes,
     'transaction.state.log.segment.bytes': internalSegmentBytes,
+    ...(mode === 'kraft' && {
+      'share.coordinator.state.topic.replication.factor': factor,
+      'share.coordinator.state.topic.min.isr': Math.max(1, factor - 1),
+      'share.coordinator.state.topic.segment.bytes': internalSegmentBytes,
+    }),
   });
 }
 

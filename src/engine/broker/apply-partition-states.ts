@@ -13,7 +13,7 @@ import {
   type BrokerState,
 } from './state/broker-state.ts';
 import type { BrokerScope } from './contract/contract.ts';
-import { isCoordinatorTopic } from './metadata/internal-topics.ts';
+import { isCoordinatorTopic, SHARE_STATE_TOPIC } from './metadata/internal-topics.ts';
 import { refreshFetchers } from './fetcher/replica-fetcher.ts';
 import { markOffline } from './replication/log-dir-failure.ts';
 import { openLog } from './logs/log-manager.ts';
@@ -134,7 +134,7 @@ function changeRoles(
  */
 function notifyRoleChange(state: BrokerState, before: Partition, hasAllChanges: boolean): BrokerState {
   const { key, topic, partition } = before;
-  if (!isCoordinatorTopic(topic)) return state;
+  if (!isCoordinatorTopic(topic) || (topic === SHARE_STATE_TOPIC && state.features.release === '3.9')) return state;
   const { role, leaderEpoch } = requirePartition(state, key);
   if (role.kind === before.role.kind && !(hasAllChanges && leaderEpoch !== before.leaderEpoch)) return state;
   const resigned =

@@ -1,6 +1,6 @@
 import { assignFields } from '../kernel/mutable.ts';
 import { copyBroker, type BrokerState } from './state/broker-state.ts';
-import { assert, unreachable } from '../kernel/assert.ts';
+import { unreachable } from '../kernel/assert.ts';
 import { emptyMap } from '../kernel/persistent-map.ts';
 import type { SystemInput } from '../kernel/system.ts';
 import type { Features } from '../protocol/features.ts';
@@ -37,6 +37,8 @@ import {
   PURGATORY_FETCH,
   PURGATORY_PRODUCE,
   REPLICA_MANAGER,
+  SHARE_GROUPS,
+  SHARE_PERSISTER,
 } from './contract/owners.ts';
 import { completeFetch, completeProduce } from './purgatory/completion.ts';
 import { completeDeletion } from './purgatory/delayed-deletion.ts';
@@ -74,6 +76,8 @@ import { NO_EPOCH } from '../kernel/units.ts';
 import { isHandledBy } from '../protocol/api-handlers.ts';
 import { onDescribeTransactions, onListTransactions } from './transaction-coordinator/transaction-admin.ts';
 import { onAlterReplicaLogDirs } from './requests/log-dir-requests.ts';
+import { onShareInput } from './share-groups.ts';
+import { NO_SHARE_STATE } from './shares/share-state.ts';
 
 /** The inputs that the process prepares before it starts the broker component. */
 export interface BrokerStart {
@@ -122,6 +126,7 @@ export function startBroker(start: BrokerStart, scope: BrokerScope): BrokerState
     coordinatorPartitions: emptyMap(),
     groupCoordinator: NEW_GROUP_COORDINATOR,
     transactionCoordinator: NEW_TRANSACTION_COORDINATOR,
+    share: NO_SHARE_STATE,
   };
   startTasks(state, scope);
   for (const log of allLogs(state)) scheduleFileDeletion(log, scope);
@@ -155,6 +160,8 @@ function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): Br
       return onTopicsCreated(state, input, scope);
     case 'isrWritten':
       return onIsrWritten(state, input.result, scope);
+    case 'clientDisconnected':
+      return state.share.connections.size === 0 ? state : onShareInput(state, input, scope);
     case 'signal':
     case 'accepted':
       return state;
@@ -181,6 +188,7 @@ function onOwnedInput(state: BrokerState, input: OwnedInput, scope: BrokerScope)
   if (input.owner === PRODUCER_IDS) return onProducerIdInput(state, input, scope);
   if (input.owner === TRANSACTION_MARKERS) return onMarkerInput(state, input, scope);
   if (input.owner === TRANSACTION_VERIFICATION) return onVerificationInput(state, input, scope);
+  if (input.owner === SHARE_GROUPS || input.owner === SHARE_PERSISTER) return onShareInput(state, input, scope);
   return input.type === 'timer' ? onTimer(state, input, scope) : state;
 }
 
@@ -223,7 +231,7 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
   const { requestId, frame } = request;
   if (isHandledBy(frame, 'groupCoordinator'))
     return onGroupRequest(state, { requestId, frame, clientHost: request.clientHost }, scope);
-  assert(isHandledBy(frame, 'broker'), 'a request for the broker');
+  if (!isHandledBy(frame, 'broker') || frame.api === 'DeleteGroups') return onShareInput(state, request, scope);
   switch (frame.api) {
     case 'Produce': {
       const named = usesTopicIds(frame)

@@ -9,8 +9,13 @@ import {
   unloadTransactions,
 } from './transaction-coordinator/transaction-coordinator.ts';
 import type { CoordinatorEvent, CoordinatorPartition } from './state/inbox.ts';
-import { GROUP_METADATA_TOPIC, type CoordinatorTopic } from './metadata/internal-topics.ts';
+import { GROUP_METADATA_TOPIC, type CoordinatorTopic, SHARE_STATE_TOPIC } from './metadata/internal-topics.ts';
 import { beginLoading, finishLoading, resign } from './coordinators/partition-loading.ts';
+import { changeShareState } from './coordinators/share-work.ts';
+import { deleteOrphanedStates, loadShareStates, unloadShareStates } from './share-coordinator/state-log.ts';
+import { onShareAppended, onSharePersisted } from './share-groups.ts';
+import { onSharedReplicaChanged } from './share-leader/share-requests.ts';
+import { loadShareGroups, unloadShareGroups } from './share-membership/share-heartbeat.ts';
 
 const NO_EVENTS: readonly CoordinatorEvent[] = [];
 
@@ -29,10 +34,18 @@ export function dispatchCoordinatorEvents(state: BrokerState, scope: BrokerScope
 
 function onCoordinatorEvent(state: BrokerState, pending: CoordinatorEvent, scope: BrokerScope): BrokerState {
   switch (pending.type) {
-    case 'appended':
-      return pending.write.coordinator === 'group'
-        ? onGroupWritten(state, pending.write.write, pending.results, scope)
-        : onTransactionWritten(state, pending.write.write, pending.results, scope);
+    case 'appended': {
+      const { coordinator, write } = pending.write;
+      if (coordinator === 'share')
+        return changeShareState(state, scope, (work) => onShareAppended(work, write, pending.results));
+      return coordinator === 'group'
+        ? onGroupWritten(state, write, pending.results, scope)
+        : onTransactionWritten(state, write, pending.results, scope);
+    }
+    case 'persisted':
+      return changeShareState(state, scope, (work) => onSharePersisted(work, pending.purpose, pending.results));
+    case 'replicaChanged':
+      return changeShareState(state, scope, (work) => onSharedReplicaChanged(work, pending.key));
     case 'elected':
       return beginLoading(state, pending, scope);
     case 'resigned': {
@@ -40,7 +53,7 @@ function onCoordinatorEvent(state: BrokerState, pending: CoordinatorEvent, scope
       return resigned === null ? state : unload(resigned, pending, scope);
     }
     case 'partitionsDeleted':
-      return removeDeletedTopicOffsets(state, pending.partitions, scope);
+      return changeShareState(removeDeletedTopicOffsets(state, pending.partitions, scope), scope, deleteOrphanedStates);
     default:
       return unreachable(pending);
   }
@@ -59,7 +72,10 @@ function load(state: BrokerState, loaded: CoordinatorPartition, scope: BrokerSco
     type: 'trace',
     event: { type: 'CoordinatorLoaded', brokerId: state.identity.brokerId, topic, partition, coordinatorEpoch },
   });
-  return topic === GROUP_METADATA_TOPIC ? loadGroups(state, loaded, scope) : loadTransactions(state, loaded, scope);
+  if (topic === SHARE_STATE_TOPIC) return changeShareState(state, scope, (work) => loadShareStates(work, loaded));
+  return topic === GROUP_METADATA_TOPIC
+    ? changeShareState(loadGroups(state, loaded, scope), scope, (work) => loadShareGroups(work, loaded))
+    : loadTransactions(state, loaded, scope);
 }
 
 /** Removes the partition's state from the coordinator for its topic. */
@@ -72,5 +88,8 @@ function unload(
     type: 'trace',
     event: { type: 'CoordinatorResigned', brokerId: state.identity.brokerId, topic, partition },
   });
-  return topic === GROUP_METADATA_TOPIC ? unloadGroups(state, partition, scope) : unloadTransactions(state, partition);
+  if (topic === SHARE_STATE_TOPIC) return changeShareState(state, scope, (work) => unloadShareStates(work, partition));
+  return topic === GROUP_METADATA_TOPIC
+    ? changeShareState(unloadGroups(state, partition, scope), scope, (work) => unloadShareGroups(work, partition))
+    : unloadTransactions(state, partition);
 }

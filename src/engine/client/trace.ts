@@ -1,4 +1,6 @@
 import type { BrokerId, LeaderEpoch, Offset, PartitionId } from '../kernel/units.ts';
+import type { OffsetRange } from '../protocol/offset-ranges.ts';
+import type { AcknowledgeType } from '../protocol/share-protocol.ts';
 
 /** A consumer's own view of its membership. `generation` is -1 and `memberId` is empty until they are assigned. */
 interface ByMember {
@@ -53,12 +55,42 @@ export type MemberTrace =
   /** poll() threw, and the process exited. */
   | ({ readonly type: 'ConsumerFailed'; readonly error: string; readonly message: string } & ByMember);
 
+export interface ByShareConsumer {
+  readonly client: string;
+  readonly group: string;
+  readonly topic: string;
+  readonly partition: PartitionId;
+}
+
+/** The trace events of simulated share consumers. */
+export type ShareConsumerTrace =
+  | (ByShareConsumer & {
+      readonly type: 'ShareRecordsReceived';
+      readonly ranges: readonly (OffsetRange & { readonly deliveryCount: number })[];
+    })
+  /** The application has finished with a record. Only a console consumer reports the complete `record`. */
+  | (ByShareConsumer &
+      OneRecord & {
+        readonly type: 'ShareRecordProcessed';
+        readonly deliveryCount: number;
+        readonly outcome: 'accept' | 'release' | 'reject';
+        readonly record?: ConsumedRecord;
+      })
+  /** The leader confirmed an acknowledgment, or it failed with `error`. */
+  | (ByShareConsumer &
+      OffsetRange & {
+        readonly type: 'ShareAcknowledgeCompleted';
+        readonly acknowledgeType: AcknowledgeType;
+        readonly error: string | null;
+      });
+
 /** The steps of a processor's loop. While it is `committing`, its output is written and its input is not committed yet. */
 export type ProcessorStep = 'starting' | 'reading' | 'processing' | 'writing' | 'committing' | 'aborting' | 'fenced';
 
 /** The trace events of producers, consumers, processors and the admin client. `client` is the client.id. */
 export type ClientTrace =
   | MemberTrace
+  | ShareConsumerTrace
   | {
       readonly type: 'ProcessorStepChanged';
       readonly client: string;

@@ -24,8 +24,8 @@ function inherited(name: string, brokerName = `group.${name}`): GroupConfigDef {
 }
 
 /**
- * The configs of a single group in Kafka 4.4 (GroupConfig). `Simplified:` only `consumer.session.timeout.ms` and
- * `consumer.heartbeat.interval.ms` have an effect, and the text values for share and Streams groups are not validated.
+ * The configs of a single group in Kafka 4.4 (GroupConfig). `Simplified:` only `share.*`, `consumer.session.timeout.ms` and
+ * `consumer.heartbeat.interval.ms` have an effect, and the text values for dead-letter queues and Streams groups are not validated.
  */
 export const GROUP_CONFIGS: readonly GroupConfigDef[] = [
   ...GROUP_TYPES.flatMap((type) =>
@@ -42,8 +42,18 @@ export const GROUP_CONFIGS: readonly GroupConfigDef[] = [
   { ...inherited('streams.assignor.name', 'group.streams.assignors'), type: 'STRING' },
   { name: 'errors.deadletterqueue.copy.record.enable', type: 'BOOLEAN', defaultText: 'false', valid: null },
   { name: 'errors.deadletterqueue.topic.name', type: 'STRING', defaultText: '', valid: null },
-  { name: 'share.auto.offset.reset', type: 'STRING', defaultText: 'latest', valid: null },
-  { name: 'share.isolation.level', type: 'STRING', defaultText: 'read_uncommitted', valid: null },
+  {
+    name: 'share.auto.offset.reset',
+    type: 'STRING',
+    defaultText: 'latest',
+    valid: '[latest, earliest, by_duration:PnDTnHnMn.nS]',
+  },
+  {
+    name: 'share.isolation.level',
+    type: 'STRING',
+    defaultText: 'read_uncommitted',
+    valid: '[read_committed, read_uncommitted]',
+  },
   { name: 'share.renew.acknowledge.enable', type: 'BOOLEAN', defaultText: 'true', valid: null },
 ];
 
@@ -101,6 +111,7 @@ export function describeGroupConfigs(overrides: ConfigTexts, sources: BrokerConf
 export function isIgnoredGroupConfig(name: string): boolean {
   return (
     findGroupConfig(name) !== undefined &&
+    !name.startsWith('share.') &&
     name !== 'consumer.session.timeout.ms' &&
     name !== 'consumer.heartbeat.interval.ms'
   );

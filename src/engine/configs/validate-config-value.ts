@@ -87,6 +87,10 @@ const CUSTOM_VALIDATORS: Readonly<Record<string, CustomValidator>> = {
     ['latest', 'earliest', 'none'].includes(String(value)) || resetDurationMs(String(value)) !== null
       ? null
       : `Invalid value \`${String(value)}\` for configuration ${name}. The value must be either 'earliest', 'latest', 'none' or of the format 'by_duration:<PnDTnHnMn.nS.>'.`,
+  '[latest, earliest, by_duration:PnDTnHnMn.nS]': (value, name) =>
+    ['latest', 'earliest'].includes(String(value)) || resetDurationMs(String(value)) !== null
+      ? null
+      : `Invalid value \`${String(value)}\` for configuration ${name}. The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'.`,
   'non-empty string': (value) => (value === '' ? 'String must be non-empty' : null),
 };
 

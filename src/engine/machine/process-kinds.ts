@@ -21,6 +21,7 @@ import type { BrokerState } from '../broker/state/broker-state.ts';
 import type { ExternalConfig, ExternalCommand } from '../client/external/external-client.ts';
 import type { TrackedExternalState } from '../client/external/tracked-client.ts';
 import type { ProcessorConfig, ProcessorState } from '../client/processor/processor-state.ts';
+import type { ShareConsumerConfig, ShareConsumerState } from '../client/share-consumer/share-consumer-state.ts';
 
 /** Which program a machine runs, and with what configuration. */
 export type ProcessSpec =
@@ -30,6 +31,7 @@ export type ProcessSpec =
   | { readonly kind: 'producer'; readonly config: ProducerConfig }
   | { readonly kind: 'consumer'; readonly config: ConsumerConfig }
   | { readonly kind: 'processor'; readonly config: ProcessorConfig }
+  | { readonly kind: 'shareConsumer'; readonly config: ShareConsumerConfig }
   | { readonly kind: 'admin'; readonly config: AdminConfig }
   | { readonly kind: 'external'; readonly config: ExternalConfig };
 
@@ -40,6 +42,7 @@ export type ProcessState =
   | { readonly kind: 'producer'; readonly state: ProducerState }
   | { readonly kind: 'consumer'; readonly state: ConsumerState }
   | { readonly kind: 'processor'; readonly state: ProcessorState }
+  | { readonly kind: 'shareConsumer'; readonly state: ShareConsumerState }
   | { readonly kind: 'admin'; readonly state: AdminState }
   | { readonly kind: 'external'; readonly state: TrackedExternalState };
 

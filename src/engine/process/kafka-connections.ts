@@ -32,6 +32,8 @@ function route(work: Work, { connection: requestId, peer }: AcceptedConnection, 
       return enqueueForController(work, { type: 'request', requestId, frame });
     case 'raft':
     case 'quorumController':
+    case 'shareGroups':
+    case 'shareCoordinator':
     case 'unserved':
       return kafkaSockets.close(work, requestId);
     default:

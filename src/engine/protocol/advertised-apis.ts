@@ -1,4 +1,4 @@
-import { API_HANDLERS } from './api-handlers.ts';
+import { API_HANDLERS, isShareApi } from './api-handlers.ts';
 import { apiVersionsResponse, type ApiVersionsResponse } from './generated/api-versions-response.ts';
 import { API_KEYS, API_VERSIONS, type ApiName } from './generated/apis.ts';
 import type { Features } from './features.ts';
@@ -32,7 +32,7 @@ export function isServedByBroker(api: ApiName, release: Release): boolean {
   const handler = API_HANDLERS[api];
   if (handler === 'unserved' || API_VERSIONS[release][api] === undefined) return false;
   const isQuorumApi = handler === 'raft' || handler === 'quorumController';
-  if (release === '3.9') return !isQuorumApi && api !== 'DescribeTopicPartitions';
+  if (release === '3.9') return !isQuorumApi && !isShareApi(api) && api !== 'DescribeTopicPartitions';
   return isQuorumApi ? FORWARDED.includes(api) : !CONTROLLER_ONLY.includes(api);
 }
 

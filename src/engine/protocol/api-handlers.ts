@@ -36,7 +36,7 @@ export const API_HANDLERS = {
   OffsetDelete: 'groupCoordinator',
   ListGroups: 'groupCoordinator',
   DescribeGroups: 'groupCoordinator',
-  DeleteGroups: 'groupCoordinator',
+  DeleteGroups: 'broker',
   ConsumerGroupHeartbeat: 'groupCoordinator',
   ConsumerGroupDescribe: 'groupCoordinator',
   LeaderAndIsr: 'brokerAdapter',
@@ -72,6 +72,19 @@ export const API_HANDLERS = {
   Envelope: 'quorumController',
   DescribeTransactions: 'broker',
   ListTransactions: 'broker',
+
+  ShareGroupHeartbeat: 'shareGroups',
+  ShareGroupDescribe: 'shareGroups',
+  ShareFetch: 'shareGroups',
+  ShareAcknowledge: 'shareGroups',
+  DescribeShareGroupOffsets: 'shareGroups',
+  AlterShareGroupOffsets: 'shareGroups',
+  DeleteShareGroupOffsets: 'shareGroups',
+  InitializeShareGroupState: 'shareCoordinator',
+  ReadShareGroupState: 'shareCoordinator',
+  WriteShareGroupState: 'shareCoordinator',
+  DeleteShareGroupState: 'shareCoordinator',
+  ReadShareGroupStateSummary: 'shareCoordinator',
 } as const;
 
 type ApiHandlers = typeof API_HANDLERS;
@@ -90,4 +103,9 @@ export function isHandledBy<
   Handler extends ApiHandlers[keyof ApiHandlers],
 >(frame: Frame, handler: Handler): frame is Extract<Frame, { readonly api: ApiOf<Handler> }> {
   return API_HANDLERS[frame.api] === handler;
+}
+
+/** Returns whether an API belongs to share groups, which need Kafka 4. */
+export function isShareApi(api: keyof ApiHandlers): boolean {
+  return API_HANDLERS[api] === 'shareGroups' || API_HANDLERS[api] === 'shareCoordinator';
 }

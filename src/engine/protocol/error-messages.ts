@@ -117,6 +117,11 @@ const MESSAGES: Readonly<Record<ErrorName, string>> = {
   UNSUPPORTED_ENDPOINT_TYPE: 'This endpoint type is not supported.',
   UNKNOWN_CONTROLLER_ID: 'This controller id is not known.',
   INVALID_REGISTRATION: 'The controller considers the broker registration invalid.',
+  INVALID_RECORD_STATE: 'The member does not hold the record that it acknowledges.',
+  SHARE_SESSION_NOT_FOUND: 'The broker has no share session for this member.',
+  INVALID_SHARE_SESSION_EPOCH: 'The epoch is not the next one of this share session.',
+  FENCED_STATE_EPOCH: 'The coordinator rejected the request because the state epoch did not match.',
+  SHARE_SESSION_LIMIT_REACHED: 'The broker has as many share sessions as it may have.',
   INVALID_VOTER_KEY: 'The voter key does not match the key of the receiving replica.',
   DUPLICATE_VOTER: 'The voter is already part of the set of voters.',
   VOTER_NOT_FOUND: 'The voter is not part of the set of voters.',
@@ -126,6 +131,8 @@ const MESSAGES: Readonly<Record<ErrorName, string>> = {
 
 /** Kafka's exact wording. It applies only to Kafka 4.4, because the messages are part of the released trace hashes of 3.9. */
 const EXACT_MESSAGES: Readonly<Partial<Record<ErrorName, string>>> = {
+  INVALID_GROUP_ID: 'The group id is invalid.',
+  FENCED_LEADER_EPOCH: 'The leader epoch in the request is older than the epoch on the broker.',
   NON_EMPTY_GROUP: 'The group is not empty.',
   GROUP_ID_NOT_FOUND: 'The group id does not exist.',
   TOPIC_DELETION_DISABLED: 'Topic deletion is disabled.',

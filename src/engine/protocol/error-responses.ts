@@ -31,6 +31,9 @@ import { alterPartitionResponse } from './generated/alter-partition-response.ts'
 import { allocateProducerIdsResponse } from './generated/allocate-producer-ids-response.ts';
 import { brokerHeartbeatResponse } from './generated/broker-heartbeat-response.ts';
 import { metadataResponse, metadataResponseMetadataResponseTopic } from './generated/metadata-response.ts';
+import { shareAcknowledgeResponse } from './generated/share-acknowledge-response.ts';
+import { shareFetchResponse } from './generated/share-fetch-response.ts';
+import { shareGroupHeartbeatResponse } from './generated/share-group-heartbeat-response.ts';
 
 type Builders = {
   readonly [Api in ApiName]?: (errorCode: number, request: RequestBodies[Api], version: number) => ResponseBodies[Api];
@@ -123,6 +126,9 @@ const BUILDERS: Builders = {
   Heartbeat: (errorCode) => heartbeatResponse({ errorCode }),
   LeaveGroup: (errorCode) => leaveGroupResponse({ errorCode }),
   ConsumerGroupHeartbeat: (errorCode) => consumerGroupHeartbeatResponse({ errorCode }),
+  ShareGroupHeartbeat: (errorCode) => shareGroupHeartbeatResponse({ errorCode }),
+  ShareFetch: (errorCode) => shareFetchResponse({ errorCode }),
+  ShareAcknowledge: (errorCode) => shareAcknowledgeResponse({ errorCode }),
   ListGroups: (errorCode) => listGroupsResponse({ errorCode }),
   DescribeCluster: (errorCode) => describeClusterResponse({ errorCode }),
   AlterPartition: (errorCode) => alterPartitionResponse({ errorCode }),

@@ -52,6 +52,15 @@ const CLIENT_KINDS = {
     ],
     program: (spec, context) => ({ kind: 'processor', config: processorConfigOf(spec, context) }),
   },
+  addShareConsumer: {
+    kind: 'shareConsumer',
+    list: 'shareConsumers',
+    kafkaClients: ({ configs }) => [{ library: 'consumer', field: 'configs', configs }],
+    program: (spec, { connection, profile }) => ({
+      kind: 'shareConsumer',
+      config: { ...connection, ...spec, configs: { ...profile.consumerConfigs, ...spec.configs } },
+    }),
+  },
 } as const satisfies { readonly [Addition in ClientAddition as Addition['type']]: ClientKind<Addition['config']> };
 
 /** A client of a scenario's cluster, with its place there, such as `consumers[2]`. */

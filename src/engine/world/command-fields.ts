@@ -2,6 +2,7 @@ import { field, type Field } from './fields.ts';
 import type { Workload } from '../client/producer/producer-state.ts';
 import { LIMITS } from '../kernel/limits.ts';
 import type { ProcessorSpec } from '../client/processor/processor-state.ts';
+import type { ShareConsumerSpec } from '../client/share-consumer/share-consumer-state.ts';
 
 const { described, text, integer, number, choice, numberOr, list, table, nullable, optional, object, variant } = field;
 
@@ -217,3 +218,32 @@ export const PROCESSOR_SPEC: Field<ProcessorSpec> = object(
   ({ topic, outputTopic }) =>
     topic === outputTopic ? { path: 'outputTopic', reason: 'must differ from "topic"' } : null,
 );
+
+export const SHARE_CONSUMER_SPEC: Field<ShareConsumerSpec> = object({
+  configs: CONFIGS,
+  topic: TOPIC,
+  group: described(GROUP, 'The id of the share group.'),
+  processingMs: described(
+    optional(integer(0, LIMITS.timeMs)),
+    'The processing time for each record. The default is 0.',
+  ),
+  failEvery: described(optional(integer(1, 1_000_000)), 'On average, one in this many deliveries fails.'),
+  poisonValue: described(optional(text(1, 200)), 'A record with this value always fails.'),
+  onFailure: described(
+    optional(choice('release', 'reject')),
+    'How a failed record is acknowledged. The default is `release`.',
+  ),
+  renewLocks: described(optional(field.boolean()), 'Renews the lock of a record when half its time is over.'),
+  console: described(
+    optional(
+      object({
+        maxRecords: described(optional(integer(0)), 'The number of records after which it stops.'),
+        acknowledge: described(
+          optional(choice('accept', 'release', 'reject')),
+          'How it acknowledges every record. The default is `accept`.',
+        ),
+      }),
+    ),
+    'Makes it a console consumer.',
+  ),
+});

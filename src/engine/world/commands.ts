@@ -15,8 +15,8 @@ import {
 } from './command.ts';
 import { ADMIN_HOST } from './cluster.ts';
 import { checkDiskCommand, diskCommandOf } from './disk-commands.ts';
-import { checkAddition, checkRemoval, isRemoved, reuseMachine } from './client-machines.ts';
-import { validateConsumerAlteration, consumerAlteration } from './consumer-commands.ts';
+import { checkAddition, checkRemoval, isRemoved, reuseMachine, programAt } from './client-machines.ts';
+import { validateConsumerAlteration, consumerAlteration, shareConsumerObstacle } from './consumer-commands.ts';
 import { checkProducerCommand, producerInputs } from './producer-commands.ts';
 import { commandSequence, isCut, runnerOf, type IssuedCommand, type World } from './world-state.ts';
 import { brokerHost, controllerHost } from '../metadata/hosts.ts';
@@ -60,8 +60,11 @@ function checkTopologyCommand(world: World, command: CommandFor<'topology'>): st
 }
 
 function checkConsumerCommand(world: World, command: ConsumerCommand): string | null {
+  const obstacle = programAt(world, command.client)?.kind === 'shareConsumer' ? shareConsumerObstacle(command) : null;
+  if (obstacle !== null) return obstacle;
   if (command.type === 'alterConsumer') return validateConsumerAlteration(world, command);
-  return consumerInProcess(runningProcess(world, command.client)) !== null
+  const process = runningProcess(world, command.client);
+  return process?.kind === 'shareConsumer' || consumerInProcess(process) !== null
     ? null
     : `There is no running consumer named ${command.client}.`;
 }

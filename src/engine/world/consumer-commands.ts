@@ -7,6 +7,7 @@ import type { World } from './world-state.ts';
 import { scenarioFeatures } from './scenario-features.ts';
 import { consumerOfProgram, type ProcessSpec } from '../machine/process-kinds.ts';
 import type { ProcessorSpec } from '../client/processor/processor-state.ts';
+import { shareConsumerConflict } from './validate-config.ts';
 
 type AlterConsumer = Extract<ConsumerCommand, { type: 'alterConsumer' }>;
 
@@ -36,7 +37,9 @@ export function consumerAlteration(world: World, command: AlterConsumer): readon
   const program: ProcessSpec =
     before?.kind === 'processor'
       ? { ...before, config: { ...before.config, consumer: config, spec: alteredSpec(before.config.spec, command) } }
-      : { kind: 'consumer', config };
+      : before?.kind === 'shareConsumer'
+        ? { ...before, config: { ...config, group: before.config.group } }
+        : { kind: 'consumer', config };
   return [{ type: 'install', program }, { type: 'restart' }];
 }
 
@@ -49,7 +52,8 @@ function alteredConsumer(
   world: World,
   { client, configs: changes = {}, processingMs, failEvery, commit }: AlterConsumer,
 ): ConsumerConfig | null {
-  const config = consumerOfProgram(programAt(world, client));
+  const program = programAt(world, client);
+  const config: ConsumerConfig | null = program?.kind === 'shareConsumer' ? program.config : consumerOfProgram(program);
   if (config === null) return null;
   const { commit: committed, failEvery: failedEvery = 0, ...before } = config;
   // Manual commits disable auto-commit, and switching back to `auto` restores it.
@@ -64,4 +68,16 @@ function alteredConsumer(
     ...(failsEvery === 0 ? {} : { failEvery: failsEvery }),
     ...(commits === undefined || commits === 'auto' || commits === 'never' ? {} : { commit: commits }),
   };
+}
+
+/** Returns the reason why a command for consumers does not apply to a share consumer, or null. */
+export function shareConsumerObstacle(command: ConsumerCommand): string | null {
+  if (command.type === 'seek') return `${command.client} is a share consumer, so it has no position to move.`;
+  if (command.type !== 'alterConsumer')
+    return command.partitions === undefined
+      ? null
+      : `${command.client} is a share consumer, so it cannot pause single partitions.`;
+  if (command.commit !== undefined)
+    return `${command.client} is a share consumer: it acknowledges records and commits no offsets.`;
+  return shareConsumerConflict(command.configs ?? {})?.reason ?? null;
 }

@@ -3,6 +3,7 @@ import type { Claim } from './claim.ts';
 import type { Command } from './command.ts';
 import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 import type { ProcessorSpec } from '../client/processor/processor-state.ts';
+import type { ShareConsumerSpec } from '../client/share-consumer/share-consumer-state.ts';
 
 /** Version 1 of the scenario format, which includes claims that tests verify. */
 export interface Scenario {
@@ -94,4 +95,9 @@ export interface ClusterSpec {
   readonly producers: readonly { readonly name: string; readonly rack?: string; readonly config: ProducerSpec }[];
   readonly consumers: readonly { readonly name: string; readonly rack?: string; readonly config: ConsumerSpec }[];
   readonly processors?: readonly { readonly name: string; readonly rack?: string; readonly config: ProcessorSpec }[];
+  readonly shareConsumers?: readonly {
+    readonly name: string;
+    readonly rack?: string;
+    readonly config: ShareConsumerSpec;
+  }[];
 }

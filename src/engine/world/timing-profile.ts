@@ -233,6 +233,7 @@ const CONTROL_PLANE_CONFIGS: Readonly<
       'controller.quorum.retry.backoff.ms': '200',
       'controller.socket.timeout.ms': '8000',
       'metadata.max.idle.interval.ms': '5000',
+      'share.coordinator.state.topic.num.partitions': '5',
     },
   },
   fast: {
@@ -246,6 +247,10 @@ const CONTROL_PLANE_CONFIGS: Readonly<
       'metadata.max.idle.interval.ms': '0',
       'group.consumer.heartbeat.interval.ms': '500',
       'group.consumer.min.heartbeat.interval.ms': '500',
+      'group.share.heartbeat.interval.ms': '500',
+      'group.share.min.heartbeat.interval.ms': '500',
+      'group.share.min.record.lock.duration.ms': '1000',
+      'share.coordinator.state.topic.num.partitions': '5',
     },
   },
 };

@@ -5,6 +5,7 @@ import {
   NEW_CLIENT as name,
   PROCESSOR_SPEC,
   PRODUCER_SPEC,
+  SHARE_CONSUMER_SPEC,
 } from './command-fields.ts';
 import { field } from './fields.ts';
 import { RACK } from './zone-spec.ts';
@@ -38,6 +39,16 @@ export const TOPOLOGY_COMMANDS = {
     summary:
       'Adds an application that reads one topic and writes another. The commands for consumers also apply to it.',
     fields: { name, config: described(PROCESSOR_SPEC, "The processor's topics, configs and behaviour."), rack },
+  },
+  addShareConsumer: {
+    target: 'topology',
+    summary:
+      'Adds a member of a share group, which needs KRaft mode. `alterConsumer`, `pauseConsumer` and `resumeConsumer` also apply to it.',
+    fields: {
+      name,
+      config: described(SHARE_CONSUMER_SPEC, "The share consumer's configs and the behaviour of its application."),
+      rack,
+    },
   },
   removeClient: {
     target: 'topology',

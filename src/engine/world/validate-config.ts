@@ -58,6 +58,11 @@ export function validateClientConfigs(
   profile: TimingProfile,
   release: Release,
 ): (ConfigError & { readonly field: string }) | null {
+  if (client.type === 'addShareConsumer') {
+    if (release === '3.9') return { field: 'group', name: '', reason: NEEDS_KAFKA_4 };
+    const error = shareConsumerConflict(client.config.configs);
+    if (error !== null) return { ...error, field: 'configs' };
+  }
   for (const { library, field, configs } of kafkaClientsOf(client)) {
     const error = validateProgramConfigs(library, configs, profile[`${library}Configs`], release);
     if (error !== null) return { ...error, field };
@@ -94,4 +99,27 @@ function protocolConflict(explicit: ConfigTexts): ConfigError | null {
 function logDirConflict(texts: ConfigTexts): ConfigError | null {
   const reason = duplicateLogDir(resolveLogDirs(texts));
   return reason === null ? null : { name: 'log.dirs', reason };
+}
+
+const NEEDS_KAFKA_4 = 'Share groups need Kafka 4, and this cluster runs Kafka 3.9 with ZooKeeper.';
+
+/** The consumer configs that a share consumer rejects (ShareConsumerConfig). Group configs replace some of them. */
+const NOT_FOR_SHARE_CONSUMERS = [
+  'auto.offset.reset',
+  'enable.auto.commit',
+  'group.instance.id',
+  'isolation.level',
+  'partition.assignment.strategy',
+  'interceptor.classes',
+  'session.timeout.ms',
+  'heartbeat.interval.ms',
+  'group.protocol',
+  'group.remote.assignor',
+];
+
+export function shareConsumerConflict(explicit: Readonly<Record<string, unknown>>): ConfigError | null {
+  const names = NOT_FOR_SHARE_CONSUMERS.filter((name) => name in explicit);
+  return names[0] === undefined
+    ? null
+    : { name: names[0], reason: `${names.join(', ')} cannot be set when using a share group.` };
 }

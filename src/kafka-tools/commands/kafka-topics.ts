@@ -31,7 +31,7 @@ const ALLOWED_ACTIONS: Readonly<Record<string, readonly string[]>> = {
   'if-not-exists': ['create'],
   'exclude-internal': ['list', 'describe'],
 };
-const INTERNAL: ReadonlySet<string> = new Set(['__consumer_offsets', '__transaction_state']);
+const INTERNAL: ReadonlySet<string> = new Set(['__consumer_offsets', '__transaction_state', '__share_group_state']);
 
 /** Implements kafka-topics.sh (TopicCommand). */
 export function* kafkaTopics(options: ToolOptions, site: ToolContext): ToolRun {

@@ -3,6 +3,7 @@ import { say } from './sentence.ts';
 import { partitionName, type Templates } from './format.ts';
 
 function coordinates(topic: string): string {
+  if (topic === '__share_group_state') return 'the share group state';
   return topic === '__transaction_state' ? 'the transactional ids' : 'the groups';
 }
 

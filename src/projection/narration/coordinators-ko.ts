@@ -3,6 +3,7 @@ import { koreanSentence } from './particles.ts';
 import { partitionName, type Templates } from './format.ts';
 
 function coordinates(topic: string): string {
+  if (topic === '__share_group_state') return '공유 그룹 상태';
   return topic === '__transaction_state' ? '트랜잭션 ID' : '컨슈머 그룹';
 }
 

@@ -22,6 +22,7 @@ import {
 import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { quorumInEnglish } from './quorum-en.ts';
 import { faultsInEnglish } from './faults-en.ts';
+import { shareGroupsInEnglish } from './share-groups-en.ts';
 
 function Machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -211,6 +212,7 @@ export const english = (servers: Servers): Templates => ({
   TopicConfigChanged: (event) =>
     say`Broker ${event.brokerId} applied ${event.changes.join(', ')} to topic ${event.topic}.`,
   ...coordinatorsInEnglish,
+  ...shareGroupsInEnglish,
   ...quorumInEnglish,
   ...groupsInEnglish,
   HighWatermarksCheckpointed: (event) => say`Broker ${event.brokerId} checkpointed its high watermarks to disk.`,

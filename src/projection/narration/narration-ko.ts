@@ -22,6 +22,7 @@ import {
 import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { quorumInKorean } from './quorum-ko.ts';
 import { faultsInKorean } from './faults-ko.ts';
+import { shareGroupsInKorean } from './share-groups-ko.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -214,6 +215,7 @@ export const korean = (servers: Servers): Templates => ({
   TopicConfigChanged: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 토픽 ${event.topic}에 새 설정 ${event.changes.join(', ')}(을)를 적용합니다.`,
   ...coordinatorsInKorean,
+  ...shareGroupsInKorean,
   ...quorumInKorean,
   ...groupsInKorean,
   HighWatermarksCheckpointed: (event) =>

@@ -33,6 +33,7 @@ import {
   PRODUCER_SPEC,
   CONSUMER_SPEC,
   PROCESSOR_SPEC,
+  SHARE_CONSUMER_SPEC,
 } from '../../engine/world/command-fields.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
 import { scenarioFeatures } from '../../engine/world/scenario-features.ts';
@@ -98,6 +99,9 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     producers: list(object({ name: machineName, rack, config: parserOf(PRODUCER_SPEC) }), MAX_MACHINES),
     consumers: list(object({ name: machineName, rack, config: parserOf(CONSUMER_SPEC) }), MAX_MACHINES),
     processors: optional(list(object({ name: machineName, rack, config: parserOf(PROCESSOR_SPEC) }), MAX_MACHINES)),
+    shareConsumers: optional(
+      list(object({ name: machineName, rack, config: parserOf(SHARE_CONSUMER_SPEC) }), MAX_MACHINES),
+    ),
   }),
   (cluster) =>
     cluster.brokers.length === 0
@@ -170,7 +174,11 @@ function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: s
   if (broker !== null) return { path: `brokerConfigs.${broker.name}`, reason: broker.reason };
   for (const client of clientsOf(cluster)) {
     const error = validateClientConfigs(client, profile, release);
-    if (error !== null) return { path: `${client.path}.config.${error.field}.${error.name}`, reason: error.reason };
+    if (error !== null)
+      return {
+        path: `${client.path}.config.${error.field}${error.name === '' ? '' : `.${error.name}`}`,
+        reason: error.reason,
+      };
   }
   return null;
 }

@@ -15,11 +15,13 @@ import { checkZnodes } from './znodes-check.ts';
 import { checkResponses } from './differential/differential-check.ts';
 import { RELEASE_VERSIONS, type Release } from '../../engine/kernel/release.ts';
 import { checkKRaft } from './kraft-check.ts';
+import type { Suite } from './differential/transcript.ts';
 
 /**
  * `npm run test:kafka` checks Highwater's files and behaviour against a real Kafka.
  * `-- --record` re-records the znodes, coordinator records, metric names and transcripts.
  * `-- --differential` runs only the differential test, and `--minutes 30` prolongs it for each release.
+ * `-- --share` limits the differential test to share groups.
  * `-- --plays 200` runs only that many random log sequences.
  * `-- --clusters` runs only the checks that need a running broker.
  * `-- --kraft` runs only the checks against Kafka 4.4.
@@ -109,5 +111,11 @@ async function checkDifferential(release: Release, folder: string, checks: Check
   if (!(minutes >= 0)) throw new Error('--minutes needs a number.');
   printLine(`Kafka ${RELEASE_VERSIONS[release]}: its responses to random requests beside ours`);
   const records = process.argv.includes('--record');
-  await checkResponses({ release, folder: mkdtempSync(join(folder, 'differential-')), minutes, records }, checks);
+  const suites: Suite[] = process.argv.includes('--share') ? [] : ['general'];
+  if (release === '4.4') suites.push('share');
+  for (const suite of suites)
+    await checkResponses(
+      { release, suite, folder: mkdtempSync(join(folder, 'differential-')), minutes, records },
+      checks,
+    );
 }

@@ -180,6 +180,27 @@ export const configMeaningsEn = {
     'metadata.max.idle.interval.ms': 'How often the active controller writes a NoOpRecord. 0 disables these records.',
     'metadata.log.max.record.bytes.between.snapshots':
       'A metadata snapshot is written after this many bytes of records.',
+    'group.share.session.timeout.ms': 'How long a share group keeps a member that sends no heartbeat.',
+    'group.share.heartbeat.interval.ms': 'The time between the heartbeats of a share consumer.',
+    'group.share.max.size': 'The maximum number of members in a share group.',
+    'group.share.assignment.interval.ms': 'The minimum time between two assignments of a share group.',
+    'group.share.initialize.retry.interval.ms': 'When an unfinished initialization of share state is repeated.',
+    'group.share.delivery.count.limit': 'The number of failed deliveries after which a record is archived.',
+    'group.share.record.lock.duration.ms': 'How long a record stays locked for one share consumer.',
+    'group.share.partition.max.record.locks':
+      'How many records from its start offset on a share group may have in flight.',
+    'group.share.max.share.sessions': 'The maximum number of share sessions on a broker.',
+    'share.coordinator.state.topic.num.partitions': 'The number of partitions of __share_group_state.',
+    'share.coordinator.state.topic.replication.factor': 'The replication factor of __share_group_state.',
+    'share.coordinator.state.topic.min.isr': 'The min.insync.replicas of __share_group_state.',
+    'share.coordinator.state.topic.segment.bytes': 'The segment size of __share_group_state.',
+    'share.coordinator.state.topic.prune.interval.ms':
+      'How often outdated records are deleted from __share_group_state.',
+    'share.coordinator.snapshot.update.records.per.snapshot':
+      'The number of updates between two snapshots of share state.',
+    'share.coordinator.cold.partition.snapshot.interval.ms':
+      'The age at which a snapshot of share state is written again.',
+    'share.coordinator.write.timeout.ms': 'How long the share coordinator waits for a write to be replicated.',
     'add.partitions.to.txn.retry.backoff.ms':
       'The wait before a broker tries again to add a partition to a transaction.',
     'add.partitions.to.txn.retry.backoff.max.ms': 'How long a broker keeps trying to add a partition to a transaction.',
@@ -232,6 +253,8 @@ export const configMeaningsEn = {
       'How often a consumer sends a heartbeat to its coordinator. The response tells it when a rebalance starts.',
     'max.poll.interval.ms':
       'A consumer that does not call poll() for this long leaves its group. A rebalance also waits this long for each member.',
+    'share.acquire.mode':
+      'With record_limit, a share consumer acquires at most max.poll.records. Otherwise it acquires whole batches.',
     'max.poll.records': 'The maximum number of records that one poll() returns.',
     'enable.auto.commit': 'Whether poll() periodically commits the offsets of the records that it has returned.',
     'auto.commit.interval.ms': 'How often offsets are committed with enable.auto.commit=true.',

@@ -165,6 +165,24 @@ export const configMeaningsKo: Meanings = {
     'metadata.max.idle.interval.ms': '액티브 컨트롤러가 NoOpRecord를 기록하는 주기입니다. 0이면 기록하지 않습니다.',
     'metadata.log.max.record.bytes.between.snapshots':
       '레코드가 이 바이트 수만큼 쌓이면 메타데이터 스냅샷을 기록합니다.',
+    'group.share.session.timeout.ms': '하트비트를 보내지 않는 멤버를 공유 그룹에 남겨 두는 시간입니다.',
+    'group.share.heartbeat.interval.ms': '공유 컨슈머가 하트비트를 보내는 간격입니다.',
+    'group.share.max.size': '공유 그룹의 최대 멤버 수입니다.',
+    'group.share.assignment.interval.ms': '공유 그룹의 할당을 다시 계산하는 최소 간격입니다.',
+    'group.share.initialize.retry.interval.ms': '끝나지 않은 공유 상태 초기화를 다시 시도하기까지의 시간입니다.',
+    'group.share.delivery.count.limit': '전달이 이 횟수만큼 실패하면 레코드를 보관 처리합니다.',
+    'group.share.record.lock.duration.ms': '레코드가 공유 컨슈머 하나에 잠겨 있는 시간입니다.',
+    'group.share.partition.max.record.locks': '공유 그룹이 시작 오프셋부터 동시에 처리할 수 있는 레코드 수입니다.',
+    'group.share.max.share.sessions': '브로커 하나의 최대 공유 세션 수입니다.',
+    'share.coordinator.state.topic.num.partitions': '__share_group_state의 파티션 수입니다.',
+    'share.coordinator.state.topic.replication.factor': '__share_group_state의 복제 계수입니다.',
+    'share.coordinator.state.topic.min.isr': '__share_group_state의 min.insync.replicas입니다.',
+    'share.coordinator.state.topic.segment.bytes': '__share_group_state의 세그먼트 크기입니다.',
+    'share.coordinator.state.topic.prune.interval.ms':
+      '__share_group_state에서 필요 없어진 레코드를 지우는 간격입니다.',
+    'share.coordinator.snapshot.update.records.per.snapshot': '공유 상태의 스냅샷 사이에 쓰는 업데이트 수입니다.',
+    'share.coordinator.cold.partition.snapshot.interval.ms': '공유 상태의 스냅샷을 다시 쓰기까지의 시간입니다.',
+    'share.coordinator.write.timeout.ms': '공유 코디네이터가 쓰기의 복제를 기다리는 시간입니다.',
     'add.partitions.to.txn.retry.backoff.ms': '브로커가 트랜잭션에 파티션 추가를 재시도하기까지 기다리는 시간입니다.',
     'add.partitions.to.txn.retry.backoff.max.ms': '브로커가 트랜잭션에 파티션 추가를 재시도하는 최대 시간입니다.',
   },
@@ -210,6 +228,8 @@ export const configMeaningsKo: Meanings = {
     'heartbeat.interval.ms': '코디네이터에 하트비트를 보내는 주기입니다. 리밸런스도 이때 알게 됩니다.',
     'max.poll.interval.ms':
       'poll 사이가 이보다 길어지면 컨슈머가 그룹을 떠납니다. 리밸런스도 멤버를 이만큼 기다립니다.',
+    'share.acquire.mode':
+      'record_limit이면 공유 컨슈머가 max.poll.records까지만 획득하고, 아니면 배치 단위로 획득합니다.',
     'max.poll.records': 'poll 한 번에 애플리케이션에 주는 최대 레코드 수입니다.',
     'enable.auto.commit': '처리 여부와 관계없이 주기적으로 오프셋을 커밋할지 정합니다.',
     'auto.commit.interval.ms': '자동으로 커밋하는 주기입니다.',

@@ -67,6 +67,7 @@ export const lessonsEn = {
     commitTransaction: (): string => 'Commit the transaction',
     abortTransaction: (): string => 'Abort the transaction',
     seek: (name: string) => `Move the position of ${name}`,
+    addShareConsumer: (): string => 'Add a share consumer',
     addProcessor: (): string => 'Add a processor',
     siteReload: (): string => 'Cut the power to every machine',
     corruptPage: (name: string) => `Corrupt a file of ${name}`,

@@ -68,6 +68,7 @@ export const lessonsKo: typeof lessonsEn = {
     commitTransaction: () => '트랜잭션 커밋',
     abortTransaction: () => '트랜잭션 중단',
     seek: (name) => `${name} 위치 옮기기`,
+    addShareConsumer: () => '공유 컨슈머 추가',
     addProcessor: () => '프로세서 추가',
     siteReload: () => '모든 머신의 전원 차단',
     corruptPage: (name) => `${name} 파일 손상시키기`,

@@ -26,6 +26,8 @@ import type { LogDir } from './log-dirs.ts';
  */
 export type BrokerInput =
   | BrokerRequest
+  /** A client's connection was closed. The ids of its requests were that of the connection. */
+  | { readonly type: 'clientDisconnected'; readonly connection: number }
   /** The broker has registered or re-registered. The epoch is the czxid of `/brokers/ids/N`, or an offset in the metadata log. */
   | { readonly type: 'registered'; readonly brokerEpoch: BrokerEpoch }
   /** Controlled shutdown has begun, so no more fetchers are started (ReplicaManager.isShuttingDown). */

@@ -14,6 +14,8 @@ export const GROUP_COORDINATOR = 'group-coordinator';
 export const TRANSACTION_COORDINATOR = 'transaction-coordinator';
 export const TRANSACTION_MARKERS = 'transaction-markers';
 export const TRANSACTION_VERIFICATION = 'transaction-verification';
+export const SHARE_GROUPS = 'share-groups';
+export const SHARE_PERSISTER = 'share-persister';
 const FETCHER_PREFIX = 'fetcher-';
 
 /** Identifies a fetcher, as in the thread name `ReplicaFetcherThread-<fetcherId>-<leaderId>`. */
@@ -46,6 +48,8 @@ export function isBrokerOwner(owner: string): boolean {
     case TRANSACTION_COORDINATOR:
     case TRANSACTION_MARKERS:
     case TRANSACTION_VERIFICATION:
+    case SHARE_GROUPS:
+    case SHARE_PERSISTER:
     case 'log':
       return true;
     default:

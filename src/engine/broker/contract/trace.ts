@@ -14,6 +14,7 @@ import type { TruncationCause } from '../../log/recovery.ts';
 import type { CoordinatorTrace } from './coordinator-trace.ts';
 import type { GroupTrace } from '../groups/trace.ts';
 import type { TransactionTrace } from '../transactions/trace.ts';
+import type { ShareTrace } from '../shares/trace.ts';
 
 interface OnReplica {
   readonly brokerId: BrokerId;
@@ -25,6 +26,7 @@ interface OnReplica {
 export type BrokerTrace =
   | CoordinatorTrace
   | GroupTrace
+  | ShareTrace
   | TransactionTrace
   | {
       readonly type: 'BrokerStarting';

@@ -21,3 +21,8 @@ const COMMON_MAPPING: ErrorMapping = {
 export function translateAppendError(error: ErrorName, own: ErrorMapping): ErrorName | null {
   return own[error] ?? COMMON_MAPPING[error] ?? null;
 }
+
+/** Translates a write error as the coordinators of Kafka 4 do (CoordinatorOperationExceptionHelper). */
+export function coordinatorWriteError(error: ErrorName): ErrorName {
+  return translateAppendError(error, { REQUEST_TIMED_OUT: 'COORDINATOR_NOT_AVAILABLE' }) ?? 'UNKNOWN_SERVER_ERROR';
+}

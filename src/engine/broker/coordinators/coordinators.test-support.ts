@@ -22,7 +22,11 @@ export interface TestCoordinatorPartition {
   readonly replicas: readonly number[];
 }
 
-const TOPIC_IDS = { __consumer_offsets: '1'.repeat(32), __transaction_state: '2'.repeat(32) } as const;
+const TOPIC_IDS = {
+  __consumer_offsets: '1'.repeat(32),
+  __share_group_state: '5'.repeat(32),
+  __transaction_state: '2'.repeat(32),
+} as const;
 
 /** Sends UpdateMetadata and LeaderAndIsr for one partition, and finishes loading it if the broker is the leader. */
 export function assignAndLoadPartition(broker: TestBroker, assignment: TestCoordinatorPartition): void {

@@ -18,13 +18,16 @@ import {
   partitionFor,
   TRANSACTION_STATE_TOPIC,
   type CoordinatorTopic,
+  SHARE_STATE_TOPIC,
 } from '../metadata/internal-topics.ts';
+import { SHARE_KEY_TYPE } from '../../protocol/share-protocol.ts';
 
 const FIRST_VERSION_WITH_MANY_KEYS = 4;
 const FIRST_VERSION_WITH_SHARE_GROUPS = 6;
 /** The coordinator topics, indexed by FindCoordinatorRequest.CoordinatorType. The share type comes next. */
 const TOPICS: readonly CoordinatorTopic[] = [GROUP_METADATA_TOPIC, TRANSACTION_STATE_TOPIC];
-const SHARE_TYPE = 2;
+/** A share coordinator's key has a group id, a topic id and a partition. */
+const SHARE_KEY = /^\s*\S.*:[\w-]{22}:[+-]?\d+$/s;
 /** The equivalent of Node.noNode. */
 const NO_NODE = { nodeId: -1 as BrokerId, host: '', port: -1 };
 
@@ -45,7 +48,12 @@ export function onFindCoordinator(
   scope: BrokerScope,
 ): BrokerState {
   const response = { type: 'respond', requestId, api: 'FindCoordinator', body: responseTo(state, frame) } as const;
-  const topic = TOPICS[frame.body.keyType];
+  const { keyType, coordinatorKeys } = frame.body;
+  const topic = topicFor(state, {
+    keyType,
+    version: frame.version,
+    key: coordinatorKeys.find((key) => SHARE_KEY.test(key)) ?? '',
+  });
   if (topic !== undefined && findTopic(state.metadata, topic) === null)
     return createInternalTopic(state, internalTopic(topic, state.config.texts), response, scope);
   scope.effects.push(response);
@@ -60,7 +68,7 @@ function responseTo(state: BrokerState, { version, body }: RequestFrameOf<'FindC
       return findCoordinatorResponseCoordinator({
         key,
         errorCode: errorCode(error),
-        errorMessage: error === 'INVALID_REQUEST' && body.keyType !== SHARE_TYPE ? errorMessage(error) : '',
+        errorMessage: error === 'INVALID_REQUEST' && body.keyType !== SHARE_KEY_TYPE ? errorMessage(error) : '',
         nodeId: node.nodeId,
         host: node.host,
         port: node.port,
@@ -79,13 +87,26 @@ function responseTo(state: BrokerState, { version, body }: RequestFrameOf<'FindC
   });
 }
 
-function findCoordinator(
-  state: BrokerState,
-  query: { readonly key: string; readonly keyType: number; readonly version: number },
-): CoordinatorLookup {
-  const topic = TOPICS[query.keyType];
+interface Query {
+  readonly key: string;
+  readonly keyType: number;
+  readonly version: number;
+}
+
+function topicFor({ features }: BrokerState, { key, keyType, version }: Query): CoordinatorTopic | undefined {
+  if (keyType !== SHARE_KEY_TYPE) return TOPICS[keyType];
+  return features.release !== '3.9' && version >= FIRST_VERSION_WITH_SHARE_GROUPS && SHARE_KEY.test(key)
+    ? SHARE_STATE_TOPIC
+    : undefined;
+}
+
+function findCoordinator(state: BrokerState, query: Query): CoordinatorLookup {
+  const topic = topicFor(state, query);
   if (topic === undefined) {
-    const known = query.keyType === SHARE_TYPE && query.version >= FIRST_VERSION_WITH_SHARE_GROUPS;
+    const known =
+      query.keyType === SHARE_KEY_TYPE &&
+      query.version >= FIRST_VERSION_WITH_SHARE_GROUPS &&
+      state.features.release === '3.9';
     return { error: known ? 'COORDINATOR_NOT_AVAILABLE' : 'INVALID_REQUEST', node: NO_NODE };
   }
   const partition = findPartition(state.metadata, topic, partitionFor(query.key, topic, state));

@@ -20,3 +20,14 @@ export function storedVersion(bytes: Uint8Array): number {
 export function decodeStored<T>(codec: MessageCodec<T>, bytes: Uint8Array): T {
   return codec.decode(bytes.subarray(VERSION_BYTES), storedVersion(bytes));
 }
+
+/** Encodes a key of Kafka 4, whose prefix is the type of the record. All such keys have version 0. */
+export function encodeTypedKey<T>(codec: MessageCodec<T>, key: T, type: number): Uint8Array {
+  const bytes = encodeStored(codec, key, 0);
+  bytes[1] = type;
+  return bytes;
+}
+
+export function decodeTypedKey<T>(codec: MessageCodec<T>, bytes: Uint8Array): T {
+  return codec.decode(bytes.subarray(VERSION_BYTES), 0);
+}

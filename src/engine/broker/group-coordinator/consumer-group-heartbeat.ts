@@ -8,7 +8,7 @@ import {
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { findGroup, groupError } from './group-work.ts';
+import { findGroup, groupError, notFoundMessage } from './group-work.ts';
 import {
   STATIC_LEAVE_EPOCH,
   byTopicId,
@@ -26,6 +26,7 @@ import { joiningMember, newMemberId, updateMember } from './update-member.ts';
 import { upgradeObstacle } from './convert-group.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
 import { groupOverrides } from '../groups/group-state.ts';
+import { findShareGroup } from '../shares/share-state.ts';
 
 interface Rejection {
   readonly error: ErrorName;
@@ -115,6 +116,8 @@ function validateUpgrade(
   state: BrokerState,
   { groupId, memberEpoch }: ConsumerGroupHeartbeatRequest,
 ): Rejection | null {
+  if (findShareGroup(state, groupId) !== null)
+    return { error: 'GROUP_ID_NOT_FOUND', message: notFoundMessage(state, groupId, 'consumer') };
   const group = findGroup(state, groupId);
   if (group === null || group.consumer !== null) return null;
   const error = 'GROUP_ID_NOT_FOUND';

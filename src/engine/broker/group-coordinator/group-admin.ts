@@ -21,6 +21,8 @@ import { findConsumerGroup } from './consumer-group-work.ts';
 import { removePartitionOffsets, removeOffsets } from './offset-removal.ts';
 import { isConsumerGroup, CONSUMER, isSubscribed } from './subscriptions.ts';
 import { withGroupOperations } from '../../protocol/authorized-operations.ts';
+import type { DeleteGroupsResponse } from '../../protocol/generated/delete-groups-response.ts';
+import { shareGroupState } from '../shares/share-group.ts';
 
 const CLASSIC = 'classic';
 const FIRST_VERSION_WITH_NOT_FOUND = 6;
@@ -37,6 +39,14 @@ export function onListGroups(
   const isLoading = mapValues(state.coordinatorPartitions).some((partition) => partition.state === 'Loading');
   const groups = mapValues(state.groupCoordinator.groups)
     .map(listedGroup)
+    .concat(
+      mapValues(state.share.groups).map((group) => ({
+        groupId: group.groupId,
+        protocolType: 'share',
+        groupState: shareGroupState(group),
+        groupType: 'share',
+      })),
+    )
     .filter(
       (group) =>
         (states.length === 0 || states.includes(group.groupState.toLowerCase())) &&
@@ -109,23 +119,21 @@ function describeGroup({ features }: BrokerState, group: Group): DescribeGroupsR
   });
 }
 
-/** Handles DeleteGroups, which deletes empty groups together with their offsets. */
-export function onDeleteGroups(
+/** Deletes empty groups together with their offsets. */
+export function deleteConsumerGroups(
   state: BrokerState,
-  requestId: number,
-  { body }: RequestFrameOf<'DeleteGroups'>,
+  groupIds: readonly string[],
   scope: BrokerScope,
-): BrokerState {
+): { readonly state: BrokerState; readonly results: DeleteGroupsResponse['results'] } {
   let next = state;
-  const results = [...new Set(body.groupsNames)].map((groupId) => {
+  const results = groupIds.map((groupId) => {
     const group = findGroup(next, groupId);
     const error = groupError(next, groupId, true) ?? deletionError(group);
     if (error !== null) return { groupId, errorCode: errorCode(error), errorMessage: null };
     if (group !== null) next = deleteGroup(next, group, scope);
     return { groupId, errorCode: 0, errorMessage: null };
   });
-  scope.effects.push({ type: 'respond', requestId, api: 'DeleteGroups', body: { throttleTimeMs: 0, results } });
-  return next;
+  return { state: next, results };
 }
 
 function deletionError(group: Group | null): ErrorName | null {

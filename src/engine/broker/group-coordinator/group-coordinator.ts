@@ -7,7 +7,7 @@ import type { BrokerRequest, BrokerScope } from '../contract/contract.ts';
 import type { CoordinatorAppendResult, CoordinatorPartition } from '../state/inbox.ts';
 import { storedBatches } from '../coordinators/partition-loading.ts';
 import { GROUP_COORDINATOR } from '../contract/owners.ts';
-import { onDeleteGroups, onDescribeGroups, onListGroups, onOffsetDelete } from './group-admin.ts';
+import { onDescribeGroups, onListGroups, onOffsetDelete } from './group-admin.ts';
 import { changeGroup, findGroup, readTimerName, traceGroup, transitionTo, type GroupWork } from './group-work.ts';
 import type { GroupWrite } from '../state/group-writes.ts';
 import { onHeartbeat } from './heartbeat.ts';
@@ -54,8 +54,6 @@ export function onGroupRequest(
       return onListGroups(state, requestId, frame, scope);
     case 'DescribeGroups':
       return onDescribeGroups(state, requestId, frame, scope);
-    case 'DeleteGroups':
-      return onDeleteGroups(state, requestId, frame, scope);
     case 'ConsumerGroupHeartbeat':
       return onConsumerGroupHeartbeat(state, { requestId, frame, clientHost }, scope);
     case 'ConsumerGroupDescribe':

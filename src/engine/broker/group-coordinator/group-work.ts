@@ -12,6 +12,7 @@ import { GROUP_TRANSITIONS } from '../groups/transitions.ts';
 import { copyGroup, type CommittedOffset, type Group, newGroup } from '../groups/group.ts';
 import type { OffsetWrite } from '../state/group-writes.ts';
 import type { GroupTrace } from '../groups/trace.ts';
+import { findShareGroup } from '../shares/share-state.ts';
 
 /** The working state of one operation on a group: a mutable copy of the group and the broker state. */
 export interface GroupWork {
@@ -139,6 +140,6 @@ export function traceCommit(
 }
 
 /** Returns why there is no group of this type under an id. */
-export function notFoundMessage(state: BrokerState, groupId: string, type: 'classic' | 'consumer'): string {
-  return `Group ${groupId} ${findGroup(state, groupId) === null ? 'not found' : `is not a ${type} group`}.`;
+export function notFoundMessage(state: BrokerState, groupId: string, type: 'classic' | 'consumer' | 'share'): string {
+  return `Group ${groupId} ${(findGroup(state, groupId) ?? findShareGroup(state, groupId)) === null ? 'not found' : `is not a ${type} group`}.`;
 }

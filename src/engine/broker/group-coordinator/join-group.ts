@@ -32,6 +32,7 @@ import type { RebalanceReason } from '../groups/trace.ts';
 import { downgradeEmptyGroup } from './convert-group.ts';
 import { joinConsumerGroup } from './classic-members.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
+import { findShareGroup } from '../shares/share-state.ts';
 
 const UNKNOWN_MEMBER = '';
 /**
@@ -62,10 +63,18 @@ export function onJoinGroup(
   const { groups: config } = state.config;
   const isTimeoutValid =
     sessionTimeoutMs >= config.minSessionTimeoutMs && sessionTimeoutMs <= config.maxSessionTimeoutMs;
-  const error = groupError(state, groupId) ?? (isTimeoutValid ? null : 'INVALID_SESSION_TIMEOUT');
+  const error =
+    groupError(state, groupId) ??
+    (isTimeoutValid ? null : 'INVALID_SESSION_TIMEOUT') ??
+    (findShareGroup(state, groupId) === null ? null : 'INCONSISTENT_GROUP_PROTOCOL');
   const known = findGroup(state, groupId);
   if (error !== null || (known === null && memberId !== UNKNOWN_MEMBER)) {
-    rejectJoin(request, memberId, error ?? 'UNKNOWN_MEMBER_ID', scope);
+    rejectJoin(
+      request,
+      error === 'INCONSISTENT_GROUP_PROTOCOL' ? UNKNOWN_MEMBER : memberId,
+      error ?? 'UNKNOWN_MEMBER_ID',
+      scope,
+    );
     return state;
   }
   const group = groupOrNew(state, groupId, scope.context.nowMs);

@@ -10,6 +10,7 @@ import { ZERO_UUID } from '../../protocol/codec.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { findGroup } from './group-work.ts';
 import { mapGet } from '../../kernel/persistent-map.ts';
+import { findShareGroup } from '../shares/share-state.ts';
 
 /** The sender and the partitions of an OffsetCommit or TxnOffsetCommit request. */
 interface Committer extends MemberIdentity, Pick<OffsetWrite, 'api' | 'groupId' | 'generationId'> {
@@ -25,6 +26,7 @@ export function commitError(state: BrokerState, commit: Committer, version: numb
   const group = findGroup(state, commit.groupId);
   const isTransactional = api === 'TxnOffsetCommit';
   const knowsEpochs = version >= FIRST_VERSION_WITH_MEMBER_EPOCH[api];
+  if (findShareGroup(state, commit.groupId) !== null) return 'GROUP_ID_NOT_FOUND';
   // A client without a generation uses the group only to store offsets.
   if (generationId < 0 && (group === null || isEmptyGroup(group))) return null;
   if (group === null) {

@@ -16,7 +16,7 @@ import { newConsumerGroup } from '../groups/consumer-group.ts';
 import { recordOf } from './consumer-group-changes.ts';
 import { rejectJoin, rejectSync } from './group-responses.ts';
 import { resumeGroup, suspendGroup } from './group-timers.ts';
-import { translateAppendError } from '../coordinators/append-error.ts';
+import { coordinatorWriteError } from '../coordinators/append-error.ts';
 import { unreachable } from '../../kernel/assert.ts';
 
 /**
@@ -60,7 +60,7 @@ export function onConsumerGroupWritten(
   scope: BrokerScope,
 ): BrokerState {
   if (result.error === 'NONE') respond(response, scope);
-  else if (response !== null) reject(response, writeError(result.error), scope);
+  else if (response !== null) reject(response, coordinatorWriteError(result.error), scope);
   const group = findGroup(state, groupId);
   if (result.baseOffset >= 0 || group === null) return state;
   return changeGroup(state, group, scope, (work) => {
@@ -94,9 +94,4 @@ function reject(response: ConsumerGroupResponse, error: ErrorName, scope: Broker
     default:
       return unreachable(response);
   }
-}
-
-/** Translates a write error for the client (GroupCoordinatorService.handleOperationException). */
-function writeError(error: ErrorName): ErrorName {
-  return translateAppendError(error, { REQUEST_TIMED_OUT: 'COORDINATOR_NOT_AVAILABLE' }) ?? 'UNKNOWN_SERVER_ERROR';
 }

@@ -11,10 +11,11 @@ import { findTopic, type MetadataCache } from './metadata-cache.ts';
 /** The internal topics whose partition leaders act as coordinators. */
 export const GROUP_METADATA_TOPIC = '__consumer_offsets';
 export const TRANSACTION_STATE_TOPIC = '__transaction_state';
-export type CoordinatorTopic = typeof GROUP_METADATA_TOPIC | typeof TRANSACTION_STATE_TOPIC;
+export const SHARE_STATE_TOPIC = '__share_group_state';
+export type CoordinatorTopic = typeof SHARE_STATE_TOPIC | typeof GROUP_METADATA_TOPIC | typeof TRANSACTION_STATE_TOPIC;
 
 export function isCoordinatorTopic(topic: string): topic is CoordinatorTopic {
-  return topic === GROUP_METADATA_TOPIC || topic === TRANSACTION_STATE_TOPIC;
+  return topic === GROUP_METADATA_TOPIC || topic === TRANSACTION_STATE_TOPIC || topic === SHARE_STATE_TOPIC;
 }
 
 /**
@@ -24,6 +25,20 @@ export function isCoordinatorTopic(topic: string): topic is CoordinatorTopic {
  */
 export function internalTopic(name: CoordinatorTopic, texts: ConfigTexts): CreateTopicsRequestCreatableTopic {
   const number = (config: string): number => numberConfig('broker', config, texts);
+  if (name === SHARE_STATE_TOPIC) {
+    return createTopicsRequestCreatableTopic({
+      name,
+      numPartitions: number('share.coordinator.state.topic.num.partitions'),
+      replicationFactor: number('share.coordinator.state.topic.replication.factor'),
+      configs: [
+        { name: 'compression.type', value: 'producer' },
+        { name: 'cleanup.policy', value: 'delete' },
+        { name: 'min.insync.replicas', value: String(number('share.coordinator.state.topic.min.isr')) },
+        { name: 'segment.bytes', value: String(number('share.coordinator.state.topic.segment.bytes')) },
+        { name: 'retention.ms', value: '-1' },
+      ],
+    });
+  }
   if (name === GROUP_METADATA_TOPIC) {
     return createTopicsRequestCreatableTopic({
       name,

@@ -6,6 +6,7 @@ import {
   withDelayedFetch,
   withDelayedProduce,
   type BrokerState,
+  enqueueCoordinatorEvent,
 } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import type { FetchedPartition } from '../fetch-sessions/fetch-session.ts';
@@ -29,7 +30,11 @@ import { findOperation, replaceOperation, unpark, watchersOf } from '../state/pu
  * (DelayedOperations.checkAndCompleteAll).
  */
 export function completeAllOperations(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
-  return completeDeletions(completeProduces(completeFetches(state, key, scope), key, scope), key, scope);
+  return completeDeletions(
+    completeProduces(completeFetches(notifyShareGroups(state, key), key, scope), key, scope),
+    key,
+    scope,
+  );
 }
 
 /**
@@ -37,7 +42,11 @@ export function completeAllOperations(state: BrokerState, key: string, scope: Br
  * (completeDelayedFetchOrProduceRequests).
  */
 export function completeAfterRoleChange(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
-  return completeFetches(completeProduces(state, key, scope), key, scope);
+  return completeFetches(completeProduces(notifyShareGroups(state, key), key, scope), key, scope);
+}
+
+function notifyShareGroups(state: BrokerState, key: string): BrokerState {
+  return state.share.partitions.size === 0 ? state : enqueueCoordinatorEvent(state, { type: 'replicaChanged', key });
 }
 
 /** Completes the satisfiable delayed fetches that watch this partition. */

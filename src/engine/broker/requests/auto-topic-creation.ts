@@ -7,7 +7,7 @@ import {
 import type { BrokerConfig } from '../contract/broker-config.ts';
 import { copyBroker, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerEffect, BrokerScope } from '../contract/contract.ts';
-import { internalTopic, isCoordinatorTopic } from '../metadata/internal-topics.ts';
+import { internalTopic, isCoordinatorTopic, SHARE_STATE_TOPIC } from '../metadata/internal-topics.ts';
 import { validateTopicName } from '../metadata/topic-name.ts';
 import type {
   AutoTopicCreation,
@@ -15,6 +15,7 @@ import type {
   CreationRequester,
   TopicCreation,
 } from '../state/topic-creation-state.ts';
+import { releaseOf } from '../../configs/config-tables.ts';
 
 export const NO_TOPIC_CREATION: AutoTopicCreation = { creations: [], nextNumber: 1 };
 
@@ -23,7 +24,8 @@ export const NO_TOPIC_CREATION: AutoTopicCreation = { creations: [], nextNumber:
  * use their own settings (AutoTopicCreationManager.creatableTopic).
  */
 export function creatableTopic(name: string, config: BrokerConfig): CreateTopicsRequestCreatableTopic {
-  if (isCoordinatorTopic(name)) return internalTopic(name, config.texts);
+  if (isCoordinatorTopic(name) && (name !== SHARE_STATE_TOPIC || releaseOf(config.texts) !== '3.9'))
+    return internalTopic(name, config.texts);
   return createTopicsRequestCreatableTopic({
     name,
     numPartitions: config.numPartitions,

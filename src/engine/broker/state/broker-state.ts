@@ -25,6 +25,7 @@ import type { ReplicaFetcher } from './replica-fetcher-state.ts';
 import type { TransactionCoordinator } from './transaction-coordinator-state.ts';
 import type { ReplicationRates } from './replication-quota.ts';
 import type { ProducerIdManager } from './producer-id-state.ts';
+import type { ShareState } from '../shares/share-state.ts';
 
 /**
  * The ReplicaManager, LogManager, metadata cache and purgatories of one broker, as plain data that projections read
@@ -82,6 +83,7 @@ export interface BrokerState {
   readonly coordinatorPartitions: PersistentMap<CoordinatorPartition>;
   readonly groupCoordinator: GroupCoordinatorState;
   readonly transactionCoordinator: TransactionCoordinator;
+  readonly share: ShareState;
 }
 
 export function partitionKey(topic: string, partition: PartitionId): string {
@@ -139,6 +141,7 @@ export function copyBroker(state: BrokerState): Mutable<BrokerState> {
     coordinatorPartitions: state.coordinatorPartitions,
     groupCoordinator: state.groupCoordinator,
     transactionCoordinator: state.transactionCoordinator,
+    share: state.share,
   };
 }
 

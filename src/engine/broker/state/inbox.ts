@@ -3,6 +3,7 @@ import type { ErrorName } from '../../protocol/errors.ts';
 import type { GroupWrite } from './group-writes.ts';
 import type { TransactionWrite } from '../transactions/transaction-writes.ts';
 import type { CoordinatorTopic } from '../metadata/internal-topics.ts';
+import type { PersisterPurpose, StateResult, ShareWrite } from '../shares/share-state.ts';
 
 /**
  * An event queued in `BrokerState.coordinatorInbox`. Code that changes a log or a role queues one, and `stepBroker`
@@ -31,6 +32,10 @@ export type CoordinatorEvent =
       readonly partition: PartitionId;
       readonly leaderEpoch: LeaderEpoch | null;
     }
+  /** The calls of a persister operation have their results. */
+  | { readonly type: 'persisted'; readonly purpose: PersisterPurpose; readonly results: readonly StateResult[] }
+  /** The high watermark or role of a replica changed, on a broker that serves share groups. */
+  | { readonly type: 'replicaChanged'; readonly key: string }
   /** The controller reported that these partitions are being deleted. */
   | {
       readonly type: 'partitionsDeleted';
@@ -40,7 +45,8 @@ export type CoordinatorEvent =
 /** The context that a coordinator needs to continue after its write completes. */
 export type CoordinatorWrite =
   | { readonly coordinator: 'group'; readonly write: GroupWrite }
-  | { readonly coordinator: 'transaction'; readonly write: TransactionWrite };
+  | { readonly coordinator: 'transaction'; readonly write: TransactionWrite }
+  | { readonly coordinator: 'share'; readonly write: ShareWrite };
 
 export interface CoordinatorAppendResult {
   readonly topic: string;

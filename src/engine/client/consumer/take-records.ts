@@ -196,7 +196,10 @@ function abortedFilter({ aborted }: CompletedFetch): (batch: Uint8Array) => bool
   };
 }
 
-function consumedRecord({ offset, timestamp, key, value, headers }: BatchRecord, batch: Uint8Array): ConsumedRecord {
+export function consumedRecord(
+  { offset, timestamp, key, value, headers }: BatchRecord,
+  batch: Uint8Array,
+): ConsumedRecord {
   const text = (bytes: Uint8Array | null): string | null => (bytes === null ? null : utf8Decode(bytes));
   return {
     offset,

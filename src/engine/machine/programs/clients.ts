@@ -10,6 +10,7 @@ import { lift, type ProcessCommandInput, type Programs } from '../process-kinds.
 import type { ExternalCommand } from '../../client/external/external-client.ts';
 import { trackedExternalClient } from '../../client/external/tracked-client.ts';
 import { processorClient } from '../../client/processor/processor-client.ts';
+import { shareConsumerClient } from '../../client/share-consumer/share-consumer-client.ts';
 
 type Input = SystemInput<WireMessage, ProcessCommandInput>;
 
@@ -22,6 +23,8 @@ export const CLIENT_PROGRAMS: Programs = {
       return lift('consumer', consumerClient.init({ ...start, config: spec.config }, context));
     if (spec.kind === 'processor')
       return lift('processor', processorClient.init({ ...start, config: spec.config }, context));
+    if (spec.kind === 'shareConsumer')
+      return lift('shareConsumer', shareConsumerClient.init({ ...start, config: spec.config }, context));
     if (spec.kind === 'external')
       return lift('external', trackedExternalClient.init({ ...start, config: spec.config }, context));
     assert(spec.kind === 'admin', 'a client on this machine');
@@ -34,6 +37,8 @@ export const CLIENT_PROGRAMS: Programs = {
       return lift('consumer', consumerClient.step(process.state, consumerInput(input), context));
     if (process.kind === 'processor')
       return lift('processor', processorClient.step(process.state, consumerInput(input), context));
+    if (process.kind === 'shareConsumer')
+      return lift('shareConsumer', shareConsumerClient.step(process.state, consumerInput(input), context));
     if (process.kind === 'external')
       return lift('external', trackedExternalClient.step(process.state, externalInput(input), context));
     assert(process.kind === 'admin', 'a client on this machine');

@@ -259,7 +259,12 @@ export function onBrokerListenerRequest(
   frame: RequestFrame,
 ): void {
   const { broker, brokerServer } = work.state;
-  if (isHandledBy(frame, 'broker') || isHandledBy(frame, 'groupCoordinator'))
+  if (
+    isHandledBy(frame, 'broker') ||
+    isHandledBy(frame, 'groupCoordinator') ||
+    isHandledBy(frame, 'shareGroups') ||
+    isHandledBy(frame, 'shareCoordinator')
+  )
     return runKRaftBroker(work, { type: 'request', requestId, frame, clientHost: peer });
   assert(broker !== null && brokerServer !== null, 'a broker behind its listener');
   if (isForwarded(frame))

@@ -184,8 +184,10 @@ function routeOwnedInput(work: KRaftWork, input: OwnedInput): void {
   const { state } = work;
   const { owner } = input;
   const active = state.activeController;
-  if (owner === ACCEPTED) kraftSockets.onInput(work, input);
-  else if (owner === RAFT || (input.type === 'diskDone' && input.path.startsWith(state.raft.log.dir)))
+  if (owner === ACCEPTED) {
+    kraftSockets.onInput(work, input);
+    if (input.type === 'closed') runKRaftBroker(work, { type: 'clientDisconnected', connection: input.connection });
+  } else if (owner === RAFT || (input.type === 'diskDone' && input.path.startsWith(state.raft.log.dir)))
     runRaft(work, input);
   else if (isBrokerOwner(owner)) runKRaftBroker(work, input);
   else if (input.type === 'timer' && owner === KRAFT_SERVER) onServerTimer(work, input.name);

@@ -26,6 +26,11 @@ export function brokerConfigs(release: Release): Readonly<Record<string, string>
       'controller.quorum.append.linger.ms': '0',
       'group.consumer.assignment.interval.ms': '0',
       'group.consumer.assignor.offload.enable': 'false',
+      'group.share.assignment.interval.ms': '0',
+      'group.share.assignor.offload.enable': 'false',
+      'share.coordinator.state.topic.num.partitions': '1',
+      'share.coordinator.state.topic.replication.factor': '1',
+      'share.coordinator.state.topic.min.isr': '1',
     }),
   };
 }
@@ -37,6 +42,14 @@ export const WARM_UP: readonly Request[] = [
   { id: 0, api: 'OffsetFetch', version: 2, body: { groupId: 'a' } },
   { id: 0, api: 'InitProducerId', version: 0, body: { transactionalId: 'z000-warm', transactionTimeoutMs: 1000 } },
 ];
+
+/** This request creates `__share_group_state`. */
+export const SHARE_WARM_UP: Request = {
+  id: 0,
+  api: 'FindCoordinator',
+  version: 6,
+  body: { keyType: 2, coordinatorKeys: [`a:${'A'.repeat(22)}:0`] },
+};
 
 /** Returns whether the response may wait for the requests of other members. */
 export function mayBlock({ api }: Request): boolean {

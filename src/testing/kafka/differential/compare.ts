@@ -1,10 +1,11 @@
 import type { Release } from '../../../engine/kernel/release.ts';
 import { acceptedVersions } from '../../../engine/protocol/advertised-apis.ts';
 import { API_KEYS, type ApiName } from '../../../engine/protocol/generated/apis.ts';
-import { RELEASE_FEATURES } from './cluster-setup.ts';
+import { RELEASE_FEATURES, SHARE_WARM_UP } from './cluster-setup.ts';
 import { identityOf } from './normalizer.ts';
 import { SimulatedBroker } from './simulated-broker.ts';
 import { formatValue, type Exchange, type Request, type Struct, type Transcript } from './transcript.ts';
+import { isShareApi } from '../../../engine/protocol/api-handlers.ts';
 
 export interface Difference {
   /** The index of the exchange that shows the difference. */
@@ -17,7 +18,7 @@ export interface Difference {
 
 /** After such a difference, both brokers still have the same state. */
 const HARMLESS =
-  /^(\w*Describe|List|Fetch|OffsetFetch|OffsetForLeaderEpoch|Metadata|FindCoordinator|ApiVersions|CreateTopics.topics.configs)|^\S+(Message|recordErrors|protocolName|protocolType|logStartOffset):|Code: Kafka "(?!NONE)\w+", Highwater "(?!NONE)/;
+  /^(\w*Describe|List|Fetch|OffsetFetch|OffsetForLeaderEpoch|Metadata|FindCoordinator|ApiVersions|CreateTopics.topics.configs|ShareGroupHeartbeat.assignment)|^\S+(Message|recordErrors|protocolName|protocolType|logStartOffset):|Code: Kafka "(?!NONE)\w+", Highwater "(?!NONE)/;
 
 /** The differences between the two brokers' responses to one sequence of requests. */
 export class Comparison {
@@ -51,6 +52,7 @@ export class Comparison {
 /** Replays a recorded transcript of Kafka on Highwater, until their states may have diverged. */
 export function compare(release: Release, transcript: Transcript): Comparison {
   const broker = SimulatedBroker.start(release);
+  if (transcript.some(({ request }) => isShareApi(request.api))) broker.send(SHARE_WARM_UP);
   const comparison = new Comparison(release);
   for (const theirs of transcript) {
     if (comparison.hasDiverged) break;

@@ -5,18 +5,19 @@ import { isKnown } from './known-differences.ts';
 import { randomScript } from './random-script.ts';
 import { SocketBroker } from './socket-broker.ts';
 import { withKafka } from './start-kafka.ts';
-import { formatTranscript, writeTranscripts, type Transcript } from './transcript.ts';
+import { formatTranscript, writeTranscripts, type Transcript, type Suite } from './transcript.ts';
 import { serveCluster } from '../../../serve/cluster.ts';
-import { brokerConfigs } from './cluster-setup.ts';
+import { brokerConfigs, SHARE_WARM_UP } from './cluster-setup.ts';
 import { playInLockstep, type Brokers } from './lockstep.ts';
 
-const SEED_COUNT = 70;
+const SEED_COUNTS: Readonly<Record<Suite, number>> = { general: 70, share: 25 };
 /** Further seeds are played, up to this count, while an advertised version is missing. */
 const MAX_SEED_COUNT = 200;
 const SHRINK_MS = 20_000;
 
 interface Options {
   readonly release: Release;
+  readonly suite: Suite;
   readonly folder: string;
   /** Further seeds follow the fixed ones until this time has passed. */
   readonly minutes: number;
@@ -38,6 +39,7 @@ export function checkResponses(options: Options, checks: Checks): Promise<void> 
     try {
       const highwater = new SocketBroker('Highwater', release, Number(cluster.bootstrapServers[0]?.split(':')[1]));
       await highwater.warmUp();
+      if (options.suite === 'share') for (const broker of [kafka, highwater]) await broker.warmUp([SHARE_WARM_UP]);
       await checkSeeds([kafka, highwater], options, checks);
     } finally {
       await cluster.stop();
@@ -45,15 +47,19 @@ export function checkResponses(options: Options, checks: Checks): Promise<void> 
   });
 }
 
-async function checkSeeds(brokers: Brokers, { release, minutes, records }: Options, checks: Checks): Promise<void> {
+async function checkSeeds(
+  brokers: Brokers,
+  { release, suite, minutes, records }: Options,
+  checks: Checks,
+): Promise<void> {
   const untilMs = performance.now() + minutes * 60_000;
   const reported = new Set<string>();
   const transcripts: Transcript[] = [];
   let comparedCount = 0;
   let seed = 0;
-  let uncovered = uncoveredVersions(release, []);
-  for (; seed < (uncovered.length > 0 ? MAX_SEED_COUNT : SEED_COUNT) || performance.now() < untilMs; seed++) {
-    const run = await playInLockstep(brokers, randomScript(release, seed));
+  let uncovered = uncoveredVersions(release, []).filter((version) => version.includes('Share') === (suite === 'share'));
+  for (; seed < (uncovered.length > 0 ? MAX_SEED_COUNT : SEED_COUNTS[suite]) || performance.now() < untilMs; seed++) {
+    const run = await playInLockstep(brokers, randomScript(release, seed, suite));
     for (const difference of run.differences) {
       if (isKnown(difference) || reported.has(kindOf(difference))) continue;
       reported.add(kindOf(difference));
@@ -62,11 +68,11 @@ async function checkSeeds(brokers: Brokers, { release, minutes, records }: Optio
       checks.check(`seed ${seed}: ${difference.text}${note}`, formatTranscript(shortest));
     }
     const left = uncoveredVersions(release, run.compared).filter((version) => uncovered.includes(version));
-    if (seed < SEED_COUNT || left.length < uncovered.length) transcripts.push(run.transcript);
+    if (seed < SEED_COUNTS[suite] || left.length < uncovered.length) transcripts.push(run.transcript);
     uncovered = left;
     comparedCount += run.compared.length;
   }
-  if (records) writeTranscripts(release, transcripts);
+  if (records) writeTranscripts(release, suite, transcripts);
   printLine(`  Compared ${comparedCount} responses in ${seed} sequences.`);
   checks.check('every advertised version is covered', uncovered.join(', ') || null);
   if (reported.size === 0) checks.check('the responses differ only in the known ways', null);

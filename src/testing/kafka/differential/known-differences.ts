@@ -103,6 +103,20 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     pattern: /^3.9 CreateTopics.topics.errorCode: .*Highwater "INVALID_REPLICA_ASSIGNMENT"/,
     condition: ({ history }) => formatValue(history.at(-1)?.request).includes('partitionIndex:-1'),
   },
+  {
+    description:
+      "The members of a share group may get each other's partitions, because Kafka's choice follows the hashes of random ids.",
+    pattern: /^4.4 ShareGroup\S+assignment[.:]/,
+    condition: ({ history }) =>
+      new Set(
+        history.flatMap(({ request }) => (request.api === 'ShareGroupHeartbeat' ? [request.body['memberId']] : [])),
+      ).size > 1,
+  },
+  {
+    description:
+      'INVALID_RECORD_STATE has the same message for a whole batch as for a part of it, because the leader keeps both as ranges.',
+    pattern: /^4.4 Share\S+Message: Kafka "(Member is not the owner of batch|The batch cannot be acknowledged)/,
+  },
 ];
 
 export function isKnown(difference: Difference): boolean {

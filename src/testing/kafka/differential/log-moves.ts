@@ -12,7 +12,7 @@ export const LOG_MOVES: Moves = {
     const baseSequence = m.near(sequences.get(key) ?? 0);
     const isTransactional = !isPlain && transactionalId !== null && m.usually(true, true, false);
     const batch: BatchSpec = {
-      timestamps: Array.from({ length: 1 + m.below(3) }, () => 1000 * (1 + m.below(9))),
+      timestamps: Array.from({ length: 1 + m.below(m.batchRecords) }, () => 1000 * (1 + m.below(9))),
       ...(!isPlain && { producerId, producerEpoch: Math.max(0, m.near(producerEpoch)), baseSequence, isTransactional }),
       ...m.usually(
         {},

@@ -1,5 +1,6 @@
 import type { ApiName, RequestBodies, ResponseBodies } from '../../../engine/protocol/generated/apis.ts';
 import { PREFIX, type Portable } from './transcript.ts';
+import type { OffsetRange } from '../../../engine/protocol/offset-ranges.ts';
 
 /** A request's body, and what the client learns from the response. */
 export type Move<Api extends ApiName> = Portable<RequestBodies[Api]> & {
@@ -21,6 +22,9 @@ export interface Member {
   readonly instanceId: string | null;
   memberId: string;
   epoch: number;
+  /** The next epoch of its share session, and the records that it has acquired. */
+  sessionEpoch: number;
+  readonly held: (OffsetRange & { readonly topicId: string; readonly partitionIndex: number })[];
   owned: NonNullable<Move<'ConsumerGroupHeartbeat'>['topicPartitions']>;
 }
 
@@ -44,11 +48,15 @@ export class Model {
     memberId: '',
     epoch: 0,
     owned: [],
+    sessionEpoch: 0,
+    held: [],
   }));
   /** The index of the producer and member whose turn it is. */
   actor = 0;
   /** One choice in this many is unusual, or none if it is 0. */
   oddity = 0;
+  /** The largest number of records in a batch. */
+  batchRecords = 3;
   private readonly choices: Iterator<number, number>;
 
   constructor(choices: Iterator<number, number>) {

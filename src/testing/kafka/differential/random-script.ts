@@ -9,7 +9,8 @@ import { GROUP_MOVES } from './group-moves.ts';
 import { LOG_MOVES } from './log-moves.ts';
 import { Model, type Moves } from './model.ts';
 import { TRANSACTION_MOVES } from './transaction-moves.ts';
-import type { Exchange, Request } from './transcript.ts';
+import type { Exchange, Request, Suite } from './transcript.ts';
+import { SHARE_MOVES, STATE_MOVES } from './share-moves.ts';
 
 /** The requests that one client sends in a row. */
 type Turn = readonly ApiName[];
@@ -37,6 +38,35 @@ const THEMES: readonly (readonly Turn[])[] = [
   [...singles(MOVES), WRITE, COMMIT, JOIN],
 ];
 
+const WORK: Turn = ['ShareFetch', 'ShareAcknowledge'];
+const QUEUE: readonly Turn[] = [
+  WORK,
+  WORK,
+  [...WORK, ...WORK, ...WORK],
+  ['Produce', 'Produce', 'ShareFetch'],
+  ['ShareAcknowledge', 'DescribeShareGroupOffsets'],
+];
+const SHARE_THEMES: readonly (readonly Turn[])[] = [
+  [...QUEUE, WRITE, ['EndTxn']],
+  [...QUEUE, [...WRITE, 'EndTxn'], ['DeleteRecords']],
+  [
+    ...singles(SHARE_MOVES),
+    WORK,
+    ['Produce'],
+    ['ShareGroupHeartbeat', 'ShareGroupHeartbeat'],
+    ['DeleteGroups'],
+    ['CreatePartitions'],
+  ],
+  [...singles(STATE_MOVES), ['WriteShareGroupState', 'WriteShareGroupState', 'ReadShareGroupState']],
+  [
+    ...singles(GROUP_MOVES),
+    ['ShareGroupHeartbeat'],
+    ['ShareGroupDescribe', 'DeleteShareGroupOffsets'],
+    ['AlterShareGroupOffsets'],
+    COMMIT,
+  ],
+];
+
 interface Plan {
   /** One choice in this many is unusual. */
   readonly oddity: number;
@@ -62,8 +92,10 @@ function plans(theme: readonly Turn[]): fc.Arbitrary<Plan> {
 }
 
 /** Yields a seeded sequence of valid, stale, repeated, late and invalid requests from several producers and members. */
-export function* randomScript(release: Release, seed: number): Generator<Request, void, Exchange> {
-  const theme = required(THEMES[seed % THEMES.length], 'a theme');
+export function* randomScript(release: Release, seed: number, suite: Suite): Generator<Request, void, Exchange> {
+  const [themes, moves] =
+    suite === 'share' ? [SHARE_THEMES, { ...MOVES, ...SHARE_MOVES, ...STATE_MOVES }] : [THEMES, MOVES];
+  const theme = required(themes[seed % themes.length], 'a theme');
   const plan = required(fc.sample(plans(theme), { seed, numRuns: 1, unbiased: true })[0], 'a plan');
   const m = new Model(plan.choices);
   const sent: Request[] = [];
@@ -86,7 +118,7 @@ export function* randomScript(release: Release, seed: number): Generator<Request
         (m.oddity === 0 && api === 'CreateTopics') || m.below(6) === 0
           ? highest
           : lowest + m.below(highest - lowest + 1);
-      const { learn, ...body } = required(MOVES[api], `a move for ${api}`)(m, version);
+      const { learn, ...body } = required(moves[api], `a move for ${api}`)(m, version);
       if (learn !== undefined) learners.set(sent.length, learn);
       yield* send({ api, version, body });
     }
@@ -94,7 +126,14 @@ export function* randomScript(release: Release, seed: number): Generator<Request
 
   yield* take(['CreateTopics', 'CreateTopics']);
   for (m.actor = 0; m.actor < 3; m.actor++) yield* take(['InitProducerId']);
-  m.oddity = plan.oddity;
+  if (suite === 'share') {
+    m.actor = 2;
+    m.batchRecords = m.pick(3, 6, 60);
+    yield* take(['IncrementalAlterConfigs', 'Produce', 'Produce']);
+    m.actor = 0;
+    yield* take(['ShareGroupHeartbeat']);
+  }
+  m.oddity = plan.oddity * (suite === 'share' ? 2 : 1);
   for (const { actor, turn } of plan.steps) {
     if (sent.length >= REQUEST_COUNT) return;
     m.actor = actor;

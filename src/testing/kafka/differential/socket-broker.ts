@@ -36,8 +36,8 @@ export class SocketBroker {
     this.port = port;
   }
 
-  async warmUp(): Promise<void> {
-    for (const request of WARM_UP) await this.repeatUntil(request, (text) => text.includes('errorCode:"NONE"'));
+  async warmUp(requests: readonly Request[] = WARM_UP): Promise<void> {
+    for (const request of requests) await this.repeatUntil(request, (text) => text.includes('errorCode:"NONE"'));
   }
 
   /** The ids of the requests whose responses have arrived and not been taken, in ascending order. */
@@ -53,6 +53,16 @@ export class SocketBroker {
     await Promise.race([response, sleep(TIMEOUT_MS, null, { ref: false })]);
     if (CHANGES_METADATA.test(request.api)) await this.awaitChange(request);
     if (WRITES_MARKERS.test(request.api)) await this.awaitMarkers();
+    if (request.api === 'ShareGroupHeartbeat' || request.body['shareSessionEpoch'] === -1) await this.awaitShareState();
+  }
+
+  /** Waits for round trips to the share coordinator, behind the writes that follow a response. */
+  private async awaitShareState(): Promise<void> {
+    const body = { groups: [{ groupId: `${PREFIX}g`, topics: [{ topicName: TOPICS[0], partitions: [0] }] }] };
+    for (let i = 0; i < 3; i++) {
+      await sleep(CONTROLLER_TO_BROKER_MS);
+      await this.send(this.normalizer.encode({ id: 0, api: 'DescribeShareGroupOffsets', version: 0, body }));
+    }
   }
 
   /** Waits for a round trip through the group coordinator, which has then had time for the earlier requests. */

@@ -41,17 +41,23 @@ export interface Exchange {
 
 export type Transcript = readonly Exchange[];
 
+/** Share groups have their own sequences, because their internal topic would show in the responses of the others. */
+export type Suite = 'general' | 'share';
+
 const fileOf = (name: string): URL => new URL(`kafka-${name}.json.br`, import.meta.url);
 
 /** Returns the transcripts of the fixed seeds, followed by those of other sequences that once differed. */
 export function readTranscripts(release: Release): readonly Transcript[] {
-  return [release, `${release}-regressions`].flatMap(
+  return [release, `${release}-regressions`, ...(release === '4.4' ? ['4.4-share'] : [])].flatMap(
     (name) => JSON.parse(brotliDecompressSync(readFileSync(fileOf(name))).toString()) as Transcript[],
   );
 }
 
-export function writeTranscripts(release: Release, transcripts: readonly Transcript[]): void {
-  writeFileSync(fileOf(release), brotliCompressSync(JSON.stringify(transcripts)));
+export function writeTranscripts(release: Release, suite: Suite, transcripts: readonly Transcript[]): void {
+  writeFileSync(
+    fileOf(suite === 'share' ? `${release}-share` : release),
+    brotliCompressSync(JSON.stringify(transcripts)),
+  );
 }
 
 /** Returns one line for each request and response. */

@@ -1,0 +1,65 @@
+import type { Offset } from '../kernel/units.ts';
+
+/** A range of offsets in the share group protocol. Unlike elsewhere, its end is inclusive. */
+export interface OffsetRange {
+  readonly firstOffset: Offset;
+  readonly lastOffset: Offset;
+}
+
+export function rangeSize({ firstOffset, lastOffset }: OffsetRange): number {
+  return lastOffset - firstOffset + 1;
+}
+
+export function totalSize(ranges: readonly OffsetRange[]): number {
+  return ranges.reduce((sum, range) => sum + rangeSize(range), 0);
+}
+
+export function rangesOverlap(a: OffsetRange, b: OffsetRange): boolean {
+  return a.firstOffset <= b.lastOffset && b.firstOffset <= a.lastOffset;
+}
+
+/** Returns the parts of the ranges that lie inside the bounds. */
+export function rangesWithin<Range extends OffsetRange>(
+  ranges: readonly Range[],
+  { firstOffset = -Infinity, lastOffset = Infinity }: Partial<OffsetRange>,
+): Range[] {
+  return ranges
+    .filter((range) => range.firstOffset <= lastOffset && firstOffset <= range.lastOffset)
+    .map((range) =>
+      range.firstOffset >= firstOffset && range.lastOffset <= lastOffset
+        ? range
+        : {
+            ...range,
+            firstOffset: Math.max(range.firstOffset, firstOffset),
+            lastOffset: Math.min(range.lastOffset, lastOffset),
+          },
+    );
+}
+
+/** Returns sorted ranges in which `replacement` takes the place of whatever lay inside the bounds. */
+export function spliceRanges<Range extends OffsetRange>(
+  ranges: readonly Range[],
+  bounds: OffsetRange,
+  replacement: readonly Range[],
+): Range[] {
+  return [
+    ...rangesWithin(ranges, { lastOffset: bounds.firstOffset - 1 }),
+    ...replacement,
+    ...rangesWithin(ranges, { firstOffset: bounds.lastOffset + 1 }),
+  ];
+}
+
+/** Joins the adjacent ranges that are alike. */
+export function joinRanges<Range extends OffsetRange>(
+  ranges: readonly Range[],
+  isAlike: (a: Range, b: Range) => boolean,
+): Range[] {
+  const joined: Range[] = [];
+  for (const range of ranges) {
+    const last = joined.at(-1);
+    if (last?.lastOffset === range.firstOffset - 1 && isAlike(last, range))
+      joined[joined.length - 1] = { ...last, lastOffset: range.lastOffset };
+    else joined.push(range);
+  }
+  return joined;
+}
