@@ -42,7 +42,6 @@ const PAGE_LIBRARIES = [
   'jsonc-parser',
   'react',
   'react-dom',
-  'shell-quote',
   'snappyjs',
   'valibot',
   'xstate',

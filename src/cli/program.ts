@@ -225,7 +225,7 @@ function addShell(program: Command, io: Io, finish: (status: ExitStatus) => void
   program
     .command('shell')
     .description("run Kafka's command-line tools on a simulated cluster, one line of standard input at a time")
-    .argument('[scenario]', SCENARIO_HELP, 'default-cluster')
+    .argument('[scenario]', `${SCENARIO_HELP}; start a tutorial from empty-cluster`, 'default-cluster')
     .addOption(
       new Option('--mode <mode>', "the control plane (default: the scenario's)").choices(['kraft', 'zookeeper']),
     )

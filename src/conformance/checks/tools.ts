@@ -5,7 +5,7 @@ import { BadInput, runCheck, type Checker } from '../checker.ts';
 import { NOT_OFFERED } from '../timelines/tool-output.ts';
 import { clusterOfTranscript } from './transcript-cluster.ts';
 import { ADMIN_TOOLS } from '../../kafka-tools/commands/run-tool.ts';
-import { TOOL_NAMES, isUnsupportedOption } from '../../kafka-tools/commands/tool-options.ts';
+import { TOOL_NAMES, isUnsupportedOption } from '../../kafka-tools/commands/option-tables.ts';
 
 const OTHER_GROUP_TOOLS = ['kafka-share-groups', 'kafka-streams-groups'];
 

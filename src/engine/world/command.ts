@@ -22,6 +22,7 @@ import { LIMITS } from '../kernel/limits.ts';
 import { TOPOLOGY_COMMANDS } from './topology-commands.ts';
 import { INJECT_FAULT } from './inject-fault-spec.ts';
 import { ZONE } from './zone-spec.ts';
+import { BROKER_QUERIES } from './broker-queries.ts';
 
 const { described, text, integer, number, boolean, bytes, choice, numberOr, list, table, nullable, optional, object } =
   field;
@@ -270,6 +271,7 @@ export const COMMANDS = {
       ),
     },
   },
+  ...BROKER_QUERIES,
   describeFeatures: { target: 'admin', summary: 'Lists the supported and finalized feature levels.', fields: {} },
   updateFeatures: {
     target: 'admin',

@@ -55,7 +55,7 @@ export function* generatePlan(options: ToolOptions, site: ToolContext): ToolRun 
   );
   return [
     'Current partition replica assignment',
-    planAsJson(current),
+    planAsJson(current, site),
     '',
     'Proposed partition reassignment configuration',
     planAsJson(proposed),

@@ -1,6 +1,7 @@
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { findDuplicates, expectSuccess, ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
 import { entityWords } from '../../engine/client/admin/config-calls.ts';
+import { parseProperties } from './properties.ts';
 
 type Entity = { readonly topic: string } | { readonly group: string } | { readonly broker: number | 'default' };
 
@@ -113,13 +114,14 @@ function* alter(entity: Entity | null, options: ToolOptions, { release }: ToolCo
         ? `an entity name must be specified with --alter of ${parseEntityType(options)}`
         : 'an entity-name or default entity must be specified with --alter of users, clients, brokers or ips',
     );
-  if (!options.has('add-config') && !options.has('delete-config'))
+  if (!options.has('add-config') && !options.has('add-config-file') && !options.has('delete-config'))
     throw new UsageError(
       'At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter',
     );
   if (options.has('entity-name') && options.has('entity-default'))
     throw new UsageError('An entity name must be specified for every entity type');
-  const set = configsToAdd(options.one('add-config'));
+  options.forbid('add-config', ['add-config-file']);
+  const set = { ...configsToAdd(options.one('add-config')), ...parseProperties(options.one('add-config-file') ?? '') };
   const remove = (options.one('delete-config') ?? '')
     .split(',')
     .map((name) => name.trim())

@@ -57,6 +57,8 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
     lines.push(...outcome.remarks);
     rows.push(...outcome.rows);
   }
+  if (options.has('export'))
+    return [...lines, ...rows.map((row) => row.slice(options.all('group').length === 1 ? 1 : 0).join(',')), ''];
   return ids.length === 0 ? lines : [...lines, ...table(rows, site)];
 }
 

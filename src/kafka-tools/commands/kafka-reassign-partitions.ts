@@ -118,7 +118,10 @@ function* execute({ plan, options, site, lines }: ReassignContext): ToolStep<voi
   lines.push(
     'Current partition replica assignment',
     '',
-    planAsJson(current.filter((row) => planned.has(partitionName(row)))),
+    planAsJson(
+      current.filter((row) => planned.has(partitionName(row))),
+      site,
+    ),
     '',
   );
   lines.push('Save this to use as the --reassignment-json-file option during rollback');

@@ -3,9 +3,11 @@ import type { Command } from '../../engine/world/command.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { findDuplicates, expectSuccess, ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
 import type { Release } from '../../engine/kernel/release.ts';
-import { minimalServerConfigs } from '../../engine/configs/config-tables.ts';
+import { configTable, minimalServerConfigs } from '../../engine/configs/config-tables.ts';
 import { missingTopicMessage } from '../../engine/client/admin/describe.ts';
 import { intendedName } from '../../scenario/config-warnings.ts';
+import { javaHashCode } from '../../engine/protocol/murmur2.ts';
+import { hashOrderBy } from '../../engine/protocol/znode-json.ts';
 
 type Create = Extract<Command, { type: 'createTopic' }>;
 type Report = NonNullable<Extract<Command, { type: 'describeTopics' }>['report']>;
@@ -27,6 +29,7 @@ const ALLOWED_ACTIONS: Readonly<Record<string, readonly string[]>> = {
   'under-min-isr-partitions': ['describe'],
   'at-min-isr-partitions': ['describe'],
   'unavailable-partitions': ['describe'],
+  'topics-with-overrides': ['describe'],
   'if-exists': ['alter', 'delete', 'describe'],
   'if-not-exists': ['create'],
   'exclude-internal': ['list', 'describe'],
@@ -157,8 +160,25 @@ function* describe(options: ToolOptions, lines: string[], release: Release): Too
   const texts: string[] = [];
   for (const report of reports.length === 0 ? [{}] : reports)
     texts.push(expectSuccess(yield { type: 'describeTopics', topics, ...report }));
-  const textLines = texts.flatMap((text) => text.split('\n')).filter((line) => line !== '');
+  const textLines = texts
+    .flatMap((text) => withConfigsInHashOrder(text, release).split('\n'))
+    .filter((line) => (options.has('topics-with-overrides') ? /\tConfigs: \S/.test(line) : line !== ''));
   lines.push(...(reports.length < 2 ? textLines : uniquePartitionLines(textLines, topics)));
+}
+
+/** Sorts each topic's configs as Kafka's tool does, which iterates over a hash map of all of them. */
+function withConfigsInHashOrder(text: string, release: Release): string {
+  const order = hashOrderBy(
+    configTable('topic', release).map(({ name }) => name),
+    javaHashCode,
+  );
+  const rankOf = (config: string): number => order.indexOf(config.replace(/=.*/, ''));
+  return text.replaceAll(/(?<=\tConfigs: ).+/g, (list) =>
+    list
+      .split(/,(?=[\w.]+=)/)
+      .sort((a, b) => rankOf(a) - rankOf(b))
+      .join(','),
+  );
 }
 
 /** Removes duplicate lines for partitions that match several filters, and sorts by topic and partition. */
@@ -177,7 +197,11 @@ export function* matchingTopics(options: ToolOptions): ToolStep<readonly string[
   const wanted = options.one('topic');
   const names = expectSuccess(yield { type: 'listTopics' })
     .split('\n')
-    .filter((name) => name !== '' && !(options.has('exclude-internal') && INTERNAL.has(name)));
+    .filter(
+      (name) =>
+        name !== '' &&
+        !((options.has('exclude-internal') || options.has('exclude-internal-topics')) && INTERNAL.has(name)),
+    );
   if (wanted === null) return names;
   const pattern = compileTopicPattern(wanted);
   return names.filter((name) => pattern.test(name));
@@ -187,7 +211,7 @@ export function* matchingTopics(options: ToolOptions): ToolStep<readonly string[
  * Compiles a regular expression or a comma-separated list of them, dropping spaces and surrounding quotes
  * (TopicFilter.IncludeList).
  */
-function compileTopicPattern(wanted: string): RegExp {
+export function compileTopicPattern(wanted: string): RegExp {
   const regex = wanted
     .trim()
     .replaceAll(',', '|')

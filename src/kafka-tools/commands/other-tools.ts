@@ -1,6 +1,6 @@
 import { describeAssignment } from './describe-assignment.ts';
 import { leaderLog } from './kafka-consumer-groups.ts';
-import { matchingTopics } from './kafka-topics.ts';
+import { compileTopicPattern, matchingTopics } from './kafka-topics.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import * as v from 'valibot';
 import { ToolError, type ToolRun, type ToolContext, findDuplicates } from './tool.ts';
@@ -13,17 +13,20 @@ import { partitionName } from './reassignment-plan.ts';
 export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolContext): ToolRun {
   const time = options.one('time') ?? 'latest';
   const isEarliest = time === 'earliest' || time === '-2';
-  if (!isEarliest && time !== 'latest' && time !== '-1')
-    throw new UsageError(`Highwater supports only latest (-1) and earliest (-2) for --time, not ${time}`);
+  const timestamp = /^\d{1,15}$/.test(time) ? { timestampMs: Number(time) } : null;
+  if (!isEarliest && timestamp === null && time !== 'latest' && time !== '-1')
+    throw new UsageError(`Highwater supports only latest (-1), earliest (-2) and timestamps for --time, not ${time}`);
   const wanted = options.one('partitions')?.split(',');
   if (wanted?.some((partition) => !/^\d+$/.test(partition)) === true)
     throw new UsageError(
       `Error occurred: --partitions expects a comma separated list of numeric partition ids, but received: ${wanted.join(',')}`,
     );
+  options.forbid('topic-partitions', ['topic', 'partitions']);
+  const filters = (options.one('topic-partitions') ?? '').split(',').map(partitionFilter);
   const places: { name: string; topic: string; partition: number }[] = [];
   for (const topic of yield* matchingTopics(options))
     for (const partition of (yield* describeAssignment(topic)).keys())
-      if (wanted?.map(Number).includes(partition) ?? true)
+      if (wanted?.map(Number).includes(partition) ?? filters.some((matches) => matches(topic, partition)))
         places.push({ name: `${topic}-${partition}`, topic, partition });
   if (places.length === 0) return ['Error occurred: Could not match any topic-partitions with the specified filters'];
   const [skipped, lines]: [string[], string[]] = [[], []];
@@ -32,7 +35,7 @@ export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolContext): T
     // If no leader serves the log, send the request anyway to get the error.
     const response =
       log === null
-        ? yield { type: 'listOffsets', topic, partition }
+        ? yield { type: 'listOffsets', topic, partition, ...timestamp }
         : ({ ok: true, text: `${topic}:${partition}:${log.logStartOffset}` } as const);
     if (!response.ok)
       skipped.push(
@@ -40,15 +43,44 @@ export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolContext): T
       );
     else if (isEarliest && log === null)
       skipped.push(`Skip getting offsets for topic-partition ${name} due to error: its leader has changed`);
-    else lines.push(response.text);
+    else if (!response.text.endsWith(':-1')) lines.push(response.text);
   }
   return [...skipped, ...lines];
 }
 
-/** Implements kafka-leader-election.sh (LeaderElectionCommand) for one partition or for all. */
+/** Parses one item of `--topic-partitions`, such as `shop.*:0-2`. A range excludes its end. */
+function partitionFilter(text: string): (topic: string, partition: number) => boolean {
+  const [, name, first = '', end] = /^([^:]*)(?::(\d*)(?:-(\d*))?)?$/.exec(text) ?? [];
+  if (name === undefined) throw new UsageError(`Error occurred: Invalid rule specification: ${text}`);
+  const pattern = compileTopicPattern(name || '.*');
+  const last = end === undefined ? Number(first || Infinity) : Number(end || Infinity) - 1;
+  return (topic, partition) => pattern.test(topic) && partition >= Number(first) && partition <= last;
+}
+
+const ELECTION_FILE = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({ partitions: v.array(v.object({ topic: v.string(), partition: v.number() })) }),
+);
+
+function parseFile<Content>(
+  schema: v.GenericSchema<string, Content>,
+  kind: 'offset' | 'election',
+  text: string | null,
+): Content {
+  const parsed = v.safeParse(schema, text);
+  if (parsed.success) return parsed.output;
+  const [issue] = parsed.issues;
+  throw new ToolError(
+    'AdminOperationException',
+    `Invalid ${kind} json file at ${v.getDotPath(issue) ?? 'its top level'}: ${issue.message}`,
+  );
+}
+
+/** Implements kafka-leader-election.sh (LeaderElectionCommand). */
 export function* kafkaLeaderElection(options: ToolOptions, { view, release }: ToolContext): ToolRun {
   if (!options.has('election-type')) throw new UsageError('Missing required option(s): election-type');
-  if (options.has('topic') === options.has('all-topic-partitions'))
+  if (['topic', 'all-topic-partitions', 'path-to-json-file'].filter((name) => options.has(name)).length !== 1)
     throw new UsageError(
       'One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file',
     );
@@ -63,7 +95,9 @@ export function* kafkaLeaderElection(options: ToolOptions, { view, release }: To
     throw new UsageError(`Cannot parse argument '${options.one('election-type') ?? ''}' of option election-type`);
   const partitions = options.has('all-topic-partitions')
     ? view.partitions
-    : [{ topic: options.one('topic') ?? '', partition: options.number('partition') ?? 0 }];
+    : options.has('path-to-json-file')
+      ? parseFile(ELECTION_FILE, 'election', options.one('path-to-json-file')).partitions
+      : [{ topic: options.one('topic') ?? '', partition: options.number('partition') ?? 0 }];
   const elected: string[] = [];
   const unneeded: string[] = [];
   const failed: string[] = [];
@@ -108,15 +142,7 @@ const OFFSETS_FILE = v.pipe(
 /** Implements kafka-delete-records.sh (DeleteRecordsCommand). */
 export function* kafkaDeleteRecords(options: ToolOptions): ToolRun {
   options.require('offset-json-file');
-  const parsed = v.safeParse(OFFSETS_FILE, options.one('offset-json-file'));
-  if (!parsed.success) {
-    const [issue] = parsed.issues;
-    throw new ToolError(
-      'AdminOperationException',
-      `Invalid offset json file at ${v.getDotPath(issue) ?? 'its top level'}: ${issue.message}`,
-    );
-  }
-  const { partitions } = parsed.output;
+  const { partitions } = parseFile(OFFSETS_FILE, 'offset', options.one('offset-json-file'));
   const duplicates = findDuplicates(partitions.map(partitionName));
   if (duplicates.length > 0)
     throw new ToolError(

@@ -1,6 +1,6 @@
 import { describeAssignment } from './describe-assignment.ts';
 import { UsageError } from './tool-options.ts';
-import { expectSuccess, ToolError, type ToolStep } from './tool.ts';
+import { expectSuccess, ToolError, type ToolContext, type ToolStep } from './tool.ts';
 
 /** The replicas of each partition, in the format of a reassignment file. */
 export type ReassignmentPlan = readonly {
@@ -20,10 +20,15 @@ export function sortPlan(plan: ReassignmentPlan): ReassignmentPlan {
   return plan.toSorted((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
 }
 
-export function planAsJson(plan: ReassignmentPlan): string {
+/** Formats a plan. For the current assignment, which comes with `site`, Kafka 4 names each replica's log directory. */
+export function planAsJson(plan: ReassignmentPlan, site?: ToolContext): string {
+  const logDirOf = (id: number): string => {
+    const [only = 'any', another] = site?.view.brokers.find(({ brokerId }) => brokerId === id)?.logDirs ?? [];
+    return site?.release === '4.4' && another === undefined ? only : 'any';
+  };
   return JSON.stringify({
     version: 1,
-    partitions: sortPlan(plan).map((row) => ({ ...row, log_dirs: row.replicas.map(() => 'any') })),
+    partitions: sortPlan(plan).map((row) => ({ ...row, log_dirs: row.replicas.map(logDirOf) })),
   });
 }
 

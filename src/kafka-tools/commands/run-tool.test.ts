@@ -98,7 +98,7 @@ describe("Kafka's tools", () => {
       { type: 'deleteTopic', topic: 'a1' },
       { type: 'deleteTopic', topic: 'a2' },
     ]);
-    expect(runLine('kafka-topics.sh --list --topic (', listed).printed[0]).toBe(
+    expect(runLine('kafka-topics.sh --list --topic "("', listed).printed[0]).toBe(
       'Error while executing topic command : ( is an invalid regex.',
     );
     expect(runLine('kafka-topics.sh --describe --under-min-isr-partitions', listed).asked.at(-1)).toMatchObject({
@@ -129,14 +129,14 @@ describe("Kafka's tools", () => {
       'kafka-reassign-partitions --timeout 5',
       'Highwater does not support --timeout. Use --help to list the supported options.',
     ],
-    ['kafka-topics --version', 'Highwater does not support --version. Use --help to list the supported options.'],
+    ['kafka-topics --topic-id', 'Highwater does not support --topic-id. Use --help to list the supported options.'],
     [
-      'kafka-topics --list --command-config x',
-      'Highwater does not support --command-config. Use --help to list the supported options.',
+      'kafka-topics --list --delete-config x',
+      'Highwater does not support --delete-config. Use --help to list the supported options.',
     ],
     [
-      'kafka-leader-election --admin.config x',
-      'Highwater does not support --admin.config. Use --help to list the supported options.',
+      'kafka-consumer-groups --from-file x',
+      'Highwater does not support --from-file. Use --help to list the supported options.',
     ],
     [
       'kafka-consumer-groups --describe --group a --state Stable',

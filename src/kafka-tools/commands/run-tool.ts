@@ -4,11 +4,13 @@ import { kafkaReassignPartitions } from './kafka-reassign-partitions.ts';
 import { kafkaTopics } from './kafka-topics.ts';
 import { kafkaDeleteRecords, kafkaGetOffsets, kafkaLeaderElection } from './other-tools.ts';
 import { splitWords } from './split-words.ts';
-import { optionsOf, ToolOptions, UsageError, type ToolName, subcommandsOf } from './tool-options.ts';
+import { ToolOptions, UsageError } from './tool-options.ts';
+import { optionsOf, type ToolName, subcommandsOf } from './option-tables.ts';
 import { ToolError, type ToolRun, type ToolContext } from './tool.ts';
-import { kafkaMetadataQuorum, kafkaCluster } from './kafka-cluster.ts';
+import { kafkaMetadataQuorum, kafkaCluster, kafkaBrokerApiVersions } from './kafka-cluster.ts';
 import { kafkaFeatures } from './kafka-features.ts';
 import { kafkaGroups } from './list-groups.ts';
+import { kafkaTransactions } from './kafka-transactions.ts';
 
 const TOOLS = {
   'kafka-topics': kafkaTopics,
@@ -22,6 +24,8 @@ const TOOLS = {
   'kafka-features': kafkaFeatures,
   'kafka-cluster': kafkaCluster,
   'kafka-groups': kafkaGroups,
+  'kafka-broker-api-versions': kafkaBrokerApiVersions,
+  'kafka-transactions': kafkaTransactions,
 } satisfies Partial<Record<ToolName, (options: ToolOptions, site: ToolContext) => ToolRun>>;
 
 /** The tools that only send requests through the admin client. */
@@ -30,17 +34,20 @@ export const ADMIN_TOOLS = Object.keys(TOOLS) as readonly AdminTool[];
 
 /** Starts a tool, and turns its uncaught errors into output. It throws `UsageError` for invalid options. */
 export function* startTool(tool: AdminTool, options: ToolOptions, site: ToolContext): ToolRun {
+  // Kafka 4 has moved the tools' own exception to their package.
+  const inRelease = (line: string): string =>
+    site.release === '4.4' ? line.replace('server.common.AdminCommandFailed', 'tools.AdminCommandFailed') : line;
   try {
-    return yield* TOOLS[tool](options, site);
+    return (yield* TOOLS[tool](options, site)).map(inRelease);
   } catch (error) {
-    if (error instanceof ToolError) return [error.text];
+    if (error instanceof ToolError) return [inRelease(error.text)];
     throw error;
   }
 }
 
 /** Starts a recorded command line such as `kafka-topics.sh --list`, or returns null for an unknown tool. */
 export function runTool(line: string, site: ToolContext): ToolRun | null {
-  const [path = '', ...args] = splitWords(line).map((word) => (typeof word === 'string' ? word : word.op));
+  const [path = '', ...args] = splitWords(line);
   const tool = ADMIN_TOOLS.find((name) => name === toolNameOf(path));
   return tool === undefined ? null : withUsage(tool, args, site);
 }

@@ -39,6 +39,7 @@ export interface ToolContext {
 interface ToolBroker extends Pick<BrokerView, 'brokerId' | 'host' | 'rack' | 'process'> {
   /** The default is 9092. */
   readonly port?: number;
+  readonly logDirs?: readonly string[];
   readonly replicas: readonly Pick<ReplicaView, 'key' | 'logStartOffset' | 'highWatermark'>[];
 }
 

@@ -6,20 +6,30 @@ import type { ToolContext, ToolResponse } from '../commands/tool.ts';
 import { greetingOf, zookeeperShell } from '../commands/zookeeper-shell.ts';
 import type { ExitStatus } from '../output.ts';
 import { followTrace, type ShellHost } from './host.ts';
-import { advance, issue, readFile, type Process, ShellError } from './process.ts';
+import { advance, issue, type Process, ShellError } from './process.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
+import { readFile } from './files.ts';
+import { parseProperties } from '../commands/properties.ts';
+import { findContainer } from './containers.ts';
 
 const PORT = 9092;
 /** The time in which a change reaches every broker, even in slow motion. */
 const PROPAGATION_US = 3_000_000;
 /** Deleting a topic takes several round trips, and its name cannot be used again until then. */
 const DELETION_US = 8_000_000;
+/** An admin client that is running reports its own timeout long before this. */
+const NO_RESPONSE_US = 180_000_000;
+/** Matches the lines that Kafka's tools print to standard error: log messages, stack traces and some remarks. */
+const STANDARD_ERROR =
+  /^(\[\d{4}-| \(org\.apache|(java|org\.apache)\.\S+Exception|Caused by: |\tSuppressed: |WARN: |(Warning: )?Consumer group '|Error (occurred|while executing config)|Skip getting|\d+ out of \d+ operation|Node does not exist|KeeperErrorCode)/;
 const NO_ZOOKEEPER =
   'zookeeper-shell: this cluster runs in KRaft mode and has no ZooKeeper. Try kafka-metadata-quorum describe --status, or read the metadata log with kafka-dump-log --cluster-metadata-decoder --files __cluster_metadata-0/*.log';
 
 /** Runs a tool that uses the admin client. Its requests are ordinary commands, so they are recorded and can be undone. */
 export async function runAdminTool(name: AdminTool, options: ToolOptions, process: Process): Promise<ExitStatus> {
-  options.resolveFiles((path) => readFile(process, path).join('\n'));
+  // The file of add-controller is the controller's own.
+  if (options.subcommand !== 'add-controller') checkAdminConfigs(options, process);
+  options.resolveFiles((path) => readFile(process, path));
   await waitForPropagation(process);
   const run = startTool(name, options, contextOf(process.host));
   let step = run.next();
@@ -29,25 +39,34 @@ export async function runAdminTool(name: AdminTool, options: ToolOptions, proces
     step = run.next(response);
   }
   const lines = step.value.flatMap((text) => text.split('\n'));
-  // Kafka's tools log their failures to standard error, so a pipe does not hide them.
   const hasFailed = lines.some((line) =>
     /^(Error\b|(java|org\.apache)\.\S+Exception|\d+ out of \d+ operation)/.test(line),
   );
-  for (const line of lines) process[hasFailed ? 'err' : 'out'](line);
+  // kafka-reassign-partitions prints even its stack traces to standard output.
+  const isError = (line = ''): boolean => name !== 'kafka-reassign-partitions' && STANDARD_ERROR.test(line);
+  for (const [i, line] of lines.entries())
+    process[isError(line === '' ? (lines[i + 1] ?? lines[i - 1]) : line) ? 'err' : 'out'](line);
   return hasFailed ? 1 : 0;
+}
+
+/** Reads the file of `--command-config`. All tools share one admin client, so a note names the timeouts that it ignores. */
+export function checkAdminConfigs(options: ToolOptions, process: Process): void {
+  for (const path of [...options.all('command-config'), ...options.all('admin.config')])
+    for (const name of Object.keys(parseProperties(readFile(process, path))))
+      if (/\.ms$|^retries$/.test(name)) process.note(`${path}: ${name} has no effect on the simulated admin client.`);
 }
 
 /**
  * Waits until the previous tool's change has had time to reach every broker. With Kafka, that happens while the next
  * tool's JVM starts.
  */
-async function waitForPropagation(process: Process): Promise<void> {
+export async function waitForPropagation(process: Process): Promise<void> {
   const { host, lastChange } = process;
   // The change lies in the future after a rewind or in another run.
   while (host.nowUs() >= lastChange.atUs && host.nowUs() < lastChange.appliedUs) await advance(process);
 }
 
-function recordChange({ host, lastChange }: Process, { type }: Command): void {
+export function recordChange({ host, lastChange }: Process, { type }: Command): void {
   if (/^(list|describe)/.test(type)) return;
   lastChange.atUs = host.nowUs();
   lastChange.appliedUs = host.nowUs() + (type === 'deleteTopic' ? DELETION_US : PROPAGATION_US);
@@ -57,7 +76,8 @@ function recordChange({ host, lastChange }: Process, { type }: Command): void {
 export async function request(process: Process, command: Command): Promise<ToolResponse> {
   const newEvents = followTrace(process.host);
   const commandId = await issue(process, command);
-  for (;;) {
+  const deadlineUs = process.host.nowUs() + NO_RESPONSE_US;
+  while (process.host.nowUs() < deadlineUs) {
     await advance(process);
     for (const { event } of await newEvents()) {
       if (event.type === 'CommandDone' && event.commandId === commandId) return { ok: true, text: event.text };
@@ -65,14 +85,15 @@ export async function request(process: Process, command: Command): Promise<ToolR
         return { ok: false, error: event.error, message: event.message };
     }
   }
+  throw new ShellError(`${process.name}: the admin client was not running when the command was sent. Run it again.`);
 }
 
 /** Formats the current time as Kafka's loggers do. */
-export function logTime(host: ShellHost): string {
+export function logTime(host: Pick<ShellHost, 'nowUs'>): string {
   return new Date(epochMsOf(host)).toISOString().replace('T', ' ').replace('.', ',').slice(0, -1);
 }
 
-function epochMsOf(host: ShellHost): number {
+function epochMsOf(host: Pick<ShellHost, 'nowUs'>): number {
   return EPOCH_MS + Math.floor(host.nowUs() / 1000);
 }
 
@@ -105,14 +126,15 @@ export async function runZooKeeperShell(process: Process): Promise<ExitStatus> {
     throw new UsageError('USAGE: zookeeper-shell zookeeper_host:port[/path] [args...]');
   const server = ['localhost', '127.0.0.1', 'zookeeper'].includes(name)
     ? servers[0]
-    : servers.find(({ host }) => host === name);
+    : servers.find(({ host }) => host === findContainer(process.host.view(), name));
   if (server === undefined) throw new UsageError(`java.net.UnknownHostException: ${name}`);
   const [address = '', ...command] = process.args;
   const outputOf = async (words: readonly string[]): Promise<readonly string[]> =>
     zookeeperShell([address, ...words], await process.host.readZnodes(server.host));
   if (command.length > 0) {
-    for (const line of await outputOf(command)) process.out(line);
-    return 0;
+    const lines = await outputOf(command);
+    for (const line of lines) process[STANDARD_ERROR.test(line) ? 'err' : 'out'](line);
+    return lines.some((line) => STANDARD_ERROR.test(line)) ? 1 : 0;
   }
   const greeting = greetingOf(address);
   for (const line of greeting) process.out(line);

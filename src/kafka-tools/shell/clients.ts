@@ -1,11 +1,13 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
 import { UsageError, type ToolOptions } from '../commands/tool-options.ts';
-import { advance, issue, readFile, ShellError, type Process } from './process.ts';
+import { advance, issue, ShellError, type Process } from './process.ts';
 import { ToolError } from '../commands/tool.ts';
 import { exceptionName } from '../../engine/client/admin/exceptions.ts';
 import type { ErrorName } from '../../engine/protocol/errors.ts';
-import { logTime } from './admin-tools.ts';
+import { logTime, recordChange, request } from './admin-tools.ts';
+import { readFile } from './files.ts';
+import { parseProperties } from '../commands/properties.ts';
 
 type Addition = Extract<Command, { type: 'addProducer' | 'addConsumer' }>;
 
@@ -34,6 +36,7 @@ export async function withClient<Result>(
       while ((findClient(process, name)?.process ?? 'off') === 'off' || isStarting(process, name))
         await advance(process);
       warnOfUnknownTopic(process, name, addition.config.topic);
+      await createOnFirstUse(process, addition.config);
       return await work(name);
     } finally {
       // The removal is rejected if the user has already removed the client.
@@ -55,6 +58,19 @@ function warnOfUnknownTopic(process: Process, client: string, topic: string): vo
   );
 }
 
+/**
+ * Creates a missing topic of the default cluster with the brokers' defaults. `Simplified:` Kafka's brokers do this, but
+ * those of the default cluster must not, or its own clients would create `orders` with one replica.
+ */
+async function createOnFirstUse(process: Process, { topic, configs }: Addition['config']): Promise<void> {
+  const { run, topics } = process.host.view();
+  if (run.scenario !== 'default-cluster' || configs['allow.auto.create.topics'] === 'false') return;
+  if (topic.startsWith('__') || topics.some((row) => row.topic === topic)) return;
+  const command = { type: 'createTopic', topic } as const;
+  // After a failure the client reports the missing topic itself.
+  if ((await request(process, command)).ok) recordChange(process, command);
+}
+
 function isStarting(process: Process, name: string): boolean {
   return findClient(process, name)?.process === 'starting';
 }
@@ -74,9 +90,8 @@ export function propertiesOf(
 ): Record<string, string> {
   const lines = names.files
     .flatMap((name) => options.all(name))
-    .flatMap((path) => readFile(process, path))
-    .filter((line) => !/^\s*([#!]|$)/.test(line))
-    .map((line) => line.trim().replace(/\s*=\s*/, '='));
+    .flatMap((path) => Object.entries(parseProperties(readFile(process, path))))
+    .map((entry) => entry.join('='));
   return Object.fromEntries(
     [...lines, ...names.inline.flatMap((name) => options.all(name))].map((text) => {
       const at = text.indexOf('=');
@@ -91,10 +106,10 @@ export function withoutAddress(configs: Readonly<Record<string, string>>): Recor
   return Object.fromEntries(Object.entries(configs).filter(([name]) => name !== 'bootstrap.servers'));
 }
 
-/** Throws for a property that is not in the list. Deserializers are accepted if they are Kafka's string deserializer. */
+/** Throws for a property that is not in the list. Kafka's string serializer and deserializer are accepted. */
 export function requireSupported(properties: Readonly<Record<string, string>>, supported: readonly string[]): void {
   for (const [name, value] of Object.entries(properties))
-    if (!supported.includes(name) && !(name.endsWith('.deserializer') && value.endsWith('.StringDeserializer')))
+    if (!supported.includes(name) && !/serializer=.*\.String(Des|S)erializer$/.test(`${name}=${value}`))
       throw new UsageError(`Highwater does not support the property ${name}. Supported: ${supported.join(', ')}.`);
 }
 

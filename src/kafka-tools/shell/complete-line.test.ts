@@ -6,7 +6,7 @@ const VIEW = fixtureView('failover', 0);
 
 describe('command line completion', () => {
   test.each([
-    ['kafka-t', ['kafka-topics']],
+    ['kafka-to', ['kafka-topics']],
     ['bin/kafka-topi', ['bin/kafka-topics']],
     ['kafka-topics --desc', ['--describe']],
     ['kafka-topics --describe --topic ord', ['orders']],
@@ -16,7 +16,13 @@ describe('command line completion', () => {
     ['zookeeper-shell zk1:2181 get /controller_', ['/controller_epoch']],
     [
       'echo hello | kafka-con',
-      ['kafka-consumer-groups', 'kafka-configs', 'kafka-console-producer', 'kafka-console-consumer'],
+      [
+        'kafka-consumer-groups',
+        'kafka-configs',
+        'kafka-console-producer',
+        'kafka-console-consumer',
+        'kafka-consumer-perf-test',
+      ],
     ],
     ['kill b', ['b1', 'b2', 'b3']],
     ['$ docker exec kafka kafka-topics.sh --li', ['--list']],

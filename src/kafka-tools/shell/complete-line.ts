@@ -1,6 +1,6 @@
 import { configTable } from '../../engine/configs/config-tables.ts';
 import type { View } from '../../projection/view.ts';
-import { optionsOf, TOOL_NAMES, type OptionValue, type ToolName, subcommandsOf } from '../commands/tool-options.ts';
+import { optionsOf, TOOL_NAMES, type OptionValue, type ToolName, subcommandsOf } from '../commands/option-tables.ts';
 import { PROGRAM_NAMES } from './programs.ts';
 import { toolNameOf } from '../commands/run-tool.ts';
 import { machinesOf } from './faults.ts';
@@ -39,7 +39,7 @@ const FAULT_VERBS: ReadonlySet<string> = new Set([
 /** Returns completions for the last word of a line: tools, unused options, topics, groups, brokers or configs. */
 export function completeLine(line: string, view: CompletionContext): readonly string[] {
   const [, before = '', part = ''] = /^(.*[\s|])?(\S*)$/s.exec(line) ?? [];
-  const args = candidatesFor(before.slice(before.lastIndexOf('|') + 1), part, view);
+  const args = candidatesFor(before.split(/[|;]|&&/).at(-1) ?? '', part, view);
   return args.filter((word) => word.startsWith(part) && word !== part);
 }
 
@@ -62,7 +62,7 @@ function candidatesFor(before: string, part: string, view: CompletionContext): r
   }
   // The line is incomplete, so it is not parsed. The program is the first known name after any prompt or wrapper.
   const words = before.trim().split(/\s+/);
-  const at = words.findIndex((word) => PROGRAM_NAMES.includes(toolNameOf(word)));
+  const at = words.findIndex((word) => word !== 'docker' && PROGRAM_NAMES.includes(toolNameOf(word)));
   const [tool, args] = [toolNameOf(words[at] ?? ''), words.slice(at + 1)];
   if (FAULT_VERBS.has(tool)) return machinesOf(view);
   if (tool === SHELL) return view.run.mode === 'kraft' ? [] : shellCandidates(args, view);

@@ -23,7 +23,7 @@ const FORMAT_PROPERTIES = [
 /** How long a consumer in a script keeps running after it has caught up, in place of the user's Ctrl-C. */
 const SCRIPT_LINGER_US = 10_000_000;
 /** How long a consumer that cannot catch up waits for a record before its timeout starts. */
-const STALLED_US = 60_000_000;
+export const STALLED_US = 60_000_000;
 
 /** Implements kafka-console-consumer.sh (ConsoleConsumer) with a consumer of its own. */
 export async function consoleConsumer(options: ToolOptions, process: Process): Promise<ExitStatus> {
@@ -106,7 +106,7 @@ function fail(process: Process, exception: string): ExitStatus {
 }
 
 /** Returns whether the consumer has a position in each of its partitions, at the end that it last saw or that it may read. */
-function hasCaughtUp({ host }: Process, client: string): boolean {
+export function hasCaughtUp({ host }: Process, client: string): boolean {
   const view = host.view();
   const consumer = view.consumers.find((one) => one.host === client);
   if (consumer === undefined || consumer.positions.length === 0) return false;

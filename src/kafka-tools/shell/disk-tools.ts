@@ -5,8 +5,10 @@ import { ToolError } from '../commands/tool.ts';
 import { runDumpLog } from '../dump-log/dump-log.ts';
 import { parseDumpOptions } from '../dump-log/dump-options.ts';
 import type { ExitStatus } from '../output.ts';
-import { request } from './admin-tools.ts';
-import { findMachine } from './faults.ts';
+import { checkAdminConfigs, request, waitForPropagation } from './admin-tools.ts';
+import { findContainer } from './containers.ts';
+import { resolvePath } from './files.ts';
+import { compileGlob } from './patterns.ts';
 import { ShellError, type Process } from './process.ts';
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
 import { METADATA_TOPIC } from '../../engine/log/file-names.ts';
@@ -26,6 +28,8 @@ function readPartition(
 /** Implements kafka-log-dirs.sh (LogDirsCommand). `Simplified:` it reads the disks instead of sending DescribeLogDirs. */
 export async function logDirs(options: ToolOptions, process: Process): Promise<ExitStatus> {
   options.require('describe');
+  checkAdminConfigs(options, process);
+  await waitForPropagation(process);
   const probe = await request(process, { type: 'listTopics' });
   if (!probe.ok) throw new UsageError(new ToolError(probe.error, probe.message).text);
   const listed = (name: string): readonly string[] => (options.one(name) ?? '').split(',').filter((one) => one !== '');
@@ -64,8 +68,9 @@ export async function logDirs(options: ToolOptions, process: Process): Promise<E
 }
 
 /** Implements kafka-dump-log.sh on the simulated disks. */
-export async function dumpLog(_options: ToolOptions, process: Process): Promise<ExitStatus> {
-  const options = parseDumpOptions(process.args);
+export async function dumpLog({ args }: ToolOptions, process: Process): Promise<ExitStatus> {
+  const options = parseDumpOptions(args);
+  await waitForPropagation(process);
   const contents = new Map<string, Uint8Array>();
   const files: string[] = [];
   for (const path of options.files) {
@@ -73,7 +78,7 @@ export async function dumpLog(_options: ToolOptions, process: Process): Promise<
     const found = await readFolder(process, folder);
     const names = found.map((file) => file.path.replace(/^.*\//, ''));
     for (const [i, { bytes }] of found.entries()) contents.set(`${folder}${names[i]}`, bytes);
-    const pattern = new RegExp(`^${name.replaceAll(/[^\w*]/g, '\\$&').replaceAll(/\*+/g, '.*')}$`);
+    const pattern = compileGlob(name);
     const matches = names.filter((one) => pattern.test(one));
     if (matches.length === 0) throw new ShellError(`${path}: no such file. The folder has ${names.join(', ')}.`);
     files.push(...matches.map((one) => folder + one));
@@ -93,8 +98,9 @@ export async function dumpLog(_options: ToolOptions, process: Process): Promise<
  */
 async function readFolder(process: Process, folder: string): Promise<readonly FileContent[]> {
   const view = process.host.view();
-  const [, prefix, key = ''] = /^(?:([\w-]+):)?(?:.*\/)?([^/]+)\/$/.exec(folder) ?? [];
-  const named = findMachine(view, prefix ?? process.container ?? '');
+  const [, prefix, key = ''] =
+    /^(?:([\w-]+):)?(?:.*\/)?([^/]+)\/$/.exec(`${resolvePath(process.state.folder, folder)}/`) ?? [];
+  const named = findContainer(view, prefix ?? process.state.container ?? '');
   if (prefix !== undefined && named === null) throw new ShellError(`${folder}: there is no machine named ${prefix}`);
   const isMetadata = view.run.mode === 'kraft' && key === `${METADATA_TOPIC}-0`;
   const leader = isMetadata ? view.metadata.controller : view.partitions.find((row) => row.key === key)?.leader;

@@ -2,9 +2,9 @@ import type { View } from '../../projection/view.ts';
 import type { ExitStatus } from '../output.ts';
 import { advance, issue, ShellError, type Process, type Program } from './process.ts';
 
-type FaultType = 'killProcess' | 'stopProcess' | 'start' | 'pauseProcess' | 'resumeProcess';
+export type FaultType = 'killProcess' | 'stopProcess' | 'start' | 'pauseProcess' | 'resumeProcess';
 
-const SIGNALS: Readonly<Record<string, FaultType>> = {
+export const SIGNALS: Readonly<Record<string, FaultType>> = {
   '9': 'killProcess',
   KILL: 'killProcess',
   '15': 'stopProcess',

@@ -47,10 +47,33 @@ export class LineQueue {
   }
 }
 
-/** Returns a closed queue that holds these lines. */
-export function queueOf(lines: readonly string[]): LineQueue {
+/** Returns a closed queue that holds the lines of a text, with their line breaks. */
+export function queueOf(text: string): LineQueue {
   const queue = new LineQueue();
-  for (const line of lines) queue.push(line);
+  for (const line of text.match(/[^\n]*\n|[^\n]+/g) ?? []) queue.push(line);
   queue.close();
   return queue;
+}
+
+/** Collects text and passes on each complete line with its line break. `flush` passes on the rest. */
+export function lineWriter(take: (line: string) => void): {
+  readonly write: (text: string) => void;
+  readonly flush: () => void;
+} {
+  let rest = '';
+  return {
+    write: (text) => {
+      const lines = (rest + text).split('\n');
+      rest = lines.pop() ?? '';
+      for (const line of lines) take(`${line}\n`);
+    },
+    flush: () => {
+      if (rest !== '') take(rest);
+      rest = '';
+    },
+  };
+}
+
+export function withoutBreak(line: string): string {
+  return line.endsWith('\n') ? line.slice(0, -1) : line;
 }

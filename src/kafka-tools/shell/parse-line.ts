@@ -1,28 +1,5 @@
-import { splitWords, UNSET_VARIABLE, type Word } from '../commands/split-words.ts';
+import { forEachChild, parse, type HereDoc, type ParsedScript, type SyntaxNode } from 'unbash';
 import { ShellError } from './process.ts';
-import { unwrap } from './wrappers.ts';
-import { toolNameOf } from '../commands/run-tool.ts';
-
-/** One command of a pipeline. */
-export interface Stage {
-  /** The program's name without folder or extension, such as `kafka-topics`. */
-  readonly name: string;
-  readonly args: readonly string[];
-  readonly container: string | null;
-}
-
-export type Input =
-  | { readonly kind: 'file'; readonly path: string }
-  | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'hereDocument'; readonly delimiter: string; readonly stripsTabs: boolean };
-
-export interface Pipeline {
-  readonly stages: readonly Stage[];
-  /** The standard input of the first command, or null for the keyboard. */
-  readonly input: Input | null;
-  /** The file that receives the output of the last command, or null for the screen. */
-  readonly output: { readonly path: string; readonly appends: boolean } | null;
-}
 
 /**
  * Matches prompts such as `$`, `me@host:~$`, `[root@host kafka]#`, `bash-5.1$` and `PS C:\kafka>`, and those of Oh My
@@ -33,130 +10,75 @@ const PROMPT =
 
 /** Matches `\` (sh), `^` (cmd) or a backtick (PowerShell) at the end of a line. */
 const CONTINUATION = /(?:(?<!\\)\\|(?<=\s)[\^`])\s*$/;
-const QUOTED = /\\[^]|\$'(?:\\[^]|[^'\\])*'|'[^']*'|"(?:\\[^]|[^"\\])*"/g;
+const QUOTED = /\\[^]|'[^']*'|"(?:\\[^]|[^"\\])*"/g;
 
-/** The tools that tutorials start by class name with kafka-run-class.sh. */
-const SCRIPTS_BY_CLASS: ReadonlyMap<string, string> = new Map([
-  ['GetOffsetShell', 'kafka-get-offsets'],
-  ['DumpLogSegments', 'kafka-dump-log'],
-]);
+/** The syntax that the shell rejects, with its name. */
+const UNSUPPORTED: Readonly<Partial<Record<SyntaxNode['type'], string>>> = {
+  For: 'for: loops are',
+  ArithmeticFor: 'for: loops are',
+  Select: 'select: loops are',
+  If: 'if: conditionals are',
+  Case: 'case: conditionals are',
+  TestCommand: '[[: conditionals are',
+  Subshell: '(: subshells are',
+  BraceGroup: '{: command groups are',
+  Coproc: 'coproc is',
+  ArithmeticCommand: '((: arithmetic commands are',
+  ProcessSubstitution: '<(: process substitution is',
+  ArrayValue: 'arrays are',
+  Time: 'time is',
+};
 
 export function withoutPrompt(line: string): string {
   return line.replace(PROMPT, '');
 }
 
-/** Returns the text to which the next line must be appended, or null if the command is complete. */
-export function continuedText(text: string): string | null {
+/** Returns the text without the character that continues its last line, or null if it has none. */
+export function withoutContinuation(text: string): string | null {
   const bare = text
     .trimEnd()
     .replaceAll(QUOTED, '_')
-    .replace(/(^|\s)#.*/, '');
-  if (/['"]/.test(bare)) return `${text}\n`;
-  if (CONTINUATION.test(bare)) return text.replace(CONTINUATION, '');
-  return /(?<!\|)\|\s*$/.test(bare) ? `${text} ` : null;
+    .replaceAll(/(^|\s)#.*/g, '');
+  return !/['"]/.test(bare) && CONTINUATION.test(bare) ? text.replace(CONTINUATION, '') : null;
 }
 
-/** Parses a complete command line. Throws `ShellError` for syntax that the shell does not support. */
-export function parsePipeline(text: string): Pipeline {
-  rejectExpansions(text);
-  const commands: string[][] = [[]];
-  let input: Input | null = null;
-  let output: Pipeline['output'] = null;
-  const words = wordsOf(text).values();
-  for (const word of words) {
-    if (typeof word === 'string') commands.at(-1)?.push(word);
-    else if (word.op === '|' && output === null) commands.push([]);
-    else if (word.op === '>' || word.op === '>>') {
-      if (output !== null) throw new ShellError('only one > is supported in a line');
-      output = { path: operandOf(word.op, words.next().value), appends: word.op === '>>' };
-    } else if (['<', '<<', '<<-', '<<<'].includes(word.op)) {
-      if (input !== null || commands.length > 1)
-        throw new ShellError(`${word.op} is supported only once, on the first command of a pipeline`);
-      input = inputOf(word.op, operandOf(word.op, words.next().value));
-    } else if (word.op === '|') throw new ShellError('> is supported only on the last command of a pipeline');
-    else throw new ShellError(`${word.op} is not supported. Run one command or pipeline per line.`);
-  }
-  if (commands.flat().length === 0 && commands.length === 1 && input === null && output === null)
-    return { stages: [], input, output };
-  const parts = commands.map(parseCommand);
-  if (parts.some((part, i) => (part.input !== null && i > 0) || (part.output !== null && i < parts.length - 1)))
-    throw new ShellError('a redirection inside sh -c is not supported in the middle of a pipeline');
-  return {
-    stages: parts.flatMap((part) => part.stages),
-    input: parts[0]?.input ?? input,
-    output: parts.at(-1)?.output ?? output,
-  };
-}
-
-function wordsOf(text: string): readonly Word[] {
-  try {
-    return splitWords(text);
-  } catch (error) {
-    throw new ShellError(error instanceof Error ? error.message : String(error), { cause: error });
-  }
-}
-
-/** Rejects what the word splitter would otherwise pass on as plain text. */
-function rejectExpansions(text: string): void {
-  const expanded = text.replaceAll(QUOTED, (part) => (part.startsWith('"') ? part.replaceAll(/\\./g, '') : '_'));
-  const substitution = /\$\(|`/.exec(expanded.replace(/(^|\s)#.*/, ''))?.[0];
-  if (substitution !== undefined) throw new ShellError(`command substitution with ${substitution} is not supported`);
-  const bare = text.replaceAll(QUOTED, '_');
-  if (/['"]/.test(bare.replace(/(^|\s)#.*/, '')))
-    throw new ShellError('unexpected end of input: a quote is not closed');
-  const descriptor = /\s(\d>+(?:&\d)?)/.exec(bare)?.[1];
-  if (descriptor !== undefined) throw new ShellError(`${descriptor} is not supported. Errors always go to the screen.`);
-}
-
-function operandOf(operator: string, word: Word | undefined): string {
-  if (typeof word !== 'string') throw new ShellError(`syntax error: ${operator} needs a word after it`);
-  return withoutVariables(word);
-}
-
-function inputOf(operator: string, word: string): Input {
-  if (operator === '<') return { kind: 'file', path: word };
-  if (operator === '<<<') return { kind: 'text', text: word };
-  return { kind: 'hereDocument', delimiter: word, stripsTabs: operator === '<<-' };
-}
-
-function parseCommand(words: readonly string[]): Pipeline {
-  const { words: inner, container } = unwrap(words);
-  const [path, ...rest] = inner;
-  if (path === undefined) throw new ShellError('syntax error: a command is missing');
-  if (/^\w+=/.test(path)) throw new ShellError(`${path.split('=')[0]}=: variables are not supported`);
-  const name = withoutVariables(toolNameOf(path));
-  if (name === 'sh' || name === 'bash') {
-    const [flag = '', script = ''] = rest;
-    if (!flag.startsWith('-') && flag !== '') return parseCommand(rest);
-    if (!/^-l?c$/.test(flag) || rest.length !== 2)
-      throw new ShellError(`${name} supports only a tool's script or -c 'command'. Type Kafka's commands directly.`);
-    const nested = parsePipeline(script);
-    return { ...nested, stages: nested.stages.map((stage) => ({ ...stage, container })) };
-  }
-  if (name === 'kafka-run-class') {
-    const [className = '', ...options] = rest;
-    const script = SCRIPTS_BY_CLASS.get(className.replace(/^.*\./, ''));
-    if (script === undefined)
-      throw new ShellError(
-        `${[name, ...rest.slice(0, 1)].join(' ')} is not supported. Type help to list the commands.`,
-      );
-    const { stages } = parseCommand([script, ...options]);
-    return { stages: stages.map((stage) => ({ ...stage, container })), input: null, output: null };
-  }
-  // Every address leads to the simulated cluster, so a variable may stand for one.
-  const args = rest.map((word, i) =>
-    /^--(bootstrap-server|broker-list)$/.test(rest[i - 1] ?? '') ||
-    /^(--bootstrap-server|bootstrap\.servers)=/.test(word)
-      ? word.replaceAll(UNSET_VARIABLE, () => '$')
-      : withoutVariables(word),
+/** Returns what the text needs to be a complete command: the body of a here-document, another line, or nothing. */
+export function missingPart(text: string): HereDoc | 'line' | null {
+  const script = parse(text);
+  for (const node of nodesOf(script))
+    if (node.type === 'HereDoc' && node.delimiter !== undefined && node.closing === undefined) return node;
+  const isOpen = script.errors?.some(
+    ({ message, pos }) =>
+      message.startsWith('unterminated') ||
+      (pos >= text.trimEnd().length && /^expected (command|compound|')/.test(message)),
   );
-  return { stages: [{ name, args, container }], input: null, output: null };
+  return isOpen === true ? 'line' : null;
 }
 
-function withoutVariables(word: string): string {
-  const [, variable] = word.split(UNSET_VARIABLE);
-  if (variable === undefined) return word;
+/** Parses complete commands. Throws `ShellError` if any of them has syntax that the shell does not support. */
+export function parseScript(text: string): ParsedScript {
+  const script = parse(text);
+  const nodes = nodesOf(script);
+  for (const node of nodes) {
+    if (node.type === 'Statement' && node.background === true)
+      throw new ShellError('& is not supported. Run the command without it, or in another session.');
+    const name =
+      node.type === 'While'
+        ? `${node.kind}: loops are`
+        : node.type === 'Function'
+          ? `${node.name.text}(): functions are`
+          : UNSUPPORTED[node.type];
+    if (name !== undefined) throw new ShellError(`${name} not supported. Type help to see what this terminal runs.`);
+  }
+  const [error] = nodes.flatMap((node) => (node.type === 'Script' ? (node.errors ?? []) : []));
+  if (error === undefined) return script;
   throw new ShellError(
-    `$${/^\{?\w*\}?/.exec(variable)?.[0]}: variables are not supported. Type the value, or use single quotes for a literal $.`,
+    `${missingPart(text) === 'line' ? 'unexpected end of input' : 'syntax error'}: ${error.message}`,
   );
+}
+
+function nodesOf(script: ParsedScript): readonly SyntaxNode[] {
+  const nodes: SyntaxNode[] = [script];
+  for (const node of nodes) forEachChild(node, (child) => void nodes.push(child));
+  return nodes;
 }

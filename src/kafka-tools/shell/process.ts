@@ -4,12 +4,13 @@ import type { ExitStatus } from '../output.ts';
 import type { ShellHost } from './host.ts';
 import { commandWarnings } from '../../scenario/config-warnings.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
+import type { ShellState } from './shell-state.ts';
 
 /** What all sessions of a terminal share. */
 export interface ShellEnvironment {
   readonly host: ShellHost;
-  /** The lines of the files written with `>`, by path. They exist only in memory. */
-  readonly files: Map<string, readonly string[]>;
+  /** The files written with `>`, by absolute path. They exist only in memory. */
+  readonly files: Map<string, string>;
   /** The names of the clients that running commands have added or are about to add. */
   readonly clientNames: Set<string>;
   /** The virtual time at which a tool last changed the cluster, and by which every broker should have applied it. */
@@ -24,12 +25,17 @@ export function newEnvironment(host: ShellHost): ShellEnvironment {
 export interface Process extends ShellEnvironment {
   readonly name: string;
   readonly args: readonly string[];
-  /** The container or pod that `docker exec` or `kubectl exec` named, or null. */
-  readonly container: string | null;
+  readonly state: ShellState;
   /** Aborted by Ctrl-C, and when the next command of the pipeline has ended. */
   readonly signal: AbortSignal;
   /** Returns the next line of standard input, or null at its end. */
   read(): Promise<string | null>;
+  /** Returns the next line with its line break, which the last one may lack. */
+  readRaw(): Promise<string | null>;
+  /** Writes to standard output without adding a line break. */
+  write(text: string): void;
+  /** Shows a remark of the shell itself, which no redirection hides. */
+  note(line: string): void;
   out(line: string): void;
   err(line: string): void;
   /** Reports how many records the command has sent or received. */
@@ -40,6 +46,9 @@ export type Program = (process: Process) => Promise<ExitStatus> | ExitStatus;
 
 /** Input that the shell does not run. The message names the cause. */
 export class ShellError extends Error {}
+
+/** A missing file. A redirection of standard error applies to it, unlike to other rejections. */
+export class FileError extends ShellError {}
 
 /** Unwinds a command whose signal was aborted. */
 export class Interrupted extends Error {}
@@ -59,17 +68,4 @@ export async function issue(process: Process, command: Command): Promise<number>
   if (!outcome.ok) throw new ShellError(`${name}: ${outcome.reason}`);
   for (const { en } of commandWarnings(command, releaseOfMode(host.view().run.mode))) process.err(en);
   return outcome.commandId;
-}
-
-/** Returns the key of a file in `ShellEnvironment.files`. */
-export function fileKey(path: string): string {
-  return path.replace(/^(\.\/)+/, '');
-}
-
-export function readFile({ files }: ShellEnvironment, path: string): readonly string[] {
-  const lines = files.get(fileKey(path));
-  if (lines !== undefined) return lines;
-  throw new ShellError(
-    `${path}: No such file or directory. This shell has only the files that you write with > or a here-document.`,
-  );
 }

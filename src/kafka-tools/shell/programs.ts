@@ -1,5 +1,6 @@
 import { ADMIN_TOOLS, usageOf } from '../commands/run-tool.ts';
-import { ToolOptions, type ToolName } from '../commands/tool-options.ts';
+import { ToolOptions } from '../commands/tool-options.ts';
+import type { ToolName } from '../commands/option-tables.ts';
 import type { ExitStatus } from '../output.ts';
 import { runAdminTool, runZooKeeperShell } from './admin-tools.ts';
 import { consoleConsumer } from './console-consumer.ts';
@@ -9,7 +10,14 @@ import { faultProgram, sleep } from './faults.ts';
 import { cutLink, delayLink, healLink, zoneFault } from './link-faults.ts';
 import { producerPerfTest } from './producer-perf-test.ts';
 import { ShellError, type Process, type Program } from './process.ts';
-import { cat, echo, grep, head, seq, sort, tail, wc } from './text-programs.ts';
+import { cat, cut, grep, head, sort, tail, tee, tr, uniq, wc } from './text-programs.ts';
+import { BUILTINS } from './builtins.ts';
+import { docker, SERVER_SCRIPTS } from './containers.ts';
+import { consumerPerfTest } from './consumer-perf-test.ts';
+import { ls } from './ls.ts';
+import { echo, printf, seq } from './print-programs.ts';
+import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
+import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 
 const HELP = `Kafka's tools (add --help for the options; --bootstrap-server is optional):
   kafka-topics                 create, list, describe, alter and delete topics
@@ -28,6 +36,9 @@ const HELP = `Kafka's tools (add --help for the options; --bootstrap-server is o
   kafka-log-dirs               print the size of each replica
   kafka-dump-log               decode a log file, such as b1:orders-0/00000000000000000000.log
   kafka-producer-perf-test     send generated records and measure their latency
+  kafka-consumer-perf-test     read records and measure the throughput
+  kafka-broker-api-versions    list the live brokers and their API versions
+  kafka-transactions           list and describe transactions and producers
   zookeeper-shell              get, ls or stat a znode (ZooKeeper mode)
 Faults (name a machine such as b1, c101 or zk1, or a broker id):
   kill, stop, start            SIGKILL, graceful shutdown (SIGTERM), restart
@@ -37,21 +48,35 @@ Faults (name a machine such as b1, c101 or zk1, or a broker id):
   heal-link A [B ...]          undo both
   zone power-off NAME          act on a whole zone (also start, isolate, reconnect)
   sleep 10                     let simulated time pass (also 500ms, 2m)
-Text:
-  echo [-e], seq, cat, grep [-ivcwoEF] [-A n], head [-n n], tail [-n n], wc [-lwc], sort [-nru] [-k n] [-t c]
-  | connects commands. >, >>, < and <<EOF write and read small files, which exist only in this shell.
-Lines may be pasted with a prompt, bin/, .bat, sh, docker exec, docker compose exec or kubectl exec.`;
+Containers (docker or docker compose; the number that ends a name selects the node):
+  exec, run                    run a command, or open a shell until exit
+  stop, start, kill, restart, pause, unpause, up, down, ps, cp
+Text and files:
+  echo, printf, seq, cat, grep, cut, tr, sort, uniq, head, tail, wc, tee, cd, mkdir, pwd
+  ls                           also lists a log directory, such as /tmp/kafka-logs or b2:orders-0
+  >, >>, 2>, 2>&1, < and <<EOF write and read small files, which exist only in this shell.
+Shell:
+  |, ;, && and || join commands. NAME=value, export, unset, $NAME, $(command) and $((1 + 2)) work as in sh.
+  Loops, conditionals, functions, & and other programs are not supported.
+Lines may be pasted with a prompt, bin/, .bat, sh, sudo, kubectl exec or kubectl run.`;
 
 type Tool = (options: ToolOptions, process: Process) => Promise<ExitStatus>;
 
 /** Returns the table entry of a Kafka tool, which prints its usage or runs with parsed options. */
 function kafkaTool(name: ToolName, tool: Tool): readonly [string, Program] {
   const program: Program = (process) => {
-    if (process.args.length === 0 || process.args.includes('--help')) return printLines(process, usageOf(name));
+    if (
+      (process.args.length === 0 && name !== 'kafka-broker-api-versions') ||
+      process.args.some((word) => /^--?h(elp)?$/.test(word))
+    )
+      return printLines(process, usageOf(name));
+    if (process.args.includes('--version'))
+      return printLines(process, [RELEASE_VERSIONS[releaseOfMode(process.host.view().run.mode)]]);
     const options = new ToolOptions(name, process.args);
-    const [stray] = options.positionals;
+    const stray = options.positionals.find((word) => /^\p{Pd}/u.test(word));
     if (stray !== undefined)
       throw new ShellError(`${name}: unexpected argument '${stray}'. Options start with two hyphens; see --help.`);
+    for (const word of options.positionals) process.note(`${name}: '${word}' belongs to no option and is ignored.`);
     return tool(options, process);
   };
   return [name, program];
@@ -62,11 +87,19 @@ function printLines(process: Process, lines: readonly string[]): ExitStatus {
   return 0;
 }
 
+const FILTERS = { cat, cut, grep, head, sort, tail, tee, tr, uniq, wc };
+
+/** Returns whether a program only transforms its input, and therefore ends when that does. */
+export function isFilter(name: string): boolean {
+  return Object.hasOwn(FILTERS, name);
+}
+
 const PROGRAMS: ReadonlyMap<string, Program> = new Map([
   ...ADMIN_TOOLS.map((name) => kafkaTool(name, (options, process) => runAdminTool(name, options, process))),
   kafkaTool('kafka-console-producer', consoleProducer),
   kafkaTool('kafka-console-consumer', consoleConsumer),
   kafkaTool('kafka-producer-perf-test', producerPerfTest),
+  kafkaTool('kafka-consumer-perf-test', consumerPerfTest),
   kafkaTool('kafka-log-dirs', logDirs),
   kafkaTool('kafka-dump-log', dumpLog),
   ['zookeeper-shell', runZooKeeperShell],
@@ -80,7 +113,7 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map([
   ['heal-link', healLink],
   ['zone', zoneFault],
   ['help', (process) => printLines(process, HELP.split('\n'))],
-  ...Object.entries<Program>({ sleep, echo, seq, cat, grep, head, tail, wc, sort }),
+  ...Object.entries<Program>({ sleep, echo, printf, seq, ls, docker, ...FILTERS, ...BUILTINS, ...SERVER_SCRIPTS }),
 ]);
 
 export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys()];
@@ -89,8 +122,5 @@ export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys()];
 export function findProgram(name: string): Program {
   const program = PROGRAMS.get(name);
   if (program !== undefined) return program;
-  const hint = /^(kafka|zookeeper)-server-|^kafka-storage$/.test(name)
-    ? 'The cluster is already running; use kill, stop and start on its machines.'
-    : 'Type help to list the commands.';
-  throw new ShellError(`${name}: command not found. ${hint}`);
+  throw new ShellError(`${name}: command not found. Type help to list the commands.`);
 }

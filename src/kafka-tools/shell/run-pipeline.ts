@@ -1,94 +1,237 @@
+import type { Assignment, Command, ParsedScript, PipelineNode } from 'unbash';
 import { UsageError as OptionError } from '../commands/tool-options.ts';
 import { UsageError, type ExitStatus } from '../output.ts';
-import { RunEnded } from './host.ts';
-import { LineQueue } from './line-queue.ts';
-import type { Pipeline, Stage } from './parse-line.ts';
-import { fileKey, Interrupted, ShellError, type Process, type ShellEnvironment } from './process.ts';
-import { findProgram } from './programs.ts';
+import { assign } from './builtins.ts';
+import { expandFields, expandText, type Expander } from './expand.ts';
+import { limitLength, readFile, resolvePath } from './files.ts';
+import { LineQueue, lineWriter, withoutBreak } from './line-queue.ts';
+import { parseScript } from './parse-line.ts';
+import { FileError, Interrupted, ShellError, type Process, type Program, type ShellEnvironment } from './process.ts';
+import { findProgram, isFilter } from './programs.ts';
+import { redirect, type Streams } from './redirect.ts';
+import { childState, type ShellState } from './shell-state.ts';
+import { parseFlags, readText } from './text-input.ts';
+import { unwrap } from './wrappers.ts';
 
-/** `out` and `err` are a command's standard output and error. `rejection` is an error of the shell itself. */
+/** `out` and `err` are a command's standard output and error. `rejection` is an error or remark of the shell itself. */
 export type OutputKind = 'out' | 'err' | 'rejection';
 
-/** What a session provides to the pipeline that it runs. */
+/** What a session provides to the command line that it runs. */
 export interface Job {
-  readonly signal: AbortSignal;
-  /** Reads the standard input of the first command. */
-  read(signal: AbortSignal): Promise<string | null>;
-  print(kind: OutputKind, line: string): void;
+  readonly environment: ShellEnvironment;
+  /** The keyboard and the screen. */
+  readonly terminal: Streams;
+  /** The number of scripts that the line has started. */
+  scriptCount: number;
+  note(line: string): void;
+  started(command: string, input: Streams['read']): void;
   countRecords(count: number): void;
+  /** Makes the session's next lines run in another shell, until `exit`. */
+  enter(state: ShellState): void;
 }
 
-/** The limit on the total size of the shell's files. */
-const MAX_FILE_CHARS = 1_000_000;
+interface Context {
+  readonly job: Job;
+  readonly state: ShellState;
+  readonly streams: Streams;
+  readonly signal: AbortSignal;
+  /** Set inside `$(...)`, where a rejection must also stop the command that would have used the output. */
+  readonly isSubstitution?: true;
+}
 
-/** Runs the commands of a pipeline concurrently. Returns the highest of their exit statuses. */
-export async function runPipeline(pipeline: Pipeline, environment: ShellEnvironment, job: Job): Promise<ExitStatus> {
-  const steps = pipeline.stages.map((stage) => ({
-    stage,
-    program: findProgram(stage.name),
-    output: new LineQueue(),
-    controller: new AbortController(),
-  }));
-  const { output } = pipeline;
-  const print = output === null ? (line: string) => job.print('out', line) : openFile(environment, output);
-  // The later commands end when their input does, so that `sort` and `wc` still print after Ctrl-C.
-  job.signal.addEventListener('abort', () => {
-    for (const [i, { stage, controller }] of steps.entries()) if (i === 0 || isKafkaTool(stage)) controller.abort();
-  });
-  const statuses = await Promise.all(
-    steps.map(async ({ stage, program, output: pipe, controller: { signal } }, i) => {
-      const previous = steps[i - 1];
-      const process: Process = {
-        ...environment,
-        ...stage,
-        signal,
-        read: () => (previous === undefined ? job.read(signal) : previous.output.read(signal)),
-        out: (line) => (i === steps.length - 1 ? print(line) : pipe.push(line)),
-        err: (line) => job.print('err', line),
-        countRecords: (count) => job.countRecords(count),
-      };
+/** One command of a pipeline, with its words expanded and its streams redirected. */
+interface Stage extends Context {
+  readonly name: string;
+  readonly args: readonly string[];
+  readonly program: Program;
+}
+
+/** Stops scripts that call themselves. */
+const MAX_SCRIPTS = 100;
+
+/** Runs pipelines that are joined by line breaks, `;`, `&&` and `||`. Returns the status of the last one that ran. */
+export async function runScript(script: ParsedScript, context: Context): Promise<ExitStatus> {
+  const { state, signal, job } = context;
+  for (const { command } of script.commands) {
+    const { commands, operators } = command.type === 'AndOr' ? command : { commands: [command], operators: [] };
+    for (const [i, pipeline] of commands.entries()) {
+      if (signal.aborted || state.hasExited) return state.status;
+      if (operators[i - 1] === (state.status === 0 ? '||' : '&&')) continue;
+      const statuses = await runPipeline(pipeline, context).catch((error: unknown) => [
+        reportFailure(error, 'sh', context),
+      ]);
+      const isNegated = pipeline.type === 'Pipeline' && pipeline.prefixes.length % 2 === 1;
+      state.worstStatus = statuses.includes(2) ? 2 : statuses.includes(1) ? 1 : 0;
+      state.status = state.options.has('pipefail') ? state.worstStatus : (statuses.at(-1) ?? 0);
+      if (isNegated) state.worstStatus = state.status = state.status === 0 ? 1 : 0;
+      else if (state.status !== 0 && i === operators.length && state.options.has('errexit')) {
+        // Ending an interactive session would hide the error.
+        state.hasExited = !job.environment.host.isInteractive;
+        return state.status;
+      }
+    }
+  }
+  return state.status;
+}
+
+/** Runs the commands of a pipeline concurrently and returns their statuses. None runs if one of them is unknown. */
+async function runPipeline(node: PipelineNode, context: Context): Promise<readonly ExitStatus[]> {
+  const { commands, operators } = node.type === 'Pipeline' ? node : { commands: [node], operators: [] };
+  const steps: { stage: Stage; pipe: LineQueue; flush: () => void; controller: AbortController }[] = [];
+  for (const [i, command] of commands.entries()) {
+    if (command.type !== 'Command') throw new Error(`parseScript accepted a ${command.type}`);
+    const [pipe, input] = [new LineQueue(), steps.at(-1)?.pipe];
+    const { write, flush } = lineWriter((line) => pipe.push(line));
+    const streams: Streams = {
+      read: input === undefined ? context.streams.read : (signal) => input.read(signal),
+      out: i === operators.length ? context.streams.out : write,
+      err: operators[i] === '|&' ? write : context.streams.err,
+    };
+    const state = commands.length === 1 ? context.state : structuredClone(context.state);
+    steps.push({
+      stage: await prepare(command, { ...context, state, streams }),
+      pipe,
+      flush,
+      controller: new AbortController(),
+    });
+  }
+  if (context.signal.aborted) return [];
+  const shown = (steps.find(({ stage }) => stage.name.startsWith('kafka-')) ?? steps[0])?.stage;
+  if (shown !== undefined && shown.name !== '') context.job.started(shown.name, shown.streams.read);
+  // Filters such as `sort` end when their input does, so that they still print after Ctrl-C.
+  const interrupt = (): void => {
+    for (const [i, { stage, controller }] of steps.entries()) if (i === 0 || !isFilter(stage.name)) controller.abort();
+  };
+  context.signal.addEventListener('abort', interrupt);
+  return Promise.all(
+    steps.map(async ({ stage, pipe, flush, controller }, i) => {
       try {
-        return await program(process);
+        return await stage.program(processOf(stage, controller.signal));
       } catch (error) {
-        return reportFailure(error, process, job);
+        return reportFailure(error, stage.name, stage);
       } finally {
+        flush();
         pipe.close();
-        previous?.output.close();
-        previous?.controller.abort();
+        steps[i - 1]?.pipe.close();
+        steps[i - 1]?.controller.abort();
       }
     }),
+  ).finally(() => context.signal.removeEventListener('abort', interrupt));
+}
+
+async function prepare(command: Command, context: Context): Promise<Stage> {
+  const { files } = context.job.environment;
+  let lastStatus: ExitStatus = 0;
+  const capture = async (script: ParsedScript): Promise<string> => {
+    let output = '';
+    const out = (text: string): void => limitLength('the output of $(...)', (output += text).length);
+    // The earlier commands of a pipeline have not started yet, so reading from them would never end.
+    const streams = { ...context.streams, out, read: () => Promise.resolve(null) };
+    lastStatus = await runScript(script, {
+      ...context,
+      state: structuredClone(context.state),
+      streams,
+      isSubstitution: true,
+    });
+    return output;
+  };
+  const expander = { state: context.state, capture, files };
+  const words = await expandWords(command, expander);
+  const { name, args, container, folder, assignments } = unwrap(words, (path) =>
+    files.has(resolvePath(context.state.folder, path)),
   );
-  return statuses.includes(2) ? 2 : statuses.includes(1) ? 1 : 0;
+  const own = command.prefix.filter((node) => node.type === 'Assignment');
+  const isIsolated = words.length > 0 && (own.length + assignments.length > 0 || container !== null);
+  const state = isIsolated
+    ? {
+        ...structuredClone(context.state),
+        container: container ?? context.state.container,
+        folder: resolvePath(context.state.folder, folder),
+      }
+    : context.state;
+  for (const node of own)
+    assign(state, await expandAssignment(node, { state, capture }), isIsolated ? 'export' : 'keep');
+  for (const text of assignments) assign(state, text, 'export');
+  if (state.options.has('xtrace') && words.length > 0) context.streams.err(`+ ${words.join(' ')}\n`);
+  let { streams } = context;
+  const program: Program =
+    words.length === 0
+      ? () => lastStatus
+      : ['sh', 'bash', 'source', '.'].includes(name)
+        ? (process) => runNested(process, { ...context, streams })
+        : findProgram(name);
+  for (const node of command.redirects) streams = await redirect(streams, node, expander);
+  return { ...context, state, streams, name, args, program };
 }
 
-function isKafkaTool({ name }: Stage): boolean {
-  return name.startsWith('kafka-');
+async function expandWords({ name, args }: Command, expander: Expander): Promise<readonly string[]> {
+  const words: string[] = [];
+  let length = 0;
+  for (const word of name === undefined ? [] : [name, ...args]) {
+    const fields = word.type === 'Word' ? await expandFields(word, expander) : [await expandAssignment(word, expander)];
+    // Every address leads to the simulated cluster, so a variable that is not set may stand for one.
+    if (fields.length === 0 && /^--(bootstrap-server|broker-list)$/.test(words.at(-1) ?? '')) words.push(word.text);
+    limitLength('a command', (length += fields.join(' ').length));
+    for (const field of fields) words.push(field);
+  }
+  return words;
 }
 
-function reportFailure(error: unknown, { name }: Process, job: Job): ExitStatus {
+async function expandAssignment({ name, value, append, index, text }: Assignment, expander: Expander): Promise<string> {
+  if (value.type !== 'Word' || index !== undefined) throw new ShellError(`${text}: arrays are not supported`);
+  return `${name}=${append === true ? (expander.state.variables.get(name) ?? '') : ''}${await expandText(value, expander)}`;
+}
+
+/** Implements `sh` and `source`. The commands come from `-c`, a file, standard input or the session's next lines. */
+async function runNested(process: Process, context: Context): Promise<ExitStatus> {
+  const { name, signal } = process;
+  const { job, streams } = context;
+  if (++job.scriptCount > MAX_SCRIPTS)
+    throw new ShellError(`${name}: one line may start at most ${MAX_SCRIPTS} scripts`);
+  const {
+    flags,
+    operands: [source, ...parameters],
+  } = parseFlags(process, 'celis');
+  const state = name.endsWith('sh') ? childState(process.state) : process.state;
+  if (source === undefined && (flags.has('c') || state === process.state))
+    throw new ShellError(`${name}: an argument is missing`);
+  if (flags.has('e')) state.options.add('errexit');
+  for (const [i, value] of parameters.entries()) state.variables.set(String(flags.has('c') ? i : i + 1), value);
+  if (source === undefined && streams.read === job.terminal.read) {
+    job.enter(state);
+    return 0;
+  }
+  const text = source === undefined ? await readText(process, []) : flags.has('c') ? source : readFile(process, source);
+  return runScript(parseScript(text), { ...context, state, signal });
+}
+
+function processOf({ job, name, args, state, streams }: Stage, signal: AbortSignal): Process {
+  return {
+    ...job.environment,
+    name,
+    args,
+    state,
+    signal,
+    readRaw: () => streams.read(signal),
+    read: () => streams.read(signal).then((line) => (line === null ? null : withoutBreak(line))),
+    write: streams.out,
+    out: (line) => streams.out(`${line}\n`),
+    err: (line) => streams.err(`${line}\n`),
+    note: (line) => job.note(line),
+    countRecords: (count) => job.countRecords(count),
+  };
+}
+
+/** Prints why a command failed and returns its status. Throws what must also stop the commands around it. */
+function reportFailure(error: unknown, name: string, { job, streams, isSubstitution }: Context): ExitStatus {
   if (error instanceof Interrupted) return 0;
-  if (error instanceof OptionError) {
-    job.print('err', error.message);
+  if (error instanceof OptionError || (error instanceof FileError && streams.err !== job.terminal.err)) {
+    streams.err(`${error.message}\n`);
     return 1;
   }
-  if (error instanceof ShellError) job.print('rejection', error.message);
-  else if (error instanceof UsageError) job.print('rejection', `${name}: ${error.message}`);
-  else if (error instanceof RunEnded) job.print('rejection', `${name}: stopped, because another run was opened`);
+  if (isSubstitution === true) throw error;
+  if (error instanceof ShellError) job.note(error.message);
+  else if (error instanceof UsageError) job.note(`${name}: ${error.message}`);
   else throw error;
   return 2;
-}
-
-/** Creates or truncates a file, and returns a function that appends a line to it. */
-function openFile({ files }: ShellEnvironment, output: NonNullable<Pipeline['output']>): (line: string) => void {
-  const key = fileKey(output.path);
-  if (key === '/dev/null') return () => undefined;
-  const lines = output.appends ? [...(files.get(key) ?? [])] : [];
-  files.set(key, lines);
-  let charCount = [...files.values()].flat().reduce((sum, line) => sum + line.length + 1, 0);
-  return (line) => {
-    charCount += line.length + 1;
-    if (charCount > MAX_FILE_CHARS)
-      throw new ShellError(`${output.path}: the shell's files may hold ${MAX_FILE_CHARS} characters in total`);
-    lines.push(line);
-  };
 }

@@ -3,7 +3,7 @@ import type { ShellHost } from './host.ts';
 import { playerHost } from './player-host.ts';
 import { newEnvironment } from './process.ts';
 import { Shell } from './shell.ts';
-import type { ClusterSpec } from '../../engine/world/scenario.ts';
+import type { ClusterSpec, Scenario } from '../../engine/world/scenario.ts';
 
 export interface TestShell {
   readonly host: ShellHost;
@@ -12,11 +12,15 @@ export interface TestShell {
 }
 
 /** Opens a shell on a built-in scenario. `cluster` overrides fields of its cluster. */
-export function testShell(name = 'first-look', cluster: Partial<ClusterSpec> = {}): TestShell {
+export function testShell(
+  name = 'first-look',
+  cluster: Partial<ClusterSpec> = {},
+  opening: Pick<Scenario, 'openMs'> = {},
+): TestShell {
   const scenario = builtInScenario(name);
   if (scenario === null || scenario === undefined) throw new Error(`no scenario named ${name}`);
   const environment = newEnvironment(
-    playerHost({ ...scenario, cluster: { ...scenario.cluster, ...cluster } }, { isInteractive: false }),
+    playerHost({ ...scenario, ...opening, cluster: { ...scenario.cluster, ...cluster } }, { isInteractive: false }),
   );
   const run = async (...lines: readonly string[]): Promise<readonly string[]> => {
     const printed: string[] = [];

@@ -77,17 +77,27 @@ describe('unsupported input', () => {
   test.each([
     ['kcat -L', 'kcat: command not found'],
     ['kafka-topics --create --topic never | awk 1', 'awk: command not found'],
-    ['kafka-topics --create --topic never && echo done', '&& is not supported'],
     ['kafka-topics --create --topic never &', '& is not supported'],
-    ['kafka-topics --create --topic never 2>/dev/null', '2> is not supported'],
-    ['kafka-topics --create --topic $TOPIC', '${TOPIC}: variables are not supported'],
-    ['kafka-topics --create --topic "$(date)"', 'command substitution with $('],
+    ['kafka-topics --create --topic "$(date)"', 'date: command not found'],
     ['kafka-topics --create --topic never –partitions 3', "unexpected argument '–partitions'"],
     ['kafka-run-class.sh kafka.tools.JmxTool', 'kafka.tools.JmxTool is not supported'],
-    ['TOPIC=a', 'TOPIC=: variables are not supported'],
     ['echo "open', 'unexpected end of input'],
     ['seq 3 | grep -P 1', 'grep: -P is not supported'],
-    ['docker compose up -d', 'docker up is not supported'],
+    ['docker compose logs -f', 'docker logs -f is not supported'],
+    ['docker stop kafka9', 'no node matches kafka9'],
+    ['docker stop $UNSET', 'docker stop needs a container'],
+    ['docker run postgres', 'docker run postgres is not supported'],
+    ['for i in 1 2\ndo\nkafka-topics --create --topic never\ndone', 'for: loops are not supported'],
+    ['kafka-topics --create --topic never; while true; do :; done', 'while: loops are not supported'],
+    ['make() {\nkafka-topics --create --topic never\n}', 'make(): functions are not supported'],
+    ['if true; then', 'if: conditionals are not supported'],
+    ['awk 1 2>/dev/null && kafka-topics --create --topic never', 'awk: command not found'],
+    ['kafka-topics --create --topic never --command-config absent', 'absent: No such file'],
+    ['echo ${TOPIC:?is missing}', 'TOPIC: is missing'],
+    ['echo a 3>b', '3>b is not supported'],
+    ['echo "sh again" > again; sh again', 'at most 100 scripts'],
+    ['A=$(printf %999999s); A=$A$A', 'at most 1000000 characters'],
+    ['ls /etc', "cannot access '/etc'"],
     ['cat plan.json', 'plan.json: No such file or directory'],
     ['kill b9', 'there is no machine named b9'],
     ['cut-link b1 b9', 'there is no machine named b9'],
@@ -97,7 +107,7 @@ describe('unsupported input', () => {
     ['kafka-console-producer --topic orders --line-reader x', 'does not support --line-reader'],
     ['kafka-producer-perf-test --topic orders --num-records 50000000 --record-size 100 --throughput -1', 'at most'],
   ])('rejects %s by name', async (line, message) => {
-    expect(await run(line)).toEqual([expect.stringContaining(message)]);
+    expect(await run(...line.split('\n'))).toEqual([expect.stringContaining(message)]);
     expect(host.view().topics.map(({ topic }) => topic)).not.toContain('never');
   });
 });

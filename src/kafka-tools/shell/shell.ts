@@ -1,8 +1,12 @@
 import type { ExitStatus } from '../output.ts';
-import { LineQueue, queueOf } from './line-queue.ts';
-import { continuedText, parsePipeline, withoutPrompt, type Input } from './parse-line.ts';
-import { readFile, ShellError, type ShellEnvironment } from './process.ts';
-import { runPipeline, type OutputKind } from './run-pipeline.ts';
+import type { HereDoc } from 'unbash';
+import { asShellSyntax } from '../commands/split-words.ts';
+import { RunEnded } from './host.ts';
+import { LineQueue, lineWriter, withoutBreak } from './line-queue.ts';
+import { missingPart, parseScript, withoutContinuation, withoutPrompt } from './parse-line.ts';
+import { ShellError, type ShellEnvironment } from './process.ts';
+import { runScript, type Job, type OutputKind } from './run-pipeline.ts';
+import { newShellState, type ShellState } from './shell-state.ts';
 
 /** What a session is doing. */
 export interface ShellStatus {
@@ -28,8 +32,9 @@ export interface Screen {
 export const IDLE_STATUS: ShellStatus = { prompt: '$ ', command: null, isRunning: false, recordCount: null };
 
 /** Matches Ctrl-C or Ctrl-D as a line: the control character, or the way a transcript prints it. */
-const END_OF_INPUT = /^>?(\^[CD]|\p{Cc}(?<![\t\r]))\s*$/u;
-const NAMES_A_TOOL = /^\S*kafka-[a-z-]+(\.sh|\.bat)?\s+--/;
+const END_OF_INPUT = /^>?(\^[CD](\s+[(#].*)?|\p{Cc}(?<![\t\r]))\s*$/u;
+const NAMES_A_TOOL =
+  /^(sudo )?(\S*kafka-[a-z-]+(\.sh|\.bat)?\s+(--|\\$)|(docker|docker[ -]compose|kubectl) (exec|run|stop|start|kill|down|-\w)\b)/;
 
 /** One terminal session. It reads typed lines in order, as commands or as the input of the running command. */
 export class Shell {
@@ -37,6 +42,9 @@ export class Shell {
   private readonly screen: Screen;
   private readonly keyboard = new LineQueue();
   private status = IDLE_STATUS;
+  private state = newShellState();
+  /** The shells to which `exit` returns, as after `docker exec -it broker bash`. */
+  private readonly outerStates: ShellState[] = [];
   /** Interrupts the current command, from its first line until it ends. */
   private controller = new AbortController();
   /** Whether the running command takes its input from the keyboard and Ctrl-C has not ended it yet. */
@@ -49,22 +57,30 @@ export class Shell {
 
   /** Runs commands until the input ends or `exit` is typed. Returns the exit status of the last one. */
   async run(): Promise<ExitStatus> {
-    let status: ExitStatus = 0;
     for (;;) {
       this.controller = new AbortController();
       this.readsKeyboard = false;
       this.update({ isRunning: false });
       const line = await this.readLine('$ ');
       if (line === null && this.controller.signal.aborted && !this.keyboard.isClosed) continue;
-      if (line === null || withoutPrompt(line).trim() === 'exit') return status;
+      if (line === null) return this.state.worstStatus;
       if (END_OF_INPUT.test(line)) continue;
       try {
-        status = (await this.runCommand(withoutPrompt(line))) ?? status;
+        await this.runCommand(withoutPrompt(line));
       } catch (error) {
-        if (!(error instanceof ShellError)) throw error;
-        this.screen.print('rejection', error.message);
-        status = 2;
+        if (!(error instanceof ShellError || error instanceof RunEnded)) throw error;
+        this.screen.print(
+          'rejection',
+          error instanceof RunEnded ? `${this.status.command}: stopped, because another run was opened` : error.message,
+        );
+        this.state.worstStatus = this.state.status = 2;
+        this.state.hasExited = this.state.options.has('errexit') && !this.environment.host.isInteractive;
       }
+      if (!this.state.hasExited) continue;
+      const { status, worstStatus } = this.state;
+      const outer = this.outerStates.pop();
+      if (outer === undefined) return worstStatus;
+      this.state = { ...outer, status, worstStatus };
     }
   }
 
@@ -95,57 +111,79 @@ export class Shell {
     this.controller.abort();
   }
 
-  /** Reads the rest of a command and runs it. Returns null if there was nothing to run. */
-  private async runCommand(firstLine: string): Promise<ExitStatus | null> {
+  /** Reads the rest of a command line and runs it. */
+  private async runCommand(firstLine: string): Promise<void> {
     const { signal } = this.controller;
     if (firstLine.startsWith('#') && NAMES_A_TOOL.test(firstLine.slice(1).trim()))
       this.screen.print('rejection', 'This line is a comment. If the # is a prompt, remove it to run the command.');
-    let text = firstLine;
-    for (let start = continuedText(text); start !== null; start = continuedText(text)) {
-      const line = await this.readLine('> ');
-      if (signal.aborted) return null;
-      if (line === null) throw new ShellError('unexpected end of input: a quote or a continued line is not finished');
-      text = start + line.replace(/^> +(?=-)/, ' ');
-    }
-    if (text.trim() !== '') this.screen.commandRead?.(text);
-    const pipeline = parsePipeline(text);
-    const input = pipeline.input === null ? null : queueOf(await this.readInput(pipeline.input));
-    const [first] = pipeline.stages;
-    if (first === undefined || signal.aborted) return null;
-    const command = pipeline.stages.find(({ name }) => name.startsWith('kafka-'))?.name ?? first.name;
-    this.readsKeyboard = input === null && first.name === 'kafka-console-producer';
-    this.update({ command, isRunning: true, recordCount: null });
-    return runPipeline(pipeline, this.environment, {
-      signal,
-      read: (stop) => (input === null ? this.readKeyboard(stop) : input.read(stop)),
-      print: (kind, line) => this.screen.print(kind, line),
+    const text = await this.readCommand(firstLine);
+    if (signal.aborted) return;
+    const out = lineWriter((line) => this.screen.print('out', withoutBreak(line)));
+    const err = lineWriter((line) => this.screen.print('err', withoutBreak(line)));
+    const job: Job = {
+      environment: this.environment,
+      terminal: { read: (stop) => this.readKeyboard(stop), out: out.write, err: err.write },
+      scriptCount: 0,
+      note: (line) => this.screen.print('rejection', line),
+      started: (command, input) => {
+        this.readsKeyboard = input === job.terminal.read && command === 'kafka-console-producer';
+        this.update({ command, isRunning: true, recordCount: null });
+      },
       countRecords: (recordCount) => this.update({ recordCount }),
-    });
+      enter: (state) => {
+        this.outerStates.push(this.state);
+        this.state = state;
+      },
+    };
+    await runScript(parseScript(text), { job, state: this.state, streams: job.terminal, signal });
+    out.flush();
+    err.flush();
   }
 
-  private async readInput(input: Input): Promise<readonly string[]> {
-    if (input.kind === 'file') return readFile(this.environment, input.path);
-    if (input.kind === 'text') return input.text.split('\n');
+  /** Reads lines until a command is complete. That includes a whole loop, so that the body of a rejected one never runs. */
+  private async readCommand(firstLine: string): Promise<string> {
+    let [text, typed] = ['', firstLine];
+    for (;;) {
+      const continued = withoutContinuation(typed);
+      const missing = continued === null ? missingPart(text + asShellSyntax(typed)) : 'line';
+      if (missing === 'line') {
+        const line = await this.readLine('> ');
+        if (line !== null)
+          typed = (continued ?? typed + (/[|&]\s*$/.test(typed) ? ' ' : '\n')) + line.replace(/^> +(?=-|done\b)/, ' ');
+        else if (continued === null || this.controller.signal.aborted) return text + typed;
+        else throw new ShellError('unexpected end of input: a continued line is not finished');
+        continue;
+      }
+      if (text === '' && typed.trim() !== '') this.screen.commandRead?.(typed);
+      text += asShellSyntax(typed);
+      if (missing === null || this.controller.signal.aborted) return text;
+      text = [text, ...(await this.readHereDocument(missing)), missing.delimiter?.value].join('\n');
+      typed = '';
+    }
+  }
+
+  private async readHereDocument(document: HereDoc): Promise<readonly string[]> {
+    const delimiter = document.delimiter?.value;
     const lines: string[] = [];
     for (;;) {
       const line = await this.readLine('> ');
-      if (this.controller.signal.aborted || line?.trim() === input.delimiter) return lines;
-      if (line === null) throw new ShellError(`unexpected end of input: the here-document needs ${input.delimiter}`);
+      if (this.controller.signal.aborted || line?.trim() === delimiter) return lines;
+      if (line === null) throw new ShellError(`unexpected end of input: the here-document needs ${delimiter}`);
       // A transcript has the continuation prompt before every line.
-      if (line.trim() === `> ${input.delimiter}`) return lines.map((one) => one.replace(/^> ?/, ''));
-      lines.push(input.stripsTabs ? line.replace(/^\t+/, '') : line);
+      if (line.trim() === `> ${delimiter}`) return lines.map((one) => one.replace(/^> ?/, ''));
+      lines.push(document.operator === '<<-' ? line.replace(/^\t+/, '') : line);
     }
   }
 
-  /** Reads a line of a command's input. In a pasted transcript, the next prompt with a Kafka tool also ends the input. */
+  /** Reads a line of a command's input. In a pasted transcript, the next Kafka or container command also ends the input. */
   private async readKeyboard(signal: AbortSignal): Promise<string | null> {
     this.update({ prompt: '>' });
     const next = await this.keyboard.peek(signal);
-    const isCommand = next !== null && withoutPrompt(next) !== next && NAMES_A_TOOL.test(withoutPrompt(next));
+    const isCommand = next !== null && NAMES_A_TOOL.test(withoutPrompt(next));
     const line = next === null || isCommand ? null : ((await this.keyboard.read())?.replace(/^>/, '') ?? null);
     if (line !== null) this.screen.echo('>', line);
     this.update({ prompt: null });
-    if (line !== null && !END_OF_INPUT.test(line)) return line;
+    if (line !== null && !END_OF_INPUT.test(line)) return `${line}\n`;
     this.readsKeyboard = false;
     return null;
   }

@@ -1,114 +1,128 @@
 import type { ExitStatus } from '../output.ts';
-import { queueOf } from './line-queue.ts';
-import { readFile, ShellError, type Process } from './process.ts';
-
-const MAX_SEQUENCE_LENGTH = 10_000;
-
-interface Flags {
-  /** The value of each flag that was specified, or an empty string for a flag without one. */
-  readonly flags: ReadonlyMap<string, string>;
-  readonly operands: readonly string[];
-}
-
-/** Parses short options. `known` lists their letters as getopt does, with a colon after those that take a value. */
-function parseFlags({ name, args }: Pick<Process, 'name' | 'args'>, known: string): Flags {
-  const flags = new Map<string, string>();
-  const operands: string[] = [];
-  const words = args.values();
-  for (const word of words) {
-    if (word === '--') operands.push(...words);
-    else if (!/^-./.test(word)) operands.push(word);
-    else
-      for (let at = 1; at < word.length; at++) {
-        const letter = word.charAt(at);
-        if (letter === ':' || !known.includes(letter))
-          throw new ShellError(`${name}: ${letter === '-' ? word : `-${letter}`} is not supported. See help.`);
-        const takesValue = known.includes(`${letter}:`);
-        const value = !takesValue ? '' : at + 1 < word.length ? word.slice(at + 1) : words.next().value;
-        if (value === undefined) throw new ShellError(`${name}: -${letter} needs a value`);
-        if (takesValue && flags.has(letter)) throw new ShellError(`${name}: -${letter} is supported only once`);
-        flags.set(letter, value);
-        if (takesValue) break;
-      }
-  }
-  return { flags, operands };
-}
-
-function parseCount({ name }: Process, text: string): number {
-  if (!/^\+?\d{1,9}$/.test(text)) throw new ShellError(`${name}: invalid number: ${text}`);
-  return Number(text);
-}
-
-/** Yields the lines of the named files, or of standard input if there are none. */
-async function* linesOf(process: Process, paths: readonly string[]): AsyncGenerator<string> {
-  const source = paths.length === 0 ? process : queueOf(paths.flatMap((path) => readFile(process, path)));
-  for (let line = await source.read(); line !== null; line = await source.read()) yield line;
-}
-
-async function allLines(process: Process, paths: readonly string[]): Promise<string[]> {
-  const lines: string[] = [];
-  for await (const line of linesOf(process, paths)) lines.push(line);
-  return lines;
-}
+import { openFile } from './files.ts';
+import { literally, withRanges } from './patterns.ts';
+import { withEscapes } from './print-programs.ts';
+import { ShellError, type Process } from './process.ts';
+import { collect, linesOf, parseCount, parseFlags, rawLinesOf, readText, type Flags } from './text-input.ts';
 
 function printAll(process: Process, lines: readonly string[]): ExitStatus {
   for (const line of lines) process.out(line);
   return 0;
 }
 
-export function echo(process: Process): ExitStatus {
-  const [first = ''] = process.args;
-  const hasFlags = /^-[neE]+$/.test(first);
-  const text = process.args.slice(hasFlags ? 1 : 0).join(' ');
-  const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '\\': '\\' };
-  const expanded = text.replaceAll(/\\([nt\\])/g, (escape, letter: string) => escapes[letter] ?? escape);
-  return printAll(process, (hasFlags && first.includes('e') ? expanded : text).split('\n'));
-}
-
-export function seq(process: Process): ExitStatus {
-  const numbers = process.args.map((word) => parseCount(process, word));
-  const [first = 1, last] = numbers.length === 1 ? [1, ...numbers] : numbers;
-  if (last === undefined || numbers.length > 2) throw new ShellError('seq: expected LAST, or FIRST and LAST');
-  if (last - first >= MAX_SEQUENCE_LENGTH) throw new ShellError(`seq: at most ${MAX_SEQUENCE_LENGTH} numbers`);
-  for (let number = first; number <= last; number++) process.out(String(number));
+export async function cat(process: Process): Promise<ExitStatus> {
+  for await (const line of rawLinesOf(process, parseFlags(process, '').operands)) process.write(line);
   return 0;
 }
 
-export async function cat(process: Process): Promise<ExitStatus> {
-  for await (const line of linesOf(process, parseFlags(process, '').operands)) process.out(line);
+export async function tee(process: Process): Promise<ExitStatus> {
+  const { flags, operands } = parseFlags(process, 'a');
+  const writers = operands.map((path) => openFile(process, path, flags.has('a') ? 'append' : 'truncate'));
+  for await (const line of rawLinesOf(process, [])) {
+    for (const write of writers) write(line);
+    process.write(line);
+  }
+  return 0;
+}
+
+export async function cut(process: Process): Promise<ExitStatus> {
+  const { flags, operands } = parseFlags(process, 'b:c:f:d:s');
+  const [list, another] = ['b', 'c', 'f'].flatMap((flag) => flags.get(flag) ?? []);
+  if (list === undefined || another !== undefined) throw new ShellError('cut: specify one list, with -b, -c or -f');
+  const delimiter = flags.get('d') ?? '\t';
+  if (delimiter.length !== 1) throw new ShellError('cut: the delimiter must be a single character');
+  const ranges = list.split(/[, ]/).map((text) => {
+    const [from = '', to = from] = text.split('-');
+    const range = { first: Number(from || 1), last: Number(to || Infinity) };
+    if (/^(\d+|\d+-\d*|-\d+)$/.test(text) && range.first >= 1 && range.first <= range.last) return range;
+    throw new ShellError(`cut: invalid range: ${text}. Positions are numbered from 1.`);
+  });
+  const isListed = (_item: unknown, i: number): boolean => ranges.some(({ first, last }) => i + 1 >= first && i < last);
+  for await (const line of linesOf(process, operands))
+    if (flags.has('b')) process.out(new TextDecoder().decode(new TextEncoder().encode(line).filter(isListed)));
+    else if (flags.has('c')) process.out(Array.from(line).filter(isListed).join(''));
+    else if (line.includes(delimiter)) process.out(line.split(delimiter).filter(isListed).join(delimiter));
+    else if (!flags.has('s')) process.out(line);
+  return 0;
+}
+
+export async function uniq(process: Process): Promise<ExitStatus> {
+  const { flags, operands } = parseFlags(process, 'cduif:s:');
+  if (operands.length > 1) throw new ShellError('uniq: an output file is not supported. Use > instead.');
+  const [fieldCount, charCount] = ['f', 's'].map((flag) => parseCount(process, flags.get(flag) ?? '0'));
+  const runs: { readonly line: string; readonly key: string; count: number }[] = [];
+  for await (const line of linesOf(process, operands)) {
+    const key = fieldsOf(flags.has('i') ? line.toLowerCase() : line)
+      .slice(fieldCount)
+      .join('')
+      .slice(charCount);
+    const last = runs.at(-1);
+    if (last?.key === key) last.count++;
+    else runs.push({ line, key, count: 1 });
+  }
+  for (const { line, count } of runs)
+    if (!flags.has(count === 1 ? 'd' : 'u'))
+      process.out(flags.has('c') ? `${String(count).padStart(7)} ${line}` : line);
+  return 0;
+}
+
+/** Splits a line into fields, each with the blanks before it. */
+function fieldsOf(line: string): readonly string[] {
+  return line.split(/(?<=\S)(?=\s)/);
+}
+
+export async function tr(process: Process): Promise<ExitStatus> {
+  const { flags, operands } = parseFlags(process, 'ds');
+  const [from, to] = operands.map((set) =>
+    Array.from(
+      withRanges(withEscapes(set)).replaceAll(/[^]-[^]/g, (range) =>
+        Array.from({ length: range.charCodeAt(2) - range.charCodeAt(0) + 1 }, (_, i) =>
+          String.fromCharCode(range.charCodeAt(0) + i),
+        ).join(''),
+      ),
+    ),
+  );
+  if (from === undefined || (to === undefined && flags.size === 0))
+    throw new ShellError('tr: a set of characters is missing');
+  const replacements = new Map(from.map((char, i) => [char, flags.has('d') ? '' : (to?.[i] ?? to?.at(-1) ?? char)]));
+  let last = '';
+  for await (const line of rawLinesOf(process, [])) {
+    let text = '';
+    for (const char of Array.from(line, (one) => replacements.get(one) ?? one))
+      if (char !== '' && !(flags.has('s') && char === last && (to ?? from).includes(char))) text += last = char;
+    process.write(text);
+  }
   return 0;
 }
 
 export async function grep(process: Process): Promise<ExitStatus> {
-  const { flags, operands } = parseFlags(process, 'ivcwoEFe:A:');
+  const { flags, operands } = parseFlags(process, 'ivcwoqnxEFe:m:A:B:C:');
   const [pattern, ...paths] = flags.has('e') ? [flags.get('e') ?? '', ...operands] : operands;
   if (pattern === undefined) throw new ShellError('grep: a pattern is missing');
   const expression = compilePattern(pattern, flags);
-  const afterCount = parseCount(process, flags.get('A') ?? '0');
-  let count = 0;
-  let sinceMatch = Infinity;
+  const [afterCount = 0, beforeCount = 0] = ['A', 'B'].map((flag) =>
+    parseCount(process, flags.get(flag) ?? flags.get('C') ?? '0'),
+  );
+  const maxCount = flags.has('m') ? parseCount(process, flags.get('m') ?? '') : Infinity;
+  const before: string[] = [];
+  let [count, number, sinceMatch] = [0, 0, Infinity];
   for await (const line of linesOf(process, paths)) {
     const found = line.match(expression);
-    const isSelected = (found === null) === flags.has('v');
-    if (isSelected && count > 0 && flags.has('A') && !flags.has('c') && sinceMatch > afterCount) process.out('--');
+    const isSelected = (found === null) === flags.has('v') && count < maxCount;
+    if (isSelected && flags.has('q')) return 0;
+    const prefix = flags.has('n') ? `${++number}${isSelected ? ':' : '-'}` : '';
+    const hasGap = count > 0 && afterCount + beforeCount > 0 && sinceMatch > afterCount + beforeCount;
     sinceMatch = isSelected ? 0 : sinceMatch + 1;
     if (isSelected) count++;
+    const parts = flags.has('o') ? (found ?? []).filter((part) => part !== '') : [line];
     if (sinceMatch <= afterCount && !flags.has('c'))
-      printAll(process, flags.has('o') ? (found ?? []).filter((part) => part !== '') : [line]);
+      printAll(process, [...(hasGap ? ['--'] : []), ...before.splice(0), ...parts.map((part) => prefix + part)]);
+    else if (before.push(prefix + line) > beforeCount) before.shift();
+    if (count === maxCount && sinceMatch >= afterCount) break;
   }
   if (flags.has('c')) process.out(String(count));
   return count > 0 ? 0 : 1;
 }
-
-const CHARACTER_CLASSES: Readonly<Record<string, string>> = {
-  digit: '0-9',
-  alpha: 'A-Za-z',
-  alnum: 'A-Za-z0-9',
-  upper: 'A-Z',
-  lower: 'a-z',
-  space: '\\s',
-  blank: ' \\t',
-};
 
 /** Translates a fixed string or a basic or extended POSIX expression. In a basic one, `\|` is the operator. */
 function compilePattern(pattern: string, flags: Flags['flags']): RegExp {
@@ -117,12 +131,11 @@ function compilePattern(pattern: string, flags: Flags['flags']): RegExp {
     : pattern.replaceAll(/\\.|[|(){}+?]/g, (part) =>
         part.length === 1 ? `\\${part}` : /[|(){}+?]/.test(part) ? part.slice(1) : part,
       );
-  const source = flags.has('F')
-    ? pattern.replaceAll(/[^\w\s]/g, '\\$&')
-    : extended.replaceAll(/\\[<>]/g, '\\b').replaceAll(/\[:(\w+):\]/g, (text, name: string) => {
-        if (!Object.hasOwn(CHARACTER_CLASSES, name)) throw new ShellError(`grep: ${text} is not supported`);
-        return CHARACTER_CLASSES[name] ?? '';
-      });
+  const choices = (flags.has('F') ? literally(pattern) : withRanges(extended.replaceAll(/\\[<>]/g, '\\b'))).replaceAll(
+    '\n',
+    '|',
+  );
+  const source = flags.has('x') ? `^(?:${choices})$` : choices;
   try {
     return new RegExp(flags.has('w') ? `(?<!\\w)(?:${source})(?!\\w)` : source, flags.has('i') ? 'gi' : 'g');
   } catch (error) {
@@ -141,8 +154,8 @@ export async function head(process: Process): Promise<ExitStatus> {
   const { count, paths } = parseLineCount(process);
   let remaining = parseCount(process, count);
   if (remaining === 0) return 0;
-  for await (const line of linesOf(process, paths)) {
-    process.out(line);
+  for await (const line of rawLinesOf(process, paths)) {
+    process.write(line);
     if (--remaining === 0) break;
   }
   return 0;
@@ -151,16 +164,16 @@ export async function head(process: Process): Promise<ExitStatus> {
 export async function tail(process: Process): Promise<ExitStatus> {
   const { count, paths } = parseLineCount(process);
   const number = parseCount(process, count);
-  const lines = await allLines(process, paths);
-  return printAll(process, lines.slice(Math.max(0, count.startsWith('+') ? number - 1 : lines.length - number)));
+  const lines = await collect(rawLinesOf(process, paths));
+  process.write(lines.slice(Math.max(0, count.startsWith('+') ? number - 1 : lines.length - number)).join(''));
+  return 0;
 }
 
 export async function wc(process: Process): Promise<ExitStatus> {
   const { flags, operands } = parseFlags(process, 'lwc');
-  const lines = await allLines(process, operands);
-  const text = lines.map((line) => `${line}\n`).join('');
+  const text = await readText(process, operands);
   const counts = Object.entries({
-    l: lines.length,
+    l: text.split('\n').length - 1,
     w: text.match(/\S+/g)?.length ?? 0,
     c: new TextEncoder().encode(text).length,
   }).filter(([flag]) => flags.size === 0 || flags.has(flag));
@@ -169,23 +182,26 @@ export async function wc(process: Process): Promise<ExitStatus> {
 }
 
 export async function sort(process: Process): Promise<ExitStatus> {
-  const { flags, operands } = parseFlags(process, 'nruk:t:');
-  const key = /^([1-9]\d*)(?:,([1-9]\d*))?([nr]*)$/.exec(flags.get('k') ?? '1');
-  if (key === null) throw new ShellError(`sort: -k ${flags.get('k')} is not supported. Use -k FIELD or -k FIRST,LAST.`);
-  const [, first = '1', last, modifiers = ''] = key;
-  const has = (flag: string): boolean => flags.has(flag) || modifiers.includes(flag);
+  const { flags, operands } = parseFlags(process, 'nrusk:t:');
   const separator = flags.get('t');
-  const keyOf = (line: string): string | number => {
-    const fields = separator === undefined ? line.split(/(?<=\S)(?=\s)/) : line.split(separator);
-    const text = fields.slice(Number(first) - 1, last === undefined ? undefined : Number(last)).join(separator ?? '');
-    return has('n') ? Number(/^\s*-?\d+(\.\d+)?/.exec(text)?.[0] ?? 0) : text;
-  };
-  const rows = (await allLines(process, operands)).map((line) => ({ line, key: keyOf(line) }));
-  rows.sort((a, b) => (has('r') ? -1 : 1) * (compare(a.key, b.key) || compare(a.line, b.line)));
-  const printed = has('u') ? rows.filter((row, i) => row.key !== rows[i - 1]?.key) : rows;
+  const keys = (flags.get('k') ?? '1').split('\n').map((key) => {
+    const [, first, last] = /^([1-9]\d*)[nr]*(?:,([1-9]\d*)[nr]*)?$/.exec(key) ?? [];
+    if (first === undefined) throw new ShellError(`sort: -k ${key} is not supported. Use -k FIELD or -k FIRST,LAST.`);
+    const has = (flag: string): boolean => (/[nr]/.test(key) ? key.includes(flag) : flags.has(flag));
+    const valueOf = (line: string): string | number => {
+      const text = (separator === undefined ? fieldsOf(line) : line.split(separator))
+        .slice(Number(first) - 1, Number(last ?? Infinity))
+        .join(separator ?? '');
+      return has('n') ? Number(/^\s*-?\d+(\.\d+)?/.exec(text)?.[0] ?? 0) : text;
+    };
+    return (a: string, b: string): number => (has('r') ? -1 : 1) * compare(valueOf(a), valueOf(b));
+  });
+  const byKeys = (a: string, b: string): number => keys.reduce((order, key) => order || key(a, b), 0);
+  const tieOrder = flags.has('u') || flags.has('s') ? 0 : flags.has('r') ? -1 : 1;
+  const lines = (await collect(linesOf(process, operands))).sort((a, b) => byKeys(a, b) || tieOrder * compare(a, b));
   return printAll(
     process,
-    printed.map((row) => row.line),
+    lines.filter((line, i) => !flags.has('u') || i === 0 || byKeys(line, lines[i - 1] ?? '') !== 0),
   );
 }
 

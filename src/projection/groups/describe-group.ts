@@ -123,7 +123,6 @@ export function inPrintedOrder<Place extends { readonly topic: string; readonly 
 
 function memberLines(group: GroupView, layout: Layout): readonly string[] {
   const { members, groupId } = group;
-  if (members.length === 0) return [];
   const withInstances = members.some((member) => member.groupInstanceId !== null);
   const rowOf = (member: GroupMemberView): readonly string[] => {
     const instance = withInstances ? [member.groupInstanceId ?? ''] : [];
@@ -216,7 +215,8 @@ function stateLines(group: GroupView, address: string, layout: Layout): readonly
   const row = [
     group.groupId,
     coordinator,
-    group.state === 'Stable' || group.protocol === 'consumer' ? (group.protocolName ?? '') : '',
+    (group.state === 'Stable' || group.protocol === 'consumer' ? (group.protocolName ?? '') : '') ||
+      (layout === 'legacy' ? '' : MISSING),
     group.state,
     ...verbose(
       group.protocol === 'consumer' ? String(group.generationId) : MISSING,

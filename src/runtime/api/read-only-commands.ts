@@ -10,4 +10,8 @@ export const READ_ONLY_COMMANDS: ReadonlySet<Command['type']> = new Set([
   'describeCluster',
   'describeMetadataQuorum',
   'describeFeatures',
+  'listApiVersions',
+  'listTransactions',
+  'describeTransaction',
+  'describeProducers',
 ]);

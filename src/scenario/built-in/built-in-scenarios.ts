@@ -7,6 +7,7 @@ import { compaction } from './compaction.ts';
 import { compressionRace } from './compression-race.ts';
 import { duplicatesAndIdempotence } from './duplicates-and-idempotence.ts';
 import { defaultCluster } from './default-cluster.ts';
+import { emptyCluster } from './empty-cluster.ts';
 import { exactlyOnce } from './exactly-once.ts';
 import { firstLook } from './first-look.ts';
 import { killTheLeader } from './kill-the-leader.ts';
@@ -22,6 +23,7 @@ import { zookeeperMajority } from './zookeeper-majority.ts';
 /** All built-in scenarios in menu order. Links refer to them by name, so names must not change. */
 export const builtInScenarios: readonly Scenario[] = [
   defaultCluster,
+  emptyCluster,
   firstLook,
   killTheLeader,
   acks1LosesData,

@@ -16,6 +16,8 @@ import { checkResponses } from './differential/differential-check.ts';
 import { RELEASE_VERSIONS, type Release } from '../../engine/kernel/release.ts';
 import { checkKRaft } from './kraft-check.ts';
 import type { Suite } from './differential/transcript.ts';
+import { runRealTools } from './tools/real-tools.ts';
+import { checkTools } from './tools/tools-check.ts';
 
 /**
  * `npm run test:kafka` checks Highwater's files and behaviour against a real Kafka.
@@ -24,6 +26,7 @@ import type { Suite } from './differential/transcript.ts';
  * `-- --share` limits the differential test to share groups.
  * `-- --plays 200` runs only that many random log sequences.
  * `-- --clusters` runs only the checks that need a running broker.
+ * `-- --tools` runs only the comparison of the command-line tools.
  * `-- --kraft` runs only the checks against Kafka 4.4.
  */
 process.exitCode = await testKafka();
@@ -41,7 +44,10 @@ async function testKafka(): Promise<number> {
   try {
     const plays = process.argv.indexOf('--plays');
     if (plays > 0) checkRandomLogOperations(kafkaClassPath(), folder, checks, Number(process.argv[plays + 1]));
-    else if (process.argv.includes('--differential')) {
+    else if (process.argv.includes('--tools')) {
+      if (!process.argv.includes('--kraft')) await compareTools('3.9', folder, checks);
+      await compareTools('4.4', folder, checks);
+    } else if (process.argv.includes('--differential')) {
       if (!process.argv.includes('--kraft')) await checkDifferential('3.9', folder, checks);
       await checkDifferential('4.4', folder, checks);
     } else if (process.argv.includes('--kraft')) await checkKafka4(folder, checks);
@@ -87,6 +93,7 @@ async function checkClusters(classPath: string, folder: string, checks: Checks):
   await checkZnodes({ classPath, folder: mkdtempSync(join(folder, 'znodes-')), records }, checks);
   printLine(`Kafka ${KAFKA_VERSION}: the names of its metrics`);
   await checkMetrics({ classPath, release: '3.9', folder, records }, checks);
+  await compareTools('3.9', folder, checks);
   await checkDifferential('3.9', folder, checks);
 }
 
@@ -102,7 +109,13 @@ async function checkKafka4(folder: string, checks: Checks): Promise<void> {
     printLine(`Kafka ${version} on the disks of a KRaft run, ${logDirs.length === 1 ? 'one log dir' : 'two log dirs'}`);
     await checkKRaft(classPath, { folder: mkdtempSync(join(folder, 'kraft-')), logDirs }, checks);
   }
+  await compareTools('4.4', folder, checks);
   await checkDifferential('4.4', folder, checks);
+}
+
+async function compareTools(release: Release, folder: string, checks: Checks): Promise<void> {
+  printLine(`Kafka ${RELEASE_VERSIONS[release]}: its command-line tools beside ours`);
+  await checkTools(release, await runRealTools(release, mkdtempSync(join(folder, 'tools-'))), checks);
 }
 
 async function checkDifferential(release: Release, folder: string, checks: Checks): Promise<void> {

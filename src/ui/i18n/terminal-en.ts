@@ -4,6 +4,7 @@ export const terminalEn = {
   tabHint: 'Run kafka-topics.sh, kafka-console-consumer.sh and more',
   welcome:
     'Type help to list the commands, or paste lines from a Kafka tutorial. Tab completes, ↑ recalls, Ctrl-C stops.',
+  openEmpty: 'Open an empty cluster',
   collapse: 'Collapse the terminal',
   sessions: 'Sessions',
   shell: 'shell',

@@ -6,6 +6,7 @@ export const terminalKo: Dictionary['terminal'] = {
   tabHint: 'kafka-topics.sh, kafka-console-consumer.sh 등을 실행합니다',
   welcome:
     'help를 입력하면 명령 목록이 나옵니다. 카프카 튜토리얼의 명령을 붙여 넣어도 됩니다. Tab은 자동 완성, ↑는 이전 명령, Ctrl-C는 중지입니다.',
+  openEmpty: '빈 클러스터 열기',
   collapse: '터미널 접기',
   sessions: '세션',
   shell: '셸',

@@ -8,6 +8,7 @@ import { usePage, usePlayground, useStrings } from '../context/playground-contex
 import { Prompt } from './Prompt.tsx';
 import { SessionTabs } from './SessionTabs.tsx';
 import '../theme/terminal.css';
+import { isDefaultCluster } from '../../app/store/selectors.ts';
 
 /** The open terminal below the timeline. Its children are shown at the end of its header. */
 export function TerminalPanel({ children }: { readonly children?: ReactNode }) {
@@ -73,7 +74,7 @@ function SessionScreen({ id, terminal, session, onEscape }: SessionScreenProps) 
           isFollowing.current = box.scrollHeight - box.scrollTop - box.clientHeight < FOLLOW_DISTANCE_PX;
         }}
       >
-        {lines.length === 0 ? <p className="terminal-welcome">{strings.terminal.welcome}</p> : null}
+        {lines.length === 0 ? <Welcome /> : null}
         {lines.map((line) => (
           <Line key={line.id} line={line} />
         ))}
@@ -81,6 +82,23 @@ function SessionScreen({ id, terminal, session, onEscape }: SessionScreenProps) 
       {isPast ? <p className="terminal-past">{strings.palette.inPast}</p> : status.isRunning ? <PausedNote /> : null}
       <Prompt terminal={terminal} session={session} onEscape={onEscape} />
     </div>
+  );
+}
+
+/** Explains the terminal. On the default cluster, whose names tutorials also use, it offers an empty one. */
+function Welcome() {
+  const { playground } = usePage();
+  const strings = useStrings().terminal;
+  const isDefault = usePlayground(isDefaultCluster);
+  return (
+    <p className="terminal-welcome">
+      {strings.welcome}{' '}
+      {isDefault ? (
+        <button type="button" className="btn" onClick={() => playground.openScenario({ name: 'empty-cluster' })}>
+          {strings.openEmpty}
+        </button>
+      ) : null}
+    </p>
   );
 }
 

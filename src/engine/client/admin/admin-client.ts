@@ -267,16 +267,16 @@ function advance(work: Work, call: AdminCall): void {
 }
 
 /**
- * Picks the node for a call: the partition leader for records, the named broker for its configs, any broker for shared
+ * Picks the node for a call: the partition leader for records, the broker that the command names, any broker for shared
  * data (LeastLoadedBrokerOrActiveKController), and otherwise the controller.
  */
 function nodeFor(work: Work, { command, responses }: AdminCall): NodeAddress | null {
   const { brokers, controllerId } = work.state.metadata;
   const byId = (id: number | undefined): NodeAddress | null => brokers.find((broker) => broker.nodeId === id) ?? null;
+  if ('broker' in command && typeof command.broker === 'number') return byId(command.broker);
   switch (command.type) {
     case 'alterConfig':
     case 'describeConfigs':
-      if (typeof command.broker === 'number') return byId(command.broker);
       return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
     case 'describeTopics':
       return responses.length === 0 ? leastLoadedNode(work.state, work.scope) : byId(controllerId);
@@ -401,7 +401,7 @@ function onResponse(work: Work, tag: string, frame: ResponseFrame): void {
   const result = responseError(frame);
   if (
     result.error === 'NOT_CONTROLLER' ||
-    (result.error === 'NOT_LEADER_OR_FOLLOWER' && isClusterCommand(call.command)) ||
+    (result.error === 'NOT_LEADER_OR_FOLLOWER' && isClusterCommand(call.command) && !('broker' in call.command)) ||
     (isRetriable(result.error) &&
       (call.command.type === 'createTopic' || call.command.type === 'deleteRecords') &&
       result.error !== 'REQUEST_TIMED_OUT' &&

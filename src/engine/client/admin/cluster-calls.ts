@@ -8,6 +8,8 @@ import { apiVersionsRequest } from '../../protocol/generated/api-versions-reques
 import { addRaftVoterRequest } from '../../protocol/generated/add-raft-voter-request.ts';
 import { uuidFromBase64, uuidToBase64 } from '../../log/partition-metadata.ts';
 import { endpointsText, quorumStatusText, quorumReplicationText, featuresText } from './quorum-text.ts';
+import { listTransactionsRequest } from '../../protocol/generated/list-transactions-request.ts';
+import { brokerQueryText } from './broker-query-text.ts';
 
 /** The admin commands about the cluster's nodes, controller quorum and features. */
 export type ClusterCommand = { readonly commandId: number } & (
@@ -17,6 +19,9 @@ export type ClusterCommand = { readonly commandId: number } & (
       readonly report?: 'status' | 'replication' | 'relativeReplication' | 'endpoints';
     }
   | { readonly type: 'describeFeatures' }
+  | { readonly type: 'listApiVersions' | 'listTransactions'; readonly broker: number }
+  | { readonly type: 'describeTransaction'; readonly broker: number; readonly transactionalId: string }
+  | { readonly type: 'describeProducers'; readonly broker: number; readonly topic: string; readonly partition: number }
   | {
       readonly type: 'updateFeatures';
       readonly levels: Readonly<Record<string, number>>;
@@ -39,6 +44,10 @@ export const CLUSTER_APIS = {
   describeCluster: 'DescribeCluster',
   describeMetadataQuorum: 'DescribeQuorum',
   describeFeatures: 'ApiVersions',
+  listApiVersions: 'ApiVersions',
+  listTransactions: 'ListTransactions',
+  describeTransaction: 'DescribeTransactions',
+  describeProducers: 'DescribeProducers',
   updateFeatures: 'UpdateFeatures',
   unregisterBroker: 'UnregisterBroker',
   addRaftVoter: 'AddRaftVoter',
@@ -72,6 +81,16 @@ export function clusterRequest(
       return responses.length === 0 && (command.report ?? 'status') === 'status'
         ? { api: 'DescribeCluster', body: describeClusterRequest() }
         : quorumRequest();
+    case 'listTransactions':
+      return { api: 'ListTransactions', body: listTransactionsRequest() };
+    case 'describeTransaction':
+      return { api: 'DescribeTransactions', body: { transactionalIds: [command.transactionalId] } };
+    case 'describeProducers':
+      return {
+        api: 'DescribeProducers',
+        body: { topics: [{ name: command.topic, partitionIndexes: [command.partition] }] },
+      };
+    case 'listApiVersions':
     case 'describeFeatures':
       return {
         api: 'ApiVersions',
@@ -134,6 +153,11 @@ export function clusterResponseError(
   frame: ResponseFrame,
 ): { readonly error: ErrorName; readonly message: string | null } | null {
   switch (frame.api) {
+    case 'DescribeTransactions':
+      return { error: errorName(frame.body.transactionStates[0]?.errorCode ?? -1), message: null };
+    case 'DescribeProducers':
+      return { error: errorName(frame.body.topics[0]?.partitions[0]?.errorCode ?? -1), message: null };
+    case 'ListTransactions':
     case 'ApiVersions':
       return { error: errorName(frame.body.errorCode), message: null };
     case 'DescribeQuorum': {
@@ -159,6 +183,7 @@ export function clusterText(
 ): string | null {
   const frame = responses[responses.length - 1];
   if (frame?.api !== CLUSTER_APIS[command.type]) return null;
+  if ('broker' in command) return brokerQueryText(command.broker, frame, nowMs);
   if (command.type === 'describeCluster' && frame.api === 'DescribeCluster')
     return command.report === 'id'
       ? `Cluster ID: ${frame.body.clusterId}`

@@ -28,6 +28,8 @@ const MESSAGES: { readonly [Name in ErrorName]?: string } = {
   KAFKA_STORAGE_ERROR: 'Disk error when trying to access log file on the disk.',
   FENCED_LEADER_EPOCH: 'The leader epoch in the request is older than the epoch on the broker.',
   UNKNOWN_LEADER_EPOCH: 'The leader epoch in the request is newer than the epoch on the broker.',
+  GROUP_ID_NOT_FOUND: 'The group id does not exist.',
+  NON_EMPTY_GROUP: 'The group is not empty.',
   INVALID_RECORD: 'This record has failed the validation on the broker and hence will be rejected.',
 };
 

@@ -14,7 +14,7 @@ const START_MS = 300_000;
 export async function withKafka(
   release: Release,
   folder: string,
-  run: (broker: SocketBroker) => Promise<void>,
+  run: (broker: SocketBroker, ports: { readonly port: number; readonly controlPort: number }) => Promise<void>,
 ): Promise<void> {
   const [port, controlPort] = [await freePort(), await freePort()];
   const jvm = [
@@ -61,7 +61,7 @@ export async function withKafka(
     await start('Kafka', ['kafka.Kafka', config], /\[KafkaServer id=1\] started|Kafka Server started/);
     const broker = new SocketBroker('Kafka', release, port);
     await broker.warmUp();
-    await run(broker);
+    await run(broker, { port, controlPort });
   } finally {
     for (const server of servers) server.kill();
   }

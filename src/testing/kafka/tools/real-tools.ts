@@ -1,0 +1,58 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { RELEASE_VERSIONS, type Release } from '../../../engine/kernel/release.ts';
+import { TOOL_CLASSES } from '../../../kafka-tools/commands/tool-classes.ts';
+import { kafkaClassPath } from '../class-path.ts';
+import { withKafka } from '../differential/start-kafka.ts';
+import { runProgram } from '../java-process.ts';
+import { FILES, stepsOf, type ToolResult } from './tool-script.ts';
+
+const PACKAGES = [
+  ...['', '.consumer', '.consumer.group', '.reassign'].map((name) => `org.apache.kafka.tools${name}`),
+  'kafka.admin',
+  'kafka.tools',
+  'org.apache.zookeeper',
+];
+const JVM = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Dorg.slf4j.simpleLogger.defaultLogLevel=off'];
+
+/** Runs the script with Kafka's tools on a new single-node Kafka. The results have our cluster's paths and addresses. */
+export async function runRealTools(release: Release, folder: string): Promise<readonly ToolResult[]> {
+  for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
+  const results: ToolResult[] = [];
+  await withKafka(release, folder, (_broker, { port, controlPort }) => {
+    const input = stepsOf(release)
+      .map((step) => {
+        const [tool, ...args] = step.line
+          .replace('$AT', '--bootstrap-server $BROKER')
+          .replace('$BROKER', `127.0.0.1:${port}`)
+          .replace('$ZOOKEEPER', `-server 127.0.0.1:${controlPort}`)
+          .split(' ')
+          .map((word) => word.replace('$DIR', folder));
+        const classes = PACKAGES.map((name) => `${name}.${TOOL_CLASSES[tool as keyof typeof TOOL_CLASSES]}`);
+        return [classes.join(' '), btoa(step.input.join('\n')), ...args].join('\t');
+      })
+      .join('\n');
+    const words = [
+      ...JVM,
+      '-cp',
+      kafkaClassPath(RELEASE_VERSIONS[release]),
+      join(import.meta.dirname, 'RunTools.java'),
+    ];
+    const ended = runProgram('java', words, { timeoutMs: 600_000, input });
+    if (ended.status !== 0)
+      throw new Error(`Kafka's tools stopped after ${ended.out.split('\n').length - 1} commands:\n${ended.err}`);
+    const decode = (text = ''): string =>
+      atob(text)
+        .replaceAll(folder, '/lab')
+        .replaceAll(`127.0.0.1:${controlPort}`, release === '3.9' ? 'zk1:2181' : 'b1:9093')
+        .replaceAll('127.0.0.1', 'b1')
+        .replaceAll(new RegExp(`\\b${port}\\b`, 'g'), '9092');
+    for (const [status, out, err] of ended.out
+      .trimEnd()
+      .split('\n')
+      .map((line) => line.split('\t')))
+      results.push({ status: Number(status), out: decode(out), err: decode(err) });
+    return Promise.resolve();
+  });
+  return results;
+}
