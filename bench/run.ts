@@ -2,13 +2,14 @@ import { buildForNode, IN_NODE, measureInNode } from './node-runner.ts';
 import { measureLiveHost } from './live-host.ts';
 import { tableOf, type Measurement } from './measure.ts';
 import { measurePage, soakPage, measureFirstScreen } from './page.ts';
-import { compareServers, soakServer } from './serve.ts';
+import { compareServers, soakServer, compareShareGroups } from './serve.ts';
 import { measureStorageInBrowser } from './storage-in-browser.ts';
 import { measureTeaching } from './teaching.ts';
 import { measureDrill } from './drill.ts';
 import { churnTopics } from './topic-churn.ts';
+import { measureAgainst } from './against-commit.ts';
 
-const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --teaching | --drill | --serve | --serve-soak | --serve-topics]
+const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --teaching | --drill | --serve | --serve-soak | --serve-topics | --share | --against=COMMIT]
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
@@ -17,6 +18,8 @@ const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-sc
   --drill    highwater drill with 100 and 1,000 partitions; done only when asked for
   --soak     the page's memory over half an hour of real time; done only when asked for
   --serve    highwater serve beside Kafka and kfake; done only when asked for
+  --share    the Java share consumer with Highwater and with Kafka; done only when asked for
+  --against=COMMIT  the engine's speed relative to an earlier commit
   --serve-soak  the memory of highwater serve over ten minutes; done only when asked for
   --serve-topics  its memory over 20 rounds of creating and deleting topics; done only when asked for`;
 
@@ -38,7 +41,8 @@ async function main(options: readonly string[]): Promise<number> {
         '--serve',
         '--serve-soak',
         '--serve-topics',
-      ].includes(option),
+        '--share',
+      ].includes(option) && !/^--against=\w/.test(option),
   );
   if (unknown.length > 0) {
     print(`Unknown option ${unknown.join(' ')}\n${USAGE}`);
@@ -64,6 +68,9 @@ async function main(options: readonly string[]): Promise<number> {
   if (options.includes('--serve-soak')) lines.push(...(await soakServer(print)));
   if (options.includes('--serve-topics'))
     lines.push(...(await churnTopics('kraft')), ...(await churnTopics('zookeeper')));
+  if (options.includes('--share')) lines.push(...(await compareShareGroups()));
+  const commit = options.find((option) => option.startsWith('--against='))?.split('=')[1];
+  if (commit !== undefined) lines.push(...(await measureAgainst(commit)));
   print(`\n${tableOf(lines)}\n`);
   return 0;
 }

@@ -6,6 +6,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { formatNumber, type Measurement } from './measure.ts';
 import { buildPrograms, startHighwater, startKafka, startKfake, type StartedCluster } from './servers.ts';
+import { RELEASE_VERSIONS } from '../src/engine/kernel/release.ts';
+import { kafkaClassPath } from '../src/testing/kafka/class-path.ts';
+import { fileURLToPath } from 'node:url';
 
 const CLUSTERS = { Highwater: startHighwater, Kafka: startKafka, kfake: startKfake };
 const START_TIMEOUT_SECONDS = 180;
@@ -27,6 +30,32 @@ export function compareServers(print: (text: string) => void): Promise<Measureme
     }
     const stalls = await withCluster(await startHighwater(folder), (cluster) => measureStalls(folder, cluster));
     return [...lines, ...ratiosOf(lines), ...stalls];
+  });
+}
+
+/** Measures the Java share consumer against Highwater and then Kafka. */
+export function compareShareGroups(): Promise<Measurement[]> {
+  const words = [
+    '-cp',
+    kafkaClassPath(RELEASE_VERSIONS['4.4']),
+    '-Dorg.slf4j.simpleLogger.defaultLogLevel=error',
+    fileURLToPath(new URL('ShareThroughput.java', import.meta.url)),
+  ];
+  return withPrograms(async (folder) => {
+    const rateOf = async (start: typeof startKafka): Promise<number> =>
+      withCluster(await start(folder), async (cluster) => {
+        await runClient(folder, cluster, 'first', START_TIMEOUT_SECONDS);
+        return Number(
+          (await promisify(execFile)('java', [...words, cluster.bootstrap], { timeout: 2000 * START_TIMEOUT_SECONDS }))
+            .stdout,
+        );
+      });
+    const [highwater, kafka] = [await rateOf(startHighwater), await rateOf(startKafka)];
+    return [
+      { name: 'Highwater: one share consumer', value: highwater, unit: 'records/s' },
+      { name: 'Kafka: one share consumer', value: kafka, unit: 'records/s' },
+      { name: 'Highwater / Kafka (target: at least 1)', value: highwater / kafka, unit: 'times' },
+    ];
   });
 }
 

@@ -28,6 +28,7 @@ describe('the tool transcripts of Kafka 4.4', () => {
     ['features', 10],
     ['groups', 20],
     ['metadata-quorum', 9],
+    ['share-group-state.dump', 31],
     ['topics', 24],
   ])('%s.txt passes under another name', (name, passed) => {
     expect(check('cli/session.txt', recorded(`cli/${name}.txt`))).toEqual({
@@ -41,7 +42,6 @@ describe('the tool transcripts of Kafka 4.4', () => {
   test.each([
     ['storage', 11],
     ['share-groups', 13],
-    ['share-group-state.dump', 1],
   ])('%s.txt is skipped', (name, skipped) => {
     expect(check('cli/session.txt', recorded(`cli/${name}.txt`))).toMatchObject({ passed: 0, skipped });
   });
@@ -56,6 +56,7 @@ describe('the tool transcripts of Kafka 4.4', () => {
   });
 
   test.each([
+    ['another delivery count', 'share-group-state.dump', '"deliveryCount":5', '"deliveryCount":6'],
     ['another ELR', 'topics', 'Isr: 1\tElr: 2', 'Isr: 1\tElr: 3'],
     ['a broker that is not fenced', 'cluster', 'r3 fenced  ', 'r3 unfenced'],
     ['a killed controller that does not lag', 'metadata-quorum', '274         \t12 ', '286         \t0  '],

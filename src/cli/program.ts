@@ -29,6 +29,8 @@ Options, as in kafka-dump-log.sh:
   --deep-iteration          print each record, not only each batch
   --offsets-decoder         decode the records of __consumer_offsets
   --transaction-log-decoder decode the records of __transaction_state
+  --share-group-state-decoder
+                            decode the records of __share_group_state
   --cluster-metadata-decoder
                             decode the records of __cluster_metadata, in a .log or .checkpoint
   --skip-record-metadata    leave out the metadata of each record

@@ -22,6 +22,7 @@ import { batchesBetween } from '../engine/log/read.ts';
 import { baseOffset, lastOffset, partitionLeaderEpoch, storedCrc } from '../engine/protocol/record-batch.ts';
 import { exemptProcessors, isSwarmProcessor, PROCESSOR_GROUP } from './processors.ts';
 import { exempt } from '../engine/invariants/exemptions.ts';
+import { type ShareProgress, trackShareProgress, unfinishedShares } from './share-workers.ts';
 
 /** When each partition was last written with acks=all, and last read. */
 export interface Progress {
@@ -29,6 +30,7 @@ export interface Progress {
   readonly read: Map<string, number>;
   /** The time of the last read by a group member, per partition. */
   readonly readInGroup: Map<string, number>;
+  readonly shares: ShareProgress;
   /** When a transaction was last committed. */
   committedUs: number;
   /** When the processors last committed input offsets. */
@@ -44,6 +46,7 @@ export function newProgress(): Progress {
     written: new Map(),
     read: new Map(),
     readInGroup: new Map(),
+    shares: new Map(),
     committedUs: 0,
     processedUs: 0,
     groupCommittedUs: 0,
@@ -51,7 +54,9 @@ export function newProgress(): Progress {
   };
 }
 
-export function trackProgress(last: Progress, { event, id, host }: TraceRecord): void {
+export function trackProgress(last: Progress, record: TraceRecord): void {
+  const { event, id, host } = record;
+  trackShareProgress(last.shares, record);
   if (isSwarmProcessor(host)) return;
   if (event.type === 'OffsetsCommitted' && event.groupId === PROCESSOR_GROUP) last.processedUs = id.atUs;
   if (event.type === 'OffsetsCommitted' && event.groupId === GROUP) last.groupCommittedUs = id.atUs;
@@ -85,6 +90,7 @@ export function livenessFailures(player: Player, last: Progress, sinceUs: number
     ...deletions.map((topic) => `${topic} is still to be deleted after healing`),
     ...partitions.flatMap((part) => partitionLivenessFailures(player, last, part, sinceUs)),
     ...transactionLivenessFailures(player, last.committedUs >= sinceUs, stable),
+    ...unfinishedShares(player, last.shares, sinceUs),
     ...(hasStalled ? [`group ${PROCESSOR_GROUP} no longer commits after healing`] : []),
   ];
 }

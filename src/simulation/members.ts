@@ -9,6 +9,7 @@ import type { Prng } from './prng.ts';
 import { isSwarmProcessor } from './processors.ts';
 import { consumerInProcess } from '../engine/machine/process-kinds.ts';
 import { isCut } from '../engine/world/world-state.ts';
+import { isShareWorker } from './share-workers.ts';
 
 /** The consumer group whose members and faults are derived from the seed. */
 export const GROUP = 'billing';
@@ -60,7 +61,7 @@ export function membersOf(world: World): readonly string[] {
   return world.runners
     .filter(({ state }) => !state.isRetired)
     .map((runner) => runner.environment.spec.host)
-    .filter((host) => host.startsWith('member-') || isSwarmProcessor(host));
+    .filter((host) => host.startsWith('member-') || isSwarmProcessor(host) || isShareWorker(host));
 }
 
 /** Returns the next random fault for a member, or null if it does not apply now. */
@@ -108,8 +109,9 @@ export function healMembers(world: World): Command[] {
     const process = runnerOf(world, machine)?.state.process;
     if (process?.status === 'paused') commands.push({ type: 'resumeProcess', machine });
     else if (process?.status !== 'running' && process?.status !== 'starting') commands.push({ type: 'start', machine });
-    if (consumerInProcess(process?.state)?.application.isPaused === true)
-      commands.push({ type: 'resumeConsumer', client: machine });
+    const application =
+      process?.state?.kind === 'shareConsumer' ? process.state.state : consumerInProcess(process?.state)?.application;
+    if (application?.isPaused === true) commands.push({ type: 'resumeConsumer', client: machine });
   }
   return commands;
 }

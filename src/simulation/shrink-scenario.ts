@@ -62,7 +62,7 @@ function* removeMachines<T extends Failure>(failure: T, replay: Replay<T>): Shri
 
 /** Returns the clusters that lack some part. Replication factors and configs stay, because they are what is tested. */
 function smallerClusters(cluster: ClusterSpec): readonly ClusterSpec[] {
-  const { consumers, producers, processors = [], topics, brokers } = cluster;
+  const { consumers, producers, processors = [], shareConsumers = [], topics, brokers } = cluster;
   const used = topics.filter(
     ({ topic }) =>
       clientsOf(cluster).some(({ config }) => config.topic === topic) ||
@@ -78,6 +78,7 @@ function smallerClusters(cluster: ClusterSpec): readonly ClusterSpec[] {
   const [voter] = cluster.controllers ?? [];
   return [
     ...consumers.map((one) => ({ ...cluster, consumers: consumers.filter((other) => other !== one) })),
+    ...shareConsumers.map((one) => ({ ...cluster, shareConsumers: shareConsumers.filter((other) => other !== one) })),
     ...processors.map((one) => ({ ...cluster, processors: processors.filter((other) => other !== one) })),
     ...(producers.length > 1 ? producers : []).map((one) => ({
       ...cluster,

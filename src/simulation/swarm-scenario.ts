@@ -8,6 +8,7 @@ import { groupOf } from './members.ts';
 import type { ProducerSpec } from '../engine/world/command-fields.ts';
 import { TRANSACTIONAL_PRODUCER } from './producers.ts';
 import { OUTPUT_TOPIC, swarmProcessors } from './processors.ts';
+import { withShareGroup } from './share-workers.ts';
 
 /** These settings make the metadata log roll and lose its start, so that a node that falls behind needs a snapshot. */
 const FREQUENT_SNAPSHOTS = {
@@ -46,7 +47,7 @@ const OTHER_MOMENTS: readonly (readonly EventType[])[] = [
 /**
  * Draws a seed's settings. Each seed leaves out about half of the faults, because a bug often needs several faults of
  * one kind and none of another. Half of the seeds also favour one of the rare paths, and a third of the
- * rest have processors.
+ * rest have processors. Most others in KRaft mode have a share group.
  */
 export function swarmSettingsOf(seed: number, onlyMode: ClusterMode | null): SwarmSettings {
   const prng = createPrng(seed, 'swarm-settings');
@@ -82,7 +83,15 @@ export function swarmSettingsOf(seed: number, onlyMode: ClusterMode | null): Swa
     moments: [...(oneIn(prng, 3) ? [] : REPLICATION_MOMENTS), ...pick(prng, OTHER_MOMENTS)],
   };
   if (oneIn(prng, 2)) return { ...drawn, ...pick(prng, rarePathsOf(mode)).favouredBy };
-  if (!oneIn(prng, 3)) return drawn;
+  if (!oneIn(prng, 3))
+    return mode === 'zookeeper' || oneIn(prng, 3)
+      ? drawn
+      : {
+          ...drawn,
+          hasShareGroup: true,
+          faults: [...drawn.faults, 'member', 'member'],
+          moments: [...drawn.moments, 'ShareRecordsChanged', 'SharePartitionLoaded'],
+        };
   return {
     ...drawn,
     processors: oneIn(prng, 4) ? 'plain' : 'transactional',
@@ -104,7 +113,7 @@ export function swarmScenario(seed: number, settings: SwarmSettings): Scenario {
   const churned = { topic: CHURNED_TOPIC, partitionCount: 2, replicationFactor: Math.min(brokerCount, 2) };
   const isolation = { 'isolation.level': isTransactional ? 'read_committed' : 'read_uncommitted' };
   const readerConfigs = { 'auto.offset.reset': 'earliest', ...isolation, ...FAST_METADATA_REFRESH };
-  return {
+  const scenario: Scenario = {
     format: 1,
     name: `swarm-${seed}`,
     title: { en: `Swarm seed ${seed}`, ko: `스웜 시드 ${seed}` },
@@ -134,6 +143,7 @@ export function swarmScenario(seed: number, settings: SwarmSettings): Scenario {
     claims: [],
     untilMs: 0,
   };
+  return settings.hasShareGroup === true ? withShareGroup(scenario) : scenario;
 }
 
 function controlPlaneOf(

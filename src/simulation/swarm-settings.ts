@@ -46,6 +46,8 @@ export interface SwarmSettings {
   readonly autoCreatesTopics: boolean;
   readonly isTransactional: boolean;
   readonly copiesOffsets: boolean;
+  /** Whether a share group reads the stable topic. */
+  readonly hasShareGroup?: boolean;
   /** The kind of the two processors that read the stable topic, if there are any. */
   readonly processors?: 'plain' | 'transactional';
   readonly groupProtocol: 'classic' | 'consumer';

@@ -1,7 +1,7 @@
 import { runDumpLog } from '../../kafka-tools/dump-log/dump-log.ts';
 import { parseDumpOptions } from '../../kafka-tools/dump-log/dump-options.ts';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';
-import { BadInput, firstDifference, runCheck, type Checker, type GoldenFile } from '../checker.ts';
+import { BadInput, firstDifference, runCheck, type Checker, type GoldenFile, type Report } from '../checker.ts';
 
 const DUMP = /^(.*\/)?([^/]+\.(?:log|checkpoint))\.dump\.txt$/;
 
@@ -9,28 +9,33 @@ const DUMP = /^(.*\/)?([^/]+\.(?:log|checkpoint))\.dump\.txt$/;
 export const metadataDumpChecker: Checker = {
   knows: (path) => DUMP.test(path),
   check(file, report) {
-    const expected = new TextDecoder().decode(file.bytes).replace(/\n$/, '').split('\n');
-    const dumped = /^Dumping (.+)$/.exec(expected[0] ?? '')?.[1];
-    if (dumped === undefined) throw new BadInput('the first line must be "Dumping" and a file name');
-    const skipsMetadata = !expected.some((line) => line.startsWith('| offset: '));
-    const options = parseDumpOptions([
-      dumped,
-      '--cluster-metadata-decoder',
-      ...(skipsMetadata ? ['--skip-record-metadata'] : []),
-    ]);
-    const bytes = dumpedBytes(file);
-    const found: string[] = [];
-    const print = (line: string): void => void found.push(line);
-    runDumpLog(options, { out: print, err: print }, codecs, {
-      check: () => undefined,
-      read: () => bytes,
-      resolve: (path) => path,
-    });
-    for (const [i, line] of expected.slice(0, found.length).entries())
-      runCheck(report, `line ${i + 1}`, () => differenceInLine(line, found[i] ?? ''));
-    runCheck(report, 'end', () => firstDifference([['lines', expected.length, found.length]]));
+    compareDump(file, { decoder: '--cluster-metadata-decoder', bytesOf: dumpedBytes }, report);
   },
 };
+
+/** Compares each line of a recorded dump with ours. */
+export function compareDump(
+  file: GoldenFile,
+  { decoder, bytesOf }: { readonly decoder: string; readonly bytesOf: (file: GoldenFile) => Uint8Array },
+  report: Report,
+): void {
+  const expected = new TextDecoder().decode(file.bytes).replace(/\n$/, '').split('\n');
+  const dumped = /^Dumping (.+)$/.exec(expected[0] ?? '')?.[1];
+  if (dumped === undefined) throw new BadInput('the first line must be "Dumping" and a file name');
+  const skipsMetadata = !expected.some((line) => line.startsWith('| offset: '));
+  const options = parseDumpOptions([dumped, decoder, ...(skipsMetadata ? ['--skip-record-metadata'] : [])]);
+  const bytes = bytesOf(file);
+  const found: string[] = [];
+  const print = (line: string): void => void found.push(line);
+  runDumpLog(options, { out: print, err: print }, codecs, {
+    check: () => undefined,
+    read: () => bytes,
+    resolve: (path) => path,
+  });
+  for (const [i, line] of expected.slice(0, found.length).entries())
+    runCheck(report, `line ${i + 1}`, () => differenceInLine(line, found[i] ?? ''));
+  runCheck(report, 'end', () => firstDifference([['lines', expected.length, found.length]]));
+}
 
 /** Returns the file after which the dump is named. It is in the dump's folder or below it. */
 function dumpedBytes(file: GoldenFile): Uint8Array {

@@ -6,6 +6,7 @@ import { NOT_OFFERED } from '../timelines/tool-output.ts';
 import { clusterOfTranscript } from './transcript-cluster.ts';
 import { ADMIN_TOOLS } from '../../kafka-tools/commands/run-tool.ts';
 import { TOOL_NAMES, isUnsupportedOption } from '../../kafka-tools/commands/option-tables.ts';
+import { checkShareStateDump } from './share-state-dump.ts';
 
 const OTHER_GROUP_TOOLS = ['kafka-share-groups', 'kafka-streams-groups'];
 
@@ -14,6 +15,7 @@ export const toolsChecker: Checker = {
   knows: (path) => /(^|\/)cli\/[^/]+\.txt$/.test(path),
   check(file, report) {
     const text = new TextDecoder().decode(file.bytes);
+    if (/^Dumping .*__share_group_state-/.test(text)) return checkShareStateDump(file, report);
     if (text.startsWith('Dumping ')) return report.skip('file', 'the log that it dumps was not recorded');
     const commands = recordedCommands(text);
     if (commands.length === 0) throw new BadInput('no line begins with "$ "');

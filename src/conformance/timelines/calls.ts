@@ -147,16 +147,18 @@ function electLeaders({ replay, line, topic }: AdminCall): PendingCall {
   });
 }
 
-/** Alters the configs of a topic or broker. A null value deletes the config. */
+/** Alters the configs of a topic, broker or group. A null value deletes the config. */
 function alterConfigs({ replay, line, topic }: AdminCall): PendingCall {
   const { resource = 'TOPIC', name } = line.fields;
-  if (resource !== 'TOPIC' && resource !== 'BROKER')
+  if (resource !== 'TOPIC' && resource !== 'BROKER' && resource !== 'GROUP')
     throw new BadInput(`cannot be compared: configs of a ${String(resource)}`);
   const entries = Object.entries(objectField(line, 'config'));
   const entity =
     resource === 'TOPIC'
       ? { topic: typeof name === 'string' ? name : topic() }
-      : { broker: name === '' ? ('default' as const) : Number(name) };
+      : resource === 'GROUP'
+        ? { group: String(name) }
+        : { broker: name === '' ? ('default' as const) : Number(name) };
   return replay.cluster.call({
     type: 'alterConfig',
     ...entity,

@@ -14,8 +14,6 @@ export interface Layout {
   partitionState(line: TimelineLine): PartitionState | null;
   /** Returns the replicas that a line gives to new partitions of a topic, by partition. */
   placement(line: TimelineLine, topic: string): Readonly<Record<string, readonly number[]>>;
-  /** Returns why a line is about something that Highwater leaves out, or null if it is not. */
-  outOfScope(line: TimelineLine, timeline: Timeline): string | null;
   /** Brings the cluster into the state in which the recording began, and starts to follow its control plane. */
   watch(replay: Replay): ControlPlaneWatcher;
 }

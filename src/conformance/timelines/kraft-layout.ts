@@ -31,9 +31,9 @@ import { isProduce } from './producers.ts';
 import { TOLERANCE_MS } from './timing.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { serversOf } from '../../engine/world/cluster-image.ts';
+import { shareEvents } from './share-events.ts';
 
 const KRAFT_EVENTS = ['record', 'quorum', 'brokers', 'raft', 'format', 'describeQuorum'];
-const GROUP_RESOURCE = 32;
 
 /** Returns whether a timeline was recorded in KRaft mode. */
 export function isKRaftTimeline(timeline: Timeline): boolean {
@@ -56,7 +56,6 @@ export const KRAFT_LAYOUT: Layout = {
     const { partitionId, replicas } = dataOf(line);
     return { [String(partitionId)]: replicas as number[] };
   },
-  outOfScope: (line, timeline) => (isAboutShareGroups(line, timeline) ? 'share groups are not implemented' : null),
   watch: (replay) => new KRaftWatcher(replay),
 };
 
@@ -105,23 +104,6 @@ function partitionState(line: TimelineLine): PartitionState | null {
   return { topic: stringField(line, 'topic'), partition: Number(dataOf(line)['partitionId']), leader, isr };
 }
 
-/** Returns whether a line is a share consumer's request, or about the configs and internal topics that share groups use. */
-function isAboutShareGroups(line: TimelineLine, timeline: Timeline): boolean {
-  const isShareEvent = ({ event }: TimelineLine): boolean => /^share[A-Z]/.test(event);
-  if (isShareEvent(line) || (line.event === 'closed' && timeline.some(isShareEvent))) return true;
-  if (line.event === 'alterConfigs')
-    return (
-      line.fields['resource'] === 'GROUP' &&
-      Object.keys(objectField(line, 'config')).every((name) => name.startsWith('share.'))
-    );
-  if (line.event !== 'record') return false;
-  const { resourceType, resourceName, topicName, name } = dataOf(line);
-  if (resourceType === GROUP_RESOURCE) return String(name).startsWith('share.');
-  return (
-    String(line.fields['topic'] ?? resourceName ?? topicName ?? name).startsWith('__') && timeline.some(isShareEvent)
-  );
-}
-
 /** Compares the metadata log, the quorum and the servers' responses and files. */
 class KRaftWatcher implements ControlPlaneWatcher {
   readonly events: ControlPlaneWatcher['events'];
@@ -155,6 +137,7 @@ class KRaftWatcher implements ControlPlaneWatcher {
       compare(line);
     };
     this.events = {
+      ...shareEvents(replay),
       record: (line) => this.log.expect(line),
       quorum: (line) => this.quorum.expectLeader(line, numberField(line, 'leader'), numberField(line, 'epoch')),
       raft: (line) => this.quorum.expectRole(line),

@@ -22,6 +22,7 @@ import { required } from '../../engine/kernel/assert.ts';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import { firstDifference } from '../checker.ts';
 import { compareStrings } from '../../engine/kernel/order.ts';
+import { isCoordinatorTopic } from '../../engine/broker/metadata/internal-topics.ts';
 
 /** A committed record in the form of a `record` line. */
 interface LoggedRecord {
@@ -196,9 +197,13 @@ function isCordoning({ type, data }: LoggedRecord): boolean {
 
 /** Reduces a record to what does not depend on chance or on the addresses of the recorded machines. */
 function comparable(record: LoggedRecord, controllerFor: (id: number) => number): Pick<Change, 'key' | 'value'> {
-  const { type, version, offset, after } = record;
+  const { type, version, offset } = record;
+  // A broker creates an internal topic by itself, so its random placement cannot be requested.
+  const isPlacedByChance = type === 'PARTITION_RECORD' && isCoordinatorTopic(String(record.topic));
+  const after = isPlacedByChance ? undefined : record.after;
   const data: unknown = JSON.parse(JSON.stringify(record.data), (name, value: unknown) => {
     if (['topicId', 'incarnationId', 'voterDirectoryId', 'host', 'port'].includes(name)) return undefined;
+    if (isPlacedByChance && ['leader', 'replicas', 'isr'].includes(name)) return [value].flat().length;
     if (name === 'brokerEpoch')
       return type === 'REGISTER_BROKER_RECORD' ? `offset - ${offset - Number(value)}` : undefined;
     if (name === 'controllerId' || name === 'leaderId' || name === 'voterId') return controllerFor(Number(value));

@@ -99,8 +99,6 @@ class TimelinePlayer {
 
   private playStep({ kind, ms, line }: Step): void {
     const { replay, watcher } = this;
-    const reason = this.layout.outOfScope(line, replay.timeline);
-    if (reason !== null) return replay.skip(line, reason);
     if (kind === 'send') return this.act(line, ms, () => this.calls.set(line, sendCall(replay, this.layout, line)));
     if (isCall(line)) return this.awaitResult(line);
     if (Object.hasOwn(watcher.events, line.event)) return watcher.events[line.event]?.(line);

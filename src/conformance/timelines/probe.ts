@@ -6,9 +6,13 @@ import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { BadInput } from '../checker.ts';
 import { required } from '../../engine/kernel/assert.ts';
 
-/** One request on a connection of its own. `result` is undefined until the response arrives. */
+/** One request, usually on a connection of its own. `result` is undefined until the response arrives. */
 export interface Exchange {
   readonly request: RequestFrame;
+  /** Set to keep the connection open after the response, for `Probe.sendAfter`. */
+  keepsConnection?: boolean;
+  /** The addresses of the connection, once it is open. */
+  route?: Pick<Packet, 'to' | 'fromSocket' | 'toSocket' | 'port'>;
   result?: ResponseFrame | 'disconnected';
 }
 
@@ -39,6 +43,15 @@ export class Probe {
     return exchange;
   }
 
+  /** Sends a request on the connection that an earlier exchange has kept open. */
+  sendAfter(earlier: Exchange, request: RequestFrame): Exchange {
+    const route = required(earlier.route, 'an open connection');
+    const exchange = { request: overTheWire(request), route };
+    this.exchanges[route.fromSocket] = exchange;
+    this.transmit({ ...route, kind: 'data', message: exchange.request }, this.world.nowUs);
+    return exchange;
+  }
+
   /** Handles a packet of the simulated network, if it is addressed to the probe. */
   receive(packet: Packet): void {
     const exchange = packet.to === this.rank ? this.exchanges[packet.toSocket] : undefined;
@@ -51,7 +64,8 @@ export class Probe {
       return;
     }
     exchange.result = overTheWire(packet.message);
-    this.transmit({ ...reply, kind: 'fin', message: null }, packet.arrivesUs);
+    if (exchange.keepsConnection === true) exchange.route = reply;
+    else this.transmit({ ...reply, kind: 'fin', message: null }, packet.arrivesUs);
   }
 
   private transmit(

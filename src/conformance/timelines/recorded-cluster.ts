@@ -62,7 +62,7 @@ export class RecordedCluster {
   private readonly checker: Checker;
   private readonly observers: Observer[] = [];
   private readonly outcomes = new Map<number, Outcome>();
-  private readonly probe: Probe;
+  readonly probe: Probe;
 
   constructor(spec: Partial<ClusterSpec>, seed: number, adminConfigs: Readonly<Record<string, string>> = {}) {
     const brokerConfigs = { ...RECORDED_CONFIGS, ...spec.brokerConfigs };

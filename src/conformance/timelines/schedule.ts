@@ -24,7 +24,7 @@ export function scheduleOf(timeline: Timeline, layout: Layout): readonly Step[] 
   const steps = timeline.flatMap((line): Step[] => {
     if (line.event === 'start') return [{ kind: 'play', ms: startMs(line, timeline, layout), line }];
     if (line.event === 'producer') return producerSteps(line, timeline);
-    const ms = line.fields[line.event === 'cli' ? 'sentMs' : 'committedMs'];
+    const ms = line.fields[/^(cli$|share)/.test(line.event) ? 'sentMs' : 'committedMs'];
     const play: Step = { kind: 'play', ms: typeof ms === 'number' ? ms : line.ms, line };
     return isCall(line) ? [{ kind: 'send', ms: sentMs(line, timeline, layout), line }, play] : [play];
   });

@@ -86,6 +86,8 @@ function comparable(lines: readonly string[]): readonly string[] {
     .map((line) =>
       (hasOtherWidths ? line.replaceAll(/ +/g, ' ') : line)
         .replaceAll(ADDRESS, '<address>')
+        .replace(/(?<=<address> )\(\d+\)/, '<coordinator>')
+        .replace('/probe    ', '/127.0.0.1')
         .replaceAll(/(?<![\w-])(?!A{21})[\w-]{22}(?![\w-])/g, '<id>')
         .replace(
           REPLICA_ROW,

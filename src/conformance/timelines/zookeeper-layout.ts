@@ -57,7 +57,6 @@ export const ZOOKEEPER_LAYOUT: Layout = {
     isZnode(line, `/brokers/topics/${topic}`)
       ? (objectField(line, 'data')['partitions'] as Record<string, number[]>)
       : {},
-  outOfScope: () => null,
   watch: (replay) => new ZnodeWatcher(replay),
 };
 

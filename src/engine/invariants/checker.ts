@@ -45,6 +45,7 @@ import {
 } from './requested-configs.ts';
 import { exemptLostMetadata, trackMetadataDamage } from './lost-metadata.ts';
 import { DELETION_TRACKER, isForgotten } from './deleted-topics.ts';
+import { oneHolderARecord, acknowledgedNotRedelivered, shareStartSkipsNothing } from './share-records.ts';
 
 /** Checks all invariants against a run's trace. It is a mutable observer and not part of the engine state. */
 export interface Checker {
@@ -121,6 +122,9 @@ function createChecker(features: Features, run: CheckedRun | null): Checker {
     uncleanOnlyIfAllowed(),
     acksNeedMinIsr(),
     staleControllersRejected(),
+    oneHolderARecord(),
+    acknowledgedNotRedelivered(),
+    shareStartSkipsNothing(),
   ];
   const observers = new Map<EventType, TraceObserver[]>();
   for (const observer of [...TRACKERS, ...invariants, METADATA_LOG_TRACKER])

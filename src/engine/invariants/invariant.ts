@@ -62,6 +62,9 @@ export const INVARIANT_IDS = [
   'unclean-only-if-allowed',
   'acks-need-min-isr',
   'stale-controllers-rejected',
+  'one-holder-a-record',
+  'acknowledged-not-redelivered',
+  'share-start-skips-nothing',
 ] as const;
 
 export type InvariantId = (typeof INVARIANT_IDS)[number];

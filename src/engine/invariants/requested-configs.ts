@@ -68,6 +68,9 @@ function addCluster(requested: RequestedConfigs, cluster: ClusterSpec): void {
   addValues(requested.brokers, SERVER_CONFIGS, { ...defaults, ...cluster.brokerConfigs });
   const transactionMinIsr = cluster.brokerConfigs['transaction.state.log.min.isr'] ?? '2';
   addTopic(requested, '__transaction_state', { [MIN_ISR]: transactionMinIsr, [UNCLEAN]: 'false' });
+  addTopic(requested, '__share_group_state', {
+    [MIN_ISR]: cluster.brokerConfigs['share.coordinator.state.topic.min.isr'] ?? '2',
+  });
   addTopic(requested, '__consumer_offsets', {});
   for (const { topic, configs } of cluster.topics) addTopic(requested, topic, configs ?? {});
   for (const client of clientsOf(cluster)) addClient(requested, client);

@@ -25,6 +25,8 @@ import { addsClient } from './client-kinds.ts';
 import { resolveFault } from './request-commands.ts';
 import { replacementInputs } from './replace-disk.ts';
 import { checkZoneCommand, isolationInputs, zoneInputs } from './zones.ts';
+import { SHARE_GROUP_COMMANDS } from './share-group-commands.ts';
+import { NEEDS_KAFKA_4 } from './validate-config.ts';
 
 /** Returns why a command cannot be applied now, as a sentence, or null if it can. */
 export function checkCommand(world: World, command: Command): string | null {
@@ -42,6 +44,7 @@ export function checkCommand(world: World, command: Command): string | null {
     const resolved = resolveFault(world, command);
     return typeof resolved === 'string' ? resolved : null;
   }
+  if (command.type in SHARE_GROUP_COMMANDS && world.scenario.cluster.mode !== 'kraft') return NEEDS_KAFKA_4;
   const isAboutConfigs = command.type === 'alterConfig' || command.type === 'describeConfigs';
   return isAboutConfigs &&
     [command.topic, command.broker, command.group].filter((name) => name !== undefined).length !== 1

@@ -151,6 +151,26 @@ describe('a share group', () => {
     expect(run.events('ShareMemberJoined')).toHaveLength(2);
   });
 
+  it('delivers finished records again after an offset reset, which needs an empty group', () => {
+    const run = started();
+    const call = (command: Command): string | undefined => {
+      run.issue(command);
+      run.wait(1500);
+      return run.events('CommandDone').at(-1)?.text.replaceAll(/ +/g, ' ');
+    };
+    const reset = { type: 'alterShareGroupOffsets', group: 'workers', topic: 'jobs', offsets: { 0: 1 } } as const;
+    run.send('one', 'two');
+    call(reset);
+    expect(run.events('CommandRefused')).toMatchObject([{ error: 'GroupNotEmptyException' }]);
+    for (const machine of ['a', 'b']) call({ type: 'stopProcess', machine });
+    call({ type: 'deleteShareGroupOffsets', group: 'workers', topic: 'jobs' });
+    expect(call({ type: 'describeShareGroup', group: 'workers' })).toContain('no offset information');
+    call(reset);
+    expect(call({ type: 'describeShareGroup', group: 'workers' })).toContain('START-OFFSET LAG\nworkers jobs 0 1 1');
+    call({ type: 'start', machine: 'a' });
+    expect([run.history(0).length, run.history(1).length]).toEqual([2, 4]);
+  });
+
   it('rejects what only a consumer group has', () => {
     const { player } = started();
     expect(

@@ -101,7 +101,7 @@ function logDirConflict(texts: ConfigTexts): ConfigError | null {
   return reason === null ? null : { name: 'log.dirs', reason };
 }
 
-const NEEDS_KAFKA_4 = 'Share groups need Kafka 4, and this cluster runs Kafka 3.9 with ZooKeeper.';
+export const NEEDS_KAFKA_4 = 'Share groups need Kafka 4, and this cluster runs Kafka 3.9 with ZooKeeper.';
 
 /** The consumer configs that a share consumer rejects (ShareConsumerConfig). Group configs replace some of them. */
 const NOT_FOR_SHARE_CONSUMERS = [

@@ -29,11 +29,23 @@ const GROUP_DECODERS: Readonly<Record<number, Decoder>> = {
   6: jsonDecoder('ConsumerGroupTargetAssignmentMetadata'),
   7: jsonDecoder('ConsumerGroupTargetAssignmentMember'),
   8: jsonDecoder('ConsumerGroupCurrentMemberAssignment'),
+  10: jsonDecoder('ShareGroupMemberMetadata', 0),
+  11: jsonDecoder('ShareGroupMetadata', 0),
+  12: jsonDecoder('ShareGroupTargetAssignmentMetadata', 0),
+  13: jsonDecoder('ShareGroupTargetAssignmentMember', 0),
+  14: jsonDecoder('ShareGroupCurrentMemberAssignment', 0),
+  15: jsonDecoder('ShareGroupStatePartitionMetadata', 0),
   16: jsonDecoder('ConsumerGroupRegularExpression', 0),
 };
 
-/** Decodes a record of an internal topic (OffsetsMessageParser and TransactionLogMessageParser in DumpLogSegments). */
-export function decodeCoordinatorRecord(topic: 'offsets' | 'transaction-log', record: DumpRecord): DecodedRecord {
+const DECODERS = {
+  offsets: GROUP_DECODERS,
+  'transaction-log': [decodeTransaction],
+  'share-group-state': [jsonDecoder('ShareSnapshot', 0), jsonDecoder('ShareUpdate', 0)],
+};
+
+/** Decodes a record of an internal topic (the message parsers of DumpLogSegments). */
+export function decodeCoordinatorRecord(topic: keyof typeof DECODERS, record: DumpRecord): DecodedRecord {
   const { key, value, offset } = record;
   const failure = (cause: string): JavaException =>
     new JavaException(
@@ -42,7 +54,7 @@ export function decodeCoordinatorRecord(topic: 'offsets' | 'transaction-log', re
     );
   if (key === null) throw failure('message had a missing key');
   const version = storedVersion(key);
-  const decode = topic === 'offsets' ? GROUP_DECODERS[version] : version === 0 ? decodeTransaction : undefined;
+  const decode = DECODERS[topic][version];
   if (decode === undefined)
     return { key: `Unknown record type ${version} at offset ${offset}, skipping.`, payload: null };
   try {

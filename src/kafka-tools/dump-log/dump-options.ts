@@ -5,7 +5,7 @@ export interface DumpOptions {
   readonly files: readonly string[];
   readonly printDataLog: boolean;
   /** The internal topic whose records are decoded, or null to print keys and values as text. */
-  readonly decoder: 'offsets' | 'transaction-log' | 'cluster-metadata' | null;
+  readonly decoder: 'offsets' | 'transaction-log' | 'share-group-state' | 'cluster-metadata' | null;
   readonly deepIteration: boolean;
   readonly skipRecordMetadata: boolean;
   readonly verifyIndexOnly: boolean;
@@ -36,6 +36,7 @@ export function parseDumpOptions(args: readonly string[]): DumpOptions {
       '--index-sanity-check',
       '--offsets-decoder',
       '--transaction-log-decoder',
+      '--share-group-state-decoder',
       '--cluster-metadata-decoder',
       ...UNSUPPORTED_DECODERS,
     ],
@@ -52,8 +53,9 @@ export function parseDumpOptions(args: readonly string[]): DumpOptions {
   const files = [...(options.get('--files')?.split(',') ?? []), ...plain];
   if (files.length === 0) throw new UsageError('dump-log needs a file, such as 00000000000000000000.log');
   const decoder =
-    (['offsets', 'transaction-log', 'cluster-metadata'] as const).find((name) => options.has(`--${name}-decoder`)) ??
-    null;
+    (['offsets', 'transaction-log', 'share-group-state', 'cluster-metadata'] as const).find((name) =>
+      options.has(`--${name}-decoder`),
+    ) ?? null;
   const printDataLog =
     options.has('--print-data-log') || decoder !== null || DECODER_CLASSES.some((name) => options.has(name));
   return {

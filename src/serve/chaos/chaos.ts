@@ -31,7 +31,7 @@ export class Chaos {
     this.steps = this.play(seed);
     run.subscribe({
       external: ({ message }) => {
-        this.hasTraffic ||= message?.kind === 'response' && (message.api === 'Produce' || message.api === 'Fetch');
+        this.hasTraffic ||= message?.kind === 'response' && ['Produce', 'Fetch', 'ShareFetch'].includes(message.api);
       },
       advanced: () => void (this.hasTraffic && this.steps.next()),
     });

@@ -34,6 +34,8 @@ export function forRealClient(
       return { ...frame, body: { ...frame.body, groups: frame.body.groups.map(withIps) } };
     case 'ConsumerGroupDescribe':
       return { ...frame, body: { ...frame.body, groups: frame.body.groups.map(withIps) } };
+    case 'ShareGroupDescribe':
+      return { ...frame, body: { ...frame.body, groups: frame.body.groups.map(withIps) } };
     case 'DescribeConfigs':
       return {
         ...frame,
@@ -48,16 +50,23 @@ export function forRealClient(
     case 'FindCoordinator':
       return { ...frame, body: { ...rewrite(frame.body), coordinators: frame.body.coordinators.map(rewrite) } };
     case 'Produce':
-      return frame.body.nodeEndpoints.length === 0
-        ? frame
-        : { ...frame, body: { ...frame.body, nodeEndpoints: frame.body.nodeEndpoints.map(rewrite) } };
     case 'Fetch':
-      return frame.body.nodeEndpoints.length === 0
-        ? frame
-        : { ...frame, body: { ...frame.body, nodeEndpoints: frame.body.nodeEndpoints.map(rewrite) } };
+    case 'ShareFetch':
+    case 'ShareAcknowledge':
+      return withEndpoints(frame, rewrite);
     default:
       return frame;
   }
+}
+
+function withEndpoints<Frame extends { readonly body: { readonly nodeEndpoints: readonly Address[] } }>(
+  frame: Frame,
+  rewrite: (node: Address) => Address,
+): Frame {
+  const { nodeEndpoints } = frame.body;
+  return nodeEndpoints.length === 0
+    ? frame
+    : { ...frame, body: { ...frame.body, nodeEndpoints: nodeEndpoints.map(rewrite) } };
 }
 
 /** Describes a broker as if its `advertised.listeners` were set to the address that Metadata gives. */

@@ -1,7 +1,11 @@
 import { run, type Client, type CommandLine } from './client.ts';
 
 const TOOLS = 'org.apache.kafka.tools';
-const JVM_OPTIONS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn'];
+export const JVM_OPTIONS = [
+  '-XX:TieredStopAtLevel=1',
+  '-XX:+UseSerialGC',
+  '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn',
+];
 
 export interface JavaTools extends Client {
   describeTopic(topic: string): Promise<string>;

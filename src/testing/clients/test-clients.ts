@@ -15,6 +15,7 @@ import { operatorChecks } from './operator-checks.ts';
 import { applicationChecks } from './application-checks.ts';
 import { securityChecks } from './security-checks.ts';
 import { testRunnerChecks } from './test-runner-checks.ts';
+import { shareChecks } from './share-checks.ts';
 
 /**
  * `npm run test:clients` runs real Kafka clients against a served cluster in both modes. With arguments, it runs only
@@ -34,6 +35,7 @@ for (const mode of ['kraft', 'zookeeper'] as const) {
   for (const clientOf of CLIENTS) await checkClient(clientOf, mode);
   for (const check of applicationChecks(installed, mode, folder)) await runCheck(`${mode},`, check);
 }
+for (const check of shareChecks(installed, folder, checkReplay)) await runCheck('share groups,', check);
 for (const check of securityChecks(installed, folder)) await runCheck('security,', check);
 for (const check of testRunnerChecks(folder)) await runCheck('package,', check);
 if (checks.failed === 0) rmSync(folder, { recursive: true });

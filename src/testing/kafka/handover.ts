@@ -11,6 +11,13 @@ const STOP_CONTROL_PLANE_MS = 60_000;
 /** A group that has two active members when the broker stops. */
 export const HANDOVER_GROUP = 'billing';
 
+/** A share group that accepts 100 of a topic's 300 records. */
+export const HANDOVER_SHARE_GROUP = 'packing';
+export const SHARE_STATE_CONFIGS = {
+  'share.coordinator.state.topic.num.partitions': '1',
+  'share.coordinator.state.topic.replication.factor': '1',
+  'share.coordinator.state.topic.min.isr': '1',
+};
 const DELETED_TOPIC = 'scratch';
 export const HANDOVER_RETENTION_MS = 30 * DAY_MS;
 
@@ -90,9 +97,24 @@ export function kraftHandoverScenario(nowMs: number, logDirs: readonly string[])
     cluster: {
       ...cluster,
       mode: 'kraft',
-      brokerConfigs: { ...cluster.brokerConfigs, 'metadata.log.max.record.bytes.between.snapshots': '4096' },
+      brokerConfigs: {
+        ...cluster.brokerConfigs,
+        'metadata.log.max.record.bytes.between.snapshots': '4096',
+        ...SHARE_STATE_CONFIGS,
+      },
+      shareConsumers: [
+        {
+          name: 'worker',
+          config: { topic: topicOf('gzip'), group: HANDOVER_SHARE_GROUP, configs: {}, console: { maxRecords: 100 } },
+        },
+      ],
     },
     commands: [
+      {
+        atMs: 2000,
+        command: { type: 'alterConfig', group: HANDOVER_SHARE_GROUP, set: { 'share.auto.offset.reset': 'earliest' } },
+      },
+      { atMs: STOP_BROKER_MS - 4000, command: { type: 'stopProcess', machine: 'worker' } },
       ...commands.map((command, i) => ({ atMs: FIRST_CHANGE_MS + 2000 * i, command })),
       { atMs: STOP_BROKER_MS, command: { type: 'stopProcess', machine: 'b1' } },
       { atMs: STOP_CONTROL_PLANE_MS, command: { type: 'stopProcess', machine: 'c101' } },

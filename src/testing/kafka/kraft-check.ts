@@ -4,7 +4,7 @@ import { freePort } from '../../../scripts/ports.mjs';
 import { ALL_CODECS } from './written-segments.ts';
 import { Server, runProgram } from './java-process.ts';
 import { difference, type Checks } from './report.ts';
-import { topicOf, kraftHandoverScenario, HANDOVER_RETENTION_MS } from './handover.ts';
+import { topicOf, kraftHandoverScenario, HANDOVER_RETENTION_MS, SHARE_STATE_CONFIGS } from './handover.ts';
 import { controllerHost } from '../../engine/metadata/hosts.ts';
 import {
   playHandover,
@@ -20,6 +20,7 @@ import {
 import { writeProperties, quorumProperties, SINGLE_BROKER } from './server-properties.ts';
 import { METADATA_TOPIC } from '../../engine/log/file-names.ts';
 import { compareDumps } from './dump-check.ts';
+import { checkShareDump, checkShareGroup } from './share-state-check.ts';
 
 const CONTROLLER_ID = 101;
 /** Matches the log lines with which a server reports a fault in the metadata log or its replay. */
@@ -47,6 +48,7 @@ export async function checkKRaft(
   checkMetadataDumps(classPath, { owner: "our broker's", logDir: logDirs[0] ?? '' }, checks);
   const controllerPort = await freePort();
   const setup: BrokerSetup = { classPath, disks, logDirs, folder, address: `127.0.0.1:${await freePort()}` };
+  checkShareDump(setup, 'our', checks);
   const start = (role: string, lines: readonly string[]): Server => {
     const config = writeProperties(join(folder, `${role}.properties`), [
       `process.roles=${role}`,
@@ -72,6 +74,7 @@ export async function checkKRaft(
       `listeners=PLAINTEXT://${setup.address}`,
       `log.dirs=${logDirs.join(',')}`,
       ...SINGLE_BROKER,
+      ...Object.entries(SHARE_STATE_CONFIGS).map((entry) => entry.join('=')),
     ]);
     await broker.summary(/Kafka Server started/, START_MS);
     for (const server of [controller, broker])
@@ -85,6 +88,7 @@ export async function checkKRaft(
     checkTopics(setup, checks);
     checkGroup(setup, checks);
     checkConsumed(setup, checks, 'what we wrote');
+    checkShareGroup(setup, checks);
     checkWrites(setup, checks);
     for (const server of [broker, controller])
       checks.check(
@@ -92,6 +96,7 @@ export async function checkKRaft(
         (await server.stop(STOP_MS)) ? null : `it did not end in ${STOP_MS} ms`,
       );
     checkMetadataDumps(classPath, { owner: "the real controller's continuation of our", logDir: metadataDir }, checks);
+    checkShareDump(setup, "the real broker's continuation of our", checks);
   } finally {
     broker?.kill();
     controller.kill();

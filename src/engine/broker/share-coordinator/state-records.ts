@@ -60,15 +60,24 @@ export function replayStateRecord(
   at: { readonly partition: PartitionId; readonly offset: Offset },
 ): ShareState['stored'] {
   const key = sharePartitionKey(id);
+  const before = mapGet(stored, key);
+  const fencingEpoch = Math.max(before?.fencingEpoch ?? 0, value?.leaderEpoch ?? 0);
   if (type === 'snapshot')
     return value === null
       ? mapDelete(stored, key)
-      : mapSet(stored, key, { id, value, statePartition: at.partition, snapshotOffset: at.offset, updateCount: 0 });
-  const before = mapGet(stored, key);
+      : mapSet(stored, key, {
+          id,
+          value,
+          statePartition: at.partition,
+          snapshotOffset: at.offset,
+          fencingEpoch,
+          updateCount: 0,
+        });
   // The snapshot before this update was pruned, so a later snapshot follows.
   if (before === undefined) return stored;
   return mapSet(stored, key, {
     ...before,
+    fencingEpoch,
     value: withStateUpdate(before.value, value),
     updateCount: before.updateCount + 1,
   });

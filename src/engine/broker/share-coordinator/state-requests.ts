@@ -83,7 +83,7 @@ function validate(state: BrokerState, { api, id, fields, current }: Operation): 
         'INVALID_REQUEST',
         `${isWrite ? 'Write' : 'Read'} operation on uninitialized share partition not allowed.`,
       );
-    if (current.value.leaderEpoch > fields.leaderEpoch) return shareError('FENCED_LEADER_EPOCH');
+    if (current.fencingEpoch > fields.leaderEpoch) return shareError('FENCED_LEADER_EPOCH');
   }
   if ((isWrite || api === 'InitializeShareGroupState') && (current?.value.stateEpoch ?? 0) > fields.stateEpoch)
     return shareError('FENCED_STATE_EPOCH');
@@ -104,7 +104,7 @@ function recordFor(work: ShareWork, { api, id, fields, current }: Operation): St
   // A read stores a new leader epoch, which fences the previous leader. `Simplified:` to wait until what it has read is
   // committed, it also writes an empty update, where Kafka waits without one.
   const log = getPartition(work.state, partitionKey(SHARE_STATE_TOPIC, statePartitionOf(work.state, id)))?.log;
-  if (fields.leaderEpoch === current.value.leaderEpoch && log?.highWatermark === log?.logEndOffset) return null;
+  if (fields.leaderEpoch === current.fencingEpoch && log?.highWatermark === log?.logEndOffset) return null;
   return updateRecord(work, current, { ...current.value, leaderEpoch: fields.leaderEpoch, stateBatches: [] });
 }
 

@@ -72,7 +72,7 @@ function rangeError({ runs, startOffset }: SharePartition, batch: Batch): ShareE
   const last = rangesWithin(runs, { lastOffset: batch.lastOffset }).at(-1);
   if (last === undefined || (runs[0]?.firstOffset ?? 0) > Math.max(startOffset, batch.firstOffset))
     return batch.firstOffset < startOffset
-      ? shareError('UNKNOWN_SERVER_ERROR')
+      ? shareError('UNKNOWN_SERVER_ERROR', null)
       : shareError(
           'INVALID_RECORD_STATE',
           'Batch record not found. The request batch offsets are not found in the cache.',

@@ -54,7 +54,7 @@ export function onShareLeaderRequest(work: ShareWork, requestId: number, frame: 
     request = { ...request, error: shareError(error, null), fetch: isDelayed ? { body: fetch, partitions: [] } : null };
   } else {
     if (fetch === null || carriesAcknowledgments(body)) request = acknowledge(work, request, body);
-    if (fetch !== null && !fetch.isRenewAck && sessionEpoch !== CLOSE_SESSION_EPOCH) {
+    if (request.error.errorCode === 0 && fetch !== null && !fetch.isRenewAck && sessionEpoch !== CLOSE_SESSION_EPOCH) {
       // Each request starts with another partition, so that none starves.
       const all = shareSessionOf(work, request)?.partitions ?? [];
       const first = sessionEpoch % Math.max(1, all.length);
@@ -104,6 +104,8 @@ function acknowledge(work: ShareWork, request: ShareRequest, body: ShareAcknowle
                 acknowledgeRecords(work, draft, request.holder.memberId, batches),
               );
         if (typeof outcome === 'number') writeIds.push(outcome);
+        // Kafka fails the whole request on a batch that spans the start offset while no record is in flight.
+        else if (errorName(outcome.errorCode) === 'UNKNOWN_SERVER_ERROR') return { ...request, error: outcome };
         else acknowledged.push({ ...id, ...outcome });
         wakeFetches(work, id);
       }

@@ -1,5 +1,5 @@
 import { type PersistentMap, emptyMap, mapGet } from '../../kernel/persistent-map.ts';
-import type { PartitionId, Offset, InstantUs, Uuid } from '../../kernel/units.ts';
+import type { PartitionId, Offset, InstantUs, Uuid, LeaderEpoch } from '../../kernel/units.ts';
 import type { NetworkClientState } from '../../network-client/network-client.ts';
 import type { ApiOf } from '../../protocol/api-handlers.ts';
 import { errorMessage } from '../../protocol/error-messages.ts';
@@ -68,6 +68,8 @@ export interface StoredShareState {
   /** The place of the snapshot in `__share_group_state`. */
   readonly statePartition: PartitionId;
   readonly snapshotOffset: Offset;
+  /** The highest leader epoch so far. Unlike the one in `value`, it outlasts an offset reset. */
+  readonly fencingEpoch: LeaderEpoch;
   readonly updateCount: number;
 }
 

@@ -53,6 +53,12 @@ import { type ClusterCommand, isClusterCommand, clusterRequest, clusterResponseE
 import type { Release } from '../../kernel/release.ts';
 import { isServedByBroker } from '../../protocol/advertised-apis.ts';
 import { describeTopicPartitionsRequest } from '../../protocol/generated/describe-topic-partitions-request.ts';
+import {
+  type ShareGroupCommand,
+  isShareGroupCommand,
+  shareGroupRequest,
+  shareResponseError,
+} from './share-group-calls.ts';
 
 export interface TopicToCreate {
   readonly topic: string;
@@ -98,6 +104,7 @@ export type AdminCommand =
   | ({ readonly type: 'describeConfigs'; readonly commandId: number; readonly all?: boolean } & ConfiguredEntity)
   | ResetOffsets
   | ClusterCommand
+  | ShareGroupCommand
   | { readonly type: 'listTopics'; readonly commandId: number }
   | { readonly type: 'deleteGroup'; readonly commandId: number; readonly group: string }
   /** Returns the offset of the next record to be committed, or of the first record from a time on. */
@@ -146,6 +153,7 @@ export function requestOf(
 ): QueuedRequest {
   const { timeoutMs } = how;
   const common = { node, tag: tagOf(command), expectsResponse: true } as const;
+  if (isShareGroupCommand(command)) return shareGroupRequest(command, common, how.responses);
   if (isClusterCommand(command)) return { ...common, ...clusterRequest(command, how) };
   switch (command.type) {
     case 'createTopic':
@@ -356,12 +364,17 @@ export function responseError(frame: ResponseFrame): { readonly error: ErrorName
     case 'DeleteRecords':
       return { error: errorName(frame.body.topics[0]?.partitions[0]?.errorCode ?? -1), message: null };
     default:
-      return clusterResponseError(frame) ?? { error: 'UNKNOWN_SERVER_ERROR', message: null };
+      return (
+        clusterResponseError(frame) ?? shareResponseError(frame) ?? { error: 'UNKNOWN_SERVER_ERROR', message: null }
+      );
   }
 }
 
 /** Returns the text that Kafka's tool prints on success. */
-export function successText(command: Exclude<AdminCommand, ClusterCommand>, response: ResponseFrame): string {
+export function successText(
+  command: Exclude<AdminCommand, ClusterCommand | ShareGroupCommand>,
+  response: ResponseFrame,
+): string {
   switch (command.type) {
     case 'createTopic':
       return `Created topic ${command.topic}.`;

@@ -45,6 +45,8 @@ import { type Features, FEATURES } from '../../protocol/features.ts';
 import { isClusterCommand, CLUSTER_APIS, clusterText } from './cluster-calls.ts';
 import { isServedByBroker } from '../../protocol/advertised-apis.ts';
 import { backoffEndUs } from '../../network-client/connect-node.ts';
+import { isShareGroupCommand } from './share-group-calls.ts';
+import { shareGroupText } from './share-group-text.ts';
 
 export interface AdminConfig {
   readonly clientId: string;
@@ -282,6 +284,9 @@ function nodeFor(work: Work, { command, responses }: AdminCall): NodeAddress | n
       return responses.length === 0 ? leastLoadedNode(work.state, work.scope) : byId(controllerId);
     case 'listTopics':
       return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
+    case 'describeShareGroup':
+    case 'alterShareGroupOffsets':
+    case 'deleteShareGroupOffsets':
     case 'deleteGroup':
       if (responses.length > 0) return byId(coordinatorOf(responses));
       return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
@@ -356,6 +361,7 @@ function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[
 function textOf(work: Work, call: AdminCall, frame: ResponseFrame): string | null {
   const { command } = call;
   if (frame.api === 'FindCoordinator') return null;
+  if (isShareGroupCommand(command)) return shareGroupText(command, [...call.responses, frame]);
   if (isClusterCommand(command)) return clusterText(command, [...call.responses, frame], work.scope.context.nowMs);
   if (command.type !== 'describeTopics') return successText(command, frame);
   const [configs] = call.responses;
@@ -409,8 +415,10 @@ function onResponse(work: Work, tag: string, frame: ResponseFrame): void {
   )
     return retry(work, call);
   // Rediscover a coordinator that has moved or is still loading.
-  if ((call.command.type === 'resetOffsets' || call.command.type === 'deleteGroup') && isRetriable(result.error))
-    return retry(work, { ...call, responses: [] }, 1, call);
+  const rediscovers = isShareGroupCommand(call.command)
+    ? result.error.includes('COORDINATOR')
+    : call.command.type === 'resetOffsets' || call.command.type === 'deleteGroup';
+  if (rediscovers && isRetriable(result.error)) return retry(work, { ...call, responses: [] }, 1, call);
   if (call.command.type === 'resetOffsets' && result.error === 'NONE') {
     const outcome = resetOutcome(call.command, call.responses, frame);
     replaceCall(work, call, outcome === null ? { ...call, sent: false, responses: [...call.responses, frame] } : null);

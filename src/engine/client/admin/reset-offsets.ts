@@ -59,7 +59,7 @@ export function coordinatorOf([found]: readonly ResponseFrame[]): number {
 
 type Common = Pick<QueuedRequest, 'tag' | 'expectsResponse'> & { readonly node: NodeAddress };
 
-function coordinatorRequest(group: string, common: Common): QueuedRequest {
+export function coordinatorRequest(group: string, common: Common): QueuedRequest {
   const body = findCoordinatorRequest({ keyType: CONSUMER_GROUP, coordinatorKeys: [group] });
   return { ...common, api: 'FindCoordinator', body };
 }

@@ -2,6 +2,7 @@ import type { BrokerId, ConnectionId, InstantUs } from '../../kernel/units.ts';
 import { errorName } from '../../protocol/errors.ts';
 import { BATCH_OVERHEAD_BYTES, isControlBatch, recordCount } from '../../protocol/record-batch.ts';
 import type { RequestFrame, ResponseFrame } from '../../protocol/wire.ts';
+import { totalSize } from '../../protocol/offset-ranges.ts';
 
 /** What a real client has done, as far as its connections show it. It has no effect on the run. */
 export interface ExternalActivity {
@@ -9,7 +10,7 @@ export interface ExternalActivity {
   readonly lastRequestUs: InstantUs;
   /** The records in Produce requests. A retry counts again. */
   readonly produced: RecordTraffic | null;
-  /** The records in Fetch responses. */
+  /** The records in Fetch responses, and the offsets that ShareFetch acquired. */
   readonly fetched: RecordTraffic | null;
   readonly lastError: ResponseError | null;
   readonly lastErrorConnection: ConnectionId | null;
@@ -68,6 +69,11 @@ export function withResponse(
   if (api === 'Fetch')
     for (const { topic, topicId, partitions } of response.body.responses)
       fetched = withRecords(fetched, { topic, topicId }, partitions);
+  if (api === 'ShareFetch')
+    for (const { topicId, partitions } of response.body.responses) {
+      const count = totalSize(partitions.flatMap(({ acquiredRecords }) => acquiredRecords));
+      if (count > 0) fetched = { count: (fetched?.count ?? 0) + count, topic: '', topicId };
+    }
   const error = errorIn(response);
   if (error !== null) lastError = { ...from, api, error };
   return fetched === activity.fetched && lastError === activity.lastError

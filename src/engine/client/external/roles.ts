@@ -11,7 +11,9 @@ export type Roles = Readonly<
 /** Returns the kind of client that uses an API, or null if several kinds do. */
 export function roleOf(api: string): ClientRole | null {
   if (/^(Produce|InitProducerId|Add\w+ToTxn|TxnOffsetCommit|EndTxn)$/.test(api)) return 'producer';
-  return /^(Fetch|JoinGroup|SyncGroup|(ConsumerGroup)?Heartbeat)$/.test(api) ? 'consumer' : null;
+  return /^((Share)?Fetch|ShareAcknowledge|JoinGroup|SyncGroup|(ConsumerGroup|ShareGroup)?Heartbeat)$/.test(api)
+    ? 'consumer'
+    : null;
 }
 
 export function withRole(roles: Roles, api: string, connection: ConnectionId, open: PersistentMap<unknown>): Roles {

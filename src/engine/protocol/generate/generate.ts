@@ -22,8 +22,8 @@ const readSpec = (name: string): string => readFileSync(join(here, '../spec', na
 /** Only these APIs are listed in the generated tables, so that the other messages stay out of the browser bundle. */
 const ENGINE_APIS = Object.keys(API_HANDLERS);
 
-/** The messages that consumer groups store in `__consumer_offsets`. */
-const GROUP_RECORDS = /^(?:(?:OffsetCommit|GroupMetadata|ConsumerGroup\w+)(?:Key|Value)|ConsumerProtocol\w+)$/;
+/** The messages that groups store in `__consumer_offsets` and `__share_group_state`. */
+const GROUP_RECORDS = /^(?:(?:OffsetCommit|GroupMetadata|ConsumerGroup\w+|Share\w+)(?:Key|Value)|ConsumerProtocol\w+)$/;
 
 function fileName(message: string): string {
   return message.replace(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase();

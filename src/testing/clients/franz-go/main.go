@@ -31,6 +31,7 @@ func main() {
 	flag.Parse()
 	commands := map[string]func(){
 		"metadata": metadata, "admin": admin, "produce": produce, "consume": consume, "copy": copyTopic, "codec": printCodec,
+		"share": share,
 	}
 	commands[flag.Arg(0)]()
 }
@@ -125,4 +126,24 @@ func printCodec() {
 	fetches := must(kgo.NewClient(consumerOptions()...)).PollRecords(ctx, 1)
 	check(fetches.Err())
 	fmt.Println(codecNames[fetches.Records()[0].Attrs.CompressionType()])
+}
+
+// share releases each record once and then accepts it. It prints the distinct values that it has accepted.
+func share() {
+	client := must(kgo.NewClient(options(kgo.ConsumeTopics(*topic), kgo.ShareGroup(*group))...))
+	defer client.Close()
+	for accepted := map[string]bool{}; len(accepted) < *count; {
+		client.PollFetches(ctx).EachRecord(func(record *kgo.Record) {
+			if record.DeliveryCount() == 1 {
+				record.Ack(kgo.AckRelease)
+				return
+			}
+			record.Ack(kgo.AckAccept)
+			if value := string(record.Value); !accepted[value] {
+				accepted[value] = true
+				fmt.Println(value)
+			}
+		})
+		check(client.FlushAcks(ctx))
+	}
 }

@@ -117,6 +117,14 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
       'INVALID_RECORD_STATE has the same message for a whole batch as for a part of it, because the leader keeps both as ranges.',
     pattern: /^4.4 Share\S+Message: Kafka "(Member is not the owner of batch|The batch cannot be acknowledged)/,
   },
+  {
+    description:
+      'A ShareFetch that finds records in one partition does not report another whose state is still being read. In Kafka, that is a race between threads.',
+    pattern: /^4.4 ShareFetch.responses(.partitions)?: .*nothing/,
+    condition: ({ text, history }) =>
+      /UNKNOWN_SERVER_ERROR|acquiredRecords:\[(\]|\{firstOffset:0,lastOffset:\d+,deliveryCount:1)/.test(text) &&
+      formatValue(history.at(-1)?.responses).split('partitionIndex').length > (text.includes('Kafka nothing') ? 1 : 2),
+  },
 ];
 
 export function isKnown(difference: Difference): boolean {
