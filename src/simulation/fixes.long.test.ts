@@ -68,7 +68,7 @@ test('suggests more replicas for a single replica that loses power', () => {
     counterexampleOf(settings({ brokers: 1, replicationFactor: 1, minIsr: 1 }), 'no-loss', ['power']),
   );
   expect(fix?.changes.map(describeChange)).toEqual([
-    'topic orders: replication.factor=1 -> 3',
+    'topic orders: replication.factor=1 -> 3 (first add 2 brokers)',
     'topic orders: min.insync.replicas=1 -> 2',
   ]);
 }, 120_000);

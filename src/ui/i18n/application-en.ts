@@ -41,8 +41,7 @@ export const applicationEn = {
     stopped: (host: string) => `${host} has stopped.`,
   },
   cannotCommit: (group: string) => `Group ${group} cannot commit offsets.`,
-  cannotCommitDetail: (key: string) =>
-    `Its coordinator is the broker that leads ${key}, and that partition is offline.`,
+  cannotCommitDetail: (key: string) => `Its coordinator is the leader of ${key}, and that partition is offline.`,
   stillMember: 'It is still a member of its group.',
   notRead: (numbers: readonly number[]) => `${partitionsAre(numbers)} still assigned to it.`,
   awaitsSession: (config: string) =>
