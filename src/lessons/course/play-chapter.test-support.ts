@@ -3,13 +3,13 @@ import type { Chapter } from '../format/lesson.ts';
 import { checkLesson, seedsOf } from '../check-lesson.ts';
 import { inEachMode, inMode } from '../modes.ts';
 import { parseLesson } from '../parse-lesson.ts';
-import { hasTask } from '../format/lesson-json.ts';
+import { lessonJson } from '../format/lesson-json.ts';
 
 /** Defines tests that verify each lesson of a chapter against its run. */
 export function playChapter({ id, lessons }: Chapter): void {
   describe(`chapter ${id}`, () => {
     test('every lesson is one by the format that lessons from outside must have', () => {
-      expect(lessons.flatMap((lesson) => [parseLesson(JSON.parse(JSON.stringify(hasTask(lesson))))])).toEqual(
+      expect(lessons.flatMap((lesson) => [parseLesson(JSON.parse(JSON.stringify(lessonJson(lesson))))])).toEqual(
         lessons.map((lesson) => ({ ok: true, lesson })),
       );
     });
