@@ -6,6 +6,7 @@ import type { PartitionKey, ProcessView } from './view.ts';
 import type { ProcessorStep } from '../engine/client/trace.ts';
 import type { ProcessorSpec } from '../engine/client/processor/processor-state.ts';
 import type { RequestFault } from '../engine/machine/request-fault.ts';
+import type { ShareConsumerSpec } from '../engine/client/share-consumer/share-consumer-state.ts';
 
 /** A producer as the page sees it. */
 export interface ProducerView {
@@ -55,7 +56,7 @@ export interface ConsumerView {
   readonly name: string;
   readonly process: ProcessView;
   readonly topic: string;
-  /** Null if partitions are assigned manually. */
+  /** The consumer group. It is null if partitions are assigned manually, and for a share consumer. */
   readonly group: string | null;
   /** The consumer's own view of its membership. Null if it has no group or is not running. */
   readonly member: MemberView | null;
@@ -65,6 +66,24 @@ export interface ConsumerView {
   readonly consumedCount: number;
   /** Set if the consumer is part of a read-process-write application. */
   readonly processor?: ProcessorView;
+  /** Set for a share consumer, which has no positions. */
+  readonly share?: ShareConsumerView;
+}
+
+export interface ShareConsumerView {
+  /** The config with which `addShareConsumer` adds another member. */
+  readonly spec: ShareConsumerSpec;
+  /** Empty while the process is down. */
+  readonly memberId: string;
+  /** The brokers with which it has a share session. */
+  readonly brokers: readonly BrokerId[];
+  /** The record that the application is processing. Its lock may have expired. */
+  readonly current: {
+    readonly key: PartitionKey;
+    readonly offset: Offset;
+    readonly value: string;
+    readonly deliveryCount: number;
+  } | null;
 }
 
 export interface ProcessorView {

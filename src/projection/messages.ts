@@ -122,7 +122,7 @@ export function kindBetween(world: World, packet: Pick<Packet, 'from' | 'to'>): 
     const runner = world.runners[rank];
     const program = runner === undefined ? null : programOf(runner);
     if (program?.kind === 'producer') return 'produce';
-    if (consumerOfProgram(program) !== null) return 'fetch';
+    if (consumerOfProgram(program) !== null || program?.kind === 'shareConsumer') return 'fetch';
   }
   return 'control';
 }

@@ -39,6 +39,7 @@ import { compareReplicas } from './compare-replicas.ts';
 import type { CommitLookup } from '../commit-history.ts';
 import { ensembleOf } from './zookeeper-quorum.ts';
 import { isIsolated, zonesOf } from '../../engine/world/zones.ts';
+import { shareConsumerOf } from '../clients/project-share-consumer.ts';
 
 export interface ProjectionInput {
   readonly world: World;
@@ -133,7 +134,10 @@ const brokerRows = memoize(
 const producerRows = memoize((runner: Runner, _state: MachineState, killed: readonly number[]) =>
   producerOf(runner, processOf(runner), killed),
 );
-const consumerRows = memoize((runner: Runner, _state: MachineState) => consumerOf(runner, processOf(runner)));
+const consumerRows = memoize((runner: Runner, _state: MachineState) => [
+  ...consumerOf(runner, processOf(runner)),
+  ...shareConsumerOf(runner, processOf(runner)),
+]);
 
 function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'configs'>): RunView {
   const { scenario } = world;
