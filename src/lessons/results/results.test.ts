@@ -21,9 +21,24 @@ test.each([
   LINK.replaceAll(/[_#-]/g, '\\$&'),
   `http://localhost/scan?url=${encodeURIComponent(LINK)}&id=1`,
   `${LINK.replaceAll(/.{1,60}/g, '> $&\r\n')}> Thanks`,
+  ...['~', '/', '_', '__', '-me', 'thanks', '\nand more'.repeat(1000)].map((after) => LINK + after),
+  `<${LINK}|${LINK.slice(0, 45)}…>`,
+  LINK.replace('#/', '#=\n/'),
+  LINK.replaceAll(/.{70}/g, '$& '),
+  LINK.replaceAll(/.{70}/g, '$&\n\n'),
+  encodeURIComponent(encodeURIComponent(LINK)),
 ])('finds the link in pasted form %#', (text) => {
   expect(findResults(text).map(({ result }) => result)).toEqual([{ ok: true, value: solvedResult }]);
 });
+
+test.each([
+  `${LINK}\tO'Neil`,
+  `"${LINK}","O'Neil"`,
+  `**O'Neil**: _${LINK}_`,
+  `O'Neil [${LINK.slice(0, 45)}…](${LINK})`,
+])('finds the sender in pasted form %#', (text) =>
+  expect(findResults(`\n${text}\nThanks`)).toMatchObject([{ line: 2, sender: "O'Neil", result: { ok: true } }]),
+);
 
 test('a link that is cut off anywhere gets a row, and spoils no other', () => {
   fc.assert(
@@ -47,6 +62,7 @@ test('takes goals from the replay, and marks each doubtful result on its own row
     linkOf({
       commands: [...solvedResult.commands, { atUs: 1_100_000, command: { type: 'killProcess', machine: 'b1' } }],
     }),
+    linkOf({ seed: 2 }),
     linkOf({ lesson: 'acks' }),
     'http://localhost/#/1/lesson/acks',
   ];
@@ -62,13 +78,14 @@ test('takes goals from the replay, and marks each doubtful result on its own row
     ['reached', 'B', '2', '1', words.changedLesson],
     ['reached', 'B (correct)', '2', '1', words.otherEngine],
     ['reached', 'B (correct)', '2', '2', words.notAllowed],
+    ['reached', 'B (correct)', '2', '1', words.otherSeed],
     ['', '', '', '', words.otherLesson('acks')],
     ['', '', '', '', words.notResult],
   ]);
   expect(table.summary.flatMap(({ lines }) => lines)).toEqual([
-    '4 of 5 reached',
-    'A. 사라진다: 1 of 4',
-    'B. 남는다 (correct): 3 of 4',
+    '5 of 6 reached',
+    'A. 사라진다: 1 of 5',
+    'B. 남는다 (correct): 4 of 5',
   ]);
 });
 

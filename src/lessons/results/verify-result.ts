@@ -12,9 +12,11 @@ import { inMode } from '../modes.ts';
 import { resolveLesson } from '../resolve-lesson.ts';
 import { textExpressions, textsOf } from '../texts.ts';
 import { fingerprintOf, type LessonResult } from './result-link.ts';
+import { lessonOf } from '../course/course.ts';
+import { CLASS_SEEDS } from '../lesson-link.ts';
 
 /** What a teacher should know about a result, besides its goals. */
-export type Remark = 'changedLesson' | 'otherEngine' | 'notAllowed' | 'rejected' | 'notConfirmed';
+export type Remark = 'changedLesson' | 'otherEngine' | 'otherSeed' | 'notAllowed' | 'rejected' | 'notConfirmed';
 
 export type Verdict =
   Replayed | { readonly kind: 'otherLesson' } | { readonly kind: 'failed'; readonly message: string };
@@ -80,6 +82,8 @@ function verify(lesson: Lesson, opening: Opening, result: LessonResult): Replaye
   const remarks: Readonly<Record<Remark, boolean>> = {
     changedLesson,
     otherEngine,
+    // The link chooses the seed, and on an unchecked one a goal may be reached by doing nothing.
+    otherSeed: ![lesson.run.seed, ...(lessonOf(lesson.id) === undefined ? [] : CLASS_SEEDS)].includes(result.seed),
     notAllowed: allowed.length < result.commands.length,
     rejected: run.rejections.some(({ command }) => allowed.some((one) => one.command === command)),
     notConfirmed: goals.filter(Boolean).length < result.goalsUs.length,
