@@ -123,3 +123,19 @@ test('a course of a challenge and a copied lesson is shared, and its progress mo
   await expect(page.getByRole('button', { name: /^Week 2/ })).toContainText('1 of 2 done');
   await learner.close();
 });
+
+test('typing goes to the step that was just added, and a second tab discards no edit', async ({ page, context }) => {
+  await copy(page, 'scenario:default-cluster');
+  const other = await context.newPage();
+  await loadPage(other, page.url());
+  await replayed(other);
+  for (const text of ['first caption', 'second caption']) {
+    await button(page, 'Add: Caption').click();
+    await page.keyboard.type(text);
+  }
+  const steps = [/starts$/, /first caption/, /second caption/];
+  await expect(other.locator('.script-steps > li')).toHaveText(steps);
+  await other.getByLabel('Lesson title').fill('From the other tab');
+  await expect(page.getByLabel('Lesson title')).toHaveValue('From the other tab');
+  await expect(page.locator('.script-steps > li')).toHaveText(steps);
+});

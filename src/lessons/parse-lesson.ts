@@ -1,5 +1,5 @@
 import { SPEEDS, type Speed } from '../runtime/api/session.ts';
-import { findJsonSyntaxError } from '../scenario/format/json-syntax-error.ts';
+import { findJsonSyntaxError, toPlainJson } from '../scenario/format/json-syntax-error.ts';
 import { unwrapJson } from '../scenario/format/saved-text.ts';
 import { commandParser, instantMs } from '../scenario/format/parse-command.ts';
 import { clusterParser, MAX_SCENARIO_CHARS } from '../scenario/format/parse-scenario.ts';
@@ -206,13 +206,13 @@ export function parseLessonText(source: string): ParsedLesson {
       problems: [{ place: '', reason: `has ${source.length} characters; at most ${MAX_SCENARIO_CHARS} are allowed` }],
     };
   const json = unwrapJson(source);
-  const error = findJsonSyntaxError(json);
+  const error = findJsonSyntaxError(json, 'jsonc');
   if (error !== null)
     return {
       ok: false,
       problems: [{ place: `line ${error.line}, column ${error.column}`, reason: `invalid JSON: ${error.reason}` }],
     };
-  return parseLesson(JSON.parse(json));
+  return parseLesson(JSON.parse(toPlainJson(json)));
 }
 
 function rootError(reason: string | null): { readonly path: string; readonly reason: string } | null {

@@ -17,6 +17,8 @@ export interface EditorState {
   readonly isSaved: boolean;
   /** The index of the step that is being edited. */
   readonly editing: number | null;
+  /** Changes when another step is opened for editing, but not when the edited step moves. */
+  readonly formId: number;
   /** The draft as it was last played. */
   readonly run: ResolvedLesson;
   /** The key is a step's `at`, so that an outcome stays with its step while an edit is being played. */

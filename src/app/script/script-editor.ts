@@ -23,6 +23,8 @@ interface EditorOptions {
   readonly worker: LessonWorker;
   /** Stores the draft, and returns whether that worked. */
   readonly save: (draft: Lesson) => boolean;
+  /** Reports each version that another tab stores, until the returned function is called. */
+  readonly watch: (id: string, onChange: (draft: Lesson) => void) => () => void;
 }
 
 const REJECTIONS = {
@@ -59,6 +61,7 @@ export class ScriptEditor {
       future: [],
       isSaved: save(draft),
       editing: null,
+      formId: 0,
       outcomes: new Map(),
       survey: { events: [], errors: [] },
       isReplaying: true,
@@ -80,9 +83,11 @@ export class ScriptEditor {
     // The teacher works on the learner's stage, with every client and both views.
     const revealed = { ...revealedBy(draft, textsOf(draft), true), producers: true, hasLanes: true };
     setUiState(playground.store, { draftStartUs: run.momentUs, level: 'simple', revealed });
+    const unwatch = options.watch(draft.id, (stored) => this.adopt(stored));
     const unsubscribe = playground.store.subscribe((state, before) => {
       if (state.uiState.draftStartUs !== null) return this.follow(state, before);
       unsubscribe();
+      unwatch();
       this.stage = null;
       worker.terminate();
       playground.watchReadings(null);
@@ -105,14 +110,14 @@ export class ScriptEditor {
   editSteps(steps: readonly TimedStep[], edited?: ScriptStep, field?: string): void {
     const script = steps.map(({ step }) => step);
     this.wanted = edited === undefined ? null : script.indexOf(edited);
-    this.store.setState({ editing: this.wanted });
+    this.openForm(this.wanted, script.length === this.state.draft.script?.length);
     this.edit({ ...this.state.draft, script }, field);
   }
 
   /** Moves the run to a step, or to the start for -1. */
   select(index: number, isEditing: boolean): void {
     this.wanted = index;
-    this.store.setState({ editing: isEditing ? index : null });
+    this.openForm(isEditing ? index : null, index === this.state.editing);
     this.replay();
   }
 
@@ -154,6 +159,19 @@ export class ScriptEditor {
     this.playground.session.clearLink();
     setUiState(this.playground.store, { draftStartUs: null, revealed: null });
   };
+
+  private openForm(editing: number | null, isSameStep: boolean): void {
+    this.store.setState(({ formId }) => ({ editing, formId: isSameStep ? formId : formId + 1 }));
+  }
+
+  /** Takes over what another tab has stored, so that the next edit here does not discard it. */
+  private adopt(draft: Lesson): void {
+    if (JSON.stringify(draft) === JSON.stringify(this.state.draft)) return;
+    this.stopRecording(false);
+    this.lastField = undefined;
+    this.store.setState({ draft, past: [], future: [], editing: null });
+    this.replay();
+  }
 
   private apply(change: Partial<EditorState> & Pick<EditorState, 'draft'>, field?: string): void {
     const { script, run } = this.state.draft;

@@ -111,7 +111,7 @@ export interface Condition extends Slots {
 export function goalOf(...conditions: readonly Condition[]): Goal {
   const sentences = conditions.map((one) => fillWords(CONDITIONS[one.kind], one));
   const en = sentences.map((one) => one.en).join(', and ');
-  const startsWithName = CONDITIONS[conditions[0]?.kind ?? 'leader'].en.startsWith('$');
+  const startsWithName = Object.values(conditions[0] ?? {}).some((value) => en.startsWith(`${value} `));
   return {
     en: escapeBraces(startsWithName ? en : en.charAt(0).toUpperCase() + en.slice(1)),
     ko: escapeBraces(sentences.map(({ ko }) => ko).join('. 동시에 ')),

@@ -1,5 +1,6 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { LocalizedText } from '../format/lesson.ts';
+import { inOneLanguage } from '../../scenario/format/localized.ts';
 
 /** The blanks that a menu can fill. */
 export type SlotName = 'partition' | 'topic' | 'broker' | 'machine' | 'group' | 'client' | 'count' | 'config' | 'value';
@@ -32,10 +33,25 @@ export function matchSource(phrase: Phrase, source: string): Slots | null {
   return fillSource(phrase, slots) === source ? slots : null;
 }
 
-export function fillWords({ en, ko }: LocalizedText, slots: Slots): LocalizedText {
-  const fill = (text: string): string =>
-    text.replaceAll(/\$([a-z]+)(\([가-힣]+\)[가-힣])?/g, (_, name: SlotName, particle?: string) =>
-      particle === undefined ? String(slots[name]) : withParticle(String(slots[name]), particle),
-    );
-  return { en: fill(en), ko: fill(ko) };
+/** The nouns for the prefixes of the servers' host names. A goal is worded without a cluster to look them up in. */
+const SERVER_NOUNS: Readonly<Record<string, LocalizedText>> = {
+  b: { en: 'broker', ko: '브로커' },
+  c: { en: 'controller', ko: '컨트롤러' },
+  zk: { en: 'ZooKeeper server', ko: '주키퍼 서버' },
+};
+
+/** Returns the value of a blank as the stage names it, such as "broker 1" for the machine `b1`. */
+export function slotWords(name: SlotName, value: Slots[SlotName]): LocalizedText {
+  const [, prefix = '', id] = (name === 'machine' ? /^(b|c|zk)(\d+)$/.exec(String(value)) : null) ?? [];
+  const noun = SERVER_NOUNS[prefix];
+  return noun === undefined ? inOneLanguage(String(value)) : { en: `${noun.en} ${id}`, ko: `${noun.ko} ${id}` };
+}
+
+export function fillWords(text: LocalizedText, slots: Slots): LocalizedText {
+  const fill = (language: 'en' | 'ko'): string =>
+    text[language].replaceAll(/\$([a-z]+)(\([가-힣]+\)[가-힣])?/g, (_, name: SlotName, particle?: string) => {
+      const words = slotWords(name, slots[name])[language];
+      return particle === undefined ? words : withParticle(words, particle);
+    });
+  return { en: fill('en'), ko: fill('ko') };
 }

@@ -28,6 +28,16 @@ export function saveDraft(draft: Lesson): boolean {
   return isSaved;
 }
 
+/** Reports the changes that other tabs make to a draft, until the returned function is called. */
+export function watchDraft(id: string, onChange: (draft: Lesson) => void): () => void {
+  const listener = ({ key }: StorageEvent): void => {
+    const draft = key === `${KEY}.${id}` ? readDraft(id) : null;
+    if (draft !== null) onChange(draft);
+  };
+  addEventListener('storage', listener);
+  return () => removeEventListener('storage', listener);
+}
+
 export function deleteDraft(id: string): void {
   unsaved.delete(id);
   writeStored(`${KEY}.${id}`, null);

@@ -5,10 +5,10 @@ import { scenarioOnStage } from '../../app/script/editor-state.ts';
 import { ScriptEditor } from '../../app/script/script-editor.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { lessonText } from '../../lessons/format/lesson-json.ts';
+import { draftText } from '../../lessons/authoring/draft-text.ts';
 import type { CuedScenario } from '../../scenario/format/cue.ts';
 import { showNotice } from '../components/notices.ts';
-import { saveDraft } from './drafts.ts';
+import { saveDraft, watchDraft } from './drafts.ts';
 
 export const DRAFT_HEAD = '#/1/draft/';
 
@@ -29,12 +29,14 @@ export async function openDraft(playground: Playground, lesson: Lesson, source?:
     const link = DRAFT_HEAD + draft.id;
     const scenario = scenarioOnStage({ run, recording: null });
     playground.openRun({ ...run, scenario, isDraft: true }, location.hash === link ? undefined : link);
-    editors.setState({ editor: new ScriptEditor(playground, { draft, run, worker, save: saveDraft }) });
+    editors.setState({
+      editor: new ScriptEditor(playground, { draft, run, worker, save: saveDraft, watch: watchDraft }),
+    });
   } catch (error) {
     worker.terminate();
     showNotice({ kind: 'refused', text: failureOf(error).reason });
     // A draft whose cluster does not start can still be repaired as JSON.
-    setUiState(playground.store, { dialog: 'writeLesson', given: lessonText(lesson) });
+    setUiState(playground.store, { dialog: 'writeLesson', given: draftText(lesson) });
   } finally {
     isOpening = false;
     document.body.removeAttribute('aria-busy');

@@ -6,7 +6,7 @@ import {
   conditionsOf,
   type Condition,
 } from '../../lessons/script/goal-conditions.ts';
-import { fillWords, slotNamesIn, type SlotName } from '../../lessons/script/phrases.ts';
+import { fillWords, slotNamesIn, slotWords, type SlotName } from '../../lessons/script/phrases.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { usePanelStrings } from '../context/use-panel-strings.ts';
@@ -115,7 +115,7 @@ function ConditionForm({
             key={slot}
             label={script.slots[slot]}
             value={String(condition[slot])}
-            options={optionsOf(view, condition, slot)?.map((one) => [String(one), String(one)])}
+            options={optionsOf(view, condition, slot)?.map((one) => [String(one), inLanguage(slotWords(slot, one))])}
             onCommit={(typed) => fill(slot, typed.trim())}
           />
         ))}

@@ -1,7 +1,7 @@
 import { setUiState } from '../../app/store/playground-store.ts';
-import { finishedLesson, DEFAULT_INSTRUCTIONS } from '../../lessons/authoring/edit-task.ts';
+import { DEFAULT_INSTRUCTIONS } from '../../lessons/authoring/edit-task.ts';
 import { updateAt, pathOf } from '../../lessons/authoring/paths.ts';
-import { NO_TEXT, hasTask, hasPrediction, lessonText } from '../../lessons/format/lesson-json.ts';
+import { NO_TEXT, hasTask, hasPrediction } from '../../lessons/format/lesson-json.ts';
 import { textsOf } from '../../lessons/texts.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
@@ -10,6 +10,7 @@ import { describeAction } from '../lessons/describe-action.ts';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { TextInput } from './Inputs.tsx';
 import { useEditor } from './use-editor.ts';
+import { draftText } from '../../lessons/authoring/draft-text.ts';
 
 /** Edits the texts around the task, with their conditions as they are written. A text that is left blank is not shown. */
 export function OtherTexts() {
@@ -74,7 +75,7 @@ export function OtherTexts() {
         onClick={() =>
           setUiState(store, {
             dialog: 'writeLesson',
-            given: lessonText({ ...finishedLesson(draft), script: draft.script ?? [] }),
+            given: draftText(draft),
           })
         }
       >

@@ -10,6 +10,7 @@ import { saveFile } from '../interactions/save-file.ts';
 import { LinkOrFile } from '../lessons/LinkOrFile.tsx';
 import { useDraftChecks } from './check-draft.ts';
 import { useEditor } from './use-editor.ts';
+import { draftText } from '../../lessons/authoring/draft-text.ts';
 
 /** Checks the open draft, and offers its link and file. */
 export function ShareDraft() {
@@ -54,7 +55,7 @@ export function ShareDraft() {
           </button>
         </LinkOrFile>
       ) : (
-        <button type="button" className="btn" onClick={() => saveFile('lesson.json', new Blob([lessonText(lesson)]))}>
+        <button type="button" className="btn" onClick={() => saveFile('lesson.json', new Blob([draftText(draft)]))}>
           {lessons.save}
         </button>
       )}

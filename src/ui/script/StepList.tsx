@@ -40,7 +40,7 @@ export function StepList() {
       {steps.map(({ step, atUs }, i) => (
         // The form keeps its identity, and so the keyboard focus, when its step moves.
         <li
-          key={i === state.editing ? 'editing' : i}
+          key={i === state.editing ? `form ${state.formId}` : i}
           className={i === state.editing ? 'editing' : undefined}
           aria-current={i === current ? 'step' : undefined}
         >

@@ -7,6 +7,7 @@ import type { Lesson, ScriptStep } from '../../lessons/format/lesson.ts';
 import { parseLesson } from '../../lessons/parse-lesson.ts';
 import { usePanelStrings } from '../context/use-panel-strings.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
+import { isUnwritten } from '../../lessons/authoring/draft-text.ts';
 
 type Strings = PanelDictionary['script'];
 
@@ -17,17 +18,14 @@ export interface DraftCheck {
 }
 
 export function hasBlankText(step: ScriptStep): boolean {
-  return (
-    step.kind !== 'action' &&
-    [step.text, ...(step.kind === 'question' ? step.answers : [])].some(({ en }) => en.trim() === '')
-  );
+  return step.kind !== 'action' && [step.text, ...(step.kind === 'question' ? step.answers : [])].some(isUnwritten);
 }
 
 /** Returns what keeps a draft from being a valid lesson file. */
 export function problemsOfForm(draft: Lesson, strings: Strings): readonly string[] {
   const { script = [], title } = draft;
   const problems = [
-    ...(title.en.trim() === '' ? [strings.noTitle] : []),
+    ...(isUnwritten(title) ? [strings.noTitle] : []),
     ...(script.length === 0 && !hasTask(draft) ? [strings.isEmpty] : []),
     ...script.flatMap((step, i) => (hasBlankText(step) ? [strings.badStep(i + 1)] : [])),
   ];

@@ -1,0 +1,18 @@
+import { isObject } from '../../scenario/format/schema.ts';
+import { lessonJson } from '../format/lesson-json.ts';
+import type { Lesson, LocalizedText } from '../format/lesson.ts';
+import { finishedLesson } from './edit-task.ts';
+
+/** A lesson file allows no empty text, so this stands for one that is not written yet. */
+const PLACEHOLDER = '…';
+
+export function isUnwritten({ en }: LocalizedText): boolean {
+  return ['', PLACEHOLDER].includes(en.trim());
+}
+
+/** Formats a draft as a file that opens again, even if texts are missing. */
+export function draftText(draft: Lesson): string {
+  const filled = (_: string, value: unknown): unknown =>
+    isObject(value) && value['en'] === '' ? { ...value, en: PLACEHOLDER } : value;
+  return `${JSON.stringify(lessonJson({ ...finishedLesson(draft), script: draft.script ?? [] }), filled, 2)}\n`;
+}
