@@ -29,6 +29,13 @@ const START_UP_MS: Readonly<Record<TimingName, number>> = { fast: 1000, kafka: 5
 export const DEFAULT_MEMORY_MIB = 1024;
 const MIB = 1024 * 1024;
 
+/** With Kafka's defaults, every node would hold a 1 GiB segment of old metadata in memory. */
+const SHORT_METADATA_LOG = configTexts({
+  'metadata.log.segment.ms': 10_000,
+  'metadata.log.max.record.bytes.between.snapshots': MIB / 4,
+  'metadata.max.retention.bytes': MIB / 4,
+});
+
 const topicOptions = object(TOPIC_FIELDS);
 const faultOptions = object(FAULT_FIELDS);
 
@@ -111,6 +118,7 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
   const given = withControllers(base?.cluster ?? emptyCluster(), options);
   const brokers = count === undefined ? given.brokers : Array.from({ length: count }, (_, i) => ({ brokerId: i + 1 }));
   const brokerConfigs = { ...given.brokerConfigs, ...configTexts(options.brokerConfigs) };
+  const mode = options.mode ?? given.mode;
   const keepsRetention =
     timing === 'kafka' || ['ms', 'minutes', 'hours'].some((unit) => `log.retention.${unit}` in brokerConfigs);
   const parsed = parseScenario({
@@ -120,12 +128,13 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
     seed: options.seed ?? base?.seed ?? 1,
     cluster: {
       ...withRacks({ ...given, brokers }, options),
-      mode: options.mode ?? given.mode,
+      mode,
       timing,
       epochMs: Date.now() - START_UP_MS[timing],
       idSeed: given.idSeed ?? randomInt(2 ** 32),
       brokerConfigs: {
-        ...fittedConfigs(brokers.length, options.memoryMiB ?? DEFAULT_MEMORY_MIB, options.mode ?? given.mode),
+        ...fittedConfigs(brokers.length, options.memoryMiB ?? DEFAULT_MEMORY_MIB, mode),
+        ...(mode === 'kraft' ? SHORT_METADATA_LOG : {}),
         // The shorter timings check retention so often that records with old timestamps would vanish during a test.
         ...(keepsRetention ? {} : { 'log.retention.ms': '-1' }),
         ...brokerConfigs,
