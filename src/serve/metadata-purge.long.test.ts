@@ -9,7 +9,7 @@ test('a served KRaft cluster deletes old metadata segments, and a broker with an
     run.world.runners
       .flatMap(({ state }) => listPaths(state.disk.cache))
       .filter((path) => /__cluster_metadata-0\/0+\.log$/.test(path));
-  const advance = (): void => void run.runTo(run.world.nowUs + 2_000_000);
+  const advance = (): void => run.runTo(run.world.nowUs + 2_000_000);
   expect(firstSegments()).toHaveLength(3);
   // A long value fills the metadata log at less cost than thousands of topics.
   for (let round = 0; round < 40; round++) {
