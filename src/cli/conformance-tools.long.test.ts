@@ -29,6 +29,7 @@ describe('the tool transcripts of Kafka 4.4', () => {
     ['groups', 20],
     ['metadata-quorum', 9],
     ['share-group-state.dump', 31],
+    ['share-groups', 13],
     ['topics', 24],
   ])('%s.txt passes under another name', (name, passed) => {
     expect(check('cli/session.txt', recorded(`cli/${name}.txt`))).toEqual({
@@ -39,11 +40,8 @@ describe('the tool transcripts of Kafka 4.4', () => {
     });
   });
 
-  test.each([
-    ['storage', 11],
-    ['share-groups', 13],
-  ])('%s.txt is skipped', (name, skipped) => {
-    expect(check('cli/session.txt', recorded(`cli/${name}.txt`))).toMatchObject({ passed: 0, skipped });
+  test('storage.txt is skipped', () => {
+    expect(check('cli/session.txt', recorded('cli/storage.txt'))).toMatchObject({ passed: 0, skipped: 11 });
   });
 
   test('passes with other names and another active controller', () => {

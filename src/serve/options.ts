@@ -196,8 +196,6 @@ function fittedConfigs(brokerCount: number, memoryMiB: number, mode: ClusterSpec
     'offsets.topic.segment.bytes': internalSegmentBytes,
     'transaction.state.log.segment.bytes': internalSegmentBytes,
     ...(mode === 'kraft' && {
-      'share.coordinator.state.topic.replication.factor': factor,
-      'share.coordinator.state.topic.min.isr': Math.max(1, factor - 1),
       'share.coordinator.state.topic.segment.bytes': internalSegmentBytes,
     }),
   });

@@ -13,6 +13,7 @@ import { oneIn, pick, type Prng } from './prng.ts';
 import { isSwarmProcessor, PROCESSOR_GROUP, stopFencedProcessors } from './processors.ts';
 import { healProducers, TRANSACTIONAL_PRODUCER } from './producers.ts';
 import { hasFailedOver, toleratedFault } from './tolerated-faults.ts';
+import { isShareWorker } from './share-workers.ts';
 
 const STEP_MS = 1000;
 
@@ -23,7 +24,10 @@ const STEP_MS = 1000;
 export function recoverWithoutRepair(host: ScheduleHost, progress: Progress, prng: Prng): readonly string[] {
   const { world, checker } = host.player;
   const undos: Command[] = [];
-  const client = oneIn(prng, 3) ? pick(prng, ['member-1', TRANSACTIONAL_PRODUCER]) : null;
+  // Only an expiring lock frees the records of a share consumer that stays paused.
+  const client = oneIn(prng, 3)
+    ? pick(prng, ['member-1', TRANSACTIONAL_PRODUCER])
+    : (world.topology.hosts.find(isShareWorker) ?? null);
   const issue = (commands: readonly Command[]): void => {
     for (const command of commands) issueCommand(world, command);
   };
@@ -74,6 +78,9 @@ function lastProgress(
         [`writes to ${key}`, last.written.get(key)] as const,
         [`reads of ${key}`, last.read.get(key)] as const,
         [`reads of ${key} by group ${GROUP}`, last.readInGroup.get(key)] as const,
+        ...(world.topology.hosts.some(isShareWorker)
+          ? [[`acknowledgments of ${key}`, last.shares.get(key)?.finishedUs] as const]
+          : []),
       ]),
     [`commits of group ${GROUP}`, last.groupCommittedUs],
     ...(commits ? [['transactions', last.committedUs] as const] : []),

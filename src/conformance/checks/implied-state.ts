@@ -69,6 +69,12 @@ export class ImpliedState {
         this.ensureConfigs({ type: 'describeConfigs', topic }, topic, parseConfigs(own));
       const [, name = '', partition, end] =
         toolOf(command) === 'kafka-get-offsets' ? (/^(\S+):(\d+):(\d+)$/.exec(text) ?? []) : [];
+      const groupConfig = /DYNAMIC_GROUP_CONFIG:(.*?)(?:, [A-Z_]+:|\}$)/.exec(text)?.[1];
+      const group = / for group (.*) are:$/.exec(command.printed[0] ?? '')?.[1];
+      if (group !== undefined && groupConfig !== undefined) {
+        callAndWait(this.cluster, { type: 'alterConfig', group, set: parseConfigs(groupConfig) });
+        this.cluster.run(PROPAGATION_MS);
+      }
       if (end !== undefined) this.fill(name, Number(partition), Number(end));
     }
   }
@@ -95,7 +101,7 @@ export class ImpliedState {
     cluster.run(PROPAGATION_MS);
   }
 
-  private ensureTopic(
+  ensureTopic(
     topic: string,
     { configs = {}, partitionCount = 1 }: { readonly configs?: ConfigTexts; readonly partitionCount?: number } = {},
   ): void {
@@ -129,7 +135,7 @@ export class ImpliedState {
     this.cluster.run(PROPAGATION_MS);
   }
 
-  private fill(topic: string, partition: number, end: number): void {
+  fill(topic: string, partition: number, end: number): void {
     const { cluster } = this;
     if (!cluster.isRunning(FILLER)) {
       const config = { configs: {}, topic, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };

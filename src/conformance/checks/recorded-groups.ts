@@ -104,6 +104,7 @@ export class RecordedGroups {
   /** Takes over the listed groups and their order, which is that of the brokers' responses. */
   private learnList(rows: readonly Cells[]): void {
     for (const { GROUP: groupId = '', TYPE: type, STATE: state } of rows) {
+      if (type === 'Share') continue;
       const group = this.groupNamed(groupId);
       this.groups.delete(groupId);
       this.groups.set(groupId, {
@@ -136,7 +137,7 @@ export class RecordedGroups {
 }
 
 /** Splits the output into tables, and their rows into cells at the positions of the column names. */
-function tablesOf(printed: readonly string[]): readonly (readonly Cells[])[] {
+export function tablesOf(printed: readonly string[]): readonly (readonly Cells[])[] {
   return printed
     .join('\n')
     .split('\n\n')

@@ -13,6 +13,7 @@ import { required } from '../../engine/kernel/assert.ts';
 import { createPlacedPartitions } from '../timelines/calls.ts';
 import { brokerHost, controllerHost } from '../../engine/metadata/hosts.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
+import { createShareGroups } from './implied-share-groups.ts';
 
 /** The time in which the control plane notices a fault and has dealt with it. */
 const FAULT_MS = 22_000;
@@ -31,6 +32,7 @@ export class RecordedTerminal {
   private readonly controllers: Map<number, number>;
   /** The faults that notes have named. A note repeats those that are still in effect. */
   private faults: readonly RecordedFault[] = [];
+  private shareMembers: ReturnType<typeof createShareGroups> | null = null;
   private plan: ReassignmentPlan = [];
 
   constructor(cluster: RecordedCluster, commands: readonly RecordedCommand[]) {
@@ -45,6 +47,8 @@ export class RecordedTerminal {
   compare(recorded: RecordedCommand): string | null {
     const { cluster } = this;
     cluster.run(PROPAGATION_MS);
+    this.shareMembers ??= createShareGroups(cluster, this.implied, this.commands);
+    for (const member of this.shareMembers) member.heartbeat();
     this.applyFaults(recorded);
     if (GROUP_TOOLS.includes(toolOf(recorded))) return this.compareGroups(recorded);
     this.implied.prepare(recorded);

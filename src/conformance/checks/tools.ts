@@ -8,7 +8,7 @@ import { ADMIN_TOOLS } from '../../kafka-tools/commands/run-tool.ts';
 import { TOOL_NAMES, isUnsupportedOption } from '../../kafka-tools/commands/option-tables.ts';
 import { checkShareStateDump } from './share-state-dump.ts';
 
-const OTHER_GROUP_TOOLS = ['kafka-share-groups', 'kafka-streams-groups'];
+const OTHER_GROUP_TOOLS = ['kafka-streams-groups'];
 
 /** Runs the commands of a recorded terminal session on our cluster and compares the output with that of Kafka's tools. */
 export const toolsChecker: Checker = {
@@ -43,7 +43,7 @@ function skipReason(command: RecordedCommand, commands: readonly RecordedCommand
       : NOT_OFFERED;
   const unsupported = line.match(/(?<= --)[\w.-]+/g)?.find((name) => isUnsupportedOption(tool, name));
   if (unsupported !== undefined) return `--${unsupported} is not offered`;
-  if (/--entity-type (groups|users|clients|ips|broker-loggers|client-metrics)\b/.test(line))
+  if (/--entity-type (users|clients|ips|broker-loggers|client-metrics)\b/.test(line))
     return 'the configs of this entity type are not offered';
   const groupOf = ({ typed: [text = ''] }: RecordedCommand): string | undefined => /--group (\S+)/.exec(text)?.[1];
   const namesOtherGroup = commands.some(
@@ -53,7 +53,6 @@ function skipReason(command: RecordedCommand, commands: readonly RecordedCommand
       groupOf(other) === groupOf(command) &&
       other.printed.some((text) => text.startsWith('GROUP ')),
   );
-  const listsOtherGroup =
-    tool === 'kafka-groups' && command.printed.some((text) => /^\S+ +(Share|Streams) /.test(text));
-  return namesOtherGroup || listsOtherGroup ? 'share groups and Streams groups are not offered' : null;
+  const listsOtherGroup = tool === 'kafka-groups' && command.printed.some((text) => /^\S+ +Streams /.test(text));
+  return namesOtherGroup || listsOtherGroup ? 'Streams groups are not offered' : null;
 }

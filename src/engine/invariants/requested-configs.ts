@@ -5,6 +5,7 @@ import type { ClusterSpec } from '../world/scenario.ts';
 import type { World } from '../world/world-state.ts';
 import { plainName } from './topic-identities.ts';
 import { addsClient, clientsOf, kafkaClientsOf, type ClientAddition } from '../world/client-kinds.ts';
+import { shareStateDefaults } from '../world/scenario-features.ts';
 
 /** What was asked of a cluster: its scenario, and the commands that are issued while it runs. */
 export type CheckedRun = Pick<World, 'scenario' | 'commands' | 'firstCommandId'>;
@@ -69,7 +70,8 @@ function addCluster(requested: RequestedConfigs, cluster: ClusterSpec): void {
   const transactionMinIsr = cluster.brokerConfigs['transaction.state.log.min.isr'] ?? '2';
   addTopic(requested, '__transaction_state', { [MIN_ISR]: transactionMinIsr, [UNCLEAN]: 'false' });
   addTopic(requested, '__share_group_state', {
-    [MIN_ISR]: cluster.brokerConfigs['share.coordinator.state.topic.min.isr'] ?? '2',
+    [MIN_ISR]:
+      { ...shareStateDefaults(cluster), ...cluster.brokerConfigs }['share.coordinator.state.topic.min.isr'] ?? '2',
   });
   addTopic(requested, '__consumer_offsets', {});
   for (const { topic, configs } of cluster.topics) addTopic(requested, topic, configs ?? {});

@@ -11,6 +11,11 @@ export const BROKER_QUERIES = {
     summary: 'Lists the transactional ids that a broker coordinates.',
     fields: { broker },
   },
+  listShareGroups: {
+    target: 'admin',
+    summary: 'Lists the share groups that a broker coordinates, with their states.',
+    fields: { broker },
+  },
   describeTransaction: {
     target: 'admin',
     summary: 'Describes a transactional id that a broker coordinates.',

@@ -7,7 +7,7 @@ import type { Scenario } from './scenario.ts';
 import { timingProfile, type TimingProfile } from './timing-profile.ts';
 import { runnerOf, type World } from './world-state.ts';
 import { brokerHost } from '../metadata/hosts.ts';
-import { scenarioFeatures } from './scenario-features.ts';
+import { scenarioFeatures, shareStateDefaults } from './scenario-features.ts';
 import { withSmallSegments } from '../log/log-config.ts';
 import { controllersOf, zooKeeperHostsOf, kraftClusterId, directoryIdOf } from './control-plane-spec.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
@@ -148,6 +148,7 @@ function serverConfigs(scenario: Scenario, profile: TimingProfile): ConfigTexts 
     ...profile.brokerConfigs,
     ...defaultsOf(scenarioFeatures(scenario)),
     ...autoCreateOverride(scenario),
+    ...shareStateDefaults(scenario.cluster),
     ...scenario.cluster.brokerConfigs,
   };
 }

@@ -35,7 +35,7 @@ function scenarioOf(mode: ClusterMode, worker: ShareConsumerSpec): Scenario {
             'share.coordinator.state.topic.prune.interval.ms': '4000',
           }
         : {},
-    topics: [{ topic: 'jobs', partitionCount: 1, replicationFactor: 3 }],
+    topics: [{ topic: 'jobs', partitionCount: 1, replicationFactor: 3, assignment: { 0: [2, 3, 4] } }],
     producers: [{ name: 'shop', config: { ...orderProducer(0), topic: 'jobs' } }],
     consumers: [],
     shareConsumers: ['a', 'b'].map((name) => ({ name, config: worker })),
@@ -129,6 +129,37 @@ describe('a share group', () => {
     run.wait(7000);
     expect(run.history(1)).toEqual(['delivery 1', 'accept: acknowledged']);
     expect(run.history(2)).toEqual(['delivery 1', 'delivery 1', 'accept: acknowledged']);
+  });
+
+  it('confirms an acknowledgment only once the next share coordinator has stored it', () => {
+    const run = started();
+    const coordinator = run.events('ShareStateReset')[0]?.brokerId;
+    expect(coordinator).not.toBe(run.events('SharePartitionLoaded')[0]?.brokerId);
+    run.send('one');
+    run.issue({ type: 'killProcess', machine: `b${coordinator}` });
+    run.wait(900);
+    expect([run.events('ShareRecordProcessed').length, run.history(0)]).toEqual([1, ['delivery 1']]);
+    run.wait(6000);
+    expect(run.history(0)).toEqual(['delivery 1', 'accept: acknowledged']);
+  });
+
+  it('archives the records that compaction has removed', () => {
+    const run = started();
+    for (const client of ['a', 'b']) run.issue({ type: 'pauseConsumer', client });
+    run.issue({
+      type: 'alterConfig',
+      topic: 'jobs',
+      set: { 'cleanup.policy': 'compact', 'segment.ms': '100', 'min.cleanable.dirty.ratio': '0' },
+    });
+    for (const value of ['old', 'new', 'active']) {
+      run.wait(1000);
+      run.issue({ type: 'produce', client: 'shop', topic: 'jobs', partition: 0, key: 'k', value });
+    }
+    run.wait(5000);
+    run.issue({ type: 'resumeConsumer', client: 'a' });
+    run.wait(3000);
+    expect(run.history(0)).toEqual(['compacted: archived']);
+    expect(run.events('ShareStartOffsetMoved').at(-1)?.startOffset).toBe(3);
   });
 
   it('keeps its members and its pruned state while every broker restarts', () => {

@@ -1,14 +1,12 @@
-import { describeGroup, inPrintedOrder, type GroupReport } from '../../projection/groups/describe-group.ts';
-import type { GroupView } from '../../projection/groups-view.ts';
-import type { ReplicaView } from '../../projection/view.ts';
+import { describeGroup, type GroupReport } from '../../projection/groups/describe-group.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { ToolError, type ToolStep, type ToolRun, type ToolContext, expectSuccess } from './tool.ts';
+import { ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
 import { resetTimeOf } from './reset-time.ts';
-import { listGroups } from './list-groups.ts';
+import { listGroups, listShareGroups } from './list-groups.ts';
 import { isServing } from '../../projection/leading-replica.ts';
+import { resetTargetResolver, partitionsToReset, resetTable, planReset } from './plan-reset.ts';
 
 const PORT = 9092;
-const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';
 const FUTURE_DEFAULT = {
   '3.9':
     'In a future major release, the default behavior of this command will be to prompt the user before executing the reset rather than doing a dry run.',
@@ -47,7 +45,11 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
   const ids = options.has('all-groups')
     ? site.view.groups.map((group) => group.groupId)
     : [...new Set(options.all('group'))];
-  if (action === 'describe') return ids.toSorted().flatMap((id) => describe(id, options, site));
+  if (action === 'describe') {
+    const areKnown = ids.every((id) => site.view.groups.some(({ groupId }) => groupId === id));
+    const shareIds = areKnown ? [] : [...(yield* listShareGroups(site)).keys()];
+    return ids.toSorted().flatMap((id) => describe(id, options, site, shareIds));
+  }
   if (action === 'delete') return yield* deleteGroups(ids, site);
   const lines: string[] = options.has('execute') || options.has('dry-run') ? [] : [noExecuteWarning(site)];
   const rows: Row[] = [];
@@ -59,7 +61,7 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
   }
   if (options.has('export'))
     return [...lines, ...rows.map((row) => row.slice(options.all('group').length === 1 ? 1 : 0).join(',')), ''];
-  return ids.length === 0 ? lines : [...lines, ...table(rows, site)];
+  return ids.length === 0 ? lines : [...lines, ...resetTable(rows, site)];
 }
 
 /**
@@ -106,7 +108,7 @@ function* deleteGroups(ids: readonly string[], { release }: ToolContext): ToolRu
   ];
 }
 
-function parseReport(options: ToolOptions): GroupReport {
+export function parseReport(options: ToolOptions): GroupReport {
   const reports: readonly GroupReport[] = ['members', 'offsets', 'state'];
   const [report = 'offsets', another] = reports.filter((name) => options.has(name));
   if (another !== undefined)
@@ -115,7 +117,12 @@ function parseReport(options: ToolOptions): GroupReport {
   return report;
 }
 
-function describe(id: string, options: ToolOptions, { view, release }: ToolContext): readonly string[] {
+function describe(
+  id: string,
+  options: ToolOptions,
+  { view, release }: ToolContext,
+  shareIds: readonly string[],
+): readonly string[] {
   const report = parseReport(options);
   const group = view.groups.find((each) => each.groupId === id) ?? null;
   const coordinator = view.brokers.find(
@@ -130,7 +137,10 @@ function describe(id: string, options: ToolOptions, { view, release }: ToolConte
   if (release === '4.4') {
     if (group !== null && group.state !== 'Dead')
       return describeGroup(id, group, report, address, options.has('verbose') ? 'verbose' : 'plain');
-    const { text } = new ToolError('GroupIdNotFoundException', `Group ${id} not found.`);
+    const { text } = new ToolError(
+      'GroupIdNotFoundException',
+      `Group ${id} ${shareIds.includes(id) ? 'is not a consumer group' : 'not found'}.`,
+    );
     return ['', `${FAILED} ${text}`, `java.util.concurrent.ExecutionException: ${text}`, `Caused by: ${text}`];
   }
   const lines = describeGroup(id, group, report, address);
@@ -141,11 +151,6 @@ function describe(id: string, options: ToolOptions, { view, release }: ToolConte
 function withoutAssignments(lines: readonly string[]): readonly string[] {
   const end = lines.find((line) => line.startsWith('GROUP '))?.indexOf('ASSIGNMENT') ?? -1;
   return end < 0 ? lines : lines.map((line) => (line.length > end ? line.slice(0, end).trimEnd() : line));
-}
-
-interface ResetPartition {
-  readonly topic: string;
-  readonly partition: number;
 }
 
 type Row = readonly string[];
@@ -159,8 +164,6 @@ type ResetOutcome = { readonly remarks: readonly string[]; readonly rows: readon
 /** Computes the new offsets for all partitions first, then commits them one by one if `--execute` is set. */
 function* reset(id: string, options: ToolOptions, site: ToolContext): ToolStep<ResetOutcome> {
   const group = site.view.groups.find((each) => each.groupId === id) ?? null;
-  const targetFor = resetTargetResolver(options, group, site);
-  const places = partitionsToReset(options, group, site);
   if (group !== null && group.state !== 'Empty' && group.state !== 'Dead')
     return {
       remarks: [
@@ -169,22 +172,9 @@ function* reset(id: string, options: ToolOptions, site: ToolContext): ToolStep<R
       ],
       rows: [],
     };
-  if (
-    options.all('topic').some((topic) => !topic.includes(':') && !places.some((place) => place.topic === topic)) &&
-    !options.has('all-topics')
-  )
-    return 'unknownTopic';
-  const timestampMs = resetTimeOf(options, site);
-  const planned: (ResetPartition & Target)[] = [];
-  for (const { topic, partition } of inPrintedOrder(places)) {
-    const response = timestampMs === null ? null : yield { type: 'listOffsets', topic, partition, timestampMs };
-    const offset = response === null ? -1 : Number(expectSuccess(response).split(':').at(-1));
-    // Without a record from that time on, the target is the end of the log.
-    planned.push({ topic, partition, ...(offset < 0 ? targetFor({ topic, partition }) : { offset, to: offset }) });
-  }
-  const warnings = planned.flatMap(({ warning }) =>
-    warning === undefined ? [] : [`[${site.time}] WARN ${warning} (${LOGGER})`],
-  );
+  const plan = yield* planReset(options, group, site);
+  if (plan === 'unknownTopic') return plan;
+  const { planned, warnings } = plan;
   const rows: Row[] = [];
   for (const { topic, partition, offset, to } of planned) {
     if (options.has('execute') && to !== null) {
@@ -194,110 +184,4 @@ function* reset(id: string, options: ToolOptions, site: ToolContext): ToolStep<R
     rows.push([id, topic, String(partition), String(offset)]);
   }
   return { remarks: warnings, rows };
-}
-
-/**
- * The offset a group should resume from. `to` is the value to request from the cluster, or null to keep the committed
- * offset regardless of the log start.
- */
-interface Target {
-  readonly offset: number;
-  readonly to: number | 'earliest' | 'latest' | null;
-  /** Explains why the offset differs from the requested one. */
-  readonly warning?: string;
-}
-
-/**
- * Returns a function that computes each partition's new offset. Explicit and shifted offsets are clamped to the log's
- * range (ConsumerGroupCommand.prepareOffsetsToReset).
- */
-function resetTargetResolver(
-  options: ToolOptions,
-  group: GroupView | null,
-  { view }: ToolContext,
-): (place: ResetPartition) => Target {
-  const specs = [
-    'to-earliest',
-    'to-latest',
-    'to-current',
-    'to-offset',
-    'shift-by',
-    'to-datetime',
-    'by-duration',
-  ] as const;
-  const [spec, another] = specs.filter((name) => options.has(name));
-  if (spec === undefined)
-    throw new UsageError(
-      'Option [reset-offsets] requires one of: [to-earliest], [to-latest], [to-current], [to-offset], [shift-by], [to-datetime], [by-duration]',
-    );
-  if (another !== undefined) throw new UsageError(`Option "[${spec}]" can't be used with option "[${another}]"`);
-  return (place) => {
-    const committed =
-      group?.offsets.find((row) => row.topic === place.topic && row.partition === place.partition)?.committedOffset ??
-      null;
-    if (spec === 'to-current' && committed !== null) return { offset: committed, to: null };
-    const name = `${place.topic}-${place.partition}`;
-    if (spec === 'shift-by' && committed === null)
-      throw new UsageError(`Cannot shift offset for partition ${name} since there is no current committed offset`);
-    const log = leaderLog(view, name);
-    if (log === null)
-      throw new UsageError(
-        `Error getting ${spec === 'to-earliest' ? 'starting' : 'ending'} offset of topic partition: ${name}`,
-      );
-    const { logStartOffset: start, highWatermark: end } = log;
-    if (spec === 'to-earliest') return { offset: start, to: 'earliest' };
-    if (spec !== 'to-offset' && spec !== 'shift-by') return { offset: end, to: 'latest' };
-    const wanted =
-      spec === 'to-offset'
-        ? (options.number('to-offset') ?? start)
-        : (committed ?? end) + (options.number('shift-by') ?? 0);
-    const offset = Math.min(Math.max(wanted, start), end);
-    if (offset === wanted) return { offset, to: offset };
-    const beyond = wanted > end ? 'higher than latest' : 'lower than earliest';
-    return {
-      offset,
-      to: offset,
-      warning: `New offset (${wanted}) is ${beyond} offset for topic partition ${name}. Value will be set to ${offset}`,
-    };
-  };
-}
-
-/** Returns the offsets of the leader's log, or null if the partition has no running leader. */
-export function leaderLog(
-  view: ToolContext['view'],
-  key: string,
-): Pick<ReplicaView, 'logStartOffset' | 'highWatermark'> | null {
-  const leader = view.partitions.find((row) => row.key === key)?.leader;
-  const broker = view.brokers.find(({ brokerId, process }) => brokerId === leader && isServing(process));
-  return broker?.replicas.find((replica) => replica.key === key) ?? null;
-}
-
-/** Returns the partitions to reset: `--topic orders:0,1`, `--topic orders`, or all for which the group has offsets. */
-function partitionsToReset(
-  options: ToolOptions,
-  group: GroupView | null,
-  { view }: ToolContext,
-): readonly ResetPartition[] {
-  if (options.has('all-topics')) return group?.offsets ?? [];
-  if (!options.has('topic')) throw new UsageError('One of the reset scopes should be defined: --all-topics, --topic.');
-  return options.all('topic').flatMap((text) => {
-    const [topic = '', numbers] = text.split(':');
-    const wrong = numbers?.split(',').find((partition) => !/^\d+$/.test(partition));
-    if (wrong !== undefined) throw new UsageError(`Invalid partition '${wrong}' specified in topic arg '${text}''`);
-    if (numbers !== undefined) return numbers.split(',').map((partition) => ({ topic, partition: Number(partition) }));
-    return view.partitions.filter((row) => row.topic === topic);
-  });
-}
-
-const WIDTHS = [30, 30, 10, 15] as const;
-
-function table(rows: readonly Row[], { release }: ToolContext): readonly string[] {
-  const widthOf = (column: number): number => Math.max(15, ...rows.map((row) => row[column]?.length ?? 0));
-  const widths = release === '4.4' ? [widthOf(0), widthOf(1), 10] : WIDTHS;
-  return [
-    '',
-    ...[['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'], ...rows].map((row) =>
-      row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' '),
-    ),
-  ];
 }

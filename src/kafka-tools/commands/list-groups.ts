@@ -1,4 +1,4 @@
-import { type ToolContext, type ToolRun, expectSuccess } from './tool.ts';
+import { type ToolContext, type ToolRun, expectSuccess, type ToolStep } from './tool.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import type { GroupView } from '../../projection/groups-view.ts';
 
@@ -21,7 +21,11 @@ export function listGroups(groups: readonly GroupView[], options: ToolOptions): 
 }
 
 /** Parses a list such as `Stable,empty`. An empty list means all values (ConsumerGroupCommand.stateValues). */
-function wantedValues(options: ToolOptions, name: 'type' | 'state', valid: readonly string[]): readonly string[] {
+export function wantedValues(
+  options: ToolOptions,
+  name: 'type' | 'state',
+  valid: readonly string[],
+): readonly string[] {
   const list = options.one(name) ?? '';
   if (list === '') return valid;
   return list
@@ -39,17 +43,30 @@ function typeOf({ protocol }: GroupView): string {
   return protocol === 'consumer' ? 'Consumer' : 'Classic';
 }
 
-/** Implements kafka-groups.sh (GroupsCommand). `Simplified:` every group is shown with the protocol `consumer`. */
+/** Implements kafka-groups.sh (GroupsCommand). `Simplified:` every consumer group is shown with the protocol `consumer`. */
 export function* kafkaGroups(options: ToolOptions, site: ToolContext): ToolRun {
   options.action(['list'], '--list');
   // The groups are read from the view, so this request only checks that a broker responds.
   expectSuccess(yield { type: 'listTopics' });
   const { groups } = site.view;
-  const width = Math.max(20, ...groups.map(({ groupId }) => groupId.length));
+  const shareIds = [...(yield* listShareGroups(site)).keys()];
+  const width = Math.max(20, ...shareIds.map((id) => id.length), ...groups.map(({ groupId }) => groupId.length));
   const rowOf = (...cells: readonly string[]): string =>
     cells.map((cell, i) => cell.padEnd(i === 0 ? width : 20)).join(' ');
   return [
     rowOf('GROUP', 'TYPE', 'PROTOCOL'),
     ...groups.map((group) => `${rowOf(group.groupId, typeOf(group), 'consumer')} `),
+    ...shareIds.map((id) => `${rowOf(id, 'Share', 'share')} `),
   ];
+}
+
+/** Asks every broker for its share groups, and returns their states by id. */
+export function* listShareGroups({ release, brokerIds }: ToolContext): ToolStep<ReadonlyMap<string, string>> {
+  const states = new Map<string, string>();
+  for (const broker of release === '4.4' ? brokerIds : [])
+    for (const [, id = '', state = ''] of expectSuccess(yield { type: 'listShareGroups', broker }).matchAll(
+      /^(.*)\t(\w+)$/gm,
+    ))
+      states.set(id, state);
+  return states;
 }

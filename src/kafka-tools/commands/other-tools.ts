@@ -1,5 +1,5 @@
 import { describeAssignment } from './describe-assignment.ts';
-import { leaderLog } from './kafka-consumer-groups.ts';
+import { leaderLog } from './plan-reset.ts';
 import { compileTopicPattern, matchingTopics } from './kafka-topics.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import * as v from 'valibot';

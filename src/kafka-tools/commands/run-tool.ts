@@ -11,6 +11,7 @@ import { kafkaMetadataQuorum, kafkaCluster, kafkaBrokerApiVersions } from './kaf
 import { kafkaFeatures } from './kafka-features.ts';
 import { kafkaGroups } from './list-groups.ts';
 import { kafkaTransactions } from './kafka-transactions.ts';
+import { kafkaShareGroups } from './kafka-share-groups.ts';
 
 const TOOLS = {
   'kafka-topics': kafkaTopics,
@@ -23,6 +24,7 @@ const TOOLS = {
   'kafka-metadata-quorum': kafkaMetadataQuorum,
   'kafka-features': kafkaFeatures,
   'kafka-cluster': kafkaCluster,
+  'kafka-share-groups': kafkaShareGroups,
   'kafka-groups': kafkaGroups,
   'kafka-broker-api-versions': kafkaBrokerApiVersions,
   'kafka-transactions': kafkaTransactions,

@@ -12,6 +12,8 @@ export const TOOL_CLASSES: Readonly<Record<ToolName | 'zookeeper-shell', string>
   'kafka-metadata-quorum': 'MetadataQuorumCommand',
   'kafka-features': 'FeatureCommand',
   'kafka-cluster': 'ClusterTool',
+  'kafka-share-groups': 'ShareGroupCommand',
+  'kafka-console-share-consumer': 'ConsoleShareConsumer',
   'kafka-groups': 'GroupsCommand',
   'kafka-log-dirs': 'LogDirsCommand',
   'kafka-dump-log': 'DumpLogSegments',

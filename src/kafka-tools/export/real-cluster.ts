@@ -140,6 +140,9 @@ function omissionsOf(run: SharedRun, view: View): readonly string[] {
     ...view.consumers
       .filter(({ processor }) => processor !== undefined)
       .map(({ name }) => `Omitted, because it needs application code: processor ${name}.`),
+    ...view.consumers
+      .filter(({ share }) => share !== undefined)
+      .map(({ name }) => `Omitted, because it needs application code: share consumer ${name}.`),
     ...(commandTypes.size === 0
       ? []
       : [`Omitted, because the file replays no commands: ${[...commandTypes].join(', ')}.`]),

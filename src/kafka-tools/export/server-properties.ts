@@ -1,6 +1,7 @@
 import type { RealCluster, RealQuorum } from './real-cluster.ts';
 import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
 import { CONTROLLER_PORT } from '../../engine/world/cluster.ts';
+import { shareStateDefaults } from '../../engine/world/scenario-features.ts';
 
 const DATA = '/var/lib/kafka/data';
 
@@ -99,7 +100,7 @@ function quorumProperties({ isDynamic, controllers }: RealQuorum): Properties {
 
 /** Returns a node's other configs. If the file creates topics, clients that start early must not auto-create them. */
 export function serverConfigs(
-  { brokers, brokerConfigs, topics }: Servers & { readonly topics: readonly unknown[] },
+  { brokers, brokerConfigs, topics, quorum }: Servers & { readonly topics: readonly unknown[] },
   { rack }: KafkaNode,
 ): Properties {
   return {
@@ -108,6 +109,10 @@ export function serverConfigs(
     'offsets.topic.replication.factor': String(Math.min(3, brokers.length)),
     'transaction.state.log.replication.factor': String(Math.min(3, brokers.length)),
     'transaction.state.log.min.isr': String(Math.min(2, brokers.length)),
+    ...shareStateDefaults({
+      mode: quorum === undefined ? 'zookeeper' : 'kraft',
+      brokerConfigs: { 'offsets.topic.replication.factor': String(brokers.length) },
+    }),
     'group.initial.rebalance.delay.ms': '3000',
     ...(topics.length > 0 ? { 'auto.create.topics.enable': 'false' } : {}),
     ...withoutReserved(brokerConfigs),

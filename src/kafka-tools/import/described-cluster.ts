@@ -1,5 +1,6 @@
 import type { ClusterMode } from '../../engine/world/scenario.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
+import { isCoordinatorTopic } from '../../engine/broker/metadata/internal-topics.ts';
 
 /** A cluster as parsed from the output of Kafka's tools, before conversion to a scenario. */
 export interface DescribedCluster {
@@ -91,7 +92,7 @@ export function brokerIdsOf({ topics, moves, liveBrokers }: DescribedCluster): r
 }
 
 export function isInternalTopic(topic: string): boolean {
-  return topic === '__consumer_offsets' || topic === '__transaction_state';
+  return isCoordinatorTopic(topic);
 }
 
 /** Returns whether a group uses the consumer protocol (KIP-848), whose member ids are UUIDs in base64. */

@@ -17,6 +17,7 @@ import { inferFailures, type InferredFailures, type Row, rowsOf } from './infer-
 import { renumberNodes } from './renumber.ts';
 import { representativePart, type ClusterWithNodes } from './representative-part.ts';
 import { setupCommands } from './setup-commands.ts';
+import { SHARE_STATE_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
 
 /** The time at which brokers get their own dynamic configs. They have all started by then. */
 const DYNAMIC_CONFIGS_MS = 15_000;
@@ -136,9 +137,10 @@ function internalTopicFactors(topics: readonly DescribedTopic[]): ConfigTexts {
       ({ topic, partitions, replicationFactor = partitions[0]?.replicas.length, configs }): [string, string][] => {
         if (!isInternalTopic(topic) || replicationFactor === undefined) return [];
         if (topic === '__consumer_offsets') return [['offsets.topic.replication.factor', String(replicationFactor)]];
+        const prefix = topic === SHARE_STATE_TOPIC ? 'share.coordinator.state.topic' : 'transaction.state.log';
         return [
-          ['transaction.state.log.replication.factor', String(replicationFactor)],
-          ['transaction.state.log.min.isr', configs['min.insync.replicas'] ?? String(Math.min(2, replicationFactor))],
+          [`${prefix}.replication.factor`, String(replicationFactor)],
+          [`${prefix}.min.isr`, configs['min.insync.replicas'] ?? String(Math.min(2, replicationFactor))],
         ];
       },
     ),

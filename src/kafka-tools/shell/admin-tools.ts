@@ -21,7 +21,7 @@ const DELETION_US = 8_000_000;
 const NO_RESPONSE_US = 180_000_000;
 /** Matches the lines that Kafka's tools print to standard error: log messages, stack traces and some remarks. */
 const STANDARD_ERROR =
-  /^(\[\d{4}-| \(org\.apache|(java|org\.apache)\.\S+Exception|Caused by: |\tSuppressed: |WARN: |(Warning: )?Consumer group '|Error (occurred|while executing config)|Skip getting|\d+ out of \d+ operation|Node does not exist|KeeperErrorCode)/;
+  /^(\[\d{4}-| \(org\.apache|(java|org\.apache)\.\S+Exception|Caused by: |\tSuppressed: |WARN: |(Warning: )?Consumer group '|Share group '.*' has no active|Error (occurred|while executing config)|Skip getting|\d+ out of \d+ operation|Node does not exist|KeeperErrorCode)/;
 const NO_ZOOKEEPER =
   'zookeeper-shell: this cluster runs in KRaft mode and has no ZooKeeper. Try kafka-metadata-quorum describe --status, or read the metadata log with kafka-dump-log --cluster-metadata-decoder --files __cluster_metadata-0/*.log';
 

@@ -9,7 +9,7 @@ import { logTime, recordChange, request } from './admin-tools.ts';
 import { readFile } from './files.ts';
 import { parseProperties } from '../commands/properties.ts';
 
-type Addition = Extract<Command, { type: 'addProducer' | 'addConsumer' }>;
+type Addition = Extract<Command, { type: 'addProducer' | 'addConsumer' | 'addShareConsumer' }>;
 
 function findClient({ host }: Process, name: string): ProducerView | ConsumerView | undefined {
   const { producers, consumers } = host.view();

@@ -21,6 +21,7 @@ describe('command line completion', () => {
         'kafka-configs',
         'kafka-console-producer',
         'kafka-console-consumer',
+        'kafka-console-share-consumer',
         'kafka-consumer-perf-test',
       ],
     ],

@@ -7,11 +7,13 @@ import { propertiesOf, requireAlive, requireSupported, withClient, withoutAddres
 import { followTrace, type ClientEvent } from './host.ts';
 import { advance, ShellError, type Process } from './process.ts';
 import { replicaOn } from '../../projection/lookup.ts';
+import type { Command } from '../../engine/world/command.ts';
 
 const FORMAT_PROPERTIES = [
   'print.timestamp',
   'print.partition',
   'print.offset',
+  'print.delivery',
   'print.headers',
   'print.key',
   'print.value',
@@ -26,7 +28,22 @@ const SCRIPT_LINGER_US = 10_000_000;
 export const STALLED_US = 60_000_000;
 
 /** Implements kafka-console-consumer.sh (ConsoleConsumer) with a consumer of its own. */
-export async function consoleConsumer(options: ToolOptions, process: Process): Promise<ExitStatus> {
+export function consoleConsumer(options: ToolOptions, process: Process): Promise<ExitStatus> {
+  return printRecords(
+    options,
+    process,
+    { type: 'addConsumer', name: 'console-consumer', config: consumerOf(options, process) },
+    (client) => hasCaughtUp(process, client),
+  );
+}
+
+/** Adds a console consumer of either kind, and prints its records. `isCaughtUp` tells when its timeout may start. */
+export async function printRecords(
+  options: ToolOptions,
+  process: Process,
+  addition: Extract<Command, { type: 'addConsumer' | 'addShareConsumer' }>,
+  isCaughtUp: Consumption['isCaughtUp'],
+): Promise<ExitStatus> {
   const format = propertiesOf(options, process, {
     files: ['formatter-config'],
     inline: ['property', 'formatter-property'],
@@ -35,31 +52,34 @@ export async function consoleConsumer(options: ToolOptions, process: Process): P
   for (const name of ['key-deserializer', 'value-deserializer', 'formatter'])
     if (!/(^|\.)(StringDeserializer|DefaultMessageFormatter)$/.test(options.one(name) ?? 'StringDeserializer'))
       throw new UsageError(`Highwater does not support --${name} ${options.one(name)}. Records are printed as text.`);
-  const config = consumerOf(options, process);
+  const { config } = addition;
   const timeoutMs = options.number('timeout-ms') ?? -1;
   const newEvents = followTrace(process.host);
   const progress = { count: 0 };
-  const print = (partition: number, record: ConsumedRecord): void => {
+  const print = (partition: number, record: PrintedRecord): void => {
     for (const line of formatRecord(record, partition, format).split('\n')) process.out(line);
     progress.count++;
   };
   const limits = { maxRecords: config.console?.maxRecords ?? null, timeoutUs: timeoutMs < 0 ? null : timeoutMs * 1000 };
   let hasStarted = false;
   try {
-    return await withClient(process, { type: 'addConsumer', name: 'console-consumer', config }, (client) => {
+    return await withClient(process, addition, (client) => {
       hasStarted = true;
-      return consume(process, { client, newEvents, print, progress, ...limits });
+      return consume(process, { client, newEvents, print, progress, isCaughtUp, ...limits });
     });
   } finally {
     if (hasStarted || process.signal.aborted) process.err(`Processed a total of ${progress.count} messages`);
   }
 }
 
+type PrintedRecord = ConsumedRecord & { readonly deliveryCount?: number };
+
 interface Consumption {
   readonly client: string;
   readonly newEvents: () => Promise<readonly ClientEvent[]>;
-  readonly print: (partition: number, record: ConsumedRecord) => void;
+  readonly print: (partition: number, record: PrintedRecord) => void;
   readonly progress: { readonly count: number };
+  readonly isCaughtUp: (client: string, recordCount: number) => boolean;
   readonly maxRecords: number | null;
   readonly timeoutUs: number | null;
 }
@@ -77,6 +97,10 @@ async function consume(process: Process, consumption: Consumption): Promise<Exit
     for (const { atUs, event } of await newEvents()) {
       if (event.client !== client) continue;
       if (event.type === 'ConsumerFailed') return fail(process, exceptionText(event));
+      if (event.type === 'ShareRecordProcessed' && event.record !== undefined) {
+        print(event.partition, { ...event.record, deliveryCount: event.deliveryCount });
+        lastRecordUs = atUs;
+      }
       if (event.type !== 'RecordsConsumed' || event.records === undefined || event.records.length === 0) continue;
       for (const record of event.records) print(event.partition, record);
       lastRecordUs = atUs;
@@ -85,7 +109,7 @@ async function consume(process: Process, consumption: Consumption): Promise<Exit
     if (progress.count === maxRecords) return 0;
     requireAlive(process, client);
     const nowUs = host.nowUs();
-    if (caughtUpUs === Infinity && hasCaughtUp(process, client)) caughtUpUs = nowUs;
+    if (caughtUpUs === Infinity && consumption.isCaughtUp(client, progress.count)) caughtUpUs = nowUs;
     const idleSinceUs = Math.min(Math.max(caughtUpUs, lastRecordUs), lastRecordUs + STALLED_US);
     if (timeoutUs !== null && nowUs >= idleSinceUs + timeoutUs) {
       fail(process, 'org.apache.kafka.common.errors.TimeoutException');
@@ -99,7 +123,7 @@ async function consume(process: Process, consumption: Consumption): Promise<Exit
 
 function fail(process: Process, exception: string): ExitStatus {
   process.err(
-    `[${logTime(process.host)}] ERROR Error processing message, terminating consumer process:  (org.apache.kafka.tools.consumer.ConsoleConsumer)`,
+    `[${logTime(process.host)}] ERROR Error processing message, terminating consumer process:  (org.apache.kafka.tools.consumer.Console${process.name.includes('share') ? 'Share' : ''}Consumer)`,
   );
   process.err(exception);
   return 1;
@@ -198,13 +222,14 @@ function topicsOf(options: ToolOptions, { host, name }: Process): readonly strin
 }
 
 /** Formats a record as DefaultMessageFormatter does. */
-function formatRecord(record: ConsumedRecord, partition: number, format: Readonly<Record<string, string>>): string {
+function formatRecord(record: PrintedRecord, partition: number, format: Readonly<Record<string, string>>): string {
   const text = (value: string | null): string => value ?? format['null.literal'] ?? 'null';
   const headers = record.headers.map(({ key, value }) => `${key}:${text(value)}`);
   const columns = {
     timestamp: `${record.timestampType}:${record.timestampMs}`,
     partition: `Partition:${partition}`,
     offset: `Offset:${record.offset}`,
+    delivery: `Delivery:${record.deliveryCount ?? 'NOT_PRESENT'}`,
     headers: headers.length === 0 ? 'NO_HEADERS' : headers.join(format['headers.separator'] ?? ','),
     key: text(record.key),
     value: text(record.value),

@@ -18,12 +18,15 @@ import { ls } from './ls.ts';
 import { echo, printf, seq } from './print-programs.ts';
 import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
+import { consoleShareConsumer } from './console-share-consumer.ts';
 
 const HELP = `Kafka's tools (add --help for the options; --bootstrap-server is optional):
   kafka-topics                 create, list, describe, alter and delete topics
   kafka-console-producer       send each line as a record, until Ctrl-C
   kafka-console-consumer       print records, until Ctrl-C
   kafka-consumer-groups        list, describe and delete groups, and reset their offsets
+  kafka-console-share-consumer print records as a member of a share group (KRaft)
+  kafka-share-groups           list, describe and delete share groups, and reset their offsets (KRaft)
   kafka-configs                describe and alter the configs of topics and brokers
   kafka-get-offsets            print the offsets of partitions
   kafka-leader-election        elect preferred or unclean leaders
@@ -98,6 +101,7 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map([
   ...ADMIN_TOOLS.map((name) => kafkaTool(name, (options, process) => runAdminTool(name, options, process))),
   kafkaTool('kafka-console-producer', consoleProducer),
   kafkaTool('kafka-console-consumer', consoleConsumer),
+  kafkaTool('kafka-console-share-consumer', consoleShareConsumer),
   kafkaTool('kafka-producer-perf-test', producerPerfTest),
   kafkaTool('kafka-consumer-perf-test', consumerPerfTest),
   kafkaTool('kafka-log-dirs', logDirs),

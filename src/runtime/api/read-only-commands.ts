@@ -13,6 +13,7 @@ export const READ_ONLY_COMMANDS: ReadonlySet<Command['type']> = new Set([
   'describeFeatures',
   'listApiVersions',
   'listTransactions',
+  'listShareGroups',
   'describeTransaction',
   'describeProducers',
 ]);

@@ -105,10 +105,6 @@ export function newClusterScenario(
               'offsets.topic.replication.factor': String(brokers),
               'transaction.state.log.replication.factor': String(brokers),
               'transaction.state.log.min.isr': '1',
-              ...(mode === 'kraft' && {
-                'share.coordinator.state.topic.replication.factor': String(brokers),
-                'share.coordinator.state.topic.min.isr': '1',
-              }),
             },
       topics: [
         { topic, partitionCount: partitions, replicationFactor, configs: { 'min.insync.replicas': String(minIsr) } },

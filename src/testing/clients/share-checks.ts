@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { SHARE_STATE_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
 import { serveCluster } from '../../serve/cluster.ts';
-import type { Cluster, ClusterDescription } from '../../serve/run/api.ts';
+import type { Cluster } from '../../serve/run/api.ts';
 import { type CommandLine, run } from './client.ts';
 import { type Check, numberedLines } from './feature-checks.ts';
 import { franzGo } from './franz-go.ts';
@@ -97,19 +97,23 @@ async function checkKills(setup: Setup, worker: CommandLine): Promise<void> {
 }
 
 /** Kills each broker when the worker has just begun to acknowledge new records. */
-async function writeThroughKills({ cluster, producer }: Setup): Promise<void> {
-  const storedCount = ({ topics }: ClusterDescription): number =>
-    topics.find(({ name }) => name === SHARE_STATE_TOPIC)?.partitions[0]?.highWatermark ?? 0;
+async function writeThroughKills({ cluster, producer, tools }: Setup): Promise<void> {
+  const patience = { timeoutMs: 90_000 };
+  const storedCount = async (): Promise<number> => (await cluster.readRecords(SHARE_STATE_TOPIC, 0, patience)).length;
   const victims = [
     () => cluster.leaderOf(TOPIC, 0),
     () => cluster.leaderOf(SHARE_STATE_TOPIC, 0),
     () => cluster.coordinatorOf(GROUP),
   ];
   const part = COUNT / (victims.length + 1);
+  await cluster.waitFor(
+    async () => (await tools.runTool('TopicCommand', '--list')).includes(SHARE_STATE_TOPIC),
+    patience,
+  );
   for (const [i, victim] of victims.entries()) {
-    const before = Math.max(1, storedCount(await cluster.describe()));
+    const before = Math.max(1, await storedCount());
     await run(producer, numberedLines(i * part, part));
-    await cluster.waitFor((description) => storedCount(description) > before, { timeoutMs: 90_000 });
+    await cluster.waitFor(async () => (await storedCount()) > before, patience);
     const brokerId = await victim();
     await cluster.kill(brokerId);
     await cluster.waitFor(async () => (await victim()) !== brokerId);

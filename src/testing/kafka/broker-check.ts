@@ -161,10 +161,9 @@ export function linesWith(log: string, complaint: RegExp): string | null {
   return found.length === 0 ? null : found.slice(0, 5).join('\n');
 }
 
-export function checkStart(broker: Server, checks: Checks): void {
+export function checkStart(broker: Server, checks: Checks, internalPartitions = 1): void {
   const lines = broker.log.split('\n');
-  // The topics' partitions plus the one of `__consumer_offsets`.
-  const partitions = ALL_CODECS.length * 2 + 1;
+  const partitions = ALL_CODECS.length * 2 + internalPartitions;
   checks.check(
     'the real broker finds our clean shutdown and skips recovery of every log',
     skippedCount(lines) === partitions ? null : `it skips recovery of ${skippedCount(lines)} logs of ${partitions}`,

@@ -84,7 +84,8 @@ export async function checkKRaft(
           ? linesWith(server.log, METADATA_FAULT)
           : 'it loaded no snapshot',
       );
-    checkStart(broker, checks);
+    // `__consumer_offsets` and `__share_group_state` have one partition each.
+    checkStart(broker, checks, 2);
     checkTopics(setup, checks);
     checkGroup(setup, checks);
     checkConsumed(setup, checks, 'what we wrote');

@@ -17,6 +17,8 @@ function rowsOf(broker: number, frame: ResponseFrame, nowMs: number): readonly (
           `${name}(${apiKey}): ${minVersion === maxVersion ? '' : `${minVersion} to `}${maxVersion} [usable: ${maxVersion}]`,
         ];
       });
+    case 'ListGroups':
+      return frame.body.groups.map(({ groupId, groupState }) => [groupId, groupState]);
     case 'ListTransactions':
       return frame.body.transactionStates.map((one) => [
         one.transactionalId,

@@ -19,7 +19,7 @@ export type ClusterCommand = { readonly commandId: number } & (
       readonly report?: 'status' | 'replication' | 'relativeReplication' | 'endpoints';
     }
   | { readonly type: 'describeFeatures' }
-  | { readonly type: 'listApiVersions' | 'listTransactions'; readonly broker: number }
+  | { readonly type: 'listApiVersions' | 'listTransactions' | 'listShareGroups'; readonly broker: number }
   | { readonly type: 'describeTransaction'; readonly broker: number; readonly transactionalId: string }
   | { readonly type: 'describeProducers'; readonly broker: number; readonly topic: string; readonly partition: number }
   | {
@@ -46,6 +46,7 @@ export const CLUSTER_APIS = {
   describeFeatures: 'ApiVersions',
   listApiVersions: 'ApiVersions',
   listTransactions: 'ListTransactions',
+  listShareGroups: 'ListGroups',
   describeTransaction: 'DescribeTransactions',
   describeProducers: 'DescribeProducers',
   updateFeatures: 'UpdateFeatures',
@@ -83,6 +84,8 @@ export function clusterRequest(
         : quorumRequest();
     case 'listTransactions':
       return { api: 'ListTransactions', body: listTransactionsRequest() };
+    case 'listShareGroups':
+      return { api: 'ListGroups', body: { statesFilter: [], typesFilter: ['share'] } };
     case 'describeTransaction':
       return { api: 'DescribeTransactions', body: { transactionalIds: [command.transactionalId] } };
     case 'describeProducers':
@@ -157,6 +160,7 @@ export function clusterResponseError(
       return { error: errorName(frame.body.transactionStates[0]?.errorCode ?? -1), message: null };
     case 'DescribeProducers':
       return { error: errorName(frame.body.topics[0]?.partitions[0]?.errorCode ?? -1), message: null };
+    case 'ListGroups':
     case 'ListTransactions':
     case 'ApiVersions':
       return { error: errorName(frame.body.errorCode), message: null };

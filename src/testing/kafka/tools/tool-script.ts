@@ -45,6 +45,23 @@ kafka-consumer-groups $AT --reset-offsets --group readers --topic notes --shift-
 4.4 kafka-groups $AT --list
 kafka-consumer-groups $AT --delete --group readers
 kafka-consumer-groups $AT --delete --group absent
+4.4 kafka-share-groups $AT --reset-offsets --group workers --topic notes --to-earliest --execute
+4.4 kafka-console-share-consumer $AT --topic notes --group workers --formatter-property print.delivery=true --max-messages 1 --reject
+4.4 kafka-console-share-consumer $AT --topic notes --group workers --formatter-property print.delivery=true --max-messages 2
+4.4 kafka-console-share-consumer $AT --topic notes --group workers --formatter-property print.delivery=true --release --reject
+4.4 kafka-groups $AT --list
+4.4 kafka-consumer-groups $AT --describe --group workers
+4.4 kafka-share-groups $AT --list --state
+4.4 kafka-share-groups $AT --describe --all-groups --verbose
+4.4 kafka-share-groups $AT --describe --group workers --members
+4.4 kafka-share-groups $AT --describe --group workers --state --verbose
+4.4 kafka-share-groups $AT --describe --group absent
+4.4 kafka-share-groups $AT --reset-offsets --group workers --all-topics --to-latest
+4.4 kafka-share-groups $AT --reset-offsets --group workers --all-topics --to-offset 2 --dry-run --export
+4.4 kafka-share-groups $AT --delete-offsets --group workers --topic notes --topic web_clicks
+4.4 kafka-share-groups $AT --delete-offsets --group absent --topic notes
+4.4 kafka-share-groups $AT --describe --group workers
+4.4 kafka-share-groups $AT --delete --group workers --group absent
 kafka-configs $AT --alter --entity-type topics --entity-name notes --add-config max.message.bytes=64000
 kafka-configs $AT --describe --topic notes
 kafka-configs $AT --alter --topic notes --delete-config max.message.bytes
