@@ -34,3 +34,10 @@ export function haveMembersSettled({ runners }: World): boolean {
     );
   });
 }
+
+/** Returns whether every share consumer has partitions, which it gets only once their state is stored. */
+export function haveShareConsumersJoined({ runners }: World): boolean {
+  return runners.every(
+    ({ state: { process } }) => process.state?.kind !== 'shareConsumer' || process.state.state.assignment.length > 0,
+  );
+}

@@ -8,9 +8,12 @@ import type { World } from '../engine/world/world-state.ts';
 import { isAboutProcessing, type Guarantee } from '../engine/world/claim.ts';
 import { addsClient, clientsOf, type ClientAddition } from '../engine/world/client-kinds.ts';
 
+/** The commands that change a cluster's nodes. Later commands fail unless these have had time to complete. */
+const NODE_COMMANDS: readonly Command['type'][] = ['addBroker', 'addRaftVoter', 'removeRaftVoter'];
+
 /** The commands that define a cluster, as opposed to faults, records and queries. */
 const SET_UP_COMMANDS: ReadonlySet<Command['type']> = new Set([
-  'addBroker',
+  ...NODE_COMMANDS,
   'alterProducer',
   'alterConsumer',
   'removeClient',
@@ -24,6 +27,9 @@ const SET_UP_COMMANDS: ReadonlySet<Command['type']> = new Set([
 
 /** Set-up commands follow each other within this time, however long the user took. */
 const MAX_SET_UP_GAP_MS = 3000;
+const MAX_NODE_GAP_MS = 30_000;
+/** A node that starts later than this starts now, which is still too late to become the first controller. */
+const MAX_START_MS = 10_000;
 const MIN_RECORDS_PER_SECOND = 2;
 const MAX_RECORDS_PER_SECOND = 10;
 const MAX_VALUE_BYTES = 1024;
@@ -43,18 +49,31 @@ export function searchScenarioOf(scenario: Scenario, guarantees: readonly Guaran
   );
   const steady = guarantees.some(isAboutProcessing) ? workloadForGroups : steadyWorkload;
   const commands: TimedCommand[] = [];
+  let latestMs = Math.max(openingTimeOf(scenario) / 1000, MAX_SET_UP_GAP_MS);
   for (const { atMs, command } of scenario.commands.toSorted((a, b) => a.atMs - b.atMs)) {
     if (addsClient(command) ? !isKept(command) : !SET_UP_COMMANDS.has(command.type)) continue;
     if (addsClient(command)) names.add(command.name);
     if (command.type === 'alterConsumer' && !names.has(command.client)) continue;
-    const latestMs = Math.max(openingTimeOf(scenario) / 1000, (commands.at(-1)?.atMs ?? 0) + MAX_SET_UP_GAP_MS);
-    commands.push({ atMs: Math.min(atMs, latestMs), command: withSteadyTraffic(command, steady) });
+    const movedMs = Math.min(atMs, latestMs);
+    commands.push({ atMs: movedMs, command: withSteadyTraffic(command, steady) });
+    latestMs = Math.max(
+      latestMs,
+      movedMs + (NODE_COMMANDS.includes(command.type) ? MAX_NODE_GAP_MS : MAX_SET_UP_GAP_MS),
+    );
   }
   const producers = scenario.cluster.producers.map((one) => ({ ...one, config: steady(one.config) }));
-  const { processors, ...rest } = scenario.cluster;
+  const { processors, shareConsumers, ...rest } = scenario.cluster;
   const consumers = rest.consumers.filter((one) => isKept({ type: 'addConsumer', ...one }));
-  const hasProcessors = processors !== undefined && guarantees.some(isAboutProcessing);
-  const cluster = { ...rest, producers, consumers, ...(hasProcessors ? { processors } : {}) };
+  const needsGroups = guarantees.some(isAboutProcessing);
+  const cluster = {
+    ...rest,
+    brokers: rest.brokers.map(startingEarly),
+    ...(rest.controllers === undefined ? {} : { controllers: rest.controllers.map(startingEarly) }),
+    producers,
+    consumers,
+    ...(needsGroups && processors !== undefined ? { processors } : {}),
+    ...(needsGroups && shareConsumers !== undefined ? { shareConsumers } : {}),
+  };
   const { name, title, seed, assumed } = scenario;
   return {
     format: 1,
@@ -67,6 +86,10 @@ export function searchScenarioOf(scenario: Scenario, guarantees: readonly Guaran
     claims: [],
     untilMs: commands.at(-1)?.atMs ?? 0,
   };
+}
+
+function startingEarly<Node extends { readonly startMs?: number }>(node: Node): Node {
+  return (node.startMs ?? 0) > MAX_START_MS ? { ...node, startMs: MAX_START_MS } : node;
 }
 
 /** Any plain consumer can repeat a record, which would hide whether the processors beside it do. */

@@ -22,7 +22,7 @@ import type { TraceEvent } from '../projection/view.ts';
 import { findViolation } from '../scenario/claims/guarantees.ts';
 import { createPrng, oneIn } from './prng.ts';
 import { issueCommand } from '../engine/world/world.ts';
-import { groupMembersOf, haveMembersSettled, processedCountsOf } from './search-groups.ts';
+import { groupMembersOf, haveMembersSettled, haveShareConsumersJoined, processedCountsOf } from './search-groups.ts';
 import { processorsOf } from '../scenario/claims/processor-output.ts';
 import { subscribedTopics } from '../engine/client/consumer/state/subscription.ts';
 import { type TopicSettings, topicSettingsOf } from './topic-settings.ts';
@@ -155,9 +155,11 @@ function acknowledgedTopics(run: GuaranteeRun): readonly string[] {
   return [...new Set(acknowledgementsSince(run, setUpEndMs(run.world.scenario)).map(({ topic }) => topic))].sort();
 }
 
-/** Returns when the last set-up command has had time to take effect. */
-function setUpEndMs({ untilMs, commands }: Scenario): number {
-  return Math.ceil(untilMs / STEP_MS) * STEP_MS + (commands.length > 0 ? 3 * STEP_MS : 0);
+/** Returns when the last set-up command, and the start of the last controller, have had time to take effect. */
+function setUpEndMs({ untilMs, commands, cluster: { controllers = [] } }: Scenario): number {
+  const lastStartMs = Math.max(0, ...controllers.map(({ startMs = 0 }) => startMs));
+  const settleMs = commands.length > 0 || lastStartMs > 0 ? 3 * STEP_MS : 0;
+  return Math.ceil(Math.max(untilMs, lastStartMs) / STEP_MS) * STEP_MS + settleMs;
 }
 
 function boot(scenario: Scenario): GuaranteeRun {
@@ -174,6 +176,7 @@ function boot(scenario: Scenario): GuaranteeRun {
       writers.size >= producerTopics(world).length &&
       outputTopics(world).every((topic) => acknowledgedTopics(run).includes(topic)) &&
       isFullyReplicated(world) &&
+      haveShareConsumersJoined(world) &&
       [...processedCountsOf(run).values()].every((count) => count > 0)
     );
   };

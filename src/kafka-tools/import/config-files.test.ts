@@ -260,3 +260,13 @@ test.each([
 ])('invalid file %# is rejected with its place and cause', (text, error) => {
   expect(() => importTexts({ a: TOPIC, b: text })).toThrow(error);
 });
+
+test('the default of an image does not replace a value that another broker states', () => {
+  const imported = JSON.stringify(
+    importTexts(`services:
+  a: { image: bitnami/kafka }
+  b: { image: bitnami/kafka, environment: [KAFKA_CFG_OFFSETS_TOPIC_REPLICATION_FACTOR=2] }`),
+  );
+  expect(imported).toContain('"offsets.topic.replication.factor":"2"');
+  expect(imported).not.toContain('assumed to be 1: offsets');
+});

@@ -31,6 +31,7 @@ export function readCompose(
   const own = servers.filter((one) => quorumOf(one).length === 0 || quorumOf(one).some((host) => quorum.has(host)));
   if (own.length < servers.length)
     declared.notes.push(NOTES.otherCluster(servers.filter((one) => !own.includes(one)).map(({ name }) => name)));
+  const unstated = INTERNAL_TOPIC_CONFIGS.filter((config) => !own.some((one) => config in configsOf(one)));
   const ignored: string[] = [];
   for (const service of services) {
     const { name, line, environment, labels } = service;
@@ -41,7 +42,7 @@ export function readCompose(
       readServiceCommands(service, declared),
       readSettings(spring, { ...context, file: '' }, declared),
     ].includes(true);
-    if (own.includes(service)) readServer(service, declared);
+    if (own.includes(service)) readServer(service, unstated, declared);
     else if (isZooKeeper(service) && (own.length === servers.length || quorum.has(name)))
       declared.zookeepers.push(rackField(labels[LABELS.zone]));
     else if (!isClient && !servers.includes(service)) ignored.push(name);
@@ -49,7 +50,7 @@ export function readCompose(
   if (ignored.length > 0) declared.notes.push(NOTES.services(ignored));
 }
 
-function readServer(service: Service, declared: DeclaredCluster): void {
+function readServer(service: Service, unstated: readonly string[], declared: DeclaredCluster): void {
   const { name, line, image, environment, commands, replicas, missing } = service;
   const stated = configsOf(service);
   for (const [config, value] of Object.entries(stated))
@@ -59,10 +60,7 @@ function readServer(service: Service, declared: DeclaredCluster): void {
     throw new DescriptionError(line, `at most ${MAX_NODES} nodes can be read`);
   if (id !== null && declared.nodes.some((node) => node.isListed && node.id === id))
     throw new DescriptionError(line, `service ${name} has node id ${id}, which another node has too`);
-  const implied =
-    SAMPLE_BASED_IMAGE.test(image) && stated['process.roles'] !== 'controller'
-      ? INTERNAL_TOPIC_CONFIGS.filter((config) => !(config in stated))
-      : [];
+  const implied = SAMPLE_BASED_IMAGE.test(image) && stated['process.roles'] !== 'controller' ? unstated : [];
   declared.notes.push(...missing, ...(implied.length === 0 ? [] : [NOTES.imageDefaults(implied)]));
   const configs = { ...Object.fromEntries(implied.map((config) => [config, '1'])), ...stated };
   for (let i = 0; i < replicas; i++) declared.nodes.push({ id, isListed: true, configs });

@@ -16,6 +16,10 @@ export interface DrillPlan {
   /** Null if the cluster cannot create its offsets topic. */
   readonly offsetsReplicationFactor: number | null;
   readonly sessionTimeoutMs: number;
+  /** The topics that cannot be created, or whose producers get no acknowledgment, even without a failure. */
+  readonly unwritableTopics: readonly string[];
+  /** In a cluster with zones, the machines of the servers that are in none. */
+  readonly serversOutsideZones: readonly string[];
 }
 
 export const SERVICES = ['writes', 'reads', 'commits'] as const;
@@ -33,6 +37,7 @@ export interface Interruption {
 export type Cause =
   | { readonly kind: 'unaffected' | 'quorumKept' | 'quorumLostHarmlessly' | 'failover' | 'handover' | 'noOffsetsTopic' }
   | { readonly kind: 'quorumLost'; readonly left: number; readonly voters: number }
+  | { readonly kind: 'unwritable'; readonly topic: string }
   | { readonly kind: 'lost'; readonly key: string }
   | ({ readonly key: string; readonly groups: readonly string[] } & (
       | { readonly kind: 'noReplica'; readonly replicas: readonly number[] }

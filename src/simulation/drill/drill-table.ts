@@ -3,6 +3,11 @@ import { shortList } from '../topic-settings.ts';
 import { SERVICES, type DrillFailure, type DrillPlan, type DrillRow, type Service } from './drill-result.ts';
 import { drillEn, type DrillWords } from './drill-words-en.ts';
 import { drillKo } from './drill-words-ko.ts';
+import {
+  GROUP_METADATA_TOPIC,
+  SHARE_STATE_TOPIC,
+  TRANSACTION_STATE_TOPIC,
+} from '../../engine/broker/metadata/internal-topics.ts';
 
 const WORDS: Readonly<Record<Language, DrillWords>> = { en: drillEn, ko: drillKo };
 
@@ -29,6 +34,7 @@ export interface DrillTable {
 export function drillTable(plan: DrillPlan, rows: readonly DrillRow[], language: Language): DrillTable {
   const words = WORDS[language];
   const hasWeakAcks = plan.settings.some(({ acks }) => acks.some((one) => one !== 'all'));
+  const outside = shortList(plan.serversOutsideZones, language);
   return {
     verdict: words.verdict(rows.filter(({ survived }) => !survived).length, rows.length),
     cluster: words.cluster(plan.offsetsReplicationFactor, plan.sessionTimeoutMs / 1000),
@@ -45,7 +51,11 @@ export function drillTable(plan: DrillPlan, rows: readonly DrillRow[], language:
         ],
         cause: causeText(row, plan, language),
       })),
-    notes: [words.method, ...(hasWeakAcks ? [words.weakAcks] : [])],
+    notes: [
+      words.method,
+      ...(hasWeakAcks ? [words.weakAcks] : []),
+      ...(outside === '' ? [] : [words.outsideZones(outside)]),
+    ],
   };
 }
 
@@ -77,14 +87,23 @@ function serviceCell(row: DrillRow, service: Service, plan: DrillPlan, language:
 }
 
 function causeText({ cause }: DrillRow, { mode }: DrillPlan, language: Language): string {
-  const { causes, servers, offsetsOf } = WORDS[language];
+  const { causes, servers } = WORDS[language];
   if (cause.kind === 'quorumLost') return causes.quorumLost(servers[mode], cause.left, cause.voters);
   if (cause.kind === 'lost') return causes.lost(cause.key);
+  if (cause.kind === 'unwritable') return causes.unwritable(cause.topic);
   if (!('groups' in cause)) return causes[cause.kind](servers[mode]);
-  const { key, groups } = cause;
-  const partition = /^__consumer_offsets-\d+$/.test(key) ? offsetsOf(key, shortList(groups, language) || null) : key;
+  const partition = partitionText(cause.key, cause.groups, language);
   if (cause.kind === 'noReplica') return causes.noReplica(partition, cause.replicas);
   return cause.kind === 'belowMinIsr'
     ? causes.belowMinIsr(partition, cause.isrSize, cause.minIsr)
     : causes.noFailover(partition);
+}
+
+/** Names a partition and, if it is internal, the clients that depend on it. */
+function partitionText(key: string, groups: readonly string[], language: Language): string {
+  const words = WORDS[language];
+  const topic = key.slice(0, key.lastIndexOf('-'));
+  if (topic === GROUP_METADATA_TOPIC) return words.offsetsOf(key, shortList(groups, language) || null);
+  if (topic === TRANSACTION_STATE_TOPIC) return words.transactionsOf(key);
+  return topic === SHARE_STATE_TOPIC ? words.shareStateOf(key) : key;
 }

@@ -31,7 +31,12 @@ export const drillEn = {
   weakAcks: 'Each failure was played once. Without acks=all, the same failure at another moment can lose records.',
   offsetsOf: (key: string, groups: string | null) =>
     `${key}, which stores the offsets of ${groups === null ? 'any group that hashes to it' : `group ${groups}`},`,
+  transactionsOf: (key: string) => `${key}, without which a transactional producer that hashes to it cannot write,`,
+  shareStateOf: (key: string) => `${key}, which stores the acknowledgments of share groups,`,
+  outsideZones: (hosts: string) => `These servers have no zone, so they are assumed to outlive every zone: ${hosts}.`,
   causes: {
+    unwritable: (topic: string) =>
+      `Topic ${topic} takes no writes even without a failure, because it cannot be created or its producer gets no acknowledgment.`,
     unaffected: (): string => 'No partition depends on what failed.',
     quorumKept: (servers: string) => `The other ${servers} are still a majority.`,
     quorumLostHarmlessly: (servers: string) =>

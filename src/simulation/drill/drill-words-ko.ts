@@ -30,7 +30,12 @@ export const drillKo: DrillWords = {
     '장애가 이어지는 동안 쓰기, 읽기, 커밋이 재개되고 ack를 받은 레코드가 유실되지 않으면 견딘 것으로 봅니다. 멈춘 시간은 브로커에서 잽니다. 정전 뒤에는 클라이언트가 알아차리기까지 request.timeout.ms만큼 더 걸릴 수 있습니다.',
   weakAcks: '각 장애는 한 번씩 실행했습니다. acks=all이 아니면 같은 장애라도 시점에 따라 레코드가 유실될 수 있습니다.',
   offsetsOf: (key, groups) => `${groups === null ? '해시로 배정된 그룹' : `그룹 ${groups}`}의 오프셋을 저장하는 ${key}`,
+  transactionsOf: (key) => `해시로 배정된 트랜잭션 프로듀서의 쓰기에 필요한 ${key}`,
+  shareStateOf: (key) => `공유 그룹의 ack를 저장하는 ${key}`,
+  outsideZones: (hosts) => `다음 서버는 영역이 없으므로 어느 영역에 장애가 나도 계속 동작한다고 가정합니다: ${hosts}.`,
   causes: {
+    unwritable: (topic) =>
+      `토픽을 만들 수 없거나 프로듀서가 ack를 받지 못해, 장애가 없어도 토픽 ${topic}에 쓸 수 없습니다.`,
     unaffected: () => '장애가 난 서버에 의존하는 파티션이 없습니다.',
     quorumKept: (servers) => `남은 ${servers}가 여전히 과반수입니다.`,
     quorumLostHarmlessly: (servers) =>

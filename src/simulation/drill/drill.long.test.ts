@@ -6,6 +6,7 @@ import { newGuaranteeRun } from '../counterexample.ts';
 import type { DrillRow } from './drill-result.ts';
 import { drillTable } from './drill-table.ts';
 import { prepareDrill } from './drill.ts';
+import { builtInScenario } from '../../scenario/built-in/built-in-scenarios.ts';
 
 function clusterOf(settings: Partial<ClusterSettings>, more: Partial<ClusterSpec> = {}): Scenario {
   const scenario = newClusterScenario({ ...DEFAULT_SETTINGS, ...settings }, { title: 'Test', note: '' });
@@ -92,5 +93,50 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
       'noReplica',
     ]);
     expect(rows.map(({ lostRecords }) => lostRecords)).toEqual([false, false, true, false]);
+  });
+});
+
+describe('the set-up of a drill', () => {
+  const kraft = (more: Partial<ClusterSpec>): Scenario => clusterOf({ mode: 'kraft' }, { timing: 'fast', ...more });
+
+  function firstRowOf(scenario: Scenario) {
+    const { plan, play } = prepareDrill(scenario);
+    const { rows, notes } = drillTable(plan, [play(0)], 'en');
+    return { ...rows[0], notes };
+  }
+
+  test.each<Partial<ClusterSpec>>([
+    { brokers: [1, 2, 3].map((brokerId) => ({ brokerId, startMs: (brokerId - 1) * 100_000 })) },
+    { controllers: [{ nodeId: 101 }, { nodeId: 102 }, { nodeId: 103, startMs: 200_000 }] },
+  ])('waits for nodes that start late (%#)', (nodes) => {
+    expect(failedOf(rowsOf(kraft(nodes)))).toEqual([]);
+  });
+
+  test('keeps a reassignment to an added broker', () => {
+    const row = prepareDrill(builtInScenario('add-a-broker') ?? expect.unreachable()).play(3);
+    expect(row).toMatchObject({ target: 4, writes: [{ topic: 'orders', resumed: true }] });
+  });
+
+  test('waits for the state topic of a share group', () => {
+    const brokerConfigs = {
+      'offsets.topic.num.partitions': '3',
+      'share.coordinator.state.topic.num.partitions': '3',
+      'share.coordinator.state.topic.replication.factor': '1',
+    };
+    const shareConsumers = [{ name: 'worker', config: { topic: 'orders', group: 'packing', configs: {} } }];
+    const { cause } = firstRowOf(kraft({ timing: 'kafka', brokerConfigs, shareConsumers }));
+    expect(cause).toContain('of share groups, has its only replica on broker 1');
+  });
+
+  test('does not pass a cluster with a topic that cannot be created', () => {
+    const topics = [...kraft({}).cluster.topics, { topic: 'wide', partitionCount: 1, replicationFactor: 5 }];
+    const { row, cells } = firstRowOf(kraft({ topics }));
+    expect(row).toMatchObject({ survived: false, cause: { kind: 'unwritable', topic: 'wide' } });
+    expect(cells?.[1]?.text).toMatch(/^Stop: wide/);
+  });
+
+  test('names the servers that no zone takes down', () => {
+    const brokers = ['a', 'a', 'b'].map((rack, i) => ({ brokerId: i + 1, rack }));
+    expect(firstRowOf(kraft({ brokers })).notes.at(-1)).toContain('every zone: c101, c102, c103.');
   });
 });

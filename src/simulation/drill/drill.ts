@@ -8,7 +8,7 @@ import { newGuaranteeRun, viewOfRun } from '../counterexample.ts';
 import { acceptedCommands, nowMs, sessionTimeoutMs } from '../fault-schedule.ts';
 import { searchScenarioOf } from '../search-scenario.ts';
 import { prepareSearch, recover } from '../search.ts';
-import type { Cause, DrillFailure, DrillPlan, DrillRow } from './drill-result.ts';
+import type { Cause, DrillFailure, DrillPlan, DrillRow, Interruption } from './drill-result.ts';
 import { DrillRun } from './drill-run.ts';
 import { failureName } from './drill-table.ts';
 import { causeOf, mainOutage, type Outage } from './outages.ts';
@@ -28,6 +28,10 @@ export function prepareDrill(scenario: Scenario): Drill {
   const search = prepareSearch({ scenario, guarantees: ['no-loss'], faults: ['kill'] }, setUp);
   const booted = newGuaranteeRun(search.scenario, search.booted);
   const view = viewOfRun(booted);
+  const created = new Set(booted.trace.flatMap(({ event }) => (event.type === 'TopicCreated' ? [event.topic] : [])));
+  const missing = setUp.cluster.topics.map(({ topic }) => topic).filter((topic) => !created.has(topic));
+  const servers = view.run.servers.map(({ host }) => host);
+  const outside = servers.filter((host) => !view.zones.some(({ hosts }) => hosts.includes(host)));
   const plan: DrillPlan = {
     mode: scenario.cluster.mode,
     failures: failuresOf(view),
@@ -35,6 +39,8 @@ export function prepareDrill(scenario: Scenario): Drill {
     offsetsReplicationFactor:
       view.partitions.find(({ topic }) => topic === GROUP_METADATA_TOPIC)?.replicas.length ?? null,
     sessionTimeoutMs: sessionTimeoutMs(booted.world),
+    unwritableTopics: [...new Set([...missing, ...search.topics.unacknowledged])],
+    serversOutsideZones: outside.length < servers.length ? outside : [],
   };
   return { plan, play: (index) => playFailure(new DrillRun(search, view), plan, index, view) };
 }
@@ -84,20 +90,28 @@ function playFailure(drill: DrillRun, plan: DrillPlan, index: number, booted: Vi
     'a fault',
   );
   const hasOffsets = plan.offsetsReplicationFactor !== null;
+  const [unwritable] = plan.unwritableTopics;
+  const throughout = (topic: string): Interruption => ({
+    topic,
+    durationMs: view.nowUs / 1000 - faultMs,
+    resumed: false,
+  });
   const otherCause = (): Cause => {
     if (lostKey !== null) return { kind: 'lost', key: lostKey };
+    if (unwritable !== undefined) return { kind: 'unwritable', topic: unwritable };
     return { kind: hasOffsets ? reasonToSurvive(failure, drill, view) : 'noOffsetsTopic' };
   };
   const shown = main ?? drill.firstOutages.find(({ services }) => services.includes('reads'));
   return {
     ...failure,
     index,
-    survived: main === undefined && loss === null && hasOffsets,
-    writes: drill.interruptionsOf('writes'),
+    survived: main === undefined && loss === null && hasOffsets && unwritable === undefined,
+    writes: [
+      ...plan.unwritableTopics.map(throughout),
+      ...drill.interruptionsOf('writes').filter(({ topic }) => !plan.unwritableTopics.includes(topic)),
+    ],
     reads: drill.interruptionsOf('reads'),
-    commits: hasOffsets
-      ? drill.interruptionsOf('commits')
-      : [{ topic: GROUP_METADATA_TOPIC, durationMs: view.nowUs / 1000 - faultMs, resumed: false }],
+    commits: hasOffsets ? drill.interruptionsOf('commits') : [throughout(GROUP_METADATA_TOPIC)],
     stoppedGroups: [...new Set(lasting.flatMap(({ groups }) => groups))],
     lostRecords: loss !== null,
     cause: main === undefined ? otherCause() : causeOf(main, view),
