@@ -40,6 +40,9 @@ const clusters = choices.map(({ ids, layout, serverCount, racks, names, factor, 
       'offsets.topic.replication.factor': String(replicationFactor),
       'transaction.state.log.replication.factor': '1',
       'transaction.state.log.min.isr': '1',
+      ...(layout === 'zookeeper'
+        ? {}
+        : { 'share.coordinator.state.topic.replication.factor': '1', 'share.coordinator.state.topic.min.isr': '1' }),
       'group.initial.rebalance.delay.ms': '0',
       'auto.create.topics.enable': 'true',
     },
