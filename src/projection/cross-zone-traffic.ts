@@ -73,6 +73,12 @@ function crossingsIn(world: World, { message, to, sentUs, arrivesUs }: Packet): 
         crossing('producers', topicNameIn(world, name, topicId), index, records),
       ),
     );
+  if (message?.kind === 'response' && message.api === 'ShareFetch')
+    return message.body.responses.flatMap(({ topicId, partitions }) =>
+      partitions.flatMap(({ partitionIndex, records }) =>
+        crossing('consumers', topicNameIn(world, '', topicId), partitionIndex, records),
+      ),
+    );
   if (message?.kind !== 'response' || message.api !== 'Fetch' || isMetadataFetch(message)) return [];
   const kind = rolesOf(world.topology, to)[0] === 'client' ? 'consumers' : 'replication';
   return message.body.responses.flatMap(({ topic, topicId, partitions }) =>

@@ -9,6 +9,7 @@ import { memoize } from './memoize.ts';
 import { messageCountOf, type MessageKind, type MessageView, type View } from './view.ts';
 import { isMetadataFetch, metadataChangesIn } from './metadata-fetch.ts';
 import { consumerOfProgram } from '../engine/machine/process-kinds.ts';
+import { totalSize } from '../engine/protocol/offset-ranges.ts';
 
 const MESSAGE_LIMIT = 500;
 /** ZooKeeper pings, which are too frequent to draw. */
@@ -163,6 +164,13 @@ function describeRequest(frame: RequestFrame): MessageDescription {
 
 function describeResponse(frame: ResponseFrame): MessageDescription {
   const entry = (kind: MessageKind, label: string): MessageDescription => ({ kind, label, api: frame.api });
+  const acquired =
+    frame.api === 'ShareFetch'
+      ? frame.body.responses.flatMap(({ partitions }) => partitions.flatMap(({ acquiredRecords }) => acquiredRecords))
+      : [];
+  const acquiredCount = totalSize(acquired);
+  if (acquiredCount > 0)
+    return entry('data', acquiredCount === 1 ? String(acquired[0]?.firstOffset) : `×${acquiredCount}`);
   switch (frame.api) {
     case 'Produce':
       return entry(
@@ -206,7 +214,7 @@ export function errorOf({ body }: ResponseFrame): number {
 }
 
 function kindOfOther({ api }: RequestFrame | ResponseFrame): MessageKind {
-  return api === 'OffsetForLeaderEpoch' || api === 'ListOffsets' ? 'fetch' : 'control';
+  return api === 'OffsetForLeaderEpoch' || api === 'ListOffsets' || api === 'ShareFetch' ? 'fetch' : 'control';
 }
 
 function zooKeeperLabel(message: ZooKeeperMessage): string {

@@ -216,6 +216,7 @@ function isWithin({ fromUs, toUs }: Span, atUs: InstantUs): boolean {
 const PURGATORY_APIS: ReadonlySet<string> = new Set([
   'Produce',
   'Fetch',
+  'ShareFetch',
   'JoinGroup',
   'DeleteRecords',
   'CreateTopics',

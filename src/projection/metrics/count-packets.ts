@@ -83,7 +83,7 @@ function countResponse(
       count(client, apiCounterName('latencyMs', frame.api), (packet.arrivesUs - requested.sentUs) / US_PER_MS);
     }
   }
-  if (frame.api !== 'Fetch') return;
+  if (frame.api !== 'Fetch' && frame.api !== 'ShareFetch') return;
   let bytes = 0;
   // The metadata log is not a topic, so BrokerTopicMetrics do not count it.
   for (const topic of frame.body.responses)

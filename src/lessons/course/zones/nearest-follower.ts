@@ -40,13 +40,13 @@ export const nearestFollower: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'The consumer sets client.rack=c. Which records still cross zones?',
-      ko: '컨슈머가 client.rack=c를 설정합니다. 그 뒤에도 영역을 넘는 레코드는 무엇일까요?',
+      en: 'The consumer sets client.rack=c. Which traffic still crosses zones?',
+      ko: '컨슈머가 client.rack=c를 설정합니다. 어떤 트래픽이 여전히 영역을 넘을까요?',
     },
     answers: [
       {
-        en: 'Only those that are replicated',
-        ko: '복제되는 레코드만',
+        en: 'Only replication',
+        ko: '복제 트래픽만',
         holds: 'crossZone("orders-0", "consumers") == 0 && crossZone("orders-0", "replication") > 0',
         reply: {
           en: 'Correct. Each record reaches zone c once, and the consumer reads it there.',
