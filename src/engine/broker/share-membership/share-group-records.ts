@@ -86,7 +86,7 @@ export function shareGroupRecords(
   return records;
 }
 
-/** Groups partitions by topic, and omits the topics that were deleted. */
+/** Groups partitions by topic, and omits the topics that were deleted. `Simplified:` Kafka writes a record for that. */
 export function namedTopics(
   metadata: MetadataCache,
   keys: AssignedKeys,

@@ -51,7 +51,8 @@ export function lookUpEmptyGroup(
 
 /**
  * Stores the next version of a group, or deletes it, and continues with the task once that is committed. Returns false if
- * the log rejected the records, in which case the group is unchanged.
+ * the log rejected the records, in which case the group is unchanged. `Simplified:` a task without records continues at
+ * once, whereas Kafka waits until earlier writes are committed.
  */
 export function storeShareGroup(work: ShareWork, after: ShareGroup | null, task: ShareGroupTask): boolean {
   const { state, share } = work;
