@@ -15,7 +15,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** Fills a topic, reads it with two share groups in turn, and prints the records per second of the second. */
 public class ShareThroughput {
     private static final String TOPIC = "jobs";
-    private static final int RECORDS = 2_000_000;
+    private static final int RECORDS = 1_000_000;
     private static final long MAX_READ_NANOS = 12_000_000_000L;
 
     public static void main(String[] args) throws Exception {
