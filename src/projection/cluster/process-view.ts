@@ -1,10 +1,12 @@
 import type { Runner } from '../../engine/machine/runner.ts';
 import type { ProcessView } from '../view.ts';
 import type { ProcessState } from '../../engine/machine/process-kinds.ts';
+import { isClientProgram } from '../../engine/world/client-kinds.ts';
 
 export function processOf(runner: Runner): ProcessView {
-  const { power, process } = runner.state;
-  if (power === 'off') return 'off';
+  const { power, process, stepCount } = runner.state;
+  // A new client's machine is powered on by its first step, and the page can draw it before that.
+  if (power === 'off') return stepCount === 0 && isClientProgram(runner.environment.spec.process) ? 'starting' : 'off';
   switch (process.status) {
     case 'starting':
     case 'paused':
