@@ -54,7 +54,7 @@ export function actionsOf(
 function performs(command: Command, move: Command): boolean {
   if (command.type === 'produce' && move.type === 'produce') return command.client === move.client;
   // The stage's own buttons choose a new consumer's configs.
-  if (command.type === 'addConsumer' && move.type === 'addConsumer')
+  if ((command.type === 'addConsumer' || command.type === 'addShareConsumer') && move.type === command.type)
     return command.name === move.name && command.config.group === move.config.group;
   const isReversed =
     'from' in move && !('oneWay' in move) && includes(command, { ...move, from: move.to, to: move.from });

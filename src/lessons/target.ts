@@ -13,7 +13,9 @@ export function resolveTarget(target: string, view: View): ResolvedTarget | null
   if (target === 'zookeeper' || target === 'quorum') return { kind: 'zookeeper' };
   if (target.startsWith('group:')) {
     const groupId = target.slice('group:'.length);
-    return view.groups.some((one) => one.groupId === groupId) ? { kind: 'group', groupId } : null;
+    return [...view.groups, ...view.shareGroups].some((one) => one.groupId === groupId)
+      ? { kind: 'group', groupId }
+      : null;
   }
   const machines: readonly { readonly host: string }[] = [
     ...view.brokers,
@@ -39,7 +41,7 @@ export function isOnStage(target: string, view: View): boolean {
 export function expandTarget(target: ResolvedTarget, view: View): readonly ResolvedTarget[] {
   if (target.kind === 'group')
     return view.consumers
-      .filter(({ group }) => group === target.groupId)
+      .filter(({ group, share }) => (share?.spec.group ?? group) === target.groupId)
       .map(({ host }) => ({ kind: 'machine', host }));
   if (target.kind !== 'partition' || target.host !== null) return [target];
   return view.brokers

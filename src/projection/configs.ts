@@ -21,7 +21,7 @@ export function configsOf({ runners, profile }: World, image: ClusterImage): Con
     const { host } = runner.environment.spec;
     const process = programOf(runner);
     const broker = brokerOfProgram(process);
-    const consumer = consumerOfProgram(process);
+    const consumer = process.kind === 'shareConsumer' ? process.config : consumerOfProgram(process);
     if (broker !== null) brokers.push({ brokerId: broker.brokerId, sources: sourcesOf(runner, broker, image) });
     else if (consumer !== null) clients.push({ name: host, kind: 'consumer', configs: consumer.configs });
     else if (process.kind === 'producer')

@@ -71,7 +71,7 @@ export interface ConsumerView {
 }
 
 export interface ShareConsumerView {
-  /** The config with which `addShareConsumer` adds another member. */
+  /** Its configs include those of the timing profile. */
   readonly spec: ShareConsumerSpec;
   /** Empty while the process is down. */
   readonly memberId: string;

@@ -19,6 +19,7 @@ import type { Servers } from '../engine/metadata/hosts.ts';
 import type { ClusterMode } from '../engine/world/scenario.ts';
 import type { GroupProcessingView } from './processing-view.ts';
 import type { CrossZoneTraffic, ZoneChanged, ZoneView } from './zones-view.ts';
+import type { ShareGroupView } from './share-groups-view.ts';
 
 /**
  * The state of a run as the page sees it, in plain data. It is projected from a complete world, sent as a `ViewDelta`,
@@ -43,6 +44,7 @@ export interface View {
   readonly externals: readonly ExternalClientView[];
   /** Sorted by id. */
   readonly groups: readonly GroupView[];
+  readonly shareGroups: readonly ShareGroupView[];
   /** Which records each group processed once, repeatedly or never. */
   readonly processing: readonly GroupProcessingView[];
   /** Other machines that send requests, such as the admin client. */
@@ -442,6 +444,7 @@ export interface ViewDelta {
   readonly links?: readonly LinkView[];
   readonly pendingFaults?: readonly PendingFaultView[];
   readonly zones?: readonly ZoneView[];
+  readonly shareGroups?: RowsDelta<ShareGroupView>;
   readonly crossZoneTraffic?: readonly CrossZoneTraffic[];
   readonly lostAcknowledgment?: LostAcknowledgmentView | null;
   readonly messages?: RowsDelta<MessageView>;
@@ -489,6 +492,7 @@ export const EMPTY_VIEW: View = {
   consumers: [],
   externals: [],
   groups: [],
+  shareGroups: [],
   processing: [],
   admins: [],
   links: [],

@@ -255,7 +255,7 @@ function updateStage(playground: Playground, open: OpenLesson): void {
   const consumer = newest?.kind === 'machine' ? view.consumers.find(({ host }) => host === newest.host) : undefined;
   setUiState(playground.store, {
     marks,
-    chosenGroup: consumer?.group ?? uiState.chosenGroup,
+    chosenGroup: consumer?.group ?? consumer?.share?.spec.group ?? uiState.chosenGroup,
     ...(newest?.kind === 'partition' ? { chosenPartition: newest.key } : {}),
   });
 }

@@ -11,6 +11,7 @@ import { thePieces } from './pieces/chapter.ts';
 import { replicas } from './replicas/chapter.ts';
 import { challenges } from './challenges/chapter.ts';
 import { zones } from './zones/chapter.ts';
+import { shareGroups } from './share-groups/chapter.ts';
 
 /** The chapters in teaching order. */
 export const COURSE: readonly Chapter[] = [
@@ -24,6 +25,7 @@ export const COURSE: readonly Chapter[] = [
   atWork,
   applications,
   zones,
+  shareGroups,
 ];
 
 /** Lessons that start from the symptom that an engineer sees. */

@@ -39,6 +39,7 @@ const RECORD_EVENTS: ReadonlySet<TraceRecord['event']['type']> = new Set([
   'RecordsAcknowledged',
   'RecordsFailed',
   'RecordsConsumed',
+  'ShareRecordsReceived',
   'OffsetsCommitted',
 ]);
 const GROUP_EVENTS: ReadonlySet<TraceRecord['event']['type']> = new Set([

@@ -236,6 +236,10 @@ function stepOf(traced: TraceRecord, { key, offset, isAborted: aborted }: ReadPo
       return event.baseOffset >= 0 && event.baseOffset <= offset && offset < event.baseOffset + event.recordCount
         ? { type: 'acknowledged', client: event.client, acks: event.acks, atUs }
         : null;
+    case 'ShareRecordsReceived':
+      return event.ranges.some(({ firstOffset, lastOffset }) => firstOffset <= offset && offset <= lastOffset)
+        ? { type: 'read', client: event.client, atUs }
+        : null;
     case 'RecordsConsumed':
       if (event.baseOffset > offset || offset >= event.nextOffset) return null;
       return {

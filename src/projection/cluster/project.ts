@@ -40,6 +40,8 @@ import type { CommitLookup } from '../commit-history.ts';
 import { ensembleOf } from './zookeeper-quorum.ts';
 import { isIsolated, zonesOf } from '../../engine/world/zones.ts';
 import { shareConsumerOf } from '../clients/project-share-consumer.ts';
+import { shareGroupsOf } from '../share-groups/project-share-groups.ts';
+import type { ShareLedgers } from '../share-groups/share-history.ts';
 
 export interface ProjectionInput {
   readonly world: World;
@@ -48,6 +50,7 @@ export interface ProjectionInput {
   /** Without it, a partition that has no leader gets the highest high watermark of its replicas. */
   readonly commits?: CommitLookup;
   readonly crossZoneTraffic?: View['crossZoneTraffic'];
+  readonly shareLedgers?: ShareLedgers;
   readonly processing?: View['processing'];
   readonly lostAcknowledgment?: View['lostAcknowledgment'];
 }
@@ -77,6 +80,7 @@ export function projectView(input: ProjectionInput): View {
   );
   const configs = configsOf(world, image);
   const killed = killedOf(world.scenario, brokers);
+  const consumers = world.runners.flatMap((runner) => consumerRows(runner, runner.state));
   const lost = [...input.checkerState.losses, ...input.checkerState.permittedLosses];
   return {
     nowUs: world.nowUs,
@@ -88,9 +92,10 @@ export function projectView(input: ProjectionInput): View {
     brokers,
     commits,
     producers: world.runners.flatMap((runner) => producerRows(runner, runner.state, killed)),
-    consumers: world.runners.flatMap((runner) => consumerRows(runner, runner.state)),
+    consumers,
     externals: externalsOf(world),
     groups: groupsOf(world),
+    shareGroups: shareGroupsOf(world, { partitions, consumers }, input.shareLedgers),
     processing: input.processing ?? [],
     admins: world.runners.flatMap(adminOf),
     links,

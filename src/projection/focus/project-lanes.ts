@@ -86,13 +86,13 @@ function transfersTo(world: World, { heap, environment: { spec } }: Runner): rea
     }));
   if (spec.process.kind === 'kraft') return [];
   return packets.flatMap(({ message, sentUs, arrivesUs }) =>
-    message?.kind !== 'response' || message.api !== 'Fetch'
+    message?.kind !== 'response' || (message.api !== 'Fetch' && message.api !== 'ShareFetch')
       ? []
-      : message.body.responses.flatMap(({ topic, topicId, partitions }) =>
-          partitions
+      : message.body.responses.flatMap((response) =>
+          [...response.partitions]
             .filter(({ records }) => (records?.length ?? 0) > 0)
             .map(({ partitionIndex }): Transfer => {
-              const key = `${topicNameIn(world, topic, topicId)}-${partitionIndex}`;
+              const key = `${topicNameIn(world, 'topic' in response ? response.topic : '', response.topicId)}-${partitionIndex}`;
               return { kind: 'fetch', client: spec.host, key, sentUs, arrivesUs };
             }),
         ),

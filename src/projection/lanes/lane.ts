@@ -6,6 +6,7 @@ import { isDown, type ReplicaRow } from '../leading-replica.ts';
 import { replicaOn } from '../lookup.ts';
 import type { OffsetRange, PartitionView, View } from '../view.ts';
 import type { Reader } from './readers.ts';
+import { shareLagOf, type SharePartitionView } from '../share-groups-view.ts';
 
 /** One partition as its leader stores it, with the progress of the readers that are shown. */
 export interface Lane extends Pick<PartitionView, 'key' | 'topic' | 'partition' | 'isr'> {
@@ -36,6 +37,8 @@ export interface Progress {
   readonly canReset: boolean;
   /** The records that were not processed exactly once. `times` is 0 for skipped ones. */
   readonly faults: readonly (OffsetRange & { readonly times: number })[];
+  /** Set for a share group, whose `owner` lists all members that are assigned the partition. */
+  readonly share?: SharePartitionView;
 }
 
 const CLEANUP_CONFIG = /^(segment\.|retention\.|cleanup\.policy)/;
@@ -89,6 +92,21 @@ function problemOf(view: View, partition: PartitionView): Lane['problem'] {
 
 export function progressOf(lane: Omit<Lane, 'progress'>, reader: Reader): Progress {
   const ofLane = ({ key }: { readonly key: string }): boolean => key === lane.key;
+  const share = reader.share?.partitions.find(ofLane);
+  if (share !== undefined) {
+    const names = reader.members.filter(({ partitions }) => partitions.some(ofLane)).map(({ name }) => name);
+    const lag = shareLagOf(share, lane.highWatermark);
+    return {
+      reader: reader.id,
+      owner: names.join(', ') || null,
+      committed: null,
+      position: null,
+      lag,
+      canReset: false,
+      faults: [],
+      share,
+    };
+  }
   const owner = reader.members.find(({ partitions }) => partitions.some(ofLane));
   const owned = owner?.partitions.find(ofLane);
   const committed = reader.committed.find(ofLane)?.offset ?? null;
@@ -126,11 +144,38 @@ export function anchorsOf(lane: Lane): readonly Offset[] {
   return [
     ...nthOfFaults(0),
     lastStableOffset,
+    ...progress.flatMap(({ share }) => (share === undefined ? [] : shareAnchorsOf(share, lane))),
     ...progress.flatMap(({ position, committed }) => [position, committed]),
     highWatermark,
     ...nthOfFaults(1),
     ...nthOfFaults(2),
+    ...progress.flatMap(({ share }) => (share === undefined ? [] : aroundLatestDelivery(share))),
   ].filter((offset) => offset !== null);
+}
+
+/** A share group that lags is busy far from the newest records. */
+function aroundLatestDelivery({ records }: SharePartitionView): readonly Offset[] {
+  const end = records.at(-1)?.end;
+  return end === undefined ? [] : [1, 2, 3, 0, 4, 5].map((back) => Math.max(0, end - back));
+}
+
+const MAX_ANCHORED_LOCKS = 6;
+
+function shareAnchorsOf(
+  { startOffset, records, failures }: SharePartitionView,
+  { logEndOffset }: Lane,
+): readonly (Offset | null)[] {
+  return [
+    startOffset,
+    ...failures
+      .slice(-1)
+      .map(({ event }) => event.firstOffset)
+      .filter((offset) => offset > logEndOffset - NEWEST_RECORDS),
+    ...records
+      .filter(({ state }) => state === 'acquired')
+      .slice(0, MAX_ANCHORED_LOCKS)
+      .map(({ from }) => from),
+  ];
 }
 
 /** Returns the request for a lane's records. The offsets are rounded, so that it rarely changes. */

@@ -5,6 +5,7 @@ import type { ConsumerView } from '../machines-view.ts';
 import type { GroupProcessingView } from '../processing-view.ts';
 import type { PartitionKey, ProcessView, View } from '../view.ts';
 import { diagnosisOf } from '../diagnosis/diagnose.ts';
+import type { ShareGroupView } from '../share-groups-view.ts';
 
 /** A group that reads a topic, or a consumer that reads it without a group. */
 export interface Reader {
@@ -19,9 +20,13 @@ export interface Reader {
   readonly isolation: ConsumerView['isolation'];
   readonly committed: readonly { readonly key: PartitionKey; readonly offset: Offset }[];
   readonly outcomes: GroupProcessingView['partitions'];
+  /** Set for a share group, which has neither committed offsets nor positions. */
+  readonly share?: ShareGroupView;
 }
 
 export interface Member {
+  /** Set for a real member of a share group, because several can have the same `client.id`. */
+  readonly memberId?: string;
   readonly host: HostName;
   readonly name: string;
   /** Null for a real client, whose process the page neither sees nor controls. */
@@ -62,7 +67,9 @@ export function readersOf(view: View, topic: string): readonly Reader[] {
         view.consumers.filter(({ group }) => group === id),
       ),
     ),
-    ...consumers.filter(({ group }) => group === null).map((one) => readerOf(view, topic, null, [one])),
+    ...consumers
+      .filter(({ group, share }) => group === null && share === undefined)
+      .map((one) => readerOf(view, topic, null, [one])),
   ];
 }
 
@@ -111,7 +118,7 @@ function readerOf(view: View, topic: string, id: string | null, consumers: reado
 }
 
 /** The view has no group whose offsets are only on brokers that are down. */
-function areOffsetsUnavailable(view: View): boolean {
+export function areOffsetsUnavailable(view: View): boolean {
   return view.partitions.some(
     (row) => row.topic === '__consumer_offsets' && diagnosisOf(row, view).kind === 'unavailable' && row.leader !== null,
   );
@@ -121,7 +128,7 @@ function isRebalancing(group: GroupView | undefined): boolean {
   return group !== undefined && !['Stable', 'Empty', 'Dead'].includes(group.state);
 }
 
-function withoutPositions(keys: readonly PartitionKey[]): readonly OwnedPartition[] {
+export function withoutPositions(keys: readonly PartitionKey[]): readonly OwnedPartition[] {
   return keys.map((key) => ({ key, position: null, lag: null }));
 }
 

@@ -2,6 +2,7 @@ import { memoize } from '../memoize.ts';
 import type { View } from '../view.ts';
 import { laneOf, progressOf, type Lane } from './lane.ts';
 import { readersOf, type Reader } from './readers.ts';
+import { shareReadersOf } from './share-readers.ts';
 
 /** A topic with its readers, as the Partitions view draws it. */
 export interface TopicSection {
@@ -47,7 +48,7 @@ function sectionOf(
   preferred: readonly (string | null)[],
 ): TopicSection {
   const logs = view.partitions.filter((row) => row.topic === topic).map((row) => laneOf(view, row));
-  const all = readersOf(view, topic);
+  const all = [...readersOf(view, topic), ...shareReadersOf(view, topic)];
   const placement = logs.length === 1 && role !== 'input' && all.length <= MAX_READERS_BELOW ? 'below' : 'beside';
   const first = preferred.flatMap((wanted) => all.filter(({ id }) => id === wanted))[0] ?? all[0];
   const readers = all.map((reader) => {

@@ -2,6 +2,21 @@ import { say } from './sentence.ts';
 import { partitionName, type Templates, offsetRange } from './format.ts';
 import type { ShareTrace } from '../../engine/broker/shares/trace.ts';
 import type { ShareConsumerTrace } from '../../engine/client/trace.ts';
+import type { RecordStateCause } from '../../engine/broker/shares/share-partition.ts';
+
+const CAUSES: Readonly<Record<RecordStateCause, (client: string) => string>> = {
+  fetch: (client) => `${client} fetched`,
+  accept: (client) => `${client} accepted`,
+  release: (client) => `${client} released`,
+  reject: (client) => `${client} rejected`,
+  renew: (client) => `${client} renewed its lock on`,
+  gap: (client) => `${client} found no record at`,
+  lockExpired: (client) => `The lock expired while ${client} held`,
+  sessionClosed: (client) => `The share session of ${client} ended while it held`,
+  aborted: () => 'An aborted transaction had written',
+  compacted: () => 'Compaction had removed',
+  deleted: () => 'The log no longer had',
+};
 
 export const shareGroupsInEnglish: Pick<Templates, (ShareTrace | ShareConsumerTrace)['type']> = {
   ShareMemberJoined: (event) => say`${event.clientId} joined share group ${event.groupId}.`,
@@ -15,7 +30,7 @@ export const shareGroupsInEnglish: Pick<Templates, (ShareTrace | ShareConsumerTr
   SharePartitionUnloaded: (event) =>
     say`Broker ${event.brokerId} no longer keeps the state of share group ${event.groupId} for ${partitionName(event)} in memory.`,
   ShareRecordsChanged: (event) =>
-    say`In share group ${event.groupId}, the state of ${partitionName(event)} at ${offsetRange(event.firstOffset, event.lastOffset + 1)} is now ${event.state}.`,
+    say`${CAUSES[event.cause](event.clientId)} ${event.firstOffset === event.lastOffset ? 'offset' : 'offsets'} ${offsetRange(event.firstOffset, event.lastOffset + 1)} of ${partitionName(event)}${event.deliveryCount === 0 ? '' : ` in delivery ${event.deliveryCount}`}. The state in share group ${event.groupId} became ${event.state}.`,
   ShareStartOffsetMoved: (event) =>
     say`The start offset of share group ${event.groupId} in ${partitionName(event)} moved to ${event.startOffset}.`,
   ShareRecordsReceived: (event) => say`${event.client} received records from ${partitionName(event)}.`,

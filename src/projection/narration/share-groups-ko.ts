@@ -2,6 +2,28 @@ import { koreanSentence } from './particles.ts';
 import { partitionName, type Templates, offsetRange } from './format.ts';
 import type { ShareTrace } from '../../engine/broker/shares/trace.ts';
 import type { ShareConsumerTrace } from '../../engine/client/trace.ts';
+import type { RecordStateCause } from '../../engine/broker/shares/share-partition.ts';
+
+export const shareStatesInKorean = {
+  available: '전달 가능',
+  acquired: '획득됨',
+  acknowledged: '확인됨',
+  archived: '보관됨',
+};
+
+const CAUSES: Readonly<Record<RecordStateCause, string>> = {
+  fetch: '컨슈머가 가져갔습니다',
+  accept: '컨슈머가 처리를 마쳤습니다',
+  release: '컨슈머가 반환했습니다',
+  reject: '컨슈머가 거부했습니다',
+  renew: '잠금을 연장했습니다',
+  gap: '읽을 레코드가 없었습니다',
+  lockExpired: '잠금이 만료되었습니다',
+  sessionClosed: '공유 세션이 끝났습니다',
+  aborted: '트랜잭션이 중단되었습니다',
+  compacted: '컴팩션으로 제거되었습니다',
+  deleted: '로그에서 삭제되었습니다',
+};
 
 export const shareGroupsInKorean: Pick<Templates, (ShareTrace | ShareConsumerTrace)['type']> = {
   ShareMemberJoined: (event) => koreanSentence`${event.clientId}(이)가 공유 그룹 ${event.groupId}에 참여했습니다.`,
@@ -16,7 +38,7 @@ export const shareGroupsInKorean: Pick<Templates, (ShareTrace | ShareConsumerTra
   SharePartitionUnloaded: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 공유 그룹 ${event.groupId}의 ${partitionName(event)} 상태를 메모리에서 지웠습니다.`,
   ShareRecordsChanged: (event) =>
-    koreanSentence`공유 그룹 ${event.groupId}에서 ${partitionName(event)} 오프셋 ${offsetRange(event.firstOffset, event.lastOffset + 1)}의 상태는 이제 ${event.state}입니다.`,
+    koreanSentence`${partitionName(event)} 오프셋 ${offsetRange(event.firstOffset, event.lastOffset + 1)}${event.deliveryCount === 0 ? '' : `의 ${event.deliveryCount}번째 전달(${event.clientId})`}: ${CAUSES[event.cause]}. 공유 그룹 ${event.groupId}에서 ${shareStatesInKorean[event.state]} 상태가 되었습니다.`,
   ShareStartOffsetMoved: (event) =>
     koreanSentence`공유 그룹 ${event.groupId}의 ${partitionName(event)} 시작 오프셋이 ${event.startOffset}(으)로 이동했습니다.`,
   ShareRecordsReceived: (event) => koreanSentence`${event.client}(이)가 ${partitionName(event)}의 레코드를 받았습니다.`,

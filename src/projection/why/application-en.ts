@@ -5,6 +5,24 @@ import type { ApplicationFact } from './why-view.ts';
 
 /** The English sentences about what applications did with their records. */
 export const applicationFactsEnglish: Pick<WhyTemplates['facts'], ApplicationFact['type']> = {
+  shareState: ({ state, client }) =>
+    ({
+      available: say`No member holds this record, and the group has not finished with it. The leader can give it to any member that fetches.`,
+      acquired: say`${client} fetched this record, so the leader locked it. No other member gets it until it is released or the lock expires.`,
+      storing: say`The delivery to ${client} is over. The record stays acquired until the share coordinator has stored its next state.`,
+      acknowledged: say`${client || 'A member'} accepted this record, and the share coordinator stored that.`,
+      archived: say`A record is archived when it is rejected, fails too often, or has nothing to deliver. The group does not get it again.`,
+      atLimit: say`Its delivery count reached share.delivery.count.limit, so the group does not get it again.`,
+    })[state],
+  shareWork: ({ key, offset, processingMs }) =>
+    say`It is processing offset ${offset} of ${key}, which takes ${processingMs / 1000} s.`,
+  shareWait: ({ groupId, on }) =>
+    ({
+      joining: say`It is trying to join share group ${groupId} through the group coordinator.`,
+      assignment: say`It has joined share group ${groupId}. A later heartbeat brings its partitions, once the share coordinator has their state.`,
+      records: say`It is waiting for a leader to give it a record that is available in share group ${groupId}.`,
+      closing: say`It is closing its share sessions and leaving share group ${groupId}.`,
+    })[on],
   incident: ({ incident }) => say`${incidentInEnglish(incident)}`,
   notCommitted: ({ client }) =>
     say`${client} had processed this record, but the group had no committed offset beyond it. Kafka knows only what is committed.`,
@@ -25,8 +43,11 @@ export const applicationFactsEnglish: Pick<WhyTemplates['facts'], ApplicationFac
 
 export const applicationSubjectsEnglish: Pick<
   WhyTemplates['subjects'],
-  'recordRepeated' | 'recordSkipped' | 'committedAt'
+  'recordRepeated' | 'recordSkipped' | 'committedAt' | 'shareRecord' | 'shareConsumer'
 > = {
+  shareRecord: ({ groupId, key, offset, state }) =>
+    say`Why is offset ${offset} of ${key} ${state} in share group ${groupId}?`,
+  shareConsumer: ({ host }) => say`What is ${host} doing?`,
   recordRepeated: ({ groupId, key, offset }) =>
     say`Why did group ${groupId} process offset ${offset} of ${key} more than once?`,
   committedAt: ({ groupId, key, offset }) => say`Why did group ${groupId} move to offset ${offset} of ${key}?`,

@@ -30,6 +30,7 @@ import { explainHighWatermark } from './high-watermark-rules.ts';
 import type { Explanation, WhyAnswer, WhyQuestion, WhyStep } from './why-view.ts';
 import { hasTag } from '../event-classes.ts';
 import { explainProcessing, explainApplicationEvent } from './application-rules.ts';
+import { explainShareConsumer, explainShareRecord } from './share-rules.ts';
 
 /** Answers a "Why?" question for the world's current time. Returns null if its subject no longer exists. */
 export function explain(context: ExplanationContext, question: WhyQuestion): WhyAnswer | null {
@@ -56,7 +57,7 @@ function explainQuestion(context: ExplanationContext, question: WhyQuestion): Ex
     case 'lost':
       return explainLoss(context, question);
     case 'processing':
-      return explainProcessing(context, question);
+      return explainShareRecord(context, question) ?? explainProcessing(context, question);
     case 'machine':
       return explainMachine(context, question.host);
     case 'message':
@@ -202,7 +203,7 @@ function explainMachine(context: ExplanationContext, host: string): Explanation 
   const producer = view.producers.find((row) => row.host === host);
   if (producer !== undefined) return explainProducer(context, producer);
   const consumer = view.consumers.find((row) => row.host === host);
-  if (consumer !== undefined) return explainConsumer(context, consumer);
+  if (consumer !== undefined) return explainShareConsumer(context, consumer) ?? explainConsumer(context, consumer);
   const broker = view.brokers.find((row) => row.host === host);
   const isOut = view.partitions.find(
     ({ replicas, isr, leader }) =>

@@ -12,6 +12,7 @@ interface GroupRecord {
   readonly offset: Offset;
 }
 import type { ProcessorStep } from '../../engine/client/trace.ts';
+import type { ShareRecords } from '../share-groups-view.ts';
 
 /** The thing that the user asks "Why?" about. */
 export type WhyQuestion =
@@ -32,7 +33,7 @@ export type WhyQuestion =
   | { readonly kind: 'machine'; readonly host: HostName }
   /** A message, identified by `MessageView.id`. */
   | { readonly kind: 'message'; readonly id: number }
-  /** A record that a group repeated or skipped (`View.processing`). */
+  /** A record that a group repeated or skipped (`View.processing`), or any record of a share group. */
   | ({ readonly kind: 'processing' } & GroupRecord)
   | { readonly kind: 'controller' }
   | { readonly kind: 'quorum' };
@@ -61,6 +62,8 @@ export type WhySubject =
       readonly answer: boolean;
     }
   | ({ readonly type: 'recordRepeated' } & GroupRecord)
+  | ({ readonly type: 'shareRecord'; readonly state: ShareRecords['state'] } & GroupRecord)
+  | { readonly type: 'shareConsumer'; readonly host: HostName }
   | ({ readonly type: 'committedAt' } & GroupRecord)
   | ({ readonly type: 'recordSkipped' } & GroupRecord)
   | { readonly type: 'recordLost'; readonly key: PartitionKey; readonly offset: Offset; readonly end: Offset }
@@ -81,6 +84,17 @@ export type WhyFact =
 
 /** A fact about what an application did with its records. */
 export type ApplicationFact =
+  | {
+      readonly type: 'shareState';
+      readonly state: ShareRecords['state'] | 'atLimit' | 'storing';
+      readonly client: string;
+    }
+  | { readonly type: 'shareWork'; readonly key: PartitionKey; readonly offset: Offset; readonly processingMs: number }
+  | {
+      readonly type: 'shareWait';
+      readonly groupId: string;
+      readonly on: 'joining' | 'assignment' | 'records' | 'closing';
+    }
   | { readonly type: 'incident'; readonly incident: Incident }
   | { readonly type: 'notCommitted'; readonly client: HostName }
   | { readonly type: 'committedFirst'; readonly client: HostName }

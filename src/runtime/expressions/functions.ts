@@ -5,6 +5,7 @@ import { FAILOVER_FUNCTIONS } from './failover.ts';
 import { EVENT_FUNCTIONS } from './events.ts';
 import { PARTITION_FUNCTIONS } from './partitions.ts';
 import { isList, type Scalar, type Value } from './value.ts';
+import { SHARE_GROUP_FUNCTIONS } from './share-groups.ts';
 
 /** A function that expressions can call. */
 export interface ExpressionFunction {
@@ -47,6 +48,7 @@ export const FUNCTIONS = {
   ...PARTITION_FUNCTIONS,
   ...CLUSTER_FUNCTIONS,
   ...CLIENT_FUNCTIONS,
+  ...SHARE_GROUP_FUNCTIONS,
   ...EVENT_FUNCTIONS,
   ...FAILOVER_FUNCTIONS,
   ...VALUE_FUNCTIONS,

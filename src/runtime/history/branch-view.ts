@@ -58,6 +58,7 @@ export class BranchView {
       commits,
       lostAcknowledgment,
       processing: processing(),
+      shareLedgers: this.recorded.shares.stateBefore(this.seekUs ?? Infinity),
       crossZoneTraffic: this.recorded.crossZone.at(world.nowUs),
     });
   }

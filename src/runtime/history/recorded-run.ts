@@ -23,6 +23,7 @@ import { CommitHistory, type CommitLookup } from '../../projection/commit-histor
 import { ProcessingHistory } from '../../projection/processing/processing-history.ts';
 import { LostAcknowledgments } from '../../projection/clients/lost-acknowledgments.ts';
 import { CrossZoneMeter } from '../../projection/cross-zone-traffic.ts';
+import { ShareHistory } from '../../projection/share-groups/share-history.ts';
 
 /** The data recorded up to the displayed time, which a view needs in addition to the world. */
 export interface Recorded {
@@ -61,6 +62,7 @@ export class RecordedRun {
   events: readonly EventView[] = [];
   readonly sentCounts: SentCounts;
   readonly crossZone: CrossZoneMeter;
+  readonly shares: ShareHistory;
   private readonly checker: InvariantResults;
   private readonly deduplicator = newEventDeduplicator();
   private readonly commits: CommitHistory;
@@ -94,6 +96,7 @@ export class RecordedRun {
     const { nowUs } = line.world;
     this.sentCounts = isFork ? from.sentCounts.fork(nowUs) : new SentCounts();
     this.crossZone = new CrossZoneMeter(line.world, isFork ? from.crossZone : undefined);
+    this.shares = new ShareHistory(nowUs, isFork ? from.shares : undefined);
     this.commits = new CommitHistory(line.world, isFork ? from.commits : undefined);
     this.lostAcknowledgments = new LostAcknowledgments(line.world, isFork ? from.lostAcknowledgments : undefined);
     this.processing = new ProcessingHistory(line.world, isFork ? from.processing : undefined);
@@ -146,6 +149,7 @@ export class RecordedRun {
     this.metrics.traced(record);
     this.commits.traced(record, world);
     this.lostAcknowledgments.traced(record, world);
+    this.shares.traced(record);
     this.processing.traced(record, world);
     if (isNotable(record)) this.addVisibleRecord(record, world);
   }
@@ -180,7 +184,8 @@ export class RecordedRun {
     const next = this.records.at(this.head.record + BLOCK_ITEMS);
     if (next !== undefined || this.records.looseCount >= BLOCK_ITEMS)
       this.head = this.rememberUntil(this.head, next === undefined ? Infinity : next.id.atUs + 1);
-    if (!this.records.pack() && !this.batches.pack() && !this.processing.pack()) this.metrics.pack();
+    if (!this.records.pack() && !this.batches.pack() && !this.processing.pack() && !this.shares.pack())
+      this.metrics.pack();
   }
 
   /** Releases the data that was cached for seeking. */

@@ -1,5 +1,6 @@
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
+import type { ShareConsumerSpec } from '../../engine/client/share-consumer/share-consumer-state.ts';
 
 /** 14 November 2023, 22:13:20 UTC, as in the recorded timelines. */
 /** The wall clock time at virtual time zero. */
@@ -73,4 +74,10 @@ export const CITY_KEYS = { keys: ['seoul', 'tokyo', 'cairo', 'dubai', 'paris', '
 /** Returns a member of a group that notices new partitions within seconds. */
 export function groupMemberOf(topic: string, group: string): ConsumerSpec {
   return { topic, group, configs: { ...consumerOf(topic).configs, ...QUICK_METADATA } };
+}
+
+/** Returns a share consumer that takes one record at a time, and always fails on the value `poison`. */
+export function shareConsumerSpec(topic: string, group: string): ShareConsumerSpec & { readonly processingMs: number } {
+  const configs = { 'max.poll.records': '1', 'share.acquire.mode': 'record_limit' };
+  return { topic, group, configs, processingMs: 1000, poisonValue: 'poison' };
 }

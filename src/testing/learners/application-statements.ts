@@ -13,6 +13,7 @@ import {
 } from './application-oracle.ts';
 import type { Oracle } from './oracle.ts';
 import { numbersIn, type Statement } from './statements.ts';
+import { hasChanged } from './share-oracle.ts';
 
 /** The topic to which the learners' producer writes. */
 const TOPIC = 'orders';
@@ -110,11 +111,18 @@ export const APPLICATION_STATEMENTS: readonly Statement[] = [
   [/next acknowledgment[^|.]* will be lost/g, ({ oracle }) => oracle.runner('producer-1').state.requestFaults !== null],
   [
     /Stored in[| ]+partition (\d+), offset (\d+)/g,
-    ({ oracle }, n, offset) => (storedRecords(oracle, `${TOPIC}-${n}`)?.get(+offset)?.value ?? 'hello') === 'hello',
+    ({ oracle }, n, offset) =>
+      ['hello', 'poison'].includes(storedRecords(oracle, `${TOPIC}-${n}`)?.get(+offset)?.value ?? 'hello'),
   ],
   [
     /offset (\d+)\|Processed by[| ]+([^|]+)/g,
-    ({ oracle }, offset, hosts) => hosts.split(', ').every((host) => hasProcessed(oracle, host, +offset)),
+    ({ oracle }, offset, hosts) =>
+      hosts
+        .split(', ')
+        .every(
+          (host) =>
+            hasProcessed(oracle, host, +offset) || hasChanged(oracle, +offset, { cause: 'accept', clientId: host }),
+        ),
   ],
 ];
 

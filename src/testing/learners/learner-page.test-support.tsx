@@ -11,8 +11,9 @@ import { Narrator } from '../../ui/narrator/Narrator.tsx';
 import { Stage } from '../../ui/stage/frame/Stage.tsx';
 import type { LearnerSession } from './learner-session.ts';
 import { installVirtualTimers } from './virtual-timers.ts';
+import * as shareParts from '../../ui/stage/partitions/lazy-share-parts.ts';
 
-await Promise.all([loadStrings('en'), loadStrings('ko')]);
+await Promise.all([loadStrings('en'), loadStrings('ko'), ...Object.values(shareParts).map((part) => part.load())]);
 
 /** The components whose output is checked. */
 function CheckedViews() {

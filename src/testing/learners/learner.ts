@@ -13,7 +13,7 @@ import { Oracle } from './oracle.ts';
 import { check, checkScreen, checkTranslation, PropertyFailure } from './properties.ts';
 import { readScreen, type Screen } from './screen.ts';
 import { toSharedUiState } from '../../app/sharing/shared-ui-state.ts';
-import { TOPIC_ACTION_WEIGHTS } from './topic-actions.ts';
+import { SHARE_ACTION_WEIGHTS, TOPIC_ACTION_WEIGHTS } from './topic-actions.ts';
 
 /** One learner's visit to the page. */
 export interface Visit {
@@ -85,6 +85,14 @@ export function partitionsVisitOf(seed: number): Visit {
     stage: 'partitions',
     steps: [...opening, ...visit.steps, { action: 'click Why?', waitMs: 0 }],
   };
+}
+
+/** Returns a visit that begins by adding a share group beside a consumer group. */
+export function shareVisitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'share learner');
+  const visit = partitionsVisitOf(seed);
+  const opening: Step = { action: 'add share group', waitMs: 8000 + prng.below(20_000) };
+  return { ...visit, mode: 'kraft', steps: [opening, ...visit.steps] };
 }
 
 /** Plays a visit, and returns the first property that the page breaks, or null. */
@@ -241,10 +249,13 @@ function isAlreadyClosing(command: Command, { narrator }: Screen): boolean {
   return narrator.startsWith(`${host} is shutting down`);
 }
 
-function chooseAction(offered: readonly Action[], { showsPartitions }: Screen, prng: Prng): string {
-  const kinds = [...ACTION_WEIGHTS, ...(showsPartitions ? TOPIC_ACTION_WEIGHTS : [])].flatMap(([pattern, weight]) =>
-    Array.from({ length: weight }, () => pattern),
-  );
+function chooseAction(offered: readonly Action[], { showsPartitions, topicCards }: Screen, prng: Prng): string {
+  const hasShareGroup = topicCards.some(({ names }) => names[0] === 'share-group');
+  const kinds = [
+    ...ACTION_WEIGHTS,
+    ...(showsPartitions ? TOPIC_ACTION_WEIGHTS : []),
+    ...(hasShareGroup ? SHARE_ACTION_WEIGHTS : []),
+  ].flatMap(([pattern, weight]) => Array.from({ length: weight }, () => pattern));
   for (;;) {
     const pattern = pick(prng, kinds);
     const matching = offered.filter(({ id }) => pattern.test(id));

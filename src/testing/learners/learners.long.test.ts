@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { partitionsVisitOf, visitOf, zonesVisitOf } from './learner.ts';
+import { partitionsVisitOf, shareVisitOf, visitOf, zonesVisitOf } from './learner.ts';
 import { failureReport } from './shrink-visit.ts';
 
 test.each(Array.from({ length: 30 }, (_, i) => 3 + i))(
@@ -19,6 +19,10 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 11, 149, 218, 264])(
 
 test.each([1, 2, 3, 4, 5, 6])('a cluster in zones shows and says only what is true to learner %i', async (seed) => {
   expect(await failureReport(zonesVisitOf(seed))).toBeNull();
+});
+
+test.each([1, 2, 3, 4, 5, 6])('a share group shows and says only what is true to learner %i', async (seed) => {
+  expect(await failureReport(shareVisitOf(seed))).toBeNull();
 });
 
 test.each<[string, readonly (readonly [action: string, waitMs: number])[]]>([

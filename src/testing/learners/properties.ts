@@ -13,6 +13,7 @@ import {
 } from './statements.ts';
 import { storedRecords, timesProcessed } from './application-oracle.ts';
 import { APPLICATION_STATEMENTS, TOPIC_CARD_STATEMENTS } from './application-statements.ts';
+import { SHARE_CARD_STATEMENTS, SHARE_STATEMENTS } from './share-statements.ts';
 
 /** A property that the page broke. Shrinking keeps `property`, while `message` may change. */
 export class PropertyFailure extends Error {
@@ -35,6 +36,8 @@ export const statementCounts = new Map<RegExp, number>(
     ...CARD_STATEMENTS,
     ...WHY_STATEMENTS,
     ...APPLICATION_STATEMENTS,
+    ...SHARE_STATEMENTS,
+    ...Object.values(SHARE_CARD_STATEMENTS).flat(),
     ...Object.values(TOPIC_CARD_STATEMENTS).flat(),
   ].map(([pattern]) => [pattern, 0]),
 );
@@ -136,7 +139,7 @@ function checkCells({ names: [, key = ''], cells, text: laneText }: TopicCard, o
     const looks = { marker: 'marker', aborted: 'aborted', open: 'open', plain: 'committed' };
     const expected = offset >= highWatermark && (state === 'open' || state === 'plain') ? 'uncommitted' : looks[state];
     check(
-      look === expected || (look === 'mine' && value === 'hello'),
+      look === expected || (look === 'mine' && ['hello', 'poison'].includes(value)),
       'a record looks like its state',
       `${place}, but ${expected}`,
     );
@@ -165,9 +168,14 @@ function checkCells({ names: [, key = ''], cells, text: laneText }: TopicCard, o
 function statementsAreTrue(screen: Screen, subject: Subject): void {
   checkStatements(STATEMENTS, screen.text, subject);
   checkStatements(APPLICATION_STATEMENTS, screen.text, subject);
+  checkStatements(SHARE_STATEMENTS, `${screen.narrator}|${screen.why}`, subject);
   for (const { names, text } of screen.topicCards) {
     const [kind = '', name = '', groupId = ''] = names;
-    checkStatements(TOPIC_CARD_STATEMENTS[kind] ?? [], text, { oracle: subject.oracle, name, groupId });
+    checkStatements(TOPIC_CARD_STATEMENTS[kind] ?? SHARE_CARD_STATEMENTS[kind] ?? [], text, {
+      oracle: subject.oracle,
+      name,
+      groupId,
+    });
   }
   checkStatements(WHY_STATEMENTS, screen.why, subject);
   for (const { id, text } of brokerCards(screen, subject.oracle))

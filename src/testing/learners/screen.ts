@@ -81,7 +81,7 @@ export function readScreen({ container, playground }: LearnerPage): Screen {
       topicCards.push({
         names,
         text: normalized(`|${element.getAttribute('aria-label') ?? ''}|${text}`),
-        cells: cells.splice(0),
+        cells: names[0] === 'lane' ? cells.splice(0) : [],
       });
     return text;
   };

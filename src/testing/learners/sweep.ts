@@ -1,10 +1,15 @@
 import { parseArgs } from 'node:util';
-import { keptPromises, partitionsVisitOf, playVisit, visitOf, zonesVisitOf } from './learner.ts';
+import { keptPromises, partitionsVisitOf, playVisit, shareVisitOf, visitOf, zonesVisitOf } from './learner.ts';
 import { statementCounts } from './properties.ts';
 import { describeFailure, shrinkVisit } from './shrink-visit.ts';
 
 const { values, positionals } = parseArgs({
-  options: { 'no-shrink': { type: 'boolean' }, partitions: { type: 'boolean' }, zones: { type: 'boolean' } },
+  options: {
+    'no-shrink': { type: 'boolean' },
+    partitions: { type: 'boolean' },
+    zones: { type: 'boolean' },
+    share: { type: 'boolean' },
+  },
   allowPositionals: true,
 });
 const seeds = (positionals.length === 0 ? ['1..2000'] : positionals).flatMap((range) => {
@@ -17,7 +22,14 @@ function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-const drawVisit = values.partitions === true ? partitionsVisitOf : values.zones === true ? zonesVisitOf : visitOf;
+const drawVisit =
+  values.partitions === true
+    ? partitionsVisitOf
+    : values.zones === true
+      ? zonesVisitOf
+      : values.share === true
+        ? shareVisitOf
+        : visitOf;
 let failedCount = 0;
 for (const [i, seed] of seeds.entries()) {
   if (i > 0 && i % 100 === 0) print(`${i} of ${seeds.length} seeds played`);

@@ -6,26 +6,38 @@ import { pick, type Prng } from '../../simulation/prng.ts';
 import { sendCommands } from '../../ui/menus/use-send.ts';
 import { setIdempotence } from '../../ui/messages/producer-commands.ts';
 import {
+  addMember,
   addProcessor,
+  newShareGroup,
   COMMIT_POLICIES,
   commitPolicyOf,
   setCommitPolicy,
 } from '../../ui/stage/partitions/topic-commands.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 
 /** The weights that are added to `ACTION_WEIGHTS` in the Partitions view. */
 export const TOPIC_ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^click Add partition/, 16],
   [/^click Add (consumer|instance)/, 22],
-  [/^click Add group|^add processor$/, 10],
+  [/^add (consumer group|processor)$/, 10],
   [/^click (Kill|Stop|Slow|Pause) (consumer|processor)/, 40],
   [/^click (Restart|Resume|Start) (consumer|processor)/, 50],
   [/^(consumer|processor)-\d+ (pause|isolate|remove|powerOff)$/, 10],
-  [/^click (\w+ the sample|Remove a partition|Partition \d|Group |Replicas of)/, 10],
+  [/^click (\w+ the sample|Remove a partition|Partition \d|Group |Share group |Replicas of)/, 10],
   [/^send with key$/, 16],
   [/ loseAcknowledgment$|^toggle idempotence$|^change acks$/, 30],
   [/^commit policy /, 10],
   [/^reset /, 70],
   [/^explain |^click Why/, 20],
+];
+
+/** The weights that are added while a share group is open. */
+export const SHARE_ACTION_WEIGHTS: typeof TOPIC_ACTION_WEIGHTS = [
+  [/^click Send a poison record/, 60],
+  [/^click Offset \d/, 30],
+  [/^consumer-\d+ (pause|isolate|powerOff|why)$/, 40],
+  [/^click (Kill|Restart) Broker/, 30],
+  [/^add share group$/, 5],
 ];
 
 interface TopicAction {
@@ -49,7 +61,18 @@ export function topicActions(playground: Playground): readonly TopicAction[] {
   const marks = sections.flatMap(({ lanes }) =>
     lanes.flatMap((lane) => lane.progress.map((one) => ({ ...lane, ...one }))),
   );
+  const adding = (id: string, commands: readonly Command[]): TopicAction => ({
+    id,
+    perform: () => {
+      const [command] = commands;
+      if (command?.type === 'addConsumer' || command?.type === 'addShareConsumer')
+        setUiState(playground.store, { chosenGroup: command.config.group ?? null });
+      sendCommands(playground, commands);
+    },
+  });
   return [
+    adding('add consumer group', [addMember(view, focus.topic, null)]),
+    adding('add share group', newShareGroup(view, focus.topic).commands),
     ...producers.flatMap(({ host: client, topic, idempotent }) => [
       sending('send with key', (prng) => [
         { type: 'produce', client, topic, partition: null, key: pick(prng, ['paris', '서울']), value: 'hello' },

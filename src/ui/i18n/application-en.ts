@@ -29,10 +29,31 @@ export const applicationEn = {
     detail: 'Add a partition and send a message with a key. Then add a consumer, and kill one.',
   },
   topic: (topic: string, count: number) => `Topic ${topic} has ${pluralize(count, 'partition')}.`,
-  topicDetail: 'A record’s key decides its partition. Within a group, each partition is read by one consumer.',
+  topicDetail: 'A record’s key decides its partition. In a consumer group, each partition is read by one consumer.',
   onePartitionDetail: 'Records are appended in order, and reading does not remove them.',
   unavailable: (numbers: readonly number[]) => `${partitionsAre(numbers)} unavailable.`,
   untilElection: (numbers: readonly number[]) => `${partitionsAre(numbers)} unavailable until a new leader is elected.`,
+  share: {
+    members: (group: string, count: number) => `Share group ${group} has ${pluralize(count, 'member')}.`,
+    detail: 'In a share group, consumers lock records instead of owning partitions, so several can read one partition.',
+    newDetail:
+      'Partitions are assigned with a later heartbeat. By default, a new share group starts at the end of the log.',
+    record: (offset: number, key: string | null) => `Offset ${offset}${key === null ? '' : ` of ${key}`}`,
+    stillLocked: (offset: number) => `Offset ${offset} is still locked for it.`,
+    stillLockedDetail: 'The leader has not seen its connection close, so it waits for the lock to expire.',
+    failed: {
+      release: (record: string, client: string, count: number) =>
+        `${record} was released by ${client} in delivery ${count}.`,
+      reject: (record: string, client: string) => `${record} was rejected by ${client}.`,
+      lockExpired: (record: string, client: string) => `${record} was taken back from ${client}: its lock expired.`,
+      sessionClosed: (record: string, client: string) => `${record} was taken back from ${client}: its session ended.`,
+    },
+    retryDetail: (limit: number) =>
+      `Later records need not wait for it, but the start offset does. After ${limit} failed deliveries, it is archived.`,
+    accepted: (count: number) => `It was then acknowledged in delivery ${count}.`,
+    archived: (record: string, count: number) => `${record} was archived after ${count} deliveries.`,
+    archivedDetail: 'This group will not get it again. Archiving does not remove a record from the log.',
+  },
   memberIs: {
     killedByUser: (host: string) => `${killed(host, true)}.`,
     killed: (host: string) => `${killed(host, false)}.`,
@@ -66,7 +87,8 @@ export const applicationEn = {
   shared: (memberCount: number, count: number) => `${memberCount} members share ${count} partitions.`,
   idle: (hosts: readonly string[], memberCount: number, count: number) =>
     `${hosts.length === 1 ? `${hosts[0]} is` : `${hosts.length} consumers are`} idle: the group has ${memberCount} members and only ${pluralize(count, 'partition')}.`,
-  idleDetail: 'Within a group, each partition is read by one consumer. An idle one can take over when another leaves.',
+  idleDetail:
+    'In a consumer group, each partition is read by one consumer. An idle one can take over when another leaves.',
   empty: (group: string) => `Group ${group} has no members.`,
   emptyDetail: 'Kafka keeps its committed offsets, and the next member resumes there. They can be reset now.',
   noOffsetsDetail: 'It has no committed offset, so auto.offset.reset decides where the next member starts.',

@@ -17,10 +17,29 @@ export const applicationKo: Dictionary['narrator']['application'] = {
     detail: '파티션을 추가하고 키가 있는 메시지를 보내 보세요. 그다음 컨슈머를 추가하고 하나를 강제 종료해 보세요.',
   },
   topic: (topic, count) => `토픽 ${topic}의 파티션은 ${count}개입니다.`,
-  topicDetail: '레코드의 키가 파티션을 결정합니다. 한 그룹 안에서 각 파티션은 컨슈머 하나가 읽습니다.',
+  topicDetail: '레코드의 키가 파티션을 결정합니다. 컨슈머 그룹에서 각 파티션은 컨슈머 하나가 읽습니다.',
   onePartitionDetail: '레코드는 순서대로 추가되며, 읽어도 삭제되지 않습니다.',
   unavailable: (numbers) => koreanText`${partitions(numbers)}(을)를 쓸 수 없습니다.`,
   untilElection: (numbers) => koreanText`새 리더가 선출될 때까지 ${partitions(numbers)}(을)를 쓸 수 없습니다.`,
+  share: {
+    members: (group, count) => `공유 그룹 ${group}의 멤버는 ${count}개입니다.`,
+    detail: '공유 그룹의 컨슈머는 파티션을 독점하지 않고 레코드를 잠그므로 여럿이 한 파티션을 읽을 수 있습니다.',
+    newDetail: '파티션은 이후의 하트비트로 할당됩니다. 새 공유 그룹은 기본적으로 로그의 끝에서 시작합니다.',
+    record: (offset, key) => `${key === null ? '' : `${key} `}오프셋 ${offset}의 레코드`,
+    stillLocked: (offset) => `오프셋 ${offset}의 잠금은 그대로입니다.`,
+    stillLockedDetail: '리더는 연결이 닫히는 것을 보지 못했으므로 잠금이 만료되기를 기다립니다.',
+    failed: {
+      release: (record, client, count) => `${record}가 ${count}번째 전달 뒤 ${client}에서 반환되었습니다.`,
+      reject: (record, client) => `${record}가 ${client}에서 거부되었습니다.`,
+      lockExpired: (record, client) => `${client}의 잠금이 만료되어 ${record}를 회수했습니다.`,
+      sessionClosed: (record, client) => `${client}의 세션이 끝나 ${record}를 회수했습니다.`,
+    },
+    retryDetail: (limit) =>
+      `뒤의 레코드는 기다리지 않아도 되지만 시작 오프셋은 멈춥니다. 전달이 ${limit}번 실패하면 보관 처리됩니다.`,
+    accepted: (count) => `그 뒤 ${count}번째 전달에서 처리가 확인되었습니다.`,
+    archived: (record, count) => `${record}가 ${count}번 전달된 뒤 보관 처리되었습니다.`,
+    archivedDetail: '이 그룹에는 다시 전달되지 않습니다. 보관 처리해도 로그에서 지워지지는 않습니다.',
+  },
   memberIs: {
     killedByUser: (host) => killed(host, true),
     killed: (host) => killed(host, false),
@@ -54,7 +73,7 @@ export const applicationKo: Dictionary['narrator']['application'] = {
   idle: (hosts, memberCount, count) =>
     koreanText`${hosts.length === 1 ? hosts.join() : `컨슈머 ${hosts.length}개`}(은)는 유휴 상태입니다. 멤버는 ${memberCount}개인데 파티션은 ${count}개뿐입니다.`,
   idleDetail:
-    '한 그룹 안에서 각 파티션은 컨슈머 하나가 읽습니다. 유휴 컨슈머는 다른 컨슈머가 나가면 넘겨받을 수 있습니다.',
+    '컨슈머 그룹에서 각 파티션은 컨슈머 하나가 읽습니다. 유휴 컨슈머는 다른 컨슈머가 나가면 넘겨받을 수 있습니다.',
   empty: (group) => `그룹 ${group}에 멤버가 없습니다.`,
   emptyDetail: '커밋된 오프셋은 남아 있어 다음 멤버가 거기서부터 읽습니다. 지금은 오프셋을 재설정할 수 있습니다.',
   noOffsetsDetail: '커밋된 오프셋이 없으므로 다음 멤버의 시작 위치는 auto.offset.reset에 따릅니다.',

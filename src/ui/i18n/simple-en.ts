@@ -32,6 +32,7 @@ export const simpleEn = {
     coming: 'being added',
     going: 'being removed',
   },
+  noPartition: 'No partitions to show',
   noReplica: 'No replica of this partition',
   recordsOf: (brokerId: number, logEnd: number) => `Records on broker ${brokerId}, log end offset ${logEnd}`,
   leaderEpoch: (epoch: number) => (epoch < 0 ? 'no leader epoch yet' : `leader epoch ${epoch}`),

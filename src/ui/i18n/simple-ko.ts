@@ -32,6 +32,7 @@ export const simpleKo: typeof simpleEn = {
     coming: '추가 중',
     going: '제거 중',
   },
+  noPartition: '표시할 파티션 없음',
   noReplica: '이 파티션의 복제본 없음',
   recordsOf: (brokerId, logEnd) => `브로커 ${brokerId}의 레코드, 로그 끝 오프셋 ${logEnd}`,
   leaderEpoch: (epoch) => (epoch < 0 ? '리더 에포크 없음' : `리더 에포크 ${epoch}`),

@@ -15,6 +15,7 @@ function are(ids: readonly number[]): string {
 /** English strings for the narrator's reports on the current state of a partition. */
 export const situationEn = {
   zone: zonesEn.report,
+  noTopics: 'This cluster has no topics yet.',
   empty: 'No partition has a leader yet.',
   lost: (key: string, count: number) => `${key} lost ${count} acknowledged ${count === 1 ? 'record' : 'records'}.`,
   lostDetail: (count: number) =>

@@ -9,6 +9,7 @@ function brokers(ids: number | readonly number[], particle = ''): string {
 
 export const situationKo: Dictionary['narrator']['situation'] = {
   zone: zonesKo.report,
+  noTopics: '이 클러스터에는 아직 토픽이 없습니다.',
   empty: '아직 리더가 있는 파티션이 없습니다.',
   lost: (key, count) => `${key}에서 ack를 받은 레코드 ${count}개가 유실되었습니다.`,
   lostDetail: () => '프로듀서는 ack를 받았지만, 지금 리더의 로그에는 그 레코드가 없습니다.',

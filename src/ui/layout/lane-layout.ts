@@ -10,6 +10,8 @@ export type Slot = Piece & { readonly x: number; readonly width: number };
 
 /** The widths include the space between slots. */
 const WIDTHS = { record: 70, fold: 50, compacted: 44, deleted: 60 } as const;
+/** The state of a record in a share group is written under it. */
+const SHARE_WIDTHS = { ...WIDTHS, record: 82 } as const;
 const FIRST_X = 3;
 const MIN_WIDTH_FOR_MARKED_FOLDS = 400;
 
@@ -24,6 +26,8 @@ export function layoutLane(
   browsed: number | null,
   alsoShown: readonly number[] = [],
 ): readonly Slot[] {
+  const widths = lane.progress.some(({ share }) => share !== undefined) ? SHARE_WIDTHS : WIDTHS;
+  const widthOf = (row: readonly Piece[]): number => row.reduce((sum, { kind }) => sum + widths[kind], 0);
   // Where there is room, repeated or skipped records fold separately from the others, so that their fold can be marked.
   const edges =
     width < MIN_WIDTH_FOR_MARKED_FOLDS
@@ -58,11 +62,7 @@ export function layoutLane(
     nearest.every(show);
   }
   const row = folded(pieces, shown, edges);
-  return row.map((piece, i) => ({ ...piece, x: FIRST_X + widthOf(row.slice(0, i)), width: WIDTHS[piece.kind] }));
-}
-
-function widthOf(pieces: readonly Piece[]): number {
-  return pieces.reduce((sum, { kind }) => sum + WIDTHS[kind], 0);
+  return row.map((piece, i) => ({ ...piece, x: FIRST_X + widthOf(row.slice(0, i)), width: widths[piece.kind] }));
 }
 
 /** Covers every offset of the log. Offsets whose records the page does not have are folded. */

@@ -91,7 +91,7 @@ export function taskActions(
 function perform(playground: Playground, command: Command): void {
   const { store } = playground;
   const consumer =
-    command.type === 'addConsumer'
+    command.type === 'addConsumer' || command.type === 'addShareConsumer'
       ? command.config
       : store.getState().view.consumers.find(({ host }) => subjectsOf(command).includes(host));
   const chosenGroup = consumer?.group ?? null;

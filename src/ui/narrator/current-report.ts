@@ -109,6 +109,8 @@ function describe(
 ): Report {
   const { view } = state;
   const { application } = strings;
+  if (situation.kind === 'empty' && view.metadata.known && view.topics.length === 0)
+    return { headline: strings.noTopics, detail: '' };
   // In a lesson, the task says what to do.
   const repair = partition === null || state.uiState.lesson !== null ? null : repairOf(partition, view);
   const context = {

@@ -5,6 +5,7 @@ import type { ApplicationContext, ApplicationReport } from './application-report
 import { consumerReports } from './consumer-reports.ts';
 import { groupReports } from './group-reports.ts';
 import { producerReports } from './producer-reports.ts';
+import { shareReports } from './share-reports.ts';
 
 /** An outcome is what the user has waited for, so it stays longer than other news. */
 const OUTCOME_US = 20_000_000;
@@ -19,7 +20,12 @@ export function topicsAround({ consumers }: View, topic: string): readonly strin
 export function selectApplicationReport(context: ApplicationContext, oldestUs: number): ApplicationReport | null {
   const { nowUs, events } = context.view;
   const earliestUs = { state: 0, change: oldestUs, outcome: nowUs - OUTCOME_US };
-  const reports = [...groupReports(context), ...producerReports(context), ...consumerReports(context)]
+  const reports = [
+    ...shareReports(context),
+    ...groupReports(context),
+    ...producerReports(context),
+    ...consumerReports(context),
+  ]
     .filter(({ kind, atUs }) => atUs >= earliestUs[kind])
     .sort((a, b) => a.atUs - b.atUs);
   const outcome = reports.findLast(({ kind }) => kind === 'outcome');

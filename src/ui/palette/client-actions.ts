@@ -101,15 +101,17 @@ function transactionActions(
 function pauseActions(
   playground: Playground,
   { clients }: PanelDictionary,
-  { host, process, application: { isPaused } }: ConsumerView,
+  { host, process, share, application: { isPaused } }: ConsumerView,
 ): readonly ActionDraft[] {
   if (process !== 'running') return [];
   const press = (): void =>
     sendCommands(playground, [{ type: isPaused ? 'resumeConsumer' : 'pauseConsumer', client: host }]);
+  // KafkaShareConsumer has no pause(): its application just stops polling.
+  const hint = share === undefined ? clients[isPaused ? 'resumeHint' : 'pauseHint'] : '';
   return [
     isPaused
-      ? { id: 'resumeConsumer', icon: 'play', text: clients.resume, hint: clients.resumeHint, press }
-      : { id: 'pauseConsumer', icon: 'pause', text: clients.pause, hint: clients.pauseHint, press },
+      ? { id: 'resumeConsumer', icon: 'play', text: clients.resume, hint, press }
+      : { id: 'pauseConsumer', icon: 'pause', text: clients.pause, hint, press },
   ];
 }
 

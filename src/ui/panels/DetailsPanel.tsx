@@ -280,7 +280,11 @@ function ConsumerDetails({ consumer, strings }: { readonly consumer: ConsumerVie
             : [[strings.stage.outputTopic, consumer.processor.outputTopic] as const]),
         ]}
       />
-      <h3>{details.positions}</h3>
+      <h3>
+        {consumer.share === undefined
+          ? details.positions
+          : strings.stage.partitions.group.shareName(consumer.share.spec.group)}
+      </h3>
       <Pairs
         rows={consumer.positions.map((row) => [row.key, `${row.position ?? '–'}, HW ${row.highWatermark ?? '–'}`])}
       />

@@ -131,7 +131,9 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   const partitions = useMemo(() => partitionTexts(assignment), [assignment]);
   const rows = shown.map(({ key }) => positionRow(consumer, key));
   const word = stateLabel(strings, consumerStateOf(consumer) === 'paused' ? 'paused' : appearance, consumer.process);
-  const differ = usePlayground(({ view }) => view.consumers.some(({ isolation }) => isolation !== consumer.isolation));
+  const differ = usePlayground(({ view }) =>
+    view.consumers.some((one) => one.share === undefined && one.isolation !== consumer.isolation),
+  );
   const isNarrow = box.form === 'line' && box.width < (differ ? MIN_WIDTH_FOR_LONG_NAME : MIN_WIDTH_FOR_NAME);
   const { idle, joining } = isNarrow ? strings.stage.memberShort : strings.stage;
   const head = consumerHead({ name: consumer.name, number, width: box.width, isNarrow });
@@ -161,7 +163,9 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   const reads = strings.stage.reads[consumer.isolation];
   const reading = isNarrow && differ && reads !== head.name ? reads : share || `${strings.stage.unread} ${unread}`;
   const rebalancing = isNarrow ? strings.stage.memberShort.rebalancing : strings.stage.groupStates.rebalancing;
-  const line = isRebalancing ? rebalancing : rows.length === 0 && consumer.member !== null ? nothing : reading;
+  const shareGroup = consumer.share && strings.stage.partitions.group.shareName(consumer.share.spec.group);
+  const line =
+    shareGroup ?? (isRebalancing ? rebalancing : rows.length === 0 && consumer.member !== null ? nothing : reading);
   const inset = isNarrow ? 8 : 12;
   const state = { name: word, value: '', color: STATE_COLORS[appearance] };
   const lag = {
@@ -171,6 +175,7 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   };
   // A stopped consumer has no positions, but its lag keeps growing from its group's committed offsets.
   if (rows.length === 0 && word !== '' && unread > 0) rows.push(state, lag);
+  else if (shareGroup !== undefined) rows.push({ name: shareGroup, value: '', color: 'var(--ink-3)' }, state);
   else
     rows.push(
       ...(rows.length === 0 ? [{ name: nothing, value: '', color: 'var(--ink-3)' }] : []),

@@ -360,10 +360,12 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
           'var(--produce)',
         ),
       )}
-      {consumers.flatMap(({ host, positions, member, processor }) =>
+      {consumers.flatMap(({ host, positions, member, processor, share }) =>
         waysOf(
           host,
-          processor?.step === 'fenced' ? [] : [...positions.map((row) => row.leader), member?.coordinator ?? -1],
+          processor?.step === 'fenced'
+            ? []
+            : [...positions.map((row) => row.leader), ...(share?.brokers ?? []), member?.coordinator ?? -1],
           'var(--fetch)',
         ),
       )}

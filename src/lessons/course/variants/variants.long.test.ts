@@ -71,6 +71,9 @@ const CORRECT_ANSWERS: Readonly<Record<string, number>> = {
   'static-membership': 1,
   'consumer-protocol': 1,
   'poison-record': 0,
+  'share-group': 1,
+  'acquisition-lock': 2,
+  'delivery-limit': 0,
 };
 
 function solvedOutcome(id: string) {

@@ -8,7 +8,7 @@ import { WhyButton } from '../why/WhyButton.tsx';
 import { LastReadSection } from './LastReadSection.tsx';
 import { highWatermarkOf } from '../../../projection/committed.ts';
 
-/** Shows a consumer that assigns its own partitions. */
+/** Shows a consumer that assigns its own partitions, or a share consumer. */
 export function ConsumerSection({ host }: { readonly host: string }) {
   const { playground } = usePage();
   const strings = usePanelStrings();
@@ -18,14 +18,25 @@ export function ConsumerSection({ host }: { readonly host: string }) {
   const commits = usePlayground((state) => state.view.commits);
   if (consumer === undefined) return null;
   const { clients, stage, details } = strings;
+  const heading = (
+    <h3 className="f15">
+      {host}
+      <small>{stage.processes[consumer.process]}</small>
+      <WhyButton question={{ kind: 'machine', host }} about={host} />
+    </h3>
+  );
+  if (consumer.share !== undefined)
+    return (
+      <section className="sec">
+        {heading}
+        <p>{stage.partitions.group.shareName(consumer.share.spec.group)}</p>
+        <p className="dim">{stage.partitions.group.shareNote}</p>
+      </section>
+    );
   return (
     <>
       <section className="sec">
-        <h3 className="f15">
-          {host}
-          <small>{stage.processes[consumer.process]}</small>
-          <WhyButton question={{ kind: 'machine', host }} about={host} />
-        </h3>
+        {heading}
         <p className="dim">{clients.withoutGroup}</p>
         <table className="grid">
           <thead>

@@ -128,9 +128,12 @@ function Metrics() {
 /** Returns the hosts that have these metrics, as a memoised list. */
 function useHosts(owner: MetricOwner): readonly string[] {
   const names = usePlayground(({ view }) =>
-    ({ broker: view.brokers, controller: view.quorum.servers, producer: view.producers, consumer: view.consumers })[
-      owner
-    ]
+    ({
+      broker: view.brokers,
+      controller: view.quorum.servers,
+      producer: view.producers,
+      consumer: view.consumers.filter(({ share }) => share === undefined),
+    })[owner]
       .map((row) => row.host)
       .join(' '),
   );

@@ -15,6 +15,7 @@ import { switchStageView } from '../simple/StageViewSwitch.tsx';
 import { LaneTrack } from './LaneTrack.tsx';
 import { leaderText, logText, progressText, slotsText } from './lane-text.ts';
 import { duplicatesIn, hasUniqueSamples } from '../../../projection/lanes/duplicates.ts';
+import { ShareStates } from './lazy-share-parts.ts';
 
 /** An older part of a log that the user has unfolded. */
 export interface Browsed {
@@ -130,11 +131,25 @@ export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress,
           ))}
       </div>
       <p className="sr-only">{slotsText(lane, slots, partitions)}</p>
-      {progress.map((one) => (
-        <p key={one.reader} className="note lane-progress sr-only">
-          {progressText(one, partitions)}
-        </p>
-      ))}
+      {progress.map(({ reader, share }) =>
+        share === undefined ? null : (
+          <ShareStates
+            key={reader}
+            groupId={reader}
+            partition={share}
+            slots={slots}
+            highWatermark={lane.highWatermark}
+            width={width}
+          />
+        ),
+      )}
+      {progress
+        .filter(({ share }) => share === undefined)
+        .map((one) => (
+          <p key={one.reader} className="note lane-progress sr-only">
+            {progressText(one, partitions)}
+          </p>
+        ))}
     </section>
   );
 });

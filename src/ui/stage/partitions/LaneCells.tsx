@@ -8,6 +8,7 @@ import { measure } from '../../interactions/measure.ts';
 import { fitName, fitText } from '../../layout/text-measure.ts';
 import { LANE_ROWS } from './lane-sizes.ts';
 import { SERIAL_VALUE } from '../../../projection/lanes/duplicates.ts';
+import type { ShareRecords } from '../../../projection/share-groups-view.ts';
 
 interface CellProps {
   readonly width: number;
@@ -46,7 +47,13 @@ export const RecordCell = memo(function RecordCell({
   isCommitted,
   hasOffset,
   warning,
-}: CellProps & { readonly record: LaneRecord; readonly hasOffset: boolean; readonly warning: string | null }) {
+  shareState,
+}: CellProps & {
+  readonly record: LaneRecord;
+  readonly hasOffset: boolean;
+  readonly warning: string | null;
+  readonly shareState: ShareRecords['state'] | undefined;
+}) {
   const { lane } = useStrings().stage.partitions;
   const { offset, key, value, control } = record;
   const look = lookOf(record, isCommitted);
@@ -58,9 +65,9 @@ export const RecordCell = memo(function RecordCell({
           {offset}
         </text>
       ) : null}
-      <g className={isFault ? 'lane-cell fault' : 'lane-cell'} data-look={look}>
+      <g className={isFault ? 'lane-cell fault' : 'lane-cell'} data-look={look} data-share={shareState}>
         <rect x={2.5} y={4} width={width - 5} height={HEIGHT} rx={6} />
-        {look === 'aborted' ? <path className="hatching" d={HATCHING} /> : null}
+        {look === 'aborted' || shareState === 'archived' ? <path className="hatching" d={HATCHING} /> : null}
         {control === null ? (
           <>
             {key === null ? null : <KeyLabel name={key} width={width - 24} />}

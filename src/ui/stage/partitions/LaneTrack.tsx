@@ -7,6 +7,7 @@ import { bracketsOf, xOfOffset, type Bracket, type Slot } from '../../layout/lan
 import { LANE_ROWS } from './lane-sizes.ts';
 import { RangeCell, RecordCell } from './LaneCells.tsx';
 import { placeMarkLabels } from '../../layout/mark-labels.ts';
+import { shareStateAt } from '../../../projection/share-groups-view.ts';
 
 interface TrackProps {
   readonly lane: Lane;
@@ -46,9 +47,13 @@ export function LaneTrack({
   const waterX = xOfOffset(slots, highWatermark);
   const label = isLabelled ? `${highWatermark} ${simple.highWatermark}` : String(highWatermark);
   const labelEnd = waterX + 6 + measure(label, LABEL);
+  const positioned = progress.filter((one) => one.share === undefined);
+  // The cells can show the states of only one share group.
+  const shares = progress.flatMap((one) => one.share ?? []);
+  const share = shares.length === 1 ? shares[0] : undefined;
   const faults = progress.flatMap((one) => one.faults);
   return (
-    <svg width={width} height={top + track + Math.max(6, marks * progress.length)} aria-hidden="true">
+    <svg width={width} height={top + track + Math.max(6, marks * positioned.length)} aria-hidden="true">
       <linearGradient id={gradient}>
         <stop stopColor="var(--water-2)" />
         <stop offset="1" stopColor="var(--water-1)" />
@@ -81,6 +86,7 @@ export function LaneTrack({
                         ? partitions.lane.duplicate
                         : null
                   }
+                  shareState={share === undefined ? undefined : shareStateAt(share, slot.from)?.state}
                   hasOffset={isCommitted || slot.x >= labelEnd}
                 />
               ) : (
@@ -103,7 +109,12 @@ export function LaneTrack({
           </text>
         </g>
         <Brackets lane={lane} slots={slots} width={width} brackets={brackets} />
-        {progress.map((one, i) => (
+        {typeof share?.startOffset === 'number' ? (
+          <g className="lane-stable">
+            <path d={`M${xOfOffset(slots, share.startOffset)} 0V${track}`} />
+          </g>
+        ) : null}
+        {positioned.map((one, i) => (
           <g key={one.reader} transform={`translate(0 ${track + marks * i})`}>
             <ProgressMarks slots={slots} width={width} progress={one} isNamed={progress.length > 1} />
           </g>

@@ -11,6 +11,7 @@ import { memberNotes } from './member-notes.ts';
 import { ProcessorSteps } from './ProcessorSteps.tsx';
 import { toggleSlow } from './topic-commands.ts';
 import { hasUniqueSamples, SERIAL_VALUE } from '../../../projection/lanes/duplicates.ts';
+import type { Command } from '../../../engine/world/command.ts';
 
 interface MemberCardProps {
   readonly member: Member;
@@ -66,13 +67,18 @@ export const MemberCard = memo(function MemberCard({ member, topic, showsReads, 
   );
 });
 
-const MemberHeader = memo(function MemberHeader({
+export const MemberHeader = memo(function MemberHeader({
   host,
   name,
   process,
   isSlow,
   isProcessor,
-}: Pick<Member, 'host' | 'name' | 'process' | 'isSlow'> & { readonly isProcessor: boolean }) {
+  slowing,
+}: Pick<Member, 'host' | 'name' | 'process' | 'isSlow'> & {
+  readonly isProcessor: boolean;
+  /** Replaces what Slow does in a consumer group. */
+  readonly slowing?: { readonly hint: string; readonly command: Command };
+}) {
   const { simple, partitions } = useStrings().stage;
   const send = useSend();
   const isInLesson = usePlayground(({ uiState }) => uiState.revealed !== null);
@@ -99,8 +105,8 @@ const MemberHeader = memo(function MemberHeader({
                 className="btn mini"
                 aria-pressed={isSlow}
                 aria-label={simple.actionOn(partitions.member.slow, name)}
-                title={partitions.member.slowHint}
-                onClick={() => send([toggleSlow({ host, isSlow })])}
+                title={slowing?.hint ?? partitions.member.slowHint}
+                onClick={() => send([slowing?.command ?? toggleSlow({ host, isSlow })])}
               >
                 {partitions.member.slow}
               </button>

@@ -16,6 +16,7 @@ import { ReaderCard, ReaderRow } from './ReaderCard.tsx';
 import { AddReaders, TopicBar } from './TopicBar.tsx';
 import { TopicLinks } from './TopicLinks.tsx';
 import { useNearbyFocus } from '../../interactions/use-nearby-focus.ts';
+import { ShareGroupCard, ShareLegend } from './lazy-share-parts.ts';
 
 /** The height of the topic's bar and the row of brokers. */
 const BARS_HEIGHT = 80;
@@ -57,6 +58,8 @@ export const PartitionsStage = memo(function PartitionsStage({
   const [hasBrokers, hasReaders] = [revealed?.brokers !== false && !isBare, revealed?.consumers !== false];
   const groups = sections.flatMap(({ readers }) => readers).filter(({ isGroup, isOpen }) => isGroup && isOpen);
   const groupId = (groups.find(({ id }) => id === chosenGroup) ?? groups[0])?.id ?? null;
+  const shareGroup =
+    groups.find(({ id }) => id === groupId)?.share ?? groups.find(({ share }) => share !== undefined)?.share;
   const offersProcessor = revealed === null && sections[0]?.role === null;
   const addReaders = useMemo(
     () => (hasReaders ? <AddReaders topic={topic} groupId={groupId} offersProcessor={offersProcessor} /> : null),
@@ -75,7 +78,7 @@ export const PartitionsStage = memo(function PartitionsStage({
       <div ref={area} className={classes.filter(Boolean).join(' ')}>
         <TopicBar topic={topic}>{hasBrokers || isBare ? null : addReaders}</TopicBar>
         {showsQuorum ? <QuorumCards /> : null}
-        {hasProducer ? <ProducerColumn topic={sections[0]?.topic ?? topic} /> : null}
+        {hasProducer ? <ProducerColumn topic={sections[0]?.topic ?? topic} shareGroup={shareGroup} /> : null}
         <div className="topic-sections" data-scrolls>
           {sections.map(({ topic: name, role, lanes, placement, readers }) => (
             <div
@@ -101,7 +104,9 @@ export const PartitionsStage = memo(function PartitionsStage({
               </div>
               <div className="readers">
                 {(hasReaders ? readers : []).map((reader) =>
-                  reader.isOpen ? (
+                  reader.isOpen && reader.share !== undefined ? (
+                    <ShareGroupCard key={`share ${reader.id}`} reader={reader} group={reader.share} topic={name} />
+                  ) : reader.isOpen ? (
                     <ReaderCard
                       key={`${reader.isGroup} ${reader.id}`}
                       reader={reader}
@@ -122,7 +127,7 @@ export const PartitionsStage = memo(function PartitionsStage({
             {addReaders}
           </div>
         ) : null}
-        <LaneLegend />
+        {shareGroup === undefined ? <LaneLegend /> : <ShareLegend />}
         {isNarrow ? null : (
           <TopicLinks
             area={area}

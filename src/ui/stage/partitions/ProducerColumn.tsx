@@ -10,9 +10,17 @@ import { toggleSamples } from '../../messages/producer-commands.ts';
 import { ExternalCards } from '../simple/ExternalCards.tsx';
 import { writerOf } from '../simple/partition-clients.ts';
 import { ProducerCard, ProducerProgress } from '../simple/ProducerCard.tsx';
+import type { ShareGroupView } from '../../../projection/share-groups-view.ts';
+import { Deliveries } from './lazy-share-parts.ts';
 
 /** Shows the producer with its send box, and what became of the user's message. */
-export const ProducerColumn = memo(function ProducerColumn({ topic }: { readonly topic: string }) {
+export const ProducerColumn = memo(function ProducerColumn({
+  topic,
+  shareGroup,
+}: {
+  readonly topic: string;
+  readonly shareGroup: ShareGroupView | undefined;
+}) {
   const partition = usePlayground(
     (state) => [focusPartition(state), ...state.view.partitions].find((row) => row?.topic === topic) ?? null,
   );
@@ -20,6 +28,7 @@ export const ProducerColumn = memo(function ProducerColumn({ topic }: { readonly
     <div className="producer-column">
       <ProducerCard partition={partition} topicNotes={<ProducerNotes topic={topic} />} />
       <ExternalCards side="producer" />
+      {shareGroup === undefined ? null : <Deliveries group={shareGroup} />}
       <ProducerProgress partition={partition}>
         <MessageOutcome />
       </ProducerProgress>
@@ -109,8 +118,13 @@ function MessageOutcome() {
 }
 
 function processorsOf({ view }: PlaygroundState, key: string, offset: number): string {
-  return view.processing
-    .flatMap(({ partitions }) => partitions.find((row) => row.key === key)?.recent ?? [])
+  const accepted = view.shareGroups
+    .flatMap(({ partitions }) => partitions.find((row) => row.key === key)?.records ?? [])
+    .filter(({ cause }) => cause === 'accept');
+  return [
+    ...view.processing.flatMap(({ partitions }) => partitions.find((row) => row.key === key)?.recent ?? []),
+    ...accepted,
+  ]
     .filter(({ from, end }) => from <= offset && offset < end)
     .map(({ client }) => client)
     .join(', ');

@@ -69,7 +69,7 @@ export const ReaderCard = memo(function ReaderCard({
   );
 });
 
-function ReaderMarks({ reader }: { readonly reader: ShownReader }) {
+export function ReaderMarks({ reader }: { readonly reader: ShownReader }) {
   return (
     <LessonMarks
       isAt={(target) => target.kind === 'machine' && reader.members.some(({ host }) => host === target.host)}
@@ -81,10 +81,12 @@ function ReaderMarks({ reader }: { readonly reader: ShownReader }) {
 export const ReaderRow = memo(function ReaderRow({ reader }: { readonly reader: ShownReader }) {
   const { store } = usePage().playground;
   const { group, lag } = useStrings().stage.partitions;
+  const pausedCount = reader.members.filter(({ status }) => status === 'paused').length;
   const facts = [
     ...(reader.isGroup
       ? [reader.state === 'noCoordinator' ? group.noCoordinator : group.members(reader.memberCount)]
       : []),
+    ...(pausedCount === 0 ? [] : [group.paused(pausedCount)]),
     ...(reader.lag === null ? [] : [`${lag} ${reader.lag}`]),
   ];
   return (
@@ -95,7 +97,8 @@ export const ReaderRow = memo(function ReaderRow({ reader }: { readonly reader: 
       onClick={() => setUiState(store, { chosenGroup: reader.id })}
     >
       <ReaderMarks reader={reader} />
-      <b>{reader.isGroup ? group.name(reader.id) : reader.id}</b> <span className="note">{facts.join(' · ')}</span>
+      <b>{reader.isGroup ? group[reader.share === undefined ? 'name' : 'shareName'](reader.id) : reader.id}</b>{' '}
+      <span className="note">{facts.join(' · ')}</span>
     </button>
   );
 });

@@ -8,7 +8,7 @@ import { usePage, usePlayground, useStrings } from '../../context/playground-con
 import { useSend } from '../../menus/use-send.ts';
 import { StageViewSwitch } from '../simple/StageViewSwitch.tsx';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';
-import { addMember, addPartition, addProcessor, requestedPartitionCount } from './topic-commands.ts';
+import { addMember, addPartition, addProcessor, newShareGroup, requestedPartitionCount } from './topic-commands.ts';
 import { useRepeatableCommand } from './use-repeatable-command.ts';
 
 /** Names the topic, and offers more partitions. */
@@ -65,6 +65,14 @@ export const TopicBar = memo(function TopicBar({
   );
 });
 
+/** Returns a function that issues the command, and opens the group of a consumer that it adds. */
+function useAdd(commandOf: (state: PlaygroundState) => Command): () => void {
+  const { store } = usePage().playground;
+  return useRepeatableCommand(commandOf, (command) => {
+    if (command.type === 'addConsumer') setUiState(store, { chosenGroup: command.config.group ?? null });
+  });
+}
+
 function AddButton({
   what,
   commandOf,
@@ -72,11 +80,8 @@ function AddButton({
   readonly what: string;
   readonly commandOf: (state: PlaygroundState) => Command;
 }) {
-  const { store } = usePage().playground;
   const { partitions } = useStrings().stage;
-  const add = useRepeatableCommand(commandOf, (command) => {
-    if (command.type === 'addConsumer') setUiState(store, { chosenGroup: command.config.group ?? null });
-  });
+  const add = useAdd(commandOf);
   return (
     <button type="button" className="btn add-button" aria-label={partitions.addLabel(what)} onClick={add}>
       <Icon name="plus" size={12} />
@@ -100,6 +105,17 @@ export const AddReaders = memo(function AddReaders({ topic, groupId, offersProce
   const isProcessor = usePlayground(
     ({ view }) => view.consumers.find(({ group }) => group === groupId)?.processor !== undefined,
   );
+  const isKRaft = usePlayground(({ view }) => view.run.mode === 'kraft');
+  const addGroup = useAdd(({ view }) => addMember(view, topic, null));
+  const addShareGroup = (): void => {
+    const added = newShareGroup(store.getState().view, topic);
+    setUiState(store, { chosenGroup: added.groupId });
+    send(added.commands);
+  };
+  const groups = [
+    { text: add.consumerGroup, press: addGroup },
+    { text: isKRaft ? add.shareGroup : add.noShareGroup, isOff: !isKRaft, press: addShareGroup },
+  ];
   const processors = [false, true].map((isTransactional) => ({
     text: isTransactional ? add.transactional : add.plain,
     press: () => {
@@ -113,7 +129,10 @@ export const AddReaders = memo(function AddReaders({ topic, groupId, offersProce
         what={isProcessor ? add.instance : add.consumer}
         commandOf={({ view }) => addMember(view, topic, groupId)}
       />
-      <AddButton what={add.group} commandOf={({ view }) => addMember(view, topic, null)} />
+      <ActionMenu className="btn add-button" label={addLabel(add.group)} actions={groups}>
+        <Icon name="plus" size={12} />
+        {add.group}
+      </ActionMenu>
       {offersProcessor ? (
         <ActionMenu className="btn add-button" label={addLabel(add.processor)} actions={processors}>
           <Icon name="plus" size={12} />

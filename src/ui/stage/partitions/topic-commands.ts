@@ -5,8 +5,9 @@ import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 import { SLOW_MS, type Member, type Reader } from '../../../projection/lanes/readers.ts';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
 import type { View } from '../../../projection/view.ts';
-import { groupMemberOf } from '../../../scenario/format/building-blocks.ts';
+import { groupMemberOf, shareConsumerSpec } from '../../../scenario/format/building-blocks.ts';
 import { nextName } from '../../components/next-name.ts';
+import type { ShareGroupView } from '../../../projection/share-groups-view.ts';
 
 /** These functions return the commands behind the controls of the Partitions view. */
 
@@ -41,6 +42,8 @@ function configsOf({ configs }: View, host: string | undefined): Readonly<Record
 
 /** Adds a consumer like the group's first, or another instance of its processor. Without a group, it starts one. */
 export function addMember(view: View, topic: string, groupId: string | null): Command {
+  const shareGroup = view.shareGroups.find((one) => one.groupId === groupId);
+  if (shareGroup !== undefined) return addShareConsumer(view, topic, shareGroup);
   const first = view.consumers.find(({ group }) => group !== null && group === groupId);
   if (first?.processor !== undefined)
     return { type: 'addProcessor', name: freeName(view, 'processor-'), config: first.processor.spec };
@@ -50,8 +53,51 @@ export function addMember(view: View, topic: string, groupId: string | null): Co
   return { type: 'addConsumer', name, config: { ...spec, topic: first?.topic ?? topic, group } };
 }
 
-function freeGroupId({ groups, consumers }: View, preferred: readonly string[]): string {
-  const taken = [...groups.map(({ groupId }) => groupId), ...consumers.flatMap(({ group }) => group ?? [])];
+/** Adds a consumer like the first of the share group that is not slow. */
+function addShareConsumer(view: View, topic: string, { groupId, limits }: ShareGroupView): Command {
+  const spec =
+    view.consumers
+      .flatMap(({ share }) => share?.spec ?? [])
+      .find(
+        (one) =>
+          one.group === groupId &&
+          one.topic === topic &&
+          one.console === undefined &&
+          (one.processingMs ?? 0) <= (limits?.lockMs ?? Infinity),
+      ) ?? shareConsumerSpec(topic, groupId);
+  // The timing profile has added configs that a share consumer may not set.
+  const configs = Object.entries(spec.configs).filter(
+    ([name, value]) => name !== 'client.id' && view.configs.timing.consumer[name] !== value,
+  );
+  return {
+    type: 'addShareConsumer',
+    name: freeName(view, 'consumer-'),
+    config: { ...spec, configs: Object.fromEntries(configs) },
+  };
+}
+
+/** In slow motion, it takes about this many members to keep up with the sample records. */
+const FIRST_SHARE_MEMBERS = 3;
+
+export function newShareGroup(
+  view: View,
+  topic: string,
+): { readonly groupId: string; readonly commands: readonly Command[] } {
+  const groupId = freeGroupId(view, ['packing', 'mailing']);
+  const names = view.configs.clients.map(({ name }) => name);
+  for (let i = 0; i < FIRST_SHARE_MEMBERS; i++) names.push(nextName('consumer-', names));
+  const config = shareConsumerSpec(topic, groupId);
+  return {
+    groupId,
+    commands: names.slice(-FIRST_SHARE_MEMBERS).map((name) => ({ type: 'addShareConsumer', name, config })),
+  };
+}
+
+function freeGroupId({ groups, shareGroups, consumers }: View, preferred: readonly string[]): string {
+  const taken = [
+    ...[...groups, ...shareGroups].map(({ groupId }) => groupId),
+    ...consumers.flatMap(({ group }) => group ?? []),
+  ];
   return preferred.find((id) => !taken.includes(id)) ?? nextName('group-', taken);
 }
 

@@ -16,6 +16,8 @@ export interface TopicLink {
   readonly client: string;
   /** The client's card, or its group's. */
   readonly card: string;
+  /** The card of a share group's member. */
+  readonly member?: string;
   /** Where the link turns within its gutter, from 0 to 1. Each member has a place of its own. */
   readonly turn: number;
   readonly isBroken: boolean;
@@ -53,12 +55,22 @@ export const topicLinksOf = memoize(
         .flatMap((one) => keys.map((key) => link('produce', key, one, `reader ${one.topic} ${one.group}`, 0.5)));
       const read = readers
         .filter(({ isOpen }) => isOpen)
-        .flatMap(({ id, members }) =>
+        .flatMap(({ id, members, share }) =>
           members.flatMap((member, i) => {
             const owned = member.partitions.map(({ key }) => key).filter((key) => keys.includes(key));
             const isShown = lanes.length < MANY_PARTITIONS || owned.includes(focus ?? '');
+            const ends =
+              share === undefined
+                ? {}
+                : {
+                    card: `share-group ${topic} ${id}`,
+                    member: `share-member ${member.memberId ?? member.host} ${id}`,
+                  };
             return isShown
-              ? owned.map((key) => link('fetch', key, member, `reader ${topic} ${id}`, (i + 1) / (members.length + 1)))
+              ? owned.map((key) => ({
+                  ...link('fetch', key, member, `reader ${topic} ${id}`, (i + 1) / (members.length + 1)),
+                  ...ends,
+                }))
               : [];
           }),
         );
@@ -74,11 +86,11 @@ function trackY({ y, height }: Rect): number {
 
 /** Routes a link through the gutter between its cards. It has no path while one end is out of view. */
 export function routeLink(
-  { kind, key, client, card: cardName, turn }: TopicLink,
+  { kind, key, client, card: cardName, member: memberName = `member ${client}`, turn }: TopicLink,
   ends: ReadonlyMap<string, Rect>,
 ): LinkPath | undefined {
   const [lane, card] = [ends.get(`lane ${key}`), ends.get(cardName)];
-  const member = kind === 'fetch' ? ends.get(`member ${client}`) : card;
+  const member = kind === 'fetch' ? ends.get(memberName) : card;
   if (lane === undefined || card === undefined || member === undefined) return undefined;
   const laneY = trackY(lane);
   const across = (fromX: number, fromY: number, turnX: number, toX: number, toY: number): LinkPath =>

@@ -13,7 +13,7 @@ import { ClientZone } from './Zones.tsx';
 
 /** Shows what the consumer of the partition in focus last read and its lag, and lists all consumers if there are several. */
 export function ConsumerCard({ partition }: { readonly partition: PartitionView | null }) {
-  const { simple } = useStrings().stage;
+  const { simple, partitions } = useStrings().stage;
   const key = partition?.key ?? '';
   const reader = usePlayground(({ view }) => readerOf(view, key));
   const consumers = usePlayground((state) => state.view.consumers);
@@ -41,12 +41,18 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
       </header>
       {isAlone ? <ClientZone host={reader.host} source={position?.readReplica ?? position?.leader} /> : null}
       {isAlone ? null : consumers.map((consumer) => <ConsumerRow key={consumer.host} consumer={consumer} />)}
-      <p className="list-head">
-        <b>{isAlone ? simple.lastRead : simple.lastReadBy(reader.name)}</b>
-        {isAlone && reader.group !== null ? <span className="note">{simple.group(reader.group)}</span> : null}
-      </p>
-      <LastRead host={reader.host} />
-      {partition === null ? null : <Lag consumer={reader} partition={partition} />}
+      {reader.share !== undefined ? (
+        <p className="note">{partitions.group.shareNote}</p>
+      ) : (
+        <>
+          <p className="list-head">
+            <b>{isAlone ? simple.lastRead : simple.lastReadBy(reader.name)}</b>
+            {isAlone && reader.group !== null ? <span className="note">{simple.group(reader.group)}</span> : null}
+          </p>
+          <LastRead host={reader.host} />
+          {partition === null ? null : <Lag consumer={reader} partition={partition} />}
+        </>
+      )}
     </section>
   );
 }
@@ -58,11 +64,13 @@ function ConsumerRow({ consumer }: { readonly consumer: ConsumerView }) {
   const isMarked = useIsMarked(consumer.host);
   const [partitions] = partitionTexts(consumer.positions);
   const working =
-    partitions === undefined
-      ? isRebalancing
-        ? stage.groupStates.rebalancing
-        : stage.idle
-      : `${partitions} · ${stage.unread} ${lag}`;
+    consumer.share !== undefined
+      ? stage.partitions.group.shareName(consumer.share.spec.group)
+      : partitions === undefined
+        ? isRebalancing
+          ? stage.groupStates.rebalancing
+          : stage.idle
+        : `${partitions} · ${stage.unread} ${lag}`;
   return (
     <div className={isMarked ? 'other-client highlighted' : 'other-client'}>
       <MachineButton host={consumer.host} name={consumer.name} />

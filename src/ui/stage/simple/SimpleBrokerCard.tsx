@@ -75,7 +75,7 @@ function Card({
         <ProcessButton machine={broker} name={name} ends="kill" />
       </header>
       {replica === undefined || partition === null ? (
-        <p className="role">{fault ?? stage.simple.noReplica}</p>
+        <p className="role">{fault ?? stage.simple[partition === null ? 'noPartition' : 'noReplica']}</p>
       ) : (
         <Replica card={card} layout={layout} partition={partition} broker={broker} replica={replica} fault={fault} />
       )}

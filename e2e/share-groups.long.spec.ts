@@ -1,0 +1,29 @@
+import { expect, test } from '@playwright/test';
+import { findings } from './axe-findings.ts';
+import { button, loadPage, pause, setSpeed, waitForMachines } from './page-actions.ts';
+
+test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
+
+test('a share group archives a poison record after five deliveries, and Why? lists them', async ({ page }) => {
+  await loadPage(page, '/');
+  await waitForMachines(page);
+  await page.getByRole('radio', { name: 'Partitions' }).click();
+  await button(page, 'Pause the sample records').click();
+  await setSpeed(page, 5);
+  await button(page, 'Add group').click();
+  await page.getByRole('menuitem', { name: /^Share group/ }).click();
+  const group = page.getByRole('region', { name: 'Share group packing' });
+  await expect(group).toContainText('3 members');
+  await button(page, 'Add consumer').click();
+  await expect(group).toContainText('4 members');
+
+  await button(page, 'Send a poison record').click();
+  await expect(group).toContainText('1 archived');
+  await pause(page);
+  await expect(page.getByRole('region', { name: /^Deliveries of offset/ }).getByRole('listitem')).toHaveCount(5);
+  expect(await findings(page, '.partitions-stage')).toEqual([]);
+  await page.getByRole('button', { name: /Archived delivery limit delivery 5/ }).click();
+  await expect(page.getByRole('region', { name: 'Why?' })).toContainText(
+    /share\.delivery\.count\.limit.*delivery 5.*delivery 1/,
+  );
+});

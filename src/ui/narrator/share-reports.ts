@@ -1,0 +1,89 @@
+import { isDown } from '../../projection/leading-replica.ts';
+import { latestFailureOf, shareStateAt, type ShareGroupView } from '../../projection/share-groups-view.ts';
+import { isFault } from '../../projection/event-classes.ts';
+import { isOfTopics, since, type ApplicationContext, type ApplicationReport } from './application-report.ts';
+
+/** Returns the reports on the members of share groups, and on deliveries that fail. */
+export function shareReports(context: ApplicationContext): readonly ApplicationReport[] {
+  return context.view.shareGroups
+    .map((group) => ({ ...group, partitions: group.partitions.filter(({ key }) => isOfTopics(key, context.topics)) }))
+    .filter(({ partitions }) => partitions.length > 0)
+    .flatMap((group) => [membership, abandonedLocks, latestFailure].flatMap((report) => report(context, group)));
+}
+
+function membership(
+  { view, strings }: ApplicationContext,
+  { groupId, coordinator, members, partitions }: ShareGroupView,
+): readonly ApplicationReport[] {
+  const changed = view.events.findLast(
+    ({ event }) =>
+      (event.type === 'ShareMemberJoined' || event.type === 'ShareMemberRemoved') && event.groupId === groupId,
+  );
+  if (changed === undefined || coordinator === null) return [];
+  const isNew = partitions.every(({ startOffset, records }) => startOffset === null && records.length === 0);
+  const report = {
+    ...since(changed),
+    headline: strings.share.members(groupId, members.length),
+    detail: isNew ? strings.share.newDetail : strings.share.detail,
+  };
+  // Once it is no longer news, every other report takes precedence.
+  return [
+    { ...report, kind: 'state', atUs: 0 },
+    { ...report, kind: 'change' },
+  ];
+}
+
+/** A killed process is left out, because its closed connection releases its records. */
+function abandonedLocks(
+  { view, strings }: ApplicationContext,
+  { groupId, partitions }: ShareGroupView,
+): readonly ApplicationReport[] {
+  return view.consumers
+    .filter(({ process }) => process === 'off' || process === 'paused')
+    .flatMap((consumer) =>
+      partitions.flatMap(({ key, records }): readonly ApplicationReport[] => {
+        const { host } = consumer;
+        const offset = records.find(({ lock }) => lock?.host === host && lock.untilUs !== null)?.from;
+        if (offset === undefined) return [];
+        return [
+          {
+            kind: 'state',
+            atUs: view.events.findLast((entry) => entry.host === host && isFault(entry))?.atUs ?? 0,
+            question: { kind: 'processing', groupId, key, offset },
+            headline: `${strings.memberIs[isDown(consumer) ? 'off' : 'paused'](host)} ${strings.share.stillLocked(offset)}`,
+            detail: strings.share.stillLockedDetail,
+          },
+        ];
+      }),
+    );
+}
+
+function latestFailure(
+  { strings: { share } }: ApplicationContext,
+  { groupId, partitions, limits }: ShareGroupView,
+): readonly ApplicationReport[] {
+  const latest = latestFailureOf(partitions);
+  if (latest === undefined || limits === null) return [];
+  const { firstOffset: offset, cause, clientId, deliveryCount } = latest.event;
+  const { key } = latest.partition;
+  const now = shareStateAt(latest.partition, offset);
+  if (now === null) return [];
+  const record = share.record(offset, partitions.length > 1 ? key : null);
+  const how = cause === 'lockExpired' || cause === 'sessionClosed' || cause === 'reject' ? cause : 'release';
+  const details = { acknowledged: share.accepted(now.deliveryCount), archived: share.archivedDetail };
+  return [
+    {
+      kind: 'outcome',
+      atUs: latest.id.atUs,
+      question: { kind: 'processing', groupId, key, offset },
+      headline:
+        latest.event.state === 'archived' && how !== 'reject'
+          ? share.archived(record, deliveryCount)
+          : share.failed[how](record, clientId, deliveryCount),
+      detail:
+        now.state === 'acknowledged' || now.state === 'archived'
+          ? details[now.state]
+          : share.retryDetail(limits.deliveryCount),
+    },
+  ];
+}

@@ -1,0 +1,37 @@
+import {
+  failuresAt,
+  latestFailureOf,
+  shareStateAt,
+  type ShareGroupView,
+} from '../../../projection/share-groups-view.ts';
+import { useShareStrings } from './use-share-strings.ts';
+
+/** Lists the deliveries of the record that failed last. */
+export function Deliveries({ group }: { readonly group: ShareGroupView }) {
+  const strings = useShareStrings();
+  const latest = latestFailureOf(group.partitions);
+  if (latest === undefined) return null;
+  const {
+    partition,
+    event: { firstOffset: offset },
+  } = latest;
+  const now = shareStateAt(partition, offset);
+  const rows = [
+    ...failuresAt(partition, offset).map(({ event }) => ({ ...event, client: event.clientId })),
+    ...(now?.state === 'acquired' || now?.state === 'acknowledged' ? [now] : []),
+  ];
+  return (
+    <section className="simple-card deliveries" aria-label={strings.deliveries(offset)}>
+      <b>{strings.deliveries(offset)}</b>
+      <p className="note">{[partition.key, ...(now === null ? [] : [strings.states[now.state]])].join(' · ')}</p>
+      <ol>
+        {rows.map(({ deliveryCount, client, cause }, i) => (
+          <li key={i}>
+            <b>{deliveryCount}</b> <span>{client}</span>{' '}
+            <span className="note">{strings.causes[cause ?? 'accept']}</span>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

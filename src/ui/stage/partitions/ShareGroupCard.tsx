@@ -1,0 +1,188 @@
+import { splitKey, type Member } from '../../../projection/lanes/readers.ts';
+import type { ShownReader } from '../../../projection/lanes/topic-sections.ts';
+import { isServing } from '../../../projection/leading-replica.ts';
+import { idRanges, offsetRange } from '../../../projection/narration/format.ts';
+import { sizeOf } from '../../../projection/processing/ranges.ts';
+import type { ShareGroupView } from '../../../projection/share-groups-view.ts';
+import { shareConsumerSpec } from '../../../scenario/format/building-blocks.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useSend } from '../../menus/use-send.ts';
+import { useIsMarked } from '../simple/CardParts.tsx';
+import { writerOf } from '../simple/partition-clients.ts';
+import { shortValue } from './LaneCells.tsx';
+import { MemberHeader } from './MemberCard.tsx';
+import { ReaderMarks } from './ReaderCard.tsx';
+import { useSecondsLeft } from './ShareStates.tsx';
+import { useShareStrings } from './use-share-strings.ts';
+
+interface GroupProps {
+  readonly group: ShareGroupView;
+  readonly topic: string;
+}
+
+/** A slow consumer needs this much longer for a record than its lock lasts. */
+const OVERRUN_MS = 5000;
+
+/** Shows a share group with its limits, its members and its tally. */
+export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly reader: ShownReader }) {
+  const texts = useStrings().stage.partitions.group;
+  const strings = useShareStrings();
+  const { groupId, limits } = group;
+  const partitions = group.partitions.filter(({ key }) => splitKey(key).topic === topic);
+  const lacksStateTopic = usePlayground(
+    ({ view }) =>
+      view.metadata.liveBrokers.length < 3 && !view.topics.some((one) => one.topic === '__share_group_state'),
+  );
+  return (
+    <section
+      className="simple-card reader share-group"
+      aria-label={texts.shareName(groupId)}
+      data-link-end={`share-group ${topic} ${groupId}`}
+    >
+      <ReaderMarks reader={reader} />
+      <header>
+        <h2>
+          <Icon name="drop" size={14} />
+          {texts.shareName(groupId)}
+        </h2>
+        <span className="note">
+          {reader.state === 'noCoordinator' ? texts.noCoordinator : texts.members(reader.memberCount)}
+        </span>
+
+        {limits === null ? null : (
+          <span className="note">
+            {strings.lockDuration} <b>{strings.seconds(limits.lockMs / 1000)}</b> · {strings.deliveryLimit}{' '}
+            <b>{limits.deliveryCount}</b>
+          </span>
+        )}
+        <PoisonButton group={group} topic={topic} />
+      </header>
+      {lacksStateTopic ? <p className="note">{strings.noStateTopic}</p> : null}
+      <div className="reader-members" data-scrolls>
+        {reader.members.map((member) => (
+          <ShareMember key={member.memberId ?? member.host} member={member} group={group} topic={topic} />
+        ))}
+      </div>
+      <p className="tally">
+        {(['acknowledged', 'archived'] as const).map((state) => (
+          <span key={state}>
+            <b>{partitions.reduce((sum, one) => sum + one[`${state}Count`], 0)}</b> {strings.tally[state]}
+          </span>
+        ))}
+        <span>
+          <b>{reader.lag ?? '–'}</b> {strings.tally.lag}
+        </span>
+      </p>
+      {partitions.some(({ isComplete, startOffset }) => !isComplete && startOffset !== null) ? (
+        <p className="note">{strings.partialTally}</p>
+      ) : null}
+    </section>
+  );
+}
+
+/** Sends the value on which the group's consumers fail. A group that has not started would begin after it. */
+function PoisonButton({ group: { groupId, partitions }, topic }: GroupProps) {
+  const strings = useShareStrings();
+  const send = useSend();
+  const value = usePlayground(({ view, uiState }) =>
+    uiState.revealed === null
+      ? view.consumers.find(({ share }) => share?.spec.group === groupId)?.application.poisonValue
+      : undefined,
+  );
+  const producer = usePlayground(({ view }) => writerOf(view, topic));
+  if (value === undefined || producer === undefined) return null;
+  return (
+    <button
+      type="button"
+      className="btn mini"
+      disabled={producer.process !== 'running' || partitions.some(({ startOffset }) => startOffset === null)}
+      onClick={() => send([{ type: 'produce', client: producer.host, topic, partition: null, key: null, value }])}
+    >
+      {strings.sendPoison}
+    </button>
+  );
+}
+
+function ShareMember({ member, group, topic }: GroupProps & { readonly member: Member }) {
+  const texts = useStrings().stage.partitions.member;
+  const strings = useShareStrings();
+  const { host, name, process, status, isSlow } = member;
+  const isMarked = useIsMarked(host);
+  const numbers = member.partitions
+    .map(({ key }) => splitKey(key))
+    .filter((one) => one.topic === topic)
+    .map(({ partition }) => partition);
+  const processingMs = isSlow
+    ? shareConsumerSpec(topic, group.groupId).processingMs
+    : (group.limits?.lockMs ?? 0) + OVERRUN_MS;
+  return (
+    <section
+      className={isServing(process ?? 'running') ? 'reader-member' : 'reader-member is-down'}
+      aria-label={name}
+      data-marked={isMarked}
+      data-link-end={`share-member ${member.memberId ?? host} ${group.groupId}`}
+    >
+      <MemberHeader
+        host={host}
+        name={name}
+        process={process}
+        isSlow={isSlow}
+        isProcessor={false}
+        slowing={{ hint: strings.slowHint, command: { type: 'alterConsumer', client: host, processingMs } }}
+      />
+      {group.partitions.length > 1 && numbers.length > 0 ? (
+        <p className="note">{texts.partitions(idRanges(numbers.toSorted((a, b) => a - b)), numbers.length)}</p>
+      ) : null}
+      <div className="share-work">
+        {status === 'reading' ? null : <p className="note">{texts.statuses[status]}</p>}
+        <HeldRecord member={member} group={group} />
+      </div>
+    </section>
+  );
+}
+
+/** Shows the record that a member processes, or else the last that is locked for it. */
+function HeldRecord({
+  member: { host, memberId, status },
+  group: { partitions, limits },
+}: {
+  readonly member: Member;
+  readonly group: ShareGroupView;
+}) {
+  const { lane } = useStrings().stage.partitions;
+  const strings = useShareStrings();
+  const current = usePlayground(({ view }) => view.consumers.find((one) => one.host === host)?.share?.current ?? null);
+  const held = partitions.flatMap(({ key, records }) =>
+    records
+      .filter(({ lock }) => (memberId === undefined ? lock?.host === host : lock?.memberId === memberId))
+      .map((range) => ({ ...range, key })),
+  );
+  const locked = held.findLast(
+    ({ key, from, end }) => current === null || (key === current.key && from <= current.offset && current.offset < end),
+  );
+  const seconds = useSecondsLeft(locked?.lock);
+  const shown = current === null ? locked : { ...current, from: current.offset, end: current.offset + 1 };
+  if (shown === undefined) return status === 'reading' ? <p className="note">{strings.waiting}</p> : null;
+  return (
+    <>
+      <p className="fact held-record">
+        <span>
+          {partitions.length > 1 ? `${shown.key} · ` : ''}
+          {shown.end - shown.from > 1 ? offsetRange(shown.from, shown.end) : lane.toOffset(shown.from)}
+        </span>
+        <b>{current !== null ? shortValue(current.value, 90) : sizeOf(held) > 1 ? strings.holds(sizeOf(held)) : ''}</b>
+      </p>
+      <p className="fact">
+        <span className={shown.deliveryCount > 1 ? 'bad' : undefined}>
+          {limits === null ? '' : strings.deliveryOf(shown.deliveryCount, limits.deliveryCount)}
+        </span>
+        {locked === undefined ? (
+          <span className="bad">{strings.lockLost}</span>
+        ) : (
+          <span>{seconds === null ? strings.savingResult : strings.lockExpires(seconds)}</span>
+        )}
+      </p>
+    </>
+  );
+}
