@@ -17,6 +17,7 @@ import {
   type Parsed,
   type Parser,
 } from '../../scenario/format/schema.ts';
+import type { WhyQuestion } from '../../projection/why/why-view.ts';
 
 /** A message from the page whose command, if it has one, is not validated yet. */
 export type PageMessage =
@@ -64,7 +65,8 @@ const question = variants('a question', 'kind', {
   message: { id: number },
   controller: {},
   quorum: {},
-});
+  processing: { groupId: name, key: name, offset: number },
+} satisfies Record<WhyQuestion['kind'], unknown>);
 
 const recordWatch = variants('a record', 'kind', {
   offset: { key: name, offset: number },

@@ -32,7 +32,9 @@ export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly
   const partitions = group.partitions.filter(({ key }) => splitKey(key).topic === topic);
   const lacksStateTopic = usePlayground(
     ({ view }) =>
-      view.metadata.liveBrokers.length < 3 && !view.topics.some((one) => one.topic === '__share_group_state'),
+      view.brokers.length >= 3 &&
+      view.metadata.liveBrokers.length < 3 &&
+      !view.topics.some((one) => one.topic === '__share_group_state'),
   );
   return (
     <section
