@@ -1,10 +1,10 @@
 import { expect, test } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { button, loadPage, pause, setSpeed, waitForMachines } from './page-actions.ts';
+import { button, loadPage, pause, setSpeed, sharedLink, waitForMachines } from './page-actions.ts';
 
 test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
 
-test('a share group archives a poison record after five deliveries, and Why? lists them', async ({ page }) => {
+test('a share group archives a poison record after five deliveries, which Why? lists in its link', async ({ page }) => {
   await loadPage(page, '/');
   await waitForMachines(page);
   await page.getByRole('radio', { name: 'Partitions' }).click();
@@ -22,6 +22,10 @@ test('a share group archives a poison record after five deliveries, and Why? lis
   await pause(page);
   await expect(page.getByRole('region', { name: /^Deliveries of offset/ }).getByRole('listitem')).toHaveCount(5);
   expect(await findings(page, '.partitions-stage')).toEqual([]);
+
+  const link = await sharedLink(page);
+  await page.goto('about:blank');
+  await loadPage(page, link);
   await page.getByRole('button', { name: /Archived delivery limit delivery 5/ }).click();
   await expect(page.getByRole('region', { name: 'Why?' })).toContainText(
     /share\.delivery\.count\.limit.*delivery 5.*delivery 1/,

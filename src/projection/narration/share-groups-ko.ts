@@ -38,7 +38,7 @@ export const shareGroupsInKorean: Pick<Templates, (ShareTrace | ShareConsumerTra
   SharePartitionUnloaded: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 공유 그룹 ${event.groupId}의 ${partitionName(event)} 상태를 메모리에서 지웠습니다.`,
   ShareRecordsChanged: (event) =>
-    koreanSentence`${partitionName(event)} 오프셋 ${offsetRange(event.firstOffset, event.lastOffset + 1)}${event.deliveryCount === 0 ? '' : `의 ${event.deliveryCount}번째 전달(${event.clientId})`}: ${CAUSES[event.cause]}. 공유 그룹 ${event.groupId}에서 ${shareStatesInKorean[event.state]} 상태가 되었습니다.`,
+    koreanSentence`${partitionName(event)} 오프셋 ${offsetRange(event.firstOffset, event.lastOffset + 1)}${event.deliveryCount === 0 ? '' : `의 ${event.deliveryCount}차 전달(${event.clientId})`}: ${CAUSES[event.cause]}. 공유 그룹 ${event.groupId}에서 ${shareStatesInKorean[event.state]} 상태가 되었습니다.`,
   ShareStartOffsetMoved: (event) =>
     koreanSentence`공유 그룹 ${event.groupId}의 ${partitionName(event)} 시작 오프셋이 ${event.startOffset}(으)로 이동했습니다.`,
   ShareRecordsReceived: (event) => koreanSentence`${event.client}(이)가 ${partitionName(event)}의 레코드를 받았습니다.`,

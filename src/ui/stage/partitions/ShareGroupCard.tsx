@@ -165,7 +165,10 @@ function HeldRecord({
   );
   const seconds = useSecondsLeft(locked?.lock);
   const shown = current === null ? locked : { ...current, from: current.offset, end: current.offset + 1 };
-  if (shown === undefined) return status === 'reading' ? <p className="note">{strings.waiting}</p> : null;
+  if (shown === undefined)
+    return status === 'reading' ? (
+      <p className="note">{memberId === undefined ? strings.waiting : strings.holds(0)}</p>
+    ) : null;
   return (
     <>
       <p className="fact held-record">

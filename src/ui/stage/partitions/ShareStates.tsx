@@ -3,6 +3,8 @@ import { usePage, usePlayground, useStrings } from '../../context/playground-con
 import { xOfOffset, type Slot } from '../../layout/lane-layout.ts';
 import { useShareStrings } from './use-share-strings.ts';
 import '../../theme/share-groups.css';
+import { measure } from '../../interactions/measure.ts';
+import { fitName } from '../../layout/text-measure.ts';
 
 interface ShareStatesProps {
   readonly groupId: string;
@@ -67,7 +69,11 @@ function StateCell({
     >
       <span className="state-offset sr-only">{lane.toOffset(offset)}</span>
       <span className="state-name">{strings.states[state]}</span>
-      <span>{state === 'acquired' || state === 'acknowledged' ? client : reason}</span>
+      <span>
+        {state === 'acquired' || state === 'acknowledged'
+          ? fitName(client, { size: 11 }, { width: width - 4, measure })
+          : reason}
+      </span>
       {deliveryCount > 1 ? <em>{strings.delivery(deliveryCount)}</em> : null}
       <b>
         <StateIcon state={state} remaining={((seconds ?? 0) * 1000) / (lockMs ?? Infinity)} />
