@@ -22,6 +22,8 @@ test('a share group archives a poison record after five deliveries, which Why? l
   await pause(page);
   await expect(page.getByRole('region', { name: /^Deliveries of offset/ }).getByRole('listitem')).toHaveCount(5);
   expect(await findings(page, '.partitions-stage')).toEqual([]);
+  await button(page, 'Hide the deliveries').click();
+  await expect(page.getByRole('region', { name: /^Deliveries of offset/ })).toBeHidden();
 
   const link = await sharedLink(page);
   await page.goto('about:blank');

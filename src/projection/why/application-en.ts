@@ -7,7 +7,7 @@ import type { ApplicationFact } from './why-view.ts';
 export const applicationFactsEnglish: Pick<WhyTemplates['facts'], ApplicationFact['type']> = {
   shareState: ({ state, client }) =>
     ({
-      available: say`No member holds this record, and the group has not finished with it. The leader can give it to any member that fetches.`,
+      available: say`No member holds this record, and the group has not finished with it. The leader can give it to any member that fetches from this partition.`,
       acquired: say`${client} fetched this record, so the leader locked it. No other member gets it until it is released or the lock expires.`,
       storing: say`The delivery to ${client} is over. The record stays acquired until the share coordinator has stored its next state.`,
       acknowledged: say`${client || 'A member'} accepted this record, and the share coordinator stored that.`,

@@ -68,6 +68,8 @@ export const TERM_INFO: Readonly<Record<TermId, TermInfo>> = {
   staticMember: { kafka: 'group.instance.id', tab: null },
   hotKey: { kafka: 'partitioner.class', tab: null },
   poisonRecord: { kafka: 'RecordDeserializationException', tab: null },
+  shareGroup: { kafka: 'KafkaShareConsumer, KIP-932', tab: null },
+  acquisitionLock: { kafka: 'share.record.lock.duration.ms', tab: null },
   deadLetterTopic: { kafka: 'dead letter queue, DLQ', tab: null },
   purgatory: { kafka: 'DelayedOperationPurgatory', tab: null },
   reassignment: { kafka: 'AlterPartitionReassignments', tab: 'lens' },

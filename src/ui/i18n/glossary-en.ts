@@ -232,11 +232,19 @@ export const glossaryEn: Explanations = {
   },
   hotKey: {
     name: 'Hot key',
-    text: 'A key with a large share of the records. They all go to one partition, and so to one consumer of each group.',
+    text: 'A key with a large share of the records. They all go to one partition, and so to one member of each consumer group.',
   },
   poisonRecord: {
     name: 'Poison record',
-    text: 'A record that an application fails to process every time. It blocks its partition until it is skipped or the application is fixed.',
+    text: 'A record that an application fails to process every time. In a consumer group it blocks its partition until it is skipped or the application is fixed, while a share group archives it at the delivery limit.',
+  },
+  shareGroup: {
+    name: 'Share group',
+    text: 'Consumers that lock and acknowledge single records, so that several can read one partition, in no guaranteed order. The group gets no record before its start offset, which moves past the finished ones.',
+  },
+  acquisitionLock: {
+    name: 'Acquisition lock',
+    text: 'Reserves a record for one member of a share group, for 30 seconds by default. If it expires, the record becomes available again, or is archived at the delivery limit.',
   },
   deadLetterTopic: {
     name: 'Dead letter topic',

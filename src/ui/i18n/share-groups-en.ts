@@ -2,7 +2,7 @@
 export const shareGroupsEn = {
   states: { available: 'Available', acquired: 'Acquired', acknowledged: 'Acknowledged', archived: 'Archived' },
   legend: {
-    available: 'any consumer can take it',
+    available: 'waits for a consumer',
     acquired: 'locked for one consumer',
     acknowledged: 'processed',
     archived: 'never delivered again',
@@ -27,7 +27,6 @@ export const shareGroupsEn = {
   startOffset: 'Start offset',
   startHint: 'The group gets no earlier record.',
   noStartOffset: 'No start offset is known yet',
-  noStateTopic: 'Waiting for __share_group_state, which needs three brokers by default.',
   lockDuration: 'Lock duration',
   deliveryLimit: 'Delivery limit',
   deliveryOf: (count: number, limit: number) => `Delivery ${count} of ${limit}`,
@@ -40,5 +39,6 @@ export const shareGroupsEn = {
   sendPoison: 'Send a poison record',
   tally: { acknowledged: 'acknowledged', archived: 'archived', lag: 'to do' },
   partialTally: 'Counted since this page attached',
+  hideDeliveries: 'Hide the deliveries',
   deliveries: (offset: number) => `Deliveries of offset ${offset}`,
 };

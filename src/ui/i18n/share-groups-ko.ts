@@ -4,7 +4,7 @@ import type { shareGroupsEn } from './share-groups-en.ts';
 export const shareGroupsKo: typeof shareGroupsEn = {
   states: shareStatesInKorean,
   legend: {
-    available: '어느 컨슈머든 가져갈 수 있음',
+    available: '컨슈머를 기다리는 중',
     acquired: '컨슈머 하나에 잠김',
     acknowledged: '처리 완료',
     archived: '다시 전달하지 않음',
@@ -29,7 +29,6 @@ export const shareGroupsKo: typeof shareGroupsEn = {
   startOffset: '시작 오프셋',
   startHint: '이보다 앞의 레코드는 이 그룹에 전달되지 않습니다.',
   noStartOffset: '시작 오프셋을 아직 알 수 없음',
-  noStateTopic: '__share_group_state 생성을 기다립니다. 기본 설정에서는 브로커 세 대가 필요합니다.',
   lockDuration: '잠금 시간',
   deliveryLimit: '전달 한도',
   deliveryOf: (count, limit) => `전달 ${count}/${limit}회`,
@@ -42,5 +41,6 @@ export const shareGroupsKo: typeof shareGroupsEn = {
   sendPoison: '포이즌 레코드 보내기',
   tally: { acknowledged: '확인됨', archived: '보관됨', lag: '남음' },
   partialTally: '이 페이지가 연결된 뒤부터 센 값',
+  hideDeliveries: '전달 내역 숨기기',
   deliveries: (offset) => `오프셋 ${offset}의 전달 내역`,
 };

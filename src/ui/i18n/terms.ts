@@ -65,6 +65,8 @@ export const TERMS = {
   staticMember: { en: 'static member(?:ship|s)?', ko: '정적 멤버십?' },
   hotKey: { en: 'hot keys?', ko: '핫 키' },
   poisonRecord: { en: 'poison records?', ko: '포이즌 레코드' },
+  shareGroup: { en: 'share groups?', ko: '공유 그룹' },
+  acquisitionLock: { en: 'acquisition locks?|lock records', ko: '획득 잠금' },
   deadLetterTopic: { en: 'dead letter topics?', ko: '데드 레터 토픽' },
   purgatory: { en: 'purgator(?:y|ies)', ko: '퍼거토리' },
   reassignment: { en: 'reassign(?:ments?|ed)', ko: '재할당' },

@@ -5,16 +5,21 @@ import {
   type ShareGroupView,
 } from '../../../projection/share-groups-view.ts';
 import { useShareStrings } from './use-share-strings.ts';
+import { useState } from 'react';
+import { Icon } from '../../components/Icon.tsx';
 
 /** Lists the deliveries of the record that failed last. */
 export function Deliveries({ group }: { readonly group: ShareGroupView }) {
   const strings = useShareStrings();
+  const [dismissed, setDismissed] = useState('');
   const latest = latestFailureOf(group.partitions);
   if (latest === undefined) return null;
   const {
     partition,
     event: { firstOffset: offset },
   } = latest;
+  const record = `${group.groupId} ${partition.key} ${offset}`;
+  if (record === dismissed) return null;
   const now = shareStateAt(partition, offset);
   const rows = [
     ...failuresAt(partition, offset).map(({ event }) => ({ ...event, client: event.clientId })),
@@ -22,7 +27,17 @@ export function Deliveries({ group }: { readonly group: ShareGroupView }) {
   ];
   return (
     <section className="simple-card deliveries" aria-label={strings.deliveries(offset)}>
-      <b>{strings.deliveries(offset)}</b>
+      <p className="list-head">
+        <b>{strings.deliveries(offset)}</b>
+        <button
+          type="button"
+          className="btn icon ghost small"
+          aria-label={strings.hideDeliveries}
+          onClick={() => setDismissed(record)}
+        >
+          <Icon name="cross" size={12} />
+        </button>
+      </p>
       <p className="note">{[partition.key, ...(now === null ? [] : [strings.states[now.state]])].join(' · ')}</p>
       <ol>
         {rows.map(({ deliveryCount, client, cause }, i) => (

@@ -30,12 +30,6 @@ export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly
   const strings = useShareStrings();
   const { groupId, limits } = group;
   const partitions = group.partitions.filter(({ key }) => splitKey(key).topic === topic);
-  const lacksStateTopic = usePlayground(
-    ({ view }) =>
-      view.brokers.length >= 3 &&
-      view.metadata.liveBrokers.length < 3 &&
-      !view.topics.some((one) => one.topic === '__share_group_state'),
-  );
   return (
     <section
       className="simple-card reader share-group"
@@ -60,7 +54,6 @@ export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly
         )}
         <PoisonButton group={group} topic={topic} />
       </header>
-      {lacksStateTopic ? <p className="note">{strings.noStateTopic}</p> : null}
       <div className="reader-members" data-scrolls>
         {reader.members.map((member) => (
           <ShareMember key={member.memberId ?? member.host} member={member} group={group} topic={topic} />
@@ -160,9 +153,10 @@ function HeldRecord({
       .filter(({ lock }) => (memberId === undefined ? lock?.host === host : lock?.memberId === memberId))
       .map((range) => ({ ...range, key })),
   );
-  const locked = held.findLast(
-    ({ key, from, end }) => current === null || (key === current.key && from <= current.offset && current.offset < end),
-  );
+  const locked =
+    current === null
+      ? (held.findLast(({ lock }) => lock?.untilUs !== null) ?? held.at(-1))
+      : held.find(({ key, from, end }) => key === current.key && from <= current.offset && current.offset < end);
   const seconds = useSecondsLeft(locked?.lock);
   const shown = current === null ? locked : { ...current, from: current.offset, end: current.offset + 1 };
   if (shown === undefined)
