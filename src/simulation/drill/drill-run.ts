@@ -36,7 +36,7 @@ export class DrillRun {
   };
 
   constructor(search: Search, { groups }: View) {
- this.#groups = groups;
+    this.#groups = groups;
     this.#search = search;
     this.run = newGuaranteeRun(search.scenario, search.booted);
   }

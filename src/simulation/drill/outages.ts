@@ -14,7 +14,11 @@ export interface Outage {
 }
 
 /** Returns the outages by the diagnosis that the stage shows, which also covers the partitions that no client uses. */
-export function outagesOf(view: View, settings: readonly TopicSettings[], allGroups: View['groups']): readonly Outage[] {
+export function outagesOf(
+  view: View,
+  settings: readonly TopicSettings[],
+  allGroups: View['groups'],
+): readonly Outage[] {
   const acksOf = new Map(settings.map(({ topic, acks }) => [topic, acks]));
   return view.partitions.flatMap((partition) => {
     const diagnosis = diagnose(partition, view);
@@ -25,9 +29,7 @@ export function outagesOf(view: View, settings: readonly TopicSettings[], allGro
     const services =
       acks === undefined ? ([partition.topic === TRANSACTION_STATE_TOPIC ? 'writes' : 'commits'] as const) : stopped;
     const groups =
-      partition.topic === GROUP_METADATA_TOPIC
-        ? allGroups.filter((one) => one.partition === partition.partition)
-        : [];
+      partition.topic === GROUP_METADATA_TOPIC ? allGroups.filter((one) => one.partition === partition.partition) : [];
     return { partition, diagnosis, services, groups: groups.map(({ groupId }) => groupId) };
   });
 }
