@@ -146,3 +146,9 @@ test.each([
   expect(err).toContain(cause);
   expect(status).toBe(2);
 });
+
+test('a drill of two described brokers says that their offsets topic is assumed', async () => {
+  writeFileSync(join(folder, 'two.txt'), 'Topic: a Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2');
+  const { out } = await run('drill', join(folder, 'two.txt'), ...ONE_PROCESS);
+  expect(out).toContain('Offsets topic: replication factor 2 (assumed;');
+});

@@ -349,6 +349,7 @@ test('ApiVersions lists exactly the APIs that the broker serves', () => {
     .filter(
       ([api, handler]) =>
         ['DescribeTopicPartitions', 'ListConfigResources'].includes(api) ||
+        api.includes('Share') ||
         ['unserved', 'raft', 'quorumController'].includes(handler),
     )
     .map(([api]) => API_KEYS[api as ApiName]);

@@ -26,7 +26,7 @@ export interface Scenario {
   readonly assumed?: readonly AssumedSetting[];
 }
 
-export type AssumedSetting = 'acks' | 'replication.factor' | 'min.insync.replicas';
+export type AssumedSetting = 'acks' | 'replication.factor' | 'min.insync.replicas' | 'offsets.topic.replication.factor';
 
 /** A text that is shown from its time until the next caption's. */
 export interface Caption {

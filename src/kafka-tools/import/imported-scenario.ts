@@ -74,6 +74,9 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   if (topics.some(({ configs }) => !('min.insync.replicas' in { ...brokerConfigs, ...configs })))
     assumptions.push(['min.insync.replicas', '1']);
   if (assumptions.length > 0) note(NOTES.settingsAssumed(assumptions.map((entry) => entry.join('='))));
+  const lowered = (['offsets.topic.replication.factor'] as const).filter(
+    (name) => brokerConfigs[name] !== nodes.configs[name],
+  );
   const starting =
     controller === undefined
       ? brokerIds.map((brokerId) => ({ brokerId }))
@@ -86,7 +89,7 @@ export function importCluster(described: DescribedCluster, options: { readonly w
     spec: { mode, ...controlPlane, brokers, brokerConfigs, timing: 'kafka', epochMs: EPOCH_MS, topics, ...clients },
     commands: [...dynamicConfigCommands(nodes, context), ...commands, ...moves],
     notes,
-    assumed: [...new Set(assumptions.map(([name]) => name))],
+    assumed: [...new Set(assumptions.map(([name]) => name)), ...lowered],
     openAtMs: settledMs,
   });
 }

@@ -215,7 +215,9 @@ export const scenarioParser: Parser<Scenario> = refine(
     claims: list(claimParser, 1000),
     untilMs: instantMs,
     openMs: optional(instantMs),
-    assumed: optional(list(oneOf('acks', 'replication.factor', 'min.insync.replicas'), 3)),
+    assumed: optional(
+      list(oneOf('acks', 'replication.factor', 'min.insync.replicas', 'offsets.topic.replication.factor'), 4),
+    ),
   }),
   validateClaims,
 );

@@ -15,6 +15,7 @@ export interface DrillPlan {
   readonly settings: readonly TopicSettings[];
   /** Null if the cluster cannot create its offsets topic. */
   readonly offsetsReplicationFactor: number | null;
+  readonly isOffsetsFactorAssumed: boolean;
   readonly sessionTimeoutMs: number;
   /** The topics that cannot be created, or whose producers get no acknowledgment, even without a failure. */
   readonly unwritableTopics: readonly string[];

@@ -37,7 +37,7 @@ export function drillTable(plan: DrillPlan, rows: readonly DrillRow[], language:
   const outside = shortList(plan.serversOutsideZones, language);
   return {
     verdict: words.verdict(rows.filter(({ survived }) => !survived).length, rows.length),
-    cluster: words.cluster(plan.offsetsReplicationFactor, plan.sessionTimeoutMs / 1000),
+    cluster: words.cluster(plan.offsetsReplicationFactor, plan.isOffsetsFactorAssumed, plan.sessionTimeoutMs / 1000),
     header: words.header,
     rows: rows
       .toSorted((a, b) => a.index - b.index)

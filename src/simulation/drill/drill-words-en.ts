@@ -24,8 +24,8 @@ export const drillEn = {
     failed === 0
       ? `The cluster survives all ${all} failures`
       : `The cluster survives ${failed === all ? 'none' : `only ${all - failed}`} of ${all} failures`,
-  cluster: (factor: number | null, seconds: number) =>
-    `Offsets topic: ${factor === null ? 'cannot be created' : `replication factor ${factor}`}. Broker session timeout: ${seconds} s`,
+  cluster: (factor: number | null, isAssumed: boolean, seconds: number) =>
+    `Offsets topic: ${factor === null ? 'cannot be created' : `replication factor ${factor}`}${isAssumed ? ' (assumed; with Kafka’s default of 3, no group could commit)' : ''}. Broker session timeout: ${seconds} s`,
   method:
     'A failure is survived if writes, reads and commits resume while it lasts, and no acknowledged record is lost. Pauses are measured at the brokers. After a power cut, a client can take its request.timeout.ms longer to notice.',
   weakAcks: 'Each failure was played once. Without acks=all, the same failure at another moment can lose records.',

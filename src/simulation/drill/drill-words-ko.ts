@@ -24,8 +24,8 @@ export const drillKo: DrillWords = {
     failed === 0
       ? `클러스터가 장애 ${all}가지를 모두 견딥니다`
       : `클러스터가 장애 ${all}가지 중 ${failed}가지를 견디지 못합니다`,
-  cluster: (factor, seconds) =>
-    `오프셋 토픽: ${factor === null ? '만들 수 없음' : `복제 계수 ${factor}`}. 브로커 세션 타임아웃: ${seconds}초`,
+  cluster: (factor, isAssumed, seconds) =>
+    `오프셋 토픽: ${factor === null ? '만들 수 없음' : `복제 계수 ${factor}`}${isAssumed ? '(가정. 카프카 기본값인 3이면 어느 그룹도 커밋할 수 없음)' : ''}. 브로커 세션 타임아웃: ${seconds}초`,
   method:
     '장애가 이어지는 동안 쓰기, 읽기, 커밋이 재개되고 ack를 받은 레코드가 유실되지 않으면 견딘 것으로 봅니다. 멈춘 시간은 브로커에서 잽니다. 정전 뒤에는 클라이언트가 알아차리기까지 request.timeout.ms만큼 더 걸릴 수 있습니다.',
   weakAcks: '각 장애는 한 번씩 실행했습니다. acks=all이 아니면 같은 장애라도 시점에 따라 레코드가 유실될 수 있습니다.',

@@ -38,6 +38,7 @@ export function prepareDrill(scenario: Scenario): Drill {
     settings: search.topics.settings,
     offsetsReplicationFactor:
       view.partitions.find(({ topic }) => topic === GROUP_METADATA_TOPIC)?.replicas.length ?? null,
+    isOffsetsFactorAssumed: scenario.assumed?.includes('offsets.topic.replication.factor') === true,
     sessionTimeoutMs: sessionTimeoutMs(booted.world),
     unwritableTopics: [...new Set([...missing, ...search.topics.unacknowledged])],
     serversOutsideZones: outside.length < servers.length ? outside : [],
