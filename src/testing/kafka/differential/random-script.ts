@@ -119,6 +119,8 @@ export function* randomScript(release: Release, seed: number, suite: Suite): Gen
           ? highest
           : lowest + m.below(highest - lowest + 1);
       const { learn, ...body } = required(moves[api], `a move for ${api}`)(m, version);
+      // Kafka 3.9 creates a partition without replicas, and then never answers an election for it.
+      if (release === '3.9' && api === 'CreateTopics' && JSON.stringify(body).includes('"brokerIds":[]')) continue;
       if (learn !== undefined) learners.set(sent.length, learn);
       yield* send({ api, version, body });
     }

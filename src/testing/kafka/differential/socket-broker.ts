@@ -144,8 +144,11 @@ export class SocketBroker {
   ): Promise<void> {
     const untilMs = performance.now() + TIMEOUT_MS;
     for (let delayMs = 1; ; delayMs++) {
-      const bytes = await this.send(normalizer.encode(request));
-      if (bytes === null) throw new Error(`${this.name} closed the connection after ${request.api}.`);
+      const bytes = await Promise.race([
+        this.send(normalizer.encode(request)),
+        sleep(TIMEOUT_MS, null, { ref: false }),
+      ]);
+      if (bytes === null) throw new Error(`${this.name} did not answer ${request.api}.`);
       const response = formatValue(normalizer.decode(request, bytes));
       if (isDone(response)) return;
       if (performance.now() > untilMs) throw new Error(`${this.name} still answers ${request.api} with ${response}`);

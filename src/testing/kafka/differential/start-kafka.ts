@@ -62,6 +62,10 @@ export async function withKafka(
     const broker = new SocketBroker('Kafka', release, port);
     await broker.warmUp();
     await run(broker, { port, controlPort });
+  } catch (error) {
+    // The folder with the logs is deleted afterwards.
+    const lines = (servers.at(-1)?.log ?? '').split('\n').filter((line) => /ERROR|FATAL|Exception|Error/.test(line));
+    throw new Error([String(error), 'The last errors in its log:', ...lines.slice(-12)].join('\n'), { cause: error });
   } finally {
     for (const server of servers) server.kill();
   }
