@@ -4,10 +4,10 @@ import { focusPartition } from '../../app/store/selectors.ts';
 import { STAGE_VIEWS } from '../../scenario/links/view-state.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { sendCommands } from '../menus/use-send.ts';
-import { addProcessor } from '../stage/partitions/topic-commands.ts';
+import { addProcessor, newShareGroup } from '../stage/partitions/topic-commands.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
 
-/** Returns the actions that choose the view of Simple, and those that add a processor to the topic in focus. */
+/** Returns the actions that choose the view of Simple, and those that add a processor or a share group to the topic in focus. */
 export function stageActions(
   playground: Playground,
   { stage: { partitions } }: Pick<Dictionary, 'stage'>,
@@ -27,5 +27,16 @@ export function stageActions(
     text: `${partitions.addLabel(partitions.add.processor)}: ${partitions.add[kind]}`,
     press: () => sendCommands(playground, addProcessor(store.getState().view, topic, kind === 'transactional')),
   }));
-  return withSubject(topic, [...views, ...processors]);
+  // In ZooKeeper mode, the rejection says that share groups need Kafka 4.
+  const shareGroup: ActionDraft = {
+    id: 'shareGroup',
+    icon: 'plus',
+    text: `${partitions.addLabel(partitions.add.group)}: ${partitions.add.shareGroup}`,
+    press: () => {
+      const { groupId, commands } = newShareGroup(store.getState().view, topic);
+      setUiState(store, { chosenGroup: groupId });
+      sendCommands(playground, commands);
+    },
+  };
+  return withSubject(topic, [...views, ...processors, shareGroup]);
 }
