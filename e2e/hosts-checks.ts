@@ -28,8 +28,8 @@ export function validateLiveRun({ run, expected }: Reference, report: LiveReport
   if (difference !== null) return difference;
   if (report.historySyncPoints < 10)
     return `seed ${run.seed}: the history compared hashes ${report.historySyncPoints} times only`;
-  // The machine of a removed client is powered off too.
-  const powerCuts = run.commands.filter(({ command }) => ['powerOff', 'removeClient'].includes(command.type)).length;
+  const powerCuts =
+    run.commands.filter(({ command }) => command.type === 'powerOff').length + (expected.closedClients ?? 0);
   if (report.workersEnded !== powerCuts)
     return `seed ${run.seed}: ${powerCuts} power cuts ended ${report.workersEnded} Workers`;
   return report.bootsFromDisk > 0 ? null : `seed ${run.seed}: nobody booted from IndexedDB`;

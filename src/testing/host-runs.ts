@@ -47,6 +47,8 @@ export interface HostReport {
   readonly marks: readonly SyncPointReport[];
   /** The number of commands that were accepted. */
   readonly taken: number;
+  /** The removed clients that have closed, after which their machines are powered off. Only one thread can count them. */
+  readonly closedClients?: number;
 }
 
 /** Odd seeds run in KRaft mode and even seeds with ZooKeeper. The last two have Kafka's timing. */
@@ -144,7 +146,8 @@ export function playHostRun(run: HostRun, options: PlayHostRunOptions = {}): Hos
       digest: options.digests === true ? worldDigest(world) : null,
     });
   }
-  return { marks, taken };
+  const closedClients = world.runners.filter(({ state }) => state.isRetired && state.power === 'off').length;
+  return { marks, taken, closedClients };
 }
 
 /** Returns a function that picks random window ends. Some windows are only one microsecond long. */
