@@ -40,7 +40,7 @@ export function topicSettingsOf(
 
 /** Returns a topic's settings after the accepted fixes. */
 export function withChanges(settings: TopicSettings, changes: readonly ConfigChange[]): TopicSettings {
-  const changed = (name: ConfigChange['name']): string | undefined =>
+  const changed = (name: AssumedSetting): string | undefined =>
     changes.findLast(
       (change) =>
         change.name === name &&
