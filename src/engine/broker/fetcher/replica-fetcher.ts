@@ -68,16 +68,18 @@ export function addToFetcher(state: BrokerState, partition: Partition, source: N
   });
 }
 
-/** Removes a partition from all fetchers (AbstractFetcherManager.removeFetcherForPartitions). */
-export function removeFromFetchers(state: BrokerState, key: string): BrokerState {
+/** Removes partitions from all fetchers (AbstractFetcherManager.removeFetcherForPartitions). */
+export function removeFromFetchers(state: BrokerState, keys: readonly string[]): BrokerState {
+  const removed = new Set(keys);
   let next = state;
   for (const fetcher of allFetchers(state)) {
-    const partitions = fetcher.partitions.filter((partition) => partition.key !== key);
+    const partitions = fetcher.partitions.filter((partition) => !removed.has(partition.key));
     if (partitions.length < fetcher.partitions.length)
       next = putFetcher(next, assignFields(copyFetcher(fetcher), { partitions }));
   }
-  if (!next.failedPartitions.includes(key)) return next;
-  return assignFields(copyBroker(next), { failedPartitions: next.failedPartitions.filter((failed) => failed !== key) });
+  const failedPartitions = next.failedPartitions.filter((key) => !removed.has(key));
+  if (failedPartitions.length === next.failedPartitions.length) return next;
+  return assignFields(copyBroker(next), { failedPartitions });
 }
 
 /** Stops idle fetchers and wakes the others after a leader change (shutdownIdleFetcherThreads, partitionMapCond). */

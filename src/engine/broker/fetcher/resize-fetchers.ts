@@ -12,7 +12,7 @@ export function resizeFetchers(state: BrokerState, scope: BrokerScope): BrokerSt
   for (const { source, partitions } of allFetchers(state)) {
     for (const { key } of partitions) {
       const partition = getPartition(next, key);
-      if (partition !== null) next = addToFetcher(removeFromFetchers(next, key), partition, source);
+      if (partition !== null) next = addToFetcher(removeFromFetchers(next, [key]), partition, source);
     }
   }
   return refreshFetchers(next, scope);

@@ -40,7 +40,7 @@ export function becomeFollower(
       logEndOffset,
     },
   });
-  const stopped = removeFromFetchers(putPartition(state, following), partition.key);
+  const stopped = removeFromFetchers(putPartition(state, following), [partition.key]);
   const settled = completeAfterRoleChange(
     truncateForNewLeader(stopped, partition, partitionState.leader, scope),
     partition.key,

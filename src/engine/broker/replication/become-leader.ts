@@ -28,7 +28,7 @@ export function becomeLeader(
   partitionState: PartitionStateChange,
   scope: BrokerScope,
 ): BrokerState {
-  const stopped = removeFromFetchers(state, partition.key);
+  const stopped = removeFromFetchers(state, [partition.key]);
   if (partitionState.partitionEpoch < partition.partitionEpoch) return stopped;
   const { brokerId } = state.identity;
   const log = assignEpoch(partition.log, partitionState.leaderEpoch, partition.log.logEndOffset, scope);

@@ -27,8 +27,7 @@ export function logsInDir(
  */
 export function takeLogDirOffline(state: BrokerState, dir: LogDir, scope: BrokerScope): BrokerState {
   const { hosted, idle } = logsInDir(state, dir);
-  let next: BrokerState = state;
-  for (const key of hosted) next = removeFromFetchers(next, key);
+  let next = removeFromFetchers(state, hosted);
   let { partitions, idleLogs, logsById } = next;
   for (const log of [...mapValues(partitions).map((partition) => partition.log), ...mapValues(idleLogs)])
     if (prefixOfLog(log) === dir.prefix) logsById = mapDelete(logsById, String(log.logId));

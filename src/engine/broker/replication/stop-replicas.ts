@@ -27,7 +27,11 @@ export function stopReplicas(
   replicas: readonly StoppedReplica[],
   scope: BrokerScope,
 ): { readonly state: BrokerState; readonly errors: readonly ErrorName[] } {
-  let next = state;
+  const accepted = replicas.filter((replica) => validateStop(state, replica) === null);
+  let next = removeFromFetchers(
+    state,
+    accepted.map(({ topic, partition }) => partitionKey(topic, partition)),
+  );
   let anyDeleted = false;
   const errors = replicas.map((replica) => {
     const error = validateStop(next, replica);
@@ -59,7 +63,7 @@ function stopPartition(state: BrokerState, stop: StoppedReplica, scope: BrokerSc
       type: 'trace',
       event: { type: 'ReplicaStopped', brokerId: state.identity.brokerId, topic, partition, deleted },
     });
-  let next = removeFromFetchers(deleted ? removeFromCleaner(state, key, scope) : state, key);
+  let next = deleted ? removeFromCleaner(state, key, scope) : state;
   if (deleted)
     next = assignFields(copyBroker(next), {
       partitions: mapDelete(next.partitions, key),

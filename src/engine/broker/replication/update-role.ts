@@ -64,5 +64,9 @@ export function becomeLeaderless(
     ...assignmentOf(change),
     role: { kind: 'offline' },
   });
-  return completeAfterRoleChange(removeFromFetchers(putPartition(state, stopped), partition.key), partition.key, scope);
+  return completeAfterRoleChange(
+    removeFromFetchers(putPartition(state, stopped), [partition.key]),
+    partition.key,
+    scope,
+  );
 }
