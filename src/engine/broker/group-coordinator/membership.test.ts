@@ -40,6 +40,14 @@ describe('joining', () => {
     expect(errorOf(calls.join({ memberId }))).toBe('UNKNOWN_MEMBER_ID');
   });
 
+  it('counts a member once if it lists a protocol twice', () => {
+    const calls = newCalls();
+    const range = { name: 'range', metadata: subscription(['orders']) };
+    const join = calls.join({ version: 3, protocols: [range, range] });
+    calls.advance(3000);
+    expect(join.response).toMatchObject({ errorCode: 0, protocolName: 'range' });
+  });
+
   it("rejects invalid joins with Kafka's errors", () => {
     const calls = newCalls({ 'group.max.size': '1' });
     expect(errorOf(calls.join({ groupId: '' }))).toBe('INVALID_GROUP_ID');

@@ -214,7 +214,8 @@ function count(group: Mutable<Group>, member: GroupMember | null, by: 1 | -1): v
   if (member.join !== null) group.awaitingJoinCount += by;
   if (member.pendingSync) group.pendingSyncCount += by;
   const supported = new Map(Object.entries(group.supportedProtocols));
-  for (const { name } of member.protocols) {
+  // A member that lists a protocol twice counts once.
+  for (const name of new Set(member.protocols.map((protocol) => protocol.name))) {
     const left = (supported.get(name) ?? 0) + by;
     if (left === 0) supported.delete(name);
     else supported.set(name, left);
