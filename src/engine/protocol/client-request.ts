@@ -1,6 +1,8 @@
 import { acceptedVersions } from './advertised-apis.ts';
 import {
   DecodeError,
+  isOversizedString,
+  MAX_STRING_BYTES,
   newReader,
   readInt16,
   readInt32,
@@ -53,6 +55,8 @@ function decodeRequest(bytes: Uint8Array, features: Features): ClientRequest {
   if (requestHeaderVersion(api, version) >= 2) readTags(reader, () => undefined);
   const codec: MessageCodec<RequestFrame['body']> = REQUEST_CODECS[api];
   const body = decodeBody(codec, bytes.subarray(reader.at), version);
+  if (length > MAX_STRING_BYTES && hasOversizedString(body))
+    throw new DecodeError(`a string of more than ${MAX_STRING_BYTES} bytes`);
   // The cast is needed because TypeScript cannot correlate `api` with the body type.
   return { ok: true, frame: makeRequest({ api, version, correlationId, clientId, body }) as RequestFrame };
 }
@@ -65,4 +69,11 @@ function decodeBody<Body>(codec: MessageCodec<Body>, bytes: Uint8Array, version:
     if (error instanceof TrailingBytesError) return codec.decode(bytes.subarray(0, error.messageBytes), version);
     throw error;
   }
+}
+
+/** Returns whether a message exceeds the limit on strings, which Kafka also applies to flexible versions. */
+function hasOversizedString(value: unknown): boolean {
+  if (typeof value === 'string') return isOversizedString(value);
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return false;
+  return Object.values(value).some(hasOversizedString);
 }

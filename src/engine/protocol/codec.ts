@@ -173,16 +173,30 @@ export function readUuid(reader: Reader): string {
   return text;
 }
 
+export const MAX_STRING_BYTES = 32_767;
+/** A UTF-16 code unit takes at most three bytes, so a string of this length always fits. */
+const FITTING_CHARS = Math.floor(MAX_STRING_BYTES / 3);
+
+export function isOversizedString(value: string): boolean {
+  return value.length > FITTING_CHARS && utf8Length(value) > MAX_STRING_BYTES;
+}
+
+/** Shortens a string whose length would overflow an int16, such as an error message that quotes a client's value. */
+function fittedString(value: string, flexible: boolean): string {
+  return !flexible && isOversizedString(value) ? value.slice(0, FITTING_CHARS) : value;
+}
+
 /**
  * Returns a string's encoded size. The length prefix is an unsigned varint of length + 1 in flexible versions (0 for
  * null), and otherwise an int16 (-1 for null).
  */
 export function sizeOfString(value: string | null, flexible: boolean): number {
   if (value === null) return flexible ? 1 : 2;
-  const length = utf8Length(value);
+  const length = utf8Length(fittedString(value, flexible));
   return length + (flexible ? sizeOfUnsignedVarint(length + 1) : 2);
 }
-export function writeString(writer: Writer, value: string | null, flexible: boolean): void {
+export function writeString(writer: Writer, given: string | null, flexible: boolean): void {
+  const value = given === null ? null : fittedString(given, flexible);
   const length = value === null ? -1 : utf8Length(value);
   if (flexible) writeUnsignedVarint(writer, length + 1);
   else writeInt16(writer, length);
