@@ -5,6 +5,7 @@ import { commandWarnings, scenarioWarnings } from './config-warnings.ts';
 test.each([
   ['min.insync.replica', 'Did you mean min.insync.replicas?'],
   ['NUM_PARTITOINS', 'Did you mean num.partitions?'],
+  ['KAFKA_NUM_PARTITIONS', 'Did you mean num.partitions?'],
   ['retention.ms', 'Did you mean log.retention.ms?'],
   ['authorizer.class.name', 'has no effect in Highwater.'],
   ['group.consumer.assignors', 'has no effect in Highwater.'],

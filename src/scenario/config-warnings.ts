@@ -115,7 +115,10 @@ function noEffectWarning(owner: Owner, name: string): ConfigWarning {
 
 /** Returns the owner's own name for another owner's config, or else the config with the closest spelling, if one is close. */
 export function intendedName(owner: Owner, name: string, release: Release): string | undefined {
-  const dotted = name.toLowerCase().replaceAll(/[_-]/g, '.');
+  const dotted = name
+    .replace(/^KAFKA_(CFG_)?/, '')
+    .toLowerCase()
+    .replaceAll(/[_-]/g, '.');
   const synonym = synonymFor(owner, dotted, release);
   if (synonym !== undefined) return synonym;
   for (let edits = 0; edits <= MAX_TYPO_EDITS; edits++) {

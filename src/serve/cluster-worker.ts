@@ -11,6 +11,7 @@ import {
 } from './run/api.ts';
 import { callMethod } from './run/methods.ts';
 import type { FromCluster, Outcome, ToCluster } from './thread/messages.ts';
+import { checkArguments } from './options.ts';
 
 // This is the worker thread that `startCluster` starts. It has all timers, including those of timeouts.
 
@@ -49,6 +50,7 @@ async function perform({ id, method, args }: Call): Promise<unknown> {
     return undefined;
   }
   const cluster = required(started, 'a started cluster');
+  checkArguments(method, args);
   if (method !== 'waitFor') return callMethod(cluster, method, args);
   const condition = (description: ClusterDescription): Promise<boolean> =>
     new Promise((resolve) => {

@@ -93,3 +93,9 @@ test.each(MODES)('a cluster with racks fails over from a zone, and starts it aga
   expect(await statuses()).toEqual(['running', 'running', 'running']);
   await expect(cluster.zone('d', 'isolate')).rejects.toThrow('The zones are a, b, c.');
 });
+
+test('a topic that is declared twice is rejected, because its second settings would be ignored', async () => {
+  await expect(serve({ topics: [{ name: 'a' }, { name: 'a', partitions: 3 }] })).rejects.toThrow(
+    '"a" is declared twice',
+  );
+});

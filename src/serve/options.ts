@@ -19,9 +19,11 @@ import * as v from 'valibot';
 import { ClusterError, type ClusterOptions, type Configs, type TopicOptions } from './run/api.ts';
 import type { CommandFor } from '../engine/world/command.ts';
 import { checkFault } from '../engine/world/request-commands.ts';
-import { CONFIGS, FAULT_FIELDS, TOPIC_FIELDS } from './run/methods.ts';
+import { CONFIGS, FAULT_FIELDS, METHODS, TOPIC_FIELDS, type MethodName } from './run/methods.ts';
+import { duplicatesOf } from '../engine/kernel/duplicates.ts';
 
 const MAX_BROKERS = 30;
+const SECRET_CONFIG = /(password|secret|jaas[._]config|(keystore|secret|master)[._]key)$/i;
 
 /** The cluster starts at full speed, this far in the past, so that its clock has reached the present when it is ready. */
 const START_UP_MS: Readonly<Record<TimingName, number>> = { fast: 1000, kafka: 5000, classroom: 20_000 };
@@ -97,6 +99,18 @@ export function parseFault(fault: unknown): CommandFor<'request'> {
   return command;
 }
 
+/** Validates the arguments of a library method, and throws a `ClusterError` that names an invalid one. */
+export function checkArguments(method: MethodName, args: readonly unknown[]): void {
+  const { positional = {}, objects = [] } = METHODS[method];
+  const leading = Object.entries(positional);
+  // Unlike over HTTP, a condition is a function, and a timeout may be fractional or infinite.
+  for (const [i, [name, parser]] of leading.entries())
+    if (name !== 'condition') parseOptions(object({ [name]: parser }), { [name]: args[i] });
+  const timeoutMs = optional(v.number(expected('a number')));
+  for (const [i, fields] of objects.entries())
+    parseOptions(object('timeoutMs' in fields ? { ...fields, timeoutMs } : fields), args[leading.length + i] ?? {});
+}
+
 function parseOptions<T>(parser: Parser<T>, options: unknown): T {
   const parsed = parseWith(parser, withoutUndefined(options));
   if (parsed.ok) return parsed.value;
@@ -117,7 +131,10 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
   const { timing = 'fast', brokers: count = base === null ? 3 : undefined } = options;
   const given = withControllers(base?.cluster ?? emptyCluster(), options);
   const brokers = count === undefined ? given.brokers : Array.from({ length: count }, (_, i) => ({ brokerId: i + 1 }));
-  const brokerConfigs = { ...given.brokerConfigs, ...configTexts(options.brokerConfigs) };
+  const brokerConfigs = withoutSecrets({ ...given.brokerConfigs, ...configTexts(options.brokerConfigs) });
+  const topics = [...given.topics, ...(options.topics ?? []).map(topicSpec)];
+  const [repeated] = duplicatesOf(topics.map(({ topic }) => topic));
+  if (repeated !== undefined) throw new ClusterError(`topics: ${JSON.stringify(repeated)} is declared twice`);
   const mode = options.mode ?? given.mode;
   const keepsRetention =
     timing === 'kafka' || ['ms', 'minutes', 'hours'].some((unit) => `log.retention.${unit}` in brokerConfigs);
@@ -139,7 +156,7 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
         ...(keepsRetention ? {} : { 'log.retention.ms': '-1' }),
         ...brokerConfigs,
       },
-      topics: [...given.topics, ...(options.topics ?? []).map(topicSpec)],
+      topics,
     },
     commands: base?.commands ?? [],
     claims: [],
@@ -147,6 +164,13 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
   });
   if (parsed.ok) return parsed.value;
   throw new ClusterError(`${parsed.path.replace(/^cluster\./, '')}: ${parsed.reason}`);
+}
+
+/** Hides the values of Kafka's password configs. They have no effect, and would reach the recording and the page. */
+function withoutSecrets(configs: Readonly<Record<string, string>>): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(configs).map(([name, value]) => [name, SECRET_CONFIG.test(name) ? '[hidden]' : value]),
+  );
 }
 
 type UntimedCluster = Omit<ClusterSpec, 'timing' | 'epochMs'>;

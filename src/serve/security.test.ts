@@ -98,3 +98,12 @@ test('a cluster without security names the option that a client needs', async ()
   await expect(connectOnce({ ssl: true })).rejects.toThrow(/connection/i);
   expect(lines.join()).toMatch(/--sasl-user.*--tls-cert/);
 });
+
+test('the passwords in broker configs are not recorded', async () => {
+  const record = temporaryPath('run.jsonl');
+  const brokerConfigs = { 'ssl.key.password': PASSWORD, 'listener.name.external.plain.sasl.jaas.config': PASSWORD };
+  const { cluster, lines } = await secured({ brokerConfigs, record });
+  await cluster.stop();
+  expect(lines[0]).toContain('ssl.key.password has no effect');
+  expect(readFileSync(record, 'utf8')).not.toContain(PASSWORD);
+});

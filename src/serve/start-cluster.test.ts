@@ -40,3 +40,13 @@ test('results, errors and warnings reach the caller as if there were no thread',
   await expect(cluster.kill(1)).rejects.toThrow('The cluster has been stopped.');
   expect(await cluster.violations()).toEqual([]);
 });
+
+test('a misspelt option or an argument of the wrong type is rejected by name', async () => {
+  const cluster = await startCluster({ brokers: 2, topics: [{ name: 'orders' }] });
+  onTestFinished(() => cluster.stop());
+  await expect(cluster.cutLink(1, 2, { oneway: true } as never)).rejects.toThrow('oneway: is not a valid field');
+  await expect(cluster.leaderOf('orders', '0' as never)).rejects.toThrow('partition: expected');
+  await expect(cluster.waitFor(() => true, 100 as never)).rejects.toThrow('options: expected an object');
+  await expect(cluster.waitFor({} as never)).rejects.toThrow('condition: expected a function');
+  expect(await cluster.readRecords('orders', 0, { timeoutMs: Infinity })).toEqual([]);
+});

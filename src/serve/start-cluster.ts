@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Cluster, ClusterDescription, StartCluster, WaitOptions } from './run/api.ts';
+import { ClusterError, type Cluster, type ClusterDescription, type StartCluster, type WaitOptions } from './run/api.ts';
 import { logToStandardError } from './run/log.ts';
 import { METHOD_NAMES } from './run/methods.ts';
 import { ClusterThread } from './thread/cluster-thread.ts';
@@ -52,6 +52,7 @@ async function waitFor(
   condition: (cluster: ClusterDescription) => unknown,
   options?: WaitOptions,
 ): Promise<unknown> {
+  if (typeof condition !== 'function') throw new ClusterError('condition: expected a function');
   let result: Promise<unknown> | undefined;
   await thread.call('waitFor', [String(condition), options], (description) => {
     result = Promise.resolve(description).then((given) => condition(given));
