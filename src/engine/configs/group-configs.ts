@@ -20,7 +20,9 @@ interface GroupConfigDef extends ConfigDef {
 const GROUP_TYPES = ['consumer', 'share', 'streams'];
 
 function inherited(name: string, brokerName = `group.${name}`): GroupConfigDef {
-  return { ...required(findConfig('broker', brokerName, '4.4'), `the config ${brokerName}`), name, brokerName };
+  const def = required(findConfig('broker', brokerName, '4.4'), `the config ${brokerName}`);
+  // A group's upper bound comes from the broker's limits instead.
+  return { ...def, name, brokerName, valid: def.valid?.replace(/,\.{3},\d+\]$/, ',...]') ?? null };
 }
 
 /**

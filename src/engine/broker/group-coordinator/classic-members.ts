@@ -28,7 +28,7 @@ export function joinConsumerGroup(work: ConsumerGroupWork, join: Join): Consumer
   const error = joinError(work, join);
   const subscription = subscriptionOf(join.protocols);
   if (error !== null || subscription === null) {
-    rejectJoin(request, error === 'MEMBER_ID_REQUIRED' ? memberId : '', error ?? 'UNKNOWN_SERVER_ERROR', scope);
+    rejectJoin(request, error === 'MEMBER_ID_REQUIRED' ? memberId : '', error ?? 'INCONSISTENT_GROUP_PROTOCOL', scope);
     return null;
   }
   const replaced = holderOf(group, groupInstanceId);

@@ -90,11 +90,11 @@ function validateRequest(body: ConsumerGroupHeartbeatRequest, version: number): 
     error: 'INVALID_REQUEST',
     message,
   });
-  if (body.groupId === '') return invalid("GroupId can't be empty.");
-  if (instanceId === '') return invalid("InstanceId can't be empty.");
-  if (body.rackId === '') return invalid("RackId can't be empty.");
+  if (body.groupId.trim() === '') return invalid("GroupId can't be empty.");
+  if (instanceId?.trim() === '') return invalid("InstanceId can't be empty.");
+  if (body.rackId?.trim() === '') return invalid("RackId can't be empty.");
   // Since version 1, the consumer generates its own member id (KIP-1082).
-  if ((memberEpoch !== 0 || version >= 1) && memberId === '') return invalid("MemberId can't be empty.");
+  if ((memberEpoch !== 0 || version >= 1) && memberId.trim() === '') return invalid("MemberId can't be empty.");
   if (memberEpoch === 0) {
     if (body.rebalanceTimeoutMs === -1) return invalid('RebalanceTimeoutMs must be provided in first request.');
     if (body.topicPartitions === null || body.topicPartitions.length > 0)

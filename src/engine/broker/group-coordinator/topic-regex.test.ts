@@ -44,3 +44,7 @@ test.each(['\\Qorders.\\E.*', '\\Qorders.eu'])('the quoted part of %s matches li
 test('rejects a long pattern even if it needs few states', () => {
   expect(compileTopicRegex(`[${'a'.repeat(2000)}]`)).toBeNull();
 });
+
+test('\\A and \\z match at the start and the end', () => {
+  expect(TOPICS.filter((topic) => compileTopicRegex('.*\\Aorders\\z.*')?.(topic))).toEqual(['orders']);
+});

@@ -1,7 +1,7 @@
 /**
  * Matches topic names against the regular expressions of KIP-848 subscriptions. Like Kafka's RE2/J, it simulates an
  * automaton, so no pattern can make it backtrack. `Simplified:` the only flag is a leading `(?i)`, and there are no
- * POSIX or Unicode classes.
+ * POSIX or Unicode classes or word boundaries.
  */
 
 /** A state of the automaton. It consumes a character, asserts a position, or only leads to other states. */
@@ -21,11 +21,13 @@ interface Parser {
 }
 
 const MAX_PATTERN_CHARS = 2000;
+const MAX_REPEAT_COUNT = 1000;
 const MAX_STATES = 10_000;
 const GROUP_START = /^\((?:\?:|\?P?<\w+>)?/;
-const CHARACTER = /^(?:\[\^?(?:\\.|[^\\\][])+\]|\\(?:[dDwWsS]|x[\da-fA-F]{2}|\W|_)|[^\\[()|*+?])/;
+const CHARACTER = /^(?:\[\^?(?:\\.|[^\\\][])+\]|\\(?:[dDwWsSAz]|x[\da-fA-F]{2}|\W|_)|[^\\[()|*+?])/;
+const ANCHORS: Readonly<Record<string, State['anchor']>> = { '^': '^', '\\A': '^', $: '$', '\\z': '$' };
 const ATOM_ERRORS: Readonly<Record<string, string>> = { '[': 'missing closing ]', '\\': 'invalid escape sequence' };
-const REPETITION = /^(?:([*+?])|\{(\d{1,3})(,(\d{1,3})?)?\})\??/;
+const REPETITION = /^(?:([*+?])|\{(\d+)(,(\d+)?)?\})\??/;
 
 /** Returns a function that tests whether a whole name matches, or null if the pattern is invalid or too large. */
 export function compileTopicRegex(pattern: string): ((topic: string) => boolean) | null {
@@ -96,8 +98,9 @@ function parseAtom(parser: Parser): Fragment {
   const source = take(parser, CHARACTER)?.[0];
   if (source === undefined)
     throw new SyntaxError(ATOM_ERRORS[parser.rest.charAt(0)] ?? 'missing argument to repetition operator');
+  const anchor = ANCHORS[source];
   const condition: Omit<State, 'next'> =
-    source === '^' || source === '$' ? { anchor: source } : { character: new RegExp(source, parser.flags) };
+    anchor === undefined ? { character: new RegExp(source, parser.flags) } : { anchor };
   return (next) => newState(parser, { ...condition, next: [next] });
 }
 
@@ -107,7 +110,7 @@ function parseRepetition(parser: Parser, atom: Fragment): Fragment {
   const [, symbol, lowest, range, highest] = match;
   const min = Number(lowest ?? symbol === '+');
   const max = symbol === '?' ? 1 : symbol === undefined && range === undefined ? min : Number(highest ?? Infinity);
-  if (max < min) throw new SyntaxError('invalid repeat count');
+  if (max < min || Number(highest ?? min) > MAX_REPEAT_COUNT) throw new SyntaxError('invalid repeat count');
   return (next) => {
     let first = newState(parser, { next: [next] });
     if (max === Infinity) first.next.push(atom(first));

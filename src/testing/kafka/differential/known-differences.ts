@@ -125,6 +125,21 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
       /UNKNOWN_SERVER_ERROR|acquiredRecords:\[(\]|\{firstOffset:0,lastOffset:\d+,deliveryCount:1)/.test(text) &&
       formatValue(history.at(-1)?.responses).split('partitionIndex').length > (text.includes('Kafka nothing') ? 1 : 2),
   },
+  {
+    description:
+      'A member that lists a protocol twice counts once, because Kafka counts it twice and then fails the joins of its group.',
+    pattern: null,
+  },
+  {
+    description:
+      'A partition that a request names twice is usually handled twice, whereas Kafka keeps one entry. Clients merge their entries, so they never send this.',
+    pattern: null,
+  },
+  {
+    description:
+      'An undefined isolation level or acquire mode, or a negative byte limit in ShareFetch, is accepted, because Kafka has no error for it but UNKNOWN_SERVER_ERROR.',
+    pattern: null,
+  },
 ];
 
 export function isKnown(difference: Difference): boolean {

@@ -110,7 +110,17 @@ export function electRequestedLeaders(
   operation: ControllerOperation,
   { electionType, topicPartitions }: ElectLeadersRequest,
 ): ElectLeadersResponse {
-  const election = electionType === 0 ? 'preferred' : 'unclean';
+  const election = (['preferred', 'unclean'] as const)[electionType];
+  if (election === undefined) {
+    const error = apiError('INVALID_REQUEST', `Unknown election type ${electionType}`);
+    return electLeadersResponse({
+      errorCode: error.errorCode,
+      replicaElectionResults: (topicPartitions ?? []).map(({ topic, partitions }) => ({
+        topic,
+        partitionResult: partitions.map((partitionId) => ({ partitionId, ...error })),
+      })),
+    });
+  }
   const requested =
     topicPartitions ??
     topicsInOrder(operation.image).map(({ name, partitions }) => ({
