@@ -1,4 +1,5 @@
 import type { Offset } from '../kernel/units.ts';
+import { required } from '../kernel/assert.ts';
 
 /** A range of offsets in the share group protocol. Unlike elsewhere, its end is inclusive. */
 export interface OffsetRange {
@@ -18,22 +19,39 @@ export function rangesOverlap(a: OffsetRange, b: OffsetRange): boolean {
   return a.firstOffset <= b.lastOffset && b.firstOffset <= a.lastOffset;
 }
 
-/** Returns the parts of the ranges that lie inside the bounds. */
+/** Returns the index of the first range that meets a condition, which all later ones must meet too, by binary search. */
+function firstIndex(ranges: readonly OffsetRange[], meets: (range: OffsetRange) => boolean): number {
+  let [low, high] = [0, ranges.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (meets(required(ranges[middle], 'a range'))) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/** Returns the start and end index of the sorted, disjoint ranges that overlap the bounds. */
+function overlappingIndexes(ranges: readonly OffsetRange[], bounds: OffsetRange): [number, number] {
+  return [
+    firstIndex(ranges, ({ lastOffset }) => lastOffset >= bounds.firstOffset),
+    firstIndex(ranges, ({ firstOffset }) => firstOffset > bounds.lastOffset),
+  ];
+}
+
+/** Returns the parts of sorted, disjoint ranges that lie inside the bounds. */
 export function rangesWithin<Range extends OffsetRange>(
   ranges: readonly Range[],
   { firstOffset = -Infinity, lastOffset = Infinity }: Partial<OffsetRange>,
 ): Range[] {
-  return ranges
-    .filter((range) => range.firstOffset <= lastOffset && firstOffset <= range.lastOffset)
-    .map((range) =>
-      range.firstOffset >= firstOffset && range.lastOffset <= lastOffset
-        ? range
-        : {
-            ...range,
-            firstOffset: Math.max(range.firstOffset, firstOffset),
-            lastOffset: Math.min(range.lastOffset, lastOffset),
-          },
-    );
+  return ranges.slice(...overlappingIndexes(ranges, { firstOffset, lastOffset })).map((range) =>
+    range.firstOffset >= firstOffset && range.lastOffset <= lastOffset
+      ? range
+      : {
+          ...range,
+          firstOffset: Math.max(range.firstOffset, firstOffset),
+          lastOffset: Math.min(range.lastOffset, lastOffset),
+        },
+  );
 }
 
 /** Returns sorted ranges in which `replacement` takes the place of whatever lay inside the bounds. */
@@ -42,11 +60,16 @@ export function spliceRanges<Range extends OffsetRange>(
   bounds: OffsetRange,
   replacement: readonly Range[],
 ): Range[] {
-  return [
-    ...rangesWithin(ranges, { lastOffset: bounds.firstOffset - 1 }),
-    ...replacement,
-    ...rangesWithin(ranges, { firstOffset: bounds.lastOffset + 1 }),
-  ];
+  const [start, end] = overlappingIndexes(ranges, bounds);
+  const overlapping = ranges.slice(start, end);
+  return ranges
+    .slice(0, start)
+    .concat(
+      rangesWithin(overlapping, { lastOffset: bounds.firstOffset - 1 }),
+      replacement,
+      rangesWithin(overlapping, { firstOffset: bounds.lastOffset + 1 }),
+      ranges.slice(end),
+    );
 }
 
 /** Joins the adjacent ranges that are alike. */
