@@ -21,9 +21,11 @@ export function configsOf({ runners, profile }: World, image: ClusterImage): Con
     const { host } = runner.environment.spec;
     const process = programOf(runner);
     const broker = brokerOfProgram(process);
-    const consumer = process.kind === 'shareConsumer' ? process.config : consumerOfProgram(process);
+    const consumer = consumerOfProgram(process);
     if (broker !== null) brokers.push({ brokerId: broker.brokerId, sources: sourcesOf(runner, broker, image) });
     else if (consumer !== null) clients.push({ name: host, kind: 'consumer', configs: consumer.configs });
+    else if (process.kind === 'shareConsumer')
+      clients.push({ name: host, kind: 'consumer', isShareConsumer: true, configs: process.config.configs });
     else if (process.kind === 'producer')
       clients.push({ name: host, kind: process.kind, configs: process.config.configs });
   }

@@ -208,6 +208,8 @@ export interface RegistrationView {
   readonly isStale: boolean;
   /** With ELR, this is set after an unclean shutdown, until the broker registers again and thereby leaves every ISR and ELR. */
   readonly hasCrashed?: true;
+  /** This is set while the metadata places a replica on a disk that has been replaced. Unfencing does not elect that replica. */
+  readonly hasNewDisk?: true;
 }
 
 /** The broker fields that do not change with every record. */
@@ -359,10 +361,22 @@ export type ElectionEvent = Extract<TraceEvent, { readonly type: 'LeaderElected'
   readonly removalEpoch?: number;
 };
 
+type ExitEvent = Extract<TraceEvent, { readonly type: 'ProcessExited' }> & {
+  /** This is set if a command stopped the process while it was starting, so that it had no shutdown to report. */
+  readonly isByCommand?: true;
+};
+
+type LinkEvent = Extract<TraceEvent, { readonly type: 'LinkChanged' }> & {
+  /** The latency that the command set, if it set nothing else. */
+  readonly latencyMs?: number;
+};
+
 /** An event shown to the user: a trace event, or a summary of several. */
 export type DisplayEvent =
-  | Exclude<TraceEvent, { readonly type: 'LeaderElected' }>
+  | Exclude<TraceEvent, { readonly type: 'LeaderElected' | 'ProcessExited' | 'LinkChanged' }>
   | ElectionEvent
+  | ExitEvent
+  | LinkEvent
   | SiteReloaded
   | ZoneChanged
   | LinksCut
@@ -395,6 +409,7 @@ export interface ConfigsView {
   readonly clients: readonly {
     readonly name: string;
     readonly kind: 'producer' | 'consumer';
+    readonly isShareConsumer?: true;
     readonly configs: ConfigTexts;
   }[];
   /** The configs that come from the timing profile. */

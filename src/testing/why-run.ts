@@ -16,6 +16,7 @@ import { CommitHistory } from '../projection/commit-history.ts';
 import type { Command } from '../engine/world/command.ts';
 import { ProcessingHistory } from '../projection/processing/processing-history.ts';
 import { LostAcknowledgments } from '../projection/clients/lost-acknowledgments.ts';
+import { ShareHistory } from '../projection/share-groups/share-history.ts';
 
 const CHECKPOINT_INTERVAL_MS = 5000;
 const SEQUENCE_SPAN = 4294967296;
@@ -63,6 +64,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
       commits.traced(record, player.world);
       lostAcknowledgments.traced(record, player.world);
       processing.traced(record, player.world);
+      shares.traced(record);
       if (isNotable(record) && once.isFirstReport(record.event))
         events = appendToEventLog(events, record, player.world.commands);
     },
@@ -75,6 +77,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
   const commits = new CommitHistory(player.world);
   const lostAcknowledgments = new LostAcknowledgments(player.world);
   const processing = new ProcessingHistory(player.world);
+  const shares = new ShareHistory(0);
   const line = new BranchHistory(player.world);
   const view = (): View =>
     projectView({
@@ -84,6 +87,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
       commits: commits.before(Infinity),
       lostAcknowledgment: lostAcknowledgments.before(Infinity),
       processing: processing.before(Infinity),
+      shareLedgers: shares.stateBefore(Infinity),
     });
   const ask = (question: WhyQuestion): WhyAnswer => {
     const notableEvents = log.filter(isNotable);

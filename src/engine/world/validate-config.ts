@@ -7,6 +7,7 @@ import { configTable, minimalServerConfigs } from '../configs/config-tables.ts';
 import type { Release } from '../kernel/release.ts';
 import { kafkaClientsOf, type ClientAddition } from './client-kinds.ts';
 import type { TimingProfile } from './timing-profile.ts';
+import { NOT_FOR_SHARE_CONSUMERS } from '../configs/share-consumer-configs.ts';
 
 /** A program whose configs are validated at startup. */
 export type ConfiguredProgram = 'broker' | 'producer' | 'consumer';
@@ -102,20 +103,6 @@ function logDirConflict(texts: ConfigTexts): ConfigError | null {
 }
 
 export const NEEDS_KAFKA_4 = 'Share groups need Kafka 4, and this cluster runs Kafka 3.9 with ZooKeeper.';
-
-/** The consumer configs that a share consumer rejects (ShareConsumerConfig). Group configs replace some of them. */
-const NOT_FOR_SHARE_CONSUMERS = [
-  'auto.offset.reset',
-  'enable.auto.commit',
-  'group.instance.id',
-  'isolation.level',
-  'partition.assignment.strategy',
-  'interceptor.classes',
-  'session.timeout.ms',
-  'heartbeat.interval.ms',
-  'group.protocol',
-  'group.remote.assignor',
-];
 
 export function shareConsumerConflict(explicit: Readonly<Record<string, unknown>>): ConfigError | null {
   const names = NOT_FOR_SHARE_CONSUMERS.filter((name) => name in explicit);

@@ -100,3 +100,16 @@ describe('config rows', () => {
     expect(readableAmount(name, value)).toEqual(amount);
   });
 });
+
+test('a share consumer lacks the configs that Kafka rejects for it, and has no poll interval', () => {
+  const clients = [
+    { name: 'worker', kind: 'consumer', isShareConsumer: true, configs: { 'session.timeout.ms': '6000' } },
+  ] as const;
+  const rows = configRows({ configs: { ...CONFIGS, clients }, topics: [] }, { kind: 'client', name: 'worker' });
+  const obeyed = new Map(rows.map((one) => [one.name, one.obeyed]));
+  expect(
+    ['auto.offset.reset', 'session.timeout.ms', 'max.poll.interval.ms', 'max.poll.records'].map((name) =>
+      obeyed.get(name),
+    ),
+  ).toEqual([undefined, undefined, false, true]);
+});

@@ -15,6 +15,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { ConfigsView, View } from '../view.ts';
 import type { Release } from '../../engine/kernel/release.ts';
 import { assert } from '../../engine/kernel/assert.ts';
+import { IGNORED_BY_SHARE_CONSUMERS, NOT_FOR_SHARE_CONSUMERS } from '../../engine/configs/share-consumer-configs.ts';
 
 /** The entity whose configs are shown. `cluster` means the defaults for all brokers. */
 export type ConfigSubject =
@@ -186,7 +187,7 @@ function clientRows(view: ConfigsView, name: string, only?: string): readonly Co
   const release = releaseOfCluster(view);
   const client = clients.find((one) => one.name === name);
   if (client === undefined) return [];
-  const { kind, configs } = client;
+  const { kind, configs, isShareConsumer = false } = client;
   const names = [
     ...configTable(kind, release)
       .filter((def) => def.internal !== true)
@@ -194,13 +195,22 @@ function clientRows(view: ConfigsView, name: string, only?: string): readonly Co
     ...Object.keys(configs).filter((one) => findConfig(kind, one, release) === undefined),
   ];
   return names
+    .filter((one) => !(isShareConsumer && NOT_FOR_SHARE_CONSUMERS.includes(one)))
     .filter((one) => only === undefined || one === only)
     .sort((a, b) => (a < b ? -1 : 1))
     .map((one): ConfigRow => {
       const definition = definitionOf(kind, one, release);
       const provided = configs[one];
       const source = provided === undefined ? 'kafka' : timing[kind][one] === provided ? 'timing' : 'scenario';
-      return { ...definition, value: provided ?? definition.kafkaDefault, source, from: null, changeable: false };
+      const obeyed = definition.obeyed && !(isShareConsumer && IGNORED_BY_SHARE_CONSUMERS.includes(one));
+      return {
+        ...definition,
+        obeyed,
+        value: provided ?? definition.kafkaDefault,
+        source,
+        from: null,
+        changeable: false,
+      };
     });
 }
 

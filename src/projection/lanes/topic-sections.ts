@@ -48,8 +48,11 @@ function sectionOf(
   preferred: readonly (string | null)[],
 ): TopicSection {
   const logs = view.partitions.filter((row) => row.topic === topic).map((row) => laneOf(view, row));
-  const all = [...readersOf(view, topic), ...shareReadersOf(view, topic)];
-  const placement = logs.length === 1 && role !== 'input' && all.length <= MAX_READERS_BELOW ? 'below' : 'beside';
+  const shareReaders = shareReadersOf(view, topic);
+  const all = [...readersOf(view, topic), ...shareReaders];
+  // Each open share group adds a row of states to the lane, and a second row leaves no room below it.
+  const fitsBelow = all.length <= MAX_READERS_BELOW && shareReaders.length <= 1;
+  const placement = logs.length === 1 && role !== 'input' && fitsBelow ? 'below' : 'beside';
   const first = preferred.flatMap((wanted) => all.filter(({ id }) => id === wanted))[0] ?? all[0];
   const readers = all.map((reader) => {
     const lags = logs.flatMap((lane) => progressOf(lane, reader).lag ?? []);

@@ -52,7 +52,7 @@ export const applicationEn = {
       `Later records need not wait for it, but the start offset does. After ${limit} failed deliveries, it is archived.`,
     accepted: (count: number) => `It was then acknowledged in delivery ${count}.`,
     archived: (record: string, count: number) => `${record} was archived after ${count} deliveries.`,
-    archivedDetail: 'This group will not get it again. Archiving does not remove a record from the log.',
+    archivedDetail: 'The share group will not get it again. Archiving does not remove a record from the log.',
   },
   memberIs: {
     killedByUser: (host: string) => `${killed(host, true)}.`,

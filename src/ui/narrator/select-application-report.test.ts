@@ -9,6 +9,8 @@ import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
 import { applicationEn } from '../i18n/application-en.ts';
 import { applicationKo } from '../i18n/application-ko.ts';
 import { selectApplicationReport, topicsAround } from './select-application-report.ts';
+import { shareConsumerSpec } from '../../scenario/format/building-blocks.ts';
+import { topicSectionsOf } from '../../projection/lanes/topic-sections.ts';
 
 const machine = 'consumer-1';
 const LOSE: Command = { type: 'injectFault', api: 'Produce', action: 'dropResponse' };
@@ -138,4 +140,16 @@ test('reports an open transaction and a fenced processor, whose aborted work is 
   run.playToEvent('RecordsConsumed', { client: machine });
   const [output, input] = run.view().processing.map(({ partitions }) => partitions[0]);
   expect(input).toMatchObject({ processedCount: output?.processedCount, repeatedCount: 0, skippedCount: 0 });
+});
+
+test('of two share groups, one is open and a failed delivery names its group', () => {
+  const shareConsumers = ['packing', 'mailing'].map((name) => ({
+    name: `${name}-1`,
+    config: { ...shareConsumerSpec('orders', name), failEvery: name === 'packing' ? 1 : 0 },
+  }));
+  const run = start({}, { mode: 'kraft', shareConsumers });
+  expect(reach(run, /was released/)).toMatch(/^packing: Offset \d+ was released by packing-1/);
+  expect(topicSectionsOf(run.view(), 'orders', 'packing')[0]?.readers.filter(({ isOpen }) => isOpen)).toMatchObject([
+    { id: 'packing' },
+  ]);
 });

@@ -59,7 +59,7 @@ function abandonedLocks(
 }
 
 function latestFailure(
-  { strings: { share } }: ApplicationContext,
+  { view, strings: { share } }: ApplicationContext,
   { groupId, partitions, limits }: ShareGroupView,
 ): readonly ApplicationReport[] {
   const latest = latestFailureOf(partitions);
@@ -70,16 +70,17 @@ function latestFailure(
   if (now === null) return [];
   const record = share.record(offset, partitions.length > 1 ? key : null);
   const how = cause === 'lockExpired' || cause === 'sessionClosed' || cause === 'reject' ? cause : 'release';
+  const headline =
+    latest.event.state === 'archived' && how !== 'reject'
+      ? share.archived(record, deliveryCount)
+      : share.failed[how](record, clientId, deliveryCount);
   const details = { acknowledged: share.accepted(now.deliveryCount), archived: share.archivedDetail };
   return [
     {
       kind: 'outcome',
       atUs: latest.id.atUs,
       question: { kind: 'processing', groupId, key, offset },
-      headline:
-        latest.event.state === 'archived' && how !== 'reject'
-          ? share.archived(record, deliveryCount)
-          : share.failed[how](record, clientId, deliveryCount),
+      headline: view.shareGroups.length > 1 ? `${groupId}: ${headline}` : headline,
       detail:
         now.state === 'acknowledged' || now.state === 'archived'
           ? details[now.state]
