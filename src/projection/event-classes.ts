@@ -248,5 +248,5 @@ export function isInjected(entry: Classified): boolean {
 
 /** Returns whether the event is the direct result of a command, as opposed to the cluster's reaction. */
 export function isIntervention(entry: Classified): boolean {
-  return isInjected(entry) || entry.event.type === 'CommandRefused';
+  return isInjected(entry) || entry.event.type === 'CommandRefused' || 'isByCommand' in entry.event;
 }

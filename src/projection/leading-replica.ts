@@ -80,11 +80,14 @@ export function consumerLagOf(
       ? replica.lastStableOffset
       : highWatermarkOf(view, key);
   };
+  // The consumer may know a later last stable offset, but the log may have lost records since.
+  const knownLagOf = (key: PartitionKey, position: number, lag: number | null): number =>
+    consumer.isolation === 'read_committed' ? Math.min(lag ?? 0, highWatermarkOf(view, key) - position) : 0;
   return nextOffsetsOf(view, consumer).reduce(
     (sum, { key, position, lag }) =>
       position === null || (only !== null && key !== only)
         ? sum
-        : sum + Math.max(consumer.isolation === 'read_committed' ? (lag ?? 0) : 0, endOf(key) - position),
+        : sum + Math.max(0, knownLagOf(key, position, lag), endOf(key) - position),
     0,
   );
 }

@@ -1,4 +1,9 @@
-import { registrationOf } from '../../engine/control-plane/kraft/image/metadata-image.ts';
+import {
+  registrationOf,
+  topicsInOrder,
+  UNASSIGNED_DIRECTORY,
+  type MetadataImage,
+} from '../../engine/control-plane/kraft/image/metadata-image.ts';
 import {
   isSameReplica,
   type RaftRole,
@@ -16,6 +21,7 @@ import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
 import { brokerOfProgram } from '../../engine/machine/process-kinds.ts';
 import { readCleanShutdownEpoch } from '../../engine/log/meta-properties.ts';
 import { isElrEnabled } from '../../engine/control-plane/kraft/controller/controller-state.ts';
+import { arrayToList } from '../../engine/kernel/persistent-array.ts';
 
 /** A broker's metadata is stale if it lacks a committed record that was due this long ago. */
 const STALE_METADATA_MS = 3000;
@@ -102,10 +108,14 @@ export function withRegistration(
   const record = committed === null ? undefined : registrationOf(committed.image, broker.brokerId);
   const state = record === undefined ? 'unregistered' : record.fenced ? 'fenced' : 'unfenced';
   const tracksCrashes = committed !== null && isElrEnabled(committed.image);
-  const crash =
-    tracksCrashes && record !== undefined && hasCrashed(runner, record) ? ({ hasCrashed: true } as const) : {};
+  const damage = {
+    ...(tracksCrashes && record !== undefined && hasCrashed(runner, record) ? ({ hasCrashed: true } as const) : {}),
+    ...(committed !== null && hasNewDisk(runner, committed.image, broker.brokerId)
+      ? ({ hasNewDisk: true } as const)
+      : {}),
+  };
   const server = serverOf(runner);
-  if (server === null) return { ...broker, registration: { state, metadataOffset: null, isStale: false, ...crash } };
+  if (server === null) return { ...broker, registration: { state, metadataOffset: null, isStale: false, ...damage } };
   const { loader, settings } = server;
   // In an idle cluster, the record after the broker's newest one is written only an interval later.
   const behindMs =
@@ -123,7 +133,7 @@ export function withRegistration(
       state,
       metadataOffset: hasMetadata ? loader.endOffset - 1 : null,
       isStale: hasMetadata && behindMs > STALE_METADATA_MS,
-      ...crash,
+      ...damage,
     },
   };
 }
@@ -138,4 +148,15 @@ function hasCrashed(
     return request.incarnationId !== incarnationId && request.previousBrokerEpoch !== brokerEpoch;
   const logDirs = resolveLogDirs(brokerOfProgram(runner.environment.spec.process)?.configs ?? {});
   return logDirs.some(({ prefix }) => readCleanShutdownEpoch(runner.state.disk.cache, prefix) !== brokerEpoch);
+}
+
+function hasNewDisk(runner: Runner, image: MetadataImage, brokerId: number): boolean {
+  const program = programOf(runner);
+  if (program.kind !== 'kraft' || program === runner.environment.spec.process) return false;
+  const known = [UNASSIGNED_DIRECTORY, ...program.config.directoryIds];
+  return topicsInOrder(image).some(({ partitions }) =>
+    arrayToList(partitions).some(
+      ({ replicas, directories }) => !known.includes(directories[replicas.indexOf(brokerId)] ?? UNASSIGNED_DIRECTORY),
+    ),
+  );
 }

@@ -27,6 +27,8 @@ export interface Repair {
   readonly brokerIds: readonly BrokerId[];
   /** The needed machines that are shutting down. The repair cannot begin until they have stopped. */
   readonly stopping: readonly HostName[];
+  /** Whether the steps may end without a leader, because the controller passes over a broker with a new disk. */
+  readonly mayNeedElection: boolean;
 }
 
 type Machine = BrokerView | QuorumServerView;
@@ -72,7 +74,8 @@ function brokersForLeader(
   if (candidates.length > 0) return oneOf(candidates);
   if (cause === 'creating') return oneOf(replicas);
   // Until the controller has noticed every failure, their order decides which member remains.
-  const isSettled = view.metadata.known && !isr.some((id) => view.metadata.liveBrokers.includes(id));
+  const mayShrink = isr.length > 1 && !view.brokers.every(isDown);
+  const isSettled = view.metadata.known && !mayShrink && !isr.some((id) => view.metadata.liveBrokers.includes(id));
   const trusted = [...isr, ...elr].filter((id) => brokerById(view, id)?.registration?.hasCrashed !== true);
   // In KRaft, a crashed broker leaves the ELR when it returns. Only when that is empty is the last leader elected.
   const safe = isSettled && trusted.length > 0 ? oneOf(trusted) : [...new Set([...isr, ...elr, ...lastKnownElr])];
@@ -98,6 +101,7 @@ function planRepair(view: View, { key }: PartitionView, goal: Repair['goal'], id
       return hosts.length === 0 ? [] : [{ action, hosts }];
     }),
     brokerIds: brokers.map(({ brokerId }) => brokerId),
+    mayNeedElection: goal === 'leader' && brokers.some(({ registration }) => registration?.hasNewDisk === true),
     stopping: machines.flatMap(({ process, host }) => (process === 'stopping' ? [host] : [])),
   };
 }

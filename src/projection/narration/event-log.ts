@@ -1,6 +1,6 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
-import type { ElectionEvent, EventView } from '../view.ts';
+import type { DisplayEvent, ElectionEvent, EventView } from '../view.ts';
 import type { ZoneChanged } from '../zones-view.ts';
 
 /** A leaderless period shorter than this is too brief for the user to read about. */
@@ -29,9 +29,8 @@ export function appendToEventLog(
     )
       ? events
       : [...events, { id, atUs, ...cables }];
-  if (record.event.type === 'LeaderElected')
-    return [...events, { id, atUs, host: record.host, event: withRemovalEpoch(events, record.event, atUs) }];
-  if (!isReloadEvent(record, commands)) return [...events, { id, atUs, host: record.host, event: record.event }];
+  if (!isReloadEvent(record, commands))
+    return [...events, { id, atUs, host: record.host, event: withContext(events, record, commands) }];
   const lostBytes = record.event.type === 'PoweredOff' ? record.event.lostBytes : 0;
   const at = events.findLastIndex((entry) => entry.event.type === 'SiteReloaded' && entry.atUs === atUs);
   const before = events[at]?.event;
@@ -42,6 +41,26 @@ export function appendToEventLog(
     : events.map((entry, i) =>
         i === at ? { ...entry, event: { ...before, lostBytes: before.lostBytes + lostBytes } } : entry,
       );
+}
+
+/** Adds what a sentence needs from earlier events or from the command. */
+function withContext(
+  events: readonly EventView[],
+  record: TraceRecord,
+  commands: readonly IssuedCommand[],
+): DisplayEvent {
+  const { id, host, event } = record;
+  if (event.type === 'LeaderElected') return withRemovalEpoch(events, event, id.atUs);
+  if (event.type === 'ProcessExited' && isStoppedWhileStarting(events, record, commands))
+    return { ...event, isByCommand: true };
+  if (event.type !== 'LinkChanged') return event;
+  const ends = [host, event.to];
+  const command = commands
+    .flatMap((issued) => (issued.atUs === id.atUs && issued.command.type === 'slowLink' ? [issued.command] : []))
+    .findLast(({ from, to }) => ends.includes(from) && ends.includes(to));
+  const isOnlyLatency =
+    command !== undefined && (command.jitterMs ?? command.lossPercent ?? command.bytesPerSecond) === undefined;
+  return isOnlyLatency ? { ...event, latencyMs: command.latencyMs } : event;
 }
 
 /**
@@ -75,6 +94,19 @@ function zoneEventsOf({ id, event }: TraceRecord, commands: readonly IssuedComma
   const type = action === 'powerOff' || action === 'isolate' ? 'ZoneFailed' : 'ZoneRestored';
   return commands.flatMap(({ atUs, command }) =>
     atUs === id.atUs && command.type === 'zone' && command.action === action ? [{ ...command, type }] : [],
+  );
+}
+
+function isStoppedWhileStarting(
+  events: readonly EventView[],
+  { id, host }: TraceRecord,
+  commands: readonly IssuedCommand[],
+): boolean {
+  return (
+    commands.some(
+      ({ atUs, command }) => atUs === id.atUs && command.type === 'stopProcess' && command.machine === host,
+    ) &&
+    !events.some((entry) => entry.atUs === id.atUs && entry.host === host && entry.event.type === 'ProcessStopping')
   );
 }
 

@@ -20,6 +20,6 @@ export function importanceOf(event: DisplayEvent): Importance {
   if (event.type === 'ZooKeeperSessionClosed' && event.expired && registeredBroker(event) !== null) return 'headline';
   // The abort has its own headline.
   if (event.type === 'RecordsFailed' && event.error === 'TransactionAbortedException') return 'line';
-  if (event.type === 'ProcessExited' && isFailure(event.code)) return 'headline';
+  if (event.type === 'ProcessExited' && (isFailure(event.code) || event.isByCommand === true)) return 'headline';
   return classOf({ event }).importance;
 }

@@ -119,7 +119,9 @@ export const english = (servers: Servers): Templates => ({
     say`${Machine(servers, host)} is ${span('out', 'isolated')} from ${peers(servers, event.peers)}: no traffic passes in either direction.`,
   LinksHealed: (event, host) => say`${Machine(servers, host)} can reach ${peers(servers, event.peers)} again.`,
   LinkChanged: (event, host) =>
-    say`The settings of the network link from ${machine(servers, host)} to ${machine(servers, event.to)} changed.`,
+    event.latencyMs !== undefined
+      ? say`The network link from ${machine(servers, host)} to ${machine(servers, event.to)} now has a latency of ${event.latencyMs} ms.`
+      : say`The settings of the network link from ${machine(servers, host)} to ${machine(servers, event.to)} changed.`,
   ConnectionClosed: (event, host) =>
     say`${Machine(servers, host)} lost a connection to ${machine(servers, event.peer)} (${event.reason}).`,
   DiskFilled: (event, host) =>

@@ -116,7 +116,7 @@ export const korean = (servers: Servers): Templates => ({
   LinksHealed: (event, host) =>
     koreanSentence`${machine(servers, host)}(과)와 ${peers(servers, event.peers)} 사이의 네트워크 연결이 복구되었습니다.`,
   LinkChanged: (event, host) =>
-    koreanSentence`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 링크의 설정이 바뀌었습니다.`,
+    koreanSentence`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 링크의 ${event.latencyMs === undefined ? '설정이' : `지연 시간이 ${event.latencyMs} ms로`} 바뀌었습니다.`,
   ConnectionClosed: (event, host) =>
     koreanSentence`${machine(servers, host)}(이)가 ${machine(servers, event.peer)}(과)와의 연결을 잃었습니다(${event.reason}).`,
   DiskFilled: (event, host) =>

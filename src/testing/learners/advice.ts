@@ -13,7 +13,7 @@ const PROMISES: readonly (readonly [RegExp, Outcome])[] = [
   [/To accept them again/, (oracle, key) => oracle.acceptsWrites(key)],
   [/To restore the quorum|are electing/, (oracle) => oracle.hasQuorum()],
   [
-    /To get a leader|(?:is|are) unavailable until|controller will elect|to rejoin the cluster/,
+    /To get a leader|(?:is|are) unavailable until|controller will elect|election would elect|to rejoin the cluster/,
     (oracle, key) => oracle.workingLeader(key) !== null,
   ],
   [/removed from the ISR after a timeout|To end the wait/, (oracle, key) => oracle.stalledFollowers(key).length === 0],
@@ -51,7 +51,9 @@ export function adviceIn(narrator: string, key: string, now: Oracle): Advice | n
     ),
   );
   return {
-    actions: narrator.includes('until a preferred leader election') ? ['click Run preferred leader election'] : actions,
+    actions: /until a preferred leader election|election would elect/.test(narrator)
+      ? ['click Run preferred leader election']
+      : actions,
     // An earlier command may still delete the topic.
     isFulfilled: (oracle) =>
       oracle.partition(key) === undefined || outcome(oracle, key, Number(pattern.exec(narrator)?.[1])),

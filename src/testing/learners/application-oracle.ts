@@ -80,6 +80,7 @@ export const processings = memoize(({ trace }: Oracle): readonly Processing[] =>
       if (event.state.endsWith('Commit')) done.push(...(sent.get(event.transactionalId) ?? []));
       sent.delete(event.transactionalId);
     } else if (event.type === 'TopicCreated') done = done.filter((one) => !one.key.startsWith(`${event.topic}-`));
+    else if (event.type === 'GroupDeleted') done = done.filter(({ group }) => group !== event.groupId);
     else if (event.type === 'RecordProcessed')
       results.push(
         ...polled.filter((one) => one.client === client && one.key === key && one.offset === event.offset).slice(-1),

@@ -233,6 +233,8 @@ class Learner {
     }
     const isFulfilled = (): boolean => advice.isFulfilled(new Oracle(session.shown.world(), []));
     await this.wait(PROMISE_TIMEOUT_MS, isFulfilled);
+    if (narrator.includes('may then have to run an election') && this.screen.narrator.includes('would elect'))
+      await this.followAdvice();
     check(isFulfilled(), 'advice works', narrator);
     keptPromises.count++;
   }

@@ -4,7 +4,7 @@ import type { Command } from '../../engine/world/command.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { sendCommands } from '../menus/use-send.ts';
-import { waitingPreferredLeader } from './situation.ts';
+import { offersPreferredElection } from './situation.ts';
 import type { NarratorReport } from './use-report.ts';
 import { narratedPartition } from './narrated-partition.ts';
 
@@ -23,7 +23,7 @@ export function NarratorButtons({ onStartCourse, report }: NarratorButtonsProps)
   const partition = usePlayground(narratedPartition);
   const offersKill = !usePlayground(showsPartitions) && isWelcome;
   const leader = usePlayground(({ view }) => view.brokers.find(({ brokerId }) => brokerId === partition?.leader)?.host);
-  const canElect = usePlayground(({ view }) => waitingPreferredLeader(view, partition) !== null);
+  const canElect = usePlayground(({ view }) => partition !== null && offersPreferredElection(view, partition));
   const send = (event: MouseEvent, command: Command): void => {
     // The pressed button disappears, so keyboard focus moves to the one that stays.
     if (event.detail === 0) last.current?.focus();

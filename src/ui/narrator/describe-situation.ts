@@ -171,6 +171,10 @@ function obstacleToElection({ outage, replicaCount, haveAllCrashed }: LeaderDown
 /** Returns the sentence that tells the user what to do, or what the cluster is waiting for. */
 export function describeRepair(repair: Repair | null, view: View, { repair: strings }: Strings): string {
   if (repair === null) return '';
+  return sentences(describeSteps(repair, view, strings), repair.mayNeedElection ? strings.newDisk : '');
+}
+
+function describeSteps(repair: Repair, view: View, strings: Strings['repair']): string {
   const { servers } = view.run;
   const namesOf = (hosts: readonly string[]): string => {
     const others = hosts.filter((host) => brokerIdOf(servers, host) === null);

@@ -76,7 +76,7 @@ function followsFailure(events: readonly EventView[], index: number): boolean {
     if (before.host !== entry.host || importanceOf(before.event) !== 'headline') continue;
     return entry.event.type === 'ProcessExited'
       ? before.event.type === 'ConsumerFailed'
-      : before.event.type === 'ProcessExited' && !followsFailure(events, i);
+      : before.event.type === 'ProcessExited' && before.event.isByCommand !== true && !followsFailure(events, i);
   }
   return false;
 }

@@ -243,6 +243,14 @@ export function waitingPreferredLeader(view: View, partition: PartitionView | nu
     : null;
 }
 
+/** Returns whether a preferred leader election would move the leadership or end an outage. */
+export function offersPreferredElection(view: View, partition: PartitionView): boolean {
+  const diagnosis = diagnosisOf(partition, view);
+  return diagnosis.kind === 'unavailable'
+    ? diagnosis.awaits === 'preferredElection'
+    : waitingPreferredLeader(view, partition) !== null;
+}
+
 /** Returns whether the narrator reports the situation instead of the given event. */
 export function outranksEvent(
   situation: Situation,
