@@ -21,6 +21,8 @@ import type { BrokerState } from '../engine/broker/state/broker-state.ts';
 import { groupsOf } from '../projection/groups/project-groups.ts';
 import { splitKey } from '../projection/lanes/readers.ts';
 import { javaHashCode, kafkaAbs } from '../engine/protocol/murmur2.ts';
+import { shareLagOf } from '../projection/share-groups-view.ts';
+import { shareGroupsOf } from '../projection/share-groups/project-share-groups.ts';
 
 export function describeCluster(world: World, gateway: Gateway): ClusterDescription {
   const image = clusterImage(world);
@@ -60,6 +62,42 @@ export function describeCluster(world: World, gateway: Gateway): ClusterDescript
 }
 
 export function describeGroups(world: World): GroupDescription[] {
+  return [...describeConsumerGroups(world), ...describeShareGroups(world)];
+}
+
+function describeShareGroups(world: World): GroupDescription[] {
+  const { partitions } = clusterImage(world);
+  return shareGroupsOf(world, { partitions, consumers: [] }).map(
+    ({ groupId, coordinator, members, partitions: shared }) => {
+      const offsets = shared.map((one) => {
+        const image = partitions.find(({ key }) => key === one.key);
+        const log = image === undefined ? null : leaderLog(world, image);
+        return {
+          ...splitKey(one.key),
+          committedOffset: one.startOffset,
+          lag: log === null ? null : shareLagOf(one, log.highWatermark),
+        };
+      });
+      const lags = offsets.flatMap(({ lag }) => lag ?? []);
+      return {
+        groupId,
+        coordinator,
+        protocol: 'share',
+        state: coordinator === null ? 'Unknown' : members.length === 0 ? 'Empty' : 'Stable',
+        members: members.map(({ memberId, clientId, assignment }) => ({
+          memberId,
+          clientId,
+          groupInstanceId: null,
+          assignment: assignment.map(splitKey),
+        })),
+        offsets,
+        lag: lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag),
+      };
+    },
+  );
+}
+
+function describeConsumerGroups(world: World): GroupDescription[] {
   return groupsOf(world).map(({ groupId, coordinator, protocol, state, members, offsets, lag: total }) => ({
     groupId,
     coordinator,

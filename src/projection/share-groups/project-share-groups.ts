@@ -13,10 +13,9 @@ import type { BrokerState } from '../../engine/broker/state/broker-state.ts';
 import { emptyMap, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { runningBrokers } from '../leaders.ts';
-import { partitionsByKey } from '../lookup.ts';
 import { overwrite, within } from '../processing/ranges.ts';
 import type { ShareGroupView, SharePartitionView, ShareRecords } from '../share-groups-view.ts';
-import type { View } from '../view.ts';
+import type { PartitionView, View } from '../view.ts';
 import { ledgerOf, shareRecordsOf, type ShareLedgers } from './share-history.ts';
 
 type InFlight = Pick<SharePartitionView, 'startOffset' | 'records'>;
@@ -27,12 +26,19 @@ type InFlight = Pick<SharePartitionView, 'startOffset' | 'records'>;
  */
 export function shareGroupsOf(
   world: World,
-  { partitions, consumers }: Pick<View, 'partitions' | 'consumers'>,
+  {
+    partitions,
+    consumers,
+  }: Pick<View, 'consumers'> & {
+    readonly partitions: readonly Pick<PartitionView, 'key' | 'topic' | 'partition' | 'leader'>[];
+  },
   ledgers: ShareLedgers = emptyMap(),
 ): readonly ShareGroupView[] {
   const brokers = runningBrokers(world);
+  let leaders: ReadonlyMap<string, number | null> | undefined;
   const leads = ({ identity }: BrokerState, topic: string, partition: number): boolean =>
-    partitionsByKey(partitions).get(`${topic}-${partition}`)?.leader === identity.brokerId;
+    (leaders ??= new Map(partitions.map(({ key, leader }) => [key, leader]))).get(`${topic}-${partition}`) ===
+    identity.brokerId;
   const groups = brokers.flatMap((broker) =>
     mapValues(broker.share.groups)
       .filter(({ partition }) => leads(broker, GROUP_METADATA_TOPIC, partition))

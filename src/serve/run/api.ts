@@ -153,7 +153,7 @@ export interface GroupDescription {
   readonly groupId: string;
   /** The coordinator's broker id, or null during a failover. */
   readonly coordinator: number | null;
-  readonly protocol: 'classic' | 'consumer';
+  readonly protocol: 'classic' | 'consumer' | 'share';
   /** Kafka's name of the state, such as `Stable` or `Empty`. */
   readonly state: string;
   readonly members: readonly {
@@ -162,7 +162,10 @@ export interface GroupDescription {
     readonly groupInstanceId: string | null;
     readonly assignment: readonly { readonly topic: string; readonly partition: number }[];
   }[];
-  /** The partitions that are assigned or have a committed offset. */
+  /**
+   * The partitions that are assigned or have a committed offset. For a share group, `committedOffset` is the start
+   * offset, and `lag` leaves out the acknowledged and archived records above it.
+   */
   readonly offsets: readonly {
     readonly topic: string;
     readonly partition: number;

@@ -105,7 +105,7 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
   },
   describe: { summary: 'return the brokers, topics, groups and client ids' },
   describeGroup: {
-    summary: 'wait for a group, and return its members, offsets and lag',
+    summary: 'wait for a consumer or share group, and return its members, offsets and lag',
     positional: { groupId: id },
     objects: [WAIT],
   },
