@@ -220,6 +220,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   ...SHARE_TRACE_FIELDS,
   GroupTargetAssigned: { ...onGroup, groupEpoch: 'number', assignor: 'text', assignment: 'structure' },
   GroupMemberReconciled: {
+    instanceId: 'text',
     ...onGroup,
     memberId: 'text',
     clientId: 'text',

@@ -201,6 +201,7 @@ describe('a group coordinator', () => {
         type: 'GroupMemberReconciled',
         ...group,
         memberId: clientId,
+        instanceId: null,
         clientId,
         memberEpoch: 1,
         state: 'STABLE',
@@ -227,4 +228,28 @@ test.each([
   const checker = newTraceChecker();
   observePackets(checker, [...exchange(1, 2, 0), ...exchange(2, 1, errorCode)]);
   expect(violationsOf(checker).map(({ invariant }) => invariant)).toEqual(expected);
+});
+
+test.each([
+  ['a static member that returns with another client id', { instanceId: 'i', clientId: 'pod-2' }, []],
+  ['a second owner with the same client id', { instanceId: 'j' }, ['one-owner-a-generation']],
+])('one-owner-a-generation judges %s', (_, second, expected) => {
+  const first = {
+    type: 'GroupMemberReconciled',
+    brokerId: 1,
+    groupId: 'billing',
+    memberId: 'a',
+    instanceId: 'i',
+    clientId: 'pod-1',
+    memberEpoch: 1,
+    state: 'STABLE',
+    partitions: ['orders-0'],
+    revoking: [],
+  } as const;
+  expect(
+    check([
+      ['b1', first],
+      ['b1', { ...first, memberId: 'b', ...second }],
+    ]).violations,
+  ).toEqual(expected);
 });

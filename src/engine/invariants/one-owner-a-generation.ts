@@ -71,20 +71,20 @@ export function oneOwnerAGeneration(): Invariant {
 /** What one coordinator has decided about a group since it loaded it. */
 interface CoordinatedGroup {
   generationId: number;
-  /** The partitions that each client owns or has yet to revoke. */
-  readonly owned: Map<string, readonly string[]>;
+  /** The partitions that each member owns or has yet to revoke, by member id. */
+  readonly owned: Map<string, EventOf<'GroupMemberReconciled'>>;
 }
 
 function checkCoordinator(
   groups: Map<string, CoordinatedGroup>,
   event: Extract<TraceRecord['event'], { readonly groupId: string }>,
 ): string | null {
-  const group = groups.get(event.groupId) ?? { generationId: -1, owned: new Map<string, readonly string[]>() };
+  const group: CoordinatedGroup = groups.get(event.groupId) ?? { generationId: -1, owned: new Map() };
   groups.set(event.groupId, group);
   if (event.type === 'GroupDeleted' || event.type === 'GroupEmptied' || event.type === 'GroupConverted')
     groups.delete(event.groupId);
   else if (event.type === 'GroupAssigned') group.generationId = event.generationId;
-  else if (event.type === 'GroupMemberRemoved') group.owned.delete(event.clientId);
+  else if (event.type === 'GroupMemberRemoved') group.owned.delete(event.memberId);
   else if (event.type === 'GroupMemberReconciled') return checkOwners(group, event);
   // Kafka treats every negative generation as none.
   else if (
@@ -98,9 +98,12 @@ function checkCoordinator(
 
 function checkOwners(group: CoordinatedGroup, event: EventOf<'GroupMemberReconciled'>): string | null {
   group.generationId = -1;
-  group.owned.set(event.clientId, [...event.partitions, ...event.revoking]);
-  for (const [clientId, partitions] of group.owned) {
-    const shared = clientId === event.clientId ? undefined : event.partitions.find((one) => partitions.includes(one));
+  for (const { memberId, instanceId } of group.owned.values())
+    if (instanceId !== null && instanceId === event.instanceId) group.owned.delete(memberId);
+  group.owned.set(event.memberId, event);
+  for (const { memberId, clientId, partitions, revoking } of group.owned.values()) {
+    if (memberId === event.memberId) continue;
+    const shared = event.partitions.find((one) => partitions.includes(one) || revoking.includes(one));
     if (shared !== undefined)
       return `group ${event.groupId} gave ${shared} to ${event.clientId} before ${clientId} revoked it`;
   }

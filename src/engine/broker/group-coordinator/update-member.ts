@@ -134,7 +134,7 @@ function reconcile(
 }
 
 function traceReconciled({ group, scope }: ConsumerGroupWork, member: ConsumerMember, brokerId: number): void {
-  const { memberId, clientId, memberEpoch, state } = member;
+  const { memberId, instanceId, clientId, memberEpoch, state } = member;
   const [partitions, revoking] = [namesOf(group, member.assigned), namesOf(group, member.revoking)];
   const event = {
     type: 'GroupMemberReconciled',
@@ -146,6 +146,7 @@ function traceReconciled({ group, scope }: ConsumerGroupWork, member: ConsumerMe
     state,
     partitions,
     revoking,
+    instanceId,
   } as const;
   scope.effects.push({ type: 'trace', event });
 }

@@ -88,6 +88,8 @@ export type GroupTrace =
   | (OnGroup & {
       readonly type: 'GroupMemberReconciled';
       readonly memberId: string;
+      /** Only a static member has this id, which outlasts its member id and client id. */
+      readonly instanceId: string | null;
       readonly clientId: string;
       readonly memberEpoch: number;
       readonly state: ConsumerMemberState;
