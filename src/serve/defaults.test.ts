@@ -99,3 +99,10 @@ test('a topic that is declared twice is rejected, because its second settings wo
     '"a" is declared twice',
   );
 });
+
+test('accepts a topic that is repeated unchanged, and configs in a Map', async () => {
+  const brokerConfigs = new Map([['num.partitions', 2]]) as never;
+  const { cluster, run } = await serve({ topics: [{ name: 'a' }, { name: 'a' }], brokerConfigs });
+  expect((await cluster.describe()).topics).toMatchObject([{ name: 'a' }]);
+  expect(run.scenario.cluster.brokerConfigs).toMatchObject({ 'num.partitions': '2' });
+});

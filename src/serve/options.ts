@@ -21,6 +21,7 @@ import type { CommandFor } from '../engine/world/command.ts';
 import { checkFault } from '../engine/world/request-commands.ts';
 import { CONFIGS, FAULT_FIELDS, METHODS, TOPIC_FIELDS, type MethodName } from './run/methods.ts';
 import { duplicatesOf } from '../engine/kernel/duplicates.ts';
+import { isDeepStrictEqual } from 'node:util';
 
 const MAX_BROKERS = 30;
 const SECRET_CONFIG = /(password|secret|jaas[._]config|(keystore|secret|master)[._]key)$/i;
@@ -117,9 +118,10 @@ function parseOptions<T>(parser: Parser<T>, options: unknown): T {
   throw new ClusterError(`${parsed.path === '' ? 'options' : parsed.path}: ${parsed.reason}`);
 }
 
-/** Drops the properties that are `undefined`, which JavaScript callers pass to mean the default. */
+/** Drops the properties that are `undefined`, which JavaScript callers pass to mean the default. A Map becomes an object. */
 function withoutUndefined(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutUndefined);
+  if (value instanceof Map) return withoutUndefined(Object.fromEntries(value));
   if (!isObject(value) || value instanceof Uint8Array) return value;
   return Object.fromEntries(
     Object.entries(value).flatMap(([name, item]) => (item === undefined ? [] : [[name, withoutUndefined(item)]])),
@@ -132,9 +134,12 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
   const given = withControllers(base?.cluster ?? emptyCluster(), options);
   const brokers = count === undefined ? given.brokers : Array.from({ length: count }, (_, i) => ({ brokerId: i + 1 }));
   const brokerConfigs = withoutSecrets({ ...given.brokerConfigs, ...configTexts(options.brokerConfigs) });
-  const topics = [...given.topics, ...(options.topics ?? []).map(topicSpec)];
+  const topics = [...given.topics, ...(options.topics ?? []).map(topicSpec)].filter(
+    (topic, i, all) => all.findIndex((other) => isDeepStrictEqual(other, topic)) === i,
+  );
   const [repeated] = duplicatesOf(topics.map(({ topic }) => topic));
-  if (repeated !== undefined) throw new ClusterError(`topics: ${JSON.stringify(repeated)} is declared twice`);
+  if (repeated !== undefined)
+    throw new ClusterError(`topics: ${JSON.stringify(repeated)} is declared twice, with different settings`);
   const mode = options.mode ?? given.mode;
   const keepsRetention =
     timing === 'kafka' || ['ms', 'minutes', 'hours'].some((unit) => `log.retention.${unit}` in brokerConfigs);
