@@ -10,7 +10,7 @@ test.each([...Array.from({ length: 30 }, (_, i) => 3 + i), 181, 451, 802, 1160])
   },
 );
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8, 11, 71, 149, 166, 218, 264])(
+test.each([1, 2, 3, 4, 5, 6, 7, 8, 11, 71, 149, 166, 218, 264, 516])(
   'the Partitions view shows and says only what is true to learner %i',
   async (seed) => {
     expect(await failureReport(partitionsVisitOf(seed))).toBeNull();

@@ -56,7 +56,7 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   const isCatchingUp = appearance === 'live' && counts.out > 0;
   const calm = rack === null || card.width < MIN_WIDTH_FOR_RACK_PX ? '' : strings.stage.rack(rack);
   const behind = card.width < MIN_WIDTH_FOR_PHRASE_PX ? strings.stage.crowd.lags : strings.stage.crowd.catchingUp;
-  const word = isCatchingUp ? behind : appearance === 'live' ? calm : stateLabel(strings, appearance, process);
+  const word = isCatchingUp ? behind : stateLabel(strings, appearance, process) || calm;
   const head = placeCardHeader(
     { name: strings.stage.broker(brokerId), brokerId, word, hasMark: isController, width: card.width },
     measure,

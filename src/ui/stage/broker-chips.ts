@@ -97,7 +97,7 @@ export function stateLabel(strings: Dictionary, appearance: BrokerAppearance, pr
   const { chips, processes } = strings.stage;
   switch (appearance) {
     case 'live':
-      return '';
+      return process === 'stopping' ? chips.stopping : '';
     case 'dead':
       return processes[process];
     case 'isolated':

@@ -27,9 +27,7 @@ function BrokerLine({ broker }: { readonly broker: BrokerOutline }) {
       <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === broker.host} />
       {appearance === 'live' ? <i className="live-dot" /> : null}
       <MachineButton host={broker.host} name={name} />
-      <span className="note bad spacer">
-        {appearance === 'live' ? '' : stateLabel(strings, appearance, broker.process)}
-      </span>
+      <span className="note bad spacer">{stateLabel(strings, appearance, broker.process)}</span>
       <ProcessButton machine={broker} name={name} ends="kill" />
     </section>
   );
