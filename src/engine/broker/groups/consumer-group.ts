@@ -165,13 +165,14 @@ export function removeConsumerMember(group: Mutable<ConsumerGroup>, memberId: st
   group.members = mapDelete(group.members, memberId);
   group.awaitedJoins = mapDelete(group.awaitedJoins, memberId);
   group.targetAssignment = mapDelete(group.targetAssignment, memberId);
-  const { instanceId = null } = member ?? {};
-  if (instanceId !== null && mapGet(group.staticMembers, instanceId) === memberId)
-    group.staticMembers = mapDelete(group.staticMembers, instanceId);
 }
 
+/** Frees a member's partitions and its instance id. */
 function release(group: Mutable<ConsumerGroup>, member: ConsumerMember | undefined): void {
   if (member === undefined) return;
+  const { memberId, instanceId } = member;
+  if (instanceId !== null && mapGet(group.staticMembers, instanceId) === memberId)
+    group.staticMembers = mapDelete(group.staticMembers, instanceId);
   for (const key of [...member.assigned, ...member.revoking])
     if (mapGet(group.owners, key) === member.memberId) group.owners = mapDelete(group.owners, key);
 }

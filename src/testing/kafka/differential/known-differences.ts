@@ -140,6 +140,11 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
       'An undefined isolation level or acquire mode, or a negative byte limit in ShareFetch, is accepted, because Kafka has no error for it but UNKNOWN_SERVER_ERROR.',
     pattern: null,
   },
+  {
+    description:
+      "After DeleteRecords, a share group's start offset at once passes the finished records that follow. Acknowledging one again is then ignored, where Kafka still answers INVALID_RECORD_STATE. Neither delivers it again.",
+    pattern: null,
+  },
 ];
 
 export function isKnown(difference: Difference): boolean {
