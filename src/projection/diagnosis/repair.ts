@@ -40,13 +40,20 @@ export function repairOf(partition: PartitionView, view: View): Repair | null {
   if (isQuorumBeyondRepair(view)) return null;
   const diagnosis = diagnosisOf(partition, view);
   const plan = (goal: Repair['goal'], ids: readonly BrokerId[]): Repair => planRepair(view, partition, goal, ids);
-  if (diagnosis.kind === 'unavailable') return plan('leader', brokersForLeader(view, partition, diagnosis));
+  if (diagnosis.kind === 'unavailable')
+    return mayLackMetadata(view) ? plan('quorum', []) : plan('leader', brokersForLeader(view, partition, diagnosis));
   const { kind, leader, minIsr, isrBlockedBy } = diagnosis;
   if (isrBlockedBy === 'quorum') return plan('quorum', []);
   if (kind === 'stalled' && isrBlockedBy !== null) return plan('commits', [leader]);
   if (kind !== 'belowMinIsr' || minIsr > partition.replicas.length) return null;
   const followers = partition.replicas.filter((id) => id !== leader);
   return plan('writes', [leader, ...cheapest(followers, minIsr - 1, (id) => costOf(plan('writes', [leader, id])))]);
+}
+
+/** A KRaft view has the running nodes' metadata. A majority that is down may have committed another ISR without them. */
+function mayLackMetadata({ run, quorum, metadata }: View): boolean {
+  const down = quorum.servers.filter((server) => server.isObserver !== true && isDown(server));
+  return run.mode === 'kraft' && metadata.known && 2 * down.length > voterCountOf(quorum);
 }
 
 /** Returns whether so many voters have lost their disks that the others can neither elect a leader nor replace them. */

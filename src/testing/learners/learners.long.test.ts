@@ -17,9 +17,12 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 11, 71, 149, 166, 218, 264, 516])(
   },
 );
 
-test.each([1, 2, 3, 4, 5, 6])('a cluster in zones shows and says only what is true to learner %i', async (seed) => {
-  expect(await failureReport(zonesVisitOf(seed))).toBeNull();
-});
+test.each([1, 2, 3, 4, 5, 6, 615])(
+  'a cluster in zones shows and says only what is true to learner %i',
+  async (seed) => {
+    expect(await failureReport(zonesVisitOf(seed))).toBeNull();
+  },
+);
 
 test.each([1, 3, 7, 94])('a share group shows and says only what is true to learner %i', async (seed) => {
   expect(await failureReport(shareVisitOf(seed))).toBeNull();
