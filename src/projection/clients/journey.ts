@@ -2,7 +2,7 @@ import { findProducer } from '../../engine/log/producer-state.ts';
 import { abortedBetween, batchesBetween } from '../../engine/log/read.ts';
 import { isTransactional, producerId } from '../../engine/protocol/record-batch.ts';
 import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
-import { arrayToList } from '../../engine/kernel/persistent-array.ts';
+import { arrayGet, arrayToList } from '../../engine/kernel/persistent-array.ts';
 import { mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
@@ -70,8 +70,14 @@ function journeyOfSent(memory: ClientsHistory, world: World, watch: SentWatch): 
   if (held === null) return { key: null, offset: null, steps: [begun], isForgotten: false, transaction: null };
   const { batch, index } = held;
   const key = `${batch.topic}-${batch.partition}`;
+  const baseTimestampMs = arrayGet(batch.records, 0)?.record.timestamp;
   const sent = memory.batches.items.filter(
-    (one) => one.client === client && one.key === key && one.sentUs >= atUs && one.recordCount === batch.records.length,
+    (one) =>
+      one.client === client &&
+      one.key === key &&
+      one.sentUs >= atUs &&
+      one.recordCount === batch.records.length &&
+      one.baseTimestampMs === baseTimestampMs,
   );
   const crc = held.isInFlight ? sent.at(-1)?.crc : undefined;
   const appended = memory.steps.items.find(
