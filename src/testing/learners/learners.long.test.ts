@@ -24,7 +24,7 @@ test.each([1, 2, 3, 4, 5, 6, 615])(
   },
 );
 
-test.each([1, 3, 7, 94, 293])('a share group shows and says only what is true to learner %i', async (seed) => {
+test.each([1, 3, 7, 94, 293, 390])('a share group shows and says only what is true to learner %i', async (seed) => {
   expect(await failureReport(shareVisitOf(seed))).toBeNull();
 });
 

@@ -1,6 +1,6 @@
 import { isDown } from '../../projection/leading-replica.ts';
 import { latestFailureOf, shareStateAt, type ShareGroupView } from '../../projection/share-groups-view.ts';
-import { isFault } from '../../projection/event-classes.ts';
+import { classOf, isFault } from '../../projection/event-classes.ts';
 import { isOfTopics, since, type ApplicationContext, type ApplicationReport } from './application-report.ts';
 
 /** Returns the reports on the members of share groups, and on deliveries that fail. */
@@ -48,7 +48,10 @@ function abandonedLocks(
         return [
           {
             kind: 'state',
-            atUs: view.events.findLast((entry) => entry.host === host && isFault(entry))?.atUs ?? 0,
+            atUs:
+              view.events.findLast(
+                (entry) => entry.host === host && isFault(entry) && classOf(entry).subject === 'machines',
+              )?.atUs ?? 0,
             question: { kind: 'processing', groupId, key, offset },
             headline: `${strings.memberIs[isDown(consumer) ? 'off' : 'paused'](host)} ${strings.share.stillLocked(offset)}`,
             detail: strings.share.stillLockedDetail,
