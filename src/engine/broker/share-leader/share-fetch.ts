@@ -8,7 +8,7 @@ import { type TopicIdPartition, sameIdPartition, RECORD_LIMIT_MODE } from '../..
 import type { ShareWork } from '../coordinators/share-work.ts';
 import { groupOverrides } from '../groups/group-state.ts';
 import { upperBound } from '../responses/read-partition.ts';
-import { type SharePartition, nextFetchOffset, inFlightEnd } from '../shares/share-partition.ts';
+import { type SharePartition, nextFetchOffset, inFlightEnd, sharePartitionKey } from '../shares/share-partition.ts';
 import {
   type ShareError,
   type FetchedShare,
@@ -19,6 +19,7 @@ import {
 import { canAcquire, type Acquisition, acquireRecords } from './acquire.ts';
 import { ledReplica, ensureSharePartition } from './load-partition.ts';
 import { changeSharePartition, archiveMissing } from './record-states.ts';
+import { mapSet } from '../../kernel/persistent-map.ts';
 
 interface Source {
   readonly part: SharePartition;
@@ -60,7 +61,10 @@ export function tryShareFetch(work: ShareWork, waiting: ShareRequest, timing: 'm
   const reads = readSources(
     work,
     groupId,
-    sources.filter(({ part }) => canAcquire(work, part)),
+    inReadOrder(
+      work,
+      sources.filter(({ part }) => canAcquire(work, part)),
+    ),
     body,
   );
   const sizeBytes = reads.reduce((sum, { read }) => sum + (read.error === null ? read.sizeBytes : Infinity), 0);
@@ -82,6 +86,25 @@ export function tryShareFetch(work: ShareWork, waiting: ShareRequest, timing: 'm
     return result;
   });
   return { ...request, fetch: null, fetched: [...fetched, ...request.fetched] };
+}
+
+/**
+ * Puts the partitions last whose fetch offset has moved, and notes that offset. Kafka has to look it up with an earlier
+ * read, whose result it appends to the others (DelayedShareFetch.combineLogReadResponse).
+ */
+function inReadOrder({ share }: ShareWork, sources: readonly Source[]): readonly Source[] {
+  const unmoved: Source[] = [];
+  const moved: Source[] = [];
+  for (const source of sources) {
+    const lookedUpOffset = nextFetchOffset(source.part);
+    if (lookedUpOffset === source.part.lookedUpOffset) unmoved.push(source);
+    else {
+      const part = { ...source.part, lookedUpOffset };
+      share.partitions = mapSet(share.partitions, sharePartitionKey(part), part);
+      moved.push({ ...source, part });
+    }
+  }
+  return [...unmoved, ...moved];
 }
 
 interface SourceRead extends Source {

@@ -57,7 +57,9 @@ export function onShareLeaderRequest(work: ShareWork, requestId: number, frame: 
     if (request.error.errorCode === 0 && fetch !== null && !fetch.isRenewAck && sessionEpoch !== CLOSE_SESSION_EPOCH) {
       // Each request starts with another partition, so that none starves.
       const all = shareSessionOf(work, request)?.partitions ?? [];
-      const first = sessionEpoch % Math.max(1, all.length);
+      const existing = all.filter((id) => existingTopic(work.state, id) !== null);
+      const start = existing[sessionEpoch % Math.max(1, existing.length)];
+      const first = start === undefined ? 0 : all.indexOf(start);
       request = tryShareFetch(
         work,
         { ...request, fetch: { body: fetch, partitions: [...all.slice(first), ...all.slice(0, first)] } },

@@ -51,6 +51,8 @@ export interface SharePartition extends SharePartitionId {
   readonly stateEpoch: number;
   /** The group has finished with all earlier records. */
   readonly startOffset: Offset;
+  /** The fetch offset of the latest read. */
+  readonly lookedUpOffset?: Offset;
   /** The in-flight records in offset order. An offset from `startOffset` on that is in no run is available. */
   readonly runs: readonly RecordRun[];
 }

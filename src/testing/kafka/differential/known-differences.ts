@@ -145,6 +145,15 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
       "After DeleteRecords, a share group's start offset at once passes the finished records that follow. Acknowledging one again is then ignored, where Kafka still answers INVALID_RECORD_STATE. Neither delivers it again.",
     pattern: null,
   },
+  {
+    description:
+      'After a fetch for a share partition whose state was deleted, an acknowledgment gets UNKNOWN_TOPIC_OR_PARTITION, because the leader has dropped the partition. Kafka may still have it cached, and answers INVALID_RECORD_STATE.',
+    pattern:
+      /^4.4 ShareAcknowledge.responses.partitions.errorCode: Kafka "INVALID_RECORD_STATE", Highwater "UNKNOWN_TOPIC_OR_PARTITION"/,
+    condition: ({ history }) =>
+      history.at(-2)?.request.api === 'ShareFetch' &&
+      history.some(({ request }) => /^Delete(Groups|ShareGroupOffsets)$/.test(request.api)),
+  },
 ];
 
 export function isKnown(difference: Difference): boolean {
