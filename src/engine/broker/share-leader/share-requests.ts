@@ -1,3 +1,4 @@
+import { required } from '../../kernel/assert.ts';
 import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
 import { type ErrorName, errorName } from '../../protocol/errors.ts';
 import type { ShareAcknowledgeRequest } from '../../protocol/generated/share-acknowledge-request.ts';
@@ -11,7 +12,7 @@ import {
   existingTopic,
 } from '../coordinators/share-work.ts';
 import { topicNameOf } from '../metadata/metadata-cache.ts';
-import type { SharePartitionId } from '../shares/share-partition.ts';
+import type { SharePartition, SharePartitionId } from '../shares/share-partition.ts';
 import {
   type ShareRequest,
   NO_SHARE_ERROR,
@@ -168,6 +169,18 @@ export function onShareStateRead(work: ShareWork, loadId: number, result: StateR
   for (const request of fetchesOf(work, part)) updateRequest(work, request, withFailedPartition(request, part, error));
 }
 
+/** Unloads a share partition. The fetches that wait for it get nothing from it, and only a later one loads it again. */
+function fence(work: ShareWork, part: SharePartition): void {
+  unloadSharePartition(work, part, 'fenced');
+  for (const request of fetchesOf(work, part)) {
+    const { body, partitions } = required(request.fetch, 'a waiting fetch');
+    updateRequest(work, request, {
+      ...request,
+      fetch: { body, partitions: partitions.filter((one) => !sameIdPartition(one, part)) },
+    });
+  }
+}
+
 export function onShareStateWritten(
   work: ShareWork,
   { loadId, writeId }: Extract<PersisterPurpose, { type: 'write' }>,
@@ -181,7 +194,7 @@ export function onShareStateWritten(
   const part = findSharePartition(work, result);
   if (part?.loadId === loadId) {
     const isFenced = ['NOT_LEADER_OR_FOLLOWER', 'UNKNOWN_TOPIC_OR_PARTITION'].includes(errorName(error.errorCode));
-    if (isFenced) unloadSharePartition(work, part, 'fenced');
+    if (isFenced) fence(work, part);
     else changeSharePartition(work, part, (draft) => finishChanges(work, draft, writeId, error));
     // As in Kafka, a release alone wakes no fetch. The record goes to the next one that arrives or expires.
     if (findSharePartition(work, part)?.startOffset !== part.startOffset) wakeFetches(work, part);
