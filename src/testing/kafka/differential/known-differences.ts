@@ -65,7 +65,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     description:
-      'A group whose first commit stored nothing is listed at once. Kafka 4 hides it until an unrelated write, as a side effect of its snapshots.',
+      'A group whose first commit or offset reset stored nothing is listed at once. Kafka 4 hides it until an unrelated write, as a side effect of its snapshots.',
     pattern: null,
   },
   {
@@ -142,8 +142,15 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     description:
-      "After DeleteRecords, a share group's start offset at once passes the finished records that follow. Acknowledging one again is then ignored, where Kafka still answers INVALID_RECORD_STATE. Neither delivers it again.",
-    pattern: null,
+      "After DeleteRecords, a share group's start offset at once passes the finished records that follow. Kafka stops at the log start offset until the next acknowledgment. Neither delivers those records again.",
+    pattern: /^4.4 DescribeShareGroupOffsets.groups.topics.partitions.startOffset:/,
+    condition: ({ text, history }) => {
+      const [, kafka, highwater] = /Kafka ([1-9][0-9]*), Highwater ([0-9]+)/.exec(text) ?? [];
+      return (
+        Number(highwater) > Number(kafka) &&
+        history.some(({ responses }) => formatValue(responses).includes(`lowWatermark:${kafka},`))
+      );
+    },
   },
   {
     description:
