@@ -2,7 +2,7 @@ import type { PartitionId } from './units.ts';
 
 /** The names are cached because they are map keys in most steps, and a new string must be hashed or compared in full. */
 const namesByTopic = new Map<string, string[]>();
-/** A served cluster can see any number of topics. */
+/** The cache is cleared at this size, because a served cluster can see any number of topics. */
 const MAX_TOPICS = 2000;
 
 /** Returns a partition's name, such as `orders-0` (TopicPartition.toString). */

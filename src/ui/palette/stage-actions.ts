@@ -4,8 +4,9 @@ import { focusPartition } from '../../app/store/selectors.ts';
 import { STAGE_VIEWS } from '../../scenario/links/view-state.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { sendCommands } from '../menus/use-send.ts';
-import { addProcessor, newShareGroup } from '../stage/partitions/topic-commands.ts';
+import { addProcessor } from '../stage/partitions/topic-commands.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
+import { addShareGroup } from '../stage/partitions/add-share-group.ts';
 
 /** Returns the actions that choose the view of Simple, and those that add a processor or a share group to the topic in focus. */
 export function stageActions(
@@ -32,11 +33,7 @@ export function stageActions(
     id: 'shareGroup',
     icon: 'plus',
     text: `${partitions.addLabel(partitions.add.group)}: ${partitions.add.shareGroup}`,
-    press: () => {
-      const { groupId, commands } = newShareGroup(store.getState().view, topic);
-      setUiState(store, { chosenGroup: groupId });
-      sendCommands(playground, commands);
-    },
+    press: () => addShareGroup(playground, topic),
   };
   return withSubject(topic, [...views, ...processors, shareGroup]);
 }

@@ -89,17 +89,17 @@ export function tryShareFetch(work: ShareWork, waiting: ShareRequest, timing: 'm
 }
 
 /**
- * Puts the partitions last whose fetch offset has moved, and notes that offset. Kafka has to look it up with an earlier
- * read, whose result it appends to the others (DelayedShareFetch.combineLogReadResponse).
+ * Records each partition's fetch offset, and moves a partition to the end if that offset has changed. Kafka reads
+ * such a partition separately, and appends the result to the others (DelayedShareFetch.combineLogReadResponse).
  */
 function inReadOrder({ share }: ShareWork, sources: readonly Source[]): readonly Source[] {
   const unmoved: Source[] = [];
   const moved: Source[] = [];
   for (const source of sources) {
-    const lookedUpOffset = nextFetchOffset(source.part);
-    if (lookedUpOffset === source.part.lookedUpOffset) unmoved.push(source);
+    const lastFetchOffset = nextFetchOffset(source.part);
+    if (lastFetchOffset === source.part.lastFetchOffset) unmoved.push(source);
     else {
-      const part = { ...source.part, lookedUpOffset };
+      const part = { ...source.part, lastFetchOffset };
       share.partitions = mapSet(share.partitions, sharePartitionKey(part), part);
       moved.push({ ...source, part });
     }

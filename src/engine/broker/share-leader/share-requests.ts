@@ -170,7 +170,7 @@ export function onShareStateRead(work: ShareWork, loadId: number, result: StateR
 }
 
 /** Unloads a share partition. The fetches that wait for it get nothing from it, and only a later one loads it again. */
-function fence(work: ShareWork, part: SharePartition): void {
+function fenceSharePartition(work: ShareWork, part: SharePartition): void {
   unloadSharePartition(work, part, 'fenced');
   for (const request of fetchesOf(work, part)) {
     const { body, partitions } = required(request.fetch, 'a waiting fetch');
@@ -194,7 +194,7 @@ export function onShareStateWritten(
   const part = findSharePartition(work, result);
   if (part?.loadId === loadId) {
     const isFenced = ['NOT_LEADER_OR_FOLLOWER', 'UNKNOWN_TOPIC_OR_PARTITION'].includes(errorName(error.errorCode));
-    if (isFenced) fence(work, part);
+    if (isFenced) fenceSharePartition(work, part);
     else changeSharePartition(work, part, (draft) => finishChanges(work, draft, writeId, error));
     // As in Kafka, a release alone wakes no fetch. The record goes to the next one that arrives or expires.
     if (findSharePartition(work, part)?.startOffset !== part.startOffset) wakeFetches(work, part);

@@ -52,7 +52,7 @@ export interface SharePartition extends SharePartitionId {
   /** The group has finished with all earlier records. */
   readonly startOffset: Offset;
   /** The fetch offset of the latest read. */
-  readonly lookedUpOffset?: Offset;
+  readonly lastFetchOffset?: Offset;
   /** The in-flight records in offset order. An offset from `startOffset` on that is in no run is available. */
   readonly runs: readonly RecordRun[];
 }

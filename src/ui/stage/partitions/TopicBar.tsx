@@ -8,8 +8,9 @@ import { usePage, usePlayground, useStrings } from '../../context/playground-con
 import { useSend } from '../../menus/use-send.ts';
 import { StageViewSwitch } from '../simple/StageViewSwitch.tsx';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';
-import { addMember, addPartition, addProcessor, newShareGroup, requestedPartitionCount } from './topic-commands.ts';
+import { addMember, addPartition, addProcessor, requestedPartitionCount } from './topic-commands.ts';
 import { useRepeatableCommand } from './use-repeatable-command.ts';
+import { addShareGroup } from './add-share-group.ts';
 
 /** Names the topic, and offers more partitions. */
 export const TopicBar = memo(function TopicBar({
@@ -99,7 +100,8 @@ interface AddReadersProps {
 
 /** Adds a member, a group or a processor. */
 export const AddReaders = memo(function AddReaders({ topic, groupId, offersProcessor }: AddReadersProps) {
-  const { store } = usePage().playground;
+  const { playground } = usePage();
+  const { store } = playground;
   const { add, addLabel } = useStrings().stage.partitions;
   const send = useSend();
   const isProcessor = usePlayground(
@@ -107,14 +109,13 @@ export const AddReaders = memo(function AddReaders({ topic, groupId, offersProce
   );
   const isKRaft = usePlayground(({ view }) => view.run.mode === 'kraft');
   const addGroup = useAdd(({ view }) => addMember(view, topic, null));
-  const addShareGroup = (): void => {
-    const added = newShareGroup(store.getState().view, topic);
-    setUiState(store, { chosenGroup: added.groupId });
-    send(added.commands);
-  };
   const groups = [
     { text: add.consumerGroup, press: addGroup },
-    { text: isKRaft ? add.shareGroup : add.noShareGroup, isOff: !isKRaft, press: addShareGroup },
+    {
+      text: isKRaft ? add.shareGroup : add.noShareGroup,
+      isOff: !isKRaft,
+      press: () => addShareGroup(playground, topic),
+    },
   ];
   const processors = [false, true].map((isTransactional) => ({
     text: isTransactional ? add.transactional : add.plain,
