@@ -1,6 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { findBrowser } from './browser.mjs';
 import { freePort } from './ports.mjs';
 import { programs, root, runPackage } from './run-step.mjs';
@@ -11,7 +12,7 @@ import { programs, root, runPackage } from './run-step.mjs';
  * @property {number} passed
  * @property {number} failed
  * @property {number} skipped
- * @property {string[]} failedTests The file and title of each failed test.
+ * @property {string[]} failedTests The file, title and start of the error of each failed test.
  * @property {{ name: string, ms: number }[]} files
  */
 
@@ -46,7 +47,9 @@ export async function unitTests(tier) {
     failedTests: report.testResults
       .filter((file) => file.status === 'failed')
       .map(({ name, assertionResults }) => {
-        const titles = assertionResults.filter((test) => test.status === 'failed').map((test) => test.fullName);
+        const titles = assertionResults
+          .filter((test) => test.status === 'failed')
+          .map((test) => `${test.fullName} (${summaryOf(test.failureMessages[0])})`);
         return `${relative(root, name)}: ${titles.join('; ') || 'outside its tests'}`;
       }),
     files: report.testResults.map(({ name, startTime, endTime }) => ({
@@ -87,7 +90,12 @@ export async function browserTests(tier) {
  * @returns {string[]}
  */
 function failedSpecsOf({ specs, suites = [] }) {
-  const own = specs.filter(({ ok }) => !ok).map(({ file, title }) => `e2e/${file}: ${title}`);
+  const own = specs
+    .filter(({ ok }) => !ok)
+    .map(({ file, line, title, tests }) => {
+      const error = tests[0]?.results[0]?.error;
+      return `e2e/${file}: ${title} (${basename(error?.location?.file ?? file)}:${error?.location?.line ?? line}: ${summaryOf(error?.message)})`;
+    });
   return [...own, ...suites.flatMap(failedSpecsOf)];
 }
 
@@ -98,6 +106,11 @@ function failedSpecsOf({ specs, suites = [] }) {
 function durationOf({ specs, suites = [] }) {
   const own = specs.flatMap(({ tests }) => tests.flatMap(({ results }) => results.map(({ duration }) => duration)));
   return [...own, ...suites.map(durationOf)].reduce((sum, ms) => sum + ms, 0);
+}
+
+/** Returns the start of an error on one line, for CI systems that keep only the end of the output. */
+function summaryOf(message = '') {
+  return stripVTControlCharacters(message).replaceAll(/\s+/g, ' ').slice(0, 400);
 }
 
 /**
