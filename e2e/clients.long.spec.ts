@@ -99,6 +99,11 @@ test('a new consumer group takes every partition, and can be paused, reconfigure
   await expect(member.getByText(/^orders-\d/)).toHaveCount(3);
   await expect(panel.getByRole('img', { name: /^A rebalance/ })).toBeVisible();
 
+  // Only records that the group has processed can be repeated after the reset.
+  const count = async (name: string): Promise<number> =>
+    Number(await panel.locator('.delivery div', { hasText: name }).locator('dd').innerText());
+  await expect.poll(() => count('processed')).toBeGreaterThan(20);
+
   await button(panel, 'roundrobin').click();
   await expect(panel.getByRole('button', { name: 'roundrobin', pressed: true })).toBeVisible();
 
@@ -106,8 +111,7 @@ test('a new consumer group takes every partition, and can be paused, reconfigure
   await dialog.getByRole('button', { name: /^Stop its/ }).click();
   await expect(dialog.getByRole('button', { name: /^Stop its/ })).toBeHidden();
   await button(dialog, 'Reset').click();
-  const repeated = panel.locator('.delivery div', { hasText: 'repeated' }).locator('dd');
-  await expect.poll(async () => Number(await repeated.innerText())).toBeGreaterThan(20);
+  await expect.poll(() => count('repeated')).toBeGreaterThan(20);
 
   await panel.getByRole('button', { name: 'Pause consumer-2' }).click();
   await expect(member.getByText(/^paused/)).toBeVisible();

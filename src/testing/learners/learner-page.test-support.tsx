@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import type { ReactNode } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { startPlayground, type Playground } from '../../app/playground.ts';
 import type { DetailLevel } from '../../app/store/playground-store.ts';
@@ -38,7 +39,7 @@ export class LearnerPage {
   private readonly errors: unknown[] = [];
   private readonly root: Root;
 
-  constructor(session: LearnerSession, level: DetailLevel) {
+  constructor(session: LearnerSession, level: DetailLevel, views: ReactNode = <CheckedViews />) {
     Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
     Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
     Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => 480 });
@@ -50,9 +51,7 @@ export class LearnerPage {
       <PageContext
         value={{ playground: this.playground, frames, memoryOnlySinceUs: null, packets: emptyStagePainter() }}
       >
-        <StringsProvider>
-          <CheckedViews />
-        </StringsProvider>
+        <StringsProvider>{views}</StringsProvider>
       </PageContext>,
     );
   }

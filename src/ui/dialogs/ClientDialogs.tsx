@@ -7,6 +7,7 @@ import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
+import { shownGroup } from '../panels/clients/shown-client.ts';
 
 const VALUE_BYTES = 24;
 
@@ -119,11 +120,8 @@ type Commit = 'auto' | 'beforeProcessing' | 'afterProcessing';
 /**
  * Returns the default group: the one in the Clients panel, else that of the latest grouped consumer, else a new one.
  */
-function defaultGroup({ uiState, view }: PlaygroundState): string {
-  const { shown } = uiState.clients;
-  return shown?.kind === 'group'
-    ? shown.group
-    : (view.consumers.findLast((row) => row.group !== null)?.group ?? 'readers');
+function defaultGroup(state: PlaygroundState): string {
+  return shownGroup(state) ?? state.view.consumers.findLast((row) => row.group !== null)?.group ?? 'readers';
 }
 
 /** Returns the topic of the consumer that was added last, or else the first topic. */

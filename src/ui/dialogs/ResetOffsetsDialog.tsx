@@ -9,6 +9,8 @@ import { useSend } from '../menus/use-send.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 import { PausedNote, Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
+import { shownGroup } from '../panels/clients/shown-client.ts';
+import type { View } from '../../projection/view.ts';
 
 type Target = 'earliest' | 'latest' | 'offset';
 
@@ -19,56 +21,34 @@ export function ResetOffsetsDialog() {
   const { playground } = usePage();
   const strings = usePanelStrings();
   const send = useSend();
-  const group = usePlayground(({ uiState, view }) => {
-    const { shown } = uiState.clients;
-    return view.groups.find((row) => shown?.kind === 'group' && row.groupId === shown.group) ?? view.groups[0] ?? null;
-  });
+  const [group] = useState(usePlayground((state) => shownGroup(state) ?? state.view.groups[0]?.groupId ?? ''));
+  const partitionCount = usePlayground(({ view }) => partitionsOf(view, group).length);
   const [target, setTarget] = useState<Target>('earliest');
   const [offset, setOffset] = useState('0');
   const to = target === 'offset' ? Number(offset) : target;
-  const commands = (group?.offsets ?? []).map(({ topic, partition }): Command => ({
-    type: 'resetOffsets',
-    group: group?.groupId ?? '',
-    topic,
-    partition,
-    to,
-  }));
-  const [first, ...others] = commands;
-  const last = others.at(-1);
-  const [isFirstDone, setFirstDone] = useState(false);
   const { clients } = strings;
   const [stopped, setStopped] = useState<readonly string[]>([]);
   const { progress, give } = useCommand('byKafka', () => {
-    // If Kafka accepts the first reset, it accepts all. Consumers restart only after the last, which a joining member
-    // would cause to fail.
-    if (last !== undefined && !isFirstDone) {
-      setFirstDone(true);
-      send(others.slice(0, -1));
-      give(last);
-      return null;
-    }
     send(stopped.map((machine): Command => ({ type: 'start', machine })));
     setUiState(playground.store, { dialog: null });
-    return clients.resetDone(group?.groupId ?? '', commands.length, stopped.length);
+    return clients.resetDone(group, partitionCount, stopped.length);
   });
-  const running = usePlayground(
-    ({ view }) => view.consumers.filter((row) => row.group === group?.groupId && isUp(row)).length,
-  );
+  const running = usePlayground(({ view }) => view.consumers.filter((row) => row.group === group && isUp(row)).length);
   const stopAll = (): void => {
-    const members = playground.store
-      .getState()
-      .view.consumers.filter((row) => row.group === group?.groupId && isUp(row));
+    const members = playground.store.getState().view.consumers.filter((row) => row.group === group && isUp(row));
     setStopped([...new Set([...stopped, ...members.map(({ host }) => host)])]);
     send(members.map(({ host }) => ({ type: 'stopProcess', machine: host })));
   };
   return (
     <Modal
-      title={clients.resetOf(group?.groupId ?? '')}
+      title={clients.resetOf(group)}
       submit={clients.reset}
-      disabled={first === undefined || progress.step === 'waiting'}
+      disabled={partitionCount === 0 || progress.step === 'waiting'}
       onSubmit={() => {
-        setFirstDone(false);
-        if (first !== undefined) give(first);
+        const partitions = partitionsOf(playground.store.getState().view, group);
+        give(
+          ...partitions.map(({ topic, partition }): Command => ({ type: 'resetOffsets', group, topic, partition, to })),
+        );
       }}
     >
       <p className="note">{clients.resetNote}</p>
@@ -100,6 +80,13 @@ export function ResetOffsetsDialog() {
       <Progress progress={progress} />
     </Modal>
   );
+}
+
+/** Returns the partitions that a group has offsets for or that its consumers read. A new group may have no offsets yet. */
+function partitionsOf({ groups, consumers, partitions }: View, group: string): View['partitions'] {
+  const keys = new Set(groups.find(({ groupId }) => groupId === group)?.offsets.map(({ key }) => key));
+  const topics = new Set(consumers.filter((row) => row.group === group).map(({ topic }) => topic));
+  return partitions.filter(({ key, topic }) => keys.has(key) || topics.has(topic));
 }
 
 /** A starting consumer counts as up, because it is about to join. */

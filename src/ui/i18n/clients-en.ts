@@ -146,7 +146,7 @@ export const clientsEn = {
   resetOffsets: 'Reset offsets…',
   resetOf: (group: string) => `Reset offsets of ${group}`,
   resetNote:
-    'Offsets can be reset only while the group has no members. Consumers that you stop here restart afterwards.',
+    'Offsets can be reset only while the group has no members. Consumers that you stop here restart after the reset.',
   resetDone: (group: string, partitions: number, started: number) =>
     `Offsets of ${group} were reset in ${partitions} partition${partitions === 1 ? '' : 's'}${started === 0 ? '. New members will start reading there.' : ', and its consumers are restarting.'}`,
   stopMembers: (count: number) => `Stop ${count === 1 ? 'its consumer' : `its ${count} consumers`}`,

@@ -46,7 +46,12 @@ function pressOf(playground: Playground, command: Command): (() => void) | null 
   const dialog = DIALOGS[command.type];
   if (dialog !== undefined && 'topic' in command) {
     const chosenPartition = `${command.topic}-${('partition' in command ? command.partition : 0) ?? 0}`;
-    return () => setUiState(store, { dialog, chosenPartition });
+    return () => {
+      const { clients } = store.getState().uiState;
+      const shown =
+        command.type === 'resetOffsets' ? ({ kind: 'group', group: command.group } as const) : clients.shown;
+      setUiState(store, { dialog, chosenPartition, clients: { ...clients, shown } });
+    };
   }
   if (command.type === 'alterProducer' || command.type === 'alterConsumer')
     return () => showClient(store, command.client);

@@ -35,3 +35,8 @@ export function shownClient(state: PlaygroundState): string {
     ''
   );
 }
+
+/** Returns the group that is shown, or null if another kind of client is. */
+export function shownGroup(state: PlaygroundState): string | null {
+  return /^group (.*)/.exec(shownClient(state))?.[1] ?? null;
+}
