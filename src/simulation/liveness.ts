@@ -161,7 +161,9 @@ function hasLogOfDeletedTopic(player: Player, brokerId: number, { key, topic }: 
   const broker = brokerInProcess(process);
   const topicId =
     broker === null ? null : ((mapGet(broker.partitions, key)?.log ?? mapGet(broker.idleLogs, key))?.topicId ?? null);
-  return topicId !== null && uuidToBase64(topicId) !== player.checker.checkerState.topics.ids.get(topic)?.at(-1);
+  return (
+    topicId !== null && uuidToBase64(topicId) !== player.checker.checkerState.topics.ids.get(topic)?.at(-1)?.topicId
+  );
 }
 
 /** Checks that in-sync replicas agree on their common committed range, except in a rewritten epoch. */

@@ -20,6 +20,7 @@ export function acknowledgedRecords(): Invariant {
   return {
     id: 'acknowledged-records',
     events: ['RecordsAcknowledged', 'RecordsAppended', 'LeaderElected', 'BecameLeader', 'LogTruncated'],
+    partitionTables: [deposed],
     trim: () => trimOldest(sentCrcs),
     onTrace(record, checkerState) {
       const { event } = record;

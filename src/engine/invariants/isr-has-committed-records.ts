@@ -19,6 +19,10 @@ export function isrHasCommittedRecords(): Invariant {
   const removed = new Map<string, readonly number[]>();
   return {
     id: 'isr-has-committed-records',
+    partitionTables: [removed],
+    trim({ topics }) {
+      for (const topic of deleted) if (topics.forgotten.has(topic)) deleted.delete(topic);
+    },
     events: [
       'IsrChangeRequested',
       'IsrChanged',

@@ -29,7 +29,9 @@ export function producedInOrder(): Invariant {
   let lossCount = 0;
   return {
     id: 'produced-in-order',
-    partitionTables: [ledEpochs],
+    get partitionTables() {
+      return [ledEpochs, ...orders.values()];
+    },
     events: [
       'LeaderElected',
       'BecameLeader',

@@ -1,7 +1,7 @@
 import type { Checker } from './checker.ts';
 import { cleanedBelow } from './cleaned-below.ts';
 import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
-import { forgetDeletedTopics } from './deleted-topics.ts';
+import { expireForgottenTopics, forgetDeletedTopics } from './deleted-topics.ts';
 
 /** The number of recent entries that an invariant retains for comparison. */
 const MAX_ENTRIES = 10_000;
@@ -11,6 +11,8 @@ const MAX_ENTRIES = 10_000;
  * end calls this regularly.
  */
 export function trimChecker({ checkerState, invariants }: Checker): void {
+  // This order gives late events one interval to arrive, however many topics are deleted at once.
+  expireForgottenTopics(checkerState, invariants);
   forgetDeletedTopics(checkerState, invariants);
   const floorOf = (key: string): number =>
     Math.min(cleanedBelow(checkerState, key), checkerState.committed.get(key)?.at(-1)?.endOffset ?? 0);

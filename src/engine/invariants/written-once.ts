@@ -44,6 +44,9 @@ export function writtenOnce(): Invariant {
   };
   return {
     id: 'written-once',
+    get partitionTables() {
+      return [...clients.values()];
+    },
     events: [
       'RecordsAppended',
       'RecordsAcknowledged',

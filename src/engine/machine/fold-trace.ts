@@ -7,7 +7,8 @@ import type { ProcessCommandInput, ProcessTrace } from './process-kinds.ts';
 
 /** Memoizes the hashes of names. The values are pure, so the cache can live outside the state. */
 const nameHashes = new Map<string, number>();
-const MAX_NAMES = 50_000;
+/** The cache is cleared at this size, which frees the names of deleted topics. */
+const MAX_NAMES = 2000;
 /** The size of a direct-mapped cache, indexed by a name's length and two letters, that serves most lookups. */
 const SLOTS = 128;
 const slotNames: string[] = Array.from({ length: SLOTS }, () => '');

@@ -24,6 +24,7 @@ import {
   type TestBroker,
 } from '../broker.test-support.ts';
 import { findSession } from './session-cache.ts';
+import { mapValues } from '../../kernel/persistent-map.ts';
 
 interface FetchOptions {
   readonly replicaId?: number;
@@ -263,6 +264,20 @@ describe('fetch session cache', () => {
     expect(broker.state.fetchSessions.evictions).toBe(1);
     for (let i = 0; i < 8; i++) fetchNow(broker, { sessionEpoch: 0, partitions: one });
     expect(findSession(broker.state.fetchSessions, follower.sessionId)?.privileged).toBe(true);
+  });
+
+  test("closes a follower's abandoned session only after its topics are deleted", () => {
+    const broker = leaderOf(1, [0], [1, 2]);
+    const open = (replicaId: number) => fetchNow(broker, { replicaId, sessionEpoch: 0, partitions: one }).sessionId;
+    const followers = () => mapValues(broker.state.fetchSessions.sessions).filter(({ privileged }) => privileged);
+    const consumer = open(-1);
+    open(2);
+    open(2);
+    expect(followers()).toHaveLength(2);
+    sendUpdateMetadata(broker, [1, 2], { partitionIndex: 0, leader: -2 });
+    open(-1);
+    expect(followers()).toEqual([]);
+    expect(findSession(broker.state.fetchSessions, consumer)).not.toBeNull();
   });
 
   test('evicts a session that has been unused for two minutes', () => {

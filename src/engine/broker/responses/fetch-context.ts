@@ -26,6 +26,7 @@ import {
   removeSession,
   type NewSession,
 } from '../fetch-sessions/session-cache.ts';
+import { mapValues } from '../../kernel/persistent-map.ts';
 
 const FIRST_VERSION_WITH_TOPIC_IDS = 13;
 const SESSIONLESS: FetchContext = { kind: 'sessionless' };
@@ -162,14 +163,27 @@ function closeSession(state: BrokerState, session: FetchSession): BrokerState {
 }
 
 /**
+ * Closes the followers' sessions whose topics have all been deleted, because an idle fetcher stops without closing its
+ * session. `Simplified:` Kafka keeps them until the cache is full.
+ */
+function closeAbandonedSessions(state: BrokerState): BrokerState {
+  const isDeleted = ({ key, topicId }: FetchedPartition): boolean =>
+    key !== '' && topicNameOf(state.metadata, topicId) === null;
+  return mapValues(state.fetchSessions.sessions)
+    .filter(({ privileged, usesTopicIds, partitions }) => privileged && usesTopicIds && partitions.every(isDeleted))
+    .reduce(closeSession, state);
+}
+
+/**
  * Creates a session and returns its id, or 0 if the cache is full and nothing can be evicted
  * (FetchSessionCacheShard.maybeCreateSession).
  */
 export function createSession(
-  state: BrokerState,
+  before: BrokerState,
   wanted: NewSession,
   scope: BrokerScope,
 ): { readonly state: BrokerState; readonly sessionId: number } {
+  const state = closeAbandonedSessions(before);
   const params = { nowMs: scope.context.nowMs, slots: state.config.maxIncrementalFetchSessionCacheSlots };
   const eviction = chooseEviction(state.fetchSessions, wanted, params);
   if (eviction === 'refused')

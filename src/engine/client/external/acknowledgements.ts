@@ -1,26 +1,9 @@
-import { mapDelete, mapEntries, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { BrokerId } from '../../kernel/units.ts';
 import { usesTopicIds } from '../../protocol/api-versions.ts';
-import type { MetadataResponse } from '../../protocol/generated/metadata-response.ts';
 import { baseSequence, producerId, recordCount, storedCrc } from '../../protocol/record-batch.ts';
 import type { RequestFrameOf, ResponseFrameOf } from '../../protocol/wire.ts';
 import type { ClientTrace } from '../trace.ts';
-import type { DeleteTopicsResponse } from '../../protocol/generated/delete-topics-response.ts';
-
-/** Topic names by id. Produce requests of version 13 and later name topics only by id. */
-export type TopicNames = PersistentMap<string>;
-
-export function withTopicNames(known: TopicNames, { topics }: MetadataResponse): TopicNames {
-  let names = known;
-  for (const { topicId, name } of topics)
-    if (name !== null && mapGet(names, topicId) !== name) names = mapSet(names, topicId, name);
-  return names;
-}
-
-export function withoutDeletedTopics(known: TopicNames, { responses }: DeleteTopicsResponse): TopicNames {
-  const deleted = new Set(responses.filter(({ errorCode }) => errorCode === 0).map(({ name }) => name));
-  return mapEntries(known).reduce((names, [id, name]) => (deleted.has(name) ? mapDelete(names, id) : names), known);
-}
+import { findTopicName, type TopicNames } from './topic-names.ts';
 
 /** Returns an event for each batch that a response acknowledges, so that the invariants cover a real client's records. */
 export function acknowledgementsOf(
@@ -36,7 +19,7 @@ export function acknowledgementsOf(
   const key = usesTopicIds(request) ? 'topicId' : 'name';
   const acks = request.body.acks === 1 ? 1 : -1;
   for (const result of response.body.responses) {
-    const topic = key === 'name' ? result.name : mapGet(topicNames, result.topicId);
+    const topic = key === 'name' ? result.name : findTopicName(topicNames, result.topicId);
     const sent = request.body.topicData.find((one) => one[key] === result[key]);
     for (const { index: partition, errorCode, baseOffset } of result.partitionResponses) {
       const batch = sent?.partitionData.find(({ index }) => index === partition)?.records?.[0];

@@ -7,8 +7,9 @@ import { decodeClientRequest } from '../../protocol/client-request.ts';
 import type { Features } from '../../protocol/features.ts';
 import type { RequestFrame, WireMessage, RequestFrameOf } from '../../protocol/wire.ts';
 import type { ClientTrace } from '../trace.ts';
-import { type TopicNames, withTopicNames, withoutDeletedTopics, acknowledgementsOf } from './acknowledgements.ts';
+import { acknowledgementsOf } from './acknowledgements.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
+import { NO_TOPIC_NAMES, withTopicNames, type TopicNames } from './topic-names.ts';
 
 export interface ExternalConfig {
   /** The `client.id` that the real client sends, which may differ from the name of its machine. */
@@ -55,7 +56,7 @@ const OWNER = 'external';
  */
 export const externalClient: Machine<ProcessStart<ExternalConfig>, ExternalState, Input, Effect> = {
   init: ({ config, host }) => ({
-    state: { config, host, topicNames: emptyMap(), connections: emptyMap() },
+    state: { config, host, topicNames: NO_TOPIC_NAMES, connections: emptyMap() },
     effects: [],
   }),
   step(state, input) {
@@ -120,7 +121,6 @@ function onResponse(work: Work, connection: ConnectionId, message: WireMessage):
   work.effects.push({ type: 'output', connection, message });
   if (message.kind !== 'response') return;
   if (message.api === 'Metadata') work.topicNames = withTopicNames(work.topicNames, message.body);
-  if (message.api === 'DeleteTopics') work.topicNames = withoutDeletedTopics(work.topicNames, message.body);
   const known = mapGet(work.connections, String(connection));
   const request = known?.produces[0];
   if (message.api !== 'Produce' || known === undefined || request === undefined) return;
