@@ -130,7 +130,7 @@ function checkCells({ names: [, key = ''], cells, text: laneText }: TopicCard, o
   for (const { offset, look, text } of cells.filter((cell) => !cell.look.endsWith('fold'))) {
     const [record, place] = [records.get(offset), `${key} at ${offset}, drawn as ${look} ${text}`];
     check(
-      (record === undefined) === ['compacted', 'deleted'].includes(look),
+      (record === undefined) === ['compacted', 'deleted', 'missing'].includes(look),
       'a lane shows the records of its leader',
       place,
     );

@@ -78,11 +78,12 @@ export const partitionsEn = {
     noConsumer: 'no consumer',
     fault: (times: number) => (times === 0 ? 'Skipped' : times === 2 ? 'Processed twice' : `Processed ${times} times`),
     badge: (times: number) => (times === 0 ? 'skipped' : `×${times}`),
-    ranges: { compacted: 'gap', deleted: 'deleted' },
+    ranges: { compacted: 'gap', deleted: 'deleted', missing: 'missing' },
     rangeHints: {
       fold: (range: string) => `Show offsets ${range}`,
       compacted: (range: string) => `Removed by compaction: ${range}`,
       deleted: (range: string) => `Deleted from the start of the log: ${range}`,
+      missing: (range: string) => `Committed, but missing from the log: ${range}`,
     },
     brackets: {
       open: ['Open transaction', 'Open'],

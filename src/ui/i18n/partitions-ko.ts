@@ -76,11 +76,12 @@ export const partitionsKo: typeof partitionsEn = {
     noConsumer: '컨슈머 없음',
     fault: (times) => (times === 0 ? '건너뜀' : `${times}번 처리됨`),
     badge: (times) => (times === 0 ? '건너뜀' : `×${times}`),
-    ranges: { compacted: '빈자리', deleted: '삭제됨' },
+    ranges: { compacted: '빈자리', deleted: '삭제됨', missing: '사라짐' },
     rangeHints: {
       fold: (range) => `오프셋 ${range} 보기`,
       compacted: (range) => `컴팩션으로 제거됨: ${range}`,
       deleted: (range) => `로그 앞부분에서 삭제됨: ${range}`,
+      missing: (range) => `커밋되었지만 로그에 없음: ${range}`,
     },
     brackets: {
       open: ['진행 중인 트랜잭션', '진행 중'],

@@ -2,14 +2,17 @@ import type { LaneLog, LaneRecord } from '../../projection/focus/lanes-view.ts';
 import { anchorsOf, recentFaultsOf, type Lane } from '../../projection/lanes/lane.ts';
 import { NEWEST_OFFSETS, type OffsetRange } from '../../projection/view.ts';
 
-/** A run of offsets: one record, or offsets that are folded away, were removed by compaction or were deleted. */
+/** A run of offsets: one record, or offsets that are folded away, compacted, deleted, or committed and then lost. */
 type Piece = OffsetRange &
-  ({ readonly kind: 'record'; readonly record: LaneRecord } | { readonly kind: 'fold' | 'compacted' | 'deleted' });
+  (
+    | { readonly kind: 'record'; readonly record: LaneRecord }
+    | { readonly kind: 'fold' | 'compacted' | 'deleted' | 'missing' }
+  );
 
 export type Slot = Piece & { readonly x: number; readonly width: number };
 
 /** The widths include the space between slots. */
-const WIDTHS = { record: 70, fold: 50, compacted: 44, deleted: 60 } as const;
+const WIDTHS = { record: 70, fold: 50, compacted: 44, deleted: 60, missing: 60 } as const;
 /** The state of a record in a share group is written under it. */
 const SHARE_WIDTHS = { ...WIDTHS, record: 82 } as const;
 const FIRST_X = 3;
@@ -67,7 +70,7 @@ export function layoutLane(
 
 /** Covers every offset of the log. Offsets whose records the page does not have are folded. */
 function piecesOf(
-  { logStartOffset, logEndOffset, isCompacted, progress }: Lane,
+  { source, logStartOffset, logEndOffset, highWatermark, isCompacted, progress }: Lane,
   log: LaneLog | undefined,
 ): readonly Piece[] {
   // Records that were deleted before a group had read them get a slot of their own.
@@ -87,13 +90,17 @@ function piecesOf(
     pieces.push({ kind: 'record', from: record.offset, end: record.offset + 1, record });
   }
   fillUpTo(log?.windows.at(-1)?.end ?? logEndOffset);
+  // A disk fault has removed committed records, and no new leader has lowered the high watermark yet.
+  const from = Math.max(logEndOffset, pieces.at(-1)?.end ?? 0);
+  if (source !== null && from < highWatermark) pieces.push({ kind: 'missing', from, end: highWatermark });
   return pieces;
 }
 
 function folded(pieces: readonly Piece[], shown: ReadonlySet<number>, edges: readonly number[]): readonly Piece[] {
   const row: Piece[] = [];
   for (const [i, piece] of pieces.entries()) {
-    if (piece.kind === 'deleted' || (shown.has(i) && piece.kind !== 'fold')) row.push(piece);
+    if (piece.kind === 'deleted' || piece.kind === 'missing' || (shown.has(i) && piece.kind !== 'fold'))
+      row.push(piece);
     else
       row.push({
         kind: 'fold',
@@ -131,7 +138,7 @@ export function bracketsOf({ rolledAt, logStartOffset }: Lane, slots: readonly S
     transactions.push({ id, kind: state, from: continued?.from ?? slot.from, end: slot.end });
   }
   if (transactions.length > 0 || rolledAt === null) return transactions;
-  const end = slots.at(-1)?.end ?? 0;
+  const end = slots.findLast(({ kind }) => kind !== 'missing')?.end ?? 0;
   // Only the newest boundaries are known, so the brackets cover the offsets after the last fold.
   const start = Math.max(slots.findLast(({ kind }) => kind === 'fold')?.end ?? logStartOffset, end - NEWEST_OFFSETS);
   const bases = [start, ...rolledAt.filter((offset) => offset > start)];

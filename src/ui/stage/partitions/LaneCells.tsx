@@ -124,7 +124,7 @@ export const RangeCell = memo(function RangeCell({
   width,
   times,
   isCommitted,
-}: CellProps & OffsetRange & { readonly kind: 'fold' | 'compacted' | 'deleted' }) {
+}: CellProps & OffsetRange & { readonly kind: 'fold' | 'compacted' | 'deleted' | 'missing' }) {
   const { lane } = useStrings().stage.partitions;
   const range = offsetRange(from, end);
   const fits = measure(range, { size: 11 }) <= width - 6;
