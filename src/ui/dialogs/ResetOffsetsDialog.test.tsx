@@ -67,3 +67,13 @@ test('resets the group that the Clients panel shows for the consumer selected on
   await play(0);
   expect(page.container.querySelector('h2')?.textContent).toBe('Reset offsets of readers');
 });
+
+test('requests no further partition after Kafka has rejected the first', async () => {
+  const { page, session, store, play, playUntil, button } = await pageWithNewGroup();
+  setUiState(store, { dialog: 'resetOffsets' });
+  await play(0);
+  button(/^Reset$/)?.click();
+  await playUntil(() => page.container.textContent.includes('the current state is Stable'));
+  await play(5000);
+  expect(session.shown.line.world.commands.filter(({ command }) => command.type === 'resetOffsets')).toHaveLength(1);
+});

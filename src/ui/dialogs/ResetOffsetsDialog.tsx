@@ -45,10 +45,10 @@ export function ResetOffsetsDialog() {
       submit={clients.reset}
       disabled={partitionCount === 0 || progress.step === 'waiting'}
       onSubmit={() => {
-        const partitions = partitionsOf(playground.store.getState().view, group);
-        give(
-          ...partitions.map(({ topic, partition }): Command => ({ type: 'resetOffsets', group, topic, partition, to })),
+        const [first, ...next] = partitionsOf(playground.store.getState().view, group).map(
+          ({ topic, partition }): Command => ({ type: 'resetOffsets', group, topic, partition, to }),
         );
+        if (first !== undefined) give(first, next);
       }}
     >
       <p className="note">{clients.resetNote}</p>
