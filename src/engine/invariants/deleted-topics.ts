@@ -8,8 +8,8 @@ export const MAX_FORGOTTEN_TOPICS = 1000;
 
 /** Tracks which topics have been deleted, which replicas still exist, and which topics simulated clients know. */
 export const DELETION_TRACKER: TraceObserver = {
-  events: ['TopicDeleted', 'BecameLeader', 'BecameFollower', 'ReplicaStopped', 'MetadataUpdated'],
-  onTrace({ event }, { topics }) {
+  events: ['TopicDeleted', 'BecameLeader', 'BecameFollower', 'ReplicaStopped', 'DiskReplaced', 'MetadataUpdated'],
+  onTrace({ host, event }, { topics, brokerOfHost }) {
     if (event.type === 'TopicDeleted') topics.deleted.add(event.topic);
     else if (event.type === 'MetadataUpdated')
       for (const { topic } of event.partitions) topics.knownToClients.add(topic);
@@ -17,6 +17,8 @@ export const DELETION_TRACKER: TraceObserver = {
       topics.replicas.add(replicaKey(event.brokerId, event.topic, event.partition));
     else if (event.type === 'ReplicaStopped' && event.deleted)
       topics.replicas.delete(replicaKey(event.brokerId, event.topic, event.partition));
+    else if (event.type === 'DiskReplaced')
+      for (const key of topics.replicas) if (key.startsWith(`${brokerOfHost.get(host)}/`)) topics.replicas.delete(key);
   },
 };
 

@@ -81,3 +81,18 @@ test.each(MODES)(
     expect(await cluster.violations()).toEqual([]);
   },
 );
+
+test('the invariants free a deleted topic that had a replica on a replaced disk', async () => {
+  const { cluster, run } = await serveCluster({ topics: [{ name: 'orders' }] });
+  onTestFinished(() => cluster.stop());
+  for (const command of [
+    { type: 'powerOff', machine: 'b3' },
+    { type: 'replaceDisk', machine: 'b3' },
+    { type: 'deleteTopic', topic: 'orders' },
+  ] as const) {
+    expect(run.issue(command)).toMatchObject({ ok: true });
+    run.runTo(run.world.nowUs + 20_000_000);
+  }
+  trimChecker(run.checker);
+  expect(run.checker.checkerState.topics.forgotten).toContain('orders');
+});
