@@ -1,7 +1,16 @@
 import { expect, test } from '@playwright/test';
 import { inSyncReplicas, twoReplicas, packJson, lessonsKo } from './bundled.ts';
 import { findings } from './axe-findings.ts';
-import { lessonPanel, openCourse, runPaletteAction, openPaused, setSpeed, toPrediction } from './page-actions.ts';
+import {
+  lessonPanel,
+  openCourse,
+  runPaletteAction,
+  openPaused,
+  pause,
+  play,
+  setSpeed,
+  toPrediction,
+} from './page-actions.ts';
 import { healthy } from './scenes.ts';
 
 /** Plays lessons through the UI. */
@@ -18,12 +27,14 @@ test('gives three hints, the last of which does the task, survives a reload, and
   await lessonPanel(page).getByRole('button', { name: 'Show me the next step' }).click();
   const cutLink = page.getByText('link to leader cut');
   await expect(cutLink).toBeVisible();
+  await pause(page);
   expect(await findings(page, '.left-dock')).toEqual([]);
   // A reload keeps both the run and the lesson's progress.
   await page.reload();
   await expect(lessonPanel(page).getByRole('button', { name: 'Restart the task' })).toBeVisible();
   await expect(cutLink).toBeVisible();
   await setSpeed(page, 10);
+  await play(page);
   await expect(lessonPanel(page).getByText('As you predicted')).toBeVisible();
   expect(await findings(page, '.left-dock')).toEqual([]);
   await lessonPanel(page).getByRole('button', { name: 'Back', exact: true }).click();
