@@ -32,6 +32,8 @@ export async function churnTopics(mode: 'kraft' | 'zookeeper'): Promise<Measurem
       if (round % 5 !== 0) continue;
       await sleep(SETTLE_MS);
       collectGarbage();
+      // V8 frees array buffers in the background, and finishes that before the next collection.
+      collectGarbage();
       const { heapUsed, arrayBuffers } = process.memoryUsage();
       lines.push({
         name: `${mode}: heap after ${round} rounds of ${TOPIC_COUNT} topics`,
