@@ -79,24 +79,26 @@ function addShareConsumer(view: View, topic: string, { groupId, limits }: ShareG
 /** In slow motion, it takes about this many members to keep up with the sample records. */
 const FIRST_SHARE_MEMBERS = 3;
 
-export function addShareGroup(view: View, topic: string): readonly Command[] {
+export function newShareGroup(
+  view: View,
+  topic: string,
+): { readonly groupId: string; readonly commands: readonly Command[] } {
   const groupId = freeGroupId(view, ['packing', 'mailing']);
   const names = view.configs.clients.map(({ name }) => name);
   for (let i = 0; i < FIRST_SHARE_MEMBERS; i++) names.push(nextName('consumer-', names));
   const config = shareConsumerSpec(topic, groupId);
-  return names.slice(-FIRST_SHARE_MEMBERS).map((name) => ({ type: 'addShareConsumer', name, config }));
+  return {
+    groupId,
+    commands: names.slice(-FIRST_SHARE_MEMBERS).map((name) => ({ type: 'addShareConsumer', name, config })),
+  };
 }
 
-function freeGroupId(
-  { groups, shareGroups, consumers }: View,
-  preferred: readonly string[],
-  prefix = 'group-',
-): string {
+function freeGroupId({ groups, shareGroups, consumers }: View, preferred: readonly string[]): string {
   const taken = [
     ...[...groups, ...shareGroups].map(({ groupId }) => groupId),
     ...consumers.flatMap(({ group }) => group ?? []),
   ];
-  return preferred.find((id) => !taken.includes(id)) ?? nextName(prefix, taken);
+  return preferred.find((id) => !taken.includes(id)) ?? nextName('group-', taken);
 }
 
 function specLike(
@@ -125,10 +127,9 @@ function specLike(
 
 /** Adds a processor with an output topic, and a consumer that reads the committed output. */
 export function addProcessor(view: View, topic: string, isTransactional: boolean): readonly Command[] {
-  // The output topic of a processor that was just added does not exist yet.
-  const topics = [...view.topics, ...view.consumers].map((row) => row.topic);
+  const topics = view.topics.map((row) => row.topic);
   const outputTopic = topics.includes('invoices') ? nextName('invoices', topics) : 'invoices';
-  const group = freeGroupId(view, ['invoicing'], 'invoicing-');
+  const group = freeGroupId(view, ['invoicing']);
   const configs = { ...groupMemberOf(topic, group).configs, 'allow.auto.create.topics': 'false' };
   return [
     {
@@ -155,7 +156,7 @@ export function addProcessor(view: View, topic: string, isTransactional: boolean
       name: freeName(view, 'consumer-'),
       config: {
         topic: outputTopic,
-        group: freeGroupId(view, ['ledger'], 'ledger-'),
+        group: freeGroupId(view, ['ledger']),
         configs: { ...configs, 'isolation.level': 'read_committed' },
       },
     },
