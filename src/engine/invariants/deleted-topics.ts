@@ -24,7 +24,7 @@ export const DELETION_TRACKER: TraceObserver = {
 
 /**
  * Frees the state of the deleted topics that have no replica left. Their ids and high watermarks stay until they expire,
- * because these tell a late acknowledgement from one for a new topic with the same name.
+ * because these distinguish a late acknowledgement from one for a new topic with the same name.
  */
 export function forgetDeletedTopics(checkerState: CheckerState, invariants: readonly Invariant[]): void {
   const { topics } = checkerState;

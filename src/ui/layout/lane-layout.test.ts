@@ -63,7 +63,7 @@ test('older offsets fold into the left end, or the middle folds if a mark would 
   expect(written(layoutLane(laneOf(30), logOf(30), 330, 10))).toBe('fold(0,9) 9 10 11 fold(12,30)');
 });
 
-test('committed offsets that the log has lost stand between its end and the high watermark', () => {
+test('committed offsets that the log has lost are drawn as missing', () => {
   expect(written(layoutLane(laneOf(4, {}, { highWatermark: 9 }), logOf(4), 400, null))).toBe('0 1 2 3 missing(4,9)');
 });
 
