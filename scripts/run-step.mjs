@@ -55,7 +55,7 @@ export const programs = {
   vitest: 'vitest/vitest.mjs',
   knip: 'knip/bin/knip.js',
   oxlint: 'oxlint/bin/oxlint',
-  prettier: 'prettier/bin/prettier.cjs',
+  oxfmt: 'oxfmt/bin/oxfmt',
   playwright: '@playwright/test/cli.js',
   depcruise: 'dependency-cruiser/bin/dependency-cruise.mjs',
 };

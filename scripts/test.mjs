@@ -45,10 +45,7 @@ async function staticChecks() {
       'types and lint',
       (output) => runPackage(programs.oxlint, ['--type-aware', '--type-check', '--deny-warnings'], { output }),
     ],
-    [
-      'format',
-      (output) => runPackage(programs.prettier, ['--check', '--cache', '--log-level', 'warn', '.'], { output }),
-    ],
+    ['format', (output) => runPackage(programs.oxfmt, ['--check'], { output })],
     ['imports', (output) => run(process.execPath, [`${root}/scripts/check-imports.mjs`], { output })],
     ['unused code', (output) => runPackage(programs.knip, ['--no-gitignore', '--no-progress'], { output })],
     ['size of the first scripts', (output) => run(process.execPath, [`${root}/scripts/check-size.mjs`], { output })],

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { format, resolveConfig } from 'prettier';
+import { writeJson } from './write-json.ts';
 import { timesOfCues } from '../src/runtime/cues/resolve-cues.ts';
 import { passed, playScenario } from '../src/runtime/in-process/play-scenario.ts';
 import { builtInScenarios } from '../src/scenario/built-in/built-in-scenarios.ts';
@@ -34,10 +34,6 @@ function play({ source }: Variant): { readonly times: readonly number[]; readonl
   ].join('\n  ');
 }
 
-async function writeJson(path: string, value: object): Promise<void> {
-  writeFileSync(path, await format(JSON.stringify(value, null, 2), { ...(await resolveConfig(path)), filepath: path }));
-}
-
 async function update(): Promise<number> {
   const before = (JSON.parse(readFileSync(HASHES, 'utf8')) as { traceHashes: Record<string, string> }).traceHashes;
   const variants = builtInScenarios.flatMap(variantsOf);
@@ -60,8 +56,8 @@ async function update(): Promise<number> {
   }
   const hasChanged = Object.entries(before).some(([key, hash]) => traceHashes[key] !== hash);
   const engineVersion = hasChanged ? ENGINE_VERSION + 1 : ENGINE_VERSION;
-  await writeJson(HASHES, { engineVersion, traceHashes });
-  await writeJson(TIMES, times);
+  await writeJson(HASHES, JSON.stringify({ engineVersion, traceHashes }, null, 2));
+  await writeJson(TIMES, JSON.stringify(times, null, 2));
   writeFileSync(
     VERSION,
     readFileSync(VERSION, 'utf8').replace(/ENGINE_VERSION = \d+/, `ENGINE_VERSION = ${engineVersion}`),

@@ -144,7 +144,8 @@ export const LESSON_FIELDS: {
 };
 
 export type ParsedLesson =
-  { readonly ok: true; readonly lesson: Lesson } | { readonly ok: false; readonly problems: readonly LessonError[] };
+  | { readonly ok: true; readonly lesson: Lesson }
+  | { readonly ok: false; readonly problems: readonly LessonError[] };
 
 /** Parses an untrusted lesson without playing it, and reports the first error in each field. */
 export function parseLesson(value: unknown): ParsedLesson {

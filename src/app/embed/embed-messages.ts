@@ -29,7 +29,8 @@ export type FromEmbedded = { readonly highwater: 1 } & (
   | { readonly type: 'ready'; readonly scenario: string }
   | { readonly type: 'state'; readonly atUs: number; readonly playing: boolean; readonly standing: TimeMode }
   | ({ readonly type: 'answer'; readonly id: number } & (
-      { readonly ok: true } | { readonly ok: false; readonly reason: string }
+      | { readonly ok: true }
+      | { readonly ok: false; readonly reason: string }
     ))
   | { readonly type: 'refused'; readonly reason: string }
 );

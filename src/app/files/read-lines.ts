@@ -8,9 +8,11 @@ export const LINE_LIMITS = { bytes: 32 * 1024, count: 1000 } as const;
 
 export type LinesError = 'tooLarge' | 'tooMany' | 'notText' | 'unreadable';
 export type LinesRead =
-  { readonly ok: true; readonly lines: readonly string[] } | { readonly ok: false; readonly reason: LinesError };
+  | { readonly ok: true; readonly lines: readonly string[] }
+  | { readonly ok: false; readonly reason: LinesError };
 export type TextRead =
-  { readonly ok: true; readonly text: string } | { readonly ok: false; readonly reason: LinesError };
+  | { readonly ok: true; readonly text: string }
+  | { readonly ok: false; readonly reason: LinesError };
 
 /**
  * Splits lines as kafka-console-producer does, on LF, CR or CRLF. An empty line is a record with an empty value, but

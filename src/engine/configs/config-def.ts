@@ -36,7 +36,8 @@ export interface ServerSynonym {
 }
 
 export type ParsedValue =
-  { readonly ok: true; readonly value: ConfigValue } | { readonly ok: false; readonly message: string };
+  | { readonly ok: true; readonly value: ConfigValue }
+  | { readonly ok: false; readonly message: string };
 
 /**
  * Parses a value like ConfigDef.parseType, with ConfigException's messages. `Simplified:` any string is accepted as a

@@ -15,7 +15,8 @@ export interface PartitionOffset {
 
 /** A checkpoint's entries, or Kafka's IOException message if the file is malformed. */
 export type CheckpointRead<Entry> =
-  { readonly ok: true; readonly entries: readonly Entry[] } | { readonly ok: false; readonly message: string };
+  | { readonly ok: true; readonly entries: readonly Entry[] }
+  | { readonly ok: false; readonly message: string };
 
 /**
  * Encodes `replication-offset-checkpoint`, `recovery-point-offset-checkpoint`, `log-start-offset-checkpoint` or

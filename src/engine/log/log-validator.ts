@@ -182,7 +182,8 @@ function targetCompression(config: LogConfig, batch: Uint8Array): TopicCompressi
 }
 
 export type RecompressResult =
-  { readonly ok: true; readonly batch: Uint8Array } | ({ readonly ok: false } & AppendRejection);
+  | { readonly ok: true; readonly batch: Uint8Array }
+  | ({ readonly ok: false } & AppendRejection);
 
 /**
  * Recompresses a validated batch if the topic's `compression.type` requires another codec, and checks its size again.

@@ -13,7 +13,8 @@ export interface MetaProperties {
 }
 
 export type MetaPropertiesRead =
-  { readonly ok: true; readonly properties: MetaProperties | null } | { readonly ok: false; readonly message: string };
+  | { readonly ok: true; readonly properties: MetaProperties | null }
+  | { readonly ok: false; readonly message: string };
 
 /** Encodes the file as java.util.Properties does, with keys in the order recorded from Kafka. */
 export function encodeMetaProperties(properties: MetaProperties, nowMs: EpochMs): string {

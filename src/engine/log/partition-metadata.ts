@@ -49,7 +49,8 @@ export function encodePartitionMetadata(topicId: Uuid): string {
 }
 
 export type PartitionMetadataRead =
-  { readonly ok: true; readonly topicId: Uuid | null } | { readonly ok: false; readonly message: string };
+  | { readonly ok: true; readonly topicId: Uuid | null }
+  | { readonly ok: false; readonly message: string };
 
 /** Reads a partition's topic id, which is null if `partition.metadata` does not exist. */
 export function readPartitionMetadata(files: FileTree, dir: string): PartitionMetadataRead {

@@ -45,7 +45,10 @@ export interface ProducerMarker {
 }
 
 export type ProducerError =
-  'INVALID_PRODUCER_EPOCH' | 'OUT_OF_ORDER_SEQUENCE_NUMBER' | 'TRANSACTION_COORDINATOR_FENCED' | 'INVALID_TXN_STATE';
+  | 'INVALID_PRODUCER_EPOCH'
+  | 'OUT_OF_ORDER_SEQUENCE_NUMBER'
+  | 'TRANSACTION_COORDINATOR_FENCED'
+  | 'INVALID_TXN_STATE';
 
 export interface ProducerRejection {
   readonly error: ProducerError;

@@ -40,7 +40,8 @@ export interface ReadData {
 }
 
 export type ReadResult =
-  ReadData | { readonly error: 'OFFSET_OUT_OF_RANGE' | 'CORRUPT_MESSAGE'; readonly message: string };
+  | ReadData
+  | { readonly error: 'OFFSET_OUT_OF_RANGE' | 'CORRUPT_MESSAGE'; readonly message: string };
 
 const EMPTY_READ: ReadData = {
   error: null,

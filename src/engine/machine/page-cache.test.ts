@@ -259,7 +259,16 @@ const operation = fc.oneof(
 );
 type Operation = {
   readonly op:
-    'append' | 'write' | 'replace' | 'resize' | 'rename' | 'delete' | 'moveFolder' | 'flush' | 'read' | 'wait';
+    | 'append'
+    | 'write'
+    | 'replace'
+    | 'resize'
+    | 'rename'
+    | 'delete'
+    | 'moveFolder'
+    | 'flush'
+    | 'read'
+    | 'wait';
   readonly path: number;
   readonly size: number;
 };

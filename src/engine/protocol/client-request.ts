@@ -19,7 +19,8 @@ import type { RequestFrame } from './wire.ts';
 
 /** A real client's request, or the reason why its connection must be closed. */
 export type ClientRequest =
-  { readonly ok: true; readonly frame: RequestFrame } | { readonly ok: false; readonly reason: string };
+  | { readonly ok: true; readonly frame: RequestFrame }
+  | { readonly ok: false; readonly reason: string };
 
 const API_NAMES = new Map((Object.keys(API_KEYS) as ApiName[]).map((api) => [API_KEYS[api], api]));
 

@@ -337,7 +337,8 @@ export function batchError(batch: Uint8Array): ErrorName | null {
 }
 
 export type BatchRecords =
-  { readonly ok: true; readonly records: readonly BatchRecord[] } | { readonly ok: false; readonly detail: string };
+  | { readonly ok: true; readonly records: readonly BatchRecord[] }
+  | { readonly ok: false; readonly detail: string };
 
 /** Decodes a batch's records, or returns why they are corrupt. This is the only place that decompresses a batch. */
 export function readRecords(batch: Uint8Array, codecs: Codecs): BatchRecords {

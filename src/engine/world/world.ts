@@ -137,7 +137,8 @@ function addMachine(world: World, roles: MachineRoles, spec: MachineSpec, rack: 
 }
 
 export type CommandOutcome =
-  { readonly ok: true; readonly issued: IssuedCommand } | { readonly ok: false; readonly reason: string };
+  | { readonly ok: true; readonly issued: IssuedCommand }
+  | { readonly ok: false; readonly reason: string };
 
 /**
  * Issues a command at the current time, before any event at that time. An invalid command, such as one for an unknown

@@ -29,7 +29,8 @@ interface Place {
 }
 
 export type DescriptionResult =
-  { readonly ok: true; readonly cluster: DescribedCluster } | (Place & { readonly ok: false; readonly reason: string });
+  | { readonly ok: true; readonly cluster: DescribedCluster }
+  | (Place & { readonly ok: false; readonly reason: string });
 
 /** Reads config files and the output of Kafka's tools, in any number and order, as the description of one cluster. */
 export function readDescription(sources: readonly ImportSource[]): DescriptionResult {

@@ -19,7 +19,9 @@ import { CLASS_SEEDS } from '../lesson-link.ts';
 export type Remark = 'changedLesson' | 'otherEngine' | 'otherSeed' | 'notAllowed' | 'rejected' | 'notConfirmed';
 
 export type Verdict =
-  Replayed | { readonly kind: 'otherLesson' } | { readonly kind: 'failed'; readonly message: string };
+  | Replayed
+  | { readonly kind: 'otherLesson' }
+  | { readonly kind: 'failed'; readonly message: string };
 
 export interface Replayed {
   readonly kind: 'replayed';

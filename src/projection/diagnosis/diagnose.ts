@@ -16,7 +16,13 @@ export interface Outage {
   readonly cause: 'creating' | 'noLeader' | 'leaderDown' | 'logOffline' | 'notNotified';
   /** What has to happen next. A topic that awaits its deletion gets no more leaders. */
   readonly awaits:
-    'notification' | 'sessionExpiry' | 'election' | 'preferredElection' | 'quorum' | 'replica' | 'deletion';
+    | 'notification'
+    | 'sessionExpiry'
+    | 'election'
+    | 'preferredElection'
+    | 'quorum'
+    | 'replica'
+    | 'deletion';
   /** Where the next leader will come from. Without a candidate, this is the last place where the controller may look. */
   readonly pool: 'isr' | 'elr' | 'lastKnownLeader' | 'unclean';
   /** The members of the pool that can take over now. */

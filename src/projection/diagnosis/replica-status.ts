@@ -7,7 +7,14 @@ import { diagnosisOf, obstacleToLeader } from './diagnose.ts';
 export interface ReplicaStatus {
   /** An `idleLeader` or `idleFollower` has its role in the metadata, but does not perform it. */
   readonly role:
-    'leader' | 'idleLeader' | 'staleLeader' | 'inSync' | 'idleFollower' | 'outOfSync' | 'moving' | 'offline';
+    | 'leader'
+    | 'idleLeader'
+    | 'staleLeader'
+    | 'inSync'
+    | 'idleFollower'
+    | 'outOfSync'
+    | 'moving'
+    | 'offline';
   readonly activity:
     | 'takesWrites'
     | 'belowMinIsr'

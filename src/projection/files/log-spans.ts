@@ -55,7 +55,8 @@ function corrupt(reason: Reason, at: number): FileDecodeError {
 }
 
 type BatchSizeResult =
-  { readonly ok: true; readonly sizeBytes: number } | { readonly ok: false; readonly reason: Reason };
+  | { readonly ok: true; readonly sizeBytes: number }
+  | { readonly ok: false; readonly reason: Reason };
 
 function readBatchSize(bytes: Uint8Array, at: number): BatchSizeResult {
   const leftBytes = bytes.length - at;

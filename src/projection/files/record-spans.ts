@@ -24,7 +24,8 @@ const MARKER_BYTES = 6;
 export type RecordsPosition = { readonly origin: number } | { readonly place: ByteRange };
 
 export type RecordSpans =
-  { readonly ok: true; readonly spans: readonly FileSpan[] } | { readonly ok: false; readonly reason: Reason };
+  | { readonly ok: true; readonly spans: readonly FileSpan[] }
+  | { readonly ok: false; readonly reason: Reason };
 
 /** Decodes a batch's records from `cursor` to the end of its bytes. */
 export function recordSpans(batch: Uint8Array, cursor: Cursor, where: RecordsPosition): RecordSpans {

@@ -49,7 +49,14 @@ export interface OwnedPartition {
 
 /** `removed` means that the consumer has not noticed its removal, and `missing` that the coordinator has not noticed its exit. */
 export type MemberStatus =
-  Exclude<ProcessView, 'running'> | 'reading' | 'idle' | 'joining' | 'rebalancing' | 'removed' | 'missing' | 'fenced';
+  | Exclude<ProcessView, 'running'>
+  | 'reading'
+  | 'idle'
+  | 'joining'
+  | 'rebalancing'
+  | 'removed'
+  | 'missing'
+  | 'fenced';
 
 /** Returns the readers of a topic in the order in which their first consumers were added. */
 export function readersOf(view: View, topic: string): readonly Reader[] {

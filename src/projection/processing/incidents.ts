@@ -4,7 +4,8 @@ import type { PartitionProcessingView, RepeatedRange, SkippedRange } from '../pr
 
 /** Records of one partition that a group repeated or skipped for one reason. */
 export type Incident = { readonly key: PartitionKey } & (
-  ({ readonly outcome: 'repeated' } & RepeatedRange) | ({ readonly outcome: 'skipped' } & SkippedRange)
+  | ({ readonly outcome: 'repeated' } & RepeatedRange)
+  | ({ readonly outcome: 'skipped' } & SkippedRange)
 );
 
 export function incidentsOf({ key, repeated, skipped }: PartitionProcessingView): readonly Incident[] {

@@ -46,7 +46,12 @@ export type WhySubject =
   | { readonly type: 'inIsr' | 'outOfIsr'; readonly key: PartitionKey; readonly brokerId: BrokerId }
   | {
       readonly type:
-        'produceWaits' | 'produceDone' | 'consumerIdle' | 'consumerNotReading' | 'machineUp' | 'machineDown';
+        | 'produceWaits'
+        | 'produceDone'
+        | 'consumerIdle'
+        | 'consumerNotReading'
+        | 'machineUp'
+        | 'machineDown';
       readonly host: HostName;
     }
   | { readonly type: 'produceRefused'; readonly host: HostName; readonly error: string }

@@ -49,7 +49,8 @@ export interface RunRequest {
  * else to do.
  */
 export type ToHistoryWorker =
-  { readonly conductor: MessagePort; readonly view: MessagePort } | { readonly isFree: number };
+  | { readonly conductor: MessagePort; readonly view: MessagePort }
+  | { readonly isFree: number };
 
 export type ToRunWorker =
   | {
@@ -119,7 +120,8 @@ export type FromRunWorker =
       readonly type: 'commandDone';
       readonly request: number;
       readonly outcome:
-        { readonly ok: true; readonly commandId: number } | { readonly ok: false; readonly reason: string };
+        | { readonly ok: true; readonly commandId: number }
+        | { readonly ok: false; readonly reason: string };
     }
   | { readonly type: 'shared'; readonly request: number; readonly run: SharedRun }
   | { readonly type: 'failed'; readonly failure: SessionFailure }

@@ -137,7 +137,8 @@ export type Speed = (typeof SPEEDS)[number];
  * Errors from Kafka arrive later, as a `CommandRefused` event with the same `commandId`.
  */
 export type CommandOutcome =
-  { readonly ok: true; readonly commandId: number } | { readonly ok: false; readonly reason: string };
+  | { readonly ok: true; readonly commandId: number }
+  | { readonly ok: false; readonly reason: string };
 
 /** Receives a session's notifications. Methods are called in order, and never synchronously from a call by the page. */
 export interface SessionListener extends TimeListener {

@@ -16,7 +16,8 @@ const OPERATORS = ['||', '&&', '==', '!=', '<', '<=', '>', '>=', '+', '-', '*', 
 export type Operator = (typeof OPERATORS)[number];
 
 export type ParsedExpression =
-  { readonly ok: true; readonly expression: Expression } | { readonly ok: false; readonly reason: string };
+  | { readonly ok: true; readonly expression: Expression }
+  | { readonly ok: false; readonly reason: string };
 
 const MAX_CHARS = 500;
 

@@ -86,4 +86,5 @@ export class StorageError extends Error {
 }
 
 export type OpenResult<Store> =
-  { readonly ok: true; readonly store: Store } | { readonly ok: false; readonly problem: StorageFailure };
+  | { readonly ok: true; readonly store: Store }
+  | { readonly ok: false; readonly problem: StorageFailure };

@@ -71,7 +71,8 @@ export interface SharedCommand {
 
 /** A link, or the reason why the run does not fit in one and should be saved as a file. */
 export type EncodedLink =
-  { readonly ok: true; readonly link: string } | { readonly ok: false; readonly reason: string };
+  | { readonly ok: true; readonly link: string }
+  | { readonly ok: false; readonly reason: string };
 
 export type DecodedLink =
   | { readonly ok: true; readonly run: SharedRun }

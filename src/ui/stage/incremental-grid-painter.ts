@@ -35,7 +35,8 @@ export interface GridPaintData {
 
 /** A replacement for a whole card, or the marks that changed appearance without moving. */
 export type CardChange =
-  { readonly card: CardPaintData } | { readonly brokerId: number; readonly marks: readonly GridMark[] };
+  | { readonly card: CardPaintData }
+  | { readonly brokerId: number; readonly marks: readonly GridMark[] };
 
 export function paintCard(
   drawing: DrawingContext,

@@ -30,7 +30,8 @@ const NO_TIMESTAMP = -1;
 
 /** A decoded `__consumer_offsets` key. Kinds that Kafka 3.9's coordinator skips decode to null. */
 export type GroupRecordKey =
-  { readonly kind: 'offset'; readonly key: OffsetCommitKey } | { readonly kind: 'group'; readonly groupId: string };
+  | { readonly kind: 'offset'; readonly key: OffsetCommitKey }
+  | { readonly kind: 'group'; readonly groupId: string };
 
 export function readRecordKey(key: Uint8Array): GroupRecordKey | null {
   const version = storedVersion(key);

@@ -80,7 +80,13 @@ export function traceGroup(work: Pick<GroupWork, 'scope'>, event: GroupTrace): v
  * partitions. `consumerJoin` and `consumerSync` wait for the requests of a classic member of such a group.
  */
 export type GroupTimer =
-  'session' | 'rebalance' | 'sync' | 'consumerSession' | 'consumerRebalance' | 'consumerJoin' | 'consumerSync';
+  | 'session'
+  | 'rebalance'
+  | 'sync'
+  | 'consumerSession'
+  | 'consumerRebalance'
+  | 'consumerJoin'
+  | 'consumerSync';
 
 function timerName(timer: GroupTimer, groupId: string, memberId: string): string {
   return `${timer} ${groupId.length} ${groupId}${memberId}`;

@@ -33,7 +33,9 @@ const SESSIONLESS: FetchContext = { kind: 'sessionless' };
 const FULL: FetchContext = { kind: 'full' };
 
 export type SessionError =
-  'FETCH_SESSION_ID_NOT_FOUND' | 'INVALID_FETCH_SESSION_EPOCH' | 'FETCH_SESSION_TOPIC_ID_ERROR';
+  | 'FETCH_SESSION_ID_NOT_FOUND'
+  | 'INVALID_FETCH_SESSION_EPOCH'
+  | 'FETCH_SESSION_TOPIC_ID_ERROR';
 
 export type OpenedFetch =
   | { readonly error: SessionError }

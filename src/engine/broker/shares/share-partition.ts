@@ -11,7 +11,13 @@ export const DELIVERY_STATES = { available: 0, acquired: 1, acknowledged: 2, arc
 
 /** Why a record changed its state. At the delivery count limit, a cause that would make it available archives it. */
 export type RecordStateCause =
-  AcknowledgeType | 'fetch' | 'lockExpired' | 'sessionClosed' | 'aborted' | 'compacted' | 'deleted';
+  | AcknowledgeType
+  | 'fetch'
+  | 'lockExpired'
+  | 'sessionClosed'
+  | 'aborted'
+  | 'compacted'
+  | 'deleted';
 
 /** Identifies the state of one group in one partition (SharePartitionKey). */
 export interface SharePartitionId {

@@ -76,7 +76,8 @@ export function onInitProducerId(
 }
 
 type InitOutcome = { readonly state: BrokerState } & (
-  { readonly error: ErrorName } | { readonly owned: OwnedTransaction; readonly prepared: Prepared }
+  | { readonly error: ErrorName }
+  | { readonly owned: OwnedTransaction; readonly prepared: Prepared }
 );
 type InitParams = Pick<
   RequestFrameOf<'InitProducerId'>['body'],

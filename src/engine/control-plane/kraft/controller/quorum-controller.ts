@@ -242,7 +242,9 @@ function handleRequest(operation: ControllerOperation, frame: RequestFrame): Res
     default:
       // The controller's listener unwraps envelopes, and only ZooKeeper mode has ControlledShutdown.
       frame.api satisfies
-        Exclude<ApiName, ApiOf<'quorumController' | 'controller' | 'topicAdmin'>> | 'Envelope' | 'ControlledShutdown';
+        | Exclude<ApiName, ApiOf<'quorumController' | 'controller' | 'topicAdmin'>>
+        | 'Envelope'
+        | 'ControlledShutdown';
       assert(false, `a request for the quorum controller, got ${frame.api}`);
   }
 }

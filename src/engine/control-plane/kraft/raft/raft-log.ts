@@ -53,7 +53,8 @@ function endOfEpoch(raft: RaftState, epoch: LeaderEpoch): OffsetAndEpoch {
 
 /** The result of comparing a follower's log end with the leader's log. */
 export type FetchPositionCheck =
-  { readonly kind: 'valid' } | { readonly kind: 'diverging' | 'snapshot'; readonly position: OffsetAndEpoch };
+  | { readonly kind: 'valid' }
+  | { readonly kind: 'diverging' | 'snapshot'; readonly position: OffsetAndEpoch };
 
 /** Checks whether a follower can continue from its log end (RaftLog.validateOffsetAndEpoch). An empty one gets a snapshot if there is any. */
 export function checkFetchPosition(raft: RaftState, { endOffset, epoch }: OffsetAndEpoch): FetchPositionCheck {
