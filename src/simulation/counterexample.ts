@@ -132,7 +132,7 @@ export function violationIn(scenario: Scenario): GuaranteeViolation | null {
   if (claim === undefined) return null;
   const run = newGuaranteeRun(scenario);
   run.advance(claim.atMs);
-  return findViolation(claim.guarantee, run);
+  return findViolation(claim.guarantee, run, claim.group);
 }
 
 /** Replays a counterexample with the invariants, and describes the first one that is violated. Its faults begin after `openMs`. */

@@ -110,6 +110,18 @@ const PATHS: Readonly<Record<string, (run: RegressionScript) => void>> = {
     run.next('PoweredOn', { host: 'zk1' });
     run.next('ZooKeeperFollowing', { server: 2, leader: 1 });
   },
+  'retried-offsets-outlive-timed-out-write'(run) {
+    const log = { topic: '__consumer_offsets', partition: 0, role: 'leader' } as const;
+    run.next('LinkChanged', { host: 'b1' });
+    run.next('RecordsAppended', log);
+    const timeoutMs = nowMs(run.player.world) + 5000;
+    run.next('RecordsAppended', log);
+    expect(nowMs(run.player.world)).toBeLessThan(timeoutMs);
+    run.next('HighWatermarkAdvanced', log);
+    expect(nowMs(run.player.world)).toBeGreaterThan(timeoutMs);
+    const { offsets } = run.next('TransactionOffsetsSent');
+    expect(run.next('PositionReset', { client: 'processor-2' }).offset).toBe(offsets[0]?.offset);
+  },
   'late-fetch-response-of-deposed-leader'(run) {
     run.until(() => {
       const consumer = consumerInProcess(runnerOf(run.player.world, 'member-1')?.state.process.state ?? null);

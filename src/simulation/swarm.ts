@@ -213,9 +213,10 @@ function failureOf({ player, copied, trace, isSurvivable }: SwarmRun, play: () =
     return failure('exactly-once-offsets', counted, nowMs(world));
   const wrong = wrongOutput(player, trace);
   if (wrong !== null) {
-    const { guarantee } = wrong;
+    // Kafka promises less to the other group, which has no transactions.
+    const { guarantee, group } = wrong;
     return failure(guarantee, describeViolation(wrong, 'en'), nowMs(world), [
-      { type: 'guaranteeHolds', atMs: nowMs(world), guarantee },
+      { type: 'guaranteeHolds', atMs: nowMs(world), guarantee, group },
     ]);
   }
   const forbidden = isSurvivable ? [...checkerState.exemptions.keys()].filter(isForLostData) : [];

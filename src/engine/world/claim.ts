@@ -129,7 +129,7 @@ export function isAboutProcessing(guarantee: Guarantee): guarantee is Processing
 
 export type SafetyClaim =
   /** No partition that has a leader violates the guarantee. */
-  | { readonly type: 'guaranteeHolds'; readonly atMs: number; readonly guarantee: Guarantee }
+  | { readonly type: 'guaranteeHolds'; readonly atMs: number; readonly guarantee: Guarantee; readonly group?: string }
   /** Every record acknowledged with acks=1 or acks=all is at its offset in the leader's log. */
   | {
       readonly type: 'noAcknowledgedRecordLost';

@@ -79,7 +79,7 @@ export function claimInEnglish(claim: Claim): string {
     case 'promiseVoided':
       return `By ${seconds(claim.atMs)}, ${keyOf(claim)} has lost its durability guarantee after ${LOSS_CAUSES_EN[claim.kind]}.`;
     case 'guaranteeHolds':
-      return `${at}, ${GUARANTEE_TEXTS[claim.guarantee].en}.`;
+      return `${at}, ${GUARANTEE_TEXTS[claim.guarantee].en}${claim.group === undefined ? '' : ` (only group ${claim.group} is checked)`}.`;
     case 'invariantsHold':
       return `Up to ${seconds(claim.atMs)}, every invariant holds.`;
     default:

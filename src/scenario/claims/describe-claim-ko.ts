@@ -92,7 +92,7 @@ export function claimInKorean(claim: Claim): string {
     case 'promiseVoided':
       return `${seconds(claim.atMs)}까지 ${keyOf(claim)}의 내구성 보장이 깨집니다: ${LOSS_CAUSES_KO[claim.kind]}.`;
     case 'guaranteeHolds':
-      return `${at} ${GUARANTEE_TEXTS[claim.guarantee].ko}.`;
+      return `${at} ${GUARANTEE_TEXTS[claim.guarantee].ko}${claim.group === undefined ? '' : `(${claim.group} 그룹만 검사)`}.`;
     case 'invariantsHold':
       return `${seconds(claim.atMs)}까지 모든 불변식이 성립합니다.`;
     default:

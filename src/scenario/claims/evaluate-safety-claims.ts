@@ -26,7 +26,10 @@ export function evaluateSafetyClaim(claim: SafetyClaim, evidence: ClaimContext):
       };
     }
     case 'guaranteeHolds': {
-      const violation = findViolation(claim.guarantee, evidence);
+      const { guarantee, group } = claim;
+      if (group !== undefined && !evidence.view.processing.some(({ groupId }) => groupId === group))
+        return { holds: false, found: bilingual(`there is no group ${group}`, `${group} 그룹이 없습니다`) };
+      const violation = findViolation(guarantee, evidence, group);
       return violation === null
         ? { holds: true, found: bilingual('no violation', '위반 없음') }
         : { holds: false, found: bilingual(describeViolation(violation, 'en'), describeViolation(violation, 'ko')) };

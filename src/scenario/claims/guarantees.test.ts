@@ -6,6 +6,8 @@ import { recordsOfReplica } from '../../projection/world-queries.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { producerSpec, scenarioWith, topicSpec } from '../../simulation/search.test-support.ts';
 import { findViolation, type GuaranteeEvidence } from './guarantees.ts';
+import { groupMemberOf } from '../format/building-blocks.ts';
+import { playScenario } from '../../runtime/in-process/play-scenario.ts';
 
 type Configs = Readonly<Record<string, string>>;
 
@@ -55,4 +57,18 @@ test('with acks=0, a missing record is lost only once a later one has arrived', 
   expect(missingCount(paused)).toBeGreaterThan(0);
   expect(findViolation('no-loss', paused)).toBeNull();
   expect(findViolation('no-loss', played(scenario, 70_000))).toMatchObject({ offset: -1, client: 'to-a' });
+});
+
+test('a claim about one group ignores what another repeats, and fails for a group that does not exist', () => {
+  const consumers = ['billing', 'audit'].map((group) => ({ name: group, config: groupMemberOf('a', group) }));
+  const base = scenarioOf({}, 'all');
+  const claim = { type: 'guaranteeHolds', atMs: 50_000, guarantee: 'processed-exactly-once' } as const;
+  const { claims } = playScenario({
+    ...base,
+    cluster: { ...base.cluster, consumers },
+    commands: [{ atMs: 45_000, command: { type: 'seek', client: 'billing', topic: 'a', partition: 0, to: 0 } }],
+    claims: [claim, ...['billing', 'audit', 'typo'].map((group) => ({ ...claim, group }))],
+    untilMs: 50_000,
+  });
+  expect(claims.map(({ verdict }) => verdict?.holds)).toEqual([false, false, true, false]);
 });

@@ -73,9 +73,17 @@ const CHECKS: Readonly<Record<LogGuarantee, (partition: PartitionEvidence) => Fi
 export function findViolation(
   guarantee: Guarantee,
   { world, trace, view }: GuaranteeEvidence,
+  group?: string,
 ): GuaranteeViolation | null {
   if (isAboutProcessing(guarantee))
-    return findOutputViolation(guarantee, world, trace) ?? findGroupViolation(guarantee, world, view.processing);
+    return (
+      findOutputViolation(guarantee, world, trace, group) ??
+      findGroupViolation(
+        guarantee,
+        world,
+        view.processing.filter(({ groupId }) => group === undefined || groupId === group),
+      )
+    );
   const acknowledgedByKey = acknowledgedRecordsOf(trace);
   for (const image of clusterImage(world).partitions) {
     const { topic, partition, leader, key } = image;

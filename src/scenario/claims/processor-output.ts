@@ -47,6 +47,7 @@ export function findOutputViolation(
   guarantee: ProcessingGuarantee,
   world: World,
   trace: readonly TraceRecord[],
+  group?: string,
 ): ProcessingViolation | null {
   const processors = processorsOf(world);
   for (const topic of new Set([...processors.values()].map(({ outputTopic }) => outputTopic))) {
@@ -68,7 +69,7 @@ export function findOutputViolation(
       const mayBeMissing = isComplete && copies.length < inputs.length && !mayStillArrive(history, written, value);
       const done = mayBeMissing ? inputs.filter((input) => isDone(world, history, input)) : [];
       const input = isRepeated ? inputs[0] : done[copies.length];
-      if (input !== undefined)
+      if (input !== undefined && (group === undefined || input.group === group))
         return { guarantee, outcome: isRepeated ? 'repeated' : 'skipped', ...input, output: { topic, value } };
     }
   }

@@ -5,6 +5,7 @@ import {
   type EventPattern,
   type PatternValue,
   GUARANTEES,
+  isAboutProcessing,
 } from '../../engine/world/claim.ts';
 import { traceFieldsOf, type TraceField } from '../../projection/trace-fields.ts';
 import { instantMs, machineName } from './parse-command.ts';
@@ -157,7 +158,18 @@ const CLAIM_PARSERS = {
       'truncation by an older rule',
     ),
   }),
-  guaranteeHolds: object({ type: oneOf('guaranteeHolds'), atMs, guarantee: oneOf(...GUARANTEES) }),
+  guaranteeHolds: refine(
+    object({
+      type: oneOf('guaranteeHolds'),
+      atMs,
+      guarantee: oneOf(...GUARANTEES),
+      group: optional(text({ min: 1, max: LIMITS.nameChars })),
+    }),
+    ({ guarantee, group }) =>
+      group === undefined || isAboutProcessing(guarantee)
+        ? null
+        : { path: 'group', reason: 'applies only to the processed-* guarantees' },
+  ),
   invariantsHold: object({ type: oneOf('invariantsHold'), atMs }),
 } satisfies { readonly [Type in Claim['type']]: Parser<ClaimOf<Type>> };
 

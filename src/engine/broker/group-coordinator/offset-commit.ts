@@ -1,13 +1,13 @@
-import type { EpochMs, Uuid } from '../../kernel/units.ts';
-import { emptyMap, mapDelete, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
+import type { EpochMs, Uuid, Offset } from '../../kernel/units.ts';
+import { mapDelete, mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { OffsetCommitRequest } from '../../protocol/generated/offset-commit-request.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { partitionKey, type BrokerState } from '../state/broker-state.ts';
+import { partitionKey, type BrokerState, getPartition } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import type { CoordinatorAppendResult } from '../state/inbox.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
-import { findMember, type CommittedOffset, type StoredOffset } from '../groups/group.ts';
+import { findMember, type CommittedOffset } from '../groups/group.ts';
 import {
   changeGroup,
   findGroup,
@@ -21,14 +21,14 @@ import type { OffsetWrite, PartitionCommitResult } from '../state/group-writes.t
 import { offsetRecord } from './group-records.ts';
 import type { MemberIdentity } from './member-checks.ts';
 import { appendForGroup, storeOffsetsError } from './store-group.ts';
-import { discardTxnOffsets, onTxnOffsetsAppended } from './txn-offsets.ts';
+import { onTxnOffsetsAppended } from './txn-offsets.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { usesTopicIds } from '../../protocol/api-versions.ts';
 import { withTopicNames, unknownPartitionError } from '../metadata/topic-ids.ts';
 import { commitError } from './offset-checks.ts';
+import { GROUP_METADATA_TOPIC } from '../metadata/internal-topics.ts';
 
 const UNSET = -1;
-const NO_OFFSETS: PersistentMap<StoredOffset> = emptyMap();
 
 /** The common form of OffsetCommit and TxnOffsetCommit. `partitions` contains only partitions that exist. */
 export interface Commit extends Omit<OffsetWrite, 'answers' | 'offsets'>, MemberIdentity {
@@ -143,19 +143,16 @@ export function storeOffsets(work: GroupWork, commit: Commit): void {
       group.pendingOffsets = mapSet(group.pendingOffsets, partitionKey(offset.topic, offset.partition), offset);
     return appendForGroup(work, records, { type: 'offsets', commit: write });
   }
-  let pending = mapGet(group.pendingTxnOffsets, String(producerId)) ?? NO_OFFSETS;
-  for (const offset of offsets)
-    pending = mapSet(pending, partitionKey(offset.topic, offset.partition), {
-      ...offset,
-      appendedBatchOffset: UNSET,
-    });
-  group.pendingTxnOffsets = mapSet(group.pendingTxnOffsets, String(producerId), pending);
+  const logEndOffset = (): Offset =>
+    getPartition(work.state, partitionKey(GROUP_METADATA_TOPIC, group.partition))?.log.logEndOffset ?? UNSET;
+  const baseOffset = logEndOffset();
   appendForGroup(
     work,
     records,
     { type: 'offsets', commit: write },
     { producerId, producerEpoch, baseSequence: 0, isTransactional: true },
   );
+  if (logEndOffset() > baseOffset) onTxnOffsetsAppended(work, write, baseOffset);
 }
 
 function rejectCommit(state: BrokerState, commit: Commit, error: ErrorName, scope: BrokerScope): BrokerState {
@@ -180,7 +177,8 @@ export function respondToCommit(
 
 /**
  * Handles a completed offsets write (GroupMetadataManager.createPutCacheCallback). Offsets take effect only on success,
- * and of two commits for a partition the later one in the log wins.
+ * and of two commits for a partition the later one in the log wins. `Simplified:` in Kafka 4, a commit that timed out
+ * still takes effect when it has been replicated.
  */
 export function onOffsetsWritten(
   state: BrokerState,
@@ -190,11 +188,9 @@ export function onOffsetsWritten(
 ): BrokerState {
   respondToCommit(write, storeOffsetsError(result.error), scope);
   const group = findGroup(state, write.groupId);
-  if (group === null) return state;
+  if (group === null || write.producerId !== UNSET) return state;
   const isCommitted = result.error === 'NONE';
   return changeGroup(state, group, scope, (work) => {
-    if (write.producerId !== UNSET)
-      return isCommitted ? onTxnOffsetsAppended(work, write, result.baseOffset) : discardTxnOffsets(work, write);
     for (const offset of write.offsets) completePendingOffset(work, offset, isCommitted ? result.baseOffset : null);
     if (isCommitted) traceCommit(work, write, write.offsets);
   });

@@ -92,12 +92,12 @@ describe('committed offsets', () => {
     commit(5, 10);
     expect([calls.committed(), calls.committed(true)]).toEqual([-1, 'UNSTABLE_OFFSET_COMMIT']);
     runInStep(broker, (state, scope) =>
-      onTransactionCompleted(state, { producerId: 5, partitions: [0], result: 'COMMIT' }, scope),
+      onTransactionCompleted(state, { producerId: 5, partition: 0, baseOffset: 9, result: 'COMMIT' }, scope),
     );
     expect(calls.committed(true)).toBe(10);
     commit(5, 20);
     runInStep(broker, (state, scope) =>
-      onTransactionCompleted(state, { producerId: 5, partitions: [0], result: 'ABORT' }, scope),
+      onTransactionCompleted(state, { producerId: 5, partition: 0, baseOffset: 9, result: 'ABORT' }, scope),
     );
     expect(calls.committed(true)).toBe(10);
   });
@@ -192,7 +192,7 @@ describe('coordinator failover', () => {
     loseAndRegain(calls.broker);
     expect(calls.committed(true)).toBe('UNSTABLE_OFFSET_COMMIT');
     runInStep(calls.broker, (state, scope) =>
-      onTransactionCompleted(state, { producerId: 5, partitions: [0], result: 'COMMIT' }, scope),
+      onTransactionCompleted(state, { producerId: 5, partition: 0, baseOffset: 9, result: 'COMMIT' }, scope),
     );
     expect(calls.committed()).toBe(9);
     expect(calls.send('DeleteGroups', { groupsNames: [BILLING] }).response?.results).toEqual([

@@ -1,81 +1,60 @@
-import { mapDelete, mapGet, mapSet, mapValues } from '../../kernel/persistent-map.ts';
-import type { PartitionId } from '../../kernel/units.ts';
+import { mapDelete, mapGet, mapSet, mapValues, emptyMap, mapHas } from '../../kernel/persistent-map.ts';
+import type { PartitionId, Offset } from '../../kernel/units.ts';
 import type { EndTxnResult } from '../../protocol/control-batch.ts';
 import { partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { changeGroup, traceCommit, type GroupWork } from './group-work.ts';
 import type { OffsetWrite } from '../state/group-writes.ts';
+import type { StoredOffset } from '../groups/group.ts';
+import { required } from '../../kernel/assert.ts';
 
 /**
- * Records the log position of transactional offsets, which stay pending until the marker
- * (GroupMetadata.onTxnOffsetCommitAppend).
+ * Makes transactional offsets pending as soon as they are in the log (OffsetMetadataManager.replay). Only a marker ends
+ * that, because a write that times out stays in the log.
+ *
+ * `Simplified:` Kafka 3.9 forgets the partition's pending offset when a write fails, even if a retry has replaced it
+ * (GroupMetadata.failPendingTxnOffsetCommit). The transaction then commits without its offsets.
  */
-export function onTxnOffsetsAppended({ group }: GroupWork, write: OffsetWrite, appendedBatchOffset: number): void {
+export function onTxnOffsetsAppended({ group }: GroupWork, write: OffsetWrite, appendedBatchOffset: Offset): void {
   const producer = String(write.producerId);
-  let pending = mapGet(group.pendingTxnOffsets, producer);
-  if (pending === undefined) return;
-  for (const offset of write.offsets) {
-    const key = partitionKey(offset.topic, offset.partition);
-    if (mapGet(pending, key)?.offset === offset.offset)
-      pending = mapSet(pending, key, { ...offset, appendedBatchOffset });
-  }
+  let pending = mapGet(group.pendingTxnOffsets, producer) ?? emptyMap<StoredOffset>();
+  for (const offset of write.offsets)
+    pending = mapSet(pending, partitionKey(offset.topic, offset.partition), { ...offset, appendedBatchOffset });
   group.pendingTxnOffsets = mapSet(group.pendingTxnOffsets, producer, pending);
 }
 
-/**
- * Discards transactional offsets whose write failed. The client resends them
- * (GroupMetadata.failPendingTxnOffsetCommit).
- */
-export function discardTxnOffsets({ group }: GroupWork, write: OffsetWrite): void {
-  const producer = String(write.producerId);
-  let pending = mapGet(group.pendingTxnOffsets, producer);
-  if (pending === undefined) return;
-  for (const { topic, partition } of write.offsets) pending = mapDelete(pending, partitionKey(topic, partition));
-  group.pendingTxnOffsets =
-    pending.size === 0
-      ? mapDelete(group.pendingTxnOffsets, producer)
-      : mapSet(group.pendingTxnOffsets, producer, pending);
+/** A transaction marker that is committed in a `__consumer_offsets` partition. */
+interface CommittedMarker {
+  readonly producerId: number;
+  readonly partition: PartitionId;
+  readonly baseOffset: Offset;
+  readonly result: EndTxnResult;
 }
 
-/**
- * Applies or discards a producer's pending offsets in the given `__consumer_offsets` partitions. Call it once
- * WriteTxnMarkers has committed the marker there (GroupCoordinator.onTransactionCompleted).
- */
-export function onTransactionCompleted(
-  state: BrokerState,
-  completed: {
-    readonly producerId: number;
-    readonly partitions: readonly PartitionId[];
-    readonly result: EndTxnResult;
-  },
-  scope: BrokerScope,
-): BrokerState {
-  const producer = String(completed.producerId);
+/** Applies or discards a producer's pending offsets in every group (GroupCoordinator.onTransactionCompleted). */
+export function onTransactionCompleted(state: BrokerState, marker: CommittedMarker, scope: BrokerScope): BrokerState {
   let next = state;
-  for (const group of mapValues(state.groupCoordinator.groups)) {
-    if (!completed.partitions.includes(group.partition) || mapGet(group.pendingTxnOffsets, producer) === undefined)
-      continue;
-    next = changeGroup(next, group, scope, (work) => completeTxnOffsets(work, producer, completed.result));
-  }
+  for (const group of mapValues(state.groupCoordinator.groups))
+    if (group.partition === marker.partition && mapHas(group.pendingTxnOffsets, String(marker.producerId)))
+      next = changeGroup(next, group, scope, (work) => completeTxnOffsets(work, marker));
   return next;
 }
 
-/**
- * Applies a producer's pending offsets on commit and discards them on abort
- * (GroupMetadata.completePendingTxnOffsetCommit).
- */
-function completeTxnOffsets(work: GroupWork, producer: string, result: EndTxnResult): void {
+/** Ends the pending offsets that precede a marker. Those after a repeated marker belong to the next transaction. */
+function completeTxnOffsets(work: GroupWork, { producerId, baseOffset, result }: CommittedMarker): void {
   const { group } = work;
-  const pending = mapGet(group.pendingTxnOffsets, producer);
-  if (pending === undefined) return;
-  group.pendingTxnOffsets = mapDelete(group.pendingTxnOffsets, producer);
-  if (result === 'ABORT') return;
-  const committed = mapValues(pending);
-  for (const offset of committed) {
+  const producer = String(producerId);
+  const pending = required(mapGet(group.pendingTxnOffsets, producer), 'pending offsets');
+  const ended = mapValues(pending).filter((offset) => offset.appendedBatchOffset < baseOffset);
+  const left = ended.reduce((rest, { topic, partition }) => mapDelete(rest, partitionKey(topic, partition)), pending);
+  group.pendingTxnOffsets =
+    left.size === 0 ? mapDelete(group.pendingTxnOffsets, producer) : mapSet(group.pendingTxnOffsets, producer, left);
+  if (result === 'ABORT' || ended.length === 0) return;
+  for (const offset of ended) {
     const key = partitionKey(offset.topic, offset.partition);
     const before = mapGet(group.offsets, key);
     if (before === undefined || before.appendedBatchOffset < offset.appendedBatchOffset)
       group.offsets = mapSet(group.offsets, key, offset);
   }
-  traceCommit(work, { memberId: '', generationId: -1 }, committed);
+  traceCommit(work, { memberId: '', generationId: -1 }, ended);
 }

@@ -108,10 +108,7 @@ export interface CommittedOffset {
   readonly expireTimestampMs: EpochMs;
 }
 
-/**
- * A committed offset with its position in `__consumer_offsets`, which decides which commit is newer. The position is -1
- * during the write.
- */
+/** A committed offset with the log position of its batch. Of two commits, the later one in the log wins. */
 export interface StoredOffset extends CommittedOffset {
   readonly appendedBatchOffset: Offset;
 }

@@ -93,11 +93,10 @@ export function onMarkersAppended(
   scope: BrokerScope,
 ): BrokerState {
   const { producerId, result, requestId } = write;
-  const partitions = results.flatMap((each) =>
-    each.topic === GROUP_METADATA_TOPIC && each.error === 'NONE' ? [each.partition] : [],
-  );
-  const completed =
-    partitions.length === 0 ? state : onTransactionCompleted(state, { producerId, partitions, result }, scope);
+  let completed = state;
+  for (const { topic, partition, error, baseOffset } of results)
+    if (topic === GROUP_METADATA_TOPIC && error === 'NONE')
+      completed = onTransactionCompleted(completed, { producerId, partition, baseOffset, result }, scope);
   return respondWhenDone(addResults(completed, write, results, 1), requestId, scope);
 }
 
