@@ -11,7 +11,6 @@ import {
 } from './run/api.ts';
 import { callMethod } from './run/methods.ts';
 import type { FromCluster, Outcome, ToCluster } from './thread/messages.ts';
-import { checkArguments } from './options.ts';
 
 // This is the worker thread that `startCluster` starts. It has all timers, including those of timeouts.
 
@@ -50,7 +49,6 @@ async function perform({ id, method, args }: Call): Promise<unknown> {
     return undefined;
   }
   const cluster = required(started, 'a started cluster');
-  checkArguments(method, args);
   if (method !== 'waitFor') return callMethod(cluster, method, args);
   const condition = (description: ClusterDescription): Promise<boolean> =>
     new Promise((resolve) => {

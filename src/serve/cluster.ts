@@ -37,7 +37,7 @@ export async function serveCluster(given: ClusterOptions, settings: ServeSetting
   const options = parseClusterOptions(given);
   const { host = LOOPBACK, port = 0, memoryMiB = DEFAULT_MEMORY_MIB, log = logToStandardError } = options;
   const codecs = await loadCodecs();
-  const run = new ServedRun(servedScenario(options, settings.scenario ?? null), codecs);
+  const run = new ServedRun(servedScenario({ ...options, log }, settings.scenario ?? null), codecs);
   logConfigWarnings(run, log);
   const gateway = new Gateway(run, {
     host,

@@ -94,10 +94,14 @@ test.each(MODES)('a cluster with racks fails over from a zone, and starts it aga
   await expect(cluster.zone('d', 'isolate')).rejects.toThrow('The zones are a, b, c.');
 });
 
-test('a topic that is declared twice is rejected, because its second settings would be ignored', async () => {
-  await expect(serve({ topics: [{ name: 'a' }, { name: 'a', partitions: 3 }] })).rejects.toThrow(
-    '"a" is declared twice',
-  );
+test('a topic that is declared twice gets its first settings, with a warning', async () => {
+  const lines: string[] = [];
+  const { cluster } = await serve({
+    topics: [{ name: 'a' }, { name: 'a', partitions: 3 }],
+    log: (line) => lines.push(line),
+  });
+  expect((await cluster.describe()).topics[0]?.partitions).toHaveLength(1);
+  expect(lines).toContain('Warning: topic "a" is declared twice. Only its first settings apply.');
 });
 
 test('accepts a topic that is repeated unchanged, and configs in a Map', async () => {

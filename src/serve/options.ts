@@ -2,26 +2,14 @@ import { randomInt } from 'node:crypto';
 import { isIPv6 } from 'node:net';
 import type { ClusterSpec, Scenario, TimingName } from '../engine/world/scenario.ts';
 import { parseScenario } from '../scenario/format/parse-scenario.ts';
-import {
-  expected,
-  integer,
-  isObject,
-  list,
-  object,
-  oneOf,
-  optional,
-  parseWith,
-  text,
-  type Parser,
-  refine,
-} from '../scenario/format/schema.ts';
+import { expected, integer, isObject, list, object, oneOf, optional, text, refine } from '../scenario/format/schema.ts';
 import * as v from 'valibot';
 import { ClusterError, type ClusterOptions, type Configs, type TopicOptions } from './run/api.ts';
 import type { CommandFor } from '../engine/world/command.ts';
 import { checkFault } from '../engine/world/request-commands.ts';
-import { CONFIGS, FAULT_FIELDS, METHODS, TOPIC_FIELDS, type MethodName } from './run/methods.ts';
-import { duplicatesOf } from '../engine/kernel/duplicates.ts';
+import { CONFIGS, FAULT_FIELDS, TOPIC_FIELDS } from './run/methods.ts';
 import { isDeepStrictEqual } from 'node:util';
+import { parseOptions } from './run/parse-options.ts';
 
 const MAX_BROKERS = 30;
 const SECRET_CONFIG = /(password|secret|jaas[._]config|(keystore|secret|master)[._]key)$/i;
@@ -100,46 +88,17 @@ export function parseFault(fault: unknown): CommandFor<'request'> {
   return command;
 }
 
-/** Validates the arguments of a library method, and throws a `ClusterError` that names an invalid one. */
-export function checkArguments(method: MethodName, args: readonly unknown[]): void {
-  const { positional = {}, objects = [] } = METHODS[method];
-  const leading = Object.entries(positional);
-  // Unlike over HTTP, a condition is a function, and a timeout may be fractional or infinite.
-  for (const [i, [name, parser]] of leading.entries())
-    if (name !== 'condition') parseOptions(object({ [name]: parser }), { [name]: args[i] });
-  const timeoutMs = optional(v.number(expected('a number')));
-  for (const [i, fields] of objects.entries())
-    parseOptions(object('timeoutMs' in fields ? { ...fields, timeoutMs } : fields), args[leading.length + i] ?? {});
-}
-
-function parseOptions<T>(parser: Parser<T>, options: unknown): T {
-  const parsed = parseWith(parser, withoutUndefined(options));
-  if (parsed.ok) return parsed.value;
-  throw new ClusterError(`${parsed.path === '' ? 'options' : parsed.path}: ${parsed.reason}`);
-}
-
-/** Drops the properties that are `undefined`, which JavaScript callers pass to mean the default. A Map becomes an object. */
-function withoutUndefined(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutUndefined);
-  if (value instanceof Map) return withoutUndefined(Object.fromEntries(value));
-  if (!isObject(value) || value instanceof Uint8Array) return value;
-  return Object.fromEntries(
-    Object.entries(value).flatMap(([name, item]) => (item === undefined ? [] : [[name, withoutUndefined(item)]])),
-  );
-}
-
 /** Returns the scenario to serve. With a `base` scenario, the options change only what they name, and the timing. */
 export function servedScenario(options: ClusterOptions, base: Scenario | null): Scenario {
   const { timing = 'fast', brokers: count = base === null ? 3 : undefined } = options;
   const given = withControllers(base?.cluster ?? emptyCluster(), options);
   const brokers = count === undefined ? given.brokers : Array.from({ length: count }, (_, i) => ({ brokerId: i + 1 }));
   const brokerConfigs = withoutSecrets({ ...given.brokerConfigs, ...configTexts(options.brokerConfigs) });
-  const topics = [...given.topics, ...(options.topics ?? []).map(topicSpec)].filter(
-    (topic, i, all) => all.findIndex((other) => isDeepStrictEqual(other, topic)) === i,
-  );
-  const [repeated] = duplicatesOf(topics.map(({ topic }) => topic));
-  if (repeated !== undefined)
-    throw new ClusterError(`topics: ${JSON.stringify(repeated)} is declared twice, with different settings`);
+  const declared = [...given.topics, ...(options.topics ?? []).map(topicSpec)];
+  const topics = declared.filter((one) => one === declared.find(({ topic }) => topic === one.topic));
+  const ignored = declared.filter((one) => !topics.some((first) => isDeepStrictEqual(first, one)));
+  for (const name of new Set(ignored.map(({ topic }) => topic)))
+    options.log?.(`Warning: topic ${JSON.stringify(name)} is declared twice. Only its first settings apply.`);
   const mode = options.mode ?? given.mode;
   const keepsRetention =
     timing === 'kafka' || ['ms', 'minutes', 'hours'].some((unit) => `log.retention.${unit}` in brokerConfigs);

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { node } from '../testing/built-command.ts';
 import { ClusterError, startCluster } from './index.ts';
+import { fileURLToPath } from 'node:url';
 
 const PRODUCE = `
   const producer = new (require('kafkajs').Kafka)({ brokers: [process.argv[1]], logLevel: 0 }).producer();
@@ -41,12 +42,29 @@ test('results, errors and warnings reach the caller as if there were no thread',
   expect(await cluster.violations()).toEqual([]);
 });
 
-test('a misspelt option or an argument of the wrong type is rejected by name', async () => {
+test('a misspelt field of a topic or an argument of the wrong type is rejected by name', async () => {
   const cluster = await startCluster({ brokers: 2, topics: [{ name: 'orders' }] });
   onTestFinished(() => cluster.stop());
-  await expect(cluster.cutLink(1, 2, { oneway: true } as never)).rejects.toThrow('oneway: is not a valid field');
+  await expect(cluster.createTopic({ name: 'a', numPartitions: 2 } as never)).rejects.toThrow(
+    'numPartitions: is not a valid field',
+  );
   await expect(cluster.leaderOf('orders', '0' as never)).rejects.toThrow('partition: expected');
-  await expect(cluster.waitFor(() => true, 100 as never)).rejects.toThrow('options: expected an object');
   await expect(cluster.waitFor({} as never)).rejects.toThrow('condition: expected a function');
   expect(await cluster.readRecords('orders', 0, { timeoutMs: Infinity })).toEqual([]);
+});
+
+test('the loosely typed calls that release 9c408ad2 accepted work, with one warning for whatever is ignored', () => {
+  const { status, err } = node([fileURLToPath(new URL('../testing/released/loose-calls.mjs', import.meta.url))]);
+  expect(err.trim().split('\n')).toEqual(
+    [
+      'leaderOf ignores the key "fromOffset". It takes { timeoutMs }.',
+      'leaderOf ignores the key "onRetry". It takes { timeoutMs }.',
+      'cutLink ignores the key "timeoutMs". It takes { oneWay }.',
+      "readRecords ignores fromOffset: 'earliest'. It takes a number.",
+      'waitFor ignores options that are not an object. It takes { timeoutMs }.',
+      'cutLink ignores the key "brokers". It takes { clientId }.',
+      'cutLink ignores the key "logCreator". It takes { clientId }.',
+    ].map((text) => `highwater: Warning: ${text}`),
+  );
+  expect(status).toBe(0);
 });

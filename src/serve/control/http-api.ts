@@ -66,7 +66,8 @@ function argumentsOf(name: MethodName, body: unknown): unknown[] {
   const parsed = parseWith(object(fieldsOf(METHODS[name])), body);
   if (!parsed.ok) throw new ClusterError(`${parsed.path || 'body'}: ${parsed.reason}`);
   const values: Readonly<Record<string, unknown>> = parsed.value;
-  const { positional = {}, objects = [] } = METHODS[name];
+  const { positional = {}, subject, options } = METHODS[name];
+  const objects = [subject, options].filter((fields) => fields !== undefined);
   return [
     ...Object.keys(positional).map((field) => (field === 'condition' ? conditionOf(values[field]) : values[field])),
     ...objects.map((fields) => Object.fromEntries(Object.entries(values).filter(([field]) => field in fields))),

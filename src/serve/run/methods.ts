@@ -23,8 +23,10 @@ export interface Method {
   readonly summary: string;
   /** The fields that the library takes as its first arguments, in order. */
   readonly positional?: v.ObjectEntries;
-  /** The fields of the objects that the library takes after them. */
-  readonly objects?: readonly v.ObjectEntries[];
+  /** The fields of the topic or fault that the library takes as one object. */
+  readonly subject?: v.ObjectEntries;
+  /** The fields of the library's last argument, which is optional. */
+  readonly options?: v.ObjectEntries;
 }
 
 export const CONFIGS = record(
@@ -68,12 +70,12 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
   shutdown: {
     summary: 'send SIGTERM to a server, and wait until it has exited',
     positional: { server },
-    objects: [WAIT],
+    options: WAIT,
   },
   restart: {
     summary: 'start a server, after shutting it down if it is running',
     positional: { server },
-    objects: [WAIT],
+    options: WAIT,
   },
   pause: { summary: 'send SIGSTOP to a server', positional: { server } },
   resume: { summary: 'send SIGCONT to a server', positional: { server } },
@@ -82,9 +84,9 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
   zone: {
     summary: `apply an action to a zone: ${ZONE_ACTIONS.join(', ')}`,
     positional: { rack: name, action: oneOf(...ZONE_ACTIONS) },
-    objects: [WAIT],
+    options: WAIT,
   },
-  cutLink: { summary: 'cut a network link', positional: LINK, objects: [{ oneWay: optional(flag) }] },
+  cutLink: { summary: 'cut a network link', positional: LINK, options: { oneWay: optional(flag) } },
   delayLink: {
     summary: "set a link's latency in each direction",
     positional: { ...LINK, latencyMs: real({ min: 0, max: LIMITS.timeMs }) },
@@ -92,32 +94,32 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
   healLink: { summary: "remove a link's cut and delay", positional: LINK },
   injectFault: {
     summary: `apply an action to the next matching requests: ${FAULT_ACTIONS.join(', ')}`,
-    objects: [FAULT_FIELDS],
+    subject: FAULT_FIELDS,
   },
   clearFaults: { summary: 'remove the injected faults that no request has matched yet' },
-  addBroker: { summary: 'add a broker, and return its id', objects: [{ rack: optional(name), ...WAIT }] },
-  createTopic: { summary: 'create a topic, and wait for its leaders', objects: [TOPIC_FIELDS, WAIT] },
-  leaderOf: { summary: "wait for a partition's leader, and return its id", positional: PARTITION, objects: [WAIT] },
+  addBroker: { summary: 'add a broker, and return its id', options: { rack: optional(name), ...WAIT } },
+  createTopic: { summary: 'create a topic, and wait for its leaders', subject: TOPIC_FIELDS, options: WAIT },
+  leaderOf: { summary: "wait for a partition's leader, and return its id", positional: PARTITION, options: WAIT },
   coordinatorOf: {
     summary: 'wait for the coordinator of a group (the default type) or a transaction, and return its id',
     positional: { id },
-    objects: [{ type: optional(oneOf('group', 'transaction')), ...WAIT }],
+    options: { type: optional(oneOf('group', 'transaction')), ...WAIT },
   },
   describe: { summary: 'return the brokers, topics, groups and client ids' },
   describeGroup: {
     summary: 'wait for a consumer or share group, and return its members, offsets and lag',
     positional: { groupId: id },
-    objects: [WAIT],
+    options: WAIT,
   },
   readRecords: {
     summary: "return a partition's committed records",
     positional: PARTITION,
-    objects: [{ fromOffset: optional(natural), ...WAIT }],
+    options: { fromOffset: optional(natural), ...WAIT },
   },
   waitFor: {
     summary: 'wait until the result of describe meets a condition',
     positional: { condition: v.custom(isObject, expected('a part of a description, as a JSON object')) },
-    objects: [WAIT],
+    options: WAIT,
   },
   violations: { summary: "return the violations of Kafka's guarantees so far" },
   stop: { summary: 'stop the cluster, and discard its data' },
@@ -128,8 +130,8 @@ export const METHOD_NAMES = Object.keys(METHODS) as readonly MethodName[];
 /** The HTTP API serves each method at this path followed by its name. */
 export const API_PATH = '/api/';
 
-export function fieldsOf({ positional = {}, objects = [] }: Method): v.ObjectEntries {
-  return Object.fromEntries([positional, ...objects].flatMap((fields) => Object.entries(fields)));
+export function fieldsOf({ positional, subject, options }: Method): v.ObjectEntries {
+  return { ...positional, ...subject, ...options };
 }
 
 export function callMethod(cluster: Cluster, method: MethodName, args: readonly unknown[]): Promise<unknown> {

@@ -4,7 +4,7 @@ import { ClusterError, type ClusterDescription } from '../run/api.ts';
 import type { MethodName } from '../run/methods.ts';
 import type { FromCluster, Outcome, ToCluster } from './messages.ts';
 
-type Check = (description: ClusterDescription) => Promise<boolean>;
+export type Check = (description: ClusterDescription) => Promise<boolean>;
 
 /** The caller's side of a cluster's worker thread. It uses no timer and no clock, because a test may have faked them. */
 export class ClusterThread {
