@@ -1,6 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, STATUS_CODES, type IncomingMessage, type RequestListener, type Server } from 'node:http';
+import {
+  createServer,
+  STATUS_CODES,
+  type IncomingMessage,
+  type RequestListener,
+  type Server,
+  type ServerOptions,
+} from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
@@ -38,6 +45,11 @@ const MAX_UNREAD_BYTES = 64 * 1024 * 1024;
 /** A page that has not responded to a ping by the time of the next one is gone. Browsers respond even in hidden tabs. */
 const PING_INTERVAL_MS = 30_000;
 
+/** Newer versions of Node can decline an upgrade, and must, because they consume the body of one that is accepted. */
+const SERVER_OPTIONS: ServerOptions & { readonly shouldUpgradeCallback: typeof isWebSocketRequest } = {
+  shouldUpgradeCallback: isWebSocketRequest,
+};
+
 /** The WebSocket close codes of RFC 6455. */
 const POLICY_VIOLATION = 1008;
 const INTERNAL_ERROR = 1011;
@@ -47,7 +59,7 @@ export async function startPageServer(target: AttachTarget, options: PageServerO
   const token = randomBytes(24).toString('base64url');
   const hostNames = [options.host, options.advertisedHost];
   const pages = new WebSocketServer({ noServer: true, maxPayload: MAX_CONTROL_MESSAGE_BYTES });
-  const server = createServer((request, response) => {
+  const server = createServer(SERVER_OPTIONS, (request, response) => {
     if (request.url?.startsWith(API_PATH) === true) {
       const refusal = checkHost(request, hostNames) ?? checkApiRequest(request, token);
       return refusal === null ? void serveApiRequest(options.cluster, request, response) : sendReply(response, refusal);
@@ -58,7 +70,7 @@ export async function startPageServer(target: AttachTarget, options: PageServerO
   });
   server.maxConnections = MAX_HTTP_CONNECTIONS;
   server.on('upgrade', (request, socket, head) => {
-    if (request.headers.upgrade?.toLowerCase() !== 'websocket') return ignoreUpgrade(server, request, { socket, head });
+    if (!isWebSocketRequest(request)) return ignoreUpgrade(server, request, { socket, head });
     const isFull = pages.clients.size >= MAX_PAGES;
     const rejection =
       checkHost(request, hostNames) ??
@@ -78,6 +90,10 @@ export async function startPageServer(target: AttachTarget, options: PageServerO
   if (target.run.stopReason === null) target.run.subscribe({ stopped: stop });
   else stop();
   return `http://${formatAddress({ host: options.addressHost, port })}/${ATTACH_FRAGMENT}${token}`;
+}
+
+function isWebSocketRequest({ headers }: IncomingMessage): boolean {
+  return headers.upgrade?.toLowerCase() === 'websocket';
 }
 
 /** Withholds the service worker, which would serve a cached page to a later version of the cluster at this address. */
