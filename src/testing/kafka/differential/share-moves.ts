@@ -3,6 +3,8 @@ import { PREFIX } from './transcript.ts';
 
 type Topics = NonNullable<Move<'ShareAcknowledge'>['topics']>;
 
+const RELEASE = 2;
+
 /** Returns acknowledgments for some of the records that a member, usually the acting one, has acquired. */
 function acknowledgments(m: Model, isRenewAck: boolean): Topics {
   const { held } = m.usually(m.member, ...m.members);
@@ -22,6 +24,13 @@ function acknowledgments(m: Model, isRenewAck: boolean): Topics {
   return [
     { topicId, partitions: [{ partitionIndex, acknowledgementBatches: m.usually([batch], [], [batch, batch]) }] },
   ];
+}
+
+function releasesRecords(topics: Topics): boolean {
+  return topics
+    .flatMap(({ partitions = [] }) => partitions)
+    .flatMap(({ acknowledgementBatches = [] }) => acknowledgementBatches)
+    .some(({ acknowledgeTypes = [] }) => acknowledgeTypes.includes(RELEASE));
 }
 
 function sessionFields(m: Model): { groupId: string | null; memberId: string | null; shareSessionEpoch: number } {
@@ -120,7 +129,7 @@ export const SHARE_MOVES: Moves = {
     const { topicId } = m.topicWithId();
     const isRenewAck = version >= 2 && m.usually(false, true);
     const acknowledges = m.usually(member.held.length > 0 && member.sessionEpoch > 0 && m.flip(), true);
-    return {
+    const request: Move<'ShareFetch'> = {
       ...fields,
       isRenewAck,
       ...(isRenewAck && m.usually(true, false)
@@ -145,6 +154,8 @@ export const SHARE_MOVES: Moves = {
               member.held.push({ topicId: topic.topicId ?? '', partitionIndex, firstOffset, lastOffset });
       },
     };
+    // Kafka stores a fetch's acknowledgments while it acquires records, so threads decide whether it gets a released one.
+    return releasesRecords(request.topics ?? []) ? { ...request, maxRecords: 0 } : request;
   },
   ShareAcknowledge: (m, version) => {
     const { member } = m;
